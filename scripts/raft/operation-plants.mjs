@@ -44,8 +44,8 @@ export const operationPlants = [
     'a round of reads is confirmed by the answer to an earlier one',
     'driver/reads.ts',
     [
-      'if (this.#round === undefined || !equalBytes(context, this.#round.context)) return;',
-      'if (this.#round === undefined || context === this.#round.context) return;',
+      'this.#rounds.findIndex(round => equalBytes(context, round.context));',
+      'this.#rounds.length - 1;',
     ],
   ),
   plant('time-told-twice', 'what a leader told of time is told again', 'driver/driver.ts', [

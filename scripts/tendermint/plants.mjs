@@ -50,7 +50,7 @@ export const tendermintPlants = [
     '',
   ]),
   plant('same-timeouts', 'timeouts do not grow', 'tendermint/deciding.ts', [
-    '1 + ticks * (1 + round)',
+    '1 + ticks * (1 + this.#patience + round)',
     '1 + ticks',
   ]),
   // Tendermint had it (tendermint/tendermint, issue 1263): a liar can keep the others from

@@ -127,7 +127,8 @@ describe('if the preview throws, people can write on the page without it', () =>
       return Decoration.none;
     });
     const { parent, editor, onPlain } = open('a line of it\n'.repeat(1000), far);
-    await new Promise(requestAnimationFrame);
+    // CodeMirror ignores scrolling until the browser has told it that it is in sight.
+    await new Promise(resolve => new IntersectionObserver(resolve).observe(editor.view.dom));
     const { scrollHeight } = editor.view.scrollDOM;
     editor.view.scrollDOM.scrollTop = scrollHeight / 2;
     await eventually(() => expect(onPlain).toHaveBeenCalledOnce());

@@ -145,7 +145,7 @@ export class WsSettings extends LitElement {
         <slot name="storage"></slot>
       </section>
       <details
-        .open=${live(this.isOpen)}
+        .open=${this.isOpen}
         @toggle=${(event: Event) => (this.isOpen = (event.currentTarget as HTMLDetailsElement).open)}
       >
         <summary>${words.advanced}</summary>

@@ -134,6 +134,17 @@ test('a command that has nothing to do here is not there', async () => {
   await expect.element(page.getByRole('option', { name: /Search for “print”/ })).toBeVisible();
 });
 
+test('Advanced stays open if the settings are drawn before the browser tells of the click', async () => {
+  await command('settings');
+  await expect.element(page.getByText('Advanced')).toBeVisible();
+  const summary = page.getByText('Advanced').element() as HTMLElement;
+  const settings = (summary.getRootNode() as ShadowRoot).host as HTMLElementTagNameMap['ws-settings'];
+  summary.click();
+  settings.requestUpdate();
+  await settings.updateComplete;
+  expect(summary.closest('details')?.open).toBe(true);
+});
+
 test('settings change name, colour and network', async () => {
   await command('settings');
   await page.getByRole('textbox', { name: 'Name', exact: true }).fill('Mika');

@@ -136,6 +136,10 @@ export const diallingMax = 3;
 export const dialPatienceMs = 8000;
 /** … which doubles with each failure, up to this many times. */
 export const dialFailuresMax = 2;
+/** In a crowd a newcomer has this long to make its own links before members dial it … */
+export const strangerAfterMs = 2000;
+/** … and then one of them does so about this often, however many there are. */
+export const strangerTurnMs = 500;
 /**
  * If nobody within reach watches a member, we dial it, and suspect it this long after records have
  * had time to say who does.

@@ -5,6 +5,7 @@
 import { expect, test } from 'vitest';
 import type { ReplicaId } from '../base/ids.ts';
 import { SeededRandom } from '../base/random.ts';
+import { activeMin, strangerAfterMs } from './config.ts';
 import { Overlay } from './overlay.ts';
 import { record, signedRecord } from './samples.model.ts';
 import { Table } from './table.ts';
@@ -12,7 +13,7 @@ import { Table } from './table.ts';
 const idOf = (n: number) => n.toString(16).padStart(32, '0') as ReplicaId;
 
 /** One member among twenty. Its dials are recorded with their times. */
-function lone(self = 0) {
+function lone(self = 0, seed = 'overlay') {
   const table = new Table();
   for (let n = 0; n < 20; n++)
     table.install({ ...record, replicaId: idOf(n), session: idOf(100 + n), neighbours: [] }, signedRecord, 0);
@@ -21,7 +22,7 @@ function lone(self = 0) {
   const clock = { nowMs: 0 };
   const overlay = new Overlay({
     self: idOf(self),
-    random: new SeededRandom('overlay'),
+    random: new SeededRandom(seed),
     table,
     nowMs: () => clock.nowMs,
     say: (_peer, word) => said.push(word),
@@ -68,4 +69,23 @@ test('[MEM33] a newcomer in a crowd asks on each link that comes up, since the o
     overlay.linkUp(idOf(3), idOf(103));
     expect(said).toEqual(expected);
   }
+});
+
+test('[MEM34] a crowd does not dial a newcomer all at once, and none of it forgets to', () => {
+  const newcomer = idOf(999);
+  const firstDials = Array.from({ length: 20 }, (_, self) => {
+    const { overlay, dials, until } = lone(self, `member ${String(self)}`);
+    const others = Array.from({ length: 19 }, (_, n) => (self + 1 + n) % 20);
+    for (const n of others) overlay.met(idOf(100 + n));
+    for (const n of others.slice(0, activeMin)) {
+      overlay.linkUp(idOf(n), idOf(100 + n));
+      overlay.heard(idOf(n), 'accept');
+    }
+    overlay.met(newcomer);
+    until(15_000);
+    return dials.find(({ session }) => session === newcomer)?.atMs ?? Infinity;
+  });
+  expect(Math.min(...firstDials)).toBeGreaterThanOrEqual(strangerAfterMs);
+  expect(firstDials.filter(atMs => atMs < strangerAfterMs + 2000).length).toBeLessThanOrEqual(8);
+  expect(firstDials).not.toContain(Infinity);
 });

@@ -22,6 +22,8 @@ import {
   diallingMax,
   dialPatienceMs,
   passiveMax,
+  strangerAfterMs,
+  strangerTurnMs,
 } from './config.ts';
 import type { NeighbourWord } from './messages.ts';
 import type { Table } from './table.ts';
@@ -54,8 +56,11 @@ export class Overlay {
   readonly #strangers = new Map<string, number>();
   /** Members and sessions that we do not dial before this time. */
   readonly #avoided = new Map<string, number>();
-  /** Sessions that the meeting place names. A newcomer begins with these. */
-  readonly #met = new Set<string>();
+  /**
+   * Sessions that the meeting place names, and from when we try each if it is no member's by then.
+   * A newcomer begins with these.
+   */
+  readonly #met = new Map<string, number>();
 
   constructor(context: OverlayContext) {
     this.#context = context;
@@ -71,7 +76,17 @@ export class Overlay {
   met(session: string): void {
     // If we were cut off, we no longer are: earlier failures mean nothing.
     this.#failures = 0;
-    if (this.#met.size < knownPeersMax) this.#met.add(session);
+    if (this.#met.size < knownPeersMax) this.#met.set(session, this.#turnMs());
+  }
+  /**
+   * A newcomer dials for itself, and gossip soon makes it a member. If a whole crowd dialled it at
+   * once, it would be too busy to finish any connection. So those who have enough neighbours wait,
+   * and take turns.
+   */
+  #turnMs(): number {
+    if (this.#met.size <= activeMax || this.#active.size < activeMin) return 0;
+    const { random } = this.#context;
+    return this.#context.nowMs() + strangerAfterMs + random.below(this.#met.size * strangerTurnMs);
   }
   unmet(session: string): void {
     this.#met.delete(session);
@@ -174,6 +189,7 @@ export class Overlay {
       if (nowMs - sinceMs < dialPatienceMs) continue;
       this.#strangers.delete(session);
       this.#avoid(session);
+      this.#met.set(session, this.#turnMs());
     }
   }
 
@@ -184,9 +200,11 @@ export class Overlay {
   #tryStrangers(): void {
     if (this.#dialling.size + this.#strangers.size > 0 || this.#active.size >= activeMax) return;
     const { table, random } = this.#context;
-    const strangers = [...this.#met].filter(
-      session => !this.#avoided.has(session) && !table.hasSession(session),
-    );
+    const dueMs = this.#active.size < activeMin ? Infinity : this.#context.nowMs();
+    const strangers: string[] = [];
+    for (const [session, turnMs] of this.#met)
+      if (turnMs <= dueMs && !this.#avoided.has(session) && !table.hasSession(session))
+        strangers.push(session);
     const drawn = strangers[strangers.length === 0 ? 0 : random.below(strangers.length)];
     if (drawn === undefined) return;
     this.#strangers.set(drawn, this.#context.nowMs());

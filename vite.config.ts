@@ -148,9 +148,8 @@ export default defineConfig({
             // The network view reads the same messages later. In a chunk of their own they would be a round trip more for everybody.
             { name: 'peer-network', test: /\/src\/replica\/peers\/peer-network\.ts$/ },
             { name: 'agreement', test: /\/src\/app\/session\/agreement\.ts$/ },
-            { name: 'company', test: /\/src\/replica\/company\.ts$/ },
             { name: 'editor', test: /\/src\/app\/editor\/(?:editor|preview\/preview)\.ts$/ },
-            { name: 'document-engine', test: /\/src\/replica\/document-engine\.ts$/ },
+            { name: 'document-engine', test: /\/src\/replica\/documents\/document-engine\.ts$/ },
           ],
         },
         // The budget in .size-limit.mjs goes by this name: whichever chunk carries CodeMirror's view is the editor.

@@ -5,16 +5,29 @@
  */
 import { loadTimeline } from './history/timeline-engine.ts';
 
+/**
+ * `import()` answers in a later task even if the chunk is there. The browser would draw a frame in
+ * between, without the page's words. A promise that we keep answers in the same turn.
+ */
+function kept<Chunk>(ask: () => Promise<Chunk>): () => Promise<Chunk> {
+  let asked: Promise<Chunk> | undefined;
+  return () =>
+    (asked ??= ask().catch((error: unknown) => {
+      asked = undefined;
+      throw error;
+    }));
+}
+
 export const load = {
   // While a space is opening.
-  editor: async () => {
+  editor: kept(async () => {
     const [editor, preview] = await Promise.all([
       import('./editor/editor.ts'),
       import('./editor/preview/preview.ts'),
     ]);
     return { ...editor, ...preview };
-  },
-  documentEngine: () => import('../replica/documents/document-engine.ts'),
+  }),
+  documentEngine: kept(() => import('../replica/documents/document-engine.ts')),
   /** For a guest at once; for everybody else once the page is on its way to the screen. */
   links: () => import('./session/links.ts'),
   peerNetwork: () => import('../replica/peers/peer-network.ts'),

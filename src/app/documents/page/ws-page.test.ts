@@ -35,6 +35,15 @@ test('a page has a name and no fault that a screen reader would meet', async () 
   expect(said).toEqual([]);
 });
 
+test('if the editor’s chunk is there, the words stand before the browser can draw a frame', async () => {
+  await load.editor();
+  const element = Object.assign(new WsPage(), { page: new PlainPage('one'), values: new PlainValues() });
+  document.body.append(element);
+  await element.updateComplete;
+  await element.updateComplete;
+  expect(element.view?.state.doc.toString()).toBe('one');
+});
+
 test('a page whose preview cannot be drawn opens as plain Markdown, says so once, and is written on', async () => {
   vi.spyOn(console, 'error').mockImplementation(() => undefined);
   vi.spyOn(HTMLTableElement.prototype, 'createTHead').mockImplementation(() => {

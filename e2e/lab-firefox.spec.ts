@@ -1,0 +1,29 @@
+/** The built Lab on another engine. A link names the hash of its play, and the page compares it. */
+import { taleHashes, taleOf } from '../src/lab/experiments/tales.model.ts';
+import { linkTo } from '../src/lab/link.ts';
+import { haveFirefox, startFirefox } from './puppets.ts';
+import { AppServer } from './server.ts';
+import { expect, test } from './test.ts';
+
+test('Firefox plays each experiment as Node and Chromium do', { tag: '@drawn' }, async () => {
+  test.skip(!haveFirefox(), 'no Firefox here, and none can be installed: apt-get install firefox-esr');
+  test.setTimeout(900_000);
+  const server = await AppServer.start();
+  const firefox = await startFirefox();
+  try {
+    const page = await firefox.newPage();
+    const noticeOf = async (id: string, hash: string): Promise<string | undefined> => {
+      const link = linkTo({ experiment: taleOf(id).experiment, atMs: 1000, hash });
+      await page.goto('about:blank');
+      await page.goto(`${server.url}/lab#${link}`);
+      // The title comes last.
+      await expect.poll(() => page.title(), { timeout: 120_000 }).toContain(taleOf(id).title);
+      return page.evaluate(() => document.querySelector('lab-page')?.notice);
+    };
+    expect(await noticeOf('one-sentence', '0123456789abcdef')).toContain('plays the experiment otherwise');
+    for (const [id, hash] of taleHashes) expect([id, await noticeOf(id, hash)]).toEqual([id, '']);
+  } finally {
+    await firefox.close();
+    await server.stop();
+  }
+});

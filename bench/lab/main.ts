@@ -1,7 +1,8 @@
 /**
  * `npm run bench -- lab [--runs N] [--json]`: the Lab as a visitor has it, built and served. When
  * the first picture stands on a first visit, how even the frames are while eight devices talk, how
- * soon the picture follows who drags the moment, and how soon another future is there.
+ * soon the picture follows who drags the moment, how soon another future is there, and how long
+ * the machine hunts each planted bug.
  */
 import { join } from 'node:path';
 import process from 'node:process';
@@ -11,6 +12,7 @@ import { parseArgs } from 'node:util';
 import type { Browser, Page } from 'playwright';
 import type { Experiment } from '../../src/lab/experiment.ts';
 import { tenOClock } from '../../src/lab/experiments/ten-o-clock.ts';
+import { bugs } from '../../src/lab/hunt/bugs.ts';
 import { linkTo } from '../../src/lab/link.ts';
 import { prepare } from '../app/space.ts';
 import { launchBrowser, until } from '../browser.ts';
@@ -24,6 +26,7 @@ const { values } = parseArgs({
 
 const recorder = fileURLToPath(new URL('pages/recorder.js', import.meta.url));
 const frameMsMax = 33;
+const huntMsMax = 60_000;
 const watchedMs = 10_000;
 const dragSteps = 60;
 /** From the Loom to the button: who presses it has looked at what it will change. */
@@ -116,6 +119,17 @@ async function visit(browser: Browser, url: string): Promise<Readonly<Record<Mea
   return { picture, frame: quantile(frames, 0.95), drag: quantile(dragged, 0.95), otherwise, atOnce };
 }
 
+/** A first hunt always looks in the same places, so once is enough. */
+async function hunt(browser: Browser, url: string, bug: string): Promise<number> {
+  const page = await open(browser, `${url}/lab#/bugs/${bug}`);
+  await page.getByRole('button', { name: 'Let the machine hunt' }).click();
+  const began = performance.now();
+  await page.getByRole('heading', { name: /Found after/ }).waitFor({ timeout: 10 * huntMsMax });
+  const tookMs = performance.now() - began;
+  await page.context().close();
+  return tookMs;
+}
+
 async function main(): Promise<void> {
   warnWhenBusy();
   await prepare();
@@ -123,24 +137,26 @@ async function main(): Promise<void> {
   const server = await startServer(['--import', 'tsx', join('signaling-server', 'main.ts')], port);
   const browser = await launchBrowser();
   const figures: Record<Measure, number[]> = { picture: [], frame: [], drag: [], otherwise: [], atOnce: [] };
+  const hunts = new Map<string, number>();
   try {
     for (let run = 1; run <= wholeOption('runs', values.runs); run++) {
       const taken = await visit(browser, `http://127.0.0.1:${port}`);
       for (const name of Object.keys(measures) as Measure[]) figures[name].push(taken[name]);
       process.stderr.write(`run ${run}: ${JSON.stringify(taken)}\n`);
     }
+    for (const { name } of bugs) hunts.set(name, await hunt(browser, `http://127.0.0.1:${port}`, name));
   } finally {
     await browser.close();
     await server.close();
   }
   const rows: Row[] = [];
   const musts: Must[] = [];
-  for (const [name, { measure, mustMs }] of Object.entries(measures)) {
-    const row = rowOf(
-      { subject: 'lab', measure, library: 'peerloom', unit: 'ms' },
-      figures[name as Measure],
-      undefined,
-    );
+  const all = [
+    ...Object.entries(measures).map(([name, one]) => ({ ...one, taken: figures[name as Measure] })),
+    ...[...hunts].map(([bug, ms]) => ({ measure: `hunt, ${bug}`, mustMs: huntMsMax, taken: [ms] })),
+  ];
+  for (const { measure, mustMs, taken } of all) {
+    const row = rowOf({ subject: 'lab', measure, library: 'peerloom', unit: 'ms' }, taken, undefined);
     rows.push(row);
     if ('median' in row && mustMs !== undefined)
       musts.push({ name: `${measure}, ms`, value: row.median, limit: mustMs, holds: row.median <= mustMs });

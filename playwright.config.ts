@@ -28,6 +28,8 @@ export default defineConfig({
         // Every context is a new browser, and would install the whole app once more: a quarter of what opening a page costs. Specs about
         // the app as it is installed allow it.
         serviceWorkers: 'block',
+        // Shorter than a test's, so that a failure names the step that waited.
+        actionTimeout: 150_000,
         launchOptions: { args: launchArgs(), ...(executablePath === undefined ? {} : { executablePath }) },
       },
     },

@@ -8,9 +8,9 @@ const place = 'Court 1';
 export const leaderGoesHome: Tale = {
   id: 'leader-goes-home',
   title: 'The leader goes home',
-  invites: 'One device puts everything in order. Then somebody closes its lid.',
+  invites: 'One device puts everything in order. Then its owner closes its lid.',
   before: [
-    'Three friends book a tennis court. Somebody has to say which booking comes first, so the devices have chosen a leader: **Ana**’s laptop.',
+    'Three friends book a tennis court. One device has to say which booking comes first, so the devices have chosen a leader: **Ana**’s laptop.',
     'At 5 seconds Ana closes the lid. She tells nobody. A fifth of a second later **Cleo** books the court.',
   ],
   question: 'What becomes of Cleo’s booking?',
@@ -19,7 +19,7 @@ export const leaderGoesHome: Tale = {
       words: 'It is lost. The leader never heard of it.',
       isRight: false,
       reply:
-        'Cleo’s own device keeps the booking, and asks again until somebody answers. It does not matter to it who that is.',
+        'Cleo’s own device keeps the booking, and asks again until a device answers. It does not matter to it who that is.',
     },
     {
       words: 'It waits until Ana is back.',
@@ -35,7 +35,7 @@ export const leaderGoesHome: Tale = {
   ],
   after: [
     'Watch the heartbeats. Ana’s laptop sent them all the time, and each said: I am here, do not look for another leader. Now they stop.',
-    'Bo’s and Cleo’s devices wait, each for a while of its own. Whoever is out of patience first asks the other: may I lead? The *term* goes up by one, so that everybody can tell the new leader from the old one. Nobody votes twice in one term.',
+    'Bo’s and Cleo’s devices wait, each for a while of its own. The first to lose patience asks the other: may I lead? The *term* goes up by one, so that everyone can tell the new leader from the old one. Nobody votes twice in one term.',
     'At 12 seconds Ana opens the lid again. Her laptop still has what it knew. It hears of a higher term, and follows.',
   ],
   tryNext: [

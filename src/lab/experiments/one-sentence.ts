@@ -12,7 +12,7 @@ export const oneSentence: Tale = {
   before: [
     '**Ana** and **Bo** have a page together. It says: “We meet at ten.”',
     'At 4 seconds Ana’s train enters a tunnel. Nothing passes between the two. At 5 seconds Ana adds a sentence: “Bring bread.” At 6 seconds Bo makes ten *half past ten*.',
-    'The page is kept in two ways, side by side. The *last writer’s copy* is kept whole: whoever wrote last, that text counts. The *shared page* keeps each change by itself.',
+    'The page is kept in two ways, side by side. The *last writer’s copy* is kept whole: the text that was written last counts. The *shared page* keeps each change separately.',
   ],
   question: 'At 8 seconds the train leaves the tunnel. What does the last writer’s copy say?',
   answers: [

@@ -43,7 +43,7 @@ export const tenOClock: Tale = {
   ],
   after: [
     'Press play, under the map, and watch Cleo’s side. A second takes ten, so that you see the messages fly. Nobody there hears Ana’s device any more, and it led them. After a second one of the three asks the others for their votes. It gets them, and leads from then on. Now Cleo reads *confirmed*.',
-    'Ana’s device still asks. Then it notices that the others are out of reach, and she reads that her booking is certain when they are here again. That is true, and it is all that her device can promise.',
+    'Ana’s device still asks. Then it notices that the others are out of reach, and she reads that her request is waiting for one of them. Her device can promise no more than that.',
     'Why can there never be two winners? Take any three of five devices, and then any other three. At least one device is in both. It does not say yes twice.',
     'At 14 seconds the network is whole again. A second later Ana reads who has the boat.',
   ],

@@ -14,7 +14,7 @@ export const threeTimesThree: Tale = {
     'Nine friends, one boat, and a network in three pieces. Who decides where nobody has more than half?',
   before: [
     'The boat has become popular: **nine** friends share it now. A booking counts when more than half of their devices have written it down, so it takes five.',
-    'At 6 seconds the network falls into three pieces, with three devices in each. Then somebody books ten o’clock on every piece: **Ana**, a moment later **Dov**, and then **Gus**.',
+    'At 6 seconds the network falls into three pieces, with three devices in each. Then one person books ten o’clock on every piece: **Ana**, a moment later **Dov**, and then **Gus**.',
   ],
   question: 'Who gets the boat?',
   answers: [
@@ -25,7 +25,7 @@ export const threeTimesThree: Tale = {
         'Nobody on the other two pieces knows that, and Ana does not know of them. Her piece has three devices, and it takes five.',
     },
     {
-      words: 'Whoever’s piece has the leader.',
+      words: 'The piece that has the leader.',
       isRight: false,
       reply:
         'A leader puts bookings in order. It does not decide alone: five devices have to write a booking down, and the leader reaches three.',
@@ -48,7 +48,8 @@ export const threeTimesThree: Tale = {
   ],
   tryNext: [
     {
-      words: 'Go to 6.2 seconds and part them anew, five on one side and four on the other. Who decides now?',
+      words:
+        'Go to 6.2 seconds and part them again, five on one side and four on the other. Who decides now?',
       atMs: 6200,
     },
     {

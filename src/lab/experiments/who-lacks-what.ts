@@ -27,7 +27,7 @@ export const whoLacksWhat: Tale = {
       words: 'Nothing. All numbers agree, so all pages do.',
       isRight: false,
       reply:
-        'The numbers agree. But Ana’s last change is a heron on two devices and an owl on the third. Somebody has to look more closely.',
+        'The numbers agree. But Ana’s last change is a heron on two devices and an owl on the third. The devices have to look more closely.',
     },
     {
       words: 'The seal and the heron are lost. Ana’s laptop is the one that knows.',

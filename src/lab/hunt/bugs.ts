@@ -50,19 +50,19 @@ export const bugs: readonly Bug[] = [
     name: 'copies-of-own-words-alone',
     title: 'A copy that is none',
     says: 'A device counts as a full copy when it has what was written *here*, whatever it lacks of others.',
-    hint: 'Cut one off, and let somebody else write.',
+    hint: 'Cut one off, and let another write.',
   },
   {
     name: 'gap-accepted',
     title: 'A page torn out',
     says: 'An edit is taken although the one before it, by the same writer, is missing.',
-    hint: 'Let somebody miss the first of two edits, and then hear the second.',
+    hint: 'Let one device miss the first of two edits, and then hear the second.',
   },
   {
     name: 'tombstone-collected-early',
     title: 'Forgotten too soon',
     says: 'Words that were deleted are forgotten at once, with the place where they stood.',
-    hint: 'What if somebody was just writing in the middle of them?',
+    hint: 'What if someone was just writing in the middle of them?',
   },
 ];
 

@@ -72,7 +72,7 @@ export async function start(
     const recording = await worlds.play(opened.experiment);
     if (opened.hash === notPlayed)
       page.notice =
-        'This is your space’s last minute, played anew: the same links at the same times, and other words. Whoever was not linked with you is linked with everybody here.';
+        'This is your space’s last minute, played again: the same links at the same times, and other words. Devices that weren’t linked with you are linked with everyone here.';
     else if (recording.hash !== opened.hash)
       page.notice = 'This version of the Lab plays the experiment otherwise than the one that made the link.';
     page.show(recording, opened.atMs);

@@ -61,7 +61,7 @@ export const clockMeanings = {
   Lamport:
     'A counter. Who has read a 4 writes a 5. So an answer comes after its question; but a smaller number need not be earlier.',
   hybrid:
-    'The wall clock, pushed on where somebody had read a later time. People can read it, and an answer comes after its question. The app stamps with it.',
+    'The wall clock, pushed on where a device had read a later time. People can read it, and an answer comes after its question. The app stamps with it.',
   vector:
     'A counter for each device. It tells who had read whom. Where neither had, it says so: nobody was first.',
 } as const satisfies Readonly<Record<string, Prose>>;

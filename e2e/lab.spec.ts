@@ -17,6 +17,9 @@ test.afterAll(async () => {
 const moment = (page: Page): Locator => page.locator('lab-loom').getByRole('slider');
 const onMap = (page: Page, name: string): Locator =>
   page.locator('lab-map').getByRole('button', { name: new RegExp(`^\\S+ ${name} |^${name} `) });
+/** Which device is opened is no part of a moment. */
+const mapOf = async (page: Page): Promise<string> =>
+  (await page.locator('lab-map').ariaSnapshot()).replace(' [pressed]', '');
 const nowOf = async (page: Page): Promise<number> => Number(await moment(page).getAttribute('aria-valuenow'));
 
 /** Draws from above to below, between those on the left and the others. */
@@ -103,13 +106,14 @@ test('one guesses, splits, books on both sides, goes back, on otherwise, and sen
   await expect(page.getByRole('img', { name: 'The link as a QR code' })).toBeVisible();
   const link = await page.evaluate(() => navigator.clipboard.readText());
   expect(link.length).toBeLessThan(2000);
-  const [map, at] = [await page.locator('lab-map').innerText(), await nowOf(page)];
+  const [map, at] = [await mapOf(page), await nowOf(page)];
 
   const other = await (await browser.newContext({ viewport: { width: 1440, height: 900 } })).newPage();
   other.on('pageerror', ({ message }) => errors.push(message));
   await other.goto(link);
   await expect.poll(() => nowOf(other)).toBeCloseTo(at, 2);
-  expect(await other.locator('lab-map').innerText()).toBe(map);
+  expect(map).toContain('Cleo');
+  await expect.poll(() => mapOf(other)).toBe(map);
   expect(errors).toEqual([]);
 });
 

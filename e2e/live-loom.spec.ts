@@ -66,5 +66,5 @@ test('the last minute is drawn as it was, opens in the Lab with other words, and
   await lab.locator('lab-loom').getByRole('slider').press('End');
   await lab.getByRole('region', { name: 'The Loom' }).getByRole('button', { name: 'As a table' }).click();
   await expect(lab.locator('lab-events')).toContainText('Ana → Bo is cut');
-  expect(await lab.locator('body').innerText()).not.toMatch(/Sesame|Alone/);
+  await expect(lab.locator('lab-page')).not.toContainText(/Sesame|Alone/);
 });

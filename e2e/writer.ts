@@ -70,8 +70,9 @@ export class Writer {
     return this.page.locator('ws-pill');
   }
 
+  /** A guest is led past an empty first page to what the space has. */
   async ready(): Promise<void> {
-    await this.editor.waitFor();
+    await this.editor.or(this.page.locator('ws-space .document')).first().waitFor();
   }
 
   /** Types where the caret is. */

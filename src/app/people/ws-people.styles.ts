@@ -194,6 +194,10 @@ export const styles = css`
       margin-block: -12px;
       font-size: 16px;
     }
+    /* Its border shows, and must not cross the line below. */
+    .unnamed input.name {
+      margin-block: 0;
+    }
     .person > p.name {
       font-size: 16px;
     }

@@ -96,10 +96,25 @@ export class GuestController {
     this.#waits = false;
     if (verification.type === 'looking') return;
     if (peers.some(({ state, ahead }) => state === 'connected' && ahead > 0)) return;
+    this.#passEmptyPage();
     this.#arrived = window.setTimeout(() => {
       this.#isGuest = false;
       this.#space.requestUpdate();
     }, guestMs);
+  }
+
+  /**
+   * A space that was begun for a board or a booking sheet has an empty first page. On a phone the
+   * list is out of sight, so a guest would take the whole space for empty.
+   */
+  #passEmptyPage(): void {
+    const { session } = this.#space;
+    if (session === undefined) return;
+    this.#documents.read();
+    const { page, view } = this.#documents;
+    const other = view?.documents.find(({ documentId }) => documentId !== page);
+    if (page === session.firstPage && other !== undefined && session.page.text() === '')
+      this.#documents.open(other.documentId);
   }
 
   /** The space they waited for has taken the place of the waiting screen. */

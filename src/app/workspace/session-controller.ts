@@ -92,7 +92,11 @@ export class SessionController {
     host.addEventListener('link-switched', ({ detail }) =>
       this.#session?.setLink(detail.replicaId, detail.on),
     );
-    host.addEventListener('profile-changed', ({ detail }) => this.#session?.setProfile(detail));
+    host.addEventListener('profile-changed', ({ detail }) => {
+      this.#session?.setProfile(detail);
+      // The click that ended the name's field may already need the name.
+      this.#read();
+    });
     host.addEventListener('arrears-dismissed', () => this.#session?.goOn());
     this.#following = new Following(host, session => {
       const unsubscribe = session.subscribe(() => this.#read());

@@ -14,6 +14,7 @@ import { bundled } from '../../ui/bundles.ts';
 import { keepFocus } from '../../ui/keep-focus.ts';
 import type { DocumentElement } from '../kind.ts';
 import { takesLists } from '../takes-lists.ts';
+import { titleField } from '../title-field.ts';
 import { ValuesController } from '../values-controller.ts';
 import { Carrying } from './carrying.ts';
 import { dropIndex } from './drop-index.ts';
@@ -35,7 +36,6 @@ import { icons } from '../../ui/all-icons.ts';
 import { CardMotion } from '../../ui/motion.ts';
 import type { Profile, SpaceSession, ValuesSession } from '../../space-session.ts';
 import { base, hues } from '../../ui/base.styles.ts';
-import { tell } from '../../ui/tell.ts';
 import { documentStyles } from '../../ui/document.styles.ts';
 import { nameOf } from '../../people/names.ts';
 import { words } from './words.ts';
@@ -347,17 +347,7 @@ export class WsBoard extends LitElement implements DocumentElement {
     const { values } = this;
     if (values === undefined) return nothing;
     const { columns } = this.#board;
-    return html`<div class="sheet">
-        <input
-          class="name"
-          aria-label=${words.boardName}
-          placeholder=${words.placeholder}
-          maxlength=${titleLengthMax}
-          .value=${this.name}
-          @change=${(event: Event) =>
-            tell(this, 'title-changed', (event.currentTarget as HTMLInputElement).value)}
-        />
-      </div>
+    return html`<div class="sheet">${titleField(this, words.boardName, words.placeholder)}</div>
       <div class="columns">
         ${repeat(
           columns,

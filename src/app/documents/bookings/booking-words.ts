@@ -147,7 +147,7 @@ export function decidingWords(
         ? {
             tone: 'calm',
             sentence: 'This device confirms bookings.',
-            detail: 'Invite two more people, and bookings work even when it’s off.',
+            detail: 'While it’s offline, other people’s bookings wait.',
           }
         : {
             tone: 'calm',

@@ -36,6 +36,7 @@ export const words = {
   yours: 'Yours',
   heldForYou: 'Held for you',
   holds: (who: string): string => `${who} holds it`,
+  bookAs: 'Book under the name',
   book: 'Book',
   bookOne: (title: string): string => `Book ${title}`,
 
@@ -69,6 +70,8 @@ export const words = {
     ', with the link from Share.',
   ],
   lost: 'Is a device lost?',
+  howToRelease:
+    'To free what it has booked, choose Release… beside the booking, on another device of the same person. If there is none, ask the person who started this space to do it.',
 
   deleting: {
     title: (title: string): string => `Delete ${title}?`,

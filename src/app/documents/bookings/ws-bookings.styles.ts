@@ -230,6 +230,25 @@ export const styles = css`
     flex: 1 1 200px;
     overflow-wrap: anywhere;
   }
+  .own-name {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: 4px 12px;
+    margin-bottom: 16px;
+    color: var(--ink-2);
+  }
+  .own-name input {
+    flex: 1 1 8em;
+    min-width: 0;
+    min-height: 44px;
+    padding: 0 10px;
+    border: 1px solid var(--line-control);
+    border-radius: var(--radius);
+    background: var(--sheet);
+    color: var(--ink);
+    font-size: 16px;
+  }
   .foot {
     display: flex;
     flex-direction: column;

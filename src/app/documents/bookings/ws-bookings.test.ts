@@ -231,6 +231,26 @@ const metBefore = (days: number): void => {
   for (const n of [1, 2]) session.metBefore.set(device(n), { profile: { name: 'Ana', colour: 1 }, metMs });
 };
 
+test('Enter in the title goes on to what can be booked', async () => {
+  open();
+  await page.getByRole('textbox', { name: 'Name of the booking sheet' }).fill('Court');
+  await userEvent.keyboard('{Enter}');
+  const next = page.getByRole('textbox', { name: 'Add what can be booked' });
+  expect(next.element().matches(':focus')).toBe(true);
+  await expect.element(page.getByRole('link', { name: 'Court' })).toBeVisible();
+});
+
+test('beside another’s booking it says how that is freed, and offers no hold', async () => {
+  const hers = wishOf(device(1), 'Ana', 2, 0, 1);
+  session.group.wishes.set(hers, { type: 'confirmed', place: 1 });
+  owns(0, 1, hers);
+  open();
+  await page.getByText('Is a device lost?').click();
+  await expect.element(page.getByText(/ask the person who started this space/)).toBeVisible();
+  await page.getByRole('button', { name: 'Saturday 10:00: more' }).click();
+  await expect.element(page.getByRole('menuitem', { name: 'Hold it for now' })).toBeDisabled();
+});
+
 test('who was here last week is not given up: it says from when on one may', async () => {
   metBefore(7);
   session.group.refusal = undefined;

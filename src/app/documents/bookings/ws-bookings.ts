@@ -16,6 +16,7 @@ import { bundled } from '../../ui/bundles.ts';
 import { GroupController } from './group-controller.ts';
 import { keepFocus } from '../../ui/keep-focus.ts';
 import type { DocumentElement } from '../kind.ts';
+import { titleField } from '../title-field.ts';
 import { ValuesController } from '../values-controller.ts';
 import {
   addBookable,
@@ -34,6 +35,8 @@ import {
 } from './booking-sheet.ts';
 import { deletedOf, deletingDialog, questionOf } from './deleting.ts';
 import { Wishes, type Line, type OwnWish } from './line.ts';
+import { isDrawnName } from '../../people/first-profile.ts';
+import { nameField } from '../../people/name-field.ts';
 import type { Releasable } from '../../people/person-questions.ts';
 import type { Voter } from '../poll/poll.ts';
 import { titleLengthMax } from '../values.ts';
@@ -77,6 +80,7 @@ export class WsBookings extends LitElement implements DocumentElement {
   #sheet: BookingSheet = { bookables: [], deleted: [], wishes: [] };
   /** The document says something else than `#sheet`. */
   #stale = true;
+  #asksName = false;
   /** Whose wishes are ours in `#wishes`. */
   #ours: readonly DeviceId[] | undefined;
   #wishes = new Wishes(this.#sheet);
@@ -163,7 +167,7 @@ export class WsBookings extends LitElement implements DocumentElement {
       // Of numbered places any that is free; which, is said when it is held.
       {
         label: kind === 'slot' ? words.hold : words.holdOne,
-        disabled: !hasRoom,
+        disabled: !hasRoom || owners.length >= places,
         run: () => this.#wish(bookable, kind === 'slot' ? 1 : 0, true),
       },
       { label: words.rename, run: () => void this.#rename(bookable.key) },
@@ -319,16 +323,9 @@ export class WsBookings extends LitElement implements DocumentElement {
     const { tone, sentence, detail } = decidingWords(view, this.nameOfDevice);
     const next = nextWords(view, this.nameOfDevice);
     return html`<div class="sheet">
-      <input
-        class="name"
-        aria-label=${words.sheetName}
-        placeholder=${words.placeholder}
-        maxlength=${titleLengthMax}
-        .value=${this.name}
-        @change=${(event: Event) =>
-          tell(this, 'title-changed', (event.currentTarget as HTMLInputElement).value)}
-      />
+      ${titleField(this, words.sheetName, words.placeholder)}
       <p class="promise deciding ${tone}" role="status"><strong>${sentence}</strong> ${detail}</p>
+      ${this.#ownName()}
       ${this.group?.hasRoom('') === false ? html`<p class="full">${noRoomWords}</p>` : nothing}
       <div class="bookables">
         ${bundled(this.#sheet.bookables, 58, bookable => {
@@ -348,6 +345,17 @@ export class WsBookings extends LitElement implements DocumentElement {
       ${conflictsOf(view?.conflicts ?? [], this.#sheet.bookables, name => this.#wishes.whoOf(name))}
       ${this.#foot(view)}
     </div>`;
+  }
+
+  /** A booking keeps the name under which it was made. On a phone nothing else asks for one. */
+  #ownName(): TemplateResult | typeof nothing {
+    const { me } = this;
+    if (me === undefined || this.#sheet.bookables.length === 0) return nothing;
+    // It stays once it is filled in: the lines would move under the finger that presses Book.
+    this.#asksName ||= isDrawnName(me.name);
+    if (!this.#asksName) return nothing;
+    const field = nameField({ name: me.name, colour: me.colour }, 'text');
+    return html`<label class="own-name">${words.bookAs}${field}</label>`;
   }
 
   #foot(view: GroupView | undefined): TemplateResult {
@@ -370,11 +378,11 @@ export class WsBookings extends LitElement implements DocumentElement {
       <span>${words.booked(booked)}</span>
       ${wouldCopyHelp(view) ? html`<p>${before}<code>peerloom --keep LINK</code>${after}</p>` : nothing}
       ${
-        takeOver === nothing
+        takeOver === nothing && booked === 0
           ? nothing
           : html`<details>
               <summary>${words.lost}</summary>
-              ${takeOver}
+              ${booked === 0 ? nothing : html`<p>${words.howToRelease}</p>`} ${takeOver}
             </details>`
       }
     </div>`;

@@ -10,6 +10,7 @@ import { bundled } from '../../ui/bundles.ts';
 import { keepFocus } from '../../ui/keep-focus.ts';
 import type { DocumentElement } from '../kind.ts';
 import { takesLists } from '../takes-lists.ts';
+import { titleField } from '../title-field.ts';
 import { ValuesController } from '../values-controller.ts';
 import {
   addAnswer,
@@ -28,7 +29,6 @@ import { titleLengthMax } from '../values.ts';
 import { icons } from '../../ui/all-icons.ts';
 import type { ValuesSession } from '../../space-session.ts';
 import { base, hues } from '../../ui/base.styles.ts';
-import { tell } from '../../ui/tell.ts';
 import { documentStyles } from '../../ui/document.styles.ts';
 import { words } from './words.ts';
 import { styles } from './ws-poll.styles.ts';
@@ -195,15 +195,7 @@ export class WsPoll extends LitElement implements DocumentElement {
     if (values === undefined) return nothing;
     const poll = readPoll(values.document);
     return html`<div class="sheet">
-      <input
-        class="name"
-        aria-label=${words.pollName}
-        placeholder=${words.placeholder}
-        maxlength=${titleLengthMax}
-        .value=${this.name}
-        @change=${(event: Event) =>
-          tell(this, 'title-changed', (event.currentTarget as HTMLInputElement).value)}
-      />
+      ${titleField(this, words.pollName, words.placeholder)}
       <p class="promise">
         ${poll.by === 'tally' ? words.byTally : poll.several ? words.byVotesSeveral : words.byVotes}
       </p>

@@ -235,7 +235,7 @@ export const styles = css`
     flex-wrap: wrap;
     align-items: center;
     gap: 4px 12px;
-    margin-bottom: 16px;
+    margin-top: 16px;
     color: var(--ink-2);
   }
   .own-name input {

@@ -49,13 +49,13 @@ const earlyMax = 16;
 /**
  * As parts of an election timeout: a round's first stage, and how long a wish for members holds.
  */
-const waitShare = 3;
+export const waitShare = 3;
 const wishTimeouts = 4;
 /**
  * On a slow network the first rounds of every height would come to nothing. More than this, and
  * whoever is away holds everybody up.
  */
-const patienceMax = 3;
+export const patienceMax = 3;
 
 export class TendermintEngine implements Engine<ChainChange>, Progress, Agenda {
   /** Whoever has a snapshot sends it. */

@@ -61,13 +61,15 @@ function live(world: GroupWorld): void {
   }
   const timeoutMs = 2 * world.electionMs;
   const healedMs = world.nowMs;
+  const graceMs = world.graceMs();
+  const allowedMs = (timeouts: number): number => graceMs + world.slowness * timeouts * timeoutMs;
   const members = (): GroupWorld['devices'] => world.devices.filter(device => world.isMember(device));
   // A client that was asking when it healed may have to give up first; so a request of its own
   // tells.
   const answered = new Set<number>();
   for (const device of world.devices)
     world.request(device, { type: 'nothing' }, () => answered.add(device.index));
-  waitFor(world, world.slowness * progressTimeouts * timeoutMs, 'progress after healing', () => {
+  waitFor(world, allowedMs(progressTimeouts), 'progress after healing', () => {
     const all = members();
     return all.length > 0 && all.every(({ index }) => answered.has(index));
   });
@@ -76,7 +78,7 @@ function live(world: GroupWorld): void {
     const all = members();
     return all.length > 0 && all.every(device => world.oracle.compare(device));
   };
-  const agreedByMs = healedMs + world.slowness * agreeTimeouts * timeoutMs;
+  const agreedByMs = healedMs + allowedMs(agreeTimeouts);
   waitFor(world, agreedByMs - world.nowMs, 'all come to the same', isSame);
 }
 

@@ -7,6 +7,7 @@ import { SeededRandom } from '../../base/random.ts';
 import type { MemberId } from '../../consensus/member.ts';
 import type { ChainChange, MemoryChain } from '../../consensus/tendermint/chain.ts';
 import { tendermint, type TendermintDriver } from '../../consensus/tendermint/driver.ts';
+import { patienceMax, waitShare } from '../../consensus/tendermint/engine.ts';
 import type { Signing } from '../../consensus/tendermint/outside.ts';
 import { toldBy } from '../../consensus/tendermint/time.ts';
 import { must } from '../checker.ts';
@@ -94,6 +95,21 @@ export class TendermintWorld extends GroupWorld<
       },
     );
     this.begin();
+  }
+
+  /**
+   * If only some are locked, a decision may have to wait until one of those proposes (Buchman, Kwon
+   * and Milosevic 2018, lemma 7): a round for each voter at most, each longer than the last.
+   */
+  override graceMs(): number {
+    const members = this.devices.filter(device => this.isMember(device));
+    const height = Math.max(...members.map(({ driver }) => driver?.height ?? 0));
+    const locks = members.map(({ disk: { said } }) => (said?.height === height ? said.locked : undefined));
+    if (new Set(locks.map(lock => lock?.round)).size < 2) return 0;
+    const round = Math.max(...members.map(({ driver }) => (driver?.height === height ? driver.round : 0)));
+    const { voters } = this.logs;
+    // A round waits for its proposal, and half as long for each kind of votes.
+    return voters.length * 2 * (this.electionMs / waitShare) * (patienceMax + round + voters.length);
   }
 
   #checkTime(toldMs: number): void {

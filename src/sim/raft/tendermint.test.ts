@@ -27,8 +27,9 @@ test('groups agree though one member lies, and the same seed plays the same worl
 /**
  * Reads that were asked again and again filled every height of a slow network (500551, 500553), whose
  * first rounds came to nothing (500406, 500738). A liar told true time in two parts (500410).
+ * Two of six were locked, and their turn to propose came five rounds later (500182).
  */
-test.each(drawn(['500551', '500553', '500406', '500738', '500410'], 1))(
+test.each(drawn(['500551', '500553', '500406', '500738', '500410', '500182'], 1))(
   'seed %s goes on after healing',
   seed => {
     expect(playGroup(drawGroup(seed, 10), undefined, tendermint).violation?.message).toBeUndefined();

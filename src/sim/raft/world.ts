@@ -160,6 +160,10 @@ export abstract class GroupWorld<
   get changes(): Oracle['changes'] {
     return this.oracle.changes;
   }
+  /** How long the engine's own rules may keep it from deciding, as things stand. */
+  graceMs(): number {
+    return 0;
+  }
   get electionMs(): number {
     return this.plan.tickMs * this.plan.electionTicks;
   }

@@ -6,7 +6,7 @@ import type { ServerLimits } from './limits.mjs';
 import { TokenBuckets } from './token-buckets.ts';
 
 /** How many of a kind there are, in all and per address. */
-class Tally {
+export class Tally {
   readonly #max: number;
   readonly #perAddressMax: number;
   readonly #perAddress = new Map<string, number>();
@@ -91,6 +91,20 @@ export class Admission {
     nowMs: number,
   ): Refusal | undefined {
     if (!this.#isWelcome(headers.origin, headers.host)) return { status: '403 Forbidden', reason: 'origin' };
+    return this.#roomFor(address, nowMs);
+  }
+
+  /**
+   * For y-webrtc's protocol. Its apps are hosted elsewhere, so pages of every origin are welcome
+   * unless the operator has named some. They reach only each other.
+   */
+  upgradeForTopics(address: string, origin: string | undefined, nowMs: number): Refusal | undefined {
+    if (this.#origins.length > 0 && origin !== undefined && !this.#origins.includes(origin))
+      return { status: '403 Forbidden', reason: 'origin' };
+    return this.#roomFor(address, nowMs);
+  }
+
+  #roomFor(address: string, nowMs: number): Refusal | undefined {
     if (this.#upgrades.take(address, 1, nowMs) > 0)
       return { status: '429 Too Many Requests', reason: 'too fast' };
     const full = this.sockets.refusal(address);

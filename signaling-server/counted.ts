@@ -9,6 +9,7 @@ const families = {
   joined: { help: 'Sockets that joined a room.' },
   relayed: { help: 'Signals handed from one peer to another.' },
   nobodyThere: { help: 'Signals to a peer that was not in the room.' },
+  published: { help: 'Messages that y-webrtc clients published.' },
   refused: { help: 'Refusals told to a socket.', by: 'reason' },
   malformed: { help: 'Messages that were not of the protocol.', by: 'reason' },
   tooFast: { help: 'Messages that a token bucket refused.', by: 'bucket' },

@@ -8,6 +8,8 @@ import { metric, type Counted } from './counted.ts';
 
 export interface Vitals {
   readonly rooms: number;
+  /** y-webrtc's. */
+  readonly topics: number;
   readonly sockets: number;
   /** Connections that are not WebSockets. */
   readonly connections: number;
@@ -19,8 +21,8 @@ export interface Vitals {
 export function answerVitals(path: string | undefined, response: ServerResponse, vitals: Vitals): boolean {
   switch (path) {
     case '/healthz': {
-      const { rooms, sockets, connections, draining, counted } = vitals;
-      const body = { ok: true, rooms, sockets, connections, draining, counters: counted };
+      const { rooms, topics, sockets, connections, draining, counted } = vitals;
+      const body = { ok: true, rooms, topics, sockets, connections, draining, counters: counted };
       send(response, 200, 'application/json', `${JSON.stringify(body)}\n`);
       return true;
     }
@@ -40,12 +42,13 @@ export function answerVitals(path: string | undefined, response: ServerResponse,
   }
 }
 
-function metricsOf({ rooms, sockets, connections, draining, counted }: Vitals): string {
+function metricsOf({ rooms, topics, sockets, connections, draining, counted }: Vitals): string {
   const gauge = (name: string, help: string, value: number): Iterable<string> =>
     metric(name, 'gauge', help, [['', value]]);
   const lines = [
     ...gauge('sockets', 'WebSockets that are open.', sockets),
     ...gauge('rooms', 'Rooms with somebody in them.', rooms),
+    ...gauge('topics', 'Topics that y-webrtc clients have subscribed to.', topics),
     ...gauge('connections', 'Connections that are no WebSocket.', connections),
     ...gauge('draining', '1 while the server lets its peers go.', draining ? 1 : 0),
     ...gauge('resident_memory_bytes', 'Memory of the process.', process.memoryUsage.rss()),

@@ -2,6 +2,8 @@ export interface ServerLimits {
   readonly sockets: number;
   readonly socketsPerAddress: number;
   readonly rooms: number;
+  readonly subscribersPerTopic: number;
+  readonly subscriptionsPerAddress: number;
   readonly httpConnections: number;
   readonly httpConnectionsPerAddress: number;
   readonly upgradesBurst: number;

@@ -14,9 +14,13 @@ export const defaultLimits = Object.freeze({
   socketsPerAddress: 256,
   /**
    * Rooms at the same time. Each holds at least one socket, so this matters only to operators who
-   * raise `sockets`.
+   * raise `sockets`. y-webrtc's topics have the same bound, and are counted separately.
    */
   rooms: 4096,
+  /** Sockets in one of y-webrtc's topics: as many as in a room. Each gets all that is published. */
+  subscribersPerTopic: 64,
+  /** A socket may subscribe to many topics, but one address must not take them all. */
+  subscriptionsPerAddress: 1024,
   /**
    * Connections at the same time that are not WebSockets, or not yet: browsers that load the app,
    * and half-open ones.

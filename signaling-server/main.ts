@@ -50,6 +50,7 @@ async function main(): Promise<void> {
       origins,
       trustedHops,
       withoutStun,
+      withoutYWebrtc: read.value.withoutYWebrtc === true,
       ice: { stun, turn },
       also,
       limits,

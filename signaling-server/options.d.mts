@@ -8,6 +8,7 @@ export interface ServerOptions {
   readonly origins: readonly string[];
   readonly trustedHops: number;
   readonly withoutStun: boolean;
+  readonly withoutYWebrtc?: true;
   readonly stun: readonly string[];
   /** With secrets, read from the files that were named. */
   readonly turn: readonly { readonly url: string; readonly secret: string }[];

@@ -35,6 +35,7 @@ Serves the Peerloom app, and helps browsers find each other.
                           secret that both servers share; repeat it for more
   --also ADDRESS          tell browsers about another Peerloom server, such as wss://loom.example.net. They use
                           all of them at once. Start that one with --origin for this one; up to three
+  --no-y-webrtc           don't serve as a signaling server for y-webrtc apps
   --limit NAME=NUMBER     change a limit, such as sockets=10000; repeat it for more
   --version               print the version
 
@@ -51,6 +52,7 @@ const inEnvironment = {
   data: 'value',
   'trusted-hops': 'value',
   'no-stun': 'flag',
+  'no-y-webrtc': 'flag',
   tls: 2,
   turn: 2,
   keep: 1,
@@ -77,7 +79,7 @@ const TURN = /^turns?:(?:[a-z0-9.-]+|\[[0-9a-f:.]+\])(?::[0-9]{1,5})?(?:\?transp
 /** Turns the environment into arguments, as if they came from the command line. */
 function argsOf(env) {
   return Object.entries(inEnvironment).flatMap(([name, form]) => {
-    const text = (env[`PEERLOOM_${name.toUpperCase().replace('-', '_')}`] ?? '').trim();
+    const text = (env[`PEERLOOM_${name.toUpperCase().replaceAll('-', '_')}`] ?? '').trim();
     if (text === '') return [];
     if (form === 'value') return [`--${name}`, text];
     if (form === 'flag') return text === '0' ? [] : [`--${name}`];
@@ -157,6 +159,8 @@ export function readOptions(args, env) {
       value.trustedHops = Number(hops);
     } else if (flag === '--no-stun') {
       value.withoutStun = true;
+    } else if (flag === '--no-y-webrtc') {
+      value.withoutYWebrtc = true;
     } else if (flag === '--stun') {
       const url = left.shift() ?? '';
       if (!STUN.test(url)) return refuse('--stun needs stun:HOST:PORT.');

@@ -20,6 +20,9 @@ import { iceRenewMs, type IceServers } from './ice-servers.ts';
 import type { ServerLimits } from './limits.mjs';
 import type { Member, Rooms, Seat } from './rooms.ts';
 import { TokenBucket } from './token-buckets.ts';
+import { obeyTopicMessage } from './y-webrtc/client.ts';
+import { decodeTopicMessage } from './y-webrtc/messages.ts';
+import type { Topics } from './y-webrtc/topics.ts';
 
 /**
  * A socket is dropped after this many messages that are malformed, misplaced or too fast: a bug
@@ -38,6 +41,8 @@ const closePolicy = 1008;
 /** What all sockets share. */
 export interface RelaySettings {
   readonly rooms: Rooms;
+  /** Undefined if y-webrtc's protocol is switched off. */
+  readonly topics: Topics | undefined;
   readonly counted: Counted;
   readonly limits: ServerLimits;
   readonly admission: Admission;
@@ -53,6 +58,8 @@ export interface Caller {
   /** The key for limits per address. */
   readonly address: string;
   readonly host: string | undefined;
+  /** It came by a path where only y-webrtc's protocol is spoken. */
+  readonly topicsOnly: boolean;
 }
 
 export class RelaySocket implements Member {
@@ -63,6 +70,7 @@ export class RelaySocket implements Member {
   #joinTimer: NodeJS.Timeout | undefined;
   #iceRenewAtMs = Infinity;
   #seat: Seat | undefined;
+  #usesTopics: boolean;
   #faults = 0;
   #missedPings = 0;
 
@@ -70,6 +78,7 @@ export class RelaySocket implements Member {
     this.#socket = socket;
     this.#caller = caller;
     this.#settings = settings;
+    this.#usesTopics = caller.topicsOnly;
     this.#joinTimer = setTimeout(() => {
       this.refuse('join-timeout');
     }, settings.limits.joinMs);
@@ -87,7 +96,15 @@ export class RelaySocket implements Member {
     });
   }
 
+  get address(): string {
+    return this.#caller.address;
+  }
+
   send(message: ServerMessage): void {
+    this.sendText(encodeServerMessage(message));
+  }
+
+  sendText(text: string): void {
     if (this.#socket.readyState !== this.#socket.OPEN) return;
     const { counted, limits } = this.#settings;
     if (this.#socket.bufferedAmount > limits.bufferedBytes) {
@@ -95,7 +112,7 @@ export class RelaySocket implements Member {
       this.terminate();
       return;
     }
-    this.#socket.send(encodeServerMessage(message), error => {
+    this.#socket.send(text, error => {
       if (error) counted.add('sendsFailed');
     });
   }
@@ -140,6 +157,7 @@ export class RelaySocket implements Member {
       this.#fault('too-fast', waitMs);
       return;
     }
+    if (this.#seat === undefined && this.#receivedForTopics(bytes)) return;
     const decoded = isBinary
       ? { ok: false as const, reason: 'binary' }
       : decodeClientMessage(bytes.toString('utf8'));
@@ -149,6 +167,24 @@ export class RelaySocket implements Member {
     }
     this.#settings.counted.add('malformed', decoded.reason);
     this.#fault('malformed');
+  }
+
+  /** False if the socket speaks Peerloom's protocol, or may yet: its first `subscribe` decides. */
+  #receivedForTopics(bytes: Buffer): boolean {
+    const { topics, counted } = this.#settings;
+    if (topics === undefined) return false;
+    const decoded = decodeTopicMessage(bytes.toString('utf8'));
+    if (decoded.ok && decoded.value.type === 'subscribe') {
+      this.#usesTopics = true;
+      clearTimeout(this.#joinTimer);
+    }
+    if (!this.#usesTopics) return false;
+    if (decoded.ok) obeyTopicMessage(decoded.value, this, topics, counted);
+    else {
+      counted.add('malformed', decoded.reason);
+      this.#fault('malformed');
+    }
+    return true;
   }
 
   /** 0, or how long to wait until the buckets hold enough again. */
@@ -213,6 +249,7 @@ export class RelaySocket implements Member {
 
   #left(): void {
     clearTimeout(this.#joinTimer);
+    this.#settings.topics?.leave(this);
     const seat = this.#seat;
     this.#seat = undefined;
     if (seat !== undefined) this.#settings.rooms.leave(seat);

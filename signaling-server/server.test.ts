@@ -201,7 +201,8 @@ describe('relay', () => {
     ).toBe(101);
     for (const origin of ['https://evil.example', 'http://127.0.0.1:1', 'null', '//', 'file://'])
       expect(await statusOf(url, { origin })).toBe(403);
-    expect(await statusOf(`ws://127.0.0.1:${String(server.port)}/other`, {})).toBe(404);
+    const { port } = await started({ withoutYWebrtc: true });
+    expect(await statusOf(`ws://127.0.0.1:${String(port)}/other`, {})).toBe(404);
   });
 
   test('closing says goodbye and frees the port', async () => {
@@ -228,6 +229,7 @@ describe('relay', () => {
     expect(JSON.parse(text)).toEqual({
       ok: true,
       rooms: 1,
+      topics: 0,
       sockets: 1,
       connections: 1,
       draining: false,

@@ -5,6 +5,7 @@
  *
  *     GET /healthz, /readyz, /metrics     how it is doing (endpoints.ts)
  *     GET /signal                         WebSocket upgrade: the relay (relay.ts, rooms.ts)
+ *     GET any other path, as WebSocket    y-webrtc's protocol (y-webrtc/)
  *     GET anything                        the app (static.ts)
  *     UDP, the same port                  STUN (stun.ts)
  *
@@ -33,6 +34,7 @@ import { Relays } from './relays.ts';
 import { Rooms } from './rooms.ts';
 import { answer, StaticFiles } from './static.ts';
 import { startStun } from './stun.ts';
+import { Topics } from './y-webrtc/topics.ts';
 
 export interface SignalingServerOptions {
   /** The built app. It may be missing: the relay works without it. */
@@ -52,6 +54,8 @@ export interface SignalingServerOptions {
   readonly trustedHops?: number;
   /** True: no STUN of our own. */
   readonly withoutStun?: boolean;
+  /** True: y-webrtc's protocol is not spoken. */
+  readonly withoutYWebrtc?: boolean;
   /** Other people's STUN and TURN servers that peers are told of. */
   readonly ice?: Pick<IceOptions, 'stun' | 'turn'>;
   /** Other signaling servers, which pages use beside this one: `wss://HOST[:PORT]` each. */
@@ -86,6 +90,7 @@ export async function createSignalingServer(options: SignalingServerOptions): Pr
   const limits: ServerLimits = { ...defaultLimits, ...options.limits };
   const counted = new Counted();
   const rooms = new Rooms(limits.rooms);
+  const topics = options.withoutYWebrtc === true ? undefined : new Topics(limits);
   const trustedHops = options.trustedHops ?? 0;
   const admission = new Admission({ limits, origins: options.origins ?? [], trustedHops });
   const tls = options.tls !== undefined;
@@ -94,8 +99,15 @@ export async function createSignalingServer(options: SignalingServerOptions): Pr
   let draining = false;
 
   const onRequest = (request: IncomingMessage, response: ServerResponse): void => {
-    const vitals = { rooms: rooms.roomCount, sockets: admission.sockets.all, draining, counted };
-    if (answerVitals(request.url, response, { ...vitals, connections: admission.connections.all })) return;
+    const vitals = {
+      rooms: rooms.roomCount,
+      topics: topics?.topicCount ?? 0,
+      sockets: admission.sockets.all,
+      connections: admission.connections.all,
+      draining,
+      counted,
+    };
+    if (answerVitals(request.url, response, vitals)) return;
     const refusal = draining ? leaving : admission.request(callerOf(request, trustedHops), nowMs());
     const headers = securityHeaders(request.headers.host, tls);
     if (refusal !== undefined) {
@@ -165,12 +177,22 @@ export async function createSignalingServer(options: SignalingServerOptions): Pr
 
   const { stun: otherStun = [], turn = [] } = options.ice ?? {};
   const ice = new IceServers({ stunPort: stun && at.port, stun: otherStun, turn });
-  const settings: RelaySettings = { rooms, counted, limits, admission, ice, nowMs, wallMs: () => Date.now() };
+  const settings: RelaySettings = {
+    rooms,
+    topics,
+    counted,
+    limits,
+    admission,
+    ice,
+    nowMs,
+    wallMs: () => Date.now(),
+  };
   const relays = new Relays(settings, { below: randomInt });
   const onUpgrade = (request: IncomingMessage, socket: Duplex, head: Buffer): void => {
     socket.on('error', upgradeFailed);
     const address = callerOf(request, trustedHops);
-    const refusal = upgradeRefusal(request, address);
+    const topicsOnly = request.url?.split('?', 1)[0] !== signalingPath;
+    const refusal = topicsOnly ? topicsRefusal(request, address) : upgradeRefusal(request, address);
     if (refusal !== undefined) {
       counted.add('upgradesRefused', refusal.reason);
       endWith(socket, refusal.status);
@@ -178,7 +200,7 @@ export async function createSignalingServer(options: SignalingServerOptions): Pr
     }
     webSockets.handleUpgrade(request, socket, head, webSocket => {
       plain.upgraded(request.socket);
-      relays.add(webSocket, { address, host: request.headers.host });
+      relays.add(webSocket, { address, host: request.headers.host, topicsOnly });
     });
   };
   http.on('upgrade', onUpgrade);
@@ -188,9 +210,11 @@ export async function createSignalingServer(options: SignalingServerOptions): Pr
     counted.add('socketErrors', 'upgrade');
   };
   const upgradeRefusal = (request: IncomingMessage, address: string): Refusal | undefined => {
-    const [path] = (request.url ?? '').split('?', 1);
-    if (path !== signalingPath) return notHere;
     return draining ? leaving : admission.upgrade(address, request.headers, nowMs());
+  };
+  const topicsRefusal = (request: IncomingMessage, address: string): Refusal | undefined => {
+    if (topics === undefined) return notHere;
+    return draining ? leaving : admission.upgradeForTopics(address, request.headers.origin, nowMs());
   };
   const pinging = setInterval(
     () => {

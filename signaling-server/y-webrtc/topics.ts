@@ -1,0 +1,69 @@
+/**
+ * Which socket has subscribed to which of y-webrtc's topics. Topics and Peerloom's rooms are
+ * separate and are counted separately: neither kind of client can reach the other, or use up its
+ * rooms. It has no sockets, so that tests can use it as it is.
+ */
+import { Tally } from '../admission.ts';
+import type { ServerLimits } from '../limits.mjs';
+import { encodePublication, type Publication } from './messages.ts';
+
+/** One socket as the topics see it. */
+export interface Subscriber {
+  /** The key for limits per address. */
+  readonly address: string;
+  /** Must not throw. */
+  sendText(text: string): void;
+}
+
+type TopicLimits = Pick<ServerLimits, 'rooms' | 'subscribersPerTopic' | 'subscriptionsPerAddress'>;
+
+export class Topics {
+  readonly #limits: TopicLimits;
+  readonly #subscribers = new Map<string, Set<Subscriber>>();
+  readonly #topicsOf = new Map<Subscriber, Set<string>>();
+  readonly #subscriptions: Tally;
+
+  constructor(limits: TopicLimits) {
+    this.#limits = limits;
+    this.#subscriptions = new Tally(Infinity, limits.subscriptionsPerAddress);
+  }
+
+  get topicCount(): number {
+    return this.#subscribers.size;
+  }
+
+  /** Returns why not, or undefined. To subscribe again changes nothing; clients do so often. */
+  subscribe(subscriber: Subscriber, topic: string): 'room-full' | 'server-full' | undefined {
+    const subscribers = this.#subscribers.get(topic) ?? new Set();
+    if (subscribers.has(subscriber)) return undefined;
+    if (subscribers.size >= this.#limits.subscribersPerTopic) return 'room-full';
+    if (subscribers.size === 0 && this.topicCount >= this.#limits.rooms) return 'server-full';
+    if (this.#subscriptions.refusal(subscriber.address) !== undefined) return 'server-full';
+    this.#subscriptions.add(subscriber.address);
+    this.#subscribers.set(topic, subscribers.add(subscriber));
+    this.#topicsOf.set(subscriber, (this.#topicsOf.get(subscriber) ?? new Set<string>()).add(topic));
+    return undefined;
+  }
+
+  unsubscribe(subscriber: Subscriber, topic: string): void {
+    const subscribers = this.#subscribers.get(topic);
+    if (subscribers?.delete(subscriber) !== true) return;
+    this.#subscriptions.delete(subscriber.address);
+    if (subscribers.size === 0) this.#subscribers.delete(topic);
+    this.#topicsOf.get(subscriber)?.delete(topic);
+  }
+
+  /** Ends all its subscriptions, and forgets it. */
+  leave(subscriber: Subscriber): void {
+    for (const topic of this.#topicsOf.get(subscriber) ?? []) this.unsubscribe(subscriber, topic);
+    this.#topicsOf.delete(subscriber);
+  }
+
+  /** To every subscriber, the publisher included if it is one. */
+  publish(publication: Publication): void {
+    const subscribers = this.#subscribers.get(publication.topic);
+    if (subscribers === undefined) return;
+    const text = encodePublication(publication, subscribers.size);
+    for (const subscriber of subscribers) subscriber.sendText(text);
+  }
+}

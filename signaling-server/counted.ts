@@ -8,6 +8,10 @@
 const families = {
   joined: { help: 'Sockets that joined a room.' },
   relayed: { help: 'Signals handed from one peer to another.' },
+  frames: { help: 'Frames of relayed links handed from one peer to another.' },
+  frameBytes: { help: 'Bytes of these frames.' },
+  framesPaused: { help: 'Frames whose sender was asked to pause.', by: 'bucket' },
+  framesDropped: { help: 'Frames that were not handed on.', by: 'reason' },
   nobodyThere: { help: 'Signals to a peer that was not in the room.' },
   published: { help: 'Messages that y-webrtc clients published.' },
   refused: { help: 'Refusals told to a socket.', by: 'reason' },
@@ -33,11 +37,11 @@ const detailsMax = 32;
 export class Counted {
   readonly #families = new Map<Family, Map<string, number>>();
 
-  add(family: Family, detail = ''): void {
+  add(family: Family, detail = '', amount = 1): void {
     const counts = this.#families.get(family) ?? new Map<string, number>();
     this.#families.set(family, counts);
     const kept = counts.has(detail) || counts.size < detailsMax ? detail : 'other';
-    counts.set(kept, (counts.get(kept) ?? 0) + 1);
+    counts.set(kept, (counts.get(kept) ?? 0) + amount);
   }
 
   get(family: Family, detail = ''): number {

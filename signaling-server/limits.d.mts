@@ -14,6 +14,14 @@ export interface ServerLimits {
   readonly messageBytesPerSecond: number;
   readonly messageBytesPerAddressBurst: number;
   readonly messageBytesPerAddressPerSecond: number;
+  readonly frameBytesBurst: number;
+  readonly frameBytesPerSecond: number;
+  readonly frameBytesPerRoomBurst: number;
+  readonly frameBytesPerRoomPerSecond: number;
+  readonly frameBytesPerAddressBurst: number;
+  readonly frameBytesPerAddressPerSecond: number;
+  readonly frameBytesInAllBurst: number;
+  readonly frameBytesInAllPerSecond: number;
   readonly stunBurst: number;
   readonly stunPerSecond: number;
   readonly addresses: number;

@@ -51,6 +51,21 @@ export const defaultLimits = Object.freeze({
   messageBytesPerAddressBurst: 32 * 1024 * 1024,
   messageBytesPerAddressPerSecond: 2 * 1024 * 1024,
   /**
+   * Bytes of relayed frames per socket, where each frame counts as 256 bytes at least. A guest gets
+   * a space with some dozen pictures at once, and a larger one at the speed of a poor line.
+   */
+  frameBytesBurst: 16 * 1024 * 1024,
+  frameBytesPerSecond: 256 * 1024,
+  /** The ceiling of a room: a class comes in at once, and then types and sends heartbeats. */
+  frameBytesPerRoomBurst: 64 * 1024 * 1024,
+  frameBytesPerRoomPerSecond: 512 * 1024,
+  /** Rooms cost nothing, so an address has a bound too: a school with four such classes. */
+  frameBytesPerAddressBurst: 128 * 1024 * 1024,
+  frameBytesPerAddressPerSecond: 2 * 1024 * 1024,
+  /** What the operator pays for at most: a third of a line of 100 Mbit/s. */
+  frameBytesInAllBurst: 512 * 1024 * 1024,
+  frameBytesInAllPerSecond: 4 * 1024 * 1024,
+  /**
    * STUN requests per address: each link gathers from some interfaces, and asks again every ten
    * seconds.
    */

@@ -51,6 +51,7 @@ async function main(): Promise<void> {
       trustedHops,
       withoutStun,
       withoutYWebrtc: read.value.withoutYWebrtc === true,
+      withoutRelay: read.value.withoutRelay,
       ice: { stun, turn },
       also,
       limits,

@@ -9,6 +9,7 @@ export interface ServerOptions {
   readonly trustedHops: number;
   readonly withoutStun: boolean;
   readonly withoutYWebrtc?: true;
+  readonly withoutRelay: boolean;
   readonly stun: readonly string[];
   /** With secrets, read from the files that were named. */
   readonly turn: readonly { readonly url: string; readonly secret: string }[];

@@ -30,6 +30,7 @@ Serves the Peerloom app, and helps browsers find each other.
                           repeat it for more. By default only pages of the server's own host may
   --trusted-hops N        there are N proxies of yours in front, which append to X-Forwarded-For
   --no-stun               don't answer STUN requests on the UDP port of the same number
+  --no-relay              don't pass on encrypted changes between browsers that can't connect directly
   --stun URL              tell browsers about another STUN server, stun:HOST:PORT; repeat it for more
   --turn URL SECRETFILE   tell browsers about a TURN server, turn:HOST:PORT?transport=udp. The file holds the
                           secret that both servers share; repeat it for more
@@ -53,6 +54,7 @@ const inEnvironment = {
   'trusted-hops': 'value',
   'no-stun': 'flag',
   'no-y-webrtc': 'flag',
+  'no-relay': 'flag',
   tls: 2,
   turn: 2,
   keep: 1,
@@ -103,6 +105,7 @@ export function readOptions(args, env) {
     origins: [],
     trustedHops: 0,
     withoutStun: false,
+    withoutRelay: false,
     stun: [],
     turn: [],
     also: [],
@@ -161,6 +164,8 @@ export function readOptions(args, env) {
       value.withoutStun = true;
     } else if (flag === '--no-y-webrtc') {
       value.withoutYWebrtc = true;
+    } else if (flag === '--no-relay') {
+      value.withoutRelay = true;
     } else if (flag === '--stun') {
       const url = left.shift() ?? '';
       if (!STUN.test(url)) return refuse('--stun needs stun:HOST:PORT.');

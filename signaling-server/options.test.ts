@@ -10,6 +10,7 @@ const unsaid = {
   origins: [],
   trustedHops: 0,
   withoutStun: false,
+  withoutRelay: false,
   stun: [],
   turn: [],
   also: [],
@@ -161,4 +162,10 @@ test('a port that is taken is reported in a sentence, with another one to try', 
   expect(told).toContain(`Port ${String(port)} is taken`);
   expect(await probeAddress({ port: 0, host: '127.0.0.1' })).toBeUndefined();
   expect(listenFailure(new Error('odd'), { port: 1 })).toBe('Could not listen on port 1: odd');
+});
+
+test('the relay is switched off by a flag or in the environment', () => {
+  const off = { ok: true, value: { withoutRelay: true } };
+  expect(readOptions(['--no-relay'], {})).toMatchObject(off);
+  expect(readOptions([], { PEERLOOM_NO_RELAY: '1' })).toMatchObject(off);
 });

@@ -1,8 +1,8 @@
 /**
- * One WebSocket's life on the relay. It must join within seconds, and may then send signals and
- * pings. The relay tells it what it did wrong, and drops it if it keeps doing so, falls silent, or
- * does not read. Nothing that arrives here may throw: a relay that one malformed frame can stop is
- * a relay that anybody can stop.
+ * One WebSocket's life on the relay. It must join within seconds, and may then send signals,
+ * frames and pings. The relay tells it what it did wrong, and drops it if it keeps doing so, falls
+ * silent, or does not read. Nothing that arrives here may throw: a relay that one malformed frame
+ * can stop is a relay that anybody can stop.
  */
 import type { RawData, WebSocket } from 'ws';
 import { assertNever } from '../src/base/assert.ts';
@@ -16,6 +16,7 @@ import {
 } from '../src/net/signaling.ts';
 import type { Admission } from './admission.ts';
 import type { Counted } from './counted.ts';
+import type { FrameBuckets } from './frame-buckets.ts';
 import { iceRenewMs, type IceServers } from './ice-servers.ts';
 import type { ServerLimits } from './limits.mjs';
 import type { Member, Rooms, Seat } from './rooms.ts';
@@ -38,6 +39,12 @@ const messageBytesMin = 1024;
 const closeNormal = 1000;
 const closePolicy = 1008;
 
+/** Refusals after which the socket stays open. */
+type Fault = 'malformed' | 'not-joined' | 'too-fast' | 'relay-off' | 'relay-full';
+
+/** A wait as the protocol allows it. */
+const patience = (waitMs: number): number => Math.min(Math.ceil(waitMs), retryAfterMsMax);
+
 /** What all sockets share. */
 export interface RelaySettings {
   readonly rooms: Rooms;
@@ -46,6 +53,8 @@ export interface RelaySettings {
   readonly counted: Counted;
   readonly limits: ServerLimits;
   readonly admission: Admission;
+  /** Undefined if the operator lets no frames through. */
+  readonly frames: FrameBuckets | undefined;
   readonly ice: IceServers;
   /** Monotonic. */
   readonly nowMs: () => number;
@@ -67,6 +76,7 @@ export class RelaySocket implements Member {
   readonly #caller: Caller;
   readonly #settings: RelaySettings;
   readonly #bytes = new TokenBucket();
+  #frameBytes: TokenBucket | undefined;
   #joinTimer: NodeJS.Timeout | undefined;
   #iceRenewAtMs = Infinity;
   #seat: Seat | undefined;
@@ -101,6 +111,12 @@ export class RelaySocket implements Member {
   }
 
   send(message: ServerMessage): void {
+    const { counted, limits } = this.#settings;
+    // A receiver that is slow loses a link before it loses its socket, and with it all links.
+    if (message.type === 'frame' && this.#socket.bufferedAmount > 0.75 * limits.bufferedBytes) {
+      counted.add('framesDropped', 'slow receiver');
+      return;
+    }
     this.sendText(encodeServerMessage(message));
   }
 
@@ -152,17 +168,19 @@ export class RelaySocket implements Member {
     if (this.#socket.readyState !== this.#socket.OPEN) return;
     // Without a `binaryType` of our own, ws hands over each message as one Buffer.
     const bytes = data as Buffer;
-    const waitMs = this.#tooFastMs(Math.max(bytes.length, messageBytesMin));
+    // Frames have buckets of their own, so a message is read before it is paid for.
+    const decoded = isBinary
+      ? { ok: false as const, reason: 'binary' }
+      : decodeClientMessage(bytes.toString('utf8'));
+    const isFrame = decoded.ok && decoded.value.type === 'frame';
+    const waitMs = isFrame ? 0 : this.#tooFastMs(Math.max(bytes.length, messageBytesMin));
     if (waitMs > 0) {
       this.#fault('too-fast', waitMs);
       return;
     }
     if (this.#seat === undefined && this.#receivedForTopics(bytes)) return;
-    const decoded = isBinary
-      ? { ok: false as const, reason: 'binary' }
-      : decodeClientMessage(bytes.toString('utf8'));
     if (decoded.ok) {
-      this.#obey(decoded.value);
+      this.#obey(decoded.value, bytes.length);
       return;
     }
     this.#settings.counted.add('malformed', decoded.reason);
@@ -202,7 +220,7 @@ export class RelaySocket implements Member {
     return addressMs;
   }
 
-  #obey(message: ClientMessage): void {
+  #obey(message: ClientMessage, bytes: number): void {
     const { rooms, counted } = this.#settings;
     switch (message.type) {
       case 'join': {
@@ -226,6 +244,9 @@ export class RelaySocket implements Member {
         if (this.#seat === undefined) this.#fault('not-joined');
         else counted.add(rooms.relay(this.#seat, message.to, message.body) ? 'relayed' : 'nobodyThere');
         return;
+      case 'frame':
+        this.#relayFrame(message.to, message.body, bytes);
+        return;
       case 'ping':
         this.send({ type: 'pong' });
         return;
@@ -234,8 +255,32 @@ export class RelaySocket implements Member {
     }
   }
 
-  #fault(reason: 'malformed' | 'not-joined' | 'too-fast', waitMs?: number): void {
-    const retryAfterMs = waitMs === undefined ? undefined : Math.min(Math.ceil(waitMs), retryAfterMsMax);
+  #relayFrame(to: string, body: string, bytes: number): void {
+    const { rooms, frames, counted, nowMs } = this.#settings;
+    const seat = this.#seat;
+    if (frames === undefined || seat === undefined) {
+      this.#fault(frames === undefined ? 'relay-off' : 'not-joined');
+      return;
+    }
+    const own = (this.#frameBytes ??= new TokenBucket());
+    const verdict = frames.take({ own, topic: seat.topic, address: this.#caller.address }, bytes, nowMs());
+    if (verdict.type === 'drop') {
+      counted.add('framesDropped', verdict.bucket);
+      this.#fault('relay-full', verdict.waitMs);
+      return;
+    }
+    if (rooms.relay(seat, to, body, 'frame')) {
+      counted.add('frames');
+      counted.add('frameBytes', '', bytes);
+    } else counted.add('framesDropped', 'nobody there');
+    if (verdict.type === 'pause') {
+      counted.add('framesPaused', verdict.bucket);
+      this.send({ type: 'pause', forMs: patience(verdict.waitMs) });
+    }
+  }
+
+  #fault(reason: Fault, waitMs?: number): void {
+    const retryAfterMs = waitMs === undefined ? undefined : patience(waitMs);
     if (++this.#faults >= faultsMax) this.refuse(reason, retryAfterMs);
     else this.#tell(reason, retryAfterMs);
   }

@@ -77,10 +77,10 @@ export class Rooms {
    * Sends to one peer in the sender's own room. False if it is not there: it left while the signal
    * was on its way.
    */
-  relay(from: Seat, to: string, body: string): boolean {
+  relay(from: Seat, to: string, body: string, type: 'signal' | 'frame' = 'signal'): boolean {
     const receiver = this.#rooms.get(from.topic)?.get(to);
     if (receiver === undefined || receiver === from) return false;
-    receiver.member.send({ type: 'signal', from: from.peer, body });
+    receiver.member.send({ type, from: from.peer, body });
     return true;
   }
 }

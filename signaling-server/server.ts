@@ -25,6 +25,7 @@ import { Admission, type Refusal } from './admission.ts';
 import { OtherServers } from './also.ts';
 import { Counted } from './counted.ts';
 import { answerVitals } from './endpoints.ts';
+import { FrameBuckets } from './frame-buckets.ts';
 import { securityHeaders } from './headers.ts';
 import { IceServers, type IceOptions } from './ice-servers.ts';
 import { defaultLimits, type ServerLimits } from './limits.mjs';
@@ -56,6 +57,8 @@ export interface SignalingServerOptions {
   readonly withoutStun?: boolean;
   /** True: y-webrtc's protocol is not spoken. */
   readonly withoutYWebrtc?: boolean;
+  /** True: no frames are relayed, so peers without WebRTC get no link. */
+  readonly withoutRelay?: boolean;
   /** Other people's STUN and TURN servers that peers are told of. */
   readonly ice?: Pick<IceOptions, 'stun' | 'turn'>;
   /** Other signaling servers, which pages use beside this one: `wss://HOST[:PORT]` each. */
@@ -183,6 +186,7 @@ export async function createSignalingServer(options: SignalingServerOptions): Pr
     counted,
     limits,
     admission,
+    frames: options.withoutRelay === true ? undefined : new FrameBuckets(limits),
     ice,
     nowMs,
     wallMs: () => Date.now(),

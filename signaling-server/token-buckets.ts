@@ -52,6 +52,11 @@ export class TokenBuckets {
   }
 
   take(key: string, tokens: number, nowMs: number): number {
+    return this.of(key).take(this.#rate, tokens, nowMs);
+  }
+
+  /** The key's bucket, which counts as used now. */
+  of(key: string): TokenBucket {
     const bucket = this.#buckets.get(key) ?? new TokenBucket();
     this.#buckets.delete(key);
     this.#buckets.set(key, bucket);
@@ -59,6 +64,6 @@ export class TokenBuckets {
       const [quietest] = this.#buckets.keys();
       if (quietest !== undefined) this.#buckets.delete(quietest);
     }
-    return bucket.take(this.#rate, tokens, nowMs);
+    return bucket;
   }
 }

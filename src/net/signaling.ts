@@ -34,6 +34,8 @@ export type ClientMessage =
     }
   /** For one peer of the room. `body`: sealed, base64url, at most `signalBytesMax` characters. */
   | { readonly type: 'signal'; readonly to: string; readonly body: string }
+  /** Like `signal`, but a piece of a relayed link, which has buckets of its own. */
+  | { readonly type: 'frame'; readonly to: string; readonly body: string }
   /** Asks for `pong`: a page cannot send WebSocket pings itself. */
   | { readonly type: 'ping' };
 
@@ -48,6 +50,9 @@ export type ServerMessage =
   | { readonly type: 'joined'; readonly peer: string }
   | { readonly type: 'left'; readonly peer: string }
   | { readonly type: 'signal'; readonly from: string; readonly body: string }
+  | { readonly type: 'frame'; readonly from: string; readonly body: string }
+  /** The frame was passed on, but a bucket is nearly empty: send only what cannot wait. */
+  | { readonly type: 'pause'; readonly forMs: number }
   | { readonly type: 'pong' }
   /**
    * `retryAfterMs`: come back after this many milliseconds. Each peer gets another number, so they
@@ -56,14 +61,18 @@ export type ServerMessage =
   | { readonly type: 'refused'; readonly reason: RefusedReason; readonly retryAfterMs?: number };
 
 /**
- * Why the server refuses. It then closes the socket, except after `malformed`, `not-joined` and
- * `too-fast`; after several of those it closes it, too.
+ * Why the server refuses. It then closes the socket, except after the first five reasons; after
+ * several of those it closes it, too.
  */
 export const refusedReasons = [
   'malformed',
   'not-joined',
   /** The token bucket of this socket or address is empty, so the message was dropped. */
   'too-fast',
+  /** The operator lets no frames through. */
+  'relay-off',
+  /** A bucket for frames is empty, so the frame was dropped. */
+  'relay-full',
   'already-joined',
   'join-timeout',
   'room-full',
@@ -100,7 +109,8 @@ export function decodeClientMessage(text: string): Decoded<ClientMessage> {
       if (!isPeer(peer)) return refuse('bad peer');
       return accept({ type, v, topic, peer });
     }
-    case 'signal': {
+    case 'signal':
+    case 'frame': {
       const { to, body } = of;
       if (!hasOnly(of, ['type', 'to', 'body'])) return refuse('unknown field');
       if (!isPeer(to)) return refuse('bad peer');
@@ -139,12 +149,18 @@ export function decodeServerMessage(text: string): Decoded<ServerMessage> {
       if (!hasOnly(of, ['type', 'peer'])) return refuse('unknown field');
       return isPeer(peer) ? accept({ type, peer }) : refuse('bad peer');
     }
-    case 'signal': {
+    case 'signal':
+    case 'frame': {
       const { from, body } = of;
       if (!hasOnly(of, ['type', 'from', 'body'])) return refuse('unknown field');
       if (!isPeer(from)) return refuse('bad peer');
       if (!isBody(body)) return refuse('bad body');
       return accept({ type, from, body });
+    }
+    case 'pause': {
+      const { forMs } = of;
+      if (!hasOnly(of, ['type', 'forMs'])) return refuse('unknown field');
+      return isPatience(forMs) ? accept({ type, forMs }) : refuse('bad forMs');
     }
     case 'pong':
       return hasOnly(of, ['type']) ? accept({ type }) : refuse('unknown field');

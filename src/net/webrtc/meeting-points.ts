@@ -126,6 +126,8 @@ export class MeetingPoints {
       case 'refused':
         this.#events.refused(`signaling refused: ${message.reason}`);
         break;
+      case 'frame':
+      case 'pause':
       case 'pong':
         break;
     }

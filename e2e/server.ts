@@ -51,12 +51,16 @@ export class AppServer {
     throw new Error('the server did not start');
   }
 
-  /** Kills it as a power cut would: nothing is said to anybody. */
-  async stop(): Promise<void> {
+  signal(signal: NodeJS.Signals): void {
+    this.#process?.kill(signal);
+  }
+
+  /** By default it is killed as a power cut would: nothing is said to anybody. */
+  async stop(signal: NodeJS.Signals = 'SIGKILL'): Promise<void> {
     const child = this.#process;
     this.#process = undefined;
     if (child?.exitCode !== null) return;
-    child.kill('SIGKILL');
+    child.kill(signal);
     await once(child, 'exit');
   }
 }

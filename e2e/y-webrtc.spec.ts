@@ -1,0 +1,85 @@
+/**
+ * y-webrtc's own clients write over this server, beside Peerloom's pages, while things go wrong.
+ * During each fault one app is replaced by a new one with empty documents, which gets the text only
+ * if the server introduces it. Each fault comes once; with `PEERLOOM_MINUTES=60` they take turns for
+ * an hour, and each lasts up to 50 seconds.
+ */
+import { setTimeout as wait } from 'node:timers/promises';
+import type { Page } from '@playwright/test';
+import { median } from '../bench/report.ts';
+import { AppServer } from './server.ts';
+import { expect, test } from './test.ts';
+import { Writer } from './writer.ts';
+import { serveApp } from './y-webrtc/app.ts';
+import { faults } from './y-webrtc/faults.ts';
+
+const playMs = 60_000 * Number(process.env.PEERLOOM_MINUTES ?? 0);
+/** The longest outlasts the silence after which y-webrtc gives up a socket. */
+const faultsMs = playMs > 0 ? [2000, 10_000, 0, 50_000, 20_000] : [0];
+
+const wordsOf = (text: string): string[] => (text.match(/w\d+-\d;/g) ?? []).sort();
+
+/** Until all have one text, with each of `words` once. */
+async function agree(texts: () => Promise<string[]>, words: readonly string[], round: string): Promise<void> {
+  const versions = async () => [...new Set(await texts())].map(wordsOf);
+  await expect.poll(versions, { message: round, intervals: [100, 250] }).toEqual([words.toSorted()]);
+}
+
+test('y-webrtc apps of another origin write one text through faults @drawn', async ({ browser }) => {
+  test.setTimeout(playMs + test.info().timeout);
+  const site = await serveApp();
+  const server = await AppServer.start(['--host', '127.0.0.1', '--no-stun']);
+  // A context each: within one, y-webrtc would use a BroadcastChannel and no server.
+  const openApp = async (path: string): Promise<Page> => {
+    const page = await (await browser.newContext()).newPage();
+    await page.goto(`${site.url}?signaling=ws://127.0.0.1:${server.port}${path}`);
+    return page;
+  };
+  try {
+    const ana = await Writer.open(await browser.newContext(), server.url);
+    const bo = await Writer.open(await browser.newContext(), await ana.shareLink());
+    const apps = [await openApp('/'), await openApp('/rooms/v1?key=1'), await openApp('/')];
+    const [appWords, pageWords, recoveriesMs]: [string[], string[], number[]] = [[], [], []];
+    const startMs = performance.now();
+    do {
+      for (const [name, fault] of Object.entries(faults)) {
+        const round = recoveriesMs.length;
+        await fault({ server, apps }, async () => {
+          await apps.shift()?.context().close();
+          apps.push(await openApp(round % 2 === 0 ? '/' : '/any/path'));
+          for (const [n, app] of apps.entries()) {
+            appWords.push(`w${round}-${n};`);
+            await app.evaluate(word => {
+              yWebrtcApp.write(word);
+            }, `w${round}-${n};`);
+          }
+          const writer = round % 2 === 0 ? ana : bo;
+          pageWords.push(`w${round}-0;`);
+          await writer.append(` w${round}-0;`);
+          await wait(faultsMs[round % faultsMs.length]);
+        });
+        const endMs = performance.now();
+        for (const room of [0, 1]) {
+          const texts = () => apps.map(app => app.evaluate(at => yWebrtcApp.texts()[at] ?? '', room));
+          await agree(() => Promise.all(texts()), appWords, `round ${round}, ${name}, room ${room}`);
+        }
+        recoveriesMs.push(performance.now() - endMs);
+        await agree(() => Promise.all([ana.text(), bo.text()]), pageWords, `round ${round}, ${name}`);
+      }
+      // Peerloom's pages need the server too, when they are opened.
+      await bo.page.reload();
+      await bo.ready();
+    } while (performance.now() - startMs < playMs);
+    await ana.append(' w0-1;');
+    await agree(() => Promise.all([ana.text(), bo.text()]), [...pageWords, 'w0-1;'], 'the end');
+    expect([...ana.errors, ...bo.errors]).toEqual([]);
+    if (playMs > 0)
+      process.stdout.write(
+        `${recoveriesMs.length} faults, ${appWords.length} words a room. One text again after ` +
+          `${median(recoveriesMs).toFixed(0)} ms (median), ${Math.max(...recoveriesMs).toFixed(0)} ms at most.\n`,
+      );
+  } finally {
+    await server.stop();
+    await site.close();
+  }
+});

@@ -1,0 +1,31 @@
+/** The app in pages/, built and served from an origin of its own. */
+import { mkdtemp, rm } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { build, preview } from 'vite';
+import { freePort } from '../server.ts';
+
+declare global {
+  var yWebrtcApp: {
+    /** Into both rooms. */
+    write(word: string): void;
+    /** Of the open room and the locked one. */
+    texts(): string[];
+    closeSocket(): void;
+  };
+}
+
+export async function serveApp(): Promise<{ readonly url: string; close(): Promise<void> }> {
+  const outDir = await mkdtemp(join(tmpdir(), 'y-webrtc-app-'));
+  const root = fileURLToPath(new URL('pages', import.meta.url));
+  const config = { root, configFile: false, logLevel: 'error', build: { outDir } } as const;
+  await build(config);
+  const port = await freePort();
+  const server = await preview({ ...config, preview: { host: '127.0.0.1', port, strictPort: true } });
+  const close = async (): Promise<void> => {
+    await server.close();
+    await rm(outDir, { recursive: true });
+  };
+  return { url: `http://127.0.0.1:${port}/`, close };
+}

@@ -27,6 +27,10 @@ const families = {
   failures: { help: 'Errors of the server itself.', by: 'where' },
   stunAnswered: { help: 'STUN requests answered.', by: 'kind' },
   stunDropped: { help: 'Datagrams not answered.', by: 'reason' },
+  natsConnects: { help: 'Connections to NATS that were opened.' },
+  natsSent: { help: 'Messages published to NATS.' },
+  natsReceived: { help: 'Messages received from NATS.' },
+  natsDropped: { help: 'Messages to or from NATS that were dropped.', by: 'reason' },
 } as const satisfies Readonly<Record<string, { readonly help: string; readonly by?: string }>>;
 
 export type Family = keyof typeof families;
@@ -60,8 +64,9 @@ export class Counted {
    * Counters without a label appear as 0 even before anything was added to them, because a rate
    * needs a beginning.
    */
-  *metrics(): Generator<string> {
+  *metrics(withNats: boolean): Generator<string> {
     for (const family of Object.keys(families) as Family[]) {
+      if (family.startsWith('nats') && !withNats) continue;
       const { help, by }: { readonly help: string; readonly by?: string } = families[family];
       const details = this.#families.get(family);
       const samples = [...(details ?? (by === undefined ? [['', 0] as const] : []))];

@@ -14,6 +14,8 @@ export interface Vitals {
   /** Connections that are not WebSockets. */
   readonly connections: number;
   readonly draining: boolean;
+  /** Whether NATS is connected; undefined without `--nats`. */
+  readonly nats: boolean | undefined;
   readonly counted: Counted;
 }
 
@@ -21,8 +23,8 @@ export interface Vitals {
 export function answerVitals(path: string | undefined, response: ServerResponse, vitals: Vitals): boolean {
   switch (path) {
     case '/healthz': {
-      const { rooms, topics, sockets, connections, draining, counted } = vitals;
-      const body = { ok: true, rooms, topics, sockets, connections, draining, counters: counted };
+      const { rooms, topics, sockets, connections, draining, nats, counted } = vitals;
+      const body = { ok: true, rooms, topics, sockets, connections, draining, nats, counters: counted };
       send(response, 200, 'application/json', `${JSON.stringify(body)}\n`);
       return true;
     }
@@ -42,7 +44,7 @@ export function answerVitals(path: string | undefined, response: ServerResponse,
   }
 }
 
-function metricsOf({ rooms, topics, sockets, connections, draining, counted }: Vitals): string {
+function metricsOf({ rooms, topics, sockets, connections, draining, nats, counted }: Vitals): string {
   const gauge = (name: string, help: string, value: number): Iterable<string> =>
     metric(name, 'gauge', help, [['', value]]);
   const lines = [
@@ -53,7 +55,8 @@ function metricsOf({ rooms, topics, sockets, connections, draining, counted }: V
     ...gauge('draining', '1 while the server lets its peers go.', draining ? 1 : 0),
     ...gauge('resident_memory_bytes', 'Memory of the process.', process.memoryUsage.rss()),
     ...gauge('uptime_seconds', 'Since the process began.', Math.floor(process.uptime())),
-    ...counted.metrics(),
+    ...(nats === undefined ? [] : gauge('nats_connected', '1 while NATS is connected.', nats ? 1 : 0)),
+    ...counted.metrics(nats !== undefined),
   ];
   return `${lines.join('\n')}\n`;
 }

@@ -49,6 +49,11 @@ export class FrameBuckets {
     this.#addresses = new TokenBuckets(this.#rates.address, limits.addresses);
   }
 
+  /** Another process has passed on a frame of this room: the ceiling is one for all of them. */
+  crossed(topic: string, bytes: number, nowMs: number): void {
+    this.#rooms.take(topic, Math.max(bytes, frameBytesMin), nowMs);
+  }
+
   /** The narrow buckets come first: what one of them drops costs the wider ones nothing. */
   take({ own, topic, address }: Sender, bytes: number, nowMs: number): Verdict {
     const buckets = [

@@ -33,5 +33,8 @@ export interface ServerLimits {
   readonly idleMs: number;
   readonly drainMs: number;
   readonly returnsPerSecond: number;
+  readonly rosterEveryMs: number;
+  readonly busSilenceMs: number;
+  readonly busBufferedBytes: number;
 }
 export const defaultLimits: ServerLimits;

@@ -100,4 +100,14 @@ export const defaultLimits = Object.freeze({
    * join.
    */
   returnsPerSecond: 500,
+
+  /**
+   * Among several processes, how often each repeats whom it has in a room. A killed one's peers are
+   * gone after four times this, about as soon as a silent socket. It must be the same on all.
+   */
+  rosterEveryMs: 10_000,
+  /** How long the bus between processes may take to answer, before it is dialled again. */
+  busSilenceMs: 5_000,
+  /** What may wait for the bus: eight seconds of all relayed frames. */
+  busBufferedBytes: 32 * 1024 * 1024,
 });

@@ -8,7 +8,7 @@ import process from 'node:process';
 import { fileURLToPath } from 'node:url';
 import { setFlagsFromString } from 'node:v8';
 import { command, listenFailure, readOptions, usage, version, type ServerOptions } from './options.mjs';
-import { createSignalingServer, type SignalingServer } from './server.ts';
+import { createSignalingServer, type SignalingServer, type SignalingServerOptions } from './server.ts';
 
 /**
  * Under load V8 lets the space for young objects grow to 48 MB, and keeps it: that is more than
@@ -55,6 +55,7 @@ async function main(): Promise<void> {
       ice: { stun, turn },
       also,
       limits,
+      ...(await clusterOf(read.value)),
       ...(host ? { host } : {}),
       ...(tls ? { tls } : {}),
     });
@@ -80,6 +81,13 @@ async function main(): Promise<void> {
   await keeping;
   // A copy was asked for: whatever looks after this process must learn that there is none.
   if (process.exitCode === 1) stop();
+}
+
+/** What `--nats` asks for. Most servers are one process, and load none of this code. */
+async function clusterOf({ nats }: ServerOptions): Promise<Pick<SignalingServerOptions, 'createCluster'>> {
+  if (nats === undefined) return {};
+  const { natsCluster } = await import('./nats/cluster.ts');
+  return { createCluster: parts => natsCluster(nats, parts, say) };
 }
 
 /** What `--keep` asks for. Most servers keep nothing, and load none of this code. */

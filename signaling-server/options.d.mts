@@ -15,6 +15,8 @@ export interface ServerOptions {
   readonly turn: readonly { readonly url: string; readonly secret: string }[];
   /** Origins of other signaling servers, `wss://HOST[:PORT]`. */
   readonly also: readonly string[];
+  /** Servers of one NATS cluster, with credentials if it asks for any. */
+  readonly nats?: readonly string[];
   readonly limits: Partial<ServerLimits>;
   /** Links of spaces to keep a copy of. */
   readonly keep: readonly string[];

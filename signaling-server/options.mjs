@@ -36,6 +36,8 @@ Serves the Peerloom app, and helps browsers find each other.
                           secret that both servers share; repeat it for more
   --also ADDRESS          tell browsers about another Peerloom server, such as wss://loom.example.net. They use
                           all of them at once. Start that one with --origin for this one; up to three
+  --nats URL              share rooms with other processes behind the same host name, through the NATS server
+                          at nats://HOST:PORT; repeat it for more servers of one NATS cluster
   --no-y-webrtc           don't serve as a signaling server for y-webrtc apps
   --limit NAME=NUMBER     change a limit, such as sockets=10000; repeat it for more
   --version               print the version
@@ -61,6 +63,7 @@ const inEnvironment = {
   origin: 1,
   stun: 1,
   also: 1,
+  nats: 1,
   limit: 1,
 };
 
@@ -180,6 +183,10 @@ export function readOptions(args, env) {
       const address = left.shift() ?? '';
       if (!ALSO.test(address)) return refuse('--also needs an address such as wss://loom.example.net.');
       if (value.also.push(address) > alsoMax) return refuse(`You can use --also ${alsoMax} times at most.`);
+    } else if (flag === '--nats') {
+      const url = left.shift() ?? '';
+      if (!isNatsUrl(url)) return refuse('--nats needs nats://HOST:PORT, or tls://USER:PASSWORD@HOST:PORT or such.');
+      (value.nats ??= []).push(url);
     } else if (flag === '--limit') {
       const [name = '', number = ''] = (left.shift() ?? '').split('=', 2);
       if (!Object.hasOwn(defaultLimits, name) || !/^[1-9][0-9]{0,8}$/.test(number))
@@ -194,6 +201,17 @@ export function readOptions(args, env) {
     }
   }
   return { ok: true, value };
+}
+
+function isNatsUrl(text) {
+  try {
+    const { protocol, hostname, pathname, search, hash, username, password } = new URL(text);
+    // Throws if a % escapes nothing.
+    decodeURIComponent(`${username}:${password}`);
+    return /^(nats|tls):$/.test(protocol) && /^[\w.:[\]-]+$/.test(hostname) && /^\/?$/.test(pathname + search + hash);
+  } catch {
+    return false;
+  }
 }
 
 const isPort = text => /^[0-9]{1,5}$/.test(text) && Number(text) <= 65535;

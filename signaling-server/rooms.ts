@@ -26,9 +26,23 @@ export type Joined =
   | { readonly ok: true; readonly seat: Seat }
   | { readonly ok: false; readonly reason: 'room-full' | 'server-full' };
 
+/** What one peer sends to another. */
+export type Directed = Extract<ServerMessage, { readonly type: 'signal' | 'frame' }>;
+
+/** Other processes that serve the same rooms. */
+export interface OtherProcesses {
+  /** A peer is listed once for each process where it has a socket. */
+  peersOf(topic: string): readonly string[];
+  /** These are now the room's peers on this process. */
+  seated(topic: string, peers: readonly string[]): void;
+  /** False if no other process has the receiver, or the message could not leave. */
+  forward(topic: string, to: string, message: Directed): boolean;
+}
+
 export class Rooms {
   readonly #rooms = new Map<string, Map<string, Seat>>();
   readonly #roomsMax: number;
+  #others: OtherProcesses | undefined;
 
   constructor(roomsMax: number) {
     this.#roomsMax = roomsMax;
@@ -38,49 +52,92 @@ export class Rooms {
     return this.#rooms.size;
   }
 
+  /** Before the first `join`. */
+  shareWith(others: OtherProcesses): void {
+    this.#others = others;
+  }
+
   /**
    * Welcomes the member, tells it who is there, and tells them about it. If the peer is there
    * already, the new socket replaces the old one: after a network change the old socket looks alive
    * for minutes, and the newer one is the one that works. The others hear `left` and then `joined`,
-   * so that their view stays a plain set.
+   * so that their view stays a plain set. An old socket on another process is not replaced, since
+   * no clock says which is older: both get what is sent to the peer.
    */
   join(topic: string, peer: string, member: Member): Joined {
     const known = this.#rooms.get(topic);
     if (known === undefined && this.#rooms.size >= this.#roomsMax)
       return { ok: false, reason: 'server-full' };
     const room = known ?? new Map<string, Seat>();
+    const present = this.#peersOf(topic);
+    if (!present.has(peer) && present.size >= roomPeersMax) return { ok: false, reason: 'room-full' };
     const older = room.get(peer);
-    if (older === undefined && room.size >= roomPeersMax) return { ok: false, reason: 'room-full' };
     if (older !== undefined) {
       this.leave(older);
       older.member.refuse('replaced');
     }
     const seat = { topic, peer, member };
-    const others = [...room.values()];
+    const others = this.#peersOf(topic);
+    const wasElsewhere = others.delete(peer);
     room.set(peer, seat);
     this.#rooms.set(topic, room);
-    member.send({ type: 'welcome', peers: others.map(other => other.peer) });
-    for (const other of others) other.member.send({ type: 'joined', peer });
+    this.#others?.seated(topic, [...room.keys()]);
+    // Processes that admit peers at the same instant can overfill a room.
+    member.send({ type: 'welcome', peers: [...others].slice(0, roomPeersMax) });
+    this.#tellJoined(topic, peer, wasElsewhere);
     return { ok: true, seat };
   }
 
   /** Harmless for a seat that was left or replaced before. */
   leave(seat: Seat): void {
-    const room = this.#rooms.get(seat.topic);
-    if (room?.get(seat.peer) !== seat) return;
-    room.delete(seat.peer);
-    if (room.size === 0) this.#rooms.delete(seat.topic);
-    for (const other of room.values()) other.member.send({ type: 'left', peer: seat.peer });
+    const { topic, peer } = seat;
+    const room = this.#rooms.get(topic);
+    if (room?.get(peer) !== seat) return;
+    room.delete(peer);
+    if (room.size === 0) this.#rooms.delete(topic);
+    this.#others?.seated(topic, [...room.keys()]);
+    this.lostSocket(topic, peer);
   }
 
   /**
    * Sends to one peer in the sender's own room. False if it is not there: it left while the signal
    * was on its way.
    */
-  relay(from: Seat, to: string, body: string, type: 'signal' | 'frame' = 'signal'): boolean {
-    const receiver = this.#rooms.get(from.topic)?.get(to);
-    if (receiver === undefined || receiver === from) return false;
-    receiver.member.send({ type, from: from.peer, body });
-    return true;
+  relay({ topic, peer: from }: Seat, to: string, body: string, type: Directed['type'] = 'signal'): boolean {
+    if (to === from) return false;
+    const message = { type, from, body };
+    const isForwarded = this.#others?.forward(topic, to, message) ?? false;
+    return this.deliver(topic, to, message) || isForwarded;
+  }
+
+  /** False if the receiver has no socket on this process. */
+  deliver(topic: string, to: string, message: Directed): boolean {
+    const receiver = this.#rooms.get(topic)?.get(to);
+    receiver?.member.send(message);
+    return receiver !== undefined;
+  }
+
+  /** `wasElsewhere`: another process had the peer before. */
+  joinedElsewhere(topic: string, peer: string, wasElsewhere: boolean): void {
+    this.#tellJoined(topic, peer, wasElsewhere || this.#rooms.get(topic)?.has(peer) === true);
+  }
+
+  /** The peer has lost a socket. It has left if that was its last one. */
+  lostSocket(topic: string, peer: string): void {
+    if (!this.#peersOf(topic).has(peer)) this.#tell(topic, { type: 'left', peer });
+  }
+
+  #tellJoined(topic: string, peer: string, wasThere: boolean): void {
+    if (wasThere) this.#tell(topic, { type: 'left', peer });
+    this.#tell(topic, { type: 'joined', peer });
+  }
+
+  #tell(topic: string, news: Extract<ServerMessage, { readonly peer: string }>): void {
+    for (const { peer, member } of this.#rooms.get(topic)?.values() ?? [])
+      if (peer !== news.peer) member.send(news);
+  }
+
+  #peersOf(topic: string): Set<string> {
+    return new Set([...(this.#rooms.get(topic)?.keys() ?? []), ...(this.#others?.peersOf(topic) ?? [])]);
   }
 }

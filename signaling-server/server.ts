@@ -63,8 +63,19 @@ export interface SignalingServerOptions {
   readonly ice?: Pick<IceOptions, 'stun' | 'turn'>;
   /** Other signaling servers, which pages use beside this one: `wss://HOST[:PORT]` each. */
   readonly also?: readonly string[];
+  /** Shares rooms and topics with other processes (nats/cluster.ts). */
+  readonly createCluster?: (parts: ClusterParts) => Cluster;
   /** Changes to the table of limits. */
   readonly limits?: Partial<ServerLimits>;
+}
+
+export type ClusterParts = Pick<RelaySettings, 'rooms' | 'topics' | 'frames' | 'counted' | 'limits' | 'nowMs'>;
+
+export interface Cluster {
+  /** Connects in the background, and again whenever it has to. */
+  open(): void;
+  isConnected(): boolean;
+  close(): Promise<void>;
 }
 
 export interface SignalingServer {
@@ -99,6 +110,9 @@ export async function createSignalingServer(options: SignalingServerOptions): Pr
   const tls = options.tls !== undefined;
   const files = new StaticFiles(options.distDir, tls, new OtherServers(options.also ?? []));
   const nowMs = (): number => performance.now();
+  const frames = options.withoutRelay === true ? undefined : new FrameBuckets(limits);
+  const parts = { rooms, topics, frames, counted, limits, nowMs };
+  const cluster = options.createCluster?.(parts);
   let draining = false;
 
   const onRequest = (request: IncomingMessage, response: ServerResponse): void => {
@@ -108,6 +122,7 @@ export async function createSignalingServer(options: SignalingServerOptions): Pr
       sockets: admission.sockets.all,
       connections: admission.connections.all,
       draining,
+      nats: cluster?.isConnected(),
       counted,
     };
     if (answerVitals(request.url, response, vitals)) return;
@@ -180,17 +195,8 @@ export async function createSignalingServer(options: SignalingServerOptions): Pr
 
   const { stun: otherStun = [], turn = [] } = options.ice ?? {};
   const ice = new IceServers({ stunPort: stun && at.port, stun: otherStun, turn });
-  const settings: RelaySettings = {
-    rooms,
-    topics,
-    counted,
-    limits,
-    admission,
-    frames: options.withoutRelay === true ? undefined : new FrameBuckets(limits),
-    ice,
-    nowMs,
-    wallMs: () => Date.now(),
-  };
+  const settings: RelaySettings = { ...parts, admission, ice, wallMs: () => Date.now() };
+  cluster?.open();
   const relays = new Relays(settings, { below: randomInt });
   const onUpgrade = (request: IncomingMessage, socket: Duplex, head: Buffer): void => {
     socket.on('error', upgradeFailed);
@@ -237,6 +243,7 @@ export async function createSignalingServer(options: SignalingServerOptions): Pr
   const drain = async (): Promise<void> => {
     draining = true;
     await relays.letGo();
+    await cluster?.close();
     clearInterval(pinging);
     inside.close();
     if (stun !== undefined) await new Promise<void>(resolve => stun.close(resolve));

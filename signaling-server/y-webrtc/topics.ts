@@ -13,6 +13,16 @@ export interface Subscriber {
   readonly address: string;
   /** Must not throw. */
   sendText(text: string): void;
+  /** Ends the socket, and leaves. */
+  terminate(): void;
+}
+
+/** Other processes that serve the same topics. */
+export interface OtherProcesses {
+  /** The topic has its first subscriber on this process. */
+  opened(topic: string): void;
+  closed(topic: string): void;
+  forward(publication: Publication): void;
 }
 
 type TopicLimits = Pick<ServerLimits, 'rooms' | 'subscribersPerTopic' | 'subscriptionsPerAddress'>;
@@ -22,6 +32,7 @@ export class Topics {
   readonly #subscribers = new Map<string, Set<Subscriber>>();
   readonly #topicsOf = new Map<Subscriber, Set<string>>();
   readonly #subscriptions: Tally;
+  #others: OtherProcesses | undefined;
 
   constructor(limits: TopicLimits) {
     this.#limits = limits;
@@ -32,6 +43,11 @@ export class Topics {
     return this.#subscribers.size;
   }
 
+  /** Before the first `subscribe`. */
+  shareWith(others: OtherProcesses): void {
+    this.#others = others;
+  }
+
   /** Returns why not, or undefined. To subscribe again changes nothing; clients do so often. */
   subscribe(subscriber: Subscriber, topic: string): 'room-full' | 'server-full' | undefined {
     const subscribers = this.#subscribers.get(topic) ?? new Set();
@@ -40,6 +56,7 @@ export class Topics {
     if (subscribers.size === 0 && this.topicCount >= this.#limits.rooms) return 'server-full';
     if (this.#subscriptions.refusal(subscriber.address) !== undefined) return 'server-full';
     this.#subscriptions.add(subscriber.address);
+    if (subscribers.size === 0) this.#others?.opened(topic);
     this.#subscribers.set(topic, subscribers.add(subscriber));
     this.#topicsOf.set(subscriber, (this.#topicsOf.get(subscriber) ?? new Set<string>()).add(topic));
     return undefined;
@@ -49,8 +66,10 @@ export class Topics {
     const subscribers = this.#subscribers.get(topic);
     if (subscribers?.delete(subscriber) !== true) return;
     this.#subscriptions.delete(subscriber.address);
-    if (subscribers.size === 0) this.#subscribers.delete(topic);
     this.#topicsOf.get(subscriber)?.delete(topic);
+    if (subscribers.size > 0) return;
+    this.#subscribers.delete(topic);
+    this.#others?.closed(topic);
   }
 
   /** Ends all its subscriptions, and forgets it. */
@@ -59,8 +78,18 @@ export class Topics {
     this.#topicsOf.delete(subscriber);
   }
 
+  dropSubscribers(): void {
+    for (const subscriber of this.#topicsOf.keys()) subscriber.terminate();
+  }
+
   /** To every subscriber, the publisher included if it is one. */
   publish(publication: Publication): void {
+    this.#others?.forward(publication);
+    this.deliver(publication);
+  }
+
+  /** To the subscribers on this process. */
+  deliver(publication: Publication): void {
     const subscribers = this.#subscribers.get(publication.topic);
     if (subscribers === undefined) return;
     const text = encodePublication(publication, subscribers.size);

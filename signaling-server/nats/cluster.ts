@@ -1,0 +1,41 @@
+/** What `--nats` adds to a server. Without the flag nothing in this folder is loaded. */
+import { randomBytes } from 'node:crypto';
+import type { Cluster, ClusterParts } from '../server.ts';
+import { Bus } from './bus.ts';
+import { SharedRooms } from './shared-rooms.ts';
+import { sharedTopics } from './shared-topics.ts';
+
+/** A process serves its own rooms while NATS is away, also from the start. */
+export function natsCluster(
+  urls: readonly string[],
+  { rooms, topics, frames, counted, limits, nowMs }: ClusterParts,
+  log: (line: string) => void,
+): Cluster {
+  const connected = (): void => {
+    shared.publishRosters();
+    // y-webrtc announces a peer only when its socket opens. Peers that missed each other's
+    // announcement would never meet, so they are made to connect again.
+    topics?.dropSubscribers();
+  };
+  const bus = new Bus({ urls, limits, counted, log, connected });
+  const { rosterEveryMs } = limits;
+  const process = randomBytes(16).toString('hex');
+  const shared = new SharedRooms({ process, bus, rooms, frames, counted, rosterEveryMs, nowMs });
+  rooms.shareWith(shared);
+  topics?.shareWith(sharedTopics(bus, topics, counted));
+  const renew = (): void => {
+    shared.renewDue();
+  };
+  let renewing: NodeJS.Timeout | undefined;
+  return {
+    open() {
+      renewing = setInterval(renew, Math.min(250, rosterEveryMs / 4)).unref();
+      bus.open();
+    },
+    isConnected: () => bus.isConnected,
+    close() {
+      clearInterval(renewing);
+      return bus.close();
+    },
+  };
+}

@@ -228,6 +228,8 @@ module.exports = {
         '^src/base/',
         '^src/net/(signaling|stun|ice)\\.ts$',
         npm('(@types/)?ws'),
+        // Asked for by `--nats` alone.
+        npm('@nats-io/transport-node'),
         // Asked for by `--keep` alone.
         '^headless/(household|natives)\\.ts$',
         // The command ends with npm, and in a clone runs from its sources.

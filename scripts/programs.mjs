@@ -1,5 +1,5 @@
 /**
- * Programs that some end-to-end tests need beside Chromium, by the names of Debian's packages.
+ * Programs that some tests need beside Chromium, by the names of Debian's packages.
  * `node scripts/programs.mjs` installs all that are missing, so that no test spends its time on it.
  */
 import { existsSync } from 'node:fs';
@@ -7,7 +7,11 @@ import process from 'node:process';
 import { pathToFileURL } from 'node:url';
 import { installWithApt } from './apt.mjs';
 
-const PROGRAMS = { 'firefox-esr': '/usr/bin/firefox-esr', coturn: '/usr/bin/turnserver' };
+const PROGRAMS = {
+  'firefox-esr': '/usr/bin/firefox-esr',
+  coturn: '/usr/bin/turnserver',
+  'nats-server': '/usr/sbin/nats-server',
+};
 
 /**
  * Its path; installed first where it is missing and root may, and undefined when it is not there

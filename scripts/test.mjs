@@ -236,10 +236,10 @@ try {
   const programs = run(join(ROOT, 'scripts', 'programs.mjs'), []);
   // In the browser one page at a time has the focus, which leaves a core to the checks.
   await Promise.all([stage('checks', check), stage('browser tests', () => vitest('browser'))]);
+  await programs;
   await stage('unit tests', () => vitest('core'));
   await stage('simulation', simulation);
   await stage('build', build);
-  await programs;
   const others = await drawEndToEnd();
   // Most tests wait more than they compute.
   await stage('end-to-end tests', () =>

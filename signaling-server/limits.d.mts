@@ -4,6 +4,8 @@ export interface ServerLimits {
   readonly rooms: number;
   readonly subscribersPerTopic: number;
   readonly subscriptionsPerAddress: number;
+  readonly publishedBytesPerAddressBurst: number;
+  readonly publishedBytesPerAddressPerSecond: number;
   readonly httpConnections: number;
   readonly httpConnectionsPerAddress: number;
   readonly upgradesBurst: number;

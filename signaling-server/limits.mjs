@@ -18,9 +18,15 @@ export const defaultLimits = Object.freeze({
    */
   rooms: 4096,
   /** Sockets in one of y-webrtc's topics: as many as in a room. Each gets all that is published. */
-  subscribersPerTopic: 64,
+  subscribersPerTopic: 256,
   /** A socket may subscribe to many topics, but one address must not take them all. */
   subscriptionsPerAddress: 1024,
+  /**
+   * What an address publishes, times the subscribers that get it. A class of thirty that comes in
+   * at once makes 435 links of some 7 KiB, and each of them hears all of that: 90 MiB.
+   */
+  publishedBytesPerAddressBurst: 256 * 1024 * 1024,
+  publishedBytesPerAddressPerSecond: 2 * 1024 * 1024,
   /**
    * Connections at the same time that are not WebSockets, or not yet: browsers that load the app,
    * and half-open ones.

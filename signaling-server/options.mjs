@@ -185,7 +185,8 @@ export function readOptions(args, env) {
       if (value.also.push(address) > alsoMax) return refuse(`You can use --also ${alsoMax} times at most.`);
     } else if (flag === '--nats') {
       const url = left.shift() ?? '';
-      if (!isNatsUrl(url)) return refuse('--nats needs nats://HOST:PORT, or tls://USER:PASSWORD@HOST:PORT or such.');
+      if (!isNatsUrl(url))
+        return refuse('--nats needs nats://HOST:PORT, or tls://USER:PASSWORD@HOST:PORT or such.');
       (value.nats ??= []).push(url);
     } else if (flag === '--limit') {
       const [name = '', number = ''] = (left.shift() ?? '').split('=', 2);
@@ -208,7 +209,11 @@ function isNatsUrl(text) {
     const { protocol, hostname, pathname, search, hash, username, password } = new URL(text);
     // Throws if a % escapes nothing.
     decodeURIComponent(`${username}:${password}`);
-    return /^(nats|tls):$/.test(protocol) && /^[\w.:[\]-]+$/.test(hostname) && /^\/?$/.test(pathname + search + hash);
+    return (
+      /^(nats|tls):$/.test(protocol) &&
+      /^[\w.:[\]-]+$/.test(hostname) &&
+      /^\/?$/.test(pathname + search + hash)
+    );
   } catch {
     return false;
   }

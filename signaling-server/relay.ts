@@ -197,7 +197,7 @@ export class RelaySocket implements Member {
       clearTimeout(this.#joinTimer);
     }
     if (!this.#usesTopics) return false;
-    if (decoded.ok) obeyTopicMessage(decoded.value, this, topics, counted);
+    if (decoded.ok) obeyTopicMessage(decoded.value, this, topics, this.#settings);
     else {
       counted.add('malformed', decoded.reason);
       this.#fault('malformed');

@@ -69,7 +69,10 @@ export interface SignalingServerOptions {
   readonly limits?: Partial<ServerLimits>;
 }
 
-export type ClusterParts = Pick<RelaySettings, 'rooms' | 'topics' | 'frames' | 'counted' | 'limits' | 'nowMs'>;
+export type ClusterParts = Pick<
+  RelaySettings,
+  'rooms' | 'topics' | 'frames' | 'counted' | 'limits' | 'nowMs'
+>;
 
 export interface Cluster {
   /** Connects in the background, and again whenever it has to. */

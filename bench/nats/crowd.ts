@@ -40,7 +40,8 @@ class Peer {
         },
         message: message => {
           if (message.type === 'welcome') this.seesPartner = message.peers.length > 0;
-          if (message.type === 'joined' || message.type === 'left') this.seesPartner = message.type === 'joined';
+          if (message.type === 'joined' || message.type === 'left')
+            this.seesPartner = message.type === 'joined';
           if (message.type === 'signal') this.heard = message.body;
         },
       },

@@ -4,7 +4,6 @@
  */
 import { join } from 'node:path';
 import process from 'node:process';
-import { setTimeout as wait } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
 import { NatsServer } from '../../signaling-server/nats/nats-server.model.ts';
 import { conclude, quantile, rowOf, warnWhenBusy, wholeOption, type Must, type Row } from '../report.ts';
@@ -53,7 +52,10 @@ const servers = new Map<number, RunningServer>();
 async function start(port: number): Promise<void> {
   const limits = ['sockets', 'rooms'].flatMap(name => ['--limit', `${name}=${sockets + 100}`]);
   const options = ['--host', '127.0.0.1', '--no-stun', '--nats', nats.url, ...limits];
-  servers.set(port, await startServer(['--import', 'tsx', join('signaling-server', 'main.ts'), ...options], port));
+  servers.set(
+    port,
+    await startServer(['--import', 'tsx', join('signaling-server', 'main.ts'), ...options], port),
+  );
 }
 function kill(port: number): void {
   const server = servers.get(port);

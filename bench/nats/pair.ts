@@ -46,7 +46,7 @@ export class Pair {
   async flood(forMs: number): Promise<void> {
     this.#receiver.socket.pause();
     const frame = encodeClientMessage({ type: 'frame', to: bob, body: 'x'.repeat(60_000) });
-    for (const endMs = performance.now() + forMs; performance.now() < endMs; ) {
+    for (const endMs = performance.now() + forMs; performance.now() < endMs;) {
       this.#sender.socket.send(frame);
       for (const answer of await this.#sender.drain()) if (answer.type === 'pause') await wait(answer.forMs);
     }
@@ -68,7 +68,9 @@ async function next(client: Client, type: ServerMessage['type']): Promise<void> 
     while ((await client.next()).type !== type);
   };
   let timer: NodeJS.Timeout | undefined;
-  const late = new Promise((_resolve, reject) => (timer = setTimeout(reject, 60_000, new Error(`no ${type}`))));
+  const late = new Promise(
+    (_resolve, reject) => (timer = setTimeout(reject, 60_000, new Error(`no ${type}`))),
+  );
   await Promise.race([arrives(), late]);
   clearTimeout(timer);
 }

@@ -1,6 +1,7 @@
 /** Several servers in this process, and a real nats-server between them. */
 import { connect } from '@nats-io/transport-node';
 import { afterEach, describe, expect, test, vi } from 'vitest';
+import { roomPeersMax } from '../../src/base/limits.ts';
 import { encodeClientMessage, type ServerMessage } from '../../src/net/signaling.ts';
 import { alice, ask, bob, carol, Harness, topic, type Client } from '../harness.ts';
 import type { ServerLimits } from '../limits.mjs';
@@ -8,6 +9,7 @@ import { readOptions } from '../options.mjs';
 import type { SignalingServer } from '../server.ts';
 import { TopicSocket } from '../y-webrtc/harness.ts';
 import { natsCluster } from './cluster.ts';
+import { encodeRoomMessage } from './messages.ts';
 import { NatsServer } from './nats-server.model.ts';
 
 const harness = new Harness({ withoutStun: true });
@@ -19,7 +21,8 @@ afterEach(async () => {
   log.length = 0;
 });
 
-const eventually = (check: () => void | Promise<void>) => vi.waitFor(check, { timeout: 120_000, interval: 10 });
+const eventually = (check: () => void | Promise<void>) =>
+  vi.waitFor(check, { timeout: 120_000, interval: 10 });
 const health = async (server: SignalingServer): Promise<unknown> =>
   JSON.parse((await ask(server, '/healthz')).body.toString());
 const natsIs = (nats: boolean, ...servers: SignalingServer[]) =>
@@ -68,6 +71,7 @@ async function next(client: Client, type: ServerMessage['type']): Promise<Server
   }
 }
 
+const subject = `peerloom.v1.room.${topic}`;
 const longBody = 'x'.repeat(60_000);
 
 describe('rooms across processes', () => {
@@ -121,15 +125,18 @@ describe('rooms across processes', () => {
     expect(await a.drain()).toEqual([]);
   });
 
-  test('a room holds 64 peers on all processes together', async () => {
-    const { one, two } = await cluster();
+  test('the peers of other processes count when a room is full', async () => {
+    const { nats, one, two } = await cluster();
     const [a] = await pair(one, two);
-    for (let n = 0; n < 62; n++) {
-      await harness.joined(two, n.toString(16).padStart(32, '0'));
-      await a.next();
-    }
+    const peers = Array.from({ length: roomPeersMax - 2 }, (_, n) => n.toString(16).padStart(32, '0'));
+    const other = await connect({ servers: nats.url });
+    other.publish(subject, encodeRoomMessage({ type: 'roster', process: carol, peers }));
+    await other.drain();
+    for (const peer of peers) expect(await a.next()).toEqual({ type: 'joined', peer });
     await expect(harness.joined(one, carol)).rejects.toThrow('refused');
     expect(one.counted.get('refused', 'room-full')).toBe(1);
+    // One who is in the room may still move.
+    await harness.joined(one, bob);
   });
 
   test('frames that cross count against the room’s ceiling on both processes', async () => {
@@ -159,7 +166,6 @@ describe('rooms across processes', () => {
     const server = await startServer([nats.url], { rosterEveryMs: 20 });
     await natsIs(true, server);
     const other = await connect({ servers: nats.url, noEcho: true });
-    const subject = `peerloom.v1.room.${topic}`;
     const rosters = other.subscribe(subject)[Symbol.asyncIterator]();
     const a = await harness.joined(server, alice);
     await rosters.next();
@@ -258,7 +264,13 @@ test('without the flag nothing names NATS', async () => {
 test('--nats takes addresses of NATS only, and repeats no password', () => {
   const urls = ['nats://127.0.0.1', 'tls://a:b@[::1]:4222'];
   expect(readOptions([], { PEERLOOM_NATS: urls.join(' ') })).toMatchObject({ value: { nats: urls } });
-  for (const url of ['', 'localhost:4222', 'http://a:secret@localhost', 'nats://', 'nats://secret%@localhost'])
+  for (const url of [
+    '',
+    'localhost:4222',
+    'http://a:secret@localhost',
+    'nats://',
+    'nats://secret%@localhost',
+  ])
     expect(readOptions(['--nats', url], {})).toEqual({
       ok: false,
       reason: expect.not.stringContaining('secret') as string,

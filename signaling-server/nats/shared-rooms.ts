@@ -32,7 +32,7 @@ export interface SharedRoomsOptions {
 }
 
 interface Roster {
-  readonly peers: readonly string[];
+  readonly peers: ReadonlySet<string>;
   missed: number;
 }
 
@@ -55,7 +55,7 @@ export class SharedRooms implements OtherProcesses {
   }
 
   peersOf(topic: string): readonly string[] {
-    return [...(this.#rooms.get(topic)?.rosters.values() ?? [])].flatMap(({ peers }) => peers);
+    return [...(this.#rooms.get(topic)?.rosters.values() ?? [])].flatMap(({ peers }) => [...peers]);
   }
 
   seated(topic: string, peers: readonly string[]): void {
@@ -77,7 +77,8 @@ export class SharedRooms implements OtherProcesses {
 
   forward(topic: string, to: string, message: Directed): boolean {
     const { bus, process } = this.#options;
-    if (!this.peersOf(topic).includes(to)) return false;
+    const rosters = [...(this.#rooms.get(topic)?.rosters.values() ?? [])];
+    if (!rosters.some(({ peers }) => peers.has(to))) return false;
     return bus.publish(subjectOf(topic), encodeRoomMessage({ type: 'directed', process, to, message }));
   }
 
@@ -97,7 +98,7 @@ export class SharedRooms implements OtherProcesses {
       room.dueMs = now + rosterEveryMs;
       this.#publishRoster(topic, room);
       for (const [process, roster] of room.rosters)
-        if (++roster.missed > missedRostersMax) this.#setRoster(topic, room, process, []);
+        if (++roster.missed > missedRostersMax) this.#setRoster(topic, room, process, new Set());
     }
   }
 
@@ -124,17 +125,17 @@ export class SharedRooms implements OtherProcesses {
       // Before our peers hear of the new ones: their first signals must not come from strangers.
       this.#publishRoster(topic, room);
     }
-    this.#setRoster(topic, room, value.process, value.peers);
+    this.#setRoster(topic, room, value.process, new Set(value.peers));
   }
 
-  #setRoster(topic: string, { rosters }: SharedRoom, process: string, peers: readonly string[]): void {
+  #setRoster(topic: string, { rosters }: SharedRoom, process: string, peers: ReadonlySet<string>): void {
     const { rooms } = this.#options;
-    const before = rosters.get(process)?.peers ?? [];
-    const arrived = peers.filter(peer => !before.includes(peer));
+    const before = rosters.get(process)?.peers ?? new Set<string>();
+    const arrived = [...peers].filter(peer => !before.has(peer));
     const known = arrived.length > 0 ? this.peersOf(topic) : [];
-    if (peers.length === 0) rosters.delete(process);
+    if (peers.size === 0) rosters.delete(process);
     else rosters.set(process, { peers, missed: 0 });
-    for (const peer of before) if (!peers.includes(peer)) rooms.lostSocket(topic, peer);
+    for (const peer of before) if (!peers.has(peer)) rooms.lostSocket(topic, peer);
     for (const peer of arrived) rooms.joinedElsewhere(topic, peer, known.includes(peer));
   }
 }

@@ -3,7 +3,7 @@
  * socket (../relay.ts).
  */
 import { assertNever } from '../../src/base/assert.ts';
-import type { ServerMessage } from '../../src/net/signaling.ts';
+import type { RefusedReason, ServerMessage } from '../../src/net/signaling.ts';
 import type { Counted } from '../counted.ts';
 import type { TopicMessage } from './messages.ts';
 import type { Subscriber, Topics } from './topics.ts';
@@ -16,25 +16,28 @@ export function obeyTopicMessage(
   message: TopicMessage,
   client: TopicClient,
   topics: Topics,
-  counted: Counted,
+  { counted, nowMs }: { readonly counted: Counted; readonly nowMs: () => number },
 ): void {
+  // The socket stays open: it may serve other topics, and y-webrtc would reconnect at once.
+  const refuse = (reason: RefusedReason): void => {
+    counted.add('refused', reason);
+    client.send({ type: 'refused', reason });
+  };
   switch (message.type) {
     case 'subscribe': {
       const refusals = new Set(message.topics.map(topic => topics.subscribe(client, topic)));
-      // The socket stays open: it may serve other topics, and y-webrtc would reconnect at once.
-      for (const reason of refusals) {
-        if (reason === undefined) continue;
-        counted.add('refused', reason);
-        client.send({ type: 'refused', reason });
-      }
+      for (const reason of refusals) if (reason !== undefined) refuse(reason);
       return;
     }
     case 'unsubscribe':
       for (const topic of message.topics) topics.unsubscribe(client, topic);
       return;
     case 'publish':
-      topics.publish(message);
-      counted.add('published');
+      if (topics.publish(client, message, nowMs())) counted.add('published');
+      else {
+        counted.add('tooFast', 'published');
+        refuse('too-fast');
+      }
       return;
     case 'ping':
       client.send({ type: 'pong' });

@@ -5,6 +5,7 @@
  */
 import { Tally } from '../admission.ts';
 import type { ServerLimits } from '../limits.mjs';
+import { TokenBuckets } from '../token-buckets.ts';
 import { encodePublication, type Publication } from './messages.ts';
 
 /** One socket as the topics see it. */
@@ -25,18 +26,22 @@ export interface OtherProcesses {
   forward(publication: Publication): void;
 }
 
-type TopicLimits = Pick<ServerLimits, 'rooms' | 'subscribersPerTopic' | 'subscriptionsPerAddress'>;
-
 export class Topics {
-  readonly #limits: TopicLimits;
+  readonly #limits: ServerLimits;
   readonly #subscribers = new Map<string, Set<Subscriber>>();
   readonly #topicsOf = new Map<Subscriber, Set<string>>();
   readonly #subscriptions: Tally;
+  readonly #publishedBytes: TokenBuckets;
   #others: OtherProcesses | undefined;
 
-  constructor(limits: TopicLimits) {
+  constructor(limits: ServerLimits) {
     this.#limits = limits;
     this.#subscriptions = new Tally(Infinity, limits.subscriptionsPerAddress);
+    const rate = {
+      burst: limits.publishedBytesPerAddressBurst,
+      perSecond: limits.publishedBytesPerAddressPerSecond,
+    };
+    this.#publishedBytes = new TokenBuckets(rate, limits.addresses);
   }
 
   get topicCount(): number {
@@ -82,10 +87,17 @@ export class Topics {
     for (const subscriber of this.#topicsOf.keys()) subscriber.terminate();
   }
 
-  /** To every subscriber, the publisher included if it is one. */
-  publish(publication: Publication): void {
+  /**
+   * To every subscriber, the publisher included if it is one. Its address pays for each copy, or
+   * the server would multiply a flood. False if it cannot: then nobody gets it.
+   */
+  publish({ address }: Subscriber, publication: Publication, nowMs: number): boolean {
+    const copies = this.#subscribers.get(publication.topic)?.size ?? 0;
+    if (this.#publishedBytes.take(address, copies * Buffer.byteLength(publication.text), nowMs) > 0)
+      return false;
     this.#others?.forward(publication);
     this.deliver(publication);
+    return true;
   }
 
   /** To the subscribers on this process. */

@@ -121,6 +121,19 @@ describe('the limits hold for y-webrtc', () => {
     expect(await second.drain()).toEqual([]);
   });
 
+  test('an address pays for every copy of what it publishes', async () => {
+    const limits = { publishedBytesPerAddressBurst: 2500, publishedBytesPerAddressPerSecond: 1e-3 };
+    const server = await harness.started({ limits });
+    const [first, second] = [
+      await TopicSocket.subscribed(server, ['a']),
+      await TopicSocket.subscribed(server, ['a']),
+    ];
+    for (const socket of [first, second])
+      await socket.say({ type: 'publish', topic: 'a', data: 'x'.repeat(1000) });
+    expect(await first.drain()).toMatchObject([{ type: 'publish' }]);
+    expect(await second.drain()).toMatchObject([{ type: 'publish' }, refused('too-fast')]);
+  });
+
   test('too many sockets, too many messages, a long frame and silence are refused', async () => {
     const limits = { socketsPerAddress: 2, messageBytesBurst: 4096, messageBytesPerSecond: 1e-3 };
     const server = await harness.started({ limits });

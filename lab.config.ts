@@ -55,16 +55,16 @@ const recordings: Plugin = {
 /**
  * The page's own script comes beside the few lines that ask for it, not a round trip behind them.
  */
-const pageBesideEntry = (base: string): Plugin => ({
+const pageBesideEntry: Plugin = {
   name: 'peerloom-lab-page',
   transformIndexHtml: {
     order: 'post',
     handler: (_html, { bundle = {} }) =>
       Object.keys(bundle)
         .filter(name => /^assets\/lab-start-.*\.js$/.test(name))
-        .map(name => ({ tag: 'link', attrs: { rel: 'modulepreload', href: base + name }, injectTo: 'head' })),
+        .map(name => ({ tag: 'link', attrs: { rel: 'modulepreload', href: `./${name}` }, injectTo: 'head' })),
   },
-});
+};
 
 /**
  * Whoever has opened the Lab has all of it from then on, also without a network. A space has a
@@ -88,23 +88,23 @@ const keptOffline = (page: string): Plugin[] =>
     },
   });
 
-/** `base`: where it is served, `/` or, wherever that is, `./`. */
-const configOf = (outDir: string, base: '/' | './', plugins: readonly Plugin[]): InlineConfig => ({
+/** `isAlone`: in a folder of its own, and not beside the app. */
+const configOf = (outDir: string, isAlone: boolean, plugins: readonly Plugin[]): InlineConfig => ({
   configFile: false,
   logLevel: 'warn',
-  base,
-  publicDir: base === '/' ? false : 'public',
+  base: './',
+  publicDir: isAlone ? 'public' : false,
   worker: { format: 'es', rolldownOptions: { output: { entryFileNames: 'assets/lab-[name]-[hash].js' } } },
   plugins: [
     ...plugins,
     recordings,
     workers,
-    pageBesideEntry(base),
-    keptOffline(base === '/' ? 'lab.html' : 'index.html'),
+    pageBesideEntry,
+    keptOffline(isAlone ? 'index.html' : 'lab.html'),
   ],
   build: {
     outDir,
-    emptyOutDir: base !== '/',
+    emptyOutDir: isAlone,
     target: browsers,
     assetsInlineLimit: 0,
     modulePreload: { polyfill: false },
@@ -136,14 +136,14 @@ export function labBeside(plugins: readonly Plugin[]): Plugin {
         if (name.endsWith('.ts')) this.addWatchFile(`src/lab/${name}`);
     },
     async writeBundle() {
-      await build(configOf(outDir, '/', plugins));
+      await build(configOf(outDir, false, plugins));
     },
   };
 }
 
 /** The whole Lab as one folder, for any server of plain files. */
 export async function buildLabFolder(outDir: string, plugins: readonly Plugin[]): Promise<void> {
-  await build(configOf(outDir, './', [...plugins, firstPage]));
+  await build(configOf(outDir, true, [...plugins, firstPage]));
 }
 /** What such a server shows for the folder itself. */
 const firstPage: Plugin = {

@@ -79,7 +79,7 @@ const shellBesideEntry: Plugin = {
         .filter(name => /^assets\/(?:shell|rolldown-runtime)-/.test(name))
         .map(name => ({
           tag: 'link',
-          attrs: { rel: name.endsWith('.css') ? 'stylesheet' : 'modulepreload', href: `/${name}` },
+          attrs: { rel: name.endsWith('.css') ? 'stylesheet' : 'modulepreload', href: `./${name}` },
           injectTo: 'head',
         })),
   },
@@ -119,7 +119,22 @@ const editorCompiledAhead: Plugin = {
   },
 };
 
+/**
+ * Whether the app's page answers a request. It runs in the service worker. The page finds its scripts
+ * beside itself, so a deeper address is left to the server: it may be another app's, too.
+ */
+const isOfApp = ({ request, url }: { request: { mode: string }; url: URL }): boolean => {
+  const { scope } = (globalThis as unknown as { registration: { scope: string } }).registration;
+  const path = (url.origin + url.pathname).slice(scope.length);
+  return (
+    request.mode === 'navigate' &&
+    /^(?!(?:signal|healthz|readyz|metrics|lab)$)(?:[^./]*|index\.html)$/.test(path)
+  );
+};
+
 export default defineConfig({
+  // One build serves any path (src/app/session/app-root.ts).
+  base: './',
   resolve: { alias: allowedForms },
   build: {
     target: ['es2022', 'chrome120', 'firefox121', 'safari17'],
@@ -177,19 +192,18 @@ export default defineConfig({
       // main.ts registers /sw.js itself, through a Trusted Types policy that a generated script would not have.
       injectRegister: null,
       manifest: {
-        id: '/',
         name: 'Peerloom',
         short_name: 'Peerloom',
         description: "A shared workspace that lives only on its members' devices.",
-        start_url: '/',
-        scope: '/',
+        start_url: './',
+        scope: './',
         display: 'standalone',
         theme_color: PAPER,
         background_color: PAPER,
         icons: [
-          { src: '/icon-192.png', sizes: '192x192', type: 'image/png' },
-          { src: '/icon-512.png', sizes: '512x512', type: 'image/png' },
-          { src: '/icon-maskable-512.png', sizes: '512x512', type: 'image/png', purpose: 'maskable' },
+          { src: 'icon-192.png', sizes: '192x192', type: 'image/png' },
+          { src: 'icon-512.png', sizes: '512x512', type: 'image/png' },
+          { src: 'icon-maskable-512.png', sizes: '512x512', type: 'image/png', purpose: 'maskable' },
         ],
       },
       workbox: {
@@ -197,14 +211,20 @@ export default defineConfig({
         inlineWorkboxRuntime: true,
         skipWaiting: false,
         clientsClaim: true,
-        cleanupOutdatedCaches: true,
+        // It would take the caches of every app below this one's path for its own: the Lab's, too.
+        cleanupOutdatedCaches: false,
         sourcemap: false,
         globPatterns: ['**/*.{js,css,html,svg,png}', '**/*-latin-*.woff2'],
         // A page of its own, which a space neither loads nor keeps.
         globIgnores: ['lab.html', 'lab-sw.js', 'assets/lab-*'],
-        navigateFallback: '/index.html',
-        navigateFallbackDenylist: [/^\/(?:signal|healthz|readyz|metrics|lab(?:\.html)?)$/],
+        navigateFallback: null,
         runtimeCaching: [
+          // Nothing is in that cache, so the page answers. `navigateFallback` cannot tell how deep an address is.
+          {
+            urlPattern: isOfApp,
+            handler: 'CacheOnly',
+            options: { precacheFallback: { fallbackURL: 'index.html' } },
+          },
           {
             // Letters beyond Latin: kept the first time someone writes them, not by everyone at installation.
             urlPattern: /\/assets\/[^/]+\.woff2$/,

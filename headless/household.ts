@@ -36,10 +36,15 @@ export class Household {
       for (const link of links) {
         const space = readLink(link);
         if (!space.ok) throw new Error(`--keep: ${space.reason}`);
-        const signalingUrl = (await leadsHere(space.url, server.port))
-          ? await server.openInside()
-          : space.signalingUrl;
-        const options = { secret: space.secret, signalingUrls: [signalingUrl], dataDir, name: 'Always on' };
+        const signalingUrls = new Set<string>();
+        for (const url of space.signalingUrls)
+          signalingUrls.add((await leadsHere(new URL(url), server.port)) ? await server.openInside() : url);
+        const options = {
+          secret: space.secret,
+          signalingUrls: [...signalingUrls],
+          dataDir,
+          name: 'Always on',
+        };
         copies.push(await keepCopy(options, log, () => undefined));
       }
       return household;
@@ -56,9 +61,9 @@ export class Household {
   }
 }
 
-/** Whether a link has this computer's address and the server's port. */
+/** Whether an address has this computer's name and the server's port. */
 async function leadsHere({ protocol, hostname, port }: URL, ownPort: number): Promise<boolean> {
-  if (Number(port || (protocol === 'https:' ? 443 : 80)) !== ownPort) return false;
+  if (Number(port || (protocol === 'wss:' ? 443 : 80)) !== ownPort) return false;
   const found = await lookup(hostname.replace(/^\[|\]$/g, ''), { all: true }).catch(() => []);
   const own = new Set(
     Object.values(networkInterfaces())

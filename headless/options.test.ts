@@ -10,6 +10,13 @@ test('[PEER3] --moved takes no value, wherever it stands', () => {
   expect(read).toMatchObject({ ok: true, value: { moved: true, dataDir: 'here' } });
 });
 
+test('[PEER3] a link names the server under its path, and those in its query', () => {
+  const link = `https://example.org/loom/s?via=wss://b.example/signal#${fragment}`;
+  expect(readOptions(['--link', link, '--data', 'here'], {})).toMatchObject({
+    value: { signalingUrls: ['wss://example.org/loom/signal', 'wss://b.example/signal'] },
+  });
+});
+
 test('[PEER3] a link names the space and the server to meet at', () => {
   const read = readOptions(['--link', `https://loom.example.org:444/s#${fragment}`, '--data', 'here'], {});
   expect(read).toEqual({

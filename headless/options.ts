@@ -2,6 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { decodeLinkFragment } from '../src/base/space-keys.ts';
 import { signalingPath } from '../src/net/signaling.ts';
+import { serversOfLink } from '../src/net/webrtc/server-addresses.ts';
 
 export const usage = `peerloom-peer --link URL --data DIR [options]
 
@@ -38,10 +39,10 @@ export interface PeerOptions {
 }
 
 export type ReadLink =
-  | { readonly ok: true; readonly url: URL; readonly secret: Uint8Array; readonly signalingUrl: string }
+  | { readonly ok: true; readonly secret: Uint8Array; readonly signalingUrls: readonly string[] }
   | { readonly ok: false; readonly reason: string };
 
-/** A space's link, and the place where people with that link meet. */
+/** A space's link, and the places where people with that link meet. */
 export function readLink(link: string): ReadLink {
   if (!URL.canParse(link))
     return { ok: false, reason: 'Use the whole link, beginning with https:// or http://.' };
@@ -51,8 +52,7 @@ export function readLink(link: string): ReadLink {
     const why = fragment.ok ? '' : ` (${fragment.reason})`;
     return { ok: false, reason: `This isn’t a link to a space${why}. Copy it from Share.` };
   }
-  const signalingUrl = `${url.protocol === 'https:' ? 'wss' : 'ws'}://${url.host}${signalingPath}`;
-  return { ok: true, url, secret: fragment.secret, signalingUrl };
+  return { ok: true, secret: fragment.secret, signalingUrls: serversOfLink(url) };
 }
 
 export type ReadOptions =
@@ -102,7 +102,7 @@ export function readOptions(
     ok: true,
     value: {
       secret: space.secret,
-      signalingUrls: signalingUrls.length > 0 ? signalingUrls : [space.signalingUrl],
+      signalingUrls: signalingUrls.length > 0 ? signalingUrls : space.signalingUrls,
       dataDir,
       name,
       ...(moved ? { moved } : {}),

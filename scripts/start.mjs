@@ -38,7 +38,7 @@ async function start() {
     process.stdout.write(`${asked.value.help ? usage : version()}\n`);
     return;
   }
-  const taken = await probeAddress(asked.value);
+  const taken = asked.value.staticDir === undefined && (await probeAddress(asked.value));
   if (taken) throw new Error(taken);
 
   // The server reads its own command line.

@@ -68,7 +68,7 @@ const PERMISSIONS = [
   .concat('clipboard-read=(self)', 'clipboard-write=(self)', 'fullscreen=(self)')
   .join(', ');
 
-/** `also`: origins of other signaling servers that the page may use. */
+/** `also`: origins of other signaling servers that the page may use, as sockets and as http. */
 export function securityHeaders(
   host: string | undefined,
   tls: boolean,

@@ -9,6 +9,7 @@ import { fileURLToPath } from 'node:url';
 import { setFlagsFromString } from 'node:v8';
 import { command, listenFailure, readOptions, usage, version, type ServerOptions } from './options.mjs';
 import { createSignalingServer, type SignalingServer, type SignalingServerOptions } from './server.ts';
+import { writeStaticFolder } from './static-folder.ts';
 
 /**
  * Under load V8 lets the space for young objects grow to 48 MB, and keeps it: that is more than
@@ -39,6 +40,10 @@ async function main(): Promise<void> {
   }
   if (read.value.version) {
     say(version());
+    return;
+  }
+  if (read.value.staticDir !== undefined) {
+    await writeApp(read.value.staticDir, read.value);
     return;
   }
   const { port, host, tls, origins, trustedHops, withoutStun, stun, turn, also, limits } = read.value;
@@ -88,6 +93,19 @@ async function clusterOf({ nats }: ServerOptions): Promise<Pick<SignalingServerO
   if (nats === undefined) return {};
   const { natsCluster } = await import('./nats/cluster.ts');
   return { createCluster: parts => natsCluster(nats, parts, say) };
+}
+
+/** What `--static` asks for. */
+async function writeApp(folder: string, { also }: ServerOptions): Promise<void> {
+  try {
+    await writeStaticFolder(distDir, folder, also);
+  } catch (error) {
+    fail(error instanceof Error ? error.message : String(error));
+    return;
+  }
+  say(`The app is in ${folder}. Copy it to any host of plain files, under any path.`);
+  say(`Start ${also.join(' and ')} with --origin for that host.`);
+  if (also.some(address => address.startsWith('ws:'))) say('A page over https can use only wss: addresses.');
 }
 
 /** What `--keep` asks for. Most servers keep nothing, and load none of this code. */

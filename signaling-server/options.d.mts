@@ -13,10 +13,12 @@ export interface ServerOptions {
   readonly stun: readonly string[];
   /** With secrets, read from the files that were named. */
   readonly turn: readonly { readonly url: string; readonly secret: string }[];
-  /** Origins of other signaling servers, `wss://HOST[:PORT]`. */
+  /** Other signaling servers, `wss://HOST[:PORT][/PATH]`. */
   readonly also: readonly string[];
   /** Servers of one NATS cluster, with credentials if it asks for any. */
   readonly nats?: readonly string[];
+  /** Write the app into this folder, and serve nothing. */
+  readonly staticDir?: string;
   readonly limits: Partial<ServerLimits>;
   /** Links of spaces to keep a copy of. */
   readonly keep: readonly string[];

@@ -34,8 +34,10 @@ Serves the Peerloom app, and helps browsers find each other.
   --stun URL              tell browsers about another STUN server, stun:HOST:PORT; repeat it for more
   --turn URL SECRETFILE   tell browsers about a TURN server, turn:HOST:PORT?transport=udp. The file holds the
                           secret that both servers share; repeat it for more
-  --also ADDRESS          tell browsers about another Peerloom server, such as wss://loom.example.net. They use
-                          all of them at once. Start that one with --origin for this one; up to three
+  --also ADDRESS          tell browsers about another Peerloom server, such as wss://loom.example.net or
+                          wss://example.net/loom. Start that one with --origin for this one; up to three
+  --static DIR            write the app into this folder, for any host of plain files, and stop. Its pages use
+                          the servers of --also; start those with --origin for that host
   --nats URL              share rooms with other processes behind the same host name, through the NATS server
                           at nats://HOST:PORT; repeat it for more servers of one NATS cluster
   --no-y-webrtc           don't serve as a signaling server for y-webrtc apps
@@ -53,6 +55,7 @@ can read a command line, but not its environment.`;
 const inEnvironment = {
   host: 'value',
   data: 'value',
+  static: 'value',
   'trusted-hops': 'value',
   'no-stun': 'flag',
   'no-y-webrtc': 'flag',
@@ -74,8 +77,9 @@ const HOST = /^[a-z0-9][a-z0-9.-]*$|^[0-9a-f:.]*:[0-9a-f:.%a-z0-9]*$/i;
 
 /** Each one costs every page another socket. */
 const alsoMax = 3;
-/** An origin for WebSockets. It goes into a header and a page, so the check is strict. */
-const ALSO = /^wss?:\/\/(?:[a-z0-9](?:[a-z0-9.-]{0,252})|\[[0-9a-f:.]{2,45}\])(?::[0-9]{1,5})?$/;
+/** An origin for WebSockets, and a path. It goes into a header and a page, so the check is strict. */
+const ALSO =
+  /^wss?:\/\/(?:[a-z0-9](?:[a-z0-9.-]{0,252})|\[[0-9a-f:.]{2,45}\])(?::[0-9]{1,5})?(?:\/[\w~-][\w.~-]{0,63}){0,8}$/;
 
 /** What peers accept (src/net/ice.ts), as far as mistakes in typing go. */
 const STUN = /^stun:(?:[a-z0-9.-]+|\[[0-9a-f:.]+\])(?::[0-9]{1,5})?$/i;
@@ -132,6 +136,10 @@ export function readOptions(args, env) {
       const dataDir = left.shift() ?? '';
       if (dataDir === '' || dataDir.startsWith('--')) return refuse('--data needs a folder.');
       value.dataDir = dataDir;
+    } else if (flag === '--static') {
+      const folder = left.shift() ?? '';
+      if (folder === '' || folder.startsWith('--')) return refuse('--static needs a folder.');
+      value.staticDir = folder;
     } else if (flag === '--host') {
       const host = left.shift();
       if (host === undefined || !HOST.test(host))
@@ -181,7 +189,8 @@ export function readOptions(args, env) {
       value.turn.push({ url, secret });
     } else if (flag === '--also') {
       const address = left.shift() ?? '';
-      if (!ALSO.test(address)) return refuse('--also needs an address such as wss://loom.example.net.');
+      if (!ALSO.test(address) || !URL.canParse(address) || address.endsWith('/signal'))
+        return refuse('--also needs an address such as wss://loom.example.net.');
       if (value.also.push(address) > alsoMax) return refuse(`You can use --also ${alsoMax} times at most.`);
     } else if (flag === '--nats') {
       const url = left.shift() ?? '';
@@ -201,6 +210,8 @@ export function readOptions(args, env) {
       return refuse(`"${flag}" is not an option. Usage:\n\n${usage}`);
     }
   }
+  if (value.staticDir !== undefined && value.also.length === 0)
+    return refuse('--static needs a server at which its pages meet: --also wss://loom.example.net.');
   return { ok: true, value };
 }
 

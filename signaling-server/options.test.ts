@@ -61,7 +61,7 @@ test('other signaling servers are plain addresses for WebSockets, three at most'
       addresses.flatMap(one => ['--also', one]),
       {},
     );
-  const good = ['wss://loom.example.net', 'ws://127.0.0.1:8081', 'wss://[::1]:8443'];
+  const good = ['wss://loom.example.net', 'ws://127.0.0.1:8081', 'wss://[::1]:8443/a/loom'];
   expect(also(...good)).toEqual({ ok: true, value: { ...unsaid, also: good } });
   expect(also(...good, 'wss://fourth.example').ok).toBe(false);
   for (const bad of [
@@ -69,9 +69,20 @@ test('other signaling servers are plain addresses for WebSockets, three at most'
     'wss://a.example/signal',
     'wss://a.example; script-src *',
     'wss://"',
+    'wss://a.example/"',
+    'wss://a.example/..',
+    'wss://a.example:99999',
     '',
   ])
     expect(also(bad).ok).toBe(false);
+});
+
+test('static files need a folder, and a server for their pages', () => {
+  const also = ['wss://loom.example.net'];
+  const read = readOptions(['--static', 'site', '--also', ...also], {});
+  expect(read).toEqual({ ok: true, value: { ...unsaid, also, staticDir: 'site' } });
+  expect(readOptions(['--static', 'site'], {}).ok).toBe(false);
+  expect(readOptions(['--static', '--also', ...also], {}).ok).toBe(false);
 });
 
 test('the environment says what the command line would, which has the last word', () => {

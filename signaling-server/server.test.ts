@@ -17,7 +17,7 @@ import { createSignalingServer } from './server.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'peerloom-server-'));
 const distDir = join(folder, 'dist');
-const page = `<!doctype html><title>Peerloom</title>${'<p>loom</p>'.repeat(200)}`;
+const page = `<!doctype html><title>Peerloom</title><script src="./assets/a.js"></script>${'<p>loom</p>'.repeat(200)}`;
 const script = `export const loom = 1;\n${'// thread\n'.repeat(500)}`;
 
 beforeAll(() => {
@@ -302,6 +302,21 @@ describe('static files', () => {
     expect((await ask(server, '/assets/gone', navigation)).status).toBe(404);
     expect((await ask(server, '/assets', navigation)).status).toBe(404);
     expect((await ask(server, '/', { method: 'POST' })).status).toBe(405);
+  });
+
+  test('at a deeper address the page still names its files where they are', async () => {
+    const navigation = { headers: { accept: 'text/html', 'accept-encoding': 'gzip' } };
+    const server = await started();
+    for (const [path, script] of [
+      ['/s', './assets/a.js'],
+      ['/s/', '../assets/a.js'],
+      ['/a/b/c?d/e', '../../assets/a.js'],
+    ] as const) {
+      const { body, headers } = await ask(server, path, navigation);
+      const html = headers['content-encoding'] === 'gzip' ? gunzipSync(body) : body;
+      expect(html.toString()).toContain(`src="${script}"`);
+    }
+    expect((await ask(server, '/lab/', navigation)).headers.location).toBe('../lab');
   });
 
   test('a page beside the app is there under its name, too', async () => {

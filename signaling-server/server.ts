@@ -61,7 +61,7 @@ export interface SignalingServerOptions {
   readonly withoutRelay?: boolean;
   /** Other people's STUN and TURN servers that peers are told of. */
   readonly ice?: Pick<IceOptions, 'stun' | 'turn'>;
-  /** Other signaling servers, which pages use beside this one: `wss://HOST[:PORT]` each. */
+  /** Other signaling servers, which pages use beside this one: `wss://HOST[:PORT][/PATH]` each. */
   readonly also?: readonly string[];
   /** Shares rooms and topics with other processes (nats/cluster.ts). */
   readonly createCluster?: (parts: ClusterParts) => Cluster;

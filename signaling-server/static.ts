@@ -41,12 +41,19 @@ const gzipBytesMin = 1024;
  */
 const gzipCacheBytesMax = 32 * 1024 * 1024;
 
+/** A page names its files as lying beside it, so that one build serves any path. */
+const BESIDE = /( (?:src|href)=")\.\//g;
+
 const compress = promisify(gzip);
 
 interface Found {
   readonly path: string;
   readonly bytes: number;
   readonly modifiedMs: number;
+}
+interface Asked extends Found {
+  /** How many folders below the app's root a page was asked for; 0 for any other file. */
+  readonly depth: number;
 }
 
 /**
@@ -79,7 +86,7 @@ export class StaticFiles {
   }
 
   async serve(request: IncomingMessage, response: ServerResponse): Promise<void> {
-    const headers = securityHeaders(request.headers.host, this.#tls, this.#also.origins);
+    const headers = securityHeaders(request.headers.host, this.#tls, this.#also.sources);
     if (request.method !== 'GET' && request.method !== 'HEAD') {
       answer(response, 405, 'Only GET and HEAD are served here.', { ...headers, allow: 'GET, HEAD' });
       return;
@@ -101,7 +108,15 @@ export class StaticFiles {
       );
       return;
     }
-    await this.#send(request, response, found, segments[0] === 'assets', headers);
+    // As the browser counts, which knows nothing of an escaped `/`.
+    const depth = extname(found.path) === '.html' ? urlPath.split('/').length - 2 : 0;
+    if (depth === 1 && basename(found.path) === `${segments[0] ?? ''}.html`) {
+      // `/lab/`. Relative, since a proxy may have taken a path off.
+      const location = `../${encodeURIComponent(segments[0] ?? '')}`;
+      answer(response, 302, 'The page has no "/" at its end.', { ...headers, location });
+      return;
+    }
+    await this.#send(request, response, { ...found, depth }, segments[0] === 'assets', headers);
   }
 
   /**
@@ -130,12 +145,13 @@ export class StaticFiles {
   async #send(
     request: IncomingMessage,
     response: ServerResponse,
-    found: Found,
+    found: Asked,
     hashed: boolean,
     security: OutgoingHttpHeaders,
   ): Promise<void> {
     const type = CONTENT_TYPES[extname(found.path).toLowerCase()] ?? 'application/octet-stream';
-    const compressible = COMPRESSIBLE.test(type) && found.bytes >= gzipBytesMin;
+    // A page at a deeper address is rare, and another one at each depth: not worth keeping.
+    const compressible = COMPRESSIBLE.test(type) && found.bytes >= gzipBytesMin && found.depth === 0;
     const gzipped = compressible && acceptsGzip(request.headers['accept-encoding']);
     const version = `${found.bytes.toString(36)}-${Math.round(found.modifiedMs).toString(36)}${this.#also.tagOf(basename(found.path))}`;
     const etag = `"${version}${gzipped ? '-gz' : ''}"`;
@@ -151,13 +167,14 @@ export class StaticFiles {
       response.writeHead(304, headers).end();
       return;
     }
-    const body = gzipped ? await this.#gzip(found.path, version) : await this.#read(found.path);
+    const body = gzipped ? await this.#gzip(found.path, version) : await this.#read(found.path, found.depth);
     response.writeHead(200, { ...headers, 'content-length': body.length });
     response.end(request.method === 'HEAD' ? undefined : body);
   }
 
-  async #read(path: string): Promise<Buffer> {
-    return this.#also.into(basename(path), await readFile(path));
+  async #read(path: string, depth = 0): Promise<Buffer> {
+    const file = this.#also.into(basename(path), await readFile(path));
+    return depth === 0 ? file : Buffer.from(file.toString().replace(BESIDE, `$1${'../'.repeat(depth)}`));
   }
 
   /** Compresses each version of a file once, even if many ask for it at the same time. */

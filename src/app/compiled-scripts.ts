@@ -8,6 +8,7 @@
  * `MaybeCreateConsumeCodeCacheTask`). The module then uses what such a plain request has loaded. If
  * a browser does not share the two, the file is read from the device twice.
  */
+import { appRoot } from './session/app-root.ts';
 
 /** Their names, which vite.config.ts writes into the page. */
 const namesOf = (page: Document): readonly string[] =>
@@ -24,7 +25,7 @@ export function askForCompiledScripts(): void {
     link.rel = 'preload';
     link.as = 'script';
     link.crossOrigin = '';
-    link.href = `/assets/${name}`;
+    link.href = `${appRoot}assets/${name}`;
     document.head.append(link);
   }
 }

@@ -3,6 +3,7 @@
  * goes on from there, and loads the screens and the replica.
  */
 import { arrive } from './sharing/arrival.ts';
+import { appRoot } from './session/app-root.ts';
 import { askForCompiledScripts } from './compiled-scripts.ts';
 import { load, preload } from './chunks.ts';
 
@@ -12,7 +13,7 @@ async function main(): Promise<void> {
   // A page beside this one, which a server of plain files has under its file's name only.
   const lab = /^#\/lab(\/.*)?$/.exec(location.hash);
   if (lab !== null) {
-    location.replace(`/lab.html#${lab[1] ?? ''}`);
+    location.replace(`${appRoot}lab.html#${lab[1] ?? ''}`);
     return;
   }
   const arrival = arrive();

@@ -5,6 +5,7 @@ import { afterFirstPicture } from './ui/after-frame.ts';
 import type { Arrival } from './sharing/arrival.ts';
 import { stayHere } from './sharing/invitation.ts';
 import { isRouteOf, parseRoute, type Route } from './workspace/route.ts';
+import { appRoot } from './session/app-root.ts';
 import { OpenFailure } from './session/gather.ts';
 import { registerServiceWorker } from './session/offline-app.ts';
 import { openSpace } from './session/open-space.ts';
@@ -17,7 +18,7 @@ let isOpen: ((route: Route) => boolean) | undefined;
 const own = () => ({
   label: keptAside().length > 0 ? shell.failureWords.ownSpace : shell.failureWords.newSpace,
   run: () => {
-    history.replaceState(null, '', '/');
+    history.replaceState(null, '', appRoot);
     location.reload();
   },
 });

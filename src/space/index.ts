@@ -8,6 +8,7 @@ import { invitationOf, linkOf } from './link.ts';
 import { Space } from './space.ts';
 import { openTabMember } from './tab/open-member.ts';
 
+export { serversOf } from './link.ts';
 export { OpenFailure } from './open-failure.ts';
 export type { OpenFailureReason } from './open-failure.ts';
 export { Space };

@@ -3,6 +3,7 @@
  * which no server sees.
  */
 import { decodeLinkFragment, encodeLinkFragment, secretBytes } from '../base/space-keys.ts';
+import { queryOf, serverBeside, serversOfLink } from '../net/webrtc/server-addresses.ts';
 import { OpenFailure } from './open-failure.ts';
 
 export interface Invitation {
@@ -19,10 +20,16 @@ export function invitationOf(link: string | undefined): Invitation {
   throw new OpenFailure(read.reason === 'malformed' ? 'link' : 'newer-link');
 }
 
-/** The link opens the app at the address of the first signaling server. */
-export function linkOf(secret: Uint8Array, [signaling]: readonly string[]): string {
+/** The link opens the app at the address of the first signaling server, and names the others. */
+export function linkOf(secret: Uint8Array, [first, ...others]: readonly string[]): string {
   const fragment = `#${encodeLinkFragment(secret)}`;
-  return signaling === undefined
-    ? fragment
-    : `${new URL(signaling).origin.replace(/^ws/, 'http')}/s${fragment}`;
+  if (first === undefined) return fragment;
+  const { origin, pathname } = new URL(first);
+  const app = origin.replace(/^ws/, 'http') + (/^(.*\/)signal$/.exec(pathname)?.[1] ?? '/');
+  return `${app}s${queryOf(others.filter(url => url !== serverBeside(app)))}${fragment}`;
+}
+
+/** The signaling servers that a whole link names, for `signaling`. None if it is no such link. */
+export function serversOf(link: string): string[] {
+  return /^\s*https?:/i.test(link) && URL.canParse(link) ? serversOfLink(new URL(link)) : [];
 }

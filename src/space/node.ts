@@ -12,6 +12,7 @@ import { invitationOf, linkOf } from './link.ts';
 import { OpenFailure } from './open-failure.ts';
 import { Space, type Member, type MemberEvents } from './space.ts';
 
+export { serversOf } from './link.ts';
 export { OpenFailure } from './open-failure.ts';
 export type { OpenFailureReason } from './open-failure.ts';
 export { Space };

@@ -7,6 +7,7 @@ import { decodeLinkFragment, spaceKeysOf } from '../../base/space-keys.ts';
 import type { SpaceId } from '../../base/ids.ts';
 import { isSealedWith } from '../../net/webrtc/sealed-backup.ts';
 import { nobleCrypto } from '../../sync/crypto.ts';
+import { linkOf } from '../session/page-servers.ts';
 import type { CarriedFile } from '../space-session.ts';
 import { carriedKey } from './carried-key.ts';
 
@@ -26,7 +27,7 @@ export async function carryFile(file: Blob, text: string): Promise<CarriedFile> 
   const cache = await caches.open(cacheName);
   await cache.put(address, new Response(file));
   sessionStorage.setItem(carriedKey, spaceId);
-  location.assign(`/s#${fragment}`);
+  location.assign(linkOf(fragment));
   return 'on-its-way';
 }
 

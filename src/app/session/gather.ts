@@ -23,7 +23,7 @@ import { EarlySockets } from './early-sockets.ts';
 import { firstProfile } from '../people/first-profile.ts';
 import type { Meetings } from './local-session.ts';
 import { Meeting } from './meeting.ts';
-import { signalingUrls } from './signaling-urls.ts';
+import { pageServers } from './page-servers.ts';
 import { spaceKeysSoon } from './space-keys-soon.ts';
 
 /**
@@ -50,6 +50,8 @@ interface OwnSide {
   readonly profiles: ProfileStore;
   /** What was shown of the space when it was last open here. */
   readonly place: SpacePlaceRecord | undefined;
+  /** The servers that the last invitation to this device has named. */
+  readonly named: readonly string[];
   /** The incarnation under which the device's logs begin in this space. */
   readonly losses: number;
   /** The space was made on this device, and nobody has founded its group yet. */
@@ -72,6 +74,8 @@ export interface Gathered extends OwnSide {
 export interface GatherOptions {
   /** The secret of an invitation. */
   readonly invited: Uint8Array<ArrayBuffer> | undefined;
+  /** The servers in its query. */
+  readonly named: readonly string[];
   readonly route: Route | undefined;
   /** Another tab keeps the store open in an older version, and opening has to wait for it. */
   readonly blocked: () => void;
@@ -91,14 +95,14 @@ export async function gather(options: GatherOptions): Promise<Gathered> {
   }
 }
 
-async function gatherAll({ invited, route, blocked }: GatherOptions): Promise<Gathered> {
+async function gatherAll({ invited, named, route, blocked }: GatherOptions): Promise<Gathered> {
   const isGuest = invited !== undefined;
   const sockets = new EarlySockets();
   const goesAhead = isGuest && navigator.onLine;
   // What comes over the network takes longest.
   if (goesAhead) {
     load.links().catch(() => undefined);
-    sockets.open(signalingUrls());
+    sockets.open(pageServers(named));
     // The browser asks for a module at the end of the turn.
     await Promise.resolve();
   }
@@ -112,11 +116,11 @@ async function gatherAll({ invited, route, blocked }: GatherOptions): Promise<Ga
   const secret = known ?? crypto.getRandomValues(new Uint8Array(secretBytes));
   const spaceKeys = await spaceKeysSoon(secret);
   const { spaceId } = spaceKeys;
-  const opened = { spaceId, secret, openedMs: Date.now() };
+  const opened = { spaceId, secret, openedMs: Date.now(), ...(named.length > 0 ? { named } : {}) };
   const side = ownSide(opening, known === undefined ? { ...opened, founds: true } : opened, made);
   const disk = Promise.all([side, openStore(spaceId, blocked), openMeetings(spaceId)]);
   // The disk is at work by now.
-  const meeting = new Meeting(spaceKeys, browserRandom, sockets, goesAhead);
+  const meeting = new Meeting(spaceKeys, browserRandom, sockets, goesAhead, pageServers(named));
   try {
     const [[own, kept, meetings]] = await Promise.all([disk, goesAhead ? meeting.goAhead() : undefined]);
     return { secret, spaceKeys, isGuest, meeting, meetings, ...own, ...kept };
@@ -152,12 +156,12 @@ async function ownSide(
   const profiles = await opening;
   // Without keys nothing is written.
   await made;
-  const [keys, profile, { place, losses = 0, founds }] = await Promise.all([
+  const [keys, profile, { place, losses = 0, founds, named = [] }] = await Promise.all([
     profiles.deviceKeys(made),
     profileOf(profiles),
     profiles.keepSpace(space),
   ]);
-  return { keys, ...profile, profiles, place, losses, isFounder: founds === true };
+  return { keys, ...profile, profiles, place, named, losses, isFounder: founds === true };
 }
 async function profileOf(profiles: ProfileStore): Promise<Pick<OwnSide, 'profile' | 'isNewProfile'>> {
   const kept = await profiles.profile();

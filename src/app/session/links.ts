@@ -5,20 +5,28 @@ import { Mesh, type MeshConfig } from '../../net/webrtc/mesh.ts';
 import { browserPlatform } from '../../net/webrtc/platform.ts';
 import { SealedSignals } from '../../net/webrtc/sealed-signals.ts';
 import type { EarlySockets } from './early-sockets.ts';
-import { signalingUrls } from './signaling-urls.ts';
+import { followServers, type OpenedSpace } from './space-servers.ts';
 
-export type LinksConfig = Omit<MeshConfig, 'platform' | 'signals' | 'signalingUrls' | 'self'> & {
+export type LinksConfig = Omit<MeshConfig, 'platform' | 'signals' | 'self'> & {
   readonly self: string;
   /** The key that seals signals. */
   readonly signaling: Uint8Array;
   readonly sockets: EarlySockets;
+  readonly space: Promise<OpenedSpace>;
 };
 
-export async function makeMesh({ signaling, sockets, ...config }: LinksConfig): Promise<Mesh> {
+export async function makeMesh({ signaling, sockets, space, ...config }: LinksConfig): Promise<Mesh> {
   const signals = await SealedSignals.create(signaling, config.topic);
   const platform = {
     ...browserPlatform,
     openSocket: (url: string, first: string) => sockets.take(url, first),
   };
-  return new Mesh({ ...config, platform, signalingUrls: signalingUrls(), signals });
+  const mesh = new Mesh({ ...config, platform, signals });
+  // If the space is open already, this comes before the first socket.
+  void space.then(opened => {
+    followServers(mesh, config.topic, opened);
+    // Early sockets that the mesh has not taken by then would stand in their rooms and answer nobody.
+    setTimeout(() => sockets.close());
+  });
+  return mesh;
 }

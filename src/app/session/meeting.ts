@@ -16,6 +16,7 @@ import workerUrl from '../../space/tab/courier.worker.ts?worker&url';
 import { load } from '../chunks.ts';
 import { ComingMesh } from './coming-mesh.ts';
 import type { EarlySockets } from './early-sockets.ts';
+import type { OpenedSpace } from './space-servers.ts';
 import { scriptUrl } from './trusted.ts';
 
 export class Meeting {
@@ -26,13 +27,22 @@ export class Meeting {
   readonly #sockets: EarlySockets;
   /** Says who we are; call it once. */
   readonly introduce: (identity: LinkIdentity) => void;
+  /** From then on the space says at which servers its members meet; call it once. */
+  readonly opened: (space: OpenedSpace) => void;
   /** Called four times a second, in a hidden tab too. */
   tick: () => void;
   #isAhead = false;
   #PeerNetwork: typeof PeerNetwork | undefined;
   #meet: ((Others: typeof PeerNetwork) => void) | undefined;
 
-  constructor({ topic, signaling }: SpaceKeys, random: Random, sockets: EarlySockets, isHurried: boolean) {
+  /** `signalingUrls`: where to go until the space is open. */
+  constructor(
+    { topic, signaling }: SpaceKeys,
+    random: Random,
+    sockets: EarlySockets,
+    isHurried: boolean,
+    signalingUrls: readonly string[],
+  ) {
     this.#sockets = sockets;
     const drawn = crypto.getRandomValues(new Uint8Array(16));
     // The session with the greater id dials (NET40). A page in a hurry has enough to do; those who
@@ -43,6 +53,9 @@ export class Meeting {
     let introduce!: (identity: LinkIdentity) => void;
     const identity = new Promise<LinkIdentity>(resolve => (introduce = resolve));
     this.introduce = introduce;
+    let opened!: (space: OpenedSpace) => void;
+    const space = new Promise<OpenedSpace>(resolve => (opened = resolve));
+    this.opened = opened;
     this.courier = new Courier(
       () => {
         this.tick();
@@ -61,7 +74,18 @@ export class Meeting {
       const [{ makeMesh }] = await loading;
       const { session: self, courier: outbox } = this;
       const seed = random.below(2 ** 32);
-      return makeMesh({ self, outbox, sockets, topic, signaling, identity, random, seed });
+      return makeMesh({
+        self,
+        outbox,
+        sockets,
+        signalingUrls,
+        space,
+        topic,
+        signaling,
+        identity,
+        random,
+        seed,
+      });
     });
     this.tick = () => {
       this.mesh.tick();

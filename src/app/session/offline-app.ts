@@ -2,6 +2,7 @@
  * The service worker: with it the app itself loads without a server. A new version waits until the
  * person agrees.
  */
+import { appRoot } from './app-root.ts';
 import { askForNewerVersions } from './newer-version.ts';
 import { scriptUrl } from './trusted.ts';
 
@@ -24,7 +25,7 @@ export async function registerServiceWorker(ready: (apply: () => void) => void):
   if (!('serviceWorker' in navigator) || import.meta.env.DEV) return;
   const { serviceWorker } = navigator;
   if (serviceWorker.controller === null) await new Promise(resolve => setTimeout(resolve, firstTimeAfterMs));
-  const registration = await serviceWorker.register(scriptUrl('/sw.js'));
+  const registration = await serviceWorker.register(scriptUrl(`${appRoot}sw.js`));
   let applying = sessionStorage.getItem(agreedKey) !== null;
   sessionStorage.removeItem(agreedKey);
   const offer = () => {

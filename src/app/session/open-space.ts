@@ -17,6 +17,7 @@ import type { SpaceSession } from '../space-session.ts';
 import type { Gathered } from './gather.ts';
 import type { GroupPlace } from './local-group.ts';
 import { LocalSession } from './local-session.ts';
+import { linkOf } from './page-servers.ts';
 import { recentOf, shelfOf } from './shelf.ts';
 
 /**
@@ -53,7 +54,7 @@ export async function openSpace(gathered: Gathered): Promise<SpaceSession> {
 
 async function open(gathered: Gathered): Promise<SpaceSession> {
   const { secret, spaceKeys, isGuest, meeting, slot, store, stored, meetings } = gathered;
-  const { keys, profile, profiles, place, isFounder } = gathered;
+  const { keys, profile, profiles, place, named, isFounder } = gathered;
   const [{ documentEngine }, device] = await Promise.all([load.documentEngine(), publicKeysOf(keys)]);
   await turn(isGuest);
   const { replica, wasCleared, uncleanStop } = await openOwnReplica(
@@ -81,7 +82,7 @@ async function open(gathered: Gathered): Promise<SpaceSession> {
   };
   const reached = isGuest && isEmpty(stored) ? meeting.reached(reachedWithinMs) : undefined;
   const session = new LocalSession(replica, meeting.mesh, meeting.courier, profile, {
-    link: `${location.origin}/s#${encodeLinkFragment(secret)}`,
+    link: linkOf(encodeLinkFragment(secret), named),
     spaceId: spaceKeys.spaceId,
     firstPage: firstPageIdOf(nobleCrypto, spaceKeys.spaceId),
     catalogue: catalogueIdOf(nobleCrypto, spaceKeys.spaceId),
@@ -114,6 +115,7 @@ async function open(gathered: Gathered): Promise<SpaceSession> {
       slot.release();
     },
   });
+  meeting.opened({ session, named, isFounder });
   meeting.tick = () => {
     session.tick();
   };

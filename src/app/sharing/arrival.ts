@@ -3,14 +3,17 @@
  *
  * `/` reopens the last space, and makes one only on the very first visit. `/s#…` is an invitation.
  * `/#/SPACE/PAGE` is a page of a space that this device has. Nothing is made for any other address:
- * someone who was sent it would take an empty space for the right one.
+ * someone who was sent it would take an empty space for the right one. All of these lie under the path
+ * at which the app is served.
  */
 import { decodeLinkFragment, type LinkFragment } from '../../base/space-keys.ts';
 import { keptAside } from '../../storage/indexeddb/spaces-aside.ts';
 import { programAround, surroundings } from './app-browser.ts';
-import { hideInvitation, invitationHere, linkOf, staysHere } from './invitation.ts';
+import { hideInvitation, invitationHere, serversInvitedTo, staysHere } from './invitation.ts';
 import { parseRoute, type Route } from '../workspace/route.ts';
+import { appRoot, pathInApp } from '../session/app-root.ts';
 import { gather, type Gathered } from '../session/gather.ts';
+import { linkOf } from '../session/page-servers.ts';
 
 export type Arrival =
   | { readonly type: 'insecure' }
@@ -38,27 +41,29 @@ export type Arrival =
     };
 
 export function arrive(): Arrival {
-  const { pathname, hash } = location;
+  const { hash, search } = location;
+  const isRoot = pathInApp(location) === '';
   const route = parseRoute(hash.slice(1));
   const invitation = route === undefined ? invitationHere(location) : undefined;
   const arrival = arrivalOf(route, invitation);
   // "Open in browser" passes on the address as it is. The program has the link already, since it is
   // in the chat.
   if (arrival.type === 'in-program') return arrival;
-  const isBare = pathname === '/' && hash === '';
+  const isBare = isRoot && search + hash === '';
   // Only once the page is on its way to the others: this takes the browser some milliseconds.
   if (invitation !== undefined && !isBare) hideInvitation(invitation);
-  else if (pathname !== '/' && arrival.type === 'opening') history.replaceState(null, '', `/${hash}`);
+  else if (!isRoot && arrival.type === 'opening') history.replaceState(null, '', appRoot + hash);
   return arrival;
 }
 
 function arrivalOf(route: Route | undefined, invitation: string | undefined): Arrival {
   if (!isSecureContext) return { type: 'insecure' };
-  const isStart = /^\/(?:index\.html)?$/.test(location.pathname) && location.hash.length <= 1;
+  const isStart = /^(?:index\.html)?$/.test(pathInApp(location)) && location.hash.length <= 1;
   if (route === undefined && invitation === undefined && !isStart) return { type: 'nowhere' };
   const invited = invitation === undefined ? undefined : decodeLinkFragment(invitation);
   if (invited?.ok === false) return { type: 'bad-link', reason: invited.reason };
-  const link = invitation === undefined ? location.href : linkOf(invitation);
+  const named = invitation === undefined ? [] : serversInvitedTo();
+  const link = invitation === undefined ? location.href : linkOf(invitation, named);
   const missing = missingHere();
   const program = route === undefined && !staysHere() ? programAround(surroundings()) : undefined;
   if (program !== undefined && keptAside().length === 0)
@@ -66,7 +71,7 @@ function arrivalOf(route: Route | undefined, invitation: string | undefined): Ar
   if (missing.length > 0) return { type: 'unsupported', missing, link };
   let block = (): void => undefined;
   const blocked = new Promise<void>(resolve => (block = resolve));
-  const space = gather({ invited: invited?.secret, route, blocked: block });
+  const space = gather({ invited: invited?.secret, named, route, blocked: block });
   // start.ts notices the failure and reports it.
   space.catch(() => undefined);
   return { type: 'opening', route, isGuest: invited !== undefined, link, space, blocked };

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { hideInvitation, invitationHere } from './invitation.ts';
+import { hideInvitation, invitationHere, serversInvitedTo } from './invitation.ts';
 
 const start = location.pathname + location.search;
 beforeEach(() => history.pushState(null, '', start));
@@ -20,6 +20,10 @@ test.each([
   ['/s', ''],
   ['/s#', ''],
   ['/s/', ''],
+  // To static files.
+  ['/?via=wss://a.example/signal#AQEabc', 'AQEabc'],
+  ['/?via=wss://a.example/signal', ''],
+  ['/?from=chat', undefined],
   ['/', undefined],
   ['/settings', undefined],
   ['/s#/0123', undefined],
@@ -41,6 +45,13 @@ test('it leaves the address, stays in its own entry, and of two each has its own
   expect(invitationHere(location)).toBe('second');
   await back();
   expect(invitationHere(location)).toBe('first');
+});
+
+test('the servers that it names leave the address with it, and stay in its entry', () => {
+  history.pushState(null, '', '/s?via=wss://a.example/signal&via=nonsense#AQEabc');
+  hideInvitation('AQEabc');
+  expect(location.href).toBe(`${location.origin}/`);
+  expect(serversInvitedTo()).toEqual(['wss://a.example/signal']);
 });
 
 test('what another page has left in the entry is no invitation', () => {

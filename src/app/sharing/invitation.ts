@@ -9,10 +9,14 @@
  * other, both entries would find the second.) Once there is something to read,
  * `DocumentsController` replaces the address with that of the page.
  */
+import { queryOf, serversInQuery } from '../../net/webrtc/server-addresses.ts';
+import { appRoot, pathInApp } from '../session/app-root.ts';
 
 interface EntryState {
   /** The fragment of its link. */
   readonly invitation?: string;
+  /** The query of its link, if that names servers. */
+  readonly query?: string;
   /** The person has seen that this is another program's browser, and goes on in it. */
   readonly stays?: boolean;
 }
@@ -27,24 +31,32 @@ function entryState(): EntryState {
  * The fragment of the invitation that this tab was opened with; empty if the link has lost it.
  * Undefined: the tab was not opened with an invitation.
  */
-export function invitationHere({ pathname, hash }: Location): string | undefined {
+export function invitationHere(address: Location): string | undefined {
+  const { hash, search } = address;
   // A page's address, or what is left of one.
   if (hash.startsWith('#/')) return undefined;
   // What follows does not belong to the link: a full stop, or the bracket around it.
   if (hash.length > 1) return /^[\w-]*/.exec(hash.slice(1))?.[0];
-  if (/^\/s(?![a-z])/i.test(pathname)) return '';
+  if (/^s(?![a-z])/i.test(pathInApp(address)) || serversInQuery(search).length > 0) return '';
   const { invitation } = entryState();
   return typeof invitation === 'string' ? invitation : undefined;
 }
 
-/** Takes the invitation out of the address. */
-export function hideInvitation(invitation: string): void {
-  const { stays } = entryState();
-  history.replaceState({ invitation, ...(stays === true ? { stays } : {}) } satisfies EntryState, '', '/');
+/** The servers that this tab's invitation names in its query. */
+export function serversInvitedTo(): string[] {
+  const { query } = entryState();
+  return serversInQuery(location.search || (typeof query === 'string' ? query : ''));
 }
 
-export function linkOf(invitation: string): string {
-  return `${location.origin}/s#${invitation}`;
+/** Takes the invitation out of the address. */
+export function hideInvitation(invitation: string | undefined, stays = staysHere()): void {
+  const query = queryOf(serversInvitedTo());
+  const state: EntryState = {
+    ...(invitation === undefined ? {} : { invitation }),
+    ...(query === '' ? {} : { query }),
+    ...(stays ? { stays } : {}),
+  };
+  history.replaceState(state, '', appRoot);
 }
 
 /** Whether the person goes on in a browser that the app warned them about. */
@@ -54,8 +66,6 @@ export function staysHere(): boolean {
 
 /** Opens in this browser, all the same, what the tab was opened with. */
 export function stayHere(): void {
-  const invitation = invitationHere(location);
-  const state: EntryState = { stays: true, ...(invitation === undefined ? {} : { invitation }) };
-  history.replaceState(state, '', '/');
+  hideInvitation(invitationHere(location), true);
   location.reload();
 }

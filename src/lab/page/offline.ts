@@ -7,11 +7,10 @@ const firstTimeAfterMs = 3_000;
 export function keepOffline(): void {
   if (!('serviceWorker' in navigator) || import.meta.env.DEV) return;
   const { serviceWorker } = navigator;
-  const base = import.meta.env.BASE_URL;
   // Beside the app it has this page alone, and in a folder of its own all of that.
-  const scope = base === '/' ? '/lab' : base;
+  const scope = /\/lab(?:\.html)?$/.test(location.pathname) ? 'lab' : './';
   setTimeout(() => {
     // Where a browser keeps nothing, the Lab works all the same.
-    serviceWorker.register(scriptUrl(`${base}lab-sw.js`), { scope }).catch(() => undefined);
+    serviceWorker.register(scriptUrl('lab-sw.js'), { scope }).catch(() => undefined);
   }, firstTimeAfterMs);
 }

@@ -11,6 +11,7 @@ class ServerEnd {
   onmessage: ((event: { data: string }) => void) | null = null;
   onclose: (() => void) | null = null;
   readonly heard: string[] = [];
+  isClosed = false;
   constructor(url: string) {
     ServerEnd.at.set(url, this);
   }
@@ -18,7 +19,7 @@ class ServerEnd {
     this.heard.push(text);
   }
   close(): void {
-    // The client has let go of it.
+    this.isClosed = true;
   }
   say(...messages: ServerMessage[]): void {
     for (const message of messages) this.onmessage?.({ data: encodeServerMessage(message) });
@@ -105,4 +106,48 @@ test('[NET93] STUN and TURN servers are those that all of them named, bounded', 
   const urls = points.iceServers().map(({ urls }) => urls[0]);
   expect(urls).toHaveLength(8);
   expect(urls.slice(0, 2)).toEqual(['stun:near:3478', 'stun:far0:3478']);
+});
+
+const [third, fourth] = ['ws://third/signal', 'ws://fourth/signal'];
+const open = (): string[] => [...ServerEnd.at].flatMap(([url, end]) => (end.isClosed ? [] : [url])).sort();
+
+test('[NET98] a guest who gets the list stays on its first two, on the same sockets, and leaves the others', () => {
+  points.setServers([near, far, third, fourth], Infinity);
+  for (const url of open()) at(url).say({ type: 'welcome', peers: [peer] });
+  const kept = [at(far), at(third)];
+  told.length = 0;
+  points.setServers([third, far, near], 2);
+  expect(open()).toEqual([far, third]);
+  expect(at(far)).toBe(kept[0]);
+  expect(at(third)).toBe(kept[1]);
+  points.send(peer, 'sealed');
+  expect([signals(third).length, signals(far).length]).toEqual([1, 0]);
+  expect(told).toEqual([]);
+});
+
+test('[NET98] the next server stands in for one that is lost until that is back, and nobody is told', () => {
+  points.setServers([near, far, third, fourth], 2);
+  for (const url of open()) at(url).say({ type: 'welcome', peers: [] });
+  told.length = 0;
+  at(near).onclose?.();
+  expect(open()).toEqual([far, third]);
+  at(third).say({ type: 'welcome', peers: [] });
+  vi.advanceTimersByTime(1000);
+  expect(open()).toEqual([far, near, third]);
+  at(near).say({ type: 'welcome', peers: [] });
+  expect(open()).toEqual([far, near]);
+  expect(told).toEqual([]);
+});
+
+test('[NET98] signaling is unreachable only when the last server is, and the switch begins with the first two', () => {
+  points.setServers([near, far, third], 2);
+  for (const url of [near, far]) at(url).onclose?.();
+  expect(told).toEqual(['connecting']);
+  at(third).onclose?.();
+  points.setOnline(false);
+  points.setServers([far, near, third, fourth], 2);
+  expect(open()).toEqual([]);
+  points.setOnline(true);
+  expect(open()).toEqual([far, near]);
+  expect(told).toEqual(['connecting', 'unreachable', 'off', 'connecting']);
 });

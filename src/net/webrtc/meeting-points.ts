@@ -1,9 +1,10 @@
 /**
- * All signaling servers of a space at once. Losing one does not matter while another one lives.
+ * Several signaling servers of a space at once. Losing one does not matter while another one lives.
  *
  * We do not try them one after another. Two peers that found different servers alive would then sit
- * on different servers and never meet. So every peer is in its room on each server that answers,
- * the room is the union of these, and a signal goes through the first server that has its receiver.
+ * on different servers and never meet. So a peer is in its room on every server, or on the first few
+ * in an order that all members share (server-ranks.ts). The room is the union of these, and a signal
+ * goes through the first server that has its receiver.
  */
 import { iceServersMax, roomPeersMax } from '../../base/limits.ts';
 import type { Random } from '../../base/ports.ts';
@@ -34,6 +35,7 @@ export interface MeetingPointsEvents {
 }
 
 interface Point {
+  readonly url: string;
   readonly client: SignalingClient;
   readonly room: Set<LinkId>;
   state: SignalingState;
@@ -41,35 +43,37 @@ interface Point {
 }
 
 export class MeetingPoints {
-  readonly #points: readonly Point[];
+  /** Every server that we may join, the preferred ones first. */
+  #points: readonly Point[];
+  readonly #config: MeetingPointsConfig;
   readonly #events: MeetingPointsEvents;
   #state: SignalingState = 'off';
+  #wanted = Infinity;
+  #isOnline = false;
 
-  constructor({ urls, topic, self, random, openSocket }: MeetingPointsConfig, events: MeetingPointsEvents) {
+  constructor(config: MeetingPointsConfig, events: MeetingPointsEvents) {
+    this.#config = config;
     this.#events = events;
-    this.#points = urls.map(url => {
-      const client = new SignalingClient(
-        { url, topic, peer: self, random, openSocket },
-        {
-          refused: events.refused,
-          state: state => {
-            if (state !== 'connected') point.room.clear();
-            point.state = state;
-            this.#sayState();
-          },
-          message: message => {
-            this.#received(point, message);
-          },
-        },
-      );
-      const point: Point = { client, room: new Set(), state: 'off', iceServers: [] };
-      return point;
-    });
+    this.#points = config.urls.map(url => this.#pointAt(url));
   }
 
   /** Off closes every socket; on connects at once. Also begins the first connections. */
   setOnline(online: boolean): void {
-    for (const { client } of this.#points) client.setOnline(online);
+    this.#isOnline = online;
+    for (const [at, point] of this.#points.entries()) this.#switch(point, online && at < this.#wanted);
+    if (this.#points.length > 0) this.#sayState();
+  }
+
+  /**
+   * From now on we are on the first `wanted` of these that answer. Those before them are tried again
+   * and again, and when one is back, the last is left. Sockets that stay are not touched.
+   */
+  setServers(urls: readonly string[], wanted: number): void {
+    const before = this.#points;
+    this.#points = urls.map(url => before.find(point => point.url === url) ?? this.#pointAt(url));
+    this.#wanted = wanted;
+    for (const point of before) if (!this.#points.includes(point)) this.#switch(point, false);
+    if (this.#isOnline) this.#choose();
   }
 
   /** A link has fallen silent, so the sockets may be dead as well. */
@@ -78,6 +82,7 @@ export class MeetingPoints {
   }
 
   close(): void {
+    this.#isOnline = false;
     for (const { client } of this.#points) client.close();
   }
 
@@ -102,6 +107,43 @@ export class MeetingPoints {
       this.#points.find(({ room }) => room.has(to)) ??
       this.#points.find(({ state }) => state === 'connected');
     point?.client.send({ type: 'signal', to, body });
+  }
+
+  #pointAt(url: string): Point {
+    const { topic, self: peer, random, openSocket } = this.#config;
+    const client = new SignalingClient(
+      { url, topic, peer, random, openSocket },
+      {
+        refused: this.#events.refused,
+        state: state => {
+          if (state !== 'connected') point.room.clear();
+          const isNews = state !== point.state;
+          point.state = state;
+          if (isNews) this.#choose();
+        },
+        message: message => {
+          this.#received(point, message);
+        },
+      },
+    );
+    const point: Point = { url, client, room: new Set(), state: 'off', iceServers: [] };
+    return point;
+  }
+
+  /** The state is set first, so the client's answer is no news. */
+  #switch(point: Point, on: boolean): void {
+    point.state = on ? 'connecting' : 'off';
+    point.client.setOnline(on);
+  }
+
+  #choose(): void {
+    let hoped = 0;
+    for (const point of this.#points) {
+      const isNeeded = hoped < this.#wanted;
+      if (isNeeded !== (point.state !== 'off')) this.#switch(point, isNeeded);
+      if (point.state !== 'unreachable') hoped++;
+    }
+    this.#sayState();
   }
 
   #received(point: Point, message: ServerMessage): void {

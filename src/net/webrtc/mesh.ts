@@ -29,7 +29,7 @@ import type { SealedSignals } from './sealed-signals.ts';
 
 export interface MeshConfig {
   readonly platform: Platform;
-  /** Addresses of signaling servers; all are used at once. */
+  /** Addresses of signaling servers; all are used at once, until `setServers` says otherwise. */
   readonly signalingUrls: readonly string[];
   readonly topic: string;
   readonly signals: SealedSignals;
@@ -170,6 +170,11 @@ export class Mesh implements Transport {
   /** STUN and TURN servers that the meeting points have named. */
   iceServers(): readonly RTCIceServer[] {
     return this.#meeting.iceServers();
+  }
+
+  /** See `MeetingPoints.setServers`. */
+  setServers(urls: readonly string[], wanted: number): void {
+    this.#meeting.setServers(urls, wanted);
   }
 
   dial(session: LinkId): void {

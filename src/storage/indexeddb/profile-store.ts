@@ -29,6 +29,8 @@ export interface SpaceRecord {
    * lost what it had kept of the space.
    */
   readonly losses?: number;
+  /** The servers that the last invitation has named in its query, if any has. */
+  readonly named?: readonly string[];
 }
 
 export interface SpacePlaceRecord {

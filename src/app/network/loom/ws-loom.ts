@@ -78,7 +78,7 @@ export class WsLoom extends LitElement {
     const experiment = experimentOf(recording, this.#named(recording));
     const atMs = momentOf(recording, this.heldMs ?? recording.beginsMs);
     const fragment = linkTo({ experiment, atMs, hash: notPlayed });
-    open(`/lab.html#${fragment}`, '_blank', 'noopener');
+    open(`lab.html#${fragment}`, '_blank', 'noopener');
   }
   #save(recording: Recording): void {
     const experiment = { ...recording.experiment, devices: this.#named(recording) };

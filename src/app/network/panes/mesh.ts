@@ -84,6 +84,6 @@ export const mesh: Pane = {
         .colourOf=${(author: ReplicaId) => profileOf(watched.view, author).colour}
         sentence=${sentenceOf(watched)}
       ></ws-mesh>
-      <a class="lab" href="/lab.html" target="_blank">Break a whole cluster, in the Lab</a>`,
+      <a class="lab" href="lab.html" target="_blank">Break a whole cluster, in the Lab</a>`,
   styles,
 };

@@ -168,6 +168,8 @@ test('it loads nothing of a space, and a space nothing of it', async ({ page }) 
   const scripts = asked.slice(asked.indexOf('/lab.html')).filter(path => path.endsWith('.js'));
   expect(scripts.filter(path => !path.startsWith('/assets/lab-'))).toEqual([]);
 
+  // The Lab may still be asking for its Worker.
+  await page.goto('about:blank');
   asked.length = 0;
   await page.goto(`${server.url}/`);
   await expect(page.getByRole('textbox', { name: 'Page', exact: true })).toBeVisible();

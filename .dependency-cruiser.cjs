@@ -277,6 +277,13 @@ module.exports = {
       to: { path: ['(^|/)node_modules/y-protocols/(dist/)?(sync|auth)\\.', npm('yjs')] },
     },
     {
+      name: 'nats-on-request',
+      comment: 'A server without `--nats` loads nothing of it.',
+      severity: 'error',
+      from: { path: '^signaling-server/', pathNot: ['^signaling-server/nats/'] },
+      to: { path: ['^signaling-server/nats/', npm('@nats-io')], dependencyTypesNot: ['dynamic-import'] },
+    },
+    {
       name: 'node-in-node-only',
       comment: 'Browser and cores have no Node. The server, the always-on replica and tests do.',
       severity: 'error',

@@ -97,6 +97,7 @@ export default tseslint.config(
       'screenshots/**',
       'playwright-report/**',
       'bench/**/pages/**',
+      'e2e/y-webrtc/pages/**',
     ],
   },
   { linterOptions: { reportUnusedDisableDirectives: 'error' } },

@@ -74,7 +74,7 @@ try {
 
   // While both processes live, the two peers of each room are on different ones.
   const all = (crowd = new Crowd(sockets, n => (n % 2 === 1 && servers.has(second) ? second : first)));
-  await all.allBack();
+  await noteReturn('all sockets new', all, () => undefined);
   await noteReturn('all sockets cut', all, () => {
     all.cutAll();
   });

@@ -33,11 +33,12 @@ export class Pair {
   /** How long each signal took, one after the other for `forMs`. Throws if one is lost. */
   async latenciesMs(forMs: number): Promise<number[]> {
     const latenciesMs: number[] = [];
-    for (const endMs = performance.now() + forMs; performance.now() < endMs; await wait(signalEveryMs)) {
+    for (const endMs = performance.now() + forMs; performance.now() < endMs;) {
       const sentMs = performance.now();
       this.#sender.socket.send(encodeClientMessage({ type: 'signal', to: bob, body: 'x'.repeat(400) }));
       await next(this.#receiver, 'signal');
       latenciesMs.push(performance.now() - sentMs);
+      await wait(signalEveryMs);
     }
     return latenciesMs;
   }

@@ -1,5 +1,5 @@
 /**
- * What processes say to each other on a room's subject (docs/protocols/signaling.md): the sender,
+ * What processes say to each other on a room's subject (docs/nats.md): the sender,
  * the receiver, and a message as browsers get it, so that one decoder checks both.
  */
 import type { Decoded } from '../../src/base/codec.ts';

@@ -42,7 +42,8 @@ export class Relays {
     for (const [relay, dueMs] of this.#relays) {
       if (dueMs > now) break;
       this.#relays.delete(relay);
-      this.#relays.set(relay, dueMs + limits.pingEveryMs);
+      // A process that was frozen must not make up for its pings: nobody could answer in between.
+      this.#relays.set(relay, now + limits.pingEveryMs);
       relay.checkAlive();
     }
   }

@@ -173,6 +173,14 @@ describe('relay', () => {
     expect(heard).toEqual([{ type: 'left', peer: alice }]);
   });
 
+  test('a server that was frozen for several pings drops nobody for it', async () => {
+    const server = await started({ limits: { pingEveryMs: 300 } });
+    const { socket, closed } = await joined(server, alice);
+    Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 1000);
+    await Promise.race([closed, new Promise(resolve => socket.once('ping', resolve))]);
+    expect(server.counted.get('dropped', 'silent')).toBe(0);
+  });
+
   test('a peer that answers no pings is dropped; one that does stays', async () => {
     const server = await started({ limits: { pingEveryMs: 300 } });
     const silent = await connected(server);

@@ -25,6 +25,27 @@ async function agree(texts: () => Promise<string[]>, words: readonly string[], r
   await expect.poll(versions, { message: round, intervals: [100, 250] }).toEqual([words.toSorted()]);
 }
 
+/**
+ * What the server owes, whatever y-webrtc makes of it. Each app has got its own publications back,
+ * and from the first of them on the same ones as the others, in the same order.
+ */
+async function losses(apps: readonly Page[]): Promise<string[]> {
+  const all = await Promise.all(apps.map(app => app.evaluate(() => yWebrtcApp.traffic())));
+  return ['open room', 'locked room'].flatMap(room => {
+    const inRoom = (list: (typeof all)[number]['sent']) =>
+      list.filter(({ topic }) => topic === room).map(({ data }) => data);
+    const [longest = []] = all.map(({ received }) => inRoom(received)).sort((a, b) => b.length - a.length);
+    return all.flatMap((traffic, n) => {
+      const [sent, received] = [inRoom(traffic.sent), inRoom(traffic.received)];
+      const isWhole =
+        sent.length > 0 &&
+        sent.every(data => received.includes(data)) &&
+        longest.slice(-received.length).join() === received.join();
+      return isWhole ? [] : [`app ${n}, ${room}`];
+    });
+  });
+}
+
 test('y-webrtc apps of another origin write one text through faults @drawn', async ({ browser }) => {
   test.setTimeout(playMs + test.info().timeout);
   const site = await serveApp();
@@ -40,6 +61,7 @@ test('y-webrtc apps of another origin write one text through faults @drawn', asy
     const bo = await Writer.open(await browser.newContext(), await ana.shareLink());
     const apps = [await openApp('/'), await openApp('/rooms/v1?key=1'), await openApp('/')];
     const [appWords, pageWords, recoveriesMs]: [string[], string[], number[]] = [[], [], []];
+    let stuck = 0;
     const startMs = performance.now();
     do {
       for (const [name, fault] of Object.entries(faults)) {
@@ -60,10 +82,14 @@ test('y-webrtc apps of another origin write one text through faults @drawn', asy
         });
         const endMs = performance.now();
         for (const room of [0, 1]) {
-          const texts = () => apps.map(app => app.evaluate(at => yWebrtcApp.texts()[at] ?? '', room));
-          await agree(() => Promise.all(texts()), appWords, `round ${round}, ${name}, room ${room}`);
+          const texts = async () => {
+            for (const app of apps) stuck += await app.evaluate(() => yWebrtcApp.endStuck(10_000));
+            return Promise.all(apps.map(app => app.evaluate(at => yWebrtcApp.texts()[at] ?? '', room)));
+          };
+          await agree(texts, appWords, `round ${round}, ${name}, room ${room}`);
         }
         recoveriesMs.push(performance.now() - endMs);
+        await expect.poll(() => losses(apps), { message: `round ${round}, ${name}` }).toEqual([]);
         await agree(() => Promise.all([ana.text(), bo.text()]), pageWords, `round ${round}, ${name}`);
       }
       // Peerloom's pages need the server too, when they are opened.
@@ -76,7 +102,8 @@ test('y-webrtc apps of another origin write one text through faults @drawn', asy
     if (playMs > 0)
       process.stdout.write(
         `${recoveriesMs.length} faults, ${appWords.length} words a room. One text again after ` +
-          `${median(recoveriesMs).toFixed(0)} ms (median), ${Math.max(...recoveriesMs).toFixed(0)} ms at most.\n`,
+          `${median(recoveriesMs).toFixed(0)} ms (median), ${Math.max(...recoveriesMs).toFixed(0)} ms at most. ` +
+          `${stuck} connections were stuck.\n`,
       );
   } finally {
     await server.stop();

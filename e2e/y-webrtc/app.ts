@@ -12,6 +12,10 @@ declare global {
     write(word: string): void;
     /** Of the open room and the locked one. */
     texts(): string[];
+    /** Publications on its latest socket, in their order. */
+    traffic(): Record<'sent' | 'received', { topic: string; data: string }[]>;
+    /** Ends connections that have not opened in this time, and says how many. */
+    endStuck(patienceMs: number): number;
     closeSocket(): void;
   };
 }

@@ -13,6 +13,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { chromium, type Browser } from '@playwright/test';
 import { findChromium, launchArgs } from '../scripts/chromium.mjs';
+import { findProgram } from '../scripts/programs.mjs';
 
 /**
  * The words of a command as one types it; throws with what it said when it fails, or hangs: no test
@@ -44,6 +45,11 @@ export function whyNoCables(slow = false): string | undefined {
   } finally {
     spawnSync('ip', ['netns', 'del', name]);
   }
+}
+
+/** Why no host can have a firewall here; undefined when it can. */
+export function whyNoFirewall(): string | undefined {
+  return whyNoCables() ?? (findProgram('nftables') === undefined ? 'no nftables here' : undefined);
 }
 
 /** A bridge whose number nobody else has on this machine: making one takes it. */
@@ -96,6 +102,18 @@ export class Host {
   slowDown(mbit: number): void {
     sh(`ip netns exec ${this.#namespace} ${slowness(this.#inner, mbit)}`);
     sh(slowness(this.#outer, mbit));
+  }
+  /** As in an office: this host's UDP goes nowhere, and TCP passes. Needs `whyNoFirewall`. */
+  dropUdp(): void {
+    const nft = `ip netns exec ${this.#namespace} nft`;
+    sh(`${nft} add table inet office`);
+    for (const hook of ['input', 'output']) {
+      sh(`${nft} add chain inet office ${hook} { type filter hook ${hook} priority 0 ; }`);
+      sh(`${nft} add rule inet office ${hook} meta l4proto udp drop`);
+    }
+  }
+  passUdp(): void {
+    sh(`ip netns exec ${this.#namespace} nft delete table inet office`);
   }
   /**
    * Another address, and a cable that was out for that long: nothing that was open before reaches

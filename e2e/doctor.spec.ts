@@ -19,7 +19,7 @@ test('each step is said to work or not as it does, with what helps', async ({ br
     await expect(step('The network is on: works')).toBeVisible();
     await expect(step('The server answers: works')).toContainText(/It answered in [\d.]+ m?s/);
     await expect(step('Bo is connected: works')).toContainText('Directly and securely');
-    await expect(step('No relay is set up')).toContainText('--turn');
+    await expect(step('The server can relay: works')).toContainText('It can’t read them');
     // The browser was really asked: every device has an address of its own at least.
     await expect(step(/Your address is seen from outside|No address from outside/)).toBeVisible();
 

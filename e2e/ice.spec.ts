@@ -81,7 +81,7 @@ test('with relays alone allowed, two browsers write together through coturn, by 
 }) => {
   test.skip(!haveCoturn(), 'no coturn here, and none can be installed: apt-get install coturn');
   coturn = await Coturn.start('a secret that coturn and the signaling server share');
-  server = await AppServer.start(['--turn', coturn.url, coturn.secretFile]);
+  server = await AppServer.start(['--no-relay', '--turn', coturn.url, coturn.secretFile]);
   const ana = await Writer.open(await contextWith(browser, 'relay'), server.url, 'Ana');
   await ana.type('Over the relay.');
   const bo = await Writer.open(await contextWith(browser, 'relay'), await ana.shareLink(), 'Bo');
@@ -100,7 +100,7 @@ test(
     test.skip(!haveCoturn(), 'no coturn here, and none can be installed: apt-get install coturn');
     coturn = await Coturn.start('the secret of the signaling server', 'the secret of coturn');
     const turn = coturn;
-    server = await AppServer.start(['--turn', turn.url, turn.secretFile]);
+    server = await AppServer.start(['--no-relay', '--turn', turn.url, turn.secretFile]);
     const ana = await Writer.open(await contextWith(browser, 'relay'), server.url, 'Ana');
     const bo = await Writer.open(await contextWith(browser, 'relay'), await ana.shareLink(), 'Bo');
     await expect.poll(() => turn.refusals).toBeGreaterThanOrEqual(2);

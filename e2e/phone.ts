@@ -78,6 +78,8 @@ export class Phone {
         traffic: linkId => mesh.traffic(linkId),
         neighboursOf: linkId => mesh.neighboursOf(linkId),
         iceServers: () => mesh.iceServers(),
+        routeOf: linkId => mesh.routeOf(linkId),
+        servers: () => mesh.servers(),
         tape: new Tape(),
       },
       new TraceRing(),

@@ -9,6 +9,7 @@ import { installWithApt } from './apt.mjs';
 
 const PROGRAMS = {
   'firefox-esr': '/usr/bin/firefox-esr',
+  nftables: '/usr/sbin/nft',
   coturn: '/usr/bin/turnserver',
   'nats-server': '/usr/sbin/nats-server',
 };

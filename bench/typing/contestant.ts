@@ -10,6 +10,8 @@ export interface Space {
   readonly firstUrl: string;
   /** Where page `number` (1 and up) goes, once the first page shows its editor. */
   urlFor(number: number, first: Page): Promise<string>;
+  /** A script that runs in page `number` before its own, if any. */
+  scriptFor?(number: number): string | undefined;
   /** To how many others the page is connected, as it says itself. */
   connected(page: Page): Promise<number>;
   close(): Promise<void>;

@@ -48,17 +48,19 @@ interface Recording {
 }
 
 /**
- * Every counted keystroke in every other page, in ms. Throws when anything about the run was wrong.
+ * Every counted keystroke in every other page, page by page, in ms. Throws when anything about the
+ * run was wrong.
  */
 export async function runOnce(contestant: Contestant, typing: Typing): Promise<number[]> {
   const browser = await launchBrowser();
   try {
     const space = await contestant.open(typing.peers);
     try {
-      const open = async (url: string): Promise<Page> => {
+      const open = async (url: string, script?: string): Promise<Page> => {
         const context = await browser.newContext({ viewport: { width: 1280, height: 800 } });
         await context.addInitScript({ path: editorFinder });
         await context.addInitScript({ path: fileURLToPath(new URL('pages/recorder.js', import.meta.url)) });
+        if (script !== undefined) await context.addInitScript(script);
         const page = await context.newPage();
         page.setDefaultTimeout(patienceMs);
         await page.goto(url);
@@ -77,7 +79,7 @@ export async function runOnce(contestant: Contestant, typing: Typing): Promise<n
 async function measure(
   space: Space,
   typing: Typing,
-  open: (url: string) => Promise<Page>,
+  open: (url: string, script?: string) => Promise<Page>,
 ): Promise<number[]> {
   const { peers, document, keys, warmUp } = typing;
   const typist = await open(space.firstUrl);
@@ -87,7 +89,8 @@ async function measure(
   await until('the document is in the first page', async () => (await textOf(typist)) === document);
 
   const others: Page[] = [];
-  for (let number = 1; number < peers; number++) others.push(await open(await space.urlFor(number, typist)));
+  for (let number = 1; number < peers; number++)
+    others.push(await open(await space.urlFor(number, typist), space.scriptFor?.(number)));
   const pages = [typist, ...others];
   await until('every page is connected to every other', () =>
     all(pages, async page => (await space.connected(page)) === peers - 1),

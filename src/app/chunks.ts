@@ -52,6 +52,8 @@ export const load = {
     const [book] = await Promise.all([import('./people/person-book.ts'), import('./people/ws-person.ts')]);
     return book;
   },
+  /** With the first link that has to go through the server. */
+  relay: () => import('./session/relay.ts'),
   /** What is shown where no document is. */
   places: () => import('./workspace/places.ts'),
   templates: () => import('./documents/templates.ts'),

@@ -231,11 +231,16 @@ export interface SpaceShelf {
   create(): Promise<void>;
 }
 
+/** How a link goes through the server. */
+export type Relayed = 'relayed' | 'slowed';
+
 /** A link of this tab, as its valve sees it. */
 export interface LinkReading {
   /** Bytes of frames that passed since the connection began; a new connection counts from zero. */
   readonly inBytes: number;
   readonly outBytes: number;
+  /** Absent on a direct link. `slowed`: the server's limits hold it up. */
+  readonly relayed?: Relayed;
   /** The delay that we add in each direction. */
   readonly delayMs: number;
   /** The others to whom this peer says it has a link, as far as we have met them. */
@@ -275,6 +280,8 @@ export interface NetworkSession {
   setDelay(replicaId: ReplicaId, delayMs: number): void;
   /** The STUN and TURN servers that the meeting points have named. */
   iceServers(): readonly RTCIceServer[];
+  /** The addresses of the signaling servers that answer. */
+  servers(): readonly string[];
   subscribeBatches(notify: (passed: PassedBatch) => void): () => void;
 }
 

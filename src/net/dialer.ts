@@ -63,6 +63,13 @@ export class Dialer {
     return this.#self > peer;
   }
 
+  /** The peers that we dial by the rule, and are trying to reach. */
+  unreached(): LinkId[] {
+    return [...this.#contacts].flatMap(([peer, { dueMs }]) =>
+      dueMs < Infinity && this.dials(peer) ? [peer] : [],
+    );
+  }
+
   /** The server says this peer is in the room. */
   present(peer: LinkId, nowMs: number): void {
     const contact = this.#contacts.get(peer);

@@ -77,6 +77,10 @@ export class FlowWindow {
    */
   #hadRoom = false;
 
+  get underWayBytes(): number {
+    return this.#putBytes - this.#receiptedBytes;
+  }
+
   get windowBytes(): number {
     if (this.#rateBytesPerS === undefined) return firstWindowBytes;
     const nearestMs = this.#nearestMs === Infinity ? 0 : this.#nearestMs;
@@ -87,7 +91,7 @@ export class FlowWindow {
   /** Whether we may put more into a channel that shows `bufferedBytes`. */
   hasRoom(bufferedBytes: number, nowMs: number): boolean {
     if (!this.#receiptsCome && nowMs - this.#heardMs >= overdueMs) return bufferedBytes < firstWindowBytes;
-    if (this.#underWay < this.windowBytes) return true;
+    if (this.underWayBytes < this.windowBytes) return true;
     if (bufferedBytes > 0 || nowMs - this.#heardMs < overdueMs + this.#windowMs) return false;
     this.#receiptedBytes = this.#putBytes;
     this.#heardMs = nowMs;
@@ -98,7 +102,7 @@ export class FlowWindow {
 
   /** `bytes` were put into the channel. */
   put(bytes: number, nowMs: number): void {
-    if (this.#underWay === 0 && nowMs - this.#heardMs >= restMs) this.#rested(nowMs);
+    if (this.underWayBytes === 0 && nowMs - this.#heardMs >= restMs) this.#rested(nowMs);
     this.#putBytes += bytes;
     const last = this.#marks.at(-1);
     if (last === undefined || (nowMs - last.atMs >= markEveryMs && this.#marks.length < marksMax))
@@ -142,9 +146,6 @@ export class FlowWindow {
   get #windowMs(): number {
     const rate = this.#rateBytesPerS;
     return rate === undefined || rate === 0 ? 0 : (this.windowBytes * 1000) / rate;
-  }
-  get #underWay(): number {
-    return this.#putBytes - this.#receiptedBytes;
   }
 
   /**

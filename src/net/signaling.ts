@@ -84,6 +84,10 @@ export const refusedReasons = [
 ] as const;
 export type RefusedReason = (typeof refusedReasons)[number];
 
+/** Whether a frame was refused for good. A server from before relayed links finds it malformed. */
+export const meansRelayOff = (reason: RefusedReason): boolean =>
+  reason === 'relay-off' || reason === 'malformed';
+
 export function encodeClientMessage(message: ClientMessage): string {
   return JSON.stringify(message);
 }

@@ -139,13 +139,23 @@ test('[NET108] exactly one fingerprint, of SHA-256, in its exact form', () => {
 
 test('[NET109] a later offer may not change the fingerprint, and signals of one attempt are bounded', () => {
   const gate = new SignalGate();
-  const candidate = signals[3]?.data ?? askToDial;
+  const candidate = readSignalData(signals[3]?.data) ?? askToDial;
   expect(gate.refuses({ type: 'offer', sdp: sdp(line('AB')) })).toBeUndefined();
   expect(gate.refuses({ type: 'offer', sdp: sdp(line('ab')) })).toBeUndefined();
   expect(gate.refuses({ type: 'offer', sdp: sdp(line('AC')) })).toBe('changed-fingerprint');
   expect(gate.refuses({ type: 'offer', sdp: sdp() })).toBe('no-fingerprint');
   for (let n = 4; n < dialSignalsMax; n++) expect(gate.refuses(candidate)).toBeUndefined();
   expect(gate.refuses(candidate)).toBe('too-many');
+});
+
+test('[NET162] the key of a relayed link has 32 bytes, and belongs to an attempt', () => {
+  const key = 'ab'.repeat(32);
+  const read = (data: object, of = dial) => decodeSignal(JSON.stringify({ dial: of, data }))?.data;
+  for (const type of ['relay-offer', 'relay-answer'])
+    expect(read({ type, key, more: 1 })).toEqual({ type, key });
+  for (const wrong of [undefined, 1, key.slice(2), `${key}ab`, key.toUpperCase()])
+    expect(read({ type: 'relay-offer', key: wrong })).toBeUndefined();
+  expect(read({ type: 'relay-offer', key }, '')).toBeUndefined();
 });
 
 test('[NET108] whatever text a description is, reading it never throws', () => {

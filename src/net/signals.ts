@@ -1,8 +1,8 @@
 /**
- * What peers say to each other to make a link, before they have one: descriptions, candidates, and
- * the wish to be dialled. It is sealed (webrtc/sealed-signals.ts), since a server or another peer
- * carries it. This file has the forms inside and outside the seal, and what of them reaches a
- * connection. Bytes: docs/protocols/link.md.
+ * What peers say to each other to make a link, before they have one: descriptions, candidates, the
+ * wish to be dialled, and the keys of a relayed link. It is sealed (webrtc/sealed-signals.ts),
+ * since a server or another peer carries it. This file has the forms inside and outside the seal,
+ * and what of them reaches a connection. Bytes: docs/protocols/link.md.
  *
  * A member can seal what it likes, so the inside is as hostile as the outside. It is read field by
  * field, and a link accepts only a limited number of signals.
@@ -26,13 +26,19 @@ export type SignalData =
   | { readonly type: 'candidate'; readonly candidate: Candidate }
   | typeof askToDial;
 
+/** One half of a relayed link's key exchange. `key`: X25519, in 64 hex digits. */
+export interface KeyShare {
+  readonly type: 'relay-offer' | 'relay-answer';
+  readonly key: string;
+}
+
 export interface Signal {
   /**
    * Names one attempt to connect, in 16 hex digits; signals of another attempt are stale. Empty in
    * the wish to be dialled.
    */
   readonly dial: string;
-  readonly data: SignalData;
+  readonly data: SignalData | KeyShare;
 }
 
 // ── Inside the seal ─────────────────────────────────────────────────────────────────────────────────────────────
@@ -42,6 +48,7 @@ export function encodeSignal({ dial, data }: Signal): Uint8Array<ArrayBuffer> {
 }
 
 const dialForm = /^(?:[0-9a-f]{16})?$/;
+const keyForm = /^[0-9a-f]{64}$/;
 
 /** Accepts only what simple-peer produces or understands; otherwise undefined. */
 export function readSignalData(data: unknown): SignalData | undefined {
@@ -61,6 +68,11 @@ export function readSignalData(data: unknown): SignalData | undefined {
   return { type, candidate: { candidate: line, sdpMid, sdpMLineIndex } };
 }
 
+export function isKeyShare(data: unknown): data is KeyShare {
+  const { type, key } = (data ?? {}) as Readonly<Record<string, unknown>>;
+  return (type === 'relay-offer' || type === 'relay-answer') && typeof key === 'string' && keyForm.test(key);
+}
+
 export function decodeSignal(text: string): Signal | undefined {
   let value: unknown;
   try {
@@ -71,7 +83,7 @@ export function decodeSignal(text: string): Signal | undefined {
   if (typeof value !== 'object' || value === null) return undefined;
   const { dial, data } = value as Readonly<Record<string, unknown>>;
   if (typeof dial !== 'string' || !dialForm.test(dial)) return undefined;
-  const known = readSignalData(data);
+  const known = isKeyShare(data) ? { type: data.type, key: data.key } : readSignalData(data);
   return known === undefined || (known === askToDial) !== (dial === '') ? undefined : { dial, data: known };
 }
 

@@ -3,8 +3,9 @@
  * reason and what to do. Pure; `ws-doctor.ts` makes the checks themselves.
  */
 import type { ReplicaId } from '../../base/ids.ts';
+import type { RelayProbe } from '../../net/webrtc/relay/probe.ts';
 import type { PeerStatus, SyncStatus } from '../../replica/status.ts';
-import type { Met } from '../space-session.ts';
+import type { Met, Relayed } from '../space-session.ts';
 import { whenOf } from '../ui/when.ts';
 import { nameOf } from '../people/names.ts';
 import { changesOf, duration, wholeDuration } from '../ui/quantities.ts';
@@ -29,6 +30,8 @@ export interface Asked {
     | undefined;
   readonly turn:
     { readonly asked: boolean; readonly relay: boolean; readonly errors: readonly string[] } | undefined;
+  /** Whether one of the signaling servers relays links. */
+  readonly relay: RelayProbe | undefined;
 }
 
 export function networkStep(online: boolean, switchOn: boolean): Step {
@@ -92,7 +95,7 @@ export function meetingSteps(
       ];
 }
 
-export function stunStep({ stun }: Asked): Step {
+export function stunStep({ stun, relay }: Asked): Step {
   const key = 'stun';
   if (stun === undefined)
     return { key, state: 'checking', title: 'Your address as others see it', detail: 'Asking…' };
@@ -120,7 +123,9 @@ export function stunStep({ stun }: Asked): Step {
         detail:
           'STUN returned only this device’s own address: you’re in the same network as the server, or UDP is blocked.',
         action:
-          'If everyone is in the same network, nothing is wrong. Otherwise try another network, or set up a relay.',
+          relay === 'on'
+            ? 'Nothing is at risk: the server relays links that can’t be direct.'
+            : 'If everyone is in the same network, nothing is wrong. Otherwise try another network, or set up a relay.',
       }
     : {
         key,
@@ -131,30 +136,48 @@ export function stunStep({ stun }: Asked): Step {
       };
 }
 
-export function turnStep({ turn, stun }: Asked): Step {
+/** The two ways between devices that cannot connect directly: the server itself, and TURN. */
+export function relaySteps({ relay, turn, stun }: Asked): Step[] {
+  const key = 'relay';
+  if (relay === undefined || turn === undefined)
+    return [{ key, state: 'checking', title: 'Relay', detail: 'Asking…' }];
+  const turns = turn.asked ? [turnStep(turn)] : [];
+  if (relay === 'on') {
+    const detail =
+      'When two devices can’t connect directly, it passes on their encrypted messages. It can’t read them.';
+    return [{ key, state: 'ok', title: 'The server can relay', detail }, ...turns];
+  }
+  if (turn.relay) return turns;
+  if (relay === 'unreachable')
+    return [
+      { key, state: 'unneeded', title: 'Relay', detail: 'Not asked while no server answers.' },
+      ...turns,
+    ];
+  const off: Step = {
+    key,
+    state: stun?.srflx === true ? 'unneeded' : 'warning',
+    title: 'The server relays nothing',
+    detail: 'You only need that when two devices can’t connect directly.',
+    action: 'Start the current version of the server without --no-relay, or name a TURN server with --turn.',
+  };
+  return [off, ...turns];
+}
+
+function turnStep(turn: NonNullable<Asked['turn']>): Step {
   const key = 'turn';
-  if (turn === undefined) return { key, state: 'checking', title: 'Relay', detail: 'Asking…' };
   if (turn.relay)
     return {
       key,
       state: 'ok',
-      title: 'A relay is ready',
+      title: 'A TURN relay is ready',
       detail: 'When two devices can’t connect directly, it passes on their encrypted messages.',
-    };
-  if (turn.asked)
-    return {
-      key,
-      state: 'failed',
-      title: 'The relay doesn’t work',
-      detail: turn.errors[0] === undefined ? 'It did not answer.' : `It said: ${turn.errors[0]}.`,
-      action: 'On the server, check that the TURN server is running and has the same secret.',
     };
   return {
     key,
-    state: stun?.srflx === true ? 'unneeded' : 'warning',
-    title: 'No relay is set up',
-    detail: 'You only need one when two devices can’t connect directly.',
-    action: 'To add one, start the server with --turn.',
+    state: 'failed',
+    title: 'The TURN relay doesn’t work',
+    detail: turn.errors[0] === undefined ? 'It did not answer.' : `It said: ${turn.errors[0]}.`,
+    action: 'On the server, check that the TURN server is running and has the same secret.',
   };
 }
 
@@ -163,6 +186,7 @@ export function peerStep(
   peer: PeerStatus,
   nameOfPeer: (replicaId: ReplicaId) => string,
   reachedBy: readonly ReplicaId[],
+  relayed: Relayed | undefined,
 ): Step {
   const name = nameOf(nameOfPeer(peer.replicaId));
   const key = peer.replicaId;
@@ -177,6 +201,21 @@ export function peerStep(
     };
   if (peer.state === 'connected') {
     const away = peer.roundTripMs === undefined ? '' : `, ${duration(peer.roundTripMs)} there and back`;
+    if (relayed === 'slowed')
+      return {
+        key,
+        state: 'warning',
+        title: `The server slows the link to ${name}`,
+        detail: `The link is relayed, and has reached the server’s limit. Large changes take longer. ${has}`,
+        action: 'Nothing is lost. Another network would connect you directly, without a limit.',
+      };
+    if (relayed === 'relayed')
+      return {
+        key,
+        state: 'ok',
+        title: `${name} is connected through the server`,
+        detail: `Relayed and encrypted from end to end${away}. The link becomes direct when your networks allow it. ${has}`,
+      };
     return {
       key,
       state: 'ok',

@@ -18,7 +18,15 @@ import type { ComingMesh } from '../session/coming-mesh.ts';
 
 type Levers = Pick<
   ComingMesh,
-  'subscribe' | 'setCondition' | 'setLink' | 'traffic' | 'neighboursOf' | 'iceServers' | 'tape'
+  | 'subscribe'
+  | 'setCondition'
+  | 'setLink'
+  | 'traffic'
+  | 'routeOf'
+  | 'servers'
+  | 'neighboursOf'
+  | 'iceServers'
+  | 'tape'
 >;
 type Known = Pick<Replica, 'replicaId' | 'clock' | 'fingerprint' | 'linkOf' | 'peerClocks'>;
 
@@ -98,7 +106,9 @@ export class NetworkLevers implements NetworkSession {
     const links = new Map<ReplicaId, LinkReading>();
     for (const [linkId, peer] of replicaOf) {
       const named = [...this.#mesh.neighboursOf(linkId)].map(other => replicaOf.get(other));
+      const route = this.#mesh.routeOf(linkId) ?? 'direct';
       links.set(peer, {
+        ...(route === 'direct' ? {} : { relayed: route }),
         ...(this.#mesh.traffic(linkId) ?? { inBytes: 0, outBytes: 0 }),
         delayMs: this.#delays.get(peer) ?? 0,
         linkedWith: named.filter(other => other !== undefined),
@@ -113,6 +123,10 @@ export class NetworkLevers implements NetworkSession {
 
   iceServers(): readonly RTCIceServer[] {
     return this.#mesh.iceServers();
+  }
+
+  servers(): readonly string[] {
+    return this.#mesh.servers();
   }
 
   subscribeBatches(notify: (passed: PassedBatch) => void): () => void {

@@ -40,3 +40,13 @@ test('the picture in a sentence counts the links that pass something', () => {
   expect(meshSentence(peers, false)).toContain('off');
   expect(meshSentence([], true)).toContain('Nobody');
 });
+
+test('a link through the server is said to be relayed, while it is connected', () => {
+  expect(linkWords(peer(1), true, 'relayed')).toMatchObject({ tone: 'safe', words: 'Relayed' });
+  expect(linkWords(peer(1), true, 'slowed')).toMatchObject({ tone: 'waiting', words: 'Relayed, slowed' });
+  const cut = peer(2, { linkOn: false });
+  expect(linkWords(cut, true, 'relayed').words).toBe('Cut here');
+  expect(meshSentence([peer(1), cut], true, () => true)).toBe(
+    '1 of 2 links connected, 1 relayed by the server.',
+  );
+});

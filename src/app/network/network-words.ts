@@ -2,6 +2,7 @@
 import { assertNever } from '../../base/assert.ts';
 import type { GroupStanding, GroupView } from '../../replica/group/view.ts';
 import type { PeerStatus } from '../../replica/status.ts';
+import type { Relayed } from '../space-session.ts';
 import type { Tone } from '../status/words.ts';
 import { changesOf, wholeDuration } from '../ui/quantities.ts';
 
@@ -20,11 +21,12 @@ export interface LinkWords {
   readonly words: string;
 }
 
-export function linkWords(peer: PeerStatus, online: boolean): LinkWords {
+export function linkWords(peer: PeerStatus, online: boolean, relayed?: Relayed): LinkWords {
   const state = stateOf(peer, online);
   switch (state) {
     case 'connected':
-      return { state, tone: 'safe', words: 'Connected' };
+      if (relayed === 'slowed') return { state, tone: 'waiting', words: 'Relayed, slowed' };
+      return { state, tone: 'safe', words: relayed === undefined ? 'Connected' : 'Relayed' };
     case 'silent':
       return { state, tone: 'waiting', words: `Silent ${wholeDuration(peer.silentMs)}` };
     case 'gone':
@@ -52,11 +54,17 @@ export function copyWords({ ahead, behind, state }: Pick<PeerStatus, 'ahead' | '
 }
 
 /** The whole picture in one sentence, for people who do not see it. */
-export function meshSentence(peers: readonly PeerStatus[], online: boolean): string {
+export function meshSentence(
+  peers: readonly PeerStatus[],
+  online: boolean,
+  isRelayed: (peer: PeerStatus) => boolean = () => false,
+): string {
   if (peers.length === 0) return 'Nobody else has been here yet.';
   if (!online) return 'This tab is off: no link passes anything.';
-  const connected = peers.filter(peer => stateOf(peer, online) === 'connected').length;
-  return `${String(connected)} of ${String(peers.length)} links connected.`;
+  const connected = peers.filter(peer => stateOf(peer, online) === 'connected');
+  const relayed = connected.filter(isRelayed).length;
+  const through = relayed === 0 ? '' : `, ${String(relayed)} relayed by the server`;
+  return `${String(connected.length)} of ${String(peers.length)} links connected${through}.`;
 }
 
 /** `0 B`, `950 B`, `1.2 kB`, `31 kB`, `2.4 MB`. */

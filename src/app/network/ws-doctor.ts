@@ -7,13 +7,15 @@ import { customElement, property, state } from 'lit/decorators.js';
 import type { ReplicaId } from '../../base/ids.ts';
 import { isTurnUrl } from '../../net/ice.ts';
 import { probeIce } from '../../net/webrtc/probe.ts';
+import { probeRelay, type RelayProbe } from '../../net/webrtc/relay/probe.ts';
+import { sayingFirst } from '../../net/webrtc/saying-first.ts';
 import {
   absentStep,
   meetingSteps,
   networkStep,
   peerStep,
+  relaySteps,
   stunStep,
-  turnStep,
   type Asked,
   type Step,
 } from './doctor.ts';
@@ -26,7 +28,7 @@ import { styles } from './ws-doctor.styles.ts';
 const timeoutMs = 5000;
 /** What the links report changes while someone reads. */
 const readEveryMs = 1000;
-const nothingAsked: Asked = { server: undefined, stun: undefined, turn: undefined };
+const nothingAsked: Asked = { server: undefined, stun: undefined, turn: undefined, relay: undefined };
 
 const stateWords: Readonly<Record<Step['state'], string>> = {
   checking: 'checking',
@@ -79,6 +81,7 @@ export class WsDoctor extends LitElement {
     if (turns.length === 0) tell({ turn: { asked: false, relay: false, errors: [] } });
     await Promise.all([
       serverAnswers(signal).then(server => tell({ server })),
+      serversRelay(session.network.servers(), signal).then(relay => tell({ relay })),
       probeIce({ iceServers, timeoutMs, signal }).then(({ host, srflx, tookMs }) =>
         tell({ stun: { asked: iceServers.length > 0, host, srflx, tookMs } }),
       ),
@@ -102,12 +105,12 @@ export class WsDoctor extends LitElement {
       networkStep(status.online, status.online || !navigator.onLine),
       ...meetingSteps(status, this.asked),
       stunStep(this.asked),
-      turnStep(this.asked),
+      ...relaySteps(this.asked),
       ...status.peers.map(peer => {
         const reachedBy = [...links]
           .filter(([id, { linkedWith }]) => here.has(id) && linkedWith.includes(peer.replicaId))
           .map(([id]) => id);
-        return peerStep(peer, nameOf, reachedBy);
+        return peerStep(peer, nameOf, reachedBy, links.get(peer.replicaId)?.relayed);
       }),
       ...status.devices
         .filter(({ replicaIds }) => !status.peers.some(({ replicaId }) => replicaIds.includes(replicaId)))
@@ -151,6 +154,14 @@ async function serverAnswers(signal: AbortSignal): Promise<Asked['server']> {
   } catch {
     return { ok: false };
   }
+}
+
+/** The best that one of them says. */
+async function serversRelay(urls: readonly string[], asking: AbortSignal): Promise<RelayProbe> {
+  const signal = AbortSignal.any([asking, AbortSignal.timeout(timeoutMs)]);
+  const openSocket = (url: string, first: string): WebSocket => sayingFirst(new WebSocket(url), first);
+  const found = await Promise.all(urls.map(url => probeRelay({ url, openSocket, signal })));
+  return (['on', 'off'] as const).find(one => found.includes(one)) ?? 'unreachable';
 }
 
 declare global {

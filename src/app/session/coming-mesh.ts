@@ -9,7 +9,7 @@ import type { Condition } from '../../net/condition.ts';
 import type { Traffic } from '../../net/framed-links.ts';
 import type { PastedDone, PastedText } from '../../net/pasted.ts';
 import type { Lane, LinkId, SendResult, Transport, TransportEvent } from '../../net/transport.ts';
-import type { Mesh } from '../../net/webrtc/mesh.ts';
+import type { Mesh, Route } from '../../net/webrtc/mesh.ts';
 import { Tape } from '../network/loom/tape.ts';
 
 const nobody: ReadonlySet<LinkId> = new Set();
@@ -103,6 +103,12 @@ export class ComingMesh implements Transport {
   }
   traffic(linkId: LinkId): Traffic | undefined {
     return this.#mesh?.traffic(linkId);
+  }
+  routeOf(linkId: LinkId): Route | undefined {
+    return this.#mesh?.routeOf(linkId);
+  }
+  servers(): readonly string[] {
+    return this.#mesh?.servers() ?? [];
   }
   neighboursOf(linkId: LinkId): ReadonlySet<LinkId> {
     return this.#mesh?.neighboursOf(linkId) ?? nobody;

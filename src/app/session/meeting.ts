@@ -77,6 +77,7 @@ export class Meeting {
       return makeMesh({
         self,
         outbox,
+        relay: { load: async () => (await load.relay()).makeRelay() },
         sockets,
         signalingUrls,
         space,

@@ -90,6 +90,9 @@ export class PlainNetwork implements NetworkSession {
   iceServers(): readonly RTCIceServer[] {
     return [];
   }
+  servers(): readonly string[] {
+    return [];
+  }
   subscribeBatches(notify: (passed: PassedBatch) => void): () => void {
     this.#readers.add(notify);
     return () => this.#readers.delete(notify);

@@ -90,6 +90,13 @@ export class MeetingPoints {
     return this.#points.some(({ room }) => room.has(peer));
   }
 
+  /** The addresses of the servers that answer; with `peer`, of those where it is too. */
+  servers(peer?: LinkId): string[] {
+    return this.#points
+      .filter(({ state, room }) => (peer === undefined ? state === 'connected' : room.has(peer)))
+      .map(({ url }) => url);
+  }
+
   /** Do not meet this peer again, whatever the servers still say about it. */
   forget(peer: LinkId): void {
     for (const { room } of this.#points) room.delete(peer);

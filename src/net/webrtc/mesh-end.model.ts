@@ -9,6 +9,7 @@ import { Mesh } from './mesh.ts';
 import { OutboxLane } from './outbox-lane.ts';
 import type { Platform } from './platform.ts';
 import type { LinkIdentity } from './proven-link.ts';
+import type { RelayConfig } from './relayed-links.ts';
 import { SealedSignals } from './sealed-signals.ts';
 import { newIdentity, newSpace, type Space } from './space.model.ts';
 
@@ -16,6 +17,7 @@ import { newIdentity, newSpace, type Space } from './space.model.ts';
 export interface MeetingPlace {
   readonly platform: Platform;
   readonly signalingUrls: readonly string[];
+  readonly relay?: RelayConfig;
 }
 
 export class MeshEnd implements TransportEnd {
@@ -47,6 +49,7 @@ export class MeshEnd implements TransportEnd {
           this.#lenders.set(linkId, lend);
           if (!this.borrowsLate) this.borrow(linkId);
         },
+        divert: (linkId, port) => this.outbox.divert(linkId, port),
         recall: linkIds => this.recalled.push(...linkIds),
       },
     });
@@ -68,14 +71,16 @@ export class MeshEnd implements TransportEnd {
     this.transport.setLink(linkId, on);
   }
   sendRaw(linkId: LinkId, frame: Uint8Array): void {
-    this.#channels.get(linkId)?.send(frame as Uint8Array<ArrayBuffer>);
+    if (this.transport.routeOf(linkId) === 'relayed') this.outbox.send(linkId, frame);
+    else this.#channels.get(linkId)?.send(frame as Uint8Array<ArrayBuffer>);
   }
   /** Links whose channels were made, up or not. */
   channels(): LinkId[] {
     return [...this.#channels.keys()];
   }
   refused(): number {
-    return [...this.transport.refusals.entries().values()].reduce((sum, count) => sum + count, 0);
+    const counts = [...this.transport.refusals.entries()].filter(([reason]) => reason !== 'dial: no WebRTC');
+    return counts.reduce((sum, [, count]) => sum + count, 0);
   }
   keptOut(): number {
     const { dropped } = this.transport.conditioner;

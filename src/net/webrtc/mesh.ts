@@ -2,7 +2,8 @@
  * The Transport port on WebRTC: links between the peers in one room, or all links if there are few
  * peers (dialer.ts). Peers meet through the signaling server and then no longer need it. The
  * conditioner sits between the channels and the listener. So "cut this link" is the same lever for
- * the app, the tests and the simulator (framed-links.ts).
+ * the app, the tests and the simulator (framed-links.ts). Where no direct link comes about, one
+ * through the server stands in until it does (relayed-links.ts).
  *
  * The file is long because every event of the port comes through here; files beside it do the work.
  */
@@ -18,13 +19,16 @@ import { anyone, type PastedDone, type PastedText } from '../pasted.ts';
 import { isIntroductionWord } from '../introduction-words.ts';
 import { Introductions, type IntroductionEffect } from '../introductions.ts';
 import { Sessions } from '../sessions.ts';
-import { askToDial, readSignalData, type Signal } from '../signals.ts';
+import { askToDial, isKeyShare, readSignalData, type Signal } from '../signals.ts';
 import type { Lane, LinkId, SendResult, Transport, TransportEvent } from '../transport.ts';
+import type { Carrier, CarrierEvents } from './carrier.ts';
 import { MeetingPoints } from './meeting-points.ts';
-import { PastedLinks, type Meeting } from './pasted-links.ts';
+import { PastedLinks, type DirectLink, type Meeting } from './pasted-links.ts';
 import { PeerLink } from './peer-link.ts';
 import type { Platform } from './platform.ts';
 import { ProvenLink, type LinkIdentity, type ProvenLinkEvents } from './proven-link.ts';
+import { RelayedLinks, type RelayConfig, type RelayedLink } from './relayed-links.ts';
+import type { RelayedCarrier } from './relay/relayed-carrier.ts';
 import type { SealedSignals } from './sealed-signals.ts';
 
 export interface MeshConfig {
@@ -42,6 +46,8 @@ export interface MeshConfig {
   /** The seed for the conditioner's draws. */
   readonly seed: number;
   readonly outbox: OutboxCarrier;
+  /** Without it no link goes through the server. */
+  readonly relay?: RelayConfig;
   /**
    * Our session's id, 32 hex digits. It decides who dials whom. Only tests set it; otherwise it is
    * drawn.
@@ -56,9 +62,14 @@ export interface OutboxCarrier {
    * transfer the channel in the same turn or leave it. Undefined if the link is gone.
    */
   adopt(linkId: LinkId, lend: () => RTCDataChannel | undefined): void;
+  /** A relayed link's outbox lane leads to this port, until it is called without one. */
+  divert?(linkId: LinkId, port: MessagePort | undefined): void;
   /** These links were switched off: do not send what has not left yet. */
   recall(linkIds: readonly LinkId[]): void;
 }
+
+/** `slowed`: relayed, and held up by the server's limits. */
+export type Route = 'direct' | 'relayed' | 'slowed';
 
 export class Mesh implements Transport {
   /** Frames, signals and server messages that were malformed or dropped, by reason. */
@@ -69,7 +80,9 @@ export class Mesh implements Transport {
   readonly #config: MeshConfig;
   readonly #meeting: MeetingPoints;
   readonly #dialer: Dialer;
-  readonly #links = new Map<LinkId, ProvenLink>();
+  /** Direct links, and attempts at them. */
+  readonly #links = new Map<LinkId, DirectLink>();
+  readonly #relayed: RelayedLinks;
   readonly #sessions = new Sessions();
   readonly #introductions: Introductions;
   readonly #pasted: PastedLinks;
@@ -87,7 +100,7 @@ export class Mesh implements Transport {
     this.#config = config;
     this.self = config.self ?? toHex(crypto.getRandomValues(new Uint8Array(16)));
     this.#framed = new FramedLinks(config.seed, {
-      carry: (linkId, lane, frames) => this.#links.get(linkId)?.send(lane, frames) === true,
+      carry: (linkId, lane, frames) => this.#open(linkId)?.send(lane, frames) === true,
       message: (linkId, lane, bytes) => {
         if (isIntroductionWord(bytes))
           this.#introduced(this.#introductions.received(linkId, bytes, performance.now()));
@@ -111,6 +124,22 @@ export class Mesh implements Transport {
       nowMs: () => performance.now(),
     });
     const { platform, signalingUrls: urls, topic, random } = config;
+    this.#relayed = new RelayedLinks(config.relay, {
+      self: this.self,
+      topic,
+      random,
+      serversOf: peer => (this.#links.get(peer)?.isOpen === true ? [] : this.#meeting.servers(peer)),
+      signal: (peer, dial, data) => {
+        this.#sendSignal(peer, { dial, data });
+      },
+      prove: (peer, make) => this.#makeRelayed(peer, make),
+      dialDirect: peer => {
+        this.#dialer.wanted(peer, performance.now());
+      },
+      refused: reason => {
+        this.refusals.add(reason);
+      },
+    });
     const { openSocket } = platform;
     this.#meeting = new MeetingPoints(
       { urls, topic, self: this.self, random, openSocket },
@@ -147,7 +176,7 @@ export class Mesh implements Transport {
   // ── Transport ─────────────────────────────────────────────────────────────────────────────────────────────
 
   send(linkId: LinkId, lane: Lane, bytes: Uint8Array): SendResult {
-    if (this.#links.get(linkId)?.isOpen !== true) return { ok: false, reason: 'closed' };
+    if (this.#open(linkId) === undefined) return { ok: false, reason: 'closed' };
     const sent = this.#framed.send(linkId, lane, bytes, performance.now());
     this.#scheduleDue();
     return sent;
@@ -158,11 +187,12 @@ export class Mesh implements Transport {
    * carry it.
    */
   isClear(linkId: LinkId): boolean {
-    return this.#links.get(linkId)?.isOpen === true && this.conditioner.isClear(linkId, 'out');
+    const route = this.routeOf(linkId);
+    return route !== undefined && route !== 'slowed' && this.conditioner.isClear(linkId, 'out');
   }
 
   drop(linkId: LinkId, reason: string): void {
-    this.#links.get(linkId)?.close(reason);
+    this.#close(linkId, reason);
     // Most links are dropped because they fell silent, and the cause may have hit the sockets too.
     this.#meeting.probe();
   }
@@ -175,6 +205,11 @@ export class Mesh implements Transport {
   /** See `MeetingPoints.setServers`. */
   setServers(urls: readonly string[], wanted: number): void {
     this.#meeting.setServers(urls, wanted);
+  }
+
+  /** The addresses of the signaling servers that answer. */
+  servers(): readonly string[] {
+    return this.#meeting.servers();
   }
 
   dial(session: LinkId): void {
@@ -191,6 +226,7 @@ export class Mesh implements Transport {
     this.#closed = true;
     this.#meeting.close();
     this.#pasted.close();
+    this.#relayed.close();
     for (const link of [...this.#links.values()]) link.close('closed');
     clearTimeout(this.#dueTimer);
     this.#subscribers.clear();
@@ -200,6 +236,12 @@ export class Mesh implements Transport {
 
   traffic(linkId: LinkId): Traffic | undefined {
     return this.#framed.traffic(linkId);
+  }
+  /** Undefined if the link is not up. */
+  routeOf(linkId: LinkId): Route | undefined {
+    const relayed = this.#relayed.get(linkId);
+    if (relayed?.isOpen === true) return relayed.carrier.isSlowed ? 'slowed' : 'relayed';
+    return this.#open(linkId) && 'direct';
   }
   /** The Worker has sent this frame on the link's outbox lane. */
   leftOnOutbox(linkId: LinkId, frame: Uint8Array): void {
@@ -242,7 +284,7 @@ export class Mesh implements Transport {
       this.#dialer.hurry(performance.now());
       for (const peer of this.#introductions.known()) this.#meet(peer);
     } else {
-      this.#takeBack([...this.#links.keys()]);
+      this.#takeBack([...this.#links.keys(), ...this.#relayed.peers()]);
       for (const peer of [...this.#links.keys()]) this.#giveUp(peer, 'switched off');
       this.#dialer.clear();
     }
@@ -265,7 +307,7 @@ export class Mesh implements Transport {
    */
   #takeBack(linkIds: readonly LinkId[]): void {
     this.#config.outbox.recall(linkIds);
-    for (const linkId of linkIds) this.#links.get(linkId)?.discardQueue();
+    for (const linkId of linkIds) this.#open(linkId)?.discardQueue();
   }
 
   /**
@@ -281,6 +323,8 @@ export class Mesh implements Transport {
     for (const session of this.#copies) if (!this.#reachable(session)) this.#copied(session, false);
     this.#pasted.tick();
     if (this.#online) for (const step of this.#dialer.due(nowMs)) this.#take(step);
+    const unreached = this.#dialer.unreached().filter(peer => this.#links.get(peer)?.carrier.hasWay !== true);
+    this.#relayed.tick(nowMs, unreached);
     this.#deliverDue();
   }
 
@@ -385,14 +429,18 @@ export class Mesh implements Transport {
       this.tick();
       return;
     }
-    if (data.type === 'offer' && this.#links.get(from)?.dial !== dial) {
+    if (isKeyShare(data)) {
+      this.#relayed.signal(from, dial, data);
+      return;
+    }
+    if (data.type === 'offer' && this.#links.get(from)?.carrier.dial !== dial) {
       if (!this.#links.has(from) && this.#links.size >= linksMax) {
         this.refusals.add('signal: crowd');
         return;
       }
       this.#connect(from, dial, false);
     }
-    const link = this.#links.get(from);
+    const link = this.#links.get(from)?.carrier;
     const refused = link?.dial === dial ? link.signal(data) : 'stale';
     if (refused !== undefined) this.refusals.add(`signal: ${refused}`);
   }
@@ -407,31 +455,95 @@ export class Mesh implements Transport {
 
   // ── Connections ───────────────────────────────────────────────────────────────────────────────────────────
 
+  /** The link that is up. There is at most one, since a direct link ends a relayed one. */
+  #open(peer: LinkId): DirectLink | RelayedLink | undefined {
+    return [this.#relayed.get(peer), this.#links.get(peer)].find(link => link?.isOpen);
+  }
+
+  /** Ends the link to this peer, and every attempt. */
+  #close(peer: LinkId, reason: string): void {
+    this.#relayed.get(peer)?.close(reason);
+    this.#links.get(peer)?.close(reason);
+  }
+
   #connect(peer: LinkId, dial: string, initiator: boolean): void {
     this.#links.get(peer)?.close('redialled');
     this.#dialer.dialling(peer, performance.now());
     const meeting = { peer, dial, initiator };
-    const link = this.#make(meeting, data => {
+    const signal = (data: unknown): void => {
       const known = readSignalData(data);
       if (known !== undefined) this.#sendSignal(peer, { dial, data: known });
-    });
-    this.#adopt(meeting, link);
+    };
+    try {
+      this.#adopt(meeting, this.#make(meeting, signal));
+    } catch {
+      // A policy or an extension forbids connections. A relayed link may still be made.
+      this.refusals.add('dial: no WebRTC');
+      this.#dialer.closed(peer, this.#isWanted(peer), performance.now());
+    }
   }
 
-  #adopt({ peer }: Meeting, link: ProvenLink): void {
+  #adopt({ peer }: Meeting, link: DirectLink): void {
     this.#links.get(peer)?.close('redialled');
     this.#links.set(peer, link);
-    this.#framed.opened(peer);
   }
 
   /** A link that belongs to nobody yet. `meeting.peer` may change until the link is adopted. */
-  #make(meeting: Meeting, signal: (data: unknown) => void): ProvenLink {
+  #make(meeting: Meeting, signal: (data: unknown) => void): DirectLink {
     const { dial, initiator } = meeting;
     const { makePeer } = this.#config.platform;
+    const config = { dial, initiator, iceServers: this.#meeting.iceServers(), makePeer };
+    const link = this.#prove(meeting, events => new PeerLink(config, { ...events, signal }), {
+      up: () => {
+        this.#dialer.opened(meeting.peer);
+        this.#relayed.get(meeting.peer)?.close('direct');
+      },
+      closed: reason => {
+        if (this.#links.get(meeting.peer) !== link) return;
+        this.#links.delete(meeting.peer);
+        this.#introductions.reroute(meeting.peer);
+        this.#dialer.closed(meeting.peer, this.#isWanted(meeting.peer), performance.now());
+        if (reason !== undefined) this.#down(meeting.peer, reason);
+      },
+    });
+    // The outbox is handed over once, and under a name. An end whose name is not known yet sends
+    // everything on the data lane.
+    if (meeting.peer !== anyone) this.#config.outbox.adopt(meeting.peer, () => link.carrier.lendOutbox());
+    return link;
+  }
+
+  #makeRelayed(peer: LinkId, make: (events: CarrierEvents) => RelayedCarrier): RelayedLink {
+    const { outbox } = this.#config;
+    const link = this.#prove({ peer }, make, {
+      up: () => outbox.divert?.(peer, link.carrier.lendOutbox()),
+      closed: reason => {
+        this.#relayed.ended(peer, reason !== undefined);
+        if (reason === undefined) return;
+        // What waits for the disk must not leave on a direct link that is not proven yet.
+        outbox.recall([peer]);
+        outbox.divert?.(peer, undefined);
+        if (this.#links.get(peer)?.isOpen !== true) {
+          // The network may be another one now, so dialling begins afresh, as after any link.
+          this.#giveUp(peer, reason);
+          this.#dialer.opened(peer);
+          this.#dialer.closed(peer, this.#isWanted(peer), performance.now());
+        }
+        this.#down(peer, reason);
+      },
+    });
+    return link;
+  }
+
+  /** `own.up` runs before the layer above hears of the link. `own.closed` has no reason if it never did. */
+  #prove<Under extends Carrier>(
+    meeting: Pick<Meeting, 'peer'>,
+    make: (events: CarrierEvents) => Under,
+    own: { readonly up: () => void; readonly closed: (reason: string | undefined) => void },
+  ): ProvenLink<Under> {
     let isUp = false;
     const events: ProvenLinkEvents = {
-      signal,
       open: ({ replicaId }) => {
+        own.up();
         isUp = true;
         this.#up(meeting.peer, replicaId);
       },
@@ -452,43 +564,34 @@ export class Mesh implements Transport {
         this.#notify({ type: 'drained', linkId: meeting.peer });
       },
       closed: reason => {
-        if (this.#links.get(meeting.peer) === link) this.#ended(meeting.peer, isUp ? reason : undefined);
+        own.closed(isUp ? reason : undefined);
       },
     };
-    const link = new ProvenLink(
-      this.#config.identity,
-      events,
-      toLink => new PeerLink({ dial, initiator, iceServers: this.#meeting.iceServers(), makePeer }, toLink),
-    );
-    // The outbox is handed over once, and under a name. An end whose name is not known yet sends
-    // everything on the data lane.
-    if (meeting.peer !== anyone) this.#config.outbox.adopt(meeting.peer, () => link.lendOutbox());
-    return link;
+    return new ProvenLink(this.#config.identity, events, make);
   }
 
   #up(peer: LinkId, replicaId: ReplicaId): void {
-    this.#dialer.opened(peer);
+    this.#framed.opened(peer);
     const older = this.#sessions.proven(peer, replicaId);
     if (older !== undefined) {
       this.#meeting.forget(older);
       this.#dialer.absent(older);
       this.#noLonger(older);
-      this.#links.get(older)?.close('replaced');
+      this.#close(older, 'replaced');
     }
     this.#introductions.linkUp(peer, performance.now());
     this.#notify({ type: 'link-up', linkId: peer, replicaId });
   }
 
-  #ended(peer: LinkId, reason: string | undefined): void {
-    this.#links.delete(peer);
+  #down(peer: LinkId, reason: string): void {
     this.#framed.closed(peer);
     this.#sessions.ended(peer);
     this.#introduced(this.#introductions.linkDown(peer));
-    this.#introductions.reroute(peer);
-    const isWanted = !this.#sessions.isOld(peer) && !this.#copies.has(peer) && this.#reachable(peer);
-    this.#dialer.closed(peer, isWanted, performance.now());
-    // The layer above does not hear of an attempt that failed.
-    if (reason !== undefined) this.#notify({ type: 'link-down', linkId: peer, reason });
+    this.#notify({ type: 'link-down', linkId: peer, reason });
+  }
+
+  #isWanted(peer: LinkId): boolean {
+    return !this.#sessions.isOld(peer) && !this.#copies.has(peer) && this.#reachable(peer);
   }
 
   // ── What the conditioner holds ────────────────────────────────────────────────────────────────────────────

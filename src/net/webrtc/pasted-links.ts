@@ -12,8 +12,9 @@ import {
   type PastedRefusal,
   type PastedText,
 } from '../pasted.ts';
-import type { SignalData } from '../signals.ts';
+import type { Signal, SignalData } from '../signals.ts';
 import type { LinkId } from '../transport.ts';
+import type { PeerLink } from './peer-link.ts';
 import type { ProvenLink } from './proven-link.ts';
 import type { SealedSignals } from './sealed-signals.ts';
 
@@ -21,6 +22,8 @@ import type { SealedSignals } from './sealed-signals.ts';
 export const pastedPatienceMs = 15 * 60_000;
 /** How long we gather candidates; a STUN server that does not answer would take ten seconds. */
 const gatherMs = 3_000;
+
+export type DirectLink = ProvenLink<PeerLink>;
 
 /** A link whose other end may not be known yet. */
 export interface Meeting {
@@ -33,20 +36,20 @@ export interface PastedPorts {
   readonly self: LinkId;
   readonly signals: SealedSignals;
   /** Makes a link that signals to nobody. */
-  readonly make: (meeting: Meeting) => ProvenLink;
+  readonly make: (meeting: Meeting) => DirectLink;
   /** From now on this is the link with `meeting.peer`. */
-  readonly adopt: (meeting: Meeting, link: ProvenLink) => void;
+  readonly adopt: (meeting: Meeting, link: DirectLink) => void;
   readonly isLinked: (peer: LinkId) => boolean;
   readonly nowMs: () => number;
 }
 
 type Opened =
-  | { readonly ok: true; readonly from: LinkId; readonly dial: string; readonly data: SignalData }
+  | { readonly ok: true; readonly from: LinkId; readonly dial: string; readonly data: Signal['data'] }
   | { readonly ok: false; readonly reason: PastedRefusal };
 
 export class PastedLinks {
   readonly #ports: PastedPorts;
-  #offered: { readonly meeting: Meeting; readonly link: ProvenLink; readonly untilMs: number } | undefined;
+  #offered: { readonly meeting: Meeting; readonly link: DirectLink; readonly untilMs: number } | undefined;
 
   constructor(ports: PastedPorts) {
     this.#ports = ports;
@@ -59,7 +62,7 @@ export class PastedLinks {
     const meeting: Meeting = { peer: anyone, dial, initiator: true };
     const link = this.#ports.make(meeting);
     this.#offered = { meeting, link, untilMs: this.#ports.nowMs() + pastedPatienceMs };
-    const description = await described(link.connection);
+    const description = await described(link.carrier.connection);
     return description === undefined ? undefined : this.#textOf(anyone, dial, description);
   }
 
@@ -72,8 +75,8 @@ export class PastedLinks {
     const meeting: Meeting = { peer: from, dial, initiator: false };
     const link = this.#ports.make(meeting);
     this.#ports.adopt(meeting, link);
-    if (link.signal(data) !== undefined) return { ok: false, reason: 'malformed' };
-    const description = await described(link.connection);
+    if (link.carrier.signal(data) !== undefined) return { ok: false, reason: 'malformed' };
+    const description = await described(link.carrier.connection);
     if (description === undefined) return { ok: false, reason: 'malformed' };
     return { ok: true, text: await this.#textOf(from, dial, description) };
   }
@@ -89,7 +92,9 @@ export class PastedLinks {
     this.#offered = undefined;
     offered.meeting.peer = from;
     this.#ports.adopt(offered.meeting, offered.link);
-    return offered.link.signal(data) === undefined ? { ok: true } : { ok: false, reason: 'malformed' };
+    return offered.link.carrier.signal(data) === undefined
+      ? { ok: true }
+      : { ok: false, reason: 'malformed' };
   }
 
   tick(): void {

@@ -9,11 +9,15 @@
  * channel alone, a 5 MiB paste would delay every heartbeat.
  */
 import type SimplePeer from 'simple-peer';
-import { controlBufferedBytesMax, sendQueueBytesMax } from '../../base/limits.ts';
-import { FlowWindow, firstWindowBytes } from '../flow-window.ts';
-import { decodeReceipt, encodeReceipt, Receipts } from '../receipts.ts';
+import { controlBufferedBytesMax } from '../../base/limits.ts';
+import type { Crypto } from '../../base/ports.ts';
+import { firstWindowBytes } from '../flow-window.ts';
+import { encodeReceipt, Receipts } from '../receipts.ts';
+import { SendQueue } from '../send-queue.ts';
 import { askToDial, SignalGate, type GateRefusal, type SignalData } from '../signals.ts';
 import type { Lane } from '../transport.ts';
+import type { Carrier, CarrierEvents } from './carrier.ts';
+import { bindingOf, type Binding } from './channel-binding.ts';
 import type { MakePeer } from './platform.ts';
 
 /** Both sides create it under this number. Nothing announces it, so simple-peer never sees it. */
@@ -35,12 +39,8 @@ export interface PeerLinkConfig {
   readonly makePeer: MakePeer;
 }
 
-export interface PeerLinkEvents {
+export interface PeerLinkEvents extends CarrierEvents {
   readonly signal: (data: unknown) => void;
-  readonly open: () => void;
-  readonly frame: (lane: Lane, frame: Uint8Array) => void;
-  readonly drained: () => void;
-  readonly closed: (reason: string) => void;
 }
 
 /**
@@ -56,7 +56,7 @@ function put(channel: RTCDataChannel, bytes: Uint8Array): boolean {
   }
 }
 
-export class PeerLink {
+export class PeerLink implements Carrier {
   readonly dial: string;
   readonly initiator: boolean;
   readonly #gate = new SignalGate();
@@ -64,12 +64,9 @@ export class PeerLink {
   readonly #control: RTCDataChannel;
   readonly #arriving: RTCDataChannel;
   readonly #events: PeerLinkEvents;
-  readonly #window = new FlowWindow();
+  readonly #queue: SendQueue;
   readonly #receipts = new Receipts();
   #receipting = false;
-  #queue: Uint8Array[] = [];
-  #queuedBytes = 0;
-  #refused = false;
   #open = false;
   #closed = false;
 
@@ -77,8 +74,15 @@ export class PeerLink {
     this.dial = dial;
     this.initiator = initiator;
     this.#events = events;
+    this.#queue = new SendQueue({
+      bufferedBytes: () => this.#peer._channel?.bufferedAmount ?? 0,
+      put: frame => this.#peer._channel?.readyState === 'open' && put(this.#peer._channel, frame),
+      drained: events.drained,
+    });
     this.#peer = makePeer({ initiator, trickle: true, config: { iceServers } }) as SimplePeer.Instance &
       PeerInternals;
+    // If the browser refuses to make a connection, the next line throws, and an error follows.
+    this.#peer.on('error', () => undefined);
     this.#control = this.#peer._pc.createDataChannel('control', {
       negotiated: true,
       id: controlChannelId,
@@ -124,6 +128,15 @@ export class PeerLink {
     return this.#open && !this.#closed;
   }
 
+  /** ICE has found a way to the other end, whether or not the channels are open yet. */
+  get hasWay(): boolean {
+    return /^co(?:nnected|mpleted)$/.test(this.connection.iceConnectionState);
+  }
+
+  binding(crypto: Pick<Crypto, 'sha256'>): Binding {
+    return bindingOf(this.connection, crypto);
+  }
+
   /** To read its descriptions. */
   get connection(): RTCPeerConnection {
     return this.#peer._pc;
@@ -152,24 +165,18 @@ export class PeerLink {
     return this.#peer._pc.createDataChannel('outbox', { negotiated: true, id });
   }
 
-  /** Sends one handshake message on the data lane, before all frames. */
   say(bytes: Uint8Array<ArrayBuffer>): void {
     const channel = this.#peer._channel;
     if (channel?.readyState === 'open' && put(channel, bytes))
-      this.#window.put(bytes.length, performance.now());
+      this.#queue.window.put(bytes.length, performance.now());
   }
 
-  /** From now on the other end accepts frames, and we can tell receipts from other bytes. */
   up(): void {
     this.#receipting = true;
   }
 
-  /** A receipt came; false if no honest end would have sent it. */
   receipted(frame: Uint8Array): boolean {
-    const total = decodeReceipt(frame);
-    if (!total.ok || this.#window.receipted(total.value, performance.now()) === 'beyond') return false;
-    this.#pump();
-    return true;
+    return this.#queue.receipted(frame, performance.now());
   }
 
   #opened(): void {
@@ -179,24 +186,15 @@ export class PeerLink {
     // Needed for an end that sends no receipts.
     channel.bufferedAmountLowThreshold = firstWindowBytes / 4;
     channel.addEventListener('bufferedamountlow', () => {
-      this.#pump();
+      this.#queue.pump(performance.now());
     });
     this.#events.open();
   }
 
-  /** False if the queue is full; `drained` follows once there is room again. */
   send(lane: Lane, frames: readonly Uint8Array[]): boolean {
     if (!this.isOpen) return false;
     if (lane === 'control') return this.#sendControl(frames);
-    const bytes = frames.reduce((sum, frame) => sum + frame.length, 0);
-    if (this.#queuedBytes + bytes > sendQueueBytesMax) {
-      this.#refused = true;
-      return false;
-    }
-    this.#queue.push(...frames);
-    this.#queuedBytes += bytes;
-    this.#pump();
-    return true;
+    return this.#queue.push(frames, performance.now());
   }
 
   /** This lane may lose frames: what does not fit now is dropped rather than delayed. */
@@ -206,52 +204,20 @@ export class PeerLink {
     return frames.every(frame => put(this.#control, frame));
   }
 
-  #pump(): void {
-    const channel = this.#peer._channel;
-    if (channel?.readyState !== 'open') return;
-    const nowMs = performance.now();
-    let sent = 0;
-    for (const frame of this.#queue) {
-      if (!this.#window.hasRoom(channel.bufferedAmount, nowMs) || !put(channel, frame)) break;
-      this.#window.put(frame.length, nowMs);
-      this.#queuedBytes -= frame.length;
-      sent++;
-    }
-    this.#queue.splice(0, sent);
-    if (this.#queue.length === 0) this.#window.leftRoom();
-    this.#sayDrained();
-  }
-
   /** Tells the other end what has come, if that is due. */
   #receipt(resting = false): void {
     const total = this.#receipting ? this.#receipts.due(performance.now(), resting) : undefined;
     if (total !== undefined) this.#sendControl([encodeReceipt(total)]);
   }
 
-  #sayDrained(): void {
-    if (!this.#refused || this.#queuedBytes >= sendQueueBytesMax / 2) return;
-    this.#refused = false;
-    this.#events.drained();
-  }
-
-  /**
-   * Call about four times a second. It resumes what a lost receipt held up, and receipts the last
-   * bytes.
-   */
   tick(): void {
     if (!this.isOpen) return;
-    this.#pump();
+    this.#queue.pump(performance.now());
     this.#receipt(true);
   }
 
-  /**
-   * The link was switched off: what waits here is discarded. What the channel has already taken
-   * will go.
-   */
   discardQueue(): void {
-    this.#queue = [];
-    this.#queuedBytes = 0;
-    this.#sayDrained();
+    this.#queue.discard();
   }
 
   /**
@@ -261,7 +227,7 @@ export class PeerLink {
   close(reason: string): void {
     if (this.#closed) return;
     this.#closed = true;
-    this.#queue = [];
+    this.#queue.close();
     this.#control.onmessage = null;
     this.#arriving.onmessage = null;
     this.#peer.destroy();

@@ -26,10 +26,16 @@ export async function probeIce({ iceServers, only, timeoutMs, signal }: IceProbe
   const beganMs = performance.now();
   const found = { host: false, srflx: false, relay: false };
   const errors = new Set<string>();
-  const connection = new RTCPeerConnection({
-    iceServers: iceServers.map(server => ({ ...server })),
-    iceTransportPolicy: only ?? 'all',
-  });
+  let connection: RTCPeerConnection;
+  try {
+    connection = new RTCPeerConnection({
+      iceServers: iceServers.map(server => ({ ...server })),
+      iceTransportPolicy: only ?? 'all',
+    });
+  } catch {
+    // A policy or an extension forbids connections.
+    return { ...found, tookMs: 0, errors: [] };
+  }
   try {
     await new Promise<void>(resolve => {
       const end = (): void => resolve();

@@ -1,6 +1,6 @@
 /**
  * A link that opens once both ends have proven who they are (net/handshake). It stands between the
- * mesh and the peer link. It runs the handshake on the data lane, uses WebCrypto to answer the
+ * mesh and the carrier. It runs the handshake on the data lane, uses WebCrypto to answer the
  * handshake's questions, and lets no frame pass before the handshake is done.
  */
 import { handshakeBytesMax } from '../../base/limits.ts';
@@ -15,9 +15,8 @@ import {
   type SpaceIdentity,
 } from '../handshake/handshake.ts';
 import { nonceBytes } from '../handshake/messages.ts';
-import type { GateRefusal, SignalData } from '../signals.ts';
-import { bindingOf, type BindingRefusal } from './channel-binding.ts';
-import type { PeerLink, PeerLinkEvents } from './peer-link.ts';
+import type { Carrier, CarrierEvents } from './carrier.ts';
+import type { BindingRefusal } from './channel-binding.ts';
 
 /** Who we are on every link of a space, with the two things that take time. */
 export interface LinkIdentity extends SpaceIdentity {
@@ -28,7 +27,7 @@ export interface LinkIdentity extends SpaceIdentity {
 
 export type LinkRefusal = HandshakeRefusal | BindingRefusal;
 
-export interface ProvenLinkEvents extends Omit<PeerLinkEvents, 'open'> {
+export interface ProvenLinkEvents extends Omit<CarrierEvents, 'open'> {
   /** Both ends are proven. */
   readonly open: (peer: ProvenPeer) => void;
   /** The other end has proven to be this very replica; `refused` or `closed` follows. */
@@ -39,25 +38,25 @@ export interface ProvenLinkEvents extends Omit<PeerLinkEvents, 'open'> {
   readonly misreceipted: () => void;
 }
 
-export class ProvenLink {
+export class ProvenLink<Under extends Carrier> {
+  readonly carrier: Under;
   readonly #identity: LinkIdentity | Promise<LinkIdentity>;
   readonly #events: ProvenLinkEvents;
-  readonly #link: PeerLink;
   /** Exists once the channels are open. */
   #handshake: Handshake | undefined;
   #ended = false;
   #lane: Lane = 'data';
   #early: Uint8Array | undefined;
 
-  /** `make`: makes the link with these events, without waiting. */
+  /** `make`: makes the carrier with these events, without waiting. */
   constructor(
     identity: LinkIdentity | Promise<LinkIdentity>,
     events: ProvenLinkEvents,
-    make: (events: PeerLinkEvents) => PeerLink,
+    make: (events: CarrierEvents) => Under,
   ) {
     this.#identity = identity;
     this.#events = events;
-    this.#link = make({
+    this.carrier = make({
       ...events,
       open: () => {
         void this.#channelsOpen();
@@ -73,31 +72,18 @@ export class ProvenLink {
     });
   }
 
-  get dial(): string {
-    return this.#link.dial;
-  }
-  get connection(): RTCPeerConnection {
-    return this.#link.connection;
-  }
   get isOpen(): boolean {
-    return this.#link.isOpen && this.#handshake?.isUp === true;
+    return this.carrier.isOpen && this.#handshake?.isUp === true;
   }
 
-  /** Undefined if the connection has got the signal. Another certificate ends the link. */
-  signal(data: SignalData): GateRefusal | undefined {
-    return this.#link.signal(data);
-  }
   send(lane: Lane, frames: readonly Uint8Array[]): boolean {
-    return this.isOpen && this.#link.send(lane, frames);
-  }
-  lendOutbox(): RTCDataChannel | undefined {
-    return this.#link.lendOutbox();
+    return this.isOpen && this.carrier.send(lane, frames);
   }
   discardQueue(): void {
-    this.#link.discardQueue();
+    this.carrier.discardQueue();
   }
   close(reason: string): void {
-    this.#link.close(reason);
+    this.carrier.close(reason);
   }
 
   /**
@@ -105,20 +91,20 @@ export class ProvenLink {
    * on.
    */
   tick(nowMs: number): void {
-    this.#link.tick();
+    this.carrier.tick();
     this.#step({ type: 'time', nowMs });
   }
 
   async #channelsOpen(): Promise<void> {
     const identity = await this.#identity;
     if (this.#ended) return;
-    const binding = bindingOf(this.#link.connection, identity.crypto);
+    const binding = this.carrier.binding(identity.crypto);
     if (!binding.ok) {
       this.#refuse(binding.reason);
       return;
     }
     this.#handshake = new Handshake(identity, {
-      role: this.#link.initiator ? 'dialler' : 'answerer',
+      role: this.carrier.initiator ? 'dialler' : 'answerer',
       nonce: crypto.getRandomValues(new Uint8Array(nonceBytes)),
       fingerprints: binding,
       nowMs: performance.now(),
@@ -147,7 +133,7 @@ export class ProvenLink {
     for (const effect of effects) {
       switch (effect.type) {
         case 'say':
-          this.#link.say(effect.bytes);
+          this.carrier.say(effect.bytes);
           break;
         case 'sign':
           void this.#sign(effect);
@@ -159,7 +145,7 @@ export class ProvenLink {
           this.#events.copied();
           break;
         case 'up':
-          this.#link.up();
+          this.carrier.up();
           this.#events.open(effect.peer);
           break;
         case 'frame':
@@ -187,11 +173,11 @@ export class ProvenLink {
 
   /** The mesh gets frames and counts what is wrong with them; the link itself handles receipts. */
   #receipted(frame: Uint8Array): void {
-    if (!this.#link.receipted(frame)) this.#events.misreceipted();
+    if (!this.carrier.receipted(frame)) this.#events.misreceipted();
   }
 
   #refuse(reason: LinkRefusal): void {
     this.#events.refused(reason);
-    this.#link.close(`refused: ${reason}`);
+    this.carrier.close(`refused: ${reason}`);
   }
 }

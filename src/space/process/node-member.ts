@@ -9,6 +9,7 @@ import { countAhead } from '../../clocks/vector-clock.ts';
 import { nodePlatform } from '../../net/node-webrtc/node-platform.ts';
 import { signEd25519, verifyEd25519 } from '../../net/webrtc/ed25519.ts';
 import { Mesh } from '../../net/webrtc/mesh.ts';
+import { relayInThread } from '../../net/webrtc/relay/in-thread.ts';
 import { SealedSignals } from '../../net/webrtc/sealed-signals.ts';
 import { documentEngine } from '../../replica/documents/document-engine.ts';
 import type { ReplicaConfig } from '../../replica/config.ts';
@@ -97,6 +98,7 @@ export async function openNodeParts(
   );
   const mesh = new Mesh({
     platform: nodePlatform,
+    relay: { load: () => Promise.resolve(relayInThread(nodePlatform)) },
     signalingUrls,
     topic: keys.topic,
     signals: await SealedSignals.create(keys.signaling, keys.topic),

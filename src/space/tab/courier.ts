@@ -104,6 +104,10 @@ export class Courier implements OutboxCarrier {
     }
   }
 
+  divert(linkId: LinkId, port: MessagePort | undefined): void {
+    this.#tell({ type: 'divert', linkId, port }, port && [port]);
+  }
+
   recall(linkIds: readonly LinkId[]): void {
     this.#tell({ type: 'recall', linkIds });
   }
@@ -129,7 +133,7 @@ export class Courier implements OutboxCarrier {
   }
   #tell(message: ToCourier, transferred: Transferable[] = []): void {
     if (this.#asked === undefined) this.#worker?.postMessage(message, transferred);
-    else this.#asked.push(() => this.#tell(message));
+    else this.#asked.push(() => this.#tell(message, transferred));
   }
 }
 

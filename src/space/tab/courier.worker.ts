@@ -88,6 +88,9 @@ self.onmessage = ({ data: message }: MessageEvent<ToCourier>) => {
     case 'adopt':
       lane.adopt(message.linkId, message.channel);
       break;
+    case 'divert':
+      lane.divert(message.linkId, message.port);
+      break;
     case 'recall':
       for (const linkIds of going) for (const linkId of message.linkIds) linkIds.delete(linkId);
       break;

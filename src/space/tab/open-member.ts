@@ -131,6 +131,10 @@ class TabMember implements Member {
     this.#courier.open(keys.spaceId, privateKey);
     this.#mesh = new Mesh({
       platform: browserPlatform,
+      relay: {
+        load: async () =>
+          (await import('../../net/webrtc/relay/in-thread.ts')).relayInThread(browserPlatform),
+      },
       signalingUrls: signaling,
       topic: keys.topic,
       signals,

@@ -30,9 +30,9 @@ function row(peer: PeerStatus, { session, view, sample, read }: Watched): Templa
   const { replicaId } = peer;
   const { name, colour } = profileOf(view, replicaId);
   const shown = peer.sameDevice ? `${nameOf(name)}, other tab` : nameOf(name);
-  const { tone, words } = linkWords(peer, view.status.online);
   const fresh = sample.status.peers.find(one => one.replicaId === replicaId) ?? peer;
   const link = sample.reading.links.get(replicaId);
+  const { tone, words } = linkWords(peer, view.status.online, link?.relayed);
   const [word, figure] = silence(fresh.phi, sample.status.phiThreshold);
   const delay = (event: Event): void => {
     session.network.setDelay(replicaId, Number((event.currentTarget as HTMLSelectElement).value));

@@ -12,7 +12,12 @@ import type { MeshNode } from '../ws-mesh.ts';
 import { leaderOf } from './leads.ts';
 import { profileOf, roundTripOf, type Pane, type Watched } from './pane.ts';
 
-const sentenceOf = ({ view }: Watched): string => meshSentence(view.status.peers, view.status.online);
+const sentenceOf = ({ view: { status }, sample }: Watched): string =>
+  meshSentence(
+    status.peers,
+    status.online,
+    peer => sample.reading.links.get(peer.replicaId)?.relayed !== undefined,
+  );
 
 function nodesOf({ session, view, sample }: Watched): MeshNode[] {
   const self = view.people.find(person => person.self);
@@ -24,7 +29,8 @@ function nodesOf({ session, view, sample }: Watched): MeshNode[] {
     const { state, words } = linkWords(peer, view.status.online);
     const reading = sample.reading.links.get(peer.replicaId);
     const profile = profileOf(view, peer.replicaId);
-    const away = peer.roundTripMs === undefined ? '' : roundTripOf(peer.roundTripMs);
+    const roundTrip = peer.roundTripMs === undefined ? '' : roundTripOf(peer.roundTripMs);
+    const away = reading?.relayed === undefined ? roundTrip : 'relayed';
     return {
       id: peer.replicaId,
       name: nameOf(profile.name),

@@ -1,0 +1,37 @@
+/**
+ * Asks a server whether it relays frames. In a room that nobody else knows it sends a frame to
+ * nobody and then a ping: a server that relays nothing refuses the one before it answers the other.
+ */
+import { toHex } from '../../../base/bytes.ts';
+import { decodeServerMessage, encodeClientMessage, joinOf, meansRelayOff } from '../../signaling.ts';
+import type { Platform } from '../platform.ts';
+
+export type RelayProbe = 'on' | 'off' | 'unreachable';
+
+export interface RelayProbeOptions extends Pick<Platform, 'openSocket'> {
+  readonly url: string;
+  /** Ends the wait: the server then counts as unreachable. */
+  readonly signal: AbortSignal;
+}
+
+const drawn = (bytes: number): string => toHex(crypto.getRandomValues(new Uint8Array(bytes)));
+
+export async function probeRelay({ url, openSocket, signal }: RelayProbeOptions): Promise<RelayProbe> {
+  const socket = openSocket(url, joinOf(drawn(32), drawn(16)));
+  const found = await new Promise<RelayProbe>(resolve => {
+    socket.onclose = () => resolve('unreachable');
+    signal.addEventListener('abort', () => resolve('unreachable'), { once: true });
+    socket.onmessage = ({ data }) => {
+      const decoded = decodeServerMessage(String(data));
+      if (!decoded.ok) return;
+      const message = decoded.value;
+      if (message.type === 'welcome') {
+        socket.send(encodeClientMessage({ type: 'frame', to: drawn(16), body: 'A' }));
+        socket.send(encodeClientMessage({ type: 'ping' }));
+      } else if (message.type === 'pong') resolve('on');
+      else if (message.type === 'refused' && meansRelayOff(message.reason)) resolve('off');
+    };
+  });
+  socket.close();
+  return found;
+}

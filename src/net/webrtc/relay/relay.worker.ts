@@ -1,0 +1,21 @@
+/** The Worker in which a page's tunnels run (in-worker.ts). */
+import { sayingFirst } from '../saying-first.ts';
+import type { ToTunnel } from './tunnel-messages.ts';
+import { Tunnels } from './tunnels.ts';
+
+/** A Worker that ended at once would reset its sockets instead of closing them. */
+const closingMs = 1_000;
+
+const tunnels = new Tunnels(
+  (url, first) => sayingFirst(new WebSocket(url), first),
+  message => self.postMessage(message),
+);
+
+self.onmessage = ({ data }: MessageEvent<ToTunnel | 'close'>) => {
+  if (data !== 'close') {
+    tunnels.obey(data);
+    return;
+  }
+  tunnels.close();
+  setTimeout(() => self.close(), closingMs);
+};

@@ -1,0 +1,138 @@
+/**
+ * The links that go through the signaling server, because no direct one came about. This file says
+ * when: the side that dials offers one after it has tried for `directPatienceMs`, and it ends when
+ * a direct link stands. The mesh goes on dialling beside it. The code that carries them (relay/) is
+ * loaded at the first offer, which most pages never see. Protocol: docs/protocols/relay.md.
+ */
+import { toHex } from '../../base/bytes.ts';
+import { linksMax } from '../../base/limits.ts';
+import type { Random } from '../../base/ports.ts';
+import { backoffMs, dialTimeoutMs } from '../dialer.ts';
+import type { KeyShare } from '../signals.ts';
+import type { LinkId } from '../transport.ts';
+import type { CarrierEvents } from './carrier.ts';
+import type { ProvenLink } from './proven-link.ts';
+import type { Relay } from './relay/relay.ts';
+import type { RelayedCarrier } from './relay/relayed-carrier.ts';
+
+/** A direct link that can stand mostly does within a second; people begin to wonder after five. */
+const directPatienceMs = 3_000;
+/** An old page answers no offer, and a server may relay nothing: we ask ever more seldom. */
+const offerEveryMsMax = 30_000;
+/** In a crowd nobody dials unasked. So we ask this often whether a direct link can stand by now. */
+const directEveryMs = 30_000;
+
+export interface RelayConfig {
+  /** Called when the first relayed link is needed, and again if it rejects. */
+  readonly load: () => Promise<Relay>;
+  /** Instead of `directPatienceMs`, for tests. */
+  readonly patienceMs?: number;
+}
+
+export type RelayedLink = ProvenLink<RelayedCarrier>;
+
+export interface RelayedPorts {
+  readonly self: LinkId;
+  readonly topic: string;
+  readonly random: Random;
+  /** Where we meet this peer. None while the network is off, or if a direct link stands. */
+  readonly serversOf: (peer: LinkId) => readonly string[];
+  readonly signal: (peer: LinkId, dial: string, share: KeyShare) => void;
+  /** Puts the handshake on a carrier. Its end is reported to `ended`. */
+  readonly prove: (peer: LinkId, make: (events: CarrierEvents) => RelayedCarrier) => RelayedLink;
+  readonly dialDirect: (peer: LinkId) => void;
+  readonly refused: (reason: string) => void;
+}
+
+export class RelayedLinks {
+  readonly #config: RelayConfig | undefined;
+  readonly #ports: RelayedPorts;
+  /** `dueMs`: when an attempt is given up, or when a link that is up asks for a direct one. */
+  readonly #links = new Map<LinkId, { readonly link: RelayedLink; dueMs: number }>();
+  /** The peers that we dial, and when to offer them a relayed link. */
+  readonly #offers = new Map<LinkId, { dueMs: number; tries: number }>();
+  #relay: Promise<Relay> | undefined;
+  #closed = false;
+
+  /** Without `config` no link is relayed. */
+  constructor(config: RelayConfig | undefined, ports: RelayedPorts) {
+    this.#config = config;
+    this.#ports = ports;
+  }
+
+  /** The link to this peer, or the attempt. */
+  get(peer: LinkId): RelayedLink | undefined {
+    return this.#links.get(peer)?.link;
+  }
+  peers(): LinkId[] {
+    return [...this.#links.keys()];
+  }
+
+  /** `unreached`: the peers that we dial, and to which no direct way has been found. */
+  tick(nowMs: number, unreached: readonly LinkId[]): void {
+    for (const [peer, entry] of [...this.#links]) {
+      const { link } = entry;
+      link.tick(nowMs);
+      if (!link.isOpen) {
+        if (nowMs >= entry.dueMs || this.#ports.serversOf(peer).length === 0) link.close('no answer');
+      } else if (nowMs >= entry.dueMs && link.carrier.initiator) {
+        entry.dueMs = nowMs + directEveryMs;
+        this.#ports.dialDirect(peer);
+      }
+    }
+    for (const peer of this.#offers.keys())
+      if (!unreached.includes(peer) && !this.#links.has(peer)) this.#offers.delete(peer);
+    for (const peer of unreached) {
+      const patienceMs = this.#config?.patienceMs ?? directPatienceMs;
+      const offer = this.#offers.get(peer) ?? { dueMs: nowMs + patienceMs, tries: 0 };
+      this.#offers.set(peer, offer);
+      if (nowMs < offer.dueMs || this.#links.has(peer) || this.#ports.serversOf(peer).length === 0) continue;
+      offer.dueMs = nowMs + backoffMs(this.#ports.random, offer.tries++, 2_000, offerEveryMsMax);
+      void this.#begin(peer, toHex(crypto.getRandomValues(new Uint8Array(8))));
+    }
+  }
+
+  /** The other end's half of the key exchange has come. */
+  signal(peer: LinkId, dial: string, { type, key }: KeyShare): void {
+    const carrier = this.get(peer)?.carrier;
+    if (type === 'relay-offer') void this.#begin(peer, dial, key);
+    else if (carrier?.dial !== dial || !carrier.answered(key)) this.#ports.refused('signal: stale');
+  }
+
+  /** A link that was up is offered again soon: we know by now that no direct way may be found. */
+  ended(peer: LinkId, wasUp: boolean): void {
+    this.#links.delete(peer);
+    const dueMs = performance.now() + backoffMs(this.#ports.random, 1);
+    if (wasUp) this.#offers.set(peer, { dueMs, tries: 0 });
+  }
+
+  close(): void {
+    this.#closed = true;
+    for (const { link } of [...this.#links.values()]) link.close('closed');
+    this.#relay?.then(relay => relay.close()).catch(() => undefined);
+  }
+
+  /** `offered`: the key of the other end, if that is the one that dials. */
+  async #begin(peer: LinkId, dial: string, offered?: string): Promise<void> {
+    if (this.#config === undefined) return;
+    const { self, topic, serversOf, signal, prove, refused } = this.#ports;
+    const relay = await (this.#relay ??= this.#config.load()).catch(() => undefined);
+    if (relay === undefined) {
+      this.#relay = undefined;
+      refused('relay did not load');
+      return;
+    }
+    const urls = serversOf(peer);
+    if (this.#closed || urls.length === 0) return;
+    this.get(peer)?.close('redialled');
+    if (this.#links.size >= linksMax) {
+      refused('relay: crowd');
+      return;
+    }
+    const config = { self, topic, peer, dial, urls, offered };
+    const link = prove(peer, events =>
+      relay.carrier(config, { ...events, refused, signal: share => signal(peer, dial, share) }),
+    );
+    this.#links.set(peer, { link, dueMs: performance.now() + dialTimeoutMs });
+  }
+}

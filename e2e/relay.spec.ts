@@ -2,33 +2,16 @@
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { Browser, BrowserContext, Locator } from '@playwright/test';
+import type { Locator } from '@playwright/test';
 import { startLeashedPeer } from '../headless/leashed.model.ts';
 import { Cables, whyNoFirewall } from './cables.ts';
 import { AppServer } from './server.ts';
 import { expect, test } from './test.ts';
+import { withoutWebRtc } from './without-webrtc.ts';
 import { allEqual, Writer } from './writer.ts';
 
 let server: AppServer;
 test.afterEach(() => server.stop());
-
-/** `no way`: connections may use TURN only, and there is none. `forbidden`: none can be made. */
-async function withoutWebRtc(
-  browser: Browser,
-  how: 'no way' | 'forbidden' = 'no way',
-): Promise<BrowserContext> {
-  const context = await browser.newContext();
-  await context.addInitScript(how => {
-    const Native = RTCPeerConnection;
-    globalThis.RTCPeerConnection = class extends Native {
-      constructor(configuration?: RTCConfiguration) {
-        if (how === 'forbidden') throw new DOMException('Not allowed here.', 'NotAllowedError');
-        super({ ...configuration, iceTransportPolicy: 'relay' });
-      }
-    };
-  }, how);
-  return context;
-}
 
 async function doctorOf(writer: Writer): Promise<(title: string) => Locator> {
   await writer.openPill();

@@ -46,6 +46,7 @@ const later = [
   ['formatted text, at the first that is pasted', /^(?:formatted|papaparse)/, 65],
   ['pictures, at the first one, and those that move', /^(?:fit-image|moving-gif)/, 9],
   ['the Loom of the last minute, with the network view', /^(?:ws-loom|browser|messages)-/, 32],
+  ['why a server takes no socket, with the doctor or when a guest reaches none', /^server-checks-/, 3],
   ['a lecture, with the first one', /^(?:ws-hall|hall-word)-/, 7],
   ['editor, with its preview of Markdown', /^editor-/, 125],
   [

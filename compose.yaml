@@ -1,4 +1,4 @@
-# `docker compose up` serves Peerloom on http://localhost:8080. For other devices put a proxy with a certificate in front, and say so: signaling-server/README.md.
+# `docker compose up` serves Peerloom on http://localhost:8080. For other devices put a proxy with a certificate in front, and say so: docs/hosting.md.
 services:
   peerloom:
     build: .

@@ -1,7 +1,7 @@
 /** The real server, in a process of its own, on a free port of this machine. */
 import { spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
-import { createServer } from 'node:net';
+import { connect, createServer } from 'node:net';
 
 export async function freePort(): Promise<number> {
   const probe = createServer().listen(0, '127.0.0.1');
@@ -13,8 +13,20 @@ export async function freePort(): Promise<number> {
   return address.port;
 }
 
+export function listens(port: number): Promise<boolean> {
+  const socket = connect(port, '127.0.0.1');
+  return once(socket, 'connect')
+    .then(
+      () => true,
+      () => false,
+    )
+    .finally(() => socket.destroy());
+}
+
 export class AppServer {
   readonly port: number;
+  /** What it has written to standard error, which is passed on too. */
+  warned = '';
   readonly #args: readonly string[];
   #process: ChildProcess | undefined;
 
@@ -37,18 +49,27 @@ export class AppServer {
   async start(): Promise<void> {
     const child = spawn(process.execPath, ['--import', 'tsx', 'signaling-server/main.ts', ...this.#args], {
       env: { ...process.env, PORT: String(this.port) },
-      stdio: ['ignore', 'ignore', 'inherit'],
+      stdio: ['ignore', 'ignore', 'pipe'],
     });
     this.#process = child;
+    child.stderr.setEncoding('utf8').on('data', (text: string) => {
+      this.warned += text;
+      process.stderr.write(text);
+    });
     while (child.exitCode === null) {
-      const up = await fetch(`${this.url}/healthz`).then(
-        response => response.ok,
-        () => false,
-      );
-      if (up) return;
+      if (await this.#isUp()) return;
       await new Promise(resolve => setTimeout(resolve, 100));
     }
     throw new Error('the server did not start');
+  }
+
+  #isUp(): Promise<boolean> {
+    // Nobody vouches for a test's certificate.
+    if (this.#args.includes('--tls')) return listens(this.port);
+    return fetch(`${this.url}/healthz`).then(
+      response => response.ok,
+      () => false,
+    );
   }
 
   signal(signal: NodeJS.Signals): void {

@@ -4,6 +4,7 @@
  */
 import type { AlwaysOnOptions } from './always-on.ts';
 import { StoreBusy } from '../src/space/process/level-store.ts';
+import { faultOf, type ServerFault } from '../src/net/webrtc/server-check.ts';
 import { Service, type News } from './service.ts';
 
 export interface Log {
@@ -17,6 +18,17 @@ const reasons: Readonly<Record<string, string>> = {
   failed: 'the disk doesn’t accept them',
   crowded: 'this space has reached its limit of devices',
 };
+
+/** Why a server takes no socket, where that is more than silence. */
+const faults: Readonly<Partial<Record<ServerFault, string>>> = {
+  certificate:
+    'has a certificate that doesn’t fit: it has expired, is for another name, or its issuer is unknown here. NODE_EXTRA_CA_CERTS=FILE names an issuer of your own.',
+  upgrade: 'answers, but takes no WebSocket. The proxy in front of it has to pass on the Upgrade header.',
+  'behind-proxy': 'has a proxy in front of it that answers, but can’t reach it.',
+  'no-server': 'isn’t there: something else answers at that address.',
+  full: 'has reached a limit, in all or for this address.',
+};
+const faultWithinMs = 5000;
 
 const messageOf = (error: unknown): string => (error instanceof Error ? error.message : String(error));
 
@@ -72,6 +84,10 @@ function tell(news: News, { dataDir, signalingUrls }: AlwaysOnOptions, { say, wa
       warn(
         `The server at ${signalingUrls.join(' or ')} doesn’t answer, so new people can’t find this copy. Trying again.`,
       );
+      for (const url of signalingUrls)
+        void faultOf(url, undefined, AbortSignal.timeout(faultWithinMs)).then(fault => {
+          if (faults[fault] !== undefined) warn(`The server at ${url} ${faults[fault]}`);
+        });
       break;
     case 'reached':
       say('The server answers again.');

@@ -20,10 +20,14 @@ export interface LeashedPeer {
  * Runs `npx peerloom-peer`, and resolves once it says where its vitals are; rejects if it ends
  * before.
  */
-export async function startLeashedPeer(link: string, dataDir: string): Promise<LeashedPeer> {
+export async function startLeashedPeer(
+  link: string,
+  dataDir: string,
+  env: Readonly<Record<string, string>> = {},
+): Promise<LeashedPeer> {
   const peer = ['headless/peerloom-peer.mjs', '--data', dataDir, '--vitals', '0'];
   const child = spawn(process.execPath, ['scripts/leash.mjs', process.execPath, ...peer], {
-    env: { ...process.env, PEERLOOM_LINK: link },
+    env: { ...process.env, ...env, PEERLOOM_LINK: link },
     stdio: ['pipe', 'pipe', 'inherit'],
   });
   const exit = once(child, 'exit') as Promise<[number | null]>;

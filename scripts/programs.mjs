@@ -11,6 +11,8 @@ const PROGRAMS = {
   'firefox-esr': '/usr/bin/firefox-esr',
   nftables: '/usr/sbin/nft',
   coturn: '/usr/bin/turnserver',
+  nginx: '/usr/sbin/nginx',
+  caddy: '/usr/bin/caddy',
   'nats-server': '/usr/sbin/nats-server',
 };
 

@@ -90,7 +90,7 @@ export class Admission {
     headers: { readonly origin?: string | undefined; readonly host?: string | undefined },
     nowMs: number,
   ): Refusal | undefined {
-    if (!this.#isWelcome(headers.origin, headers.host)) return { status: '403 Forbidden', reason: 'origin' };
+    if (!this.isWelcome(headers.origin, headers.host)) return { status: '403 Forbidden', reason: 'origin' };
     return this.#roomFor(address, nowMs);
   }
 
@@ -115,7 +115,7 @@ export class Admission {
    * A foreign page must not use a visitor's browser to reach a server in the visitor's network. A
    * program sends no origin, and could send any, so it is let in.
    */
-  #isWelcome(origin: string | undefined, host: string | undefined): boolean {
+  isWelcome(origin: string | undefined, host: string | undefined): boolean {
     if (origin === undefined) return true;
     return this.#origins.length > 0 ? this.#origins.includes(origin) : isSameHost(origin, host);
   }

@@ -23,8 +23,11 @@ const distDir = join(dirname(dirname(fileURLToPath(import.meta.url))), 'dist');
 const say = (line: string): void => {
   process.stdout.write(`${line}\n`);
 };
-const fail = (line: string): void => {
+const warn = (line: string): void => {
   process.stderr.write(`${line}\n`);
+};
+const fail = (line: string): void => {
+  warn(line);
   process.exitCode = 1;
 };
 
@@ -59,6 +62,7 @@ async function main(): Promise<void> {
       withoutRelay: read.value.withoutRelay,
       ice: { stun, turn },
       also,
+      warn,
       limits,
       ...(await clusterOf(read.value)),
       ...(host ? { host } : {}),
@@ -116,8 +120,7 @@ async function keepSpaces(server: SignalingServer, { keep: links, dataDir }: Ser
     const missing = await missingNative();
     if (missing !== undefined) throw new Error(missing);
     const { Household } = await import('../headless/household.ts');
-    const log = { say, warn: (line: string) => process.stderr.write(`${line}\n`) };
-    return await Household.open({ links, dataDir, server, log });
+    return await Household.open({ links, dataDir, server, log: { say, warn } });
   } catch (error) {
     fail(error instanceof Error ? error.message : String(error));
     return undefined;

@@ -18,6 +18,7 @@ import { createServer as createHttpServer, type IncomingMessage, type ServerResp
 import { createServer as createHttpsServer } from 'node:https';
 import type { AddressInfo } from 'node:net';
 import type { Duplex } from 'node:stream';
+import { TLSSocket } from 'node:tls';
 import { WebSocketServer } from 'ws';
 import { signalingPath, signalingTextBytesMax } from '../src/net/signaling.ts';
 import { callerOf } from './addresses.ts';
@@ -27,6 +28,7 @@ import { Counted } from './counted.ts';
 import { answerVitals } from './endpoints.ts';
 import { FrameBuckets } from './frame-buckets.ts';
 import { securityHeaders } from './headers.ts';
+import { HostingFaults } from './hosting-faults.ts';
 import { IceServers, type IceOptions } from './ice-servers.ts';
 import { defaultLimits, type ServerLimits } from './limits.mjs';
 import { PlainConnections } from './plain-connections.ts';
@@ -65,6 +67,8 @@ export interface SignalingServerOptions {
   readonly also?: readonly string[];
   /** Shares rooms and topics with other processes (nats/cluster.ts). */
   readonly createCluster?: (parts: ClusterParts) => Cluster;
+  /** Hears what is wrong in front of the server, as sentences for its operator. */
+  readonly warn?: (line: string) => void;
   /** Changes to the table of limits. */
   readonly limits?: Partial<ServerLimits>;
 }
@@ -116,6 +120,13 @@ export async function createSignalingServer(options: SignalingServerOptions): Pr
   const frames = options.withoutRelay === true ? undefined : new FrameBuckets(limits);
   const parts = { rooms, topics, frames, counted, limits, nowMs };
   const cluster = options.createCluster?.(parts);
+  const faults = new HostingFaults({
+    admission,
+    hasOrigins: (options.origins ?? []).length > 0,
+    cert: options.tls?.cert,
+    warn: options.warn ?? (() => undefined),
+    wallMs: () => Date.now(),
+  });
   let draining = false;
 
   const onRequest = (request: IncomingMessage, response: ServerResponse): void => {
@@ -129,7 +140,8 @@ export async function createSignalingServer(options: SignalingServerOptions): Pr
       counted,
     };
     if (answerVitals(request.url, response, vitals)) return;
-    const refusal = draining ? leaving : admission.request(callerOf(request, trustedHops), nowMs());
+    const address = callerOf(request, trustedHops);
+    const refusal = draining ? leaving : admission.request(address, nowMs());
     const headers = securityHeaders(request.headers.host, tls);
     if (refusal !== undefined) {
       counted.add('requestsRefused', refusal.reason);
@@ -137,6 +149,7 @@ export async function createSignalingServer(options: SignalingServerOptions): Pr
       answer(response, status, 'Not now.', { ...headers, 'retry-after': '5', connection: 'close' });
       return;
     }
+    if (faults.request(request, response, address)) return;
     files.serve(request, response).catch(() => {
       counted.add('failures', 'static');
       if (response.headersSent) response.destroy();
@@ -156,6 +169,7 @@ export async function createSignalingServer(options: SignalingServerOptions): Pr
     : createHttpServer(timeouts, onRequest);
   http.setTimeout(limits.idleMs);
   http.on('clientError', (error: Error & { readonly code?: string }, socket) => {
+    faults.handshakeFailed(error.code, socket instanceof TLSSocket ? socket.servername : undefined);
     const late = error.code === 'ERR_HTTP_REQUEST_TIMEOUT';
     counted.add('badRequests', late ? 'too slow' : 'malformed');
     endWith(socket, late ? '408 Request Timeout' : '400 Bad Request');
@@ -223,6 +237,7 @@ export async function createSignalingServer(options: SignalingServerOptions): Pr
     counted.add('socketErrors', 'upgrade');
   };
   const upgradeRefusal = (request: IncomingMessage, address: string): Refusal | undefined => {
+    faults.socketAsked(request);
     return draining ? leaving : admission.upgrade(address, request.headers, nowMs());
   };
   const topicsRefusal = (request: IncomingMessage, address: string): Refusal | undefined => {

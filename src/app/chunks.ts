@@ -56,6 +56,8 @@ export const load = {
   relay: () => import('./session/relay.ts'),
   /** What is shown where no document is. */
   places: () => import('./workspace/places.ts'),
+  /** Why no server takes a socket: for a guest who reaches none. */
+  serverChecks: () => import('./network/server-checks.ts'),
   templates: () => import('./documents/templates.ts'),
   /** Under the link in the share dialog: the QR code, and what helps when nobody is reached. */
   withoutServer: () => import('./sharing/ws-paste.ts'),

@@ -4,7 +4,7 @@
  */
 import type { ReplicaId } from '../../base/ids.ts';
 import type { RelayProbe } from '../../net/webrtc/relay/probe.ts';
-import type { PeerStatus, SyncStatus } from '../../replica/status.ts';
+import type { PeerStatus } from '../../replica/status.ts';
 import type { Met, Relayed } from '../space-session.ts';
 import { whenOf } from '../ui/when.ts';
 import { nameOf } from '../people/names.ts';
@@ -23,8 +23,6 @@ export interface Step {
 
 /** What was asked and answered; undefined while the question is open. */
 export interface Asked {
-  /** The address that the page came from, asked for its health. */
-  readonly server: { readonly ok: true; readonly tookMs: number } | { readonly ok: false } | undefined;
   readonly stun:
     | { readonly asked: boolean; readonly host: boolean; readonly srflx: boolean; readonly tookMs: number }
     | undefined;
@@ -57,42 +55,6 @@ export function networkStep(online: boolean, switchOn: boolean): Step {
         detail: 'You switched it off.',
         action: 'Switch it on, above.',
       };
-}
-
-export function meetingSteps(
-  { signaling, online }: Pick<SyncStatus, 'signaling' | 'online'>,
-  { server }: Asked,
-): Step[] {
-  const key = 'meeting';
-  if (!online)
-    return [{ key, state: 'unneeded', title: 'Server', detail: 'Not asked while the network is off.' }];
-  if (server === undefined) return [{ key, state: 'checking', title: 'Server', detail: 'Asking…' }];
-  if (signaling === 'connected') {
-    const took = server.ok
-      ? `It answered in ${duration(server.tookMs)}.`
-      : 'It isn’t the server this page came from.';
-    return [{ key, state: 'ok', title: 'The server answers', detail: took }];
-  }
-  return server.ok
-    ? [
-        {
-          key,
-          state: 'failed',
-          title: 'The server takes no connection',
-          detail: 'The server answers, but the WebSocket doesn’t open: something in between blocks it.',
-          action:
-            'Check that the proxy in front of the server lets WebSockets through. Some office networks block them.',
-        },
-      ]
-    : [
-        {
-          key,
-          state: 'failed',
-          title: 'The server doesn’t answer',
-          detail: 'The server this page came from isn’t there. People already connected stay connected.',
-          action: 'Start the server again. Until then, people can join through Share, Trouble connecting?',
-        },
-      ];
 }
 
 export function stunStep({ stun, relay }: Asked): Step {

@@ -9,16 +9,8 @@ import { isTurnUrl } from '../../net/ice.ts';
 import { probeIce } from '../../net/webrtc/probe.ts';
 import { probeRelay, type RelayProbe } from '../../net/webrtc/relay/probe.ts';
 import { sayingFirst } from '../../net/webrtc/saying-first.ts';
-import {
-  absentStep,
-  meetingSteps,
-  networkStep,
-  peerStep,
-  relaySteps,
-  stunStep,
-  type Asked,
-  type Step,
-} from './doctor.ts';
+import { absentStep, networkStep, peerStep, relaySteps, stunStep, type Asked, type Step } from './doctor.ts';
+import { ServerChecks } from './server-checks.ts';
 import { icons } from '../ui/all-icons.ts';
 import type { SpaceSession } from '../space-session.ts';
 import { base } from '../ui/base.styles.ts';
@@ -28,7 +20,7 @@ import { styles } from './ws-doctor.styles.ts';
 const timeoutMs = 5000;
 /** What the links report changes while someone reads. */
 const readEveryMs = 1000;
-const nothingAsked: Asked = { server: undefined, stun: undefined, turn: undefined, relay: undefined };
+const nothingAsked: Asked = { stun: undefined, turn: undefined, relay: undefined };
 
 const stateWords: Readonly<Record<Step['state'], string>> = {
   checking: 'checking',
@@ -45,6 +37,7 @@ export class WsDoctor extends LitElement {
 
   @property({ attribute: false }) session: SpaceSession | undefined;
   @state() private asked: Asked = nothingAsked;
+  readonly #servers = new ServerChecks(() => this.requestUpdate());
   #asking: AbortController | undefined;
   #timer: number | undefined;
 
@@ -58,12 +51,19 @@ export class WsDoctor extends LitElement {
       hostDisconnected: () => {
         window.clearInterval(this.#timer);
         this.#asking?.abort();
+        this.#servers.forget();
       },
     });
   }
 
   protected override updated(changed: PropertyValues<this>): void {
     if (changed.has('session') && this.session !== undefined) void this.#ask();
+  }
+
+  #askAgain(): void {
+    this.#servers.forget();
+    this.requestUpdate();
+    void this.#ask();
   }
 
   async #ask(): Promise<void> {
@@ -80,7 +80,6 @@ export class WsDoctor extends LitElement {
     };
     if (turns.length === 0) tell({ turn: { asked: false, relay: false, errors: [] } });
     await Promise.all([
-      serverAnswers(signal).then(server => tell({ server })),
       serversRelay(session.network.servers(), signal).then(relay => tell({ relay })),
       probeIce({ iceServers, timeoutMs, signal }).then(({ host, srflx, tookMs }) =>
         tell({ stun: { asked: iceServers.length > 0, host, srflx, tookMs } }),
@@ -103,7 +102,7 @@ export class WsDoctor extends LitElement {
     );
     return [
       networkStep(status.online, status.online || !navigator.onLine),
-      ...meetingSteps(status, this.asked),
+      ...this.#servers.steps(status),
       stunStep(this.asked),
       ...relaySteps(this.asked),
       ...status.peers.map(peer => {
@@ -124,7 +123,7 @@ export class WsDoctor extends LitElement {
     return html`<section aria-label="Connection doctor">
       <div class="head">
         <h4>Connection doctor</h4>
-        <button type="button" class="button" @click=${() => void this.#ask()}>Check again</button>
+        <button type="button" class="button" @click=${() => this.#askAgain()}>Check again</button>
       </div>
       <ol>
         ${this.#steps(session).map(
@@ -140,19 +139,6 @@ export class WsDoctor extends LitElement {
         )}
       </ol>
     </section>`;
-  }
-}
-
-async function serverAnswers(signal: AbortSignal): Promise<Asked['server']> {
-  const beganMs = performance.now();
-  try {
-    const answer = await fetch('/healthz', {
-      cache: 'no-store',
-      signal: AbortSignal.any([signal, AbortSignal.timeout(timeoutMs)]),
-    });
-    return answer.ok ? { ok: true, tookMs: performance.now() - beganMs } : { ok: false };
-  } catch {
-    return { ok: false };
   }
 }
 

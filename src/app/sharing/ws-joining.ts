@@ -4,6 +4,8 @@
 import { LitElement, html, nothing, type TemplateResult } from 'lit';
 import { customElement, property } from 'lit/decorators.js';
 import { joiningSteps, words, type JoiningStep } from './joining.ts';
+import { load } from '../chunks.ts';
+import type { ServerChecks } from '../network/server-checks.ts';
 import { connectionHref } from '../workspace/route.ts';
 import type { SessionView } from '../workspace/session-controller.ts';
 import type { NetworkSession } from '../space-session.ts';
@@ -22,6 +24,7 @@ export class WsJoining extends LitElement {
   #timer: number | undefined;
   /** The steps of a guest who is up to date: they stay done when the others leave. */
   #arrived: readonly JoiningStep[] | undefined;
+  #checks: ServerChecks | 'asked for' | undefined;
 
   constructor() {
     super();
@@ -49,7 +52,22 @@ export class WsJoining extends LitElement {
       id => view.people.find(({ replicaId }) => replicaId === id)?.profile.name,
       have,
       performance.now() - this.#beganMs,
-    );
+    ).map(step => (step.key === 'server' && step.state === 'failed' ? this.#withCause(step, view) : step));
+  }
+
+  /** If the page can find out why no server takes it, the step says so. */
+  #withCause(step: JoiningStep, { status }: SessionView): JoiningStep {
+    if (this.#checks === undefined && status.online) {
+      this.#checks = 'asked for';
+      load.serverChecks().then(
+        ({ ServerChecks }) => (this.#checks = new ServerChecks(() => this.requestUpdate())),
+        () => undefined,
+      );
+    }
+    const cause = typeof this.#checks === 'object' ? this.#checks.cause(status) : undefined;
+    return cause === undefined
+      ? step
+      : { ...step, title: cause.title, help: `${cause.detail} ${step.help ?? ''}` };
   }
 
   #list(steps: readonly JoiningStep[]): TemplateResult {

@@ -1,0 +1,241 @@
+/** The app where people host it: under a path, behind real proxies, and as plain files. */
+import { execFile } from 'node:child_process';
+import { createHash, X509Certificate } from 'node:crypto';
+import { chmod, mkdtemp, readFile, rm } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { promisify } from 'node:util';
+import { chromium, expect, test, type Browser } from '@playwright/test';
+import { startLeashedPeer } from '../headless/leashed.model.ts';
+import { findChromium, launchArgs } from '../scripts/chromium.mjs';
+import { Proxy, type Certificate, type ProxyOptions } from './proxies.ts';
+import { selfSigned } from './self-signed.ts';
+import { AppServer, freePort } from './server.ts';
+import { allEqual, Writer } from './writer.ts';
+
+const drawn = { tag: '@drawn' };
+let folder: string;
+/** The browser trusts this one, and no other. */
+let certificate: Certificate;
+let browser: Browser;
+const running: { stop(): Promise<unknown> }[] = [];
+
+async function newFolder(): Promise<string> {
+  return mkdtemp(join(folder, 'one-'));
+}
+async function newCertificate(): Promise<Certificate> {
+  const files = selfSigned(await newFolder());
+  if (files === undefined) throw new Error('These tests need openssl.');
+  return files;
+}
+
+test.beforeAll(async () => {
+  folder = await mkdtemp(join(tmpdir(), 'peerloom-hosting-'));
+  await chmod(folder, 0o755);
+  certificate = await newCertificate();
+  const { publicKey } = new X509Certificate(await readFile(certificate.cert));
+  const spki = createHash('sha256')
+    .update(publicKey.export({ type: 'spki', format: 'der' }))
+    .digest('base64');
+  browser = await chromium.launch({
+    executablePath: findChromium() ?? chromium.executablePath(),
+    args: [...launchArgs(), `--ignore-certificate-errors-spki-list=${spki}`],
+  });
+});
+test.afterEach(async () => {
+  await Promise.all(browser.contexts().map(context => context.close()));
+  for (const one of running.splice(0).reverse()) await one.stop();
+});
+test.afterAll(async () => {
+  await browser.close();
+  await rm(folder, { recursive: true, force: true });
+});
+
+const device = (serviceWorkers: 'allow' | 'block' = 'block') => browser.newContext({ serviceWorkers });
+
+async function served(...args: string[]): Promise<AppServer> {
+  const server = await AppServer.start(['--trusted-hops', '1', ...args]);
+  running.push(server);
+  return server;
+}
+async function before(name: 'nginx' | 'caddy', { port }: AppServer, options: Partial<ProxyOptions> = {}) {
+  const proxy = await Proxy.start(name, { behind: port, certificate, ...options });
+  running.push(proxy);
+  return proxy;
+}
+/** nginx as a host of plain files and nothing else, with the app that `--static` has written. */
+async function staticFiles(server: string, port: number): Promise<Proxy> {
+  const site = join(folder, `site-${String(port)}`);
+  const command = ['--import', 'tsx', 'signaling-server/main.ts', '--static', site, '--also', server];
+  await promisify(execFile)(process.execPath, command);
+  const change = (example: string) =>
+    example.replace(/location \/loom\/ \{[^}]*\}/, `location /a/b/ { alias ${site}/; }`);
+  const host = await Proxy.start('nginx', { behind: 0, certificate, port, change });
+  running.push(host);
+  return host;
+}
+
+/** Ana writes and comes back, Bo is invited, and nothing is asked for outside of `root`. */
+async function firstTest(root: string, serviceWorkers?: 'allow') {
+  const [anas, bos] = [await device(serviceWorkers), await device()];
+  const asked: string[] = [];
+  for (const context of [anas, bos]) {
+    context.on('request', request => request.url().startsWith(root) || asked.push(request.url()));
+    context.on('response', answer => answer.status() < 400 || asked.push(answer.url()));
+  }
+  const ana = await Writer.open(anas, root, 'Ana');
+  await ana.type('The north pier.');
+  await ana.kept();
+  await ana.page.goto('about:blank');
+  await ana.page.goto(root);
+  await ana.shows('The north pier.');
+  const link = await ana.shareLink();
+  const bo = await Writer.open(bos, link, 'Bo');
+  await bo.shows('The north pier.');
+  await bo.append(' At nine.');
+  await allEqual([ana, bo], text => text === 'The north pier. At nine.');
+  await expect(ana.pill).toContainText('on 2 of 2 devices');
+  expect(bo.page.url().split('#')[0]).toBe(root);
+  expect([...asked, ...ana.errors, ...bo.errors]).toEqual([]);
+  return { ana, bo, link };
+}
+
+async function doctorOf({ page, pill }: Writer) {
+  await pill.getByRole('button').click();
+  await page.getByRole('link', { name: 'Check the connection' }).click();
+  return page.getByRole('region', { name: 'Connection doctor' }).locator('[data-step=meeting]');
+}
+
+test('under a path behind nginx, as in the example', async () => {
+  const server = await served();
+  const { url } = await before('nginx', server);
+  const { link } = await firstTest(`${url}/loom/`);
+  expect(link.split('#')[0]).toBe(`${url}/loom/s`);
+  expect(server.warned).toBe('');
+});
+
+test('as plain files under a path, with the server elsewhere', async () => {
+  const port = await freePort();
+  const server = await served('--origin', `https://localhost:${String(port)}`);
+  const address = `${(await before('nginx', server)).url.replace('http', 'ws')}/loom`;
+  const { url } = await staticFiles(address, port);
+  const { link } = await firstTest(`${url}/a/b/`);
+  expect(link.split('#')[0]).toBe(`${url}/a/b/?via=${address}/signal`);
+});
+
+test('at the root behind nginx, where an invitation may have a "/" too many', drawn, async () => {
+  const change = (example: string) => example.replace('location /loom/', 'location /');
+  const { url } = await before('nginx', await served(), { change });
+  const { link } = await firstTest(`${url}/`);
+  const cleo = await Writer.open(await device(), link.replace('/s#', '/s/#'));
+  await cleo.shows('The north pier. At nine.');
+});
+
+test(
+  'under a path behind Caddy, as in the example; app, invitation and Lab open when it is gone',
+  drawn,
+  async () => {
+    const server = await served();
+    const proxy = await before('caddy', server);
+    const root = `${proxy.url}/loom/`;
+    const { ana, link } = await firstTest(root, 'allow');
+    await ana.installed();
+    const lab = await ana.page.context().newPage();
+    await lab.goto(`${proxy.url}/loom#/lab`);
+    await expect(lab.locator('lab-map')).toBeVisible();
+    const scopes = () =>
+      lab.evaluate(async () =>
+        (await navigator.serviceWorker.getRegistrations())
+          .filter(({ active }) => active?.state === 'activated')
+          .map(({ scope }) => scope)
+          .sort(),
+      );
+    await expect.poll(scopes).toEqual([root, `${root}lab`]);
+    await server.stop();
+    await expect(await doctorOf(ana)).toContainText('The proxy in front of it answers, but can’t reach it.');
+    await proxy.stop();
+    for (const address of [root, link]) {
+      await ana.page.goto('about:blank');
+      await ana.page.goto(address);
+      await ana.shows('The north pier. At nine.');
+    }
+    await lab.goto(`${root}lab#/bugs/siblings-by-arrival`);
+    await expect(lab.locator('lab-map')).toBeVisible();
+    expect(server.warned).toBe('');
+  },
+);
+
+test('the always-on replica finds a server under a path from the link of plain files', drawn, async () => {
+  const port = await freePort();
+  const server = await served('--origin', `https://localhost:${String(port)}`);
+  const { url } = await staticFiles(
+    `${(await before('caddy', server)).url.replace('http', 'ws')}/loom`,
+    port,
+  );
+  const ana = await Writer.open(await device('allow'), `${url}/a/b/`, 'Ana');
+  await ana.type('Kept for later.');
+  const link = await ana.shareLink();
+  const peer = await startLeashedPeer(link, await newFolder(), { NODE_EXTRA_CA_CERTS: certificate.cert });
+  running.push({ stop: () => peer.end('SIGKILL') });
+  await expect(ana.pill).toContainText('on 2 of 2 devices');
+  await ana.installed();
+  await ana.page.context().close();
+  await (await Writer.open(await device(), link)).shows('Kept for later.');
+});
+
+for (const [fault, left, log, page] of [
+  [
+    'nginx’s default Host',
+    /proxy_set_header Host .*/,
+    /has the Host header 127\.0\.0\.1:\d+/,
+    'changes the Host header',
+  ],
+  [
+    'no Upgrade header',
+    /proxy_set_header Upgrade .*/,
+    /without its Upgrade header/,
+    'drops its Upgrade header',
+  ],
+] as const)
+  test(`with ${fault} the log, the doctor and a guest’s page name the cause`, drawn, async () => {
+    const server = await served();
+    const { url } = await before('nginx', server, { change: example => example.replace(left, '') });
+    const ana = await Writer.open(await device(), `${url}/loom/`);
+    const link = await ana.shareLink();
+    await expect(await doctorOf(ana)).toContainText(page);
+    const guest = await (await device()).newPage();
+    await guest.goto(link);
+    await expect(guest.getByRole('region', { name: 'Joining' })).toContainText(page);
+    expect(server.warned.trim().split('\n')).toEqual([expect.stringMatching(log)]);
+  });
+
+test('plain files whose server lacks --origin, and then a certificate that fits, say so', drawn, async () => {
+  const first = await AppServer.start(['--tls', certificate.cert, certificate.key]);
+  running.push(first);
+  const { url } = await staticFiles(`wss://localhost:${String(first.port)}`, await freePort());
+  const refused = await doctorOf(await Writer.open(await device(), `${url}/a/b/`));
+  await expect(refused).toContainText(`Start it with --origin ${url}`);
+  await expect.poll(() => first.warned).toContain(`--origin ${url}`);
+
+  await first.stop();
+  const { cert, key } = await newCertificate();
+  const second = await AppServer.start(['--tls', cert, key, '--origin', url], first.port);
+  running.push(second);
+  await expect
+    .poll(() => second.warned)
+    .toContain('A browser refused the certificate. It is for DNS:localhost');
+  const untrusted = await doctorOf(await Writer.open(await device(), `${url}/a/b/`));
+  await expect(untrusted).toContainText('or its certificate doesn’t fit');
+});
+
+test('an installed page whose proxy has got a certificate that does not fit says so', drawn, async () => {
+  const server = await served();
+  const proxy = await before('nginx', server);
+  const ana = await Writer.open(await device('allow'), `${proxy.url}/loom/`);
+  await ana.installed();
+  await proxy.stop();
+  await before('nginx', server, { port: proxy.port, certificate: await newCertificate() });
+  await ana.page.reload();
+  await ana.ready();
+  await expect(await doctorOf(ana)).toContainText('The server has a certificate that doesn’t fit');
+});

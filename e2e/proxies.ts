@@ -1,0 +1,98 @@
+/**
+ * Debian's nginx and Caddy on the loopback of this machine, with the files of examples/hosting. Only
+ * what names a machine is changed in them: ports, host and certificate.
+ */
+import { spawn, type ChildProcess } from 'node:child_process';
+import { once } from 'node:events';
+import { chmod, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { findProgram } from '../scripts/programs.mjs';
+import { freePort, listens } from './server.ts';
+
+export interface Certificate {
+  readonly cert: string;
+  readonly key: string;
+}
+export interface ProxyOptions {
+  /** The port of the server behind it. */
+  readonly behind: number;
+  readonly certificate: Certificate;
+  /** A free one when absent. */
+  readonly port?: number;
+  /** What an operator does differently from the example. */
+  readonly change?: (example: string) => string;
+}
+
+export class Proxy {
+  /** Its origin. */
+  readonly url: string;
+  readonly port: number;
+  readonly #process: ChildProcess;
+  readonly #folder: string;
+
+  private constructor(port: number, folder: string, child: ChildProcess) {
+    this.url = `https://localhost:${String(port)}`;
+    this.port = port;
+    this.#folder = folder;
+    this.#process = child;
+  }
+
+  static async start(name: 'nginx' | 'caddy', options: ProxyOptions): Promise<Proxy> {
+    const program = findProgram(name);
+    if (program === undefined) throw new Error(`This test needs Debian's package ${name}.`);
+    const { behind, certificate, change = example => example } = options;
+    const port = options.port ?? (await freePort());
+    const folder = await mkdtemp(join(tmpdir(), 'peerloom-proxy-'));
+    await chmod(folder, 0o755);
+    const example = await readFile(
+      `examples/hosting/${name === 'nginx' ? 'nginx.conf' : 'Caddyfile'}`,
+      'utf8',
+    );
+    const site = change(example).replace('127.0.0.1:8080', `127.0.0.1:${String(behind)}`);
+    const file = join(folder, 'config');
+    await writeFile(file, (name === 'nginx' ? forNginx : forCaddy)(site, port, certificate));
+    const args =
+      name === 'nginx'
+        ? ['-p', folder, '-c', file, '-e', 'stderr']
+        : ['run', '--adapter', 'caddyfile', '--config', file];
+    const env = { HOME: folder, XDG_DATA_HOME: folder, XDG_CONFIG_HOME: folder };
+    const child = spawn(program, args, { env, stdio: ['ignore', 'ignore', 'pipe'] });
+    let said = '';
+    child.stderr.setEncoding('utf8').on('data', (chunk: string) => (said += chunk));
+    const proxy = new Proxy(port, folder, child);
+    while (child.exitCode === null) {
+      if (await listens(port)) return proxy;
+      await new Promise(resolve => setTimeout(resolve, 50));
+    }
+    await proxy.stop();
+    throw new Error(`${name} did not start: ${said}`);
+  }
+
+  async stop(): Promise<void> {
+    if (this.#process.exitCode === null && this.#process.signalCode === null) {
+      this.#process.kill('SIGKILL');
+      await once(this.#process, 'exit');
+    }
+    await rm(this.#folder, { recursive: true, force: true });
+  }
+}
+
+/** One process, so that nothing outlives it. */
+function forNginx(site: string, port: number, { cert, key }: Certificate): string {
+  const temporary = ['client_body', 'proxy', 'fastcgi', 'uwsgi', 'scgi'].map(
+    one => `${one}_temp_path ${one};`,
+  );
+  const here = site
+    .replace('listen 443', `listen 127.0.0.1:${String(port)}`)
+    .replace('/etc/ssl/example.org/cert.pem', cert)
+    .replace('/etc/ssl/example.org/key.pem', key);
+  return `daemon off; master_process off; pid pid; events {}
+    http { include /etc/nginx/mime.types; access_log off; ${temporary.join(' ')}\n${here}}`;
+}
+
+/** It asks nobody for a certificate, and takes no orders. */
+function forCaddy(site: string, port: number, { cert, key }: Certificate): string {
+  const here = `https://localhost:${String(port)} {\nbind 127.0.0.1\ntls ${cert} ${key}`;
+  return `{\nadmin off\nauto_https off\nocsp_stapling off\n}\n${site.replace('example.org {', here)}`;
+}

@@ -42,7 +42,8 @@ export async function faultOf(
     const answer = await fetch(asked, { cache: 'no-store', redirect: 'manual', signal });
     // Ours are one short line, and say their length.
     const isShort = Number(answer.headers.get('content-length') ?? Infinity) < 64;
-    const verdict = isShort ? verdicts.get(await answer.text()) : void (await answer.body?.cancel());
+    if (!isShort) await answer.body?.cancel();
+    const verdict = isShort ? verdicts.get(await answer.text()) : undefined;
     return verdict ?? (answer.status >= 500 ? 'behind-proxy' : 'no-server');
   } catch (error) {
     const { cause } = error as { readonly cause?: { readonly code?: unknown } };

@@ -168,12 +168,13 @@ test('it loads nothing of a space, and a space nothing of it', async ({ page }) 
   const scripts = asked.slice(asked.indexOf('/lab.html')).filter(path => path.endsWith('.js'));
   expect(scripts.filter(path => !path.startsWith('/assets/lab-'))).toEqual([]);
 
-  // The Lab may still be asking for its Worker.
-  await page.goto('about:blank');
-  asked.length = 0;
-  await page.goto(`${server.url}/`);
-  await expect(page.getByRole('textbox', { name: 'Page', exact: true })).toBeVisible();
-  expect(asked.filter(path => path.includes('lab'))).toEqual([]);
+  // In a tab of its own: the Lab's request for its Worker may be reported after the Lab is left.
+  const space = await page.context().newPage();
+  const askedBySpace: string[] = [];
+  space.on('request', request => askedBySpace.push(new URL(request.url()).pathname));
+  await space.goto(`${server.url}/`);
+  await expect(space.getByRole('textbox', { name: 'Page', exact: true })).toBeVisible();
+  expect(askedBySpace.filter(path => path.includes('lab'))).toEqual([]);
   const worker = await (await page.request.get(`${server.url}/sw.js`)).text();
   expect(worker).not.toMatch(/assets\/lab-|lab\.html"/);
 });

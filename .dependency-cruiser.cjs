@@ -228,6 +228,8 @@ module.exports = {
         '^src/base/',
         '^src/net/(signaling|stun|ice)\\.ts$',
         npm('(@types/)?ws'),
+        // Asked for by `--nats` alone.
+        npm('@nats-io/transport-node'),
         // Asked for by `--keep` alone.
         '^headless/(household|natives)\\.ts$',
         // The command ends with npm, and in a clone runs from its sources.
@@ -273,6 +275,13 @@ module.exports = {
       severity: 'error',
       from: { path: '^(src|signaling-server|headless)/' },
       to: { path: ['(^|/)node_modules/y-protocols/(dist/)?(sync|auth)\\.', npm('yjs')] },
+    },
+    {
+      name: 'nats-on-request',
+      comment: 'A server without `--nats` loads nothing of it.',
+      severity: 'error',
+      from: { path: '^signaling-server/', pathNot: ['^signaling-server/nats/'] },
+      to: { path: ['^signaling-server/nats/', npm('@nats-io')], dependencyTypesNot: ['dynamic-import'] },
     },
     {
       name: 'node-in-node-only',

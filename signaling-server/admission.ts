@@ -6,7 +6,7 @@ import type { ServerLimits } from './limits.mjs';
 import { TokenBuckets } from './token-buckets.ts';
 
 /** How many of a kind there are, in all and per address. */
-class Tally {
+export class Tally {
   readonly #max: number;
   readonly #perAddressMax: number;
   readonly #perAddress = new Map<string, number>();
@@ -90,7 +90,21 @@ export class Admission {
     headers: { readonly origin?: string | undefined; readonly host?: string | undefined },
     nowMs: number,
   ): Refusal | undefined {
-    if (!this.#isWelcome(headers.origin, headers.host)) return { status: '403 Forbidden', reason: 'origin' };
+    if (!this.isWelcome(headers.origin, headers.host)) return { status: '403 Forbidden', reason: 'origin' };
+    return this.#roomFor(address, nowMs);
+  }
+
+  /**
+   * For y-webrtc's protocol. Its apps are hosted elsewhere, so pages of every origin are welcome
+   * unless the operator has named some. They reach only each other.
+   */
+  upgradeForTopics(address: string, origin: string | undefined, nowMs: number): Refusal | undefined {
+    if (this.#origins.length > 0 && origin !== undefined && !this.#origins.includes(origin))
+      return { status: '403 Forbidden', reason: 'origin' };
+    return this.#roomFor(address, nowMs);
+  }
+
+  #roomFor(address: string, nowMs: number): Refusal | undefined {
     if (this.#upgrades.take(address, 1, nowMs) > 0)
       return { status: '429 Too Many Requests', reason: 'too fast' };
     const full = this.sockets.refusal(address);
@@ -101,7 +115,7 @@ export class Admission {
    * A foreign page must not use a visitor's browser to reach a server in the visitor's network. A
    * program sends no origin, and could send any, so it is let in.
    */
-  #isWelcome(origin: string | undefined, host: string | undefined): boolean {
+  isWelcome(origin: string | undefined, host: string | undefined): boolean {
     if (origin === undefined) return true;
     return this.#origins.length > 0 ? this.#origins.includes(origin) : isSameHost(origin, host);
   }

@@ -8,7 +8,12 @@
 const families = {
   joined: { help: 'Sockets that joined a room.' },
   relayed: { help: 'Signals handed from one peer to another.' },
+  frames: { help: 'Frames of relayed links handed from one peer to another.' },
+  frameBytes: { help: 'Bytes of these frames.' },
+  framesPaused: { help: 'Frames whose sender was asked to pause.', by: 'bucket' },
+  framesDropped: { help: 'Frames that were not handed on.', by: 'reason' },
   nobodyThere: { help: 'Signals to a peer that was not in the room.' },
+  published: { help: 'Messages that y-webrtc clients published.' },
   refused: { help: 'Refusals told to a socket.', by: 'reason' },
   malformed: { help: 'Messages that were not of the protocol.', by: 'reason' },
   tooFast: { help: 'Messages that a token bucket refused.', by: 'bucket' },
@@ -22,6 +27,10 @@ const families = {
   failures: { help: 'Errors of the server itself.', by: 'where' },
   stunAnswered: { help: 'STUN requests answered.', by: 'kind' },
   stunDropped: { help: 'Datagrams not answered.', by: 'reason' },
+  natsConnects: { help: 'Connections to NATS that were opened.' },
+  natsSent: { help: 'Messages published to NATS.' },
+  natsReceived: { help: 'Messages received from NATS.' },
+  natsDropped: { help: 'Messages to or from NATS that were dropped.', by: 'reason' },
 } as const satisfies Readonly<Record<string, { readonly help: string; readonly by?: string }>>;
 
 export type Family = keyof typeof families;
@@ -32,11 +41,11 @@ const detailsMax = 32;
 export class Counted {
   readonly #families = new Map<Family, Map<string, number>>();
 
-  add(family: Family, detail = ''): void {
+  add(family: Family, detail = '', amount = 1): void {
     const counts = this.#families.get(family) ?? new Map<string, number>();
     this.#families.set(family, counts);
     const kept = counts.has(detail) || counts.size < detailsMax ? detail : 'other';
-    counts.set(kept, (counts.get(kept) ?? 0) + 1);
+    counts.set(kept, (counts.get(kept) ?? 0) + amount);
   }
 
   get(family: Family, detail = ''): number {
@@ -55,8 +64,9 @@ export class Counted {
    * Counters without a label appear as 0 even before anything was added to them, because a rate
    * needs a beginning.
    */
-  *metrics(): Generator<string> {
+  *metrics(withNats: boolean): Generator<string> {
     for (const family of Object.keys(families) as Family[]) {
+      if (family.startsWith('nats') && !withNats) continue;
       const { help, by }: { readonly help: string; readonly by?: string } = families[family];
       const details = this.#families.get(family);
       const samples = [...(details ?? (by === undefined ? [['', 0] as const] : []))];

@@ -2,6 +2,10 @@ export interface ServerLimits {
   readonly sockets: number;
   readonly socketsPerAddress: number;
   readonly rooms: number;
+  readonly subscribersPerTopic: number;
+  readonly subscriptionsPerAddress: number;
+  readonly publishedBytesPerAddressBurst: number;
+  readonly publishedBytesPerAddressPerSecond: number;
   readonly httpConnections: number;
   readonly httpConnectionsPerAddress: number;
   readonly upgradesBurst: number;
@@ -12,6 +16,14 @@ export interface ServerLimits {
   readonly messageBytesPerSecond: number;
   readonly messageBytesPerAddressBurst: number;
   readonly messageBytesPerAddressPerSecond: number;
+  readonly frameBytesBurst: number;
+  readonly frameBytesPerSecond: number;
+  readonly frameBytesPerRoomBurst: number;
+  readonly frameBytesPerRoomPerSecond: number;
+  readonly frameBytesPerAddressBurst: number;
+  readonly frameBytesPerAddressPerSecond: number;
+  readonly frameBytesInAllBurst: number;
+  readonly frameBytesInAllPerSecond: number;
   readonly stunBurst: number;
   readonly stunPerSecond: number;
   readonly addresses: number;
@@ -23,5 +35,8 @@ export interface ServerLimits {
   readonly idleMs: number;
   readonly drainMs: number;
   readonly returnsPerSecond: number;
+  readonly rosterEveryMs: number;
+  readonly busSilenceMs: number;
+  readonly busBufferedBytes: number;
 }
 export const defaultLimits: ServerLimits;

@@ -14,9 +14,19 @@ export const defaultLimits = Object.freeze({
   socketsPerAddress: 256,
   /**
    * Rooms at the same time. Each holds at least one socket, so this matters only to operators who
-   * raise `sockets`.
+   * raise `sockets`. y-webrtc's topics have the same bound, and are counted separately.
    */
   rooms: 4096,
+  /** Sockets in one of y-webrtc's topics: as many as in a room. Each gets all that is published. */
+  subscribersPerTopic: 256,
+  /** A socket may subscribe to many topics, but one address must not take them all. */
+  subscriptionsPerAddress: 1024,
+  /**
+   * What an address publishes, times the subscribers that get it. A class of thirty that comes in
+   * at once makes 435 links of some 7 KiB, and each of them hears all of that: 90 MiB.
+   */
+  publishedBytesPerAddressBurst: 256 * 1024 * 1024,
+  publishedBytesPerAddressPerSecond: 2 * 1024 * 1024,
   /**
    * Connections at the same time that are not WebSockets, or not yet: browsers that load the app,
    * and half-open ones.
@@ -46,6 +56,21 @@ export const defaultLimits = Object.freeze({
   /** The same for all sockets of one address: eight such newcomers at once. */
   messageBytesPerAddressBurst: 32 * 1024 * 1024,
   messageBytesPerAddressPerSecond: 2 * 1024 * 1024,
+  /**
+   * Bytes of relayed frames per socket, where each frame counts as 256 bytes at least. A guest gets
+   * a space with some dozen pictures at once, and a larger one at the speed of a poor line.
+   */
+  frameBytesBurst: 16 * 1024 * 1024,
+  frameBytesPerSecond: 256 * 1024,
+  /** The ceiling of a room: a class comes in at once, and then types and sends heartbeats. */
+  frameBytesPerRoomBurst: 64 * 1024 * 1024,
+  frameBytesPerRoomPerSecond: 512 * 1024,
+  /** Rooms cost nothing, so an address has a bound too: a school with four such classes. */
+  frameBytesPerAddressBurst: 128 * 1024 * 1024,
+  frameBytesPerAddressPerSecond: 2 * 1024 * 1024,
+  /** What the operator pays for at most: a third of a line of 100 Mbit/s. */
+  frameBytesInAllBurst: 512 * 1024 * 1024,
+  frameBytesInAllPerSecond: 4 * 1024 * 1024,
   /**
    * STUN requests per address: each link gathers from some interfaces, and asks again every ten
    * seconds.
@@ -81,4 +106,14 @@ export const defaultLimits = Object.freeze({
    * join.
    */
   returnsPerSecond: 500,
+
+  /**
+   * Among several processes, how often each repeats whom it has in a room. A killed one's peers are
+   * gone after four times this, about as soon as a silent socket. It must be the same on all.
+   */
+  rosterEveryMs: 10_000,
+  /** How long the bus between processes may take to answer, before it is dialled again. */
+  busSilenceMs: 5_000,
+  /** What may wait for the bus: eight seconds of all relayed frames. */
+  busBufferedBytes: 32 * 1024 * 1024,
 });

@@ -8,7 +8,8 @@ import process from 'node:process';
 import { fileURLToPath } from 'node:url';
 import { setFlagsFromString } from 'node:v8';
 import { command, listenFailure, readOptions, usage, version, type ServerOptions } from './options.mjs';
-import { createSignalingServer, type SignalingServer } from './server.ts';
+import { createSignalingServer, type SignalingServer, type SignalingServerOptions } from './server.ts';
+import { writeStaticFolder } from './static-folder.ts';
 
 /**
  * Under load V8 lets the space for young objects grow to 48 MB, and keeps it: that is more than
@@ -22,8 +23,11 @@ const distDir = join(dirname(dirname(fileURLToPath(import.meta.url))), 'dist');
 const say = (line: string): void => {
   process.stdout.write(`${line}\n`);
 };
-const fail = (line: string): void => {
+const warn = (line: string): void => {
   process.stderr.write(`${line}\n`);
+};
+const fail = (line: string): void => {
+  warn(line);
   process.exitCode = 1;
 };
 
@@ -41,6 +45,10 @@ async function main(): Promise<void> {
     say(version());
     return;
   }
+  if (read.value.staticDir !== undefined) {
+    await writeApp(read.value.staticDir, read.value);
+    return;
+  }
   const { port, host, tls, origins, trustedHops, withoutStun, stun, turn, also, limits } = read.value;
   let server: SignalingServer;
   try {
@@ -50,9 +58,13 @@ async function main(): Promise<void> {
       origins,
       trustedHops,
       withoutStun,
+      withoutYWebrtc: read.value.withoutYWebrtc === true,
+      withoutRelay: read.value.withoutRelay,
       ice: { stun, turn },
       also,
+      warn,
       limits,
+      ...(await clusterOf(read.value)),
       ...(host ? { host } : {}),
       ...(tls ? { tls } : {}),
     });
@@ -80,6 +92,26 @@ async function main(): Promise<void> {
   if (process.exitCode === 1) stop();
 }
 
+/** What `--nats` asks for. Most servers are one process, and load none of this code. */
+async function clusterOf({ nats }: ServerOptions): Promise<Pick<SignalingServerOptions, 'createCluster'>> {
+  if (nats === undefined) return {};
+  const { natsCluster } = await import('./nats/cluster.ts');
+  return { createCluster: parts => natsCluster(nats, parts, say) };
+}
+
+/** What `--static` asks for. */
+async function writeApp(folder: string, { also }: ServerOptions): Promise<void> {
+  try {
+    await writeStaticFolder(distDir, folder, also);
+  } catch (error) {
+    fail(error instanceof Error ? error.message : String(error));
+    return;
+  }
+  say(`The app is in ${folder}. Copy it to any host of plain files, under any path.`);
+  say(`Start ${also.join(' and ')} with --origin for that host.`);
+  if (also.some(address => address.startsWith('ws:'))) say('A page over https can use only wss: addresses.');
+}
+
 /** What `--keep` asks for. Most servers keep nothing, and load none of this code. */
 async function keepSpaces(server: SignalingServer, { keep: links, dataDir }: ServerOptions) {
   if (links.length === 0) return undefined;
@@ -88,8 +120,7 @@ async function keepSpaces(server: SignalingServer, { keep: links, dataDir }: Ser
     const missing = await missingNative();
     if (missing !== undefined) throw new Error(missing);
     const { Household } = await import('../headless/household.ts');
-    const log = { say, warn: (line: string) => process.stderr.write(`${line}\n`) };
-    return await Household.open({ links, dataDir, server, log });
+    return await Household.open({ links, dataDir, server, log: { say, warn } });
   } catch (error) {
     fail(error instanceof Error ? error.message : String(error));
     return undefined;

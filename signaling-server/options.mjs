@@ -30,11 +30,17 @@ Serves the Peerloom app, and helps browsers find each other.
                           repeat it for more. By default only pages of the server's own host may
   --trusted-hops N        there are N proxies of yours in front, which append to X-Forwarded-For
   --no-stun               don't answer STUN requests on the UDP port of the same number
+  --no-relay              don't pass on encrypted changes between browsers that can't connect directly
   --stun URL              tell browsers about another STUN server, stun:HOST:PORT; repeat it for more
   --turn URL SECRETFILE   tell browsers about a TURN server, turn:HOST:PORT?transport=udp. The file holds the
                           secret that both servers share; repeat it for more
-  --also ADDRESS          tell browsers about another Peerloom server, such as wss://loom.example.net. They use
-                          all of them at once. Start that one with --origin for this one; up to three
+  --also ADDRESS          tell browsers about another Peerloom server, such as wss://loom.example.net or
+                          wss://example.net/loom. Start that one with --origin for this one; up to three
+  --static DIR            write the app into this folder, for any host of plain files, and stop. Its pages use
+                          the servers of --also; start those with --origin for that host
+  --nats URL              share rooms with other processes behind the same host name, through the NATS server
+                          at nats://HOST:PORT; repeat it for more servers of one NATS cluster
+  --no-y-webrtc           don't serve as a signaling server for y-webrtc apps
   --limit NAME=NUMBER     change a limit, such as sockets=10000; repeat it for more
   --version               print the version
 
@@ -49,14 +55,18 @@ can read a command line, but not its environment.`;
 const inEnvironment = {
   host: 'value',
   data: 'value',
+  static: 'value',
   'trusted-hops': 'value',
   'no-stun': 'flag',
+  'no-y-webrtc': 'flag',
+  'no-relay': 'flag',
   tls: 2,
   turn: 2,
   keep: 1,
   origin: 1,
   stun: 1,
   also: 1,
+  nats: 1,
   limit: 1,
 };
 
@@ -67,8 +77,9 @@ const HOST = /^[a-z0-9][a-z0-9.-]*$|^[0-9a-f:.]*:[0-9a-f:.%a-z0-9]*$/i;
 
 /** Each one costs every page another socket. */
 const alsoMax = 3;
-/** An origin for WebSockets. It goes into a header and a page, so the check is strict. */
-const ALSO = /^wss?:\/\/(?:[a-z0-9](?:[a-z0-9.-]{0,252})|\[[0-9a-f:.]{2,45}\])(?::[0-9]{1,5})?$/;
+/** An origin for WebSockets, and a path. It goes into a header and a page, so the check is strict. */
+const ALSO =
+  /^wss?:\/\/(?:[a-z0-9](?:[a-z0-9.-]{0,252})|\[[0-9a-f:.]{2,45}\])(?::[0-9]{1,5})?(?:\/[\w~-][\w.~-]{0,63}){0,8}$/;
 
 /** What peers accept (src/net/ice.ts), as far as mistakes in typing go. */
 const STUN = /^stun:(?:[a-z0-9.-]+|\[[0-9a-f:.]+\])(?::[0-9]{1,5})?$/i;
@@ -77,7 +88,7 @@ const TURN = /^turns?:(?:[a-z0-9.-]+|\[[0-9a-f:.]+\])(?::[0-9]{1,5})?(?:\?transp
 /** Turns the environment into arguments, as if they came from the command line. */
 function argsOf(env) {
   return Object.entries(inEnvironment).flatMap(([name, form]) => {
-    const text = (env[`PEERLOOM_${name.toUpperCase().replace('-', '_')}`] ?? '').trim();
+    const text = (env[`PEERLOOM_${name.toUpperCase().replaceAll('-', '_')}`] ?? '').trim();
     if (text === '') return [];
     if (form === 'value') return [`--${name}`, text];
     if (form === 'flag') return text === '0' ? [] : [`--${name}`];
@@ -101,6 +112,7 @@ export function readOptions(args, env) {
     origins: [],
     trustedHops: 0,
     withoutStun: false,
+    withoutRelay: false,
     stun: [],
     turn: [],
     also: [],
@@ -124,6 +136,10 @@ export function readOptions(args, env) {
       const dataDir = left.shift() ?? '';
       if (dataDir === '' || dataDir.startsWith('--')) return refuse('--data needs a folder.');
       value.dataDir = dataDir;
+    } else if (flag === '--static') {
+      const folder = left.shift() ?? '';
+      if (folder === '' || folder.startsWith('--')) return refuse('--static needs a folder.');
+      value.staticDir = folder;
     } else if (flag === '--host') {
       const host = left.shift();
       if (host === undefined || !HOST.test(host))
@@ -157,6 +173,10 @@ export function readOptions(args, env) {
       value.trustedHops = Number(hops);
     } else if (flag === '--no-stun') {
       value.withoutStun = true;
+    } else if (flag === '--no-y-webrtc') {
+      value.withoutYWebrtc = true;
+    } else if (flag === '--no-relay') {
+      value.withoutRelay = true;
     } else if (flag === '--stun') {
       const url = left.shift() ?? '';
       if (!STUN.test(url)) return refuse('--stun needs stun:HOST:PORT.');
@@ -169,8 +189,14 @@ export function readOptions(args, env) {
       value.turn.push({ url, secret });
     } else if (flag === '--also') {
       const address = left.shift() ?? '';
-      if (!ALSO.test(address)) return refuse('--also needs an address such as wss://loom.example.net.');
+      if (!ALSO.test(address) || !URL.canParse(address) || address.endsWith('/signal'))
+        return refuse('--also needs an address such as wss://loom.example.net.');
       if (value.also.push(address) > alsoMax) return refuse(`You can use --also ${alsoMax} times at most.`);
+    } else if (flag === '--nats') {
+      const url = left.shift() ?? '';
+      if (!isNatsUrl(url))
+        return refuse('--nats needs nats://HOST:PORT, or tls://USER:PASSWORD@HOST:PORT or such.');
+      (value.nats ??= []).push(url);
     } else if (flag === '--limit') {
       const [name = '', number = ''] = (left.shift() ?? '').split('=', 2);
       if (!Object.hasOwn(defaultLimits, name) || !/^[1-9][0-9]{0,8}$/.test(number))
@@ -184,7 +210,24 @@ export function readOptions(args, env) {
       return refuse(`"${flag}" is not an option. Usage:\n\n${usage}`);
     }
   }
+  if (value.staticDir !== undefined && value.also.length === 0)
+    return refuse('--static needs a server at which its pages meet: --also wss://loom.example.net.');
   return { ok: true, value };
+}
+
+function isNatsUrl(text) {
+  try {
+    const { protocol, hostname, pathname, search, hash, username, password } = new URL(text);
+    // Throws if a % escapes nothing.
+    decodeURIComponent(`${username}:${password}`);
+    return (
+      /^(nats|tls):$/.test(protocol) &&
+      /^[\w.:[\]-]+$/.test(hostname) &&
+      /^\/?$/.test(pathname + search + hash)
+    );
+  } catch {
+    return false;
+  }
 }
 
 const isPort = text => /^[0-9]{1,5}$/.test(text) && Number(text) <= 65535;

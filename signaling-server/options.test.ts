@@ -10,6 +10,7 @@ const unsaid = {
   origins: [],
   trustedHops: 0,
   withoutStun: false,
+  withoutRelay: false,
   stun: [],
   turn: [],
   also: [],
@@ -60,7 +61,7 @@ test('other signaling servers are plain addresses for WebSockets, three at most'
       addresses.flatMap(one => ['--also', one]),
       {},
     );
-  const good = ['wss://loom.example.net', 'ws://127.0.0.1:8081', 'wss://[::1]:8443'];
+  const good = ['wss://loom.example.net', 'ws://127.0.0.1:8081', 'wss://[::1]:8443/a/loom'];
   expect(also(...good)).toEqual({ ok: true, value: { ...unsaid, also: good } });
   expect(also(...good, 'wss://fourth.example').ok).toBe(false);
   for (const bad of [
@@ -68,9 +69,20 @@ test('other signaling servers are plain addresses for WebSockets, three at most'
     'wss://a.example/signal',
     'wss://a.example; script-src *',
     'wss://"',
+    'wss://a.example/"',
+    'wss://a.example/..',
+    'wss://a.example:99999',
     '',
   ])
     expect(also(bad).ok).toBe(false);
+});
+
+test('static files need a folder, and a server for their pages', () => {
+  const also = ['wss://loom.example.net'];
+  const read = readOptions(['--static', 'site', '--also', ...also], {});
+  expect(read).toEqual({ ok: true, value: { ...unsaid, also, staticDir: 'site' } });
+  expect(readOptions(['--static', 'site'], {}).ok).toBe(false);
+  expect(readOptions(['--static', '--also', ...also], {}).ok).toBe(false);
 });
 
 test('the environment says what the command line would, which has the last word', () => {
@@ -161,4 +173,10 @@ test('a port that is taken is reported in a sentence, with another one to try', 
   expect(told).toContain(`Port ${String(port)} is taken`);
   expect(await probeAddress({ port: 0, host: '127.0.0.1' })).toBeUndefined();
   expect(listenFailure(new Error('odd'), { port: 1 })).toBe('Could not listen on port 1: odd');
+});
+
+test('the relay is switched off by a flag or in the environment', () => {
+  const off = { ok: true, value: { withoutRelay: true } };
+  expect(readOptions(['--no-relay'], {})).toMatchObject(off);
+  expect(readOptions([], { PEERLOOM_NO_RELAY: '1' })).toMatchObject(off);
 });

@@ -1,8 +1,8 @@
 /**
- * One WebSocket's life on the relay. It must join within seconds, and may then send signals and
- * pings. The relay tells it what it did wrong, and drops it if it keeps doing so, falls silent, or
- * does not read. Nothing that arrives here may throw: a relay that one malformed frame can stop is
- * a relay that anybody can stop.
+ * One WebSocket's life on the relay. It must join within seconds, and may then send signals,
+ * frames and pings. The relay tells it what it did wrong, and drops it if it keeps doing so, falls
+ * silent, or does not read. Nothing that arrives here may throw: a relay that one malformed frame
+ * can stop is a relay that anybody can stop.
  */
 import type { RawData, WebSocket } from 'ws';
 import { assertNever } from '../src/base/assert.ts';
@@ -16,10 +16,14 @@ import {
 } from '../src/net/signaling.ts';
 import type { Admission } from './admission.ts';
 import type { Counted } from './counted.ts';
+import type { FrameBuckets } from './frame-buckets.ts';
 import { iceRenewMs, type IceServers } from './ice-servers.ts';
 import type { ServerLimits } from './limits.mjs';
 import type { Member, Rooms, Seat } from './rooms.ts';
 import { TokenBucket } from './token-buckets.ts';
+import { obeyTopicMessage } from './y-webrtc/client.ts';
+import { decodeTopicMessage } from './y-webrtc/messages.ts';
+import type { Topics } from './y-webrtc/topics.ts';
 
 /**
  * A socket is dropped after this many messages that are malformed, misplaced or too fast: a bug
@@ -35,12 +39,22 @@ const messageBytesMin = 1024;
 const closeNormal = 1000;
 const closePolicy = 1008;
 
+/** Refusals after which the socket stays open. */
+type Fault = 'malformed' | 'not-joined' | 'too-fast' | 'relay-off' | 'relay-full';
+
+/** A wait as the protocol allows it. */
+const patience = (waitMs: number): number => Math.min(Math.ceil(waitMs), retryAfterMsMax);
+
 /** What all sockets share. */
 export interface RelaySettings {
   readonly rooms: Rooms;
+  /** Undefined if y-webrtc's protocol is switched off. */
+  readonly topics: Topics | undefined;
   readonly counted: Counted;
   readonly limits: ServerLimits;
   readonly admission: Admission;
+  /** Undefined if the operator lets no frames through. */
+  readonly frames: FrameBuckets | undefined;
   readonly ice: IceServers;
   /** Monotonic. */
   readonly nowMs: () => number;
@@ -53,6 +67,8 @@ export interface Caller {
   /** The key for limits per address. */
   readonly address: string;
   readonly host: string | undefined;
+  /** It came by a path where only y-webrtc's protocol is spoken. */
+  readonly topicsOnly: boolean;
 }
 
 export class RelaySocket implements Member {
@@ -60,9 +76,11 @@ export class RelaySocket implements Member {
   readonly #caller: Caller;
   readonly #settings: RelaySettings;
   readonly #bytes = new TokenBucket();
+  #frameBytes: TokenBucket | undefined;
   #joinTimer: NodeJS.Timeout | undefined;
   #iceRenewAtMs = Infinity;
   #seat: Seat | undefined;
+  #usesTopics: boolean;
   #faults = 0;
   #missedPings = 0;
 
@@ -70,6 +88,7 @@ export class RelaySocket implements Member {
     this.#socket = socket;
     this.#caller = caller;
     this.#settings = settings;
+    this.#usesTopics = caller.topicsOnly;
     this.#joinTimer = setTimeout(() => {
       this.refuse('join-timeout');
     }, settings.limits.joinMs);
@@ -87,7 +106,21 @@ export class RelaySocket implements Member {
     });
   }
 
+  get address(): string {
+    return this.#caller.address;
+  }
+
   send(message: ServerMessage): void {
+    const { counted, limits } = this.#settings;
+    // A receiver that is slow loses a link before it loses its socket, and with it all links.
+    if (message.type === 'frame' && this.#socket.bufferedAmount > 0.75 * limits.bufferedBytes) {
+      counted.add('framesDropped', 'slow receiver');
+      return;
+    }
+    this.sendText(encodeServerMessage(message));
+  }
+
+  sendText(text: string): void {
     if (this.#socket.readyState !== this.#socket.OPEN) return;
     const { counted, limits } = this.#settings;
     if (this.#socket.bufferedAmount > limits.bufferedBytes) {
@@ -95,7 +128,7 @@ export class RelaySocket implements Member {
       this.terminate();
       return;
     }
-    this.#socket.send(encodeServerMessage(message), error => {
+    this.#socket.send(text, error => {
       if (error) counted.add('sendsFailed');
     });
   }
@@ -135,20 +168,41 @@ export class RelaySocket implements Member {
     if (this.#socket.readyState !== this.#socket.OPEN) return;
     // Without a `binaryType` of our own, ws hands over each message as one Buffer.
     const bytes = data as Buffer;
-    const waitMs = this.#tooFastMs(Math.max(bytes.length, messageBytesMin));
+    // Frames have buckets of their own, so a message is read before it is paid for.
+    const decoded = isBinary
+      ? { ok: false as const, reason: 'binary' }
+      : decodeClientMessage(bytes.toString('utf8'));
+    const isFrame = decoded.ok && decoded.value.type === 'frame';
+    const waitMs = isFrame ? 0 : this.#tooFastMs(Math.max(bytes.length, messageBytesMin));
     if (waitMs > 0) {
       this.#fault('too-fast', waitMs);
       return;
     }
-    const decoded = isBinary
-      ? { ok: false as const, reason: 'binary' }
-      : decodeClientMessage(bytes.toString('utf8'));
+    if (this.#seat === undefined && this.#receivedForTopics(bytes)) return;
     if (decoded.ok) {
-      this.#obey(decoded.value);
+      this.#obey(decoded.value, bytes.length);
       return;
     }
     this.#settings.counted.add('malformed', decoded.reason);
     this.#fault('malformed');
+  }
+
+  /** False if the socket speaks Peerloom's protocol, or may yet: its first `subscribe` decides. */
+  #receivedForTopics(bytes: Buffer): boolean {
+    const { topics, counted } = this.#settings;
+    if (topics === undefined) return false;
+    const decoded = decodeTopicMessage(bytes.toString('utf8'));
+    if (decoded.ok && decoded.value.type === 'subscribe') {
+      this.#usesTopics = true;
+      clearTimeout(this.#joinTimer);
+    }
+    if (!this.#usesTopics) return false;
+    if (decoded.ok) obeyTopicMessage(decoded.value, this, topics, this.#settings);
+    else {
+      counted.add('malformed', decoded.reason);
+      this.#fault('malformed');
+    }
+    return true;
   }
 
   /** 0, or how long to wait until the buckets hold enough again. */
@@ -166,7 +220,7 @@ export class RelaySocket implements Member {
     return addressMs;
   }
 
-  #obey(message: ClientMessage): void {
+  #obey(message: ClientMessage, bytes: number): void {
     const { rooms, counted } = this.#settings;
     switch (message.type) {
       case 'join': {
@@ -190,6 +244,9 @@ export class RelaySocket implements Member {
         if (this.#seat === undefined) this.#fault('not-joined');
         else counted.add(rooms.relay(this.#seat, message.to, message.body) ? 'relayed' : 'nobodyThere');
         return;
+      case 'frame':
+        this.#relayFrame(message.to, message.body, bytes);
+        return;
       case 'ping':
         this.send({ type: 'pong' });
         return;
@@ -198,8 +255,32 @@ export class RelaySocket implements Member {
     }
   }
 
-  #fault(reason: 'malformed' | 'not-joined' | 'too-fast', waitMs?: number): void {
-    const retryAfterMs = waitMs === undefined ? undefined : Math.min(Math.ceil(waitMs), retryAfterMsMax);
+  #relayFrame(to: string, body: string, bytes: number): void {
+    const { rooms, frames, counted, nowMs } = this.#settings;
+    const seat = this.#seat;
+    if (frames === undefined || seat === undefined) {
+      this.#fault(frames === undefined ? 'relay-off' : 'not-joined');
+      return;
+    }
+    const own = (this.#frameBytes ??= new TokenBucket());
+    const verdict = frames.take({ own, topic: seat.topic, address: this.#caller.address }, bytes, nowMs());
+    if (verdict.type === 'drop') {
+      counted.add('framesDropped', verdict.bucket);
+      this.#fault('relay-full', verdict.waitMs);
+      return;
+    }
+    if (rooms.relay(seat, to, body, 'frame')) {
+      counted.add('frames');
+      counted.add('frameBytes', '', bytes);
+    } else counted.add('framesDropped', 'nobody there');
+    if (verdict.type === 'pause') {
+      counted.add('framesPaused', verdict.bucket);
+      this.send({ type: 'pause', forMs: patience(verdict.waitMs) });
+    }
+  }
+
+  #fault(reason: Fault, waitMs?: number): void {
+    const retryAfterMs = waitMs === undefined ? undefined : patience(waitMs);
     if (++this.#faults >= faultsMax) this.refuse(reason, retryAfterMs);
     else this.#tell(reason, retryAfterMs);
   }
@@ -213,6 +294,7 @@ export class RelaySocket implements Member {
 
   #left(): void {
     clearTimeout(this.#joinTimer);
+    this.#settings.topics?.leave(this);
     const seat = this.#seat;
     this.#seat = undefined;
     if (seat !== undefined) this.#settings.rooms.leave(seat);

@@ -17,7 +17,7 @@ import { createSignalingServer } from './server.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'peerloom-server-'));
 const distDir = join(folder, 'dist');
-const page = `<!doctype html><title>Peerloom</title>${'<p>loom</p>'.repeat(200)}`;
+const page = `<!doctype html><title>Peerloom</title><script src="./assets/a.js"></script>${'<p>loom</p>'.repeat(200)}`;
 const script = `export const loom = 1;\n${'// thread\n'.repeat(500)}`;
 
 beforeAll(() => {
@@ -173,6 +173,14 @@ describe('relay', () => {
     expect(heard).toEqual([{ type: 'left', peer: alice }]);
   });
 
+  test('a server that was frozen for several pings drops nobody for it', async () => {
+    const server = await started({ limits: { pingEveryMs: 300 } });
+    const { socket, closed } = await joined(server, alice);
+    Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 1000);
+    await Promise.race([closed, new Promise(resolve => socket.once('ping', resolve))]);
+    expect(server.counted.get('dropped', 'silent')).toBe(0);
+  });
+
   test('a peer that answers no pings is dropped; one that does stays', async () => {
     const server = await started({ limits: { pingEveryMs: 300 } });
     const silent = await connected(server);
@@ -201,7 +209,8 @@ describe('relay', () => {
     ).toBe(101);
     for (const origin of ['https://evil.example', 'http://127.0.0.1:1', 'null', '//', 'file://'])
       expect(await statusOf(url, { origin })).toBe(403);
-    expect(await statusOf(`ws://127.0.0.1:${String(server.port)}/other`, {})).toBe(404);
+    const { port } = await started({ withoutYWebrtc: true });
+    expect(await statusOf(`ws://127.0.0.1:${String(port)}/other`, {})).toBe(404);
   });
 
   test('closing says goodbye and frees the port', async () => {
@@ -228,6 +237,7 @@ describe('relay', () => {
     expect(JSON.parse(text)).toEqual({
       ok: true,
       rooms: 1,
+      topics: 0,
       sockets: 1,
       connections: 1,
       draining: false,
@@ -300,6 +310,21 @@ describe('static files', () => {
     expect((await ask(server, '/assets/gone', navigation)).status).toBe(404);
     expect((await ask(server, '/assets', navigation)).status).toBe(404);
     expect((await ask(server, '/', { method: 'POST' })).status).toBe(405);
+  });
+
+  test('at a deeper address the page still names its files where they are', async () => {
+    const navigation = { headers: { accept: 'text/html', 'accept-encoding': 'gzip' } };
+    const server = await started();
+    for (const [path, script] of [
+      ['/s', './assets/a.js'],
+      ['/s/', '../assets/a.js'],
+      ['/a/b/c?d/e', '../../assets/a.js'],
+    ] as const) {
+      const { body, headers } = await ask(server, path, navigation);
+      const html = headers['content-encoding'] === 'gzip' ? gunzipSync(body) : body;
+      expect(html.toString()).toContain(`src="${script}"`);
+    }
+    expect((await ask(server, '/lab/', navigation)).headers.location).toBe('../lab');
   });
 
   test('a page beside the app is there under its name, too', async () => {

@@ -5,6 +5,7 @@
  *
  *     GET /healthz, /readyz, /metrics     how it is doing (endpoints.ts)
  *     GET /signal                         WebSocket upgrade: the relay (relay.ts, rooms.ts)
+ *     GET any other path, as WebSocket    y-webrtc's protocol (y-webrtc/)
  *     GET anything                        the app (static.ts)
  *     UDP, the same port                  STUN (stun.ts)
  *
@@ -17,6 +18,7 @@ import { createServer as createHttpServer, type IncomingMessage, type ServerResp
 import { createServer as createHttpsServer } from 'node:https';
 import type { AddressInfo } from 'node:net';
 import type { Duplex } from 'node:stream';
+import { TLSSocket } from 'node:tls';
 import { WebSocketServer } from 'ws';
 import { signalingPath, signalingTextBytesMax } from '../src/net/signaling.ts';
 import { callerOf } from './addresses.ts';
@@ -24,7 +26,9 @@ import { Admission, type Refusal } from './admission.ts';
 import { OtherServers } from './also.ts';
 import { Counted } from './counted.ts';
 import { answerVitals } from './endpoints.ts';
+import { FrameBuckets } from './frame-buckets.ts';
 import { securityHeaders } from './headers.ts';
+import { HostingFaults } from './hosting-faults.ts';
 import { IceServers, type IceOptions } from './ice-servers.ts';
 import { defaultLimits, type ServerLimits } from './limits.mjs';
 import { PlainConnections } from './plain-connections.ts';
@@ -33,6 +37,7 @@ import { Relays } from './relays.ts';
 import { Rooms } from './rooms.ts';
 import { answer, StaticFiles } from './static.ts';
 import { startStun } from './stun.ts';
+import { Topics } from './y-webrtc/topics.ts';
 
 export interface SignalingServerOptions {
   /** The built app. It may be missing: the relay works without it. */
@@ -52,12 +57,32 @@ export interface SignalingServerOptions {
   readonly trustedHops?: number;
   /** True: no STUN of our own. */
   readonly withoutStun?: boolean;
+  /** True: y-webrtc's protocol is not spoken. */
+  readonly withoutYWebrtc?: boolean;
+  /** True: no frames are relayed, so peers without WebRTC get no link. */
+  readonly withoutRelay?: boolean;
   /** Other people's STUN and TURN servers that peers are told of. */
   readonly ice?: Pick<IceOptions, 'stun' | 'turn'>;
-  /** Other signaling servers, which pages use beside this one: `wss://HOST[:PORT]` each. */
+  /** Other signaling servers, which pages use beside this one: `wss://HOST[:PORT][/PATH]` each. */
   readonly also?: readonly string[];
+  /** Shares rooms and topics with other processes (nats/cluster.ts). */
+  readonly createCluster?: (parts: ClusterParts) => Cluster;
+  /** Hears what is wrong in front of the server, as sentences for its operator. */
+  readonly warn?: (line: string) => void;
   /** Changes to the table of limits. */
   readonly limits?: Partial<ServerLimits>;
+}
+
+export type ClusterParts = Pick<
+  RelaySettings,
+  'rooms' | 'topics' | 'frames' | 'counted' | 'limits' | 'nowMs'
+>;
+
+export interface Cluster {
+  /** Connects in the background, and again whenever it has to. */
+  open(): void;
+  isConnected(): boolean;
+  close(): Promise<void>;
 }
 
 export interface SignalingServer {
@@ -86,17 +111,37 @@ export async function createSignalingServer(options: SignalingServerOptions): Pr
   const limits: ServerLimits = { ...defaultLimits, ...options.limits };
   const counted = new Counted();
   const rooms = new Rooms(limits.rooms);
+  const topics = options.withoutYWebrtc === true ? undefined : new Topics(limits);
   const trustedHops = options.trustedHops ?? 0;
   const admission = new Admission({ limits, origins: options.origins ?? [], trustedHops });
   const tls = options.tls !== undefined;
   const files = new StaticFiles(options.distDir, tls, new OtherServers(options.also ?? []));
   const nowMs = (): number => performance.now();
+  const frames = options.withoutRelay === true ? undefined : new FrameBuckets(limits);
+  const parts = { rooms, topics, frames, counted, limits, nowMs };
+  const cluster = options.createCluster?.(parts);
+  const faults = new HostingFaults({
+    admission,
+    hasOrigins: (options.origins ?? []).length > 0,
+    cert: options.tls?.cert,
+    warn: options.warn ?? (() => undefined),
+    wallMs: () => Date.now(),
+  });
   let draining = false;
 
   const onRequest = (request: IncomingMessage, response: ServerResponse): void => {
-    const vitals = { rooms: rooms.roomCount, sockets: admission.sockets.all, draining, counted };
-    if (answerVitals(request.url, response, { ...vitals, connections: admission.connections.all })) return;
-    const refusal = draining ? leaving : admission.request(callerOf(request, trustedHops), nowMs());
+    const vitals = {
+      rooms: rooms.roomCount,
+      topics: topics?.topicCount ?? 0,
+      sockets: admission.sockets.all,
+      connections: admission.connections.all,
+      draining,
+      nats: cluster?.isConnected(),
+      counted,
+    };
+    if (answerVitals(request.url, response, vitals)) return;
+    const address = callerOf(request, trustedHops);
+    const refusal = draining ? leaving : admission.request(address, nowMs());
     const headers = securityHeaders(request.headers.host, tls);
     if (refusal !== undefined) {
       counted.add('requestsRefused', refusal.reason);
@@ -104,6 +149,7 @@ export async function createSignalingServer(options: SignalingServerOptions): Pr
       answer(response, status, 'Not now.', { ...headers, 'retry-after': '5', connection: 'close' });
       return;
     }
+    if (faults.request(request, response, address)) return;
     files.serve(request, response).catch(() => {
       counted.add('failures', 'static');
       if (response.headersSent) response.destroy();
@@ -123,6 +169,7 @@ export async function createSignalingServer(options: SignalingServerOptions): Pr
     : createHttpServer(timeouts, onRequest);
   http.setTimeout(limits.idleMs);
   http.on('clientError', (error: Error & { readonly code?: string }, socket) => {
+    faults.handshakeFailed(error.code, socket instanceof TLSSocket ? socket.servername : undefined);
     const late = error.code === 'ERR_HTTP_REQUEST_TIMEOUT';
     counted.add('badRequests', late ? 'too slow' : 'malformed');
     endWith(socket, late ? '408 Request Timeout' : '400 Bad Request');
@@ -165,12 +212,14 @@ export async function createSignalingServer(options: SignalingServerOptions): Pr
 
   const { stun: otherStun = [], turn = [] } = options.ice ?? {};
   const ice = new IceServers({ stunPort: stun && at.port, stun: otherStun, turn });
-  const settings: RelaySettings = { rooms, counted, limits, admission, ice, nowMs, wallMs: () => Date.now() };
+  const settings: RelaySettings = { ...parts, admission, ice, wallMs: () => Date.now() };
+  cluster?.open();
   const relays = new Relays(settings, { below: randomInt });
   const onUpgrade = (request: IncomingMessage, socket: Duplex, head: Buffer): void => {
     socket.on('error', upgradeFailed);
     const address = callerOf(request, trustedHops);
-    const refusal = upgradeRefusal(request, address);
+    const topicsOnly = request.url?.split('?', 1)[0] !== signalingPath;
+    const refusal = topicsOnly ? topicsRefusal(request, address) : upgradeRefusal(request, address);
     if (refusal !== undefined) {
       counted.add('upgradesRefused', refusal.reason);
       endWith(socket, refusal.status);
@@ -178,7 +227,7 @@ export async function createSignalingServer(options: SignalingServerOptions): Pr
     }
     webSockets.handleUpgrade(request, socket, head, webSocket => {
       plain.upgraded(request.socket);
-      relays.add(webSocket, { address, host: request.headers.host });
+      relays.add(webSocket, { address, host: request.headers.host, topicsOnly });
     });
   };
   http.on('upgrade', onUpgrade);
@@ -188,9 +237,12 @@ export async function createSignalingServer(options: SignalingServerOptions): Pr
     counted.add('socketErrors', 'upgrade');
   };
   const upgradeRefusal = (request: IncomingMessage, address: string): Refusal | undefined => {
-    const [path] = (request.url ?? '').split('?', 1);
-    if (path !== signalingPath) return notHere;
+    faults.socketAsked(request);
     return draining ? leaving : admission.upgrade(address, request.headers, nowMs());
+  };
+  const topicsRefusal = (request: IncomingMessage, address: string): Refusal | undefined => {
+    if (topics === undefined) return notHere;
+    return draining ? leaving : admission.upgradeForTopics(address, request.headers.origin, nowMs());
   };
   const pinging = setInterval(
     () => {
@@ -209,6 +261,7 @@ export async function createSignalingServer(options: SignalingServerOptions): Pr
   const drain = async (): Promise<void> => {
     draining = true;
     await relays.letGo();
+    await cluster?.close();
     clearInterval(pinging);
     inside.close();
     if (stun !== undefined) await new Promise<void>(resolve => stun.close(resolve));

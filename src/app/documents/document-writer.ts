@@ -15,7 +15,7 @@ import { addAnswer, beginPoll, setSeveral } from './poll/poll.ts';
 import { keyOf } from './values.ts';
 import type { SpaceSession, ValuesSession } from '../space-session.ts';
 import type { Content, IncomingCard, Seat } from './incoming.ts';
-import { lineOf, noteOf, type ListItem } from '../intake/list.ts';
+import { answerOf, lineOf, noteOf, type ListItem } from '../intake/list.ts';
 
 /** What a page takes in one go, in UTF-16 units: some milliseconds. */
 const pieceUnits = 64 * 1024;
@@ -97,7 +97,7 @@ export async function addItems(
   items: readonly ListItem[],
   column?: string,
 ): Promise<void> {
-  if (kind === 'poll') await addAll(values, items, (document, item) => addAnswer(document, lineOf(item)));
+  if (kind === 'poll') await addAll(values, items, (document, item) => addAnswer(document, answerOf(item)));
   else if (kind === 'bookings')
     await addAll(values, items, (document, item) => addBookable(document, seatOf(item)));
   else if (kind === 'board') await addCards(values, items, column);

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { lineOf, listOfTable, listOfText, noteOf, type List } from './list.ts';
+import { answerOf, lineOf, listOfTable, listOfText, noteOf, type List } from './list.ts';
 
 const titles = ({ items }: List) => items.map(({ title }) => title);
 const lines = ({ items }: List) => items.map(lineOf);
@@ -15,6 +15,8 @@ describe('a table', () => {
     ['a line for Excel', 'sep=;\nName;Preis\nBrot;3,50\nKäse;12,00\nMilch;1,20'],
     ['the line ends of Windows', 'Name;Preis\r\nBrot;3,50\r\nKäse;12,00\r\nMilch;1,20\r\n'],
     ['empty rows, and empty columns', '\n;Name;Preis\n\n;Brot;3,50\n;;\n;Käse;12,00\n;Milch;1,20\n;;\n'],
+    ['the marks for code around it', '```csv\nName,Preis\nBrot,3.50\nKäse,12\nMilch,1.20\n```\n'],
+    ['a row of groups above the names', 'Ware;;Lager\nName;Preis;Menge\nBrot;3,50;1\nKäse;12;2\nMilch;1;3'],
     ['quotes', '"Name","Preis"\n"Brot","3,50"\n"Käse","12"\n"Milch","1,20"'],
   ])('with %s', (_name, text) => {
     expect(titles(listOfTable(text))).toEqual(wanted);
@@ -55,6 +57,13 @@ describe('a table', () => {
     const { items } = listOfTable('Slot;Seats\nKayak;4,0\nSUP;２');
     expect(items.map(({ places }) => places)).toEqual([4, 2]);
     expect(listOfTable('Title,Status,Notes\n').items).toEqual([]);
+  });
+
+  test('no cell is lost on a card, an answer or a line of a sheet', () => {
+    const [item] = listOfTable('Item,Status,Quantity,Owner,Tags,Shop\nRope,Doing,3,Ana,sea,Pier').items;
+    expect(noteOf(item!)).toBe('Quantity: 3\nShop: Pier');
+    expect(answerOf(item!)).toBe('Rope, Pier, Doing, sea, Ana, 3');
+    expect([lineOf(item!), item!.places]).toEqual(['Rope, Pier, Doing, sea, Ana', 3]);
   });
 
   test('a first row that may be an item is one', () => {

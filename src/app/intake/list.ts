@@ -19,6 +19,8 @@ export interface ListItem {
   readonly people: readonly string[];
   /** How many can be had of it, if the list says so. */
   readonly places: number | undefined;
+  /** What the list calls that number. */
+  readonly placesName?: string;
 }
 
 export interface List {
@@ -67,23 +69,32 @@ function rowsOf(text: string): string[][] {
   return data.map(row => row.map(cell => cell.trim().replace(guardedFormula, '')));
 }
 
+/** A table that was copied from a chat may still stand in the marks for code. */
+const unfenced = (text: string): string => /^\s*```\w*\n([^]*\n)```\s*$/.exec(text)?.[1] ?? text;
+
+/** How many of these cells are names of columns that mean something here. */
+const rolesIn = (cells: readonly string[] = []): number =>
+  cells.filter(name => Object.values(roles).some(role => role.test(name))).length;
+
 /** A file with a table. */
 export function listOfTable(source: string): List {
-  const rows = rowsOf(cleanText(source).replace(/^\s*\n/, ''));
+  const rows = rowsOf(unfenced(cleanText(source)).replace(/^\s*\n/, ''));
   const width = Math.max(0, ...rows.slice(0, 100).map(row => row.filter(Boolean).length));
   // A title above the table has no second cell.
   let above = 0;
   while (width > 1 && above < rows.length - 1 && (rows[above] ?? []).filter(Boolean).length < 2) above++;
+  // Nor is a row of groups above the names of the columns an item.
+  if (rolesIn(rows[above]) === 0 && rolesIn(rows[above + 1]) > 1) above++;
   const title = rows
     .slice(0, above)
-    .map(row => row.join(' ').trim())
+    .map(row => row.filter(Boolean).join(' '))
     .join(' ');
   return { title, items: itemsOf(rows.slice(above)) };
 }
 
 /** What somebody copied: lines, or cells of a spreadsheet. */
 export function listOfText(source: string): List {
-  const text = cleanText(source);
+  const text = unfenced(cleanText(source));
   if (text.includes('\t')) {
     const rows = rowsOf(text);
     const [only = []] = rows;
@@ -112,7 +123,7 @@ const itemOf = (title: string): ListItem => ({
 /** Whether the first row has the names of the columns. */
 function hasNames([names = [], ...rows]: readonly (readonly string[])[]): boolean {
   if (names.some(isValue)) return false;
-  const known = names.filter(name => Object.values(roles).some(role => role.test(name))).length;
+  const known = rolesIn(names);
   // A table without a row has only its names.
   if (rows.length === 0) return known > 1;
   if (known > 0) return true;
@@ -150,14 +161,20 @@ function itemsOf(rows: readonly (readonly string[])[]): readonly ListItem[] {
         tags: partsOf(row[tags]),
         people: partsOf(row[people]),
         places: amount,
+        ...(amount === undefined ? {} : { placesName: names[places] ?? '' }),
       },
     ];
   });
 }
 
+/** All of an item in one line, but for its places, which a sheet has. */
+export const lineOf = ({ title, rest, group, tags, people }: ListItem): string =>
+  [title, ...rest.map(([, value]) => value), group, ...tags, ...people].filter(Boolean).join(', ');
 /** All of an item in one line. */
-export const lineOf = ({ title, rest }: ListItem): string =>
-  [title, ...rest.map(([, value]) => value)].filter(Boolean).join(', ');
-/** What does not fit into a card's title. */
-export const noteOf = ({ rest }: ListItem): string =>
-  rest.map(([name, value]) => (name === '' ? value : `${name}: ${value}`)).join('\n');
+export const answerOf = (item: ListItem): string =>
+  item.places === undefined ? lineOf(item) : `${lineOf(item)}, ${String(item.places)}`;
+/** What a card has no other place for. */
+export const noteOf = ({ rest, places, placesName = '' }: ListItem): string =>
+  [...(places === undefined ? [] : [[placesName, String(places)] as const]), ...rest]
+    .map(([name, value]) => (name === '' ? value : `${name}: ${value}`))
+    .join('\n');

@@ -3,7 +3,16 @@
  * list, and its online version one list for each line. Google Docs puts a nested list beside its
  * item and not into it. All of them say how deep an item is, so the lists are built anew from that.
  */
-import { element, isBlank, isElement, styleOf, textOf, type Child, type Element } from './html-tree.ts';
+import {
+  classesOf,
+  element,
+  isBlank,
+  isElement,
+  styleOf,
+  textOf,
+  type Child,
+  type Element,
+} from './html-tree.ts';
 
 interface Item {
   readonly level: number;
@@ -43,12 +52,37 @@ export function withLists(siblings: readonly Child[]): Child[] {
 function itemOfWord(node: Child): Item | undefined {
   if (!isElement(node, 'p', 'div', 'h1', 'h2', 'h3', 'h4', 'h5', 'h6')) return undefined;
   const level = /\blevel(\d)/.exec(styleOf(node, 'mso-list'))?.[1];
-  if (level === undefined) return undefined;
+  if (level === undefined) return filteredItem(node);
   const marks: string[] = [];
   const children = withoutMark(node.children, marks);
-  const mark = marks.join('').replace(/[\s\u00a0]+/g, '');
+  return markedItem(Number(level), marks.join('').replace(/[\s\u00a0]+/g, ''), children);
+}
+
+const pointsIn: Readonly<Record<string, number>> = { in: 72, cm: 28.35, pt: 1 };
+
+/** In Word's “filtered” web pages only the class is left, a mark with spaces behind it, and a margin. */
+function filteredItem(node: Element): Item | undefined {
+  if (!classesOf(node).some(name => name.startsWith('MsoListParagraph'))) return undefined;
+  const [all, mark = ''] = /^\s*(\S{1,8})\s{2,}/.exec(textOf(node)) ?? [];
+  if (all === undefined) return undefined;
+  const [, margin = '0', unit = ''] = /^([\d.]+)(\w+)/.exec(styleOf(node, 'margin-left')) ?? [];
+  // A level is half an inch.
+  const level = Math.max(1, Math.round((Number(margin) * (pointsIn[unit] ?? 0)) / 36) || 1);
+  return markedItem(level, mark, withoutFirst(node.children, { units: all.length }));
+}
+
+function withoutFirst(children: readonly Child[], left: { units: number }): Child[] {
+  return children.map(child => {
+    if (isElement(child)) return { ...child, children: withoutFirst(child.children, left) };
+    const value = child.value.slice(left.units);
+    left.units -= child.value.length - value.length;
+    return { ...child, value };
+  });
+}
+
+function markedItem(level: number, mark: string, children: readonly Child[]): Item {
   return {
-    level: Number(level),
+    level,
     isOrdered: /[\p{L}\p{N}][.)\]、．]$/u.test(mark),
     start: Number(/\d+(?=\D*$)/.exec(mark)?.[0] ?? 1),
     item: element('li', children),
@@ -73,12 +107,14 @@ function listIn(node: Child): Element | undefined {
   return only !== undefined && others.length === 0 ? listIn(only) : undefined;
 }
 
-const levelOf = (item: Element): number | undefined => {
-  const level = Number(item.properties.ariaLevel ?? item.properties.dataAriaLevel);
+const levelOf = (item: Element, list: Element): number | undefined => {
+  // In files of Google Docs the list's class ends with it, counted from 0.
+  const inClass = Number(/\blst-kix_\S+-(\d)\b/.exec(classesOf(list).join(' '))?.[1]) + 1;
+  const level = Number(item.properties.ariaLevel ?? item.properties.dataAriaLevel ?? inClass);
   return level >= 1 && level <= 20 ? level : undefined;
 };
 const saysLevel = (list: Element): boolean =>
-  list.children.some(child => isElement(child, 'li') && levelOf(child) !== undefined);
+  list.children.some(child => isElement(child, 'li') && levelOf(child, list) !== undefined);
 
 function itemsOf(list: Element, depth: number): Item[] {
   let number = Number(list.properties.start ?? 1) || 1;
@@ -87,7 +123,7 @@ function itemsOf(list: Element, depth: number): Item[] {
     if (isBlank(child) && !isElement(child, 'li')) return [];
     const item = isElement(child, 'li') ? child : element('li', [child]);
     const isOrdered = list.tagName === 'ol';
-    return [{ level: levelOf(item) ?? depth, isOrdered, start: number++, item }];
+    return [{ level: levelOf(item, list) ?? depth, isOrdered, start: number++, item }];
   });
 }
 

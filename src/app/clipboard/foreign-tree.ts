@@ -3,7 +3,16 @@
  * place things, code that is nothing but a typeface.
  */
 import { withLists } from './foreign-lists.ts';
-import { element, isBlank, isElement, styleOf, textOf, type Child, type Element } from './html-tree.ts';
+import {
+  classesOf,
+  element,
+  isBlank,
+  isElement,
+  styleOf,
+  textOf,
+  type Child,
+  type Element,
+} from './html-tree.ts';
 
 const blocks = new Set(
   'body address article aside blockquote center dd details div dl dt fieldset figcaption figure footer form h1 h2 h3 h4 h5 h6 header hr li main nav ol p pre section table tbody td tfoot th thead tr ul'.split(
@@ -63,12 +72,19 @@ function isHidden(node: Element): boolean {
 /** What stands for `node`. */
 function placed(node: Element): Child[] {
   if (node.tagName === 'table') return placedTable(node);
+  if (isTitle(node)) return [{ ...node, tagName: 'h1' }];
   if (node.tagName !== 'li' || node.properties.role !== 'checkbox') return [node];
   // Google Docs: the box is a picture.
   const isDone = String(node.properties.ariaChecked) === 'true';
   const box = element('input', [], { type: 'checkbox', checked: isDone });
   const rest = node.children.filter(child => !isElement(child, 'img'));
   return [{ ...node, children: [box, ...unwrapped(rest)] }];
+}
+
+/** Word and Google Docs write the title of a document as a paragraph. */
+function isTitle(node: Element): boolean {
+  const name = String(node.properties.id).startsWith('h.') ? 'title' : 'MsoTitle';
+  return node.tagName === 'p' && classesOf(node).includes(name);
 }
 
 /** A paragraph in an item is the item's own line. */
@@ -106,6 +122,7 @@ function inOneLine(children: readonly Child[]): Child[] {
     if (line.length > 0 && !isElement(line.at(-1), 'br')) line.push(element('br', []));
   };
   for (const child of children) {
+    if (child.type === 'text' && isBlank(child) && isElement(line.at(-1), 'br')) continue;
     if (isInline(child)) line.push(child);
     else if (isElement(child)) {
       part();

@@ -4,10 +4,11 @@
  */
 import { pictureInUrl } from '../images/data-url.ts';
 import { shelved, wordsOf, type PictureTaker } from '../images/shelved.ts';
+import { isBeside } from '../intake/file-names.ts';
 import { tableOf } from './cells.ts';
 import { holdsPictures, type Clip } from './clip.ts';
 import { codeOf, isCode } from './editor-code.ts';
-import { markdownFromHtml, type NamedPicture } from './html-to-markdown.ts';
+import { markdownFromHtml, type FromHtml, type NamedPicture } from './html-to-markdown.ts';
 import { withPictures } from './pictures-in-text.ts';
 import { picturesInRtf } from './rtf-pictures.ts';
 import { words } from './words.ts';
@@ -28,6 +29,15 @@ export async function formatted(clip: Clip, taker: PictureTaker): Promise<string
   if (said !== '') taker.say(said);
   const hasText = clip.text.trim() !== '';
   return hasText && (isPlain || markdown === '') ? undefined : markdown;
+}
+
+export type FromFile = Omit<FromHtml, 'isPlain'>;
+
+/** Pictures in the file, and links and pictures that name files beside it, keep their addresses. */
+export function markdownOfFile(html: string): Promise<FromFile> {
+  const take = ({ source }: NamedPicture): Promise<readonly string[] | undefined> =>
+    Promise.resolve(source.startsWith('data:') || isBeside(source) ? [source] : undefined);
+  return markdownFromHtml(html, take, isBeside);
 }
 
 /** Only the program that was copied from can read these. */

@@ -68,14 +68,17 @@ const bold = unless('font-weight', /^(?:normal|[1-5]00)/, (state, node) =>
 );
 const italic = unless('font-style', /^normal/, (state, node) => wrapped('emphasis', state.all(node)));
 
-const link: Handle = (state, node) => {
-  const href = safeHref(withoutDetour(node.properties.href ?? ''));
-  const children = state.all(node);
-  const isInline = children.every(child => phrasing.has(child.type) && child.type !== 'link');
-  return href === undefined || !isInline
-    ? children
-    : { type: 'link', url: href, children: children as never };
-};
+const link =
+  (isKept: (address: string) => boolean): Handle =>
+  (state, node) => {
+    const address = withoutDetour(node.properties.href ?? '');
+    const href = isKept(address) ? address : safeHref(address);
+    const children = state.all(node);
+    const isInline = children.every(child => phrasing.has(child.type) && child.type !== 'link');
+    return href === undefined || !isInline
+      ? children
+      : { type: 'link', url: href, children: children as never };
+  };
 
 /** Files from Google Docs lead through a page that counts who follows a link. */
 function withoutDetour(address: string): string {
@@ -83,8 +86,7 @@ function withoutDetour(address: string): string {
   return new URL(address).searchParams.get('q') ?? address;
 }
 
-const handlers: Record<string, Handle> = {
-  a: link,
+const marks: Record<string, Handle> = {
   b: bold,
   strong: bold,
   i: italic,
@@ -96,10 +98,13 @@ const handlers: Record<string, Handle> = {
   mark: all,
 };
 
+/** `isKept`: a link to this address stays one, though it doesn't lead to the web. */
 export async function markdownFromHtml(
   html: string,
   take: TakePicture = () => Promise.resolve(undefined),
+  isKept: (address: string) => boolean = () => false,
 ): Promise<FromHtml> {
+  const handlers = { ...marks, a: link(isKept) };
   const tree = treeOf(html);
   shape(tree);
   const count = { linked: 0, missing: 0 };

@@ -18,7 +18,8 @@ const styleName = 'data-look';
 const addresses = /^(?:(?:https?|mailto|file|cid|blob):|[^a-z]|[a-z+.-]+(?:[^a-z+.\-:]|$))/i;
 
 export function treeOf(html: string): Element {
-  const fragment = DOMPurify.sanitize(withoutStyles(html), {
+  const sheets: string[] = [];
+  const fragment = DOMPurify.sanitize(withoutStyles(html, sheets), {
     USE_PROFILES: { html: true },
     ALLOWED_URI_REGEXP: addresses,
     RETURN_DOM_FRAGMENT: true,
@@ -26,14 +27,40 @@ export function treeOf(html: string): Element {
   const tree = fromDom(fragment);
   const children =
     'children' in tree ? tree.children.flatMap(child => (child.type === 'doctype' ? [] : [child])) : [];
-  return element('body', children);
+  const body = element('body', children);
+  const looks = looksOfClasses(sheets.join('\n'));
+  if (looks.size > 0) dress(body, looks);
+  return body;
 }
 
+/** Files of Google Docs and of Apple's programs say in a style sheet which words are bold. */
+function looksOfClasses(sheet: string): ReadonlyMap<string, string> {
+  const looks = new Map<string, string>();
+  for (const rule of sheet.split('}')) {
+    const [selector = '', look] = rule.split('{').slice(-2);
+    const [, name] = /(?:^|[>;/])\s*(?:span)?\.([\w-]+)$/.exec(selector.trimEnd().slice(-80)) ?? [];
+    if (name !== undefined && look !== undefined && look.length < 1000) looks.set(name, look);
+  }
+  return looks;
+}
+
+/** Gives each `span` the look of its classes, behind its own. */
+function dress(node: Element, looks: ReadonlyMap<string, string>): void {
+  if (node.tagName === 'span')
+    node.properties.dataLook = [node.properties.dataLook, ...classesOf(node).map(name => looks.get(name))]
+      .filter(look => typeof look === 'string')
+      .join(';');
+  for (const child of node.children) if (isElement(child)) dress(child, looks);
+}
+
+export const classesOf = ({ properties: { className } }: Element): readonly string[] =>
+  Array.isArray(className) ? className.map(String) : [];
+
 /**
- * Renames the styles and scripts in tags, which the policy would report, and takes style sheets out:
- * they may be megabytes.
+ * Renames the styles and scripts in tags, which the policy would report, and moves style sheets to
+ * `sheets`: they may be megabytes.
  */
-function withoutStyles(html: string): string {
+function withoutStyles(html: string, sheets: string[]): string {
   const parts: string[] = [];
   let from = 0;
   for (let at = html.indexOf('<'); at !== -1; at = html.indexOf('<', at)) {
@@ -47,6 +74,7 @@ function withoutStyles(html: string): string {
       parts.push(html.slice(from, at));
       const end = endOfSheet(html, at);
       if (end === -1) return parts.join('');
+      sheets.push(html.slice(at, end));
       at = from = end;
     } else {
       const end = endOfTag(html, at);

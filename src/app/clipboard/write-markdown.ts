@@ -134,7 +134,9 @@ const addressed = (write: Handle): Handle =>
   Object.assign(
     ((node: Extract<Node, { type: 'link' | 'image' }>, parent, state, info) => {
       if (node.type === 'link' && wordsOf(node) === node.url) return write(node, parent, state, info);
-      const address = node.url.replace(/[()<>\\\s]/g, letter => `%${letter.charCodeAt(0).toString(16)}`);
+      const address = node.url.replace(/[()<>\\\s]/g, letter =>
+        /[()]/.test(letter) ? `%${letter.charCodeAt(0).toString(16)}` : encodeURIComponent(letter),
+      );
       return write({ ...node, url: 'u', title: null }, parent, state, info).replace(
         /u\)$/,
         () => `${address})`,

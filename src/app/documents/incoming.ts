@@ -45,6 +45,10 @@ export type Flaw =
   | { readonly type: 'lost-links'; readonly count: number }
   | { readonly type: 'damaged-letters' }
   | { readonly type: 'pictures-unreadable'; readonly count: number }
+  /** Pictures of a web page that are on other sites, and have become links. */
+  | { readonly type: 'pictures-elsewhere'; readonly count: number }
+  /** Pictures of a web page that only the program that wrote it could show. */
+  | { readonly type: 'pictures-missing'; readonly count: number }
   /** Who voted, or who had booked, is on a page of its own. */
   | { readonly type: 'as-text'; readonly what: 'votes' | 'bookings' };
 

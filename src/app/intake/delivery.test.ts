@@ -6,7 +6,7 @@ import { readCatalogue } from '../documents/catalogue.ts';
 import { readBookings } from '../documents/bookings/booking-sheet.ts';
 import { readPoll } from '../documents/poll/poll.ts';
 import { titleOf } from '../documents/titles.ts';
-import { exportDocument } from '../files/exports.ts';
+import { exportDocument, type Format } from '../files/exports.ts';
 import { PlainSession } from '../testing/plain-session.ts';
 import { documentHref } from '../workspace/route.ts';
 import { Delivery, takeBack, type Became, type DeliveryOptions } from './delivery.ts';
@@ -27,9 +27,13 @@ async function deliver(files: readonly Brought[], options: Partial<DeliveryOptio
   return { session, outcome: await delivery.run() };
 }
 
-async function exported(session: PlainSession, { documentId, kind, title }: Became): Promise<Uint8Array> {
+async function exported(
+  session: PlainSession,
+  { documentId, kind, title }: Became,
+  format: Format = 'markdown',
+): Promise<Uint8Array> {
   const href = documentHref(session.spaceId, documentId);
-  const file = await exportDocument(session, { documentId, kind, title, shown: title, href }, 'markdown');
+  const file = await exportDocument(session, { documentId, kind, title, shown: title, href }, format);
   return new Uint8Array(await file!.blob.arrayBuffer());
 }
 
@@ -41,10 +45,63 @@ test.each(samples)('$from: goes in and out with the same text', async ({ path, t
   expect(strFromU8(await exported(session, became!))).toBe(text);
 });
 
-test.each(tables)('a table of $from becomes a board', async ({ path, bytes, cards }) => {
-  const { session, outcome } = await deliver([brought(path, bytes)]);
-  const { columns } = readBoard(session.valuesOf(outcome.became[0]!.documentId).document);
-  expect(columns.flatMap(column => column.cards.map(({ title }) => title))).toEqual(cards);
+test.each(tables)(
+  'a table of $from becomes a board, and leaves with all its cells',
+  async ({ path, bytes, cards, csv }) => {
+    const { session, outcome } = await deliver([brought(path, bytes)]);
+    const { columns } = readBoard(session.valuesOf(outcome.became[0]!.documentId).document);
+    expect(columns.flatMap(column => column.cards.map(({ title }) => title))).toEqual(cards);
+    expect(strFromU8(await exported(session, outcome.became[0]!, 'csv'))).toBe(
+      `Column,Card,Note,Tags,People\r\n${csv}\r\n`,
+    );
+  },
+);
+
+test('web pages bring their pictures and their links to each other, and what is missing is said', async () => {
+  const html = `<h1>Trip</h1><script>document.title = 'ran'</script>
+    <p><a href="Trip/Packing%20list.html">Packing</a> <a href="javascript:alert(1)">no link</a></p>
+    <p><img alt="beside" src="images/a dot (1).png"></p>
+    <p><img alt='within' src='data:image/png;base64,${redDotData.replace(/.{40}/g, '$&\n')}'></p>
+    <p><img alt="far" src="https://example.org/a.png"> <img alt="gone" src="file:///C:/clip.png"></p>`;
+  const { session, outcome } = await deliver([
+    brought('Trip.html', html),
+    brought('Trip/Packing list.html', '<p>Rope</p>'),
+    brought('images/a dot (1).png', greyDot),
+    brought('Trip_files/filelist.xml', '<xml/>'),
+    brought('app.html', '<div id="app"></div><script src="app.js"></script>'),
+  ]);
+  const [trip, packing] = ['Trip', 'Packing list'].map(name =>
+    outcome.became.find(one => one.title === name)!,
+  );
+  expect(
+    session
+      .pageOf(trip!.documentId)
+      .text()
+      .replace(/(!\[\w+\]\(peerloom:)\w+/g, '$1…'),
+  ).toBe(
+    `# Trip\n\n[Packing](peerloom:${packing!.documentId}) no link\n\n![beside](peerloom:…)\n\n![within](peerloom:…)\n\n![far](https://example.org/a.png) gone\n`,
+  );
+  expect(trip!.flaws).toEqual([
+    { type: 'pictures-elsewhere', count: 1 },
+    { type: 'pictures-missing', count: 1 },
+  ]);
+  expect(outcome.leftOut).toEqual([
+    { path: 'Trip_files/filelist.xml', reason: 'hidden' },
+    { path: 'app.html', reason: 'web-page' },
+  ]);
+  expect(document.title).not.toBe('ran');
+});
+
+test('a page that was exported as HTML comes back with its text and its picture', async () => {
+  const page = `# Plan\n\nA **bold** [link](https://example.org/).\n\n- [x] Boat\n- [ ] Fish\n\n![red](data:image/png;base64,${redDotData})\n`;
+  const first = await deliver([brought('Plan.md', page)]);
+  const [became] = first.outcome.became;
+  const second = await deliver([
+    brought('Plan.html', (await exported(first.session, became!, 'html')).slice()),
+  ]);
+  expect(second.session.pageOf(second.outcome.became[0]!.documentId).text()).toBe(
+    first.session.pageOf(became!.documentId).text(),
+  );
 });
 
 test('a page with pictures that was exported comes back as it was', async () => {

@@ -4,6 +4,7 @@
  * for the next document when the last one is written, so that no more than one is ever under way.
  */
 import type { DocumentId } from '../../base/ids.ts';
+import type { FromFile } from '../clipboard/formatted.ts';
 import { addDocument, removeDocument } from '../documents/catalogue.ts';
 import type { DocumentKind } from '../documents/by-kind.ts';
 import { titleOf } from '../documents/titles.ts';
@@ -68,7 +69,7 @@ class Stopped extends Error {
 /** New documents are listed together, since each change of the list is drawn and sent. */
 const listedTogetherMs = 400;
 
-type Answer = Exclude<FromWorker, { readonly type: 'read' | 'unsure' }>;
+type Answer = Exclude<FromWorker, { readonly type: 'read' | 'unsure' | 'html' }>;
 
 export class Delivery {
   readonly #options: DeliveryOptions;
@@ -98,7 +99,20 @@ export class Delivery {
       this.#options.onStage({ type: 'reading', done: message.done, all: message.all });
     else if (message.type === 'unsure')
       this.#options.onStage({ type: 'asking', path: message.path, readings: message.readings });
+    else if (message.type === 'html') void this.#convert(message.html);
     else this.#settle?.resolve(message);
+  }
+  async #convert(html: string): Promise<void> {
+    let page: FromFile | undefined;
+    try {
+      const { markdownOfFile } = await import('../clipboard/formatted.ts');
+      await pause();
+      page = await markdownOfFile(html);
+    } catch (error) {
+      // The other files come in all the same, and the summary names this one.
+      console.error(error);
+    }
+    this.#worker.postMessage({ type: 'markdown', page } satisfies ToWorker);
   }
   #end(error: Error): void {
     this.#ended ??= error;

@@ -161,6 +161,58 @@ export const samples: readonly Sample[] = [
     bytes: windows('windows-1251', russianText),
   },
   {
+    from: 'Google Docs: a web page, whose style sheet says what is bold, and whose lists are flat',
+    path: 'Regatta.html',
+    title: 'Regatta',
+    text: '# Regatta\n\n## Ώρες\n\nStart at **nine**, _not_ ten: [the map](https://example.org/map)\n\n- Boats\n  - Möwe\n- Crew\n\n1. Rig\n2. Sail\n',
+    bytes: strToU8(
+      '<html><head><meta content="text/html; charset=UTF-8" http-equiv="content-type"><style type="text/css">@import url(https://example.org/f.css);ul.lst-kix_a1-0{list-style-type:none}.lst-kix_a1-0>li:before{content:"\\0025cf   "}.c1{font-weight:700}.c2{color:#000000;font-weight:400;font-style:normal}.c3{font-style:italic}.title{font-size:26pt}</style></head>' +
+        '<body class="c5 doc-content"><p class="c4 title" id="h.x1"><span class="c2">Regatta</span></p><h2 class="c4" id="h.x2"><span>&#911;&rho;&epsilon;&sigmaf;</span></h2>' +
+        '<p class="c4"><span class="c2">Start at </span><span class="c1">nine</span><span>, </span><span class="c3">not</span><span>&nbsp;ten: </span><span class="c6"><a class="c7" href="https://www.google.com/url?q=https://example.org/map&amp;sa=D&amp;source=editors">the map</a></span></p><p class="c4 c8"><span class="c2"></span></p>' +
+        '<ul class="c9 lst-kix_a1-0 start"><li class="c4 li-bullet-0"><span class="c2">Boats</span></li></ul><ul class="c9 lst-kix_a1-1 start"><li class="c4 li-bullet-0"><span class="c2">M&ouml;we</span></li></ul><ul class="c9 lst-kix_a1-0"><li class="c4 li-bullet-0"><span class="c2">Crew</span></li></ul>' +
+        '<ol class="c9 lst-kix_b2-0 start" start="1"><li class="c4 li-bullet-0"><span>Rig</span></li><li class="c4 li-bullet-0"><span>Sail</span></li></ol></body></html>',
+    ),
+  },
+  {
+    from: 'Word: a web page in Polish, in the encoding that it names',
+    path: 'Zebranie.htm',
+    title: 'Zebranie',
+    text: '# Zebranie\n\nKto weźmie **łódź** i żagle?\n\n1. Wiosła\n2. Śledzie\n',
+    bytes: windows(
+      'windows-1250',
+      '<html xmlns:o="urn:schemas-microsoft-com:office:office">\n<head>\n<meta http-equiv=Content-Type content="text/html; charset=windows-1250">\n<link rel=File-List href="Zebranie_pliki/filelist.xml">\n<!--[if gte mso 9]><xml><o:DocumentProperties><o:Author>Ana</o:Author></o:DocumentProperties></xml><![endif]-->\n<style>\n<!--\np.MsoNormal\n\t{margin:0cm;}\n-->\n</style>\n</head>\n<body lang=PL>\n<div class=WordSection1>\n<p class=MsoTitle>Zebranie<o:p></o:p></p>\n<p class=MsoNormal>Kto weźmie <b>łódź</b> i\nżagle?<o:p></o:p></p>\n' +
+        ['Wiosła', 'Śledzie']
+          .map(
+            (item, n) =>
+              `<p class=MsoListParagraph style='text-indent:-18.0pt;mso-list:l0 level1 lfo1'><![if !supportLists]><span\nstyle='mso-list:Ignore'>${String(n + 1)}.<span style='font:7.0pt "Times New Roman"'>&nbsp;&nbsp;&nbsp;\n</span></span><![endif]>${item}<o:p></o:p></p>\n`,
+          )
+          .join('') +
+        '</div>\n</body>\n</html>\n',
+    ),
+  },
+  {
+    from: 'Word: a filtered web page, whose lists are only marks and margins',
+    path: 'Courses.htm',
+    title: 'Courses',
+    text: 'À acheter\n\n- Crème\n  - épaisse\n- Œufs\n',
+    bytes: windows(
+      'windows-1252',
+      '<html>\n<head>\n<meta name=Generator content="Microsoft Word 15 (filtered)">\n</head>\n<body lang=FR>\n<div class=WordSection1>\n<p class=MsoNormal>À acheter</p>\n' +
+        `<p class=MsoListParagraphCxSpFirst style='text-indent:-18.0pt'><span\nstyle='font-family:Symbol'>·<span style='font:7.0pt "Times New Roman"'>&nbsp;&nbsp;&nbsp;\n</span></span>Crème</p>\n` +
+        `<p class=MsoListParagraphCxSpMiddle style='margin-left:72.0pt;text-indent:-18.0pt'><span\nstyle='font-family:"Courier New"'>o<span style='font:7.0pt "Times New Roman"'>&nbsp;&nbsp;\n</span></span>épaisse</p>\n` +
+        `<p class=MsoListParagraphCxSpLast style='text-indent:-18.0pt'><span\nstyle='font-family:Symbol'>·<span style='font:7.0pt "Times New Roman"'>&nbsp;&nbsp;&nbsp;\n</span></span>Œufs</p>\n</div>\n</body>\n</html>\n`,
+    ),
+  },
+  {
+    from: 'LibreOffice: a web page in Hebrew, with a table',
+    path: 'תורנות.html',
+    title: 'תורנות',
+    text: '# תורנות\n\n| מי | מתי |\n| --- | --- |\n| דנה | שבת |\n',
+    bytes: strToU8(
+      '<!DOCTYPE html>\n<html>\n<head>\n\t<meta http-equiv="content-type" content="text/html; charset=utf-8"/>\n\t<title>Untitled 1</title>\n\t<style type="text/css">\n\t\t@page { size: 21cm 29.7cm }\n\t</style>\n</head>\n<body lang="he-IL" dir="rtl"><h1 class="western">\nתורנות</h1>\n<table width="100%" cellpadding="4">\n\t<col width="128*"/>\n\t<tr valign="top">\n\t\t<td><p>מי</p>\n\t\t</td>\n\t\t<td><p>מתי</p>\n\t\t</td>\n\t</tr>\n\t<tr>\n\t\t<td><p>דנה</p></td>\n\t\t<td><p>שבת</p></td>\n\t</tr>\n</table>\n<p><br/>\n</p>\n</body>\n</html>',
+    ),
+  },
+  {
     from: 'GitHub: badges, HTML and comments',
     path: 'README.md',
     title: 'tool',
@@ -180,35 +232,40 @@ export const samples: readonly Sample[] = [
   },
 ];
 
-/** Each becomes a board; `cards`: what it has afterwards. */
+/** Each becomes a board; `cards`: what it has afterwards; `csv`: the rows with which it leaves. */
 export const tables: readonly {
   readonly from: string;
   readonly path: string;
   readonly bytes: Uint8Array<ArrayBuffer>;
   readonly cards: readonly string[];
+  readonly csv: string;
 }[] = [
   {
     from: 'Excel in German',
     path: 'Packliste.csv',
     bytes: windows('windows-1252', 'Gegenstand;Preis\nZelt;89,90\nGrüne Schnüre;4,50\n'),
     cards: ['Zelt', 'Grüne Schnüre'],
+    csv: 'To do,Zelt,"Preis: 89,90",,\r\nTo do,Grüne Schnüre,"Preis: 4,50",,',
   },
   {
     from: 'Excel: Unicode text',
     path: 'Packing.txt.tsv',
     bytes: Uint8Array.from([0xff, 0xfe, ...windows('utf-16le', 'Name\tCount\nTent\t1\n"Rope, 12 m"\t2\n')]),
     cards: ['Tent', 'Rope, 12 m'],
+    csv: 'To do,Tent,Count: 1,,\r\nTo do,"Rope, 12 m",Count: 2,,',
   },
   {
     from: 'Google Sheets',
     path: 'Tasks - Sheet1.csv',
     bytes: strToU8('Task,Status,Notes\nPaint,Doing,"two\nlines"\nSand,Done,'),
     cards: ['Paint', 'Sand'],
+    csv: 'Doing,Paint,"two\nlines",,\r\nDone,Sand,,,',
   },
   {
     from: 'Trello',
     path: 'board.csv',
     bytes: strToU8('Card ID,Card Name,Labels,List Name\r\n1,Ферма,"green, sea",Doing\r\n2,Lac,,Done\r\n'),
     cards: ['Ферма', 'Lac'],
+    csv: 'Doing,Ферма,Card ID: 1,"sea, green",\r\nDone,Lac,Card ID: 2,,',
   },
 ];

@@ -2,17 +2,18 @@
 import { extensionOf, isHidden } from './file-names.ts';
 import type { Reason } from '../documents/incoming.ts';
 
-export type FileKind = 'text' | 'table' | 'data' | 'archive' | 'picture';
+export type FileKind = 'text' | 'html' | 'table' | 'data' | 'archive' | 'picture';
 
 const kinds: Readonly<Record<FileKind, string>> = {
   text: 'md markdown mdown mkdn mkd txt text',
+  html: 'html htm xhtml',
   table: 'csv tsv tab',
   data: 'json',
   archive: 'zip',
   picture: 'png jpg jpeg jfif gif webp svg avif heic heif bmp ico',
 };
 const others: Readonly<Partial<Record<Reason, string>>> = {
-  'web-page': 'html htm xhtml mhtml',
+  'web-page': 'mht mhtml webarchive',
   'word-processor': 'doc docx odt rtf pages pdf epub wpd',
   spreadsheet: 'xls xlsx xlsm ods numbers',
 };

@@ -33,7 +33,9 @@ export function cleanPath(path: string): string {
 
 /** Files of systems and programs that no person wrote. */
 export const isHidden = (path: string): boolean =>
-  /(?:^|\/)(?:\.[^/]*|__MACOSX|node_modules|Thumbs\.db|desktop\.ini|Icon\r)(?:\/|$)/i.test(path);
+  /(?:^|\/)(?:\.[^/]*|__MACOSX|node_modules|Thumbs\.db|desktop\.ini|Icon\r)(?:\/|$)/i.test(path) ||
+  // Word puts these beside a document that it saves as a web page.
+  /\/(?:filelist\.xml|colorschememapping\.xml|themedata\.thmx)$/i.test(path);
 
 /** An address in a link, without what follows the file's name. */
 function plainAddress(address: string): string {

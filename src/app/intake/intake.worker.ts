@@ -3,6 +3,7 @@
  * be stopped whatever a file makes it do.
  */
 import { assertNever } from '../../base/assert.ts';
+import type { FromFile } from '../clipboard/formatted.ts';
 import type { IncomingDocument } from '../documents/incoming.ts';
 import type { FromWorker, ToWorker } from './messages.ts';
 import { Parcel } from './parcel.ts';
@@ -10,6 +11,7 @@ import { Parcel } from './parcel.ts';
 const say = (message: FromWorker): void => postMessage(message);
 
 let answered: (encoding: string | undefined) => void = () => undefined;
+let converted: (page: FromFile | undefined) => void = () => undefined;
 let parcel: Parcel | undefined;
 let documents: Iterator<IncomingDocument, void> | undefined;
 
@@ -23,6 +25,10 @@ async function hear(message: ToWorker): Promise<void> {
           say({ type: 'unsure', path, readings });
           return new Promise(resolve => (answered = resolve));
         },
+        readHtml: html => {
+          say({ type: 'html', html });
+          return new Promise(resolve => (converted = resolve));
+        },
       });
       await parcel.open(message.files);
       documents = parcel.documents();
@@ -30,6 +36,9 @@ async function hear(message: ToWorker): Promise<void> {
       return;
     case 'encoding':
       answered(message.encoding);
+      return;
+    case 'markdown':
+      converted(message.page);
       return;
     case 'next': {
       const next = documents?.next();

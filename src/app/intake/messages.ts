@@ -1,16 +1,20 @@
 /** What the page and the Worker that reads the files say to each other. */
+import type { FromFile } from '../clipboard/formatted.ts';
 import type { Brought, IncomingDocument, LeftOut } from '../documents/incoming.ts';
 import type { Reading } from './text-decoding.ts';
 
 export type ToWorker =
   | { readonly type: 'open'; readonly files: readonly Brought[]; readonly asList: boolean }
   | { readonly type: 'encoding'; readonly encoding: string | undefined }
+  | { readonly type: 'markdown'; readonly page: FromFile | undefined }
   | { readonly type: 'next' }
   | { readonly type: 'picture'; readonly source: string };
 
 export type FromWorker =
   | { readonly type: 'read'; readonly done: number; readonly all: number }
   | { readonly type: 'unsure'; readonly path: string; readonly readings: readonly Reading[] }
+  /** Only the page can parse it. */
+  | { readonly type: 'html'; readonly html: string }
   /** All files are read; `count` documents will come of them. */
   | { readonly type: 'opened'; readonly count: number }
   | { readonly type: 'document'; readonly document: IncomingDocument }

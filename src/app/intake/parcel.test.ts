@@ -1,5 +1,6 @@
 import { strToU8, zipSync, type Zippable } from 'fflate';
 import { describe, expect, test } from 'vitest';
+import { markdownOfFile } from '../clipboard/formatted.ts';
 import { pageLengthMax } from '../documents/markdown-files.ts';
 import { brought, greyDot, notionExport, obsidianVault, redDotData } from './exports-of-others.model.ts';
 import type { Brought, IncomingDocument } from '../documents/incoming.ts';
@@ -9,6 +10,7 @@ async function opened(files: readonly Brought[], options: Partial<ParcelOptions>
   let drawn = 0;
   const parcel = new Parcel({
     ask: () => Promise.resolve(undefined),
+    readHtml: markdownOfFile,
     progress: () => undefined,
     random: () => new Uint8Array(16).fill(++drawn),
     ...options,

@@ -15,6 +15,7 @@ import { listOfTable, listOfText } from './list.ts';
 import { frontMatterOf } from './front-matter.ts';
 import { refer, type Target } from './references.ts';
 import { decodeText } from './text-decoding.ts';
+import { namedEncoding, readWebPage, type ReadHtml } from './web-page.ts';
 
 /** Text with pictures in it may be this large; without them it has to fit on a page. */
 const textBytesMax = 64 * 1024 * 1024;
@@ -32,11 +33,12 @@ interface Member {
 interface ReadText {
   readonly path: string;
   readonly text: string;
-  readonly isDamaged: boolean;
+  readonly flaws: readonly Flaw[];
 }
 
 export interface ParcelOptions {
   readonly ask: AskEncoding;
+  readonly readHtml: ReadHtml;
   /** `done` of `all` files are read. */
   readonly progress: (done: number, all: number) => void;
   /** All of it is added to a board, a poll or a sheet: each line of a text is an item. */
@@ -160,7 +162,8 @@ export class Parcel {
       this.#leave(path, 'unreadable');
       return;
     }
-    let decoded = decodeText(bytes, this.#encoding);
+    const kind = kindOfFile(path);
+    let decoded = decodeText(bytes, this.#encoding, kind === 'html' ? namedEncoding(bytes) : undefined);
     if (decoded.type === 'unsure') {
       const chosen = await this.#options.ask(path, decoded.readings);
       if (chosen !== undefined) decoded = decodeText(bytes, (this.#encoding = chosen));
@@ -170,10 +173,29 @@ export class Parcel {
       return;
     }
     const { text, isDamaged } = decoded;
+    const flaws: readonly Flaw[] = isDamaged ? [{ type: 'damaged-letters' }] : [];
+    if (kind === 'data') this.#readData(path, text);
+    else if (kind === 'html') await this.#readHtml({ path, text, flaws });
+    else this.#keep({ path, text, flaws });
+  }
+  #keep(read: ReadText): void {
+    const { path, text } = read;
     const isLong = text.length > pageLengthMax && text.replace(pictureAddress, '').length > pageLengthMax;
-    if (kindOfFile(path) === 'data') this.#readData(path, text);
-    else if (isLong) this.#leave(path, 'too-long');
-    else this.#texts.push({ path, text, isDamaged });
+    if (isLong) this.#leave(path, 'too-long');
+    else this.#texts.push(read);
+  }
+
+  async #readHtml({ path, text, flaws }: ReadText): Promise<void> {
+    const page = await readWebPage(text, this.#options.readHtml);
+    if (!page.ok) {
+      this.#leave(path, page.reason);
+      return;
+    }
+    const { markdown, linked, missing } = page;
+    const all = [...flaws];
+    if (linked > 0) all.push({ type: 'pictures-elsewhere', count: linked });
+    if (missing > 0) all.push({ type: 'pictures-missing', count: missing });
+    this.#keep({ path, text: markdown, flaws: all });
   }
 
   #readData(path: string, text: string): void {
@@ -205,7 +227,7 @@ export class Parcel {
         title: title || titleOfFile(read.path),
         path: read.path,
         content: { kind: 'list', items },
-        flaws: read.isDamaged ? [{ type: 'damaged-letters' }] : [],
+        flaws: read.flaws,
       };
     }
     for (const { path, one, id } of this.#exported) {
@@ -241,14 +263,13 @@ export class Parcel {
     };
   }
 
-  #page({ path, text, isDamaged }: ReadText, documentId: DocumentId): IncomingDocument {
+  #page({ path, text, flaws: known }: ReadText, documentId: DocumentId): IncomingDocument {
     const { end: start, title } = frontMatterOf(text);
     const { pieces, lost } = refer(text, start, {
       linked: address => (isBeside(address) ? this.#target(this.#names.linked(address, path)) : undefined),
       named: name => this.#target(this.#names.named(name, path)),
     });
-    const flaws: Flaw[] = [];
-    if (isDamaged) flaws.push({ type: 'damaged-letters' });
+    const flaws = [...known];
     if (lost > 0) flaws.push({ type: 'lost-links', count: lost });
     return { documentId, title, path, content: { kind: 'page', pieces, start }, flaws };
   }

@@ -70,8 +70,11 @@ const plain = (text: string, isDamaged = false): Decoded => ({
   isDamaged,
 });
 
-/** `encoding`: what the person chose for it, or for a file that came with it. */
-export function decodeText(bytes: Uint8Array, encoding?: string): Decoded {
+/**
+ * `encoding`: what the person chose for it, or for a file that came with it. `named`: what the file
+ * says of itself.
+ */
+export function decodeText(bytes: Uint8Array, encoding?: string, named?: string): Decoded {
   const [a, b, c] = bytes;
   if (a === 0xff && b === 0xfe) return utf16(bytes, 'utf-16le');
   if (a === 0xfe && b === 0xff) return utf16(bytes, 'utf-16be');
@@ -83,6 +86,8 @@ export function decodeText(bytes: Uint8Array, encoding?: string): Decoded {
   if (isBinary(start)) return { type: 'binary' };
   const utf8 = decoded(bytes, 'utf-8');
   if (utf8 !== undefined) return plain(utf8);
+  const asNamed = named === undefined ? undefined : decoded(bytes, named);
+  if (asNamed !== undefined) return plain(asNamed);
   const repaired = new TextDecoder().decode(bytes);
   if ((a === 0xef && b === 0xbb && c === 0xbf) || isMostlyWhole(repaired)) return plain(repaired, true);
   const western = decoded(bytes, 'windows-1252');

@@ -71,6 +71,10 @@ export function flawSentence(flaw: Flaw): string {
       return 'Some letters were damaged in the file. They show as \ufffd.';
     case 'pictures-unreadable':
       return `This browser can’t read ${countOf(flaw.count, 'picture')} of it. Save them as PNG or JPEG.`;
+    case 'pictures-elsewhere':
+      return `${countOf(flaw.count, 'picture')} from the web ${flaw.count === 1 ? 'stays a link' : 'stay links'}.`;
+    case 'pictures-missing':
+      return `${countOf(flaw.count, 'picture')} didn’t come along. Export it again with its pictures.`;
     case 'as-text':
       return flaw.what === 'votes'
         ? 'Nobody can vote for others, so the earlier votes are on a page of their own.'
@@ -86,13 +90,14 @@ export const reasons: Readonly<Record<Reason, string>> = {
   binary: 'The name says text, but there is none in it. Open it in the program that made it.',
   'too-long': 'Longer than the 4 million characters that fit on a page. Split it.',
   'too-many': 'More than fits in one go. Add the rest in parts.',
-  'web-page': 'Open it in a browser, select all, copy, and paste on a page.',
-  'word-processor': 'Open it, select all, copy, and paste on a page.',
+  'web-page': 'Peerloom finds no text in it. Open it in a browser, select all, copy, and paste on a page.',
+  'word-processor': 'Save it as a web page (HTML) and add that, or copy its text and paste it on a page.',
   spreadsheet: 'Save it as CSV, and add that file.',
   'unused-picture': 'No page shows it. Drop it on a page, where you want it.',
   'twin-table': 'The same table came with all its columns in another file.',
-  'other-program': 'Peerloom reads Markdown, text, CSV, its own exports, and zip files of these.',
-  'foreign-data': 'Peerloom reads only its own JSON. If this is a list, save it as CSV.',
+  'other-program': 'Peerloom reads Markdown, text, HTML, CSV, its own exports, and zip files of these.',
+  'foreign-data':
+    'It isn’t one of Peerloom’s exports, or it was changed since. If it’s a list, save it as CSV.',
   'newer-version': 'A newer version of Peerloom made it. Reload, and add it again.',
   'broken-archive': 'Damaged, or locked with a password. Unpack it, and add the folder.',
   'huge-archive': 'Unpacked it is too large for a browser. Unpack it, and add its folders one by one.',

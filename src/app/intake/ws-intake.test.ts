@@ -36,7 +36,7 @@ test.each(['light', 'dark'])('the summary is accessible, wide and on a phone, %s
   await open();
   drop(list(), new File(['One [[two]]'], 'one.md'), new File(['Two'], 'two.md'), new File(['x'], 'a.docx'));
   await expect.element(page.getByText('2 documents added.')).toBeVisible();
-  await expect.element(page.getByText('Open it, select all, copy, and paste on a page.')).toBeVisible();
+  await expect.element(page.getByText('Save it as a web page (HTML) and add that')).toBeVisible();
   expect(await accessibilityFaults()).toEqual([]);
   await page.viewport(390, 780);
   expect(await accessibilityFaults()).toEqual([]);

@@ -193,6 +193,8 @@ const look = EditorView.theme({
     strokeWidth: '1.8',
     strokeLinecap: 'round',
   },
+  // The buttons stay together, in a row of their own.
+  '@container (max-width: 560px)': { '.cm-find > div:first-child input': { flex: '1 1 calc(100% - 96px)' } },
   '.cm-searchMatch': { background: 'color-mix(in oklch, var(--waiting) 22%, transparent)' },
   '.cm-searchMatch-selected': { background: 'color-mix(in oklch, var(--waiting) 50%, transparent)' },
 });

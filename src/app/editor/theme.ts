@@ -5,9 +5,7 @@
 import { EditorView } from '@codemirror/view';
 import { hueRules } from '../ui/hues.ts';
 
-/**
- * The space beside the lines. It belongs to the lines, so a click beside a line is a click on it.
- */
+/** The space beside the lines. It belongs to the text, so a click beside a line is a click on it. */
 export const side = 'max(24px, calc((100% - var(--measure)) / 2))';
 /** One step of a list: a box and the space behind it. */
 const step = 28;
@@ -27,8 +25,10 @@ export const theme = EditorView.theme({
   },
   // No wider than its window, whatever is in it: anything that sticks out could not be reached.
   '.cm-content': { padding: '48px 0 40vh', caretColor: 'var(--thread)', minWidth: '0', minHeight: '100%' },
-  '.cm-line': { padding: `0 ${side}`, hyphens: 'auto', hyphenateLimitChars: '14 5 5' },
+  '.cm-line': { margin: `0 ${side}`, padding: '0', hyphens: 'auto', hyphenateLimitChars: '14 5 5' },
   '.cm-cursor, .cm-dropCursor': { borderLeft: '2px solid var(--thread)', marginLeft: '-1px' },
+  // CodeMirror draws a selection from edge to edge. It ends where the lines do.
+  '.cm-selectionLayer, .cm-peer-selections': { width: '100%', clipPath: `inset(-1e7px ${side})` },
   '& > .cm-scroller > .cm-selectionLayer .cm-selectionBackground': { background: 'var(--line)' },
   '&.cm-focused > .cm-scroller > .cm-selectionLayer .cm-selectionBackground': {
     background: 'var(--selection)',
@@ -36,9 +36,9 @@ export const theme = EditorView.theme({
   '.cm-placeholder': { color: 'var(--ink-3)' },
 
   // The space around them is less than that between paragraphs: see `.md-gap`.
-  '.md-h1': { fontSize: '32px', lineHeight: '40px', letterSpacing: '-0.012em', padding: `16px ${side} 8px` },
-  '.md-h2': { fontSize: '21px', letterSpacing: '-0.005em', padding: `16px ${side} 4px` },
-  '.md-h3': { fontSize: '18px', padding: `10px ${side} 2px` },
+  '.md-h1': { fontSize: '32px', lineHeight: '40px', letterSpacing: '-0.012em', padding: '16px 0 8px' },
+  '.md-h2': { fontSize: '21px', letterSpacing: '-0.005em', padding: '16px 0 4px' },
+  '.md-h3': { fontSize: '18px', padding: '10px 0 2px' },
   '.cm-line:first-child': { paddingTop: '0' },
   // Who wrote the page: ws-page.ts sets these words. Without them there is no such line.
   '.cm-line.md-h1:first-child::after': {
@@ -55,7 +55,7 @@ export const theme = EditorView.theme({
   ...Object.fromEntries(
     [1, 2, 3, 4, 5].map(depth => [
       `.md-li-${String(depth)}`,
-      { paddingInlineStart: `calc(${side} + ${String(depth * step)}px)` },
+      { paddingInlineStart: `${String(depth * step)}px` },
     ]),
   ),
   '.md-li': { textIndent: `-${String(step)}px` },
@@ -115,10 +115,13 @@ export const theme = EditorView.theme({
     '.md-hash': {
       display: 'inline-block',
       width: '4em',
-      marginLeft: '-4em',
-      textAlign: 'right',
+      marginInlineStart: '-4em',
+      textAlign: 'end',
       verticalAlign: 'top',
       whiteSpace: 'pre',
+    },
+    '.cm-line .md-hash::selection, .cm-line .md-hash ::selection': {
+      background: 'var(--selection) !important',
     },
   },
   '@media (max-width: 699px)': {

@@ -81,6 +81,14 @@ export const styles = css`
     margin-inline-start: -28px;
     list-style: none;
   }
+  /* An item that runs the other way has its mark where the list has left no room. */
+  :dir(ltr) > li:dir(rtl),
+  :dir(rtl) > li:dir(ltr) {
+    margin-inline-start: 28px;
+    &:has(> label) {
+      margin-inline-start: 0;
+    }
+  }
   li > :is(ul, ol) {
     margin-inline-start: 28px;
   }

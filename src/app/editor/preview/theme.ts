@@ -28,7 +28,7 @@ export const previewTheme = EditorView.theme({
   '.md-inline-code': {
     padding: '1px 4px',
     borderRadius: '4px',
-    background: 'var(--shade)',
+    background: 'var(--veil)',
     boxDecorationBreak: 'clone',
   },
   '.md-link': {
@@ -45,15 +45,8 @@ export const previewTheme = EditorView.theme({
     font: '400 13px/24px var(--ui)',
     cursor: 'text',
   },
-  '.cm-line.md-quoted': {
-    paddingInlineStart: `calc(${side} + 20px)`,
-    background: `linear-gradient(var(--line), var(--line)) ${side} 0 / 3px 100% no-repeat`,
-  },
-  '.cm-line.md-quoted:dir(rtl)': { backgroundPosition: `right ${side} top 0` },
-  '.cm-line.md-code': {
-    padding: `0 calc(${side} + 16px)`,
-    background: `linear-gradient(var(--shade), var(--shade)) center / calc(100% - 2 * ${side}) 100% no-repeat`,
-  },
+  '.cm-line.md-quoted': { paddingInlineStart: '17px', borderInlineStart: '3px solid var(--line)' },
+  '.cm-line.md-code': { padding: '0 16px', background: 'var(--veil)' },
   '.md-image': {
     display: 'inline-block',
     maxWidth: '100%',

@@ -16,6 +16,7 @@ import type { Profile, SpaceSession } from '../space-session.ts';
 import { base, hues } from '../ui/base.styles.ts';
 import { tell } from '../ui/tell.ts';
 import { styles } from './ws-settings.styles.ts';
+import './ws-storage.ts';
 import '../people/ws-avatar.ts';
 import '../ui/ws-switch.ts';
 import type { WsSwitch } from '../ui/ws-switch.ts';
@@ -118,7 +119,7 @@ export class WsSettings extends LitElement {
       <p class="quiet">
         ${networkSwitch ? (status.signaling === 'connected' ? words.connected : words.unreachable) : words.off}
       </p>
-      <slot name="doctor"></slot>
+      <ws-doctor .session=${this.session}></ws-doctor>
     </section>`;
   }
 
@@ -142,7 +143,7 @@ export class WsSettings extends LitElement {
       ${this.#profile(view.profile)} ${this.#themes()}
       <section aria-labelledby="backup">
         <h3 id="backup">${words.backup}</h3>
-        <slot name="storage"></slot>
+        <ws-storage .session=${session}></ws-storage>
       </section>
       <details
         .open=${live(this.isOpen)}

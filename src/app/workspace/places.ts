@@ -33,8 +33,5 @@ export function shownPlace(place: Place): TemplateResult {
 function settings({ session, status }: Place): TemplateResult {
   // The settings come with the tools.
   Promise.all([load.tools(), load.doctor()]).catch((error: unknown) => console.error(error));
-  return html`<ws-settings .session=${session} .view=${status}>
-    <ws-storage slot="storage" .session=${session}></ws-storage>
-    <ws-doctor slot="doctor" .session=${session}></ws-doctor>
-  </ws-settings>`;
+  return html`<ws-settings .session=${session} .view=${status}></ws-settings>`;
 }

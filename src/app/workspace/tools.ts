@@ -1,4 +1,3 @@
 /** The keys, and the dialogs that people open over a document. */
 import '../settings/ws-settings.ts';
-import '../settings/ws-storage.ts';
 import './ws-tools.ts';

@@ -10,7 +10,7 @@ export const words = {
   title: 'What was merged',
   heading: (time: string): string => `Back together at ${time}`,
   sum: (mine: number, theirs: number, apart: string): string =>
-    `You made ${countOf(mine, 'change')}, others made ${String(theirs)}, in ${apart} apart.`,
+    `You were apart for ${apart}. You made ${countOf(mine, 'change')}, others made ${String(theirs)}.`,
   nothingLost: 'Nothing was lost.',
   pagesWhole: 'Nothing written on a page was lost.',
   someRemoved: 'Some of it has been removed since.',

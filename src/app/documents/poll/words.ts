@@ -19,7 +19,8 @@ export const words = {
   less: (title: string): string => `One less: ${title}`,
   oneMore: (title: string): string => `One more: ${title}`,
   votes: (count: number): string => countOf(count, 'vote'),
-  people: (count: number): string => `${countOf(count, 'person', 'people')} voted`,
+  people: (count: number): string =>
+    count === 0 ? 'No votes yet' : `${countOf(count, 'person', 'people')} voted`,
   /** In a spreadsheet. */
   tables: {
     result: { name: 'Result', head: ['Answer', 'Votes'] },

@@ -65,9 +65,9 @@ export async function fourPeople(browser: Browser, url: string, ...looks: readon
   await mika.switchNetwork(false);
   await yoko.connectedTo(2);
   await typeBehind(ana, 'the long table', ' by the window');
-  await typeBehind(bo, 'both radios', ' and the spare battery');
-  await expect(yoko.editor).toContainText('battery');
+  await typeBehind(bo, 'both radios', ' and the lamp');
+  await expect(yoko.editor).toContainText('lamp');
   await typeBehind(yoko, 'the tide table', ', twice');
   await expect(yoko.pill).toContainText('on 3 of 4 devices');
-  return { yoko, ana };
+  return { yoko, ana, bo };
 }

@@ -45,12 +45,16 @@ test('the Lab, when both sides have booked', async ({ browser }) => {
 
 test('a page that four people write; offline, in the dark', async ({ browser }) => {
   const light: Look = { ...wide, colorScheme: 'light' };
-  const { yoko, ana } = await fourPeople(browser, server.url, light, { ...wide, colorScheme: 'dark' });
+  const { yoko, ana, bo } = await fourPeople(browser, server.url, light, { ...wide, colorScheme: 'dark' });
+  await expect(yoko.page.locator('ws-space .status')).toBeEmpty();
+  // A caret says its name for a moment after it has moved.
+  await Promise.all([ana, bo].map(writer => writer.type('s')));
+  await expect(yoko.page.locator('.cm-peer-name:visible')).toHaveCount(2);
   await picture(yoko, 'page');
 
   await ana.openNetworkView();
   await ana.switchNetwork(false);
-  await typeBehind(ana, 'cooking on board', ', if the stove works');
+  await typeBehind(ana, 'lose an hour', ' or two');
   await ana.connectedTo(0);
   await expect(ana.pill).toContainText('Offline');
   await picture(ana, 'offline');

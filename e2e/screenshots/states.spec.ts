@@ -95,6 +95,57 @@ for (const name of ['small', 'phone'] as const)
     await shot(yoko, `wide-table-${name}`);
   });
 
+const mixed = `# תוכנית לשבת
+
+המעבורת יוצאת בתשע, מהרציף הצפוני.
+
+> The first to arrive holds [the long table](https://example.org/table), **the rest** bring the bags.
+
+- להביא מפות
+- Charge both radios
+
+\`\`\`
+VHF 16, then 12
+\`\`\`
+`;
+
+for (const name of ['desktop', 'phone'] as const)
+  test(`selecting, finding and reading in two directions, and files, ${name}`, async ({ browser }) => {
+    const yoko = await open(browser, server.url, 'Yoko', screens[name]);
+    const { page } = yoko;
+    await page.keyboard.insertText(mixed);
+    await yoko.editor.getByText('the long table').click();
+    await shot(yoko, `caret-${name}`);
+    await page.keyboard.press('ControlOrMeta+a');
+    await shot(yoko, `selection-${name}`);
+    await page.keyboard.press('ArrowLeft');
+    await page.keyboard.press('ControlOrMeta+f');
+    await page.getByLabel('Find', { exact: true }).first().pressSequentially('the');
+    await shot(yoko, `find-${name}`);
+    await page.keyboard.press('Escape');
+    await page.getByRole('button', { name: 'Read', exact: true }).click();
+    await expect(page.getByRole('article')).toBeVisible();
+    await shot(yoko, `reading-${name}`);
+    await page.getByLabel('Files to add').setInputFiles(
+      Object.entries({
+        'Tides.html': '<h1>Tides</h1><img src="https://example.org/tides.png">',
+        'Packing.csv': 'Item;Status\nTent;Done\n',
+        'Minutes.docx': 'PK',
+      }).map(([name, text]) => ({ name, mimeType: 'text/plain', buffer: Buffer.from(text) })),
+    );
+    await expect(page.getByText('2 documents added.')).toBeVisible();
+    await shot(yoko, `files-${name}`);
+  });
+
+test('a guest whom nobody awaits', async ({ browser }) => {
+  const yoko = await open(browser, server.url, 'Yoko');
+  const link = await yoko.shareLink();
+  await yoko.page.context().close();
+  const guest = await Writer.open(await browser.newContext(screens.phone), link);
+  await expect(guest.page.locator('ws-waiting').getByRole('heading')).toBeVisible();
+  await shot(guest, 'waiting');
+});
+
 test('longer words', async ({ browser }) => {
   const yoko = await open(browser, server.url, 'Yoko', screens.small);
   await yoko.page.keyboard.insertText(plan);

@@ -184,6 +184,9 @@ describe('cells and code', () => {
     const { view, becomes } = open();
     paste(view, { 'text/plain': 'Име\tЧаса\r\nАна | Бо\t3\r\n"два\nреда"\t4\r\n' });
     await becomes('| Име | Часа |\n| --- | --- |\n| Ана \\| Бо | 3 |\n| два реда | 4 |\n\n');
+    const early = open();
+    paste(early.view, { 'text/plain': 'Name\tHours\r\n"two\nlines"\t4\r\n' });
+    await early.becomes('| Name | Hours |\n| --- | --- |\n| two lines | 4 |\n\n');
     const code = open();
     paste(code.view, { 'text/plain': '\tif a:\n\t\treturn b\n\telse:\n\t\treturn c' });
     await code.becomes('\tif a:\n\t\treturn b\n\telse:\n\t\treturn c');

@@ -45,7 +45,9 @@ function link(view: EditorView, { text }: Clip): boolean {
 }
 
 /** Cells without formatting: more than one row, each with a tab in the same place. */
-const isCells = (text: string): boolean => /^[^\n]*\S\t[^\n]*\n[^\n]*\t/.test(text.replace(/\r\n?/g, '\n'));
+const isCells = (text: string): boolean =>
+  // A cell in quotes may have several lines.
+  /^[^\n]*\S\t[^\n]*\n[^\n]*\t/.test(text.replace(/\r\n?/g, '\n').replace(/(^|\t)"[^"]*"/gm, '$1q'));
 
 async function insertFormatted(view: EditorView, clip: Clip): Promise<void> {
   const taker = view.state.facet(pictureTaker);

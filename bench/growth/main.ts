@@ -1,13 +1,15 @@
 /**
  * `npm run bench -- growth [--only PART,…] [--small] [--json]`: what a space costs as it grows. Ten
  * times as many logs, documents, slots and cards, ten times as long a paste, and a day of typing;
- * each beside itself a size smaller, in one run. `--small`: a tenth of each.
+ * each beside itself a size smaller, in one run. And typing while 200 notes come in. `--small`: a
+ * tenth of each.
  */
 import { parseArgs } from 'node:util';
 import { conclude, mustOf, warnWhenBusy, type Must, type Row } from '../report.ts';
 import { prepare } from '../app/space.ts';
 import { day } from './day.ts';
 import { documents } from './documents.ts';
+import { intake, intakeMeasures } from './intake.ts';
 import { logs } from './logs.ts';
 import { sheets } from './sheets.ts';
 
@@ -16,7 +18,7 @@ const { values } = parseArgs({
   options: {
     json: { type: 'boolean', default: false },
     small: { type: 'boolean', default: false },
-    only: { type: 'string', default: 'logs,documents,sheets,day' },
+    only: { type: 'string', default: 'logs,documents,sheets,intake,day' },
   },
 });
 
@@ -41,6 +43,7 @@ const parts: Readonly<Record<string, () => Promise<Row[]> | Row[]>> = {
       cards: sized(500, 5000),
       pastes: sized(400_000, 4_000_000, 40_000_000),
     }),
+  intake: () => intake(200 / share, runs),
   day: () => day(hours),
 };
 
@@ -71,7 +74,8 @@ function mustsOf(rows: readonly Row[]): Must[] {
       musts.push(mustOf(`${name} ÷ a size smaller`, row, before, laterMost));
     if (['a click', 'a drag', 'a paste'].includes(row.measure))
       musts.push(mustOf(`${name} ÷ a size smaller`, row, before, workMost));
-    if ((row.measure === 'a key' || row.measure.startsWith('thread of a key')) && !('failed' in row))
+    const isKey = ['a key', intakeMeasures.key, intakeMeasures.task].includes(row.measure);
+    if ((isKey || row.measure.startsWith('thread of a key')) && !('failed' in row))
       musts.push({
         name: `${name}, ms`,
         value: row.median,

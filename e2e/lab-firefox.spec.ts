@@ -18,7 +18,7 @@ test('Firefox plays each experiment as Node and Chromium do', { tag: '@drawn' },
       await page.goto(`${server.url}/lab#${link}`);
       // The title comes last.
       await expect.poll(() => page.title(), { timeout: 120_000 }).toContain(taleOf(id).title);
-      return page.evaluate(() => document.querySelector('lab-page')?.notice);
+      return page.evaluate(() => document.querySelector<Element & { notice: string }>('lab-page')?.notice);
     };
     expect(await noticeOf('one-sentence', '0123456789abcdef')).toContain('plays the experiment otherwise');
     for (const [id, hash] of taleHashes) expect([id, await noticeOf(id, hash)]).toEqual([id, '']);

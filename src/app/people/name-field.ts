@@ -4,6 +4,12 @@ import { nameLengthMax } from '../../base/limits.ts';
 import type { Profile } from '../space-session.ts';
 import { tell } from '../ui/tell.ts';
 
+declare global {
+  interface HTMLElementEventMap {
+    'profile-changed': CustomEvent<Profile>;
+  }
+}
+
 function rename(input: HTMLInputElement, profile: Profile): void {
   const name = input.value.trim().slice(0, nameLengthMax);
   if (name === '' || name === profile.name) input.value = profile.name;

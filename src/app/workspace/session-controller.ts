@@ -23,7 +23,6 @@ declare global {
   interface HTMLElementEventMap {
     'network-switched': CustomEvent<boolean>;
     'link-switched': CustomEvent<LinkSwitched>;
-    'profile-changed': CustomEvent<Profile>;
     /** Nobody waits for the missing changes any more, or the person has read what came back. */
     'arrears-dismissed': CustomEvent<null>;
   }

@@ -29,6 +29,8 @@ export interface BusOptions {
 interface Session {
   readonly connection: NatsConnection;
   readonly subscriptions: Map<string, { unsubscribe(): void }>;
+  /** Any message counts: in a busy process the answer to a round trip waits behind thousands. */
+  isHeard: boolean;
   sentBytes: number;
   /** Up to where a round trip was begun, and up to where one has ended. */
   askedBytes: number;
@@ -129,7 +131,14 @@ export class Bus {
   }
 
   #begin(connection: NatsConnection, url: URL): Session {
-    const session = { connection, subscriptions: new Map(), sentBytes: 0, askedBytes: 0, confirmedBytes: 0 };
+    const session = {
+      connection,
+      subscriptions: new Map(),
+      isHeard: true,
+      sentBytes: 0,
+      askedBytes: 0,
+      confirmedBytes: 0,
+    };
     this.#session = session;
     this.#logged.clear();
     this.#options.counted.add('natsConnects');
@@ -143,11 +152,10 @@ export class Bus {
   /** Resolves with the reason when the connection is of no use any more. */
   #watch(session: Session): Promise<string> {
     return new Promise(resolve => {
-      let isAnswered = true;
       const timer = setInterval(() => {
-        if (!isAnswered) end('no answer');
-        isAnswered = false;
-        void confirm(session).then(ok => (isAnswered = ok));
+        if (!session.isHeard) end('no answer');
+        session.isHeard = false;
+        void confirm(session);
       }, this.#options.limits.busSilenceMs).unref();
       const end = (reason: string): void => {
         clearInterval(timer);
@@ -177,6 +185,7 @@ export class Bus {
     const subscription = session.connection.subscribe(subject, {
       callback: (error, message) => {
         if (error !== null || this.#session !== session) return;
+        session.isHeard = true;
         this.#options.counted.add('natsReceived');
         listener(message.string());
       },
@@ -199,6 +208,7 @@ async function confirm(session: Session): Promise<boolean> {
   } catch {
     return false;
   }
+  session.isHeard = true;
   session.confirmedBytes = upTo;
   return true;
 }

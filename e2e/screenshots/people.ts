@@ -69,5 +69,5 @@ export async function fourPeople(browser: Browser, url: string, ...looks: readon
   await expect(yoko.editor).toContainText('lamp');
   await typeBehind(yoko, 'the tide table', ', twice');
   await expect(yoko.pill).toContainText('on 3 of 4 devices');
-  return { yoko, ana, bo };
+  return { yoko, ana };
 }

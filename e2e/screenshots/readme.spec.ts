@@ -45,11 +45,7 @@ test('the Lab, when both sides have booked', async ({ browser }) => {
 
 test('a page that four people write; offline, in the dark', async ({ browser }) => {
   const light: Look = { ...wide, colorScheme: 'light' };
-  const { yoko, ana, bo } = await fourPeople(browser, server.url, light, { ...wide, colorScheme: 'dark' });
-  await expect(yoko.page.locator('ws-space .status')).toBeEmpty();
-  // A caret says its name for a moment after it has moved.
-  await Promise.all([ana, bo].map(writer => writer.type('s')));
-  await expect(yoko.page.locator('.cm-peer-name:visible')).toHaveCount(2);
+  const { yoko, ana } = await fourPeople(browser, server.url, light, { ...wide, colorScheme: 'dark' });
   await picture(yoko, 'page');
 
   await ana.openNetworkView();

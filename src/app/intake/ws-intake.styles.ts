@@ -63,7 +63,10 @@ export const styles = css`
     min-height: 0;
     overflow-y: auto;
   }
+  /* To lay out two hundred lines at once would hold up a key. */
   .results li {
+    content-visibility: auto;
+    contain-intrinsic-size: auto 40px;
     padding: 4px 0;
   }
   .results a {

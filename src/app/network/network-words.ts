@@ -101,5 +101,5 @@ export function groupSentence(group: GroupView | undefined): string {
   if (group === undefined || group.voters.length === 0) return '';
   const { voters, reachable, majority } = group;
   const there = `${String(reachable)} of ${String(voters.length)} voters reachable`;
-  return reachable >= majority ? there : `${there}, ${String(majority)} are needed`;
+  return reachable >= majority ? there : `${there}, ${String(majority)} needed`;
 }

@@ -64,7 +64,7 @@ test('twelve people, in each window', async ({ browser }) => {
     .fill('The very long weekend at the harbour of Saint-Germain-en-Laye');
   await expect(page.getByRole('region', { name: 'People' }).getByRole('listitem')).toHaveCount(12);
   await last.page.context().close();
-  await expect(page.getByText(/^Offline/).first()).toBeVisible();
+  await expect(page.getByText(/^(?:Offline|Last seen today)/).first()).toBeVisible();
   for (const [name, { viewport }] of Object.entries(screens)) {
     await page.setViewportSize(viewport);
     await shot(yoko, `twelve-${name}`);

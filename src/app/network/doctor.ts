@@ -200,7 +200,9 @@ export function peerStep(
       state: 'warning',
       title: `${name} doesn’t answer`,
       detail: [
-        `The last message came ${wholeDuration(peer.silentMs)} ago.`,
+        Number.isFinite(peer.silentMs)
+          ? `The last message came ${wholeDuration(peer.silentMs)} ago.`
+          : 'The others don’t hear from that device.',
         ...(via === undefined ? [] : [`Your changes travel through ${via} meanwhile.`]),
       ].join(' '),
       action: 'Wait a moment. Peerloom is reconnecting.',

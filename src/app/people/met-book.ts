@@ -21,8 +21,9 @@ export class MetBook {
   ) {
     this.#store = store;
     this.#profileOf = profileOf;
+    // Released versions have stored -Infinity for devices that they knew only through others.
     for (const { deviceId, name, colour, metMs } of known)
-      this.met.set(deviceId, { profile: { name, colour }, metMs });
+      if (Number.isFinite(metMs)) this.met.set(deviceId, { profile: { name, colour }, metMs });
   }
 
   /** Call when status has changed, and now and then. New people and names are kept at once. */
@@ -31,7 +32,9 @@ export class MetBook {
     for (const { replicaId, deviceId, sameDevice, state, silentMs } of peers) {
       const profile = this.#profileOf(replicaId);
       if (deviceId === undefined || sameDevice || state === 'gone' || profile === undefined) continue;
-      const metMs = nowMs - silentMs;
+      // Silence is counted on links. Without one, others vouch for it, or nobody does.
+      const metMs = state === 'through' ? nowMs : nowMs - silentMs;
+      if (!Number.isFinite(metMs)) continue;
       this.met.set(deviceId, { profile, metMs });
       heard.push({ deviceId, ...profile, metMs });
     }

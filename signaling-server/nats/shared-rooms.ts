@@ -1,5 +1,5 @@
 /**
- * Rooms whose peers sit on several processes (ADR 42). Each room has a subject, and a process
+ * Rooms whose peers sit on several processes (ADR 31). Each room has a subject, and a process
  * subscribes while it has a peer there.
  *
  * The obvious `joined` and `left` fail, because NATS may lose either and a killed process says

@@ -1,5 +1,5 @@
 /**
- * At which servers this tab meets the others of its space (docs/adr/0044-servers-of-a-space.md).
+ * At which servers this tab meets the others of its space (docs/adr/0033-servers-of-a-space.md).
  *
  * Members may rank servers only if all rank the same list. So the list is a value of the space, in
  * its catalogue, and comes like any other change. A tab without it joins every server that it knows:

@@ -43,10 +43,7 @@ export const operationPlants = [
     'read-stale-context',
     'a round of reads is confirmed by the answer to an earlier one',
     'driver/reads.ts',
-    [
-      'this.#rounds.findIndex(round => equalBytes(context, round.context));',
-      'this.#rounds.length - 1;',
-    ],
+    ['this.#rounds.findIndex(round => equalBytes(context, round.context));', 'this.#rounds.length - 1;'],
   ),
   plant('time-told-twice', 'what a leader told of time is told again', 'driver/driver.ts', [
     'if (told.ok) this.#toldMs = this.#nowMs;',

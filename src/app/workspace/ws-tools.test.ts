@@ -1,4 +1,5 @@
 /** Palette, shortcuts, export, settings and search. */
+import { LitElement } from 'lit';
 import { beforeEach, describe, expect, test } from 'vitest';
 import { page, userEvent } from 'vitest/browser';
 import { newDocumentId } from '../../base/ids.ts';
@@ -138,7 +139,8 @@ test('Advanced stays open if the settings are drawn before the browser tells of 
   await command('settings');
   await expect.element(page.getByText('Advanced')).toBeVisible();
   const summary = page.getByText('Advanced').element() as HTMLElement;
-  const settings = (summary.getRootNode() as ShadowRoot).host as HTMLElementTagNameMap['ws-settings'];
+  const settings = (summary.getRootNode() as ShadowRoot).host;
+  if (!(settings instanceof LitElement)) throw new Error('no settings');
   summary.click();
   settings.requestUpdate();
   await settings.updateComplete;

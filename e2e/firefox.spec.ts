@@ -246,11 +246,13 @@ for (const lever of ['the app’s switch', 'an `offline` event'] as const)
       const ana = await PuppetWriter.open(firefox, await bo.shareLink());
       await bothShow(bo, ana, 'Together.');
       await bo.connectedTo(1);
-      await pull(tabOf(ana), tabOf(bo), on =>
-        lever === 'the app’s switch'
-          ? ana.click('ws-pill >>> .pill').then(() => ana.click('ws-evidence >>> [role=switch]'))
-          : networkEvent(tabOf(ana), on),
-      );
+      const press = async (on: boolean): Promise<void> => {
+        // The pill stays open: a second press would shut it.
+        if (!on) await ana.click('ws-pill >>> .pill');
+        await ana.click('ws-evidence >>> [role=switch]');
+      };
+      const tab = tabOf(ana);
+      await pull(tab, tabOf(bo), lever === 'the app’s switch' ? press : on => networkEvent(tab, on));
       expect([...ana.errors, ...bo.errors]).toEqual([]);
     },
   );

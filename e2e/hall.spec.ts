@@ -17,7 +17,8 @@ const rows = devices > 8 ? 8 : 4;
 const cutRow = rows / 2 + 1;
 /** So many sit down together, and the next once all know them. */
 const waveMax = 4;
-const patience = { timeout: 240_000 };
+/** Longer than the parting lasts. */
+const patience = { timeout: devices > 8 ? 420_000 : 240_000 };
 
 let server: AppServer;
 let phones: Phones;

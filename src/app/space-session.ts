@@ -16,6 +16,7 @@ import type { WishState } from '../replica/group/client.ts';
 import type { GroupView, RecoveryRefusal } from '../replica/group/view.ts';
 import type { Copies } from '../replica/peers/devices.ts';
 import type { HallWord } from '../replica/peers/hall-word.ts';
+import type { LockState, Locks } from '../space/locks/locks.ts';
 import type { SyncStatus } from '../replica/status.ts';
 import type { ApartStretch } from '../replica/documents/text-timeline.ts';
 import type { Taped } from './network/loom/tape.ts';
@@ -494,8 +495,19 @@ export interface SpaceSession {
   setNetwork(on: boolean): void;
   /** The switch of one link, for both directions. */
   setLink(replicaId: ReplicaId, on: boolean): void;
-  /** The invitation: the app's address, with the space's secret in its fragment. */
+  /**
+   * The invitation: the app's address, with the space's secret in its fragment. It lets people do
+   * what this device may do.
+   */
   shareLink(): string;
+  /** This device came by a reading link. Edits through this session change nothing. */
+  readonly isReader: boolean;
+  /**
+   * Undefined until a lock is heard of or `locks` is called. `subscribe` tells of changes.
+   */
+  lockState(): LockState | undefined;
+  /** Loads their code. */
+  locks(): Promise<Locks>;
   readonly pasted: PastedTexts;
   readonly storage: StorageSession;
   close(): void;

@@ -1,0 +1,102 @@
+/**
+ * Who may read and write in a space, as screens and programs see it and change it. The rules are in
+ * src/sync/locks/SPEC.md.
+ */
+import type { DeviceId } from '../../base/ids.ts';
+
+/** Who signed a lock, by the name that they gave themselves, and when by their clock. */
+export interface Signed {
+  readonly deviceId: DeviceId;
+  readonly name: string;
+  /** Milliseconds since 1970. */
+  readonly wallMs: number;
+}
+
+/** The lock under which this device works. */
+export interface LockInForce extends Signed {
+  /** The devices that may write, ours among them if it does. `hasLock`: it has the new key. */
+  readonly devices: readonly { readonly deviceId: DeviceId; readonly hasLock: boolean }[];
+  /** The link from before the first lock still lets people in. */
+  readonly keepsLink: boolean;
+  /** The founder signed two locks at once. No link can be made before the next lock. */
+  readonly isSeveral: boolean;
+}
+
+/** An editing link that is good. Reading links leave no trace, so nobody can list them. */
+export interface GoodLink {
+  /** The device that made it; undefined for the link from before the first lock. */
+  readonly deviceId: DeviceId | undefined;
+  readonly wallMs: number;
+  /** The devices that came in by it. */
+  readonly entered: readonly DeviceId[];
+}
+
+/** A first lock that nobody follows unasked: nothing proves that its signer made the space. */
+export interface Offer extends Signed {
+  /** The devices on its list. */
+  readonly devices: readonly DeviceId[];
+}
+
+export interface LockState {
+  /**
+   * `entering`: it came by an editing link that no member has confirmed yet. It writes, and that
+   * counts once the link is known.
+   */
+  readonly role: 'writer' | 'entering' | 'reader';
+  /** This device makes the locks, and the others follow unasked. Any other lock is an offer. */
+  readonly isFounder: boolean;
+  /** The device that does; undefined in an old space without a lock, or if it is not known yet. */
+  readonly founder: DeviceId | undefined;
+  /** Undefined if the space has no lock, or a newcomer has not got it yet. */
+  readonly lock: LockInForce | undefined;
+  readonly links: readonly GoodLink[];
+  /** A later lock does not list this device: it was removed, or its link is an old one. */
+  readonly leftOut: Signed | undefined;
+  readonly offer: Offer | undefined;
+  /** A newer link was opened on this copy, and nobody has answered under it yet. */
+  readonly isInvited: boolean;
+  /** It has a new key, has ended its links, and opens again once everything is kept. */
+  readonly isMoving: boolean;
+}
+
+/** A device that a new lock can list. */
+export interface Candidate {
+  readonly deviceId: DeviceId;
+  /** The stamps of its first and last batch, in milliseconds since 1970. */
+  readonly firstMs: number;
+  readonly lastMs: number;
+  /** The device by whose link it came, if it came since the last lock. */
+  readonly invitedBy: DeviceId | undefined;
+}
+
+export interface NewLock {
+  /** Who stays, of the candidates. This device always does. */
+  readonly stay: readonly DeviceId[];
+  /** What this device's person is called. Those who open an old link are told to ask them. */
+  readonly name: string;
+  /** For a first lock that only makes reading links possible: the link so far stays good. */
+  readonly keepsLink?: boolean;
+}
+
+/** `not-kept`: the disk refuses. `too-many`: more devices than a lock can list. */
+export type LockRefusal = 'reader' | 'moving' | 'not-kept' | 'too-many';
+
+export interface Locks {
+  /** The same object until something in it changes. */
+  readonly state: LockState;
+  subscribe(notify: () => void): () => void;
+  /**
+   * The whole link. Undefined if this device cannot give one: an editing link as a reader, a reading
+   * link in a space without a lock, any link while `isSeveral`.
+   */
+  link(kind: 'edit' | 'read'): string | undefined;
+  /** The other devices that may write now. Reads the whole log. */
+  candidates(): Promise<readonly Candidate[]>;
+  /**
+   * Signs a new lock, which ends every link made before. If this device is not the founder, it is an
+   * offer to the others. Afterwards the space opens again under the new key (`isMoving`).
+   */
+  lock(lock: NewLock): Promise<{ readonly ok: true } | { readonly ok: false; readonly reason: LockRefusal }>;
+  /** Answers `state.offer`. A declined one is not offered again. */
+  answer(goesAlong: boolean): void;
+}

@@ -387,3 +387,24 @@ export const probesForOthersMax = 64;
  * may be on its way. It may not go further: the last possible incarnation could not be answered.
  */
 export const incarnationsAheadMax = 1000;
+
+// ── Locks ───────────────────────────────────────────────────────────────────────────────────────────────────
+
+/** Devices on a lock's list. With the two limits below, a whole lock fits into one note. */
+export const lockDevicesMax = 512;
+/** Storage keys of earlier secrets in a lock: a new lock every week for five years. */
+export const olderKeysMax = 256;
+/** The name of a lock's signer. */
+export const lockNameBytesMax = 256;
+/** Locks in force at once: one, or two from a founder's profile that was brought back from a copy. */
+export const locksAtOnceMax = 16;
+/** The locks in one note. In base64url twice over, they stay below `signalBytesMax`. */
+export const noteBytesMax = 35_000;
+/** Records that are held although they do not count so far. Those dropped come with the next link. */
+export const lockRecordsMax = 1024;
+/**
+ * Batches that do not count so far, and their bytes. It is as much as a removed device may have
+ * written in one run for a late device to bring along: some hours of typing, or a hundred pictures.
+ */
+export const asideBatchesMax = 131_072;
+export const asideBytesMax = 64 * 1024 * 1024;

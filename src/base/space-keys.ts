@@ -4,7 +4,7 @@
  * HKDF-SHA-256 (RFC 5869) with one label per purpose, so knowing one key reveals nothing about
  * another.
  */
-import { concatBytes, fromBase64Url, toBase64Url, toHex, utf8 } from './bytes.ts';
+import { concatBytes, equalBytes, fromBase64Url, fromHex, toBase64Url, toHex, utf8 } from './bytes.ts';
 import { idBytes, type SpaceId } from './ids.ts';
 import type { Crypto } from './ports.ts';
 
@@ -51,29 +51,65 @@ export function spaceKeysFrom(derived: readonly Derived[]): SpaceKeys {
 }
 
 /**
- * Counts the secrets that a space has had. Removing a member will begin the next. So far there is
- * only the first.
+ * A new space's secret names the device that makes it: its second half is a hash of the first and of
+ * the device's key. So the others can follow that device's first lock unasked. `chance`: 16 bytes.
  */
+export function foundedSecret(
+  crypto: Crypto,
+  deviceKey: Uint8Array,
+  chance: Uint8Array,
+): Uint8Array<ArrayBuffer> {
+  return concatBytes(chance, crypto.hashParts('peerloom/founder', [chance, deviceKey]).subarray(0, 16));
+}
+export function isFounderOf(crypto: Crypto, secret: Uint8Array, deviceKey: Uint8Array): boolean {
+  return equalBytes(secret, foundedSecret(crypto, deviceKey, secret.subarray(0, 16)));
+}
+
+/** A handshake says this under every lock: each lock has a room and keys of its own. */
 export const firstKeyEpoch = 0;
 
-const linkVersion = 1;
-/** What a link allows. Only editing exists today; reading is reserved. */
-export const linkKinds = { edit: 1 } as const;
+/** What a link allows. Version 1 has only `edit`; `keep` is a vault's, and opens no space. */
+export const linkKinds = { edit: 1, read: 2, keep: 3 } as const;
+const seedBytes = 16;
 
-/** `base64url(version, kind, secret)`: what follows `#` in an invitation. */
-export function encodeLinkFragment(secret: Uint8Array): string {
-  return toBase64Url(concatBytes(Uint8Array.of(linkVersion, linkKinds.edit), secret));
+/** What a link of version 2 carries beside its secret. */
+export interface LockedLink {
+  /** Under a lock it no longer follows from the secret. */
+  readonly spaceId: SpaceId;
+  /** Only an editing link has one. */
+  readonly seed: Uint8Array | undefined;
+}
+
+/** What follows `#` in an invitation: docs/protocols/link.md. */
+export function encodeLinkFragment(secret: Uint8Array, locked?: LockedLink): string {
+  if (locked === undefined) return toBase64Url(concatBytes(Uint8Array.of(1, linkKinds.edit), secret));
+  const { spaceId, seed } = locked;
+  const head = Uint8Array.of(2, seed ? linkKinds.edit : linkKinds.read);
+  return toBase64Url(concatBytes(head, fromHex(spaceId), secret, seed ?? new Uint8Array()));
+}
+
+export interface SpaceLink {
+  readonly secret: Uint8Array<ArrayBuffer>;
+  readonly locked?: LockedLink;
 }
 
 export type LinkFragment =
-  | { readonly ok: true; readonly secret: Uint8Array<ArrayBuffer> }
+  | ({ readonly ok: true } & SpaceLink)
   | { readonly ok: false; readonly reason: 'malformed' | 'newer-version' | 'unknown-kind' };
 
 export function decodeLinkFragment(fragment: string): LinkFragment {
   const bytes = fragment.length > 100 ? undefined : fromBase64Url(fragment);
-  if (bytes === undefined || bytes.length < 2) return { ok: false, reason: 'malformed' };
-  if (bytes[0] !== linkVersion) return { ok: false, reason: 'newer-version' };
-  if (bytes[1] !== linkKinds.edit) return { ok: false, reason: 'unknown-kind' };
-  if (bytes.length !== 2 + secretBytes) return { ok: false, reason: 'malformed' };
-  return { ok: true, secret: bytes.slice(2) };
+  const [version, kind] = bytes ?? [];
+  if (bytes === undefined || kind === undefined) return { ok: false, reason: 'malformed' };
+  if (version !== 1 && version !== 2) return { ok: false, reason: 'newer-version' };
+  const isLocked = version === 2;
+  const edits = kind === linkKinds.edit;
+  if (!edits && !(isLocked && kind === linkKinds.read)) return { ok: false, reason: 'unknown-kind' };
+  const from = isLocked ? 2 + idBytes : 2;
+  const to = from + secretBytes;
+  if (bytes.length !== to + (isLocked && edits ? seedBytes : 0)) return { ok: false, reason: 'malformed' };
+  const secret = bytes.slice(from, to);
+  if (!isLocked) return { ok: true, secret };
+  const spaceId = toHex(bytes.subarray(2, from)) as SpaceId;
+  return { ok: true, secret, locked: { spaceId, seed: edits ? bytes.slice(to) : undefined } };
 }

@@ -5,9 +5,12 @@ import type { SpaceKeys } from '../base/space-keys.ts';
 import type { MembershipConfig } from '../membership/effects.ts';
 import type { Role } from '../membership/record.ts';
 import type { DocumentEngine } from './documents/document-engine.ts';
+import type { Gate } from './locks/gate.ts';
 
 export interface ReplicaConfig {
   readonly keys: SpaceKeys;
+  /** Given if the space has a lock, and `keys` are those under it. A new one for each opening. */
+  readonly gate?: Gate | undefined;
   readonly replicaId: ReplicaId;
   readonly incarnation: number;
   readonly slot: number;

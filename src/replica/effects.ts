@@ -137,6 +137,13 @@ export type Effect =
     }
   /** A peer's words are shown for this text, or they have gone. */
   | { readonly type: 'look-changed'; readonly documentId: DocumentId }
+  /**
+   * A batch that claims to be a lock has come, was written here or was found on the disk. Whether the
+   * device follows it is not the replica's to decide (`sync/locks/succession.ts`).
+   */
+  | { readonly type: 'lock-came'; readonly bytes: Uint8Array }
+  /** The gate has another record. */
+  | { readonly type: 'access-changed' }
   | { readonly type: 'presence-changed' }
   | { readonly type: 'status-changed' }
   /** Built only while the replica is traced. */

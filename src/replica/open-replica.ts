@@ -7,7 +7,7 @@ import type { StoredSpace } from '../storage/store.ts';
 import type { ReplicaConfig } from './config.ts';
 import { Replica } from './replica.ts';
 import { ResumedLog } from './disk/resumed-log.ts';
-import { decodeSpaceState } from './disk/snapshot.ts';
+import { decodeSpaceState, hasPrefixOf } from './disk/snapshot.ts';
 import { decodeStored } from './disk/stored-batches.ts';
 
 /**
@@ -55,14 +55,17 @@ export function resumeReplica(
   stored: StoredSpace,
   incarnationMin = 0,
 ): Replica | undefined {
-  const { crypto, device, keys, slot } = config;
+  const { crypto, device, keys, slot, gate } = config;
   const { snapshot } = stored;
   if (snapshot === undefined || stored.damaged.length > 0) return undefined;
   const state = decodeSpaceState(snapshot.state);
   const { batches, refused } = decodeStored(config, stored.batches);
-  const resumed =
-    state.ok && refused.length === 0 ? ResumedLog.of(state.value, snapshot, batches) : undefined;
-  if (!state.ok || resumed === undefined) return undefined;
+  if (!state.ok || refused.length > 0) return undefined;
+  const { keyHash, ids, logs } = state.value;
+  if (String(keyHash) !== String(gate?.keyHash)) return undefined;
+  const counting = gate?.open(batches, id => hasPrefixOf(ids, id), logs) ?? batches;
+  const resumed = ResumedLog.of(state.value, snapshot, counting);
+  if (resumed === undefined) return undefined;
   const idOf = (incarnation: number) =>
     replicaIdOf(crypto, device.deviceKey, keys.spaceId, slot, incarnation);
   // The writer of the snapshot knew which of this slot's logs may continue.

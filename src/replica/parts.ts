@@ -25,6 +25,7 @@ import type { Profile } from './peers/profile.ts';
 import { readRecords } from './disk/snapshot-proof.ts';
 import { ReadBack } from './disk/read-back.ts';
 import { Inbox } from './log/inbox.ts';
+import { Admission } from './locks/admission.ts';
 import { decodeStored } from './disk/stored-batches.ts';
 
 export class Parts {
@@ -37,6 +38,7 @@ export class Parts {
   readonly inbox: Inbox;
   readonly own: OwnLog;
   readonly delivery: Delivery;
+  readonly admission: Admission;
   readonly commits: Commits;
   readonly loader: Loader;
   readonly fresh: FreshBatches;
@@ -55,7 +57,7 @@ export class Parts {
   #earlyBatches: Uint8Array[] = [];
 
   constructor(config: ReplicaConfig, stored: StoredSpace, from: ResumedSpace | undefined) {
-    const { replicaId, crypto, device, clock } = config;
+    const { replicaId, crypto, device, clock, gate } = config;
     this.config = config;
     this.output = outputOf(config.traced === true);
     const held = new MerkleTree(crypto);
@@ -68,7 +70,13 @@ export class Parts {
       held,
     );
     this.fresh = new FreshBatches(this.log);
-    this.devices = new Devices(crypto, device.deviceKey, this.log, name => this.own.isWrittenHere(name));
+    this.devices = new Devices(
+      crypto,
+      device.deviceKey,
+      this.log,
+      name => this.own.isWrittenHere(name),
+      deviceKey => gate?.mayWrite(deviceKey) !== false,
+    );
     this.writeQueue = new WriteQueue(replicaId, held, {
       isOwn: batch => this.own.has(batch),
       nameOf: batch => this.log.nameOf(batch),
@@ -79,7 +87,7 @@ export class Parts {
     this.inbox = new Inbox({
       config,
       log,
-      deviceKeyOf: author => devices.keyOf(author),
+      deviceKeyOf: author => devices.keyOf(author) ?? gate?.keyOf(author),
       isLost: id => this.commits.scrubber.isLost(id),
       forged: ({ batch, from: peer }) => this.#peerNetwork?.exchange.forged(batch, peer),
       ...output,
@@ -119,7 +127,9 @@ export class Parts {
     });
     this.commits = new Commits({ ...shared, own });
     const { delivery, commits } = this;
+    this.admission = new Admission({ ...shared, delivery, inbox: this.inbox });
     this.loader = new Loader({
+      found: batch => this.admission.found(batch),
       ...shared,
       own,
       delivery,
@@ -144,11 +154,14 @@ export class Parts {
       log: this.log,
       writeQueue: this.writeQueue,
       received: (batches, from) => this.inbox.receive(batches, from),
+      records: () => this.config.gate?.records ?? [],
+      recordsCame: batches => this.takeRecords(batches),
       acknowledged: (peer, clock) => this.delivery.acknowledged(peer, clock),
       agreed,
       verifyingBytes: () => this.inbox.verifyingBytes,
       damaged: records => this.commits.scrubber.found(records),
-      textOf: documentId => this.delivery.documents.said(documentId),
+      // Under a lock nobody shows unsigned words, or asks for them: a reader could make them up.
+      textOf: documentId => (this.config.gate ? undefined : this.delivery.documents.said(documentId)),
       ...this.output,
     });
     if (this.#isOpen) this.#sayWhoWeAre();
@@ -166,6 +179,8 @@ export class Parts {
     this.carets.setProfile(profile);
     this.loader.snapshotProof?.begin();
     this.#sayWhoWeAre();
+    this.admission.tell();
+    this.own.records.push(...(this.config.gate?.due() ?? []));
     this.own.grow();
     this.commits.commit();
   }
@@ -192,8 +207,12 @@ export class Parts {
     if (this.loader.isReading) this.#earlyBatches.push(...batches);
     else this.inbox.receive(batches, this.config.replicaId);
   }
+  takeRecords(batches: readonly Uint8Array[]): void {
+    if (this.config.gate?.hear(batches) === true && !this.loader.isReading) this.admission.release();
+  }
   /** The log behind a snapshot is here: what waited for it goes on. */
   #read(): void {
+    this.admission.release();
     for (const [linkId, replicaId] of this.#early)
       this.#peerNetwork?.exchange.linkTable.up(linkId, replicaId);
     this.#early.clear();
@@ -207,20 +226,24 @@ export class Parts {
     for (const received of this.inbox.verified(token, holds)) {
       const { batch } = received;
       if (scrubber.isLost(batch.id) && this.log.has(batch.id)) scrubber.gaveBack(batch);
-      else this.delivery.admit(received);
+      else this.admission.admit(received);
     }
     this.#peerNetwork?.exchange.verifiedSome();
   }
 
   /** Drops from memory what the disk has and nobody needs here. */
   forget(): void {
-    this.readBack.tick(this.writeQueue.held.size, this.config.clock.monotonicMs());
+    // Answers are read from the disk by numbers, which takes one batch for each.
+    const keepsAll = this.config.gate?.hasForkAside(name => this.log.clock.get(name) ?? 0) === true;
+    this.readBack.tick(keepsAll ? 0 : this.writeQueue.held.size, this.config.clock.monotonicMs());
   }
 
   // ── What the disk has done ────────────────────────────────────────────────────────────────────────────────
 
   committed(input: Extract<Input, { type: 'committed' }>): void {
+    const own = this.writeQueue.ownInFlight;
     if (!this.commits.committed(input)) return;
+    if (own !== undefined) this.admission.signed(own);
     this.own.grow();
     this.delivery.release();
     this.#askToReopen();

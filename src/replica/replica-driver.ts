@@ -19,7 +19,7 @@ import type { TextEdit } from '../crdt/undo/text-edit.ts';
 import { singleFrame } from '../net/frames.ts';
 import type { Lane, LinkId } from '../net/transport.ts';
 import type { BatchKey, CommitResult, ScrubStep, StoreTransaction } from '../storage/store.ts';
-import { fillSignature } from '../sync/batch.ts';
+import { fillSignature, type RecordBody } from '../sync/batch.ts';
 import type { Seam } from './documents/seams.ts';
 import type { Effect, Input, Signing } from './effects.ts';
 import type { GroupHost } from './group/config.ts';
@@ -40,6 +40,8 @@ export type Shown = Extract<
       | 'snapshot-refuted'
       | 'document-changed'
       | 'look-changed'
+      | 'lock-came'
+      | 'access-changed'
       | 'presence-changed'
       | 'status-changed'
       | 'group'
@@ -171,6 +173,13 @@ export class ReplicaDriver {
     const effects = this.replica.transact(documentId, edits);
     this.run(effects);
     return effects.length > 0;
+  }
+
+  record(body: RecordBody): void {
+    this.run(this.replica.record(body));
+  }
+  takeRecords(batches: readonly Uint8Array[]): void {
+    this.run(this.replica.takeRecords(batches));
   }
 
   wantLook(documentId: DocumentId): void {

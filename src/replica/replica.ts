@@ -21,7 +21,7 @@ import type { Text } from '../crdt/text/text.ts';
 import type { TextEdit } from '../crdt/undo/text-edit.ts';
 import type { LinkId, SignalingState } from '../net/transport.ts';
 import type { StoredSpace } from '../storage/store.ts';
-import type { Batch } from '../sync/batch.ts';
+import type { Batch, RecordBody } from '../sync/batch.ts';
 import type { Deliveries } from '../sync/delivery-order.ts';
 import type { Reading } from '../sync/pasts.ts';
 import type { GroupHost } from './group/config.ts';
@@ -41,6 +41,7 @@ import type { Profile } from './peers/profile.ts';
 import type { Verification } from './disk/snapshot-proof.ts';
 import type { Past } from './disk/read-back.ts';
 import type { Held } from './log/inbox.ts';
+import type { Gate } from './locks/gate.ts';
 import { Parts } from './parts.ts';
 import type { Seam } from './documents/seams.ts';
 import type { Member } from './peers/members.ts';
@@ -79,6 +80,22 @@ export class Replica {
   }
   get deviceId(): DeviceId {
     return this.#parts.devices.ownId;
+  }
+  /** Whose log this is, or which branch of one. */
+  deviceOf(name: ReplicaId): DeviceId | undefined {
+    return this.#parts.devices.owners.get(name);
+  }
+  /** The key that signs this log. */
+  keyOf(replicaId: ReplicaId): Uint8Array | undefined {
+    return this.#parts.devices.keyOf(replicaId);
+  }
+  /** Undefined if the space has no lock. */
+  get gate(): Gate | undefined {
+    return this.#parts.config.gate;
+  }
+  /** It came by a reading link: it writes no log, and edits change nothing. */
+  get isReader(): boolean {
+    return this.gate?.isReader === true;
   }
   text(documentId: DocumentId): Text {
     return this.#parts.delivery.documents.text(documentId);
@@ -252,9 +269,9 @@ export class Replica {
     return this.#parts.own.recovery.isAsking;
   }
 
-  /** Whether the documents show local edits that no batch of the log holds yet. */
+  /** Whether there are local edits or records that no batch of the log holds yet. */
   get isBatching(): boolean {
-    return this.#parts.delivery.documents.hasPending;
+    return this.#parts.delivery.documents.hasPending || this.#parts.own.records.length > 0;
   }
 
   /** What came from outside and waits here, for checks of the limits. */
@@ -293,6 +310,7 @@ export class Replica {
    * once. `isApart`: undo takes it back alone.
    */
   edit(documentId: DocumentId, changes: readonly TextChange[], isApart = false): readonly Effect[] {
+    if (this.isReader) return [];
     const caret = this.#parts.carets.ownIn(documentId);
     const nowMs = this.#parts.config.clock.monotonicMs();
     this.#parts.delivery.documents.edit(documentId, changes, nowMs, isApart);
@@ -305,6 +323,7 @@ export class Replica {
    * does not take it back.
    */
   closeSeam({ documentId, at, before, insert }: Seam): readonly Effect[] {
+    if (this.isReader) return [];
     const caret = this.#parts.carets.ownIn(documentId);
     this.#parts.delivery.documents.insertBefore(documentId, before, insert);
     if (caret !== undefined) this.#parts.carets.ownTyped(caret, [{ from: at, to: at, insert }]);
@@ -319,6 +338,7 @@ export class Replica {
     documentId: DocumentId,
     which: 'undo' | 'redo',
   ): { readonly changes: readonly TextChange[]; readonly effects: readonly Effect[] } {
+    if (this.isReader) return { changes: [], effects: [] };
     const caret = this.#parts.carets.ownIn(documentId);
     const changes = this.#parts.delivery.documents.revert(documentId, which);
     if (changes.length === 0) return { changes, effects: [] };
@@ -349,6 +369,7 @@ export class Replica {
         readonly effects: readonly Effect[];
       }
     | undefined {
+    if (this.isReader) return undefined;
     const caret = this.#parts.carets.ownIn(documentId);
     const nowMs = isUndoable ? this.#parts.config.clock.monotonicMs() : undefined;
     const taken = this.#parts.delivery.documents.takeBack(documentId, edit, nowMs);
@@ -360,9 +381,16 @@ export class Replica {
 
   /** A local transaction on a document of named values. What follows is the same as for `edit`. */
   transact(documentId: DocumentId, edits: (document: Document) => void): readonly Effect[] {
-    return this.#parts.delivery.documents.transact(documentId, edits)
+    return !this.isReader && this.#parts.delivery.documents.transact(documentId, edits)
       ? this.#edited()
       : this.#parts.output.take();
+  }
+
+  /** Writes a lock or a link into our log (`sync/locks/records.ts`). */
+  record(body: RecordBody): readonly Effect[] {
+    if (this.isReader) return [];
+    this.#parts.own.records.push(body);
+    return this.#edited();
   }
 
   #edited(): readonly Effect[] {
@@ -380,9 +408,15 @@ export class Replica {
     return this.#parts.output.take();
   }
 
+  /** Learns who may write from those of them that are records, before `take` gets the others. */
+  takeRecords(batches: readonly Uint8Array[]): readonly Effect[] {
+    this.#parts.takeRecords(batches);
+    return this.#parts.output.take();
+  }
+
   /** Somebody has come by an invitation, and should see this text before the log is here. */
   wantLook(documentId: DocumentId): readonly Effect[] {
-    this.#parts.peerNetwork?.exchange.looking.want(documentId);
+    if (this.gate === undefined) this.#parts.peerNetwork?.exchange.looking.want(documentId);
     return this.#parts.output.take();
   }
 

@@ -51,7 +51,7 @@ export interface Certificate {
   readonly type: 'certificate';
   /** Ed25519, 32 bytes: signs this log's batches. */
   readonly deviceKey: Uint8Array;
-  /** X25519, 32 bytes: for sealing key epochs to this device, later. */
+  /** X25519, 32 bytes: locks seal their keys to it. */
   readonly sealingKey: Uint8Array;
   readonly slot: number;
   /** HMAC under the space's membership key: the writer knew the secret. */
@@ -95,7 +95,15 @@ export interface UnknownBody {
   readonly kind: number;
 }
 
-export type Body = Certificate | Operations | UnknownBody;
+/** Says who may write, and uses no counters. `locks/records.ts` reads it. */
+export interface RecordBody {
+  readonly type: 'record';
+  readonly kind: number;
+  readonly bytes: Uint8Array;
+}
+export const recordKinds = { lock: 2, link: 3, entry: 4, receipt: 5 } as const;
+
+export type Body = Certificate | Operations | RecordBody | UnknownBody;
 
 const bodyKinds = { certificate: 0, operations: 1 } as const;
 
@@ -133,7 +141,8 @@ function readBody(kind: number, reader: Reader): Body {
     for (let i = 0; i < count; i++) sections.push(readSection(reader));
     return { type: 'operations', firstCounter, sections };
   }
-  reader.bytes(reader.left);
+  const bytes = reader.bytes(reader.left);
+  if (kind <= recordKinds.receipt) return { type: 'record', kind, bytes };
   return { type: 'unknown', kind };
 }
 
@@ -148,7 +157,7 @@ function readSection(reader: Reader): Section {
 export function encodeUnsigned(
   crypto: Crypto,
   header: BatchHeader,
-  body: Certificate | Operations,
+  body: Certificate | Operations | RecordBody,
 ): { readonly id: BatchId; readonly unsigned: Uint8Array } {
   const writer = new Writer().byte(version).id(header.spaceId).id(header.replicaId);
   writer.varUint(header.incarnation).varUint(header.sequence);
@@ -156,7 +165,8 @@ export function encodeUnsigned(
   writer.varUint(header.dependencies.length);
   for (const dependency of header.dependencies) writer.id(dependency);
   writer.varUint(header.stamp.wallMs).varUint(header.stamp.logical);
-  writer.varUint(bodyKinds[body.type]).varBytes(encodeBody(body));
+  if (body.type === 'record') writer.varUint(body.kind).varBytes(body.bytes);
+  else writer.varUint(bodyKinds[body.type]).varBytes(encodeBody(body));
   const unsigned = writer.finish();
   return { id: batchIdOf(crypto, unsigned), unsigned };
 }

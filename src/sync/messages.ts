@@ -88,6 +88,8 @@ export type SyncMessage =
    */
   | { readonly type: 'request'; readonly goesOn: boolean; readonly clock: ReadonlyVectorClock }
   | { readonly type: 'batches'; readonly batches: readonly Uint8Array[] }
+  /** Under a lock, before anything else: the batches that say who may write, ahead of their logs. */
+  | { readonly type: 'records'; readonly batches: readonly Uint8Array[] }
   /** A batch that nobody asked for: the author sends it, or a peer passes it on. */
   | { readonly type: 'push'; readonly batch: Uint8Array }
   /**
@@ -142,6 +144,7 @@ const codes = {
   shown: 17,
   heads: 18,
   lacking: 19,
+  records: 20,
 } as const;
 
 export function encodeSyncMessage(message: SyncMessage): Uint8Array<ArrayBuffer> {
@@ -169,6 +172,7 @@ export function encodeSyncMessage(message: SyncMessage): Uint8Array<ArrayBuffer>
       writeClock(writer, message.clock);
       break;
     case 'batches':
+    case 'records':
       writer.varUint(message.batches.length);
       for (const batch of message.batches) writer.varBytes(batch);
       break;
@@ -219,6 +223,10 @@ function readSome<T>(reader: Reader, max: number, read: () => T): T[] {
   return some;
 }
 
+function readBatches(reader: Reader): Uint8Array[] {
+  return readSome(reader, messageBytesMax, () => reader.varBytes(messageBytesMax));
+}
+
 function readFlags(reader: Reader, highest: number): number {
   const flags = reader.byte();
   return flags > highest ? reader.fail('unknown flags') : flags;
@@ -253,12 +261,10 @@ function readMessage(reader: Reader): SyncMessage {
     }
     case codes.request:
       return { type: 'request', goesOn: readFlags(reader, 1) === 1, clock: readClock(reader) };
-    case codes.batches: {
-      const count = reader.varUint(messageBytesMax);
-      const batches: Uint8Array[] = [];
-      for (let i = 0; i < count; i++) batches.push(reader.varBytes(messageBytesMax));
-      return { type: 'batches', batches };
-    }
+    case codes.batches:
+      return { type: 'batches', batches: readBatches(reader) };
+    case codes.records:
+      return { type: 'records', batches: readBatches(reader) };
     case codes.end:
       return { type: 'end', more: readFlags(reader, 1) === 1 };
     case codes.ahead:

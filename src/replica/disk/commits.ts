@@ -61,7 +61,15 @@ export class Commits {
       this.#nowMs,
     );
     this.snapshots = new Snapshots(
-      { writer: replicaId, incarnation, log, writeQueue, stamps, keyOf: author => devices.keyOf(author) },
+      {
+        writer: replicaId,
+        incarnation,
+        keyHash: config.gate?.keyHash,
+        log,
+        writeQueue,
+        stamps,
+        keyOf: author => devices.keyOf(author),
+      },
       this.#nowMs,
     );
   }

@@ -35,6 +35,8 @@ export interface LoaderContext {
   readonly stamps: HybridLogicalClock;
   readonly delivery: Delivery;
   readonly commits: Commits;
+  /** The disk has this batch. */
+  readonly found: (batch: Batch) => void;
   /** The log is here, and it says what the snapshot says. */
   read(): void;
   /** The log says something else. */
@@ -75,9 +77,10 @@ export class Loader {
    * the true one could never get in.
    */
   load({ heads, batches, outbox, damaged }: StoredSpace): void {
-    const { output, log, own, devices, writeQueue, delivery, commits } = this.#context;
+    const { config, output, log, own, devices, writeQueue, delivery, commits } = this.#context;
     own.load(heads);
-    log.load(this.#decoded(batches), batch => {
+    const decoded = this.#decoded(batches);
+    log.load(config.gate?.open(decoded) ?? decoded, batch => {
       delivery.loaded(batch);
       writeQueue.holds(batch);
     });
@@ -92,6 +95,7 @@ export class Loader {
   #decoded(stored: readonly StoredBatch[]): Batch[] {
     const read = decodeStored(this.#context.config, stored);
     for (const reason of read.refused) this.#context.output.refusals.add(reason);
+    read.batches.forEach(this.#context.found);
     return read.batches;
   }
 
@@ -139,11 +143,18 @@ export class Loader {
    * Reads the log behind a snapshot. It leaves out what has come since this replica opened: the
    * author or the next opening brings that.
    */
-  #reread(stored: readonly StoredBatch[], damaged: readonly DamagedRecord[], { covered }: ResumedLog): void {
-    const { output, log, writeQueue } = this.#context;
-    const batches = this.#decoded(stored).filter(
-      ({ replicaId, sequence }) => sequence < (covered.get(replicaId) ?? 0),
-    );
+  #reread(stored: readonly StoredBatch[], damaged: readonly DamagedRecord[], resumed: ResumedLog): void {
+    const { config, output, log, writeQueue } = this.#context;
+    const { gate } = config;
+    const batches = this.#decoded(stored).filter(batch => {
+      const isCovered = batch.sequence < (resumed.covered.get(batch.replicaId) ?? 0);
+      if (gate === undefined || !isCovered) return isCovered;
+      // A removed device may have another batch under a number that counts.
+      const counts = resumed.has(batch.id);
+      if (counts) gate.note(batch);
+      else gate.setAside(batch);
+      return counts;
+    });
     log.load(batches, batch => writeQueue.holds(batch));
     for (const { kind } of damaged) output.refusals.add(`stored ${kind} damaged`);
     output.emit({ type: 'status-changed' });

@@ -15,7 +15,9 @@ import { clockEntriesMax, counterMax } from '../../base/limits.ts';
 import { readHybridTime, writeHybridTime, type HybridTime } from '../../clocks/hybrid-logical-clock.ts';
 import type { SavedDocuments } from '../documents/documents.ts';
 
-const version = 1;
+/** Version 2 is that of a locked space. */
+const versions = { unlocked: 1, locked: 2 };
+const keyHashBytes = 16;
 const deviceKeyBytes = 32;
 export const idPrefixBytes = 8;
 
@@ -31,6 +33,8 @@ export interface LogEnd {
 }
 
 export interface SpaceState {
+  /** Of the lock's key under which it was made. Under any other, other batches count. */
+  readonly keyHash?: Uint8Array | undefined;
   /** Who wrote the snapshot. A replica on the same slot opens it as well. */
   readonly writer: ReplicaId;
   readonly incarnation: number;
@@ -43,8 +47,11 @@ export interface SpaceState {
 }
 
 export function encodeSpaceState(state: SpaceState): Uint8Array {
-  const { logs, frontier, stamp, ids, documents } = state;
-  const writer = new Writer().byte(version).id(state.writer).varUint(state.incarnation).varUint(logs.length);
+  const { keyHash, logs, frontier, stamp, ids, documents } = state;
+  const writer = keyHash
+    ? new Writer().byte(versions.locked).bytes(keyHash)
+    : new Writer().byte(versions.unlocked);
+  writer.id(state.writer).varUint(state.incarnation).varUint(logs.length);
   for (const { replicaId, count, id, nextCounter, deviceKey } of logs)
     writer.id(replicaId).varUint(count).id(id).varUint(nextCounter).bytes(deviceKey);
   writer.varUint(frontier.length);
@@ -60,7 +67,9 @@ export function encodeSpaceState(state: SpaceState): Uint8Array {
 
 export function decodeSpaceState(bytes: Uint8Array): Decoded<SpaceState> {
   return decode(bytes, reader => {
-    if (reader.byte() !== version) reader.fail('unknown version');
+    const version = reader.byte();
+    if (version !== versions.unlocked && version !== versions.locked) reader.fail('unknown version');
+    const locked = version === versions.locked && { keyHash: reader.bytes(keyHashBytes) };
     const writer = reader.id(idBytes) as ReplicaId;
     const incarnation = reader.varUint(counterMax);
     const logs: LogEnd[] = [];
@@ -85,7 +94,7 @@ export function decodeSpaceState(bytes: Uint8Array): Decoded<SpaceState> {
       return saved;
     };
     const documents = { texts: readSaved(), documents: readSaved() };
-    return { writer, incarnation, logs, frontier, stamp, ids, documents };
+    return { ...locked, writer, incarnation, logs, frontier, stamp, ids, documents };
   });
 }
 

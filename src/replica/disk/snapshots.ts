@@ -22,6 +22,7 @@ const quietMs = 2000;
 export interface SnapshotsContext {
   readonly writer: ReplicaId;
   readonly incarnation: number;
+  readonly keyHash: Uint8Array | undefined;
   readonly log: BatchLog;
   readonly writeQueue: WriteQueue;
   readonly stamps: HybridLogicalClock;
@@ -69,8 +70,9 @@ export class Snapshots {
     if (log.forked.size > 0 || logs === undefined || frontier.length > clockEntriesMax) return;
     // The rest at the next tick.
     if (!documents.saveSome()) return;
-    const { writer, incarnation } = this.#context;
+    const { writer, incarnation, keyHash } = this.#context;
     const state = encodeSpaceState({
+      keyHash,
       writer,
       incarnation,
       logs,

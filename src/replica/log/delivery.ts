@@ -20,7 +20,7 @@ import { Documents } from '../documents/documents.ts';
 import type { WriteQueue } from '../disk/write-queue.ts';
 import type { Output } from '../output.ts';
 import type { OwnLog } from './own-log.ts';
-import type { Received } from './inbox.ts';
+import type { Arrival } from '../locks/gate.ts';
 
 export interface DeliveryContext {
   readonly config: ReplicaConfig;
@@ -69,7 +69,7 @@ export class Delivery {
 
   // ── One batch ─────────────────────────────────────────────────────────────────────────────────────────────
 
-  admit({ batch, from }: Received): void {
+  admit({ batch, from = this.#context.config.replicaId }: Arrival): void {
     const { log, output } = this.#context;
     const exchange = this.#context.peerNetwork()?.exchange;
     output.trace({ type: 'batch-received', replicaId: batch.replicaId, sequence: batch.sequence, from });

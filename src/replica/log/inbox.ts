@@ -129,8 +129,12 @@ export class Inbox {
     const { config, log, refuse, isLost } = this.#context;
     if (batch.spaceId !== config.keys.spaceId) refuse('batch: another space', from);
     else if ((log.has(batch.id) && !isLost(batch.id)) || log.isWaiting(batch.id)) return;
+    else if (config.gate?.isAside(batch.id) === true) return;
     else if (this.#verifyingBytes + batch.bytes.length > verifyingBytesMax) refuse('batch: overflow', from);
-    else if (batch.body.type === 'certificate' && !certificateHolds(config.crypto, config.keys, batch)) {
+    else if (
+      batch.body.type === 'certificate' &&
+      !certificateHolds(config.crypto, config.keys, batch, config.gate !== undefined)
+    ) {
       refuse('batch: certificate', from);
     } else this.#verify({ batch, from }, group);
   }

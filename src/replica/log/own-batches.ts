@@ -11,7 +11,13 @@ import type { BatchId, ReplicaId } from '../../base/ids.ts';
 import { batchDependenciesMax } from '../../base/limits.ts';
 import type { HybridLogicalClock } from '../../clocks/hybrid-logical-clock.ts';
 import type { ReadonlyVectorClock } from '../../clocks/vector-clock.ts';
-import { encodeUnsigned, unsignedBatch, type Batch, type BatchHeader } from '../../sync/batch.ts';
+import {
+  encodeUnsigned,
+  unsignedBatch,
+  type Batch,
+  type BatchHeader,
+  type RecordBody,
+} from '../../sync/batch.ts';
 import { certificateFor } from '../../sync/certificate.ts';
 import type { ReplicaConfig } from '../config.ts';
 import type { Documents } from '../documents/documents.ts';
@@ -30,6 +36,8 @@ export interface OwnBatchesContext {
   readonly name: ReplicaId;
   readonly stamps: HybridLogicalClock;
   readonly documents: Documents;
+  /** Records to write, before any edit. The one that is written is taken out. */
+  readonly records: RecordBody[];
 }
 
 /**
@@ -37,10 +45,11 @@ export interface OwnBatchesContext {
  * Undefined if nothing is pending. If the frontier is wider than a batch can name, the batch joins
  * a part of it and has no operations: the pending edits wait for a later batch.
  */
-export function closeBatch({ config, log, name, stamps, documents }: OwnBatchesContext): Batch | undefined {
+export function closeBatch(context: OwnBatchesContext): Batch | undefined {
+  const { config, log, name, stamps, documents, records } = context;
   const { keys, crypto, replicaId, device, slot, incarnation, clock } = config;
   const tail = log.tailOf(name);
-  if (tail !== undefined && !documents.hasPending) return undefined;
+  if (tail !== undefined && !documents.hasPending && records.length === 0) return undefined;
   const sealed = config.goesOnFrom === undefined ? undefined : log.tailOf(config.goesOnFrom)?.id;
   const seals = tail === undefined && sealed !== undefined ? { seals: sealed } : {};
   const frontier = log.dependenciesFor(name);
@@ -55,7 +64,7 @@ export function closeBatch({ config, log, name, stamps, documents }: OwnBatchesC
       ? { ...certificateFor(crypto, keys, replicaId, device, slot), ...seals }
       : joins
         ? ({ type: 'operations', firstCounter: tail.nextCounter, sections: [] } as const)
-        : documents.takePending();
+        : (records.shift() ?? documents.takePending());
   const header: BatchHeader = {
     spaceId: keys.spaceId,
     replicaId,

@@ -11,7 +11,7 @@ import { batchDependenciesMax, clockEntriesMax, logsWrittenMax } from '../../bas
 import type { HybridLogicalClock } from '../../clocks/hybrid-logical-clock.ts';
 import type { StoredSpace } from '../../storage/store.ts';
 import type { BatchLog, Split } from '../../sync/batch-log.ts';
-import type { Batch } from '../../sync/batch.ts';
+import type { Batch, RecordBody } from '../../sync/batch.ts';
 import type { Known } from '../../sync/shelved.ts';
 import type { PeerNetwork } from '../peers/peer-network.ts';
 import type { ReplicaConfig } from '../config.ts';
@@ -52,6 +52,8 @@ export class OwnLog {
   readonly #context: OwnLogContext;
   readonly #replicaId: ReplicaId;
   readonly recovery: Recovery;
+  /** Records that no batch holds yet. */
+  readonly records: RecordBody[] = [];
   /** Its clock name: ours, or that of our branch if a copy of our profile writes it too. */
   #name: ReplicaId;
   /**
@@ -111,9 +113,11 @@ export class OwnLog {
   /** Makes the next batch of what is pending, unless one is under way. */
   grow(): void {
     const { config, log, writeQueue, stamps, output } = this.#context;
+    if (config.gate?.isReader === true) return;
     if (writeQueue.ownUnkept > 0 || this.recovery.isAsking || !this.#hasPlace) return;
     const documents = this.#context.documents();
-    const batch = closeBatch({ config, log: this.#ends, name: this.#name, stamps, documents });
+    const { records } = this;
+    const batch = closeBatch({ config, log: this.#ends, name: this.#name, stamps, documents, records });
     if (batch === undefined) return;
     const { id: batchId, sequence, dependencies } = batch;
     const joins = dependencies.length === batchDependenciesMax ? ({ joins: true } as const) : {};

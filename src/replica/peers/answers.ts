@@ -111,22 +111,24 @@ export class Answers {
 
   #hand({ link, places, given }: Gift, found: Found): void {
     if (this.#context.links.get(link.linkId) !== link) return;
-    let pack: Uint8Array[] = [];
-    let packed = 0;
-    const flush = (): void => {
-      if (pack.length > 0) this.#context.sendData(link, { type: 'batches', batches: pack });
-      [pack, packed] = [[], 0];
-    };
-    for (const place of places) {
-      const bytes = found.get(place);
-      if (bytes === undefined) continue;
-      if (packed + bytes.length > packBytes) flush();
-      pack.push(bytes);
-      packed += bytes.length;
-    }
-    flush();
+    for (const batches of packsOf(places.flatMap(place => found.get(place) ?? [])))
+      this.#context.sendData(link, { type: 'batches', batches });
     if (found.size === places.length) given();
   }
+}
+
+export function packsOf(batches: readonly Uint8Array[]): Uint8Array[][] {
+  const packs: Uint8Array[][] = [];
+  let packed = Infinity;
+  for (const bytes of batches) {
+    if (packed + bytes.length > packBytes) {
+      packs.push([]);
+      packed = 0;
+    }
+    packs.at(-1)?.push(bytes);
+    packed += bytes.length;
+  }
+  return packs;
 }
 
 /** Bytes of batches, by place. */

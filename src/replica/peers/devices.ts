@@ -23,6 +23,7 @@ export class Devices {
   readonly #keys = new Map<ReplicaId, Uint8Array>();
   readonly #owners = new Map<ReplicaId, DeviceId>();
   readonly #others = new Map<DeviceId, DeviceStatus>();
+  readonly #out = new Map<DeviceId, Uint8Array>();
   /** The same, ascending; undefined once another device is added. */
   #ascending: readonly DeviceStatus[] | undefined;
   readonly #ownReplicas = new Set<ReplicaId>();
@@ -35,13 +36,17 @@ export class Devices {
   readonly #settled: VectorClock = new Map();
 
   readonly #log: ComparedLog;
+  /** False for a device that a lock has left out: its batches are here, but it is no copy. */
+  readonly #isIn: (deviceKey: Uint8Array) => boolean;
 
   constructor(
     crypto: Crypto,
     ownKey: Uint8Array,
     log: ComparedLog,
     isWrittenHere: (name: ReplicaId) => boolean,
+    isIn: (deviceKey: Uint8Array) => boolean = () => true,
   ) {
+    this.#isIn = isIn;
     this.#log = log;
     this.#isWrittenHere = isWrittenHere;
     this.#crypto = crypto;
@@ -50,7 +55,7 @@ export class Devices {
 
   /** How many devices there are, as far as we know. Ours counts once its first log has begun. */
   get known(): number {
-    return this.#others.size + Number(this.#ownReplicas.size > 0);
+    return this.#others.size - this.#out.size + Number(this.#ownReplicas.size > 0);
   }
   get owners(): ReadonlyMap<ReplicaId, DeviceId> {
     return this.#owners;
@@ -66,9 +71,9 @@ export class Devices {
   }
   /** All devices but ours, ascending, each as a status shows one that has said nothing yet. */
   get others(): readonly DeviceStatus[] {
-    return (this.#ascending ??= [...this.#others.values()].sort((a, b) =>
-      a.deviceId < b.deviceId ? -1 : 1,
-    ));
+    return (this.#ascending ??= [...this.#others.values()]
+      .filter(({ deviceId }) => !this.#out.has(deviceId))
+      .sort((a, b) => (a.deviceId < b.deviceId ? -1 : 1)));
   }
   /** The replicas of this device, including branches of their logs. */
   get ownReplicas(): Iterable<ReplicaId> {
@@ -85,7 +90,14 @@ export class Devices {
 
   certify(replicaId: ReplicaId, deviceKey: Uint8Array): void {
     this.#keys.set(replicaId, deviceKey);
-    this.#own(replicaId, deviceIdOf(this.#crypto, deviceKey));
+    const owner = deviceIdOf(this.#crypto, deviceKey);
+    if (owner !== this.ownId && !this.#isIn(deviceKey)) this.#out.set(owner, deviceKey);
+    this.#own(replicaId, owner);
+  }
+  /** More devices may be in. */
+  letIn(): void {
+    for (const [device, deviceKey] of this.#out) if (this.#isIn(deviceKey)) this.#out.delete(device);
+    this.#ascending = undefined;
   }
   #own(name: ReplicaId, owner: DeviceId): void {
     if (this.#owners.get(name) === owner) return;
@@ -144,7 +156,7 @@ export class Devices {
    * A peer's disk holds what `acked` covers, beside what it said before. `clock` is what we have
    * ourselves. Tells `settle` about every batch of this device that another is now known to hold.
    * `authorOf` says who signed what a clock names. False if the peer's device says nothing about
-   * copies: it is unknown, or ours.
+   * copies: it is unknown, out, or ours.
    */
   acknowledged(
     peer: ReplicaId,
@@ -154,7 +166,7 @@ export class Devices {
     authorOf: (name: ReplicaId) => ReplicaId = name => name,
   ): boolean {
     const device = this.#owners.get(peer);
-    if (device === undefined || device === this.ownId) return false;
+    if (device === undefined || device === this.ownId || this.#out.has(device)) return false;
     const held = this.#ackedByDevice.get(device) ?? new HeldClock(this.#log);
     this.#ackedByDevice.set(device, held);
     held.merge(acked);

@@ -30,7 +30,7 @@ import { WallClocks } from './clock-offsets.ts';
 import { Comparison } from './comparison.ts';
 import type { Effect, Push, Token } from '../effects.ts';
 import { PresenceDue } from './due-messages.ts';
-import { Answers } from './answers.ts';
+import { Answers, packsOf } from './answers.ts';
 import { LinkTable, type LinkTableContext } from './link-table.ts';
 import { Looking } from './preview.ts';
 import { Notices } from './notices.ts';
@@ -61,6 +61,9 @@ export interface ExchangeContext {
    * one.
    */
   received(batches: readonly Uint8Array[], from: ReplicaId): readonly (Batch | undefined)[];
+  /** Under a lock: the records that count here, and those that a peer sends ahead of their logs. */
+  records(): readonly { readonly batch: Batch }[];
+  recordsCame(batches: readonly Uint8Array[]): void;
   acknowledged(peer: ReplicaId, clock: ReadonlyVectorClock): void;
   /** A message for the group; false if it is not one. */
   agreed(peer: ReplicaId, bytes: Uint8Array): boolean;
@@ -100,6 +103,8 @@ export class Exchange {
       ...context,
       sendHello: (link, hello) => this.#send(link, 'data', hello),
       greet: link => {
+        for (const batches of packsOf(context.records().map(({ batch }) => batch.bytes)))
+          this.#send(link, 'data', { type: 'records', batches });
         this.#acknowledgements.sayClock(link, true);
         this.looking.greeted(link);
         this.#sendPresence(link);
@@ -285,6 +290,9 @@ export class Exchange {
         break;
       case 'batches':
         this.#requests.batches(link, peer, message.batches);
+        break;
+      case 'records':
+        this.#context.recordsCame(message.batches);
         break;
       case 'push':
         this.#pushCame(link, peer, message.batch);

@@ -22,6 +22,8 @@ export interface PeerNetworkHost extends Pick<
   | 'trace'
   | 'refuse'
   | 'received'
+  | 'records'
+  | 'recordsCame'
   | 'acknowledged'
   | 'agreed'
   | 'verifyingBytes'

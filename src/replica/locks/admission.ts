@@ -1,0 +1,75 @@
+/**
+ * From a valid signature to the log. Without a lock that is no step at all; under one, the gate says
+ * what passes. With or without, it tells the world outside of every lock that it sees. The gate's own
+ * code is loaded only for a space that has a lock.
+ */
+import type { BatchId } from '../../base/ids.ts';
+import { lockRecordsMax } from '../../base/limits.ts';
+import type { BatchLog } from '../../sync/batch-log.ts';
+import { recordKinds, type Batch } from '../../sync/batch.ts';
+import type { Access } from '../../sync/locks/access.ts';
+import type { ReplicaConfig } from '../config.ts';
+import type { Delivery } from '../log/delivery.ts';
+import type { Inbox, Received } from '../log/inbox.ts';
+import type { Output } from '../output.ts';
+import type { Devices } from '../peers/devices.ts';
+
+export interface AdmissionContext {
+  readonly config: ReplicaConfig;
+  readonly output: Output;
+  readonly log: BatchLog;
+  readonly devices: Devices;
+  readonly delivery: Delivery;
+  readonly inbox: Inbox;
+}
+
+export class Admission {
+  readonly #context: AdmissionContext;
+  /** Locks that nobody has been told of. */
+  readonly #locks: Uint8Array[] = [];
+  #access: Access | undefined;
+
+  constructor(context: AdmissionContext) {
+    this.#context = context;
+  }
+
+  admit(received: Received): void {
+    const { config, delivery, inbox } = this.#context;
+    const { batch } = received;
+    const passed = config.gate?.admit(received, this.#has) ?? [received];
+    this.found(batch);
+    for (const arrival of passed) delivery.admit(arrival);
+    if (config.gate !== undefined && batch.sequence === 0) inbox.certified(batch.replicaId);
+    this.tell();
+  }
+
+  /** The gate may have learnt of more writers. */
+  release(): void {
+    const { config, delivery } = this.#context;
+    for (const arrival of config.gate?.release(this.#has) ?? []) delivery.admit(arrival);
+    this.tell();
+  }
+
+  /** The disk has our own batch, which has its signature now. */
+  signed(own: Batch): void {
+    this.#context.config.gate?.note(own);
+    this.found(own);
+    this.tell();
+  }
+
+  found({ body, bytes }: Batch): void {
+    if (body.type === 'record' && body.kind === recordKinds.lock && this.#locks.length < lockRecordsMax)
+      this.#locks.push(bytes);
+  }
+
+  tell(): void {
+    const { config, output, devices } = this.#context;
+    for (const bytes of this.#locks.splice(0)) output.emit({ type: 'lock-came', bytes });
+    if (this.#access === config.gate?.access) return;
+    this.#access = config.gate?.access;
+    devices.letIn();
+    output.emit({ type: 'access-changed' });
+  }
+
+  readonly #has = (id: BatchId): boolean => this.#context.log.has(id) || this.#context.log.isWaiting(id);
+}

@@ -1,0 +1,255 @@
+/**
+ * What stands before the log of a locked space. It lets a batch pass if its author may write, or if a
+ * batch that has passed names it. The rest waits aside. So the log, its clock and its tree hold only
+ * what counts, and work as they do without a lock. Rules: src/sync/locks/SPEC.md.
+ *
+ * A gate judges by the locks of one key. Under those, the writers only ever become more, so nothing
+ * that has passed must be taken back. For a later lock the replica opens again, with a new gate.
+ */
+import { toHex } from '../../base/bytes.ts';
+import type { BatchId, ReplicaId, SpaceId } from '../../base/ids.ts';
+import type { Key, Keyring } from '../../base/keyring.ts';
+import { asideBatchesMax, lockRecordsMax } from '../../base/limits.ts';
+import type { Batch, RecordBody } from '../../sync/batch.ts';
+import { accessOf, idsOf, isUnder, lineOf, rootOf, type Access, type Line } from '../../sync/locks/access.ts';
+import { Aside } from '../../sync/locks/aside.ts';
+import { bytesIn, recordsIn } from '../../sync/locks/keyring.ts';
+import {
+  isKeyOf,
+  keyHashOf,
+  linkKeyOf,
+  makeEntry,
+  olderKeysOf,
+  rootIn,
+  type Ciphers,
+} from '../../sync/locks/lock-keys.ts';
+import {
+  decodeRecord,
+  encodeRecord,
+  isSigned,
+  readRecord,
+  type LockRecord,
+  type PublicKey,
+} from '../../sync/locks/records.ts';
+
+export interface GateConfig extends Ciphers {
+  readonly spaceId: SpaceId;
+  readonly deviceKey: Uint8Array;
+  readonly keyring: Keyring & { readonly key: Key };
+}
+
+/** A batch whose signature holds, and who brought it; the disk is nobody. */
+export interface Arrival {
+  readonly batch: Batch;
+  readonly from?: ReplicaId;
+}
+type Has = (id: BatchId) => boolean;
+
+export class Gate {
+  /** This device writes no log. */
+  readonly isReader: boolean;
+  /** Names the key, for what holds only under it. */
+  readonly keyHash: Uint8Array;
+  readonly #config: GateConfig;
+  readonly #device: PublicKey;
+  readonly #secret: Uint8Array;
+  /** Those that count: each was judged after what it rests on, and stands after it. */
+  readonly #records = new Map<BatchId, LockRecord>();
+  /** Those of signed batches that do not count so far. */
+  readonly #early = new Map<BatchId, LockRecord>();
+  readonly #authors = new Map<ReplicaId, { readonly deviceKey: Uint8Array; readonly device: PublicKey }>();
+  #aside = new Aside<Arrival>();
+  #line: Line = [];
+  #access: Access = accessOf([], []);
+
+  constructor(config: GateConfig) {
+    const { crypto, spaceId, keyring, deviceKey } = config;
+    this.#config = config;
+    this.#device = toHex(deviceKey);
+    this.#secret = bytesIn(keyring.key.secret);
+    this.keyHash = keyHashOf(crypto, this.#secret);
+    for (const record of recordsIn(crypto, spaceId, keyring)) this.#records.set(record.batch.id, record);
+    this.#judge();
+    this.isReader = keyring.key.seed === undefined && !this.#access.writers.has(this.#device);
+  }
+
+  // ── What is known ─────────────────────────────────────────────────────────────────────────────────────────
+
+  /** Another object whenever a record has been added. Without locks until those of our key are here. */
+  get access(): Access {
+    return this.#access;
+  }
+  /** The records that count, each after what it rests on. Later locks are among them. */
+  get records(): readonly LockRecord[] {
+    return [...this.#records.values()];
+  }
+  mayWrite(deviceKey: Uint8Array): boolean {
+    return this.#access.writers.has(toHex(deviceKey));
+  }
+  /** From a certificate, whether that counts or not. */
+  keyOf(replicaId: ReplicaId): Uint8Array | undefined {
+    return this.#authors.get(replicaId)?.deviceKey;
+  }
+  isAside(id: BatchId): boolean {
+    return this.#aside.has(id);
+  }
+  /** Whether the disk may hold a batch that does not count between two of one log that do. */
+  hasForkAside(countOf: (replicaId: ReplicaId) => number): boolean {
+    for (const { batch, from } of this.#aside.items())
+      if (from === undefined && batch.sequence < countOf(batch.replicaId)) return true;
+    return false;
+  }
+  /** The storage keys of earlier secrets: they open older files. */
+  olderKeys(): Uint8Array[] {
+    const { crypto } = this.#config;
+    const lock = this.#line.find(one => isKeyOf(crypto, one, this.#secret));
+    return lock === undefined ? [] : olderKeysOf(crypto, lock, this.#secret);
+  }
+
+  /** What this device has to say under these locks: that it comes in, or that it has the key. */
+  due(): RecordBody[] {
+    const { keyring, spaceId } = this.#config;
+    const { locks, writers } = this.#access;
+    const signer = this.#device;
+    const own = [...this.#records.values(), ...this.#early.values()].filter(one => one.signer === signer);
+    if (writers.has(signer)) {
+      const hasSaid = own.some(record => record.type !== 'lock' && this.#records.has(record.batch.id));
+      const isFounder = locks[0]?.signer === signer;
+      return hasSaid || isFounder ? [] : [encodeRecord({ type: 'receipt', signer, under: idsOf(locks) })];
+    }
+    if (keyring.key.seed === undefined) return [];
+    const seed = bytesIn(keyring.key.seed);
+    const link = linkKeyOf(this.#config, seed);
+    if (own.some(record => record.type === 'entry' && record.link === link)) return [];
+    return [encodeRecord(makeEntry(this.#config, spaceId, signer, seed))];
+  }
+
+  // ── What comes ────────────────────────────────────────────────────────────────────────────────────────────
+
+  /**
+   * Begins with what the disk has, and returns what counts of it. `has` and `authors`: what a
+   * snapshot holds already.
+   */
+  open(
+    batches: readonly Batch[],
+    has: Has = () => false,
+    authors: readonly { readonly replicaId: ReplicaId; readonly deviceKey: Uint8Array }[] = [],
+  ): Batch[] {
+    this.#aside = new Aside();
+    for (const { replicaId, deviceKey } of authors) this.#certify(replicaId, deviceKey);
+    for (const batch of batches) this.setAside(batch);
+    const here = new Set(batches.map(({ id }) => id));
+    return this.release(id => here.has(id) || has(id)).map(({ batch }) => batch);
+  }
+
+  /** A batch of the disk's that the log has not taken. */
+  setAside(batch: Batch): void {
+    this.note(batch);
+    this.#aside.add({ batch });
+  }
+
+  /** Returns what counts from now on, each after what it builds on. */
+  admit(arrival: Arrival, has: Has): readonly Arrival[] {
+    const { batch } = arrival;
+    const { writers } = this.#access;
+    this.note(batch);
+    const taken: Arrival[] = [];
+    if (this.#counts(batch)) this.#aside.take(arrival, has, taken);
+    else this.#aside.add(arrival);
+    if (this.#access.writers.size > writers.size) this.#takeAll(has, taken);
+    this.#aside.passed(taken);
+    this.#aside.trim();
+    return taken;
+  }
+
+  /** What waited aside and counts by now. */
+  release(has: Has): readonly Arrival[] {
+    const taken: Arrival[] = [];
+    this.#takeAll(has, taken);
+    this.#aside.passed(taken);
+    return taken;
+  }
+  #takeAll(has: Has, taken: Arrival[]): void {
+    for (const arrival of this.#aside.items())
+      if (this.#counts(arrival.batch)) this.#aside.take(arrival, has, taken);
+  }
+
+  /** What a device has written itself counts for it, also before its link is known. */
+  #counts({ id, replicaId }: Batch): boolean {
+    const device = this.#authors.get(replicaId)?.device ?? '';
+    const isOwn = device === this.#device && !this.isReader;
+    return isOwn || this.#access.writers.has(device) || this.#aside.isNamed(id);
+  }
+
+  /** Learns from a batch whose signature holds: whose log it begins, or what it records. */
+  note(batch: Batch): void {
+    if (batch.body.type === 'certificate') this.#certify(batch.replicaId, batch.body.deviceKey);
+    const record = this.#records.has(batch.id) ? undefined : readRecord(batch);
+    if (record === undefined || this.#add(record)) return;
+    this.#early.set(batch.id, record);
+    trim(this.#early, lockRecordsMax);
+  }
+
+  /** Records ahead of their logs, from anybody. Each must follow what it rests on. False: no news. */
+  hear(batches: readonly Uint8Array[]): boolean {
+    const before = this.#access;
+    for (const bytes of batches) {
+      const record = decodeRecord(this.#config.crypto, this.#config.spaceId, bytes);
+      if (record !== undefined && !this.#records.has(record.batch.id)) this.#add(record);
+    }
+    return this.#access !== before;
+  }
+
+  #certify(replicaId: ReplicaId, deviceKey: Uint8Array): void {
+    if (this.#authors.has(replicaId)) return;
+    const device = toHex(deviceKey);
+    // Certificates cost nothing under a lock, and a reader could send them without end.
+    if (this.#authors.size >= 2 * asideBatchesMax)
+      for (const [id, author] of this.#authors)
+        if (!this.#access.writers.has(author.device) && author.device !== this.#device)
+          this.#authors.delete(id);
+    this.#authors.set(replicaId, { deviceKey, device });
+  }
+
+  /** False if it would not count, so far. Signatures are dear, so only one that would is verified. */
+  #add(first: LockRecord): boolean {
+    if (!this.#wouldCount(first)) return false;
+    for (let record: LockRecord | undefined = first; record !== undefined;) {
+      this.#early.delete(record.batch.id);
+      if (isSigned(this.#config.curves, record)) {
+        this.#records.set(record.batch.id, record);
+        this.#judge();
+      }
+      record = [...this.#early.values()].find(early => this.#wouldCount(early));
+    }
+    return true;
+  }
+
+  #wouldCount(record: LockRecord): boolean {
+    const { locks, writers, links } = this.#access;
+    if (record.type === 'lock') {
+      if (record.before.length === 0) return rootOf(record) === rootIn(this.#secret);
+      const isInLine = (id: BatchId) => this.#records.get(id)?.type === 'lock';
+      return record.signer === this.#line[0]?.signer && record.before.every(isInLine);
+    }
+    if (record.type === 'entry') return links.has(record.link);
+    return writers.has(record.signer) && isUnder(record.under, locks);
+  }
+
+  #judge(): void {
+    const { crypto, keyring } = this.#config;
+    this.#line = lineOf(this.#records.values(), rootIn(this.#secret));
+    const locks =
+      keyring.under?.flatMap(id => this.#line.find(({ batch }) => batch.id === id) ?? []) ??
+      this.#line.filter(lock => isKeyOf(crypto, lock, this.#secret)).slice(0, 1);
+    this.#access = accessOf(this.#records.values(), locks);
+  }
+}
+
+/** Drops the oldest beyond `max`. */
+function trim(map: Map<BatchId, unknown>, max: number): void {
+  for (const key of map.keys()) {
+    if (map.size <= max) return;
+    map.delete(key);
+  }
+}

@@ -1,0 +1,72 @@
+/** A new lock, from what a replica's log says of its devices. The whole log must be in memory. */
+import { textUpTo, toHex } from '../../base/bytes.ts';
+import type { ReplicaId } from '../../base/ids.ts';
+import { lockNameBytesMax, olderKeysMax } from '../../base/limits.ts';
+import type { RecordBody } from '../../sync/batch.ts';
+import { idsOf, inForce, type Line } from '../../sync/locks/access.ts';
+import { makeLock, type Ciphers } from '../../sync/locks/lock-keys.ts';
+import { encodeRecord, type PublicKey } from '../../sync/locks/records.ts';
+import type { Replica } from '../replica.ts';
+
+export interface Writer {
+  readonly deviceKey: PublicKey;
+  /** From its certificate, never from a hello. */
+  readonly sealingKey: Uint8Array;
+  /** The stamps of its first and its last batch. */
+  readonly firstMs: number;
+  readonly lastMs: number;
+}
+
+/** The devices that have a log and may write. */
+export function writersIn({ delivered, gate }: Pick<Replica, 'delivered' | 'gate'>): Writer[] {
+  const authors = new Map<ReplicaId, PublicKey>();
+  const writers = new Map<PublicKey, Writer>();
+  for (const batch of delivered) {
+    if (batch === undefined) continue;
+    const { replicaId, body, stamp } = batch;
+    if (body.type === 'certificate' && gate?.mayWrite(body.deviceKey) !== false) {
+      const deviceKey = toHex(body.deviceKey);
+      authors.set(replicaId, deviceKey);
+      const times = { firstMs: stamp.wallMs, lastMs: stamp.wallMs };
+      if (!writers.has(deviceKey))
+        writers.set(deviceKey, { deviceKey, sealingKey: body.sealingKey, ...times });
+    }
+    const writer = writers.get(authors.get(replicaId) ?? '');
+    if (writer !== undefined && stamp.wallMs > writer.lastMs)
+      writers.set(writer.deviceKey, { ...writer, lastMs: stamp.wallMs });
+  }
+  return [...writers.values()];
+}
+
+export interface LockWish {
+  readonly own: { readonly deviceKey: Uint8Array; readonly sealingKey: Uint8Array };
+  readonly name: string;
+  /** The other devices that stay. */
+  readonly stay: readonly Writer[];
+  /** The locks that the device follows. If another device signed them, this is a first lock. */
+  readonly line: Line;
+  /** Every storage key that the device knows, the present one last. */
+  readonly storageKeys: readonly Uint8Array[];
+  /** As `LockPlan` has it. */
+  readonly keptSecret?: Uint8Array | undefined;
+}
+
+/** `chance`: `lockChanceBytes` random bytes. */
+export function newLock(ciphers: Ciphers, wish: LockWish, chance: Uint8Array): RecordBody {
+  const { own, line } = wish;
+  const signer = toHex(own.deviceKey);
+  const before = line[0]?.signer === signer ? idsOf(inForce(line)) : [];
+  const older = new Map(wish.storageKeys.map(key => [toHex(key), key]));
+  const plan = {
+    signer,
+    name: textUpTo(wish.name, lockNameBytesMax),
+    before,
+    devices: [
+      { deviceKey: signer, sealingKey: own.sealingKey },
+      ...wish.stay.filter(one => one.deviceKey !== signer),
+    ],
+    older: [...older.values()].slice(-olderKeysMax),
+    keptSecret: before.length === 0 ? wish.keptSecret : undefined,
+  };
+  return encodeRecord(makeLock(ciphers, plan, chance));
+}

@@ -1,0 +1,107 @@
+/**
+ * Who may write, as a pure function of a set of signed records. It does not ask in which order they
+ * came, who had heard what, or what was written in documents. So all who have the same records
+ * agree, and no group has to decide. Rules: SPEC.md.
+ */
+import type { BatchId } from '../../base/ids.ts';
+import {
+  lockKeyBytes,
+  type Entry,
+  type Link,
+  type Lock,
+  type LockRecord,
+  type PublicKey,
+} from './records.ts';
+
+/** How the id of a first lock begins, in hex. Every secret under that lock and after it has it. */
+export type Root = string;
+
+export function rootOf({ batch }: Lock): Root {
+  return batch.id.slice(0, 2 * lockKeyBytes);
+}
+
+/** The locks of one founder, each after those before it. */
+export type Line = readonly Lock[];
+
+/** The locks that count: the first lock of this root, and what its signer has made after it. */
+export function lineOf(records: Iterable<LockRecord>, root: Root): Line {
+  const locks = [...records].filter(record => record.type === 'lock').sort(byId);
+  const first = locks.find(lock => lock.before.length === 0 && rootOf(lock) === root);
+  if (first === undefined) return [];
+  const line = new Map([[first.batch.id, first]]);
+  for (let size = 0; size < line.size;) {
+    size = line.size;
+    for (const lock of locks) {
+      const follows = lock.before.length > 0 && lock.before.every(id => line.has(id));
+      if (follows && lock.signer === first.signer) line.set(lock.batch.id, lock);
+    }
+  }
+  return [...line.values()];
+}
+
+/** Those that are before no other, by id: one, unless the founder signed two at once. */
+export function inForce(line: Line): readonly Lock[] {
+  const before = new Set(line.flatMap(lock => lock.before));
+  return line.filter(({ batch }) => !before.has(batch.id)).sort(byId);
+}
+
+/** These locks and all before them. */
+export function upTo(line: Line, ids: readonly BatchId[]): Line {
+  const reached = new Set(ids);
+  for (const lock of line.toReversed())
+    if (reached.has(lock.batch.id)) for (const id of lock.before) reached.add(id);
+  return line.filter(({ batch }) => reached.has(batch.id));
+}
+
+export interface Access {
+  /** The locks that it is judged by, by id. */
+  readonly locks: readonly Lock[];
+  readonly writers: ReadonlySet<PublicKey>;
+  /** The links that count, by their public halves. A lock stands for the link that it keeps. */
+  readonly links: ReadonlyMap<PublicKey, Link | Lock>;
+  readonly entries: readonly Entry[];
+}
+
+/**
+ * The founder may write, and so may those on the list of every lock, and those who entered by a link
+ * made under exactly these locks. Links and entries are judged from the lists outwards, so nobody
+ * comes in by a link of their own. `locks`: by id.
+ */
+export function accessOf(records: Iterable<LockRecord>, locks: readonly Lock[]): Access {
+  const [first, ...others] = locks;
+  const writers = new Set<PublicKey>(first && [first.signer]);
+  for (const { deviceKey } of first?.devices ?? [])
+    if (others.every(lock => isListed(lock, deviceKey))) writers.add(deviceKey);
+  const links = new Map<PublicKey, Link | Lock>();
+  if (first?.keptLink !== undefined && others.length === 0) links.set(first.keptLink.link, first);
+  const sorted = [...records].sort(byId);
+  const entries = new Set<Entry>();
+  for (let size = -1; size < links.size + entries.size;) {
+    size = links.size + entries.size;
+    for (const record of sorted) {
+      const isGood = record.type === 'link' && isUnder(record.under, locks) && writers.has(record.signer);
+      if (isGood && !links.has(record.link)) links.set(record.link, record);
+      if (record.type !== 'entry' || !links.has(record.link)) continue;
+      entries.add(record);
+      writers.add(record.signer);
+    }
+  }
+  return { locks, writers, links, entries: [...entries] };
+}
+
+export function isListed({ devices }: Lock, device: PublicKey): boolean {
+  return devices.some(({ deviceKey }) => deviceKey === device);
+}
+
+export function idsOf(locks: readonly Lock[]): BatchId[] {
+  return locks.map(({ batch }) => batch.id);
+}
+
+/** Whether `ids` are exactly these locks. */
+export function isUnder(ids: readonly BatchId[], locks: readonly Lock[]): boolean {
+  return ids.length === locks.length && locks.every(({ batch }, at) => batch.id === ids[at]);
+}
+
+function byId(one: LockRecord, other: LockRecord): number {
+  return one.batch.id < other.batch.id ? -1 : 1;
+}

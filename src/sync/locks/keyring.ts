@@ -1,0 +1,88 @@
+/**
+ * What happens to a device's keyring. Each change is a function from keyring to keyring, so that the
+ * tabs of a device can apply theirs one after the other to the one that is kept.
+ */
+import { fromBase64Url, toBase64Url } from '../../base/bytes.ts';
+import type { BatchId, SpaceId } from '../../base/ids.ts';
+import type { Key, Keyring } from '../../base/keyring.ts';
+import type { Crypto } from '../../base/ports.ts';
+import type { Root } from './access.ts';
+import { rootIn } from './lock-keys.ts';
+import { decodeRecord, type LockRecord } from './records.ts';
+
+export const emptyKeyring: Keyring = { version: 1, records: [], rooms: [], declined: [] };
+
+/** Bytes that a keyring holds. What is damaged is empty, and so matches nothing. */
+export function bytesIn(text: string): Uint8Array<ArrayBuffer> {
+  return fromBase64Url(text) ?? new Uint8Array();
+}
+
+export function keyOf(secret: Uint8Array, seed: Uint8Array | undefined): Key {
+  return { secret: toBase64Url(secret), ...(seed && { seed: toBase64Url(seed) }) };
+}
+
+export function recordsIn(crypto: Crypto, spaceId: SpaceId, { records }: Keyring): LockRecord[] {
+  return records.flatMap(text => decodeRecord(crypto, spaceId, bytesIn(text)) ?? []);
+}
+
+/**
+ * A link of version 2 is opened. A device that has a copy does not go by it yet: anybody who knows
+ * the space's id can make up a link, and the device would bring them its whole copy. It goes once it
+ * has seen the link's lock (`succession.ts`). `hasFirstSecret`: it has had the space without a lock.
+ */
+export function withLink(keyring: Keyring, key: Key, hasFirstSecret: boolean): Keyring {
+  if (keyring.key?.secret === key.secret) return { ...keyring, key: { ...keyring.key, ...key } };
+  if (keyring.rooms.some(({ secret }) => secret === key.secret)) return keyring;
+  return hasFirstSecret || keyring.under !== undefined ? { ...keyring, invited: key } : { ...keyring, key };
+}
+
+export function withoutInvitation({ invited: _, ...keyring }: Keyring): Keyring {
+  return keyring;
+}
+
+/** What a device takes along when it follows a lock. */
+export interface Move {
+  readonly key: Key;
+  readonly under: readonly BatchId[];
+  /** The locks of the line. */
+  readonly records: readonly LockRecord[];
+}
+
+/** `firstSecret`: the one from before the first lock, if the device has it. */
+export function withMove(
+  keyring: Keyring,
+  { key, under, records }: Move,
+  firstSecret: Uint8Array | undefined,
+  wallMs: number,
+): Keyring {
+  // Another tab was faster, and may be further.
+  if ([keyring.key, ...keyring.rooms].some(known => known?.secret === key.secret)) return keyring;
+  const secret = keyring.key?.secret ?? (firstSecret && toBase64Url(firstSecret));
+  const { invited } = keyring;
+  return {
+    ...emptyKeyring,
+    key,
+    under,
+    records: records.map(({ batch }) => toBase64Url(batch.bytes)),
+    rooms: secret === undefined ? keyring.rooms : [...keyring.rooms, { secret, leftMs: wallMs }],
+    declined: keyring.declined,
+    ...(invited !== undefined && invited.secret !== key.secret && { invited }),
+  };
+}
+
+/** What a replica that works under `secret` has learnt. If the device has moved on, it is dropped. */
+export function withRecords(
+  keyring: Keyring,
+  secret: string | undefined,
+  under: readonly BatchId[],
+  records: readonly LockRecord[],
+): Keyring {
+  if (keyring.key?.secret !== secret) return keyring;
+  const texts = new Set([...keyring.records, ...records.map(({ batch }) => toBase64Url(batch.bytes))]);
+  return { ...keyring, records: [...texts], ...(under.length > 0 && { under }) };
+}
+
+export function withDeclined(keyring: Keyring, root: Root): Keyring {
+  const isInvited = keyring.invited !== undefined && rootIn(bytesIn(keyring.invited.secret)) === root;
+  return { ...(isInvited ? withoutInvitation(keyring) : keyring), declined: [...keyring.declined, root] };
+}

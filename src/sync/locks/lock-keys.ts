@@ -1,0 +1,149 @@
+/**
+ * The keys of locks and links: how a lock is made, and how a device gets its key out of it.
+ *
+ * The key rides in the lock, sealed to each device on the list. So anybody may hand a lock to
+ * anybody, on any path, and no message carries a key. Each pad below is used once, the lock's
+ * signature covers what is sealed, and the key's hash shows whether it was opened rightly.
+ */
+import { concatBytes, equalBytes, fromHex, toHex, utf8 } from '../../base/bytes.ts';
+import type { BatchId, SpaceId } from '../../base/ids.ts';
+import type { Crypto } from '../../base/ports.ts';
+import type { Root } from './access.ts';
+import type { Curves } from './curves.ts';
+import {
+  entryMessage,
+  lockKeyBytes,
+  type Lock,
+  type LockFields,
+  type PublicKey,
+  type RecordFields,
+} from './records.ts';
+
+export interface Ciphers {
+  readonly crypto: Crypto;
+  readonly curves: Curves;
+}
+
+export interface LockPlan {
+  readonly signer: PublicKey;
+  readonly name: string;
+  readonly before: readonly BatchId[];
+  /** Who stays, the signer included. */
+  readonly devices: readonly { readonly deviceKey: PublicKey; readonly sealingKey: Uint8Array }[];
+  readonly older: readonly Uint8Array[];
+  /** The secret from before a first lock, if its link is to stay good. */
+  readonly keptSecret: Uint8Array | undefined;
+}
+
+/** How many random bytes `makeLock` takes. */
+export const lockChanceBytes = lockKeyBytes + 32;
+
+export function makeLock({ crypto, curves }: Ciphers, plan: LockPlan, chance: Uint8Array): LockFields {
+  const [key, ephemeralSecret] = [chance.subarray(0, lockKeyBytes), chance.subarray(lockKeyBytes)];
+  const { signer, name, before, keptSecret } = plan;
+  const ephemeral = curves.sealingKeyOf(ephemeralSecret);
+  return {
+    type: 'lock',
+    signer,
+    name,
+    before,
+    keyHash: keyHashOf(crypto, key),
+    ephemeral,
+    devices: plan.devices.map(({ deviceKey, sealingKey }) => ({
+      deviceKey,
+      place: deviceKey === signer ? 'founder' : 'writer',
+      sealed: xor(key, padOf(crypto, curves.agree(ephemeralSecret, sealingKey), ephemeral, deviceKey)),
+    })),
+    older: plan.older.map((storage, at) => xor(storage, olderPadOf(crypto, key, at))),
+    keptLink: keptSecret && {
+      link: linkKeyOf({ crypto, curves }, keptSeedOf(crypto, keptSecret)),
+      sealed: xor(key, padOf(crypto, keptSecret, ephemeral, '')),
+    },
+  };
+}
+
+/** `agreed`: X25519 of the device's sealing key and the lock's `ephemeral`. */
+export function keyForDevice(
+  crypto: Crypto,
+  lock: Lock,
+  device: PublicKey,
+  agreed: Uint8Array,
+): Uint8Array | undefined {
+  const listed = lock.devices.find(({ deviceKey }) => deviceKey === device);
+  return listed && checked(crypto, lock, xor(listed.sealed, padOf(crypto, agreed, lock.ephemeral, device)));
+}
+
+/** For those who have the link that a first lock keeps. */
+export function keyForLink(crypto: Crypto, lock: Lock, firstSecret: Uint8Array): Uint8Array | undefined {
+  const sealed = lock.keptLink?.sealed;
+  return sealed && checked(crypto, lock, xor(sealed, padOf(crypto, firstSecret, lock.ephemeral, '')));
+}
+
+function checked(crypto: Crypto, lock: Lock, key: Uint8Array): Uint8Array | undefined {
+  return isKeyOf(crypto, lock, key) ? key : undefined;
+}
+
+/** `key` may be a secret, which begins with its key. */
+export function isKeyOf(crypto: Crypto, lock: Lock, key: Uint8Array): boolean {
+  return equalBytes(lock.keyHash, keyHashOf(crypto, key));
+}
+
+export function keyHashOf(crypto: Crypto, key: Uint8Array): Uint8Array {
+  return crypto.hashParts('peerloom/lock-key', [key.subarray(0, lockKeyBytes)]).subarray(0, lockKeyBytes);
+}
+
+/** The secret of the space under the locks in force. `keys`: theirs, in the order of their ids. */
+export function secretOf(crypto: Crypto, keys: readonly Uint8Array[], root: Root): Uint8Array<ArrayBuffer> {
+  const [only] = keys;
+  const key = keys.length === 1 && only ? only : crypto.hashParts('peerloom/lock-keys', keys);
+  return concatBytes(key.subarray(0, lockKeyBytes), fromHex(root));
+}
+
+export function rootIn(secret: Uint8Array): Root {
+  return toHex(secret.subarray(lockKeyBytes));
+}
+
+/** The storage keys of the secrets before this lock. */
+export function olderKeysOf(crypto: Crypto, lock: Lock, secret: Uint8Array): Uint8Array[] {
+  const key = secret.subarray(0, lockKeyBytes);
+  return lock.older.map((sealed, at) => xor(sealed, olderPadOf(crypto, key, at)));
+}
+
+// ── Links ───────────────────────────────────────────────────────────────────────────────────────────────────
+
+/** The seed of the link from before the first lock. */
+export function keptSeedOf(crypto: Crypto, firstSecret: Uint8Array): Uint8Array {
+  return crypto.hashParts('peerloom/kept-link', [firstSecret]).subarray(0, lockKeyBytes);
+}
+
+export function linkKeyOf({ crypto, curves }: Ciphers, seed: Uint8Array): PublicKey {
+  return toHex(curves.signingKeyOf(linkSecretOf(crypto, seed)));
+}
+
+export function makeEntry(
+  ciphers: Ciphers,
+  spaceId: SpaceId,
+  signer: PublicKey,
+  seed: Uint8Array,
+): RecordFields {
+  const proof = ciphers.curves.sign(linkSecretOf(ciphers.crypto, seed), entryMessage(spaceId, signer));
+  return { type: 'entry', signer, link: linkKeyOf(ciphers, seed), proof };
+}
+
+function linkSecretOf(crypto: Crypto, seed: Uint8Array): Uint8Array {
+  return crypto.hashParts('peerloom/link-seed', [seed]);
+}
+
+// ── Pads ────────────────────────────────────────────────────────────────────────────────────────────────────
+
+function padOf(crypto: Crypto, shared: Uint8Array, ephemeral: Uint8Array, device: PublicKey): Uint8Array {
+  return crypto.hmacSha256(shared, concatBytes(utf8('peerloom/lock-seal'), ephemeral, fromHex(device)));
+}
+
+function olderPadOf(crypto: Crypto, key: Uint8Array, at: number): Uint8Array {
+  return crypto.hmacSha256(key, utf8(`peerloom/older/${String(at)}`));
+}
+
+function xor(bytes: Uint8Array, pad: Uint8Array): Uint8Array {
+  return bytes.map((byte, at) => byte ^ (pad[at] ?? 0));
+}

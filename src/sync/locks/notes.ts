@@ -1,0 +1,81 @@
+/**
+ * What is said in an old room: which locks one has, and the locks that the other lacks. A note holds
+ * no address, and no key but those that its locks seal. So anybody in the room may be told, and it
+ * does not matter who tells: each lock is checked by its signature. Bytes: docs/protocols/locks.md.
+ */
+import { decode, Writer } from '../../base/codec.ts';
+import type { BatchId } from '../../base/ids.ts';
+import { locksAtOnceMax, noteBytesMax, roomPeersMax } from '../../base/limits.ts';
+import { idsOf, inForce, upTo, type Line } from './access.ts';
+import { readIds, writeIds } from './records.ts';
+
+const version = 1;
+
+export interface Note {
+  /** The locks in force, as the sender knows them. */
+  readonly have: readonly BatchId[];
+  readonly locks: readonly Uint8Array[];
+}
+
+export function encodeNote({ have, locks }: Note): Uint8Array {
+  const writer = new Writer().byte(version);
+  writeIds(writer, have);
+  for (const lock of locks) writer.varBytes(lock);
+  return writer.finish();
+}
+
+export function decodeNote(bytes: Uint8Array): Note | undefined {
+  const read = decode(bytes, reader => {
+    if (reader.byte() !== version) reader.fail('unknown version');
+    const [have, locks] = [readIds(reader), [] as Uint8Array[]];
+    while (reader.left > 0) locks.push(reader.varBytes(noteBytesMax));
+    return { have, locks };
+  });
+  return read.ok ? read.value : undefined;
+}
+
+/** One side of the talks in a room. Each session is told a thing once, so every talk ends. */
+export class Notes {
+  /** By session, the latest last: whether it knows what we have, and the locks it was given. */
+  readonly #told = new Map<string, { knows: boolean; readonly given: Set<BatchId> }>();
+
+  /** What a device that has left the room says to each session that it sees there. */
+  greeting(session: string, line: Line): Note {
+    this.#told.delete(session);
+    this.#toldTo(session).knows = true;
+    return { have: haveOf(line), locks: [] };
+  }
+
+  /** `line`: ours, with what the note has added to it. */
+  answers(session: string, note: Note, line: Line): Note[] {
+    const told = this.#toldTo(session);
+    const theirs = upTo(line, note.have);
+    const lacked = line.filter(lock => !theirs.includes(lock) && !told.given.has(lock.batch.id));
+    const asks = !told.knows && note.have.some(id => !theirs.some(({ batch }) => batch.id === id));
+    const packs: Uint8Array[][] = asks || lacked.length > 0 ? [[]] : [];
+    let packed = 0;
+    for (const { batch } of lacked) {
+      told.given.add(batch.id);
+      if (packed > 0 && packed + batch.bytes.length > noteBytesMax) {
+        packs.push([]);
+        packed = 0;
+      }
+      packs.at(-1)?.push(batch.bytes);
+      packed += batch.bytes.length;
+    }
+    told.knows ||= packs.length > 0;
+    return packs.map(locks => ({ have: haveOf(line), locks }));
+  }
+
+  #toldTo(session: string) {
+    const told = this.#told.get(session) ?? { knows: false, given: new Set<BatchId>() };
+    this.#told.set(session, told);
+    const [oldest = session] = this.#told.keys();
+    if (this.#told.size > roomPeersMax) this.#told.delete(oldest);
+    return told;
+  }
+}
+
+function haveOf(line: Line): BatchId[] {
+  return idsOf(inForce(line)).slice(0, locksAtOnceMax);
+}

@@ -1,0 +1,178 @@
+/**
+ * Records: the batches that say who may write. docs/protocols/locks.md has the bytes.
+ *
+ * Each record names its signer, so it can be judged alone, without its log's certificate and without
+ * what it builds on. A newcomer needs that: it must know who may write before the history arrives.
+ * A batch of these kinds that does not decode or verify is still a batch, but no record.
+ */
+import { concatBytes, fromHex, utf8 } from '../../base/bytes.ts';
+import { decode, Writer, type Reader } from '../../base/codec.ts';
+import { batchIdBytes, type BatchId, type SpaceId } from '../../base/ids.ts';
+import { lockDevicesMax, lockNameBytesMax, locksAtOnceMax, olderKeysMax } from '../../base/limits.ts';
+import type { Crypto } from '../../base/ports.ts';
+import { isWeakKey, isWeakSealingKey } from '../../base/weak-keys.ts';
+import {
+  decodeBatch,
+  recordKinds,
+  signatureBytes,
+  signedMessage,
+  type Batch,
+  type RecordBody,
+} from '../batch.ts';
+import type { Curves } from './curves.ts';
+
+/** An Ed25519 public key in hex: of a device, or of a link. */
+export type PublicKey = string;
+/** A lock's key, its hash, a root and a link's seed all have this length. */
+export const lockKeyBytes = 16;
+const keyBytes = 32;
+
+/** Owners are reserved: they are read as writers. */
+const places = ['founder', 'owner', 'writer'] as const;
+
+export interface Listed {
+  readonly deviceKey: PublicKey;
+  readonly place: (typeof places)[number];
+  /** The lock's key, sealed to this device. */
+  readonly sealed: Uint8Array;
+}
+
+export interface LockFields {
+  readonly type: 'lock';
+  readonly signer: PublicKey;
+  /** The locks in force when it was made, ascending; none for a first lock. */
+  readonly before: readonly BatchId[];
+  /** What the signer is called. */
+  readonly name: string;
+  readonly keyHash: Uint8Array;
+  /** X25519: the public half of the pair that sealed the key to the devices. */
+  readonly ephemeral: Uint8Array;
+  readonly devices: readonly Listed[];
+  /** The storage keys of earlier secrets, sealed with this lock's key. */
+  readonly older: readonly Uint8Array[];
+  /** The link from before a first lock stays good: its public half, and the key sealed to it. */
+  readonly keptLink: { readonly link: PublicKey; readonly sealed: Uint8Array } | undefined;
+}
+/** An editing link that a writer has made. */
+interface LinkFields {
+  readonly type: 'link';
+  readonly signer: PublicKey;
+  readonly under: readonly BatchId[];
+  readonly link: PublicKey;
+}
+/** A device comes in by a link. */
+interface EntryFields {
+  readonly type: 'entry';
+  readonly signer: PublicKey;
+  readonly link: PublicKey;
+  /** The link's signature over `entryMessage`. */
+  readonly proof: Uint8Array;
+}
+/** A device on the list has got the key. It gives no right. */
+interface ReceiptFields {
+  readonly type: 'receipt';
+  readonly signer: PublicKey;
+  readonly under: readonly BatchId[];
+}
+export type RecordFields = LockFields | LinkFields | EntryFields | ReceiptFields;
+
+type Signed<Fields> = Fields & { readonly batch: Batch };
+export type Lock = Signed<LockFields>;
+export type Link = Signed<LinkFields>;
+export type Entry = Signed<EntryFields>;
+export type LockRecord = Lock | Link | Entry | Signed<ReceiptFields>;
+
+export function encodeRecord(fields: RecordFields): RecordBody {
+  const writer = new Writer().id(fields.signer);
+  if (fields.type === 'entry') writer.id(fields.link).bytes(fields.proof);
+  else if (fields.type === 'lock') writeLock(writer, fields);
+  else writeIds(writer, fields.under);
+  if (fields.type === 'link') writer.id(fields.link);
+  return { type: 'record', kind: recordKinds[fields.type], bytes: writer.finish() };
+}
+
+function writeLock(writer: Writer, lock: LockFields): void {
+  writeIds(writer, lock.before);
+  writer.varString(lock.name).bytes(lock.keyHash).bytes(lock.ephemeral).varUint(lock.devices.length);
+  for (const { deviceKey, place, sealed } of lock.devices)
+    writer.id(deviceKey).byte(places.indexOf(place)).bytes(sealed);
+  writer.varUint(lock.older.length);
+  for (const key of lock.older) writer.bytes(key);
+  if (lock.keptLink !== undefined) writer.id(lock.keptLink.link).bytes(lock.keptLink.sealed);
+}
+
+export function writeIds(writer: Writer, ids: readonly BatchId[]): void {
+  writer.varUint(ids.length);
+  for (const id of ids) writer.id(id);
+}
+
+/** What a batch says as a record. Nothing is verified. */
+export function readRecord(batch: Batch): LockRecord | undefined {
+  const { body } = batch;
+  if (body.type !== 'record') return undefined;
+  const read = decode(body.bytes, reader => readFields(body.kind, reader));
+  return read.ok ? { ...read.value, batch } : undefined;
+}
+
+/** The same from bytes, which must be a batch of this space. */
+export function decodeRecord(crypto: Crypto, spaceId: SpaceId, bytes: Uint8Array): LockRecord | undefined {
+  // A record is kept, and its bytes may lie in a frame's buffer.
+  const batch = decodeBatch(crypto, bytes.slice());
+  return batch.ok && batch.value.spaceId === spaceId ? readRecord(batch.value) : undefined;
+}
+
+function readFields(kind: number, reader: Reader): RecordFields {
+  const signer = readKey(reader);
+  switch (kind) {
+    case recordKinds.lock:
+      return readLock(signer, reader);
+    case recordKinds.link:
+      return { type: 'link', signer, under: readIds(reader), link: readKey(reader) };
+    case recordKinds.entry:
+      return { type: 'entry', signer, link: readKey(reader), proof: reader.bytes(signatureBytes) };
+    default:
+      return { type: 'receipt', signer, under: readIds(reader) };
+  }
+}
+
+function readLock(signer: PublicKey, reader: Reader): LockFields {
+  const [before, name] = [readIds(reader), reader.varString(lockNameBytesMax)];
+  const [keyHash, ephemeral] = [reader.bytes(lockKeyBytes), reader.bytes(keyBytes)];
+  if (isWeakSealingKey(ephemeral)) reader.fail('weak key');
+  const devices = readSome(reader, lockDevicesMax, () => ({
+    deviceKey: readKey(reader),
+    place: places[reader.byte()] ?? reader.fail('unknown place'),
+    sealed: reader.bytes(lockKeyBytes),
+  }));
+  const older = readSome(reader, olderKeysMax, () => reader.bytes(keyBytes));
+  const keepsLink = before.length === 0 && reader.left > 0;
+  const keptLink = keepsLink ? { link: readKey(reader), sealed: reader.bytes(lockKeyBytes) } : undefined;
+  return { type: 'lock', signer, before, name, keyHash, ephemeral, devices, older, keptLink };
+}
+
+function readKey(reader: Reader): PublicKey {
+  const key = reader.id(keyBytes);
+  return isWeakKey(fromHex(key)) ? reader.fail('weak key') : key;
+}
+
+export function readIds(reader: Reader): BatchId[] {
+  const ids = readSome(reader, locksAtOnceMax, () => reader.id(batchIdBytes) as BatchId);
+  return ids.every((id, at) => id > (ids[at - 1] ?? '')) ? ids : reader.fail('ids not sorted');
+}
+
+function readSome<T>(reader: Reader, max: number, read: () => T): T[] {
+  return Array.from({ length: reader.varUint(max) }, read);
+}
+
+/** What a link signs to let a device in. */
+export function entryMessage(spaceId: SpaceId, deviceKey: PublicKey): Uint8Array {
+  return concatBytes(utf8('peerloom/entry/v1'), fromHex(spaceId), fromHex(deviceKey));
+}
+
+/** Whether its signer has signed it, and an entry's link too. */
+export function isSigned(curves: Curves, record: LockRecord): boolean {
+  const { batch, signer } = record;
+  if (!curves.verify(fromHex(signer), signedMessage(batch.id), batch.signature)) return false;
+  if (record.type !== 'entry') return true;
+  return curves.verify(fromHex(record.link), entryMessage(batch.spaceId, signer), record.proof);
+}

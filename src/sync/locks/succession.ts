@@ -1,0 +1,157 @@
+/**
+ * What a device does about the locks that it has heard of: a pure function of those and its keyring.
+ *
+ * It follows its founder unasked. Before the first lock that is the device which the space's secret
+ * names, if it names one. A first lock by anybody else is an offer, since nothing proves that its
+ * signer made the space.
+ */
+import { fromHex } from '../../base/bytes.ts';
+import type { Key, Keyring } from '../../base/keyring.ts';
+import type { Crypto } from '../../base/ports.ts';
+import { isFounderOf } from '../../base/space-keys.ts';
+import { idsOf, inForce, isListed, isUnder, lineOf, rootOf, upTo, type Line } from './access.ts';
+import { bytesIn, keyOf, type Move } from './keyring.ts';
+import { isKeyOf, keptSeedOf, keyForDevice, keyForLink, rootIn, secretOf } from './lock-keys.ts';
+import type { Lock, PublicKey } from './records.ts';
+
+export interface Holder {
+  readonly crypto: Crypto;
+  readonly device: PublicKey;
+  /** The secret from before the first lock, if the device has it. */
+  readonly firstSecret: Uint8Array | undefined;
+  readonly keyring: Keyring;
+  /** Under the locks by which it works; undefined if there are none. */
+  readonly writers: ReadonlySet<PublicKey> | undefined;
+}
+
+/** Locks that a device can go to. */
+export interface Way {
+  readonly line: Line;
+  /** By id. */
+  readonly locks: readonly Lock[];
+  /** From a link. Without one, the locks have the key. */
+  readonly key?: Key;
+}
+
+export interface Succession {
+  /** The locks of the founder whom it follows, later ones included. */
+  readonly line: Line;
+  readonly follow?: Way;
+  readonly offer?: Way;
+  /** Its founder's lock in force that does not list it. */
+  readonly leftOut?: Lock;
+  /** Somebody else's that does not. */
+  readonly elsewhere?: Lock;
+  /** The link that was opened here is no newer than the key that the device has. */
+  readonly isInvitationOld?: boolean;
+}
+
+export function successionOf(holder: Holder, heard: readonly Lock[]): Succession {
+  const lines = heard
+    .filter(({ before }) => before.length === 0)
+    .sort(latestFirst)
+    .map(first => lineOf(heard, rootOf(first)));
+  const line = ownLineAmong(holder, lines);
+  return {
+    line,
+    ...amongOthers(holder, line, lines),
+    ...inLine(holder, line),
+    ...byLink(holder, line, lines),
+  };
+}
+
+function ownLineAmong({ crypto, keyring, firstSecret }: Holder, lines: readonly Line[]): Line {
+  const root = keyring.key && rootIn(bytesIn(keyring.key.secret));
+  const isOwn = (first: Lock): boolean =>
+    root === undefined
+      ? firstSecret !== undefined && isFounderOf(crypto, firstSecret, fromHex(first.signer))
+      : rootOf(first) === root;
+  return lines.find(line => isOwn(firstOf(line))) ?? [];
+}
+
+function inLine(holder: Holder, line: Line): Partial<Succession> {
+  const { key, under } = holder.keyring;
+  const locks = inForce(line);
+  // A newcomer that has not found the lock of its key has heard too little, not too much.
+  if (locks.length === 0 || (key !== undefined && (under === undefined || isUnder(under, locks)))) return {};
+  const leftOut = locks.find(lock => !admits(holder, lock, locks));
+  return leftOut === undefined ? { follow: { line, locks } } : { leftOut };
+}
+
+/** First locks beside the line that it follows. */
+function amongOthers(holder: Holder, own: Line, lines: readonly Line[]): Partial<Succession> {
+  const { keyring, writers, device } = holder;
+  const passed = new Set([
+    ...keyring.declined,
+    ...keyring.rooms.map(({ secret }) => rootIn(bytesIn(secret))),
+  ]);
+  const [ours] = own;
+  let found: Partial<Succession> = {};
+  for (const line of lines) {
+    const first = firstOf(line);
+    if (line === own || passed.has(rootOf(first))) continue;
+    // Each lock holds the keys before it, so one with fewer is from a time that we have left.
+    if (writers?.has(first.signer) === false || first.older.length < (ours?.older.length ?? 0)) continue;
+    const locks = inForce(line);
+    const elsewhere = locks.find(lock => !admits(holder, lock, locks));
+    const isTrusted = first.signer === device || first.signer === ours?.signer;
+    if (elsewhere !== undefined) found = { elsewhere, ...found };
+    else if (!isTrusted) found = { offer: { line, locks }, ...found };
+    else if (ours === undefined || latestFirst(first, ours) < 0) return { follow: { line, locks } };
+  }
+  return found;
+}
+
+function byLink({ crypto, keyring }: Holder, own: Line, lines: readonly Line[]): Partial<Succession> {
+  const { invited: key, under = [] } = keyring;
+  if (key === undefined) return {};
+  const secret = bytesIn(key.secret);
+  const line = lines.find(one => rootOf(firstOf(one)) === rootIn(secret));
+  const lock = line?.find(one => isKeyOf(crypto, one, secret));
+  if (line === undefined || lock === undefined) return {};
+  if (line !== own) return { offer: { line, locks: [lock], key } };
+  return upTo(line, under).includes(lock)
+    ? { isInvitationOld: true }
+    : { follow: { line, locks: [lock], key } };
+}
+
+/** `locks`: all that are in force. */
+function admits({ crypto, device, firstSecret }: Holder, lock: Lock, locks: readonly Lock[]): boolean {
+  if (isListed(lock, device)) return true;
+  return (
+    locks.length === 1 && firstSecret !== undefined && keyForLink(crypto, lock, firstSecret) !== undefined
+  );
+}
+
+/**
+ * Opens the keys of a way. `agreed`: for each of its locks, X25519 of the device's sealing key and
+ * the lock's. Undefined if a lock lists the device but holds no key for it.
+ */
+export function moveOf(
+  { crypto, device, firstSecret }: Holder,
+  { line, locks, key }: Way,
+  agreed: readonly Uint8Array[],
+): Move | undefined {
+  const place = { under: idsOf(locks), records: line };
+  if (key !== undefined) return { key, ...place };
+  const keys: Uint8Array[] = [];
+  let seed: Uint8Array | undefined;
+  for (const [at, lock] of locks.entries()) {
+    const sealed = keyForDevice(crypto, lock, device, agreed[at] ?? new Uint8Array());
+    const opened = sealed ?? (firstSecret && keyForLink(crypto, lock, firstSecret));
+    if (opened === undefined) return undefined;
+    if (sealed === undefined) seed = firstSecret && keptSeedOf(crypto, firstSecret);
+    keys.push(opened);
+  }
+  return { key: keyOf(secretOf(crypto, keys, rootOf(firstOf(line))), seed), ...place };
+}
+
+/** A line that was made from its first lock is never empty. */
+export function firstOf(line: Line): Lock {
+  return line[0] as Lock;
+}
+
+/** Of first locks, without asking a clock. */
+function latestFirst(one: Lock, other: Lock): number {
+  return other.older.length - one.older.length || (one.batch.id < other.batch.id ? 1 : -1);
+}

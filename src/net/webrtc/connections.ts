@@ -1,0 +1,282 @@
+/**
+ * Makes the links of a mesh, and keeps at most one open to each peer. A direct link is dialled
+ * (../dialer.ts), answered, or made from two texts (pasted-links.ts). Where none comes about, one
+ * through the server stands in until it does (relayed-links.ts). A link of any kind is up only
+ * after the handshake (proven-link.ts).
+ */
+import { toHex } from '../../base/bytes.ts';
+import type { ReplicaId } from '../../base/ids.ts';
+import { linksMax } from '../../base/limits.ts';
+import type { Counters } from '../../base/trace.ts';
+import type { Dialer, DialStep } from '../dialer.ts';
+import { anyone } from '../pasted.ts';
+import { askToDial, isKeyShare, readSignalData, type Signal } from '../signals.ts';
+import type { Lane, LinkId } from '../transport.ts';
+import type { Carrier, CarrierEvents } from './carrier.ts';
+import type { MeshConfig } from './mesh-config.ts';
+import { PastedLinks, type DirectLink, type Meeting } from './pasted-links.ts';
+import { PeerLink } from './peer-link.ts';
+import { ProvenLink, type ProvenLinkEvents } from './proven-link.ts';
+import type { RelayedCarrier } from './relay/relayed-carrier.ts';
+import { RelayedLinks, type RelayedLink } from './relayed-links.ts';
+import type { Room } from './room.ts';
+
+/** `slowed`: relayed, and held up by the server's limits. */
+export type Route = 'direct' | 'relayed' | 'slowed';
+
+export interface ConnectionEvents {
+  readonly up: (peer: LinkId, replicaId: ReplicaId) => void;
+  readonly down: (peer: LinkId, reason: string) => void;
+  readonly frame: (peer: LinkId, lane: Lane, frame: Uint8Array) => void;
+  readonly drained: (peer: LinkId) => void;
+  /** A peer has asked to be dialled, which should not wait for the next tick. */
+  readonly hurried: () => void;
+}
+
+export class Connections {
+  readonly pasted: PastedLinks;
+  readonly #config: MeshConfig;
+  readonly #dialer: Dialer;
+  readonly #room: Room;
+  readonly #refusals: Counters;
+  readonly #events: ConnectionEvents;
+  /** Direct links, and attempts at them. */
+  readonly #links = new Map<LinkId, DirectLink>();
+  readonly #relayed: RelayedLinks;
+
+  constructor(
+    config: MeshConfig,
+    self: LinkId,
+    dialer: Dialer,
+    room: Room,
+    refusals: Counters,
+    events: ConnectionEvents,
+  ) {
+    this.#config = config;
+    this.#dialer = dialer;
+    this.#room = room;
+    this.#refusals = refusals;
+    this.#events = events;
+    this.pasted = new PastedLinks({
+      self,
+      signals: config.signals,
+      make: meeting => this.#make(meeting, () => undefined),
+      adopt: (meeting, link) => {
+        this.#adopt(meeting, link);
+      },
+      isLinked: peer => this.#links.get(peer)?.isOpen === true,
+      nowMs: () => performance.now(),
+    });
+    const { topic, random } = config;
+    this.#relayed = new RelayedLinks(config.relay, {
+      self,
+      topic,
+      random,
+      serversOf: peer => (this.#links.get(peer)?.isOpen === true ? [] : this.#room.meeting.servers(peer)),
+      signal: (peer, dial, data) => {
+        this.#room.sendSignal(peer, { dial, data });
+      },
+      prove: (peer, make) => this.#makeRelayed(peer, make),
+      dialDirect: peer => {
+        this.#dialer.wanted(peer, performance.now());
+      },
+      refused: reason => {
+        this.#refusals.add(reason);
+      },
+    });
+  }
+
+  /** Peers with which there is a link or an attempt, of either kind. */
+  peers(): LinkId[] {
+    return [...this.#links.keys(), ...this.#relayed.peers()];
+  }
+
+  routeOf(linkId: LinkId): Route | undefined {
+    const relayed = this.#relayed.get(linkId);
+    if (relayed?.isOpen === true) return relayed.carrier.isSlowed ? 'slowed' : 'relayed';
+    return this.open(linkId) && 'direct';
+  }
+
+  /** Dials whom it is time to dial, directly or through the server. */
+  dialDue(nowMs: number): void {
+    this.pasted.tick();
+    if (this.#room.isOnline) for (const step of this.#dialer.due(nowMs)) this.#take(step);
+    const unreached = this.#dialer.unreached().filter(peer => this.#links.get(peer)?.carrier.hasWay !== true);
+    this.#relayed.tick(nowMs, unreached);
+  }
+
+  tick(nowMs: number): void {
+    for (const link of [...this.#links.values()]) link.tick(nowMs);
+  }
+
+  close(): void {
+    this.pasted.close();
+    this.#relayed.close();
+    for (const link of [...this.#links.values()]) link.close('closed');
+  }
+
+  giveUpAll(reason: string): void {
+    for (const peer of [...this.#links.keys()]) this.giveUp(peer, reason);
+    this.#dialer.clear();
+  }
+
+  /**
+   * Ends an attempt that has not opened. Once we stop dialling a peer, nobody watches the attempt,
+   * and it would stay for ever.
+   */
+  giveUp(peer: LinkId, reason: string): void {
+    const link = this.#links.get(peer);
+    if (link?.isOpen === false) link.close(reason);
+  }
+
+  #take(step: DialStep): void {
+    if (step.type === 'give-up') this.giveUp(step.peer, 'no answer');
+    else if (step.type === 'ask') this.#room.sendSignal(step.peer, { dial: '', data: askToDial });
+    else if (this.#links.size < linksMax)
+      this.#connect(step.peer, toHex(crypto.getRandomValues(new Uint8Array(8))), true);
+    // Names cost nothing, but connections do. We try again when its wait is over.
+    else this.#refusals.add('dial: crowd');
+  }
+
+  /** A signal from the room. */
+  signal(from: LinkId, { dial, data }: Signal): void {
+    if (data === askToDial) {
+      if (this.#links.get(from)?.isOpen === true) this.#links.get(from)?.close('asked to redial');
+      this.#room.meet(from);
+      this.#dialer.hurry(performance.now(), from);
+      this.#events.hurried();
+      return;
+    }
+    if (isKeyShare(data)) {
+      this.#relayed.signal(from, dial, data);
+      return;
+    }
+    if (data.type === 'offer' && this.#links.get(from)?.carrier.dial !== dial) {
+      if (!this.#links.has(from) && this.#links.size >= linksMax) {
+        this.#refusals.add('signal: crowd');
+        return;
+      }
+      this.#connect(from, dial, false);
+    }
+    const link = this.#links.get(from)?.carrier;
+    const refused = link?.dial === dial ? link.signal(data) : 'stale';
+    if (refused !== undefined) this.#refusals.add(`signal: ${refused}`);
+  }
+
+  /** The link that is up. There is at most one, since a direct link ends a relayed one. */
+  open(peer: LinkId): DirectLink | RelayedLink | undefined {
+    return [this.#relayed.get(peer), this.#links.get(peer)].find(link => link?.isOpen);
+  }
+
+  /** Ends the link to this peer, and every attempt. */
+  end(peer: LinkId, reason: string): void {
+    this.#relayed.get(peer)?.close(reason);
+    this.#links.get(peer)?.close(reason);
+  }
+
+  #connect(peer: LinkId, dial: string, initiator: boolean): void {
+    this.#links.get(peer)?.close('redialled');
+    this.#dialer.dialling(peer, performance.now());
+    const meeting = { peer, dial, initiator };
+    const signal = (data: unknown): void => {
+      const known = readSignalData(data);
+      if (known !== undefined) this.#room.sendSignal(peer, { dial, data: known });
+    };
+    try {
+      this.#adopt(meeting, this.#make(meeting, signal));
+    } catch {
+      // A policy or an extension forbids connections. A relayed link may still be made.
+      this.#refusals.add('dial: no WebRTC');
+      this.#dialer.closed(peer, this.#room.isWanted(peer), performance.now());
+    }
+  }
+
+  #adopt({ peer }: Meeting, link: DirectLink): void {
+    this.#links.get(peer)?.close('redialled');
+    this.#links.set(peer, link);
+  }
+
+  /** A link that belongs to nobody yet. `meeting.peer` may change until the link is adopted. */
+  #make(meeting: Meeting, signal: (data: unknown) => void): DirectLink {
+    const { dial, initiator } = meeting;
+    const { makePeer } = this.#config.platform;
+    const config = { dial, initiator, iceServers: this.#room.meeting.iceServers(), makePeer };
+    const link = this.#prove(meeting, events => new PeerLink(config, { ...events, signal }), {
+      up: () => {
+        this.#dialer.opened(meeting.peer);
+        this.#relayed.get(meeting.peer)?.close('direct');
+      },
+      closed: reason => {
+        if (this.#links.get(meeting.peer) !== link) return;
+        this.#links.delete(meeting.peer);
+        this.#room.reroute(meeting.peer);
+        this.#dialer.closed(meeting.peer, this.#room.isWanted(meeting.peer), performance.now());
+        if (reason !== undefined) this.#events.down(meeting.peer, reason);
+      },
+    });
+    // The outbox is handed over once, and under a name. An end whose name is not known yet sends
+    // everything on the data lane.
+    if (meeting.peer !== anyone) this.#config.outbox.adopt(meeting.peer, () => link.carrier.lendOutbox());
+    return link;
+  }
+
+  #makeRelayed(peer: LinkId, make: (events: CarrierEvents) => RelayedCarrier): RelayedLink {
+    const { outbox } = this.#config;
+    const link = this.#prove({ peer }, make, {
+      up: () => outbox.divert?.(peer, link.carrier.lendOutbox()),
+      closed: reason => {
+        this.#relayed.ended(peer, reason !== undefined);
+        if (reason === undefined) return;
+        // What waits for the disk must not leave on a direct link that is not proven yet.
+        outbox.recall([peer]);
+        outbox.divert?.(peer, undefined);
+        if (this.#links.get(peer)?.isOpen !== true) {
+          // The network may be another one now, so dialling begins afresh, as after any link.
+          this.giveUp(peer, reason);
+          this.#dialer.opened(peer);
+          this.#dialer.closed(peer, this.#room.isWanted(peer), performance.now());
+        }
+        this.#events.down(peer, reason);
+      },
+    });
+    return link;
+  }
+
+  /**
+   * `own.up` runs before the layer above hears of the link. `own.closed` has no reason if it never
+   * did.
+   */
+  #prove<Under extends Carrier>(
+    meeting: Pick<Meeting, 'peer'>,
+    make: (events: CarrierEvents) => Under,
+    own: { readonly up: () => void; readonly closed: (reason: string | undefined) => void },
+  ): ProvenLink<Under> {
+    let isUp = false;
+    const events: ProvenLinkEvents = {
+      open: ({ replicaId }) => {
+        own.up();
+        isUp = true;
+        this.#events.up(meeting.peer, replicaId);
+      },
+      copied: () => {
+        this.#room.copied(meeting.peer, true);
+      },
+      refused: reason => {
+        this.#refusals.add(`handshake: ${reason}`);
+      },
+      misreceipted: () => {
+        this.#refusals.add('frame: receipt');
+      },
+      frame: (lane, frame) => {
+        this.#events.frame(meeting.peer, lane, frame);
+      },
+      drained: () => {
+        this.#events.drained(meeting.peer);
+      },
+      closed: reason => {
+        own.closed(isUp ? reason : undefined);
+      },
+    };
+    return new ProvenLink(this.#config.identity, events, make);
+  }
+}

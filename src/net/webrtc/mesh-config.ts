@@ -1,0 +1,44 @@
+/** What a mesh is made with. */
+import type { Random } from '../../base/ports.ts';
+import type { LinkId } from '../transport.ts';
+import type { Platform } from './platform.ts';
+import type { LinkIdentity } from './proven-link.ts';
+import type { RelayConfig } from './relayed-links.ts';
+import type { SealedSignals } from './sealed-signals.ts';
+
+export interface MeshConfig {
+  readonly platform: Platform;
+  /** Addresses of signaling servers; all are used at once, until `setServers` says otherwise. */
+  readonly signalingUrls: readonly string[];
+  readonly topic: string;
+  readonly signals: SealedSignals;
+  /**
+   * With this, our end proves itself on every link. Until it is there, channels open but no link
+   * comes up.
+   */
+  readonly identity: LinkIdentity | Promise<LinkIdentity>;
+  readonly random: Random;
+  /** The seed for the conditioner's draws. */
+  readonly seed: number;
+  readonly outbox: OutboxCarrier;
+  /** Without it no link goes through the server. */
+  readonly relay?: RelayConfig;
+  /**
+   * Our session's id, 32 hex digits. It decides who dials whom. Only tests set it; otherwise it is
+   * drawn.
+   */
+  readonly self?: LinkId;
+}
+
+/** Sends on the outbox lanes. */
+export interface OutboxCarrier {
+  /**
+   * `lend` gives away the sending end of a link's outbox lane. Call it once, now or later, and
+   * transfer the channel in the same turn or leave it. Undefined if the link is gone.
+   */
+  adopt(linkId: LinkId, lend: () => RTCDataChannel | undefined): void;
+  /** A relayed link's outbox lane leads to this port, until it is called without one. */
+  divert?(linkId: LinkId, port: MessagePort | undefined): void;
+  /** These links were switched off: do not send what has not left yet. */
+  recall(linkIds: readonly LinkId[]): void;
+}

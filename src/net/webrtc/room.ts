@@ -1,0 +1,220 @@
+/**
+ * Who can be dialled, and the sealed signals to and from them. A peer is in the room while a
+ * signaling server (meeting-points.ts) or a neighbour (../introductions.ts) says so. Its signals
+ * take the same way. The room tells the dialer who comes and goes; it makes no link itself.
+ */
+import type { ReplicaId } from '../../base/ids.ts';
+import type { Counters } from '../../base/trace.ts';
+import type { Dialer } from '../dialer.ts';
+import { Introductions, type IntroductionEffect } from '../introductions.ts';
+import { Sessions } from '../sessions.ts';
+import type { Signal } from '../signals.ts';
+import type { LinkId, TransportEvent } from '../transport.ts';
+import { MeetingPoints } from './meeting-points.ts';
+import type { MeshConfig } from './mesh-config.ts';
+import type { SealedSignals } from './sealed-signals.ts';
+
+export interface RoomEvents {
+  readonly notify: (event: TransportEvent) => void;
+  /** A server has named a peer. */
+  readonly arrived: () => void;
+  readonly left: (peer: LinkId) => void;
+  /** Opened, and from a session that is not known to be old. */
+  readonly signal: (from: LinkId, signal: Signal) => void;
+  /** An introduction, for the data lane of this link. */
+  readonly send: (linkId: LinkId, bytes: Uint8Array) => void;
+}
+
+export class Room {
+  readonly meeting: MeetingPoints;
+  readonly #self: LinkId;
+  readonly #signals: SealedSignals;
+  readonly #dialer: Dialer;
+  readonly #refusals: Counters;
+  readonly #events: RoomEvents;
+  readonly #sessions = new Sessions();
+  readonly #introductions: Introductions;
+  /** Sessions that we have reported as ones that can be dialled. */
+  readonly #met = new Set<LinkId>();
+  /** Sessions that are this very replica: copies of our store, running elsewhere. */
+  readonly #copies = new Set<LinkId>();
+  #online = true;
+  #signalWork: Promise<void> = Promise.resolve();
+  #closed = false;
+
+  constructor(config: MeshConfig, self: LinkId, dialer: Dialer, refusals: Counters, events: RoomEvents) {
+    const { signalingUrls: urls, topic, random } = config;
+    const { openSocket } = config.platform;
+    this.#self = self;
+    this.#signals = config.signals;
+    this.#dialer = dialer;
+    this.#refusals = refusals;
+    this.#events = events;
+    this.#introductions = new Introductions(self, random);
+    this.meeting = new MeetingPoints(
+      { urls, topic, self, random, openSocket },
+      {
+        refused: reason => {
+          refusals.add(reason);
+        },
+        state: state => {
+          events.notify({ type: 'signaling', state });
+        },
+        present: peer => {
+          this.meet(peer);
+          events.arrived();
+        },
+        absent: peer => {
+          // Runs after its signals, since the last of them may still be opening: otherwise an offer
+          // would be answered to nobody.
+          this.#inOrder(() => {
+            if (!this.#reachable(peer)) this.#leave(peer);
+          });
+        },
+        signal: (from, body) => {
+          this.#inOrder(() => this.#openSignal(from, body));
+        },
+      },
+    );
+  }
+
+  get isOnline(): boolean {
+    return this.#online;
+  }
+
+  setOnline(online: boolean): void {
+    this.#online = online;
+    this.meeting.setOnline(online);
+    if (!online) return;
+    this.#dialer.hurry(performance.now());
+    for (const peer of this.#introductions.known()) this.meet(peer);
+  }
+
+  tick(nowMs: number): void {
+    this.#introduced(this.#introductions.tick(nowMs));
+    for (const session of this.#met) if (!this.#reachable(session)) this.#noLonger(session);
+    for (const session of this.#copies) if (!this.#reachable(session)) this.copied(session, false);
+  }
+
+  close(): void {
+    this.#closed = true;
+    this.meeting.close();
+  }
+
+  // ── What links tell ───────────────────────────────────────────────────────────────────────────
+
+  /** `end` closes the links of the replica's older session, if it had one. */
+  linkUp(peer: LinkId, replicaId: ReplicaId, end: (older: LinkId) => void): void {
+    const older = this.#sessions.proven(peer, replicaId);
+    if (older !== undefined) {
+      this.meeting.forget(older);
+      this.#dialer.absent(older);
+      this.#noLonger(older);
+      end(older);
+    }
+    this.#introductions.linkUp(peer, performance.now());
+  }
+
+  linkDown(peer: LinkId): void {
+    this.#sessions.ended(peer);
+    this.#introduced(this.#introductions.linkDown(peer));
+  }
+
+  /** A direct link or an attempt has ended: the next signals to this peer take another way. */
+  reroute(peer: LinkId): void {
+    this.#introductions.reroute(peer);
+  }
+
+  /** An introduction has come on this link. */
+  received(linkId: LinkId, bytes: Uint8Array): void {
+    this.#introduced(this.#introductions.received(linkId, bytes, performance.now()));
+  }
+
+  neighboursOf(linkId: LinkId): ReadonlySet<LinkId> {
+    return this.#introductions.wordOf(linkId);
+  }
+
+  // ── Peers and their signals ───────────────────────────────────────────────────────────────────
+
+  /** The server or a peer says that this peer is there. */
+  meet(peer: LinkId): void {
+    if (!this.#online || this.#sessions.isOld(peer) || this.#copies.has(peer) || !this.#reachable(peer))
+      return;
+    this.#dialer.present(peer, performance.now());
+    if (this.#met.has(peer)) return;
+    this.#met.add(peer);
+    this.#events.notify({ type: 'met', session: peer, isMet: true });
+  }
+  #noLonger(session: LinkId): void {
+    if (this.#met.delete(session)) this.#events.notify({ type: 'met', session, isMet: false });
+  }
+  /**
+   * We have nothing to say to a copy, so we do not dial it again. The room shows how long it stays.
+   */
+  copied(session: LinkId, isThere: boolean): void {
+    if (this.#copies.has(session) === isThere) return;
+    if (isThere) this.#copies.add(session);
+    else this.#copies.delete(session);
+    this.#events.notify({ type: 'copy', session, isThere });
+  }
+  #reachable(peer: LinkId): boolean {
+    return this.meeting.has(peer) || this.#introductions.knows(peer);
+  }
+
+  /** Nobody that we hear from is with it any more. */
+  #leave(peer: LinkId): void {
+    this.#events.left(peer);
+    this.#dialer.absent(peer);
+    this.#noLonger(peer);
+  }
+
+  #introduced(effects: readonly IntroductionEffect[]): void {
+    for (const effect of effects) {
+      switch (effect.type) {
+        case 'send':
+          this.#events.send(effect.linkId, effect.bytes);
+          break;
+        case 'signal':
+          this.#inOrder(() => this.#openSignal(effect.from, effect.body));
+          break;
+        case 'known':
+          this.meet(effect.peer);
+          break;
+        case 'forgotten':
+          if (!this.meeting.has(effect.peer)) this.#leave(effect.peer);
+          break;
+        case 'refuse':
+          this.#refusals.add(`introduction: ${effect.reason}`);
+          break;
+      }
+    }
+  }
+
+  /**
+   * One at a time and in order: WebCrypto's answers may overtake each other, but sequences must
+   * rise.
+   */
+  #inOrder(work: () => Promise<void> | void): void {
+    this.#signalWork = this.#signalWork.then(work, work);
+  }
+
+  async #openSignal(from: LinkId, body: string): Promise<void> {
+    const opened = await this.#signals.open(from, this.#self, body);
+    if (this.#closed || !this.#online) return;
+    if (!opened.ok) this.#refusals.add(`signal: ${opened.reason}`);
+    else if (this.#sessions.isOld(from)) this.#refusals.add('signal: old-session');
+    else this.#events.signal(from, opened.signal);
+  }
+
+  sendSignal(to: LinkId, signal: Signal): void {
+    this.#inOrder(async () => {
+      const body = await this.#signals.seal(this.#self, to, signal);
+      if (this.meeting.has(to)) this.meeting.send(to, body);
+      else this.#introduced(this.#introductions.signal(to, body));
+    });
+  }
+
+  isWanted(peer: LinkId): boolean {
+    return !this.#sessions.isOld(peer) && !this.#copies.has(peer) && this.#reachable(peer);
+  }
+}

@@ -67,7 +67,7 @@ const pageBesideEntry: Plugin = {
 };
 
 /**
- * Whoever has opened the Lab has all of it from then on, also without a network. A space has a
+ * After one visit the browser has all of the Lab, also without a network. A space has a
  * service worker of its own, which knows nothing of the Lab, as this one knows nothing of spaces.
  */
 const keptOffline = (page: string): Plugin[] =>

@@ -23,8 +23,9 @@ const plainStyles: Plugin = {
 const PAPER = '#fbf9f4';
 
 /**
- * The policy of signaling-server/headers.ts in the page itself, for whoever serves the build with another server. A page knows neither its
- * address nor its signaling servers beforehand, so sockets may go anywhere here; who may frame it only a header can say.
+ * The policy of signaling-server/headers.ts in the page itself, for a host that serves the build
+ * with another server. A page knows neither its address nor its signaling servers beforehand, so
+ * sockets may go anywhere here; who may frame it only a header can say.
  */
 const policy = [
   "default-src 'none'",
@@ -85,7 +86,7 @@ const shellBesideEntry: Plugin = {
   },
 };
 
-/** The names of the scripts that whoever comes back waits for (src/app/compiled-scripts.ts). */
+/** The names of the scripts that a returning visitor waits for (src/app/compiled-scripts.ts). */
 const scriptsNamed: Plugin = {
   name: 'peerloom-scripts',
   apply: 'build',
@@ -139,7 +140,7 @@ export default defineConfig({
   build: {
     target: ['es2022', 'chrome120', 'firefox121', 'safari17'],
     sourcemap: false,
-    // It goes into the package, and is served to whoever asks: what is bundled is under these.
+    // It goes into the package, and is served to anyone who asks: what is bundled is under these.
     license: { fileName: 'licenses.md' },
     assetsInlineLimit: 0,
     modulePreload: {

@@ -123,7 +123,7 @@ export async function bookers(
   return all;
 }
 
-/** Whoever leads, as soon as somebody does. */
+/** The leader, as soon as there is one. */
 export async function leaderOf(all: readonly Booker[]): Promise<Booker> {
   let leader: Booker | undefined;
   await expect

@@ -52,13 +52,13 @@ test(
     const all = await bookers(browser, server.url, five, { voters: 3, slots });
     let up = [...all];
     for (const [round, slot] of slots.slice(0, 2).entries()) {
-      // Whoever was killed before has been replaced.
+      // The voter that was killed before has been replaced.
       await expect.poll(async () => (await up[0]?.group())?.reachable).toBe(3);
       const leader = await leaderOf(up);
       up = up.filter(one => one !== leader);
       const [one, two] = up.slice(round) as [Booker, Booker];
-      // All at one moment: whoever asks later may have been told already that it is taken, and has
-      // no button.
+      // All at one moment: a person who asks later may have been told already that it is taken, and
+      // has no button.
       const atMs = Date.now() + 500;
       const ask = ({ page }: Booker) =>
         page.getByRole('button', { name: `Book ${slot}` }).evaluate((button, atMs) => {
@@ -72,7 +72,7 @@ test(
       const words = async () =>
         (await Promise.all([one, two].map(by => by.wish(slot).innerText()))).map(text => text.split(' ')[0]);
       await expect.poll(async () => (await words()).toSorted()).toEqual(['Confirmed', 'Taken']);
-      // Whoever has it has it on every screen; a page that is opened anew asks again, under the
+      // Its owner is the same on every screen; a page that is opened anew asks again, under the
       // same name.
       const winner = (await words())[0] === 'Confirmed' ? one : two;
       await winner.page.reload();
@@ -167,7 +167,7 @@ test('what is held is nobody else’s until it is confirmed, let go, or its time
   await ana.book('Bike');
   await expect(ana.wish('Bike')).toHaveText(/^Confirmed/);
 
-  // Forgotten: whoever held it has closed its tab, and the time is up.
+  // Forgotten: its holder has closed the tab, and the time is up.
   await bo.hold('Tent');
   await expect(ana.bookable('Tent').locator('.owner')).toHaveText(/Bo holds it/);
   const link = bo.page.url();

@@ -82,7 +82,7 @@ test('pages are made, named by their first line, renamed, ordered, deleted and r
   await expect(links(ana.page)).toHaveText(['Supper', 'Ferry notes of Saturday']);
   await links(ana.page).filter({ hasText: 'Supper' }).press('Delete');
   await expect(links(bo.page)).toHaveText(['Ferry notes of Saturday']);
-  // Whoever is reading it goes on reading it.
+  // A person who is reading it goes on reading it.
   await bo.shows('# Menu\nsmoked fish and bread');
   await rail(bo.page).getByText('Deleted').click();
   await rail(bo.page).getByRole('button', { name: 'Restore Supper' }).click();

@@ -236,7 +236,7 @@ test(
     await ana.connectedTo(2);
     expect((await ana.peerStates()).length).toBe(2);
     await cleo.page.close({ runBeforeUnload: true });
-    // Only a goodbye takes a person away; whoever is given up after a silence stays, as gone.
+    // Only a goodbye takes a person away; a peer that is given up after a silence stays, as gone.
     await expect.poll(async () => (await ana.peerStates()).length).toBe(1);
     const devtools = await bo.page.context().newCDPSession(bo.page);
     void devtools.send('Page.crash').catch(() => undefined);

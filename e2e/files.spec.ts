@@ -78,7 +78,7 @@ test('a document and a space are exported as Markdown, HTML and JSON, and a Mark
     ],
   });
 
-  // Whoever opens the file is safe from it, and reads a table.
+  // The file is safe to open, and reads as a table.
   const html = await exported(page, 'This document', 'HTML');
   const reader = await (await browser.newContext()).newPage();
   await reader.route('**/ferry.html', async route => {

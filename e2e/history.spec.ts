@@ -1,6 +1,6 @@
 /**
- * Looking back: every moment is what the page said then, whoever wrote it, and what is restored
- * travels as an edit.
+ * Looking back: every moment is what the page said then, no matter who wrote it, and what is
+ * restored travels as an edit.
  */
 import { AppServer } from './server.ts';
 import { expect, test } from './test.ts';

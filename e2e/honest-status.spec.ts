@@ -103,7 +103,7 @@ test(
         ['Cleo', cleos],
       ]);
       const framesOf = (watched: readonly Watched[]) => watched.filter(one => one.type === 'frame');
-      /** How much of each log this page's disk had by then: whoever wrote it, it counts. */
+      /** How much of each log this page's disk had by then: no matter who wrote it, it counts. */
       const heldBy = (watched: readonly Watched[], atMs: number): Readonly<Record<string, number>> =>
         watched.filter(one => one.type === 'held').findLast(held => held.atMs <= atMs)?.durable ?? {};
       const tally = new Tally();
@@ -156,7 +156,7 @@ test(
           () => `${String(holding)} ${at}`,
         );
       }
-      // Whoever is cut off sees it without being told.
+      // A tab that is cut off sees it without being told.
       for (const [name, watched] of seen) {
         const levers = judged(anas, ['Bo', 'Cleo']);
         for (const frame of framesOf(watched)) {
@@ -169,7 +169,7 @@ test(
           const offFor = Math.max(tab.on ? 0 : tab.frames, lever.on ? 0 : lever.frames);
           if (offFor > suspectedFrames)
             tally.hold(
-              'whoever is cut off',
+              'a tab that is cut off',
               /^(Silent|No link|Through others)/.test(frame.links.Ana ?? ''),
               () => JSON.stringify(frame),
             );
@@ -187,7 +187,7 @@ test(
         'a link that is not cut',
         'a link that has healed',
         'copies that are claimed',
-        'whoever is cut off',
+        'a tab that is cut off',
       ])
         expect(tally.counts.get(kind) ?? 0, kind).toBeGreaterThan(0);
       expect(writers.flatMap(writer => writer.errors)).toEqual([]);

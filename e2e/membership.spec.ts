@@ -1,6 +1,7 @@
 /**
  * Who is there, in sixteen real tabs: more than have links with each other. A tab that is killed is
- * grey soon and then gone, on every other screen; a reload is one person; whoever left stays away.
+ * grey soon and then gone, on every other screen; a reload is one person; a person who left stays
+ * away.
  */
 import type { Browser, BrowserContext } from '@playwright/test';
 import { AppServer } from './server.ts';
@@ -139,7 +140,7 @@ function seenBy({ page }: Writer): Promise<Seen> {
 }
 
 test(
-  'sixteen tabs: one that is killed is grey and then gone everywhere, a reload is one person, and whoever left stays away',
+  'sixteen tabs: one that is killed is grey and then gone everywhere, a reload is one person, and a person who left stays away',
   { tag: ['@alone', '@drawn'] },
   async ({ browser }) => {
     test.setTimeout(600_000);
@@ -229,7 +230,7 @@ test(
       await expect.poll(async () => (await lineOf(first, 'P7')).words).toMatch(/^Here/);
       expect((await lineOf(first, 'P7')).count).toBe(1);
 
-      // Whoever left stays away: after rounds of gossip, and when all others have reloaded.
+      // A person who left stays away: after rounds of gossip, and when all others have reloaded.
       const left = writers[9];
       if (left === undefined) throw new Error('nobody');
       const leftId = await left.replicaId();

@@ -66,7 +66,7 @@ for (const [dialler, self] of [
     const heard: TransportEvent[] = [];
     mesh.subscribe(event => heard.push(event));
     /**
-     * What this end says again and again, as replicas do: whoever has been silent for seconds
+     * What this end says again and again, as replicas do: a peer that has been silent for seconds
      * cannot say goodbye.
      */
     let beat = (): void => undefined;

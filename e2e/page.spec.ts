@@ -51,7 +51,9 @@ test('a cold load asks no other origin, and the shell stays within its size befo
   expect(bytesOf(name => name.endsWith('.woff2') && !name.includes('source-serif'))).toBeLessThan(75_000);
 });
 
-test('whoever comes back asks for the scripts that the browser has compiled, once', async ({ browser }) => {
+test('a visitor who comes back asks for the scripts that the browser has compiled, once', async ({
+  browser,
+}) => {
   const context = await browser.newContext();
   const ana = await Writer.open(context, server.url);
   /** How each of them was asked for. */

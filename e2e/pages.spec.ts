@@ -197,7 +197,7 @@ test('a page that means harm runs nothing, asks for nothing, and freezes nobody'
         timeout: 120_000,
       })
       .toBe(length);
-    // Whoever reads it goes on writing.
+    // A person who reads it goes on writing.
     await ana.editor.focus();
     await ana.page.keyboard.press('ControlOrMeta+Home');
     await ana.page.keyboard.type('x');

@@ -58,7 +58,7 @@ export class Phones {
   get count(): number {
     return this.#places.length;
   }
-  /** Sits down in `row`, and lets whoever lectures there part it. */
+  /** Sits down in `row`, and lets the lecturer part it. */
   async open(link: string, port: number, row: number): Promise<void> {
     const process = this.#processes[this.count % this.#processes.length];
     if (process === undefined) throw new Error('no phones were asked for');

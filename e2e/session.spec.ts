@@ -1,4 +1,4 @@
-/** Whoever reloads does not go back: what was on the screen is there again when the page is. */
+/** A reload loses nothing: what was on the screen is there again when the page is. */
 import { AppServer } from './server.ts';
 import { expect, test } from './test.ts';
 import { Writer } from './writer.ts';

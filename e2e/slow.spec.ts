@@ -1,7 +1,7 @@
 /**
  * As much as a page takes at once, pasted over a cable of 1 Mbit/s, needs half a minute: heartbeats
  * go on beside it, and nobody is taken for silent. The cable has a queue of eight megabytes in
- * front of it, so that only whoever sends less than it could passes.
+ * front of it, so that only a sender that holds back passes.
  */
 import { silentAfterMs } from '../src/replica/peers/peers.ts';
 import { onCables } from './on-cables.ts';

@@ -53,8 +53,8 @@ test(
       await switchLinks(false);
 
       // Everybody on the page, then a comment, a card, a move, an answer and a ballot on each side.
-      // One after the other on each side: whoever sets out behind half of another's words writes
-      // into them.
+      // One after the other on each side: a person who sets out behind half of another's words
+      // writes into them.
       for (const side of [minority, majority])
         for (const writer of side) {
           const words = `${names[writers.indexOf(writer)] ?? ''} was here. `;

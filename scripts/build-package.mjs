@@ -118,7 +118,7 @@ async function buildApp(root = ROOT) {
 const isPacked =
   process.env['npm_package_resolved'] !== undefined && process.env['npm_package_dev'] === undefined;
 
-/** Whoever installs the package globally, or without tools, wants neither for what builds it. */
+/** A user may install the package globally, or without tools. Neither applies to what builds it. */
 function forgetWishes() {
   for (const name of ['global', 'prefix', 'local_prefix', 'omit']) delete process.env[`npm_config_${name}`];
   process.env['npm_config_include'] = 'dev';

@@ -9,7 +9,7 @@ import { pathToFileURL } from 'node:url';
 import { ROOT } from './run.mjs';
 
 /**
- * Whether whoever installed left the tools out. Nothing installed at all is no such wish: then
+ * Whether the user who installed left the tools out. Nothing installed at all is no such wish: then
  * everything is fetched.
  */
 export function isWithoutTools(root = ROOT) {

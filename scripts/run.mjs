@@ -9,7 +9,7 @@ import process from 'node:process';
 import { fileURLToPath } from 'node:url';
 
 export const ROOT = dirname(dirname(fileURLToPath(import.meta.url)));
-/** What ends a tool with whoever has started it. */
+/** What ends a tool with the process that has started it. */
 const TIED = new URL('tied.mjs', import.meta.url).href;
 
 /**

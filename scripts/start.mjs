@@ -1,7 +1,7 @@
 /**
  * `npm start`: from a fresh clone to a running server in one command. Looks at what was asked for
  * first, then installs and builds what is missing or out of date, then becomes the server: one
- * process, which whoever stops it has stopped.
+ * process, so stopping it stops everything.
  *
  * `--dev` (npm run dev) also rebuilds whenever a source file changes; reload the page to see it. It
  * is the real server with its real headers, not Vite's own, so a page that works here works when it

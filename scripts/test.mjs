@@ -59,7 +59,7 @@ async function stage(name, work) {
   }
   for (const kind of Object.keys(total)) total[kind] += count[kind];
   failures.push(...(count.failures ?? []));
-  // Whoever counts a failure and does not name it is named.
+  // A stage that counts a failure without naming it is listed under its own name.
   if (count.failed > 0 && !count.failures?.length) failures.push(`${name}: ${count.failed}, see above`);
   say(`${name}: ${inLine(count)} (${inSeconds((performance.now() - started) / 1000)})`);
 }

@@ -4,7 +4,8 @@
  * nobody. What is left would hold its port or its folder without an owner.
  *
  * There is no message to wait for, so it looks: a process whose parent has ended has another one.
- * SIGHUP says it, as when a terminal is closed; whoever needs a moment to end listens for that.
+ * SIGHUP says it, as when a terminal is closed; a process that needs a moment to end listens for
+ * that.
  */
 import { readFileSync } from 'node:fs';
 import process from 'node:process';

@@ -234,7 +234,7 @@ export class AppSpace {
 
 /**
  * How Linux lets this process's threads run: `--other` as any, `--idle` when no other wants to.
- * Whoever has no `chrt` measures the others' work, too.
+ * Without `chrt`, the others' work is measured too.
  */
 function schedule(policy: '--other' | '--idle'): void {
   if (process.platform !== 'linux') return;

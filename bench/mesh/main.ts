@@ -159,7 +159,7 @@ async function main(): Promise<void> {
     });
     row('all know all', 'ms', [await gathered(workers, peers)]);
     say('gathered');
-    // Views settle: whoever was asked by many parts with some.
+    // Views settle: a member that was asked by many parts with some.
     await wait(10_000);
     await messages(workers, 3, 'warm');
     const states = await stateOf(workers);

@@ -88,8 +88,8 @@ async function receive(
       await room.write(trace, wholeOption('per-batch', values['per-batch']));
       say(`${room.library}: ${trace.name} is written`);
     }
-    // The first of each is a warm-up: the page that answers has never answered anybody. Whoever is
-    // second comes right after the other's has left.
+    // The first of each is a warm-up: the page that answers has never answered anybody. The page
+    // that is second comes right after the other's has left.
     for (let run = 0; run <= runs; run++)
       for (const room of run % 2 === 0 ? rooms : rooms.toReversed()) {
         const arrival = await room.welcome();

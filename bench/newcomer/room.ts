@@ -48,7 +48,7 @@ export interface Arrival {
   readonly heldMs: number;
   /** Until it was on the screen. */
   readonly shownMs: number;
-  /** Until all that was signed was there and checked as well; of whoever signs nothing the same. */
+  /** Until all that was signed was there and checked as well; the same if nothing is signed. */
   readonly verifiedMs: number;
 }
 

@@ -86,7 +86,7 @@ function walk(trees: readonly [MerkleTree, MerkleTree], gone: ReadonlySet<Short>
     messages++;
     const items = decodeMerkleItems(message);
     if (!items.ok) throw new Error(items.reason);
-    // Whoever began is told that it is over; nobody answers that.
+    // The side that began is told that it is over; nobody answers that.
     if (items.value.length === 0) break;
     const answer = answerWalk(trees[turn as 0 | 1], items.value);
     if (answer.isCut) throw new Error('an answer did not fit');

@@ -31,7 +31,8 @@ export function check(text: string, expected: string): void {
 }
 
 /**
- * Who else there is: those that write come first, then whoever typed what the history starts with.
+ * Who else there is: those that write come first, then those who typed what the history starts
+ * with.
  */
 const starterOf = (trace: Trace): number => trace.replicas;
 const readerOf = (trace: Trace): number => trace.replicas + 1;
@@ -58,8 +59,8 @@ function computed(): number {
 }
 
 /**
- * Begins to measure: what reading the trace has left behind is cleared away first, or whoever comes
- * next would pay for it.
+ * Begins to measure: what reading the trace has left behind is cleared away first, or the library
+ * that comes next would pay for it.
  */
 function start(): number {
   globalThis.gc?.();

@@ -87,7 +87,7 @@ export class Musts {
     if (ratio !== undefined) this.#add(`${measure} ÷ ${library}, ${subject}`, ratio, limit);
   }
 
-  /** Against whoever else is best at it. */
+  /** Against the best of the other libraries. */
   #againstBest(measure: string, subject: string, limit: number): void {
     let best: { readonly library: string; readonly median: number } | undefined;
     for (const row of this.#rows) {

@@ -65,7 +65,7 @@ function readOptions(): Options {
   };
 }
 
-/** Peerloom's median by that of whoever else is best, for every figure. */
+/** Peerloom's median by that of the best other library, for every figure. */
 function ratiosOf(rows: readonly Row[]): Ratio[] {
   const measured = rows.filter((row): row is Measured => !('failed' in row));
   return measured

@@ -79,7 +79,7 @@ function exchanged<V extends Viewable>(
   const views = (few ? replicas : [reader]).map(({ value }) => value.view());
   const time = now() - began;
   if (few) for (const update of [...a, ...b]) reader.apply(update);
-  // Whoever heard of it the other way round has the same.
+  // A replica that heard of it the other way round has the same.
   for (const update of updates.toReversed().flat()) another.apply(update);
   for (const view of [...views, another.value.view()]) check(view, reader, wrong);
   return { ms: { time }, updateBytes: updates.reduce((all, some) => all + sum(some), 0) };

@@ -2,7 +2,7 @@
 import { SeededRandom } from '../../src/base/random.ts';
 
 const words = (
-  'a thread runs over and under the others until what was loose becomes cloth and whoever pulls at one end ' +
+  'a thread runs over and under the others until what was loose becomes cloth and one who pulls at one end ' +
   'feels it at every other so that a weaver learns to wait and to look before the next row is begun'
 ).split(' ');
 

@@ -18,7 +18,7 @@ export const plants = [
     'own-record.ts',
     ['this.#incarnation++;', 'if (this.#incarnation < 0) this.#incarnation = 0;'],
   ),
-  plant('tombstone-dropped', 'whoever went is forgotten, and may be told of again', 'table.ts', [
+  plant('tombstone-dropped', 'a member that went is forgotten, and may be told of again', 'table.ts', [
     'return this.#members.get(replicaId)?.incarnation ?? this.#tombstones.get(replicaId)?.incarnation;',
     'return undefined;',
   ]),
@@ -55,7 +55,7 @@ export const plants = [
     'if (link.mismatches >= patience) this.#ask(peer);',
     '',
   ]),
-  plant('view-without-bound', 'whoever asks becomes a neighbour', 'overlay.ts', [
+  plant('view-without-bound', 'any member that asks becomes a neighbour', 'overlay.ts', [
     "else if (this.#active.size < activeMax || (word === 'ask-urgently' && this.#makeRoom())) {",
     'else if (this.#active.size < 99) {',
   ]),
@@ -72,13 +72,13 @@ const inSpreading = (name, says, ...edits) => ({ name, says, file: 'src/replica/
 /** Bugs of the tree along which batches go (src/replica/peers/broadcast.ts). */
 export const spreadingPlants = [
   inSpreading('lazy-repair-dropped', 'what is passed on is named to nobody', ['this.#name(key, from);', '']),
-  inSpreading('graft-ignored', 'whoever asks for what was named gets nothing', [
+  inSpreading('graft-ignored', 'a peer that asks for what was named gets nothing', [
     "if (batch !== undefined) this.#context.send(peer, { type: 'push', batch: batch.bytes });",
     '',
   ]),
   inSpreading(
     'graft-without-a-branch',
-    'whoever asks gets the batch and stays lazy on both ends',
+    'a peer that asks gets the batch and stays lazy on both ends',
     [
       '/** `peer` wants these, and all that comes. */\n  grafted(peer: ReplicaId, keys: readonly Short[]): void {\n    this.#lazy.delete(peer);',
       'grafted(peer: ReplicaId, keys: readonly Short[]): void {',
@@ -88,7 +88,7 @@ export const spreadingPlants = [
       'for (const [peer, keys] of wanted) {',
     ],
   ),
-  inSpreading('prune-ignored', 'whoever is asked to name instead of push goes on pushing', [
+  inSpreading('prune-ignored', 'a peer that is asked to name instead of push goes on pushing', [
     'pruned(peer: ReplicaId): void {\n    this.#lazy.add(peer);',
     'pruned(_peer: ReplicaId): void {',
   ]),
@@ -96,11 +96,11 @@ export const spreadingPlants = [
     "this.#context.send(peer, { type: 'prune' });",
     '',
   ]),
-  inSpreading('first-bringer-pruned', 'whoever brought it first is taken for lazy', [
+  inSpreading('first-bringer-pruned', 'the peer that brought it first is taken for lazy', [
     'this.#remember(key, undefined);\n      this.#lazy.delete(peer);',
     "this.#remember(key, undefined);\n      this.#lazy.add(peer);\n      this.#context.send(peer, { type: 'prune' });",
   ]),
-  inSpreading('passed-back', 'a batch goes back to whoever brought it', [
+  inSpreading('passed-back', 'a batch goes back to the peer that brought it', [
     'if (peer !== from) this.#context',
     'this.#context',
   ]),

@@ -49,7 +49,7 @@ export const multiPaxosPlants = [
   // ScyllaDB, issue 6139: conflicting transactions were both committed.
   plant(
     'accepts-without-promise',
-    'whoever accepts a ballot may still accept a lower one',
+    'an acceptor that accepts a ballot may still accept a lower one',
     'multi-paxos/acceptor.ts',
     ['if (!this.promise(ballot)) return false;', 'if (isAbove(this.slots.promised, ballot)) return false;'],
   ),

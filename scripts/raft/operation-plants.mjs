@@ -78,7 +78,7 @@ export const operationPlants = [
     'if (endsMs === 0) this.#leases.set(lease, { ttlMs, endsMs: nowMs + ttlMs });',
     'if (endsMs === 0) this.#leases.set(lease, { ttlMs, endsMs: nowMs + Math.floor(ttlMs / 3) });',
   ]),
-  plant('releases-anothers', 'whoever held a lock once may release it', 'machine/leases.ts', [
+  plant('releases-anothers', 'anyone who held a lock once may release it', 'machine/leases.ts', [
     "if (this.#locks.get(lock)?.token !== token) return refused('not-holder');",
     "if (this.#locks.get(lock) === undefined) return refused('not-holder');",
   ]),
@@ -105,7 +105,7 @@ export const operationPlants = [
     'if (token < this.#highest) return false;',
     '',
   ]),
-  plant('place-twice', 'a place is given to whoever names it', 'machine/bookings.ts', [
+  plant('place-twice', 'a place is given to anyone who names it', 'machine/bookings.ts', [
     'resource.owners.has(place) ? undefined : place;',
     'place;',
   ]),

@@ -15,7 +15,7 @@ export const plant = (name, says, file, ...edits) => ({
  * @type {readonly { name: string, area: string, says: string, file: string, edits: readonly (readonly [string, string, string?])[] }[]}
  */
 export const plants = [
-  plant('votes-twice', 'a member votes for whoever asks, also twice in a term', 'election.ts', [
+  plant('votes-twice', 'a member votes for any candidate that asks, also twice in a term', 'election.ts', [
     'raft.votedFor === candidate ||',
     'true ||',
   ]),

@@ -134,7 +134,7 @@ export const plants = [
   plant(
     'stale-clock-answered',
     'sync',
-    'whoever asks for our clock gets the one that was sent first',
+    'a peer that asks for our clock gets the one that was sent first',
     'src/replica/peers/acknowledgements.ts',
     [
       "{ type: 'clock', partial: false, asks, clock, root }",

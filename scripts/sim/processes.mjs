@@ -26,7 +26,7 @@ export function runSim(script, args, { onLine = () => undefined, seeds = () => u
       if (seed === undefined) child.stdin.end();
       else child.stdin.write(`${seed}\n`);
     };
-    // Whoever has ended is told nothing more; why it ended is told below.
+    // A process that has ended is told nothing more; why it ended is told below.
     child.stdin.on('error', () => undefined);
     handOut();
     createInterface({ input: child.stdout }).on('line', text => {

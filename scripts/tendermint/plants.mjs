@@ -45,7 +45,7 @@ export const tendermintPlants = [
       'src/consensus/tendermint/deciding.ts',
     ],
   ),
-  plant('anybody-proposes', 'a proposal is taken from whoever sends it', 'tendermint/deciding.ts', [
+  plant('anybody-proposes', 'a proposal is taken from any member that sends it', 'tendermint/deciding.ts', [
     'if (from !== this.proposer(message.round)) return false;',
     '',
   ]),
@@ -63,7 +63,7 @@ export const tendermintPlants = [
     'if (isStored && signature !== undefined)',
     'if (signature !== undefined)',
   ]),
-  plant('believes-any-time', 'whoever proposes is believed what it says of time', 'tendermint/time.ts', [
+  plant('believes-any-time', 'what a proposer says of time is believed', 'tendermint/time.ts', [
     'return toldMs <= this.#passedMs;',
     'return toldMs >= 0;',
   ]),

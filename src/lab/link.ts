@@ -1,6 +1,6 @@
 /**
- * A moment of an experiment as what follows `#` in a link, and back. Whoever opens it plays the
- * same and sees the same moment, or is told why not.
+ * A moment of an experiment as what follows `#` in a link, and back. A visitor who opens it plays
+ * the same and sees the same moment, or is told why not.
  *
  *     fragment = base64url( version (1)  checksum (4)  deflated: hash of the play (8)  moment (ms)  experiment )
  */
@@ -64,7 +64,7 @@ export function openLink(fragment: string): OpenedLink {
   return { type: 'moment', experiment: played.experiment, atMs, hash };
 }
 
-/** Whether today's code has played what whoever made the link was looking at. */
+/** Whether today's code has played what the link's maker was looking at. */
 export const isPlayedAlike = ({ hash }: Pick<Linked, 'hash'>, played: Pick<Recording, 'hash'>): boolean =>
   hash === played.hash;
 
@@ -72,7 +72,7 @@ function readLinked(reader: Reader) {
   return { hash: reader.id(hashBytes), atMs: reader.varUint(forMsMax), written: readWritten(reader) };
 }
 
-/** Whoever computes a checksum can put anything behind it. */
+/** Anyone who computes a checksum can put anything behind it. */
 function inflate(bytes: Uint8Array): Uint8Array | undefined {
   try {
     const out = inflateSync(bytes, { out: new Uint8Array(inflatedMax) });

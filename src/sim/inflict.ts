@@ -229,7 +229,7 @@ function partition(world: World, { groups, oneWay }: Extract<Harm, { type: 'part
   for (const { index: from } of world.nodes) {
     for (const { index: to } of world.nodes) {
       const [mine, theirs] = [groupsOf(from), groupsOf(to)];
-      // Whoever stands in no group was not there when the fault was drawn.
+      // A node that stands in no group was not there when the fault was drawn.
       if (from === to || mine.length === 0 || theirs.length === 0) continue;
       if (mine.some(group => theirs.includes(group))) continue;
       if (oneWay && Math.min(...mine) > Math.min(...theirs)) continue;
@@ -311,7 +311,7 @@ function restore(world: World, index: number): Undo {
     copy.copyTo(device.disk);
     device.epoch++;
     device.damaged = true;
-    // Whoever asks nobody, since nobody is there, writes a second branch.
+    // A replica that asks nobody, since nobody is there, writes a second branch.
     world.forked = true;
     up?.();
   };

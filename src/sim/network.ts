@@ -7,7 +7,7 @@
  * over ICE does, and may clog: then everything waits and comes at once. Who dials whom, and when
  * again, is the production dialler's business.
  *
- * Both ends of a channel are in one file, since each acts on the other.
+ * The file is long because it has both ends of a channel: each acts on the other.
  */
 import { frameBytesMax } from '../base/limits.ts';
 import type { SeededRandom } from '../base/random.ts';
@@ -400,7 +400,7 @@ export class Session {
       for (const frame of frames) {
         this.arrivedBytes += frame.length;
         this.#network.arrivedBytes += frame.length;
-        // The channel's buffer is its own: whoever keeps a view of it finds it overwritten.
+        // The channel's buffer is its own: a receiver that keeps a view of it finds it overwritten.
         const lent = frame.slice();
         this.framed.arrived(linkId, lane, lent, this.nowMs);
         // Full ones belong to longer messages and are kept until those are whole.

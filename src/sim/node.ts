@@ -41,9 +41,9 @@ export class Device {
   /** Counts power cuts and wipes: what was being written then never gets there. */
   epoch = 0;
   /**
-   * What processes that are gone had begun to write: each takes effect, or does not. Whoever reads
-   * comes after them, as a transaction of IndexedDB that reads waits for those that write, and one
-   * whose page is gone is over.
+   * What processes that are gone had begun to write: each takes effect, or does not. A process that
+   * reads comes after them, as a transaction of IndexedDB that reads waits for those that write,
+   * and one whose page is gone is over.
    */
   readonly orphaned = new Set<() => void>();
   /** By how many faults it sleeps. */
@@ -83,7 +83,7 @@ export class Device {
     };
   }
 
-  /** Everything is gone, the keys too: whoever comes back is another device. */
+  /** Everything is gone, the keys too: it comes back as another device. */
   wipe(): void {
     this.disk.wipe();
     this.keys = this.#newKeys();

@@ -21,7 +21,7 @@ export const convergeWithinMs = 60_000;
 /**
  * … and then until each knows that the others have it, on a link of its own with each: an attempt
  * to dial that began just before the healing is given up after 12 s, the next may be 8 s away, and
- * whoever waits to be dialled asks 2 s later.
+ * a peer that waits to be dialled asks 2 s later.
  */
 export const acknowledgeWithinMs = 40_000;
 const lookEveryMs = 500;
@@ -160,7 +160,7 @@ const turnMs = 30_000;
  * when people take turns; what then parts gets names of its own.
  */
 function takeTurns(world: World, core: readonly Node[]): void {
-  // Whoever is to be opened anew for its fork is that soon.
+  // A replica that is to be opened anew for its fork is that soon.
   world.run(world.nowMs + 5000);
   const named = new Map<ReplicaId, Node[]>();
   for (const { node, replica } of processesOf(core))

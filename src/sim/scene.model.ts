@@ -69,7 +69,7 @@ export interface SceneOptions {
   /** Replicas, each on a device of its own. */
   readonly replicas?: number;
   /**
-   * Without the checkers, for whoever measures: with many logs they take more than the replicas.
+   * Without the checkers, for measurements: with many logs they take more than the replicas.
    */
   readonly isUnwatched?: boolean;
 }
@@ -79,7 +79,7 @@ const lookEveryMs = 50;
 export class Scene {
   readonly world: World;
   readonly peers: Peer[] = [];
-  /** Whoever wants to see every message that is sent. */
+  /** For a test that wants to see every message that is sent. */
   onSend: ((sent: Sent) => void) | undefined;
   readonly #cut = new Set<string>();
   readonly #shapes = new Map<string, Shape>();

@@ -1,7 +1,7 @@
 /**
  * The signer of simulated devices: a keyed hash in the place of Ed25519, which is asynchronous and
- * a thousand times dearer. Whoever has not got a signature cannot guess it, and no simulated peer
- * tries harder than that: what breaks Ed25519 is not looked for here. Four lanes of murmur3's
+ * a thousand times dearer. A peer that has not got a signature cannot guess it, and no simulated
+ * peer tries harder than that: what breaks Ed25519 is not looked for here. Four lanes of murmur3's
  * mixing over key and message, spread over 64 bytes.
  */
 import { equalBytes } from '../base/bytes.ts';

@@ -32,7 +32,7 @@ const actsForMs = 20_000;
 const quietEveryMs = 1000;
 const remembered = 200;
 /**
- * Of batches that keep the rules; who writes for ever is waited for for ever by whoever wants to
+ * Of batches that keep the rules; an endless writer would hold up every replica that wants to
  * have all.
  */
 const writesMax = 300;
@@ -42,7 +42,7 @@ export class Stranger {
   readonly #kind: StrangerKind;
   readonly #random: SeededRandom;
   readonly #author: Author;
-  /** The other half of whoever speaks with two tongues: the same key, another log. */
+  /** The other half of a peer that speaks with two tongues: the same key, another log. */
   readonly #twin: Author;
   readonly #hearTwin = new Set<LinkId>();
   readonly #session: Session;
@@ -130,8 +130,8 @@ export class Stranger {
     if (!decoded.ok) return;
     const message = decoded.value;
     if (message.type === 'hello') {
-      // Our own, replayed to us by another: whoever forges in that name has signed two batches with
-      // one number.
+      // Our own, replayed to us by another: a peer that forges in that name has signed two batches
+      // with one number.
       if (message.replicaId === this.#author.replicaId) return;
       this.#peers.set(linkId, message.replicaId);
       if (!message.heard) this.#sayHello(linkId, true);

@@ -17,7 +17,7 @@ globalThis.appRecorder = (() => {
     else requestAnimationFrame(look);
   }
   requestAnimationFrame(look);
-  // Whoever looks in every frame has each key wait for the next one.
+  // A recorder that looks in every frame has each key wait for the next one.
   function stop(atMs) {
     looking = false;
     caretMs ??= atMs;

@@ -34,7 +34,7 @@ globalThis.newcomerRecorder = (() => {
     for (const { renderTime } of list.getEntries()) if (renderTime > heldMs) shownMs ??= renderTime;
   }).observe({ type: 'largest-contentful-paint', buffered: true });
 
-  /** Whoever signs nothing has nothing to check. */
+  /** A library that signs nothing has nothing to check. */
   function isVerified() {
     const status = statusOf();
     if (status === undefined) return true;

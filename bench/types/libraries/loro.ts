@@ -144,7 +144,7 @@ export function loro(load: Require): Library {
         };
       }),
     trees: () => {
-      /** An application holds names; whoever made a node, its name is the same for all. */
+      /** An application holds names; a node's name is the same for all, no matter who made it. */
       const names = new Map<string, string>();
       const named = (label: string | undefined) => (label === undefined ? undefined : names.get(label));
       const branches = (nodes: readonly NodeJson[]): Branch[] =>

@@ -118,7 +118,7 @@ export function peerloom(): Library {
         };
       }),
     trees: () => {
-      /** An application holds names; whoever made a node, its name is the same for all. */
+      /** An application holds names; a node's name is the same for all, no matter who made it. */
       const names = new Map<string, OpId>();
       const named = (label: string | undefined) =>
         label === undefined ? 'root' : (names.get(label) as OpId);

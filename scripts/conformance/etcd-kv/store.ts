@@ -7,8 +7,8 @@
  * - `version`, how often a key was written since it was created, is counted from the key's history.
  *
  * Keys that go with a lease are not the machine's affair: a value says here which lease it goes
- * with, and whoever revokes that one deletes them. There is one client, so what it has read still
- * stands when it writes.
+ * with, and the client that revokes that one deletes them. There is one client, so what it has read
+ * still stands when it writes.
  */
 import { utf8 } from '../../../src/base/bytes.ts';
 import { counterMax, ttlMsMax } from '../../../src/base/limits.ts';

@@ -24,7 +24,7 @@ const isInline = (node: Child): boolean =>
 
 /**
  * The blocks of a page, in groups that can be read one after the other. A book at once would hold up
- * whoever types.
+ * a person who types.
  */
 export function groupsOf(page: Element): Element[] {
   const [only, ...others] = page.children.filter(child => !isBlank(child));

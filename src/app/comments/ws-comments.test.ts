@@ -11,7 +11,7 @@ import { showSpace } from '../shell.ts';
 
 const root = screenForEach();
 let session: PlainSession;
-const plan = 'The ferry leaves at nine. Whoever is first holds the table.';
+const plan = 'The ferry leaves at nine. The first there holds the table.';
 
 /** Ana has asked about the ferry. */
 async function open(): Promise<void> {

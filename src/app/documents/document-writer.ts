@@ -1,6 +1,6 @@
 /**
- * Writes incoming documents into the space, piece by piece: whoever types meanwhile waits for no
- * more than one piece.
+ * Writes incoming documents into the space, piece by piece: a person who types meanwhile waits for
+ * no more than one piece.
  */
 import { assertNever } from '../../base/assert.ts';
 import type { DocumentId } from '../../base/ids.ts';

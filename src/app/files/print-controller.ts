@@ -46,7 +46,7 @@ export class PrintController implements ReactiveController {
     this.#isWaiting = true;
     whenIdle(() => {
       this.#isWaiting = false;
-      // Whoever prints then asks for it again.
+      // The next print asks for it again.
       this.#prepare().catch(() => undefined);
     });
   }

@@ -46,7 +46,7 @@ export class WsIntake extends LitElement {
   #delivery: Delivery | undefined;
   /** Deliveries come in one after the other. */
   #last: Promise<void> = Promise.resolve();
-  /** Whoever writes meanwhile is not taken to another page. */
+  /** A person who writes meanwhile is not taken to another page. */
   #hasTyped = false;
 
   constructor() {

@@ -60,7 +60,7 @@ export class WsStorage extends LitElement {
     await this.#read();
   }
 
-  /** `needsLink`: whoever opens it may not have the space. */
+  /** `needsLink`: the person who opens it may not have the space. */
   #save(make: () => Promise<Blob>, nameOf: NameOf, needsLink = false): void {
     const { session } = this;
     if (session === undefined) return;

@@ -37,7 +37,7 @@ class Three {
       } else if (effect.type === 'answered') this.answers.push(effect.outcome);
     }
   }
-  /** Whoever was in another's way tries again when its time comes. */
+  /** A proposer that was in another's way tries again when its time comes. */
   asks(id: number, ask: Parameters<Registers['ask']>[1]) {
     const { length } = this.answers;
     const member = this.members[id - 1]!;

@@ -30,7 +30,7 @@ export interface RegistersConfig {
   readonly mode?: ProposerMode;
   /** Answers are waited for so long before a higher ballot is tried. */
   readonly patienceMs?: number;
-  /** Then whoever asked is told that there is no answer. */
+  /** Then the caller is told that there is no answer. */
   readonly giveUpMs?: number;
 }
 const patienceMsDefault = 1000;
@@ -155,7 +155,7 @@ export class Registers {
     const asking = this.#askings.get(key);
     const step = asking?.answered(from, question, body);
     if (asking === undefined || step === undefined) return;
-    // A higher ballot at once would be in the way of whoever has just been in ours.
+    // A higher ballot at once would be in the way of the proposer that has just been in ours.
     if (step.type === 'prepare') asking.hold(step, doubles => this.#backoff(doubles));
     else this.#go(asking, step);
   }

@@ -12,6 +12,9 @@
  * **Time.** Ticks follow the monotonic clock. After a long pause only a few of them pass: a member
  * that slept has heard nothing, and should hear who leads before it concludes anything from the
  * silence. A leader tells the machine how much time passed while it led (`advance`).
+ *
+ * The file is long because all inputs of a member come through here, and share one queue to the
+ * disk.
  */
 import { assert } from '../../base/assert.ts';
 import { concatBytes } from '../../base/bytes.ts';
@@ -51,7 +54,7 @@ export interface EngineDriverConfig {
 }
 
 /**
- * What whoever runs members needs to know of an engine: how a store begins, is written, and is run.
+ * What a host of members needs to know of an engine: how a store begins, is written, and is run.
  * `Disk` holds in memory what an adapter has on disk.
  */
 export interface EngineKind<Change, Disk, Driver> {

@@ -42,7 +42,7 @@ const types = [
   'read-response',
 ] as const satisfies readonly Message['type'][];
 
-/** `before` stands before it, for whoever puts messages into frames. */
+/** `before` stands before it, for a caller that puts messages into frames. */
 export function encodeMessage(message: Message, before: Uint8Array = nothingBefore): Uint8Array<ArrayBuffer> {
   const writer = new Writer().bytes(before).byte(version).byte(types.indexOf(message.type));
   switch (message.type) {

@@ -64,7 +64,7 @@ export const emptySlots = (): StoredSlots => new MemorySlots().stored();
 export const multiPaxos = (window?: number): EngineKind<SlotChange, MemorySlots, MultiPaxosDriver> => ({
   founded: voters => MemorySlots.restored(foundingSlots(voters, window)),
   empty: () => new MemorySlots(),
-  // What it tells of as accepted was sent out, whoever accepted it: that cannot mislead.
+  // What it tells of as accepted was sent out, no matter who accepted it: that cannot mislead.
   inherited: disk => MemorySlots.restored(disk.stored()),
   write: changeSlots,
   run: (config, disk, nowMs) => new MultiPaxosDriver(config, disk.stored(), nowMs),

@@ -214,7 +214,7 @@ test('[MPX12] others hear of a ballot when its owner has it on disk, and a resta
   expect(drivers.elect().ballot.round).toBeGreaterThan(ballot.round);
 });
 
-test('[MPX13] whoever was cut off does not take the lead from one that works', () => {
+test('[MPX13] a member that was cut off does not take the lead from one that works', () => {
   const drivers = group([1, 2, 3]);
   const leader = drivers.elect();
   const [away] = [1, 2, 3].filter(id => id !== leader.id) as [number];

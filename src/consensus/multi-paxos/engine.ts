@@ -23,7 +23,7 @@ interface PaxosWrite extends Write<SlotChange> {
 const nothing = new Uint8Array(0);
 
 export class MultiPaxosEngine implements Engine<SlotChange> {
-  /** Slots are forgotten only below a snapshot, so whoever needs one is sent the last. */
+  /** Slots are forgotten only below a snapshot, so a member that needs one is sent the last. */
   readonly wantsSnapshot = false;
   /** Of a group whose voters changed, those that were removed may be all who have one. */
   readonly sendsSnapshots = true;

@@ -40,7 +40,7 @@ export class Learner {
       this.decideNext();
     }
   }
-  /** These were decided, whoever says so. */
+  /** These were decided, no matter who says so. */
   learn(decided: readonly Accepted[]): void {
     for (const one of decided) {
       if (one.slot !== this.decidedTo + 1) continue;

@@ -1,8 +1,8 @@
 /**
  * Who votes, slot by slot. A change of members that is decided in slot n counts from slot n + w on
- * (Lamport, Malkhi and Zhou, *Reconfiguring a State Machine*, 2010): so whoever knows what was
- * decided up to some slot knows the voters of the next w, and may send out in these at once. The
- * old voters and the new ones need have nobody in common, and no change is joint.
+ * (Lamport, Malkhi and Zhou, *Reconfiguring a State Machine*, 2010): so a member that knows what
+ * was decided up to some slot knows the voters of the next w, and may send out in these at once.
+ * The old voters and the new ones need have nobody in common, and no change is joint.
  */
 import type { MemberId } from '../member.ts';
 

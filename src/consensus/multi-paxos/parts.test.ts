@@ -67,7 +67,7 @@ test('[MPX3] a leader sends nothing out before a majority has promised', () => {
   expect(leader.take(0, ...all)?.values).toEqual([command('a')]);
 });
 
-test('[MPX3] of what was accepted, the value of the highest ballot is sent out again, whoever answers last', () => {
+test('[MPX3] of what was accepted, the value of the highest ballot is sent out again, no matter who answers last', () => {
   const { learner } = started();
   const leader = new Leader(ballot(5), learner);
   leader.promised(1, told(ballot(5), [{ slot: 2, ballot: ballot(4, 2), value: command('new') }]));

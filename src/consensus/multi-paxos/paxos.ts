@@ -3,8 +3,8 @@
  * ballot now and then. SPEC.md has the rules.
  *
  * Paxos does not say who should lead, nor when. Here a member that hears of no leader for a while
- * asks first whether others would promise (`canvass`), so that whoever was cut off does not take
- * the lead from one that works; and a leader that hears of no majority stops.
+ * asks first whether others would promise (`canvass`), so that a member that was cut off does not
+ * take the lead from one that works; and a leader that hears of no majority stops.
  */
 import { assertNever } from '../../base/assert.ts';
 import { raftEntriesMax, raftUncommittedBytesMax } from '../../base/limits.ts';
@@ -23,7 +23,7 @@ import type { MemorySlots, Snapshot, Value } from './slots.ts';
 export interface PaxosConfig {
   readonly id: MemberId;
   readonly random: Random;
-  /** Whoever hears of no leader for this long, up to twice as long, wants to lead. */
+  /** A member that hears of no leader for this long, up to twice as long, wants to lead. */
   readonly electionTicks: number;
   /** Bytes of values in one message. */
   readonly messageBytesMax: number;

@@ -1,6 +1,6 @@
 /**
  * How a member that is behind gets there. It hears from others at which height they are, and asks
- * one of them. A decision it believes by the votes that come with it, whoever sends it. Where
+ * one of them. A decision it believes by the votes that come with it, no matter who sends it. Where
  * decisions are not kept any more there is a snapshot, which it believes when more than a third of
  * those who vote, as far as it knows, vouch for its hash: one of them at least is honest.
  */
@@ -70,7 +70,7 @@ export class CatchUp {
     const { next } = this.#progress;
     if (height > next) {
       this.#ahead.set(from, height);
-      // Whoever only votes on the next height has decided this one a moment ago, as we shall.
+      // A member that only votes on the next height has decided this one a moment ago, as we shall.
       if (round !== undefined && !this.#hasAsked) this.#ask(from, height);
     } else if (height < next && round !== undefined && !this.#answered.has(from)) {
       this.#answered.add(from);

@@ -4,9 +4,9 @@
  * restart it stands by all of that: it says the same again, and nothing else.
  *
  * The paper takes for granted that what one honest member has heard all hear in the end. Here
- * everybody says again, now and then, what it knows of its round, votes of others too; whoever is
- * in a later round tells those who are behind what it knows of theirs; and whoever proposes
- * something again shows why.
+ * everybody says again, now and then, what it knows of its round, votes of others too; a member
+ * that is in a later round tells those who are behind what it knows of theirs; and a member that
+ * proposes something again shows why.
  */
 import { assert, assertNever } from '../../base/assert.ts';
 import type { MemberId } from '../member.ts';
@@ -29,8 +29,8 @@ const remindTicks = 2;
 /** Votes for rounds far ahead would fill the memory: nobody honest is so much earlier. */
 const roundsAheadMax = 1024;
 /**
- * A liar may propose different things to everybody; whoever was told otherwise learns what was
- * decided.
+ * A liar may propose different things to everybody; a member that was told otherwise learns what
+ * was decided.
  */
 const proposalsMax = 2;
 /** Of one height. What it is locked on is kept anyway. */

@@ -72,7 +72,7 @@ export function foundingChain(voters: readonly MemberId[]): StoredChain {
 /** Of a member that joins. It believes these, of whom less than a third may lie. */
 export const joiningChain = (trusted: readonly MemberId[]): StoredChain => new MemoryChain(trusted).stored();
 
-/** `trusted`: who votes, as whoever lets members in knows it. */
+/** `trusted`: who votes, as the host that lets members in knows it. */
 export const tendermint = (
   hash: TendermintConfig['hash'],
   trusted: () => readonly MemberId[],

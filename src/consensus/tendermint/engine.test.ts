@@ -174,7 +174,7 @@ test('[TEND8] with one of four away all is decided, and it gets there when it is
   expect(members.get(4).machine.revision).toBe(members.get(1).machine.revision);
 });
 
-test('[TEND10] a decision is believed by its signatures alone, whoever sends it, and not without them', () => {
+test('[TEND10] a decision is believed by its signatures alone, no matter who sends it, and not without them', () => {
   const members = settled();
   members.cut.add(4);
   const { height } = members.get(4);

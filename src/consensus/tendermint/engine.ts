@@ -1,7 +1,7 @@
 /**
- * Tendermint below the port (`../engine.ts`). Nobody leads: whoever is asked for something tells
- * all, and each proposes in its turn what waits. One height is decided after the other, and only
- * when there is something to decide.
+ * Tendermint below the port (`../engine.ts`). Nobody leads: a member that is asked for something
+ * tells all, and each proposes in its turn what waits. One height is decided after the other, and
+ * only when there is something to decide.
  */
 import { toHex } from '../../base/bytes.ts';
 import { messageBytesMax, snapshotBytesMax } from '../../base/limits.ts';
@@ -53,12 +53,12 @@ export const waitShare = 3;
 const wishTimeouts = 4;
 /**
  * On a slow network the first rounds of every height would come to nothing. More than this, and
- * whoever is away holds everybody up.
+ * a member that is away holds everybody up.
  */
 export const patienceMax = 3;
 
 export class TendermintEngine implements Engine<ChainChange>, Progress, Agenda {
-  /** Whoever has a snapshot sends it. */
+  /** Any member that has a snapshot sends it. */
   readonly sendsSnapshots = true;
   /** Nobody's time to lead ends. */
   readonly era = 0;
@@ -153,7 +153,7 @@ export class TendermintEngine implements Engine<ChainChange>, Progress, Agenda {
   propose(data: Uint8Array): ProposeResult {
     this.#hasWork = true;
     if (toldBy(data) === 0) return this.#ask(encodeItem({ type: 'command', data }));
-    // Whoever proposes says how much by then.
+    // The proposer says how much by then.
     if (this.#timeTicks < 0) this.#timeTicks = 0;
     return { ok: true };
   }
@@ -261,7 +261,7 @@ export class TendermintEngine implements Engine<ChainChange>, Progress, Agenda {
     }
     return toldMs === 0 || this.time.believes(toldMs);
   }
-  /** Time alone is told by whoever is next to propose, unless that one seems to be away. */
+  /** Time alone is told by the next proposer, unless that one seems to be away. */
   #isDue(deciding: Deciding): boolean {
     if (!this.#pool.isEmpty || this.#wish !== undefined) return true;
     if (this.#timeTicks < 0 || this.time.tell() === undefined) return false;
@@ -349,7 +349,7 @@ export class TendermintEngine implements Engine<ChainChange>, Progress, Agenda {
     assert(index === this.#index, 'a snapshot is of a whole height');
     this.#hasWork = true;
     const snapshot = { height: this.next - 1, index, voters: this.voters, data };
-    // What came since the last one stays, for whoever is a little behind.
+    // What came since the last one stays, for a member that is a little behind.
     this.#keep(snapshot, this.chain.snapshot?.height ?? 0);
   }
   #keep(snapshot: Snapshot, compactTo: number, then?: () => void): void {

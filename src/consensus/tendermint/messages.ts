@@ -4,7 +4,7 @@ import type { MemberId } from '../member.ts';
 import type { Decision, Signatures, Snapshot } from './chain.ts';
 import type { ValueId, Vote } from './votes.ts';
 
-/** Whoever has heard it may pass it on. */
+/** Any member that has heard it may pass it on. */
 export interface SignedVote extends Vote {
   readonly signature: Uint8Array;
 }

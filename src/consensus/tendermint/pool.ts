@@ -1,5 +1,5 @@
 /**
- * What waits to be decided. Everybody keeps what anybody asks for, so that whoever proposes next
+ * What waits to be decided. Everybody keeps what anybody asks for, so that the next proposer
  * has it; and nobody may fill it for the others.
  */
 import { equalBytes } from '../../base/bytes.ts';
@@ -46,7 +46,7 @@ export class Pool {
     return this.#pending.size === 0;
   }
   /**
-   * `height`: what was decided from there on, whoever asks will yet see. So what comes late is not
+   * `height`: the asker will yet see what was decided from there on. So what comes late is not
    * decided again, and what is asked again by a member that has only a snapshot of its answer is.
    * `isRead`: it also asks for all that the member's last one asks for. False: there is no room.
    */

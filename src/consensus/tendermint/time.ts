@@ -1,19 +1,19 @@
 /**
- * How much time may be told to the state machine, whose leases and reservations end by it. Whoever
- * proposes says how much has passed, and might lie; so each member measures as well, and refuses
- * what its own clock has not seen.
+ * How much time may be told to the state machine, whose leases and reservations end by it. The
+ * member that proposes says how much has passed, and might lie; so each member measures as well,
+ * and refuses what its own clock has not seen.
  *
  * Each measures from when it applied what was told last. What is told next is proposed after that,
- * so no moment is counted twice, whoever tells: what is told adds up to no more than has passed on
- * the clock of somebody honest. What passed in between is left out: leases last longer then, which
- * harms nobody.
+ * so no moment is counted twice, no matter who tells: what is told adds up to no more than has
+ * passed on the clock of somebody honest. What passed in between is left out: leases last longer
+ * then, which harms nobody.
  */
 import { advanceMsMax } from '../../base/limits.ts';
 import { decodeEntry, encodeEntry } from '../machine/entries-codec.ts';
 
 /**
- * Members look at their clocks once a tick, and do not all apply at once: whoever tells leaves so
- * many ticks out, and is believed.
+ * Members look at their clocks once a tick, and do not all apply at once: the member that tells
+ * leaves so many ticks out, and is believed.
  */
 const slackTicks = 2;
 /** Version, type, and a number below 2^14: longer entries tell no time. */
@@ -23,7 +23,8 @@ export class UntoldTime {
   readonly #slackMs: number;
   #nowMs = 0;
   /**
-   * Undefined until it next looks at the clock: whoever slept may have applied what is long past.
+   * Undefined until it next looks at the clock: a member that slept may have applied what is long
+   * past.
    */
   #fromMs: number | undefined = undefined;
 

@@ -14,7 +14,7 @@ export type Item =
   | { readonly type: 'command'; readonly data: Uint8Array }
   /** These vote from the next height on. */
   | { readonly type: 'members'; readonly voters: readonly MemberId[] }
-  /** When it is decided, whoever asked may read. */
+  /** When it is decided, the member that asked may read. */
   | { readonly type: 'read'; readonly by: MemberId; readonly context: Uint8Array };
 
 export function encodeItem(item: Item): Uint8Array<ArrayBuffer> {

@@ -7,7 +7,7 @@ import type { ChannelMessage, Frame } from './messages.ts';
 
 /** Frames that may be under way. */
 const windowFrames = 16;
-/** Whoever lags by more is better off if it begins again, from its log. */
+/** A server that lags by more is better off if it begins again, from its log. */
 const queueMax = 64 * 1024;
 /**
  * Whether a frame without messages is sent, to acknowledge or to be heard: `owed` if something came

@@ -46,7 +46,7 @@ const messages = [
   'readable',
 ] as const satisfies readonly ChannelMessage['type'][];
 
-/** `before` stands before it, for whoever puts datagrams into frames of its own. */
+/** `before` stands before it, for a caller that puts datagrams into frames of its own. */
 export function encodeDatagram(
   datagram: Datagram,
   before: Uint8Array = nothingBefore,

@@ -35,7 +35,7 @@ export class Election {
     this.#heard.clear();
     this.#wantedTicks = 0;
   }
-  /** Whoever hears no majority could not lead it. */
+  /** A server that hears no majority could not lead it. */
   hears(members: Members): boolean {
     return isQuorum(members, id => id === this.#id || this.#heard.has(id));
   }

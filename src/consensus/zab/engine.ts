@@ -22,7 +22,7 @@ interface ZabWrite extends Write<HistoryChange> {
 const nothing = new Uint8Array(0);
 
 export class ZabEngine implements Engine<HistoryChange> {
-  /** Entries are forgotten only below a snapshot, so whoever needs one is sent the last. */
+  /** Entries are forgotten only below a snapshot, so a follower that needs one is sent the last. */
   readonly wantsSnapshot = false;
   readonly peer: Peer;
   readonly #host: EngineHost<HistoryChange>;

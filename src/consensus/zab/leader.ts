@@ -1,6 +1,6 @@
 /**
- * Zab as a leader has it (the paper's algorithms 1 to 3, `l`). Whoever is connected and no voter is
- * served all the same, and does not count.
+ * Zab as a leader has it (the paper's algorithms 1 to 3, `l`). A server that is connected and no
+ * voter is served all the same, and does not count.
  */
 import { raftUncommittedBytesMax } from '../../base/limits.ts';
 import type { MemberId } from '../member.ts';

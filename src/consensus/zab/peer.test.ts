@@ -4,7 +4,7 @@ import { History } from './history.ts';
 import { Peer } from './peer.ts';
 import { noZxid } from './zxid.ts';
 
-test('[ZAB10] who is not a member answers whoever looks for a leader, and no answers', () => {
+test('[ZAB10] a server that is not a member answers one that looks for a leader, and no answers', () => {
   const config = { id: 9, random: new SeededRandom(1), electionTicks: 10, messageBytesMax: 1000 };
   const peer = new Peer(config, new History());
   const nothing = { currentEpoch: 0, last: noZxid, committed: noZxid, choice: 0, stands: true };

@@ -58,7 +58,7 @@ export class Peer {
     this.#config = config;
     this.server = new Server(config.id, history);
     this.#election = new Election(config.id, config.electionTicks);
-    // Whoever was here before named others.
+    // The server that was here before named others.
     this.#channelNumber = config.random.below(counterMax / 2);
   }
   get id(): MemberId {
@@ -199,12 +199,12 @@ export class Peer {
     const { server } = this;
     if (server.isLeading) this.#welcome(from);
     if (server.phase !== 'election') return;
-    // Whoever was removed may be the only one who knows that.
+    // A server that was removed may be the only one who knows that.
     const committed = server.history.indexOf(look.committed);
     if (committed !== undefined) server.settle(committed);
     this.#election.hear(from, look, this.#ticks);
     const members = everybody(server.history.members);
-    // Whoever is told at each tick needs no answer.
+    // A server that is told at each tick needs no answer.
     const isTold = members.includes(this.id) && members.includes(from);
     if (look.asks && !isTold) this.#send(from, this.#seen(false));
   }

@@ -6,7 +6,7 @@ import type { ZabMessage } from './messages.ts';
 
 export type Phase = 'election' | 'discovery' | 'synchronization' | 'broadcast';
 
-/** No honest server sends this: whoever leads so is left. */
+/** No honest server sends this: a leader that does is left. */
 export const lie: StepResult = { ok: false, reason: 'acknowledges-unknown' };
 
 export interface RoleHost {
@@ -30,7 +30,7 @@ export interface RoleHost {
   broadcast(committed: number): void;
   /** While it broadcasts: all up to here is committed. */
   commit(index: number): void;
-  /** Known for good, whoever says so. */
+  /** Known for good, no matter who says so. */
   settle(index: number): void;
   /** Back to looking for a leader. */
   look(): void;

@@ -1,6 +1,6 @@
 /**
  * One server of Zab: it looks for a leader, opens an epoch with it or as it, makes the followers'
- * logs the leader's, and then broadcasts. Pure, without time, bytes and disks: whoever runs it says
+ * logs the leader's, and then broadcasts. Pure, without time, bytes and disks: its host says
  * whom to follow (`peer.ts`), keeps the order of what goes between two servers, and tells when the
  * disk has what was changed. SPEC.md has the rules.
  */
@@ -172,7 +172,7 @@ export class Server implements RoleHost {
     this.committed = Math.max(this.committed, index);
     this.settle(this.committed);
   }
-  /** Known for good, whoever says so. */
+  /** Known for good, no matter who says so. */
   settle(index: number): void {
     this.#delivered = Math.max(this.#delivered, index);
     this.history.settle(index);

@@ -19,7 +19,7 @@ export const isSame = (one: Zxid, other: Zxid): boolean =>
 export const isNext = (before: Zxid, { epoch, counter }: Zxid): boolean =>
   before.epoch === epoch ? counter === before.counter + 1 : before.epoch < epoch && counter === 1;
 
-/** What a server has: whoever is ahead of a majority has all that may be committed. */
+/** What a server has: one that is ahead of a majority has all that may be committed. */
 export interface Standing {
   /** Whose leader's log it has taken over last. */
   readonly currentEpoch: number;

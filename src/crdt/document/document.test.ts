@@ -1,3 +1,7 @@
+/**
+ * The rules of a document, one example each. The file is long because `Document` has many rules;
+ * the tests share no state.
+ */
 import { describe, expect, test } from 'vitest';
 import { mapDepthMax, mapKeyBytesMax } from '../../base/limits.ts';
 import type { OpId } from '../context.ts';

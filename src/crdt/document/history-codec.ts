@@ -88,7 +88,7 @@ function writeLog(
   table: ContainerTable,
 ): void {
   const replicaId = log[0]?.replicaId;
-  assert(replicaId !== undefined, 'whoever is in the version has written');
+  assert(replicaId !== undefined, 'each replica that is in the version has written');
   const segments: Segment[] = [];
   let counter = 0;
   for (const { entries } of log) {

@@ -29,7 +29,7 @@ test.each(tales.map(tale => [tale.id, tale]))(
   },
 );
 
-test('whoever opens a link is told where today’s code plays it otherwise', () => {
+test('a visitor who opens a link is told where today’s code plays it otherwise', () => {
   const { hash, experiment } = playTale('one-sentence');
   const opened = openLink(linkTo({ experiment, atMs: 7000, hash }));
   if (opened.type !== 'moment') throw new Error(opened.type);
@@ -144,7 +144,7 @@ test('where one has lied, two have the boat for good: neither log gives way', ()
 });
 
 test.each(taleOf('eight-beliefs').tryNext.map(({ words, rules }) => [words.split('*')[1], rules!] as const))(
-  'whoever believed “%s” ends with one page and one owner',
+  'a visitor who believed “%s” ends with one page and one owner',
   (_, rules) => {
     const recording = playTale('eight-beliefs', { rules });
     const kept = taleOf('eight-beliefs').mustHappen.map(({ words, isSo }) => [words, isSo(recording)]);

@@ -4,7 +4,7 @@ import { endsTold, isEver, neverTold } from './promised.ts';
 const [ana, bo, cleo, dov, eli] = [0, 1, 2, 3, 4];
 const place = '10 o’clock';
 
-/** A majority: whoever leads, and whoever asks first. */
+/** A majority: the leader, and the device that asks first. */
 export const tenOClock: Tale = {
   id: 'ten-o-clock',
   title: 'Ten o’clock, twice',

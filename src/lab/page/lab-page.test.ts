@@ -16,8 +16,8 @@ const tale: Tale = {
   before: ['**Ana** and **Bo** are cut off at 8 seconds, and heard again at 17 seconds.'],
   question: 'Who has the boat?',
   answers: [
-    { words: 'Whoever was first', isRight: false, reply: 'Nobody can say who that was.' },
-    { words: 'Whoever is among the three', isRight: true, reply: 'Three of five decide.' },
+    { words: 'The one who was first', isRight: false, reply: 'Nobody can say who that was.' },
+    { words: 'The one who is among the three', isRight: true, reply: 'Three of five decide.' },
   ],
   after: ['Any three have one in common with any other three.'],
   tryNext: [{ words: 'Look at the election.', atMs: 9800 }],
@@ -106,7 +106,7 @@ test('a guess comes before the explanation', async () => {
   const why = page.getByText('Any three have one in common');
   await expect.element(page.getByRole('heading', { name: tale.title })).toBeVisible();
   expect(why.query()).toBeNull();
-  await userEvent.click(page.getByRole('button', { name: 'Whoever was first' }));
+  await userEvent.click(page.getByRole('button', { name: 'The one who was first' }));
   await expect.element(page.getByText('Nobody can say who that was.')).toBeVisible();
   await expect.element(why).toBeVisible();
   await userEvent.click(page.getByRole('button', { name: 'Go to 9.8 s' }));
@@ -119,7 +119,7 @@ test('one goes to a moment that the tale names; what would answer the question w
   await userEvent.click(cut!);
   await expect.element(moment()).toHaveAttribute('aria-valuenow', '8.00');
   expect(healed!.query()).toBeNull();
-  await userEvent.click(page.getByRole('button', { name: 'Whoever was first' }));
+  await userEvent.click(page.getByRole('button', { name: 'The one who was first' }));
   await userEvent.click(healed!);
   await expect.element(moment()).toHaveAttribute('aria-valuenow', '17.00');
 });

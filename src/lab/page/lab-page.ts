@@ -44,7 +44,7 @@ type Picture = 'map' | 'loom';
 /** As their files are called. */
 const pictureNames = { 'lab-map': 'Map', 'lab-loom': 'Loom', 'lab-knowledge': 'What one knows' };
 
-/** Whoever looks away misses no more than this. */
+/** A visitor who looks away misses no more than this. */
 const frameMaxMs = 100;
 const restMs = 200;
 

@@ -1,7 +1,7 @@
 /** Has the browser keep the Lab, so that it opens where there is no network. */
 import { scriptUrl } from '../../app/session/trusted.ts';
 
-/** Until then whoever opens it wants to look at something, and the rest can wait. */
+/** Until then the visitor wants to look at something, and the rest can wait. */
 const firstTimeAfterMs = 3_000;
 
 export function keepOffline(): void {

@@ -2,8 +2,8 @@
  * What makes a group the one of a space: the signed record of its epoch
  * (src/consensus/voters/epoch.ts), and how a member's number comes about.
  *
- * Founding is the first epoch. Whoever made the space founds, once; should two have done so all the
- * same, their records rank like those of two recoveries, and all end in one group.
+ * Founding is the first epoch. The replica that made the space founds, once; should two have done
+ * so all the same, their records rank like those of two recoveries, and all end in one group.
  *
  * A member's number is hashed from its device's key and a nonce that its store keeps: nobody but
  * that device can claim it, and a store that is lost draws another nonce and so is another member.

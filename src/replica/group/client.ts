@@ -1,11 +1,11 @@
 /**
  * What the app asks of the group: the replicated store, locks with fencing tokens, bookings.
- * Answers come back through functions, since nothing here waits; whoever wants promises makes them
- * around it.
+ * Answers come back through functions, since nothing here waits; a caller that wants promises makes
+ * them around it.
  *
- * Whoever asks while nobody can decide waits. An answer may stay out for as long as a majority is
- * away, so a person must be shown what is known meanwhile (`Group.view`), and what was asked should
- * be such that asking it again does no harm: wishes have names, writes compare.
+ * A caller that asks while nobody can decide waits. An answer may stay out for as long as a
+ * majority is away, so a person must be shown what is known meanwhile (`Group.view`), and what was
+ * asked should be such that asking it again does no harm: wishes have names, writes compare.
  */
 import type { Clock } from '../../base/ports.ts';
 import type { Outcome } from '../../consensus/driver/effects.ts';
@@ -331,7 +331,7 @@ export class GroupClient {
     this.#within(group => group.inHand?.settle(wish, isWished));
   }
 
-  /** False: whoever wishes it would be refused, now and ever after. */
+  /** False: any wish for it would be refused, now and ever after. */
   hasRoom(resource: string): boolean {
     return this.#within(group => group.machine?.hasRoom(resource)) ?? true;
   }

@@ -1,5 +1,5 @@
 /**
- * What a space's group is begun with, what the replica lends it, and what it tells whoever looks
+ * What a space's group is begun with, what the replica lends it, and what it tells those who look
  * on.
  */
 import type { DeviceId, ReplicaId } from '../../base/ids.ts';
@@ -50,7 +50,7 @@ export interface GroupConfig {
   readonly random: Random;
   readonly tuning?: GroupTuning;
   /**
-   * Whoever copies this store finds out before its copy speaks: our member is nobody else's, though
+   * A copy of this store is found out before it speaks: our member is nobody else's, though
    * a copy may be met.
    */
   readonly isOriginal?: boolean;
@@ -79,7 +79,7 @@ export interface GroupHost {
   readonly deviceId: DeviceId;
   deviceOf(peer: ReplicaId): DeviceId | undefined;
   keyOf(peer: ReplicaId): Uint8Array | undefined;
-  /** Whoever has a link with us, then all others to whom membership knows a way. */
+  /** The peers that have a link with us, then all others to whom membership knows a way. */
   reached(): Iterable<ReachedPeer>;
   newToken(): Token;
   emit(effect: Effect): void;

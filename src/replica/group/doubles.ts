@@ -1,9 +1,9 @@
 /**
  * Replicas of our device that speak as the member that we are. A copied profile has our keys and
  * our rows: once its log has parted from ours it is a replica of its own, and still the same
- * member. Only our device key makes our number, so whoever says it is such a copy, or a tab whose
- * seat we have taken and whose last words are still on their way: that one's link ends within a
- * moment.
+ * member. Only our device key makes our number, so a peer that says it is such a copy, or a tab
+ * whose seat we have taken and whose last words are still on their way: that one's link ends within
+ * a moment.
  */
 import type { ReplicaId } from '../../base/ids.ts';
 import type { GroupHost } from './config.ts';

@@ -81,7 +81,7 @@ export class GroupSender {
         this.#host.emit({ type: 'send', linkId, lane: 'data', bytes });
   }
   /**
-   * Whoever is of a lower epoch, or of none, may not have heard of ours: a cut swallows what is
+   * A peer that is of a lower epoch, or of none, may not have heard of ours: a cut swallows what is
    * said.
    */
   charterAgain(charter: Charter, charterId: string | undefined): void {

@@ -1,6 +1,8 @@
 /**
  * The group of a space: found, joined, grown, split, killed, lost and begun anew, over links and
  * disks of a small world.
+ *
+ * The file is long because each rule of SPEC.md needs a whole story. The stories share no state.
  */
 import { expect, test } from 'vitest';
 import { FencedResource } from '../../consensus/machine/held-lease.ts';
@@ -55,7 +57,7 @@ test('[AGREE1] one device made the space: it decides alone, and says so; a secon
   expect(stateOf(ana, 'w1')).toBe('confirmed');
 });
 
-test('[AGREE2] nobody founds but who made the space; whoever comes learns of it from anyone', async () => {
+test('[AGREE2] only the maker of the space founds; a newcomer learns of it from anyone', async () => {
   const world = new Groups();
   const bo = await world.add();
   const cleo = await world.add();

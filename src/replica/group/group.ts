@@ -111,7 +111,7 @@ export class Group {
   get machine(): Machine | undefined {
     return this.#driver?.machine;
   }
-  /** What our member knows, and its log: for whoever looks on. */
+  /** What our member knows, and its log: for those who look on. */
   get member(): Pick<Driver, 'status' | 'logEntries'> | undefined {
     return this.#driver;
   }
@@ -356,7 +356,7 @@ export class Group {
     const status = driver?.status();
     const nonce = this.#seat?.nonce ?? this.#nonce0;
     const traits = { ...this.#config.traits, isVisible: this.#attention.isVisible };
-    // Not before the disk has it: whoever speaks in a group is bound by what it said there.
+    // Not before the disk has it: a member that speaks in a group is bound by what it said there.
     if (driver === undefined || status === undefined)
       return { nonce, traits, charterId: undefined, role: 'none', term: 0, leaderId: 0, ...nowhere };
     const { term, leaderId, commitIndex, lastIndex } = status;

@@ -48,7 +48,9 @@ export interface TabOptions {
   readonly isCopy?: boolean;
 }
 
-/** Signs as the simulator does: whoever knows the key can make it, and nobody else here tries. */
+/**
+ * Signs as the simulator does: anyone who knows the key can make it, and nobody else here tries.
+ */
 const signatureOf = (deviceKey: Uint8Array, message: Uint8Array): Uint8Array => {
   const half = crypto.hmacSha256(deviceKey, message);
   return Uint8Array.of(...half, ...half);
@@ -212,7 +214,7 @@ export class Groups {
   readonly #unlinked = new Set<string>();
   readonly #events: { readonly atMs: number; readonly order: number; readonly run: () => void }[] = [];
   #order = 0;
-  /** Whoever wants to see what is sent. */
+  /** For a test that wants to see what is sent. */
   onSend: ((from: Tab, to: Tab, bytes: Uint8Array) => void) | undefined;
 
   async add(options: TabOptions = {}): Promise<Tab> {
@@ -266,7 +268,7 @@ export class Groups {
     this.onSend?.(from, to, bytes);
     this.at(10, () => {
       if (!to.isUp || this.#cut.has(nameOf(from, to))) return;
-      // The channel's buffer is its own: whoever keeps a view of it finds it overwritten.
+      // The channel's buffer is its own: a receiver that keeps a view of it finds it overwritten.
       const lent = bytes.slice();
       to.run(group => group.message(from.replicaId, lent));
       lent.fill(0xee);

@@ -52,7 +52,7 @@ export class KnownMembers {
     }
     return here;
   }
-  /** Whoever said last that it is this member. */
+  /** The replica that said last that it is this member. */
   find(member: MemberId): KnownMember | undefined {
     let found: KnownMember | undefined;
     for (const known of this.#known.values()) if (known.member === member) found = known;

@@ -5,9 +5,9 @@
  *
  *     send ──▶ signed ──▶ neighbour ── passed on, unread ──▶ … ──▶ addressee: verified ──▶ delivered as if it had come on a link
  *
- * On a link the handshake has proven who speaks. Here whoever passes on could say anything, so the
- * sender's device signs over sender, addressee and word. What a neighbour can still do is what a
- * bad road does: lose, delay and repeat, which Raft bears.
+ * On a link the handshake has proven who speaks. Here the peer that passes on could say anything,
+ * so the sender's device signs over sender, addressee and word. What a neighbour can still do is
+ * what a bad road does: lose, delay and repeat, which Raft bears.
  */
 import { fromHex } from '../../base/bytes.ts';
 import type { ReplicaId } from '../../base/ids.ts';
@@ -45,7 +45,7 @@ export class Relay {
    * then.
    */
   send(to: ReplicaId, bytes: Uint8Array): void {
-    // Whoever's signatures do not come has no use for more of them.
+    // While earlier signatures do not come, more of them are of no use.
     if (this.#signing.size >= relayedVerifyingMax) return;
     const token = this.#host.newToken();
     this.#signing.set(token, { to, bytes });

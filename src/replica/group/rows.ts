@@ -143,9 +143,9 @@ export function readSeat(
 }
 
 /**
- * For whoever finds that a store is a copy, before anybody speaks out of it: makes another member
- * of the one that is in this seat, which has what that one has agreed on and has promised nothing.
- * Undefined: there is none.
+ * For a caller that finds that a store is a copy, before anybody speaks out of it: makes another
+ * member of the one that is in this seat, which has what that one has agreed on and has promised
+ * nothing. Undefined: there is none.
  */
 export function renewSeat(
   stored: Pick<StoredSpace, 'agreement' | 'damaged'>,

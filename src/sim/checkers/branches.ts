@@ -138,7 +138,7 @@ export class Branches implements SyncChecker {
       must(
         before === text,
         sameText,
-        () => `${nameOf(process)} shows another text than whoever had these batches before`,
+        () => `${nameOf(process)} shows another text than the replica that had these batches before`,
       );
   }
 
@@ -197,7 +197,8 @@ export class Branches implements SyncChecker {
         this.#rows.get(rowOf(process, replicaId, sequence)) ??
         known.batches.find(one => one.replicaId === replicaId && one.sequence === sequence)?.id;
       const ofBranch = id === undefined ? 0 : (this.#everHeld.get(id) ?? 0);
-      // Whoever knows of no fork cannot tell that others have another batch with that number.
+      // A replica that knows of no fork cannot tell that others have another batch with that
+      // number.
       const knows = process.replica.forkedDevices.has(process.replica.deviceId);
       const held = knows ? ofBranch : this.#everNumbered(replicaId, sequence);
       must(

@@ -43,7 +43,7 @@ export class Convergence implements SyncChecker {
       must(
         known === text,
         invariant,
-        () => `${nameOf(process)} shows another text than whoever had these batches before`,
+        () => `${nameOf(process)} shows another text than the replica that had these batches before`,
       );
   }
 

@@ -1,7 +1,8 @@
 /**
- * Logs that were sealed. What a whole clock leaves out goes without saying to whoever hears it: a
- * log of which they could not know the seal would be one that nobody knows of, and its writer, back
- * with an old disk, would go on with it. And a seal is the end: nobody that has it writes on there.
+ * Logs that were sealed. What a whole clock leaves out goes without saying to a peer that hears it:
+ * a log of which they could not know the seal would be one that nobody knows of, and its writer,
+ * back with an old disk, would go on with it. And a seal is the end: nobody that has it writes on
+ * there.
  *
  * Counted by a plain model, from the batches: of which log a seal is, and who has it.
  */

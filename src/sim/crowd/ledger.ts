@@ -40,7 +40,7 @@ const aftermathMs = 60_000;
  * A dozen members that come at once, or wake after a long sleep, say some dozens of things to each.
  */
 const framesMax = 400;
-/** Whoever is awake again has heard from nobody yet. */
+/** A member that is awake again has heard from nobody yet. */
 const wokenMs = 900;
 /** Accusations from before a session began may still be timed in it. */
 const youngMs = 20_000;
@@ -144,7 +144,7 @@ export class CrowdLedger implements CrowdWatcher {
   stepped(node: CrowdNode): void {
     const said = node.sentFrames - (this.#said.get(node) ?? node.sentFrames);
     this.#said.set(node, node.sentFrames);
-    // Whoever thaws answers at once what it was asked in the meantime.
+    // A member that thaws answers at once what it was asked in the meantime.
     if (said > framesMax && node.tickMs < throttledTickMs && !this.#isHindered(node))
       this.#fail('storm', `${String(node.index)} said ${String(said)} things`);
     const degree = node.membership?.active.size ?? 0;

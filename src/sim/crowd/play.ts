@@ -172,7 +172,7 @@ class DrawnCrowd {
   #cutSome(node: CrowdNode, others: readonly CrowdNode[]): void {
     const cut = others.filter(other => other !== node);
     for (const other of cut) this.#crowd.cut(node, other);
-    // Whoever is cut off from a few only is heard by the rest: no reason to take it for dead,
+    // A member that is cut off from a few only is heard by the rest: no reason to take it for dead,
     // unless there is no rest.
     const hindered = cut.length > 1 || this.#crowd.up.length <= 3 ? [node, ...cut] : [];
     for (const each of hindered) this.#ledger.hinders(each, true);

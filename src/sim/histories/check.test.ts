@@ -82,7 +82,7 @@ describe('on a register', () => {
   });
 });
 
-test('a history that contradicts itself is the mistake of whoever wrote it', () => {
+test('a history that contradicts itself is the mistake of its author', () => {
   expect(() => check(registerModel, [read(0, 1, 5, 4)])).toThrow('returns after its invocation');
   const answered = { ...read(0, 1, 5, 6), returnedAt: undefined };
   expect(() => check(registerModel, [answered])).toThrow('never returned has no answer');

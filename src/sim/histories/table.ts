@@ -1,6 +1,6 @@
 /**
- * A failing history in words, for a terminal and for whoever cannot see its picture. The same facts
- * as picture.ts.
+ * A failing history in words, for a terminal and for readers who cannot see its picture. The same
+ * facts as picture.ts.
  */
 import type { Story, Told } from './story.ts';
 

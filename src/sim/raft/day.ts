@@ -184,7 +184,7 @@ class DayOf implements CalmPlay {
     this.counts.locksAsked++;
     let isOver = false;
     world.elsewhere(patienceMs, () => {
-      // Whoever closed the tab meanwhile does not count.
+      // A person who closed the tab meanwhile does not count.
       if (!isOver && device.life !== life) this.counts.locksAsked--;
       isOver = true;
     });

@@ -1,6 +1,6 @@
 /**
- * One log, as seen from outside: what was decided at each index by whoever knew it first, and what
- * every other member must have there.
+ * One log, as seen from outside: what was decided at each index by the member that knew it first,
+ * and what every other member must have there.
  */
 import type { MemberId } from '../../consensus/member.ts';
 import { must } from '../checker.ts';

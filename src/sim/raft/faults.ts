@@ -72,7 +72,7 @@ function inflict(world: GroupWorld, fault: GroupFault): void {
 export function leadersGo(world: GroupWorld): void {
   const { leader, electionMs } = world;
   if (leader === undefined) return;
-  world.say(leader, () => 'is cut off, and so is whoever leads next');
+  world.say(leader, () => 'is cut off, and so is the next leader');
   for (const { index } of world.devices) {
     if (index === leader.index) continue;
     world.cut(leader.index, index, world.nowMs + 4 * electionMs);

@@ -233,8 +233,8 @@ export class LogChecker implements EngineChecker<RaftDevice, LogChange> {
     );
   }
   /**
-   * Whoever asks for votes asks those who may vote: it has applied all changes that it knows to be
-   * committed.
+   * A member that asks for votes asks those who may vote: it has applied all changes that it knows
+   * to be committed.
    */
   #onAsking({ driver, member }: RaftDevice, { applied, commitIndex, term }: Status): void {
     const unapplied = driver?.logEntries(applied + 1, commitIndex + 1) ?? [];

@@ -54,7 +54,7 @@ export class MultiPaxosWorld extends GroupWorld<SlotChange, MemorySlots, MultiPa
     this.say(leader, () => `proposes voters ${after.join()}`);
     const { result, effects } = driver.changeVoters(after);
     this.did(leader, effects);
-    // Whoever runs the group adds it again.
+    // The group's host adds it again.
     if (result.ok && fault.kind === 'readd')
       this.elsewhere(this.electionMs, () => {
         const next = this.leader;

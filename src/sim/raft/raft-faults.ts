@@ -150,7 +150,7 @@ function committedOn(disk: MemoryLogStorage): {
 }
 
 /**
- * Whoever runs the group adds it again: at once, or as soon as it may be emptied, which is what an
+ * The group's host adds it again: at once, or as soon as it may be emptied, which is what an
  * operator would wait for.
  */
 function addAgain(world: RaftWorld, device: RaftDevice, empties: boolean, untilMs: number): void {

@@ -69,7 +69,7 @@ export class TendermintWorld extends GroupWorld<
     // Longer than the first rounds wait.
     const latencyMs = random.below(6) === 0 ? slowMs : drawn.latencyMs;
     const plan = { ...drawn, founders, latencyMs, devices: devices + (lies ? 1 : 0) };
-    // Whom a newcomer believes is for whoever lets it in to say.
+    // The host that lets a newcomer in says whom it believes.
     const group = { voters: Array.from({ length: founders }, (_, index) => memberOf(index, 0)) };
     const kind = tendermint(hash, () => group.voters);
     const device = (index: number, clock: Device<unknown, unknown, never>['clock'], disk: MemoryChain) => {

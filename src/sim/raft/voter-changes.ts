@@ -20,8 +20,8 @@ export function votersAfter(
   least = votersLeast,
 ): readonly MemberId[] | undefined {
   const after = new Set(voters.filter(isPresent));
-  // Whoever has gone for good is removed before anything else, in exchange where there would be too
-  // few without it.
+  // A voter that has gone for good is removed before anything else, in exchange where there would
+  // be too few without it.
   if (after.size < voters.length) {
     if (after.size < least) after.add(one);
   } else if (kind === 'swap') {

@@ -5,6 +5,8 @@
  *
  * What only one engine has, its checkers and its own ways to change members, is a world that
  * extends this one: engines.ts names them.
+ *
+ * The file is long because devices, network and time are one world: each event touches all three.
  */
 import { assertNever } from '../../base/assert.ts';
 import { SeededRandom } from '../../base/random.ts';
@@ -35,7 +37,7 @@ const compareEveryMs = 2000;
 
 /** What one kind of engine is held to, besides what every group is: looked at after each event. */
 export interface EngineChecker<D, Change> {
-  /** All up to here was decided, whoever knows it. */
+  /** All up to here was decided, no matter who knows it. */
   readonly committedIndex: number;
   readonly leaders: number;
   opened(device: D): void;
@@ -83,7 +85,7 @@ export abstract class GroupWorld<
   #lanes = 0;
   #unique = 0;
 
-  /** Whoever extends it makes its checker, and then begins. */
+  /** A world that extends it makes its checker, and then begins. */
   constructor(
     plan: GroupPlan,
     kind: EngineKind<Change, Disk, Driver>,
@@ -118,7 +120,7 @@ export abstract class GroupWorld<
     this.oracle.committed(index, data);
   }
 
-  /** What whoever leads next is asked in the moment it begins to. */
+  /** What the next leader is asked in the moment it begins to lead. */
   askNextLeader(ask: (device: D) => void): void {
     this.#ofNextLeader = { ask };
   }

@@ -60,7 +60,7 @@ beforeEach(() => {
   room.look();
 });
 
-test('no way leads across a cut, whoever sits where and whoever lets it happen', () => {
+test('no way leads across a cut, no matter who sits where and who allows it', () => {
   fc.assert(
     fc.property(
       fc.array(fc.option(fc.integer({ min: 1, max: 6 })), { minLength: 1, maxLength: 12 }),
@@ -94,7 +94,7 @@ test('one is asked once a lecture, and obeys only who was let', () => {
   expect(room.reachedFrom(lecturer).size).toBe(4);
 });
 
-test('what was let is taken back at any moment, and whoever does it hears everybody at once', () => {
+test('what was let is taken back at any moment, and the person who does it hears everybody at once', () => {
   hall(lecturer).part(2, 60);
   room.look();
   expect(room.hears(back, front)).toBe(false);
@@ -104,7 +104,7 @@ test('what was let is taken back at any moment, and whoever does it hears everyb
   expect(room.hears(back, front)).toBe(true);
 });
 
-test('whoever falls silent behind the cut is heard there again', () => {
+test('a device that falls silent behind the cut is heard there again', () => {
   hall(guest).sit(replica(lecturer), 6);
   hall(lecturer).part(2, 60);
   room.look();

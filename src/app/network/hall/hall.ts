@@ -79,7 +79,7 @@ export class Hall {
   refuse(lecturer: ReplicaId): void {
     this.#answered.add(lecturer);
   }
-  /** At any moment: whoever was apart hears everybody again at once. */
+  /** At any moment: a device that was apart hears everybody again at once. */
   standUp(): void {
     if (this.#seat === undefined) return;
     this.#seat = undefined;

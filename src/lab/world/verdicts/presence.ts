@@ -28,7 +28,7 @@ export function judgePresence(played: Played): readonly Verdict[] {
 
 const ordinals = ['second', 'third', 'fourth', 'fifth'];
 
-/** Its page is open, and what it says is not cut off from whoever suspects it. */
+/** Its page is open, and what it says is not cut off from the member that suspects it. */
 function isThere({ knots, links }: Played, { device, atMs }: Knot, about: DeviceIndex): boolean {
   const life = knots.findLast(
     knot => knot.device === about && knot.atMs <= atMs && (knot.kind === 'opens' || knot.kind === 'stops'),

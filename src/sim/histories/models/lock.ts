@@ -1,11 +1,11 @@
 /**
  * A lock for each name that hands out fencing tokens (Kleppmann 2016; Chubby's sequencers, Burrows
- * 2006 §2.4): whoever gets it gets a whole number above all earlier ones, releases it by that
+ * 2006 §2.4): a client that gets it gets a whole number above all earlier ones, releases it by that
  * number, and anyone may ask whether a number still holds. A holder that was cut off and comes back
  * is told so by its number.
  *
  * Whatever frees a lock is an operation of the history, so a lease that runs out is a `release` by
- * whoever ended it.
+ * the client that ended it.
  *
  * The token of an acquisition nobody was told of is unknown, and the specification has to go on all
  * the same. The least it can have been is enough to know, since only later tokens are compared with
@@ -61,7 +61,7 @@ export const lockModel: Model<LockState, LockInput, LockOutput> = {
     const granted = by.output?.type === 'granted' ? by.output.token : undefined;
     if ((output?.type === 'released' || output?.type === 'held') && input.type !== 'acquire')
       return granted === input.token ? 'granted' : undefined;
-    // A grant shows that whoever held before let go, and a refusal that somebody held.
+    // A grant shows that the previous holder let go, and a refusal that somebody held.
     if (output?.type === 'granted')
       return by.input.type === 'release' && by.output?.type === 'released'
         ? String(by.input.token)

@@ -158,7 +158,7 @@ describe('lock with tokens', () => {
     expect(after(lockModel, [...lost, granted(5)])).toBe('not 3');
     expect(after(lockModel, [...lost, [acquire, { type: 'refused' }]])).toMatchObject({ holder: 'unknown' });
     expect(after(lockModel, [...lost, release(1, 'released')])).toBe('not 3');
-    // Whoever ends its lease may name it.
+    // The client that ends its lease may name it.
     expect(after(lockModel, [...lost, release(2, 'released'), granted(2)])).toBe('not 4');
     expect(after(lockModel, [...lost, release(2, 'released'), granted(3)])).toMatchObject({ holder: 3 });
   });

@@ -54,7 +54,7 @@ module.exports = {
     ),
     mayImport(
       'sync',
-      [src('base', 'clocks', 'crdt'), npm('@noble/hashes')],
+      [src('base', 'clocks', 'crdt'), npm('@noble/(hashes|curves)')],
       'Sync carries batches: from crdt it needs the types of operations, and hashing behind the Crypto port.',
     ),
     {
@@ -121,7 +121,7 @@ module.exports = {
     mayImport(
       'space',
       [
-        src('base', 'replica', 'crdt', 'net/webrtc', 'storage/indexeddb'),
+        src('base', 'replica', 'crdt', 'sync/locks', 'net/webrtc', 'storage/indexeddb'),
         '^src/(net/transport|storage/store|sync/crypto)\\.ts$',
       ],
       'What opens a space for the app and for other programs: it knows no screen of ours.',
@@ -130,7 +130,8 @@ module.exports = {
     mayImport(
       'space/process',
       [
-        src('base', 'replica', 'net/webrtc', 'net/node-webrtc'),
+        src('base', 'replica', 'net/webrtc', 'net/node-webrtc', 'space/locks'),
+        '^src/space/(link|new-secret)\\.ts$',
         '^src/storage/[^/]+\\.ts$',
         '^src/(net/transport|sync/crypto|clocks/vector-clock)\\.ts$',
         npm('classic-level'),
@@ -155,8 +156,8 @@ module.exports = {
     mayImport(
       'app',
       [
-        src('base', 'replica', 'crdt', 'net/webrtc', 'storage/indexeddb', 'space/tab'),
-        '^src/space/documents\\.ts$',
+        src('base', 'replica', 'crdt', 'net/webrtc', 'storage/indexeddb', 'space/tab', 'space/locks'),
+        '^src/space/(documents|new-secret)\\.ts$',
         // main.ts hands these to the replica or reads them from it; they are ports and forms, never protocols.
         '^src/(net/transport|net/condition|net/framed-links|net/ice|net/pasted|net/signaling|storage/store|sync/crypto|sync/session-token|clocks/vector-clock)\\.ts$',
         // For spreadsheets.

@@ -41,6 +41,8 @@ export class AlwaysOn extends NodeMember {
    * again it has another name, and everything is kept.
    */
   isNamedAnew = false;
+  /** It has followed a lock. When it is opened again it works under the new key. */
+  hasNewLock = false;
 
   /**
    * Rejects with `StoreBusy` if another process has the folder, and with the system's error if the
@@ -55,17 +57,20 @@ export class AlwaysOn extends NodeMember {
     // Nobody waits for a caret here. And what it gives to others must be the log, from the first
     // moment.
     const config = { role: 'always-on', snapshots: false } as const;
-    const parts = await openNodeParts({ ...place, offline }, config, ({ type }) => {
-      if (type === 'own-log-elsewhere') peer.isNamedAnew = true;
+    const parts = await openNodeParts({ ...place, offline }, config, {
+      shown: ({ type }) => {
+        if (type === 'own-log-elsewhere') peer.isNamedAnew = true;
+      },
+      reopen: () => (peer.hasNewLock = true),
     });
-    const { driver, mesh, stored, isOriginal } = parts;
+    const { driver, stored, isOriginal } = parts;
     const peer = new AlwaysOn(parts);
     driver.meet(PeerNetwork);
     driver.open({ name: cleanName(name), colour });
     driver.setProtected(true);
     // It votes, ahead of everybody who comes and goes. It learns from the others which group was
     // founded.
-    if (!offline)
+    if (!offline && !peer.replica.isReader)
       driver.join(
         host =>
           new Group(host, {
@@ -73,8 +78,7 @@ export class AlwaysOn extends NodeMember {
             isOriginal,
           }),
       );
-    mesh.setOnline(!offline);
-    driver.step({ type: 'online', online: !offline });
+    peer.setOnline(!offline);
     return peer;
   }
 

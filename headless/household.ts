@@ -41,6 +41,7 @@ export class Household {
           signalingUrls.add((await leadsHere(new URL(url), server.port)) ? await server.openInside() : url);
         const options = {
           secret: space.secret,
+          locked: space.locked,
           signalingUrls: [...signalingUrls],
           dataDir,
           name: 'Always on',

@@ -30,6 +30,9 @@ const faults: Readonly<Partial<Record<ServerFault, string>>> = {
 };
 const faultWithinMs = 5000;
 
+/** A name that somebody gave themselves: it must not end the line or steer a terminal. */
+const quoted = (name: string): string => `"${name.replaceAll(/[\p{C}\p{Zl}\p{Zp}]/gu, ' ')}"`;
+
 const messageOf = (error: unknown): string => (error instanceof Error ? error.message : String(error));
 
 /**
@@ -78,6 +81,19 @@ function tell(news: News, { dataDir, signalingUrls }: AlwaysOnOptions, { say, wa
     case 'renamed':
       warn(
         `Others have changes of this device that are missing in ${dataDir}. It was restored from an older backup, or a copy of it has run. Peerloom fetches them, and continues under a new name.`,
+      );
+      break;
+    case 'new-lock':
+      say(`The space has a new lock, and this copy has its key. It keeps the key in ${dataDir}.`);
+      break;
+    case 'left-out':
+      warn(
+        `${quoted(news.name)} has given the space a new lock that leaves this copy out. It keeps what it has, and gets nothing new. To let it in again, start it with a new link from Share.`,
+      );
+      break;
+    case 'offer':
+      warn(
+        `${quoted(news.name)} goes on under a new lock, and nothing proves that they made the space. To go along, start this copy with a new link from their Share.`,
       );
       break;
     case 'unreached':

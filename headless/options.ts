@@ -1,6 +1,6 @@
 /** The command line of `peerloom-peer`, and links to spaces. */
 import { readFileSync } from 'node:fs';
-import { decodeLinkFragment } from '../src/base/space-keys.ts';
+import { decodeLinkFragment, type LockedLink, type SpaceLink } from '../src/base/space-keys.ts';
 import { signalingPath } from '../src/net/signaling.ts';
 import { serversOfLink } from '../src/net/webrtc/server-addresses.ts';
 
@@ -30,6 +30,7 @@ export function version(): string {
 
 export interface PeerOptions {
   readonly secret: Uint8Array;
+  readonly locked?: LockedLink;
   readonly signalingUrls: readonly string[];
   readonly dataDir: string;
   readonly name: string;
@@ -39,7 +40,7 @@ export interface PeerOptions {
 }
 
 export type ReadLink =
-  | { readonly ok: true; readonly secret: Uint8Array; readonly signalingUrls: readonly string[] }
+  | ({ readonly ok: true; readonly signalingUrls: readonly string[] } & SpaceLink)
   | { readonly ok: false; readonly reason: string };
 
 /** A space's link, and the places where people with that link meet. */
@@ -52,7 +53,7 @@ export function readLink(link: string): ReadLink {
     const why = fragment.ok ? '' : ` (${fragment.reason})`;
     return { ok: false, reason: `This isn’t a link to a space${why}. Copy it from Share.` };
   }
-  return { ok: true, secret: fragment.secret, signalingUrls: serversOfLink(url) };
+  return { ...fragment, signalingUrls: serversOfLink(url) };
 }
 
 export type ReadOptions =
@@ -102,6 +103,7 @@ export function readOptions(
     ok: true,
     value: {
       secret: space.secret,
+      ...(space.locked && { locked: space.locked }),
       signalingUrls: signalingUrls.length > 0 ? signalingUrls : space.signalingUrls,
       dataDir,
       name,

@@ -20,7 +20,9 @@ const goneForMs = 3000;
 const unreachedLooks = 60;
 
 export type News =
-  | { readonly type: 'copied' | 'alone-again' | 'renamed' }
+  | { readonly type: 'copied' | 'alone-again' | 'renamed' | 'new-lock' }
+  /** A lock does not list this device, or is an offer that nobody here can answer. */
+  | { readonly type: 'left-out' | 'offer'; readonly name: string }
   /** No signaling server can be reached, or one can again. */
   | { readonly type: 'unreached' | 'reached' }
   /** The disk refuses new words, or accepts them again. */
@@ -38,6 +40,8 @@ export class Service {
   #beginning: Promise<void> | undefined;
   #looksUnreached = 0;
   #notKept = '';
+  /** When the last lock that it has told of was made. */
+  #toldLockMs: number | undefined;
 
   private constructor(options: AlwaysOnOptions, peer: AlwaysOn, tell: (news: News) => void) {
     // The folder was moved only before this first start.
@@ -72,12 +76,14 @@ export class Service {
     if (this.#beginning !== undefined) return;
     const nowMs = performance.now();
     this.#lookAround();
-    const { hasCopy, isNamedAnew, replica } = this.#peer;
+    this.#lookAtLocks();
+    const { hasCopy, hasNewLock, isNamedAnew, replica } = this.#peer;
     if (hasCopy) {
       if (this.#copySeenMs === undefined) this.#tell({ type: 'copied' });
       this.#copySeenMs = nowMs;
     }
-    if (isNamedAnew) this.#beginAnew({ type: 'renamed' });
+    if (hasNewLock) this.#beginAnew({ type: 'new-lock' });
+    else if (isNamedAnew) this.#beginAnew({ type: 'renamed' });
     else if (!hasCopy && this.#copySeenMs !== undefined) {
       // Without a server nobody can tell that the copy has gone, and the remaining links could not
       // be made again.
@@ -99,6 +105,14 @@ export class Service {
     if (notKept !== this.#notKept)
       this.#tell(notKept === '' ? { type: 'kept-again' } : { type: 'not-kept', reason: notKept });
     this.#notKept = notKept;
+  }
+
+  #lookAtLocks(): void {
+    const { leftOut, offer } = this.#peer.locks.state;
+    const lock = leftOut ?? offer;
+    if (lock === undefined || lock.wallMs === this.#toldLockMs) return;
+    this.#toldLockMs = lock.wallMs;
+    this.#tell({ type: leftOut === undefined ? 'offer' : 'left-out', name: lock.name });
   }
 
   #beginAnew(news: News): void {

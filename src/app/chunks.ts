@@ -65,6 +65,8 @@ export const load = {
     const [book] = await Promise.all([import('./people/person-book.ts'), import('./people/ws-person.ts')]);
     return book;
   },
+  /** With the first lock that the space has or hears of. */
+  spaceLocks: kept(() => import('../space/locks/space-locks.ts')),
   /** With the first link that has to go through the server. */
   relay: () => import('./session/relay.ts'),
   /** What is shown where no document is. */

@@ -32,13 +32,19 @@ export interface KeyShare {
   readonly key: string;
 }
 
+/** Tells of locks, where no link may be made (src/sync/locks/notes.ts). `text`: base64url. */
+export interface NoteSignal {
+  readonly type: 'note';
+  readonly text: string;
+}
+
 export interface Signal {
   /**
    * Names one attempt to connect, in 16 hex digits; signals of another attempt are stale. Empty in
-   * the wish to be dialled.
+   * the wish to be dialled, and in a note.
    */
   readonly dial: string;
-  readonly data: SignalData | KeyShare;
+  readonly data: SignalData | KeyShare | NoteSignal;
 }
 
 // ── Inside the seal ─────────────────────────────────────────────────────────────────────────────────────────────
@@ -73,6 +79,11 @@ export function isKeyShare(data: unknown): data is KeyShare {
   return (type === 'relay-offer' || type === 'relay-answer') && typeof key === 'string' && keyForm.test(key);
 }
 
+export function isNote(data: unknown): data is NoteSignal {
+  const { type, text } = (data ?? {}) as Readonly<Record<string, unknown>>;
+  return type === 'note' && typeof text === 'string';
+}
+
 export function decodeSignal(text: string): Signal | undefined {
   let value: unknown;
   try {
@@ -83,6 +94,7 @@ export function decodeSignal(text: string): Signal | undefined {
   if (typeof value !== 'object' || value === null) return undefined;
   const { dial, data } = value as Readonly<Record<string, unknown>>;
   if (typeof dial !== 'string' || !dialForm.test(dial)) return undefined;
+  if (isNote(data)) return dial === '' ? { dial, data: { type: data.type, text: data.text } } : undefined;
   const known = isKeyShare(data) ? { type: data.type, key: data.key } : readSignalData(data);
   return known === undefined || (known === askToDial) !== (dial === '') ? undefined : { dial, data: known };
 }

@@ -319,6 +319,8 @@ export class Lone {
         this.looks.push(effect.documentId);
         break;
       case 'rest':
+      case 'lock-came':
+      case 'access-changed':
       case 'beginning-came':
       case 'snapshot-refuted':
       case 'document-changed':

@@ -47,6 +47,7 @@ export function collab(text: SpaceText, presence?: Presence): Extension {
     // A `\r` that someone else's device wrote is a character like any other, so places stay equal
     // on both sides.
     EditorState.lineSeparator.of('\n'),
+    EditorState.readOnly.of(session.isReadOnly),
     colours,
     remoteCursors,
     boundTo(page),

@@ -59,6 +59,11 @@ export class TextSession {
     return this.#driver.replica.text(this.documentId);
   }
 
+  /** The space was opened by a reading link, and edits change nothing. */
+  get isReadOnly(): boolean {
+    return this.#driver.replica.isReader;
+  }
+
   text(): string {
     return this.#text.toString();
   }
@@ -77,6 +82,7 @@ export class TextSession {
   }
   /** An edit that the editor does not show yet, but will. */
   write(changes: readonly TextChange[]): void {
+    if (this.isReadOnly) return;
     this.#driver.edit(this.documentId, changes);
     this.tell(changes, undefined);
     this.#documents.wrote(this.documentId);

@@ -2,13 +2,23 @@
  * The library `peerloom/space` in a browser; begin with docs/library.md. Code in this repository
  * imports the defining modules.
  */
-import { spaceKeysOf } from '../base/space-keys.ts';
-import { nobleCrypto } from '../sync/crypto.ts';
-import { invitationOf, linkOf } from './link.ts';
+import { invitationOf } from './link.ts';
 import { Space } from './space.ts';
 import { openTabMember } from './tab/open-member.ts';
 
 export { serversOf } from './link.ts';
+export type {
+  Candidate,
+  GoodLink,
+  LockInForce,
+  LockRefusal,
+  Locks,
+  LockState,
+  NewLock,
+  Offer,
+  Signed,
+} from './locks/locks.ts';
+export { ReadOnly } from './read-only.ts';
 export { OpenFailure } from './open-failure.ts';
 export type { OpenFailureReason } from './open-failure.ts';
 export { Space };
@@ -35,9 +45,6 @@ export interface OpenOptions {
 /** Rejects with `OpenFailure`, or with the signal's reason. */
 export async function openSpace({ link, signaling = [], signal }: OpenOptions = {}): Promise<Space> {
   signal?.throwIfAborted();
-  const invitation = invitationOf(link);
-  const keys = spaceKeysOf(nobleCrypto, invitation.secret);
-  return Space.open(linkOf(invitation.secret, signaling), keys.spaceId, events =>
-    openTabMember({ invitation, keys, signaling, signal }, events),
-  );
+  const invitation = link === undefined ? undefined : invitationOf(link);
+  return Space.open(events => openTabMember({ invitation, signaling, signal }, events));
 }

@@ -2,31 +2,23 @@
  * Links of spaces, as the app shares them: an address of the app, and after its `#` the secret,
  * which no server sees.
  */
-import { decodeLinkFragment, encodeLinkFragment, secretBytes } from '../base/space-keys.ts';
+import { decodeLinkFragment, type SpaceLink } from '../base/space-keys.ts';
 import { queryOf, serverBeside, serversOfLink } from '../net/webrtc/server-addresses.ts';
 import { OpenFailure } from './open-failure.ts';
 
-export interface Invitation {
-  readonly secret: Uint8Array<ArrayBuffer>;
-  /** Nobody has it yet: the space begins here. */
-  readonly isNew: boolean;
-}
-
 /** Reads a whole link, or what follows its `#`, with or without the `#`. */
-export function invitationOf(link: string | undefined): Invitation {
-  if (link === undefined) return { secret: crypto.getRandomValues(new Uint8Array(secretBytes)), isNew: true };
+export function invitationOf(link: string): SpaceLink {
   const read = decodeLinkFragment(link.slice(link.indexOf('#') + 1).trim());
-  if (read.ok) return { secret: read.secret, isNew: false };
+  if (read.ok) return read;
   throw new OpenFailure(read.reason === 'malformed' ? 'link' : 'newer-link');
 }
 
 /** The link opens the app at the address of the first signaling server, and names the others. */
-export function linkOf(secret: Uint8Array, [first, ...others]: readonly string[]): string {
-  const fragment = `#${encodeLinkFragment(secret)}`;
-  if (first === undefined) return fragment;
+export function linkOf(fragment: string, [first, ...others]: readonly string[]): string {
+  if (first === undefined) return `#${fragment}`;
   const { origin, pathname } = new URL(first);
   const app = origin.replace(/^ws/, 'http') + (/^(.*\/)signal$/.exec(pathname)?.[1] ?? '/');
-  return `${app}s${queryOf(others.filter(url => url !== serverBeside(app)))}${fragment}`;
+  return `${app}s${queryOf(others.filter(url => url !== serverBeside(app)))}#${fragment}`;
 }
 
 /** The signaling servers that a whole link names, for `signaling`. None if it is no such link. */

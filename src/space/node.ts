@@ -2,17 +2,27 @@
  * The library `peerloom/space` in Node: the same as in a browser, with a folder as its disk. Begin
  * with docs/library.md.
  */
-import { spaceKeysOf } from '../base/space-keys.ts';
 import { endNodeWebRtc } from '../net/node-webrtc/node-platform.ts';
 import { PeerNetwork } from '../replica/peers/peer-network.ts';
-import { nobleCrypto } from '../sync/crypto.ts';
 import { StoreBusy } from './process/level-store.ts';
 import { NodeMember, openNodeParts } from './process/node-member.ts';
-import { invitationOf, linkOf } from './link.ts';
+import { invitationOf } from './link.ts';
 import { OpenFailure } from './open-failure.ts';
 import { Space, type Member, type MemberEvents } from './space.ts';
 
 export { serversOf } from './link.ts';
+export type {
+  Candidate,
+  GoodLink,
+  LockInForce,
+  LockRefusal,
+  Locks,
+  LockState,
+  NewLock,
+  Offer,
+  Signed,
+} from './locks/locks.ts';
+export { ReadOnly } from './read-only.ts';
 export { OpenFailure } from './open-failure.ts';
 export type { OpenFailureReason } from './open-failure.ts';
 export { Space };
@@ -44,10 +54,9 @@ export interface OpenOptions {
 /** Rejects with `OpenFailure`, or with the signal's reason. */
 export async function openSpace({ folder, link, signaling = [], signal }: OpenOptions): Promise<Space> {
   signal?.throwIfAborted();
-  const { secret } = invitationOf(link);
-  const place = { secret, signalingUrls: signaling, dataDir: folder };
-  const { spaceId } = spaceKeysOf(nobleCrypto, secret);
-  return Space.open(linkOf(secret, signaling), spaceId, events => openMember(place, events, signal));
+  const { secret, locked } = link === undefined ? {} : invitationOf(link);
+  const place = { secret, locked, signalingUrls: signaling, dataDir: folder };
+  return Space.open(events => openMember(place, events, signal));
 }
 
 /** How many spaces are open in this process. */
@@ -59,11 +68,11 @@ async function openMember(
   signal: AbortSignal | undefined,
 ): Promise<Member> {
   const member = new NodeMember(
-    await openNodeParts(place, {}, effect => events.shown(effect)).catch((cause: unknown) => {
+    await openNodeParts(place, {}, events).catch((cause: unknown) => {
       throw new OpenFailure(cause instanceof StoreBusy ? 'busy' : 'disk', cause);
     }),
   );
-  const { driver, mesh } = member;
+  const { driver, keys, locks } = member;
   if (signal?.aborted === true) {
     await member.close();
     throw signal.reason;
@@ -74,10 +83,9 @@ async function openMember(
   const ticking = setInterval(() => events.tick(), tickEveryMs);
   return {
     driver,
-    begin: () => {
-      mesh.setOnline(true);
-      driver.step({ type: 'online', online: true });
-    },
+    spaceId: keys.spaceId,
+    locks,
+    begin: () => member.setOnline(true),
     close: async () => {
       clearInterval(ticking);
       await member.close();

@@ -8,6 +8,7 @@ import type { DocumentSet } from '../crdt/document/handles/sets.ts';
 import type { DocumentTree } from '../crdt/document/handles/tree.ts';
 import { transactionBytesMax } from '../replica/documents/documents.ts';
 import type { SpaceDocuments, ValuesSession } from './documents.ts';
+import { ReadOnly } from './read-only.ts';
 import { SpaceText } from './space-text.ts';
 
 /** Documents whose edits reach the log. */
@@ -115,6 +116,7 @@ export class SpaceDocument {
     let isOpen = false;
     document.transact = edits => {
       if (isOpen) return close(edits);
+      if (this.#documents.driver.replica.isReader) throw new ReadOnly();
       if (this.#isSpoilt) throw tooLarge();
       if (this.#values.document !== document)
         throw new Error('this value is of before a fork: ask for it again');

@@ -1,4 +1,5 @@
 import type { TextSession } from './documents.ts';
+import { ReadOnly } from './read-only.ts';
 
 /**
  * A text that several people write at once. Places count UTF-16 code units. It is a separate
@@ -37,9 +38,11 @@ export class SpaceText {
    * stays.
    */
   set(text: string): void {
+    if (this.session.isReadOnly) throw new ReadOnly();
     this.session.replace(0, this.length, text);
   }
   #write(from: number, to: number, insert: string): void {
+    if (this.session.isReadOnly) throw new ReadOnly();
     const { length } = this;
     if (!(Number.isInteger(from) && Number.isInteger(to) && 0 <= from && from <= to && to <= length))
       throw new RangeError(

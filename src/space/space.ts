@@ -6,6 +6,7 @@ import { firstPageIdOf, type SpaceId } from '../base/ids.ts';
 import type { ReplicaDriver, Shown } from '../replica/replica-driver.ts';
 import { nobleCrypto } from '../sync/crypto.ts';
 import { SpaceDocuments } from './documents.ts';
+import type { Locks } from './locks/locks.ts';
 import { namedDocumentIdOf, namedTextIdOf } from './names.ts';
 import { Presence, someone } from './presence.ts';
 import { SpaceDocument, textOf } from './space-document.ts';
@@ -17,7 +18,9 @@ import { spaceStatusOf, type SpaceStatus } from './status.ts';
  * @internal
  */
 export interface Member {
+  readonly spaceId: SpaceId;
   readonly driver: ReplicaDriver;
+  readonly locks: Locks;
   /** Starts to meet others, once it is known who we are. */
   begin(): void;
   /** Says goodbye, and releases disk and links. */
@@ -29,8 +32,8 @@ export interface MemberEvents {
   shown(effect: Shown): void;
   /** Called four times a second. */
   tick(): void;
-  /** The member has ended by itself, as when its page goes away. */
-  ended(): void;
+  /** The member cannot go on: it has followed a lock, or its page goes away. */
+  reopen(): void;
 }
 
 /** Changes of status are gathered for this long: nobody can read words that change more often. */
@@ -40,11 +43,8 @@ const closeWithinMs = 5000;
 const lookEveryMs = 10;
 
 export class Space {
-  /**
-   * Opens the space elsewhere, including in the app. Anyone who has it can read and write
-   * everything here.
-   */
-  readonly link: string;
+  /** Who may read and write, links of each kind, and new locks. */
+  readonly locks: Locks;
   readonly presence: Presence;
   /** The page that the app shows first. */
   readonly page: SpaceText;
@@ -58,9 +58,9 @@ export class Space {
   #isTelling = false;
   #closing: Promise<void> | undefined;
 
-  private constructor(link: string, spaceId: SpaceId, member: Member) {
-    const { driver } = member;
-    this.link = link;
+  private constructor(member: Member) {
+    const { driver, spaceId } = member;
+    this.locks = member.locks;
     this.#spaceId = spaceId;
     this.#member = member;
     this.#documents = new SpaceDocuments(driver);
@@ -72,11 +72,7 @@ export class Space {
   }
 
   /** @internal */
-  static async open(
-    link: string,
-    spaceId: SpaceId,
-    open: (events: MemberEvents) => Promise<Member>,
-  ): Promise<Space> {
+  static async open(open: (events: MemberEvents) => Promise<Member>): Promise<Space> {
     // Nothing is heard before there is a space, since the member has met nobody.
     const opened: { space?: Space } = {};
     const member = await open({
@@ -86,14 +82,22 @@ export class Space {
       tick: () => {
         if (opened.space !== undefined) opened.space.#documents.closeSeams();
       },
-      ended: () => {
+      reopen: () => {
         if (opened.space !== undefined) opened.space.#ended();
       },
     });
-    const space = new Space(link, spaceId, member);
+    const space = new Space(member);
     opened.space = space;
     member.begin();
     return space;
+  }
+
+  /**
+   * Opens the space elsewhere, including in the app. Anyone who has it can do what this device can:
+   * read, and write unless it came by a reading link. Empty while `locks` can give none.
+   */
+  get link(): string {
+    return this.locks.link(this.#member.driver.replica.isReader ? 'read' : 'edit') ?? '';
   }
 
   /** The same document on every device, without anybody creating it. */

@@ -22,8 +22,8 @@ export interface SpaceStatus {
    */
   readonly signaling: 'connecting' | 'connected' | 'unreachable' | 'off';
   /**
-   * Everything is kept, but this copy of the space cannot continue: another page or process has
-   * taken its place. Close the space and open it again.
+   * Everything is kept, but this copy of the space cannot continue: it has a new lock, or another
+   * page or process has taken its place. Close the space and open it again.
    */
   readonly mustReopen: boolean;
 }

@@ -21,7 +21,7 @@ export async function carryFile(file: Blob, text: string): Promise<CarriedFile> 
   const fragment = /#([\w-]{20,})/.exec(text)?.[1] ?? text.trim();
   const link = decodeLinkFragment(fragment);
   if (!link.ok) return 'no-link';
-  const { storage, spaceId } = spaceKeysOf(nobleCrypto, link.secret);
+  const { storage, spaceId } = { ...spaceKeysOf(nobleCrypto, link.secret), ...link.locked };
   const start = new Uint8Array(await file.slice(0, headerBytes).arrayBuffer());
   if (!isSealedWith(nobleCrypto, storage, start)) return 'other-link';
   const cache = await caches.open(cacheName);

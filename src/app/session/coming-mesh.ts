@@ -59,6 +59,9 @@ export class ComingMesh implements Transport {
   dial(session: LinkId): void {
     this.#mesh?.dial(session);
   }
+  sendNote(to: LinkId, text: string): void {
+    this.#mesh?.sendNote(to, text);
+  }
   subscribe(notify: (event: TransportEvent) => void): () => void {
     this.#subscribers.add(notify);
     return () => this.#subscribers.delete(notify);

@@ -3,7 +3,7 @@
  * guest the way to others. It is little code with long waits. So the page asks for it first, and
  * the screens and engines load meanwhile (docs/adr/0024-asked-ahead.md).
  */
-import { secretBytes, type SpaceKeys } from '../../base/space-keys.ts';
+import type { SpaceKeys, SpaceLink } from '../../base/space-keys.ts';
 import type { SpaceId } from '../../base/ids.ts';
 import { makeDeviceKeys, type DeviceKeys, type StoredKeys } from '../../storage/indexeddb/device-keys.ts';
 import { IndexedDbStore } from '../../storage/indexeddb/indexeddb-store.ts';
@@ -13,7 +13,9 @@ import {
   type SpacePlaceRecord,
   type SpaceRecord,
 } from '../../storage/indexeddb/profile-store.ts';
+import { keptAside } from '../../storage/indexeddb/spaces-aside.ts';
 import type { StoredSpace } from '../../storage/store.ts';
+import { newSecret } from '../../space/new-secret.ts';
 import { browserRandom } from '../../space/tab/browser-random.ts';
 import { claimSlot, type Slot } from '../../space/tab/slot.ts';
 import { load } from '../chunks.ts';
@@ -22,6 +24,7 @@ import type { Profile } from '../space-session.ts';
 import { EarlySockets } from './early-sockets.ts';
 import { firstProfile } from '../people/first-profile.ts';
 import type { Meetings } from './local-session.ts';
+import type { LocksChunk } from './lazy-locks.ts';
 import { Meeting } from './meeting.ts';
 import { pageServers } from './page-servers.ts';
 import { spaceKeysSoon } from './space-keys-soon.ts';
@@ -56,11 +59,13 @@ interface OwnSide {
   readonly losses: number;
   /** The space was made on this device, and nobody has founded its group yet. */
   readonly isFounder: boolean;
+  readonly held: SpaceRecord;
 }
 
 /** Everything that open-space.ts needs to open a space. */
 export interface Gathered extends OwnSide {
-  readonly secret: Uint8Array<ArrayBuffer>;
+  /** Loaded if the device has a keyring of the space. */
+  readonly locks: LocksChunk | undefined;
   readonly spaceKeys: SpaceKeys;
   /** The person came by an invitation. */
   readonly isGuest: boolean;
@@ -72,8 +77,7 @@ export interface Gathered extends OwnSide {
 }
 
 export interface GatherOptions {
-  /** The secret of an invitation. */
-  readonly invited: Uint8Array<ArrayBuffer> | undefined;
+  readonly invited: SpaceLink | undefined;
   /** The servers in its query. */
   readonly named: readonly string[];
   readonly route: Route | undefined;
@@ -109,21 +113,20 @@ async function gatherAll({ invited, named, route, blocked }: GatherOptions): Pro
   const opening = ProfileStore.open();
   // If this fails before the keys are here, the code below notices.
   opening.catch(() => undefined);
-  const known = invited ?? (await secretOf(route, await opening));
+  const known = invited ?? (await recordOf(route, await opening));
   // A new device has no keys yet. They are made while its disk gives its first answers.
   const made = isGuest || known === undefined ? makeDeviceKeys() : undefined;
   made?.catch(() => undefined);
-  const secret = known ?? crypto.getRandomValues(new Uint8Array(secretBytes));
-  const spaceKeys = await spaceKeysSoon(secret);
+  const { spaceKeys, locks, ...first } = await keysFor(known, opening, made);
   const { spaceId } = spaceKeys;
-  const opened = { spaceId, secret, openedMs: Date.now(), ...(named.length > 0 ? { named } : {}) };
+  const opened = { spaceId, ...first, openedMs: Date.now(), ...(named.length > 0 ? { named } : {}) };
   const side = ownSide(opening, known === undefined ? { ...opened, founds: true } : opened, made);
   const disk = Promise.all([side, openStore(spaceId, blocked), openMeetings(spaceId)]);
   // The disk is at work by now.
   const meeting = new Meeting(spaceKeys, browserRandom, sockets, goesAhead, pageServers(named));
   try {
     const [[own, kept, meetings]] = await Promise.all([disk, goesAhead ? meeting.goAhead() : undefined]);
-    return { secret, spaceKeys, isGuest, meeting, meetings, ...own, ...kept };
+    return { locks, spaceKeys, isGuest, meeting, meetings, ...own, ...kept };
   } catch (error) {
     // Nobody is to wait for somebody who never comes.
     meeting.close();
@@ -131,20 +134,45 @@ async function gatherAll({ invited, named, route, blocked }: GatherOptions): Pro
   }
 }
 
+/** The keys under which a space opens; without `known`, a new one. `secret`: for the device to keep. */
+async function keysFor(
+  known: SpaceLink | SpaceRecord | undefined,
+  opening: Promise<ProfileStore>,
+  made: Promise<StoredKeys> | undefined,
+): Promise<Pick<Gathered, 'spaceKeys' | 'locks'> & Pick<SpaceRecord, 'secret'>> {
+  let held: SpaceRecord;
+  if (known !== undefined && 'spaceId' in known) held = known;
+  else if (known?.locked !== undefined) {
+    const { secret, locked } = known;
+    const [{ keyringWith }, profiles] = await Promise.all([load.spaceLocks(), opening, made]);
+    held = await profiles.keepKeyring(locked.spaceId, space => keyringWith(space, secret, locked));
+  } else {
+    const secret = known?.secret ?? newSecret(await (await opening).signingKey(made ?? makeDeviceKeys()));
+    const spaceKeys = await spaceKeysSoon(secret);
+    // A guest does not wait for the disk to learn that it has no keyring. The copy aside knows.
+    const isLocked = keptAside().some(({ spaceId, keyring }) => spaceId === spaceKeys.spaceId && keyring);
+    const kept =
+      isLocked && (await (await opening).spaces()).find(({ spaceId }) => spaceId === spaceKeys.spaceId);
+    if (!kept) return { spaceKeys, locks: undefined, secret };
+    held = kept;
+  }
+  const { secret, keyring } = held;
+  if (secret && !keyring) return { spaceKeys: await spaceKeysSoon(secret), locks: undefined };
+  const locks = await load.spaceLocks();
+  return { spaceKeys: locks.keysOf(held), locks };
+}
+
 /**
- * The secret of the space that the route names, or of the last one. Undefined: this device has no
+ * The record of the space that the route names, or of the last one. Undefined: this device has no
  * space, and the address asks for none. If the named space is not here, this throws: people would
  * take an empty space for it.
  */
-async function secretOf(
-  route: Route | undefined,
-  profiles: ProfileStore,
-): Promise<Uint8Array<ArrayBuffer> | undefined> {
+async function recordOf(route: Route | undefined, profiles: ProfileStore): Promise<SpaceRecord | undefined> {
   const spaces = await profiles.spaces();
-  if (route === undefined) return spaces[0]?.secret;
+  if (route === undefined) return spaces[0];
   const named = spaces.find(({ spaceId }) => isRouteOf(route, spaceId));
   if (named === undefined) throw new OpenFailure(route.type === 'document' ? 'not-here' : 'no-spaces');
-  return named.secret;
+  return named;
 }
 
 /** What this device has of its own. From now on the device knows `space`. */
@@ -156,12 +184,13 @@ async function ownSide(
   const profiles = await opening;
   // Without keys nothing is written.
   await made;
-  const [keys, profile, { place, losses = 0, founds, named = [] }] = await Promise.all([
+  const [keys, profile, held] = await Promise.all([
     profiles.deviceKeys(made),
     profileOf(profiles),
     profiles.keepSpace(space),
   ]);
-  return { keys, ...profile, profiles, place, named, losses, isFounder: founds === true };
+  const { place, losses = 0, founds, named = [] } = held;
+  return { keys, ...profile, profiles, held, place, named, losses, isFounder: founds === true };
 }
 async function profileOf(profiles: ProfileStore): Promise<Pick<OwnSide, 'profile' | 'isNewProfile'>> {
   const kept = await profiles.profile();

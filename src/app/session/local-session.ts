@@ -5,11 +5,13 @@
  * The file is long because it holds the whole of `SpaceSession`; the parts are in files beside it.
  */
 import type { DeviceId, DocumentId, ReplicaId, SpaceId } from '../../base/ids.ts';
-import type { SpaceKeys } from '../../base/space-keys.ts';
+import { encodeLinkFragment, type SpaceKeys } from '../../base/space-keys.ts';
 import { TraceRing } from '../../base/trace.ts';
 import type { PeerNetwork } from '../../replica/peers/peer-network.ts';
 import { cleanName } from '../../replica/peers/profile.ts';
 import type { Replica } from '../../replica/replica.ts';
+import type { Locks, LockState } from '../../space/locks/locks.ts';
+import type { LocksHost } from '../../space/locks/space-locks.ts';
 import { closedWell } from '../../space/tab/closed-well.ts';
 import type { Courier } from '../../space/tab/courier.ts';
 import { TabDriver } from '../../space/tab/tab-driver.ts';
@@ -32,6 +34,7 @@ import type {
 import { keysFirst, letIn } from '../workspace/keys-first.ts';
 import type { ComingMesh } from './coming-mesh.ts';
 import { clearerColour } from '../people/first-profile.ts';
+import { LazyLocks, type LocksChunk } from './lazy-locks.ts';
 import { LocalDocuments } from './local-documents.ts';
 import { LocalGroup, type GroupPlace } from './local-group.ts';
 import { LocalStorage } from '../settings/local-storage.ts';
@@ -69,7 +72,8 @@ export interface Meetings {
  * What the tab has beside the replica: where the space was left, its keys, and ways to keep things.
  */
 export interface Place {
-  readonly link: string;
+  readonly locksChunk: LocksChunk | undefined;
+  readonly locksHost: Omit<LocksHost, 'driver' | 'mesh'>;
   readonly spaceId: SpaceId;
   readonly firstPage: DocumentId;
   readonly catalogue: DocumentId;
@@ -123,6 +127,7 @@ export class LocalSession implements SpaceSession {
   readonly pasted: PastedTexts;
   readonly storage: LocalStorage;
   readonly group: LocalGroup;
+  readonly lazyLocks: LazyLocks;
   readonly replica: Replica;
   readonly mesh: ComingMesh;
   /** The last events of the cores: for the console, later for the Lab. */
@@ -175,7 +180,10 @@ export class LocalSession implements SpaceSession {
     this.network = new NetworkLevers(replica, mesh, this.trace);
     this.pasted = {
       offer: () => mesh.offerText(),
-      answer: offer => mesh.answerText(offer),
+      answer: async offer => {
+        const text = await this.lazyLocks.loaded?.answerPasted(offer);
+        return text === undefined ? mesh.answerText(offer) : { ok: true, text };
+      },
       accept: answer => mesh.acceptText(answer),
     };
     this.#driver = new TabDriver(replica, {
@@ -205,11 +213,16 @@ export class LocalSession implements SpaceSession {
           // The log does not say what was shown. Everything is kept; after a reload this tab shows
           // the log.
           location.reload();
-        } else if (effect.type === 'group') this.group.told(effect.told);
+        } else if (effect.type === 'lock-came' || effect.type === 'access-changed')
+          this.lazyLocks.tell(locks => locks.shown(effect));
+        else if (effect.type === 'group') this.group.told(effect.told);
         else if (effect.type === 'trace') this.trace.record(performance.now(), effect.event);
         else this.#changed();
       },
     });
+    this.lazyLocks = new LazyLocks({ ...place.locksHost, driver: this.#driver, mesh }, place.locksChunk, () =>
+      this.#changed(),
+    );
     this.#documents = new LocalDocuments(
       place.spaceId,
       this.#driver,
@@ -312,9 +325,9 @@ export class LocalSession implements SpaceSession {
   }
 
   writerOf(replicaId: ReplicaId): { readonly profile: Profile; readonly self: boolean } {
-    const device = this.status().devices.find(({ replicaIds }) => replicaIds.includes(replicaId));
-    if (device === undefined) return { profile: this.#profile, self: true };
-    const met = this.#book.met.get(device.deviceId)?.profile;
+    const device = this.replica.deviceOf(replicaId) ?? this.deviceId;
+    if (device === this.deviceId) return { profile: this.#profile, self: true };
+    const met = this.#book.met.get(device)?.profile;
     return { profile: this.#profileOf(replicaId) ?? met ?? strangerOf(replicaId), self: false };
   }
 
@@ -464,6 +477,7 @@ export class LocalSession implements SpaceSession {
   #applyNetwork(): void {
     const online = this.#switchedOn && navigator.onLine;
     this.mesh.setOnline(online);
+    this.lazyLocks.setOnline(online);
     this.#driver.step({ type: 'online', online });
     // From here on people write apart, even before the next tick.
     this.#noteMerge();
@@ -475,7 +489,19 @@ export class LocalSession implements SpaceSession {
   }
 
   shareLink(): string {
-    return this.#place.link;
+    const { held, linkOf } = this.#place.locksHost;
+    const { loaded } = this.lazyLocks;
+    if (loaded !== undefined) return loaded.link(this.isReader ? 'read' : 'edit') ?? '';
+    return held.secret === undefined ? '' : linkOf(encodeLinkFragment(held.secret));
+  }
+  get isReader(): boolean {
+    return this.replica.isReader;
+  }
+  lockState(): LockState | undefined {
+    return this.lazyLocks.loaded?.state;
+  }
+  locks(): Promise<Locks> {
+    return this.lazyLocks.load();
   }
 
   tick(): void {
@@ -489,6 +515,7 @@ export class LocalSession implements SpaceSession {
     this.#documents.keepUndo();
     closedWell(this.#place.spaceId, this.#place.slot, this.replica.ownEnd);
     this.#unlisten.abort();
+    this.lazyLocks.loaded?.close();
     this.group.close();
     this.#driver.leave();
     this.#driver.close();

@@ -19,6 +19,8 @@ import type { EarlySockets } from './early-sockets.ts';
 import type { OpenedSpace } from './space-servers.ts';
 import { scriptUrl } from './trusted.ts';
 
+type Hear = (from: LinkId, text: string) => void;
+
 export class Meeting {
   /** Our session's id: our name among those who meet. */
   readonly session: LinkId;
@@ -29,6 +31,8 @@ export class Meeting {
   readonly introduce: (identity: LinkIdentity) => void;
   /** From then on the space says at which servers its members meet; call it once. */
   readonly opened: (space: OpenedSpace) => void;
+  /** Notes wait until this is called; call it once. */
+  readonly hearNotes: (hear: Hear) => void;
   /** Called four times a second, in a hidden tab too. */
   tick: () => void;
   #isAhead = false;
@@ -56,6 +60,9 @@ export class Meeting {
     let opened!: (space: OpenedSpace) => void;
     const space = new Promise<OpenedSpace>(resolve => (opened = resolve));
     this.opened = opened;
+    let hearNotes!: (hear: Hear) => void;
+    const hearing = new Promise<Hear>(resolve => (hearNotes = resolve));
+    this.hearNotes = hearNotes;
     this.courier = new Courier(
       () => {
         this.tick();
@@ -78,6 +85,7 @@ export class Meeting {
         self,
         outbox,
         relay: { load: async () => (await load.relay()).makeRelay() },
+        note: (from, text) => void hearing.then(hear => hear(from, text)),
         sockets,
         signalingUrls,
         space,

@@ -3,8 +3,8 @@
  * Everything is put together here and nowhere else.
  */
 import { catalogueIdOf, firstPageIdOf } from '../../base/ids.ts';
-import { encodeLinkFragment } from '../../base/space-keys.ts';
 import { signEd25519, verifyEd25519 } from '../../net/webrtc/ed25519.ts';
+import { sayingFirst } from '../../net/webrtc/saying-first.ts';
 import { IndexedDbStore } from '../../storage/indexeddb/indexeddb-store.ts';
 import { beginNewLog } from '../../storage/indexeddb/new-log.ts';
 import { browserRandom } from '../../space/tab/browser-random.ts';
@@ -17,7 +17,8 @@ import type { SpaceSession } from '../space-session.ts';
 import type { Gathered } from './gather.ts';
 import type { GroupPlace } from './local-group.ts';
 import { LocalSession } from './local-session.ts';
-import { linkOf } from './page-servers.ts';
+import { documentHref } from '../workspace/route.ts';
+import { linkOf, pageServers } from './page-servers.ts';
 import { recentOf, shelfOf } from './shelf.ts';
 
 /**
@@ -30,6 +31,8 @@ const reachedWithinMs = 700;
 const wordsWithinMs = 200;
 /** How often a tab that is about to reload checks whether everything is kept. */
 const keptEveryMs = 100;
+/** A tab that follows a lock reloads once nothing has been typed for this long. */
+const typingPauseMs = 1000;
 
 /**
  * Meanwhile a guest's connection is being made, and the browser reports each of its steps between
@@ -53,13 +56,24 @@ export async function openSpace(gathered: Gathered): Promise<SpaceSession> {
 }
 
 async function open(gathered: Gathered): Promise<SpaceSession> {
-  const { secret, spaceKeys, isGuest, meeting, slot, store, stored, meetings } = gathered;
+  const { held, locks, spaceKeys, isGuest, meeting, slot, store, stored, meetings } = gathered;
   const { keys, profile, profiles, place, named, isFounder } = gathered;
+  // Another tab has followed a lock since this one chose its keys, or the copy aside had no keyring.
+  if (held.keyring?.key !== undefined && locks?.keysOf(held).topic !== spaceKeys.topic) {
+    history.replaceState(
+      null,
+      '',
+      documentHref(held.spaceId, place?.lastDocument ?? firstPageIdOf(nobleCrypto, held.spaceId)),
+    );
+    location.reload();
+    await new Promise(() => undefined);
+  }
   const [{ documentEngine }, device] = await Promise.all([load.documentEngine(), publicKeysOf(keys)]);
   await turn(isGuest);
   const { replica, wasCleared, uncleanStop } = await openOwnReplica(
     {
       keys: spaceKeys,
+      gate: locks?.gateOf(held, device.deviceKey),
       slot: slot.number,
       device,
       documents: documentEngine,
@@ -82,13 +96,28 @@ async function open(gathered: Gathered): Promise<SpaceSession> {
   };
   const reached = isGuest && isEmpty(stored) ? meeting.reached(reachedWithinMs) : undefined;
   const session = new LocalSession(replica, meeting.mesh, meeting.courier, profile, {
-    link: linkOf(encodeLinkFragment(secret), named),
+    locksChunk: locks,
+    locksHost: {
+      held,
+      device,
+      unsealingKey: keys.sealing.privateKey,
+      keep: async change =>
+        (await profiles.keepKeyring(held.spaceId, ({ keyring }) => change(keyring))).keyring,
+      servers: {
+        urls: pageServers(named),
+        random: browserRandom,
+        openSocket: (url, first) => sayingFirst(new WebSocket(url), first),
+      },
+      linkOf: fragment => linkOf(fragment, named),
+      pauseMs: typingPauseMs,
+      reopen: () => location.reload(),
+    },
     spaceId: spaceKeys.spaceId,
     firstPage: firstPageIdOf(nobleCrypto, spaceKeys.spaceId),
     catalogue: catalogueIdOf(nobleCrypto, spaceKeys.spaceId),
     lastDocument: place?.lastDocument,
     recent: recentOf(place),
-    shelf: shelfOf(profiles, spaceKeys.spaceId),
+    shelf: shelfOf(profiles, spaceKeys.spaceId, device.deviceKey),
     keepPlace: now => void profiles.keepPlace(spaceKeys.spaceId, now),
     meetings,
     keys: spaceKeys,
@@ -115,6 +144,7 @@ async function open(gathered: Gathered): Promise<SpaceSession> {
       slot.release();
     },
   });
+  meeting.hearNotes((from, text) => session.lazyLocks.tell(loaded => loaded.noteCame(from, text)));
   meeting.opened({ session, named, isFounder });
   meeting.tick = () => {
     session.tick();
@@ -127,7 +157,7 @@ async function open(gathered: Gathered): Promise<SpaceSession> {
     ...device,
     slot: slot.number,
     incarnation: replica.incarnation,
-    sign,
+    sign: message => session.lazyLocks.settled().then(() => sign(message)),
     verify: verifyEd25519,
   });
   meeting.mesh.subscribe(event => {

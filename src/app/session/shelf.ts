@@ -3,7 +3,7 @@
  * reloads the page.
  */
 import { firstPageIdOf, type SpaceId } from '../../base/ids.ts';
-import { secretBytes } from '../../base/space-keys.ts';
+import { newSecret } from '../../space/new-secret.ts';
 import type { ProfileStore, SpacePlaceRecord } from '../../storage/indexeddb/profile-store.ts';
 import { nobleCrypto } from '../../sync/crypto.ts';
 import { documentHref } from '../workspace/route.ts';
@@ -16,7 +16,7 @@ export function recentOf(place: SpacePlaceRecord | undefined): RecentDocument[] 
   return (place?.recent ?? []).map(one => ({ ...one, kind: kindOf(one.kind) }));
 }
 
-export function shelfOf(profiles: ProfileStore, open: SpaceId): SpaceShelf {
+export function shelfOf(profiles: ProfileStore, open: SpaceId, deviceKey: Uint8Array): SpaceShelf {
   const hrefOf = (spaceId: SpaceId, lastDocument = firstPageIdOf(nobleCrypto, spaceId)) =>
     documentHref(spaceId, lastDocument);
   return {
@@ -31,7 +31,7 @@ export function shelfOf(profiles: ProfileStore, open: SpaceId): SpaceShelf {
         recent: recentOf(place).map(one => ({ ...one, href: hrefOf(spaceId, one.documentId) })),
       })),
     create: async () => {
-      const secret = crypto.getRandomValues(new Uint8Array(secretBytes));
+      const secret = newSecret(deviceKey);
       const { spaceId } = await spaceKeysSoon(secret);
       await profiles.keepSpace({ spaceId, secret, openedMs: Date.now(), founds: true });
       location.hash = hrefOf(spaceId);

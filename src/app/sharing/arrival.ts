@@ -71,7 +71,7 @@ function arrivalOf(route: Route | undefined, invitation: string | undefined): Ar
   if (missing.length > 0) return { type: 'unsupported', missing, link };
   let block = (): void => undefined;
   const blocked = new Promise<void>(resolve => (block = resolve));
-  const space = gather({ invited: invited?.secret, named, route, blocked: block });
+  const space = gather({ invited, named, route, blocked: block });
   // start.ts notices the failure and reports it.
   space.catch(() => undefined);
   return { type: 'opening', route, isGuest: invited !== undefined, link, space, blocked };

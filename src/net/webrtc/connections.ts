@@ -31,6 +31,7 @@ export interface ConnectionEvents {
   readonly drained: (peer: LinkId) => void;
   /** A peer has asked to be dialled, which should not wait for the next tick. */
   readonly hurried: () => void;
+  readonly note: (from: LinkId, text: string) => void;
 }
 
 export class Connections {
@@ -66,6 +67,7 @@ export class Connections {
       },
       isLinked: peer => this.#links.get(peer)?.isOpen === true,
       nowMs: () => performance.now(),
+      note: events.note,
     });
     const { topic, random } = config;
     this.#relayed = new RelayedLinks(config.relay, {
@@ -145,6 +147,10 @@ export class Connections {
       this.#room.meet(from);
       this.#dialer.hurry(performance.now(), from);
       this.#events.hurried();
+      return;
+    }
+    if (data.type === 'note') {
+      this.#events.note(from, data.text);
       return;
     }
     if (isKeyShare(data)) {

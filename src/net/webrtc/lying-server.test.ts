@@ -51,6 +51,7 @@ class LyingServer {
         const opened = await this.#signals.open(from, to, body);
         if (!opened.ok || opened.signal.data === 'dial-me' || isKeyShare(opened.signal.data)) return;
         const { dial, data } = opened.signal;
+        if (data.type === 'note') return;
         if (data.type === 'offer') await this.#intercept(from, to, dial);
         await this.legs.find(({ victim }) => victim === from)?.take(data);
       })

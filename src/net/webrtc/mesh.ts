@@ -81,6 +81,7 @@ export class Mesh implements Transport {
       drained: linkId => {
         this.#notify({ type: 'drained', linkId });
       },
+      note: (from, text) => config.note?.(from, text),
       hurried: () => {
         this.tick();
       },
@@ -129,6 +130,11 @@ export class Mesh implements Transport {
   /** The addresses of the signaling servers that answer. */
   servers(): readonly string[] {
     return this.#room.meeting.servers();
+  }
+
+  /** To a session in the room, linked or not. */
+  sendNote(to: LinkId, text: string): void {
+    this.#room.sendSignal(to, { dial: '', data: { type: 'note', text } });
   }
 
   dial(session: LinkId): void {

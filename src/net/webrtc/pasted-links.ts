@@ -12,7 +12,7 @@ import {
   type PastedRefusal,
   type PastedText,
 } from '../pasted.ts';
-import type { Signal, SignalData } from '../signals.ts';
+import { isNote, type Signal, type SignalData } from '../signals.ts';
 import type { LinkId } from '../transport.ts';
 import type { PeerLink } from './peer-link.ts';
 import type { ProvenLink } from './proven-link.ts';
@@ -41,6 +41,7 @@ export interface PastedPorts {
   readonly adopt: (meeting: Meeting, link: DirectLink) => void;
   readonly isLinked: (peer: LinkId) => boolean;
   readonly nowMs: () => number;
+  readonly note: (from: LinkId, text: string) => void;
 }
 
 type Opened =
@@ -81,11 +82,15 @@ export class PastedLinks {
     return { ok: true, text: await this.#textOf(from, dial, description) };
   }
 
-  /** Takes the answer to our offer. */
+  /** Takes the answer to our offer. A device that has a later lock answers with that, in a note. */
   async accept(text: string): Promise<PastedDone> {
     const opened = await this.#open(text, this.#ports.self);
     if (!opened.ok) return opened;
     const { from, dial, data } = opened;
+    if (isNote(data)) {
+      this.#ports.note(from, data.text);
+      return { ok: true };
+    }
     const offered = this.#offered;
     if (data === 'dial-me' || data.type !== 'answer' || offered?.meeting.dial !== dial)
       return { ok: false, reason: 'wrong-text' };

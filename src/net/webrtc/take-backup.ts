@@ -5,7 +5,7 @@
 import type { Crypto } from '../../base/ports.ts';
 import type { SpaceKeys } from '../../base/space-keys.ts';
 import { countAhead, covers, type ReadonlyVectorClock } from '../../clocks/vector-clock.ts';
-import { openBackup, type BackupRefusal } from './sealed-backup.ts';
+import { isSealedWith, openBackup, type BackupRefusal } from './sealed-backup.ts';
 
 /** How many batches the replica gets at once, each of at most 512 KiB. */
 const batchesAtOnce = 8;
@@ -20,6 +20,9 @@ export interface Taking<Effects> {
     readonly clock: ReadonlyVectorClock;
     readonly durableClock: ReadonlyVectorClock;
     readonly held: { readonly verifyingBytes: number };
+    /** Under a lock. */
+    readonly gate?: { olderKeys(): readonly Uint8Array[] } | undefined;
+    takeRecords(batches: readonly Uint8Array[]): Effects;
     take(batches: readonly Uint8Array[]): Effects;
   };
   readonly run: (effects: Effects) => void;
@@ -45,11 +48,13 @@ export async function takeBackup<Effects>(
   bytes: Uint8Array<ArrayBuffer>,
   { replica, run, patienceMs }: Taking<Effects>,
 ): Promise<Taken> {
-  const opened = await openBackup(crypto, keys.storage, bytes);
+  const older = replica.gate?.olderKeys().find(key => isSealedWith(crypto, key, bytes));
+  const opened = await openBackup(crypto, older ?? keys.storage, bytes);
   if (!opened.ok) return { ...opened, added: 0 };
   const { spaceId, clock, batches } = opened.backup;
   if (spaceId !== keys.spaceId) return { ok: false, reason: 'another-space', added: 0 };
   const before = new Map(replica.clock);
+  run(replica.takeRecords(batches));
   for (let at = 0; at < batches.length; at += batchesAtOnce) {
     run(replica.take(batches.slice(at, at + batchesAtOnce)));
     while (replica.held.verifyingBytes >= verifyingBytesLow) await pause();

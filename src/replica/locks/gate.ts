@@ -53,6 +53,7 @@ export class Gate {
   readonly #config: GateConfig;
   readonly #device: PublicKey;
   readonly #secret: Uint8Array;
+  readonly #seed: string | undefined;
   /** Those that count: each was judged after what it rests on, and stands after it. */
   readonly #records = new Map<BatchId, LockRecord>();
   /** Those of signed batches that do not count so far. */
@@ -67,10 +68,12 @@ export class Gate {
     this.#config = config;
     this.#device = toHex(deviceKey);
     this.#secret = bytesIn(keyring.key.secret);
+    // A browser that has lost its device keys and kept its keyring comes in by the link that it gave out.
+    this.#seed = keyring.key.seed ?? keyring.ownSeed;
     this.keyHash = keyHashOf(crypto, this.#secret);
     for (const record of recordsIn(crypto, spaceId, keyring)) this.#records.set(record.batch.id, record);
     this.#judge();
-    this.isReader = keyring.key.seed === undefined && !this.#access.writers.has(this.#device);
+    this.isReader = this.#seed === undefined && !this.#access.writers.has(this.#device);
   }
 
   // ── What is known ─────────────────────────────────────────────────────────────────────────────────────────
@@ -108,7 +111,7 @@ export class Gate {
 
   /** What this device has to say under these locks: that it comes in, or that it has the key. */
   due(): RecordBody[] {
-    const { keyring, spaceId } = this.#config;
+    const { spaceId } = this.#config;
     const { locks, writers } = this.#access;
     const signer = this.#device;
     const own = [...this.#records.values(), ...this.#early.values()].filter(one => one.signer === signer);
@@ -117,8 +120,8 @@ export class Gate {
       const isFounder = locks[0]?.signer === signer;
       return hasSaid || isFounder ? [] : [encodeRecord({ type: 'receipt', signer, under: idsOf(locks) })];
     }
-    if (keyring.key.seed === undefined) return [];
-    const seed = bytesIn(keyring.key.seed);
+    if (this.#seed === undefined) return [];
+    const seed = bytesIn(this.#seed);
     const link = linkKeyOf(this.#config, seed);
     if (own.some(record => record.type === 'entry' && record.link === link)) return [];
     return [encodeRecord(makeEntry(this.#config, spaceId, signer, seed))];

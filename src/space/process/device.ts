@@ -4,7 +4,7 @@
  * renamed. A device that loses its key is a stranger in its own spaces.
  */
 import { mkdir, open, readFile, rename } from 'node:fs/promises';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { fromBase64Url, toBase64Url } from '../../base/bytes.ts';
 import { nobodyThere, type Reach } from '../../storage/failpoints.ts';
 
@@ -12,6 +12,8 @@ export interface Device {
   readonly deviceKey: Uint8Array;
   readonly sealingKey: Uint8Array;
   readonly signingKey: CryptoKey;
+  /** The private half of the sealing key. */
+  readonly unsealingKey: CryptoKey;
 }
 
 /** The content of `device.json` is invalid. The file is left as it is. */
@@ -42,11 +44,12 @@ export async function openDevice(folder: string, reach: Reach = nobodyThere): Pr
   if (kept !== undefined) return deviceOf(kept, file);
   const text = JSON.stringify(await newDevice());
   await reach('device.made');
-  await keep(folder, file, text, reach);
+  await keepFile(file, text, reach);
   return deviceOf(text, file);
 }
 
-async function keep(folder: string, file: string, text: string, reach: Reach): Promise<void> {
+/** Whole or not at all. */
+export async function keepFile(file: string, text: string, reach: Reach = nobodyThere): Promise<void> {
   const beside = `${file}.new`;
   const written = await open(beside, 'w', 0o600);
   try {
@@ -60,7 +63,7 @@ async function keep(folder: string, file: string, text: string, reach: Reach): P
   await rename(beside, file);
   await reach('device.renamed');
   // The file's name is in the folder, which must be synced separately.
-  const directory = await open(folder, 'r');
+  const directory = await open(dirname(file), 'r');
   try {
     await directory.sync();
   } finally {
@@ -90,7 +93,15 @@ async function deviceOf(text: string, file: string): Promise<Device> {
     const signingKey = await crypto.subtle.importKey('pkcs8', bytesOf(signing.private), algorithm, false, [
       'sign',
     ]);
-    return { deviceKey: bytesOf(signing.public), sealingKey: bytesOf(sealing.public), signingKey };
+    const unsealingKey = await crypto.subtle.importKey('pkcs8', bytesOf(sealing.private), 'X25519', false, [
+      'deriveBits',
+    ]);
+    return {
+      deviceKey: bytesOf(signing.public),
+      sealingKey: bytesOf(sealing.public),
+      signingKey,
+      unsealingKey,
+    };
   } catch (cause) {
     throw new DeviceUnreadable(`${file} holds no device`, { cause });
   }

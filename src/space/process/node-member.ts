@@ -4,7 +4,8 @@
  */
 import { join } from 'node:path';
 import { toHex } from '../../base/bytes.ts';
-import { spaceKeysOf, type SpaceKeys } from '../../base/space-keys.ts';
+import type { SpaceId } from '../../base/ids.ts';
+import type { LockedLink, SpaceKeys } from '../../base/space-keys.ts';
 import { countAhead } from '../../clocks/vector-clock.ts';
 import { nodePlatform } from '../../net/node-webrtc/node-platform.ts';
 import { signEd25519, verifyEd25519 } from '../../net/webrtc/ed25519.ts';
@@ -18,14 +19,20 @@ import type { Replica } from '../../replica/replica.ts';
 import type { Shown } from '../../replica/replica-driver.ts';
 import type { StoredSpace } from '../../storage/store.ts';
 import { nobleCrypto } from '../../sync/crypto.ts';
+import { linkOf } from '../link.ts';
+import { gateOf, keyringWith, keysOf, spaceIdOf } from '../locks/opening.ts';
+import { SpaceLocks } from '../locks/space-locks.ts';
+import { newSecret } from '../new-secret.ts';
 import { openDevice } from './device.ts';
+import { KeyringFile } from './keyring-file.ts';
 import { LevelStore } from './level-store.ts';
 import { NodeDriver } from './node-driver.ts';
 import { loadOwn } from './original.ts';
 
 export interface NodePlace {
-  /** The space's secret, from its link. */
-  readonly secret: Uint8Array;
+  /** From the space's link; without one a new space begins. Once it has a keyring, that says more. */
+  readonly secret: Uint8Array | undefined;
+  readonly locked?: LockedLink | undefined;
   readonly signalingUrls: readonly string[];
   readonly dataDir: string;
   /** Meets nobody: for working only with the local copy. */
@@ -55,6 +62,8 @@ export interface NodeParts {
   readonly mesh: Mesh;
   readonly store: LevelStore;
   readonly driver: NodeDriver;
+  readonly locks: SpaceLocks;
+  readonly keyring: KeyringFile;
   /** What the folder had. */
   readonly stored: StoredSpace;
   /** The folder was copied or restored since it last ran. */
@@ -68,14 +77,25 @@ export interface NodeParts {
  * with the system's error if the folder cannot be used.
  */
 export async function openNodeParts(
-  { secret, signalingUrls, dataDir, offline = false, moved = false }: NodePlace,
+  { secret: given, locked, signalingUrls, dataDir, offline = false, moved = false }: NodePlace,
   config: Pick<ReplicaConfig, 'role' | 'snapshots'>,
-  shown: (effect: Shown) => void,
+  events: {
+    shown(effect: Shown): void;
+    /** It has followed a lock, and everything is kept. */
+    reopen(): void;
+  },
 ): Promise<NodeParts> {
-  const keys = spaceKeysOf(nobleCrypto, secret);
-  const { deviceKey, sealingKey, signingKey } = await openDevice(dataDir);
-  const folder = join(dataDir, 'spaces', keys.spaceId);
+  const { deviceKey, sealingKey, signingKey, unsealingKey } = await openDevice(dataDir);
+  const secret = given ?? newSecret(deviceKey);
+  const spaceId = spaceIdOf({ secret, locked });
+  const folder = join(dataDir, 'spaces', spaceId);
   const store = await LevelStore.open(folder);
+  const keyring = await openKeyring(dataDir, spaceId, secret, locked).catch(async (error: unknown) => {
+    await store.closed();
+    throw error;
+  });
+  const held = { spaceId, secret: locked ? undefined : secret, keyring: keyring.keyring };
+  const keys = keysOf(held);
   // Nobody hears a member that is offline, so it need not have a seat of its own.
   const { stored, isCopy, isOriginal } = offline
     ? { stored: await store.load(), isCopy: false, isOriginal: false }
@@ -85,6 +105,7 @@ export async function openNodeParts(
     {
       ...config,
       keys,
+      gate: gateOf(held, deviceKey),
       slot: onlySlot,
       device: { deviceKey, sealingKey },
       crypto: nobleCrypto,
@@ -111,16 +132,45 @@ export async function openNodeParts(
       sealingKey,
       slot: onlySlot,
       incarnation: replica.incarnation,
-      sign: message => signEd25519(signingKey, message),
+      sign: message => locks.settled().then(() => signEd25519(signingKey, message)),
       verify: verifyEd25519,
     },
     random: nodeRandom,
     seed: nodeRandom.below(2 ** 32),
     outbox: { adopt: () => undefined, recall: () => undefined },
     self: session,
+    note: (from, text) => locks.noteCame(from, text),
   });
+  const shown = (effect: Shown): void => {
+    locks.shown(effect);
+    events.shown(effect);
+  };
   const driver = new NodeDriver(replica, { links: mesh, store, signingKey, shown });
-  return { keys, replica, mesh, store, driver, stored, isCopy, isOriginal };
+  const locks: SpaceLocks = new SpaceLocks({
+    driver,
+    held,
+    device: { deviceKey, sealingKey },
+    unsealingKey,
+    keep: change => keyring.keep(change),
+    servers: { urls: signalingUrls, random: nodeRandom, openSocket: nodePlatform.openSocket },
+    mesh,
+    linkOf: fragment => linkOf(fragment, signalingUrls),
+    pauseMs: 0,
+    reopen: () => events.reopen(),
+    trustsLinks: true,
+  });
+  return { keys, replica, mesh, store, driver, locks, keyring, stored, isCopy, isOriginal };
+}
+
+async function openKeyring(
+  dataDir: string,
+  spaceId: SpaceId,
+  secret: Uint8Array,
+  locked: LockedLink | undefined,
+): Promise<KeyringFile> {
+  const file = await KeyringFile.open(dataDir, spaceId);
+  if (locked !== undefined) await file.keep(keyring => keyringWith({ spaceId, keyring }, secret, locked));
+  return file;
 }
 
 export class NodeMember {
@@ -129,9 +179,13 @@ export class NodeMember {
   readonly store: LevelStore;
   readonly keys: SpaceKeys;
   readonly driver: NodeDriver;
+  readonly locks: SpaceLocks;
   readonly isCopy: boolean;
+  readonly #keyring: KeyringFile;
 
-  constructor({ keys, replica, mesh, store, driver, isCopy }: NodeParts) {
+  constructor({ keys, replica, mesh, store, driver, locks, keyring, isCopy }: NodeParts) {
+    this.locks = locks;
+    this.#keyring = keyring;
     this.keys = keys;
     this.replica = replica;
     this.mesh = mesh;
@@ -145,15 +199,23 @@ export class NodeMember {
     return countAhead(this.replica.clock, this.replica.durableClock);
   }
 
+  setOnline(online: boolean): void {
+    this.mesh.setOnline(online);
+    this.locks.setOnline(online);
+    this.driver.step({ type: 'online', online });
+  }
+
   /** Says goodbye, keeps what it has been told, and releases the folder. */
   async close(): Promise<void> {
     // After this nothing new comes in, and the others see at once that it is away.
     this.driver.leave();
     this.mesh.close();
+    this.locks.close();
     const untilMs = performance.now() + closeWithinMs;
     while (this.unkept > 0 && performance.now() < untilMs)
       await new Promise(resolve => setTimeout(resolve, 20));
     this.driver.close();
+    await this.#keyring.closed();
     await this.store.closed();
   }
 }

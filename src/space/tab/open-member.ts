@@ -3,8 +3,8 @@
  * WebRTC.
  */
 import { toHex } from '../../base/bytes.ts';
-import { firstPageIdOf } from '../../base/ids.ts';
-import type { SpaceKeys } from '../../base/space-keys.ts';
+import { firstPageIdOf, type SpaceId } from '../../base/ids.ts';
+import type { SpaceKeys, SpaceLink } from '../../base/space-keys.ts';
 import { signEd25519, verifyEd25519 } from '../../net/webrtc/ed25519.ts';
 import { Mesh } from '../../net/webrtc/mesh.ts';
 import { browserPlatform } from '../../net/webrtc/platform.ts';
@@ -18,7 +18,10 @@ import { beginNewLog } from '../../storage/indexeddb/new-log.ts';
 import { ProfileStore, type SpaceRecord } from '../../storage/indexeddb/profile-store.ts';
 import type { StoredSpace } from '../../storage/store.ts';
 import { nobleCrypto } from '../../sync/crypto.ts';
-import type { Invitation } from '../link.ts';
+import { linkOf } from '../link.ts';
+import { gateOf, keyringWith, keysOf, spaceIdOf } from '../locks/opening.ts';
+import { SpaceLocks } from '../locks/space-locks.ts';
+import { newSecret } from '../new-secret.ts';
 import { OpenFailure } from '../open-failure.ts';
 import type { Member, MemberEvents } from '../space.ts';
 import { browserRandom } from './browser-random.ts';
@@ -31,8 +34,8 @@ import { TabDriver } from './tab-driver.ts';
 import { whenIdle } from './when-idle.ts';
 
 export interface TabPlace {
-  readonly invitation: Invitation;
-  readonly keys: SpaceKeys;
+  /** Without one a new space begins. */
+  readonly invitation: SpaceLink | undefined;
   readonly signaling: readonly string[];
   readonly signal: AbortSignal | undefined;
 }
@@ -41,27 +44,35 @@ interface Disk {
   readonly profiles: ProfileStore;
   readonly deviceKeys: DeviceKeys;
   readonly record: SpaceRecord;
+  readonly slot: Slot;
   readonly store: IndexedDbStore;
   readonly stored: StoredSpace;
 }
 
 export async function openTabMember(
-  { invitation, keys, signaling, signal }: TabPlace,
+  { invitation, signaling, signal }: TabPlace,
   events: MemberEvents,
 ): Promise<Member> {
-  const slot = await claimSlot(keys.spaceId);
-  if (slot === undefined) throw new OpenFailure('busy');
+  const disk = await openDisk(invitation, signal);
+  const { slot, record } = disk;
   try {
-    const disk = await openDisk(invitation, keys, signal);
+    const keys = keysOf(record);
     const session = toHex(crypto.getRandomValues(new Uint8Array(16)));
     const device = await publicKeysOf(disk.deviceKeys);
     const own = await openOwnReplica(
-      { keys, slot: slot.number, device, documents: documentEngine, session },
+      {
+        keys,
+        gate: gateOf(record, device.deviceKey),
+        slot: slot.number,
+        device,
+        documents: documentEngine,
+        session,
+      },
       {
         ...disk,
         wasShown: disk.record.place !== undefined,
         losses: disk.record.losses ?? 0,
-        isFounder: invitation.isNew,
+        isFounder: invitation === undefined,
       },
     );
     if (own.uncleanStop && !isEmpty(disk.stored)) whenIdle(() => void beginNewLog().catch(() => undefined));
@@ -74,21 +85,25 @@ export async function openTabMember(
   }
 }
 
-async function openDisk(
-  { secret, isNew }: Invitation,
-  { spaceId }: SpaceKeys,
-  signal: AbortSignal | undefined,
-): Promise<Disk> {
+async function openDisk(invitation: SpaceLink | undefined, signal: AbortSignal | undefined): Promise<Disk> {
+  let slot: Slot | undefined;
   try {
     const profiles = await ProfileStore.open();
     const deviceKeys = await profiles.deviceKeys();
     signal?.throwIfAborted();
-    const space = { spaceId, secret, openedMs: Date.now() };
-    const record = await profiles.keepSpace(isNew ? { ...space, founds: true } : space);
+    const link = invitation ?? { secret: newSecret((await publicKeysOf(deviceKeys)).deviceKey) };
+    const { secret, locked } = link;
+    const spaceId = spaceIdOf(link);
+    slot = await claimSlot(spaceId);
+    if (slot === undefined) throw new OpenFailure('busy');
+    if (locked !== undefined) await profiles.keepKeyring(spaceId, held => keyringWith(held, secret, locked));
+    const space = { spaceId, ...(locked === undefined && { secret }), openedMs: Date.now() };
+    const record = await profiles.keepSpace(invitation === undefined ? { ...space, founds: true } : space);
     const store = await IndexedDbStore.open(spaceId);
-    return { profiles, deviceKeys, record, store, stored: await store.resume() };
+    return { profiles, deviceKeys, record, slot, store, stored: await store.resume() };
   } catch (cause) {
-    if (signal?.aborted === true) throw cause;
+    slot?.release();
+    if (signal?.aborted === true || cause instanceof OpenFailure) throw cause;
     throw new OpenFailure(cause instanceof MissingInBrowser ? 'unsupported' : 'disk', cause);
   }
 }
@@ -106,7 +121,9 @@ interface Parts {
 }
 
 class TabMember implements Member {
+  readonly spaceId: SpaceId;
   readonly driver: TabDriver;
+  readonly locks: SpaceLocks;
   readonly #parts: Parts;
   readonly #mesh: Mesh;
   readonly #courier: Courier;
@@ -118,6 +135,7 @@ class TabMember implements Member {
     const { privateKey } = disk.deviceKeys.signing;
     const sign = (message: Uint8Array) => signEd25519(privateKey, message);
     this.#parts = parts;
+    this.spaceId = keys.spaceId;
     this.#isNoted = disk.record.place !== undefined;
     this.#courier = new Courier(
       () => {
@@ -146,19 +164,36 @@ class TabMember implements Member {
         ...device,
         slot: slot.number,
         incarnation: own.replica.incarnation,
-        sign,
+        sign: message => this.locks.settled().then(() => sign(message)),
         verify: verifyEd25519,
       },
       random: browserRandom,
       seed: browserRandom.below(2 ** 32),
       outbox: this.#courier,
       self: session,
+      note: (from, text) => this.locks.noteCame(from, text),
     });
     this.driver = new TabDriver(own.replica, {
       mesh: this.#mesh,
       courier: this.#courier,
       sign,
-      shown: effect => events.shown(effect),
+      shown: effect => {
+        this.locks.shown(effect);
+        events.shown(effect);
+      },
+    });
+    this.locks = new SpaceLocks({
+      driver: this.driver,
+      held: disk.record,
+      device,
+      unsealingKey: disk.deviceKeys.sealing.privateKey,
+      keep: async change =>
+        (await disk.profiles.keepKeyring(keys.spaceId, held => change(held.keyring))).keyring,
+      servers: { urls: signaling, random: browserRandom, openSocket: browserPlatform.openSocket },
+      mesh: this.#mesh,
+      linkOf: fragment => linkOf(fragment, signaling),
+      pauseMs: 0,
+      reopen: () => events.reopen(),
     });
     this.driver.meet(PeerNetwork);
   }
@@ -167,6 +202,7 @@ class TabMember implements Member {
     const { signal } = this.#unlisten;
     const connect = (): void => {
       this.#mesh.setOnline(navigator.onLine);
+      this.locks.setOnline(navigator.onLine);
       this.driver.step({ type: 'online', online: navigator.onLine });
     };
     const look = (): void => this.driver.setAway(document.hidden);
@@ -178,7 +214,7 @@ class TabMember implements Member {
       'pagehide',
       () => {
         this.#end();
-        this.#parts.events.ended();
+        this.#parts.events.reopen();
       },
       { signal },
     );
@@ -215,6 +251,7 @@ class TabMember implements Member {
     this.driver.leave();
     this.driver.close();
     this.#mesh.close();
+    this.locks.close();
     this.#courier.close();
     disk.profiles.close();
     slot.release();

@@ -53,7 +53,7 @@ export interface OwnReplica {
 
 /** Closes the store: the courier, which keeps what is written, opens its own. */
 export async function openOwnReplica(
-  given: Pick<ReplicaConfig, 'keys' | 'slot' | 'device' | 'documents' | 'session' | 'traced'>,
+  given: Pick<ReplicaConfig, 'keys' | 'gate' | 'slot' | 'device' | 'documents' | 'session' | 'traced'>,
   { stored, store, profiles, wasShown, losses, isFounder }: OwnPast,
 ): Promise<OwnReplica> {
   const { spaceId } = given.keys;

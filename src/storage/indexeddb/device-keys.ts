@@ -12,7 +12,7 @@ import { MissingInBrowser } from './missing-in-browser.ts';
 export interface DeviceKeys {
   /** Ed25519. Neither this app nor a script that got into it can export the private half. */
   readonly signing: CryptoKeyPair;
-  /** X25519, for sealing later key epochs to this device. */
+  /** X25519, locks seal their keys to it. */
   readonly sealing: CryptoKeyPair;
 }
 

@@ -5,13 +5,19 @@
  */
 import { openDB, type DBSchema, type IDBPDatabase } from 'idb';
 import type { DocumentId, SpaceId } from '../../base/ids.ts';
+import type { Keyring } from '../../base/keyring.ts';
 import { makeDeviceKeys, readDeviceKeys, type DeviceKeys, type StoredKeys } from './device-keys.ts';
 import { keepAside, keptAside } from './spaces-aside.ts';
 
 export interface SpaceRecord {
   readonly spaceId: SpaceId;
-  /** Readable, since an invitation must carry it. */
-  readonly secret: Uint8Array<ArrayBuffer>;
+  /**
+   * From before the first lock; a device that came later has none. Readable, since an invitation must
+   * carry it. It never changes: a tab of the first release derives the space's id from it.
+   */
+  readonly secret?: Uint8Array<ArrayBuffer>;
+  /** Missing until a lock is heard of. */
+  readonly keyring?: Keyring;
   /** Milliseconds since 1970. */
   readonly openedMs: number;
   /**
@@ -101,6 +107,12 @@ export class ProfileStore {
     return readDeviceKeys(first ?? fresh);
   }
 
+  /** The public key with which the device signs, or will if `made` is stored. */
+  async signingKey(made: Promise<StoredKeys>): Promise<Uint8Array> {
+    const { signing } = (await this.#database.get('device', 'keys')) ?? (await made);
+    return new Uint8Array(await crypto.subtle.exportKey('raw', signing.publicKey));
+  }
+
   profile(): Promise<StoredProfile | undefined> {
     return this.#database.get('profile', 'me');
   }
@@ -125,6 +137,17 @@ export class ProfileStore {
   }
   async #keep(space: SpaceRecord, durability: 'strict' | 'relaxed'): Promise<void> {
     await this.#change(space.spaceId, before => ({ ...before, ...space }), durability);
+  }
+  /** From now on the device knows the space, if it did not. Resolves with its record. */
+  async keepKeyring(
+    spaceId: SpaceId,
+    changed: (space: SpaceRecord) => Keyring,
+  ): Promise<SpaceRecord & { keyring: Keyring }> {
+    const change = (space: SpaceRecord = { spaceId, openedMs: Date.now() }) => ({
+      ...space,
+      keyring: changed(space),
+    });
+    return (await this.#change(spaceId, change, 'strict')) as ReturnType<typeof change>;
   }
   /** For a space that was never open here. */
   async beginAt(spaceId: SpaceId, incarnation: number): Promise<void> {

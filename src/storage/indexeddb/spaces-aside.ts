@@ -17,7 +17,7 @@ const prefix = 'peerloom/space/';
  */
 export function keepAside({ spaceId, secret, founds: _, ...rest }: SpaceRecord): void {
   try {
-    localStorage.setItem(prefix + spaceId, JSON.stringify({ ...rest, secret: toHex(secret) }));
+    localStorage.setItem(prefix + spaceId, JSON.stringify({ ...rest, secret: secret && toHex(secret) }));
   } catch {
     // The database has it anyway.
   }
@@ -35,7 +35,8 @@ export function keptAside(): SpaceRecord[] {
 /** Undefined if it cannot be read. */
 function recordOf(spaceId: SpaceId, text: string): SpaceRecord[] {
   try {
-    const { secret: hex, ...rest } = JSON.parse(text) as Omit<SpaceRecord, 'secret'> & { secret: string };
+    const { secret: hex, ...rest } = JSON.parse(text) as Omit<SpaceRecord, 'secret'> & { secret?: string };
+    if (hex === undefined) return rest.keyring === undefined ? [] : [{ ...rest, spaceId }];
     const secret = fromHex(hex);
     return secret.length === secretBytes ? [{ ...rest, spaceId, secret }] : [];
   } catch {

@@ -1,0 +1,51 @@
+/**
+ * The locks of this tab's space, whose code only a space with a lock needs. It is loaded with the
+ * first lock or note that comes, or when a screen asks.
+ */
+import type { LocksHost, SpaceLocks } from '../../space/locks/space-locks.ts';
+import { load } from '../chunks.ts';
+
+export type LocksChunk = Awaited<ReturnType<typeof load.spaceLocks>>;
+
+export class LazyLocks {
+  /** Undefined until their code is here. */
+  loaded: SpaceLocks | undefined;
+  readonly #host: LocksHost;
+  readonly #changed: () => void;
+  #isOnline = false;
+  #told: Promise<void> | undefined;
+
+  /** `chunk`: given if the space was opened with it. */
+  constructor(host: LocksHost, chunk: LocksChunk | undefined, changed: () => void) {
+    this.#host = host;
+    this.#changed = changed;
+    if (chunk !== undefined) this.#begin(chunk);
+  }
+
+  async load(): Promise<SpaceLocks> {
+    return this.#begin(await load.spaceLocks());
+  }
+  #begin({ SpaceLocks }: LocksChunk): SpaceLocks {
+    if (this.loaded === undefined) {
+      this.loaded = new SpaceLocks(this.#host);
+      this.loaded.subscribe(this.#changed);
+      this.loaded.setOnline(this.#isOnline);
+      this.#changed();
+    }
+    return this.loaded;
+  }
+
+  /** If the code does not come, the others tell of the lock again at the next opening. */
+  tell(news: (locks: SpaceLocks) => void): void {
+    this.#told = this.load().then(news, () => undefined);
+  }
+  /** As `SpaceLocks.settled`. */
+  async settled(): Promise<void> {
+    await this.#told;
+    await this.loaded?.settled();
+  }
+  setOnline(online: boolean): void {
+    this.#isOnline = online;
+    this.loaded?.setOnline(online);
+  }
+}

@@ -1,0 +1,85 @@
+/**
+ * A seat in a room whose key this device no longer works under, or does not yet. Only notes pass
+ * here. Somebody who was removed may be in the room, and a link would show them addresses. So this
+ * has no WebRTC at all, and every other signal is dropped.
+ */
+import { toHex } from '../../base/bytes.ts';
+import type { Random } from '../../base/ports.ts';
+import type { SpaceKeys } from '../../base/space-keys.ts';
+import { anyone, decodePasted, encodePasted } from '../pasted.ts';
+import { isNote } from '../signals.ts';
+import type { LinkId } from '../transport.ts';
+import { MeetingPoints } from './meeting-points.ts';
+import type { Platform } from './platform.ts';
+import { SealedSignals } from './sealed-signals.ts';
+
+export interface Servers {
+  readonly urls: readonly string[];
+  readonly random: Random;
+  readonly openSocket: Platform['openSocket'];
+}
+
+export interface OldRoomEvents {
+  readonly present: (session: LinkId) => void;
+  readonly note: (from: LinkId, text: string) => void;
+}
+
+export class OldRoom {
+  readonly #self = toHex(crypto.getRandomValues(new Uint8Array(16)));
+  readonly #signals: Promise<SealedSignals>;
+  readonly #meeting: MeetingPoints;
+  #work: Promise<void> = Promise.resolve();
+
+  constructor(
+    { topic, signaling }: Pick<SpaceKeys, 'topic' | 'signaling'>,
+    servers: Servers,
+    events: OldRoomEvents,
+  ) {
+    const nothing = (): void => undefined;
+    this.#signals = SealedSignals.create(signaling, topic);
+    this.#meeting = new MeetingPoints(
+      { ...servers, topic, self: this.#self },
+      {
+        state: nothing,
+        absent: nothing,
+        refused: nothing,
+        present: events.present,
+        signal: (from, body) =>
+          this.#inOrder(async signals => {
+            const opened = await signals.open(from, this.#self, body);
+            if (opened.ok && isNote(opened.signal.data)) events.note(from, opened.signal.data.text);
+          }),
+      },
+    );
+  }
+
+  setOnline(online: boolean): void {
+    this.#meeting.setOnline(online);
+  }
+
+  send(to: LinkId, text: string): void {
+    this.#inOrder(async signals => this.#meeting.send(to, await this.#sealed(signals, to, text)));
+  }
+
+  /** Without a server: a note in answer to a pasted offer, if that was made under this room's key. */
+  async answerPasted(offer: string, text: string): Promise<string | undefined> {
+    const [signals, decoded] = [await this.#signals, decodePasted(offer)];
+    if (!decoded.ok) return undefined;
+    const { from, body } = decoded.value;
+    if (!(await signals.open(from, anyone, body)).ok) return undefined;
+    return encodePasted({ from: this.#self, to: from, body: await this.#sealed(signals, from, text) });
+  }
+
+  close(): void {
+    this.#meeting.close();
+  }
+
+  #sealed(signals: SealedSignals, to: LinkId, text: string): Promise<string> {
+    return signals.seal(this.#self, to, { dial: '', data: { type: 'note', text } });
+  }
+
+  /** WebCrypto's answers may overtake each other, but sequences must rise. */
+  #inOrder(work: (signals: SealedSignals) => Promise<void>): void {
+    this.#work = this.#work.then(async () => work(await this.#signals)).catch(() => undefined);
+  }
+}

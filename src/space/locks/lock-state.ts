@@ -1,0 +1,82 @@
+/** What screens and programs are told of a space's locks, from the gate and the locks that were heard. */
+import { fromHex } from '../../base/bytes.ts';
+import { deviceIdOf, type DeviceId } from '../../base/ids.ts';
+import { isFounderOf } from '../../base/space-keys.ts';
+import type { Gate } from '../../replica/locks/gate.ts';
+import type { Replica } from '../../replica/replica.ts';
+import { nobleCrypto } from '../../sync/crypto.ts';
+import { isListed } from '../../sync/locks/access.ts';
+import type { Lock, PublicKey } from '../../sync/locks/records.ts';
+import type { Holder, Succession, Way } from '../../sync/locks/succession.ts';
+import type { GoodLink, LockInForce, LockState, Offer, Signed } from './locks.ts';
+
+export function deviceOf(key: PublicKey): DeviceId {
+  return deviceIdOf(nobleCrypto, fromHex(key));
+}
+
+export function lockStateOf(
+  replica: Replica,
+  holder: Holder,
+  next: Succession,
+  isMoving: boolean,
+): LockState {
+  const { gate } = replica;
+  const founder = founderOf(replica, holder, next);
+  // Where a founder is known, a lock by somebody else is news only for a guest who has met nobody.
+  const isNews = founder === undefined || replica.status().devices.length === 0;
+  const leftOut = next.leftOut ?? (isNews && next.offer === undefined ? next.elsewhere : undefined);
+  const writes = gate === undefined || gate.access.writers.has(holder.device);
+  return {
+    role: replica.isReader ? 'reader' : writes ? 'writer' : 'entering',
+    isFounder: founder === replica.deviceId,
+    founder,
+    lock: gate && lockInForceOf(gate),
+    links: gate === undefined ? [] : linksOf(gate),
+    leftOut: leftOut && signedOf(leftOut),
+    offer: next.offer && offerOf(next.offer),
+    isInvited: holder.keyring.invited !== undefined && next.offer?.key === undefined,
+    isMoving,
+  };
+}
+
+function founderOf(replica: Replica, holder: Holder, { line: [first] }: Succession): DeviceId | undefined {
+  const { firstSecret, device } = holder;
+  if (first !== undefined) return deviceOf(first.signer);
+  if (replica.gate !== undefined || firstSecret === undefined) return undefined;
+  const others = replica.status().devices.flatMap(({ replicaIds: [id] }) => (id && replica.keyOf(id)) ?? []);
+  const key = [fromHex(device), ...others].find(one => isFounderOf(nobleCrypto, firstSecret, one));
+  return key && deviceIdOf(nobleCrypto, key);
+}
+
+function signedOf({ signer, name, batch }: Lock): Signed {
+  return { deviceId: deviceOf(signer), name, wallMs: batch.stamp.wallMs };
+}
+
+function lockInForceOf({ access: { locks, writers, links }, records }: Gate): LockInForce | undefined {
+  const [lock] = locks;
+  if (lock === undefined) return undefined;
+  // Whatever a device says under a lock, it says with the lock's key.
+  const have = new Set([lock.signer, ...records.filter(one => one.type !== 'lock').map(one => one.signer)]);
+  return {
+    ...signedOf(lock),
+    devices: [...writers].map(key => ({ deviceId: deviceOf(key), hasLock: have.has(key) })),
+    keepsLink: [...links.values()].includes(lock),
+    isSeveral: locks.length > 1,
+  };
+}
+
+function linksOf({ access: { links, entries } }: Gate): GoodLink[] {
+  return [...links]
+    .map(([link, { type, signer, batch }]) => ({
+      deviceId: type === 'link' ? deviceOf(signer) : undefined,
+      wallMs: batch.stamp.wallMs,
+      entered: [...new Set(entries.filter(one => one.link === link).map(one => deviceOf(one.signer)))],
+    }))
+    .sort((one, other) => one.wallMs - other.wallMs);
+}
+
+function offerOf({ locks }: Way): Offer | undefined {
+  const [lock] = locks;
+  const devices = lock?.devices.filter(({ deviceKey }) => locks.every(one => isListed(one, deviceKey))) ?? [];
+  return lock && { ...signedOf(lock), devices: devices.map(({ deviceKey }) => deviceOf(deviceKey)) };
+}

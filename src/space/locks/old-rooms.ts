@@ -1,0 +1,120 @@
+/**
+ * Where a device hands out locks and hears of them: in the rooms that it has left, in the room of a
+ * link that it was given, and in its own. `sync/locks/notes.ts` says what is said there.
+ */
+import { fromBase64Url, toBase64Url } from '../../base/bytes.ts';
+import type { BatchId } from '../../base/ids.ts';
+import type { Keyring } from '../../base/keyring.ts';
+import { spaceKeysOf } from '../../base/space-keys.ts';
+import { OldRoom, type Servers } from '../../net/webrtc/old-room.ts';
+import { nobleCrypto } from '../../sync/crypto.ts';
+import type { Line } from '../../sync/locks/access.ts';
+import { bytesIn } from '../../sync/locks/keyring.ts';
+import { decodeNote, encodeNote, Notes, type Note } from '../../sync/locks/notes.ts';
+
+/** Until then an old link is told what has happened. After it, nobody answers. */
+const sitsForMs = 90 * 24 * 3_600_000;
+/** Each room takes a socket. Somebody who has missed more locks than this needs a new link. */
+const roomsMax = 3;
+/** How long links wait for locks that somebody has announced, and how often: anybody can announce some. */
+const doubt = { forMs: 8000, everyMs: 60_000 };
+
+export interface OldRoomsContext {
+  readonly servers: Servers;
+  /** The locks of the founder whom the device follows. */
+  readonly line: () => Line;
+  readonly isHeard: (id: BatchId) => boolean;
+  readonly heard: (locks: readonly Uint8Array[]) => void;
+  /** In the device's own room. */
+  readonly send: (to: string, text: string) => void;
+}
+
+export class OldRooms {
+  readonly #context: OldRoomsContext;
+  readonly #rooms = new Map<string, OldRoom>();
+  readonly #ownNotes = new Notes();
+  #isOnline = false;
+  #announced: { readonly ids: readonly BatchId[]; readonly atMs: number } = { ids: [], atMs: -Infinity };
+
+  constructor(context: OldRoomsContext) {
+    this.#context = context;
+  }
+
+  /** `keepsLink`: the lock in force keeps the link of the first room, so that room is always served. */
+  sit({ rooms, invited }: Keyring, keepsLink: boolean): void {
+    const recent = rooms
+      .filter(({ leftMs }) => keepsLink || Date.now() - leftMs < sitsForMs)
+      .slice(-roomsMax);
+    const secrets = [...recent, ...(invited ? [invited] : [])].map(({ secret }) => secret);
+    for (const [secret, room] of this.#rooms) {
+      if (secrets.includes(secret)) continue;
+      room.close();
+      this.#rooms.delete(secret);
+    }
+    for (const secret of secrets) if (!this.#rooms.has(secret)) this.#rooms.set(secret, this.#enter(secret));
+  }
+
+  setOnline(online: boolean): void {
+    if (online === this.#isOnline) return;
+    this.#isOnline = online;
+    for (const room of this.#rooms.values()) room.setOnline(online);
+  }
+
+  /** A note has come in the device's own room. */
+  noteCame(from: string, text: string): void {
+    const note = noteOf(text);
+    if (note === undefined) return;
+    const atMs = performance.now();
+    const isNews = !note.have.every(this.#context.isHeard);
+    if (isNews && atMs - this.#announced.atMs > doubt.everyMs) this.#announced = { ids: note.have, atMs };
+    for (const answer of this.#answers(this.#ownNotes, from, note)) this.#context.send(from, answer);
+  }
+
+  /** Somebody in the device's own room has announced locks, and they have not come yet. */
+  get isInDoubt(): boolean {
+    const { ids, atMs } = this.#announced;
+    return performance.now() - atMs < doubt.forMs && !ids.every(this.#context.isHeard);
+  }
+
+  /** The locks, for a pasted offer that was made under an earlier key. */
+  async answerPasted(offer: string): Promise<string | undefined> {
+    const [note] = new Notes().answers('', { have: [], locks: [] }, this.#context.line());
+    for (const room of this.#rooms.values()) {
+      const answer = note && (await room.answerPasted(offer, textOf(note)));
+      if (answer !== undefined) return answer;
+    }
+    return undefined;
+  }
+
+  close(): void {
+    for (const room of this.#rooms.values()) room.close();
+    this.#rooms.clear();
+  }
+
+  #enter(secret: string): OldRoom {
+    const notes = new Notes();
+    const room: OldRoom = new OldRoom(spaceKeysOf(nobleCrypto, bytesIn(secret)), this.#context.servers, {
+      present: session => room.send(session, textOf(notes.greeting(session, this.#context.line()))),
+      note: (from, text) => {
+        const note = noteOf(text);
+        for (const answer of note ? this.#answers(notes, from, note) : []) room.send(from, answer);
+      },
+    });
+    if (this.#isOnline) room.setOnline(true);
+    return room;
+  }
+
+  #answers(notes: Notes, from: string, note: Note): string[] {
+    this.#context.heard(note.locks);
+    return notes.answers(from, note, this.#context.line()).map(textOf);
+  }
+}
+
+function noteOf(text: string): Note | undefined {
+  const bytes = fromBase64Url(text);
+  return bytes && decodeNote(bytes);
+}
+
+function textOf(note: Note): string {
+  return toBase64Url(encodeNote(note));
+}

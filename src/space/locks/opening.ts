@@ -1,0 +1,50 @@
+/** What a device's keyring means for the opening of a space. */
+import type { SpaceId } from '../../base/ids.ts';
+import type { Keyring } from '../../base/keyring.ts';
+import { spaceKeysOf, type LockedLink, type SpaceKeys } from '../../base/space-keys.ts';
+import { Gate } from '../../replica/locks/gate.ts';
+import { nobleCrypto } from '../../sync/crypto.ts';
+import { bytesIn, emptyKeyring, keyOf, withLink } from '../../sync/locks/keyring.ts';
+import type { Ciphers } from '../../sync/locks/lock-keys.ts';
+import { nobleCurves } from '../../sync/locks/noble-curves.ts';
+
+export const ciphers: Ciphers = { crypto: nobleCrypto, curves: nobleCurves };
+
+/** What a device has of a space. It has at least one of the two. */
+export interface Held {
+  readonly spaceId: SpaceId;
+  /** From before the first lock. */
+  readonly secret?: Uint8Array | undefined;
+  readonly keyring?: Keyring | undefined;
+}
+
+/** The keyring after a link of version 2 was opened. */
+export function keyringWith(
+  { keyring, secret: first }: Held,
+  secret: Uint8Array,
+  { seed }: LockedLink,
+): Keyring {
+  return withLink(keyring ?? emptyKeyring, keyOf(secret, seed), first !== undefined);
+}
+
+/** The space that a link leads to. */
+export function spaceIdOf({
+  secret,
+  locked,
+}: {
+  secret: Uint8Array;
+  locked?: LockedLink | undefined;
+}): SpaceId {
+  return locked?.spaceId ?? spaceKeysOf(nobleCrypto, secret).spaceId;
+}
+
+export function keysOf({ spaceId, secret, keyring }: Held): SpaceKeys {
+  const inForce = keyring?.key === undefined ? secret : bytesIn(keyring.key.secret);
+  return { ...spaceKeysOf(nobleCrypto, inForce ?? new Uint8Array()), spaceId };
+}
+
+/** Undefined while the device follows no lock. */
+export function gateOf({ spaceId, keyring }: Held, deviceKey: Uint8Array): Gate | undefined {
+  const key = keyring?.key;
+  return keyring && key && new Gate({ ...ciphers, spaceId, deviceKey, keyring: { ...keyring, key } });
+}

@@ -159,7 +159,7 @@ module.exports = {
         src('base', 'replica', 'crdt', 'net/webrtc', 'storage/indexeddb', 'space/tab', 'space/locks'),
         '^src/space/(documents|new-secret)\\.ts$',
         // main.ts hands these to the replica or reads them from it; they are ports and forms, never protocols.
-        '^src/(net/transport|net/condition|net/framed-links|net/ice|net/pasted|net/signaling|storage/store|sync/crypto|sync/session-token|clocks/vector-clock)\\.ts$',
+        '^src/(net/transport|net/condition|net/framed-links|net/ice|net/join|net/pasted|net/signaling|storage/store|sync/crypto|sync/session-token|clocks/vector-clock)\\.ts$',
         // For spreadsheets.
         npm('(@types/)?papaparse'),
         '^write-excel-file/sync$',

@@ -16,7 +16,7 @@ const later = [
   ['engine of boards and polls, beside the editor', /^document-engine-/, 45],
   ['links, beside the editor', /^links-/, 45],
   ['what is said on links, beside them', /^peer-network-/, 25],
-  ['locks and their curves, with the first one', /^space-locks-/, 30],
+  ['locks and their curves, with the first one', /^space-locks-/, 24],
   ['the relay, with its Worker, at the first link that needs it', /^relay(?:\.worker)?-/, 10],
   ['what stands beside the page', /^(?:beside|ws-menu|qr)-/, 21],
   ['what decides bookings, once the page can be written on', /^agreement-/, 36],

@@ -121,6 +121,25 @@ const editorCompiledAhead: Plugin = {
 };
 
 /**
+ * The curves of locks need SHA-512, which stands in one module with the SHA-256 of the first page. A module is in one chunk, so they get a copy of their own.
+ */
+const hashesOfCurvesApart: Plugin = {
+  name: 'peerloom-hashes-of-curves-apart',
+  apply: 'build',
+  enforce: 'pre',
+  resolveId: {
+    filter: { id: /^@noble\/hashes\/|^\.\/(?:utils|_md|_u64)\.js$/ },
+    async handler(id, importer = '') {
+      const isOfCurves = id.startsWith('@')
+        ? importer.includes('/@noble/curves/')
+        : importer.endsWith('?curves');
+      const resolved = isOfCurves ? await this.resolve(id, importer.replace('?curves', '')) : null;
+      return resolved && `${resolved.id}?curves`;
+    },
+  },
+};
+
+/**
  * Whether the app's page answers a request. It runs in the service worker. The page finds its scripts
  * beside itself, so a deeper address is left to the server: it may be another app's, too.
  */
@@ -185,6 +204,7 @@ export default defineConfig({
     shellBesideEntry,
     scriptsNamed,
     editorCompiledAhead,
+    hashesOfCurvesApart,
     labBeside(pagePlugins),
     VitePWA({
       strategies: 'generateSW',

@@ -3,12 +3,16 @@ import { cp, mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import process from 'node:process';
-import { chromium } from '@playwright/test';
+import { chromium, type BrowserContext, type Page } from '@playwright/test';
 import { startLeashedPeer } from '../headless/leashed.model.ts';
 import { linkOf, lockStateOf, lockWithout, worksUnder } from './locked.ts';
 import { AppServer } from './server.ts';
 import { expect, test } from './test.ts';
 import { allEqual, Writer } from './writer.ts';
+
+declare global {
+  var openedAs: string | undefined;
+}
 
 let server: AppServer;
 let folder: string;
@@ -26,6 +30,26 @@ const has =
   (text: string) =>
     words.every(word => text.includes(word));
 
+/** A reader, or a guest who is left out, has no editor to wait for. */
+async function arrive(context: BrowserContext, link: string): Promise<Page> {
+  const page = await context.newPage();
+  await page.goto(link);
+  return page;
+}
+const textOf = (page: Page) => page.evaluate(() => globalThis.peerloom?.session.page.text());
+
+/** Appends as many letters, each in a batch of its own. */
+async function writeBatches({ page }: Writer, count: number): Promise<void> {
+  await page.evaluate(async count => {
+    const { session } = globalThis.peerloom ?? {};
+    for (let n = 0; session !== undefined && n < count; n++) {
+      const at = session.page.text().length;
+      session.page.write([{ from: at, to: at, insert: 'x' }]);
+      while (session.status().keeping.type !== 'kept') await new Promise(resolve => setTimeout(resolve));
+    }
+  }, count);
+}
+
 /** A browser whose profile is a folder, so that it can be copied. */
 function withProfile(name: string) {
   const executablePath = process.env['PEERLOOM_CHROMIUM'] ?? '';
@@ -41,9 +65,9 @@ test('[LOCK2] [LOCK3] [LOCK5] Eli is removed while Cy is offline: Cy’s words a
   const ana = await Writer.open(await browser.newContext(), server.url, 'Ana');
   await ana.append('Ana begins. ');
   const link = await ana.shareLink();
-  const arrive = async (name: string) => Writer.open(await browser.newContext(), link, name);
+  const invited = async (name: string) => Writer.open(await browser.newContext(), link, name);
   let profile = await withProfile('eli');
-  const [bo, cy, dee] = [await arrive('Bo'), await arrive('Cy'), await arrive('Dee')];
+  const [bo, cy, dee] = [await invited('Bo'), await invited('Cy'), await invited('Dee')];
   let copy = await startLeashedPeer(link, join(folder, 'copy'));
   try {
     let eli = await Writer.open(profile, link, 'Eli');
@@ -98,7 +122,7 @@ test('[LOCK2] [LOCK3] [LOCK5] Eli is removed while Cy is offline: Cy’s words a
       .toMatchObject(told);
     await copied.append('INTRUDER by a copy. ');
     await second.evaluate(() =>
-      globalThis.peerloom?.session.page.edit([{ from: 0, to: 0, insert: 'INTRUDER ' }]),
+      globalThis.peerloom?.session.page.write([{ from: 0, to: 0, insert: 'INTRUDER ' }]),
     );
     await expect.poll(() => copied.text()).toContain('INTRUDER ');
 
@@ -129,3 +153,134 @@ test('[LOCK2] [LOCK3] [LOCK5] Eli is removed while Cy is offline: Cy’s words a
     await copy.end('SIGKILL');
   }
 });
+
+test(
+  '[LOCK8] a reader with a changed client changes nothing, also among readers alone',
+  { tag: '@drawn' },
+  async ({ browser }) => {
+    const ana = await Writer.open(await browser.newContext(), server.url, 'Ana');
+    await ana.append('Signed words. ');
+    // Enough batches for a first look, were there no lock.
+    await writeBatches(ana, 300);
+    await lockWithout(ana, [], true);
+    const text = await ana.text();
+    const link = await linkOf(ana, 'read');
+    const changed = await arrive(await browser.newContext(), link);
+    await expect.poll(() => textOf(changed)).toBe(text);
+    await changed.evaluate(() => {
+      const { session } = globalThis.peerloom ?? {};
+      Object.assign((session?.replica as unknown as { gate: object }).gate, { isReader: false });
+      session?.page.write([{ from: 0, to: 0, insert: 'MADE UP ' }]);
+    });
+    await expect.poll(() => textOf(changed)).toBe(`MADE UP ${text}`);
+    // It has come to Ana, who holds it aside.
+    const forged = await changed.evaluate(() => globalThis.peerloom?.session.replica.replicaId ?? '');
+    const hasHeard = (page: Page) =>
+      page.evaluate(
+        id =>
+          (
+            globalThis.peerloom?.session.replica as unknown as { gate: { keyOf(id: string): unknown } }
+          ).gate.keyOf(id) !== undefined,
+        forged,
+      );
+    await expect.poll(() => hasHeard(ana.page)).toBe(true);
+    await ana.append('More.');
+    await expect.poll(() => textOf(changed)).toContain('More.');
+    expect([await ana.text(), await ana.clockOf(forged)]).toEqual([`${text}More.`, 0]);
+    await expect.poll(() => changed.evaluate(() => globalThis.peerloom?.session.status().whole)).toBe(true);
+    await ana.page.context().close();
+
+    const honest = await arrive(await browser.newContext(), link);
+    await expect.poll(() => textOf(honest)).toBe(`${text}More.`);
+    await expect.poll(() => hasHeard(honest)).toBe(true);
+    expect(await textOf(honest)).toBe(`${text}More.`);
+    expect(await honest.evaluate(() => globalThis.peerloom?.session.replica.clock.size)).toBe(1);
+  },
+);
+
+test(
+  '[LOCK10] two tabs follow a lock while one of them is typed in, and open from a snapshot afterwards',
+  { tag: '@drawn' },
+  async ({ browser }) => {
+    const ana = await Writer.open(await browser.newContext(), server.url, 'Ana');
+    await ana.append('Ana begins. ');
+    const link = await ana.shareLink();
+    const eli = await Writer.open(await browser.newContext(), link, 'Eli');
+    const bo = await Writer.open(await browser.newContext(), link, 'Bo');
+    const other = await Writer.open(bo.page.context(), link);
+    await allEqual([ana, bo, other, eli], has('Ana begins.'));
+    await writeBatches(eli, 100);
+    await allEqual([bo, eli], has('x'.repeat(100)));
+    const typing = bo.page.evaluate(async () => {
+      const { session } = globalThis.peerloom ?? {};
+      let typed = '';
+      for (
+        let after = 0;
+        session !== undefined && after < 10;
+        after += Number(session.lockState()?.isMoving === true)
+      ) {
+        const at = session.page.text().length;
+        session.page.write([{ from: at, to: at, insert: 'b' }]);
+        typed += 'b';
+        await new Promise(resolve => setTimeout(resolve, 50));
+      }
+      return typed;
+    });
+    const lockMs = await lockWithout(ana, [eli]);
+    const typed = await typing;
+    for (const writer of [bo, other]) await worksUnder(writer, lockMs);
+    const text = await allEqual([ana, bo, other], has('x'.repeat(100), typed));
+
+    await ana.page.addInitScript(() => {
+      Object.defineProperty(globalThis, 'peerloom', {
+        configurable: true,
+        set(value: typeof globalThis.peerloom) {
+          Object.defineProperty(globalThis, 'peerloom', { value });
+          globalThis.openedAs = value?.session.status().verification.type;
+        },
+      });
+    });
+    // A snapshot is made in a quiet moment, so there is one between two tries.
+    const reloaded = async () => {
+      await ana.page.reload();
+      await ana.ready();
+      return ana.page.evaluate(() => globalThis.openedAs);
+    };
+    await expect.poll(reloaded, { intervals: [4000] }).toMatch(/reading|replaying/);
+    await expect.poll(async () => (await ana.status()).verification.type).toBe('verified');
+    expect([await ana.text(), await ana.refused('replica')]).toEqual([text, 0]);
+  },
+);
+
+test(
+  'a device that has missed a lock gets it by pasted texts, without a server',
+  { tag: '@drawn' },
+  async ({ browser }) => {
+    const ana = await Writer.open(await browser.newContext(), server.url, 'Ana');
+    await ana.append('Ana begins. ');
+    const context = await browser.newContext();
+    const cy = await Writer.open(context, await ana.shareLink(), 'Cy');
+    await expect.poll(async () => (await ana.status()).copies).toMatchObject({ holding: 2, known: 2 });
+    await cy.page.goto('about:blank');
+    await context.routeWebSocket(/signal/, socket => socket.close());
+    const lockMs = await lockWithout(ana, []);
+    await ana.append('Since the lock.');
+    await cy.page.goto(server.url);
+    await cy.ready();
+    const paste = async () => {
+      const offer = await cy.page.evaluate(() => globalThis.peerloom?.session.pasted.offer());
+      const answer = await ana.page.evaluate(
+        text => globalThis.peerloom?.session.pasted.answer(text),
+        offer ?? '',
+      );
+      const text = answer?.ok === true ? answer.text : '';
+      expect(await cy.page.evaluate(text => globalThis.peerloom?.session.pasted.accept(text), text)).toEqual({
+        ok: true,
+      });
+    };
+    await paste();
+    await worksUnder(cy, lockMs);
+    await paste();
+    await allEqual([ana, cy], has('Since the lock.'));
+  },
+);

@@ -10,7 +10,8 @@ import { randomInt } from 'node:crypto';
 import { setTimeout as wait } from 'node:timers/promises';
 import { WebSocket } from 'ws';
 import { backoffMs } from '../../src/net/dialer.ts';
-import { encodeClientMessage, joinOf, type ServerMessage } from '../../src/net/signaling.ts';
+import { joinOf } from '../../src/net/join.ts';
+import { encodeClientMessage, type ServerMessage } from '../../src/net/signaling.ts';
 
 const socketsPerAddress = 128;
 const dialsPerTurn = 50;

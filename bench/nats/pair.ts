@@ -3,7 +3,8 @@ import { once } from 'node:events';
 import { randomBytes } from 'node:crypto';
 import { setTimeout as wait } from 'node:timers/promises';
 import { alice, bob, Client } from '../../signaling-server/harness.ts';
-import { encodeClientMessage, joinOf, type ServerMessage } from '../../src/net/signaling.ts';
+import { joinOf } from '../../src/net/join.ts';
+import { encodeClientMessage, type ServerMessage } from '../../src/net/signaling.ts';
 
 const signalEveryMs = 20;
 

@@ -64,6 +64,20 @@ describe('the fragment of an invitation', () => {
     expect(decodeLinkFragment(link)).toEqual({ ok: true, secret });
   });
 
+  test('under a lock is pinned for editing and for reading, and short enough for the first release to call it newer', () => {
+    const { spaceId } = spaceKeysOf(nobleCrypto, secret);
+    const links = [new Uint8Array(16).fill(0xff), undefined].map(seed => ({ spaceId, seed }));
+    const fragments = links.map(locked => encodeLinkFragment(secret, locked));
+    expect(fragments).toMatchInlineSnapshot(`
+      [
+        "AgF2zDjbWy42l4yBsBHe66B0AAECAwQFBgcICQoLDA0ODxAREhMUFRYXGBkaGxwdHh______________________",
+        "AgJ2zDjbWy42l4yBsBHe66B0AAECAwQFBgcICQoLDA0ODxAREhMUFRYXGBkaGxwdHh8",
+      ]
+    `);
+    expect(fragments.map(({ length }) => length)).toEqual([88, 67]);
+    expect(fragments.map(decodeLinkFragment)).toEqual(links.map(locked => ({ ok: true, secret, locked })));
+  });
+
   test('gives back every secret', () => {
     fc.assert(
       fc.property(fc.uint8Array({ minLength: secretBytes, maxLength: secretBytes }), bytes => {
@@ -83,8 +97,13 @@ describe('the fragment of an invitation', () => {
     ['a very long text', 'A'.repeat(1_000_000), 'malformed'],
     ['bits that belong to no byte', `${link.slice(0, -1)}x`, 'malformed'],
     ['version 0', toBase64Url(concatBytes(Uint8Array.of(0, 1), secret)), 'newer-version'],
-    ['version 2', toBase64Url(concatBytes(Uint8Array.of(2, 1), secret)), 'newer-version'],
-    ['reading, which is reserved', toBase64Url(concatBytes(Uint8Array.of(1, 2), secret)), 'unknown-kind'],
+    ['version 2 with a secret alone', toBase64Url(concatBytes(Uint8Array.of(2, 1), secret)), 'malformed'],
+    ['version 3', toBase64Url(concatBytes(Uint8Array.of(3, 1), secret)), 'newer-version'],
+    [
+      'reading, which version 1 does not have',
+      toBase64Url(concatBytes(Uint8Array.of(1, 2), secret)),
+      'unknown-kind',
+    ],
   ])('refuses %s', (_, fragment, reason) => {
     expect(decodeLinkFragment(fragment)).toEqual({ ok: false, reason });
   });

@@ -59,7 +59,10 @@ export function foundedSecret(
   deviceKey: Uint8Array,
   chance: Uint8Array,
 ): Uint8Array<ArrayBuffer> {
-  return concatBytes(chance, crypto.hashParts('peerloom/founder', [chance, deviceKey]).subarray(0, 16));
+  return concatBytes(chance, crypto.sha256(founderMessage(deviceKey, chance)).subarray(0, 16));
+}
+export function founderMessage(deviceKey: Uint8Array, chance: Uint8Array): Uint8Array<ArrayBuffer> {
+  return concatBytes(utf8('peerloom/founder'), chance, deviceKey);
 }
 export function isFounderOf(crypto: Crypto, secret: Uint8Array, deviceKey: Uint8Array): boolean {
   return equalBytes(secret, foundedSecret(crypto, deviceKey, secret.subarray(0, 16)));

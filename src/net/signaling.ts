@@ -11,8 +11,8 @@ import type { Decoded } from '../base/codec.ts';
 import { isBatchId, isId } from '../base/ids.ts';
 import { retryAfterMsMax, roomPeersMax, signalBytesMax } from '../base/limits.ts';
 import { readIceServers, type IceServer } from './ice.ts';
+import { signalingVersion } from './join.ts';
 
-export const signalingVersion = 1;
 /**
  * The longest text in either direction: the longest `signal` with its JSON around it, or a
  * `welcome` to a full room.
@@ -90,10 +90,6 @@ export const meansRelayOff = (reason: RefusedReason): boolean =>
 
 export function encodeClientMessage(message: ClientMessage): string {
   return JSON.stringify(message);
-}
-/** The first text on every socket. */
-export function joinOf(topic: string, peer: string): string {
-  return encodeClientMessage({ type: 'join', v: signalingVersion, topic, peer });
 }
 export function encodeServerMessage(message: ServerMessage): string {
   return JSON.stringify(message);

@@ -147,7 +147,8 @@ async function keysFor(
     const [{ keyringWith }, profiles] = await Promise.all([load.spaceLocks(), opening, made]);
     held = await profiles.keepKeyring(locked.spaceId, space => keyringWith(space, secret, locked));
   } else {
-    const secret = known?.secret ?? newSecret(await (await opening).signingKey(made ?? makeDeviceKeys()));
+    const secret =
+      known?.secret ?? (await newSecret(await (await opening).signingKey(made ?? makeDeviceKeys())));
     const spaceKeys = await spaceKeysSoon(secret);
     // A guest does not wait for the disk to learn that it has no keyring. The copy aside knows.
     const isLocked = keptAside().some(({ spaceId, keyring }) => spaceId === spaceKeys.spaceId && keyring);

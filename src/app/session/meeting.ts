@@ -7,7 +7,7 @@
 import { toHex } from '../../base/bytes.ts';
 import type { Random } from '../../base/ports.ts';
 import type { SpaceKeys } from '../../base/space-keys.ts';
-import { joinOf } from '../../net/signaling.ts';
+import { joinOf } from '../../net/join.ts';
 import type { LinkIdentity } from '../../net/webrtc/proven-link.ts';
 import type { LinkId } from '../../net/transport.ts';
 import type { PeerNetwork } from '../../replica/peers/peer-network.ts';

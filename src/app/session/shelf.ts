@@ -31,7 +31,7 @@ export function shelfOf(profiles: ProfileStore, open: SpaceId, deviceKey: Uint8A
         recent: recentOf(place).map(one => ({ ...one, href: hrefOf(spaceId, one.documentId) })),
       })),
     create: async () => {
-      const secret = newSecret(deviceKey);
+      const secret = await newSecret(deviceKey);
       const { spaceId } = await spaceKeysSoon(secret);
       await profiles.keepSpace({ spaceId, secret, openedMs: Date.now(), founds: true });
       location.hash = hrefOf(spaceId);

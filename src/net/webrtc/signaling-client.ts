@@ -6,10 +6,10 @@
  */
 import type { Random } from '../../base/ports.ts';
 import { backoffMs } from '../dialer.ts';
+import { joinOf } from '../join.ts';
 import {
   decodeServerMessage,
   encodeClientMessage,
-  joinOf,
   type ClientMessage,
   type ServerMessage,
 } from '../signaling.ts';

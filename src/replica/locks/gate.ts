@@ -245,7 +245,9 @@ export class Gate {
     const locks =
       keyring.under?.flatMap(id => this.#line.find(({ batch }) => batch.id === id) ?? []) ??
       this.#line.filter(lock => isKeyOf(crypto, lock, this.#secret)).slice(0, 1);
-    this.#access = accessOf(this.#records.values(), locks);
+    // By one of two lists more devices would write, and what has passed cannot be taken back.
+    const isWhole = locks.length === (keyring.under?.length ?? 1);
+    this.#access = accessOf(this.#records.values(), isWhole ? locks : []);
   }
 }
 

@@ -86,7 +86,7 @@ export async function openNodeParts(
   },
 ): Promise<NodeParts> {
   const { deviceKey, sealingKey, signingKey, unsealingKey } = await openDevice(dataDir);
-  const secret = given ?? newSecret(deviceKey);
+  const secret = given ?? (await newSecret(deviceKey));
   const spaceId = spaceIdOf({ secret, locked });
   const folder = join(dataDir, 'spaces', spaceId);
   const store = await LevelStore.open(folder);

@@ -91,7 +91,7 @@ async function openDisk(invitation: SpaceLink | undefined, signal: AbortSignal |
     const profiles = await ProfileStore.open();
     const deviceKeys = await profiles.deviceKeys();
     signal?.throwIfAborted();
-    const link = invitation ?? { secret: newSecret((await publicKeysOf(deviceKeys)).deviceKey) };
+    const link = invitation ?? { secret: await newSecret((await publicKeysOf(deviceKeys)).deviceKey) };
     const { secret, locked } = link;
     const spaceId = spaceIdOf(link);
     slot = await claimSlot(spaceId);

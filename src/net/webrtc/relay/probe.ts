@@ -3,7 +3,8 @@
  * nobody and then a ping: a server that relays nothing refuses the one before it answers the other.
  */
 import { toHex } from '../../../base/bytes.ts';
-import { decodeServerMessage, encodeClientMessage, joinOf, meansRelayOff } from '../../signaling.ts';
+import { joinOf } from '../../join.ts';
+import { decodeServerMessage, encodeClientMessage, meansRelayOff } from '../../signaling.ts';
 import type { Platform } from '../platform.ts';
 
 export type RelayProbe = 'on' | 'off' | 'unreachable';

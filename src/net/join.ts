@@ -1,0 +1,9 @@
+/**
+ * The first text on every socket to a signaling server. A guest's page says it before the rest of
+ * the protocol (`signaling.ts`) is loaded.
+ */
+export const signalingVersion = 1;
+
+export function joinOf(topic: string, peer: string): string {
+  return JSON.stringify({ type: 'join', v: signalingVersion, topic, peer });
+}

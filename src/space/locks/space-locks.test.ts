@@ -1,0 +1,174 @@
+/** Locks as a program meets them: real folders, real links, and the real signaling server. */
+import { cp, mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, afterEach, beforeAll, beforeEach, expect, test, vi } from 'vitest';
+import { AlwaysOn } from '../../../headless/always-on.ts';
+import { exportTo, importFrom } from '../../../headless/backup.ts';
+import { createSignalingServer, type SignalingServer } from '../../../signaling-server/server.ts';
+import { invitationOf } from '../link.ts';
+import { openSpace, ReadOnly, type Space } from '../node.ts';
+
+let server: SignalingServer;
+let folder: string;
+let signaling: string[];
+const open = new Set<Space>();
+const soon = { timeout: 90_000 };
+
+beforeAll(async () => {
+  server = await createSignalingServer({ distDir: '/nowhere', host: '127.0.0.1', port: 0 });
+  signaling = [`ws://127.0.0.1:${String(server.port)}/signal`];
+});
+afterAll(() => server.close());
+beforeEach(async () => {
+  folder = await mkdtemp(join(tmpdir(), 'peerloom-locks-'));
+});
+afterEach(async () => {
+  await Promise.all([...open].map(space => space.close()));
+  open.clear();
+  await rm(folder, { recursive: true, force: true });
+});
+
+/** A program that keeps the link that it was given at first. */
+class Program {
+  space!: Space;
+  readonly name: string;
+  link: string | undefined;
+
+  private constructor(name: string, link: string | undefined) {
+    this.name = name;
+    this.link = link;
+  }
+  static async start(name: string, link?: string): Promise<Program> {
+    const program = new Program(name, link);
+    await program.open();
+    program.link ??= program.space.link;
+    return program;
+  }
+  async open(): Promise<void> {
+    await (this.space as Space | undefined)?.close();
+    const { link } = this;
+    this.space = await openSpace({ folder: join(folder, this.name), signaling, ...(link && { link }) });
+    open.add(this.space);
+  }
+  async follows(): Promise<void> {
+    await vi.waitFor(() => expect(this.space.status.mustReopen).toBe(true), soon);
+    await this.open();
+  }
+  async locks(stay: (id: string) => boolean, keepsLink = false): Promise<void> {
+    const { locks } = this.space;
+    const ids = (await locks.candidates()).map(({ deviceId }) => deviceId).filter(stay);
+    expect(await locks.lock({ stay: ids, name: this.name, keepsLink })).toEqual({ ok: true });
+    await this.follows();
+  }
+  write(words: string): void {
+    this.space.page.insert(this.space.page.length, words);
+  }
+  reads(words: string): Promise<void> {
+    return vi.waitFor(() => expect(this.space.page.toString()).toContain(words), soon);
+  }
+}
+
+test('[LOCK17] [LOCK8] links of each kind: the first stays good, a reader reads, and a new lock ends them all', async () => {
+  const ana = await Program.start('Ana');
+  ana.write('Before. ');
+  expect(ana.space.locks.link('read')).toBeUndefined();
+  expect(ana.space.locks.state).toMatchObject({ role: 'writer', isFounder: true, lock: undefined });
+  await ana.locks(() => true, true);
+  const [reader, bo] = [
+    await Program.start('Reader', ana.space.locks.link('read')),
+    await Program.start('Bo', ana.link),
+  ];
+  await bo.follows();
+  await bo.reads('Before.');
+  bo.write('By the first link. ');
+  await reader.reads('By the first link.');
+  expect(() => reader.write('No.')).toThrow(ReadOnly);
+  expect(() => reader.space.document('todo').map('items').set('milk', true)).toThrow(ReadOnly);
+  expect([reader.space.link, reader.space.locks.link('edit')]).toEqual([reader.link, undefined]);
+  expect(await reader.space.locks.lock({ stay: [], name: '' })).toEqual({ ok: false, reason: 'reader' });
+
+  const cy = await Program.start('Cy', bo.space.link);
+  cy.write('By Bo’s link. ');
+  await ana.reads('By Bo’s link.');
+  expect(
+    ana.space.locks.state.links.map(({ deviceId, entered }) => [deviceId === undefined, entered.length]),
+  ).toEqual([
+    [true, 1],
+    [false, 1],
+  ]);
+  const invited = (await ana.space.locks.candidates()).find(one => one.invitedBy !== undefined);
+
+  await Promise.all([ana.locks(id => id !== invited?.deviceId), bo.follows()]);
+  ana.write('After.');
+  await bo.reads('After.');
+  for (const { space } of [
+    reader,
+    cy,
+    await Program.start('Late', ana.link),
+    await Program.start('Later', cy.link),
+  ]) {
+    await vi.waitFor(() => expect(space.locks.state.leftOut?.name).toBe('Ana'), soon);
+    expect(space.page.toString()).not.toContain('After.');
+  }
+
+  // With a new link Cy goes on with the same copy, and what he wrote meanwhile comes along.
+  cy.write(' Meanwhile.');
+  cy.link = ana.space.link;
+  await cy.open();
+  await cy.follows();
+  await Promise.all([cy.reads('After.'), ana.reads('Meanwhile.')]);
+});
+
+test('[LOCK13] [LOCK15] [LOCK18] a space of the first release takes a first lock as an offer, and its files still open', async () => {
+  const released = join(import.meta.dirname, '../../../e2e/released/a15199c');
+  const link = (await readFile(join(released, 'link.txt'), 'utf8')).trim();
+  await cp(join(released, 'always-on'), join(folder, 'Ana'), { recursive: true });
+  const [ana, bo] = [await Program.start('Ana', link), await Program.start('Bo', link)];
+  const text = ana.space.page.toString();
+  expect(text).not.toBe('');
+  await bo.reads(text);
+  bo.write('Bo is here.');
+  await ana.reads('Bo is here.');
+  expect(ana.space.locks.state).toMatchObject({ isFounder: false, founder: undefined });
+  await ana.locks(() => true);
+  await vi.waitFor(() => expect(bo.space.locks.state.offer?.name).toBe('Ana'), soon);
+  expect(bo.space.status.mustReopen).toBe(false);
+  bo.space.locks.answer(true);
+  await bo.follows();
+  bo.write(' Along.');
+  await ana.reads(`${text}Bo is here. Along.`);
+
+  // A device that never had the first secret opens a file from then, once it has the lock.
+  const newLink = ana.space.link;
+  await ana.space.close();
+  const offline = (name: string, by: string) =>
+    AlwaysOn.open({
+      ...invitationOf(by),
+      signalingUrls: [],
+      dataDir: join(folder, name),
+      name,
+      offline: true,
+    });
+  const [old, fresh] = [await offline('Ana', link), await offline('Fresh', newLink)];
+  await exportTo(join(folder, 'new.peerloom'), old.keys, old.replica);
+  for (const file of [join(folder, 'new.peerloom'), join(released, 'space.peerloom')])
+    expect(await importFrom(file, fresh.keys, fresh.replica, fresh.driver)).toMatchObject({ ok: true });
+  expect(fresh.replica.clock.size).toBe(old.replica.clock.size + 1);
+  await Promise.all([old.close(), fresh.close()]);
+});
+
+test('a keyring that cannot be read opens nothing, and stays as it is', async () => {
+  const ana = await Program.start('Ana');
+  await ana.locks(() => true);
+  await ana.space.close();
+  const [name = ''] = await readdir(join(folder, 'Ana/keyrings'));
+  const file = join(folder, 'Ana/keyrings', name);
+  const text = await readFile(file, 'utf8');
+  await writeFile(file, text.slice(0, 40));
+  await expect(ana.open()).rejects.toMatchObject({ reason: 'disk', cause: { name: 'KeyringUnreadable' } });
+  expect(await readFile(file, 'utf8')).toBe(text.slice(0, 40));
+  await writeFile(file, text);
+  await ana.open();
+  expect(ana.space.locks.state.lock?.name).toBe('Ana');
+});

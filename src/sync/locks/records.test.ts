@@ -1,0 +1,136 @@
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { toBase64Url, toHex } from '../../base/bytes.ts';
+import {
+  lockDevicesMax,
+  lockNameBytesMax,
+  locksAtOnceMax,
+  noteBytesMax,
+  olderKeysMax,
+  signalBytesMax,
+} from '../../base/limits.ts';
+import { encodeSignal } from '../../net/signals.ts';
+import { decodeBatch } from '../batch.ts';
+import { Club } from './club.model.ts';
+import { keyForDevice, keyForLink } from './lock-keys.ts';
+import { nobleCurves } from './noble-curves.ts';
+import { decodeNote, encodeNote, Notes } from './notes.ts';
+import { decodeRecord, isSigned, readRecord } from './records.ts';
+
+const club = new Club(nobleCurves);
+const [ana, bo, eli] = [club.device('Ana'), club.device('Bo'), club.device('Eli')];
+const lock = club.lock(ana, [bo], [], { keepsLink: true, older: [new Uint8Array(32).fill(1)] });
+const batches = [
+  lock.batch,
+  bo.link('his', [lock]),
+  eli.enter('his'),
+  bo.record({ type: 'receipt', signer: bo.key, under: [lock.batch.id] }),
+];
+
+test('a lock, a link, an entry and a receipt keep their bytes', () => {
+  expect(batches.map(({ id, bytes }) => `${String(bytes.length)} ${id}`)).toMatchInlineSnapshot(`
+    [
+      "407 208d963f26179f4a0595be4e6d7f1e4dab3dfb943fb3343d27e8e9778dc4350c",
+      "238 ed380504fa16497b021acd707b76af5966336a646636cfe035611d51c2b70a1b",
+      "270 6e524319f533ebe6330b62180e7c40c6277e7dac9dac7e180f1f778e6095b870",
+      "206 ebfbe7ea47d70bacbf8af80600dc47723aa90fc81fec0aa68892e19ae34c7588",
+    ]
+  `);
+  expect(toHex(club.secretUnder(lock))).toMatchInlineSnapshot(
+    `"3d3ee11c2fbf7f6a6b1e6aa16c382631208d963f26179f4a0595be4e6d7f1e4d"`,
+  );
+});
+
+test('each is signed, and is no record any more with any bit changed', () => {
+  const holds = (bytes: Uint8Array) => {
+    const record = decodeRecord(club.crypto, club.spaceId, bytes);
+    return record !== undefined && isSigned(nobleCurves, record);
+  };
+  expect(batches.map(({ bytes }) => holds(bytes))).toEqual([true, true, true, true]);
+  fc.assert(
+    fc.property(fc.constantFrom(...batches), fc.nat(), fc.nat(7), ({ bytes }, at, bit) => {
+      expect(holds(bytes.map((byte, n) => (n === at % bytes.length ? byte ^ (1 << bit) : byte)))).toBe(false);
+    }),
+    { numRuns: 100 },
+  );
+});
+
+test('[LOCK13] any bytes under a record’s kind leave the batch a batch, and nothing is thrown', () => {
+  fc.assert(
+    fc.property(
+      fc.constantFrom(...batches),
+      fc.uint8Array({ maxLength: 200 }),
+      ({ body, ...batch }, bytes) => {
+        if (body.type !== 'record') throw new Error('not a record');
+        readRecord({ ...batch, body: { ...body, bytes } });
+        const damaged = batch.bytes.slice();
+        damaged.set(bytes.subarray(0, body.bytes.length), damaged.length - 64 - body.bytes.length);
+        expect(decodeBatch(club.crypto, damaged).ok).toBe(true);
+        decodeNote(bytes);
+      },
+    ),
+  );
+});
+
+test('a link of small order is refused: one signature would let every device in', () => {
+  const weak = bo.record({
+    type: 'link',
+    signer: bo.key,
+    under: [lock.batch.id],
+    link: `01${'0'.repeat(62)}`,
+  });
+  expect(readRecord(weak)).toBeUndefined();
+});
+
+test('[LOCK9] [LOCK17] a lock gives its key to the devices on its list and to the link that it keeps, to nobody else', () => {
+  const key = club.secretUnder(lock).subarray(0, 16);
+  expect(keyForDevice(club.crypto, lock, bo.key, bo.agree(lock))).toEqual(key);
+  expect(keyForDevice(club.crypto, lock, bo.key, eli.agree(lock))).toBeUndefined();
+  expect(keyForDevice(club.crypto, lock, eli.key, eli.agree(lock))).toBeUndefined();
+  expect(keyForLink(club.crypto, lock, club.firstSecret)).toEqual(key);
+  expect(keyForLink(club.crypto, lock, new Uint8Array(32))).toBeUndefined();
+  expect(toHex(lock.batch.bytes)).not.toContain(toHex(key));
+});
+
+test('the largest lock fits into a note, and the fullest note into a signal', () => {
+  const plain = new Club();
+  const founder = plain.device('x'.repeat(lockNameBytesMax));
+  const before = Array.from({ length: locksAtOnceMax }, () => plain.lock(founder, []));
+  const stay = Array.from({ length: lockDevicesMax - 1 }, (_, n) => plain.device(String(n)));
+  const older = Array.from({ length: olderKeysMax }, () => new Uint8Array(32));
+  expect(plain.lock(founder, stay, before, { older }).batch.bytes.length).toBeLessThan(noteBytesMax);
+  const note = encodeNote({
+    have: before.map(({ batch }) => batch.id).sort(),
+    locks: [new Uint8Array(noteBytesMax)],
+  });
+  const signal = encodeSignal({ dial: '', data: { type: 'note', text: toBase64Url(note) } });
+  expect(((signal.length + 64) * 4) / 3).toBeLessThan(signalBytesMax);
+});
+
+test('a talk in an old room brings each side the locks that it lacks, and ends', () => {
+  const plain = new Club();
+  const founder = plain.device('Ana');
+  const first = plain.lock(founder, []);
+  const [one, other] = [plain.lock(founder, [], [first]), plain.lock(founder, [], [first])];
+  for (const [left, right, given] of [
+    [[first, one], [], 2],
+    [[first, one], [first, one], 0],
+    [[first, one], [first, other], 3],
+  ] as const) {
+    const sides = [left, right].map(line => ({ notes: new Notes(), line: [...line] }));
+    const queue = [{ to: 1, note: sides[0]?.notes.greeting('1', left) }];
+    let count = 0;
+    for (const { to, note } of queue) {
+      const [side, read] = [sides[to], note && decodeNote(encodeNote(note))];
+      if (side === undefined || read === undefined || queue.length > 10) throw new Error('no end');
+      count += read.locks.length;
+      for (const known of [first, one, other])
+        if (!side.line.includes(known) && read.locks.some(bytes => toHex(bytes) === toHex(known.batch.bytes)))
+          side.line.push(known);
+      for (const answer of side.notes.answers(String(1 - to), read, side.line))
+        queue.push({ to: 1 - to, note: answer });
+    }
+    expect(new Set(sides[0]?.line)).toEqual(new Set(sides[1]?.line));
+    expect(count).toBeLessThanOrEqual(given);
+  }
+});

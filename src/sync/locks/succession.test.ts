@@ -1,0 +1,141 @@
+import { describe, expect, test } from 'vitest';
+import { toBase64Url } from '../../base/bytes.ts';
+import type { Keyring } from '../../base/keyring.ts';
+import { rootOf } from './access.ts';
+import { Club, seedOf, type Device } from './club.model.ts';
+import { emptyKeyring, keyOf, withDeclined, withLink, withMove, withRecords } from './keyring.ts';
+import type { Lock } from './records.ts';
+import { moveOf, successionOf, type Holder, type Succession, type Way } from './succession.ts';
+
+const club = new Club();
+const [ana, bo, cy, eli] = ['Ana', 'Bo', 'Cy', 'Eli'].map(name => club.device(name)) as [
+  Device,
+  Device,
+  Device,
+  Device,
+];
+const older = (count: number) => ({ older: Array.from({ length: count }, () => new Uint8Array(32)) });
+const first = club.lock(ana, [bo, cy], [], older(1));
+const second = club.lock(ana, [bo], [first], older(2));
+
+function holder(device: Device, keyring: Keyring = emptyKeyring, firstSecret = club.firstSecret): Holder {
+  const writers = keyring.key && new Set([ana, bo, cy].map(({ key }) => key));
+  return { crypto: club.crypto, device: device.key, firstSecret, keyring, writers };
+}
+
+function outcome({ follow, offer, leftOut }: Succession) {
+  return { follow: follow?.locks, offer: offer?.locks, leftOut };
+}
+function went(device: Device, from: Holder, way: Way | undefined): Keyring {
+  const move =
+    way &&
+    moveOf(
+      from,
+      way,
+      way.locks.map(lock => device.agree(lock)),
+    );
+  if (move === undefined) throw new Error('no way');
+  return withMove(from.keyring, move, from.firstSecret, 0);
+}
+const secretUnder = (...locks: [Lock, ...Lock[]]) => toBase64Url(club.secretUnder(...locks));
+
+describe('the founder', () => {
+  test('[LOCK14] is followed unasked to the last lock, by all who are on it', () => {
+    const next = successionOf(holder(bo), [second, first]);
+    expect(outcome(next)).toEqual({ follow: [second] });
+    const keyring = went(bo, holder(bo), next.follow);
+    expect(keyring).toMatchObject({
+      key: { secret: secretUnder(first, second) },
+      rooms: [{ secret: toBase64Url(club.firstSecret) }],
+    });
+    expect(outcome(successionOf(holder(bo, keyring), [first, second]))).toEqual({});
+    expect(outcome(successionOf(holder(cy), [first, second]))).toEqual({ leftOut: second });
+  });
+
+  test('[LOCK7] is not replaced by a lock that another device signs after theirs', () => {
+    const forged = club.lock(eli, [bo], [first]);
+    expect(outcome(successionOf(holder(bo, club.keyringUnder(first)), [first, forged]))).toEqual({});
+  });
+
+  test('[LOCK1] [LOCK6] may sign two at once: who is on both lists has one key, in either order', () => {
+    const beside = club.lock(ana, [bo, cy], [first], older(2));
+    for (const heard of [
+      [first, second, beside],
+      [beside, second, first],
+    ]) {
+      const { key } = went(bo, holder(bo), successionOf(holder(bo), heard).follow);
+      expect(key?.secret).toBe(secretUnder(first, second, beside));
+      expect([secretUnder(first, second), secretUnder(first, beside)]).not.toContain(key?.secret);
+      expect(outcome(successionOf(holder(cy), heard))).toEqual({ leftOut: second });
+    }
+  });
+
+  test('[LOCK17] may keep the link from before the first lock, until the next', () => {
+    const kept = club.lock(ana, [], [], { keepsLink: true });
+    const { key } = went(eli, holder(eli), successionOf(holder(eli), [kept]).follow);
+    expect(key).toEqual({ secret: secretUnder(kept), seed: expect.any(String) as string });
+    const next = club.lock(ana, [], [kept]);
+    expect(outcome(successionOf(holder(eli), [kept, next]))).toEqual({ leftOut: next });
+  });
+});
+
+describe('any other first lock', () => {
+  const byBo = club.lock(bo, [cy], [], older(2));
+
+  test('[LOCK15] is an offer, also the maker’s own in a space whose secret names nobody', () => {
+    expect(outcome(successionOf(holder(cy), [byBo]))).toEqual({ offer: [byBo] });
+    expect(outcome(successionOf(holder(cy, club.keyringUnder(first)), [first, byBo]))).toEqual({
+      offer: [byBo],
+    });
+    const old = new Uint8Array(32).fill(7);
+    expect(outcome(successionOf(holder(cy, emptyKeyring, old), [first]))).toEqual({ offer: [first] });
+    expect(outcome(successionOf(holder(ana, emptyKeyring, old), [first]))).toEqual({ follow: [first] });
+  });
+
+  test('[LOCK15] is none if it was declined, comes from a removed device, or is from a time that was left', () => {
+    const under = club.keyringUnder(first);
+    expect(outcome(successionOf(holder(cy, withDeclined(under, rootOf(byBo))), [first, byBo]))).toEqual({});
+    expect(outcome(successionOf(holder(cy, under), [first, club.lock(eli, [cy], [], older(9))]))).toEqual({});
+    expect(outcome(successionOf(holder(cy, club.keyringUnder(byBo)), [first, byBo]))).toEqual({});
+  });
+});
+
+describe('a link that is opened on a copy', () => {
+  const opened = (secret: Uint8Array, keyring: Keyring = club.keyringUnder(first)) =>
+    withLink(keyring, keyOf(secret, seedOf('new')), true);
+
+  test('[LOCK16] moves it once its lock is seen', () => {
+    const keyring = opened(club.secretUnder(first, second));
+    expect(keyring.key?.secret).toBe(secretUnder(first));
+    expect(outcome(successionOf(holder(cy, keyring), [first]))).toEqual({});
+    const moved = went(cy, holder(cy, keyring), successionOf(holder(cy, keyring), [first, second]).follow);
+    expect(moved.key).toEqual(keyOf(club.secretUnder(first, second), seedOf('new')));
+    expect(moved.invited).toBeUndefined();
+  });
+
+  test('[LOCK16] moves it nowhere if a removed device made it up, and only asks if that has a root of its own', () => {
+    const byEli = club.lock(eli, []);
+    const madeUp = Uint8Array.of(
+      ...club.secretUnder(byEli).subarray(0, 16),
+      ...club.secretUnder(first).subarray(16),
+    );
+    expect(outcome(successionOf(holder(bo, opened(madeUp)), [first, byEli]))).toEqual({});
+    expect(outcome(successionOf(holder(bo, opened(club.secretUnder(byEli))), [first, byEli]))).toEqual({
+      offer: [byEli],
+    });
+  });
+
+  test('[LOCK16] never leads back', () => {
+    const keyring = opened(club.secretUnder(first), club.keyringUnder(first, second));
+    const next = successionOf(holder(bo, keyring), [first, second]);
+    expect([outcome(next), next.isInvitationOld]).toEqual([{}, true]);
+  });
+});
+
+test('a tab that is behind does not take its device’s keyring back', () => {
+  const toFirst = successionOf(holder(bo), [first]).follow;
+  const atFirst = went(bo, holder(bo), toFirst);
+  const atSecond = went(bo, holder(bo, atFirst), successionOf(holder(bo, atFirst), [first, second]).follow);
+  expect(went(bo, holder(bo, atSecond), toFirst)).toBe(atSecond);
+  expect(withRecords(atSecond, atFirst.key?.secret, [first.batch.id], [first])).toBe(atSecond);
+});

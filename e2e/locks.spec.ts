@@ -44,7 +44,7 @@ async function writeBatches({ page }: Writer, count: number): Promise<void> {
     const { session } = globalThis.peerloom ?? {};
     for (let n = 0; session !== undefined && n < count; n++) {
       const at = session.page.text().length;
-      session.page.write([{ from: at, to: at, insert: 'x' }]);
+      session.page.replace(at, at, 'x');
       while (session.status().keeping.type !== 'kept') await new Promise(resolve => setTimeout(resolve));
     }
   }, count);
@@ -122,7 +122,7 @@ test('[LOCK2] [LOCK3] [LOCK5] Eli is removed while Cy is offline: Cy’s words a
       .toMatchObject(told);
     await copied.append('INTRUDER by a copy. ');
     await second.evaluate(() =>
-      globalThis.peerloom?.session.page.write([{ from: 0, to: 0, insert: 'INTRUDER ' }]),
+      globalThis.peerloom?.session.page.replace(0, 0, 'INTRUDER '),
     );
     await expect.poll(() => copied.text()).toContain('INTRUDER ');
 
@@ -170,7 +170,7 @@ test(
     await changed.evaluate(() => {
       const { session } = globalThis.peerloom ?? {};
       Object.assign((session?.replica as unknown as { gate: object }).gate, { isReader: false });
-      session?.page.write([{ from: 0, to: 0, insert: 'MADE UP ' }]);
+      session?.page.replace(0, 0, 'MADE UP ');
     });
     await expect.poll(() => textOf(changed)).toBe(`MADE UP ${text}`);
     // It has come to Ana, who holds it aside.
@@ -220,7 +220,7 @@ test(
         after += Number(session.lockState()?.isMoving === true)
       ) {
         const at = session.page.text().length;
-        session.page.write([{ from: at, to: at, insert: 'b' }]);
+        session.page.replace(at, at, 'b');
         typed += 'b';
         await new Promise(resolve => setTimeout(resolve, 50));
       }

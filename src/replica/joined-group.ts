@@ -1,7 +1,7 @@
 /**
  * Holds the member of the space's group for its replica. The member joins after the replica opens,
  * is replaced when another begins, or never comes. Messages that come earlier are dropped; their
- * senders say them again.
+ * senders say them again. A reader's replica has no member.
  */
 import type { ReplicaId } from '../base/ids.ts';
 import type { GroupHost } from './group/config.ts';
@@ -29,8 +29,9 @@ export class JoinedGroup {
     return this.#group;
   }
 
-  join(begin: (host: GroupHost) => Group): Group {
+  join(begin: (host: GroupHost) => Group): Group | undefined {
     const { config, devices, output } = this.#parts;
+    if (config.gate?.isReader === true) return undefined;
     this.#group?.close();
     this.#group = undefined;
     this.#group = begin({
@@ -40,6 +41,7 @@ export class JoinedGroup {
       replicaId: config.replicaId,
       deviceKey: config.device.deviceKey,
       deviceId: devices.ownId,
+      gate: config.gate,
       deviceOf: peer => devices.owners.get(peer),
       keyOf: peer => devices.keyOf(peer),
       reached: () => (this.#isOnline() ? (this.#parts.peerNetwork?.reached() ?? []) : []),

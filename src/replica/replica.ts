@@ -486,7 +486,7 @@ export class Replica {
    */
   join(begin: (host: GroupHost) => Group): readonly Effect[] {
     const group = this.#joined.join(begin);
-    if (this.hasCopy) group.copied();
+    if (this.hasCopy) group?.copied();
     return this.#parts.output.take();
   }
   withGroup(run: (group: Group) => void): readonly Effect[] {

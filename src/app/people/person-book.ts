@@ -69,14 +69,19 @@ export class PersonBook implements PersonSession {
     );
   }
 
-  /** The store may say something else. `founderKey`: in hex, of who has begun the group. */
-  async look(founderKey: string | undefined): Promise<void> {
+  /**
+   * The store may say something else. `founderKey`: in hex, of who has begun the group. `writers`:
+   * under a lock, the devices whose statements count.
+   */
+  async look(founderKey: string | undefined, writers?: Readable['writers']): Promise<void> {
     const versions = this.#client.peekRange(personKeys, personRecordsMax);
-    const read = [founderKey, ...versions.map(({ revision }) => revision)].join();
+    const read = [founderKey, writers?.size, ...versions.map(({ revision }) => revision)].join();
     if (this.#isReading || read === this.#read) return;
     this.#isReading = true;
     const founder = founderKey === undefined ? undefined : deviceIdOf(nobleCrypto, fromHex(founderKey));
-    this.#persons = await checked(holds => new Persons(versions, founder, this.#readable(holds)));
+    this.#persons = await checked(
+      holds => new Persons(versions, founder, { ...this.#readable(holds), writers }),
+    );
     const others = this.#persons.of(this.#own).filter(device => device !== this.#own);
     if ([this.#own, ...others].join() !== this.ours.join()) this.ours = [this.#own, ...others];
     this.#read = read;

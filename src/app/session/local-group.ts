@@ -86,9 +86,10 @@ export class LocalGroup implements GroupSession {
 
   /**
    * Loads and joins the group, at a moment when it does not hold up the page's drawing or its first
-   * words.
+   * words. A reader is no member.
    */
   begin(): void {
+    if (this.#replica.isReader) return;
     const soon = 'requestIdleCallback' in globalThis ? requestIdleCallback : setTimeout;
     soon(() => void this.#load());
   }
@@ -144,7 +145,10 @@ export class LocalGroup implements GroupSession {
   }
   /** Returns only what this disk has too, so that a decision that was shown outlives a crash. */
   wish(wish: string): WishState | undefined {
-    return this.#decided.wish(wish) ?? this.#desk?.answer(wish);
+    const state = this.#decided.wish(wish) ?? this.#desk?.answer(wish);
+    if (state !== undefined) return state;
+    const place = this.#replica.group?.confirmedBefore.find(booked => booked.wish === wish)?.place;
+    return place === undefined ? undefined : { type: 'confirmed', place };
   }
   #lookSoon(): void {
     this.#soon ??= setTimeout(() => {
@@ -156,7 +160,10 @@ export class LocalGroup implements GroupSession {
     return this.#replica.group?.machine?.hasRoom(resource) ?? true;
   }
   owners(resource: string): ReadonlyMap<number, string> {
-    return this.#replica.group?.machine?.owners(resource) ?? new Map<number, string>();
+    const { group } = this.#replica;
+    const before = group?.confirmedBefore.filter(booked => booked.resource === resource) ?? [];
+    const owners = before.length === 0 ? group?.machine?.owners(resource) : undefined;
+    return owners ?? new Map(before.map(({ place, wish }) => [place, wish]));
   }
   take(resource: string, done: (wish: string | undefined) => void): void {
     const { client } = this;
@@ -223,13 +230,13 @@ export class LocalGroup implements GroupSession {
       this.#around.changed();
       this.#notify();
     });
-    await this.#persons.look(this.view()?.founderKey);
+    await this.#persons.look(this.view()?.founderKey, this.#replica.gate?.access.writers);
     return this.#persons;
   }
   #lookForPersons(): void {
     const founderKey = this.view()?.founderKey;
     this.#isFounder = founderKey === toHex(this.#around.signer.deviceKey);
-    if (this.#persons !== undefined) void this.#persons.look(founderKey);
+    if (this.#persons !== undefined) void this.#persons.look(founderKey, this.#replica.gate?.access.writers);
     else if (this.#client?.peekRange(personAndReleaseKeys, 1).length === 1)
       // Who cannot load it sees devices, and no persons; with the next change it is tried again.
       this.loadPersons().catch(() => undefined);

@@ -41,7 +41,7 @@ export function found(world: World, voters: readonly DeviceIndex[]): void {
     lastIndex,
     term: lastTerm + 1,
   };
-  const signature = signatureOf(founder.deviceKey, signedBytes(crypto, keys.spaceId, record));
+  const signature = signatureOf(founder.deviceKey, signedBytes(crypto, keys.spaceId, { record }));
   const nothing = { agreement: [], damaged: [] };
   for (const { device, nonce } of seats) {
     const writer = new SeatWriter(firstSeat, nothing, undefined);

@@ -69,6 +69,13 @@ export interface ReachedPeer extends LinkedPeer {
   readonly through: ReplicaId | undefined;
 }
 
+/** What a group needs of `Access` (src/sync/locks/access.ts). Keys are in hex. */
+export interface GroupAccess {
+  /** Those in force, by id. A newcomer has none at first, and then nobody may write. */
+  readonly locks: readonly { readonly signer: string; readonly batch: { readonly id: string } }[];
+  readonly writers: ReadonlySet<string>;
+}
+
 /** The replica around a group. */
 export interface GroupHost {
   readonly clock: Clock;
@@ -77,6 +84,8 @@ export interface GroupHost {
   readonly replicaId: ReplicaId;
   readonly deviceKey: Uint8Array;
   readonly deviceId: DeviceId;
+  /** Undefined in a space without a lock. */
+  readonly gate?: { readonly access: GroupAccess } | undefined;
   deviceOf(peer: ReplicaId): DeviceId | undefined;
   keyOf(peer: ReplicaId): Uint8Array | undefined;
   /** The peers that have a link with us, then all others to whom membership knows a way. */

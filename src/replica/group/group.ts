@@ -9,7 +9,7 @@
  *
  *     no charter ──found()──▶ signed ──▶ written ──▶ a driver with the founding log
  *         │ heard of one, or of a higher one: verified ──▶ written under a new number ──▶ a driver with an empty log, that learns
- *         ▼ recover(): a new epoch out of our own log, signed ──▶ written ──▶ a driver that votes alone
+ *         ▼ recover(), or a lock (renewal.ts): a new epoch out of our own log, signed ──▶ written ──▶ a driver that votes alone
  */
 import { assert } from '../../base/assert.ts';
 import { toHex } from '../../base/bytes.ts';
@@ -46,11 +46,13 @@ import { decodeGroupMessage, type GroupMessage, type Standing } from './messages
 import type { PlacesInHand } from './places-in-hand.ts';
 import { Questions } from './questions.ts';
 import { Relay } from './relay.ts';
-import { readSeat, SeatWriter, type Seat } from './rows.ts';
+import { inFirstTerms, Renewal, type OldGroup } from './renewal.ts';
+import { readSeat, SeatWriter, withoutLocked, type Seat } from './rows.ts';
 import { nowhere, GroupSender } from './group-sender.ts';
 import { KnownMembers } from './known-members.ts';
-import { shownRole, viewOf, type GroupView, type RecoveryRefusal } from './view.ts';
+import { notCancelled, shownRole, viewOf, type GroupView, type RecoveryRefusal } from './view.ts';
 import { RowQueue } from './row-queue.ts';
+import { amongWriters, locksHashOf, mayWrite } from './writers.ts';
 
 export class Group {
   readonly #host: GroupHost;
@@ -63,6 +65,7 @@ export class Group {
   readonly #writing: RowQueue;
   readonly #leadership: Leadership;
   readonly #charterSigning: CharterSigning;
+  readonly #renewal: Renewal;
   readonly #doubles: Doubles;
   readonly #attention: Attention;
   readonly #questions = new Questions(told => this.#tell(told));
@@ -75,7 +78,8 @@ export class Group {
   #isOnlyOurs: boolean;
   #shown = '';
 
-  constructor(host: GroupHost, config: GroupConfig) {
+  constructor(replica: GroupHost, config: GroupConfig) {
+    const host = amongWriters(replica);
     this.#host = host;
     this.#config = config;
     this.#tuning = config.tuning ?? groupTuningDefault;
@@ -89,13 +93,15 @@ export class Group {
     this.#leadership = new Leadership(this.#knownMembers, this.#tuning.bounds);
     this.#charterSigning = new CharterSigning(
       host,
-      () => this.#seat?.charter.record,
+      () => this.#seat?.charter,
       charter => this.#follow(charter),
     );
+    this.#renewal = new Renewal(host, this.#knownMembers, config.seat === firstSeat);
     this.#nonce0 = this.#newNonce();
-    const read = readSeat(config.stored, config.seat);
+    const stored = host.gate === undefined ? withoutLocked(config.stored) : config.stored;
+    const read = readSeat(stored, config.seat);
     const kept = read.type === 'kept' ? read.seat : undefined;
-    this.#writer = new SeatWriter(config.seat, config.stored, kept);
+    this.#writer = new SeatWriter(config.seat, stored, kept);
     this.#isOnlyOurs = config.isOriginal === true || kept === undefined;
     if (read.type === 'lost') host.refuse('agreement: stored member lost', undefined);
     if (kept !== undefined) this.#start(kept);
@@ -110,6 +116,18 @@ export class Group {
    */
   get machine(): Machine | undefined {
     return this.#driver?.machine;
+  }
+  /**
+   * What was confirmed before a lock, for as long as we wait for the state of the group under it:
+   * the decider may be away for days.
+   */
+  get confirmedBefore(): readonly Booked[] {
+    const seat = this.#seat;
+    return seat?.charter.locksHash === undefined || (this.machine?.index ?? 0) > 0 ? [] : seat.before;
+  }
+  /** Of the epoch that we go by: for those who look on. */
+  get charter(): Charter | undefined {
+    return this.#seat?.charter;
   }
   /** What our member knows, and its log: for those who look on. */
   get member(): Pick<Driver, 'status' | 'logEntries'> | undefined {
@@ -193,12 +211,17 @@ export class Group {
       return { reason: 'knows-nothing' };
     const { reachable, majority } = this.view();
     if (reachable >= majority) return { reason: 'not-needed' };
+    const further = this.#further(driver);
+    return further && { reason: 'behind', further };
+  }
+  /** A member that is connected, and whose log is more up to date. */
+  #further(driver: Driver): ReplicaId | undefined {
     const own = driver.status();
     const ownTerm = termOf(driver.stored());
     for (const { known, peer } of this.#knownMembers.here(this.#charterId)) {
       const { lastTerm, lastIndex, replicaId } = known;
       const isFurther = lastTerm > ownTerm || (lastTerm === ownTerm && lastIndex > own.lastIndex);
-      if (peer.isConnected && isFurther) return { reason: 'behind', further: replicaId };
+      if (peer.isConnected && isFurther) return replicaId;
     }
     return undefined;
   }
@@ -208,7 +231,26 @@ export class Group {
    */
   recover(): RecoveryRefusal | undefined {
     const refusal = this.recoverable();
-    if (refusal !== undefined) return refusal;
+    if (refusal === undefined) this.#beginAgain(this.#oldGroup());
+    return refusal;
+  }
+  /** Undefined unless our group is from before the locks in force. */
+  #oldGroup(): OldGroup | undefined {
+    const [driver, charter] = [this.#driver, this.#seat?.charter];
+    if (driver === undefined || charter === undefined || charter.locksHash === locksHashOf(this.#host))
+      return undefined;
+    const isBehind = this.#further(driver) !== undefined;
+    return { driver, record: charter.record, charterId: this.#charterId, isBehind };
+  }
+  #renew(nowMs: number): void {
+    const old = this.#oldGroup();
+    if (old === undefined || this.#isBusy || !this.#renewal.isDue(nowMs, old)) return;
+    if (!this.hasStored(old.driver.status().lastIndex)) return;
+    // A leader would confirm more while the charter is being signed.
+    old.driver.freeze();
+    this.#beginAgain(old);
+  }
+  #beginAgain(old: OldGroup | undefined): void {
     const [driver, seat] = [this.#driver, this.#seat];
     assert(driver !== undefined && seat !== undefined, 'what is recoverable is known');
     const nonce = this.#newNonce();
@@ -218,19 +260,21 @@ export class Group {
     let { term } = driver.status();
     for (const { known } of this.#knownMembers.here(this.#charterId)) term = Math.max(term, known.term);
     const log = { ...stored, hardState: { ...stored.hardState, term } };
-    const begun = recover([{ log }], {
-      before: seat.charter.record.epoch,
+    const recovered = recover([{ log }], {
+      before: old === undefined ? seat.charter.record.epoch : this.#renewal.epochBefore(old),
       signer: toHex(this.#host.deviceKey),
       member,
     });
-    assert(begun !== undefined, 'there is a survivor');
+    assert(recovered !== undefined, 'there is a survivor');
+    const begun = old === undefined ? recovered : inFirstTerms(recovered);
     this.#charterSigning.sign(begun.record, charter => {
       driver.freeze();
       this.#begin({ nonce, charter, log: begun.log, before: seat.before });
     });
-    return undefined;
   }
+  /** A newcomer waits for its entry, too. */
   get #isBusy(): boolean {
+    if (!mayWrite(this.#host, toHex(this.#host.deviceKey))) return true;
     return this.#charterSigning.isSigning || (this.#writing.isBusy && this.#driver === undefined);
   }
 
@@ -250,7 +294,9 @@ export class Group {
    * confirmed is remembered.
    */
   #follow(charter: Charter): void {
-    const before = new Map(this.#seat?.before.map(booked => [booked.wish, booked]));
+    const earlier = this.#seat?.before ?? [];
+    const kept = charter.locksHash === undefined ? earlier : notCancelled(earlier, this.#driver);
+    const before = new Map(kept.map(booked => [booked.wish, booked]));
     for (const booked of this.#driver?.machine.confirmed() ?? []) before.set(booked.wish, booked);
     this.#driver?.freeze();
     const nonce = this.#seat === undefined ? this.#nonce0 : this.#newNonce();
@@ -264,8 +310,19 @@ export class Group {
     this.#isOnlyOurs = true;
     this.#seat = seat;
     this.#charterId = charterIdOf(this.#host.crypto, seat.charter);
-    this.#writing.write(this.#writer.begin(seat), () => this.#start(seat));
-    this.#sender.charter(seat.charter);
+    this.#writing.write(this.#writer.begin(seat), () => {
+      this.#start(seat);
+      if (seat.charter.locksHash !== undefined) this.#sender.charter(seat.charter);
+    });
+    if (this.#charterToSay !== undefined) this.#sender.charter(seat.charter);
+  }
+  /**
+   * Under a lock not before the disk has it. All who hear it give up their logs for ours, and a tab
+   * may be closed at that moment, since no person has asked for this.
+   */
+  get #charterToSay(): Charter | undefined {
+    const charter = this.#seat?.charter;
+    return charter?.locksHash !== undefined && this.#driver === undefined ? undefined : charter;
   }
   #start(seat: Seat): void {
     const { random } = this.#config;
@@ -311,6 +368,8 @@ export class Group {
   // ── Links ─────────────────────────────────────────────────────────────────────────────────────────────────
 
   message(peer: ReplicaId, bytes: Uint8Array): void {
+    // Not refused: it may be a newcomer whose entry is on its way.
+    if (this.#host.gate !== undefined && this.#host.keyOf(peer) === undefined) return;
     const message = this.#decoded(peer, bytes);
     if (message?.type === 'relayed') this.#relay.came(peer, message.relayed);
     else if (message !== undefined) {
@@ -376,7 +435,7 @@ export class Group {
     };
   }
   #sayStanding(): void {
-    this.#sender.standing(this.#standing(), this.#seat?.charter);
+    this.#sender.standing(this.#standing(), this.#charterToSay);
   }
 
   #do(effects: readonly DriverEffect[]): void {
@@ -451,10 +510,12 @@ export class Group {
     if (this.#doubles.isThere) this.copied();
     this.#driver?.setPriority(this.#priority);
     this.#do(this.#driver?.pass(nowMs) ?? []);
-    if (this.#driver?.isLeader === true) this.#lead(nowMs, this.#driver);
+    this.#renew(nowMs);
+    if (this.#driver?.isLeader === true && !this.#driver.isFrozen) this.#lead(nowMs, this.#driver);
     if (this.#driver !== undefined) this.#do(this.#firstSeat?.pass(nowMs, this.#driver) ?? []);
     this.#sayStanding();
-    if (this.#seat !== undefined) this.#sender.charterAgain(this.#seat.charter, this.#charterId);
+    const charter = this.#charterToSay;
+    if (charter !== undefined) this.#sender.charterAgain(charter, this.#charterId);
     this.#changed();
   }
   #lead(nowMs: number, driver: Driver): void {

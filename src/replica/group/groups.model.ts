@@ -12,13 +12,19 @@ import type { StoredSpace } from '../../storage/store.ts';
 import { nobleCrypto as crypto } from '../../sync/crypto.ts';
 import type { Effect } from '../effects.ts';
 import { GroupClient } from './client.ts';
-import { groupTuningDefault, type GroupHost, type GroupTold, type ReachedPeer } from './config.ts';
+import {
+  groupTuningDefault,
+  type GroupAccess,
+  type GroupHost,
+  type GroupTold,
+  type ReachedPeer,
+} from './config.ts';
 import { nonceBytes } from './charter.ts';
 import { Group } from './group.ts';
 import type { Traits } from './messages.ts';
 import { renewSeat } from './rows.ts';
 
-const spaceId = 'ab'.repeat(16) as SpaceId;
+export const spaceId = 'ab'.repeat(16) as SpaceId;
 export const stepMs = 50;
 export const tuning = {
   ...groupTuningDefault,
@@ -46,12 +52,22 @@ export interface TabOptions {
   readonly Group?: typeof Group;
   /** It has found out that its store is a copy. */
   readonly isCopy?: boolean;
+  /** The locks that it works under. Only tabs under the same ones have links. */
+  readonly lock?: ModelLock;
+  /** What it knows of them, if that is less. */
+  readonly gate?: { access: GroupAccess };
+  /** What a changed client does to the effects of its group. */
+  readonly changed?: (effect: Effect) => Effect;
+}
+
+export interface ModelLock {
+  readonly access: GroupAccess & { readonly writers: Set<string> };
 }
 
 /**
  * Signs as the simulator does: anyone who knows the key can make it, and nobody else here tries.
  */
-const signatureOf = (deviceKey: Uint8Array, message: Uint8Array): Uint8Array => {
+export const signatureOf = (deviceKey: Uint8Array, message: Uint8Array): Uint8Array => {
   const half = crypto.hmacSha256(deviceKey, message);
   return Uint8Array.of(...half, ...half);
 };
@@ -111,11 +127,12 @@ export class Tab {
       replicaId: this.replicaId,
       deviceKey: this.deviceKey,
       deviceId: this.deviceId,
+      gate: this.options.gate ?? this.options.lock,
       deviceOf: peer => world.tabOf(peer)?.deviceId,
       keyOf: peer => world.tabOf(peer)?.deviceKey,
       reached: () => world.reachedFrom(this),
       newToken: () => ++this.#tokens,
-      emit: effect => void this.#effects.push(effect),
+      emit: effect => void this.#effects.push(this.options.changed?.(effect) ?? effect),
       refuse: reason => this.refusals.add(reason),
     };
     const { Group: GroupOf = Group } = this.options;
@@ -139,6 +156,12 @@ export class Tab {
   async take(seat: number): Promise<void> {
     this.run(group => group.close());
     this.options = { ...this.options, seat };
+    await this.open();
+  }
+  /** It hears of a lock, and opens the space again under it. */
+  async follow(lock: ModelLock): Promise<void> {
+    this.kill();
+    this.options = { ...this.options, lock };
     await this.open();
   }
   kill(): void {
@@ -214,6 +237,7 @@ export class Groups {
   readonly #unlinked = new Set<string>();
   readonly #events: { readonly atMs: number; readonly order: number; readonly run: () => void }[] = [];
   #order = 0;
+  #locks = 0;
   /** For a test that wants to see what is sent. */
   onSend: ((from: Tab, to: Tab, bytes: Uint8Array) => void) | undefined;
 
@@ -223,12 +247,25 @@ export class Groups {
     await tab.open();
     return tab;
   }
+  /** Nobody follows it yet. `atOnce`: how many locks are in force. */
+  lock(signer: Tab, stay: readonly Tab[], atOnce = 1): ModelLock {
+    const locks = Array.from({ length: atOnce }, () => ({
+      signer: toHex(signer.deviceKey),
+      batch: { id: toHex(crypto.sha256(Uint8Array.of(++this.#locks))) },
+    }));
+    return { access: { locks, writers: new Set([signer, ...stay].map(tab => toHex(tab.deviceKey))) } };
+  }
   tabOf(replicaId: ReplicaId): Tab | undefined {
     return this.tabs.find(tab => tab.replicaId === replicaId);
   }
   #linkedWith(tab: Tab): readonly Tab[] {
     return this.tabs.filter(
-      peer => peer !== tab && tab.isUp && peer.isUp && !this.#unlinked.has(nameOf(tab, peer)),
+      peer =>
+        peer !== tab &&
+        tab.isUp &&
+        peer.isUp &&
+        !this.#unlinked.has(nameOf(tab, peer)) &&
+        isSameRoom(tab, peer),
     );
   }
   /**
@@ -267,7 +304,7 @@ export class Groups {
     if (this.#cut.has(nameOf(from, to)) || this.#unlinked.has(nameOf(from, to))) return;
     this.onSend?.(from, to, bytes);
     this.at(10, () => {
-      if (!to.isUp || this.#cut.has(nameOf(from, to))) return;
+      if (!to.isUp || this.#cut.has(nameOf(from, to)) || !isSameRoom(from, to)) return;
       // The channel's buffer is its own: a receiver that keeps a view of it finds it overwritten.
       const lent = bytes.slice();
       to.run(group => group.message(from.replicaId, lent));
@@ -303,4 +340,5 @@ export class Groups {
   }
 }
 
+const isSameRoom = (a: Tab, b: Tab): boolean => a.options.lock === b.options.lock;
 const nameOf = (a: Tab, b: Tab): string => `${Math.min(a.index, b.index)}-${Math.max(a.index, b.index)}`;

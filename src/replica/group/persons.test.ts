@@ -254,3 +254,23 @@ describe('[AGREE24] who releases what another device has booked signs that', () 
     expect(store.read().canRelease(founder.id, phone.id)).toBe(true);
   });
 });
+
+test('[AGREE30] under a lock nothing counts that a removed device has signed', () => {
+  const store = new Store();
+  store.same(phone, tablet, 1);
+  store.same(phone, laptop, 2);
+  store.takeOut(tablet, laptop);
+  store.same(laptop, stranger, 3);
+  store.same(laptop, founder, 4, [laptop]);
+  expect(store.read().of(phone.id)).toEqual([phone.id, laptop.id, stranger.id].sort());
+  const writers = new Set(all.filter(one => one !== laptop).map(({ deviceKey }) => toHex(deviceKey)));
+  const persons = new Persons([...store.versions.values()], founder.id, { ...readable, writers });
+  expect(persons.of(phone.id)).toEqual([phone.id, tablet.id].sort());
+  expect(persons.questions.filter(({ asked }) => asked !== laptop.id)).toEqual([]);
+  for (const by of [laptop, stranger])
+    expect([persons.canTakeOut(by.id, phone.id), persons.canRelease(by.id, phone.id)]).toEqual([
+      false,
+      false,
+    ]);
+  expect(persons.canRelease(founder.id, laptop.id)).toBe(true);
+});

@@ -13,6 +13,7 @@
  * out each other the first did. It names the threads that it is about, so that what is signed by
  * one that is not of the person does not begin to count when it is.
  */
+import { toHex } from '../../base/bytes.ts';
 import type { DeviceId, SpaceId } from '../../base/ids.ts';
 import type { Crypto } from '../../base/ports.ts';
 import type { Version } from '../../consensus/machine/commands.ts';
@@ -34,6 +35,11 @@ export interface Readable {
   readonly spaceId: SpaceId;
   /** Whether a signature does. */
   readonly holds: (signed: Signed) => boolean;
+  /**
+   * Under a lock, the keys in hex whose signatures count. A statement has no date, so what a removed
+   * device signed before the lock cannot be told from what it signs now and has another bring in.
+   */
+  readonly writers?: ReadonlySet<string> | undefined;
 }
 
 /** One device asks another whether both are the same person's. */
@@ -167,11 +173,13 @@ interface SignedStatement {
   /** Those whose signatures hold. */
   readonly signers: ReadonlySet<DeviceId>;
 }
-function readSigned(value: Uint8Array, { crypto, spaceId, holds }: Readable): SignedStatement | undefined {
+function readSigned(value: Uint8Array, readable: Readable): SignedStatement | undefined {
+  const { crypto, spaceId, holds, writers } = readable;
   const decoded = decodePersonRecord(value);
   if (!decoded.ok) return undefined;
   const { statement, signatures } = decoded.value;
   const message = messageOf(crypto, spaceId, statement);
-  const signers = signersOf(crypto, message, signatures, holds);
+  const counting = signatures.filter(({ deviceKey }) => writers?.has(toHex(deviceKey)) !== false);
+  const signers = signersOf(crypto, message, counting, holds);
   return { id: statementIdOf(message), statement, signers };
 }

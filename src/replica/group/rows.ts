@@ -8,6 +8,9 @@
  * A **seat** is a tab's slot: tabs of one device share a store, and each is a member of its own.
  * When anything of a seat is damaged or missing, the member is lost: what it promised is not known
  * any more, so it must not vote under its old name, and another begins.
+ *
+ * A member whose charter names locks has the highest bit of its seat set. A tab that knows nothing
+ * of the lock would take its rows for damaged, and write over them.
  */
 import { toHex } from '../../base/bytes.ts';
 import { decode, Writer } from '../../base/codec.ts';
@@ -59,6 +62,16 @@ export const attendanceKeyOf = (seat: number): Uint8Array => keyOf(seat, kinds.a
 export const inHandKeyOf = (seat: number): Uint8Array => keyOf(seat, kinds.inHand);
 const isMembers = (key: Uint8Array, seat: number): boolean =>
   seatOf(key) === seat && (key[2] ?? 0) < kinds.attendance;
+const lockedBit = 0x8000;
+
+type Rows = Pick<StoredSpace, 'agreement' | 'damaged'>;
+/** The rows as a tab sees them that works under no lock. */
+export function withoutLocked({ agreement, damaged }: Rows): Rows {
+  return {
+    agreement: agreement.filter(({ key }) => seatOf(key) < lockedBit),
+    damaged: damaged.filter(record => record.kind !== 'agreement' || seatOf(record.key) < lockedBit),
+  };
+}
 
 interface MemberRow {
   readonly nonce: Uint8Array;
@@ -109,10 +122,11 @@ function decodeBefore(bytes: Uint8Array): readonly Booked[] {
   return decoded.ok ? decoded.value : [];
 }
 
-export function readSeat(
-  { agreement, damaged }: Pick<StoredSpace, 'agreement' | 'damaged'>,
-  seat: number,
-): ReadSeat {
+export function readSeat(stored: Rows, seat: number): ReadSeat {
+  const locked = readRows(stored, seat | lockedBit);
+  return locked.type === 'none' ? readRows(stored, seat) : locked;
+}
+function readRows({ agreement, damaged }: Rows, seat: number): ReadSeat {
   const rows = new Map<string, Uint8Array>();
   for (const { key, value } of agreement) if (isMembers(key, seat)) rows.set(toHex(key), value);
   const isDamaged = damaged.some(record => record.kind === 'agreement' && isMembers(record.key, seat));
@@ -147,11 +161,7 @@ export function readSeat(
  * member of the one that is in this seat, which has what that one has agreed on and has promised
  * nothing. Undefined: there is none.
  */
-export function renewSeat(
-  stored: Pick<StoredSpace, 'agreement' | 'damaged'>,
-  seat: number,
-  nonce: Uint8Array,
-): StoreTransaction | undefined {
+export function renewSeat(stored: Rows, seat: number, nonce: Uint8Array): StoreTransaction | undefined {
   const read = readSeat(stored, seat);
   if (read.type !== 'kept') return undefined;
   const { seat: kept } = read;
@@ -160,21 +170,24 @@ export function renewSeat(
 
 /** Writes one seat. It knows what is there, or will be when what it gave out last is written. */
 export class SeatWriter {
-  readonly #seat: number;
+  readonly #slot: number;
   readonly #keys: Set<string>;
   readonly #keyBytes = new Map<string, Uint8Array>();
   #member: Pick<Seat, 'nonce' | 'charter'> | undefined;
   #log = new MemoryLogStorage();
 
-  constructor(seat: number, stored: Pick<StoredSpace, 'agreement' | 'damaged'>, kept: Seat | undefined) {
-    this.#seat = seat;
+  constructor(seat: number, stored: Rows, kept: Seat | undefined) {
+    this.#slot = seat;
     this.#keys = new Set();
     const keys = stored.agreement.map(({ key }) => key);
     for (const record of stored.damaged) if (record.kind === 'agreement') keys.push(record.key);
-    for (const key of keys) if (isMembers(key, seat)) this.#note(key);
+    for (const key of keys) if (isMembers(key, seat) || isMembers(key, seat | lockedBit)) this.#note(key);
     if (kept === undefined) return;
     this.#member = kept;
     this.#log = MemoryLogStorage.restored(kept.log);
+  }
+  get #seat(): number {
+    return this.#member?.charter.locksHash === undefined ? this.#slot : this.#slot | lockedBit;
   }
   #note(key: Uint8Array): void {
     const hex = toHex(key);

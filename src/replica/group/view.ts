@@ -5,6 +5,7 @@
 import type { DeviceId, ReplicaId } from '../../base/ids.ts';
 import { membersOf } from '../../consensus/raft/configuration.ts';
 import type { Driver } from '../../consensus/raft/driver.ts';
+import type { Booked } from '../../consensus/machine/bookings.ts';
 import type { MemberId } from '../../consensus/member.ts';
 import { conflicts, type Conflict } from '../../consensus/voters/epoch.ts';
 import { protectionOf, type Protection } from '../../consensus/voters/policy.ts';
@@ -45,8 +46,11 @@ export interface GroupView {
   readonly epoch: number;
   /**
    * The key of the device that has begun it, in hex: who made the space, or went on without them.
+   * Under a lock it is the lock's signer, whichever device has carried the group on.
    */
   readonly founderKey: string | undefined;
+  /** Names the epoch under a lock, where its number and its founder do not. */
+  readonly lockedCharterId?: string | undefined;
   readonly role: StandingRole;
   readonly term: number;
   readonly commitIndex: number;
@@ -79,7 +83,7 @@ export type RecoveryRefusal =
 
 /** What this member knows of it. `driver` and `seat` are undefined while no group is known. */
 export function viewOf(
-  host: Pick<GroupHost, 'replicaId' | 'deviceId'>,
+  host: Pick<GroupHost, 'replicaId' | 'deviceId' | 'gate'>,
   driver: Driver | undefined,
   seat: Seat | undefined,
   standingsHeard: KnownMembers,
@@ -127,10 +131,12 @@ export function viewOf(
       votes: voting.has(driver.id),
     });
   const leader = status === undefined || status.leaderId === 0 ? undefined : memberOf(status.leaderId);
+  const isLocked = seat?.charter.locksHash !== undefined;
   return {
     state: driver === undefined ? 'none' : isMember ? 'member' : 'waiting',
     epoch: seat?.charter.record.epoch ?? 0,
-    founderKey: seat?.charter.record.signer,
+    founderKey: host.gate === undefined ? seat?.charter.record.signer : host.gate.access.locks[0]?.signer,
+    ...(isLocked && { lockedCharterId: charterId }),
     role,
     term: status?.term ?? 0,
     commitIndex: status?.commitIndex ?? 0,
@@ -147,8 +153,13 @@ export function viewOf(
     conflicts:
       driver === undefined || seat === undefined || seat.before.length === 0 || !isMember
         ? []
-        : conflicts(seat.before, driver.machine),
+        : conflicts(isLocked ? notCancelled(seat.before, driver) : seat.before, driver.machine),
   };
+}
+
+/** Every lock begins an epoch, and a booking that is given up after it is no conflict. */
+export function notCancelled(booked: readonly Booked[], driver: Driver | undefined): readonly Booked[] {
+  return booked.filter(({ wish }) => driver?.machine.wish(wish)?.type !== 'cancelled');
 }
 
 export function shownRole(role: string): Exclude<StandingRole, 'none'> {

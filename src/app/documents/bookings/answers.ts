@@ -22,19 +22,16 @@ export function answerIn(state: WishState | undefined): Answer | undefined {
 }
 
 /** Two that were begun apart have the same number, and not the same founder. */
-const epochOf = ({ epoch, founderKey = '' }: Pick<GroupView, 'epoch' | 'founderKey'>): string =>
-  `${String(epoch)} ${founderKey.slice(0, 16)}`;
+const epochOf = ({ epoch, founderKey = '', lockedCharterId }: Epoch): string =>
+  `${String(epoch)} ${lockedCharterId ?? founderKey.slice(0, 16)}`;
+type Epoch = Pick<GroupView, 'epoch' | 'founderKey' | 'lockedCharterId'>;
 
 export function writeAnswer(document: Document, wish: string, answer: Answer, group: GroupView): void {
   const place = answer.type === 'confirmed' ? answer.place : 0;
   document.map('answers').set(wish, [epochOf(group), answer.type, place]);
 }
 
-export function readAnswer(
-  document: Document,
-  wish: string,
-  group: Pick<GroupView, 'epoch' | 'founderKey'>,
-): Answer | undefined {
+export function readAnswer(document: Document, wish: string, group: Epoch): Answer | undefined {
   const value = document.map('answers').get(wish);
   const [epoch, type, place] = Array.isArray(value) ? (value as readonly Value[]) : [];
   if (epoch !== epochOf(group)) return undefined;

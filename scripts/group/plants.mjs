@@ -1,0 +1,30 @@
+/** Bugs to plant in the group of a locked space, each with the story that must find it. */
+const plant = (name, says, story, file, ...edits) => ({
+  name,
+  says,
+  story,
+  file: `src/replica/group/${file}`,
+  edits,
+});
+
+export const plants = [
+  plant(
+    'highest-epoch-wins',
+    'a charter is ranked by its number, whatever locks it names and whichever device signed it',
+    'cyBringsElisCharter',
+    'charter-signing.ts',
+    ['if (locksHash !== locksHashOf(this.#host) || !mayWrite(this.#host, record.signer)) return false;', ''],
+    ['own === undefined || own.locksHash !== locksHash', 'own === undefined'],
+  ),
+  plant(
+    'removed-device-signs',
+    'a charter that names the locks in force counts, whichever device signed it',
+    'cyBringsElisCharter',
+    'charter-signing.ts',
+    [' || !mayWrite(this.#host, record.signer)', ''],
+  ),
+  plant('reader-votes', 'every device with a link is a member', 'readerWantsAVote', 'writers.ts', [
+    'return key && gate.access.writers.has(toHex(key)) ? key : undefined;',
+    'return key;',
+  ]),
+];

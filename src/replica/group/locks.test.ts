@@ -1,0 +1,426 @@
+/** The group under locks: who is a member, which charters count, and how bookings go on. */
+import { expect, test } from 'vitest';
+import { share } from '../../../scripts/commit.mjs';
+import { toHex } from '../../base/bytes.ts';
+import { counterMax } from '../../base/limits.ts';
+import { SeededRandom } from '../../base/random.ts';
+import { foundingLog } from '../../consensus/raft/driver.ts';
+import { nobleCrypto as crypto } from '../../sync/crypto.ts';
+import { JoinedGroup } from '../joined-group.ts';
+import type { Parts } from '../parts.ts';
+import { charterIdOf, signedBytes } from './charter.ts';
+import { Groups, spaceId, type Tab, type TabOptions } from './groups.model.ts';
+import {
+  alwaysOn,
+  ask,
+  believing,
+  book,
+  cyBringsElisCharter,
+  follow,
+  highestCharter,
+  nobodyIsMoved,
+  readerHasNoVote,
+  readerWantsAVote,
+  renewed,
+  stateOf,
+  tell,
+} from './locks.model.ts';
+import { decodeGroupMessage, encodeCharterMessage } from './messages.ts';
+import { inFirstTerms } from './renewal.ts';
+import { readSeat } from './rows.ts';
+
+const { Group: Released } = await import(
+  /* @vite-ignore */ new URL('../../../e2e/released/a15199c/group.mjs', import.meta.url).href
+);
+
+/** Ana made the space. `decider` decides alone, or else three vote. All know of one booking. */
+async function club(decider?: 'ana' | 'bo' | 'eli') {
+  const world = new Groups();
+  const of = (name: string): TabOptions => (name === decider ? alwaysOn : {});
+  const ana = await world.add({ isFounder: true, ...of('ana') });
+  const tabs = { ana, bo: await world.add(of('bo')), eli: await world.add(of('eli')) };
+  const isSettled = ({ group }: Tab): boolean => {
+    const { voters, decides, isChanging } = group.view();
+    const areChosen = decider ? voters[0]?.deviceId === tabs[decider].deviceId : voters.length === 3;
+    return decides && !isChanging && areChosen;
+  };
+  world.until(() => world.tabs.every(isSettled));
+  const cy = await world.add();
+  book([ana, tabs.bo, tabs.eli, cy], 'early', 1);
+  return { world, ...tabs, cy };
+}
+const signerOf = (tab: Tab): Tab | undefined =>
+  tab.world.tabs.find(({ deviceKey }) => toHex(deviceKey) === tab.group.charter?.record.signer);
+/** They are one group under their lock, have lost nothing, and confirm a new booking. */
+function goOn(tabs: readonly [Tab, ...Tab[]], ...kept: readonly string[]): void {
+  renewed(...tabs);
+  const place = 50 + tabs[0].client.owners('hall').size;
+  book(tabs, `new ${place}`, place);
+  for (const tab of tabs) {
+    for (const wish of ['early', ...kept, `new ${place}`]) expect(stateOf(tab, wish), wish).toBe('confirmed');
+    expect(tab.group.view().conflicts).toEqual([]);
+  }
+}
+
+test('[LOCK13] without a lock a member says and stores its charter as the first release does', async () => {
+  const played = async (options: TabOptions) => {
+    const world = new Groups();
+    const charters = new Set<string>();
+    world.onSend = (_from, _to, bytes) => void (bytes[0] === 0xd3 && charters.add(toHex(bytes)));
+    const ana = await world.add({ isFounder: true, ...options });
+    await world.add(options);
+    world.pass(100);
+    const { agreement } = await ana.store.load();
+    return { charters: [...charters], rows: agreement.map(({ key, value }) => [toHex(key), toHex(value)]) };
+  };
+  const now = await played({});
+  expect([now.charters.length, now.rows.length]).toEqual([1, 2]);
+  expect(now).toEqual(await played({ Group: Released }));
+});
+
+test('[AGREE26] a charter of version 2 keeps its bytes, and its signature and id cover the locks', () => {
+  const record = {
+    epoch: 3,
+    before: 2,
+    signer: 'ab'.repeat(32),
+    member: 7,
+    lastTerm: 1,
+    lastIndex: 9,
+    term: 2,
+  };
+  const charter = { record, locksHash: 'cd'.repeat(16), signature: new Uint8Array(64).fill(0xef) };
+  const bytes = encodeCharterMessage(charter);
+  expect(toHex(bytes)).toBe(`d35902${'cd'.repeat(16)}01030240${'6162'.repeat(32)}07010902${'ef'.repeat(64)}`);
+  expect(decodeGroupMessage(bytes)).toEqual({ ok: true, value: { type: 'charter', charter } });
+  for (let length = 0; length < 0x59; length++) {
+    const short = Uint8Array.of(0xd3, length, ...bytes.subarray(2, 2 + length), ...charter.signature);
+    expect(decodeGroupMessage(short).ok).toBe(false);
+  }
+  const all = [charter.locksHash, '00'.repeat(16), undefined].map(locksHash => ({ ...charter, locksHash }));
+  expect(new Set(all.map(one => toHex(signedBytes(crypto, spaceId, one)))).size).toBe(3);
+  expect(new Set(all.map(one => charterIdOf(crypto, one))).size).toBe(3);
+});
+
+test('[LOCK13] a tab that knows nothing of the lock leaves the rows of a member under it alone', async () => {
+  const { world, ana, bo } = await club('ana');
+  const lock = world.lock(ana, [bo]);
+  await follow(lock, ana, bo);
+  renewed(ana, bo);
+  const { options } = ana;
+  for (const unaware of [{ Group: Released }, {}]) {
+    ana.kill();
+    ana.options = unaware;
+    await ana.open();
+    world.until(() => ana.group.view().state === 'waiting');
+    world.pass(100);
+  }
+  ana.options = options;
+  await ana.follow(lock);
+  goOn([ana, bo]);
+});
+
+test('[LOCK8] a reader’s replica joins no group', () => {
+  const joined = new JoinedGroup({ config: { gate: { isReader: true } } } as Parts, () => true);
+  joined.join(() => expect.unreachable());
+  expect(joined.group).toBeUndefined();
+});
+
+test('[LOCK8] a reader with a changed client is no member, has no vote and books nothing', async () => {
+  expect(await readerWantsAVote()).toEqual(readerHasNoVote);
+});
+
+test('[LOCK8] a removed voter that comes back by a reading link with its rows makes no majority', async () => {
+  const { world, ana, bo, eli, cy } = await club();
+  const lock = world.lock(ana, [bo, cy]);
+  bo.kill();
+  eli.options = { gate: believing(lock) };
+  await follow(lock, ana, eli, cy);
+  ask(ana, 'with his vote', 2);
+  ask(eli, 'his own', 3);
+  world.pass(15_000);
+  expect(world.tabs.filter(tab => tab.isUp && tab.group.view().role === 'leader')).toEqual([]);
+  expect(ana.client.owners('hall').size).toBe(1);
+  eli.run(group => expect(group.recover()).toBeUndefined());
+  world.until(() => stateOf(eli, 'early') === 'confirmed' && eli.group.view().decides);
+  await bo.follow(lock);
+  goOn([ana, bo, cy]);
+  expect(signerOf(ana)).not.toBe(eli);
+});
+
+test('[LOCK8] nothing goes through a reader, and what it passes on is not heard', async () => {
+  const { world, ana, bo, eli, cy } = await club('ana');
+  const lock = world.lock(ana, [bo, cy]);
+  await follow(lock, ana, bo, cy);
+  renewed(ana, bo, cy);
+  const relayed: Uint8Array[] = [];
+  const reached = new Set<Tab>();
+  world.onSend = (from, to, bytes) => {
+    reached.add(to);
+    if (from === bo && bytes[0] === 0xd4) relayed.push(bytes);
+  };
+  world.unlink(ana, bo);
+  book([bo, ana], 'through Cy', 2);
+  // Cy takes what Bo asks next, and only the reader passes it on.
+  cy.options = { ...cy.options, changed: effect => (effect.type === 'send' ? nothing : effect) };
+  ask(bo, 'through Eli', 3);
+  world.pass(200);
+  cy.kill();
+  eli.options = { gate: believing(lock) };
+  await eli.follow(lock);
+  reached.clear();
+  const replay = (from: Tab): void => {
+    for (const bytes of relayed) ana.run(group => group.message(from.replicaId, bytes));
+    world.pass(1000);
+  };
+  replay(eli);
+  expect(stateOf(ana, 'through Eli')).toBeUndefined();
+  expect([reached.has(eli), bo.group.view().decides]).toEqual([false, false]);
+  // The same bytes from a writer are heard.
+  replay(cy);
+  expect(stateOf(ana, 'through Eli')).toBe('confirmed');
+});
+const nothing = { type: 'group', told: { type: 'changed' } } as const;
+
+test('[LOCK12] no charter from before the lock or by a removed device moves anybody', async () => {
+  expect(await cyBringsElisCharter()).toEqual(nobodyIsMoved);
+});
+
+test('[LOCK12] where all followed the highest epoch before the lock, the group begins again', async () => {
+  const { world, ana, bo, eli } = await club('eli');
+  for (const tab of [ana, bo]) tell(eli, tab, highestCharter(eli));
+  expect(ana.group.view().epoch).toBe(counterMax);
+  await follow(world.lock(ana, [bo]), ana, bo);
+  renewed(ana, bo);
+  // His charter took the logs. What they had is told until it is asked for again.
+  expect(bo.group.view().conflicts).toMatchObject([{ wish: 'early' }]);
+  book([bo, ana], 'early', 1);
+  goOn([ana, bo]);
+});
+
+test('[LOCK12] an epoch under a lock begins in the first terms, whichever were used up', () => {
+  const log = foundingLog([1]);
+  const record = { ...highestCharter({ deviceKey: new Uint8Array(32) } as Tab).record, term: counterMax + 1 };
+  const last = { index: 1, term: counterMax };
+  const used = { ...log, snapshot: { ...log.snapshot!, ...last }, compacted: last };
+  expect(inFirstTerms({ record: { ...record, lastTerm: counterMax }, log: used })).toEqual({
+    record: { ...record, lastTerm: 1, term: 2 },
+    log: { ...log, hardState: { ...log.hardState, term: 2 } },
+  });
+});
+
+test('[LOCK12] a device that leads the removed one’s epoch does not carry it under the lock', async () => {
+  const { world, ana, bo, eli, cy } = await club('bo');
+  const lock = world.lock(ana, [bo, cy]);
+  bo.kill();
+  await ana.follow(lock);
+  world.pass(1000);
+  eli.run(group => expect(group.recover()).toBeUndefined());
+  book([eli, cy], 'in the old room', 2);
+  eli.run(group => group.setAway(true));
+  world.until(() => world.leader === cy);
+  await cy.follow(lock);
+  const newcomer = await world.add({ lock });
+  lock.access.writers.add(toHex(newcomer.deviceKey));
+  world.pass(15_000);
+  expect([ana, cy, newcomer].map(({ group }) => group.charter?.locksHash)).toEqual(Array(3).fill(undefined));
+  await bo.follow(lock);
+  renewed(ana, bo, cy, newcomer);
+  expect(cy.group.view().conflicts).toMatchObject([{ wish: 'in the old room' }]);
+});
+
+test('[AGREE27] the decider stays and is away: nobody begins without it, and nothing is lost', async () => {
+  const { world, ana, bo, eli, cy } = await club('bo');
+  world.split(bo);
+  book([bo], 'known to Bo alone', 2);
+  bo.kill();
+  world.heal();
+  const lock = world.lock(ana, [bo, eli, cy]);
+  await follow(lock, ana, eli, cy);
+  ask(ana, 'the same place', 2);
+  world.pass(30_000);
+  expect([stateOf(ana, 'early'), stateOf(ana, 'the same place')]).toEqual(['confirmed', undefined]);
+  await bo.follow(lock);
+  goOn([ana, bo, eli, cy], 'known to Bo alone');
+  expect(stateOf(ana, 'the same place')).toBe('taken');
+  expect([signerOf(ana), ana.group.view().founderKey]).toEqual([bo, toHex(ana.deviceKey)]);
+});
+
+test('[AGREE27] one of three voters is removed and replaced', async () => {
+  const { world, ana, bo, cy } = await club();
+  await follow(world.lock(ana, [bo, cy]), ana, bo, cy);
+  goOn([ana, bo, cy]);
+  world.until(() => ana.group.view().voters.length === 3);
+  const voters = ana.group.view().voters.map(({ deviceId }) => deviceId);
+  expect(voters.toSorted()).toEqual([ana, bo, cy].map(({ deviceId }) => deviceId).toSorted());
+});
+
+test('[AGREE27] the signer leaves at once: an always-on copy goes on, and a newcomer joins', async () => {
+  const { world, ana, bo } = await club('bo');
+  const lock = world.lock(ana, [bo]);
+  ana.kill();
+  await bo.follow(lock);
+  book([bo], 'alone', 2);
+  // It knows no lock at first, and nobody knows its entry.
+  const gate = {
+    access: { ...lock.access, locks: lock.access.locks.slice(0, 0), writers: new Set<string>() },
+  };
+  const newcomer = await world.add({ lock, gate });
+  world.pass(10_000);
+  expect([newcomer.group.view().state, newcomer.group.found()]).toEqual(['none', { reason: 'under-way' }]);
+  lock.access.writers.add(toHex(newcomer.deviceKey));
+  gate.access = { ...lock.access, locks: [...lock.access.locks] };
+  goOn([bo, newcomer], 'alone');
+  await ana.follow(lock);
+  goOn([ana, bo, newcomer], 'alone');
+});
+
+test('[AGREE27] what is asked while the leader begins the next epoch is not confirmed and lost', async () => {
+  const { world, ana, bo } = await club('ana');
+  await follow(world.lock(ana, [bo]), ana, bo);
+  const confirmed: string[] = [];
+  for (let place = 2; ana.group.view().lockedCharterId === undefined; place++) {
+    for (const afterMs of [0, 1])
+      world.at(afterMs, () => {
+        const wish = `${place}/${afterMs}`;
+        ana.client.book(
+          wish,
+          { resource: wish, places: 1, place: 1 },
+          ({ ok }) => ok && confirmed.push(wish),
+        );
+      });
+    world.pass(place % 2 === 0 ? 50 : 400);
+  }
+  expect(confirmed.length).toBeGreaterThan(10);
+  goOn([ana, bo], ...confirmed);
+});
+
+test('[AGREE28] the decider is removed: the signer begins again, and the unheard is a conflict', async () => {
+  const { world, ana, bo, eli, cy } = await club('eli');
+  const lock = world.lock(ana, [bo, cy]);
+  await follow(lock, ana, bo);
+  book([cy, eli], 'in the old room', 2);
+  goOn([ana, bo]);
+  expect(signerOf(bo)).toBe(ana);
+  book([bo, ana], 'under the lock', 2);
+  await cy.follow(lock);
+  renewed(ana, bo, cy);
+  const conflict = { wish: 'in the old room', resource: 'hall', place: 2, owner: 'under the lock' };
+  expect(cy.group.view().conflicts).toEqual([conflict]);
+});
+
+test('[AGREE28] a member beside the signer that knows more begins in its place', async () => {
+  const { world, ana, bo, eli } = await club('eli');
+  ana.kill();
+  book([bo, eli], 'unknown to Ana', 2);
+  await follow(world.lock(ana, [bo]), ana, bo);
+  goOn([ana, bo], 'unknown to Ana');
+  expect(signerOf(ana)).toBe(bo);
+});
+
+test('[AGREE28] the signer waits for a decider that has handed on to the removed device', async () => {
+  const { world, ana, bo, eli, cy } = await club('bo');
+  for (const tab of [ana, cy, bo, eli]) tab.kill();
+  [bo.options, eli.options] = [{}, alwaysOn];
+  for (const tab of [bo, eli]) await tab.open();
+  world.until(() => world.leader === eli);
+  book([bo, eli], 'unknown to Ana', 2);
+  const lock = world.lock(ana, [bo]);
+  await ana.follow(lock);
+  world.pass(15_000);
+  await bo.follow(lock);
+  goOn([ana, bo], 'unknown to Ana');
+});
+
+test('[AGREE28] nobody begins while the signer is away, and it begins when it is back', async () => {
+  const { world, ana, bo, cy } = await club('eli');
+  const lock = world.lock(ana, [bo, cy]);
+  ana.kill();
+  await follow(lock, bo, cy);
+  world.pass(30_000);
+  expect([bo.group.view().decides, stateOf(bo, 'early')]).toEqual([false, 'confirmed']);
+  await ana.follow(lock);
+  goOn([ana, bo, cy]);
+});
+
+test('[AGREE28] a new root, two locks at once, and one after them: each begins an epoch', async () => {
+  const { world, ana, bo, cy } = await club('ana');
+  await follow(world.lock(ana, [bo, cy]), ana, bo, cy);
+  goOn([ana, bo, cy]);
+  const earlier = highestCharter(cy, cy.options.lock);
+  for (const atOnce of [1, 2, 1]) {
+    await follow(world.lock(bo, [cy], atOnce), bo, cy);
+    goOn([bo, cy]);
+    tell(cy, bo, earlier);
+    expect(bo.group.view()).toMatchObject({ decides: true, founderKey: toHex(bo.deviceKey) });
+  }
+});
+
+test('[AGREE26] a charter is not said before the disk has it', async () => {
+  const { world, ana, bo } = await club('eli');
+  const lock = world.lock(ana, [bo]);
+  await follow(lock, ana, bo);
+  world.pass(1000);
+  ana.diskFails = true;
+  world.until(() => ana.group.charter?.locksHash !== undefined);
+  world.pass(5000);
+  expect(bo.group.charter?.locksHash).toBeUndefined();
+  ana.diskFails = false;
+  await ana.follow(lock);
+  goOn([ana, bo]);
+  expect(readSeat(await ana.store.load(), 0)).toMatchObject({ seat: { charter: ana.group.charter } });
+});
+
+test('[AGREE29] a member shows what was confirmed until it has the state; giving up is no conflict', async () => {
+  const { world, ana, bo, cy } = await club('ana');
+  const lock = world.lock(ana, [bo, cy]);
+  await follow(lock, ana, bo);
+  renewed(ana, bo);
+  ana.kill();
+  await cy.follow(lock);
+  world.until(() => cy.group.view().state === 'waiting');
+  expect(cy.group.confirmedBefore).toEqual([{ wish: 'early', resource: 'hall', place: 1 }]);
+  await ana.open();
+  goOn([ana, bo, cy]);
+  expect(cy.group.confirmedBefore).toEqual([]);
+  bo.client.cancel('early', () => undefined);
+  world.until(() => stateOf(cy, 'early') === 'cancelled');
+  expect(cy.group.view().conflicts).toEqual([]);
+});
+
+test('[AGREE27] whatever happens around locks, all end as one group and no booking goes untold', async () => {
+  for (let seed = 0; seed < share(8); seed++) {
+    const random = new SeededRandom(`locks ${seed}`);
+    const { world, ana, bo, eli, cy } = await club(([undefined, 'eli', 'ana', 'bo'] as const)[seed % 4]);
+    const stay = [ana, bo, cy] as const;
+    let lock = world.lock(ana, [bo, cy]);
+    const confirmed = new Map<Tab, Set<string>>(stay.map(tab => [tab, new Set()]));
+    for (let turn = 0; turn < 20; turn++) {
+      const tab = world.tabs[random.below(4)]!;
+      const what = random.below(8);
+      if (!tab.isUp) await tab.open();
+      else if (what === 0) tab.kill();
+      else if (what === 1) tab.run(group => group.setAway(random.below(2) === 0));
+      else if (what === 2) world.split(...world.tabs.filter(() => random.below(2) === 0));
+      else if (what === 3) world.heal();
+      else if (what === 4 && tab === ana) lock = world.lock(ana, [bo, cy]);
+      else if (tab !== eli) await follow(lock, ...[ana, tab].filter(one => one.options.lock !== lock));
+      if (tab.isUp) ask(tab, `${turn}`, 2 + random.below(8));
+      world.pass(500 * (1 + random.below(10)));
+      for (const one of stay)
+        if (one.isUp && one.group.hasStored(one.group.machine?.index ?? 0))
+          for (const wish of one.client.owners('hall').values()) confirmed.get(one)!.add(wish);
+    }
+    world.heal();
+    await follow(lock, ...stay);
+    world.pass(5000);
+    expect(() => renewed(...stay), `seed ${seed}`).not.toThrow();
+    book(stay, 'last', 99);
+    for (const tab of stay) {
+      const told = tab.group.view().conflicts.map(({ wish }) => wish);
+      const untold = [...confirmed.get(tab)!].filter(
+        w => stateOf(tab, w) !== 'confirmed' && !told.includes(w),
+      );
+      expect([stateOf(tab, 'early'), untold], `seed ${seed}`).toEqual(['confirmed', []]);
+    }
+  }
+});

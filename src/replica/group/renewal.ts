@@ -1,0 +1,139 @@
+/**
+ * Which member begins the group again after a lock, and when.
+ *
+ * The group from before cannot stay for good. Raft believes its members, and a removed device can
+ * still tell anything to those that have not heard of the lock. Nor can the lock's signer always
+ * begin: the decider may only be away, with bookings that it alone knows. So the old group goes on
+ * among those that stay, until one of them begins an epoch under the lock from its own log:
+ *
+ *     it can still decide      its leader, which has all that was confirmed
+ *     too few voters stay      the lock's signer, or a member beside it that knows more
+ *
+ * Each waits a few seconds first. If another has begun already, its charter comes meanwhile.
+ */
+import { fromHex, toHex } from '../../base/bytes.ts';
+import { deviceIdOf } from '../../base/ids.ts';
+import type { MemberId } from '../../consensus/member.ts';
+import { foundingLog, type Driver } from '../../consensus/raft/driver.ts';
+import type { StoredLog } from '../../consensus/raft/log-storage.ts';
+import type { EpochRecord } from '../../consensus/voters/epoch.ts';
+import type { GroupHost } from './config.ts';
+import type { KnownMember, KnownMembers } from './known-members.ts';
+import { writtenDeviceOf } from './leadership.ts';
+import { mayWrite } from './writers.ts';
+
+/**
+ * A charter is said again every 2 s, so the shortest wait outlasts that. Of members that are linked
+ * and could all begin, the one with the better claim is heard before the next one's turn.
+ */
+const waitMs = { leader: 3000, signer: 5000, other: 8000 };
+/** A removed device may have signed the highest epoch there is. Honest ones never get this far. */
+const epochsMax = 2 ** 32;
+
+/** Our member of a group from before the locks in force. */
+export interface OldGroup {
+  readonly driver: Driver;
+  readonly record: EpochRecord;
+  readonly charterId: string | undefined;
+  /** A member that is reached has a longer log. */
+  readonly isBehind: boolean;
+}
+
+export class Renewal {
+  readonly #host: GroupHost;
+  readonly #knownMembers: KnownMembers;
+  readonly #isFirstSeat: boolean;
+  #claim: keyof typeof waitMs | undefined;
+  #sinceMs = 0;
+
+  constructor(host: GroupHost, knownMembers: KnownMembers, isFirstSeat: boolean) {
+    this.#host = host;
+    this.#knownMembers = knownMembers;
+    this.#isFirstSeat = isFirstSeat;
+  }
+
+  isDue(nowMs: number, old: OldGroup): boolean {
+    const claim = this.#claimOf(old);
+    if (claim !== this.#claim) [this.#claim, this.#sinceMs] = [claim, nowMs];
+    return claim !== undefined && nowMs - this.#sinceMs >= waitMs[claim];
+  }
+
+  /**
+   * The epoch that the new one follows. A leader that goes on without the lock's signer stays one
+   * below the others: it may have been given up, or got its right from the removed device.
+   */
+  epochBefore(old: OldGroup): number {
+    const epoch = old.record.epoch % epochsMax;
+    if (this.#hasSigner(old)) return epoch + 1;
+    return (mayWrite(this.#host, old.record.signer) ? epoch : 0) + Number(!old.driver.isLeader);
+  }
+
+  #claimOf(old: OldGroup): keyof typeof waitMs | undefined {
+    const { driver, record, charterId } = old;
+    const hasSigner = this.#hasSigner(old);
+    const isTrusted = mayWrite(this.#host, record.signer);
+    if (driver.isLeader) {
+      // Alone it could not know that another has begun, and it decides as well without.
+      const hasCompany = this.#company.some(
+        peer => peer.deviceId !== this.#host.deviceId && (peer.charterId ?? charterId) === charterId,
+      );
+      return hasSigner || (isTrusted && hasCompany) ? 'leader' : undefined;
+    }
+    if (!hasSigner || old.isBehind) return undefined;
+    const { incoming, outgoing } = driver.configuration;
+    const areTooFew = (voters: readonly MemberId[]): boolean =>
+      voters.length > 0 && 2 * voters.filter(voter => this.#stays(voter, old)).length <= voters.length;
+    const isLost = incoming.length === 0 ? !isTrusted : areTooFew(incoming) || areTooFew(outgoing);
+    if (!isLost) return undefined;
+    return this.#isSigner(this.#host.deviceKey) ? 'signer' : 'other';
+  }
+
+  /** It is here, or its device may write and is away. One that is here without it has lost it. */
+  #stays(voter: MemberId, { driver, charterId }: OldGroup): boolean {
+    const { crypto, gate, deviceId } = this.#host;
+    const company = this.#company;
+    if (voter === driver.id || company.some(peer => peer.member === voter && peer.charterId === charterId))
+      return true;
+    const device = writtenDeviceOf(driver.machine, voter);
+    if (device === deviceId || company.some(peer => peer.deviceId === device)) return false;
+    return [...(gate?.access.writers ?? [])].some(key => deviceIdOf(crypto, fromHex(key)) === device);
+  }
+
+  /** The lock's signer is here, and of this group. Its further tabs may have rows from long ago. */
+  #hasSigner({ charterId }: OldGroup): boolean {
+    if (this.#isFirstSeat && this.#isSigner(this.#host.deviceKey)) return true;
+    return this.#company.some(
+      peer => peer.charterId === charterId && this.#isSigner(this.#host.keyOf(peer.replicaId)),
+    );
+  }
+  #isSigner(deviceKey: Uint8Array | undefined): boolean {
+    return deviceKey !== undefined && toHex(deviceKey) === this.#host.gate?.access.locks[0]?.signer;
+  }
+  /** The members that are connected, of any group. */
+  get #company(): readonly KnownMember[] {
+    return [...this.#host.reached()].flatMap(({ replicaId, isConnected }) =>
+      isConnected ? (this.#knownMembers.of(replicaId) ?? []) : [],
+    );
+  }
+}
+
+/** What `recover` has made, in the first terms: a removed device may have used up all the others. */
+export function inFirstTerms({ record, log }: Begun): Begun {
+  const first = foundingLog([record.member]);
+  const { term } = first.compacted;
+  if (log.snapshot === undefined || record.lastIndex === 0)
+    return { record: { ...record, lastTerm: term, lastIndex: 1, term: term + 1 }, log: first };
+  return {
+    record: { ...record, lastTerm: term, term: term + 1 },
+    log: {
+      ...log,
+      hardState: { ...log.hardState, term: term + 1 },
+      snapshot: { ...log.snapshot, term },
+      compacted: { ...log.compacted, term },
+    },
+  };
+}
+interface Begun {
+  readonly record: EpochRecord;
+  readonly log: StoredLog;
+}

@@ -1,0 +1,32 @@
+/**
+ * Under a lock a group consists of the devices that may write. Readers have links too, and a changed
+ * client can say on them what it likes. So the group sees its peers through one filter: a device that
+ * may not write has no key here, is not reached, and is no way to another.
+ */
+import { fromHex, toHex } from '../../base/bytes.ts';
+import type { ReplicaId } from '../../base/ids.ts';
+import { locksHashBytes } from './charter.ts';
+import type { GroupHost } from './config.ts';
+
+export function amongWriters(host: GroupHost): GroupHost {
+  const { gate } = host;
+  if (gate === undefined) return host;
+  const keyOf = (peer: ReplicaId): Uint8Array | undefined => {
+    const key = host.keyOf(peer);
+    return key && gate.access.writers.has(toHex(key)) ? key : undefined;
+  };
+  const reached = () =>
+    [...host.reached()].filter(({ replicaId, through = replicaId }) => keyOf(replicaId) && keyOf(through));
+  return { ...host, keyOf, reached };
+}
+
+/** `deviceKey`: in hex. Without a lock every device may. */
+export function mayWrite({ gate }: GroupHost, deviceKey: string): boolean {
+  return gate?.access.writers.has(deviceKey) !== false;
+}
+
+/** How a charter names the locks in force; undefined in a space that has none. */
+export function locksHashOf({ crypto, gate }: GroupHost): string | undefined {
+  const ids = gate?.access.locks.map(({ batch }) => fromHex(batch.id));
+  return ids && toHex(crypto.hashParts('peerloom/charter-locks', ids).subarray(0, locksHashBytes));
+}

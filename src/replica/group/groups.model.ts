@@ -86,6 +86,7 @@ export class Tab {
   client!: GroupClient;
   isUp = false;
   diskFails = false;
+  signMs = 2;
   #effects: Effect[] = [];
   #tokens = 0;
   #life = 0;
@@ -198,7 +199,10 @@ export class Tab {
           break;
         }
         case 'sign':
-          later(2, () => void this.group.signed(effect.token, signatureOf(this.deviceKey, effect.message)));
+          later(
+            this.signMs,
+            () => void this.group.signed(effect.token, signatureOf(this.deviceKey, effect.message)),
+          );
           break;
         case 'verify': {
           const expected = toHex(signatureOf(effect.deviceKey, effect.message));

@@ -277,20 +277,14 @@ test('[AGREE27] the signer leaves at once: an always-on copy goes on, and a newc
 test('[AGREE27] what is asked while the leader begins the next epoch is not confirmed and lost', async () => {
   const { world, ana, bo } = await club('ana');
   await follow(world.lock(ana, [bo]), ana, bo);
+  ana.signMs = 1000;
   const confirmed: string[] = [];
   for (let place = 2; ana.group.view().lockedCharterId === undefined; place++) {
-    for (const afterMs of [0, 1])
-      world.at(afterMs, () => {
-        const wish = `${place}/${afterMs}`;
-        ana.client.book(
-          wish,
-          { resource: wish, places: 1, place: 1 },
-          ({ ok }) => ok && confirmed.push(wish),
-        );
-      });
-    world.pass(place % 2 === 0 ? 50 : 400);
+    const wish = String(place);
+    ana.client.book(wish, { resource: 'hall', places: 99, place }, ({ ok }) => ok && confirmed.push(wish));
+    world.pass(300);
   }
-  expect(confirmed.length).toBeGreaterThan(10);
+  expect(confirmed.length).toBeGreaterThan(5);
   goOn([ana, bo], ...confirmed);
 });
 

@@ -41,7 +41,7 @@ export function renewed(...tabs: readonly [Tab, ...Tab[]]): void {
 
 const hashOf = (gate: ModelLock | undefined) => locksHashOf({ crypto, gate } as GroupHost);
 /** The highest epoch there is. Its voter is nobody's member, so it never decides. */
-export function highestCharter({ deviceKey }: Tab, lock?: ModelLock): Charter {
+export function highestCharter({ deviceKey }: Pick<Tab, 'deviceKey'>, lock?: ModelLock): Charter {
   const log = { lastTerm: 1, lastIndex: 1, term: 2 };
   const record = { epoch: counterMax, before: 0, signer: toHex(deviceKey), member: 1, ...log };
   const charter = { record, locksHash: hashOf(lock) };

@@ -66,7 +66,9 @@ test('[LOCK13] without a lock a member says and stores its charter as the first 
   const played = async (options: TabOptions) => {
     const world = new Groups();
     const charters = new Set<string>();
-    world.onSend = (_from, _to, bytes) => void (bytes[0] === 0xd3 && charters.add(toHex(bytes)));
+    world.onSend = (_from, _to, bytes) => {
+      if (bytes[0] === 0xd3) charters.add(toHex(bytes));
+    };
     const ana = await world.add({ isFounder: true, ...options });
     await world.add(options);
     world.pass(100);
@@ -120,7 +122,7 @@ test('[LOCK13] a tab that knows nothing of the lock leaves the rows of a member 
 });
 
 test('[LOCK8] a reader’s replica joins no group', () => {
-  const joined = new JoinedGroup({ config: { gate: { isReader: true } } } as Parts, () => true);
+  const joined = new JoinedGroup({ config: { gate: { isReader: true } } } as unknown as Parts, () => true);
   joined.join(() => expect.unreachable());
   expect(joined.group).toBeUndefined();
 });
@@ -199,7 +201,7 @@ test('[LOCK12] where all followed the highest epoch before the lock, the group b
 
 test('[LOCK12] an epoch under a lock begins in the first terms, whichever were used up', () => {
   const log = foundingLog([1]);
-  const record = { ...highestCharter({ deviceKey: new Uint8Array(32) } as Tab).record, term: counterMax + 1 };
+  const record = { ...highestCharter({ deviceKey: new Uint8Array(32) }).record, term: counterMax + 1 };
   const last = { index: 1, term: counterMax };
   const used = { ...log, snapshot: { ...log.snapshot!, ...last }, compacted: last };
   expect(inFirstTerms({ record: { ...record, lastTerm: counterMax }, log: used })).toEqual({

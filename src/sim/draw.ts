@@ -74,13 +74,13 @@ export function drawPlan(seed: string, { minutes }: DrawOptions): Plan {
 }
 
 /** From `from` to below `to`. */
-function between(random: SeededRandom, from: number, to: number): number {
+export function between(random: SeededRandom, from: number, to: number): number {
   return from + random.fraction() * (to - from);
 }
-function chance(random: SeededRandom, oneIn: number): boolean {
+export function chance(random: SeededRandom, oneIn: number): boolean {
   return random.below(oneIn) === 0;
 }
-function oneOf<T>(random: SeededRandom, all: readonly T[]): T {
+export function oneOf<T>(random: SeededRandom, all: readonly T[]): T {
   return all[random.below(all.length)] as T;
 }
 
@@ -95,7 +95,7 @@ function drawNodes(random: SeededRandom, minutes: number): NodePlan[] {
   return nodes;
 }
 
-function drawWorkload(random: SeededRandom, minutes: number): Workload {
+export function drawWorkload(random: SeededRandom, minutes: number): Workload {
   const mood = random.below(20);
   const editsPerS =
     mood < 8 ? between(random, 0.02, 0.3) : mood < 18 ? between(random, 0.3, 2) : between(random, 3, 10);
@@ -163,7 +163,7 @@ function shuffled(random: SeededRandom, count: number): number[] {
   return order;
 }
 
-function drawFaults(random: SeededRandom, nodes: readonly NodePlan[], safetyMs: number): Fault[] {
+export function drawFaults(random: SeededRandom, nodes: readonly NodePlan[], safetyMs: number): Fault[] {
   const chosen = kinds.filter(kind => random.split(`has ${kind}`).below(2) === 0);
   const mix = new Map(chosen.map(kind => [kind, weights[kind] * between(random, 0.3, 1.7)]));
   const everyMs = Math.max(oneOf(random, [700, 2000, 6000, 15_000]), safetyMs / faultsMax);

@@ -7,6 +7,8 @@ import { createWriteStream } from 'node:fs';
 import process from 'node:process';
 import { createInterface } from 'node:readline';
 import { parseArgs } from 'node:util';
+import { drawLocks } from './locks/plan.ts';
+import { playLocks } from './locks/play.ts';
 import { play } from './play.ts';
 import { days, playDay } from './raft/day.ts';
 import { playedEngines, type PlayedEngine } from './raft/engines.ts';
@@ -51,6 +53,12 @@ const caspaxos = {
   plays: 'members that agree on registers, without a leader',
   invariant: 'histories are linearizable',
 };
+/** A space with locks: src/sim/locks. */
+const locks = {
+  name: 'locks',
+  plays: 'the swarm of sync with locks, links, readers and a removed device that fights back',
+  invariant: 'those who stay have the same',
+};
 const proposerModes = ['leader', 'classic', 'fast'] as const;
 
 const planOf = (seed: string) => chosen().plan(seed, Number(values.minutes));
@@ -70,6 +78,7 @@ function playSeed(seed: string, trace?: (line: string) => void): Outcome {
     const mode = proposerModes[Number(seed) % proposerModes.length] ?? 'leader';
     return playRegisters(drawGroup(seed, Number(values.minutes)), mode, trace);
   }
+  if (values.scenario === locks.name) return playLocks(drawLocks(seed, Number(values.minutes)), trace);
   const day = days.find(({ name }) => name === values.scenario);
   if (day !== undefined) return playDay(seed, day, Number(values.minutes), trace);
   const habit = habits.find(({ name }) => name === values.scenario);
@@ -176,6 +185,7 @@ switch (positionals[0]) {
       ...scenarios,
       ...playedEngines.map(({ name, plays }) => ({ name, plays, invariant: 'histories are linearizable' })),
       caspaxos,
+      locks,
       ...days.map(({ name, plays }) => ({ name, plays, invariant: 'locks can be had' })),
       ...habits.map(({ name, plays }) => ({ name, plays, invariant: 'it goes on when all meet' })),
     ])

@@ -150,7 +150,7 @@ export class Network {
 
   join(session: Session): void {
     for (const other of this.#room.values()) {
-      if (other === session) continue;
+      if (other === session || other.topic !== session.topic) continue;
       session.hearsOf(other.id);
       other.hearsOf(session.id);
     }
@@ -160,7 +160,7 @@ export class Network {
   }
   leave(session: Session): void {
     if (!this.#room.delete(session.id)) return;
-    for (const other of this.#room.values()) other.hearsNoMoreOf(session.id);
+    for (const other of this.#room.values()) if (other.topic === session.topic) other.hearsNoMoreOf(session.id);
   }
   find(id: LinkId): Session | undefined {
     return this.#room.get(id);
@@ -214,6 +214,8 @@ export class Session {
   readonly node: number;
   readonly framed: FramedLinks;
   readonly refusals = new Counters();
+  /** It meets only sessions with the same one. */
+  topic = '';
   alive = true;
   online = true;
   /** Of the frames that arrived here. */

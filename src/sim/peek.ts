@@ -3,7 +3,7 @@
  * objects and hash, and a checker that looks at every message sent would cost more than what it
  * checks. Own well-formed messages only.
  */
-export const codeOf = { clock: 3, batches: 5, push: 10 } as const;
+export const codeOf = { clock: 3, batches: 5, push: 10, look: 16, records: 20 } as const;
 
 /** A varint's value and where it ends, without an object: `end` is read after `varUint`. */
 export class Peek {

@@ -117,7 +117,7 @@ function processesOf(core: readonly Node[]): ReplicaProcess[] {
   return core.flatMap(({ process }) => (process instanceof ReplicaProcess ? [process] : []));
 }
 
-function hasConverged(core: readonly Node[]): boolean {
+export function hasConverged(core: readonly Node[]): boolean {
   const processes = processesOf(core);
   const [first] = processes;
   if (first === undefined || processes.length < core.length) return false;
@@ -159,7 +159,7 @@ const turnMs = 30_000;
  * link: nothing that they do is promised to arrive. So each is open alone for a while, as it is
  * when people take turns; what then parts gets names of its own.
  */
-function takeTurns(world: World, core: readonly Node[]): void {
+export function takeTurns(world: World, core: readonly Node[]): void {
   // A replica that is to be opened anew for its fork is that soon.
   world.run(world.nowMs + 5000);
   const named = new Map<ReplicaId, Node[]>();
@@ -220,7 +220,7 @@ function nothingIsMissing(world: World, core: readonly Node[]): void {
   }
 }
 
-function describe(core: readonly Node[]): string {
+export function describe(core: readonly Node[]): string {
   const clocks = core.map(node => {
     const { process } = node;
     if (!(process instanceof ReplicaProcess)) return `node ${String(node.index)} is down`;

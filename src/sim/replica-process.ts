@@ -10,6 +10,7 @@ import type { TraceEvent } from '../base/trace.ts';
 import type { Document } from '../crdt/document/document.ts';
 import type { TextChange } from '../crdt/text/messages.ts';
 import type { TransportEvent } from '../net/transport.ts';
+import type { ReplicaConfig } from '../replica/config.ts';
 import type { GroupHost } from '../replica/group/config.ts';
 import type { Group } from '../replica/group/group.ts';
 import { PeerNetwork } from '../replica/peers/peer-network.ts';
@@ -68,7 +69,8 @@ export class ReplicaProcess implements Process {
   readonly #begun = new Set<() => void>();
   #wakeToken = 0;
 
-  constructor(world: World, node: Node) {
+  /** `given`: replaces parts of the replica's config. */
+  constructor(world: World, node: Node, given?: Partial<ReplicaConfig>) {
     const { device, slot } = node;
     this.#world = world;
     this.node = node;
@@ -93,6 +95,7 @@ export class ReplicaProcess implements Process {
       // Every other one soon has to ask its disk for what it heard a moment ago.
       recentBatches: node.index % 2 === 1 ? recentBatches : undefined,
       uncleanStop: !node.closedWell,
+      ...given,
     };
     const resumed = resumeReplica(config, device.resume());
     if (resumed !== undefined) world.counts.resumes++;
@@ -116,7 +119,7 @@ export class ReplicaProcess implements Process {
   start(): void {
     const { index } = this.node;
     this.#driver.run(this.replica.meet(PeerNetwork));
-    this.#act(() => this.replica.open({ name: `Node ${String(index)}`, colour: 1 + (index % 12) }));
+    this.act(() => this.replica.open({ name: `Node ${String(index)}`, colour: 1 + (index % 12) }));
     this.session.setOnline(this.node.online);
     this.#beat(this.#random.fraction() * tickEveryMs);
   }
@@ -136,7 +139,7 @@ export class ReplicaProcess implements Process {
     this.#change(documentId, changes, () => this.replica.edit(documentId, changes));
   }
   #change(documentId: DocumentId, changes: readonly TextChange[], edit: () => readonly Effect[]): void {
-    this.#act(() => {
+    this.act(() => {
       const effects = edit();
       this.mirrors.get(documentId)?.apply(changes);
       this.#world.watch.edited(this, documentId, changes);
@@ -145,19 +148,19 @@ export class ReplicaProcess implements Process {
   }
 
   transact(documentId: DocumentId, edits: (document: Document) => void): void {
-    this.#act(() => this.replica.transact(documentId, edits));
+    this.act(() => this.replica.transact(documentId, edits));
   }
 
   select(documentId: DocumentId, anchor: number, head: number): void {
-    this.#act(() => this.replica.select({ documentId, anchor, head }));
+    this.act(() => this.replica.select({ documentId, anchor, head }));
   }
 
   setProfile(name: string, colour: number): void {
-    this.#act(() => this.replica.setProfile({ name, colour }));
+    this.act(() => this.replica.setProfile({ name, colour }));
   }
 
   join(begin: (host: GroupHost) => Group): void {
-    this.#act(() => this.replica.join(begin));
+    this.act(() => this.replica.join(begin));
   }
   /** Undefined where no group has been joined. */
   withGroup<Value>(run: (group: Group) => Value): Value | undefined {
@@ -199,7 +202,7 @@ export class ReplicaProcess implements Process {
       );
   }
 
-  #act(call: () => readonly Effect[]): void {
+  act(call: () => readonly Effect[]): void {
     this.#driver.run(call());
     this.#world.handled(this);
   }
@@ -310,7 +313,7 @@ export class ReplicaProcess implements Process {
         });
       },
       shown: effect => {
-        this.#shown(effect);
+        this.shown(effect);
       },
     };
   }
@@ -383,7 +386,7 @@ export class ReplicaProcess implements Process {
     return this.session.sendClear(linkId, frame);
   }
 
-  #shown(effect: Shown): void {
+  protected shown(effect: Shown): void {
     switch (effect.type) {
       case 'text-changed':
         this.mirrors.get(effect.documentId)?.apply(effect.changes);
@@ -409,6 +412,8 @@ export class ReplicaProcess implements Process {
         break;
       case 'document-changed':
       case 'look-changed':
+      case 'lock-came':
+      case 'access-changed':
       case 'presence-changed':
       case 'status-changed':
         break;

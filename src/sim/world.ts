@@ -204,12 +204,16 @@ export class World implements Schedule {
       if (node.process !== undefined || node.downs > 0) return;
       node.session++;
       if (node.session > 1) this.counts.restarts++;
-      const process = new ReplicaProcess(this, node);
+      const process = this.processOn(node);
       node.process = process;
       this.say(node.index, () => `opens as ${process.replica.replicaId.slice(0, 8)}`);
       this.watch.opened(process);
       process.start();
     });
+  }
+
+  protected processOn(node: Node): ReplicaProcess {
+    return new ReplicaProcess(this, node);
   }
 
   stop(node: Node, ending: Ending): void {

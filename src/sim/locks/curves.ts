@@ -1,0 +1,25 @@
+/**
+ * The Curves port on the simulator's signer. As there, public keys are enough to compute everything,
+ * and no simulated peer does: what breaks the curves is not looked for here.
+ */
+import { toHex } from '../../base/bytes.ts';
+import type { Crypto } from '../../base/ports.ts';
+import type { Curves } from '../../sync/locks/curves.ts';
+import { sealingKeyOf } from '../node.ts';
+import { isSignedBy, signatureOf } from '../signer.ts';
+
+/** What the owners of two sealing keys agree on. */
+export function agreedBy(crypto: Crypto, one: Uint8Array, other: Uint8Array): Uint8Array {
+  return crypto.hashParts('agreed', toHex(one) < toHex(other) ? [one, other] : [other, one]);
+}
+
+export function hashCurves(crypto: Crypto): Curves {
+  const curves: Curves = {
+    verify: isSignedBy,
+    sign: (secretKey, message) => signatureOf(curves.signingKeyOf(secretKey), message),
+    signingKeyOf: secretKey => crypto.hashParts('signing', [secretKey]),
+    agree: (secretKey, sealingKey) => agreedBy(crypto, curves.sealingKeyOf(secretKey), sealingKey),
+    sealingKeyOf: secretKey => sealingKeyOf(crypto.hashParts('sealing', [secretKey])),
+  };
+  return curves;
+}

@@ -1,0 +1,60 @@
+/** What a removed device, or a reader with a changed client, tries. None of it may count. */
+import type { BatchId } from '../../base/ids.ts';
+import { Gate, type Arrival } from '../../replica/locks/gate.ts';
+import { writersIn } from '../../replica/locks/new-lock.ts';
+import type { Batch } from '../../sync/batch.ts';
+import { idsOf, inForce } from '../../sync/locks/access.ts';
+import { linkKeyOf, lockChanceBytes, makeEntry, makeLock } from '../../sync/locks/lock-keys.ts';
+import { readRecord, type LockRecord, type RecordFields } from '../../sync/locks/records.ts';
+import type { Tab } from './tab.ts';
+import type { LocksWorld } from './world.ts';
+
+/** It writes a log, lets everything pass, and tells its peers that every record counts. */
+export class ChangedGate extends Gate {
+  override readonly isReader = false;
+  readonly #all = new Map<BatchId, LockRecord>();
+
+  override get records(): readonly LockRecord[] {
+    return [...super.records, ...this.#all.values()];
+  }
+  override note(batch: Batch): void {
+    super.note(batch);
+    const record = readRecord(batch);
+    if (record !== undefined) this.#all.set(batch.id, record);
+  }
+  override open(batches: readonly Batch[]): Batch[] {
+    for (const batch of batches) this.note(batch);
+    return [...batches];
+  }
+  override admit(arrival: Arrival): readonly Arrival[] {
+    this.note(arrival.batch);
+    return [arrival];
+  }
+}
+
+/** Records under the latest locks that the tab has heard of. */
+export function forgeriesOf(world: LocksWorld, { line, device, replica, node }: Tab): RecordFields[] {
+  const { ciphers, spaceId } = world;
+  const [first] = line;
+  if (first === undefined) return [];
+  const under = idsOf(inForce(line));
+  const own = { deviceKey: device, sealingKey: node.device.keys.sealingKey };
+  const devices = [own, ...writersIn({ delivered: replica.delivered, gate: undefined })];
+  const lockBy = (signer: string) =>
+    makeLock(
+      ciphers,
+      { signer, name: 'Ana', before: under, devices, older: [], keptSecret: undefined },
+      world.chance(lockChanceBytes),
+    );
+  const linkBy = (signer: string): RecordFields[] => {
+    const seed = world.chance(16);
+    const link = { type: 'link', signer, under, link: linkKeyOf(ciphers, seed) } as const;
+    return [link, makeEntry(ciphers, spaceId, device, seed)];
+  };
+  // The public halves of true links, without their seeds.
+  const entries = [...(replica.gate?.access.links.keys() ?? [])].map(link => ({
+    ...makeEntry(ciphers, spaceId, device, world.chance(16)),
+    link,
+  }));
+  return [lockBy(device), lockBy(first.signer), ...linkBy(device), ...linkBy(first.signer), ...entries];
+}

@@ -1,0 +1,185 @@
+/**
+ * What a seed of `locks` decides: a plan of the swarm, who plays which part in it, and what people do
+ * about locks. As in the swarm, each seed leaves out about half of what could happen.
+ */
+import { SeededRandom } from '../../base/random.ts';
+import { between, chance, drawFaults, drawPlan, drawWorkload, oneOf } from '../draw.ts';
+import type { Fault, HarmType, Plan } from '../plan.ts';
+
+/**
+ * Ana has made the space; Bo, Cy and Eli are in it from the start. `copy`: of Ana's profile.
+ * `eli-copy`: of his, from last week. `eli-browser`: another device of his. `cheat`: a reader with a
+ * changed client.
+ */
+export type Part =
+  'ana' | 'bo' | 'cy' | 'eli' | 'copy' | 'newcomer' | 'reader' | 'eli-copy' | 'eli-browser' | 'cheat';
+
+/** The first four devices, and their first tabs. */
+export const [ana, bo, cy, eli] = [0, 1, 2, 3];
+
+export type Deed =
+  /** `removes`: Eli's devices do not stay. */
+  | { readonly type: 'lock'; readonly node: number; readonly removes: boolean; readonly keepsLink: boolean }
+  | { readonly type: 'link'; readonly node: number; readonly to: number; readonly edits: boolean }
+  /** Disk, keys and keyring go to another device, which stays closed. */
+  | { readonly type: 'copy'; readonly device: number; readonly to: number }
+  /** A copy is opened. With `locks` it signs a lock before it goes online. */
+  | { readonly type: 'open'; readonly device: number; readonly locks?: { readonly removes: boolean } }
+  /** Ana's devices are gone for good, and Bo offers to go on. */
+  | { readonly type: 'lose'; readonly removes: boolean }
+  /** Records that must not count: `forgeries.ts`. */
+  | { readonly type: 'forge'; readonly node: number }
+  /** All that a device's disk has is read on a node, as a file. */
+  | { readonly type: 'file'; readonly device: number; readonly node: number }
+  /** The node goes on alone under a first lock of its own, and sends a member the link. */
+  | { readonly type: 'lure'; readonly node: number; readonly to: number };
+
+export interface LocksPlan extends Plan {
+  /** By device. */
+  readonly parts: readonly Part[];
+  /** The secret names Ana's device; in an older space it does not. */
+  readonly isFounded: boolean;
+  /** Each waits until it can be done. */
+  readonly deeds: readonly { readonly atMs: number; readonly deed: Deed }[];
+}
+
+const extras: readonly (readonly [Part, oneIn: number])[] = [
+  ['copy', 4],
+  ['newcomer', 2],
+  ['newcomer', 4],
+  ['reader', 2],
+  ['eli-copy', 2],
+  ['eli-browser', 3],
+  ['cheat', 2],
+];
+/** The plan says who is copied, and a wiped device would be a newcomer. */
+const leftOut: readonly HarmType[] = ['clone', 'wipe', 'corrupt'];
+
+export function drawLocks(seed: string, minutes: number): LocksPlan {
+  const plan = drawPlan(seed, { minutes });
+  const { safetyMs } = plan;
+  const random = new SeededRandom(`locks ${seed}`);
+  const parts: Part[] = ['ana', 'bo', 'cy', 'eli'];
+  for (const [part, oneIn] of extras) if (chance(random, oneIn)) parts.push(part);
+  const devices = parts.map((_, device) => device);
+  for (const device of [ana, oneOf(random, [bo, cy])]) if (chance(random, 3)) devices.push(device);
+  const nodes = devices.map(device => ({ device, workload: drawWorkload(random, minutes) }));
+  const story = new Story(random.split('story'), parts, devices, safetyMs);
+  const drawn = drawFaults(random.split('faults'), nodes, safetyMs);
+  return {
+    ...plan,
+    nodes,
+    strangers: [],
+    core: undefined,
+    faults: [...drawn.filter(({ harm }) => !leftOut.includes(harm.type)), ...story.faults],
+    parts,
+    isFounded: !chance(random, 5),
+    deeds: story.deeds.sort((one, other) => one.atMs - other.atMs),
+  };
+}
+
+/** Deeds, and the faults that go with them. Times are shares of the safety phase. */
+class Story {
+  readonly deeds: { atMs: number; deed: Deed }[] = [];
+  readonly faults: Fault[] = [];
+  readonly #random: SeededRandom;
+  readonly #parts: readonly Part[];
+  /** By node. */
+  readonly #devices: readonly number[];
+  readonly #safetyMs: number;
+  /** When Ana locks. */
+  readonly #locks: readonly number[];
+  /** When she removes Eli. */
+  readonly #removal: number;
+
+  constructor(random: SeededRandom, parts: readonly Part[], devices: readonly number[], safetyMs: number) {
+    this.#random = random;
+    this.#parts = parts;
+    this.#devices = devices;
+    this.#safetyMs = safetyMs;
+    const count = 1 + random.below(3);
+    this.#locks = Array.from({ length: count }, (_, n) => 0.15 + (0.6 * (n + random.fraction())) / count);
+    this.#removal = oneOf(random, this.#locks);
+    this.#lock();
+    this.#beAway();
+    for (const [device, part] of parts.entries()) this.#play(device, part);
+    if (chance(random, 4)) this.#at(this.#after(this.#locks[0]), { type: 'lose', removes: chance(random, 2) });
+  }
+
+  #lock(): void {
+    const random = this.#random;
+    const tab = this.#devices.lastIndexOf(ana);
+    for (const [n, at] of this.#locks.entries()) {
+      const removes = at === this.#removal;
+      this.#at(at, { type: 'lock', node: ana, removes, keepsLink: n === 0 && !removes && chance(random, 2) });
+      if (tab !== ana && chance(random, n === 0 ? 6 : 2))
+        this.#at(at, { type: 'lock', node: tab, removes: chance(random, 3), keepsLink: false });
+      // Between the lock, the keyring and the next opening.
+      for (const node of [ana, bo]) {
+        if (!chance(random, 3)) continue;
+        const harm = chance(random, 2) ? ({ type: 'crash', node } as const) : ({ type: 'power', device: node } as const);
+        this.#befall(at + between(random, 0, oneOf(random, [20, 300])) / this.#safetyMs, 0.01, harm);
+      }
+    }
+  }
+
+  /** Cy misses a lock or all of them: offline, or cut off with Eli. */
+  #beAway(): void {
+    const random = this.#random;
+    if (chance(random, 4)) return;
+    const from = (chance(random, 2) ? this.#removal : (this.#locks[0] ?? 0)) - between(random, 0, 0.08);
+    const until = this.#after(chance(random, 2) ? this.#removal : this.#locks.at(-1));
+    const nodes = [...this.#devices.keys()];
+    const isAway = (node: number) => /^(cy|eli)/.test(this.#parts[this.#devices[node] ?? 0] ?? '');
+    const groups = [nodes.filter(isAway), nodes.filter(node => !isAway(node))];
+    this.#befall(
+      from,
+      until - from,
+      chance(random, 3) ? { type: 'offline', node: cy } : { type: 'partition', groups, oneWay: false },
+    );
+  }
+
+  #play(device: number, part: Part): void {
+    const random = this.#random;
+    const members = [ana, bo, cy];
+    const giver = () => oneOf(random, this.#parts[device - 1] === 'newcomer' ? [bo, device - 1] : members);
+    if (part === 'copy') {
+      const at = this.#locks.at(chance(random, 6) ? 0 : -1) ?? 0;
+      this.#at(at - between(random, 0.005, 0.1), { type: 'copy', device: ana, to: device });
+      this.#at(at + between(random, 0, 0.05), { type: 'open', device, locks: { removes: chance(random, 3) } });
+    } else if (part === 'newcomer' || part === 'reader' || part === 'cheat') {
+      for (const at of this.#locks) {
+        const edits = part === 'newcomer' || (part === 'reader' && chance(random, 8));
+        if (at === this.#locks.at(-1) || chance(random, 2))
+          this.#at(at + between(random, 0.01, 0.15), { type: 'link', node: giver(), to: device, edits });
+      }
+    } else if (part === 'eli-copy') {
+      this.#at(between(random, 0.05, this.#removal - 0.05), { type: 'copy', device: eli, to: device });
+      this.#at(this.#removal + between(random, 0, 0.1), { type: 'open', device });
+    } else if (part === 'eli-browser')
+      this.#at(this.#removal + between(random, -0.05, 0.1), { type: 'link', node: eli, to: device, edits: true });
+    if (part === 'cheat' || part.startsWith('eli')) this.#fight(device, part);
+  }
+
+  #fight(device: number, part: Part): void {
+    const random = this.#random;
+    for (let left = random.below(5); left > 0; left--)
+      this.#at(this.#after(this.#locks[0]), { type: 'forge', node: device });
+    const cheat = this.#parts.indexOf('cheat');
+    for (const node of [oneOf(random, [ana, bo, cy]), ...(cheat < 0 ? [] : [cheat])])
+      if (node !== device && chance(random, 2)) this.#at(this.#after(this.#removal), { type: 'file', device, node });
+    if (part !== 'cheat' && chance(random, 4))
+      this.#at(this.#after(this.#removal), { type: 'lure', node: device, to: oneOf(random, [ana, bo, cy]) });
+  }
+
+  #after(share = 0): number {
+    return between(this.#random, share + 0.02, 0.95);
+  }
+  #at(share: number, deed: Deed): void {
+    this.deeds.push({ atMs: Math.round(share * this.#safetyMs), deed });
+  }
+  #befall(from: number, length: number, harm: Fault['harm']): void {
+    const [atMs, forMs] = [Math.round(from * this.#safetyMs), Math.round(length * this.#safetyMs)];
+    this.faults.push({ atMs, forMs, draw: this.#random.below(2 ** 32), harm });
+  }
+}

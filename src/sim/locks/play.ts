@@ -1,0 +1,158 @@
+/**
+ * Plays a plan of `locks`. Safety: as in the swarm. Liveness, twice: those who stay find the last
+ * locks and each other with nobody's help; then every other honest device gets a new link, and brings
+ * along what it has written meanwhile. Hostile devices stay online throughout.
+ */
+import { toHex } from '../../base/bytes.ts';
+import type { BatchId } from '../../base/ids.ts';
+import { documentEngine } from '../../replica/documents/document-engine.ts';
+import { openReplica } from '../../replica/open-replica.ts';
+import { must } from '../checker.ts';
+import { nameOf } from '../checkers/causality.ts';
+import { Disk } from '../disk.ts';
+import { heal, schedule } from '../inflict.ts';
+import type { Device, Node } from '../node.ts';
+import { convergeWithinMs, describe, hasConverged, takeTurns, type Outcome } from '../play.ts';
+import { violationOf } from '../world.ts';
+import { rules } from './checker.ts';
+import { Deeds } from './deeds.ts';
+import { ana, bo, type LocksPlan } from './plan.ts';
+import type { Situations } from './situations.ts';
+import { marksPage, type Tab } from './tab.ts';
+import { LocksWorld } from './world.ts';
+
+const lookEveryMs = 500;
+
+export function playLocks(plan: LocksPlan, trace?: (line: string) => void): Outcome & { counts: Situations } {
+  const world = new LocksWorld(plan, trace);
+  const violation = violationOf(() => {
+    const deeds = new Deeds(world);
+    schedule(world, plan.faults);
+    deeds.schedule();
+    world.run(plan.safetyMs);
+    live(world, deeds);
+  });
+  if (violation !== undefined) world.say(-1, () => `VIOLATION ${violation.invariant}: ${violation.message}`);
+  const { counts, situations, hash, nowMs, network } = world;
+  counts.wireBytes = network.arrivedBytes;
+  return { seed: plan.seed, violation, atMs: nowMs, counts: { ...counts, ...situations }, hash: hash.toString() };
+}
+
+function live(world: LocksWorld, deeds: Deeds): void {
+  world.isTyping = false;
+  world.say(-1, () => 'heals');
+  heal(world, world.nodes);
+  const honest = world.nodes.filter(({ device }) => world.isHonest(device) && world.profiles.has(device));
+  const leader = world.profiles.has(world.device(ana)) ? ana : bo;
+  if (world.forked) takeTurns(world, honest);
+  const stayers = settle(world, leader, last => honest.filter(node => stays(world, honest, node, last)));
+  const others = honest.filter(node => !stayers.includes(node));
+  world.situations.stayers += devicesOf(stayers).length;
+  if (others.length === 0) return;
+  const last = lastLocks(world, leader) ?? [];
+  world.situations.stranded += devicesOf(others).filter(device => isLetIn(world, device, last)).length;
+  if (last.length > 1) {
+    until(world, () => deeds.do({ type: 'lock', node: leader, removes: false, keepsLink: false }));
+    until(world, () => world.tab(leader)?.under.length === 1);
+  }
+  for (const { index: to } of devicesOf(last.length > 1 ? honest : others)) {
+    if (to === leader) continue;
+    world.saw('relinked');
+    until(world, () => deeds.do({ type: 'link', node: leader, to, edits: true }));
+  }
+  settle(world, leader, () => honest);
+}
+
+function devicesOf(nodes: readonly Node[]): Device[] {
+  return [...new Set(nodes.map(({ device }) => device))];
+}
+
+function until(world: LocksWorld, holds: () => boolean, said = () => 'the founder cannot act'): void {
+  const untilMs = world.nowMs + convergeWithinMs;
+  while (!holds()) {
+    must(world.nowMs < untilMs, rules.same, said);
+    world.run(world.nowMs + lookEveryMs);
+  }
+}
+
+/**
+ * The locks in force after the leader's last first lock. Of two that were signed at once, that is the
+ * one that its device goes by. Undefined while it goes by none that it has signed.
+ */
+function lastLocks(world: LocksWorld, leader: number): readonly BatchId[] | undefined {
+  const { history } = world;
+  const tab = world.tab(leader);
+  if (tab === undefined) return undefined;
+  const first = history.locksOf(tab.under).map(lock => history.firstOf(lock))[0];
+  if (first?.signer !== tab.device && history.locks.some(({ signer }) => signer === tab.device)) return undefined;
+  return first === undefined ? [] : history.inForce(first);
+}
+
+/** It may write under these locks, or has the link that they keep, or was given one under them. */
+function isLetIn(world: LocksWorld, device: Device, last: readonly BatchId[]): boolean {
+  const { firstSecret, invitedTo } = world.profiles.get(device) ?? {};
+  const [lock, second] = world.history.locksOf(last);
+  if (lock === undefined || (lock.keptLink && !second && firstSecret)) return true;
+  return String(invitedTo) === String(last) || world.history.writers(last).has(toHex(device.keys.deviceKey));
+}
+
+/** Nothing is promised to a device that shares no room with any that has the locks. */
+function stays(world: LocksWorld, honest: readonly Node[], node: Node, last: readonly BatchId[]): boolean {
+  if (!isLetIn(world, node.device, last)) return false;
+  const tab = world.tab(node.index);
+  const told = honest.flatMap(({ index }) => world.tab(index) ?? []).filter(one => isUnder(one, last));
+  return tab === undefined || told.some(one => [...one.rooms].some(room => [...tab.rooms].includes(room)));
+}
+
+function isUnder(tab: Tab | undefined, locks: readonly BatchId[]): boolean {
+  return tab !== undefined && String(tab.under) === String(locks);
+}
+
+/** Waits until those who stay have the same, and judges that. */
+function settle(world: LocksWorld, leader: number, stayersOf: (last: readonly BatchId[]) => Node[]): Node[] {
+  let stayers: Node[] = [];
+  let last: readonly BatchId[] | undefined;
+  const isSettled = (): boolean => {
+    const locks = (last = lastLocks(world, leader));
+    if (locks === undefined || !isUnder(world.tab(leader), locks)) return false;
+    stayers = stayersOf(locks);
+    return stayers.every(({ index }) => isUnder(world.tab(index), locks)) && hasConverged(stayers);
+  };
+  until(world, isSettled, () => {
+    const behind = [leader, ...stayers.map(({ index }) => index)].filter(index => !isUnder(world.tab(index), last ?? ['' as BatchId]));
+    return behind.length > 0 ? `node ${behind.join(', ')} has not the last locks` : describe(stayers);
+  });
+  world.watch.checkpoint(world.processes());
+  judge(world, stayers.flatMap(({ index }) => world.tab(index) ?? []));
+  return stayers;
+}
+
+function judge(world: LocksWorld, tabs: readonly Tab[]): void {
+  const { history } = world;
+  const [first] = tabs;
+  if (first === undefined) return;
+  const writers = history.writers(first.under);
+  const devices = new Set(tabs.map(({ node }) => node.device.index));
+  const isOwed = (author: string) => first.under.length === 0 || writers.has(author);
+  const owed = history.closure(({ author, device }) => devices.has(device) && isOwed(author));
+  const plain = replayed(world, first);
+  for (const tab of tabs) {
+    const { replica } = tab;
+    for (const id of owed) must(replica.has(id), rules.arrives, () => `${nameOf(tab)} lacks ${id.slice(0, 8)}`);
+    for (const page of [...world.documents, marksPage]) {
+      const isSame = replica.text(page).toString() === plain.text(page).toString();
+      must(isSame, rules.same, () => `${nameOf(tab)} shows another text than its batches give`);
+    }
+  }
+}
+
+/** A replica without a gate, on a disk that has just what the tab's log has. */
+function replayed(world: LocksWorld, { replica, keys, node }: Tab) {
+  const disk = new Disk();
+  const batches = [...world.history.batches.values()].filter(({ batch }) => replica.has(batch.id));
+  disk.commit({ durability: 'strict', batches: batches.map(({ batch }) => ({ ...batch, batchId: batch.id })) });
+  const { crypto, random } = world;
+  const { keys: device, clock } = node.device;
+  const config = { keys, slot: 99, device, crypto, clock, random, session: '', documents: documentEngine };
+  return openReplica(config, disk.load());
+}

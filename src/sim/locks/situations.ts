@@ -1,0 +1,52 @@
+/**
+ * What must really happen in the seeds, or a rule would hold for lack of a chance to break. Unless a
+ * line says otherwise, only honest devices are counted.
+ */
+export function noSituations() {
+  return {
+    locks: 0,
+    keptLinks: 0,
+    /** Locks that leave out a device of Eli's that could write. */
+    removals: 0,
+    /** A device follows two locks at once; the founder has signed two first ones. */
+    movesToTwo: 0,
+    twoRoots: 0,
+    /** Of those, where one lists Eli and the other does not. */
+    movesToTwoAgainstEli: 0,
+    movesByNote: 0,
+    movesByLink: 0,
+    /** A device is back after two locks or more. */
+    movesOverALock: 0,
+    /** A tab ends uncleanly between hearing of a lock and opening again. */
+    crashesWhileMoving: 0,
+    /** A tab is typed in then; on words of a device that the lock leaves out. */
+    typedWhileMoving: 0,
+    typedOnRemoved: 0,
+    offersTaken: 0,
+    offersDeclined: 0,
+    foundersLost: 0,
+    entries: 0,
+    entriesByNewcomersLink: 0,
+    readersOpened: 0,
+    resumesUnderLock: 0,
+    /** Batches whose author may not write: delivered since one that counts names them, */
+    namedBatches: 0,
+    /** left out of the log although the disk has them, */
+    droppedAtOpening: 0,
+    /** set aside when they came: a removed device's, those of a fork among them, a reader's. */
+    removedAside: 0,
+    forksAside: 0,
+    readersAside: 0,
+    /** By hostile devices. */
+    forgeries: 0,
+    lures: 0,
+    notes: 0,
+    /** In the end: devices that stay, that share no room with those, that need a new link. */
+    stayers: 0,
+    stranded: 0,
+    relinked: 0,
+  };
+}
+
+export type Situations = ReturnType<typeof noSituations>;
+export type Situation = keyof Situations;

@@ -42,6 +42,8 @@ export function withoutInvitation({ invited: _, ...keyring }: Keyring): Keyring 
 
 /** What a device takes along when it follows a lock. */
 export interface Move {
+  /** The secret that it leaves; undefined for the one from before the first lock. */
+  readonly from: string | undefined;
   readonly key: Key;
   readonly under: readonly BatchId[];
   /** The locks of the line. */
@@ -51,11 +53,12 @@ export interface Move {
 /** `firstSecret`: the one from before the first lock, if the device has it. */
 export function withMove(
   keyring: Keyring,
-  { key, under, records }: Move,
+  { from, key, under, records }: Move,
   firstSecret: Uint8Array | undefined,
   wallMs: number,
 ): Keyring {
-  // Another tab was faster, and may be further.
+  // Another tab was faster, and may be further. This one decides again when it has opened there.
+  if (keyring.key?.secret !== from) return keyring;
   if ([keyring.key, ...keyring.rooms].some(known => known?.secret === key.secret)) return keyring;
   const secret = keyring.key?.secret ?? (firstSecret && toBase64Url(firstSecret));
   const { invited } = keyring;

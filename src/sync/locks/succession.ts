@@ -128,11 +128,11 @@ function admits({ crypto, device, firstSecret }: Holder, lock: Lock, locks: read
  * the lock's. Undefined if a lock lists the device but holds no key for it.
  */
 export function moveOf(
-  { crypto, device, firstSecret }: Holder,
+  { crypto, device, firstSecret, keyring }: Holder,
   { line, locks, key }: Way,
   agreed: readonly Uint8Array[],
 ): Move | undefined {
-  const place = { under: idsOf(locks), records: line };
+  const place = { from: keyring.key?.secret, under: idsOf(locks), records: line };
   if (key !== undefined) return { key, ...place };
   const keys: Uint8Array[] = [];
   let seed: Uint8Array | undefined;

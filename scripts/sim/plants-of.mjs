@@ -4,6 +4,7 @@ import { operationPlants } from '../raft/operation-plants.mjs';
 import { plants as raftPlants } from '../raft/plants.mjs';
 import { tendermintPlants } from '../tendermint/plants.mjs';
 import { zabPlants } from '../zab/plants.mjs';
+import { lockPlants } from './lock-plants.mjs';
 import { plants } from './plants.mjs';
 import { registerPlants } from './register-plants.mjs';
 
@@ -20,7 +21,7 @@ const ofGroups = {
   zab: zabPlants,
   tendermint: tendermintPlants,
 };
-const ofOwnWorlds = { ...ofGroups, caspaxos: registerPlants };
+const ofOwnWorlds = { ...ofGroups, caspaxos: registerPlants, locks: lockPlants };
 /** @param {string} [scenario] */
 export const playsGroup = scenario => Object.hasOwn(ofGroups, scenario ?? '');
 /** @param {string} [scenario] */

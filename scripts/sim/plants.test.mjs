@@ -3,9 +3,10 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { ROOT } from '../run.mjs';
 import { filesOf, planted } from './bundle.mjs';
+import { lockPlants } from './lock-plants.mjs';
 import { plants } from './plants.mjs';
 
-test.each(plants.map(plant => [plant.name, plant]))('%s fits the code as it is', (_name, plant) => {
+test.each([...plants, ...lockPlants].map(plant => [plant.name, plant]))('%s fits the code as it is', (_name, plant) => {
   for (const file of filesOf(plant)) {
     const code = readFileSync(join(ROOT, file), 'utf8');
     expect(planted(code, file, plant)).not.toBe(code);

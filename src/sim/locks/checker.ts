@@ -39,7 +39,6 @@ export const rules = {
   typed: '[LOCK10] what is typed while a lock arrives stays',
   unlocked: '[LOCK13] without a lock nothing is said or kept of locks',
   offer: '[LOCK15] nobody follows a stranger unasked',
-  older: '[LOCK18] a lock holds the keys before it',
 };
 
 /** What a device has read may be gone when it opens again: a removed device wrote it. */
@@ -219,8 +218,6 @@ export class LocksChecker implements SyncChecker {
   }
 
   #mayRead(tab: Tab, { batch, under }: Written): void {
-    // Of two first locks one wins, and the other's list has no say in it.
-    if (this.#world.situations.twoRoots > 0 || under === tab.under) return;
     must(
       !this.#isEliOut(under),
       rules.secret,

@@ -2,6 +2,7 @@
 import { assertNever } from '../../base/assert.ts';
 import { fromHex, toBase64Url } from '../../base/bytes.ts';
 import type { Key } from '../../base/keyring.ts';
+import { spaceKeysOf } from '../../base/space-keys.ts';
 import { newLock, writersIn } from '../../replica/locks/new-lock.ts';
 import { idsOf } from '../../sync/locks/access.ts';
 import { bytesIn, emptyKeyring, keyOf, withLink } from '../../sync/locks/keyring.ts';
@@ -80,12 +81,14 @@ export class Deeds {
     const { gate } = replica;
     if (this.#locking.has(tab) || gate?.mayWrite(node.device.keys.deviceKey) === false) return false;
     if (replica.past() !== 'here') return false;
+    const rooms = world.profiles.get(node.device)?.keyring.rooms ?? [];
+    const left = rooms.map(({ secret }) => spaceKeysOf(world.crypto, bytesIn(secret)).storage);
     const wish = {
       own: node.device.keys,
       name: world.partOf(node.device),
       stay: writersIn(replica).filter(({ deviceKey }) => !removes || !world.isHostile(fromHex(deviceKey))),
       line,
-      storageKeys: [...(gate?.olderKeys() ?? []), tab.keys.storage],
+      storageKeys: [...(gate?.olderKeys() ?? []), ...left, tab.keys.storage],
       keptSecret: keepsLink && gate === undefined ? bytesIn(tab.secret) : undefined,
     };
     this.#locking.add(tab);

@@ -4,7 +4,7 @@
  */
 import { SeededRandom } from '../../base/random.ts';
 import { between, chance, drawFaults, drawPlan, drawWorkload, oneOf } from '../draw.ts';
-import type { Fault, HarmType, Plan } from '../plan.ts';
+import type { Fault, HarmType, Plan, Workload } from '../plan.ts';
 
 /**
  * Ana has made the space; Bo, Cy and Eli are in it from the start. `copy`: of Ana's profile.
@@ -63,7 +63,7 @@ export function drawLocks(seed: string, minutes: number): LocksPlan {
   for (const [part, oneIn] of extras) if (chance(random, oneIn)) parts.push(part);
   const devices = parts.map((_, device) => device);
   for (const device of [ana, oneOf(random, [bo, cy])]) if (chance(random, 3)) devices.push(device);
-  const nodes = devices.map(device => ({ device, workload: drawWorkload(random, minutes) }));
+  const nodes = devices.map(device => ({ device, workload: calmed(drawWorkload(random, minutes)) }));
   const story = new Story(random.split('story'), parts, devices, safetyMs);
   const drawn = drawFaults(random.split('faults'), nodes, safetyMs);
   return {
@@ -76,6 +76,11 @@ export function drawLocks(seed: string, minutes: number): LocksPlan {
     isFounded: !chance(random, 5),
     deeds: story.deeds.sort((one, other) => one.atMs - other.atMs),
   };
+}
+
+/** A device that writes names all that it has, so most is at stake on one that seldom does. */
+function calmed(workload: Workload): Workload {
+  return { ...workload, editsPerS: Math.min(1, workload.editsPerS / 2), burst: Math.min(4, workload.burst), pastes: 0 };
 }
 
 /** Deeds, and the faults that go with them. Times are shares of the safety phase. */

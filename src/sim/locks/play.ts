@@ -44,7 +44,7 @@ function live(world: LocksWorld, deeds: Deeds): void {
   heal(world, world.nodes);
   const honest = world.nodes.filter(({ device }) => world.isHonest(device) && world.profiles.has(device));
   const leader = world.profiles.has(world.device(ana)) ? ana : bo;
-  if (world.forked) takeTurns(world, honest);
+  if (honest.some(({ device }) => world.partOf(device) === 'copy')) takeTurns(world, honest);
   const stayers = settle(world, leader, last => honest.filter(node => stays(world, honest, node, last)));
   const others = honest.filter(node => !stayers.includes(node));
   world.situations.stayers += devicesOf(stayers).length;

@@ -1,0 +1,126 @@
+/**
+ * Bugs to plant in locks (docs/adr/0010); each name begins with the rule of src/sync/locks/SPEC.md
+ * that it breaks. Those of the area `edge` are in the simulator's model of `src/space/locks`: they show
+ * that the checker sees such a bug, not that the app is free of it.
+ */
+const plant = (name, says, file, ...edits) => ({
+  name,
+  area: file.startsWith('src/sim/') ? 'edge' : 'locks',
+  says,
+  file,
+  edits,
+});
+const [access, aside, keys, keyring, notes, records, succession] = [
+  'access',
+  'aside',
+  'lock-keys',
+  'keyring',
+  'notes',
+  'records',
+  'succession',
+].map(name => `src/sync/locks/${name}.ts`);
+const gate = 'src/replica/locks/gate.ts';
+const tab = 'src/sim/locks/tab.ts';
+
+/**
+ * @type {readonly { name: string, area: string, says: string, file: string, edits: readonly (readonly [string, string, string?])[] }[]}
+ */
+export const lockPlants = [
+  plant(
+    'lock1-keys-by-arrival',
+    'the keys of two locks are combined in the order in which the locks came',
+    access,
+    ["record.type === 'lock').sort(byId);", "record.type === 'lock');"],
+    ['!before.has(batch.id)).sort(byId);', '!before.has(batch.id));'],
+  ),
+  plant('lock1-nobody-asks', 'a device that is told of a later lock does not ask for it', notes, [
+    'asks || lacked.length > 0 ?',
+    'lacked.length > 0 ?',
+  ]),
+  plant('lock2-removed-logs-closed', 'the log of a removed device ends for good where the lock found it', aside, [
+    'this.#named.size < asideBatchesMax) this.#named.add(id);',
+    'false) this.#named.add(id);',
+  ], ['const item = id && this.#items.get(id);', 'const item = id && first.from === undefined && this.#items.get(id);']),
+  plant('lock3-disk-counts', 'what the disk had before the lock stays in the log', 'src/replica/disk/loader.ts', [
+    'config.gate?.open(decoded) ?? decoded',
+    '(config.gate?.open(decoded), decoded)',
+  ]),
+  plant('lock3-old-snapshot', 'a snapshot from before the lock is opened', 'src/replica/open-replica.ts', [
+    'if (String(keyHash) !== String(gate?.keyHash)) return undefined;',
+    '',
+  ]),
+  plant(
+    'lock4-cut-by-number',
+    'a removed log counts up to a number, not up to an id',
+    aside,
+    ['        taken.push(top.item);', '        taken.push(top.item);\n        const { replicaId, sequence } = top.item.batch;\n        (this.cuts ??= {})[replicaId] = Math.max(this.cuts[replicaId] ?? 0, sequence);'],
+    ['#counts({ id, replicaId }: Batch): boolean {', '#counts({ id, replicaId, sequence }: Batch): boolean {\n    if (sequence <= this.#aside.cuts?.[replicaId]) return true;', gate],
+  ),
+  plant('lock5-removed-listed-again', 'the next lock lists every device that has a log', 'src/replica/locks/new-lock.ts', [
+    ' && gate?.mayWrite(body.deviceKey) !== false',
+    '',
+  ]),
+  plant('lock5-links-stay-open', 'links that were open stay open until the tab opens again', tab, [
+    '    this.act(() => this.replica.leave());\n    this.session.close();\n',
+    '',
+  ]),
+  plant('lock6-either-list', 'of two locks, the list of one is enough', access, [
+    'if (others.every(lock => isListed(lock, deviceKey))) writers.add(deviceKey);',
+    'writers.add(deviceKey);',
+  ]),
+  plant('lock6-one-key', 'of two locks, the key of one is the key of the space', keys, [
+    'keys.length === 1 && only ?',
+    'only ?',
+  ]),
+  plant(
+    'lock6-links-under-either',
+    'links under one of two locks are good',
+    access,
+    ["record.type === 'link' && isUnder(record.under, locks)", "record.type === 'link' && record.under.some(id => idsOf(locks).includes(id))"],
+    ['writers.has(record.signer) && isUnder(record.under, locks);', 'writers.has(record.signer) && record.under.some(id => idsOf(locks).includes(id));', gate],
+  ),
+  plant('lock7-only-before', 'only `before` is looked at, not who has signed', access, [
+    'if (follows && lock.signer === first.signer)',
+    'if (follows)',
+  ]),
+  plant('lock7-signer-believed', 'a lock is by the signer that it names', records, [
+    'if (!curves.verify(fromHex(signer), signedMessage(batch.id), batch.signature)) return false;',
+    '',
+  ]),
+  plant(
+    'lock8-entry-before-link',
+    'an entry passes before its link is known',
+    gate,
+    ["if (record.type === 'entry') return links.has(record.link);", "if (record.type === 'entry') return true;"],
+    [" || !links.has(record.link)) continue;", ') continue;', access],
+  ),
+  plant('lock8-entry-without-seed', 'the public half of a link is enough to come in', records, [
+    "if (record.type !== 'entry') return true;",
+    'return true;',
+  ]),
+  plant('lock8-reader-writes', 'a reader begins a log', 'src/replica/log/own-log.ts', [
+    'if (config.gate?.isReader === true) return;',
+    '',
+  ]),
+  plant('lock8-unsigned-words', 'a newcomer under a lock asks for a first look', 'src/replica/replica.ts', [
+    'if (this.gate === undefined) this.#parts.peerNetwork',
+    'this.#parts.peerNetwork',
+  ]),
+  plant('lock9-key-unsealed', 'the pad that seals a key is zero', keys, ['byte ^ (pad[at] ?? 0)', 'byte']),
+  plant('lock10-opens-too-soon', 'the lock is taken before what was typed is kept', tab, [
+    "if (replica.isBatching || replica.status().keeping.type !== 'kept') return;",
+    '',
+  ]),
+  plant('lock13-snapshot-version', 'a space without a lock keeps snapshots of version 2', 'src/replica/disk/snapshot.ts', [
+    'const writer = keyHash\n    ? new Writer().byte(versions.locked).bytes(keyHash)',
+    'const writer = true\n    ? new Writer().byte(versions.locked).bytes(keyHash ?? new Uint8Array(16))',
+  ]),
+  plant('lock15-offers-followed', 'a first lock by anybody is followed unasked', succession, [
+    'else if (!isTrusted) found',
+    'else if (false) found',
+  ]),
+  plant('lock16-link-followed-at-once', 'a device with a copy goes where a link says', keyring, [
+    'hasFirstSecret || keyring.under !== undefined ?',
+    'false ?',
+  ]),
+];

@@ -12,7 +12,7 @@ import { isFounderOf } from '../../base/space-keys.ts';
 import { idsOf, inForce, isListed, isUnder, lineOf, rootOf, upTo, type Line } from './access.ts';
 import { bytesIn, keyOf, type Move } from './keyring.ts';
 import { isKeyOf, keptSeedOf, keyForDevice, keyForLink, rootIn, secretOf } from './lock-keys.ts';
-import type { Lock, PublicKey } from './records.ts';
+import type { Listed, Lock, PublicKey } from './records.ts';
 
 export interface Holder {
   readonly crypto: Crypto;
@@ -94,12 +94,23 @@ function amongOthers(holder: Holder, own: Line, lines: readonly Line[]): Partial
     if (writers?.has(first.signer) === false || first.older.length < (ours?.older.length ?? 0)) continue;
     const locks = inForce(line);
     const elsewhere = locks.find(lock => !admits(holder, lock, locks));
+    if (first.signer === ours?.signer && undoes(locks, inForce(own))) continue;
     const isTrusted = first.signer === device || first.signer === ours?.signer;
     if (elsewhere !== undefined) found = { elsewhere, ...found };
     else if (!isTrusted) found = { offer: { line, locks }, ...found };
     else if (ours === undefined || latestFirst(first, ours) < 0) return { follow: { line, locks } };
   }
   return found;
+}
+
+/**
+ * A founder's profile from before its first lock may sign another one. Whether those locks let in a
+ * device that ours leave out.
+ */
+function undoes(theirs: readonly Lock[], ours: readonly Lock[]): boolean {
+  const isIn = ({ deviceKey }: Listed) => ours.every(lock => isListed(lock, deviceKey));
+  const isOpen = ours.every(({ keptLink }) => keptLink !== undefined);
+  return !isOpen && theirs.some(({ keptLink, devices }) => keptLink !== undefined || !devices.every(isIn));
 }
 
 function byLink({ crypto, keyring }: Holder, own: Line, lines: readonly Line[]): Partial<Succession> {
@@ -151,7 +162,12 @@ export function firstOf(line: Line): Lock {
   return line[0] as Lock;
 }
 
-/** Of first locks, without asking a clock. */
+/** Of first locks, without asking a clock. Of two at once, the one that lets in fewer. */
 function latestFirst(one: Lock, other: Lock): number {
-  return other.older.length - one.older.length || (one.batch.id < other.batch.id ? 1 : -1);
+  return (
+    other.older.length - one.older.length ||
+    Number(one.keptLink !== undefined) - Number(other.keptLink !== undefined) ||
+    one.devices.length - other.devices.length ||
+    (one.batch.id < other.batch.id ? 1 : -1)
+  );
 }

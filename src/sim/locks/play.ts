@@ -22,6 +22,8 @@ import { marksPage, type Tab } from './tab.ts';
 import { LocksWorld } from './world.ts';
 
 const lookEveryMs = 500;
+/** Until then the founder's device may still go by the first lock that loses. */
+const greetedWithinMs = 8000;
 
 export function playLocks(plan: LocksPlan, trace?: (line: string) => void): Outcome & { counts: Situations } {
   const world = new LocksWorld(plan, trace);
@@ -45,17 +47,20 @@ function live(world: LocksWorld, deeds: Deeds): void {
   const honest = world.nodes.filter(({ device }) => world.isHonest(device) && world.profiles.has(device));
   const leader = world.profiles.has(world.device(ana)) ? ana : bo;
   if (honest.some(({ device }) => world.partOf(device) === 'copy')) takeTurns(world, honest);
+  if (world.situations.twoRoots > 0) world.run(world.nowMs + greetedWithinMs);
   const stayers = settle(world, leader, last => honest.filter(node => stays(world, honest, node, last)));
   const others = honest.filter(node => !stayers.includes(node));
   world.situations.stayers += devicesOf(stayers).length;
   if (others.length === 0) return;
   const last = lastLocks(world, leader) ?? [];
   world.situations.stranded += devicesOf(others).filter(device => isLetIn(world, device, last)).length;
-  if (last.length > 1) {
+  // No link is made under two locks, and none leads back to a secret that a device has left.
+  const locksAgain = last.length > 1 || world.situations.twoRoots > 0;
+  if (locksAgain) {
     until(world, () => deeds.do({ type: 'lock', node: leader, removes: false, keepsLink: false }));
-    until(world, () => world.tab(leader)?.under.length === 1);
+    until(world, () => world.tab(leader) !== undefined && !isUnder(world.tab(leader), last));
   }
-  for (const { index: to } of devicesOf(last.length > 1 ? honest : others)) {
+  for (const { index: to } of devicesOf(locksAgain ? honest : others)) {
     if (to === leader) continue;
     world.saw('relinked');
     until(world, () => deeds.do({ type: 'link', node: leader, to, edits: true }));
@@ -100,8 +105,21 @@ function isLetIn(world: LocksWorld, device: Device, last: readonly BatchId[]): b
 function stays(world: LocksWorld, honest: readonly Node[], node: Node, last: readonly BatchId[]): boolean {
   if (!isLetIn(world, node.device, last)) return false;
   const tab = world.tab(node.index);
+  if (tab !== undefined && isParted(world, tab.under, last)) return false;
   const told = honest.flatMap(({ index }) => world.tab(index) ?? []).filter(one => isUnder(one, last));
   return tab === undefined || told.some(one => [...one.rooms].some(room => [...tab.rooms].includes(room)));
+}
+
+/**
+ * The founder has signed two first locks, and neither line is sure to let in just a part of the other's
+ * devices. Following either could undo a removal.
+ */
+function isParted({ history }: LocksWorld, one: readonly BatchId[], other: readonly BatchId[]): boolean {
+  const [ours, theirs] = [one, other].map(ids => history.locksOf(ids).map(lock => history.firstOf(lock))[0]);
+  if (ours === undefined || theirs === undefined || ours === theirs || ours.signer !== theirs.signer) return false;
+  const devices = new Set([...ours.devices, ...theirs.devices].map(({ deviceKey }) => deviceKey));
+  const isNested = devices.size === Math.max(ours.devices.length, theirs.devices.length);
+  return !isNested || [ours, theirs].some(first => !history.inForce(first).includes(first.batch.id));
 }
 
 function isUnder(tab: Tab | undefined, locks: readonly BatchId[]): boolean {

@@ -26,6 +26,8 @@ import type { LocksWorld, Profile } from './world.ts';
 /** A page beside the typists', where each word is written once and none is deleted. */
 export const marksPage = 'e'.repeat(32) as DocumentId;
 const retryMs = 250;
+/** As in the app: it sits in so many of the rooms that it has left. */
+const roomsMax = 3;
 
 export class Tab extends ReplicaProcess {
   readonly keys: SpaceKeys;
@@ -167,8 +169,7 @@ export class Tab extends ReplicaProcess {
   }
 
   get #holder(): Holder {
-    const access = this.replica.gate?.access;
-    const writers = access?.locks.length === 0 ? undefined : access?.writers;
+    const writers = this.replica.gate?.access.writers;
     const { firstSecret } = this.#profile;
     return { crypto: this.#world.crypto, device: this.device, firstSecret, keyring: this.#keyring, writers };
   }
@@ -178,6 +179,9 @@ export class Tab extends ReplicaProcess {
     const world = this.#world;
     const { line, follow, offer, isInvitationOld } = successionOf(this.#holder, [...this.#heard.values()]);
     this.line = line;
+    // A guest with an old link meets no member, and learns here which lock its key belongs to.
+    if (this.replica.gate?.access.locks.length === 0)
+      this.act(() => this.replica.takeRecords(line.map(({ batch }) => batch.bytes)));
     if (follow !== undefined) this.#follow(follow);
     else if (isInvitationOld === true) this.keep(withoutInvitation);
     else if (offer !== undefined && isAnswer) {
@@ -237,7 +241,7 @@ export class Tab extends ReplicaProcess {
   #sit(): void {
     const { oldRooms } = this.#world;
     const { rooms, invited } = this.#keyring;
-    const all = [this.secret, ...[...rooms, ...(invited ? [invited] : [])].map(({ secret }) => secret)];
+    const all = [this.secret, ...[...rooms.slice(-roomsMax), ...(invited ? [invited] : [])].map(({ secret }) => secret)];
     const secrets = this.alive && !this.isMoving ? all : [];
     for (const [secret, seat] of this.#seats) {
       if (secrets.includes(secret)) continue;

@@ -13,6 +13,7 @@ import { playSeeds } from './processes.mjs';
 /** Seeds and virtual minutes. */
 const swarms = [
   { scenario: 'sync', seeds: 40, minutes: 10 },
+  { scenario: 'locks', seeds: 8, minutes: 1 },
   { scenario: 'raft', seeds: 60, minutes: 10 },
   { scenario: 'multi-paxos', seeds: 10, minutes: 5 },
   { scenario: 'zab', seeds: 10, minutes: 5 },
@@ -46,7 +47,7 @@ export async function simulate(say) {
   } finally {
     remove();
   }
-  const [scenario = 'raft'] = drawn(['raft', 'multi-paxos'], 1);
+  const [scenario = 'raft'] = drawn(['raft', 'multi-paxos', 'locks'], 1);
   const only = drawn(
     plantsOf(scenario).map(({ name }) => name),
     1,

@@ -48,11 +48,19 @@ class SessionsUnderLocks extends Sessions {
   }
 }
 
+/** A device that only reads now does not show what it once wrote, unless that counts. */
+class DurabilityUnderLocks extends Durability {
+  override opened(tab: Tab): void {
+    if (tab.replica.isReader) Object.assign(tab.confirmed, tab.seen);
+    else super.opened(tab);
+  }
+}
+
 export function locksCheckers(world: World, checker: LocksChecker): readonly SyncChecker[] {
   return [
     new Causality(world),
     checker,
-    new Durability(world),
+    new DurabilityUnderLocks(world),
     new Convergence(world),
     new SessionsUnderLocks(world),
     new Queues(),
@@ -288,7 +296,7 @@ export class LocksChecker implements SyncChecker {
 
   #keepsMarks(tab: Tab): void {
     const owed = this.#owed.get(tab.node) ?? '';
-    if (owed === '' || tab.replica.isReader) return;
+    if (owed === '' || tab.replica.isReader || tab.node.device.damaged) return;
     const marks = new Set(tab.replica.text(marksPage).toString().split(' '));
     const lost = owed.split(' ').filter(mark => !marks.has(mark));
     must(lost.length === 0, rules.typed, () => `${nameOf(tab)} opens without the marks ${lost.join(' ')}`);

@@ -27,6 +27,8 @@ export type Deed =
   | { readonly type: 'open'; readonly device: number; readonly locks?: { readonly removes: boolean } }
   /** Ana's devices are gone for good, and Bo offers to go on. */
   | { readonly type: 'lose'; readonly removes: boolean }
+  /** A stored batch rots, which Ana can give back. */
+  | { readonly type: 'rot'; readonly device: number }
   /** Records that must not count: `forgeries.ts`. */
   | { readonly type: 'forge'; readonly node: number }
   /** All that a device's disk has is read on a node, as a file. */
@@ -52,7 +54,7 @@ const extras: readonly (readonly [Part, oneIn: number])[] = [
   ['eli-browser', 3],
   ['cheat', 2],
 ];
-/** The plan says who is copied, and a wiped device would be a newcomer. */
+/** Deeds say who is copied and what may rot, and a wiped device would be a newcomer. */
 const leftOut: readonly HarmType[] = ['clone', 'wipe', 'corrupt'];
 
 export function drawLocks(seed: string, minutes: number): LocksPlan {
@@ -109,6 +111,8 @@ class Story {
     this.#beAway();
     for (const [device, part] of parts.entries()) this.#play(device, part);
     if (chance(random, 4)) this.#at(this.#after(this.#locks[0]), { type: 'lose', removes: chance(random, 2) });
+    else if (chance(random, 3) && !parts.includes('copy'))
+      for (const device of [bo, cy, cy]) this.#at(this.#after(0.2), { type: 'rot', device });
   }
 
   #lock(): void {
@@ -142,6 +146,8 @@ class Story {
       until - from,
       chance(random, 3) ? { type: 'offline', node: cy } : { type: 'partition', groups, oneWay: false },
     );
+    // The server goes while Cy is being told.
+    if (chance(random, 2)) this.#befall(until + between(random, 0, 500) / this.#safetyMs, 0.02, { type: 'signaling' });
   }
 
   #play(device: number, part: Part): void {

@@ -29,6 +29,7 @@ export function noSituations() {
     entriesByNewcomersLink: 0,
     readersOpened: 0,
     resumesUnderLock: 0,
+    rotten: 0,
     /** Batches whose author may not write: delivered since one that counts names them, */
     namedBatches: 0,
     /** left out of the log although the disk has them, */

@@ -1,0 +1,71 @@
+/** Stories of locks that once broke something, each under the name of what was wrong. */
+import { expect, test } from 'vitest';
+import type { Fault } from '../plan.ts';
+import { ana, cy, eli, type Deed, type LocksPlan, type Part } from './plan.ts';
+import { playLocks } from './play.ts';
+
+const workload = { editsPerS: 1, burst: 1, place: 'end', deletes: 0.2, lengthMax: 400, pastes: 0 } as const;
+
+interface Story {
+  /** Beside Ana, Bo, Cy and Eli. */
+  readonly others?: readonly Part[];
+  /** Devices with a second tab. */
+  readonly tabs?: readonly number[];
+  readonly deeds: readonly (readonly [atMs: number, Deed])[];
+  readonly faults?: readonly (readonly [atMs: number, forMs: number, Fault['harm']])[];
+}
+
+function played({ others = [], tabs = [], deeds, faults = [] }: Story, seed = 'found') {
+  const parts: Part[] = ['ana', 'bo', 'cy', 'eli', ...others];
+  const plan: LocksPlan = {
+    seed,
+    parts,
+    isFounded: true,
+    nodes: [...parts.keys(), ...tabs].map(device => ({ device, workload })),
+    strangers: [],
+    latencyMs: [100, 100],
+    weather: {},
+    disk: { strictMs: 5, relaxedMs: 1, jitterMs: 4 },
+    documents: 1,
+    safetyMs: 10_000,
+    core: undefined,
+    deeds: deeds.map(([atMs, deed]) => ({ atMs, deed })),
+    faults: faults.map(([atMs, forMs, harm]) => ({ atMs, forMs, draw: 0, harm })),
+  };
+  const { violation, counts } = playLocks(plan);
+  expect(violation?.message, `seed ${seed}`).toBeUndefined();
+  return counts;
+}
+
+const lock = (node: number, removes: boolean): Deed => ({ type: 'lock', node, removes, keepsLink: false });
+
+test('[LOCK1] a slow tab took its device back to a lock that had lost', () => {
+  const deeds = [
+    [3000, lock(ana, true)],
+    [3000, lock(eli + 1, false)],
+  ] as const;
+  expect(played({ tabs: [ana], deeds })).toMatchObject({ twoRoots: 1, stayers: 3 });
+});
+
+test('[LOCK5] a first lock by an old copy of the founder’s profile let Eli in again', () => {
+  const deeds = [
+    [2500, { type: 'copy', device: ana, to: eli + 1 }],
+    [3000, lock(ana, false)],
+    [4000, lock(ana, true)],
+    [5000, { type: 'open', device: eli + 1, locks: { removes: false } }],
+  ] as const;
+  // Which of the two wins hangs on their ids.
+  for (const seed of ['0', '1'])
+    expect(played({ others: ['copy'], deeds }, seed)).toMatchObject({ twoRoots: 1, removals: 1 });
+});
+
+test('[LOCK1] a device whose question was lost never asked again, and stayed in the room with Eli', () => {
+  // Greetings leave within a tick of its return and take 200 ms, and so do its questions.
+  const faults = [
+    [2500, 2500, { type: 'offline', node: cy }],
+  ] as const;
+  for (const atMs of [5250, 5450]) {
+    const lost = [atMs, 1000, { type: 'signaling' }] as const;
+    expect(played({ deeds: [[3000, lock(ana, true)]], faults: [...faults, lost] })).toMatchObject({ stayers: 3 });
+  }
+});

@@ -12,13 +12,15 @@ import { readIds, writeIds } from './records.ts';
 const version = 1;
 
 export interface Note {
+  /** It begins a talk: what was said to its sender before may have been lost. */
+  readonly greets?: true;
   /** The locks in force, as the sender knows them. */
   readonly have: readonly BatchId[];
   readonly locks: readonly Uint8Array[];
 }
 
-export function encodeNote({ have, locks }: Note): Uint8Array {
-  const writer = new Writer().byte(version);
+export function encodeNote({ greets, have, locks }: Note): Uint8Array {
+  const writer = new Writer().byte(version).byte(greets ? 1 : 0);
   writeIds(writer, have);
   for (const lock of locks) writer.varBytes(lock);
   return writer.finish();
@@ -27,14 +29,15 @@ export function encodeNote({ have, locks }: Note): Uint8Array {
 export function decodeNote(bytes: Uint8Array): Note | undefined {
   const read = decode(bytes, reader => {
     if (reader.byte() !== version) reader.fail('unknown version');
+    const greets = reader.byte() === 1;
     const [have, locks] = [readIds(reader), [] as Uint8Array[]];
     while (reader.left > 0) locks.push(reader.varBytes(noteBytesMax));
-    return { have, locks };
+    return { ...(greets && { greets }), have, locks };
   });
   return read.ok ? read.value : undefined;
 }
 
-/** One side of the talks in a room. Each session is told a thing once, so every talk ends. */
+/** One side of the talks in a room. A thing is said once after a greeting, so every talk ends. */
 export class Notes {
   /** By session, the latest last: whether it knows what we have, and the locks it was given. */
   readonly #told = new Map<string, { knows: boolean; readonly given: Set<BatchId> }>();
@@ -43,11 +46,12 @@ export class Notes {
   greeting(session: string, line: Line): Note {
     this.#told.delete(session);
     this.#toldTo(session).knows = true;
-    return { have: haveOf(line), locks: [] };
+    return { greets: true, have: haveOf(line), locks: [] };
   }
 
   /** `line`: ours, with what the note has added to it. */
   answers(session: string, note: Note, line: Line): Note[] {
+    if (note.greets) this.#told.delete(session);
     const told = this.#toldTo(session);
     const theirs = upTo(line, note.have);
     const lacked = line.filter(lock => !theirs.includes(lock) && !told.given.has(lock.batch.id));

@@ -37,14 +37,22 @@ export const lockPlants = [
     'asks || lacked.length > 0 ?',
     'lacked.length > 0 ?',
   ]),
-  plant('lock2-removed-logs-closed', 'the log of a removed device ends for good where the lock found it', aside, [
-    'this.#named.size < asideBatchesMax) this.#named.add(id);',
-    'false) this.#named.add(id);',
-  ], ['const item = id && this.#items.get(id);', 'const item = id && first.from === undefined && this.#items.get(id);']),
-  plant('lock3-disk-counts', 'what the disk had before the lock stays in the log', 'src/replica/disk/loader.ts', [
-    'config.gate?.open(decoded) ?? decoded',
-    '(config.gate?.open(decoded), decoded)',
-  ]),
+  plant(
+    'lock2-removed-logs-closed',
+    'the log of a removed device ends for good where the lock found it',
+    aside,
+    ['this.#named.size < asideBatchesMax) this.#named.add(id);', 'false) this.#named.add(id);'],
+    [
+      'const item = id && this.#items.get(id);',
+      'const item = id && first.from === undefined && this.#items.get(id);',
+    ],
+  ),
+  plant(
+    'lock3-disk-counts',
+    'what the disk had before the lock stays in the log',
+    'src/replica/disk/loader.ts',
+    ['config.gate?.open(decoded) ?? decoded', '(config.gate?.open(decoded), decoded)'],
+  ),
   plant('lock3-old-snapshot', 'a snapshot from before the lock is opened', 'src/replica/open-replica.ts', [
     'if (String(keyHash) !== String(gate?.keyHash)) return undefined;',
     '',
@@ -53,13 +61,22 @@ export const lockPlants = [
     'lock4-cut-by-number',
     'a removed log counts up to a number, not up to an id',
     aside,
-    ['        taken.push(top.item);', '        taken.push(top.item);\n        const { replicaId, sequence } = top.item.batch;\n        (this.cuts ??= {})[replicaId] = Math.max(this.cuts[replicaId] ?? 0, sequence);'],
-    ['#counts({ id, replicaId }: Batch): boolean {', '#counts({ id, replicaId, sequence }: Batch): boolean {\n    if (sequence <= this.#aside.cuts?.[replicaId]) return true;', gate],
+    [
+      '        taken.push(top.item);',
+      '        taken.push(top.item);\n        const { replicaId, sequence } = top.item.batch;\n        (this.cuts ??= {})[replicaId] = Math.max(this.cuts[replicaId] ?? 0, sequence);',
+    ],
+    [
+      '#counts({ id, replicaId }: Batch): boolean {',
+      '#counts({ id, replicaId, sequence }: Batch): boolean {\n    if (sequence <= this.#aside.cuts?.[replicaId]) return true;',
+      gate,
+    ],
   ),
-  plant('lock5-removed-listed-again', 'the next lock lists every device that has a log', 'src/replica/locks/new-lock.ts', [
-    ' && gate?.mayWrite(body.deviceKey) !== false',
-    '',
-  ]),
+  plant(
+    'lock5-removed-listed-again',
+    'the next lock lists every device that has a log',
+    'src/replica/locks/new-lock.ts',
+    [' && gate?.mayWrite(body.deviceKey) !== false', ''],
+  ),
   plant('lock5-links-stay-open', 'links that were open stay open until the tab opens again', tab, [
     '    this.act(() => this.replica.leave());\n    this.session.close();\n',
     '',
@@ -76,8 +93,15 @@ export const lockPlants = [
     'lock6-links-under-either',
     'links under one of two locks are good',
     access,
-    ["record.type === 'link' && isUnder(record.under, locks)", "record.type === 'link' && record.under.some(id => idsOf(locks).includes(id))"],
-    ['writers.has(record.signer) && isUnder(record.under, locks);', 'writers.has(record.signer) && record.under.some(id => idsOf(locks).includes(id));', gate],
+    [
+      "record.type === 'link' && isUnder(record.under, locks)",
+      "record.type === 'link' && record.under.some(id => idsOf(locks).includes(id))",
+    ],
+    [
+      'writers.has(record.signer) && isUnder(record.under, locks);',
+      'writers.has(record.signer) && record.under.some(id => idsOf(locks).includes(id));',
+      gate,
+    ],
   ),
   plant('lock7-only-before', 'only `before` is looked at, not who has signed', access, [
     'if (follows && lock.signer === first.signer)',
@@ -91,8 +115,11 @@ export const lockPlants = [
     'lock8-entry-before-link',
     'an entry passes before its link is known',
     gate,
-    ["if (record.type === 'entry') return links.has(record.link);", "if (record.type === 'entry') return true;"],
-    [" || !links.has(record.link)) continue;", ') continue;', access],
+    [
+      "if (record.type === 'entry') return links.has(record.link);",
+      "if (record.type === 'entry') return true;",
+    ],
+    [' || !links.has(record.link)) continue;', ') continue;', access],
   ),
   plant('lock8-entry-without-seed', 'the public half of a link is enough to come in', records, [
     "if (record.type !== 'entry') return true;",
@@ -111,10 +138,15 @@ export const lockPlants = [
     "if (replica.isBatching || replica.status().keeping.type !== 'kept') return;",
     '',
   ]),
-  plant('lock13-snapshot-version', 'a space without a lock keeps snapshots of version 2', 'src/replica/disk/snapshot.ts', [
-    'const writer = keyHash\n    ? new Writer().byte(versions.locked).bytes(keyHash)',
-    'const writer = true\n    ? new Writer().byte(versions.locked).bytes(keyHash ?? new Uint8Array(16))',
-  ]),
+  plant(
+    'lock13-snapshot-version',
+    'a space without a lock keeps snapshots of version 2',
+    'src/replica/disk/snapshot.ts',
+    [
+      'const writer = keyHash\n    ? new Writer().byte(versions.locked).bytes(keyHash)',
+      'const writer = true\n    ? new Writer().byte(versions.locked).bytes(keyHash ?? new Uint8Array(16))',
+    ],
+  ),
   plant('lock15-offers-followed', 'a first lock by anybody is followed unasked', succession, [
     'else if (!isTrusted) found',
     'else if (false) found',

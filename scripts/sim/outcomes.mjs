@@ -44,7 +44,9 @@ export function idleness({ seeds, counts }, scenario) {
   if (scenario === 'sync' && seeds >= 20) wanted.push('faults', 'crashes', 'restarts');
   // Each situation that src/sim/locks counts comes about; that a device is stranded need not.
   if (scenario === 'locks')
-    wanted.push(...(seeds >= 100 ? Object.keys(counts).filter(name => name !== 'stranded') : ['locks', 'stayers']));
+    wanted.push(
+      ...(seeds >= 100 ? Object.keys(counts).filter(name => name !== 'stranded') : ['locks', 'stayers']),
+    );
   const missing = wanted.filter(name => !(counts[name] > 0));
   return missing.length === 0 ? undefined : `nothing was shown: no ${missing.join(', no ')}`;
 }

@@ -6,12 +6,15 @@ import { filesOf, planted } from './bundle.mjs';
 import { lockPlants } from './lock-plants.mjs';
 import { plants } from './plants.mjs';
 
-test.each([...plants, ...lockPlants].map(plant => [plant.name, plant]))('%s fits the code as it is', (_name, plant) => {
-  for (const file of filesOf(plant)) {
-    const code = readFileSync(join(ROOT, file), 'utf8');
-    expect(planted(code, file, plant)).not.toBe(code);
-  }
-});
+test.each([...plants, ...lockPlants].map(plant => [plant.name, plant]))(
+  '%s fits the code as it is',
+  (_name, plant) => {
+    for (const file of filesOf(plant)) {
+      const code = readFileSync(join(ROOT, file), 'utf8');
+      expect(planted(code, file, plant)).not.toBe(code);
+    }
+  },
+);
 
 test('there are bugs of documents, sync, clocks and storage, each under a name of its own', () => {
   expect(new Set(plants.map(({ name }) => name)).size).toBe(plants.length);

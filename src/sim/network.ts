@@ -160,7 +160,8 @@ export class Network {
   }
   leave(session: Session): void {
     if (!this.#room.delete(session.id)) return;
-    for (const other of this.#room.values()) if (other.topic === session.topic) other.hearsNoMoreOf(session.id);
+    for (const other of this.#room.values())
+      if (other.topic === session.topic) other.hearsNoMoreOf(session.id);
   }
   find(id: LinkId): Session | undefined {
     return this.#room.get(id);

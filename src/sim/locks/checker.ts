@@ -92,7 +92,11 @@ export class LocksChecker implements SyncChecker {
     const world = this.#world;
     const { replica, node } = tab;
     if (world.isElis(node.device))
-      must(!this.#isEliOut(tab.under), rules.secret, () => `${nameOf(tab)} has the key of ${short(tab.under)}`);
+      must(
+        !this.#isEliOut(tab.under),
+        rules.secret,
+        () => `${nameOf(tab)} has the key of ${short(tab.under)}`,
+      );
     if (!this.#isJudged(tab)) return;
     if (replica.isReader) world.saw('readersOpened');
     if (replica.verification.type === 'reading') world.saw('resumesUnderLock');
@@ -133,7 +137,8 @@ export class LocksChecker implements SyncChecker {
     must(
       counting.has(id),
       this.#ruleOf(written),
-      () => `${nameOf(tab)} has ${short([replicaId])}.${String(sequence)} of device ${String(written.device)} under ${short(under)}`,
+      () =>
+        `${nameOf(tab)} has ${short([replicaId])}.${String(sequence)} of device ${String(written.device)} under ${short(under)}`,
     );
   }
 
@@ -150,9 +155,15 @@ export class LocksChecker implements SyncChecker {
     const under = world.secrets.get(tab.secret) ?? [];
     const writers = world.history.writers(under);
     for (const writer of gate.access.writers) {
-      const isCheat = world.devices.some(one => world.partOf(one) === 'cheat' && toHex(one.keys.deviceKey) === writer);
+      const isCheat = world.devices.some(
+        one => world.partOf(one) === 'cheat' && toHex(one.keys.deviceKey) === writer,
+      );
       const rule = isCheat ? rules.reader : under.length > 1 ? rules.twoLocks : rules.removed;
-      must(writers.has(writer), rule, () => `${nameOf(tab)} lets ${short([writer])} write under ${short(under)}`);
+      must(
+        writers.has(writer),
+        rule,
+        () => `${nameOf(tab)} lets ${short([writer])} write under ${short(under)}`,
+      );
     }
     for (const { type, batch } of gate.records) if (type === 'lock') this.#mustBeFounders(tab, batch.id);
     this.#access.set(tab, gate.access);
@@ -187,6 +198,8 @@ export class LocksChecker implements SyncChecker {
     if (way.key !== undefined) world.saw('movesByLink');
     if (under.length > 1) world.saw('movesToTwo');
     if (new Set(under.map(id => this.#isEliOut([id]))).size > 1) world.saw('movesToTwoAgainstEli');
+    const hasEntry = (lock: Lock) => world.history.writers([lock.batch.id]).size > lock.devices.length;
+    if (under.length > 1 && way.locks.some(hasEntry)) world.saw('movesToTwoPastAnEntry');
     const isNext = ({ before }: Lock) => before.length === 0 || String(before) === String(tab.under);
     if (under.length === 1 && !way.locks.every(isNext)) world.saw('movesOverALock');
   }
@@ -210,7 +223,11 @@ export class LocksChecker implements SyncChecker {
     const { history } = world;
     const { replica, node } = tab;
     if (snapshot && replica.gate === undefined)
-      must(snapshot.state[0] === 1, rules.unlocked, () => `${nameOf(tab)} keeps a snapshot of a later version`);
+      must(
+        snapshot.state[0] === 1,
+        rules.unlocked,
+        () => `${nameOf(tab)} keeps a snapshot of a later version`,
+      );
     for (const { batchId, bytes } of ok ? batches : []) {
       const known = history.batches.get(batchId);
       if (known !== undefined) {
@@ -229,7 +246,8 @@ export class LocksChecker implements SyncChecker {
     must(
       !this.#isEliOut(under),
       rules.secret,
-      () => `${nameOf(tab)} has ${short([batch.replicaId])}.${String(batch.sequence)}, written under ${short(under)}`,
+      () =>
+        `${nameOf(tab)} has ${short([batch.replicaId])}.${String(batch.sequence)}, written under ${short(under)}`,
     );
   }
 
@@ -243,17 +261,28 @@ export class LocksChecker implements SyncChecker {
       if (giver !== undefined && world.plan.parts[giver] === 'newcomer') world.saw('entriesByNewcomersLink');
     }
     if (record.type !== 'lock') return;
-    world.say(tab.node.index, () => `signs ${short([record.batch.id])} after ${short(record.before)} for ${short(record.devices.map(one => one.deviceKey))}`);
+    world.say(
+      tab.node.index,
+      () =>
+        `signs ${short([record.batch.id])} after ${short(record.before)} for ${short(record.devices.map(one => one.deviceKey))}`,
+    );
     world.saw('locks');
     if (record.keptLink !== undefined) world.saw('keptLinks');
     if (this.#isEliOut([record.batch.id]) && !this.#isEliOut(tab.under)) world.saw('removals');
-    if (history.locks.filter(({ before, signer }) => before.length === 0 && signer === tab.device).length > 1 && record.before.length === 0)
+    if (
+      history.locks.filter(({ before, signer }) => before.length === 0 && signer === tab.device).length > 1 &&
+      record.before.length === 0
+    )
       world.saw('twoRoots');
     const under = world.secrets.get(tab.secret);
     if (under === undefined) return;
     const writers = history.writers(under);
     for (const { deviceKey } of record.devices)
-      must(writers.has(deviceKey), rules.secret, () => `${nameOf(tab)} lists ${short([deviceKey])}, which is out`);
+      must(
+        writers.has(deviceKey),
+        rules.secret,
+        () => `${nameOf(tab)} lists ${short([deviceKey])}, which is out`,
+      );
   }
 
   noted(tab: Tab, bytes: Uint8Array): void {
@@ -263,7 +292,11 @@ export class LocksChecker implements SyncChecker {
     const note = toHex(bytes);
     for (const secret of world.secrets.keys()) {
       const keys = [bytesIn(secret).subarray(0, 16), this.#storageOf(secret)];
-      must(!keys.some(key => note.includes(toHex(key))), rules.oldRoom, () => `${nameOf(tab)} says a key aloud`);
+      must(
+        !keys.some(key => note.includes(toHex(key))),
+        rules.oldRoom,
+        () => `${nameOf(tab)} says a key aloud`,
+      );
     }
   }
   readonly #storage = new Map<string, Uint8Array>();

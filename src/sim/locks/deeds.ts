@@ -104,7 +104,7 @@ export class Deeds {
       this.#give(to, { firstSecret: bytesIn(tab.secret), keyring: emptyKeyring });
       return true;
     }
-    // Nobody is lured by a member: Eli's links are for his second browser.
+    // No link is made under two locks.
     const key = tab.under.length === 1 ? this.#keyOf(tab, edits) : undefined;
     if (key === undefined) return false;
     this.#openLink(to, key).invitedTo = tab.under;
@@ -172,7 +172,9 @@ export class Deeds {
     const heir = world.tab(bo);
     const devices = world.devices.filter(device => device.index === ana || world.partOf(device) === 'copy');
     const nodes = devices.flatMap(device => world.nodesOf(device));
-    const firsts = history.locks.filter(({ before, signer }) => before.length === 0 && !world.isHostile(fromHex(signer)));
+    const firsts = history.locks.filter(
+      ({ before, signer }) => before.length === 0 && !world.isHostile(fromHex(signer)),
+    );
     const last = firsts.flatMap(first => history.inForce(first));
     if (heir === undefined || String(heir.under) !== String(last)) return false;
     if (heir.replica.gate?.mayWrite(fromHex(heir.device)) === false) return false;
@@ -193,7 +195,8 @@ export class Deeds {
     const world = this.#world;
     const [high = 0, low = 0] = world.chance(2);
     const row = device.disk.record(256 * high + low);
-    if (row === undefined || !world.history.closure(written => written.device === ana).has(row.batchId)) return false;
+    if (row === undefined || !world.history.closure(written => written.device === ana).has(row.batchId))
+      return false;
     device.disk.corrupt(row, high, 1);
     device.damaged = true;
     world.saw('rotten');

@@ -1,7 +1,7 @@
-/** Stories of locks that once broke something, each under the name of what was wrong. */
+/** Stories of locks that once broke something, or that few seeds tell. */
 import { expect, test } from 'vitest';
 import type { Fault } from '../plan.ts';
-import { ana, cy, eli, type Deed, type LocksPlan, type Part } from './plan.ts';
+import { ana, bo, cy, eli, type Deed, type LocksPlan, type Part } from './plan.ts';
 import { playLocks } from './play.ts';
 
 const workload = { editsPerS: 1, burst: 1, place: 'end', deletes: 0.2, lengthMax: 400, pastes: 0 } as const;
@@ -60,12 +60,30 @@ test('[LOCK5] a first lock by an old copy of the founder’s profile let Eli in 
 });
 
 test('[LOCK1] a device whose question was lost never asked again, and stayed in the room with Eli', () => {
-  // Greetings leave within a tick of its return and take 200 ms, and so do its questions.
   const faults = [
     [2500, 2500, { type: 'offline', node: cy }],
+    [2500, 60_000, { type: 'offline', node: eli }],
+    // Greetings leave within a tick of Cy's return, and each note takes 200 ms.
+    [5500, 1000, { type: 'signaling' }],
   ] as const;
-  for (const atMs of [5250, 5450]) {
-    const lost = [atMs, 1000, { type: 'signaling' }] as const;
-    expect(played({ deeds: [[3000, lock(ana, true)]], faults: [...faults, lost] })).toMatchObject({ stayers: 3 });
-  }
+  expect(played({ deeds: [[3000, lock(ana, true)]], faults })).toMatchObject({ stayers: 3 });
+});
+
+test('[LOCK6] of two locks at once one lists Eli, and his second browser comes in by his link under it', () => {
+  const [copy, browser] = [eli + 1, eli + 2];
+  const deeds = [
+    [1500, lock(ana, false)],
+    [2500, { type: 'copy', device: ana, to: copy }],
+    [3000, lock(ana, true)],
+    [3000, { type: 'open', device: copy, locks: { removes: false } }],
+    [7000, { type: 'link', node: eli, to: browser, edits: true }],
+  ] as const;
+  const groups = [
+    [ana, bo],
+    [cy, eli, copy, browser],
+  ];
+  const faults = [[2900, 60_000, { type: 'partition', groups, oneWay: false }]] as const;
+  const counts = played({ others: ['copy', 'eli-browser'], deeds, faults });
+  expect(counts.movesToTwoAgainstEli).toBeGreaterThan(0);
+  expect(counts.movesToTwoPastAnEntry).toBeGreaterThan(0);
 });

@@ -48,7 +48,8 @@ export class History {
   firstOf(lock: Lock): Lock | undefined {
     if (lock.before.length === 0) return lock;
     const firsts = this.locksOf(lock.before).map(before => this.firstOf(before));
-    const isWhole = firsts.length === lock.before.length && firsts.every(first => first?.signer === lock.signer);
+    const isWhole =
+      firsts.length === lock.before.length && firsts.every(first => first?.signer === lock.signer);
     return isWhole ? firsts[0] : undefined;
   }
   /** The last locks after a first one, by id. */
@@ -69,7 +70,8 @@ export class History {
       if (record.type === 'link' && writers.has(signer) && String(record.under) === String(under))
         links.add(record.link);
       if (record.type !== 'entry' || !links.has(record.link)) continue;
-      if (isSignedBy(fromHex(record.link), entryMessage(batch.spaceId, signer), record.proof)) writers.add(signer);
+      if (isSignedBy(fromHex(record.link), entryMessage(batch.spaceId, signer), record.proof))
+        writers.add(signer);
     }
     return writers;
   }

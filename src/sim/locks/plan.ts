@@ -82,7 +82,12 @@ export function drawLocks(seed: string, minutes: number): LocksPlan {
 
 /** A device that writes names all that it has, so most is at stake on one that seldom does. */
 function calmed(workload: Workload): Workload {
-  return { ...workload, editsPerS: Math.min(1, workload.editsPerS / 2), burst: Math.min(4, workload.burst), pastes: 0 };
+  return {
+    ...workload,
+    editsPerS: Math.min(1, workload.editsPerS / 2),
+    burst: Math.min(4, workload.burst),
+    pastes: 0,
+  };
 }
 
 /** Deeds, and the faults that go with them. Times are shares of the safety phase. */
@@ -110,7 +115,8 @@ class Story {
     this.#lock();
     this.#beAway();
     for (const [device, part] of parts.entries()) this.#play(device, part);
-    if (chance(random, 4)) this.#at(this.#after(this.#locks[0]), { type: 'lose', removes: chance(random, 2) });
+    if (chance(random, 4))
+      this.#at(this.#after(this.#locks[0]), { type: 'lose', removes: chance(random, 2) });
     else if (chance(random, 3) && !parts.includes('copy'))
       for (const device of [bo, cy, cy]) this.#at(this.#after(0.2), { type: 'rot', device });
   }
@@ -126,7 +132,9 @@ class Story {
       // Between the lock, the keyring and the next opening.
       for (const node of [ana, bo]) {
         if (!chance(random, 3)) continue;
-        const harm = chance(random, 2) ? ({ type: 'crash', node } as const) : ({ type: 'power', device: node } as const);
+        const harm = chance(random, 2)
+          ? ({ type: 'crash', node } as const)
+          : ({ type: 'power', device: node } as const);
         this.#befall(at + between(random, 0, oneOf(random, [20, 300])) / this.#safetyMs, 0.01, harm);
       }
     }
@@ -139,7 +147,8 @@ class Story {
     const from = (chance(random, 2) ? this.#removal : (this.#locks[0] ?? 0)) - between(random, 0, 0.08);
     const until = this.#after(chance(random, 2) ? this.#removal : this.#locks.at(-1));
     const nodes = [...this.#devices.keys()];
-    const isAway = (node: number) => /^(cy|eli)/.test(this.#parts[this.#devices[node] ?? 0] ?? '');
+    const away = chance(random, 2) ? /^(cy|eli)/ : /^(cy|eli|copy)/;
+    const isAway = (node: number) => away.test(this.#parts[this.#devices[node] ?? 0] ?? '');
     const groups = [nodes.filter(isAway), nodes.filter(node => !isAway(node))];
     this.#befall(
       from,
@@ -147,7 +156,8 @@ class Story {
       chance(random, 3) ? { type: 'offline', node: cy } : { type: 'partition', groups, oneWay: false },
     );
     // The server goes while Cy is being told.
-    if (chance(random, 2)) this.#befall(until + between(random, 0, 500) / this.#safetyMs, 0.02, { type: 'signaling' });
+    if (chance(random, 2))
+      this.#befall(until + between(random, 0, 500) / this.#safetyMs, 0.02, { type: 'signaling' });
   }
 
   #play(device: number, part: Part): void {
@@ -157,7 +167,7 @@ class Story {
     if (part === 'copy') {
       const at = this.#locks.at(chance(random, 6) ? 0 : -1) ?? 0;
       this.#at(at - between(random, 0.005, 0.1), { type: 'copy', device: ana, to: device });
-      this.#at(at + between(random, 0, 0.05), { type: 'open', device, locks: { removes: chance(random, 3) } });
+      this.#at(at + between(random, 0, 0.2), { type: 'open', device, locks: { removes: chance(random, 3) } });
     } else if (part === 'newcomer' || part === 'reader' || part === 'cheat') {
       for (const at of this.#locks) {
         const edits = part === 'newcomer' || (part === 'reader' && chance(random, 8));
@@ -168,7 +178,8 @@ class Story {
       this.#at(between(random, 0.05, this.#removal - 0.05), { type: 'copy', device: eli, to: device });
       this.#at(this.#removal + between(random, 0, 0.1), { type: 'open', device });
     } else if (part === 'eli-browser')
-      this.#at(this.#removal + between(random, -0.05, 0.1), { type: 'link', node: eli, to: device, edits: true });
+      for (const at of [this.#removal + between(random, -0.05, 0.1), this.#after(this.#removal)])
+        this.#at(at, { type: 'link', node: eli, to: device, edits: true });
     if (part === 'cheat' || part.startsWith('eli')) this.#fight(device, part);
   }
 
@@ -178,7 +189,8 @@ class Story {
       this.#at(this.#after(this.#locks[0]), { type: 'forge', node: device });
     const cheat = this.#parts.indexOf('cheat');
     for (const node of [oneOf(random, [ana, bo, cy]), ...(cheat < 0 ? [] : [cheat])])
-      if (node !== device && chance(random, 2)) this.#at(this.#after(this.#removal), { type: 'file', device, node });
+      if (node !== device && chance(random, 2))
+        this.#at(this.#after(this.#removal), { type: 'file', device, node });
     if (part !== 'cheat' && chance(random, 4))
       this.#at(this.#after(this.#removal), { type: 'lure', node: device, to: oneOf(random, [ana, bo, cy]) });
   }

@@ -37,7 +37,13 @@ export function playLocks(plan: LocksPlan, trace?: (line: string) => void): Outc
   if (violation !== undefined) world.say(-1, () => `VIOLATION ${violation.invariant}: ${violation.message}`);
   const { counts, situations, hash, nowMs, network } = world;
   counts.wireBytes = network.arrivedBytes;
-  return { seed: plan.seed, violation, atMs: nowMs, counts: { ...counts, ...situations }, hash: hash.toString() };
+  return {
+    seed: plan.seed,
+    violation,
+    atMs: nowMs,
+    counts: { ...counts, ...situations },
+    hash: hash.toString(),
+  };
 }
 
 function live(world: LocksWorld, deeds: Deeds): void {
@@ -68,6 +74,9 @@ function live(world: LocksWorld, deeds: Deeds): void {
   settle(world, leader, () => honest);
 }
 
+function tabsOf(world: LocksWorld, nodes: readonly Node[]): Tab[] {
+  return nodes.flatMap(({ index }) => world.tab(index) ?? []);
+}
 function devicesOf(nodes: readonly Node[]): Device[] {
   return [...new Set(nodes.map(({ device }) => device))];
 }
@@ -89,7 +98,8 @@ function lastLocks(world: LocksWorld, leader: number): readonly BatchId[] | unde
   const tab = world.tab(leader);
   if (tab === undefined) return undefined;
   const first = history.locksOf(tab.under).map(lock => history.firstOf(lock))[0];
-  if (first?.signer !== tab.device && history.locks.some(({ signer }) => signer === tab.device)) return undefined;
+  if (first?.signer !== tab.device && history.locks.some(({ signer }) => signer === tab.device))
+    return undefined;
   return first === undefined ? [] : history.inForce(first);
 }
 
@@ -106,7 +116,7 @@ function stays(world: LocksWorld, honest: readonly Node[], node: Node, last: rea
   if (!isLetIn(world, node.device, last)) return false;
   const tab = world.tab(node.index);
   if (tab !== undefined && isParted(world, tab.under, last)) return false;
-  const told = honest.flatMap(({ index }) => world.tab(index) ?? []).filter(one => isUnder(one, last));
+  const told = tabsOf(world, honest).filter(one => isUnder(one, last));
   return tab === undefined || told.some(one => [...one.rooms].some(room => [...tab.rooms].includes(room)));
 }
 
@@ -116,7 +126,8 @@ function stays(world: LocksWorld, honest: readonly Node[], node: Node, last: rea
  */
 function isParted({ history }: LocksWorld, one: readonly BatchId[], other: readonly BatchId[]): boolean {
   const [ours, theirs] = [one, other].map(ids => history.locksOf(ids).map(lock => history.firstOf(lock))[0]);
-  if (ours === undefined || theirs === undefined || ours === theirs || ours.signer !== theirs.signer) return false;
+  if (ours === undefined || theirs === undefined || ours === theirs || ours.signer !== theirs.signer)
+    return false;
   const devices = new Set([...ours.devices, ...theirs.devices].map(({ deviceKey }) => deviceKey));
   const isNested = devices.size === Math.max(ours.devices.length, theirs.devices.length);
   return !isNested || [ours, theirs].some(first => !history.inForce(first).includes(first.batch.id));
@@ -137,11 +148,16 @@ function settle(world: LocksWorld, leader: number, stayersOf: (last: readonly Ba
     return stayers.every(({ index }) => isUnder(world.tab(index), locks)) && hasConverged(stayers);
   };
   until(world, isSettled, () => {
-    const behind = [leader, ...stayers.map(({ index }) => index)].filter(index => !isUnder(world.tab(index), last ?? ['' as BatchId]));
-    return behind.length > 0 ? `node ${behind.join(', ')} has not the last locks` : describe(stayers);
+    const behind = [leader, ...stayers.map(({ index }) => index)].filter(
+      index => !isUnder(world.tab(index), last ?? ['' as BatchId]),
+    );
+    if (behind.length > 0) return `node ${behind.join(', ')} has not the last locks`;
+    // Where a batch is missing, that says more than clocks do.
+    judge(world, tabsOf(world, stayers));
+    return describe(stayers);
   });
   world.watch.checkpoint(world.processes());
-  judge(world, stayers.flatMap(({ index }) => world.tab(index) ?? []));
+  judge(world, tabsOf(world, stayers));
   return stayers;
 }
 
@@ -154,9 +170,11 @@ function judge(world: LocksWorld, tabs: readonly Tab[]): void {
   const isOwed = (author: string) => first.under.length === 0 || writers.has(author);
   const owed = history.closure(({ author, device }) => devices.has(device) && isOwed(author));
   const plain = replayed(world, first);
+  for (const tab of tabs)
+    for (const id of owed)
+      must(tab.replica.has(id), rules.arrives, () => `${nameOf(tab)} lacks ${id.slice(0, 8)}`);
   for (const tab of tabs) {
     const { replica } = tab;
-    for (const id of owed) must(replica.has(id), rules.arrives, () => `${nameOf(tab)} lacks ${id.slice(0, 8)}`);
     for (const page of [...world.documents, marksPage]) {
       const isSame = replica.text(page).toString() === plain.text(page).toString();
       must(isSame, rules.same, () => `${nameOf(tab)} shows another text than its batches give`);
@@ -168,7 +186,10 @@ function judge(world: LocksWorld, tabs: readonly Tab[]): void {
 function replayed(world: LocksWorld, { replica, keys, node }: Tab) {
   const disk = new Disk();
   const batches = [...world.history.batches.values()].filter(({ batch }) => replica.has(batch.id));
-  disk.commit({ durability: 'strict', batches: batches.map(({ batch }) => ({ ...batch, batchId: batch.id })) });
+  disk.commit({
+    durability: 'strict',
+    batches: batches.map(({ batch }) => ({ ...batch, batchId: batch.id })),
+  });
   const { crypto, random } = world;
   const { keys: device, clock } = node.device;
   const config = { keys, slot: 99, device, crypto, clock, random, session: '', documents: documentEngine };

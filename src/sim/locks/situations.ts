@@ -8,11 +8,12 @@ export function noSituations() {
     keptLinks: 0,
     /** Locks that leave out a device of Eli's that could write. */
     removals: 0,
-    /** A device follows two locks at once; the founder has signed two first ones. */
-    movesToTwo: 0,
+    /** The founder has signed two first locks. */
     twoRoots: 0,
-    /** Of those, where one lists Eli and the other does not. */
+    /** A device follows two locks at once: only one lists Eli; a device has come in under one. */
+    movesToTwo: 0,
     movesToTwoAgainstEli: 0,
+    movesToTwoPastAnEntry: 0,
     movesByNote: 0,
     movesByLink: 0,
     /** A device is back after two locks or more. */

@@ -241,7 +241,10 @@ export class Tab extends ReplicaProcess {
   #sit(): void {
     const { oldRooms } = this.#world;
     const { rooms, invited } = this.#keyring;
-    const all = [this.secret, ...[...rooms.slice(-roomsMax), ...(invited ? [invited] : [])].map(({ secret }) => secret)];
+    const all = [
+      this.secret,
+      ...[...rooms.slice(-roomsMax), ...(invited ? [invited] : [])].map(({ secret }) => secret),
+    ];
     const secrets = this.alive && !this.isMoving ? all : [];
     for (const [secret, seat] of this.#seats) {
       if (secrets.includes(secret)) continue;
@@ -249,7 +252,8 @@ export class Tab extends ReplicaProcess {
       this.#seats.delete(secret);
     }
     for (const secret of secrets)
-      if (!this.#seats.has(secret)) this.#seats.set(secret, oldRooms.sit(this, secret, secret !== this.secret));
+      if (!this.#seats.has(secret))
+        this.#seats.set(secret, oldRooms.sit(this, secret, secret !== this.secret));
   }
 
   #greet(seat: Seat): void {

@@ -43,7 +43,9 @@ export class LocksWorld extends World {
     super(plan, world => locksCheckers(world, (checker = new LocksChecker(world as LocksWorld))), { trace });
     this.#checker = checker as LocksChecker;
     const { deviceKey } = this.device(ana).keys;
-    const firstSecret = plan.isFounded ? foundedSecret(this.crypto, deviceKey, this.chance(16)) : this.chance(32);
+    const firstSecret = plan.isFounded
+      ? foundedSecret(this.crypto, deviceKey, this.chance(16))
+      : this.chance(32);
     this.spaceId = spaceKeysOf(this.crypto, firstSecret).spaceId;
     for (const device of this.devices.slice(0, eli + 1))
       this.profiles.set(device, { firstSecret, keyring: emptyKeyring });
@@ -63,7 +65,9 @@ export class LocksWorld extends World {
     return !this.isElis(device) && this.partOf(device) !== 'cheat';
   }
   isHostile(deviceKey: Uint8Array): boolean {
-    return this.devices.some(device => !this.isHonest(device) && equalBytes(device.keys.deviceKey, deviceKey));
+    return this.devices.some(
+      device => !this.isHonest(device) && equalBytes(device.keys.deviceKey, deviceKey),
+    );
   }
 
   nodesOf(device: Device): Node[] {

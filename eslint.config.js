@@ -117,6 +117,8 @@ export default tseslint.config(
       '@typescript-eslint/restrict-template-expressions': ['error', { allowNumber: true }],
       '@typescript-eslint/no-confusing-void-expression': ['error', { ignoreArrowShorthand: true }],
       '@typescript-eslint/no-unnecessary-condition': ['error', { allowConstantLoopConditions: true }],
+      // `erasableSyntaxOnly` allows no enum, and the search for them is an eighth of all rules' time.
+      '@typescript-eslint/no-unsafe-enum-assignment': 'off',
       // It asks for `!` where no-non-null-assertion forbids it; `as T` says which type is meant.
       '@typescript-eslint/non-nullable-type-assertion-style': 'off',
       '@typescript-eslint/switch-exhaustiveness-check': [
@@ -215,7 +217,7 @@ export default tseslint.config(
   {
     // Tools read their configuration from a default export, and simple-peer has one.
     name: 'peerloom/configuration',
-    files: ['**/*.config.ts', 'eslint.config.js', 'src/net/webrtc/simplepeer.d.ts'],
+    files: ['**/*.config.ts', 'eslint.config.js', 'e2e/global-setup.ts', 'src/net/webrtc/simplepeer.d.ts'],
     rules: { 'no-restricted-syntax': 'off' },
   },
   {

@@ -4,6 +4,7 @@
  * each other, and then those tests alone that have the tag `@alone`: they fill the machine, measure time, or change its network.
  * Of those with the tag `@drawn` it plays some at each commit.
  */
+import { fileURLToPath } from 'node:url';
 import { defineConfig } from '@playwright/test';
 import { findChromium, launchArgs } from './scripts/chromium.mjs';
 
@@ -13,6 +14,7 @@ const report = process.env.PEERLOOM_E2E_REPORT;
 export default defineConfig({
   testDir: 'e2e',
   testIgnore: ['screenshots/**', 'soak/**', 'failover/**'],
+  globalSetup: fileURLToPath(new URL('e2e/global-setup.ts', import.meta.url)),
   outputDir: 'test-results',
   workers: 1,
   forbidOnly: process.env.CI !== undefined,

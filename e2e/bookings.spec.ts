@@ -244,7 +244,7 @@ test('a ticket that a device has in hand is certain at once while nobody else is
   expect(errorsOf([ana, bo])).toEqual([]);
 });
 
-test('a guest on a phone comes to the sheet, not to an empty page, and books under a name', async ({
+test('a guest on a phone comes to the sheet, not to an empty page, and books under a name @drawn', async ({
   browser,
 }) => {
   const [ana] = (await bookers(browser, server.url, ['Ana'], { voters: 1, slots: ['Monday'] })) as [Booker];

@@ -245,7 +245,9 @@ test(
   },
 );
 
-test('malformed frames from a peer are counted and dropped, and the page goes on', async ({ browser }) => {
+test('malformed frames from a peer are counted and dropped, and the page goes on @drawn', async ({
+  browser,
+}) => {
   const ana = await Writer.open(await browser.newContext(), server.url, 'Ana');
   await ana.type('Fine.');
   const bo = await Writer.open(await browser.newContext(), await ana.shareLink(), 'Bo');
@@ -269,7 +271,7 @@ test('malformed frames from a peer are counted and dropped, and the page goes on
   expect(ana.errors).toEqual([]);
 });
 
-test('malformed messages from the server are counted and dropped, and people still meet', async ({
+test('malformed messages from the server are counted and dropped, and people still meet @drawn', async ({
   browser,
 }) => {
   const context = await browser.newContext();

@@ -87,7 +87,7 @@ test(
 const kept = ({ page }: PuppetWriter) =>
   expect.poll(() => page.evaluate(() => globalThis.peerloom?.session.status().keeping.type)).toBe('kept');
 
-test('a cold load in Firefox: a caret in an editable page, no dialog, no other origin', async () => {
+test('a cold load in Firefox: a caret in an editable page, no dialog, no other origin @drawn', async () => {
   if (firefox === undefined) throw new Error('no Firefox');
   const asked = new Set<string>();
   const ana = await PuppetWriter.open(firefox, server.url, page => {

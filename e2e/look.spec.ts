@@ -15,7 +15,9 @@ declare global {
   var looked: Looked[] | undefined;
 }
 
-test('a guest reads a long page before its history is here, and writes on it after', async ({ browser }) => {
+test('a guest reads a long page before its history is here, and writes on it after @drawn', async ({
+  browser,
+}) => {
   const server = await AppServer.start();
   try {
     const ana = await Writer.open(await browser.newContext(), server.url, 'Ana');

@@ -49,7 +49,7 @@ test('the phone that is the same person frees Monday, and the sheet says so', as
   expect(errorsOf([fay, phone])).toEqual([]);
 });
 
-test('where there is no other device the founder frees it, and that stays to be read', async ({
+test('where there is no other device the founder frees it, and that stays to be read @drawn', async ({
   browser,
 }) => {
   const all = await bookers(browser, server.url, ['Fay', 'Ana'], { voters: 1, slots: ['Monday'] });

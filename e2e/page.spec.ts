@@ -51,7 +51,7 @@ test('a cold load asks no other origin, and the shell stays within its size befo
   expect(bytesOf(name => name.endsWith('.woff2') && !name.includes('source-serif'))).toBeLessThan(75_000);
 });
 
-test('a visitor who comes back asks for the scripts that the browser has compiled, once', async ({
+test('a visitor who comes back asks for the scripts that the browser has compiled, once @drawn', async ({
   browser,
 }) => {
   const context = await browser.newContext();

@@ -2,7 +2,7 @@
  * Pages: what one sees of their Markdown, pictures in them, undo among others, and pages that mean
  * harm.
  */
-import type { Page } from '@playwright/test';
+import type { Browser, Page } from '@playwright/test';
 import { AppServer } from './server.ts';
 import { expect, test } from './test.ts';
 import { Writer } from './writer.ts';
@@ -67,7 +67,7 @@ test(
   },
 );
 
-test('undo takes back what one wrote oneself, after others have written around it, and redo brings it back', async ({
+test('undo takes back what one wrote oneself, after others have written around it, and redo brings it back @drawn', async ({
   browser,
 }) => {
   const ana = await Writer.open(await browser.newContext(), server.url, 'Ana');
@@ -155,7 +155,15 @@ const hostile = `# <img src=x onerror="globalThis.harmed = 1">
 
 end`;
 
-test('a page that means harm runs nothing, asks for nothing, and freezes nobody', async ({ browser }) => {
+const heavy: readonly (readonly [string, string])[] = [
+  ['quotes in quotes', `\n\n${'>'.repeat(20_000)} deep\n\n`],
+  ['brackets', `\n\n${'[*_![('.repeat(20_000)}\n\n`],
+  ['a table', `\n\n${'|a'.repeat(100)}|\n${'|-'.repeat(100)}|\n${`${'|a'.repeat(100)}|\n`.repeat(500)}\n\n`],
+  ['a line of 5 MiB', `\n\n${'word <b>[x](y) '.repeat(349_526)}\n\n`],
+];
+
+/** A peer writes what is hostile, then each of `texts`. */
+async function meansHarm(browser: Browser, texts: typeof heavy): Promise<void> {
   const context = await browser.newContext();
   const asked: string[] = [];
   context.on('request', request => asked.push(new URL(request.url()).origin));
@@ -179,17 +187,8 @@ test('a page that means harm runs nothing, asks for nothing, and freezes nobody'
     }));
   expect(await found()).toEqual({ harmed: undefined, elements: 0, links: ['https:'] });
 
-  const heavy: readonly (readonly [string, string])[] = [
-    ['quotes in quotes', `\n\n${'>'.repeat(20_000)} deep\n\n`],
-    ['brackets', `\n\n${'[*_![('.repeat(20_000)}\n\n`],
-    [
-      'a table',
-      `\n\n${'|a'.repeat(100)}|\n${'|-'.repeat(100)}|\n${`${'|a'.repeat(100)}|\n`.repeat(500)}\n\n`,
-    ],
-    ['a line of 5 MiB', `\n\n${'word <b>[x](y) '.repeat(349_526)}\n\n`],
-  ];
   let length = hostile.length;
-  for (const [, text] of heavy) {
+  for (const [, text] of texts) {
     for (let at = 0; at < text.length; at += 400_000) await write(text.slice(at, at + 400_000));
     length += text.length;
     await expect
@@ -215,4 +214,10 @@ test('a page that means harm runs nothing, asks for nothing, and freezes nobody'
   expect((await found()).harmed).toBeUndefined();
   expect([...new Set(asked)]).toEqual([server.url]);
   expect(ana.errors).toEqual([]);
-});
+}
+
+test('a page that means harm runs nothing and asks for nothing', ({ browser }) =>
+  meansHarm(browser, heavy.slice(0, 1)));
+
+test('a page that means harm, with megabytes of it, freezes nobody @drawn', ({ browser }) =>
+  meansHarm(browser, heavy));

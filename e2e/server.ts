@@ -1,4 +1,4 @@
-/** The real server, in a process of its own, on a free port of this machine. */
+/** The real server (global-setup.ts builds it), in a process of its own, on a free port. */
 import { spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import { connect, createServer } from 'node:net';
@@ -47,7 +47,7 @@ export class AppServer {
   }
 
   async start(): Promise<void> {
-    const child = spawn(process.execPath, ['--import', 'tsx', 'signaling-server/main.ts', ...this.#args], {
+    const child = spawn(process.execPath, ['dist-node/peerloom.js', ...this.#args], {
       env: { ...process.env, PORT: String(this.port) },
       stdio: ['ignore', 'ignore', 'pipe'],
     });
@@ -58,7 +58,7 @@ export class AppServer {
     });
     while (child.exitCode === null) {
       if (await this.#isUp()) return;
-      await new Promise(resolve => setTimeout(resolve, 100));
+      await new Promise(resolve => setTimeout(resolve, 30));
     }
     throw new Error('the server did not start');
   }

@@ -11,7 +11,7 @@ test.afterEach(async () => {
   await server.stop();
 });
 
-test('a tab that reloads a moment after it has shown what another wrote shows it again at once', async ({
+test('a tab that reloads a moment after it has shown what another wrote shows it again at once @drawn', async ({
   browser,
 }) => {
   const ana = await Writer.open(await browser.newContext(), server.url, 'Ana');

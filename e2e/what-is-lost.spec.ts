@@ -16,7 +16,7 @@ test.afterEach(async () => {
   await server.stop();
 });
 
-test('how many full copies of the space there are is said, by devices', async ({ browser }) => {
+test('how many full copies of the space there are is said, by devices @drawn', async ({ browser }) => {
   const ana = await Writer.open(await browser.newContext(), server.url, 'Ana');
   await ana.type('Kept twice.');
   const copies = ana.page.getByRole('dialog', { name: 'Where your work is' });

@@ -4,6 +4,8 @@ import { expect, test } from './test.ts';
 import { allEqual, Writer } from './writer.ts';
 
 test.use({ serviceWorkers: 'allow' });
+// This file is played last: as one piece it would leave the other workers idle.
+test.describe.configure({ mode: 'parallel' });
 
 let server: AppServer;
 test.beforeEach(async () => {
@@ -69,7 +71,7 @@ test('an invited browser sees the text, then name, colour and cursor; both type 
   expect([...ana.errors, ...bo.errors]).toEqual([]);
 });
 
-test('two who have drawn the same colour are told apart', async ({ browser }) => {
+test('two who have drawn the same colour are told apart @drawn', async ({ browser }) => {
   const open = async (url: string): Promise<Writer> => {
     const context = await browser.newContext();
     await context.addInitScript(() => {
@@ -111,7 +113,8 @@ test('undo takes back only my own words, and remote edits leave my caret alone',
 });
 
 for (const way of ['the switch', 'DevTools offline'] as const) {
-  test(`with ${way} off both sides go on, and converge when it is on again`, async ({ browser }) => {
+  const tag = way === 'the switch' ? '' : ' @drawn';
+  test(`with ${way} off both sides go on, and converge when it is on again${tag}`, async ({ browser }) => {
     const contexts = [await browser.newContext(), await browser.newContext()] as const;
     const ana = await Writer.open(contexts[0], server.url, 'Ana');
     await ana.type('before.');

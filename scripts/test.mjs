@@ -1,6 +1,6 @@
 /**
  * `npm test`: all kinds of tests, from a fresh clone, in the order in which a fault is cheapest to
- * understand: checks beside tests in a real browser, unit tests, simulation, the build and its
+ * understand: checks and simulation beside tests in a real browser, unit tests, the build and its
  * size, end to end. A stage that fails does not stop the ones after it. The last line is the count;
  * a runner that crashes or finds no test counts as a failure. What failed is told again before the
  * count, since of a long log often only the end is kept. Of what takes long the commit's hash draws
@@ -15,6 +15,7 @@ import { stripVTControlCharacters } from 'node:util';
 import { runChecks } from './check.mjs';
 import { ensureChromium } from './chromium.mjs';
 import { drawn } from './commit.mjs';
+import { leftOut } from './long-tests.mjs';
 import { ROOT, binOf, inSeconds, run } from './run.mjs';
 import { ensureInstalled } from './setup.mjs';
 import { simulate } from './sim/stage.mjs';
@@ -93,7 +94,8 @@ function readReport(file) {
   }
 }
 
-async function vitest(project) {
+/** `others`: the tests that are not this commit's. Vitest calls them skipped; here they do not count. */
+async function vitest(project, others = { args: [], has: () => false }) {
   const report = join(folder, `${project}.json`);
   const args = [
     'run',
@@ -102,13 +104,22 @@ async function vitest(project) {
     '--reporter=minimal',
     '--reporter=json',
     `--outputFile.json=${report}`,
+    ...others.args,
   ];
-  const exit = await run(binOf('vitest', 'vitest'), args, { shown: true, minutesMax: MINUTES_MAX[project] });
+  // Bundling the simulator has left `production` in this process.
+  const env = { NODE_ENV: 'test' };
+  const exit = await run(binOf('vitest', 'vitest'), args, {
+    shown: true,
+    env,
+    minutesMax: MINUTES_MAX[project],
+  });
   const json = readReport(report);
   let broken = 0;
+  let undrawn = 0;
   const failures = [];
   for (const { name, status, message, assertionResults } of json?.testResults ?? []) {
     const file = relative(ROOT, name);
+    undrawn += assertionResults.filter(test => others.has(test.fullName)).length;
     const failed = assertionResults.filter(test => test.status === 'failed');
     for (const { fullName, failureMessages } of failed)
       failures.push(told(`${file} ${fullName}`, failureMessages.join('\n')));
@@ -120,7 +131,7 @@ async function vitest(project) {
   return judge(`Vitest (${project})`, exit, {
     passed: json?.numPassedTests ?? 0,
     failed: (json?.numFailedTests ?? 0) + broken,
-    skipped: (json?.numPendingTests ?? 0) + (json?.numTodoTests ?? 0),
+    skipped: (json?.numPendingTests ?? 0) + (json?.numTodoTests ?? 0) - undrawn,
     failures,
   });
 }
@@ -139,7 +150,7 @@ async function build() {
 }
 
 async function check() {
-  const count = await runChecks([], 1);
+  const count = await runChecks();
   return { ...count, failures: count.failures.map(({ name, output }) => told(name, output)) };
 }
 
@@ -156,7 +167,7 @@ async function simulation() {
  * Of the end-to-end tests with the tag `@drawn`, how many are played at one commit: beside each
  * other, and alone.
  */
-const DRAWN = { besideEachOther: 8, alone: 1 };
+const DRAWN = { besideEachOther: 4, alone: 1 };
 
 /** The argument that leaves out those of them which are not this commit's. */
 async function drawEndToEnd() {
@@ -234,13 +245,15 @@ try {
   process.env['PEERLOOM_CHROMIUM'] = ensureChromium();
   // Beside the stages that need none of them.
   const programs = run(join(ROOT, 'scripts', 'programs.mjs'), []);
-  // In the browser one page at a time has the focus, which leaves a core to the checks.
-  await Promise.all([stage('checks', check), stage('browser tests', () => vitest('browser'))]);
+  // In the browser one page at a time has the focus, and it often waits for a frame. That leaves
+  // more than a core to the stages that only compute, and that no delay can fail.
+  await Promise.all([
+    stage('checks', check).then(() => stage('simulation', simulation)),
+    stage('browser tests', () => vitest('browser')),
+  ]);
   await programs;
-  await stage('unit tests', () => vitest('core'));
-  await stage('simulation', simulation);
-  await stage('build', build);
-  const others = await drawEndToEnd();
+  await stage('unit tests', () => vitest('core', leftOut()));
+  const [others] = await Promise.all([drawEndToEnd(), stage('build', build)]);
   // Most tests wait more than they compute.
   await stage('end-to-end tests', () =>
     endToEnd(['--grep-invert=@alone', others, '--workers=150%'], MINUTES_MAX.besideEachOther),

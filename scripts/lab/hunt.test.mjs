@@ -10,7 +10,7 @@ import { allPlants } from '../sim/plants-of.mjs';
 /** Two cores play twice as many in a minute. */
 const playsMax = 300;
 
-test.each(drawn(bugs, 2, ({ name }) => name).map(bug => [bug.name, bug]))(
+test.each(drawn(bugs, 1, ({ name }) => name).map(bug => [bug.name, bug]))(
   '%s is found, and shown by a schedule that the same code without it plays well',
   async (name, bug) => {
     const plant = allPlants.find(one => one.name === bug.name);

@@ -40,5 +40,5 @@ const found = (model, cache) => async (_name, plant) => {
     remove();
   }
 };
-test.each(some(plants, 2))('%s is found', found('src/sim/crowd/hunt.model.ts', 'peerloom-crowd'));
-test.each(some(spreadingPlants, 2))('%s is found', found('src/replica/ring.model.ts', 'peerloom-ring'));
+test.each(some(plants, 1))('%s is found', found('src/sim/crowd/hunt.model.ts', 'peerloom-crowd'));
+test.each(some(spreadingPlants, 1))('%s is found', found('src/replica/ring.model.ts', 'peerloom-ring'));

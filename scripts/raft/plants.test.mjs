@@ -30,7 +30,7 @@ test('there are at least twenty bugs, each under a name of its own', () => {
 const seedsMax = 200;
 
 /** So many of them at one commit. */
-const some = drawn(plants, 6, ({ name }) => name).map(plant => [plant.name, plant]);
+const some = drawn(plants, 3, ({ name }) => name).map(plant => [plant.name, plant]);
 
 test.each(some)('%s is found', async (_name, plant) => {
   const { script, remove } = await bundle('src/consensus/raft/world.model.ts', 'peerloom-raft', plant);

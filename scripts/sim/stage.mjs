@@ -12,8 +12,8 @@ import { playSeeds } from './processes.mjs';
 
 /** Seeds and virtual minutes. */
 const swarms = [
-  { scenario: 'sync', seeds: 40, minutes: 10 },
-  { scenario: 'raft', seeds: 60, minutes: 10 },
+  { scenario: 'sync', seeds: 20, minutes: 10 },
+  { scenario: 'raft', seeds: 30, minutes: 10 },
   { scenario: 'multi-paxos', seeds: 10, minutes: 5 },
   { scenario: 'zab', seeds: 10, minutes: 5 },
   { scenario: 'tendermint', seeds: 10, minutes: 5 },

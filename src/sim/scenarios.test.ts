@@ -13,7 +13,7 @@ const planOf = (name: string, seed: string, minutes = 0.5) => {
   return plan;
 };
 
-const some = drawn(scenarios, 8, ({ name }) => name);
+const some = drawn(scenarios, 4, ({ name }) => name);
 
 test.each(some.map(({ name, invariant }) => [name, invariant] as const))('%s: %s', (name, _invariant) => {
   const { violation, counts } = play(planOf(name, 'named'));

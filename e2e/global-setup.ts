@@ -1,0 +1,7 @@
+/**
+ * Before all end-to-end tests: the server is bundled as for the package. Nearly every test starts
+ * one, and from its sources a start takes five times the processor time.
+ */
+import { buildCommands } from '../scripts/build-package.mjs';
+
+export default (): Promise<void> => buildCommands();

@@ -93,6 +93,16 @@ module.exports = {
       'A replica joins the pure cores and presence; storage, network and time come in through ports.',
     ),
     mayImport(
+      'vault',
+      [src('base', 'clocks')],
+      'A vault keeps files that it cannot read: its rules know no batch, no document and no space.',
+    ),
+    mayImport(
+      'space/vault',
+      [src('base', 'vault', 'net/webrtc'), '^src/(net/transport|sync/crypto|clocks/vector-clock)\\.ts$'],
+      'How a device meets its vault, in a tab and in Node: the rules of src/vault on the mesh.',
+    ),
+    mayImport(
       'sim',
       [src('base', 'clocks', 'crdt', 'membership', 'consensus', 'sync', 'net', 'storage', 'replica')],
       'The simulator runs the very cores that ship, and only those: what it cannot replay it may not import.',
@@ -125,7 +135,7 @@ module.exports = {
         '^src/(net/transport|storage/store|sync/crypto)\\.ts$',
       ],
       'What opens a space for the app and for other programs: it knows no screen of ours.',
-      { pathNot: [TEST, '^src/space/(process/|(node|codemirror)\\.ts$)'] },
+      { pathNot: [TEST, '^src/space/(process/|vault/|(node|codemirror)\\.ts$)'] },
     ),
     mayImport(
       'space/process',
@@ -159,6 +169,7 @@ module.exports = {
         '^src/space/documents\\.ts$',
         // main.ts hands these to the replica or reads them from it; they are ports and forms, never protocols.
         '^src/(net/transport|net/condition|net/framed-links|net/ice|net/pasted|net/signaling|storage/store|sync/crypto|sync/session-token|clocks/vector-clock)\\.ts$',
+        src('vault', 'space/vault'),
         // For spreadsheets.
         npm('(@types/)?papaparse'),
         '^write-excel-file/sync$',
@@ -215,6 +226,7 @@ module.exports = {
         src('base', 'replica', 'net/webrtc', 'net/node-webrtc', 'space/process'),
         '^src/(net|storage)/[^/]+\\.ts$',
         '^src/(sync/crypto|sync/backup|clocks/vector-clock)\\.ts$',
+        '^src/(vault/|space/vault/room\\.ts$)',
         npm('(classic-level|node-datachannel)'),
         // The command ends with npm, and in a clone runs from its sources, as `npm start` does.
         '^scripts/(peer|with-npm)\\.mjs$',

@@ -54,6 +54,7 @@ const later = [
     /^(?:writing-aids|ws-reading)-/,
     12,
   ],
+  ['the vault, with the settings or if the space has one', /^vault-/, 12],
   ['find and replace, at the first search', /^find-/, 15],
 ];
 const rest = ['network view, panels and files, at their first use', 49];

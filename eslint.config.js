@@ -18,6 +18,7 @@ const CORES = [
   'net',
   'storage',
   'replica',
+  'vault',
   'sim',
 ].map(folder => `src/${folder}/**/*.ts`);
 const TESTS = ['**/*.test.ts', '**/*.model.ts', '**/*-suite.ts', 'e2e/**/*.ts'];

@@ -3,6 +3,7 @@ import process from 'node:process';
 import type { AlwaysOn } from './always-on.ts';
 import { missingNative } from './natives.ts';
 import { readOptions, usage, version, type PeerOptions } from './options.ts';
+import { readVaultOptions, type VaultOptions } from './vault-options.ts';
 
 const say = (line: string): void => {
   process.stdout.write(`${line}\n`);
@@ -17,21 +18,23 @@ const fail = (line: string): void => {
 const messageOf = (error: unknown): string => (error instanceof Error ? error.message : String(error));
 
 async function main(): Promise<void> {
-  const read = readOptions(process.argv.slice(2), process.env);
+  const args = process.argv.slice(2);
+  const read = (args.includes('--vault') ? readVaultOptions : readOptions)(args, process.env);
   if (read.ok === 'help') say(usage);
   else if (read.ok === 'version') say(version());
   else if (!read.ok) fail(read.reason);
   else await run(read.value);
 }
 
-async function run(options: PeerOptions): Promise<void> {
+async function run(options: PeerOptions | VaultOptions): Promise<void> {
   const missing = await missingNative();
   if (missing !== undefined) {
     fail(missing);
     return;
   }
   try {
-    await (options.file === undefined ? serve(options) : withFile(options, options.file));
+    if ('bytesMax' in options) await (await import('./vault-command.ts')).runVault(options, { say, warn });
+    else await (options.file === undefined ? serve(options) : withFile(options, options.file));
   } catch (error) {
     fail(messageOf(error));
   }

@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs';
 import { decodeLinkFragment } from '../src/base/space-keys.ts';
 import { signalingPath } from '../src/net/signaling.ts';
 import { serversOfLink } from '../src/net/webrtc/server-addresses.ts';
+import { decodeKeepFragment } from '../src/vault/link.ts';
 
 export const usage = `peerloom-peer --link URL --data DIR [options]
 
@@ -20,7 +21,14 @@ changes from it. Anyone who can read the link can read the space, so keep the li
   --vitals PORT     answer /healthz and /metrics on this port of 127.0.0.1
   --export FILE     write the copy to a file, sealed with the space's key, and stop
   --import FILE     add what's missing from such a file to the copy, and stop. Nothing is overwritten
-  --version         print the version`;
+  --version         print the version
+
+peerloom-peer --vault --link URL --data DIR [options]
+
+Keeps sealed files of a space that it can't read. Take the keep link from Settings, Vault; it counts the first time only.
+
+  --vault-max SIZE  keep at most this much, such as 500MB; 2GB by default
+  --signaling URL, --vitals PORT   as above`;
 
 /** The version in package.json, which lies one folder up from here, built or not. */
 export function version(): string {
@@ -47,6 +55,11 @@ export function readLink(link: string): ReadLink {
   if (!URL.canParse(link))
     return { ok: false, reason: 'Use the whole link, beginning with https:// or http://.' };
   const url = new URL(link);
+  if (decodeKeepFragment(url.hash.slice(1)) !== undefined)
+    return {
+      ok: false,
+      reason: 'This is a keep link, which opens no space. Use it with peerloom-peer --vault.',
+    };
   const fragment = decodeLinkFragment(url.hash.slice(1));
   if (!/^https?:$/.test(url.protocol) || !fragment.ok) {
     const why = fragment.ok ? '' : ` (${fragment.reason})`;

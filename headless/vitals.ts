@@ -17,14 +17,24 @@ export interface Vitals {
 }
 
 /** `port`: 0 for any. Rejects if the port is not available. */
-export async function serveVitals(service: Service, port: number): Promise<Vitals> {
+export function serveVitals(service: Service, port: number): Promise<Vitals> {
+  return serveReports({ health: () => healthOf(service), metrics: () => metricsOf(service) }, port);
+}
+
+export interface Reports {
+  health(): { readonly ok: boolean };
+  metrics(): string;
+}
+
+/** As `serveVitals`. */
+export async function serveReports(reports: Reports, port: number): Promise<Vitals> {
   const server: Server = createServer((request, response) => {
     if (request.method !== 'GET' && request.method !== 'HEAD') send(response, 405, 'text/plain', 'GET\n');
     else if (request.url === '/healthz') {
-      const health = healthOf(service);
+      const health = reports.health();
       send(response, health.ok ? 200 : 503, 'application/json', `${JSON.stringify(health)}\n`);
     } else if (request.url === '/metrics')
-      send(response, 200, 'text/plain; version=0.0.4', metricsOf(service));
+      send(response, 200, 'text/plain; version=0.0.4', reports.metrics());
     else send(response, 404, 'text/plain', 'not found\n');
   });
   server.maxConnections = connectionsMax;
@@ -94,7 +104,7 @@ function metricsOf(service: Service): string {
   ].join('\n');
 }
 
-function metric(name: string, type: 'gauge' | 'counter', help: string, value: number): string[] {
+export function metric(name: string, type: 'gauge' | 'counter', help: string, value: number): string[] {
   const full = `peerloom_peer_${name}`;
   return [`# HELP ${full} ${help}`, `# TYPE ${full} ${type}`, `${full} ${String(value)}`];
 }

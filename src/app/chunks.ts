@@ -72,6 +72,7 @@ export const load = {
   /** Why no server takes a socket: for a guest who reaches none. */
   serverChecks: () => import('./network/server-checks.ts'),
   templates: () => import('./documents/templates.ts'),
+  vault: () => import('./vault/vault.ts'),
   /** Under the link in the share dialog: the QR code, and what helps when nobody is reached. */
   withoutServer: () => import('./sharing/ws-paste.ts'),
 };

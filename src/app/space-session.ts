@@ -20,6 +20,7 @@ import type { LockState, Locks } from '../space/locks/locks.ts';
 import type { SyncStatus } from '../replica/status.ts';
 import type { ApartStretch } from '../replica/documents/text-timeline.ts';
 import type { Taped } from './network/loom/tape.ts';
+import type { VaultSession } from './vault/vault-session.ts';
 
 /** What a device remembers about a space, beside its log. */
 export interface SpacePlace {
@@ -510,5 +511,7 @@ export interface SpaceSession {
   locks(): Promise<Locks>;
   readonly pasted: PastedTexts;
   readonly storage: StorageSession;
+  /** Loads its code. Absent where there is no network to find a vault on. */
+  vault?(): Promise<VaultSession>;
   close(): void;
 }

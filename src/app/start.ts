@@ -3,7 +3,8 @@ import { MissingInBrowser } from '../storage/indexeddb/missing-in-browser.ts';
 import { keptAside } from '../storage/indexeddb/spaces-aside.ts';
 import { afterFirstPicture } from './ui/after-frame.ts';
 import type { Arrival } from './sharing/arrival.ts';
-import { stayHere } from './sharing/invitation.ts';
+import { load } from './chunks.ts';
+import { invitationHere, stayHere } from './sharing/invitation.ts';
 import { isRouteOf, parseRoute, type Route } from './workspace/route.ts';
 import { appRoot } from './session/app-root.ts';
 import { OpenFailure } from './session/gather.ts';
@@ -60,6 +61,11 @@ export function start(root: HTMLElement, arrival: Arrival): void {
 async function show(root: HTMLElement, arrival: Arrival): Promise<void> {
   if (arrival.type === 'insecure') {
     shell.showInsecure(root);
+    return;
+  }
+  // How version 2 and kind 3 begin in base64url.
+  if (arrival.type === 'bad-link' && /^Ag[M-P]/.test(invitationHere(location) ?? '')) {
+    shell.showFailed(root, (await load.vault()).keepLinkOpened(own()));
     return;
   }
   if (arrival.type !== 'opening') {

@@ -27,6 +27,14 @@ export const reassemblyTimeoutMs = 10_000;
  * bytes.
  */
 export const backupBatchesMax = 4 * 1024 * 1024;
+/** One file in a vault. A tab holds it whole while it seals or opens it. */
+export const vaultFileBytesMax = 1024 * 1024 * 1024;
+/** Files in one vault: two whole ones, each with all that may follow it, and some to spare. */
+export const vaultFilesMax = 256;
+/** How much of a file one message carries. One is under way at a time: 2.6 MB/s at 50 ms. */
+export const vaultPieceBytesMax = 128 * 1024;
+/** Keys under which a vault may still wait: one for each lock that it has not heard of. */
+export const vaultFormerKeysMax = 8;
 /**
  * How many bytes may wait for one link, in our own queue and the channel's together, before `send`
  * says `full`.

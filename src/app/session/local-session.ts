@@ -39,6 +39,7 @@ import { MergeWatch } from '../merge/merge-watch.ts';
 import { mergeOf, mergedPages } from '../merge/merged.ts';
 import { MetBook } from '../people/met-book.ts';
 import { NetworkLevers } from '../network/network-levers.ts';
+import { load } from '../chunks.ts';
 import { Seen } from './seen.ts';
 
 /** Changes of status gather for this long before the screens hear of them: too short to be seen. */
@@ -476,6 +477,10 @@ export class LocalSession implements SpaceSession {
 
   shareLink(): string {
     return this.#place.link;
+  }
+
+  async vault() {
+    return (await load.vault()).vaultOf(this, this.#place);
   }
 
   tick(): void {

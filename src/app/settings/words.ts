@@ -11,6 +11,7 @@ export const words = {
   appearance: 'Appearance',
   themes: { system: 'System', light: 'Light', dark: 'Dark' },
   backup: 'Backup',
+  vault: 'Vault',
   advanced: 'Advanced',
 
   network: 'Network',
@@ -35,7 +36,7 @@ export const words = {
   aboutApp:
     'Your space is stored on your devices and on those of the people you share with, and nowhere else. A small server delivers the app and helps browsers find each other. It has no documents and no keys.',
   limits: [
-    'If every device of a space is lost, the space is lost. Keep a backup, or an always-on copy.',
+    'If every device of a space is lost, the space is lost. Keep a backup, a vault or an always-on copy.',
     'Two people who are never online together need a third device, or a file, to exchange changes.',
     'You can’t remove anyone yet. People you invited can always read and edit.',
     'Nothing is ever thrown away. Deleted text stays in the history of every copy.',

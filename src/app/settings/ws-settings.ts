@@ -145,6 +145,10 @@ export class WsSettings extends LitElement {
         <h3 id="backup">${words.backup}</h3>
         <ws-storage .session=${session}></ws-storage>
       </section>
+      <section aria-labelledby="vault">
+        <h3 id="vault">${words.vault}</h3>
+        <ws-vault .session=${session}></ws-vault>
+      </section>
       <details
         .open=${this.isOpen}
         @toggle=${(event: Event) => (this.isOpen = (event.currentTarget as HTMLDetailsElement).open)}

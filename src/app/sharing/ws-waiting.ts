@@ -4,12 +4,12 @@
  */
 import { LitElement, html, nothing, type TemplateResult } from 'lit';
 import { customElement, property, query, state } from 'lit/decorators.js';
-import { load } from '../chunks.ts';
+import { load, preload } from '../chunks.ts';
 import type { SessionView } from '../workspace/session-controller.ts';
 import { isDrawnName } from '../people/first-profile.ts';
 import { nameField } from '../people/name-field.ts';
 import { waitingWords, words } from './joining.ts';
-import type { PastedTexts } from '../space-session.ts';
+import type { PastedTexts, SpaceSession } from '../space-session.ts';
 import { base } from '../ui/base.styles.ts';
 import { tell } from '../ui/tell.ts';
 import { styles } from './ws-waiting.styles.ts';
@@ -20,6 +20,7 @@ export class WsWaiting extends LitElement {
 
   @property({ attribute: false }) view: SessionView | undefined;
   @property({ attribute: false }) texts: PastedTexts | undefined;
+  @property({ attribute: false }) session: SpaceSession | undefined;
   /** Nobody has chosen our name yet. The question stays while it is answered. */
   @state() private isUnnamed = false;
   @query('h2') private heading!: HTMLElement | null;
@@ -53,7 +54,13 @@ export class WsWaiting extends LitElement {
             : nothing
       }
       ${this.isUnnamed ? html`<label><span>${words.yourName}</span>${nameField(view.profile, 'text')}</label>` : nothing}
+      ${way === undefined && view.status.online ? this.#vault() : nothing}
     </section>`;
+  }
+
+  #vault(): TemplateResult {
+    preload('vault');
+    return html`<ws-vault-fetch .session=${this.session}></ws-vault-fetch>`;
   }
 
   #paste(): TemplateResult {

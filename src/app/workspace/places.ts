@@ -32,6 +32,6 @@ export function shownPlace(place: Place): TemplateResult {
 
 function settings({ session, status }: Place): TemplateResult {
   // The settings come with the tools.
-  Promise.all([load.tools(), load.doctor()]).catch((error: unknown) => console.error(error));
+  Promise.all([load.tools(), load.doctor(), load.vault()]).catch((error: unknown) => console.error(error));
   return html`<ws-settings .session=${session} .view=${status}></ws-settings>`;
 }

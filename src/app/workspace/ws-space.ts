@@ -334,6 +334,7 @@ export class WsSpace extends LitElement {
             ? html`<ws-waiting
                 .view=${view}
                 .texts=${session.pasted}
+                .session=${session}
                 ?inert=${this.#panels.cover}
               ></ws-waiting>`
             : nothing

@@ -12,6 +12,7 @@ import { chooseTheme } from '../settings/theme.ts';
 import { takenSentence } from '../settings/words.ts';
 import type { SpaceSession } from '../space-session.ts';
 import { tell } from '../ui/tell.ts';
+import { watchVault } from '../vault/watch.ts';
 import { PrintController, type Printed } from '../files/print-controller.ts';
 import '../files/ws-export.ts';
 import './ws-palette.ts';
@@ -56,6 +57,7 @@ export class WsTools extends LitElement {
   /** A backup that this tab has brought here from another space. */
   protected override updated(changed: PropertyValues<this>): void {
     if (!changed.has('session')) return;
+    if (this.session !== undefined) watchVault(this.session, words => tell(this, 'remark-made', words));
     this.session?.storage.takeCarried()?.then(
       taken => tell(this, 'remark-made', takenSentence(taken)),
       (error: unknown) => console.error(error),

@@ -1,0 +1,123 @@
+/** `peerloom-peer --vault`: runs a vault until it is told to stop, and says how much it keeps and how fresh. */
+import process from 'node:process';
+import { endNodeWebRtc } from '../src/net/node-webrtc/node-platform.ts';
+import type { Listing } from '../src/vault/messages.ts';
+import { bytesIn } from '../src/vault/plan.ts';
+import type { Log } from './keeping.ts';
+import type { VaultOptions } from './vault-options.ts';
+import { Vault, VaultRefused, type VaultNews } from './vault.ts';
+import { metric, serveReports, type Reports } from './vitals.ts';
+
+/** It says that no server answers if two looks in a row find none: one that restarts is back sooner. */
+const lookEveryMs = 15_000;
+
+const messageOf = (error: unknown): string => (error instanceof Error ? error.message : String(error));
+
+/** Rejects with a sentence. */
+export async function runVault(options: VaultOptions, { say, warn }: Log): Promise<void> {
+  const { dataDir, vitalsPort } = options;
+  const report = (): void => {
+    say(holdingSentence(vault.listing));
+    if (damagedIn(vault.listing) > 0)
+      warn('A file on this disk is damaged. The device that set up the vault replaces it at its next visit.');
+  };
+  const tell = (news: VaultNews): void => {
+    if (news.type === 'refused') warn(`It can’t take more: ${troubleOf(news, options)}. What it has stays.`);
+    else if (news.type === 'changed') report();
+    else
+      say(
+        `The vault has a new key. The old keep link no longer works; the new one is in ${dataDir}/vault.json.`,
+      );
+  };
+  const vault = await Vault.open(options, tell).catch((error: unknown) => {
+    if (error instanceof VaultRefused) throw error;
+    throw new Error(`Could not open ${dataDir}: ${messageOf(error)}`, { cause: error });
+  });
+  say(`Peerloom's vault is running. It keeps files that it can’t read in ${dataDir}.`);
+  if (vault.ignoresLink)
+    warn(
+      `A link counts the first time only: ${dataDir} goes on with its own. For another vault, use another folder.`,
+    );
+  report();
+
+  let looksUnreached = 0;
+  setInterval(() => {
+    if (vault.signaling === 'connected' && looksUnreached >= 2) say('The server answers again.');
+    looksUnreached = vault.signaling === 'connected' ? 0 : looksUnreached + 1;
+    if (looksUnreached === 2)
+      warn(
+        `The server at ${vault.signalingUrls.join(' or ')} doesn’t answer, so nobody finds this vault. Trying again.`,
+      );
+  }, lookEveryMs);
+  let closing: Promise<void> | undefined;
+  const close = async (): Promise<void> => {
+    await vault.close();
+    await endNodeWebRtc();
+    process.exit();
+  };
+  const stop = (): void => void (closing ??= close());
+  for (const signal of ['SIGINT', 'SIGTERM'] as const) process.once(signal, stop);
+  process.on('SIGHUP', stop);
+  if (vitalsPort === undefined) return;
+  const { port } = await serveReports(reportsOf(vault, options), vitalsPort).catch((error: unknown) => {
+    throw new Error(`No vitals on port ${String(vitalsPort)}: ${messageOf(error)}`, { cause: error });
+  });
+  say(`Vitals: http://127.0.0.1:${String(port)}/healthz and /metrics`);
+}
+
+export function holdingSentence({ files, bytesMax }: Listing): string {
+  const newest = files.at(-1);
+  if (newest === undefined) return 'It is empty, and waits for the device that set it up.';
+  const count = files.length === 1 ? '1 file' : `${String(files.length)} files`;
+  const when = new Date(Date.now() - newest.ageMs).toISOString().slice(0, 16).replace('T', ' ');
+  return `It keeps ${count}, ${sizeOf(bytesIn(files))} of at most ${sizeOf(bytesMax)}. The newest came ${when} UTC.`;
+}
+
+function sizeOf(bytes: number): string {
+  const power = Math.min(4, Math.max(0, Math.floor(Math.log10(bytes) / 3)));
+  return `${String(Number((bytes / 1000 ** power).toPrecision(3)))} ${['bytes', 'kB', 'MB', 'GB', 'TB'][power] ?? ''}`;
+}
+
+const damagedIn = ({ files }: Listing): number => files.filter(({ isDamaged }) => isDamaged).length;
+
+function troubleOf({ reason, detail }: NonNullable<Vault['trouble']>, { bytesMax }: VaultOptions): string {
+  if (reason === 'quota') return `that would be more than ${sizeOf(bytesMax)}, which --vault-max can raise`;
+  return reason === 'disk-full' ? 'the disk is full' : `the disk failed (${detail})`;
+}
+
+/** It is not well if it refuses files or has a damaged one. It is no illness if none comes. */
+function reportsOf(vault: Vault, options: VaultOptions): Reports {
+  const health = () => {
+    const { listing, trouble, signaling } = vault;
+    const { files, bytesMax } = listing;
+    const reasons = [
+      ...(trouble === undefined ? [] : [`it can’t take more: ${troubleOf(trouble, options)}`]),
+      ...(damagedIn(listing) > 0 ? ['a file is damaged'] : []),
+    ];
+    const ageMs = files.at(-1)?.ageMs;
+    return {
+      ok: reasons.length === 0,
+      ...(reasons.length === 0 ? {} : { reason: reasons.join('; ') }),
+      ...{ signaling, files: files.length, bytes: bytesIn(files), bytesMax },
+      ageSeconds: ageMs === undefined ? null : Math.floor(ageMs / 1000),
+    };
+  };
+  const metrics = (): string => {
+    const { ok, signaling, files, bytes, bytesMax, ageSeconds } = health();
+    return [
+      ...metric('well', 'gauge', '1 while files are taken, and none is damaged.', Number(ok)),
+      ...metric(
+        'signaling',
+        'gauge',
+        '1 while a signaling server is reached.',
+        Number(signaling === 'connected'),
+      ),
+      ...metric('vault_files', 'gauge', 'Files on the disk.', files),
+      ...metric('vault_bytes', 'gauge', 'Their size.', bytes),
+      ...metric('vault_bytes_max', 'gauge', 'The limit of their size.', bytesMax),
+      ...metric('vault_age_seconds', 'gauge', 'Since the newest came; NaN without one.', ageSeconds ?? NaN),
+      '',
+    ].join('\n');
+  };
+  return { health, metrics };
+}

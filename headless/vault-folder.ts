@@ -1,0 +1,222 @@
+/**
+ * A vault's folder: its keep link, and its files. A file is written beside its place, synced, and
+ * renamed, and then the folder is synced. So it is there whole or not at all, and the names of the
+ * files are the only index. Call one method at a time.
+ */
+import { createHash, type Hash } from 'node:crypto';
+import { createReadStream } from 'node:fs';
+import { mkdir, open, readdir, readFile, rename, rm, stat, type FileHandle } from 'node:fs/promises';
+import { join } from 'node:path';
+import { vaultFileBytesMax, vaultFilesMax, vaultPieceBytesMax } from '../src/base/limits.ts';
+import type { Upload } from '../src/vault/admission.ts';
+import type { ListedFile, VaultFile } from '../src/vault/messages.ts';
+
+/** Every wait on the way to the disk, so that a test can stop the vault there or fill its disk. */
+export const vaultPoints = [
+  'put.opened',
+  'put.written',
+  'put.synced',
+  'put.renamed',
+  'put.kept',
+  'drop.removed',
+  'link.written',
+  'link.renamed',
+] as const;
+export type VaultReach = (point: (typeof vaultPoints)[number]) => Promise<void>;
+
+const FILE = /^(\d{8})-([0-9a-f]{64})\.(whole|part)$/;
+/** A disk may change a file without a trace, so each is read again after this long. */
+const checkEveryMs = 24 * 3600_000;
+
+/** The content of `vault.json`. */
+export interface VaultState {
+  readonly version: 1;
+  /** The keep link that is good now. */
+  readonly link: string;
+  /** SHA-256 of the fragment that it was first started with. */
+  readonly first: string;
+}
+
+interface Kept extends VaultFile {
+  readonly number: number;
+  readonly path: string;
+  readonly keptMs: number;
+  readonly changedMs: number;
+  readonly checkedMs: number;
+  readonly isDamaged: boolean;
+}
+
+export class VaultFolder {
+  readonly #folder: string;
+  readonly #files: string;
+  readonly #reach: VaultReach;
+  #kept: Kept[] = [];
+  #upload: (Upload & { readonly handle: FileHandle; readonly hash: Hash }) | undefined;
+
+  constructor(folder: string, reach: VaultReach = () => Promise.resolve()) {
+    this.#folder = folder;
+    this.#files = join(folder, 'files');
+    this.#reach = reach;
+  }
+
+  /** Undefined if no vault has run here. Rejects if the file is no JSON. */
+  async readState(): Promise<unknown> {
+    const text = await readFile(join(this.#folder, 'vault.json'), 'utf8').catch(unlessMissing);
+    return text === undefined ? undefined : JSON.parse(text);
+  }
+  async keepState(state: VaultState): Promise<void> {
+    const file = join(this.#folder, 'vault.json');
+    await mkdir(this.#files, { recursive: true, mode: 0o700 });
+    const handle = await open(`${file}.new`, 'w', 0o600);
+    try {
+      await handle.writeFile(`${JSON.stringify(state, undefined, 2)}\n`);
+      await this.#reach('link.written');
+      await handle.sync();
+    } finally {
+      await handle.close();
+    }
+    await rename(`${file}.new`, file);
+    await this.#reach('link.renamed');
+    await syncFolder(this.#folder);
+  }
+
+  /** As of the last `scan`. */
+  get files(): ListedFile[] {
+    return this.#kept.map(({ name, isWhole, bytes, isDamaged, keptMs }) => {
+      return { name, isWhole, bytes, isDamaged, ageMs: Math.max(0, Math.round(Date.now() - keptMs)) };
+    });
+  }
+  get upload(): Upload | undefined {
+    return this.#upload;
+  }
+
+  /** Finds what the disk holds now. Files that are new or have changed are checked against their names. */
+  async scan(): Promise<void> {
+    const found: Kept[] = [];
+    const entries = ((await readdir(this.#files).catch(unlessMissing)) ?? []).filter(entry =>
+      FILE.test(entry),
+    );
+    for (const entry of entries.sort().slice(-vaultFilesMax)) {
+      const [, number, name = '', kind] = FILE.exec(entry) ?? [];
+      const path = join(this.#files, entry);
+      const stats = await stat(path).catch(unlessMissing);
+      if (stats === undefined) continue;
+      const known = this.#kept.find(one => one.path === path && one.changedMs === stats.ctimeMs);
+      if (known?.bytes === stats.size && performance.now() - known.checkedMs < checkEveryMs)
+        found.push(known);
+      else
+        found.push({
+          ...{ name, path, number: Number(number), isWhole: kind === 'whole' },
+          ...{
+            bytes: Math.min(stats.size, vaultFileBytesMax),
+            keptMs: stats.mtimeMs,
+            changedMs: stats.ctimeMs,
+          },
+          ...{ checkedMs: performance.now(), isDamaged: (await hashOf(path)) !== name },
+        });
+    }
+    this.#kept = found;
+  }
+
+  /** Empty if the file is gone or ends before `offset`. */
+  async read(name: string, offset: number): Promise<Uint8Array> {
+    const path = this.#kept.find(one => one.name === name)?.path;
+    const handle = path === undefined ? undefined : await open(path, 'r').catch(unlessMissing);
+    if (handle === undefined) return new Uint8Array();
+    try {
+      const { buffer, bytesRead } = await handle.read(
+        new Uint8Array(vaultPieceBytesMax),
+        0,
+        undefined,
+        offset,
+      );
+      return buffer.subarray(0, bytesRead);
+    } finally {
+      await handle.close();
+    }
+  }
+
+  /** A piece at 0 begins a file. After a rejection, call `abandon`. */
+  async write(file: VaultFile, offset: number, piece: Uint8Array): Promise<'more' | 'kept' | 'wrong-name'> {
+    if (offset === 0 || this.#upload === undefined) {
+      await this.abandon();
+      await mkdir(this.#files, { recursive: true, mode: 0o700 });
+      const handle = await open(this.#incoming, 'w', 0o600);
+      this.#upload = { file, received: 0, handle, hash: createHash('sha256') };
+      await this.#reach('put.opened');
+    }
+    const { handle, hash } = this.#upload;
+    await handle.appendFile(piece);
+    await this.#reach('put.written');
+    hash.update(piece);
+    this.#upload = { ...this.#upload, received: offset + piece.length };
+    if (this.#upload.received < file.bytes) return 'more';
+    if (hash.digest('hex') !== file.name) {
+      await this.abandon();
+      return 'wrong-name';
+    }
+    await handle.sync();
+    await handle.close();
+    this.#upload = undefined;
+    await this.#reach('put.synced');
+    const number = String((this.#kept.at(-1)?.number ?? 0) + 1).padStart(8, '0');
+    await rename(
+      this.#incoming,
+      join(this.#files, `${number}-${file.name}.${file.isWhole ? 'whole' : 'part'}`),
+    );
+    await this.#reach('put.renamed');
+    await syncFolder(this.#files);
+    await this.#reach('put.kept');
+    await this.scan();
+    return 'kept';
+  }
+
+  /** Gives back the room of a file that did not come to its end. */
+  async abandon(): Promise<void> {
+    const handle = this.#upload?.handle;
+    this.#upload = undefined;
+    await handle?.close().catch(() => undefined);
+    await rm(this.#incoming, { force: true });
+  }
+
+  /** The newest goes first, so what is left after a crash is still the beginning of a chain. */
+  async dropBefore(name: string): Promise<void> {
+    // The whole file may be from a process that was killed before it had synced the folder.
+    await syncFolder(this.#files);
+    const at = this.#kept.findIndex(one => one.name === name);
+    for (const { path } of this.#kept.slice(0, Math.max(0, at)).reverse()) {
+      await rm(path, { force: true });
+      await this.#reach('drop.removed');
+    }
+    await this.scan();
+  }
+
+  get #incoming(): string {
+    return join(this.#files, 'incoming');
+  }
+}
+
+function unlessMissing(error: unknown): undefined {
+  if (error instanceof Error && 'code' in error && error.code === 'ENOENT') return undefined;
+  throw error;
+}
+
+/** Undefined if the disk does not give the file back. */
+async function hashOf(path: string): Promise<string | undefined> {
+  const hash = createHash('sha256');
+  try {
+    for await (const chunk of createReadStream(path)) hash.update(chunk as Buffer);
+  } catch {
+    return undefined;
+  }
+  return hash.digest('hex');
+}
+
+async function syncFolder(folder: string): Promise<void> {
+  const handle = await open(folder, 'r');
+  try {
+    await handle.sync();
+  } finally {
+    await handle.close();
+  }
+}

@@ -1,0 +1,297 @@
+/**
+ * The vault of the space that is open in this tab. On the device that set it up, each tab looks
+ * whether a file is due. A Web Lock lets one at a time go there, and the notes tell the others that
+ * it has been.
+ */
+import { equalBytes } from '../../base/bytes.ts';
+import { deviceIdOf } from '../../base/ids.ts';
+import { decodeLinkFragment, type SpaceKeys } from '../../base/space-keys.ts';
+import { countAhead } from '../../clocks/vector-clock.ts';
+import { browserPlatform } from '../../net/webrtc/platform.ts';
+import { serversOfLink } from '../../net/webrtc/server-addresses.ts';
+import { UnreadableLog } from '../../net/webrtc/whole-log.ts';
+import { asVisitor, fetchFiles, type Fetched, type Whereabouts } from '../../space/vault/fetch.ts';
+import {
+  bringUpToDate,
+  drawKey,
+  entryOf,
+  holdingOf,
+  KeeperStopped,
+  type KeptSpace,
+} from '../../space/vault/keeper.ts';
+import type { Network, Signer } from '../../space/vault/room.ts';
+import { VisitFailed } from '../../space/vault/visit.ts';
+import { nobleCrypto } from '../../sync/crypto.ts';
+import type { Entry } from '../../vault/entry.ts';
+import { decodeKeepFragment, encodeKeepFragment } from '../../vault/link.ts';
+import type { Listing } from '../../vault/messages.ts';
+import { bytesIn, fileEveryMs, isDue } from '../../vault/plan.ts';
+import { load } from '../chunks.ts';
+import { linkOf, pageServers } from '../session/page-servers.ts';
+import type { SpaceSession } from '../space-session.ts';
+import { LocalNotes } from './notes.ts';
+import type { VaultFault, VaultOutcome, VaultReading, VaultSession, VaultView } from './vault-session.ts';
+import { entryKey, notesKeyOf } from './watch.ts';
+import { words } from './words.ts';
+
+const lookEveryMs = 2000;
+
+type Session = SpaceSession & Pick<KeptSpace, 'replica'>;
+
+const vaults = new WeakMap<SpaceSession, VaultSession>();
+
+export function vaultOf(session: Session, place: Signer & { readonly keys: SpaceKeys }): VaultSession {
+  const vault = vaults.get(session) ?? new LocalVault(session, place.keys, place);
+  vaults.set(session, vault);
+  return vault;
+}
+
+class LocalVault implements VaultSession {
+  readonly #session: Session;
+  readonly #space: KeptSpace;
+  readonly #notes: LocalNotes;
+  readonly #subscribers = new Set<() => void>();
+  #say: (words: string) => void = () => undefined;
+  #entry: Entry | undefined;
+  #isChecked = false;
+  #checking = Promise.resolve();
+  #reading: VaultReading | undefined;
+  #fault: VaultFault | undefined;
+  /** Ends the visits that are under way. */
+  #leaving = new AbortController();
+  #isVisiting = false;
+  /** While visits fail: since when, and when to try again. */
+  #failing: { readonly sinceMs: number; readonly againMs: number } | undefined;
+
+  constructor(session: Session, keys: SpaceKeys, device: Signer) {
+    const { catalogue, replica, storage } = session;
+    this.#session = session;
+    this.#notes = new LocalNotes(session.spaceId, () => this.#notify());
+    this.#space = {
+      ...{ keys, device, replica, notes: this.#notes },
+      take: sealed => storage.take(new Blob([sealed])),
+      entry: {
+        get: () => catalogue.document.root.get(entryKey),
+        set: value => catalogue.transact(({ root }) => root.set(entryKey, value)),
+      },
+    };
+    catalogue.subscribe(() => this.#check());
+    session.subscribe(() => {
+      if (!session.status().online) this.#leave();
+      this.#notify();
+    });
+    this.#check();
+    const looking = setInterval(() => void this.#keepFresh(), lookEveryMs);
+    addEventListener('pagehide', () => {
+      clearInterval(looking);
+      this.#leave();
+    });
+  }
+
+  view(): VaultView | undefined {
+    if (!this.#isChecked) return undefined;
+    const { pending, receipt, saved } = this.#notes.get();
+    const keeper = this.#keeper(pending);
+    const entry = pending === undefined ? this.#entry : undefined;
+    const link = pending === undefined ? entry : { key: pending, owner: this.#space.device.deviceKey };
+    const { clock, mark } = holdingOf(this.#space);
+    const isKept = keeper === 'this' || keeper === 'other';
+    return {
+      keeper,
+      link: link === undefined ? '' : linkOf(encodeKeepFragment(link), this.#session.network.servers()),
+      awaitsKey: isKept && (entry?.mark !== mark || entry.former.length > 0),
+      hasNewLinks: isKept && entry?.isRekeyed === true && entry.mark === mark && saved !== mark,
+      behind: keeper === 'this' && receipt?.mark === mark ? countAhead(clock, receipt.clock) : undefined,
+      reading: this.#reading,
+      fault: this.#fault,
+    };
+  }
+  #keeper(pending: Uint8Array | undefined): VaultView['keeper'] {
+    if (pending !== undefined) return 'pending';
+    if (this.#entry === undefined) return 'none';
+    if (equalBytes(this.#entry.owner, this.#space.device.deviceKey)) return 'this';
+    const owner = deviceIdOf(nobleCrypto, this.#entry.owner);
+    const isOut = this.#session.lockState()?.lock?.devices.every(({ deviceId }) => deviceId !== owner);
+    return isOut === true ? 'out' : 'other';
+  }
+
+  subscribe(notify: () => void): () => void {
+    this.#subscribers.add(notify);
+    return () => this.#subscribers.delete(notify);
+  }
+  sayWith(say: (words: string) => void): void {
+    this.#say = say;
+  }
+
+  setUp(): void {
+    if (this.#session.isReader) return;
+    this.#forget();
+    this.#notes.set({ pending: drawKey() });
+    void this.#keepFresh();
+  }
+  stop(): void {
+    this.#forget();
+    if (this.#notes.get().pending !== undefined) this.#notes.set({ pending: undefined });
+    else {
+      this.#session.catalogue.transact(({ root }) => root.delete(entryKey));
+      this.#notes.set({ drawn: undefined, receipt: undefined, saved: undefined });
+    }
+  }
+  linksSaved(): void {
+    this.#notes.set({ saved: holdingOf(this.#space).mark });
+  }
+
+  async look(): Promise<void> {
+    await this.#checking;
+    const entry = this.#entry;
+    if (entry === undefined || this.#notes.get().pending !== undefined) return;
+    await this.#noted(async signal => {
+      const listing = await asVisitor(this.#network(), entry, signal, visit => visit.list());
+      const { receipt } = this.#notes.get();
+      const isLost = receipt?.names.some(
+        name => !listing.files.some(file => file.name === name && !file.isDamaged),
+      );
+      // Otherwise it would be mended only with the next change.
+      if (isLost === true && this.#keeper(undefined) === 'this') void this.bringUpToDate();
+      return listing;
+    });
+  }
+
+  bringUpToDate(): Promise<VaultOutcome<object>> {
+    // What goes on unasked may be waiting in vain.
+    if (this.#fault !== undefined) this.#leave();
+    return navigator.locks.request(notesKeyOf(this.#session.spaceId), () => this.#visit());
+  }
+
+  async fetch(text?: string): Promise<VaultOutcome<Fetched>> {
+    const found = text === undefined ? this.#entry && { vault: this.#entry, servers: [] } : keepLinkIn(text);
+    if (found === undefined)
+      return { ok: false, reason: isSpaceLinkIn(text ?? '') ? 'space-link' : 'no-link' };
+    return this.#tried(signal =>
+      asVisitor(this.#network(found.servers), found.vault, signal, async visit =>
+        fetchFiles(visit, (await visit.list()).files, this.#space.take),
+      ),
+    );
+  }
+
+  async #keepFresh(): Promise<void> {
+    if (this.#isVisiting || performance.now() < (this.#failing?.againMs ?? 0) || !this.#isDue()) return;
+    this.#isVisiting = true;
+    await navigator.locks
+      .request(notesKeyOf(this.#session.spaceId), { ifAvailable: true }, async lock => {
+        if (lock !== null && this.#isDue()) await this.#visit();
+      })
+      .finally(() => (this.#isVisiting = false));
+  }
+  #isDue(): boolean {
+    const { pending, receipt } = this.#notes.get();
+    const keeper = this.#keeper(pending);
+    if ((keeper !== 'pending' && keeper !== 'this') || !this.#mayWrite()) return false;
+    if (!this.#session.status().online) return false;
+    const own = holdingOf(this.#space);
+    const isRekeying = this.#entry?.mark !== own.mark || this.#entry.former.length > 0;
+    return keeper === 'pending' || isRekeying || isDue(receipt, own, Date.now());
+  }
+  /** A tab that is about to open the space again has the keys from before a lock. */
+  #mayWrite(): boolean {
+    return !this.#session.isReader && this.#session.lockState()?.isMoving !== true;
+  }
+
+  /** Call it with the Web Lock. */
+  async #visit(): Promise<VaultOutcome<object>> {
+    if (!this.#mayWrite()) return { ok: false, reason: 'not-kept' };
+    const { signal } = this.#leaving;
+    const outcome = await this.#noted(signal => bringUpToDate(this.#space, this.#network(), signal));
+    await this.#checking;
+    if (outcome.ok || signal.aborted) this.#failing = undefined;
+    else {
+      // The longer it has failed, the less often it is tried. A refusal costs a sealed file each time.
+      const nowMs = performance.now();
+      const sinceMs = this.#failing?.sinceMs ?? nowMs;
+      const isUnreached = ['away', 'cut', 'no-server', 'offline'].includes(outcome.reason);
+      const pauseMs = isUnreached ? Math.min(fileEveryMs, (nowMs - sinceMs) / 4) : fileEveryMs;
+      this.#failing = { sinceMs, againMs: nowMs + pauseMs };
+    }
+    return outcome;
+  }
+
+  /** Shows what a visit to the space's own vault has found. */
+  async #noted(visit: (signal: AbortSignal) => Promise<Listing | undefined>): Promise<VaultOutcome<object>> {
+    const { signal } = this.#leaving;
+    const outcome = await this.#tried(async signal => ({ listing: await visit(signal) }));
+    if (signal.aborted) return outcome;
+    this.#fault = outcome.ok ? undefined : outcome.reason;
+    if (outcome.ok) this.#reading = outcome.listing && readingOf(outcome.listing);
+    this.#notify();
+    return outcome;
+  }
+
+  async #tried<T>(work: (signal: AbortSignal) => Promise<T>): Promise<VaultOutcome<T>> {
+    if (!this.#session.status().online) return { ok: false, reason: 'offline' };
+    try {
+      return { ok: true, ...(await work(this.#leaving.signal)) };
+    } catch (error) {
+      if (error instanceof VisitFailed || error instanceof KeeperStopped)
+        return { ok: false, reason: error.reason };
+      if (!(error instanceof UnreadableLog)) console.error(error);
+      return { ok: false, reason: 'unreadable' };
+    }
+  }
+
+  #network(named: readonly string[] = []): Network {
+    return {
+      platform: browserPlatform,
+      relay: { load: async () => (await load.relay()).makeRelay() },
+      signalingUrls: pageServers([...named, ...this.#session.network.servers()]),
+    };
+  }
+
+  #check(): void {
+    this.#checking = this.#checking.then(async () => {
+      const before = this.#entry;
+      const entry = await entryOf(this.#space);
+      [this.#entry, this.#isChecked] = [entry, true];
+      if (entry?.host !== before?.host) this.#reading = this.#fault = undefined;
+      else if (entry?.mark !== before?.mark && this.#keeper(undefined) === 'this')
+        this.#say(words.changedRemark);
+      this.#notify();
+    });
+  }
+
+  #forget(): void {
+    this.#leave();
+    this.#reading = this.#fault = this.#failing = undefined;
+  }
+  #leave(): void {
+    this.#leaving.abort();
+    this.#leaving = new AbortController();
+  }
+  #notify(): void {
+    for (const notify of this.#subscribers) notify();
+  }
+}
+
+function readingOf({ files, bytesMax }: Listing): VaultReading {
+  const newest = files.at(-1);
+  return {
+    ...{ files: files.length, bytes: bytesIn(files), bytesMax },
+    newestMs: newest && Date.now() - newest.ageMs,
+    isDamaged: files.some(({ isDamaged }) => isDamaged),
+  };
+}
+
+/** People paste a link, the command, or the whole file with both links. */
+const linksIn = (text: string): URL[] =>
+  (text.match(/https?:\/\/[^\s#]{1,2000}#[\w-]{1,88}/g) ?? [])
+    .filter(link => URL.canParse(link))
+    .map(link => new URL(link));
+
+function keepLinkIn(text: string): { vault: Whereabouts; servers: readonly string[] } | undefined {
+  for (const url of linksIn(text)) {
+    const vault = decodeKeepFragment(url.hash.slice(1));
+    if (vault !== undefined) return { vault, servers: serversOfLink(url) };
+  }
+  return undefined;
+}
+const isSpaceLinkIn = (text: string): boolean =>
+  linksIn(text).some(url => decodeLinkFragment(url.hash.slice(1)).ok);

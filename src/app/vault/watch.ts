@@ -1,0 +1,25 @@
+/** Loads the vault's code if this space has a vault, or this device is setting one up. */
+import type { SpaceSession } from '../space-session.ts';
+
+/** The entry's name in the root of the catalogue. */
+export const entryKey = 'vault';
+export const notesKeyOf = (spaceId: string): string => `peerloom vault ${spaceId}`;
+
+/** `say`: for what people should hear wherever they are. */
+export function watchVault(session: SpaceSession, say: (words: string) => void): void {
+  const { catalogue, spaceId } = session;
+  const begin = (): void => {
+    unsubscribe();
+    session.vault?.().then(vault => vault.sayWith(say), console.error);
+  };
+  const look = (): void => {
+    if (catalogue.document.root.has(entryKey)) begin();
+  };
+  const unsubscribe = catalogue.subscribe(look);
+  try {
+    if (localStorage.getItem(notesKeyOf(spaceId)) === null) look();
+    else begin();
+  } catch {
+    look();
+  }
+}

@@ -1,0 +1,56 @@
+/** Asks for a keep link, and fetches the space from that vault: in the settings, and for a guest who waits. */
+import { LitElement, html, type TemplateResult } from 'lit';
+import { customElement, property, query, state } from 'lit/decorators.js';
+import type { SpaceSession } from '../space-session.ts';
+import { base } from '../ui/base.styles.ts';
+import { tell } from '../ui/tell.ts';
+import { styles } from './vault.styles.ts';
+import { fetchedSentence, words } from './words.ts';
+
+@customElement('ws-vault-fetch')
+export class WsVaultFetch extends LitElement {
+  static override styles = [base, styles];
+
+  @property({ attribute: false }) session: SpaceSession | undefined;
+  @state() private said = '';
+  @query('input') private input!: HTMLInputElement;
+
+  async #fetch(): Promise<void> {
+    if (this.said === words.working) return;
+    this.said = words.working;
+    const space = document.querySelector('ws-space');
+    const vault = await this.session?.vault?.();
+    this.said = vault === undefined ? '' : fetchedSentence(await vault.fetch(this.input.value));
+    // The first words that come take the waiting screen away.
+    if (!this.isConnected && space !== null) tell(space, 'remark-made', this.said);
+  }
+
+  override render(): TemplateResult {
+    return html`<details>
+      <summary>${words.fetchFrom}</summary>
+      <form
+        class="actions"
+        @submit=${(event: Event) => {
+          event.preventDefault();
+          void this.#fetch();
+        }}
+      >
+        <input
+          aria-label=${words.keepLink}
+          placeholder=${words.keepLink}
+          autocomplete="off"
+          spellcheck="false"
+          required
+        />
+        <button class="button" aria-disabled=${this.said === words.working}>${words.fetchNow}</button>
+      </form>
+      <p role="status">${this.said}</p>
+    </details>`;
+  }
+}
+
+declare global {
+  interface HTMLElementTagNameMap {
+    'ws-vault-fetch': WsVaultFetch;
+  }
+}

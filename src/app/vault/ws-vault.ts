@@ -1,0 +1,203 @@
+/** The vault in the settings: how to set one up, how much it has and how fresh, and the links to keep. */
+import { LitElement, html, nothing, type PropertyValues, type TemplateResult } from 'lit';
+import { customElement, property, state } from 'lit/decorators.js';
+import { fileNameOf } from '../documents/markdown-files.ts';
+import { saveFile } from '../files/save-file.ts';
+import { dayOf, spaceNameOf } from '../settings/space-name.ts';
+import type { SpaceSession } from '../space-session.ts';
+import { base } from '../ui/base.styles.ts';
+import type { VaultSession, VaultView } from './vault-session.ts';
+import { styles } from './vault.styles.ts';
+import { faultWords, fetchedSentence, readingSentence, words } from './words.ts';
+import './ws-vault-fetch.ts';
+
+/** How often "3 min ago" is written again. */
+const redrawEveryMs = 30_000;
+
+type Part = TemplateResult | typeof nothing;
+
+const strong = ([first, rest]: readonly [string, string], className = ''): TemplateResult =>
+  html`<p><b class=${className}>${first}</b> ${rest}</p>`;
+
+@customElement('ws-vault')
+export class WsVault extends LitElement {
+  static override styles = [base, styles];
+
+  @property({ attribute: false }) session: SpaceSession | undefined;
+  @state() private vault: VaultSession | undefined;
+  @state() private said = '';
+  @state() private isStopping = false;
+  #shown = new AbortController();
+  /** The keep link whose vault was last asked. */
+  #asked = '';
+  #hadFocus = false;
+
+  override connectedCallback(): void {
+    super.connectedCallback();
+    const { signal } = (this.#shown = new AbortController());
+    void this.updateComplete.then(async () => {
+      const vault = (this.vault = await this.session?.vault?.());
+      if (vault === undefined || signal.aborted) return;
+      const redraw = (): void => this.requestUpdate();
+      const timer = setInterval(redraw, redrawEveryMs);
+      signal.addEventListener('abort', vault.subscribe(redraw));
+      signal.addEventListener('abort', () => clearInterval(timer));
+    });
+  }
+  override disconnectedCallback(): void {
+    super.disconnectedCallback();
+    this.#shown.abort();
+    this.#asked = '';
+  }
+
+  protected override update(changed: PropertyValues): void {
+    this.#hadFocus = this.matches(':focus-within');
+    super.update(changed);
+  }
+  protected override updated(): void {
+    // The button that was pressed has made way for others.
+    if (this.#hadFocus && !this.matches(':focus-within')) this.renderRoot.querySelector('button')?.focus();
+    const view = this.vault?.view();
+    if (view === undefined || view.link === this.#asked || !this.isConnected) return;
+    this.#asked = view.link;
+    void this.vault?.look();
+  }
+
+  /** Does one thing at a time, and says what came of it. */
+  #button(label: string, work: () => Promise<string> | string | undefined, className = ''): TemplateResult {
+    const isBusy = this.said === words.working;
+    const press = async (): Promise<void> => {
+      if (this.said === words.working) return;
+      this.said = words.working;
+      this.said = (await work()) ?? '';
+    };
+    return html`<button type="button" class="button ${className}" aria-disabled=${isBusy} @click=${press}>
+      ${label}
+    </button>`;
+  }
+  #copy(label: string, text: string): TemplateResult {
+    return this.#button(label, () =>
+      navigator.clipboard.writeText(text).then(
+        () => words.copied,
+        () => words.copyRefused,
+      ),
+    );
+  }
+
+  override render(): Part {
+    const { session, vault } = this;
+    const view = vault?.view();
+    if (session === undefined || vault === undefined || view === undefined) return nothing;
+    return html`${
+        view.keeper === 'none'
+          ? this.#without(session, vault)
+          : view.keeper === 'pending'
+            ? this.#pending(session, vault, view)
+            : this.#inUse(session, vault, view)
+      }
+      <p class="said" role="status">${this.said}</p>
+      <p class="quiet">${words.limits}</p>
+      <ws-vault-fetch .session=${session}></ws-vault-fetch>`;
+  }
+
+  #without(session: SpaceSession, vault: VaultSession): TemplateResult {
+    return html`<p>${words.about}</p>
+      ${
+        session.isReader
+          ? html`<p>${words.readers}</p>`
+          : html`<div class="actions">${this.#button(words.setUp, () => void vault.setUp())}</div>`
+      }`;
+  }
+
+  #pending(session: SpaceSession, vault: VaultSession, view: VaultView): TemplateResult {
+    const { fault = 'away' } = view;
+    return html`${this.#command(view)}
+      <p role="status">${fault === 'away' ? words.waiting : faultWords[fault]}</p>
+      ${strong(words.keepBoth)}
+      <div class="actions">
+        ${this.#saveBoth(session, vault, view)}
+        ${this.#button(words.cancel, () => void vault.stop(), 'quiet')}
+      </div>`;
+  }
+
+  #command({ link }: VaultView): TemplateResult {
+    return html`<p>${words.run}</p>
+      <code>${words.command(link)}</code>
+      <div class="actions">
+        ${this.#copy(words.copyCommand, words.command(link))} ${this.#copy(words.copyLink, link)}
+      </div>`;
+  }
+
+  #saveBoth(session: SpaceSession, vault: VaultSession, { link, keeper }: VaultView): TemplateResult {
+    return this.#button(words.saveBoth, () => {
+      const space = spaceNameOf(session);
+      const name = fileNameOf(words.fileName(space.slice(0, 50), dayOf(new Date())), 'txt');
+      saveFile(name, new Blob([words.file(space, session.shareLink(), link)], { type: 'text/plain' }));
+      vault.linksSaved();
+      // Under a lock, the link of the space counts only where its record is.
+      if (keeper === 'this') void vault.bringUpToDate();
+      return words.saved(name);
+    });
+  }
+
+  #inUse(session: SpaceSession, vault: VaultSession, view: VaultView): TemplateResult {
+    const { keeper, reading, fault, behind } = view;
+    const state = [
+      reading === undefined
+        ? fault === undefined
+          ? words.asking
+          : ''
+        : readingSentence(reading, Date.now()),
+      reading?.isDamaged === true ? words.damaged : '',
+      behind === undefined ? '' : words.behind(behind),
+    ];
+    const update = async (): Promise<string> => {
+      const outcome = await vault.bringUpToDate();
+      return outcome.ok
+        ? words.updated
+        : outcome.reason === vault.view()?.fault
+          ? ''
+          : faultWords[outcome.reason];
+    };
+    return html`<p class="state">${state.join(' ')}</p>
+      <p class="waiting" role="status">${fault === undefined ? nothing : faultWords[fault]}</p>
+      ${keeper === 'out' ? strong(words.out, 'waiting') : html`<p>${keeper === 'this' ? words.fromHere : words.fromOther}</p>`}
+      ${view.awaitsKey ? html`<p>${words.awaitsKey}</p>` : nothing}
+      <div class="actions">
+        ${keeper === 'this' ? this.#button(words.update, update) : nothing}
+        ${this.#button(words.fetch, async () => fetchedSentence(await vault.fetch()))}
+        ${session.isReader ? nothing : this.#changing(vault)}
+      </div>
+      ${this.isStopping ? this.#stopping(vault) : nothing}
+      ${
+        keeper === 'out'
+          ? nothing
+          : html`${view.hasNewLinks ? strong(words.changed, 'waiting') : strong(words.keepBoth)}
+              <div class="actions">
+                ${this.#saveBoth(session, vault, view)} ${this.#copy(words.copyLink, view.link)}
+              </div>`
+      }`;
+  }
+
+  #changing(vault: VaultSession): TemplateResult {
+    return html`${this.#button(words.setUpAnother, () => void vault.setUp())}
+    ${this.#button(words.stop, () => void (this.isStopping = true))}`;
+  }
+
+  #stopping(vault: VaultSession): TemplateResult {
+    const answer = (stops: boolean) => (): undefined => {
+      this.isStopping = false;
+      if (stops) vault.stop();
+    };
+    return html`<p role="alert">${words.stopSure}</p>
+      <div class="actions">
+        ${this.#button(words.stopYes, answer(true))} ${this.#button(words.cancel, answer(false), 'quiet')}
+      </div>`;
+  }
+}
+
+declare global {
+  interface HTMLElementTagNameMap {
+    'ws-vault': WsVault;
+  }
+}

@@ -1,0 +1,67 @@
+/** Lists and fetches a vault's files, as every device with its key can. */
+import type { ReplicaId } from '../../base/ids.ts';
+import type { Taken } from '../../net/webrtc/take-backup.ts';
+import type { ListedFile } from '../../vault/messages.ts';
+import { chainsOf } from '../../vault/plan.ts';
+import { nobody, type Network } from './room.ts';
+import { Visit, VisitFailed } from './visit.ts';
+
+/** Opens a sealed file and hands its batches to the replica. */
+export type Take = (sealed: Uint8Array<ArrayBuffer>) => Promise<Taken>;
+
+export interface Fetched {
+  /** How many batches were new here. */
+  readonly added: number;
+  /** Why the newest chain was not taken to its end. `empty`: the vault has none. */
+  readonly refused: Extract<Taken, { ok: false }>['reason'] | 'empty' | undefined;
+  /** The age of the newest file that was taken. */
+  readonly ageMs: number | undefined;
+}
+
+/** A keep link, or a space's entry. */
+export interface Whereabouts {
+  readonly key: Uint8Array;
+  readonly former?: readonly Uint8Array[];
+  readonly host?: ReplicaId;
+}
+
+/** Visits the vault under whichever key it has. Rejects with `VisitFailed`. */
+export async function asVisitor<T>(
+  network: Network,
+  { key, former = [], host }: Whereabouts,
+  signal: AbortSignal,
+  work: (visit: Visit) => Promise<T>,
+): Promise<T> {
+  const signer = await nobody();
+  for (const older of former) {
+    try {
+      return await Visit.during(network, { key: older, host }, signer, signal, work);
+    } catch (error) {
+      if (!(error instanceof VisitFailed) || error.reason !== 'away') throw error;
+    }
+  }
+  return Visit.during(network, { key, host }, signer, signal, work);
+}
+
+/**
+ * Takes the newest chain up to its first file that is refused, and only then an older one. A file
+ * that the vault calls damaged is tried too: the seal decides.
+ */
+export async function fetchFiles(visit: Visit, files: readonly ListedFile[], take: Take): Promise<Fetched> {
+  const chains = chainsOf(files);
+  let refused: Fetched['refused'] = chains.length === 0 ? 'empty' : undefined;
+  let ageMs: number | undefined;
+  let added = 0;
+  for (const chain of chains) {
+    for (const file of chain) {
+      const taken = await take(await visit.get(file));
+      added += taken.added;
+      if (!taken.ok) refused ??= taken.reason;
+      // Such a file opened, and only some of it does not count. The next one may well.
+      if (!taken.ok && taken.reason !== 'incomplete') break;
+      ageMs = file.ageMs;
+    }
+    if (ageMs !== undefined) break;
+  }
+  return { added, refused, ageMs };
+}

@@ -1,0 +1,213 @@
+/**
+ * What the device that set a vault up does on each visit: it gives the vault a new key after a
+ * lock, and a file with what the vault lacks. Each step is noted before the next one depends on it,
+ * so the device or the vault may stop anywhere (src/vault/SPEC.md).
+ */
+import { concatBytes, equalBytes, toHex } from '../../base/bytes.ts';
+import type { ReplicaId } from '../../base/ids.ts';
+import { vaultFileBytesMax } from '../../base/limits.ts';
+import type { SpaceKeys } from '../../base/space-keys.ts';
+import { countAhead, type ReadonlyVectorClock } from '../../clocks/vector-clock.ts';
+import { verifyEd25519 } from '../../net/webrtc/ed25519.ts';
+import { sealBackup } from '../../net/webrtc/sealed-backup.ts';
+import { readWholeLog, UnreadableLog } from '../../net/webrtc/whole-log.ts';
+import { nobleCrypto } from '../../sync/crypto.ts';
+import { decodeEntry, encodeEntry, markOf, rekeyed, signedPartOf, type Entry } from '../../vault/entry.ts';
+import { keyBytes } from '../../vault/link.ts';
+import type { Listing } from '../../vault/messages.ts';
+import { dropBefore, planOf, receiptAfter, type Holding, type Receipt } from '../../vault/plan.ts';
+import { fetchFiles, type Take } from './fetch.ts';
+import type { Network, Signer } from './room.ts';
+import { Visit, VisitFailed } from './visit.ts';
+
+/** How long the device's own disk may take for an entry. */
+const keptWithinMs = 30_000;
+
+/** What only this device knows. All its tabs share it, and losing it loses nothing in the vault. */
+export interface Notes {
+  /**
+   * The key of a vault that has not answered yet. The space learns it only afterwards, so no
+   * member can answer in the vault's place.
+   */
+  readonly pending?: Uint8Array | undefined;
+  /** The key that was drawn after a lock, so that two tabs do not draw two. */
+  readonly drawn?: { readonly mark: string; readonly key: Uint8Array } | undefined;
+  readonly receipt?: Receipt | undefined;
+}
+
+export interface KeptSpace {
+  readonly keys: SpaceKeys;
+  readonly device: Signer;
+  readonly replica: {
+    readonly clock: ReadonlyVectorClock;
+    readonly durableClock: ReadonlyVectorClock;
+    readonly replicaId: ReplicaId;
+    readonly isBatching: boolean;
+    past(): 'here' | 'reading' | 'damaged' | 'failed';
+    batchesBeyond(clock: ReadonlyVectorClock): Iterable<Uint8Array>;
+  };
+  readonly take: Take;
+  /** The value `vault` in the root of the catalogue. */
+  readonly entry: { get(): unknown; set(value: Uint8Array): void };
+  /** `set` changes the fields that it is given. */
+  readonly notes: { get(): Notes; set(changed: Notes): void };
+}
+
+/** `not-kept`: this device's disk refuses. `newer-version`: the vault has files that must stay. */
+export class KeeperStopped extends Error {
+  override readonly name = 'KeeperStopped';
+  readonly reason: 'not-kept' | 'newer-version' | 'too-large';
+  constructor(reason: KeeperStopped['reason']) {
+    super(`the vault was not brought up to date: ${reason}`);
+    this.reason = reason;
+  }
+}
+
+export const drawKey = (): Uint8Array => crypto.getRandomValues(new Uint8Array(keyBytes));
+
+export function holdingOf({ keys, replica }: KeptSpace): Holding {
+  return { clock: new Map(replica.durableClock), mark: markOf(nobleCrypto, keys.storage) };
+}
+
+/** Undefined if the space has no vault, or the value is not signed by the device that it names. */
+export async function entryOf({ keys, entry: value }: KeptSpace): Promise<Entry | undefined> {
+  const bytes = value.get();
+  const decoded = bytes instanceof Uint8Array ? decodeEntry(bytes) : undefined;
+  if (decoded?.ok !== true) return undefined;
+  const { entry, signature } = decoded.value;
+  return (await verifyEd25519(entry.owner, signedPartOf(keys.spaceId, entry), signature)) ? entry : undefined;
+}
+
+/**
+ * Resolves with what the vault holds afterwards, or with undefined if this device keeps none. Only
+ * one tab may be in here at a time. Rejects with `VisitFailed`, `KeeperStopped` or `UnreadableLog`.
+ */
+export async function bringUpToDate(
+  space: KeptSpace,
+  network: Network,
+  signal: AbortSignal,
+): Promise<Listing | undefined> {
+  const { device, notes } = space;
+  const { mark } = holdingOf(space);
+  const found = await entryOf(space);
+  const { pending } = notes.get();
+  const settle = (): void => notes.set({ pending: undefined, drawn: undefined, receipt: undefined });
+  if (pending !== undefined) {
+    if (!isKey(found?.key, pending))
+      return Visit.during(network, { key: pending, isExpected: true }, device, signal, async visit => {
+        // Another tab may have given it up meanwhile.
+        if (!isKey(notes.get().pending, pending)) return undefined;
+        const { deviceKey: owner } = device;
+        await keepEntry(space, { key: pending, owner, host: visit.host, mark, isRekeyed: false, former: [] });
+        settle();
+        return fill(space, visit);
+      });
+    settle();
+  }
+
+  if (found === undefined || !equalBytes(found.owner, device.deviceKey)) return undefined;
+  const entry = found.mark === mark ? found : rekeyed(found, keyUnder(mark, notes), mark);
+  if (entry !== found) await keepEntry(space, entry);
+  // The vault hears of a key only when this disk has it, also if an earlier try wrote it.
+  else if (entry.former.length > 0) await kept(space);
+  const isExpected = await handOver(entry, space, network, signal);
+  return Visit.during(network, { ...entry, isExpected }, device, signal, async visit => {
+    // The space may have stopped using it meanwhile.
+    if (!isKey((await entryOf(space))?.key, entry.key)) return undefined;
+    if (entry.former.length > 0) await keepEntry(space, { ...entry, former: [] });
+    return fill(space, visit);
+  });
+}
+
+const isKey = (one: Uint8Array | undefined, key: Uint8Array): boolean =>
+  one !== undefined && equalBytes(one, key);
+
+function keyUnder(mark: string, notes: KeptSpace['notes']): Uint8Array {
+  const { drawn } = notes.get();
+  if (drawn?.mark === mark) return drawn.key;
+  const key = drawKey();
+  notes.set({ drawn: { mark, key } });
+  return key;
+}
+
+/** Whether the vault was found under a former key, and may be on its way to the new one's room. */
+async function handOver(
+  entry: Entry,
+  space: KeptSpace,
+  network: Network,
+  signal: AbortSignal,
+): Promise<boolean> {
+  const { host, former } = entry;
+  for (const key of former) {
+    try {
+      await Visit.during(network, { key, host }, space.device, signal, visit => visit.rekey(entry.key));
+      return true;
+    } catch (error) {
+      if (error instanceof VisitFailed && error.reason === 'cut') return true;
+      if (!(error instanceof VisitFailed) || error.reason !== 'away') throw error;
+    }
+  }
+  return false;
+}
+
+async function keepEntry(space: KeptSpace, entry: Entry): Promise<void> {
+  const signature = await space.device.sign(signedPartOf(space.keys.spaceId, entry));
+  space.entry.set(concatBytes(encodeEntry(entry), signature));
+  await kept(space);
+}
+
+/** Resolves once the disk has everything that was written here until now. */
+async function kept({ replica }: KeptSpace): Promise<void> {
+  const untilMs = performance.now() + keptWithinMs;
+  const until = async (holds: () => boolean): Promise<void> => {
+    while (!holds()) {
+      if (performance.now() > untilMs) throw new KeeperStopped('not-kept');
+      await new Promise(resolve => setTimeout(resolve, 10));
+    }
+  };
+  await until(() => !replica.isBatching);
+  const written = replica.clock.get(replica.replicaId) ?? 0;
+  await until(() => (replica.durableClock.get(replica.replicaId) ?? 0) >= written);
+}
+
+async function fill(space: KeptSpace, visit: Visit): Promise<Listing> {
+  const listing = await tidied(visit);
+  const { receipt } = space.notes.get();
+  const plan = planOf(listing, receipt, holdingOf(space));
+  if (plan.type === 'nothing') return listing;
+  if (plan.type === 'whole' && plan.fetchesFirst) {
+    const { refused } = await fetchFiles(visit, listing.files, space.take);
+    if (refused === 'newer-version') throw new KeeperStopped(refused);
+  }
+  const since = plan.type === 'part' ? plan.since : new Map();
+  const { own, batches } = await batchesSince(space, since);
+  const backup = { spaceId: space.keys.spaceId, since, clock: own.clock, batches };
+  const sealed = await sealBackup(nobleCrypto, space.keys.storage, backup);
+  if (sealed.length > vaultFileBytesMax) throw new KeeperStopped('too-large');
+  const name = toHex(new Uint8Array(await crypto.subtle.digest('SHA-256', sealed)));
+  const file = { name, isWhole: plan.type === 'whole', bytes: sealed.length };
+  await visit.put(file, sealed);
+  space.notes.set({ receipt: receiptAfter(receipt, file, own, Date.now()) });
+  return tidied(visit);
+}
+
+/** The listing, without the files that a newer whole one has made needless. */
+async function tidied(visit: Visit): Promise<Listing> {
+  const listing = await visit.list();
+  const before = dropBefore(listing.files);
+  if (before === undefined) return listing;
+  await visit.drop(before);
+  return visit.list();
+}
+
+/** The last ten minutes are mostly in memory. Only if they are not, the whole log is read. */
+async function batchesSince(space: KeptSpace, since: ReadonlyVectorClock) {
+  const { replica } = space;
+  const now = () => ({ own: holdingOf(space), batches: [...replica.batchesBeyond(since)] });
+  const atHand = now();
+  if (atHand.batches.length === countAhead(atHand.own.clock, since)) return atHand;
+  await readWholeLog(replica);
+  // A file with holes must not take the place of one without.
+  if (replica.past() === 'damaged') throw new UnreadableLog('a part of the log is damaged');
+  return now();
+}

@@ -1,0 +1,173 @@
+/** A device's visit to a vault: it finds the vault in its room, and asks one thing at a time. */
+import { concatBytes } from '../../base/bytes.ts';
+import type { ReplicaId } from '../../base/ids.ts';
+import { vaultPieceBytesMax } from '../../base/limits.ts';
+import type { LinkId } from '../../net/transport.ts';
+import {
+  decodeAnswer,
+  encodeMessage,
+  type Answer,
+  type Listing,
+  type Refusal,
+  type Request,
+  type VaultFile,
+} from '../../vault/messages.ts';
+import { mayBeVault, openRoom, type Network, type Room, type Signer } from './room.ts';
+
+/** Enough for a direct link to fail, and for one through the server to stand in. */
+const reachedWithinMs = 25_000;
+/** A second server, or a vault that is changing rooms, may be this much later than the first. */
+const emptyForMs = 1500;
+/** For one piece on a slow line, or for a slow disk to take a large file. */
+const answeredWithinMs = 60_000;
+
+/**
+ * `away`: no vault answers in the room. `cut`: it stopped answering. `nonsense`: its answer is
+ * none, or not one to that request.
+ */
+export type VisitFault = Refusal | 'no-server' | 'away' | 'cut' | 'nonsense';
+
+export class VisitFailed extends Error {
+  override readonly name = 'VisitFailed';
+  readonly reason: VisitFault;
+  constructor(reason: VisitFault) {
+    super(`the visit to the vault failed: ${reason}`);
+    this.reason = reason;
+  }
+}
+
+export interface Destination {
+  readonly key: Uint8Array;
+  /** Every member could answer in the room. With this, only the vault that proves the name counts. */
+  readonly host?: ReplicaId | undefined;
+  /** The vault is about to come, so an empty room is no reason to leave. */
+  readonly isExpected?: boolean;
+}
+
+/** Every method rejects with `VisitFailed`. */
+export class Visit {
+  /** The name that the vault has proven. */
+  readonly host: ReplicaId;
+  readonly #room: Room;
+  readonly #link: LinkId;
+  readonly #signal: AbortSignal;
+
+  private constructor(room: Room, [link, host]: readonly [LinkId, ReplicaId], signal: AbortSignal) {
+    this.#room = room;
+    this.#link = link;
+    this.host = host;
+    this.#signal = signal;
+  }
+
+  /** The visit lasts as long as `work`. */
+  static async during<T>(
+    network: Network,
+    to: Destination,
+    as: Signer,
+    signal: AbortSignal,
+    work: (visit: Visit) => Promise<T>,
+  ): Promise<T> {
+    const room = await openRoom(network, to.key, as, 'device');
+    try {
+      return await work(new Visit(room, await findVault(room, to, signal), signal));
+    } finally {
+      room.close();
+    }
+  }
+
+  list(): Promise<Listing> {
+    return this.#ask({ type: 'list' }, 'listing');
+  }
+
+  /** Memory grows with what comes, not with what the vault announces. */
+  async get({ name, bytes }: VaultFile): Promise<Uint8Array<ArrayBuffer>> {
+    const pieces: Uint8Array[] = [];
+    for (let offset = 0; offset < bytes; offset += vaultPieceBytesMax) {
+      const { piece } = await this.#ask({ type: 'get', name, offset }, 'piece');
+      if (piece.length !== Math.min(vaultPieceBytesMax, bytes - offset)) throw new VisitFailed('nonsense');
+      pieces.push(piece.slice());
+    }
+    return concatBytes(...pieces);
+  }
+
+  /** Resolves once the vault says that its disk has the file. */
+  async put(file: VaultFile, sealed: Uint8Array): Promise<void> {
+    for (let offset = 0; offset < sealed.length; offset += vaultPieceBytesMax) {
+      const piece = sealed.subarray(offset, offset + vaultPieceBytesMax);
+      await this.#ask({ type: 'put', file, offset, piece }, 'done');
+    }
+  }
+
+  async drop(before: string): Promise<void> {
+    await this.#ask({ type: 'drop', before }, 'done');
+  }
+  async rekey(key: Uint8Array): Promise<void> {
+    await this.#ask({ type: 'rekey', key }, 'done');
+  }
+
+  async #ask<Type extends Answer['type']>(
+    request: Request,
+    type: Type,
+  ): Promise<Extract<Answer, { type: Type }>> {
+    const { mesh } = this.#room;
+    const bytes = await outcome<Uint8Array>(this.#signal, answeredWithinMs, 'cut', (resolve, fail) => {
+      if (!mesh.send(this.#link, 'data', encodeMessage(request)).ok) fail('cut');
+      return mesh.subscribe(event => {
+        if (event.type === 'message' && event.linkId === this.#link) resolve(event.bytes);
+        else if (event.type === 'link-down' && event.linkId === this.#link) fail('cut');
+      });
+    });
+    const answer = decodeAnswer(bytes);
+    if (answer.ok && answer.value.type === 'refused') throw new VisitFailed(answer.value.reason);
+    if (!answer.ok || answer.value.type !== type) throw new VisitFailed('nonsense');
+    return answer.value as Extract<Answer, { type: Type }>;
+  }
+}
+
+function findVault({ mesh }: Room, to: Destination, signal: AbortSignal): Promise<[LinkId, ReplicaId]> {
+  return outcome(signal, reachedWithinMs, 'away', (resolve, fail) => {
+    let isSeen = to.isExpected === true;
+    let emptiness: ReturnType<typeof setTimeout> | undefined;
+    const unsubscribe = mesh.subscribe(event => {
+      if (event.type === 'signaling' && event.state === 'unreachable') fail('no-server');
+      else if (event.type === 'signaling' && event.state === 'connected')
+        emptiness ??= setTimeout(() => isSeen || fail('away'), emptyForMs);
+      else if (event.type === 'met' && event.isMet && mayBeVault(event.session)) {
+        isSeen = true;
+        // In a crowded room nobody is dialled unasked.
+        mesh.dial(event.session);
+      } else if (event.type === 'link-up' && mayBeVault(event.linkId)) {
+        const { linkId, replicaId } = event;
+        if (replicaId !== undefined && replicaId === (to.host ?? replicaId)) resolve([linkId, replicaId]);
+      }
+    });
+    mesh.setOnline(true);
+    return () => {
+      clearTimeout(emptiness);
+      unsubscribe();
+    };
+  });
+}
+
+/** Waits for what `listen` resolves with, and then ends the listening with the function it returned. */
+async function outcome<T>(
+  signal: AbortSignal,
+  withinMs: number,
+  late: VisitFault,
+  listen: (resolve: (value: T) => void, fail: (reason: VisitFault) => void) => () => void,
+): Promise<T> {
+  if (signal.aborted) throw new VisitFailed('cut');
+  let end = (): void => undefined;
+  return new Promise<T>((resolve, reject) => {
+    const fail = (reason: VisitFault): void => reject(new VisitFailed(reason));
+    const cut = (): void => fail('cut');
+    const timer = setTimeout(fail, withinMs, late);
+    signal.addEventListener('abort', cut);
+    const unlisten = listen(resolve, fail);
+    end = () => {
+      clearTimeout(timer);
+      signal.removeEventListener('abort', cut);
+      unlisten();
+    };
+  }).finally(() => end());
+}

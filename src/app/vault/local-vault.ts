@@ -8,7 +8,7 @@ import { deviceIdOf } from '../../base/ids.ts';
 import { decodeLinkFragment, type SpaceKeys } from '../../base/space-keys.ts';
 import { countAhead } from '../../clocks/vector-clock.ts';
 import { browserPlatform } from '../../net/webrtc/platform.ts';
-import { serversOfLink } from '../../net/webrtc/server-addresses.ts';
+import { serversInQuery } from '../../net/webrtc/server-addresses.ts';
 import { UnreadableLog } from '../../net/webrtc/whole-log.ts';
 import { asVisitor, fetchFiles, type Fetched, type Whereabouts } from '../../space/vault/fetch.ts';
 import {
@@ -31,7 +31,7 @@ import { linkOf, pageServers } from '../session/page-servers.ts';
 import type { SpaceSession } from '../space-session.ts';
 import { LocalNotes } from './notes.ts';
 import type { VaultFault, VaultOutcome, VaultReading, VaultSession, VaultView } from './vault-session.ts';
-import { entryKey, notesKeyOf } from './watch.ts';
+import { entryKey, notesKeyOf } from './vault-watch.ts';
 import { words } from './words.ts';
 
 const lookEveryMs = 2000;
@@ -289,7 +289,7 @@ const linksIn = (text: string): URL[] =>
 function keepLinkIn(text: string): { vault: Whereabouts; servers: readonly string[] } | undefined {
   for (const url of linksIn(text)) {
     const vault = decodeKeepFragment(url.hash.slice(1));
-    if (vault !== undefined) return { vault, servers: serversOfLink(url) };
+    if (vault !== undefined) return { vault, servers: serversInQuery(url.search) };
   }
   return undefined;
 }

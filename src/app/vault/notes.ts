@@ -6,7 +6,7 @@ import { fromBase64Url, toBase64Url } from '../../base/bytes.ts';
 import type { ReplicaId } from '../../base/ids.ts';
 import type { Notes } from '../../space/vault/keeper.ts';
 import { keyBytes } from '../../vault/link.ts';
-import { notesKeyOf } from './watch.ts';
+import { notesKeyOf } from './vault-watch.ts';
 
 export interface DeviceNotes extends Notes {
   /** The mark of the storage key under which the links were last saved here. */

@@ -12,7 +12,7 @@ import { chooseTheme } from '../settings/theme.ts';
 import { takenSentence } from '../settings/words.ts';
 import type { SpaceSession } from '../space-session.ts';
 import { tell } from '../ui/tell.ts';
-import { watchVault } from '../vault/watch.ts';
+import { watchVault } from '../vault/vault-watch.ts';
 import { PrintController, type Printed } from '../files/print-controller.ts';
 import '../files/ws-export.ts';
 import './ws-palette.ts';

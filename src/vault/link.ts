@@ -5,11 +5,11 @@
 import { concatBytes, fromBase64Url, toBase64Url, toHex, utf8 } from '../base/bytes.ts';
 import { idBytes, replicaIdOf, type ReplicaId, type SpaceId } from '../base/ids.ts';
 import type { Crypto } from '../base/ports.ts';
+import { linkKinds } from '../base/space-keys.ts';
 import { isWeakKey } from '../base/weak-keys.ts';
 
 export const keyBytes = 32;
 const linkVersion = 2;
-const keepKind = 3;
 const fragmentLength = 88;
 
 export interface KeepLink {
@@ -20,13 +20,13 @@ export interface KeepLink {
 }
 
 export function encodeKeepFragment({ key, owner }: KeepLink): string {
-  return toBase64Url(concatBytes(Uint8Array.of(linkVersion, keepKind), key, owner));
+  return toBase64Url(concatBytes(Uint8Array.of(linkVersion, linkKinds.keep), key, owner));
 }
 
 /** Undefined for anything else, such as the link of a space. */
 export function decodeKeepFragment(fragment: string): KeepLink | undefined {
   const bytes = fragment.length === fragmentLength ? fromBase64Url(fragment) : undefined;
-  if (bytes?.[0] !== linkVersion || bytes[1] !== keepKind) return undefined;
+  if (bytes?.[0] !== linkVersion || bytes[1] !== linkKinds.keep) return undefined;
   const owner = bytes.slice(2 + keyBytes);
   return isWeakKey(owner) ? undefined : { key: bytes.slice(2, 2 + keyBytes), owner };
 }

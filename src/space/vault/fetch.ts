@@ -37,7 +37,7 @@ export async function asVisitor<T>(
     try {
       return await Visit.during(network, { key: older, host }, signer, signal, work);
     } catch (error) {
-      if (!(error instanceof VisitFailed) || error.reason !== 'away') throw error;
+      if (!(error instanceof VisitFailed) || !['away', 'cut'].includes(error.reason)) throw error;
     }
   }
   return Visit.during(network, { key, host }, signer, signal, work);

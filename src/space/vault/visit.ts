@@ -126,16 +126,21 @@ export class Visit {
 
 function findVault({ mesh }: Room, to: Destination, signal: AbortSignal): Promise<[LinkId, ReplicaId]> {
   return outcome(signal, reachedWithinMs, 'away', (resolve, fail) => {
-    let isSeen = to.isExpected === true;
+    const candidates = new Set<LinkId>();
     let emptiness: ReturnType<typeof setTimeout> | undefined;
+    const watchEmptiness = (): void => {
+      clearTimeout(emptiness);
+      if (candidates.size === 0 && to.isExpected !== true) emptiness = setTimeout(fail, emptyForMs, 'away');
+    };
     const unsubscribe = mesh.subscribe(event => {
       if (event.type === 'signaling' && event.state === 'unreachable') fail('no-server');
-      else if (event.type === 'signaling' && event.state === 'connected')
-        emptiness ??= setTimeout(() => isSeen || fail('away'), emptyForMs);
-      else if (event.type === 'met' && event.isMet && mayBeVault(event.session)) {
-        isSeen = true;
+      else if (event.type === 'signaling' && event.state === 'connected') watchEmptiness();
+      else if (event.type === 'met' && mayBeVault(event.session)) {
+        if (event.isMet) candidates.add(event.session);
+        else candidates.delete(event.session);
+        watchEmptiness();
         // In a crowded room nobody is dialled unasked.
-        mesh.dial(event.session);
+        if (event.isMet) mesh.dial(event.session);
       } else if (event.type === 'link-up' && mayBeVault(event.linkId)) {
         const { linkId, replicaId } = event;
         if (replicaId !== undefined && replicaId === (to.host ?? replicaId)) resolve([linkId, replicaId]);

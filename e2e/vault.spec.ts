@@ -1,0 +1,277 @@
+/** A copy at a neighbour's that he cannot read: the real command, and real browsers. */
+import { execFileSync } from 'node:child_process';
+import {
+  existsSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  statfsSync,
+  truncateSync,
+  writeFileSync,
+} from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import type { Browser, Locator } from '@playwright/test';
+import { diskOf, drawWords, memoryOf, Search } from '../headless/vault-search.model.ts';
+import { AppServer } from './server.ts';
+import { expect, test } from './test.ts';
+import { PeerProcess } from './vault-process.ts';
+import { Writer } from './writer.ts';
+
+let server: AppServer;
+let root: string;
+let dataDir: string;
+let processes: PeerProcess[];
+test.beforeEach(async () => {
+  server = await AppServer.start();
+  root = mkdtempSync(join(tmpdir(), 'peerloom-e2e-vault-'));
+  [dataDir, processes] = [join(root, 'vault'), []];
+});
+test.afterEach(async () => {
+  await Promise.all(processes.map(one => one.end('SIGKILL')));
+  await server.stop();
+  rmSync(root, { recursive: true, force: true });
+});
+
+function start(...args: string[]): PeerProcess {
+  const started = new PeerProcess(...args);
+  processes.push(started);
+  return started;
+}
+const startVault = (link: string) => start('--vault', '--link', link, '--data', dataDir, '--vitals', '0');
+const filesOf = () => readdirSync(join(dataDir, 'files')).map(name => join(dataDir, 'files', name));
+const kinds = () => filesOf().map(path => path.split('.').at(-1));
+
+async function settings({ page }: Writer): Promise<Locator> {
+  await page.evaluate(() => (location.hash = '#/settings'));
+  const vault = page.locator('ws-vault');
+  await expect(vault).toContainText('sees sizes, times and network addresses');
+  return vault;
+}
+async function press(vault: Locator, name: string): Promise<void> {
+  const button = vault.getByRole('button', { name, exact: true });
+  await expect(button).toBeEnabled();
+  await button.click();
+}
+async function bringUpToDate(vault: Locator): Promise<void> {
+  await press(vault, 'Bring up to date');
+  await expect(vault.locator('.said')).toHaveText('The vault is up to date.');
+}
+/** As the editor would, from whichever screen. */
+async function write(writer: Writer, text: string): Promise<void> {
+  await writer.page.evaluate(text => {
+    const page = globalThis.peerloom?.session.page;
+    page?.replace(page.text().length, page.text().length, text);
+  }, text);
+  await expect.poll(async () => (await writer.status()).keeping.type).toBe('kept');
+}
+/** The file that "Save both links" saves, and the links in it. */
+async function bothLinks({ page }: Writer, vault: Locator) {
+  const [download] = await Promise.all([page.waitForEvent('download'), press(vault, 'Save both links')]);
+  const file = readFileSync(await download.path(), 'utf8');
+  const [spaceLink = '', keepLink = ''] = file.match(/^http\S+/gm) ?? [];
+  return { file, spaceLink, keepLink };
+}
+
+/** Ana has written something and set up a vault, which has its first file. */
+async function setUp(browser: Browser, text = 'Dig first.') {
+  const ana = await Writer.open(await browser.newContext(), server.url, 'Ana');
+  await write(ana, text);
+  const vault = await settings(ana);
+  await press(vault, 'Set up a vault');
+  await expect(vault).toContainText('Keep both links somewhere safe');
+  const links = await bothLinks(ana, vault);
+  await expect(vault.locator('code')).toContainText(`--link '${links.keepLink}'`);
+  const peer = startVault(links.keepLink);
+  await peer.says(/It is empty[^]*It keeps 1 file, [\d.]+ (bytes|kB) of at most 2 GB\. The newest came 20/);
+  await expect(vault.locator('.state')).toContainText('The vault has 1 file');
+  return { ana, vault, peer, ...links };
+}
+
+/** A new device that waits for a space, since nobody is there. */
+async function waiting(browser: Browser, link: string) {
+  const writer = await Writer.open(await browser.newContext(), link);
+  const screen = writer.page.locator('ws-waiting');
+  await screen.getByText('Fetch from a vault…').click();
+  const fetch = async (text: string): Promise<void> => {
+    await screen.getByRole('textbox', { name: 'Keep link of the vault' }).fill(text);
+    await press(screen, 'Fetch');
+  };
+  return { writer, screen, fetch };
+}
+
+test(
+  'a lost laptop comes back from a vault that was killed in between',
+  { tag: '@drawn' },
+  async ({ browser }) => {
+    const { ana, vault, peer, file, spaceLink, keepLink } = await setUp(browser);
+    await write(ana, ' Then sow.');
+    await expect(vault.locator('.state')).toContainText('Not there yet: 1 change.');
+    await bringUpToDate(vault);
+    await peer.end('SIGKILL');
+    expect(kinds()).toEqual(['whole', 'part']);
+    const [anas, had] = [await ana.replicaId(), await ana.durable()];
+    expect(ana.errors).toEqual([]);
+    await ana.page.context().close();
+
+    const again = start('--vault', '--data', dataDir, '--vitals', '0');
+    expect(await (await again.vitals('/healthz')).json()).toMatchObject({
+      ok: true,
+      files: 2,
+      bytesMax: 2e9,
+    });
+    expect(await (await again.vitals('/metrics')).text()).toMatch(/^peerloom_peer_vault_age_seconds \d+$/m);
+    const { writer, screen, fetch } = await waiting(browser, spaceLink);
+    await fetch(spaceLink);
+    await expect(screen).toContainText('That’s the link of a space.');
+    await fetch(file);
+    await expect(writer.editor).toContainText('Dig first. Then sow.');
+    await expect(writer.page.getByText(/changes added from the vault/)).toBeVisible();
+    expect(await writer.clockOf(anas)).toBe(had);
+    const seen = await settings(writer);
+    await expect(seen).toContainText('If that device is lost, set up another vault.');
+    await expect(seen.locator('.state')).toContainText('The vault has 2 files');
+    await expect(seen.getByRole('button', { name: 'Bring up to date' })).toHaveCount(0);
+    await press(seen, 'Fetch from it');
+    await expect(seen.locator('.said')).toContainText('You already have everything in the vault.');
+    await press(seen, 'Stop using it');
+    await press(seen, 'Yes, stop');
+    await expect(seen.getByRole('button', { name: 'Set up a vault' })).toBeFocused();
+    expect(writer.errors).toEqual([]);
+
+    const opened = await writer.page.context().newPage();
+    await opened.goto(keepLink);
+    await expect(opened.getByRole('heading')).toHaveText('This is the keep link of a vault');
+    expect(await again.end('SIGTERM')).toBe(0);
+  },
+);
+
+test(
+  '[LOCK11] a vault’s disk and memory hold none of a thousand words and no id; an always-on copy’s do',
+  { tag: '@drawn' },
+  async ({ browser }) => {
+    const words = drawWords(1000);
+    const { ana, vault, peer, spaceLink } = await setUp(browser, words.slice(0, 500).join(' '));
+    const copyDir = join(root, 'copy');
+    const copy = start('--link', spaceLink, '--data', copyDir);
+    await write(ana, ` ${words.slice(500).join(' ')}`);
+    await expect.poll(async () => (await ana.status()).pill).toMatchObject({ holding: 2, known: 2 });
+    await bringUpToDate(vault);
+    await press(vault, 'Fetch from it');
+    await expect(vault.locator('.said')).toContainText('You already have everything');
+    const { spaceId, replicaIds, batches } = await ana.page.evaluate(() => {
+      const { spaceId = '', replica } = globalThis.peerloom?.session ?? {};
+      const log = replica as unknown as { batchesBeyond(clock: Map<string, number>): Iterable<Uint8Array> };
+      const batches = [...log.batchesBeyond(new Map())].map(batch => [...batch]);
+      return { spaceId, replicaIds: [...(replica?.clock.keys() ?? [])], batches };
+    });
+    const search = new Search({
+      words,
+      spaceId,
+      replicaIds,
+      batches: batches.map(batch => Uint8Array.from(batch)),
+    });
+    const searched = async (one: PeerProcess, folder: string) => ({
+      disk: search.in(diskOf(folder)),
+      memory: search.in(memoryOf(one.pid)),
+      heap: search.in([await one.heapSnapshot()]),
+      log: search.in([Buffer.from(one.said)]),
+    });
+    expect(await searched(peer, dataDir)).toEqual({ disk: {}, memory: {}, heap: {}, log: {} });
+    const { disk, memory, heap } = await searched(copy, copyDir);
+    const all = { word: 1000, 'space id': 1, 'replica id': replicaIds.length, 'batch id': batches.length };
+    console.log(JSON.stringify({ disk, memory, heap, all }));
+    expect({ disk, memory }).toEqual({ disk: all, memory: all });
+    // A snapshot shows strings, but not the content of buffers.
+    expect(heap).toMatchObject({ 'space id': 1, 'replica id': replicaIds.length });
+  },
+);
+
+test(
+  'a shortened file is refused and said so, and the device that set the vault up replaces it',
+  { tag: '@drawn' },
+  async ({ browser }) => {
+    const { ana, peer, spaceLink, keepLink } = await setUp(browser);
+    await ana.switchNetwork(false);
+    const [path = ''] = filesOf();
+    truncateSync(path, readFileSync(path).length - 1);
+    const { writer, screen, fetch } = await waiting(browser, spaceLink);
+    await fetch(keepLink);
+    await expect(screen).toContainText(
+      'A file in the vault was changed or cut short, and was refused. Nothing was added.',
+    );
+    await peer.says('A file on this disk is damaged.');
+    expect((await peer.vitals('/healthz')).status).toBe(503);
+    await writer.page.context().close();
+    // A visit to the settings is enough.
+    await ana.page.reload();
+    await expect.poll(() => existsSync(path)).toBe(false);
+    await expect.poll(async () => (await peer.vitals('/healthz')).status).toBe(200);
+    expect(kinds()).toEqual(['whole']);
+  },
+);
+
+test(
+  'of two tabs one uploads, unasked once ten minutes have passed',
+  { tag: '@drawn' },
+  async ({ browser }) => {
+    const { ana, vault, spaceLink } = await setUp(browser);
+    const second = await Writer.open(ana.page.context(), spaceLink);
+    await write(second, ' Then sow.');
+    await expect.poll(() => ana.text()).toContain('Then sow.');
+    const other = await settings(second);
+    for (const one of [vault, other])
+      await expect(one.locator('.state')).toContainText('Not there yet: 2 changes');
+    expect(kinds()).toEqual(['whole']);
+    await ana.page.evaluate(() => {
+      const key = `peerloom vault ${globalThis.peerloom?.session.spaceId ?? ''}`;
+      const earlier = (_all: string, ms: string) => `"wallMs":${String(Number(ms) - 600_000)}`;
+      localStorage.setItem(key, localStorage.getItem(key)?.replace(/"wallMs":(\d+)/, earlier) ?? '');
+    });
+    for (const one of [vault, other])
+      await expect(one.locator('.state')).toContainText('has sent it everything');
+    await Promise.all([bringUpToDate(vault), bringUpToDate(other)]);
+    expect(kinds()).toEqual(['whole', 'part']);
+  },
+);
+
+test(
+  'the link of a space is refused by a vault, which keeps and says nothing of it',
+  { tag: '@drawn' },
+  async ({ browser }) => {
+    const link = await (await Writer.open(await browser.newContext(), server.url)).shareLink();
+    const peer = startVault(link);
+    expect(await peer.exit).toBe(1);
+    expect(peer.said).toContain('This is the link of a space');
+    expect(peer.said).not.toContain(new URL(link).hash.slice(1));
+    expect(existsSync(dataDir)).toBe(false);
+  },
+);
+
+test(
+  'a vault whose disk is full says so, starts again, and gives what it has',
+  { tag: '@drawn' },
+  async ({ browser }) => {
+    test.skip(process.getuid?.() !== 0, 'only root may mount a small file system');
+    execFileSync('mount', ['-t', 'tmpfs', '-o', 'size=1m', 'tmpfs', root]);
+    try {
+      const { ana, vault, peer, keepLink } = await setUp(browser);
+      const { bfree, bsize } = statfsSync(root);
+      writeFileSync(join(root, 'filler'), new Uint8Array(bfree * bsize));
+      await write(ana, ` ${drawWords(2000).join(' ')}`);
+      await press(vault, 'Bring up to date');
+      await expect(vault).toContainText('The vault’s disk is full.');
+      await peer.says('It can’t take more: the disk is full.');
+      await peer.end('SIGKILL');
+      await startVault(keepLink).says('It keeps 1 file');
+      await press(vault, 'Fetch from it');
+      await expect(vault.locator('.said')).toContainText('You already have everything in the vault.');
+      rmSync(join(root, 'filler'));
+      await bringUpToDate(vault);
+      expect(kinds()).toEqual(['whole', 'part']);
+    } finally {
+      execFileSync('umount', ['-l', root]);
+    }
+  },
+);

@@ -101,7 +101,7 @@ test.concurrent.each([
   ['changed', (bytes: Buffer) => bytes.fill(bytes[100]! ^ 1, 100, 101)],
   ['shortened', (bytes: Buffer) => bytes.subarray(0, -1)],
 ])(
-  '[LOCK11] a %s file is refused, the vault says so, and the next visit replaces it',
+  '[LOCK11] [VAULT9] a %s file is refused, the vault says so, and the next visit replaces it',
   async (_how, damage) => {
     const { ana, vault, dataDir } = await filled();
     const path = join(dataDir, 'files', readdirSync(join(dataDir, 'files'))[1]!);

@@ -192,7 +192,7 @@ export class WsStorage extends LitElement {
             class="sr-only"
             type="file"
             multiple
-            accept=".peerloom,.txt,application/octet-stream"
+            accept=".peerloom,.whole,.part,.txt,application/octet-stream"
             ?disabled=${this.busy}
             @change=${(event: Event) => {
               this.#take(event.currentTarget as HTMLInputElement);

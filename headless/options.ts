@@ -1,6 +1,6 @@
 /** The command line of `peerloom-peer`, and links to spaces. */
 import { readFileSync } from 'node:fs';
-import { decodeLinkFragment } from '../src/base/space-keys.ts';
+import { decodeLinkFragment, type LockedLink, type SpaceLink } from '../src/base/space-keys.ts';
 import { signalingPath } from '../src/net/signaling.ts';
 import { serversOfLink } from '../src/net/webrtc/server-addresses.ts';
 import { decodeKeepFragment } from '../src/vault/link.ts';
@@ -38,6 +38,7 @@ export function version(): string {
 
 export interface PeerOptions {
   readonly secret: Uint8Array;
+  readonly locked?: LockedLink;
   readonly signalingUrls: readonly string[];
   readonly dataDir: string;
   readonly name: string;
@@ -47,7 +48,7 @@ export interface PeerOptions {
 }
 
 export type ReadLink =
-  | { readonly ok: true; readonly secret: Uint8Array; readonly signalingUrls: readonly string[] }
+  | ({ readonly ok: true; readonly signalingUrls: readonly string[] } & SpaceLink)
   | { readonly ok: false; readonly reason: string };
 
 /** A space's link, and the places where people with that link meet. */
@@ -65,7 +66,7 @@ export function readLink(link: string): ReadLink {
     const why = fragment.ok ? '' : ` (${fragment.reason})`;
     return { ok: false, reason: `This isn’t a link to a space${why}. Copy it from Share.` };
   }
-  return { ok: true, secret: fragment.secret, signalingUrls: serversOfLink(url) };
+  return { ...fragment, signalingUrls: serversOfLink(url) };
 }
 
 export type ReadOptions =
@@ -115,6 +116,7 @@ export function readOptions(
     ok: true,
     value: {
       secret: space.secret,
+      ...(space.locked && { locked: space.locked }),
       signalingUrls: signalingUrls.length > 0 ? signalingUrls : space.signalingUrls,
       dataDir,
       name,

@@ -275,3 +275,97 @@ test(
     }
   },
 );
+
+/** Signs a lock that lists nobody else, and waits until the tab has opened the space again. */
+async function lockAlone(writer: Writer): Promise<void> {
+  const opened = writer.page.waitForEvent('load');
+  await writer.page.evaluate(async () => {
+    const locks = await globalThis.peerloom?.session.locks();
+    void locks?.lock({ stay: [], name: 'Ana' });
+  });
+  await opened;
+  await writer.page.waitForFunction(() => globalThis.peerloom?.session.lockState()?.lock !== undefined);
+}
+
+test(
+  'after a lock the vault has a new key: the removed fetches nothing, and the new links bring all back',
+  { tag: '@drawn' },
+  async ({ browser }) => {
+    const { ana, vault, peer, ...old } = await setUp(browser);
+    const eli = await Writer.open(await browser.newContext(), old.spaceLink, 'Eli');
+    await expect.poll(() => eli.text()).toBe('Dig first.');
+    await write(eli, ' Eli was here.');
+    await expect.poll(() => ana.text()).toContain('Eli was here.');
+    const elis = await settings(eli);
+    await expect(elis.locator('.state')).toContainText('The vault has 1 file');
+    const [before = ''] = filesOf();
+
+    await lockAlone(ana);
+    await peer.says('The vault has a new key.');
+    await expect.poll(() => existsSync(before)).toBe(false);
+    expect(kinds()).toEqual(['whole']);
+    await settings(ana);
+    await expect(vault).toContainText('The keep link has changed');
+    await write(ana, ' Eli has left.');
+    const now = await bothLinks(ana, vault);
+    expect(now.keepLink).not.toBe(old.keepLink);
+    await expect(vault).not.toContainText('The keep link has changed');
+    await bringUpToDate(vault);
+    expect(ana.errors).toEqual([]);
+    await ana.page.context().close();
+
+    // Its host starts it as he always has.
+    await peer.end('SIGKILL');
+    const again = startVault(old.keepLink);
+    await expect
+      .poll(async () => (await again.vitals('/healthz')).json())
+      .toMatchObject({ signaling: 'connected' });
+    await press(elis, 'Fetch from it');
+    await expect(elis.locator('.said')).toContainText('The vault doesn’t answer.');
+    expect(await eli.text()).toBe('Dig first. Eli was here.');
+
+    const { writer, fetch } = await waiting(browser, now.spaceLink);
+    await fetch(now.keepLink);
+    await expect(writer.editor).toContainText('Dig first. Eli was here. Eli has left.');
+    await expect(writer.page.getByText(/changes added from the vault\. Its newest/)).toBeVisible();
+    await expect
+      .poll(() => writer.page.evaluate(() => globalThis.peerloom?.session.lockState()?.role))
+      .toBe('writer');
+    expect(writer.errors).toEqual([]);
+  },
+);
+
+test(
+  'if the device that set a vault up is removed, the others are told to set up another; a reader cannot',
+  { tag: '@drawn' },
+  async ({ browser }) => {
+    const ana = await Writer.open(await browser.newContext(), server.url, 'Ana');
+    await write(ana, 'Dig first.');
+    const eli = await Writer.open(await browser.newContext(), await ana.shareLink(), 'Eli');
+    await expect.poll(() => eli.text()).toBe('Dig first.');
+    const elis = await settings(eli);
+    await press(elis, 'Set up a vault');
+    startVault((await bothLinks(eli, elis)).keepLink);
+    const vault = await settings(ana);
+    await expect(vault).toContainText('The device that set it up keeps it fresh.');
+
+    await lockAlone(ana);
+    await settings(ana);
+    await expect(vault).toContainText('no longer in the space. The vault gets nothing new. Set up another.');
+    const link = await ana.page.evaluate(async () =>
+      (await globalThis.peerloom?.session.locks())?.link('read'),
+    );
+    const reader = await Writer.open(await browser.newContext(), link ?? '');
+    const readers = await settings(reader);
+    await expect(readers.getByRole('button')).toHaveText(['Fetch from it']);
+
+    await press(vault, 'Set up another');
+    dataDir = join(root, 'another');
+    await startVault((await bothLinks(ana, vault)).keepLink).says('It keeps 1 file');
+    await expect(vault).toContainText('This device adds what’s new every ten minutes');
+    await press(vault, 'Stop using it');
+    await press(vault, 'Yes, stop');
+    await expect(readers).toContainText('Only those who can edit can set one up.');
+    await expect(readers.getByRole('button')).toHaveCount(0);
+  },
+);

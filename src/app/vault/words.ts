@@ -30,6 +30,7 @@ export const words = {
   changedRemark: 'The keep link of your vault has changed. Save both links again, in Settings.',
   awaitsKey:
     'The vault doesn’t have its new key yet. It gets it when it’s online together with the device that set it up. Until then the old links still fetch its old files, so keep them, too.',
+  noSpaceLink: 'This space has no link right now. Share says what to do.',
   saveBoth: 'Save both links',
   fileName: (name: string, day: string): string => `${name} ${day} vault links`,
   file: (name: string, spaceLink: string, keepLink: string): string =>

@@ -130,9 +130,10 @@ export class WsVault extends LitElement {
 
   #saveBoth(session: SpaceSession, vault: VaultSession, { link, keeper }: VaultView): TemplateResult {
     return this.#button(words.saveBoth, () => {
-      const space = spaceNameOf(session);
+      const [space, spaceLink] = [spaceNameOf(session), session.shareLink()];
+      if (spaceLink === '') return words.noSpaceLink;
       const name = fileNameOf(words.fileName(space.slice(0, 50), dayOf(new Date())), 'txt');
-      saveFile(name, new Blob([words.file(space, session.shareLink(), link)], { type: 'text/plain' }));
+      saveFile(name, new Blob([words.file(space, spaceLink, link)], { type: 'text/plain' }));
       vault.linksSaved();
       // Under a lock, the link of the space counts only where its record is.
       if (keeper === 'this') void vault.bringUpToDate();

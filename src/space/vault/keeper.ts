@@ -171,6 +171,8 @@ async function kept({ replica }: KeptSpace): Promise<void> {
 }
 
 async function fill(space: KeptSpace, visit: Visit): Promise<Listing> {
+  // What was written a moment ago goes along. If this disk refuses it, the rest is needed all the more.
+  await kept(space).catch(() => undefined);
   const listing = await tidied(visit);
   const { receipt } = space.notes.get();
   const plan = planOf(listing, receipt, holdingOf(space));

@@ -44,8 +44,12 @@ const filesOf = () => readdirSync(join(dataDir, 'files')).map(name => join(dataD
 const kinds = () => filesOf().map(path => path.split('.').at(-1));
 
 async function settings({ page }: Writer): Promise<Locator> {
-  await page.evaluate(() => (location.hash = '#/settings'));
   const vault = page.locator('ws-vault');
+  // A space that has just got its first words writes its page's address over this one.
+  await expect(async () => {
+    await page.evaluate(() => (location.hash = '#/settings'));
+    await expect(vault).toBeAttached({ timeout: 2000 });
+  }).toPass();
   await expect(vault).toContainText('sees sizes, times and network addresses');
   return vault;
 }
@@ -181,7 +185,6 @@ test(
     expect(await searched(peer, dataDir)).toEqual({ disk: {}, memory: {}, heap: {}, log: {} });
     const { disk, memory, heap } = await searched(copy, copyDir);
     const all = { word: 1000, 'space id': 1, 'replica id': replicaIds.length, 'batch id': batches.length };
-    console.log(JSON.stringify({ disk, memory, heap, all }));
     expect({ disk, memory }).toEqual({ disk: all, memory: all });
     // A snapshot shows strings, but not the content of buffers.
     expect(heap).toMatchObject({ 'space id': 1, 'replica id': replicaIds.length });

@@ -42,6 +42,7 @@ const later = [
     90,
   ],
   ['whose devices are whose, with the first who says so', /^(?:person-book|ws-person)-/, 5],
+  ['screens of locks, in a space that has one and with Share', /^lock-screens-/, 11],
   ['the clipboard, once the page can be written on', /^clipboard-/, 9],
   ['formatted text, at the first that is pasted', /^(?:formatted|papaparse)/, 65],
   ['pictures, at the first one, and those that move', /^(?:fit-image|moving-gif)/, 9],

@@ -56,6 +56,8 @@ export const load = {
   history: () => Promise.all([import('./history/ws-history.ts'), loadTimeline()]),
   /** The way in for guests. */
   joining: () => Promise.all([import('./sharing/ws-joining.ts'), import('./sharing/ws-waiting.ts')]),
+  /** In a space that has a lock, and under the link in the share dialog. */
+  locks: kept(() => import('./locks/lock-screens.ts')),
   /** With the network view: the Lab's picture of what happened when. */
   loom: () => import('./network/loom/ws-loom.ts'),
   merge: () => Promise.all([import('./merge/ws-merged.ts'), loadTimeline()]),

@@ -59,7 +59,8 @@ export class WsComments extends LitElement {
 
   @property({ attribute: false }) page: PageSession | undefined;
   @property({ attribute: false }) values: ValuesSession | undefined;
-  @property({ attribute: false }) session: Pick<SpaceSession, 'writerOf' | 'profile'> | undefined;
+  @property({ attribute: false }) session:
+    Pick<SpaceSession, 'writerOf' | 'profile' | 'isReader'> | undefined;
   @property({ attribute: false }) draft: Draft | undefined;
   /** The thread that is open. */
   @property({ attribute: false }) thread: string | undefined;
@@ -112,6 +113,9 @@ export class WsComments extends LitElement {
     return placed.sort((a, b) => (a.at ?? Infinity) - (b.at ?? Infinity) || first(a) - first(b));
   }
 
+  get #isReader(): boolean {
+    return this.session?.isReader === true;
+  }
   #transact(edits: (document: Document) => void): void {
     this.values?.transact(edits);
   }
@@ -183,7 +187,7 @@ export class WsComments extends LitElement {
       <ws-avatar name=${name} colour=${colour}></ws-avatar>
       <p class="who"><b>${who}</b> <span class="when">${whenOf(comment.wallMs, nowMs)}</span></p>
       ${
-        known?.self === true
+        known?.self === true && !this.#isReader
           ? html`<button
               type="button"
               class="away"
@@ -213,6 +217,7 @@ export class WsComments extends LitElement {
         <button
           type="button"
           class="resolve"
+          ?hidden=${this.#isReader}
           title=${turn}
           aria-label=${turn}
           @click=${() => this.#transact(document => setResolved(document, id, !resolved))}
@@ -228,14 +233,19 @@ export class WsComments extends LitElement {
         )}
       </ul>
       ${
-        isRead
+        isRead && !this.#isReader
           ? this.#box(
               words.reply,
               words.send,
               said => this.#transact(document => reply(document, id, this.#words(said))),
               () => this.#read(undefined),
             )
-          : html`<button type="button" class="answer" @click=${() => void this.#answer(id)}>
+          : html`<button
+              type="button"
+              class="answer"
+              ?hidden=${this.#isReader}
+              @click=${() => void this.#answer(id)}
+            >
               ${words.replyHere}
             </button>`
       }
@@ -281,8 +291,8 @@ export class WsComments extends LitElement {
     ${
       open.length === 0 && this.draft === undefined
         ? html`<p class="empty">
-            ${resolved.length === 0 ? words.none : words.allResolved} ${before}
-            ${keys.map(key => html`<kbd>${key}</kbd> `)}${after}
+            ${resolved.length === 0 ? words.none : words.allResolved}
+            ${this.#isReader ? nothing : html`${before} ${keys.map(key => html`<kbd>${key}</kbd> `)}${after}`}
           </p>`
         : list(open)
     }

@@ -13,8 +13,8 @@ export function isReadable({ absence }: DocumentsView): boolean {
 const deleted = (remover: Remover | undefined): string =>
   remover === undefined ? 'It was deleted' : `${nameOf(remover.name)} deleted it ${dayOf(remover.wallMs)}`;
 
-/** `restore`: puts it back into the list. */
-export function absentDocument(view: DocumentsView, restore: () => void): TemplateResult {
+/** `restore`: puts it back into the list. A reader has none. */
+export function absentDocument(view: DocumentsView, restore: (() => void) | undefined): TemplateResult {
   const { absence, current, documents } = view;
   const [first] = documents;
   const other =
@@ -22,9 +22,9 @@ export function absentDocument(view: DocumentsView, restore: () => void): Templa
   if (absence?.type === 'removed')
     return html`<div class="unknown">
       <h2>“${current.shown}” was deleted</h2>
-      <p>${deleted(absence.remover)}. Everything in it is still here, and comes back when you restore it.</p>
+      <p>${deleted(absence.remover)}. Everything in it is still here, and comes back when it is restored.</p>
       <p class="ways">
-        <button type="button" class="button primary" @click=${restore}>Restore</button>
+        <button type="button" class="button primary" ?hidden=${!restore} @click=${restore}>Restore</button>
         ${other}
       </p>
     </div>`;
@@ -41,10 +41,10 @@ export function absentDocument(view: DocumentsView, restore: () => void): Templa
 /** People who were reading it can continue, and are told that nobody else will find it. */
 export function removedLine(
   { absence, atHome, atSettings }: DocumentsView,
-  restore: () => void,
+  restore: (() => void) | undefined,
 ): TemplateResult | typeof nothing {
   if (absence?.type !== 'removed' || !absence.isRead || atHome || atSettings) return nothing;
   return html`<p class="following" role="status">
-    ${deleted(absence.remover)} <button type="button" @click=${restore}>Restore</button>
+    ${deleted(absence.remover)} <button type="button" ?hidden=${!restore} @click=${restore}>Restore</button>
   </p>`;
 }

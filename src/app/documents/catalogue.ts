@@ -49,6 +49,12 @@ export interface Catalogue {
   readonly removed: readonly RemovedEntry[];
 }
 
+/**
+ * An entry that only versions without locks list, as a document made by a newer version: it tells
+ * their tabs to reload (locks/new-lock.ts).
+ */
+export const lockNote = '10c'.padEnd(32, '0') as DocumentId;
+
 export function kindOf(value: Value | undefined): CatalogueEntry['kind'] {
   return documentKinds.find(kind => kind === value) ?? 'unknown';
 }
@@ -83,6 +89,7 @@ function idsIn(
   firstPage: DocumentId,
 ): Readonly<Record<'unplaced' | 'placed', readonly DocumentId[]>> {
   const known = new Set<Value>([firstPage, ...document.map('documents').keys().filter(isId)]);
+  known.delete(lockNote);
   const places = new Set(document.list('order').toArray());
   const only = (ids: ReadonlySet<Value>, holds: (id: Value) => boolean) =>
     [...ids].filter(holds) as DocumentId[];

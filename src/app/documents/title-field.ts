@@ -5,13 +5,15 @@ import { titleLengthMax } from './values.ts';
 
 interface Host extends HTMLElement {
   readonly name: string;
+  readonly isReader: boolean;
 }
 
 export function titleField(host: Host, label: string, placeholder: string): TemplateResult {
   return html`<input
     class="name"
     aria-label=${label}
-    placeholder=${placeholder}
+    placeholder=${host.isReader ? 'Untitled' : placeholder}
+    ?readonly=${host.isReader}
     maxlength=${titleLengthMax}
     .value=${host.name}
     @change=${(event: Event) => tell(host, 'title-changed', (event.currentTarget as HTMLInputElement).value)}

@@ -37,6 +37,7 @@ export class WsHistory extends LitElement {
   /** The named moments. */
   @property({ attribute: false }) values: ValuesSession | undefined;
   @property({ attribute: false }) past: Past | undefined;
+  @property({ attribute: false }) isReader = false;
   @state() private naming = false;
   @state() private moments: readonly PastMoment[] = [];
   @state() private copies: Copies | undefined;
@@ -131,7 +132,12 @@ export class WsHistory extends LitElement {
               />
               <button type="submit" class="button primary">Name</button>
             </form>`
-          : html`<button type="button" class="button" @click=${() => void this.#startNaming()}>
+          : html`<button
+              type="button"
+              class="button"
+              ?hidden=${this.isReader}
+              @click=${() => void this.#startNaming()}
+            >
               Name this version
             </button>`
       }
@@ -156,6 +162,7 @@ export class WsHistory extends LitElement {
                     <button
                       type="button"
                       class="away"
+                      ?hidden=${this.isReader}
                       title="Take the name away"
                       aria-label=${`Take the name ${version.name} away`}
                       @click=${() => this.values?.transact(document => forgetVersion(document, version.id))}

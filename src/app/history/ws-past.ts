@@ -25,7 +25,8 @@ export class WsPast extends LitElement {
   /** How many moments are shown (at least one), or which named moment. */
   @property({ attribute: false }) past: Past = 1;
   /** The pictures of the space. */
-  @property({ attribute: false }) session: Pick<SpaceSession, 'valuesOf' | 'subscribeDocuments'> | undefined;
+  @property({ attribute: false }) session:
+    Pick<SpaceSession, 'valuesOf' | 'subscribeDocuments' | 'isReader'> | undefined;
   @state() private refused = false;
   #pieces: readonly PastPiece[] = [];
   #view: EditorView | undefined;
@@ -98,7 +99,12 @@ export class WsPast extends LitElement {
         <button type="button" class="button" @click=${() => tell(this, 'past-left')}>
           Close this version
         </button>
-        <button type="button" class="button primary" @click=${() => this.#restore(history)}>
+        <button
+          type="button"
+          class="button primary"
+          ?hidden=${this.session?.isReader}
+          @click=${() => this.#restore(history)}
+        >
           Restore this version
         </button>
       </header>

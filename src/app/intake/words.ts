@@ -17,6 +17,7 @@ export const words = {
   goOn: 'You can go on writing.',
   stop: 'Stop',
   close: 'Close',
+  onlyReads: 'You can read this space, but not add files to it.',
   takeBack: (count: number): string => (count === 1 ? 'Delete it' : `Delete these ${String(count)}`),
   tookBack: (count: number): string =>
     `${documentsOf(count)} deleted. You can restore ${count === 1 ? 'it' : 'them'} below the list.`,

@@ -82,6 +82,10 @@ export class WsIntake extends LitElement {
 
   /** Takes files in, after those that are still coming in. */
   take(brought: BroughtFiles): Promise<void> {
+    if (this.session?.isReader === true) {
+      tell(this, 'remark-made', words.onlyReads);
+      return Promise.resolve();
+    }
     const open = this.#openList(brought);
     const files = filesIn(brought.dropped);
     const taken = this.#last.then(async () => this.#take(await files, open));

@@ -97,7 +97,7 @@ export class WsPanel extends LitElement {
     if (this.tab === 'people') {
       return html`<ws-people
         .view=${this.view}
-        .network=${this.session?.network}
+        .session=${this.session}
         ?joining=${this.joining}
         ?guest=${this.guest}
         .following=${this.following}
@@ -116,6 +116,7 @@ export class WsPanel extends LitElement {
           .history=${this.page?.history}
           .values=${this.values}
           .past=${this.past}
+          .isReader=${this.session?.isReader === true}
         ></ws-history>`;
   }
 

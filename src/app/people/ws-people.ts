@@ -13,7 +13,10 @@ import { isDrawnName } from './first-profile.ts';
 import { nameField } from './name-field.ts';
 import { initialsAmong, nameOf } from './names.ts';
 import { clockWords, copiedWords, deviceLine, words } from './words.ts';
-import type { NetworkSession, Profile } from '../space-session.ts';
+import { words as sharing } from '../sharing/words.ts';
+import { load } from '../chunks.ts';
+import { standingOf, standingLine } from './standing.ts';
+import type { Profile, SpaceSession } from '../space-session.ts';
 import { icons } from '../ui/all-icons.ts';
 import { styles } from './ws-people.styles.ts';
 import './ws-avatar.ts';
@@ -24,7 +27,7 @@ export class WsPeople extends LitElement {
   static override styles = [base, hues, styles];
 
   @property({ attribute: false }) view: SessionView | undefined;
-  @property({ attribute: false }) network: NetworkSession | undefined;
+  @property({ attribute: false }) session: SpaceSession | undefined;
   @property({ type: Boolean }) joining = false;
   /** Someone who comes by an invitation, and until a moment after all is here. */
   @property({ type: Boolean }) guest = false;
@@ -87,7 +90,9 @@ export class WsPeople extends LitElement {
               ></ws-avatar>
               <p class="name">${name}</p>`
       }
-      <p class="line ${best?.state ?? 'gone'}">${deviceLine(device, Date.now())}</p>
+      <p class="line ${best?.state ?? 'gone'}">
+        ${standingLine(device, this.view?.lock) ?? deviceLine(device, Date.now())}
+      </p>
       <div class="acts">${this.#follow(device, name)} ${this.#menu(device, name)}</div>
     </li>`;
   }
@@ -106,14 +111,24 @@ export class WsPeople extends LitElement {
     </button>`;
   }
 
-  #menu({ key, isOurs, canTakeOut }: DeviceView, name: string): TemplateResult | typeof nothing {
+  #menu(device: DeviceView, name: string): TemplateResult | typeof nothing {
+    const { key, isOurs, canTakeOut } = device;
+    if (this.view?.isReader === true) return nothing;
+    const standing = standingOf(device, this.view?.lock);
+    const remove = async (): Promise<void> => {
+      await load.locks();
+      tell(this, 'lock-asked', { type: 'remove', device: key as DeviceId, name });
+    };
     const item = (label: string, type: 'same' | 'lost') => ({
       label,
       run: () => tell(this, 'person-asked', { type, device: key as DeviceId, name }),
     });
     const items = [
-      ...(isOurs ? [] : [item(words.isMe, 'same')]),
+      ...(isOurs || standing !== 'writer' ? [] : [item(words.isMe, 'same')]),
       ...(canTakeOut ? [item(words.isLost, 'lost')] : []),
+      ...(standing === 'removed'
+        ? []
+        : [{ label: sharing.standing.remove, removes: true, run: () => void remove() }]),
     ];
     if (items.length === 0) return nothing;
     return html`<ws-menu label=${words.more(name)} .items=${items}>${icons.more}</ws-menu>`;
@@ -127,7 +142,7 @@ export class WsPeople extends LitElement {
       [view.profile, ...others.map(({ profile }) => profile)].map(({ name }) => name),
     );
     return html`<section aria-label=${words.people}>
-      ${this.guest ? html`<ws-joining .view=${view} .network=${this.network}></ws-joining>` : nothing}
+      ${this.guest ? html`<ws-joining .view=${view} .network=${this.session?.network}></ws-joining>` : nothing}
       <ul>
         ${this.#self(view, initials(view.profile.name))}
         ${repeat(
@@ -137,11 +152,13 @@ export class WsPeople extends LitElement {
         )}
       </ul>
       ${others.length > 0 ? nothing : this.#alone()}
+      <ws-lock-progress .session=${this.session} .view=${view}></ws-lock-progress>
     </section>`;
   }
 
   #alone(): TemplateResult {
     if (this.joining) return html`<p class="empty">${words.looking}</p>`;
+    if (this.view?.isReader === true) return html`<p class="empty">${sharing.standing.alone}</p>`;
     return html`<div class="empty">
       <p>${words.alone}</p>
       <button type="button" class="button" @click=${() => tell(this, 'share-pressed')}>

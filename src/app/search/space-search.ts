@@ -14,6 +14,9 @@ import type { Found } from './finder.ts';
 import type { FoundMessage, SearchMessage } from './messages.ts';
 import type { Part } from './parts.ts';
 
+export { results } from './results.ts';
+export { styles as resultStyles } from './results.styles.ts';
+
 export class SpaceSearch {
   readonly #session: SpaceSession;
   readonly #contents: ReadonlyMap<DocumentKind, Content>;

@@ -28,7 +28,7 @@ export const words = {
   ],
   secret: [
     'Anyone using this browser profile can read the space’s secret',
-    'It’s part of every invitation link. With it they can read and edit everything in the space, and you can’t take it back.',
+    'It’s part of every invitation link. With it they can do all that this device can, until it is removed from the space.',
   ],
 
   about: 'About · Known limits',
@@ -37,7 +37,7 @@ export const words = {
   limits: [
     'If every device of a space is lost, the space is lost. Keep a backup, or an always-on copy.',
     'Two people who are never online together need a third device, or a file, to exchange changes.',
-    'You can’t remove anyone yet. People you invited can always read and edit.',
+    'People you remove keep the copy they have. Only the device that started a space can remove them without asking the others.',
     'Nothing is ever thrown away. Deleted text stays in the history of every copy.',
     'Up to 64 browsers can be online in one space. A page can take in up to 4 million characters.',
     'The server that delivers the app could change it. Host it yourself if that matters to you.',

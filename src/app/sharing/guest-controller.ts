@@ -52,6 +52,8 @@ export class GuestController {
     if (status.pill.type === 'together' || status.devices.length > 0) space.joining = false;
     const waited = this.#waits;
     this.#note(status, space.joining);
+    // Nobody will come by a link that has ended.
+    this.#waits ||= session.lockState()?.leftOut !== undefined && this.#isBlank(session);
     if (waited && !this.#waits) this.#welcome();
   }
 

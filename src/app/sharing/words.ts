@@ -17,7 +17,7 @@ export const words = {
   /** The first words are strong. */
   meaning: [
     'Anyone with this link can read and edit everything',
-    ', earlier versions too, and you can’t take it back.',
+    ', earlier versions too. What they have read, you can’t take back.',
   ],
   qr: 'Invitation link, as a QR code',
   scan: 'Scan it with a phone’s camera.',
@@ -26,6 +26,15 @@ export const words = {
   yourName: 'What should others call you?',
   trouble: 'Trouble connecting?',
   compare: 'Not sure it’s the right space? Both of you should see these words here:',
+
+  /** In People: what a device may do. */
+  standing: {
+    remove: 'Remove…',
+    reading: 'Reading',
+    read: 'Can read · offline',
+    removed: 'Removed',
+    alone: 'Nobody else is online. You read the copy on this device.',
+  },
 
   paste: {
     title: 'Join without a server',

@@ -1,41 +1,13 @@
 import { css } from 'lit';
 
 export const styles = css`
-  dialog {
-    width: 480px;
-    max-width: calc(100vw - 32px);
-    max-height: calc(100dvh - 32px);
-    padding: 12px 24px 24px;
-    overflow-y: auto;
-    border: 1px solid var(--line);
-    border-radius: var(--radius-2);
-    background: var(--paper);
-    color: var(--ink);
-    line-height: 22px;
-    text-wrap: pretty;
-  }
-  dialog::backdrop {
-    background: light-dark(oklch(0.27 0.02 60 / 0.28), oklch(0.1 0.01 60 / 0.6));
-  }
-  .head {
-    display: flex;
-    align-items: center;
-    justify-content: space-between;
-    margin: 0 -12px 8px 0;
-  }
   h2 {
     font: 600 20px/32px var(--read);
   }
-  .close {
-    display: grid;
-    place-items: center;
-    width: 44px;
-    height: 44px;
-    border-radius: var(--radius);
-    color: var(--ink-3);
-  }
-  .close:hover {
-    color: var(--ink);
+  /* It loads later, and must not move the link from under the pointer. */
+  ws-access {
+    display: block;
+    min-height: 48px;
   }
   .row {
     display: flex;
@@ -115,6 +87,9 @@ export const styles = css`
   @media (max-width: 699px) {
     dialog {
       padding: 8px 16px 20px;
+    }
+    ws-access {
+      min-height: 56px;
     }
     .row {
       flex-direction: column;

@@ -3,10 +3,11 @@ import { LitElement, html, nothing, type TemplateResult } from 'lit';
 import { customElement, property, query, state } from 'lit/decorators.js';
 import { load } from '../chunks.ts';
 import { icons } from '../ui/all-icons.ts';
-import type { SpaceId } from '../../base/ids.ts';
 import { isDrawnName } from '../people/first-profile.ts';
 import { nameField } from '../people/name-field.ts';
-import type { PastedTexts, Profile } from '../space-session.ts';
+import type { SpaceSession } from '../space-session.ts';
+import type { SessionView } from '../workspace/session-controller.ts';
+import { dialogStyles } from '../ui/dialog.styles.ts';
 import { base } from '../ui/base.styles.ts';
 import { words } from './words.ts';
 import { styles } from './ws-share.styles.ts';
@@ -26,36 +27,41 @@ export function isLocalOnly(link: string): boolean {
 
 @customElement('ws-share')
 export class WsShare extends LitElement {
-  static override styles = [base, styles];
+  static override styles = [base, dialogStyles, styles];
 
   @property() invitation = '';
-  @property() spaceId: SpaceId | '' = '';
-  @property({ attribute: false }) texts: PastedTexts | undefined;
-  @property({ attribute: false }) profile: Profile | undefined;
+  @property({ attribute: false }) session: SpaceSession | undefined;
+  @property({ attribute: false }) view: SessionView | undefined;
+  /** Counts the openings: each begins with the link that this device came by. */
+  @state() private opened = 0;
+  /** What the link gives. The first words are strong. */
+  @state() private meaning: readonly string[] = [];
   /** Nobody has chosen our name yet, so the dialog asks for it. */
   @state() private isUnnamed = false;
   @state() private copied: 'not-yet' | 'copied' | 'refused' = 'not-yet';
   @query('dialog') private dialog!: HTMLDialogElement;
-  @query('.link') private input!: HTMLInputElement;
+  @query('.link') private input!: HTMLInputElement | null;
   #timer: number | undefined;
 
   async show(invitation: string): Promise<void> {
     this.invitation = invitation;
     this.copied = 'not-yet';
-    this.isUnnamed = this.profile !== undefined && isDrawnName(this.profile.name);
+    this.opened++;
+    this.meaning = this.session?.isReader === true ? [] : words.meaning;
+    this.isUnnamed = this.view !== undefined && isDrawnName(this.view.profile.name);
     // Most people want only the link; if the rest does not load, they still have that.
-    load.withoutServer().catch((error: unknown) => {
+    Promise.all([load.withoutServer(), load.locks()]).catch((error: unknown) => {
       console.error(error);
     });
     await this.updateComplete;
     if (!this.dialog.open) this.dialog.showModal();
-    this.input.focus();
+    this.input?.focus();
   }
 
   /** Selects the whole link from its end to its beginning, so that the beginning is in view. */
-  #select(): void {
-    this.input.setSelectionRange(0, this.invitation.length, 'backward');
-    this.input.scrollLeft = 0;
+  #select(input: HTMLInputElement): void {
+    input.setSelectionRange(0, this.invitation.length, 'backward');
+    input.scrollLeft = 0;
   }
 
   async #copy(): Promise<void> {
@@ -64,7 +70,7 @@ export class WsShare extends LitElement {
       this.copied = 'copied';
     } catch {
       this.copied = 'refused';
-      this.input.focus();
+      this.input?.focus();
     }
     window.clearTimeout(this.#timer);
     this.#timer = window.setTimeout(() => (this.copied = 'not-yet'), copiedMs);
@@ -81,7 +87,7 @@ export class WsShare extends LitElement {
   override render(): TemplateResult {
     // eslint-disable-next-line lit-a11y/click-events-have-key-events -- Escape closes a dialog already
     return html`<dialog aria-labelledby="title" @click=${(event: MouseEvent) => this.#clicked(event)}>
-      ${this.invitation === '' ? nothing : this.#body()}
+      ${this.opened === 0 ? nothing : this.#body()}
     </dialog>`;
   }
 
@@ -95,22 +101,46 @@ export class WsShare extends LitElement {
   }
 
   #body(): TemplateResult {
-    const { copied, invitation } = this;
-    const [strong, rest] = words.meaning;
+    const { session, view } = this;
     return html`<div class="head">
         <h2 id="title">${words.title}</h2>
         <button type="button" class="close" @click=${() => this.dialog.close()}>
           ${icons.close}<span class="sr-only">${words.close}</span>
         </button>
       </div>
-      <div class="row">
+      <ws-access
+        .session=${session}
+        .view=${view}
+        .opened=${this.opened}
+        @link-chosen=${({ detail }: HTMLElementEventMap['link-chosen']) => {
+          if (detail.link !== this.invitation) this.copied = 'not-yet';
+          this.invitation = detail.link;
+          this.meaning = detail.meaning;
+        }}
+      ></ws-access>
+      ${this.invitation === '' ? nothing : this.#link()}
+      ${
+        this.isUnnamed && view !== undefined
+          ? html`<label class="called"
+              ><span>${words.yourName}</span>${nameField(view.profile, 'text')}</label
+            >`
+          : nothing
+      }
+      <ws-links .session=${session} .view=${view}></ws-links>
+      <ws-paste .texts=${session?.pasted} .spaceId=${session?.spaceId ?? ''}></ws-paste>`;
+  }
+
+  #link(): TemplateResult {
+    const { copied, invitation } = this;
+    const [strong, rest] = this.meaning;
+    return html`<div class="row">
         <input
           class="link"
           readonly
           aria-label=${words.link}
           spellcheck="false"
           .value=${invitation}
-          @focus=${() => this.#select()}
+          @focus=${(event: Event) => this.#select(event.currentTarget as HTMLInputElement)}
         />
         <button
           type="button"
@@ -139,15 +169,7 @@ export class WsShare extends LitElement {
               <ws-qr .text=${invitation} label=${words.qr}></ws-qr>
               <p>${words.scan}</p>
             </div>`
-      }
-      ${
-        this.isUnnamed && this.profile !== undefined
-          ? html`<label class="called"
-              ><span>${words.yourName}</span>${nameField(this.profile, 'text')}</label
-            >`
-          : nothing
-      }
-      <ws-paste .texts=${this.texts} .spaceId=${this.spaceId}></ws-paste>`;
+      }`;
   }
 }
 

@@ -35,6 +35,8 @@ export class WsWaiting extends LitElement {
   override render(): TemplateResult | typeof nothing {
     const { view } = this;
     if (view === undefined) return nothing;
+    if (view.lock?.leftOut !== undefined)
+      return html`<ws-old-link .leftOut=${view.lock.leftOut}></ws-old-link>`;
     const { title, help, way } = waitingWords(view.status, view.networkSwitch);
     return html`<section aria-labelledby="title" aria-live="polite">
       <h2 id="title" tabindex="-1">${title}</h2>

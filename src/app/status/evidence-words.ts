@@ -18,16 +18,17 @@ export interface Evidence {
   readonly sentence: string;
 }
 
-type Seen = Pick<SessionView, 'calm' | 'networkSwitch' | 'devices' | 'isProtected' | 'missing'>;
+type Seen = Pick<SessionView, 'calm' | 'networkSwitch' | 'devices' | 'isProtected' | 'missing'> &
+  Partial<Pick<SessionView, 'isReader'>>;
 
 export function evidence(view: Seen): readonly Evidence[] {
-  const { calm } = view;
+  const { calm, isReader = false } = view;
   return [
     copiesEvidence(view),
-    diskEvidence(calm.keeping, view.isProtected),
+    diskEvidence(calm.keeping, view.isProtected, isReader),
     ...verificationEvidence(calm.verification),
     ...(calm.lost > 0 ? [damageEvidence(calm.lost)] : []),
-    networkEvidence(calm, view.networkSwitch),
+    networkEvidence(calm, view.networkSwitch, isReader),
     serverEvidence(calm),
   ];
 }
@@ -54,7 +55,8 @@ function copiesEvidence({ calm, devices, missing }: Seen): Evidence {
   };
 }
 
-function diskEvidence(keeping: Keeping, isProtected: boolean): Evidence {
+function diskEvidence(keeping: Keeping, isProtected: boolean, isReader: boolean): Evidence {
+  const saved = isReader ? 'It keeps a copy for you to read.' : 'Everything you wrote is saved.';
   const line = { key: 'disk', icon: 'disk', label: 'This device' } as const;
   switch (keeping.type) {
     case 'kept':
@@ -62,8 +64,8 @@ function diskEvidence(keeping: Keeping, isProtected: boolean): Evidence {
         ...line,
         tone: 'safe',
         sentence: isProtected
-          ? 'Everything you wrote is saved. The browser won’t clear it.'
-          : 'Everything you wrote is saved. The browser may clear it when space runs low.',
+          ? `${saved} The browser won’t clear it.`
+          : `${saved} The browser may clear it when space runs low.`,
       };
     case 'keeping':
       return { ...line, tone: 'calm', sentence: `Saving ${changesOf(keeping.changes)}.` };
@@ -121,7 +123,8 @@ function damageEvidence(lost: number): Evidence {
   };
 }
 
-function networkEvidence({ online }: SyncStatus, isSwitchedOn: boolean): Evidence {
+function networkEvidence({ online }: SyncStatus, isSwitchedOn: boolean, isReader: boolean): Evidence {
+  const then = isReader ? 'New changes arrive' : 'Keep writing: your changes are sent';
   const line = { key: 'network', label: 'Network' } as const;
   if (online)
     return { ...line, icon: 'online', tone: 'safe', sentence: 'Switch it off to work offline in this tab.' };
@@ -130,8 +133,8 @@ function networkEvidence({ online }: SyncStatus, isSwitchedOn: boolean): Evidenc
     icon: 'offline',
     tone: 'waiting',
     sentence: isSwitchedOn
-      ? 'This device is offline. Keep writing: your changes are sent when it’s back online.'
-      : 'You switched it off in this tab. Keep writing: your changes are sent when you switch it on.',
+      ? `This device is offline. ${then} when it’s back online.`
+      : `You switched it off in this tab. ${then} when you switch it on.`,
   };
 }
 

@@ -8,6 +8,7 @@ import type { SyncStatus } from '../../replica/status.ts';
 import type { IconName } from '../ui/icons.ts';
 import { onDevices } from '../people/words.ts';
 import { notKeptReason } from './notice-words.ts';
+import type { SessionView } from '../workspace/session-controller.ts';
 import { changesOf } from '../ui/quantities.ts';
 
 /** The hue of a state. `calm` is ink: there is nothing to worry about, and nothing to promise. */
@@ -21,11 +22,16 @@ export interface PillWords {
   readonly detail: string;
 }
 
+type Standing = Partial<Pick<SessionView, 'isReader' | 'lock'>>;
+
 /**
  * `joining`: the space was opened by an invitation, nothing is here yet, and nobody is reached yet.
  */
-export function pillWords(status: SyncStatus, joining = false): PillWords {
+export function pillWords(status: SyncStatus, joining = false, { isReader, lock }: Standing = {}): PillWords {
   const { pill } = status;
+  const idle = isReader === true ? 'you read your copy' : 'nothing to send';
+  if (lock?.leftOut !== undefined && pill.type !== 'not-kept' && pill.type !== 'together')
+    return { icon: 'alone', tone: 'waiting', word: 'Not on the new lock', detail: '' };
   if (joining && (pill.type === 'only-here' || pill.type === 'alone')) {
     return { icon: 'search', tone: 'calm', word: 'Looking for the others…', detail: '' };
   }
@@ -48,7 +54,7 @@ export function pillWords(status: SyncStatus, joining = false): PillWords {
       };
     case 'offline':
       return pill.changes === 0
-        ? { icon: 'offline', tone: 'waiting', word: 'Offline', detail: 'nothing to send' }
+        ? { icon: 'offline', tone: 'waiting', word: 'Offline', detail: idle }
         : {
             icon: 'offline',
             tone: 'waiting',
@@ -61,7 +67,7 @@ export function pillWords(status: SyncStatus, joining = false): PillWords {
     case 'alone':
       if (status.keeping.type === 'keeping') return keepingWords;
       return pill.changes === 0
-        ? { icon: 'alone', tone: 'calm', word: 'Nobody else online', detail: 'nothing to send' }
+        ? { icon: 'alone', tone: 'calm', word: 'Nobody else online', detail: idle }
         : {
             icon: 'alone',
             tone: 'waiting',

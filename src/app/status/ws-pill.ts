@@ -41,7 +41,7 @@ export class WsPill extends LitElement {
   override render(): TemplateResult | typeof nothing {
     const { view } = this;
     if (view === undefined) return nothing;
-    const { icon, tone, word, detail } = pillWords(view.calm, this.joining);
+    const { icon, tone, word, detail } = pillWords(view.calm, this.joining, view);
     return html`<button type="button" class="pill ${tone}" popovertarget="why">
         ${icons[icon]}
         <span class="words"

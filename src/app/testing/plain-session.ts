@@ -7,6 +7,7 @@ import type { WishState } from '../../replica/group/client.ts';
 import type { GroupView, RecoveryRefusal } from '../../replica/group/view.ts';
 import type { HallWord } from '../../replica/peers/hall-word.ts';
 import type { Pill, SyncStatus } from '../../replica/status.ts';
+import type { LockState } from '../../space/locks/locks.ts';
 import type {
   HallSession,
   LastMinute,
@@ -27,6 +28,7 @@ import type {
   StorageSession,
   ValuesSession,
 } from '../space-session.ts';
+import { PlainLocks } from './plain-locks.ts';
 import { PlainPage } from './plain-page.ts';
 import { device, onlyHere, replica, status } from './plain-status.ts';
 
@@ -287,6 +289,7 @@ export class PlainSession implements SpaceSession {
   constructor(page: string | PlainPage = '') {
     this.page = typeof page === 'string' ? new PlainPage(page) : page;
     this.#keep(this.firstPage, this.page);
+    this.plainLocks.subscribe(() => this.#notify());
   }
   pageOf(documentId: DocumentId): PlainPage {
     return this.#pages.get(documentId) ?? this.#keep(documentId, new PlainPage());
@@ -414,7 +417,18 @@ export class PlainSession implements SpaceSession {
   };
 
   shareLink(): string {
-    return this.link;
+    return this.isReader ? this.plainLocks.readingLink : this.link;
+  }
+  readonly plainLocks = new PlainLocks(() => this.link);
+  get isReader(): boolean {
+    return this.plainLocks.state.role === 'reader';
+  }
+  lockState(): LockState | undefined {
+    return this.plainLocks.isKnown ? this.plainLocks.state : undefined;
+  }
+  locks(): Promise<PlainLocks> {
+    if (!this.plainLocks.isKnown) this.plainLocks.show({});
+    return Promise.resolve(this.plainLocks);
   }
   close(): void {
     this.#readers.clear();

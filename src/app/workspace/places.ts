@@ -16,13 +16,13 @@ export interface Place {
   readonly status: SessionView | undefined;
   readonly view: DocumentsView;
   /** Restores the removed document. */
-  readonly restore: () => void;
+  readonly restore: (() => void) | undefined;
 }
 
 export function shownPlace(place: Place): TemplateResult {
   const { session, view } = place;
   if (view.atSettings) return settings(place);
-  if (view.atHome) return html`<ws-home .shelf=${session.shelf}></ws-home>`;
+  if (view.atHome) return html`<ws-home .shelf=${session.shelf} .isReader=${session.isReader}></ws-home>`;
   if (!isReadable(view)) return absentDocument(view, place.restore);
   return html`<div class="unknown">
     <h2>${words.newerKind.title}</h2>

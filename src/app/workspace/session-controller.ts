@@ -6,6 +6,7 @@
 import type { ReactiveControllerHost } from 'lit';
 import type { ReplicaId } from '../../base/ids.ts';
 import type { SyncStatus } from '../../replica/status.ts';
+import type { LockState } from '../../space/locks/locks.ts';
 import type { Merge, Person, Profile, SpaceSession } from '../space-session.ts';
 import { announcement, presenceOf, type Presence } from '../status/announcements.ts';
 import { devicesOf, type DevicesView } from '../people/devices.ts';
@@ -54,6 +55,8 @@ export interface SessionView {
   readonly notKeptSince: number | undefined;
   readonly announcement: string;
   readonly merge: Merge | undefined;
+  readonly isReader: boolean;
+  readonly lock: LockState | undefined;
 }
 
 /** Equal for views that look equal. For a peer, it uses the peer's line in People. */
@@ -155,6 +158,8 @@ export class SessionController {
       networkSwitch: status.online || (!navigator.onLine && (before?.networkSwitch ?? true)),
       notKeptSince: status.keeping.type === 'not-kept' ? (before?.notKeptSince ?? Date.now()) : undefined,
       merge: session.merge(),
+      isReader: session.isReader,
+      lock: session.lockState(),
       announcement: said ?? (left ? '' : (before?.announcement ?? '')),
     };
     // While others type, the status is renewed many times a second and says the same. The screens

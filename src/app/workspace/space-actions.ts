@@ -38,23 +38,26 @@ export function actionsOf(parts: SpaceParts, on: ListedDocument | undefined): Co
     documents.open(documentId);
     parts.exportShown();
   };
-  return {
-    search: inRail(() => rail().searchFor()),
-    home: () => way.to(homeHref),
-    settings: () => way.to(settingsHref),
+  const writing: CommandActions = {
     ...Object.fromEntries(documentKinds.map(kind => [`new-${kind}`, () => way.create(kind)])),
     import: () => void load.beside().then(() => rail().chooseFiles()),
     'import-folder': () => void load.beside().then(() => rail().chooseFolder()),
-    // What is shown to be read is searched by the browser.
-    find: page === null || page.isRead ? undefined : () => void page.find(),
     read: page === null ? undefined : () => void page.read(),
     duplicate: document && (() => void documents.duplicate(document.documentId)),
     rename: document && inRail(() => void rail().rename(document.documentId)),
-    export: document && (() => exportIt(document)),
     'move-up': move(-1),
     'move-down': move(1),
     delete:
       document && (view?.documents.length ?? 0) > 1 ? () => documents.remove(document.documentId) : undefined,
+  };
+  return {
+    ...(status.view?.isReader === true ? {} : writing),
+    search: inRail(() => rail().searchFor()),
+    home: () => way.to(homeHref),
+    settings: () => way.to(settingsHref),
+    // What is shown to be read is searched by the browser.
+    find: page === null || page.isRead ? undefined : () => void page.find(),
+    export: document && (() => exportIt(document)),
     share: () => void panels.showShare(),
     people: () => void panels.showPeople(!panels.people),
     'network-view': () => void panels.showNetwork(panels.network !== 'open'),

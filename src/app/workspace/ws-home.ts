@@ -19,6 +19,8 @@ export class WsHome extends LitElement {
   static override styles = [base, styles];
 
   @property({ attribute: false }) shelf: SpaceShelf | undefined;
+  /** Templates make documents in the open space. */
+  @property({ attribute: false }) isReader = false;
   @state() private spaces: readonly ListedSpace[] = [];
 
   protected override firstUpdated(): void {
@@ -56,7 +58,7 @@ export class WsHome extends LitElement {
           </button>
         </li>
       </ul>
-      ${this.#recent()} ${this.#templates()}
+      ${this.#recent()} ${this.isReader ? nothing : this.#templates()}
     </div>`;
   }
 

@@ -70,7 +70,7 @@ export class WsPalette extends LitElement {
             ? []
             : [{ section, label, icon: icons[icon], keys, also, run }];
         }),
-      ...templates.map(template => ({
+      ...(this.actions['new-page'] === undefined ? [] : templates).map(template => ({
         section: words.palette.create,
         label: template.label,
         also: `new template ${template.about}`,

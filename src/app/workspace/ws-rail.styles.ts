@@ -33,7 +33,7 @@ export const styles = css`
     font-weight: 400;
     opacity: 1;
   }
-  .space:hover {
+  .space:read-write:hover {
     border-color: var(--line);
   }
   .space:focus {

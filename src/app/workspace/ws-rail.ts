@@ -128,7 +128,7 @@ export class WsRail extends LitElement {
     const actions = this.actions(document);
     const menu = document === undefined ? 'new' : 'document';
     return commands
-      .filter(command => command.menu === menu)
+      .filter(command => command.menu === menu && (!this.#isReader || command.id in actions))
       .map(({ id, label, short, icon }) => ({
         label: short ?? label,
         ...(document === undefined ? { icon: icons[icon] } : {}),
@@ -138,6 +138,9 @@ export class WsRail extends LitElement {
       }));
   }
 
+  get #isReader(): boolean {
+    return this.session?.isReader === true;
+  }
   readonly #newItems = (): readonly MenuItem[] => this.#menu();
 
   // ── Dragging ───────────────────────────────────────────────────────────────────────────────────
@@ -216,9 +219,9 @@ export class WsRail extends LitElement {
         class="item"
         href=${href}
         title=${shown}
-        draggable="true"
+        draggable=${this.#isReader ? 'false' : 'true'}
         aria-current=${current ? 'page' : nothing}
-        aria-keyshortcuts="F2 Alt+ArrowUp Alt+ArrowDown Delete"
+        aria-keyshortcuts=${this.#isReader ? nothing : 'F2 Alt+ArrowUp Alt+ArrowDown Delete'}
         @click=${() => tell(this, 'rail-left')}
         @keydown=${(event: KeyboardEvent) => this.#key(event, document)}
         @dragstart=${(event: DragEvent) => this.#dragStart(event, document)}
@@ -237,6 +240,8 @@ export class WsRail extends LitElement {
     return html`<nav aria-label=${words.rail.documents}>
         <input
           class="space"
+          ?readonly=${this.#isReader}
+          ?hidden=${this.#isReader && view.name === ''}
           aria-label=${words.rail.spaceName}
           placeholder=${first === undefined || first.shown === words.untitled ? words.rail.nameSpace : first.shown}
           maxlength=${titleLengthMax}
@@ -270,7 +275,9 @@ export class WsRail extends LitElement {
         ></ws-search>
         <div class="head" ?hidden=${this.searching}>
           <h2>${words.rail.documents}</h2>
-          <ws-menu class="new" label=${words.rail.create} .items=${this.#newItems}>${icons.plus}</ws-menu>
+          <ws-menu class="new" ?hidden=${this.#isReader} label=${words.rail.create} .items=${this.#newItems}
+            >${icons.plus}</ws-menu
+          >
         </div>
         <ul
           class="documents ${this.dropBefore === 'end' ? 'drop-end' : ''}"
@@ -321,6 +328,7 @@ export class WsRail extends LitElement {
       <button
         type="button"
         class="restore"
+        ?hidden=${this.#isReader}
         aria-label=${words.rail.restoreOne(one.shown)}
         @click=${() => tell(this, 'document-restored', one.documentId)}
       >

@@ -3,14 +3,12 @@
  * words around it. A Worker holds the index; it loads with the first search. While a search is
  * shown, its results follow what anybody writes.
  */
-import { LitElement, html, nothing, type PropertyValues, type TemplateResult } from 'lit';
+import { LitElement, adoptStyles, html, nothing, type PropertyValues, type TemplateResult } from 'lit';
 import { customElement, property, query, state } from 'lit/decorators.js';
-import type { DocumentId } from '../../base/ids.ts';
 import type { DocumentsView, ListedDocument } from './documents-controller.ts';
-import { iconOf } from '../documents/by-kind.ts';
 import { icons } from '../ui/all-icons.ts';
 import type { Found } from '../search/finder.ts';
-import type { SpaceSearch } from '../search/space-search.ts';
+import type { results, SpaceSearch } from '../search/space-search.ts';
 import type { SpaceSession } from '../space-session.ts';
 import { base } from '../ui/base.styles.ts';
 import { tell } from '../ui/tell.ts';
@@ -42,6 +40,7 @@ export class WsSearch extends LitElement {
   @state() private failed = false;
   @query('input') private input!: HTMLInputElement;
   #search: Promise<SpaceSearch> | undefined;
+  #results: typeof results | undefined;
   #following: number | undefined;
   /** Counts the searches, so that the answer to an older one is not shown. */
   #asked = 0;
@@ -90,7 +89,10 @@ export class WsSearch extends LitElement {
       return;
     }
     try {
-      const { SpaceSearch } = await import('../search/space-search.ts');
+      const { SpaceSearch, results, resultStyles } = await import('../search/space-search.ts');
+      if (this.#results === undefined)
+        adoptStyles(this.renderRoot as ShadowRoot, [base, styles, resultStyles]);
+      this.#results = results;
       if (asked !== this.#asked) return;
       this.#search ??= SpaceSearch.open(session, () => this.#follow());
       const found = await (await this.#search).find(typed, this.view?.documents ?? []);
@@ -158,7 +160,7 @@ export class WsSearch extends LitElement {
       <p class=${this.found?.length === 0 || this.failed ? 'said' : 'sr-only'} role="status">
         ${this.#said()}
       </p>
-      ${this.found === undefined || this.found.length === 0 ? nothing : this.#results(this.found)}
+      ${this.found === undefined || this.found.length === 0 ? nothing : this.#results?.(this.found, this.view?.documents ?? [], this.#choose)}
     </search>`;
   }
 
@@ -183,48 +185,11 @@ export class WsSearch extends LitElement {
     return this.found.length === 0 ? words.search.nothing(this.typed) : words.search.found(this.found.length);
   }
 
-  #results(found: readonly Found[]): TemplateResult {
-    const documents = new Map(this.view?.documents.map(one => [one.documentId, one]));
-    return html`<ul>
-      ${byDocument(found).map((place, at, all) => {
-        const document = documents.get(place.documentId);
-        if (document === undefined) return nothing;
-        // The title stands above the first of its places.
-        const isFirst = all[at - 1]?.documentId !== place.documentId;
-        return html`<li>
-          <a href=${document.href} @click=${(event: MouseEvent) => this.#choose(event, place, document)}>
-            <span class=${isFirst ? 'title' : 'sr-only'}
-              >${isFirst ? icons[iconOf(document.kind)] : nothing}<span>${document.shown}</span></span
-            >
-            <span class="snippet">${marked(place)}</span>
-          </a>
-        </li>`;
-      })}
-    </ul>`;
-  }
-
-  #choose(event: MouseEvent, { key, from, to }: Found, document: ListedDocument): void {
+  readonly #choose = (event: MouseEvent, { key, from, to }: Found, document: ListedDocument): void => {
     if (event.ctrlKey || event.metaKey || event.shiftKey) return;
     event.preventDefault();
     tell(this, 'place-chosen', { document, key, from, to });
-  }
-}
-
-/** The places of a document together, after its best one. */
-function byDocument(found: readonly Found[]): readonly Found[] {
-  const places = new Map<DocumentId, number>();
-  for (const { documentId } of found) if (!places.has(documentId)) places.set(documentId, places.size);
-  return found.toSorted((a, b) => (places.get(a.documentId) ?? 0) - (places.get(b.documentId) ?? 0));
-}
-
-function marked({ snippet, marks }: Found): readonly (string | TemplateResult)[] {
-  let at = 0;
-  const parts = marks.flatMap(([from, to]) => {
-    const before = snippet.slice(at, from);
-    at = to;
-    return [before, html`<mark>${snippet.slice(from, to)}</mark>`];
-  });
-  return [...parts, snippet.slice(at)];
+  };
 }
 
 declare global {

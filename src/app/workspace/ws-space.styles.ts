@@ -14,8 +14,7 @@ export const styles = css`
     font: 400 15px/24px var(--ui);
   }
   ws-topbar,
-  ws-arrears,
-  ws-not-kept {
+  .notices {
     grid-column: 1 / -1;
   }
   ws-rail {
@@ -163,8 +162,7 @@ export const styles = css`
       background: none;
     }
     ws-topbar,
-    ws-arrears,
-    ws-not-kept,
+    .notices,
     ws-rail,
     ws-panel,
     ws-network,

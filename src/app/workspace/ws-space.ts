@@ -7,7 +7,7 @@ import { LitElement, html, nothing, render, type PropertyValues, type TemplateRe
 import { customElement, property, query, state } from 'lit/decorators.js';
 import { assertNever } from '../../base/assert.ts';
 import type { DocumentId } from '../../base/ids.ts';
-import { load } from '../chunks.ts';
+import { load, preload } from '../chunks.ts';
 import { CommentingController } from '../comments/commenting-controller.ts';
 import { isReadable, removedLine } from '../documents/absence.ts';
 import type { DocumentElement } from '../documents/kind.ts';
@@ -159,6 +159,7 @@ export class WsSpace extends LitElement {
       this.#past.leave();
       this.#commenting.leave();
     }
+    if (session.isReader || session.lockState() !== undefined) preload('locks');
     this.#guest.look(session, changed);
     if (this.joining || hasCompany(this.#status.view)) this.#panels.greet();
   }
@@ -229,7 +230,7 @@ export class WsSpace extends LitElement {
           session,
           view,
           status: this.#status.view,
-          restore: () => this.#documents.restore(documentId),
+          restore: this.#restore,
         }),
       );
     return this.#loading.show(
@@ -243,15 +244,18 @@ export class WsSpace extends LitElement {
 
   #renderRemoved(): TemplateResult | typeof nothing {
     const { view } = this.#documents;
-    return view === undefined
-      ? nothing
-      : removedLine(view, () => this.#documents.restore(view.current.documentId));
+    return view === undefined ? nothing : removedLine(view, this.#restore);
+  }
+  /** Puts the shown document back into the list. */
+  get #restore(): (() => void) | undefined {
+    const { session, shown } = this;
+    return session?.isReader === true ? undefined : shown && (() => this.#documents.restore(shown));
   }
 
   /** Nothing is written or made here yet, and nobody else's is awaited. */
   #renderWelcome(session: SpaceSession): TemplateResult | typeof nothing {
     const { view, page } = this.#documents;
-    if (page !== session.firstPage || this.joining || this.#guest.isGuest) return nothing;
+    if (page !== session.firstPage || session.isReader || this.joining || this.#guest.isGuest) return nothing;
     if (view?.documents.length !== 1 || view.name !== '' || view.current.shown !== kinds.page.untitled)
       return nothing;
     return html`<ws-welcome
@@ -319,7 +323,10 @@ export class WsSpace extends LitElement {
         ?peopleOpen=${this.#panels.people}
         .following=${this.#follow.replicaId}
       ></ws-topbar>
-      ${notices(view, () => session.pageOf(this.shown ?? session.firstPage).text())}
+      <div class="notices">
+        ${notices(view, () => session.pageOf(this.shown ?? session.firstPage).text())}
+        <ws-locks .session=${session} .view=${view} ?waiting=${isWaiting}></ws-locks>
+      </div>
       <ws-rail
         .actions=${this.#actions}
         .session=${session}
@@ -372,7 +379,7 @@ export class WsSpace extends LitElement {
       <ws-person .session=${session}></ws-person>
       <ws-intake .session=${session} .view=${documents}></ws-intake>
       ${lectureIn(session, view.people)}
-      <ws-share .texts=${session.pasted} .spaceId=${session.spaceId} .profile=${view.profile}></ws-share>
+      <ws-share .session=${session} .view=${view}></ws-share>
     `;
   }
 }

@@ -69,6 +69,7 @@ export class WsTopbar extends LitElement {
         ${this.spaceName === '' ? html`<span class="app">${wordmark}</span>` : html`<span class="space">${this.spaceName}</span>`}
         <h1 title=${this.pageTitle}>${this.pageTitle}</h1>
       </div>
+      ${view.isReader ? html`<ws-reader></ws-reader>` : nothing}
       <div class="state">
         ${elsewhere ? nothing : this.#people(view)}
         <ws-pill .view=${view} ?joining=${this.joining}></ws-pill>

@@ -8,4 +8,5 @@ export const screen: Screen = ({ session, documentId, title }) =>
     .profile=${session.profile()}
     .session=${session}
     .name=${title}
+    .isReader=${session.isReader}
   ></ws-board>`;

@@ -57,6 +57,7 @@ export class WsBoard extends LitElement implements DocumentElement {
   /** Whom cards can be assigned to. */
   @property({ attribute: false }) session: Pick<SpaceSession, 'people' | 'met'> | undefined;
   @property() name = '';
+  @property({ attribute: false }) isReader = false;
   /** Where a dragged card would go. */
   @state() private drop: { readonly column: string; readonly index: number } | undefined;
   @query('ws-card') private cardDialog!: WsCard;
@@ -130,7 +131,7 @@ export class WsBoard extends LitElement implements DocumentElement {
 
   #key(event: KeyboardEvent, card: Card): void {
     const { key } = event;
-    if (key === 'Enter') void this.#openCard(card);
+    if (key === 'Enter' || (key === ' ' && this.isReader)) void this.#openCard(card);
     else if (key === ' ') this.#carrying.pickUpOrDrop(card);
     else if (key === 'Escape' && this.#carrying.key !== undefined) this.#carrying.putBack();
     else if (key.startsWith('Arrow')) this.#carrying.arrow(key, card);
@@ -237,12 +238,12 @@ export class WsBoard extends LitElement implements DocumentElement {
         }"
         role="button"
         tabindex="0"
-        draggable="true"
+        draggable=${this.isReader ? 'false' : 'true'}
         data-key=${card.key}
         aria-label=${about}
         aria-roledescription=${words.card}
-        aria-pressed=${isHeld ? 'true' : 'false'}
-        aria-describedby="keys"
+        aria-pressed=${this.isReader ? nothing : isHeld ? 'true' : 'false'}
+        aria-describedby=${this.isReader ? nothing : 'keys'}
         @click=${() => void this.#openCard(card)}
         @keydown=${(event: KeyboardEvent) => this.#key(event, card)}
         @blur=${() => {
@@ -311,6 +312,7 @@ export class WsBoard extends LitElement implements DocumentElement {
           aria-label=${words.columnName}
           placeholder=${words.untitled}
           maxlength=${titleLengthMax}
+          ?readonly=${this.isReader}
           .value=${column.title}
           @change=${(event: Event) => {
             const { value } = event.currentTarget as HTMLInputElement;
@@ -321,7 +323,10 @@ export class WsBoard extends LitElement implements DocumentElement {
           }}
         />
         <span class="count" aria-label=${words.cards(column.cards.length)}>${column.cards.length}</span>
-        <ws-menu label=${words.more(column.title)} .items=${this.#columnMenu(column, at)}
+        <ws-menu
+          ?hidden=${this.isReader}
+          label=${words.more(column.title)}
+          .items=${this.#columnMenu(column, at)}
           >${icons.more}</ws-menu
         >
       </div>
@@ -330,6 +335,7 @@ export class WsBoard extends LitElement implements DocumentElement {
       </div>
       <input
         class="add"
+        ?hidden=${this.isReader}
         aria-label=${words.addCardTo(column.title)}
         placeholder=${words.addCard}
         maxlength=${titleLengthMax}
@@ -354,7 +360,7 @@ export class WsBoard extends LitElement implements DocumentElement {
           column => column.key,
           (column, at) => this.#guardedColumn(column, at),
         )}
-        <div class="another">
+        <div class="another" ?hidden=${this.isReader}>
           <input
             class="add"
             aria-label=${words.addColumn}
@@ -375,6 +381,7 @@ export class WsBoard extends LitElement implements DocumentElement {
         .board=${this.#board}
         .profile=${this.profile}
         .session=${this.session}
+        .isReader=${this.isReader}
         @card-closed=${(event: CustomEvent<string>) => void this.#focusCard(event.detail)}
       ></ws-card>`;
   }

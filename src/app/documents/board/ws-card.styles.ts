@@ -34,6 +34,16 @@ export const styles = css`
     color: inherit;
     font: inherit;
   }
+  label > :is([readonly], select:disabled) {
+    border-color: transparent;
+    background: none;
+    opacity: 1;
+    appearance: none;
+    resize: none;
+  }
+  :disabled .face {
+    cursor: default;
+  }
   textarea {
     resize: vertical;
   }

@@ -35,6 +35,7 @@ export class WsCard extends LitElement {
   @property({ attribute: false }) board: Board = { columns: [] };
   @property({ attribute: false }) profile: Profile = { name: '', colour: 1 };
   @property({ attribute: false }) session: Pick<SpaceSession, 'people' | 'met'> | undefined;
+  @property({ attribute: false }) isReader = false;
   @state() private key: string | undefined;
   @query('dialog') private dialog!: HTMLDialogElement;
   @query('.title') private titleInput!: HTMLInputElement | null;
@@ -80,6 +81,7 @@ export class WsCard extends LitElement {
 
   #fields(card: Card, column: Column): TemplateResult {
     const { id } = card;
+    const { isReader } = this;
     const valueOf = (event: Event) => (event.currentTarget as HTMLInputElement | HTMLTextAreaElement).value;
     return html`<div class="head">
         <input
@@ -87,6 +89,7 @@ export class WsCard extends LitElement {
           aria-label=${words.title}
           maxlength=${titleLengthMax}
           placeholder=${all.untitled}
+          ?readonly=${isReader}
           .value=${card.title}
           @change=${(event: Event) => this.#edit(document => renameNode(document, id, valueOf(event)))}
           @keydown=${(event: KeyboardEvent) => {
@@ -102,6 +105,7 @@ export class WsCard extends LitElement {
       <label>
         <span>${words.column}</span>
         <select
+          ?disabled=${isReader}
           @change=${(event: Event) => {
             const to = this.board.columns[(event.currentTarget as HTMLSelectElement).selectedIndex];
             if (to !== undefined) this.#edit(document => moveCard(document, id, to.id, to.cards.length));
@@ -118,6 +122,7 @@ export class WsCard extends LitElement {
         <textarea
           rows="4"
           maxlength=${noteLengthMax}
+          ?readonly=${isReader}
           .value=${card.note}
           @change=${(event: Event) => this.#edit(document => setNote(document, id, valueOf(event)))}
         ></textarea>
@@ -125,17 +130,18 @@ export class WsCard extends LitElement {
       <label>
         <span>${words.tags}</span>
         <input
-          placeholder=${words.tagsLike}
+          placeholder=${isReader ? '' : words.tagsLike}
+          ?readonly=${isReader}
           .value=${card.tags.join(', ')}
           @change=${(event: Event) =>
             this.#edit(document => setTags(document, id, valueOf(event).split(',')))}
         />
       </label>
-      <fieldset>
+      <fieldset ?disabled=${isReader} ?hidden=${isReader && card.people.length === 0}>
         <legend>${words.people}</legend>
         <div class="faces">${this.#everyone(card).map(person => this.#face(card, person))}</div>
       </fieldset>
-      <div class="foot">
+      <div class="foot" ?hidden=${isReader}>
         <button
           type="button"
           class="button quiet removes"
@@ -151,6 +157,7 @@ export class WsCard extends LitElement {
 
   /** Ourselves first, then everybody who was ever here, and who is on the card. */
   #everyone({ people }: Card): readonly Profile[] {
+    if (this.isReader) return people;
     const others = [
       ...(this.session?.people() ?? []).map(({ profile }) => profile),
       ...[...(this.session?.met().values() ?? [])].map(({ profile }) => profile),

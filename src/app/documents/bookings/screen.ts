@@ -13,4 +13,5 @@ export const screen: Screen = ({ session, documentId, title }) =>
     .nameOfDevice=${(deviceId: DeviceId) => nameOfDevice(session, deviceId)}
     .metMs=${(deviceId: DeviceId) => session.met().get(deviceId)?.metMs}
     .name=${title}
+    .isReader=${session.isReader}
   ></ws-bookings>`;

@@ -56,6 +56,13 @@ export const words = {
   takeOne: (title: string): string => `Take one: ${title}`,
   full: 'Limit reached',
 
+  reader: {
+    about: ['You see requests, not what is confirmed.', 'Only devices that can edit learn who got a place.'],
+    places: (places: number): string => countOf(places, 'place'),
+    asked: (who: string): string => `${who} asked`,
+    nobody: 'No requests',
+  },
+
   /** In a spreadsheet. */
   tables: {
     free: { name: 'Free', head: ['What', 'Places', 'Confirmed', 'Held', 'Free'] },

@@ -33,6 +33,7 @@ import {
   type BookableKind,
   type BookingSheet,
 } from './booking-sheet.ts';
+import { readersSheet } from './readers-sheet.ts';
 import { deletedOf, deletingDialog, questionOf } from './deleting.ts';
 import { Wishes, type Line, type OwnWish } from './line.ts';
 import { isDrawnName } from '../../people/first-profile.ts';
@@ -72,6 +73,7 @@ export class WsBookings extends LitElement implements DocumentElement {
   /** When another device was met last. */
   @property({ attribute: false }) metMs: (deviceId: DeviceId) => number | undefined = () => undefined;
   @property() name = '';
+  @property({ attribute: false }) isReader = false;
   @state() private renaming: string | undefined;
   /** The question whether it is meant. */
   @state() private deleting: TemplateResult | undefined;
@@ -319,6 +321,7 @@ export class WsBookings extends LitElement implements DocumentElement {
 
   override render(): TemplateResult | typeof nothing {
     if (this.values === undefined || this.documentId === undefined) return nothing;
+    if (this.isReader) return readersSheet(titleField(this, words.sheetName, words.placeholder), this.#sheet);
     const { view } = this.#deciding;
     const { tone, sentence, detail } = decidingWords(view, this.nameOfDevice);
     const next = nextWords(view, this.nameOfDevice);

@@ -22,7 +22,7 @@ export function writtenBy(page: Pick<PageSession, 'written'>): string {
 
 export type Session = Pick<
   SpaceSession,
-  'spaceId' | 'pageOf' | 'valuesOf' | 'subscribeDocuments' | 'subscribe'
+  'spaceId' | 'pageOf' | 'valuesOf' | 'subscribeDocuments' | 'subscribe' | 'isReader'
 >;
 
 export const hrefIn =

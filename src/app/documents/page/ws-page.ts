@@ -1,6 +1,6 @@
 /**
  * The page. It hosts the editor, which is a separate chunk and is loaded when a page is first
- * shown.
+ * shown. A reader gets the page to read in its place, and no editor.
  *
  * The editor is a child of this element, not part of its shadow root, and elements that show a page
  * must keep it out of theirs. In a shadow root, Chromium lays out the whole page each time the
@@ -33,7 +33,7 @@ export class WsPage extends LitElement {
   @property({ attribute: false }) session: Session | undefined;
   /** What a page can link to. */
   @property({ attribute: false }) documents: readonly ListedDocument[] = [];
-  @state() private editor: 'loading' | 'ready' | 'failed' = 'loading';
+  @state() private editor: 'loading' | 'ready' | 'failed' | 'none' = 'loading';
   /** The page is shown to be read. `from`: the place in the text at its top. */
   @state() private reading: { readonly from: number } | undefined;
   #open: PageEditor | undefined;
@@ -52,7 +52,7 @@ export class WsPage extends LitElement {
   }
 
   keepInSight(at: number): void {
-    this.#open?.keepInSight(at);
+    (this.#open ?? this.#reader)?.keepInSight(at);
   }
 
   get view(): EditorView | undefined {
@@ -61,14 +61,15 @@ export class WsPage extends LitElement {
 
   /** Shows which thread is open. `reveal`: also scrolls to its text. */
   readThread(thread: string | undefined, reveal: boolean): void {
-    this.#open?.readThread(thread, reveal);
+    (this.#open ?? this.#reader)?.readThread(thread, reveal);
   }
 
   /** Selects a stretch of the text and scrolls to it, even while the editor is still loading. */
   reveal(from: number, to: number): void {
-    this.reading = undefined;
-    if (this.#open === undefined) this.#wantsPlace = [from, to];
-    else this.#open.reveal(from, to);
+    if (this.#open !== undefined) this.reading = undefined;
+    const shown = this.#open ?? this.#reader;
+    if (shown === null) this.#wantsPlace = [from, to];
+    else shown.reveal(from, to);
   }
 
   /** The character under this point of the window. */
@@ -133,6 +134,14 @@ export class WsPage extends LitElement {
     const opening = this.#opening;
     this.editor = 'loading';
     try {
+      if (this.session?.isReader === true) {
+        await load.reading();
+        if (opening !== this.#opening) return;
+        this.reading = { from: this.#wantsPlace?.[0] ?? 0 };
+        this.#wantsPlace = undefined;
+        this.editor = 'none';
+        return;
+      }
       const { openEditor, preview, intake, ImageShelf } = await load.editor();
       if (opening !== this.#opening) return;
       const { session } = this;
@@ -231,6 +240,7 @@ export class WsPage extends LitElement {
           ? nothing
           : html`<ws-reading
               .page=${this.page}
+              .values=${this.values}
               .session=${this.session}
               .documents=${this.documents}
               .from=${reading.from}

@@ -61,6 +61,11 @@ export const styles = css`
     margin: 24px 0 6px;
     font-size: 18px;
   }
+  /* What was searched for, or what a comment is about. */
+  .marked {
+    background: var(--thread-soft);
+    box-shadow: 0 0 0 6px var(--thread-soft);
+  }
   article > .by {
     margin-bottom: 24px;
     color: var(--ink-3);

@@ -12,7 +12,8 @@ import { repeat } from 'lit/directives/repeat.js';
 import { ImageShelf } from '../../images/image-shelf.ts';
 import { base } from '../../ui/base.styles.ts';
 import { tell } from '../../ui/tell.ts';
-import type { PageSession } from '../../space-session.ts';
+import { readThreads } from '../../comments/comments.ts';
+import type { PageSession, ValuesSession } from '../../space-session.ts';
 import type { ListedDocument } from '../../workspace/documents-controller.ts';
 import { blocksOf, type Block } from './page-elements.ts';
 import { hrefIn, linkedFrom, writtenBy, type Session } from './page-notes.ts';
@@ -30,6 +31,8 @@ export class WsReading extends LitElement {
   static override styles = [base, styles];
 
   @property({ attribute: false }) page: PageSession | undefined;
+  /** The comments beside the page. */
+  @property({ attribute: false }) values: ValuesSession | undefined;
   @property({ attribute: false }) session: Session | undefined;
   /** What may have a link to the page. */
   @property({ attribute: false }) documents: readonly ListedDocument[] = [];
@@ -61,10 +64,38 @@ export class WsReading extends LitElement {
   }
   protected override updated(changed: PropertyValues<this>): void {
     if (!changed.has('page')) return;
-    const block = this.blocks.findLast(({ from }) => from <= this.from);
-    if (block !== undefined && block !== this.blocks[0]) block.element.scrollIntoView();
+    const block = this.#blockAt(this.from);
+    if (block !== this.blocks[0]) block?.element.scrollIntoView();
+    // A reader did not ask for this view: a control that has the focus keeps it.
+    if (this.session?.isReader !== true || document.activeElement === document.body) this.focus();
+  }
+  override focus(): void {
     this.#article?.focus({ preventScroll: true });
   }
+
+  #blockAt(at: number): Block | undefined {
+    return this.blocks.findLast(({ from }) => from <= at);
+  }
+  keepInSight(at: number): void {
+    this.#blockAt(at)?.element.scrollIntoView({ block: 'nearest' });
+  }
+  /** Marks the block in which a stretch of the text begins, and scrolls to it. */
+  reveal(from: number): void {
+    this.#mark(from);
+    this.focus();
+  }
+  readThread(thread: string | undefined): void {
+    const threads = this.values === undefined ? [] : readThreads(this.values.document);
+    const anchor = threads.find(({ id }) => id === thread)?.anchor;
+    this.#mark(anchor && this.page?.placeOf(anchor)?.from);
+  }
+  #mark(at: number | undefined): void {
+    this.renderRoot.querySelector('.marked')?.classList.remove('marked');
+    const element = at === undefined ? undefined : this.#blockAt(at)?.element;
+    element?.classList.add('marked');
+    element?.scrollIntoView({ block: 'center' });
+  }
+
   #leave(): void {
     window.clearTimeout(this.#timer);
     for (const end of this.#ends) end();
@@ -85,7 +116,8 @@ export class WsReading extends LitElement {
     window.clearTimeout(this.#timer);
     const nowMs = performance.now();
     this.#waitsSinceMs ??= nowMs;
-    const left = this.#waitsSinceMs + latestMs - nowMs;
+    // Nobody is interrupted on an empty page.
+    const left = this.blocks.length === 0 ? 0 : this.#waitsSinceMs + latestMs - nowMs;
     this.#timer = window.setTimeout(() => this.#read(), Math.max(0, Math.min(pauseMs, left)));
   }
   #read(): void {
@@ -96,6 +128,9 @@ export class WsReading extends LitElement {
     // A picture that was missing may have come.
     const whole = this.blocks.filter(({ element }) => element.querySelector('.missing') === null);
     this.blocks = blocksOf(source, whole);
+    if (!session.isReader) return;
+    for (const { element } of this.blocks)
+      for (const box of element.querySelectorAll('input')) box.disabled = true;
   }
 
   readonly #picture = (id: Parameters<ImageShelf['url']>[0], words: string): Node => {
@@ -131,7 +166,7 @@ export class WsReading extends LitElement {
       class=${blocks.length > blocksAtOnce ? 'long' : ''}
       @change=${(event: Event) => this.#tick(event)}
       @keydown=${(event: KeyboardEvent) => {
-        if (event.key === 'Escape') tell(this, 'reading-left');
+        if (event.key === 'Escape' && !session.isReader) tell(this, 'reading-left');
       }}
     >
       ${repeat(
@@ -139,7 +174,7 @@ export class WsReading extends LitElement {
         ({ element }) => element,
         ({ element }, n) => (n === 0 && by !== '' ? title(element) : element),
       )}
-      ${blocks.length === 0 ? html`<p class="by">Nothing is written on this page yet.</p>` : nothing}
+      ${blocks.length === 0 ? html`<p class="by">${session.isReader ? 'Nothing of this page is here yet.' : 'Nothing is written on this page yet.'}</p>` : nothing}
       ${
         pages.length === 0
           ? nothing

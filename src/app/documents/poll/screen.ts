@@ -7,4 +7,5 @@ export const screen: Screen = ({ session, documentId, title }) =>
     .values=${session.valuesOf(documentId)}
     .voter=${{ deviceId: session.deviceId, ...session.profile() }}
     .name=${title}
+    .isReader=${session.isReader}
   ></ws-poll>`;

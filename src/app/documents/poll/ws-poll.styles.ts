@@ -37,7 +37,10 @@ export const styles = css`
     line-height: 20px;
     isolation: isolate;
   }
-  .ballot:hover {
+  .ballot[aria-disabled] {
+    cursor: default;
+  }
+  .ballot:not([aria-disabled]):hover {
     border-color: var(--line-control);
   }
   .ballot[aria-pressed='true'] {

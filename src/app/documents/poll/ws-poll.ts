@@ -47,6 +47,7 @@ export class WsPoll extends LitElement implements DocumentElement {
   /** The person whose ballot this tab changes. */
   @property({ attribute: false }) voter: Voter | undefined;
   @property() name = '';
+  @property({ attribute: false }) isReader = false;
   @state() private renaming: string | undefined;
   @query('.name') private nameInput!: HTMLInputElement | null;
   readonly #following = new ValuesController(this);
@@ -86,7 +87,7 @@ export class WsPoll extends LitElement implements DocumentElement {
 
   #vote(answer: Answer): void {
     const { voter } = this;
-    if (voter !== undefined) this.#edit(document => vote(document, voter, answer.key));
+    if (voter !== undefined && !this.isReader) this.#edit(document => vote(document, voter, answer.key));
   }
 
   // ── What is shown ──────────────────────────────────────────────────────────────────────────────
@@ -100,7 +101,9 @@ export class WsPoll extends LitElement implements DocumentElement {
         run: () => this.#edit(document => deleteAnswer(document, answer.id)),
       },
     ];
-    return html`<ws-menu label=${words.more(answer.title)} .items=${items}>${icons.more}</ws-menu>`;
+    return html`<ws-menu ?hidden=${this.isReader} label=${words.more(answer.title)} .items=${items}
+      >${icons.more}</ws-menu
+    >`;
   }
 
   #renameField(answer: Answer): TemplateResult {
@@ -142,13 +145,14 @@ export class WsPoll extends LitElement implements DocumentElement {
       type="button"
       class="ballot ${poll.several ? 'several' : ''}"
       aria-pressed=${mine ? 'true' : 'false'}
+      aria-disabled=${this.isReader ? 'true' : nothing}
       aria-label=${words.answerWith(answer.title, voters.length, names)}
       @click=${() => this.#vote(answer)}
     >
       <svg class="bar" aria-hidden="true" focusable="false" preserveAspectRatio="none" viewBox="0 0 1 1">
         <rect width=${share} height="1" />
       </svg>
-      <span class="mark">${mine ? icons.check : nothing}</span>
+      <span class="mark" ?hidden=${this.isReader}>${mine ? icons.check : nothing}</span>
       <span class="title">${answer.title || words.untitled}</span>
       ${this.#faces(voters)}
       <span class="count">${voters.length}</span>
@@ -180,11 +184,23 @@ export class WsPoll extends LitElement implements DocumentElement {
     const change = (amount: 1 | -1) => () => this.#edit(document => count(document, answer.key, amount));
     return html`<div class="counter">
       <span class="title">${answer.title || words.untitled}</span>
-      <button type="button" class="step" aria-label=${words.less(answer.title)} @click=${change(-1)}>
+      <button
+        type="button"
+        class="step"
+        ?hidden=${this.isReader}
+        aria-label=${words.less(answer.title)}
+        @click=${change(-1)}
+      >
         ${icons.minus}
       </button>
       <output class="count" aria-label=${answer.title}>${answer.count}</output>
-      <button type="button" class="step" aria-label=${words.oneMore(answer.title)} @click=${change(1)}>
+      <button
+        type="button"
+        class="step"
+        ?hidden=${this.isReader}
+        aria-label=${words.oneMore(answer.title)}
+        @click=${change(1)}
+      >
         ${icons.plus}
       </button>
     </div>`;
@@ -196,12 +212,13 @@ export class WsPoll extends LitElement implements DocumentElement {
     const poll = readPoll(values.document);
     return html`<div class="sheet">
       ${titleField(this, words.pollName, words.placeholder)}
-      <p class="promise">
+      <p class="promise" ?hidden=${this.isReader}>
         ${poll.by === 'tally' ? words.byTally : poll.several ? words.byVotesSeveral : words.byVotes}
       </p>
       <div class="answers">${bundled(poll.answers, 56, answer => this.#guarded(answer, poll))}</div>
       <input
         class="add"
+        ?hidden=${this.isReader}
         aria-label=${words.addAnswer}
         placeholder=${poll.answers.length === 0 ? words.addFirst : words.addAnswer}
         maxlength=${titleLengthMax}
@@ -233,7 +250,9 @@ export class WsPoll extends LitElement implements DocumentElement {
         <span role="status"
           >${by === 'votes' ? (several ? words.people(voted) : words.votes(voted)) : ''}</span
         >
-        <ws-menu label=${words.options} .items=${this.#options(poll)}>${icons.settings}</ws-menu>
+        <ws-menu ?hidden=${this.isReader} label=${words.options} .items=${this.#options(poll)}
+          >${icons.settings}</ws-menu
+        >
       </div>`;
   }
 

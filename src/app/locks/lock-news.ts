@@ -1,0 +1,60 @@
+/**
+ * What a member is told once about a new lock. A lock lists who is in, so who went is worked out
+ * from whom this browser knew, and kept until the next lock.
+ */
+import { isId, type DeviceId } from '../../base/ids.ts';
+import type { LockInForce, LockState } from '../../space/locks/locks.ts';
+import type { SpaceSession } from '../space-session.ts';
+import { keepChoice, keptChoice } from '../ui/kept-choice.ts';
+
+export interface LockNews {
+  /** Which lock this is about. */
+  readonly lock: string;
+  /** Known devices that it does not list. */
+  readonly out: readonly DeviceId[];
+  /** Those of them that were in until this lock. */
+  readonly went: readonly DeviceId[];
+  readonly isRead: boolean;
+}
+
+const keyOf = ({ spaceId }: SpaceSession): string => `peerloom-lock-${spaceId}`;
+const idOf = ({ deviceId, wallMs }: LockInForce): string => `${deviceId} ${String(wallMs)}`;
+
+/** `before`: the last result, which stands in for a browser that keeps nothing. */
+export function newsOf(
+  session: SpaceSession,
+  { lock, links, role }: LockState,
+  before: LockNews | undefined,
+): LockNews | undefined {
+  if (lock === undefined) return undefined;
+  if (before?.lock === idOf(lock)) return before;
+  const kept = keptNews(session);
+  if (kept?.lock === idOf(lock)) return kept;
+  const { devices, peers } = session.status();
+  const known = new Set([...session.met().keys(), ...devices.map(({ deviceId }) => deviceId)]);
+  for (const { deviceId } of [...lock.devices, ...peers]) if (deviceId !== undefined) known.delete(deviceId);
+  const out = [...known];
+  // It is no news to those who came after it.
+  const cameAfter = role !== 'writer' || links.some(({ entered }) => entered.includes(session.deviceId));
+  const went = out.filter(deviceId => kept?.out.includes(deviceId) !== true);
+  return keepNews(session, { lock: idOf(lock), out, went, isRead: cameAfter });
+}
+
+export function keepNews(session: SpaceSession, news: LockNews): LockNews {
+  keepChoice(keyOf(session), JSON.stringify(news));
+  return news;
+}
+
+function keptNews(session: SpaceSession): LockNews | undefined {
+  const ids = (value: unknown): DeviceId[] =>
+    Array.isArray(value) ? value.filter((one): one is DeviceId => typeof one === 'string' && isId(one)) : [];
+  try {
+    const { lock, out, went, isRead } = JSON.parse(keptChoice(keyOf(session)) ?? '') as Record<
+      string,
+      unknown
+    >;
+    return { lock: String(lock), out: ids(out), went: ids(went), isRead: isRead === true };
+  } catch {
+    return undefined;
+  }
+}

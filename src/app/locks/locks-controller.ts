@@ -1,0 +1,39 @@
+/** Loads the locks of a space for a component, and draws it again when they change. */
+import type { ReactiveControllerHost } from 'lit';
+import type { Locks } from '../../space/locks/locks.ts';
+import type { SpaceSession } from '../space-session.ts';
+import { Following } from '../ui/following.ts';
+
+export class LocksController {
+  readonly #host: ReactiveControllerHost;
+  readonly #following: Following<Locks>;
+  #session: SpaceSession | undefined;
+  hasFailed = false;
+
+  constructor(host: ReactiveControllerHost) {
+    this.#host = host;
+    this.#following = new Following(host, locks => locks.subscribe(() => host.requestUpdate()));
+  }
+
+  /** Undefined until they are loaded. */
+  get locks(): Locks | undefined {
+    return this.#following.target;
+  }
+
+  /** After a failure, `again` loads them once more. */
+  follow(session: SpaceSession | undefined, again = false): void {
+    if (session === undefined || (session === this.#session && !(again && this.hasFailed))) return;
+    this.#session = session;
+    this.hasFailed = false;
+    void session
+      .locks()
+      .then(
+        locks => this.#following.follow(locks),
+        (error: unknown) => {
+          console.error(error);
+          this.hasFailed = true;
+        },
+      )
+      .then(() => this.#host.requestUpdate());
+  }
+}

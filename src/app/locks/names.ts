@@ -1,0 +1,26 @@
+/** What the devices of a lock are called. A lock lists keys; names come from meeting people. */
+import type { DeviceId } from '../../base/ids.ts';
+import { nameOfDevice } from '../people/devices.ts';
+import type { SpaceSession } from '../space-session.ts';
+import { words } from './words.ts';
+
+/** Undefined: it was never met by name. */
+export function knownName(session: SpaceSession, deviceId: DeviceId | undefined): string | undefined {
+  const name = deviceId && nameOfDevice(session, deviceId)?.trim();
+  if (name !== undefined && name !== '') return name;
+  const { lock, offer } = session.lockState() ?? {};
+  const signed = [lock, offer].find(one => one?.deviceId === deviceId)?.name.trim();
+  return signed === '' ? undefined : signed;
+}
+
+/** For a sentence: the names, then "you", then how many have none. */
+export function namesOf(session: SpaceSession, devices: readonly DeviceId[]): readonly string[] {
+  const others = devices.filter(deviceId => deviceId !== session.deviceId);
+  const names = others.flatMap(deviceId => knownName(session, deviceId) ?? []);
+  const unmet = others.length - names.length;
+  return [
+    ...names,
+    ...(others.length < devices.length ? [words.you] : []),
+    ...(unmet > 0 ? [words.unmetAmong(unmet)] : []),
+  ];
+}

@@ -1,0 +1,126 @@
+/**
+ * In Share, above the link: whether it is for editing or for reading. Where there is no such link,
+ * it says why and what helps.
+ */
+import { LitElement, html, nothing, type PropertyValues, type TemplateResult } from 'lit';
+import { customElement, property, state } from 'lit/decorators.js';
+import { live } from 'lit/directives/live.js';
+import type { Locks } from '../../space/locks/locks.ts';
+import { nameOf } from '../people/names.ts';
+import { words as sharing } from '../sharing/words.ts';
+import type { SpaceSession } from '../space-session.ts';
+import { base } from '../ui/base.styles.ts';
+import { tell } from '../ui/tell.ts';
+import type { SessionView } from '../workspace/session-controller.ts';
+import { LocksController } from './locks-controller.ts';
+import { knownName } from './names.ts';
+import { forgetShares, keptShares, makeLock, type LinkKind } from './new-lock.ts';
+import { words as all } from './words.ts';
+import { styles } from './ws-access.styles.ts';
+
+const words = all.access;
+
+@customElement('ws-access')
+export class WsAccess extends LitElement {
+  static override styles = [base, styles];
+
+  @property({ attribute: false }) session: SpaceSession | undefined;
+  @property({ attribute: false }) view: SessionView | undefined;
+  /** Changes each time that Share opens. */
+  @property({ attribute: false }) opened = 0;
+  @state() private kind: LinkKind = 'edit';
+  @state() private isLocking = false;
+  @state() private failure = '';
+  readonly #locks = new LocksController(this);
+  /** Empty: there is none of this kind. */
+  #link = '';
+
+  protected override willUpdate(changed: PropertyValues<this>): void {
+    const { session } = this;
+    if (session === undefined) return;
+    this.#locks.follow(session, changed.has('opened'));
+    if (changed.has('opened')) {
+      this.kind = session.isReader ? 'read' : (keptShares(session) ?? 'edit');
+      this.failure = '';
+      forgetShares(session);
+    }
+    const { locks } = this.#locks;
+    const own = this.kind === (session.isReader ? 'read' : 'edit') ? session.shareLink() : '';
+    this.#link = locks === undefined ? own : (locks.link(this.kind) ?? '');
+  }
+  protected override updated(): void {
+    const meaning = this.kind === 'edit' ? sharing.meaning : words.reading;
+    tell(this, 'link-chosen', { link: this.#link, meaning });
+  }
+
+  async #allowReading(session: SpaceSession, locks: Locks): Promise<void> {
+    if (this.isLocking) return;
+    this.isLocking = true;
+    this.failure = '';
+    try {
+      const stay = (await locks.candidates()).map(({ deviceId }) => deviceId);
+      const refusal = await makeLock(session, locks, { stay, keepsLink: true, shares: 'read' });
+      if (refusal === undefined) return;
+      this.failure = all.refused[refusal];
+    } catch (error) {
+      console.error(error);
+      this.failure = all.failed;
+    }
+    this.isLocking = false;
+  }
+
+  #why(session: SpaceSession): TemplateResult | typeof nothing {
+    const { locks, hasFailed } = this.#locks;
+    const says = (text: string): TemplateResult => html`<p>${text}</p>`;
+    if (locks === undefined) return hasFailed && this.#link === '' ? says(all.failed) : nothing;
+    const { leftOut, lock, isFounder, founder, role } = locks.state;
+    if (leftOut !== undefined) return says(words.leftOut(nameOf(leftOut.name)));
+    if (this.#link !== '') return nothing;
+    if (lock?.isSeveral === true) return says(words.several);
+    if (session.awaitedSince !== undefined || role !== 'writer') return says(words.notYet);
+    if (!isFounder && founder !== undefined)
+      return says(words.ask(knownName(session, founder) ?? all.founder));
+    const allow = (): void => {
+      if (isFounder) void this.#allowReading(session, locks);
+      else tell(this, 'lock-asked', { type: 'reading' });
+    };
+    return html`${says(words.needsLock)}
+      <button type="button" class="button primary" aria-disabled=${this.isLocking} @click=${allow}>
+        ${this.isLocking ? all.newLock.busy : isFounder ? words.allow : words.allowAsOffer}
+      </button>
+      <p class="failure">${this.failure}</p>`;
+  }
+
+  override render(): TemplateResult | typeof nothing {
+    const { session } = this;
+    if (session === undefined) return nothing;
+    const choice = (kind: LinkKind): TemplateResult =>
+      html`<label>
+        <input
+          type="radio"
+          name="kind"
+          .checked=${live(kind === this.kind)}
+          @change=${() => (this.kind = kind)}
+        />${words[kind]}
+      </label>`;
+    return html`${
+        session.isReader
+          ? html`<p class="own">${words.readersOwn}</p>`
+          : html`<fieldset>
+              <legend class="sr-only">${words.legend}</legend>
+              ${choice('edit')} ${choice('read')}
+            </fieldset>`
+      }
+      <div class="why" aria-live="polite">${this.#why(session)}</div>`;
+  }
+}
+
+declare global {
+  interface HTMLElementTagNameMap {
+    'ws-access': WsAccess;
+  }
+  interface HTMLElementEventMap {
+    /** `link` is empty if there is none. The first words of `meaning` are strong. */
+    'link-chosen': CustomEvent<{ readonly link: string; readonly meaning: readonly string[] }>;
+  }
+}

@@ -1,0 +1,48 @@
+import { css } from 'lit';
+
+export const styles = css`
+  :host {
+    display: block;
+    --progress-margin: 16px 0 0;
+  }
+  /* The next part of Share has a margin above it, too. */
+  details {
+    margin: 16px 0 -8px;
+    padding-top: 8px;
+    border-top: 1px solid var(--line);
+  }
+  details[open] {
+    margin-bottom: 0;
+  }
+  summary {
+    font-weight: 600;
+    line-height: 32px;
+    cursor: pointer;
+  }
+  li {
+    margin-bottom: 8px;
+  }
+  p {
+    font-size: 14px;
+    line-height: 20px;
+    overflow-wrap: anywhere;
+  }
+  .line {
+    color: var(--ink-3);
+    font-size: 13px;
+    line-height: 18px;
+  }
+  .renew {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    justify-content: space-between;
+    gap: 8px;
+    margin-top: 12px;
+  }
+  @media (pointer: coarse), (max-width: 699px) {
+    summary {
+      line-height: 44px;
+    }
+  }
+`;

@@ -1,0 +1,66 @@
+/** In Share, below the link: the links that work, and the way to end them all. */
+import { LitElement, html, nothing, type TemplateResult } from 'lit';
+import { customElement, property } from 'lit/decorators.js';
+import type { GoodLink } from '../../space/locks/locks.ts';
+import type { SpaceSession } from '../space-session.ts';
+import { base } from '../ui/base.styles.ts';
+import { tell } from '../ui/tell.ts';
+import type { SessionView } from '../workspace/session-controller.ts';
+import { LocksController } from './locks-controller.ts';
+import { namesOf } from './names.ts';
+import { words as all } from './words.ts';
+import { styles } from './ws-links.styles.ts';
+
+const words = all.links;
+/** A space without a lock has one link, and no record of who used it. */
+const onlyLink: GoodLink = { deviceId: undefined, wallMs: 0, entered: [] };
+
+@customElement('ws-links')
+export class WsLinks extends LitElement {
+  static override styles = [base, styles];
+
+  @property({ attribute: false }) session: SpaceSession | undefined;
+  @property({ attribute: false }) view: SessionView | undefined;
+  readonly #locks = new LocksController(this);
+
+  protected override willUpdate(): void {
+    this.#locks.follow(this.session);
+  }
+
+  #link(session: SpaceSession, { deviceId, wallMs, entered }: GoodLink): TemplateResult {
+    const [maker] = deviceId === undefined ? [] : namesOf(session, [deviceId]);
+    const unused = maker === undefined ? words.canEdit : words.unused;
+    return html`<li>
+      <p>${maker === undefined ? words.first : words.madeBy(maker, wallMs)}</p>
+      <p class="line">${entered.length === 0 ? unused : words.usedBy(namesOf(session, entered))}</p>
+    </li>`;
+  }
+
+  override render(): TemplateResult | typeof nothing {
+    const { session } = this;
+    const state = this.#locks.locks?.state;
+    if (session === undefined || state?.role !== 'writer') return nothing;
+    if (state.leftOut !== undefined || session.awaitedSince !== undefined) return nothing;
+    const { lock, links } = state;
+    return html`<ws-lock-progress .session=${session} .view=${this.view}></ws-lock-progress>
+      <details ?open=${lock?.isSeveral}>
+        <summary>${words.title}</summary>
+        <ul>
+          ${(lock === undefined ? [onlyLink] : links).map(link => this.#link(session, link))}
+        </ul>
+        ${lock === undefined ? nothing : html`<p class="line">${words.reading}</p>`}
+        <p class="renew">
+          ${words.wrongHands}
+          <button type="button" class="button" @click=${() => tell(this, 'lock-asked', { type: 'renew' })}>
+            ${words.renew}
+          </button>
+        </p>
+      </details>`;
+  }
+}
+
+declare global {
+  interface HTMLElementTagNameMap {
+    'ws-links': WsLinks;
+  }
+}

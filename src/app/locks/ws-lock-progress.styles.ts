@@ -1,0 +1,24 @@
+import { css } from 'lit';
+
+export const styles = css`
+  div {
+    margin: var(--progress-margin, 12px 16px 0);
+    padding: 10px 12px;
+    border: 1px solid var(--line);
+    border-radius: var(--radius);
+    background: var(--sheet);
+    font-size: 14px;
+    line-height: 20px;
+    text-wrap: pretty;
+    overflow-wrap: anywhere;
+  }
+  b {
+    font-weight: 600;
+  }
+  .meaning {
+    margin-top: 4px;
+    color: var(--ink-2);
+    font-size: 13px;
+    line-height: 18px;
+  }
+`;

@@ -1,0 +1,42 @@
+/** How many devices have the new lock, for as long as some lack it. */
+import { LitElement, html, nothing, type TemplateResult } from 'lit';
+import { customElement, property } from 'lit/decorators.js';
+import type { SpaceSession } from '../space-session.ts';
+import { base } from '../ui/base.styles.ts';
+import type { SessionView } from '../workspace/session-controller.ts';
+import { namesOf } from './names.ts';
+import { words as all } from './words.ts';
+import { styles } from './ws-lock-progress.styles.ts';
+
+const words = all.progress;
+
+@customElement('ws-lock-progress')
+export class WsLockProgress extends LitElement {
+  static override styles = [base, styles];
+
+  @property({ attribute: false }) session: SpaceSession | undefined;
+  @property({ attribute: false }) view: SessionView | undefined;
+
+  override render(): TemplateResult | typeof nothing {
+    const { session } = this;
+    const { lock, role, leftOut } = this.view?.lock ?? {};
+    if (session === undefined || lock === undefined || role !== 'writer' || leftOut !== undefined)
+      return nothing;
+    const { devices, keepsLink } = lock;
+    const missing = devices.filter(({ hasLock }) => !hasLock).map(({ deviceId }) => deviceId);
+    if (missing.length === 0) return nothing;
+    return html`<div>
+      <p>
+        <b>${words.count(devices.length - missing.length, devices.length)}</b>
+        ${words.missing(namesOf(session, missing))}
+      </p>
+      <p class="meaning">${keepsLink ? words.harmless : words.meaning}</p>
+    </div>`;
+  }
+}
+
+declare global {
+  interface HTMLElementTagNameMap {
+    'ws-lock-progress': WsLockProgress;
+  }
+}

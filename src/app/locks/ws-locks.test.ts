@@ -1,0 +1,285 @@
+/** Removing, links and notices, as people see them. */
+import { beforeEach, describe, expect, test } from 'vitest';
+import { page, userEvent } from 'vitest/browser';
+import type { LockInForce, LockState } from '../../space/locks/locks.ts';
+import { lockNote, readCatalogue } from '../documents/catalogue.ts';
+import { showSpace } from '../shell.ts';
+import { accessibilityFaults } from '../testing/axe.ts';
+import type { PlainLocks } from '../testing/plain-locks.ts';
+import { PlainSession } from '../testing/plain-session.ts';
+import { device, peer, status } from '../testing/plain-status.ts';
+import { screenForEach } from '../testing/screen.ts';
+import { quietMs } from './staying.ts';
+
+const root = screenForEach();
+let session: PlainSession;
+let locks: PlainLocks;
+
+const together = { type: 'together', holding: 4, known: 4, keeping: false, signaling: 'connected' } as const;
+const signed = { deviceId: device(1), name: 'Ana', wallMs: Date.now() };
+const lockOf = (writers: readonly number[], lacking: readonly number[] = []): LockInForce => ({
+  ...signed,
+  devices: writers.map(n => ({ deviceId: device(n), hasLock: !lacking.includes(n) })),
+  keepsLink: false,
+  isSeveral: false,
+});
+const anas: Partial<LockState> = { isFounder: false, founder: device(1) };
+
+beforeEach(() => {
+  session = new PlainSession('# Plan');
+  locks = session.plainLocks;
+  localStorage.removeItem(`peerloom-lock-${session.spaceId}`);
+  sessionStorage.clear();
+  session.show(status(together, { peers: [peer(1), peer(2), peer(3)] }), ['Ana', 'Bo', 'Eli']);
+  const nowMs = Date.now();
+  session.metBefore.set(device(5), { profile: { name: 'Dee', colour: 5 }, metMs: nowMs - 2 * quietMs });
+  locks.others = [1, 2, 3, 4, 5].map(n => ({
+    deviceId: device(n),
+    firstMs: nowMs - 3 * quietMs,
+    lastMs: n === 5 ? nowMs - 2 * quietMs : nowMs,
+    invitedBy: n === 4 ? device(3) : undefined,
+  }));
+});
+
+const button = (name: string) => page.getByRole('button', { name, exact: true });
+const people = () => page.getByRole('region', { name: 'People' });
+const notice = () => page.getByRole('region', { name: 'Lock of this space' });
+const link = () => page.getByRole('textbox', { name: 'Invitation link' });
+const box = (name: RegExp) => page.getByRole('checkbox', { name });
+const open = (): void => showSpace(root(), session);
+function reload(): void {
+  const old = root().firstElementChild;
+  const again = document.createElement('ws-space');
+  again.session = session;
+  old?.replaceWith(again);
+}
+async function remove(name: string): Promise<void> {
+  await people()
+    .getByRole('button', { name: `${name}: more` })
+    .click();
+  await page.getByRole('menuitem', { name: 'Remove…' }).click();
+}
+async function shareReading(): Promise<void> {
+  await button('Share').click();
+  await page.getByRole('radio', { name: 'Can read' }).click();
+}
+const stays = () => locks.made.map(({ stay }) => stay.map(id => parseInt(id, 16)).sort());
+
+describe.each(['light', 'dark'])('accessibility, %s', scheme => {
+  test('of an offer, of who stays, and of Share', async () => {
+    document.documentElement.style.setProperty('color-scheme', scheme);
+    locks.show({ lock: lockOf([0, 1, 2, 3], [2]), offer: { ...signed, devices: [device(0), device(1)] } });
+    open();
+    await expect.element(notice()).toBeVisible();
+    expect(await accessibilityFaults()).toEqual([]);
+    await remove('Eli');
+    await expect.element(box(/^Eli/)).toBeVisible();
+    expect(await accessibilityFaults()).toEqual([]);
+    await button('Cancel').click();
+    await shareReading();
+    await page.getByText('Links that work').click();
+    expect(await accessibilityFaults()).toEqual([]);
+  });
+});
+
+test('by keys: the dialog is read from its top, and Escape returns to the menu', async () => {
+  open();
+  await remove('Eli');
+  await expect.element(box(/^Eli/)).toBeVisible();
+  await userEvent.keyboard('{Tab} ');
+  await expect.element(box(/^A device you haven’t met/)).toBeChecked();
+  await userEvent.keyboard('{Escape}');
+  await expect.poll(() => button('Eli: more').element().matches(':focus')).toBe(true);
+  expect(locks.made).toEqual([]);
+});
+
+describe('removing', () => {
+  test('leaves out the removed, strangers and the long gone', async () => {
+    open();
+    await remove('Eli');
+    await expect.element(box(/^A device you haven’t met by Eli’s link/i)).not.toBeChecked();
+    await expect.element(box(/^Dee.*over 90 days/)).not.toBeChecked();
+    await box(/^Eli/).click();
+    await expect.element(button('Remove Eli')).toBeDisabled();
+    await box(/^Eli/).click();
+    await button('Remove Eli').click();
+    await expect.poll(stays).toEqual([[1, 2]]);
+    expect(locks.made[0]).toMatchObject({ name: 'Yoko', keepsLink: false });
+  });
+
+  test('takes the other devices of that person along', async () => {
+    (await session.group.loadPersons()).theirs = [[device(3), device(2)]];
+    open();
+    await remove('Eli');
+    await button('Remove Eli').click();
+    await expect.poll(stays).toEqual([[1]]);
+  });
+
+  test('says why it was refused, and can be tried again', async () => {
+    locks.refusal = 'not-kept';
+    open();
+    await remove('Eli');
+    await button('Remove Eli').click();
+    await expect.element(page.getByRole('alert')).toHaveTextContent('nothing was changed');
+    locks.refusal = undefined;
+    await button('Remove Eli').click();
+    await expect.poll(stays).toHaveLength(1);
+  });
+
+  test('is the founder’s; others can go on without that device', async () => {
+    locks.show(anas);
+    open();
+    await remove('Eli');
+    await expect.element(page.getByRole('dialog', { name: 'Only Ana can do this' })).toBeVisible();
+    await button('Go on without Ana’s device…').click();
+    await button('Ask the others to go along').click();
+    await expect.poll(stays).toEqual([[2]]);
+  });
+
+  test('is an offer in an old space', async () => {
+    locks.show({ isFounder: false, founder: undefined });
+    open();
+    await remove('Eli');
+    await button('Go on without Eli’s device…').click();
+    await button('Ask the others to go along').click();
+    await expect.poll(stays).toEqual([[1, 2]]);
+  });
+
+  test('leaves a note for older tabs before the first lock, which no list here shows', async () => {
+    open();
+    await remove('Eli');
+    await button('Remove Eli').click();
+    await expect.poll(stays).toHaveLength(1);
+    const { document } = session.catalogue;
+    expect(document.map('documents').map(lockNote).get('kind')).toBe('lock');
+    const { documents, removed } = readCatalogue(document, session.firstPage);
+    expect([...documents, ...removed].map(({ documentId }) => documentId)).toEqual([session.firstPage]);
+  });
+});
+
+describe('People', () => {
+  test('says who lacks the new lock, until all have it', async () => {
+    locks.show({ lock: lockOf([0, 1, 2, 3], [2]) });
+    open();
+    await expect.element(people().getByText('3 of 4 devices have the new lock. Missing: Bo.')).toBeVisible();
+    locks.show({ lock: lockOf([0, 1, 2, 3]) });
+    await expect.element(people().getByText('the new lock')).not.toBeInTheDocument();
+  });
+
+  test('shows a device that the lock does not list as reading, not as behind', async () => {
+    session.show(status(together, { peers: [peer(1), peer(2, { behind: 9, state: 'silent' })] }), [
+      'Ana',
+      'Bo',
+    ]);
+    locks.show({ lock: lockOf([0, 1]) });
+    open();
+    await expect.element(people().getByText('Reading', { exact: true })).toBeVisible();
+    await expect.element(people().getByText('behind')).not.toBeInTheDocument();
+  });
+});
+
+describe('Share', () => {
+  test('begins with the editing link each time', async () => {
+    locks.show({ lock: lockOf([0, 1, 2, 3]) });
+    open();
+    await shareReading();
+    await expect.element(link()).toHaveValue(locks.readingLink);
+    await expect.element(page.getByText('They can’t change anything.')).toBeVisible();
+    await userEvent.keyboard('{Escape}');
+    await button('Share').click();
+    await expect.element(link()).toHaveValue(session.link);
+    await expect.element(page.getByRole('radio', { name: 'Can edit' })).toBeChecked();
+  });
+
+  test('turns reading links on with everybody staying, and shows one after the reload, once', async () => {
+    open();
+    await shareReading();
+    await expect.element(link()).not.toBeInTheDocument();
+    await button('Turn on reading links').click();
+    await expect.poll(stays).toEqual([[1, 2, 3, 4, 5]]);
+    expect(locks.made[0]?.keepsLink).toBe(true);
+    locks.show({ isMoving: false, lock: { ...lockOf([0, 1, 2, 3]), keepsLink: true } });
+    reload();
+    await expect.element(link()).toHaveValue(locks.readingLink);
+    expect(sessionStorage).toHaveLength(0);
+  });
+
+  test('says whom to ask for reading links', async () => {
+    locks.show(anas);
+    open();
+    await shareReading();
+    await expect.element(page.getByText('Ask Ana to choose')).toBeVisible();
+    await expect.element(link()).not.toBeInTheDocument();
+  });
+
+  test('lists the links, and makes a new one with everybody ticked', async () => {
+    const links = [{ deviceId: device(1), wallMs: Date.now(), entered: [device(2), device(4)] }];
+    locks.show({ lock: lockOf([0, 1, 2, 3]), links });
+    open();
+    await button('Share').click();
+    await page.getByText('Links that work').click();
+    await expect.element(page.getByText('used by Bo and a device you haven’t met')).toBeVisible();
+    await button('Make a new link…').click();
+    await button('Make a new link').click();
+    await expect.poll(stays).toEqual([[1, 2, 3, 4, 5]]);
+  });
+
+  test('gives no link while there are two locks', async () => {
+    locks.show({ lock: { ...lockOf([0, 1, 2, 3]), isSeveral: true } });
+    open();
+    await button('Share').click();
+    await expect.element(button('Make a new link…')).toBeVisible();
+    await expect.element(link()).not.toBeInTheDocument();
+  });
+});
+
+describe('notices', () => {
+  test('a new lock is told until it is closed, with those who went at this one', async () => {
+    locks.show({ lock: lockOf([0, 1, 2, 3]) });
+    open();
+    await expect
+      .element(notice())
+      .toHaveTextContent('Ana changed the lock of this space. No longer in it: Dee.');
+    await notice().getByRole('button', { name: 'Close' }).click();
+    reload();
+    await expect.element(people()).toBeVisible();
+    await expect.element(notice()).not.toBeInTheDocument();
+    session.metBefore.set(device(3), { profile: { name: 'Eli', colour: 3 }, metMs: 0 });
+    session.show(status(together, { peers: [peer(1), peer(2)] }), ['Ana', 'Bo']);
+    locks.show({ lock: { ...lockOf([0, 1, 2]), wallMs: signed.wallMs + 1 } });
+    await expect.element(notice()).toHaveTextContent('No longer in it: Eli.');
+  });
+
+  test('an offer names who goes on and who does not, as text, and is answered', async () => {
+    const name = '<b>Ana</b>';
+    locks.show({ offer: { ...signed, name, devices: [0, 1, 2].map(device) } });
+    open();
+    await expect
+      .element(notice())
+      .toHaveTextContent(`${name} goes on with these 3 devices. Go along? Ana, Bo, you. Without: Eli.`);
+    await button('Go along').click();
+    await expect.element(notice()).toHaveTextContent('It reloads');
+    expect(locks.answers).toEqual([true]);
+  });
+
+  test('a device that was left out keeps its page, and waits once a new link is opened', async () => {
+    locks.show({ leftOut: signed });
+    open();
+    await expect.element(notice()).toHaveTextContent('ask Ana for a new link');
+    await expect.element(page.getByRole('textbox', { name: 'Page' })).toBeVisible();
+    locks.show({ isInvited: true });
+    await expect.element(notice()).toHaveTextContent('Waiting for someone to answer the new link.');
+  });
+
+  test('a guest with an old link is told so in place of the page', async () => {
+    session = new PlainSession('');
+    session.awaitedSince = 'now';
+    open();
+    await expect.element(page.getByRole('textbox', { name: 'Page' })).toBeVisible();
+    session.plainLocks.show({ leftOut: signed });
+    await expect.element(page.getByRole('heading', { name: 'This link no longer works' })).toBeVisible();
+    await expect.element(page.getByText('Ask Ana, or')).toBeVisible();
+    await expect.element(notice()).not.toBeInTheDocument();
+    expect(await accessibilityFaults()).toEqual([]);
+  });
+});

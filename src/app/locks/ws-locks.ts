@@ -1,0 +1,139 @@
+/**
+ * The line under the bar that says where this device stands with the lock of its space. It also
+ * holds the dialog for a new lock, which People and Share ask for.
+ */
+import { LitElement, html, nothing, type TemplateResult } from 'lit';
+import { customElement, property, query, state } from 'lit/decorators.js';
+import type { LockState, Offer } from '../../space/locks/locks.ts';
+import { nameOf } from '../people/names.ts';
+import type { SpaceSession } from '../space-session.ts';
+import { base } from '../ui/base.styles.ts';
+import { tell } from '../ui/tell.ts';
+import type { SessionView } from '../workspace/session-controller.ts';
+import { lockIcon } from './icons.ts';
+import { keepNews, newsOf, type LockNews } from './lock-news.ts';
+import { namesOf } from './names.ts';
+import { keptShares } from './new-lock.ts';
+import { words as all, type Pair } from './words.ts';
+import { styles } from './ws-locks.styles.ts';
+import './ws-new-lock.ts';
+import type { LockQuestion, WsNewLock } from './ws-new-lock.ts';
+
+const words = all.notices;
+/** A link is mostly confirmed with the first device that is met. */
+const enteringMs = 10_000;
+
+@customElement('ws-locks')
+export class WsLocks extends LitElement {
+  static override styles = [base, styles];
+
+  @property({ attribute: false }) session: SpaceSession | undefined;
+  @property({ attribute: false }) view: SessionView | undefined;
+  /** A guest's screen is shown in place of the page, and says it all. */
+  @property({ type: Boolean }) waiting = false;
+  @state() private news: LockNews | undefined;
+  @state() private hasLasted = false;
+  @query('ws-new-lock') private dialog!: WsNewLock;
+
+  constructor() {
+    super();
+    let ended = new AbortController();
+    this.addController({
+      hostConnected: () => {
+        ended = new AbortController();
+        const { signal } = ended;
+        // Listening here costs the first page nothing.
+        const asked = (event: Event): void => void this.#ask((event as CustomEvent<LockQuestion>).detail);
+        this.getRootNode().addEventListener('lock-asked', asked, { signal });
+        const timer = setTimeout(() => (this.hasLasted = true), enteringMs);
+        signal.addEventListener('abort', () => clearTimeout(timer));
+      },
+      hostDisconnected: () => ended.abort(),
+    });
+  }
+
+  async #ask(question: LockQuestion): Promise<void> {
+    await this.updateComplete;
+    await this.dialog.ask(question);
+  }
+
+  protected override willUpdate(): void {
+    const { session, view } = this;
+    if (session !== undefined && view?.lock?.isMoving === false)
+      this.news = newsOf(session, view.lock, this.news);
+  }
+  protected override firstUpdated(): void {
+    if (this.session !== undefined && keptShares(this.session) !== undefined) tell(this, 'share-pressed');
+  }
+
+  /** The most pressing thing only. */
+  #notice(session: SpaceSession, state: LockState): TemplateResult | typeof nothing {
+    const { leftOut, offer, lock, role } = state;
+    const { news } = this;
+    if (state.isMoving) return line(words.moving);
+    if (this.waiting) return nothing;
+    if (state.isInvited) return line(words.invited);
+    if (offer !== undefined) return this.#offer(session, offer);
+    if (leftOut !== undefined) {
+      const says = role === 'reader' ? words.readerLeftOut : words.leftOut;
+      return line(says(nameOf(leftOut.name), leftOut.wallMs));
+    }
+    if (role === 'entering') return this.hasLasted ? line(words.entering) : nothing;
+    if (lock === undefined || news === undefined || news.isRead) return nothing;
+    const who = lock.deviceId === session.deviceId ? undefined : nameOf(lock.name);
+    return line(
+      lock.keepsLink ? words.readingOn(who) : words.changed(who, namesOf(session, news.went)),
+      this.#button(all.close, () => (this.news = keepNews(session, { ...news, isRead: true }))),
+    );
+  }
+
+  #offer(session: SpaceSession, { name, devices }: Offer): TemplateResult {
+    const who = nameOf(name);
+    const answer = (goesAlong: boolean) => () => void session.locks().then(locks => locks.answer(goesAlong));
+    const says = words.offer(who, devices.length);
+    if (!devices.includes(session.deviceId))
+      return line([says, words.notListed(who)], this.#button(all.close, answer(false)));
+    const out = session
+      .status()
+      .devices.map(({ deviceId }) => deviceId)
+      .filter(deviceId => !devices.includes(deviceId));
+    const without = out.length === 0 ? '' : words.without(namesOf(session, out));
+    return line(
+      [`${says} ${words.goAlong}`, `${namesOf(session, devices).join(', ')}. ${without}`],
+      html`${this.#button(words.no, answer(false))} ${this.#button(words.yes, answer(true), 'primary')}`,
+      words.caution(who),
+    );
+  }
+
+  /** It goes when it is pressed, so the focus returns to the page. */
+  #button(label: string, run: () => void, look = ''): TemplateResult {
+    const pressed = (): void => {
+      run();
+      const root = this.getRootNode();
+      if (root instanceof ShadowRoot && root.host instanceof HTMLElement) root.host.focus();
+    };
+    return html`<button type="button" class="button ${look}" @click=${pressed}>${label}</button>`;
+  }
+
+  override render(): TemplateResult {
+    const { session, view } = this;
+    return html`<div aria-live="polite">${session && view?.lock && this.#notice(session, view.lock)}</div>
+      <ws-new-lock .session=${session}></ws-new-lock>`;
+  }
+}
+
+const line = ([strong, rest]: Pair, buttons?: TemplateResult, caution?: string): TemplateResult =>
+  html`<section aria-label=${words.label}>
+    ${lockIcon}
+    <div class="says">
+      <p><b>${strong}</b> ${rest}</p>
+      ${caution === undefined ? nothing : html`<p class="caution">${caution}</p>`}
+    </div>
+    ${buttons === undefined ? nothing : html`<div class="buttons">${buttons}</div>`}
+  </section>`;
+
+declare global {
+  interface HTMLElementTagNameMap {
+    'ws-locks': WsLocks;
+  }
+}

@@ -1,0 +1,95 @@
+import { css } from 'lit';
+
+export const styles = css`
+  dialog {
+    width: 520px;
+    overflow-wrap: anywhere;
+  }
+  dialog > p + p:not(:empty),
+  .failure:not(:empty) {
+    margin-top: 8px;
+  }
+  p.quiet,
+  .count {
+    color: var(--ink-2);
+    font-size: 14px;
+    line-height: 20px;
+  }
+  .failure {
+    color: var(--broken);
+  }
+  fieldset {
+    min-width: 0;
+    margin: 16px 0 8px;
+    padding: 0;
+    border: 0;
+  }
+  legend {
+    margin-bottom: 4px;
+    padding: 0;
+    font-weight: 600;
+  }
+  .devices {
+    max-height: max(132px, 100dvh - 460px);
+    overflow-y: auto;
+    border: 1px solid var(--line);
+    border-radius: var(--radius);
+    background: var(--sheet);
+  }
+  label {
+    display: grid;
+    grid-template-columns: 18px minmax(0, 1fr);
+    column-gap: 12px;
+    align-items: center;
+    padding: 6px 12px;
+    cursor: pointer;
+  }
+  label + label {
+    border-top: 1px solid var(--line-soft);
+  }
+  label:has(:disabled) {
+    cursor: default;
+  }
+  input {
+    grid-row: span 2;
+    width: 18px;
+    height: 18px;
+    margin: 0;
+    accent-color: var(--thread);
+  }
+  .name {
+    font-size: 14px;
+    line-height: 20px;
+    font-weight: 600;
+  }
+  .line {
+    color: var(--ink-3);
+    font-size: 13px;
+    line-height: 18px;
+  }
+  .line::first-letter {
+    text-transform: uppercase;
+  }
+  .choices {
+    align-items: center;
+  }
+  .count {
+    flex: 1 0 auto;
+  }
+  .button {
+    max-width: 100%;
+    white-space: normal;
+  }
+  .button:disabled {
+    opacity: 0.55;
+    cursor: default;
+  }
+  @media (max-width: 699px) {
+    dialog {
+      padding: 8px 16px 20px;
+    }
+    .count {
+      flex-basis: 100%;
+    }
+  }
+`;

@@ -1,0 +1,37 @@
+/** In place of the waiting screen, for a guest whose link has ended: what happened, whom to ask. */
+import { LitElement, html, nothing, type TemplateResult } from 'lit';
+import { customElement, property } from 'lit/decorators.js';
+import type { Signed } from '../../space/locks/locks.ts';
+import { nameOf } from '../people/names.ts';
+import { styles } from '../sharing/ws-waiting.styles.ts';
+import { base } from '../ui/base.styles.ts';
+import { words } from './words.ts';
+
+@customElement('ws-old-link')
+export class WsOldLink extends LitElement {
+  static override styles = [base, styles];
+
+  @property({ attribute: false }) leftOut: Signed | undefined;
+
+  /** The page that had the caret is gone. */
+  protected override firstUpdated(): void {
+    this.renderRoot.querySelector('h2')?.focus();
+  }
+
+  override render(): TemplateResult | typeof nothing {
+    if (this.leftOut === undefined) return nothing;
+    const { title, about, ask } = words.oldLink;
+    const name = nameOf(this.leftOut.name);
+    return html`<section aria-labelledby="title">
+      <h2 id="title" tabindex="-1">${title}</h2>
+      <p>${about(name, this.leftOut.wallMs)}</p>
+      <p>${ask(name)}</p>
+    </section>`;
+  }
+}
+
+declare global {
+  interface HTMLElementTagNameMap {
+    'ws-old-link': WsOldLink;
+  }
+}

@@ -1,0 +1,26 @@
+/** The mark in the bar of a device that came by a reading link. Pressed, it says how to write. */
+import { LitElement, html, type TemplateResult } from 'lit';
+import { customElement } from 'lit/decorators.js';
+import { base } from '../ui/base.styles.ts';
+import { tell } from '../ui/tell.ts';
+import { eyeIcon } from './icons.ts';
+import { words } from './words.ts';
+import { styles } from './ws-reader.styles.ts';
+
+@customElement('ws-reader')
+export class WsReader extends LitElement {
+  static override styles = [base, styles];
+
+  override render(): TemplateResult {
+    const { mark, about } = words.reader;
+    return html`<button type="button" title=${about} @click=${() => tell(this, 'remark-made', about)}>
+      <span>${eyeIcon}${mark}</span>
+    </button>`;
+  }
+}
+
+declare global {
+  interface HTMLElementTagNameMap {
+    'ws-reader': WsReader;
+  }
+}

@@ -1,0 +1,48 @@
+/** The list of results under the search field. It loads with the first search. */
+import { html, nothing, type TemplateResult } from 'lit';
+import type { DocumentId } from '../../base/ids.ts';
+import { iconOf } from '../documents/by-kind.ts';
+import { icons } from '../ui/all-icons.ts';
+import type { ListedDocument } from '../workspace/documents-controller.ts';
+import type { Found } from './finder.ts';
+
+export function results(
+  found: readonly Found[],
+  listed: readonly ListedDocument[],
+  choose: (event: MouseEvent, place: Found, document: ListedDocument) => void,
+): TemplateResult {
+  const documents = new Map(listed.map(one => [one.documentId, one]));
+  return html`<ul>
+    ${byDocument(found).map((place, at, all) => {
+      const document = documents.get(place.documentId);
+      if (document === undefined) return nothing;
+      // The title stands above the first of its places.
+      const isFirst = all[at - 1]?.documentId !== place.documentId;
+      return html`<li>
+        <a href=${document.href} @click=${(event: MouseEvent) => choose(event, place, document)}>
+          <span class=${isFirst ? 'title' : 'sr-only'}
+            >${isFirst ? icons[iconOf(document.kind)] : nothing}<span>${document.shown}</span></span
+          >
+          <span class="snippet">${marked(place)}</span>
+        </a>
+      </li>`;
+    })}
+  </ul>`;
+}
+
+/** The places of a document together, after its best one. */
+function byDocument(found: readonly Found[]): readonly Found[] {
+  const places = new Map<DocumentId, number>();
+  for (const { documentId } of found) if (!places.has(documentId)) places.set(documentId, places.size);
+  return found.toSorted((a, b) => (places.get(a.documentId) ?? 0) - (places.get(b.documentId) ?? 0));
+}
+
+function marked({ snippet, marks }: Found): readonly (string | TemplateResult)[] {
+  let at = 0;
+  const parts = marks.flatMap(([from, to]) => {
+    const before = snippet.slice(at, from);
+    at = to;
+    return [before, html`<mark>${snippet.slice(from, to)}</mark>`];
+  });
+  return [...parts, snippet.slice(at)];
+}

@@ -1,0 +1,58 @@
+/** The locks of a space as a test says they are. What they are asked to do, they list. */
+import type { Candidate, LockRefusal, LockState, Locks, NewLock } from '../../space/locks/locks.ts';
+import { device } from './plain-status.ts';
+
+export class PlainLocks implements Locks {
+  state: LockState = {
+    role: 'writer',
+    isFounder: true,
+    founder: device(0),
+    lock: undefined,
+    links: [],
+    leftOut: undefined,
+    offer: undefined,
+    isInvited: false,
+    isMoving: false,
+  };
+  /** A lock was heard of, or their code was asked for. */
+  isKnown = false;
+  others: readonly Candidate[] = [];
+  refusal: LockRefusal | undefined;
+  readonly made: NewLock[] = [];
+  readonly answers: boolean[] = [];
+  readonly readingLink = 'http://localhost:8080/#s=AgIreading';
+  readonly #ownLink: () => string;
+  readonly #readers = new Set<() => void>();
+
+  constructor(ownLink: () => string) {
+    this.#ownLink = ownLink;
+  }
+  show(change: Partial<LockState>): void {
+    this.state = { ...this.state, ...change };
+    this.isKnown = true;
+    for (const notify of this.#readers) notify();
+  }
+  subscribe(notify: () => void): () => void {
+    this.#readers.add(notify);
+    return () => this.#readers.delete(notify);
+  }
+  link(kind: 'edit' | 'read'): string | undefined {
+    const { role, lock } = this.state;
+    if (lock?.isSeveral === true) return undefined;
+    if (kind === 'edit') return role === 'reader' ? undefined : this.#ownLink();
+    return lock === undefined && role !== 'reader' ? undefined : this.readingLink;
+  }
+  candidates(): Promise<readonly Candidate[]> {
+    return Promise.resolve(this.others);
+  }
+  lock(lock: NewLock): ReturnType<Locks['lock']> {
+    if (this.refusal !== undefined) return Promise.resolve({ ok: false, reason: this.refusal });
+    this.made.push(lock);
+    this.show({ isMoving: true });
+    return Promise.resolve({ ok: true });
+  }
+  answer(goesAlong: boolean): void {
+    this.answers.push(goesAlong);
+    this.show({ offer: undefined, isMoving: goesAlong });
+  }
+}

@@ -70,9 +70,13 @@ export class Writer {
     return this.page.locator('ws-pill');
   }
 
-  /** A guest is led past an empty first page to what the space has. */
+  /**
+   * A guest is led past an empty first page to what the space has. A reader has no editor, and an old
+   * link no page.
+   */
   async ready(): Promise<void> {
-    await this.editor.or(this.page.locator('ws-space .document')).first().waitFor();
+    const other = this.page.locator('ws-space .document, ws-reading article, ws-old-link section');
+    await this.editor.or(other).first().waitFor();
   }
 
   /** Types where the caret is. */

@@ -9,6 +9,7 @@ import type { ReactiveControllerHost } from 'lit';
 import { newDocumentId, type DocumentId } from '../../base/ids.ts';
 import {
   addDocument,
+  lockNote,
   nameSpace,
   placeDocument,
   removeDocument,
@@ -189,7 +190,8 @@ export class DocumentsController {
     this.#atHome = route?.type === 'home';
     this.#atSettings = route?.type === 'settings';
     if (route?.type === 'document' && session.spaceId.startsWith(route.space))
-      this.#currentId = route.documentId;
+      // An older tab that was told to reload comes back with the address of that note.
+      this.#currentId = route.documentId === lockNote ? undefined : route.documentId;
     else if (route === undefined) this.#currentId = undefined;
     this.read();
   }

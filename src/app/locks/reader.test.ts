@@ -5,6 +5,7 @@ import type { DocumentId } from '../../base/ids.ts';
 import { beginThread } from '../comments/comments.ts';
 import { addCard, addColumn } from '../documents/board/board.ts';
 import { addBookable, addWish, readBookings } from '../documents/bookings/booking-sheet.ts';
+import { asMarkdown, asTables } from '../documents/bookings/content.ts';
 import { addDocument, removeDocument } from '../documents/catalogue.ts';
 import { beginPoll, readPoll } from '../documents/poll/poll.ts';
 import { showSpace } from '../shell.ts';
@@ -142,5 +143,10 @@ test('a booking sheet shows requests, and says that it cannot show more', async 
   await expect.element(page.getByText('Seat 3: Ana asked')).toBeVisible();
   await expect.element(page.getByText('You see requests, not what is confirmed.')).toBeVisible();
   expect(controlsOf('ws-bookings')).toEqual([]);
+  // On paper and in files, no place is called free.
+  expect(asMarkdown(session, id, 'Saturday')).toContain('- Dinghy: Seat 3: Ana asked');
+  expect(asTables(session, id)).toMatchObject([
+    { name: 'Requests', rows: [['Dinghy', 3, 'Ana', undefined]] },
+  ]);
   expect(await accessibilityFaults()).toEqual([]);
 });

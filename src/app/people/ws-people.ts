@@ -15,7 +15,7 @@ import { initialsAmong, nameOf } from './names.ts';
 import { clockWords, copiedWords, deviceLine, words } from './words.ts';
 import { words as sharing } from '../sharing/words.ts';
 import { load } from '../chunks.ts';
-import { standingOf, standingLine } from './standing.ts';
+import { reads } from './standing.ts';
 import type { Profile, SpaceSession } from '../space-session.ts';
 import { icons } from '../ui/all-icons.ts';
 import { styles } from './ws-people.styles.ts';
@@ -91,7 +91,7 @@ export class WsPeople extends LitElement {
               <p class="name">${name}</p>`
       }
       <p class="line ${best?.state ?? 'gone'}">
-        ${standingLine(device, this.view?.lock) ?? deviceLine(device, Date.now())}
+        ${reads(device, this.view?.lock) ? sharing.standing.reads(isGone(device)) : deviceLine(device, Date.now())}
       </p>
       <div class="acts">${this.#follow(device, name)} ${this.#menu(device, name)}</div>
     </li>`;
@@ -114,7 +114,6 @@ export class WsPeople extends LitElement {
   #menu(device: DeviceView, name: string): TemplateResult | typeof nothing {
     const { key, isOurs, canTakeOut } = device;
     if (this.view?.isReader === true) return nothing;
-    const standing = standingOf(device, this.view?.lock);
     const remove = async (): Promise<void> => {
       await load.locks();
       tell(this, 'lock-asked', { type: 'remove', device: key as DeviceId, name });
@@ -124,13 +123,10 @@ export class WsPeople extends LitElement {
       run: () => tell(this, 'person-asked', { type, device: key as DeviceId, name }),
     });
     const items = [
-      ...(isOurs || standing !== 'writer' ? [] : [item(words.isMe, 'same')]),
+      ...(isOurs || reads(device, this.view?.lock) ? [] : [item(words.isMe, 'same')]),
       ...(canTakeOut ? [item(words.isLost, 'lost')] : []),
-      ...(standing === 'removed'
-        ? []
-        : [{ label: sharing.standing.remove, removes: true, run: () => void remove() }]),
+      { label: sharing.standing.remove, removes: true, run: () => void remove() },
     ];
-    if (items.length === 0) return nothing;
     return html`<ws-menu label=${words.more(name)} .items=${items}>${icons.more}</ws-menu>`;
   }
 

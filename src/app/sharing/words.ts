@@ -30,9 +30,7 @@ export const words = {
   /** In People: what a device may do. */
   standing: {
     remove: 'Remove…',
-    reading: 'Reading',
-    read: 'Can read · offline',
-    removed: 'Removed',
+    reads: (isGone: boolean): string => (isGone ? 'Can read · offline' : 'Reading'),
     alone: 'Nobody else is online. You read the copy on this device.',
   },
 

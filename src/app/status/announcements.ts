@@ -24,9 +24,9 @@ export function presenceOf(status: SyncStatus, people: readonly Person[]): Prese
   return { online: status.online, here };
 }
 
-export function announcement(before: Presence, now: Presence): string | undefined {
+export function announcement(before: Presence, now: Presence, isReader = false): string | undefined {
   if (before.online && !now.online)
-    return 'You’re offline. Keep writing: your changes are sent when you’re back.';
+    return `You’re offline.${isReader ? '' : ' Keep writing: your changes are sent when you’re back.'}`;
   const arrived = [...now.here].filter(([replicaId]) => !before.here.has(replicaId)).map(([, name]) => name);
   const arrivals =
     arrived.length === 0 ? undefined : `${listOf(arrived)} ${arrived.length === 1 ? 'is' : 'are'} here.`;

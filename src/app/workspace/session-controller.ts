@@ -137,7 +137,7 @@ export class SessionController {
     const people = session.people();
     const presence = presenceOf(status, people);
     const was = this.#presence;
-    const said = was === undefined ? undefined : announcement(was, presence);
+    const said = was === undefined ? undefined : announcement(was, presence, session.isReader);
     this.#presence = presence;
     if (said !== undefined) this.#hushAfterwards();
     const before = this.view;

@@ -66,8 +66,11 @@ export class Devices {
    */
   copiesOf(name: ReplicaId, sequence: number, here: boolean): Copies {
     let holding = Number(here);
-    for (const acked of this.#ackedByDevice.values()) if ((acked.get(name) ?? 0) > sequence) holding++;
-    return { holding, known: this.known };
+    // Readers acknowledge too, but count only on their own screens.
+    const { others } = this;
+    for (const { deviceId } of others)
+      if ((this.#ackedByDevice.get(deviceId)?.get(name) ?? 0) > sequence) holding++;
+    return { holding, known: others.length + 1 };
   }
   /** All devices but ours, ascending, each as a status shows one that has said nothing yet. */
   get others(): readonly DeviceStatus[] {

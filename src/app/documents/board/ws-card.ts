@@ -117,7 +117,7 @@ export class WsCard extends LitElement {
           )}
         </select>
       </label>
-      <label>
+      <label ?hidden=${isReader && card.note === ''}>
         <span>${words.note}</span>
         <textarea
           rows="4"
@@ -127,10 +127,10 @@ export class WsCard extends LitElement {
           @change=${(event: Event) => this.#edit(document => setNote(document, id, valueOf(event)))}
         ></textarea>
       </label>
-      <label>
+      <label ?hidden=${isReader && card.tags.length === 0}>
         <span>${words.tags}</span>
         <input
-          placeholder=${isReader ? '' : words.tagsLike}
+          placeholder=${words.tagsLike}
           ?readonly=${isReader}
           .value=${card.tags.join(', ')}
           @change=${(event: Event) =>

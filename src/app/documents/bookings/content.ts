@@ -5,6 +5,7 @@ import { words } from './words.ts';
 import { literal } from '../literal.ts';
 import type { Table } from '../tables.ts';
 import { addBookable, confirmedOf, readBookings, type Bookable, type BookingSheet } from './booking-sheet.ts';
+import { askedWords, requestsOf, seatOf } from './requests.ts';
 
 const sheetOf = (session: SpaceSession, documentId: DocumentId): BookingSheet =>
   readBookings(session.valuesOf(documentId).document, documentId);
@@ -20,6 +21,12 @@ export function copy(session: SpaceSession, from: DocumentId, to: DocumentId): v
 
 export function asMarkdown(session: SpaceSession, documentId: DocumentId, title: string): string {
   const sheet = sheetOf(session, documentId);
+  if (session.isReader) {
+    const lines = requestsOf(sheet).map(
+      one => `- ${literal(one.bookable.title) || words.untitled}: ${literal(askedWords(one))}`,
+    );
+    return `${[`# ${literal(title)}`, '', words.reader.about[0], '', ...lines].join('\n')}\n`;
+  }
   const wished = new Set(sheet.wishes.map(({ name }) => name));
   return bookingsAsMarkdown(title, sheet, bookable =>
     confirmedOf(session.group, bookable, name => wished.has(name)),
@@ -81,6 +88,15 @@ function takingsOf(session: SpaceSession, { wishes }: BookingSheet, bookable: Bo
 /** How much is free, and who has what. */
 export function asTables(session: SpaceSession, documentId: DocumentId): readonly Table[] {
   const sheet = sheetOf(session, documentId);
+  if (session.isReader) {
+    const rows = requestsOf(sheet).flatMap(({ bookable, wishes }) =>
+      wishes.map(wish => {
+        const asked = wish.wallMs === undefined ? undefined : new Date(wish.wallMs);
+        return [bookable.title, seatOf(bookable, wish), wish.who, asked];
+      }),
+    );
+    return [{ ...words.reader.table, rows }];
+  }
   const all = sheet.bookables.map(bookable => ({ bookable, takings: takingsOf(session, sheet, bookable) }));
   const { free, bookings, states } = words.tables;
   return [
@@ -109,6 +125,14 @@ export function asTables(session: SpaceSession, documentId: DocumentId): readonl
 
 export function asJson(session: SpaceSession, documentId: DocumentId): Readonly<Record<string, unknown>> {
   const sheet = sheetOf(session, documentId);
+  if (session.isReader)
+    return {
+      bookings: requestsOf(sheet).map(({ bookable, wishes }) => {
+        const { title, kind, places } = bookable;
+        const requests = wishes.map(wish => ({ place: seatOf(bookable, wish), name: wish.who }));
+        return { title, kind, places, requests };
+      }),
+    };
   const bookings = sheet.bookables.map(bookable => {
     const { title, kind, places } = bookable;
     const takings = takingsOf(session, sheet, bookable);

@@ -61,6 +61,7 @@ export const words = {
     places: (places: number): string => countOf(places, 'place'),
     asked: (who: string): string => `${who} asked`,
     nobody: 'No requests',
+    table: { name: 'Requests', head: ['What', 'Place', 'Name', 'Requested'] },
   },
 
   /** In a spreadsheet. */

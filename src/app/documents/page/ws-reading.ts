@@ -66,8 +66,11 @@ export class WsReading extends LitElement {
     if (!changed.has('page')) return;
     const block = this.#blockAt(this.from);
     if (block !== this.blocks[0]) block?.element.scrollIntoView();
-    // A reader did not ask for this view: a control that has the focus keeps it.
-    if (this.session?.isReader !== true || document.activeElement === document.body) this.focus();
+    // A reader came here by a search result, or else did not ask for the focus.
+    if (this.session?.isReader !== true) this.focus();
+    else if (this.from > 0) this.reveal(this.from);
+    else if (document.activeElement === document.body)
+      this.#article?.focus({ preventScroll: true, focusVisible: false });
   }
   override focus(): void {
     this.#article?.focus({ preventScroll: true });

@@ -6,6 +6,7 @@ import { leaderOf } from './leads.ts';
 import { peersOf, profileOf, type Pane, type Watched } from './pane.ts';
 
 function draw({ session, view }: Watched): TemplateResult {
+  if (session.isReader) return html`<p class="empty">A reader takes no part in it.</p>`;
   const group = session.group.view();
   if (group === undefined || group.state === 'none')
     return html`<p class="empty">No device confirms bookings yet.</p>`;

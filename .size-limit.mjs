@@ -28,7 +28,7 @@ const later = [
   ['search, with its Worker, at the first one', /^(?:search\.worker|space-search)-/, 12],
   [
     'palette, shortcuts and settings, at their first use, and what screens say',
-    /^(?:tools|commands|templates|shortcut-list|board|poll|booking-sheet|markdown-files|words|name-field)-/,
+    /^(?:tools|commands|templates|shortcut-list|board|poll|booking-sheet|requests|markdown-files|words|name-field)-/,
     23,
   ],
   [
@@ -53,7 +53,7 @@ const later = [
   ['editor, with its preview of Markdown', /^editor-/, 125],
   [
     'help for writing, once the page can be written on, and the page to read',
-    /^(?:writing-aids|ws-reading)-/,
+    /^(?:writing-aids|ws-reading|page-notes)-/,
     12,
   ],
   ['find and replace, at the first search', /^find-/, 15],

@@ -10,6 +10,7 @@ import { pageLinks, type LinkedDocument } from './page-links.ts';
 import { selectionBar } from './selection-bar.ts';
 import { slashMenu } from './slash-menu.ts';
 
+export { PageNotes, hrefIn } from '../documents/page/page-notes.ts';
 export { showLinks } from './page-links.ts';
 
 export interface WritingAidsOptions {

@@ -4,7 +4,8 @@
  */
 import { html, type TemplateResult } from 'lit';
 import { load } from '../chunks.ts';
-import { absentDocument, isReadable } from '../documents/absence.ts';
+import { isReadable } from '../documents/absence.ts';
+import { absentDocument } from '../documents/absent-document.ts';
 import type { SpaceSession } from '../space-session.ts';
 import type { DocumentsView } from './documents-controller.ts';
 import type { SessionView } from './session-controller.ts';

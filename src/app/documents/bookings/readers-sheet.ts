@@ -7,10 +7,11 @@ import { words } from './words.ts';
 
 export function readersSheet(title: TemplateResult, sheet: BookingSheet): TemplateResult {
   const [strong, rest] = words.reader.about;
+  const lines = requestsOf(sheet).map(one => ({ ...one.bookable, ...one }));
   return html`<div class="sheet">
     ${title}
     <p class="promise deciding"><strong>${strong}</strong> ${rest}</p>
-    <div class="bookables">${bundled(requestsOf(sheet), 58, line)}</div>
+    <div class="bookables">${bundled(lines, 58, line)}</div>
   </div>`;
 }
 

@@ -1,24 +1,14 @@
 /**
  * What stands on a page beside its text: under the title who wrote it, and at the end which pages
- * link to it.
+ * link to it. It loads with the aids for writing.
  */
 import type { DocumentId } from '../../../base/ids.ts';
 import { addressOf } from '../../images/image-shelf.ts';
 import type { PageSession, SpaceSession } from '../../space-session.ts';
-import { countOf } from '../../ui/quantities.ts';
 import type { ListedDocument } from '../../workspace/documents-controller.ts';
 import { keysFirst } from '../../workspace/keys-first.ts';
 import { documentHref } from '../../workspace/route.ts';
-
-const numbers = 'No,One,Two,Three,Four,Five,Six,Seven,Eight,Nine,Ten,Eleven,Twelve'.split(',');
-
-/** `Four people, 212 changes`. Empty if only one person has written: that needs no saying. */
-export function writtenBy(page: Pick<PageSession, 'written'>): string {
-  const { people, changes } = page.written();
-  if (people < 2) return '';
-  const who = `${numbers[people] ?? String(people)} people`;
-  return changes === undefined ? who : `${who}, ${countOf(changes, 'change')}`;
-}
+import { writtenBy } from './written-by.ts';
 
 export type Session = Pick<
   SpaceSession,

@@ -18,7 +18,8 @@ import type { ImageShelf } from '../../images/image-shelf.ts';
 import type { PageSession, ValuesSession } from '../../space-session.ts';
 import { afterFirstPicture } from '../../ui/after-frame.ts';
 import type { ListedDocument } from '../../workspace/documents-controller.ts';
-import { PageNotes, hrefIn, writtenBy, type Session } from './page-notes.ts';
+import type { PageNotes, Session } from './page-notes.ts';
+import { writtenBy } from './written-by.ts';
 import { styles } from './ws-page.styles.ts';
 import type { WsReading } from './ws-reading.ts';
 
@@ -186,7 +187,7 @@ export class WsPage extends LitElement {
     preload('reading');
     const { page, session } = this;
     try {
-      const { writingAids, showLinks } = await load.writingAids();
+      const { writingAids, showLinks, PageNotes, hrefIn } = await load.writingAids();
       if (opening !== this.#opening || page === undefined || session === undefined) return;
       const documents = (): readonly ListedDocument[] => this.documents;
       this.#open?.extend(writingAids({ documents, hrefOf: hrefIn(session) }));

@@ -16,7 +16,8 @@ import { readThreads } from '../../comments/comments.ts';
 import type { PageSession, ValuesSession } from '../../space-session.ts';
 import type { ListedDocument } from '../../workspace/documents-controller.ts';
 import { blocksOf, type Block } from './page-elements.ts';
-import { hrefIn, linkedFrom, writtenBy, type Session } from './page-notes.ts';
+import { hrefIn, linkedFrom, type Session } from './page-notes.ts';
+import { writtenBy } from './written-by.ts';
 import { styles } from './ws-reading.styles.ts';
 
 /** A pause in what others write. */

@@ -28,7 +28,7 @@ const later = [
   ['search, with its Worker, at the first one', /^(?:search\.worker|space-search)-/, 12],
   [
     'palette, shortcuts and settings, at their first use, and what screens say',
-    /^(?:tools|commands|templates|shortcut-list|board|poll|booking-sheet|markdown-files|words|name-field)-/,
+    /^(?:tools|commands|templates|shortcut-list|board|poll|booking-sheet|requests|markdown-files|words|name-field)-/,
     23,
   ],
   [
@@ -43,6 +43,7 @@ const later = [
     90,
   ],
   ['whose devices are whose, with the first who says so', /^(?:person-book|ws-person)-/, 5],
+  ['screens of locks, in a space that has one and with Share', /^lock-screens-/, 11],
   ['the clipboard, once the page can be written on', /^clipboard-/, 9],
   ['formatted text, at the first that is pasted', /^(?:formatted|papaparse)/, 65],
   ['pictures, at the first one, and those that move', /^(?:fit-image|moving-gif)/, 9],
@@ -52,7 +53,7 @@ const later = [
   ['editor, with its preview of Markdown', /^editor-/, 125],
   [
     'help for writing, once the page can be written on, and the page to read',
-    /^(?:writing-aids|ws-reading)-/,
+    /^(?:writing-aids|ws-reading|page-notes)-/,
     12,
   ],
   ['the vault, with the settings or if the space has one', /^vault-/, 12],

@@ -2,7 +2,6 @@
 import { cp, mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import process from 'node:process';
 import { chromium, type BrowserContext, type Page } from '@playwright/test';
 import { startLeashedPeer } from '../headless/leashed.model.ts';
 import { linkOf, lockStateOf, lockWithout, worksUnder } from './locked.ts';
@@ -52,11 +51,7 @@ async function writeBatches({ page }: Writer, count: number): Promise<void> {
 
 /** A browser whose profile is a folder, so that it can be copied. */
 function withProfile(name: string) {
-  const executablePath = process.env['PEERLOOM_CHROMIUM'] ?? '';
-  return chromium.launchPersistentContext(join(folder, name), {
-    ...test.info().project.use.launchOptions,
-    executablePath,
-  });
+  return chromium.launchPersistentContext(join(folder, name), test.info().project.use.launchOptions);
 }
 
 test('[LOCK2] [LOCK3] [LOCK5] Eli is removed while Cy is offline: Cy’s words arrive, and Eli reads and adds nothing', async ({

@@ -159,7 +159,9 @@ export class Gate {
     const taken: Arrival[] = [];
     if (this.#counts(batch)) this.#aside.take(arrival, has, taken);
     else this.#aside.add(arrival);
-    if (this.#access.writers.size > writers.size) this.#takeAll(has, taken);
+    // If a certificate has rotted on the disk, the rest of its log has waited here for its author.
+    const isCertified = batch.body.type === 'certificate' && taken.length > 0;
+    if (isCertified || this.#access.writers.size > writers.size) this.#takeAll(has, taken);
     this.#aside.passed(taken);
     this.#aside.trim();
     return taken;

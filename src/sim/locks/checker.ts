@@ -72,7 +72,7 @@ const short = (ids: readonly string[]): string => ids.map(id => id.slice(0, 8)).
 
 export class LocksChecker implements SyncChecker {
   readonly invariant = rules.removed;
-  readonly #world: LocksWorld;
+  readonly #worldOf: () => LocksWorld;
   /** For each tab, what was found to count there. Under one secret that only becomes more. */
   readonly #counting = new WeakMap<Tab, Set<BatchId>>();
   readonly #access = new WeakMap<Tab, Access>();
@@ -82,8 +82,12 @@ export class LocksChecker implements SyncChecker {
   readonly #owed = new Map<Node, string>();
   readonly #aside = new Set<BatchId>();
 
-  constructor(world: LocksWorld) {
-    this.#world = world;
+  /** It is made before its world is. */
+  constructor(worldOf: () => LocksWorld) {
+    this.#worldOf = worldOf;
+  }
+  get #world(): LocksWorld {
+    return this.#worldOf();
   }
 
   // ── What counts ───────────────────────────────────────────────────────────────────────────────────────────

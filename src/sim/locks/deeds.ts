@@ -54,7 +54,7 @@ export class Deeds {
     if (deed.type === 'copy') return this.#copy(world.device(deed.device), world.device(deed.to));
     if (deed.type === 'open') return this.#open(deed);
     if (deed.type === 'lose') return this.#lose(deed.removes);
-    if (deed.type === 'rot') return this.#rot(world.device(deed.device));
+    if (deed.type === 'rot') return this.#rot(world.device(deed.device), deed.record);
     const tab = world.tab(deed.node);
     if (tab === undefined) return false;
     switch (deed.type) {
@@ -191,10 +191,10 @@ export class Deeds {
   }
 
   /** What Ana has built on counts under all her locks. */
-  #rot(device: Device): boolean {
+  #rot(device: Device, record: number | undefined): boolean {
     const world = this.#world;
     const [high = 0, low = 0] = world.chance(2);
-    const row = device.disk.record(256 * high + low);
+    const row = device.disk.record(record ?? 256 * high + low);
     if (row === undefined || !world.history.closure(written => written.device === ana).has(row.batchId))
       return false;
     device.disk.corrupt(row, high, 1);

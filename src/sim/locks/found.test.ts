@@ -69,6 +69,16 @@ test('[LOCK1] a device whose question was lost never asked again, and stayed in 
   expect(played({ deeds: [[3000, lock(ana, true)]], faults })).toMatchObject({ stayers: 3 });
 });
 
+test('[LOCK2] what Cy wrote offline stayed aside, since the certificate of its log had rotted', () => {
+  const deeds = [
+    [3000, lock(ana, true)],
+    // The first record of a disk is its own certificate.
+    [4000, { type: 'rot', device: cy, record: 0 }],
+  ] as const;
+  const faults = [[2500, 60_000, { type: 'offline', node: cy }]] as const;
+  expect(played({ deeds, faults })).toMatchObject({ rotten: 1, stayers: 3 });
+});
+
 test('[LOCK6] of two locks at once one lists Eli, and his second browser comes in by his link under it', () => {
   const [copy, browser] = [eli + 1, eli + 2];
   const deeds = [

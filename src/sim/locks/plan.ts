@@ -27,8 +27,8 @@ export type Deed =
   | { readonly type: 'open'; readonly device: number; readonly locks?: { readonly removes: boolean } }
   /** Ana's devices are gone for good, and Bo offers to go on. */
   | { readonly type: 'lose'; readonly removes: boolean }
-  /** A stored batch rots, which Ana can give back. */
-  | { readonly type: 'rot'; readonly device: number }
+  /** A stored batch rots, which Ana can give back: this one, counting round, or a drawn one. */
+  | { readonly type: 'rot'; readonly device: number; readonly record?: number }
   /** Records that must not count: `forgeries.ts`. */
   | { readonly type: 'forge'; readonly node: number }
   /** All that a device's disk has is read on a node, as a file. */

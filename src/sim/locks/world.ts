@@ -39,9 +39,9 @@ export class LocksWorld extends World {
   readonly #chance = this.random.split('keys');
 
   constructor(plan: LocksPlan, trace?: (line: string) => void) {
-    let checker: LocksChecker | undefined;
-    super(plan, world => locksCheckers(world, (checker = new LocksChecker(world as LocksWorld))), { trace });
-    this.#checker = checker as LocksChecker;
+    const checker = new LocksChecker(() => this);
+    super(plan, world => locksCheckers(world, checker), { trace });
+    this.#checker = checker;
     const { deviceKey } = this.device(ana).keys;
     const firstSecret = plan.isFounded
       ? foundedSecret(this.crypto, deviceKey, this.chance(16))

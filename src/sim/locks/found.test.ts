@@ -75,7 +75,11 @@ test('[LOCK2] what Cy wrote offline stayed aside, since the certificate of its l
     // The first record of a disk is its own certificate.
     [4000, { type: 'rot', device: cy, record: 0 }],
   ] as const;
-  const faults = [[2500, 60_000, { type: 'offline', node: cy }]] as const;
+  const faults = [
+    [2000, 4000, { type: 'offline', node: cy }],
+    [3900, 1000, { type: 'close', node: cy }],
+    [2000, 60_000, { type: 'offline', node: eli }],
+  ] as const;
   expect(played({ deeds, faults })).toMatchObject({ rotten: 1, stayers: 3 });
 });
 

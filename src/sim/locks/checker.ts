@@ -81,6 +81,8 @@ export class LocksChecker implements SyncChecker {
   /** The same of a node's tab that has closed for a lock. */
   readonly #owed = new Map<Node, string>();
   readonly #aside = new Set<BatchId>();
+  /** A person has opened a link to another root that lets Eli in, and has agreed to go along. */
+  #isGivenAway = false;
 
   /** It is made before its world is. */
   constructor(worldOf: () => LocksWorld) {
@@ -200,6 +202,8 @@ export class LocksChecker implements SyncChecker {
     if (!world.isHonest(device)) return;
     for (const id of under) this.#mustBeFounders(tab, id);
     if (way.key !== undefined) world.saw('movesByLink');
+    const isOffer = way.key !== undefined && way.line[0] !== tab.line[0];
+    this.#isGivenAway ||= isOffer && this.#isEliOut(tab.under) && !this.#isEliOut(under);
     if (under.length > 1) world.saw('movesToTwo');
     if (new Set(under.map(id => this.#isEliOut([id]))).size > 1) world.saw('movesToTwoAgainstEli');
     const hasEntry = (lock: Lock) => world.history.writers([lock.batch.id]).size > lock.devices.length;
@@ -248,7 +252,7 @@ export class LocksChecker implements SyncChecker {
 
   #mayRead(tab: Tab, { batch, under }: Written): void {
     must(
-      !this.#isEliOut(under),
+      this.#isGivenAway || !this.#isEliOut(under),
       rules.secret,
       () =>
         `${nameOf(tab)} has ${short([batch.replicaId])}.${String(batch.sequence)}, written under ${short(under)}`,

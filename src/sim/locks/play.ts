@@ -52,7 +52,8 @@ function live(world: LocksWorld, deeds: Deeds): void {
   heal(world, world.nodes);
   const honest = world.nodes.filter(({ device }) => world.isHonest(device) && world.profiles.has(device));
   const leader = world.profiles.has(world.device(ana)) ? ana : bo;
-  if (honest.some(({ device }) => world.partOf(device) === 'copy')) takeTurns(world, honest);
+  const isCopy = ({ device }: Node) => world.partOf(device) === 'copy';
+  if (honest.some(isCopy)) takeTurns(world, honest);
   if (world.situations.twoRoots > 0) world.run(world.nowMs + greetedWithinMs);
   const stayers = settle(world, leader, last => honest.filter(node => stays(world, honest, node, last)));
   const others = honest.filter(node => !stayers.includes(node));
@@ -71,6 +72,7 @@ function live(world: LocksWorld, deeds: Deeds): void {
     world.saw('relinked');
     until(world, () => deeds.do({ type: 'link', node: leader, to, edits: true }));
   }
+  if (others.some(isCopy)) takeTurns(world, honest);
   settle(world, leader, () => honest);
 }
 
@@ -114,6 +116,9 @@ function isLetIn(world: LocksWorld, device: Device, last: readonly BatchId[]): b
 /** Nothing is promised to a device that shares no room with any that has the locks. */
 function stays(world: LocksWorld, honest: readonly Node[], node: Node, last: readonly BatchId[]): boolean {
   if (!isLetIn(world, node.device, last)) return false;
+  // A profile and its copy have one name, and never link: only a third can tell one of the other.
+  const isThird = ({ device }: Node) => device.keys !== node.device.keys && isLetIn(world, device, last);
+  if (world.partOf(node.device) === 'copy' && !honest.some(isThird)) return false;
   const tab = world.tab(node.index);
   if (tab !== undefined && isParted(world, tab.under, last)) return false;
   const told = tabsOf(world, honest).filter(one => isUnder(one, last));

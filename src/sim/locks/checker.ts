@@ -72,7 +72,7 @@ const short = (ids: readonly string[]): string => ids.map(id => id.slice(0, 8)).
 
 export class LocksChecker implements SyncChecker {
   readonly invariant = rules.removed;
-  readonly #world: LocksWorld;
+  readonly #worldOf: () => LocksWorld;
   /** For each tab, what was found to count there. Under one secret that only becomes more. */
   readonly #counting = new WeakMap<Tab, Set<BatchId>>();
   readonly #access = new WeakMap<Tab, Access>();
@@ -81,9 +81,15 @@ export class LocksChecker implements SyncChecker {
   /** The same of a node's tab that has closed for a lock. */
   readonly #owed = new Map<Node, string>();
   readonly #aside = new Set<BatchId>();
+  /** A person has opened a link to another root that lets Eli in, and has agreed to go along. */
+  #isGivenAway = false;
 
-  constructor(world: LocksWorld) {
-    this.#world = world;
+  /** It is made before its world is. */
+  constructor(worldOf: () => LocksWorld) {
+    this.#worldOf = worldOf;
+  }
+  get #world(): LocksWorld {
+    return this.#worldOf();
   }
 
   // ── What counts ───────────────────────────────────────────────────────────────────────────────────────────
@@ -196,6 +202,8 @@ export class LocksChecker implements SyncChecker {
     if (!world.isHonest(device)) return;
     for (const id of under) this.#mustBeFounders(tab, id);
     if (way.key !== undefined) world.saw('movesByLink');
+    const isOffer = way.key !== undefined && way.line[0] !== tab.line[0];
+    this.#isGivenAway ||= isOffer && this.#isEliOut(tab.under) && !this.#isEliOut(under);
     if (under.length > 1) world.saw('movesToTwo');
     if (new Set(under.map(id => this.#isEliOut([id]))).size > 1) world.saw('movesToTwoAgainstEli');
     const hasEntry = (lock: Lock) => world.history.writers([lock.batch.id]).size > lock.devices.length;
@@ -244,7 +252,7 @@ export class LocksChecker implements SyncChecker {
 
   #mayRead(tab: Tab, { batch, under }: Written): void {
     must(
-      !this.#isEliOut(under),
+      this.#isGivenAway || !this.#isEliOut(under),
       rules.secret,
       () =>
         `${nameOf(tab)} has ${short([batch.replicaId])}.${String(batch.sequence)}, written under ${short(under)}`,

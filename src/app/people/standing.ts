@@ -1,0 +1,8 @@
+/** Who only reads, as People sees it. Pure. */
+import type { LockState } from '../../space/locks/locks.ts';
+import type { DeviceView } from './devices.ts';
+
+/** It was met under this key, and the lock does not list it. */
+export function reads({ key, best }: DeviceView, state: LockState | undefined): boolean {
+  return best !== undefined && state?.lock?.devices.every(({ deviceId }) => deviceId !== key) === true;
+}

@@ -12,11 +12,12 @@ import {
 } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { Browser, Locator } from '@playwright/test';
+import type { Browser, BrowserContext, Locator } from '@playwright/test';
 import { diskOf, drawWords, memoryOf, Search } from '../headless/vault-search.model.ts';
 import { AppServer } from './server.ts';
 import { expect, test } from './test.ts';
 import { PeerProcess } from './vault-process.ts';
+import { withoutWebRtc } from './without-webrtc.ts';
 import { Writer } from './writer.ts';
 
 let server: AppServer;
@@ -94,8 +95,8 @@ async function setUp(browser: Browser, text = 'Dig first.') {
 }
 
 /** A new device that waits for a space, since nobody is there. */
-async function waiting(browser: Browser, link: string) {
-  const writer = await Writer.open(await browser.newContext(), link);
+async function waiting(context: BrowserContext, link: string) {
+  const writer = await Writer.open(context, link);
   const screen = writer.page.locator('ws-waiting');
   await screen.getByText('Fetch from a vault…').click();
   const fetch = async (text: string): Promise<void> => {
@@ -126,7 +127,7 @@ test(
       bytesMax: 2e9,
     });
     expect(await (await again.vitals('/metrics')).text()).toMatch(/^peerloom_peer_vault_age_seconds \d+$/m);
-    const { writer, screen, fetch } = await waiting(browser, spaceLink);
+    const { writer, screen, fetch } = await waiting(await browser.newContext(), spaceLink);
     await fetch(spaceLink);
     await expect(screen).toContainText('That’s the link of a space.');
     await fetch(file);
@@ -199,7 +200,7 @@ test(
     await ana.switchNetwork(false);
     const [path = ''] = filesOf();
     truncateSync(path, readFileSync(path).length - 1);
-    const { writer, screen, fetch } = await waiting(browser, spaceLink);
+    const { writer, screen, fetch } = await waiting(await browser.newContext(), spaceLink);
     await fetch(keepLink);
     await expect(screen).toContainText(
       'A file in the vault was changed or cut short, and was refused. Nothing was added.',
@@ -327,7 +328,8 @@ test(
     await expect(elis.locator('.said')).toContainText('The vault doesn’t answer.');
     expect(await eli.text()).toBe('Dig first. Eli was here.');
 
-    const { writer, fetch } = await waiting(browser, now.spaceLink);
+    // Where it is now, only the server's relay gets through.
+    const { writer, fetch } = await waiting(await withoutWebRtc(browser), now.spaceLink);
     await fetch(now.keepLink);
     await expect(writer.editor).toContainText('Dig first. Eli was here. Eli has left.');
     await expect(writer.page.getByText(/changes added from the vault\. Its newest/)).toBeVisible();

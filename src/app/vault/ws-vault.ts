@@ -32,22 +32,25 @@ export class WsVault extends LitElement {
   #asked = '';
   #hadFocus = false;
 
-  override connectedCallback(): void {
-    super.connectedCallback();
-    const { signal } = (this.#shown = new AbortController());
-    void this.updateComplete.then(async () => {
-      const vault = (this.vault = await this.session?.vault?.());
-      if (vault === undefined || signal.aborted) return;
-      const redraw = (): void => this.requestUpdate();
-      const timer = setInterval(redraw, redrawEveryMs);
-      signal.addEventListener('abort', vault.subscribe(redraw));
-      signal.addEventListener('abort', () => clearInterval(timer));
+  constructor() {
+    super();
+    this.addController({
+      hostConnected: () => void this.#follow((this.#shown = new AbortController()).signal),
+      hostDisconnected: () => {
+        this.#shown.abort();
+        this.#asked = '';
+      },
     });
   }
-  override disconnectedCallback(): void {
-    super.disconnectedCallback();
-    this.#shown.abort();
-    this.#asked = '';
+
+  async #follow(signal: AbortSignal): Promise<void> {
+    await this.updateComplete;
+    const vault = (this.vault = await this.session?.vault?.());
+    if (vault === undefined || signal.aborted) return;
+    const redraw = (): void => this.requestUpdate();
+    const timer = setInterval(redraw, redrawEveryMs);
+    signal.addEventListener('abort', vault.subscribe(redraw));
+    signal.addEventListener('abort', () => clearInterval(timer));
   }
 
   protected override update(changed: PropertyValues): void {
@@ -63,13 +66,14 @@ export class WsVault extends LitElement {
     void this.vault?.look();
   }
 
-  /** Does one thing at a time, and says what came of it. */
-  #button(label: string, work: () => Promise<string> | string | undefined, className = ''): TemplateResult {
+  /** Does one thing at a time, and says the sentence that `work` returns, if any. */
+  #button(label: string, work: () => unknown, className = ''): TemplateResult {
     const isBusy = this.said === words.working;
     const press = async (): Promise<void> => {
       if (this.said === words.working) return;
       this.said = words.working;
-      this.said = (await work()) ?? '';
+      const said = await work();
+      this.said = typeof said === 'string' ? said : '';
     };
     return html`<button type="button" class="button ${className}" aria-disabled=${isBusy} @click=${press}>
       ${label}
@@ -105,7 +109,7 @@ export class WsVault extends LitElement {
       ${
         session.isReader
           ? html`<p>${words.readers}</p>`
-          : html`<div class="actions">${this.#button(words.setUp, () => void vault.setUp())}</div>`
+          : html`<div class="actions">${this.#button(words.setUp, () => vault.setUp())}</div>`
       }`;
   }
 
@@ -115,8 +119,7 @@ export class WsVault extends LitElement {
       <p role="status">${fault === 'away' ? words.waiting : faultWords[fault]}</p>
       ${strong(words.keepBoth)}
       <div class="actions">
-        ${this.#saveBoth(session, vault, view)}
-        ${this.#button(words.cancel, () => void vault.stop(), 'quiet')}
+        ${this.#saveBoth(session, vault, view)} ${this.#button(words.cancel, () => vault.stop(), 'quiet')}
       </div>`;
   }
 
@@ -181,12 +184,12 @@ export class WsVault extends LitElement {
   }
 
   #changing(vault: VaultSession): TemplateResult {
-    return html`${this.#button(words.setUpAnother, () => void vault.setUp())}
-    ${this.#button(words.stop, () => void (this.isStopping = true))}`;
+    return html`${this.#button(words.setUpAnother, () => vault.setUp())}
+    ${this.#button(words.stop, () => (this.isStopping = true))}`;
   }
 
   #stopping(vault: VaultSession): TemplateResult {
-    const answer = (stops: boolean) => (): undefined => {
+    const answer = (stops: boolean) => (): void => {
       this.isStopping = false;
       if (stops) vault.stop();
     };

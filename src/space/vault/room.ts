@@ -54,7 +54,7 @@ export async function openRoom(
 ): Promise<Room> {
   const { topic, signaling, authentication } = roomKeysOf(nobleCrypto, key);
   // A hello must name one. Nothing is ever sealed to it.
-  const sealing = (await crypto.subtle.generateKey('X25519', false, ['deriveBits'])) as CryptoKeyPair;
+  const sealing = await crypto.subtle.generateKey('X25519', false, ['deriveBits']);
   const drawn = toHex(crypto.getRandomValues(new Uint8Array(12)));
   const mesh = new Mesh({
     ...{ platform, relay, signalingUrls, topic, random },

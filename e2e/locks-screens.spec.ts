@@ -148,6 +148,29 @@ test(
   },
 );
 
+test(
+  'a guest whose link nobody confirms is told so, and loses nothing',
+  { tag: '@drawn' },
+  async ({ browser }) => {
+    const server = await AppServer.start();
+    try {
+      const ana = await come(browser, server.url, 'Ana');
+      await turnOnReading(ana);
+      const link = await ana.shareLink();
+      await ana.switchNetwork(false);
+      const gil = await come(browser, link, 'Gil');
+      await gil.type('Early.');
+      await expect(notice(gil)).toContainText('Your link isn’t confirmed yet.');
+      await ana.switchNetwork(true);
+      await ana.shows('Early.');
+      await expect(notice(gil)).toBeHidden();
+      expect([...ana.errors, ...gil.errors]).toEqual([]);
+    } finally {
+      await server.stop();
+    }
+  },
+);
+
 test('in a space that nobody founded, a lock is an offer', { tag: '@drawn' }, async ({ browser }) => {
   const server = await AppServer.start();
   try {
@@ -174,6 +197,10 @@ test('in a space that nobody founded, a lock is an offer', { tag: '@drawn' }, as
     await bo.append('After.');
     await ana.shows('Before. Bo. Eli. After.');
     await eli.shows('Before. Bo. Eli. ');
+
+    await eli.page.context().close();
+    const { page } = await come(browser, link, 'Gil');
+    await expect(page.getByText(/ask Ana/i)).toBeVisible();
     expect([...ana.errors, ...bo.errors, ...eli.errors]).toEqual([]);
   } finally {
     await server.stop();

@@ -82,7 +82,7 @@ export const words = {
         'The space gets a lock: a signed list of the devices that can edit. The link you have shared keeps working.',
     },
     offer:
-      'The others are asked whether they go along with you. Those who don’t stay behind, and no longer get your changes.',
+      'The others are asked whether they go along with you. Those who say no stay behind, and no longer get your changes.',
     offerYes: 'Ask the others to go along',
     stays: 'Who stays',
     own: 'This device',

@@ -3,16 +3,11 @@ import { css } from 'lit';
 export const styles = css`
   :host {
     display: block;
-    --progress-margin: 16px 0 0;
   }
-  /* The next part of Share has a margin above it, too. */
   details {
-    margin: 16px 0 -8px;
+    margin: 8px 0 0;
     padding-top: 8px;
     border-top: 1px solid var(--line);
-  }
-  details[open] {
-    margin-bottom: 0;
   }
   summary {
     font-weight: 600;

@@ -42,20 +42,19 @@ export class WsLinks extends LitElement {
     if (session === undefined || state?.role !== 'writer') return nothing;
     if (state.leftOut !== undefined || session.awaitedSince !== undefined) return nothing;
     const { lock, links } = state;
-    return html`<ws-lock-progress .session=${session} .view=${this.view}></ws-lock-progress>
-      <details ?open=${lock?.isSeveral}>
-        <summary>${words.title}</summary>
-        <ul>
-          ${(lock === undefined ? [onlyLink] : links).map(link => this.#link(session, link))}
-        </ul>
-        ${lock === undefined ? nothing : html`<p class="line">${words.reading}</p>`}
-        <p class="renew">
-          ${words.wrongHands}
-          <button type="button" class="button" @click=${() => tell(this, 'lock-asked', { type: 'renew' })}>
-            ${words.renew}
-          </button>
-        </p>
-      </details>`;
+    return html`<details ?open=${lock?.isSeveral}>
+      <summary>${words.title}</summary>
+      <ul>
+        ${(lock === undefined ? [onlyLink] : links).map(link => this.#link(session, link))}
+      </ul>
+      ${lock === undefined ? nothing : html`<p class="line">${words.reading}</p>`}
+      <p class="renew">
+        ${words.wrongHands}
+        <button type="button" class="button" @click=${() => tell(this, 'lock-asked', { type: 'renew' })}>
+          ${words.renew}
+        </button>
+      </p>
+    </details>`;
   }
 }
 

@@ -1,8 +1,11 @@
 import { css } from 'lit';
 
 export const styles = css`
+  :host {
+    display: block;
+  }
   div {
-    margin: var(--progress-margin, 12px 16px 0);
+    margin-top: 16px;
     padding: 10px 12px;
     border: 1px solid var(--line);
     border-radius: var(--radius);

@@ -29,7 +29,7 @@ export class WsLocks extends LitElement {
 
   @property({ attribute: false }) session: SpaceSession | undefined;
   @property({ attribute: false }) view: SessionView | undefined;
-  /** A guest's screen is shown in place of the page, and says it all. */
+  /** A guest's screen is shown in place of the page, and says why nothing comes. */
   @property({ type: Boolean }) waiting = false;
   @state() private news: LockNews | undefined;
   @state() private hasLasted = false;
@@ -71,9 +71,9 @@ export class WsLocks extends LitElement {
     const { leftOut, offer, lock, role } = state;
     const { news } = this;
     if (state.isMoving) return line(words.moving);
-    if (this.waiting) return nothing;
     if (state.isInvited) return line(words.invited);
     if (offer !== undefined) return this.#offer(session, offer);
+    if (this.waiting) return nothing;
     if (leftOut !== undefined) {
       const says = role === 'reader' ? words.readerLeftOut : words.leftOut;
       return line(says(nameOf(leftOut.name), leftOut.wallMs));

@@ -88,6 +88,10 @@ export const styles = css`
     dialog {
       padding: 8px 16px 20px;
     }
+    /* The dialog scrolls as a whole. */
+    .devices {
+      max-height: none;
+    }
     .count {
       flex-basis: 100%;
     }

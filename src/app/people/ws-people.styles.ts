@@ -126,6 +126,9 @@ export const styles = css`
   .unnamed .line {
     margin-top: 4px;
   }
+  ws-lock-progress {
+    margin: 0 16px;
+  }
   .silent {
     color: var(--waiting);
   }

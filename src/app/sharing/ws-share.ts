@@ -126,8 +126,9 @@ export class WsShare extends LitElement {
             >`
           : nothing
       }
-      <ws-links .session=${session} .view=${view}></ws-links>
-      <ws-paste .texts=${session?.pasted} .spaceId=${session?.spaceId ?? ''}></ws-paste>`;
+      <ws-lock-progress .session=${session} .view=${view}></ws-lock-progress>
+      <ws-paste .texts=${session?.pasted} .spaceId=${session?.spaceId ?? ''}></ws-paste>
+      <ws-links .session=${session} .view=${view}></ws-links>`;
   }
 
   #link(): TemplateResult {

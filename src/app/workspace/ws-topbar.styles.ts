@@ -140,6 +140,11 @@ export const styles = css`
       display: none;
     }
   }
+  @media (max-width: 369px) {
+    header:has(ws-reader) .app {
+      visibility: hidden;
+    }
+  }
   @media ${onPhone} {
     header {
       gap: 8px;

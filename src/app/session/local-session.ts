@@ -42,6 +42,7 @@ import { MergeWatch } from '../merge/merge-watch.ts';
 import { mergeOf, mergedPages } from '../merge/merged.ts';
 import { MetBook } from '../people/met-book.ts';
 import { NetworkLevers } from '../network/network-levers.ts';
+import { load } from '../chunks.ts';
 import { Seen } from './seen.ts';
 
 /** Changes of status gather for this long before the screens hear of them: too short to be seen. */
@@ -502,6 +503,10 @@ export class LocalSession implements SpaceSession {
   }
   locks(): Promise<Locks> {
     return this.lazyLocks.load();
+  }
+
+  async vault() {
+    return (await load.vault()).vaultOf(this, this.#place);
   }
 
   tick(): void {

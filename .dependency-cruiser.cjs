@@ -132,7 +132,7 @@ module.exports = {
       'space',
       [
         src('base', 'replica', 'crdt', 'sync/locks', 'net/webrtc', 'storage/indexeddb'),
-        '^src/(net/transport|storage/store|sync/crypto)\\.ts$',
+        '^src/(net/transport|storage/store|sync/crypto|vault/link)\\.ts$',
       ],
       'What opens a space for the app and for other programs: it knows no screen of ours.',
       { pathNot: [TEST, '^src/space/(process/|vault/|(node|codemirror)\\.ts$)'] },

@@ -76,6 +76,12 @@ export function catalogueIdOf(crypto: Crypto, spaceId: SpaceId): DocumentId {
   return hashedId(crypto, 'peerloom/catalogue', [fromHex(spaceId)]) as DocumentId;
 }
 
+/**
+ * An entry of the catalogue that only versions without locks list: it tells their tabs to reload
+ * (src/space/locks/older-tabs.ts).
+ */
+export const lockNote = '10c'.padEnd(32, '0') as DocumentId;
+
 /** `random`: 16 bytes. Two documents that are made at once are two, no matter who makes them. */
 export function newDocumentId(random: Uint8Array): DocumentId {
   return toHex(random.subarray(0, idBytes)) as DocumentId;

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { encodeLinkFragment } from '../base/space-keys.ts';
+import { encodeKeepFragment } from '../vault/link.ts';
 import { invitationOf, linkOf, serversOf } from './link.ts';
 
 const secret = new Uint8Array(32).fill(7);
@@ -17,4 +18,9 @@ test('what an address has beyond its place gets into no link, and a fragment alo
   expect(beforeSecret(['ws://a:81/signal?token=1', 'ws://b/signal?token=2'])).toBe('http://a:81/s');
   expect(beforeSecret(['ws://a/some/where'])).toBe('http://a/s');
   expect(serversOf(linkOf(encodeLinkFragment(secret), []))).toEqual([]);
+});
+
+test('a vault’s keep link is no link of a space, rather than a newer one', () => {
+  const keep = encodeKeepFragment({ key: secret, owner: secret });
+  expect(() => invitationOf(`#${keep}`)).toThrow(expect.objectContaining({ reason: 'link' }));
 });

@@ -4,13 +4,15 @@
  */
 import { decodeLinkFragment, type SpaceLink } from '../base/space-keys.ts';
 import { queryOf, serverBeside, serversOfLink } from '../net/webrtc/server-addresses.ts';
+import { decodeKeepFragment } from '../vault/link.ts';
 import { OpenFailure } from './open-failure.ts';
 
 /** Reads a whole link, or what follows its `#`, with or without the `#`. */
 export function invitationOf(link: string): SpaceLink {
-  const read = decodeLinkFragment(link.slice(link.indexOf('#') + 1).trim());
+  const fragment = link.slice(link.indexOf('#') + 1).trim();
+  const read = decodeLinkFragment(fragment);
   if (read.ok) return read;
-  throw new OpenFailure(read.reason === 'malformed' ? 'link' : 'newer-link');
+  throw new OpenFailure(read.reason === 'malformed' || decodeKeepFragment(fragment) ? 'link' : 'newer-link');
 }
 
 /** The link opens the app at the address of the first signaling server, and names the others. */

@@ -12,7 +12,7 @@
  * someone else tidied up.
  */
 import type { DocumentId } from '../../base/ids.ts';
-import { isId } from '../../base/ids.ts';
+import { isId, lockNote } from '../../base/ids.ts';
 import type { Document } from '../../crdt/document/document.ts';
 import type { DocumentMap } from '../../crdt/document/handles/map.ts';
 import type { Value } from '../../crdt/value.ts';
@@ -48,12 +48,6 @@ export interface Catalogue {
   /** In the order in which they would be shown. */
   readonly removed: readonly RemovedEntry[];
 }
-
-/**
- * An entry that only versions without locks list, as a document made by a newer version: it tells
- * their tabs to reload (locks/new-lock.ts).
- */
-export const lockNote = '10c'.padEnd(32, '0') as DocumentId;
 
 export function kindOf(value: Value | undefined): CatalogueEntry['kind'] {
   return documentKinds.find(kind => kind === value) ?? 'unknown';

@@ -6,10 +6,9 @@
  * The file is long because each act on a document (make, move, delete …) may change what is shown.
  */
 import type { ReactiveControllerHost } from 'lit';
-import { newDocumentId, type DocumentId } from '../../base/ids.ts';
+import { lockNote, newDocumentId, type DocumentId } from '../../base/ids.ts';
 import {
   addDocument,
-  lockNote,
   nameSpace,
   placeDocument,
   removeDocument,

@@ -6,6 +6,8 @@ import { afterAll, afterEach, beforeAll, beforeEach, expect, test, vi } from 'vi
 import { AlwaysOn } from '../../../headless/always-on.ts';
 import { exportTo, importFrom } from '../../../headless/backup.ts';
 import { createSignalingServer, type SignalingServer } from '../../../signaling-server/server.ts';
+import { catalogueIdOf, lockNote } from '../../base/ids.ts';
+import { nobleCrypto } from '../../sync/crypto.ts';
 import { invitationOf } from '../link.ts';
 import { openSpace, ReadOnly, type Space } from '../node.ts';
 
@@ -151,6 +153,8 @@ test('[LOCK13] [LOCK15] [LOCK18] a space of the first release takes a first lock
       offline: true,
     });
   const [old, fresh] = [await offline('Ana', link), await offline('Fresh', newLink)];
+  const catalogue = old.replica.document(catalogueIdOf(nobleCrypto, old.keys.spaceId));
+  expect(catalogue.map('documents').map(lockNote).get('title')).toContain('Reload');
   await exportTo(join(folder, 'new.peerloom'), old.keys, old.replica);
   for (const file of [join(folder, 'new.peerloom'), join(released, 'space.peerloom')])
     expect(await importFrom(file, fresh.keys, fresh.replica, fresh.driver)).toMatchObject({ ok: true });

@@ -35,6 +35,7 @@ import {
 } from '../../sync/locks/succession.ts';
 import { deviceOf, lockStateOf } from './lock-state.ts';
 import type { Candidate, Locks, LockState, NewLock } from './locks.ts';
+import { tellOlderTabs } from './older-tabs.ts';
 import { OldRooms } from './old-rooms.ts';
 import { ciphers, keysOf, type Held } from './opening.ts';
 
@@ -147,6 +148,7 @@ export class SpaceLocks implements Locks {
   async lock({ stay, name, keepsLink = false }: NewLock): ReturnType<Locks['lock']> {
     const { driver, device, held } = this.#host;
     const { replica } = driver;
+    if (replica.gate === undefined) await tellOlderTabs(driver, held.spaceId);
     const isRead = await readWholeLog(replica).then(
       () => true,
       () => false,

@@ -1,0 +1,26 @@
+/**
+ * Tabs of a version without locks stay in the old room, and would only see the others leave. So the
+ * last thing before a first lock is an entry of an unknown kind in the catalogue, which they list as
+ * made by a newer version.
+ */
+import { catalogueIdOf, lockNote, type SpaceId } from '../../base/ids.ts';
+import type { ReplicaDriver } from '../../replica/replica-driver.ts';
+import { nobleCrypto } from '../../sync/crypto.ts';
+
+/** A peer that is slow must not hold up a removal. */
+const patienceMs = 3000;
+
+/** Resolves when it has reached all who are linked, since their links are about to end. */
+export async function tellOlderTabs(driver: ReplicaDriver, spaceId: SpaceId): Promise<void> {
+  driver.transact(catalogueIdOf(nobleCrypto, spaceId), document => {
+    const entry = document.map('documents').map(lockNote);
+    entry.set('kind', 'lock');
+    entry.set('title', 'Reload: this space has a new lock');
+  });
+  for (const untilMs = performance.now() + patienceMs; performance.now() < untilMs;) {
+    const { keeping, peers } = driver.replica.status();
+    const isTold = peers.every(({ state, behind }) => state !== 'connected' || behind === 0);
+    if (keeping.type !== 'keeping' && isTold) return;
+    await new Promise(resolve => setTimeout(resolve, 50));
+  }
+}

@@ -81,8 +81,12 @@ export class LocksChecker implements SyncChecker {
   /** The same of a node's tab that has closed for a lock. */
   readonly #owed = new Map<Node, string>();
   readonly #aside = new Set<BatchId>();
-  /** A person has opened a link to another root that lets Eli in, and has agreed to go along. */
+  /**
+   * What no lock prevents: a person has accepted the offer of a link to another root that lets Eli in,
+   * or a changed client has taken what it read back to him.
+   */
   #isGivenAway = false;
+  #hasCheatRead = false;
 
   /** It is made before its world is. */
   constructor(worldOf: () => LocksWorld) {
@@ -103,6 +107,10 @@ export class LocksChecker implements SyncChecker {
         rules.secret,
         () => `${nameOf(tab)} has the key of ${short(tab.under)}`,
       );
+    if (world.partOf(node.device) === 'cheat') {
+      if (this.#isEliOut(tab.under)) this.#hasCheatRead = true;
+      else this.#isGivenAway ||= this.#hasCheatRead;
+    }
     if (!this.#isJudged(tab)) return;
     if (replica.isReader) world.saw('readersOpened');
     if (replica.verification.type === 'reading') world.saw('resumesUnderLock');

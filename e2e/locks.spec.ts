@@ -116,9 +116,7 @@ test('[LOCK2] [LOCK3] [LOCK5] Eli is removed while Cy is offline: Cy’s words a
       .poll(() => second.evaluate(() => globalThis.peerloom?.session.lockState()))
       .toMatchObject(told);
     await copied.append('INTRUDER by a copy. ');
-    await second.evaluate(() =>
-      globalThis.peerloom?.session.page.replace(0, 0, 'INTRUDER '),
-    );
+    await second.evaluate(() => globalThis.peerloom?.session.page.replace(0, 0, 'INTRUDER '));
     await expect.poll(() => copied.text()).toContain('INTRUDER ');
 
     await dee.append('Dee ends.');

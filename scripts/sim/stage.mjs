@@ -10,10 +10,10 @@ import { findPlanted, plantedMinutesOf, plantedSeeds } from './planted.mjs';
 import { plantsOf } from './plants-of.mjs';
 import { playSeeds } from './processes.mjs';
 
-/** Seeds and virtual minutes. */
+/** Seeds and virtual minutes. Those of `locks` are among its first thousand. */
 const swarms = [
   { scenario: 'sync', seeds: 20, minutes: 10 },
-  { scenario: 'locks', seeds: 8, minutes: 1 },
+  { scenario: 'locks', seeds: 8, minutes: 1, from: commitSeed() % 992 },
   { scenario: 'raft', seeds: 30, minutes: 10 },
   { scenario: 'multi-paxos', seeds: 10, minutes: 5 },
   { scenario: 'zab', seeds: 10, minutes: 5 },
@@ -22,10 +22,11 @@ const swarms = [
 ];
 /** No seed breaks an invariant, and all of them did something. */
 async function play(script, swarm, say) {
-  const sum = sumUp(await playSeeds(script, { ...swarm, from: commitSeed() }), swarm);
+  const { from = commitSeed() } = swarm;
+  const sum = sumUp(await playSeeds(script, { ...swarm, from }), swarm);
   const hours = (sum.simulatedMs / 3_600_000).toFixed(1);
   say(
-    `${swarm.scenario}: ${sum.seeds} seeds from ${commitSeed()} on, ${hours} hours, ${sum.speed.toFixed(0)} times real time a core`,
+    `${swarm.scenario}: ${sum.seeds} seeds from ${from} on, ${hours} hours, ${sum.speed.toFixed(0)} times real time a core`,
   );
   for (const { seed, invariant, message, command } of sum.violations)
     say(`seed ${seed} breaks "${invariant}": ${message}; ${command}`);

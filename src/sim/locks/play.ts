@@ -120,6 +120,10 @@ function stays(world: LocksWorld, honest: readonly Node[], node: Node, last: rea
   const isThird = ({ device }: Node) => device.keys !== node.device.keys && isLetIn(world, device, last);
   if (world.partOf(node.device) === 'copy' && !honest.some(isThird)) return false;
   const tab = world.tab(node.index);
+  // The record of its link may have been lost with the founder's device.
+  const gate = tab?.replica.gate;
+  const isEntering = gate?.isReader === false && !gate.mayWrite(node.device.keys.deviceKey);
+  if (isEntering && world.situations.foundersLost > 0) return false;
   if (tab !== undefined && isParted(world, tab.under, last)) return false;
   const told = tabsOf(world, honest).filter(one => isUnder(one, last));
   return tab === undefined || told.some(one => [...one.rooms].some(room => [...tab.rooms].includes(room)));

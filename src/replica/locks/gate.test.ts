@@ -1,8 +1,10 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { toBase64Url } from '../../base/bytes.ts';
 import type { BatchId } from '../../base/ids.ts';
 import type { Keyring } from '../../base/keyring.ts';
 import { asideBatchesMax } from '../../base/limits.ts';
+import { spaceKeysOf } from '../../base/space-keys.ts';
 import { BatchLog } from '../../sync/batch-log.ts';
 import type { Batch } from '../../sync/batch.ts';
 import { accessOf, inForce, lineOf, rootOf } from '../../sync/locks/access.ts';
@@ -260,6 +262,18 @@ describe('what a device says under a lock', () => {
         .map(key => key[0]),
     ).toEqual([1, 2]);
     expect(lock.older.map(key => new Set(key).size > 8)).toEqual([true, true]);
+  });
+
+  test('[LOCK18] under two locks at once a device has them from the room that it has left', () => {
+    const both = [club.lock(ana, [bo], [lock]), club.lock(ana, [bo], [lock])];
+    const rooms = [{ secret: club.keyringUnder(lock).key.secret, leftMs: 0 }];
+    const keys = opened(bo, {
+      ...club.keyringUnder(lock, ...both),
+      rooms,
+      records: opened(bo).records.map(({ batch }) => toBase64Url(batch.bytes)),
+    }).olderKeys();
+    expect(keys.slice(0, 2).map(key => key[0])).toEqual([1, 2]);
+    expect(keys[2]).toEqual(spaceKeysOf(club.crypto, club.secretUnder(lock)).storage);
   });
 });
 

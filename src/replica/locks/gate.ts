@@ -10,6 +10,7 @@ import { toHex } from '../../base/bytes.ts';
 import type { BatchId, ReplicaId, SpaceId } from '../../base/ids.ts';
 import type { Key, Keyring } from '../../base/keyring.ts';
 import { asideBatchesMax, lockRecordsMax } from '../../base/limits.ts';
+import { spaceKeysOf } from '../../base/space-keys.ts';
 import type { Batch, RecordBody } from '../../sync/batch.ts';
 import { accessOf, idsOf, isUnder, lineOf, rootOf, type Access, type Line } from '../../sync/locks/access.ts';
 import { Aside } from '../../sync/locks/aside.ts';
@@ -104,9 +105,13 @@ export class Gate {
   }
   /** The storage keys of earlier secrets: they open older files. */
   olderKeys(): Uint8Array[] {
-    const { crypto } = this.#config;
-    const lock = this.#line.find(one => isKeyOf(crypto, one, this.#secret));
-    return lock === undefined ? [] : olderKeysOf(crypto, lock, this.#secret);
+    const { crypto, keyring } = this.#config;
+    const left = keyring.rooms.map(({ secret }) => bytesIn(secret));
+    // The key of two locks opens neither, so the secrets that the device has left are asked too.
+    const held = [...left, this.#secret].flatMap(secret =>
+      this.#line.flatMap(lock => (isKeyOf(crypto, lock, secret) ? olderKeysOf(crypto, lock, secret) : [])),
+    );
+    return [...held, ...left.map(secret => spaceKeysOf(crypto, secret).storage)];
   }
 
   /** What this device has to say under these locks: that it comes in, or that it has the key. */

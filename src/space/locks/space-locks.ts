@@ -7,7 +7,7 @@ import { toBase64Url, toHex } from '../../base/bytes.ts';
 import type { BatchId } from '../../base/ids.ts';
 import type { Keyring } from '../../base/keyring.ts';
 import { lockDevicesMax, lockRecordsMax } from '../../base/limits.ts';
-import { encodeLinkFragment, spaceKeysOf } from '../../base/space-keys.ts';
+import { encodeLinkFragment } from '../../base/space-keys.ts';
 import type { Servers } from '../../net/webrtc/old-room.ts';
 import { readWholeLog } from '../../net/webrtc/whole-log.ts';
 import { newLock, writersIn } from '../../replica/locks/new-lock.ts';
@@ -158,13 +158,12 @@ export class SpaceLocks implements Locks {
     if (!isRead || replica.status().keeping.type === 'not-kept') return { ok: false, reason: 'not-kept' };
     const writers = writersIn(replica).filter(({ deviceKey }) => stay.includes(deviceOf(deviceKey)));
     if (writers.length >= lockDevicesMax) return { ok: false, reason: 'too-many' };
-    const left = this.#keyring.rooms.map(({ secret }) => spaceKeysOf(nobleCrypto, bytesIn(secret)).storage);
     const wish = {
       own: device,
       name,
       stay: writers,
       line: this.#next.line,
-      storageKeys: [...(replica.gate?.olderKeys() ?? []), ...left, keysOf(held).storage],
+      storageKeys: [...(replica.gate?.olderKeys() ?? []), keysOf(held).storage],
       keptSecret: keepsLink && replica.gate === undefined ? held.secret : undefined,
     };
     driver.record(newLock(ciphers, wish, randomBytes(lockChanceBytes)));

@@ -74,6 +74,8 @@ export class SpaceLocks implements Locks {
   #keyring: Keyring;
   #next: Succession = { line: [] };
   #state: LockState | undefined;
+  /** What `#state` was derived from. A new device shows as a new log. */
+  #inputs: readonly unknown[] = [];
   #hasWrittenLink = false;
   #isMoving = false;
   #isClosed = false;
@@ -96,7 +98,13 @@ export class SpaceLocks implements Locks {
   // ── What screens and programs do ──────────────────────────────────────────────────────────────────────────
 
   get state(): LockState {
-    const state = lockStateOf(this.#host.driver.replica, this.#holder, this.#next, this.#isMoving);
+    const { replica } = this.#host.driver;
+    // Screens ask at every render, and the answer costs a hash for each device.
+    const inputs = [replica.gate?.access, replica.clock.size, this.#keyring, this.#next, this.#isMoving];
+    if (this.#state !== undefined && inputs.every((input, at) => input === this.#inputs[at]))
+      return this.#state;
+    this.#inputs = inputs;
+    const state = lockStateOf(replica, this.#holder, this.#next, this.#isMoving);
     if (this.#state === undefined || JSON.stringify(state) !== JSON.stringify(this.#state))
       this.#state = state;
     return this.#state;

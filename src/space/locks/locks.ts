@@ -78,7 +78,7 @@ export interface NewLock {
   readonly keepsLink?: boolean;
 }
 
-/** `not-kept`: the disk refuses. `too-many`: more devices than a lock can list. */
+/** A refusal has signed nothing. `not-kept`: the disk refuses. `too-many`: more devices than a lock can list. */
 export type LockRefusal = 'reader' | 'moving' | 'not-kept' | 'too-many';
 
 export interface Locks {

@@ -156,7 +156,6 @@ export class SpaceLocks implements Locks {
   async lock({ stay, name, keepsLink = false }: NewLock): ReturnType<Locks['lock']> {
     const { driver, device, held } = this.#host;
     const { replica } = driver;
-    if (replica.gate === undefined) await tellOlderTabs(driver, held.spaceId);
     const isRead = await readWholeLog(replica).then(
       () => true,
       () => false,
@@ -166,6 +165,8 @@ export class SpaceLocks implements Locks {
     if (!isRead || replica.status().keeping.type === 'not-kept') return { ok: false, reason: 'not-kept' };
     const writers = writersIn(replica).filter(({ deviceKey }) => stay.includes(deviceOf(deviceKey)));
     if (writers.length >= lockDevicesMax) return { ok: false, reason: 'too-many' };
+    if (replica.gate === undefined) await tellOlderTabs(driver, held.spaceId);
+    if (this.state.isMoving || !this.#isOpen()) return { ok: false, reason: 'moving' };
     const wish = {
       own: device,
       name,
@@ -175,10 +176,12 @@ export class SpaceLocks implements Locks {
       keptSecret: keepsLink && replica.gate === undefined ? held.secret : undefined,
     };
     driver.record(newLock(ciphers, wish, randomBytes(lockChanceBytes)));
-    // The device follows its own lock as any other, once the disk has it.
+    // The lock is in the log now, and cannot be refused any more. The device follows it like any
+    // other once the disk has it; if the disk refuses, the status says so and it is tried again.
     const isRefused = () => replica.status().keeping.type === 'not-kept';
-    while (!this.state.isMoving && !isRefused() && this.#isOpen()) await pause(lookEveryMs);
-    return this.state.isMoving ? { ok: true } : { ok: false, reason: 'not-kept' };
+    const isMoving = () => this.#isMoving;
+    while (!isMoving() && !isRefused() && this.#isOpen()) await pause(lookEveryMs);
+    return { ok: true };
   }
 
   answer(goesAlong: boolean): void {

@@ -344,3 +344,10 @@ export function decodeLooked<T>(
     pass = outside;
   }
 }
+
+/** A count of at most `max`, and as many of what `read` reads. */
+export function readSome<T>(reader: Reader, max: number, read: () => T): T[] {
+  const some: T[] = [];
+  for (let left = reader.varUint(max); left > 0; left--) some.push(read());
+  return some;
+}

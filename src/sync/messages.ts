@@ -7,7 +7,7 @@
  * history once and not seven times.
  */
 import { assertNever } from '../base/assert.ts';
-import { decode, Writer, type Decoded, type Reader } from '../base/codec.ts';
+import { decode, readSome, Writer, type Decoded, type Reader } from '../base/codec.ts';
 import { batchIdBytes, idBytes, type BatchId, type DocumentId, type ReplicaId } from '../base/ids.ts';
 import {
   clockToldMax,
@@ -215,12 +215,6 @@ export function encodeSyncMessage(message: SyncMessage): Uint8Array<ArrayBuffer>
 
 export function decodeSyncMessage(bytes: Uint8Array): Decoded<SyncMessage> {
   return decode(bytes, readMessage);
-}
-
-function readSome<T>(reader: Reader, max: number, read: () => T): T[] {
-  const some: T[] = [];
-  for (let left = reader.varUint(max); left > 0; left--) some.push(read());
-  return some;
 }
 
 function readBatches(reader: Reader): Uint8Array[] {

@@ -158,7 +158,7 @@ class LocalVault implements VaultSession {
   }
 
   bringUpToDate(): Promise<VaultOutcome<object>> {
-    // What goes on unasked may be waiting in vain.
+    // A visit in the background may be waiting for a vault that is away.
     if (this.#fault !== undefined) this.#leave();
     return navigator.locks.request(notesKeyOf(this.#session.spaceId), () => this.#visit());
   }

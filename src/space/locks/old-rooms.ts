@@ -16,7 +16,7 @@ import { decodeNote, encodeNote, Notes, type Note } from '../../sync/locks/notes
 const sitsForMs = 90 * 24 * 3_600_000;
 /** Each room takes a socket. Somebody who has missed more locks than this needs a new link. */
 const roomsMax = 3;
-/** How long links wait for locks that somebody has announced, and how often: anybody can announce some. */
+/** How long and how often links wait for announced locks. Any peer can announce one, so both are bounded. */
 const doubt = { forMs: 8000, everyMs: 60_000 };
 
 export interface OldRoomsContext {

@@ -223,7 +223,7 @@ export class SpaceLocks implements Locks {
   }
   /**
    * A link is proven only after this. A device that comes back into an old room is greeted sooner
-   * than a link comes up, so it hears of the lock before it says anything to whom that has removed.
+   * than a link comes up, so it hears of the lock before it says anything to a removed device.
    */
   async settled(): Promise<void> {
     while ((this.#rooms.isInDoubt || this.#isMoving) && this.#isOpen()) await pause(lookEveryMs);

@@ -6,7 +6,7 @@
  * A batch of these kinds that does not decode or verify is still a batch, but no record.
  */
 import { concatBytes, fromHex, utf8 } from '../../base/bytes.ts';
-import { decode, Writer, type Reader } from '../../base/codec.ts';
+import { decode, readSome, Writer, type Reader } from '../../base/codec.ts';
 import { batchIdBytes, type BatchId, type SpaceId } from '../../base/ids.ts';
 import { lockDevicesMax, lockNameBytesMax, locksAtOnceMax, olderKeysMax } from '../../base/limits.ts';
 import type { Crypto } from '../../base/ports.ts';
@@ -158,10 +158,6 @@ function readKey(reader: Reader): PublicKey {
 export function readIds(reader: Reader): BatchId[] {
   const ids = readSome(reader, locksAtOnceMax, () => reader.id(batchIdBytes) as BatchId);
   return ids.every((id, at) => id > (ids[at - 1] ?? '')) ? ids : reader.fail('ids not sorted');
-}
-
-function readSome<T>(reader: Reader, max: number, read: () => T): T[] {
-  return Array.from({ length: reader.varUint(max) }, read);
 }
 
 /** What a link signs to let a device in. */

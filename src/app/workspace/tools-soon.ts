@@ -10,6 +10,7 @@ const restMs = 2000;
  */
 export function loadToolsSoon(palette: () => void): void {
   const early = (event: KeyboardEvent): void => {
+    if (event.defaultPrevented) return;
     if (!isLetter(event, 'K') || !(event.ctrlKey || event.metaKey) || event.altKey) return;
     event.preventDefault();
     palette();

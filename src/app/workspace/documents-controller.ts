@@ -107,6 +107,8 @@ export class DocumentsController {
   #usualId: DocumentId | undefined;
   /** The last document that was shown while it was in the list. */
   #readId: DocumentId | undefined;
+  /** The address that was last followed or named. */
+  #address = '';
   #atHome = false;
   #atSettings = false;
   #catalogue: LiveCatalogue | undefined;
@@ -185,6 +187,7 @@ export class DocumentsController {
   #follow(): void {
     const session = this.#session;
     if (session === undefined) return;
+    this.#address = location.hash;
     const route = parseRoute(location.hash.slice(1));
     this.#atHome = route?.type === 'home';
     this.#atSettings = route?.type === 'settings';
@@ -237,8 +240,12 @@ export class DocumentsController {
     if (current === undefined || absence !== undefined || atHome === true || atSettings === true) return;
     const isBlank = current.shown === kinds.page.untitled && documents?.length === 1 && name === '';
     if (this.#currentId !== undefined || isBlank) return;
+    const { hash } = location;
+    // A link has been followed, and `hashchange` is still to come.
+    if (hash !== this.#address && parseRoute(hash.slice(1)) !== undefined) return;
     this.#usualId = current.documentId;
-    if (location.hash !== current.href) history.replaceState(null, '', current.href);
+    this.#address = current.href;
+    if (hash !== current.href) history.replaceState(null, '', current.href);
   }
 
   /**

@@ -1,13 +1,38 @@
-import { expect, onTestFinished, test, vi } from 'vitest';
+/** The palette's key, before the page has rested. */
+import { beforeEach, expect, onTestFinished, test, vi } from 'vitest';
+import { page, userEvent } from 'vitest/browser';
+import { showSpace } from '../shell.ts';
+import { expectFocus } from '../testing/focus.ts';
+import { PlainSession } from '../testing/plain-session.ts';
+import { screenForEach } from '../testing/screen.ts';
 import { loadToolsSoon } from './tools-soon.ts';
 
-test('an early key opens the palette, unless the loaded keys have done that already', () => {
-  // The page does not rest, so the early listener stays.
+const root = screenForEach();
+const key = () => new KeyboardEvent('keydown', { key: 'k', code: 'KeyK', ctrlKey: true, cancelable: true });
+
+beforeEach(() => {
+  // The page never rests.
   const idle = vi.spyOn(window, 'requestIdleCallback').mockReturnValue(0);
-  onTestFinished(() => idle.mockRestore());
+  return () => idle.mockRestore();
+});
+
+test('a space that has left the screen leaves the key to the next one', async () => {
+  const editor = page.getByRole('textbox', { name: 'Page' });
+  showSpace(root(), new PlainSession('First'));
+  await expect.element(editor).toBeVisible();
+  root().remove();
+
+  const next = document.body.appendChild(document.createElement('div'));
+  onTestFinished(() => next.remove());
+  showSpace(next, new PlainSession('Second'));
+  await expect.element(editor).toBeVisible();
+  await userEvent.keyboard('{ControlOrMeta>}k{/ControlOrMeta}');
+  await expectFocus(page.getByRole('combobox', { name: 'Command or document' }));
+});
+
+test('an early key opens the palette, unless the loaded keys have done that already', () => {
   const palette = vi.fn();
-  loadToolsSoon(palette);
-  const key = () => new KeyboardEvent('keydown', { key: 'k', code: 'KeyK', ctrlKey: true, cancelable: true });
+  loadToolsSoon(root(), palette);
   dispatchEvent(key());
   expect(palette).toHaveBeenCalledTimes(1);
   const handled = key();

@@ -6,11 +6,11 @@ const restMs = 2000;
 
 /**
  * Loads the keys when the page rests. `palette` opens the palette for people who ask for it before
- * that.
+ * that, while `host` is on the screen.
  */
-export function loadToolsSoon(palette: () => void): void {
+export function loadToolsSoon(host: Element, palette: () => void): void {
   const early = (event: KeyboardEvent): void => {
-    if (event.defaultPrevented) return;
+    if (event.defaultPrevented || !host.isConnected) return;
     if (!isLetter(event, 'K') || !(event.ctrlKey || event.metaKey) || event.altKey) return;
     event.preventDefault();
     palette();

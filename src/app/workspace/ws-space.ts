@@ -112,7 +112,7 @@ export class WsSpace extends LitElement {
    */
   protected override firstUpdated(): void {
     afterFirstPicture(() => this.#loadBeside());
-    loadToolsSoon(() => void this.#runCommand('palette'));
+    loadToolsSoon(this, () => void this.#runCommand('palette'));
   }
   #loadBeside(): void {
     load.beside().then(

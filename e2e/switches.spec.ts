@@ -64,7 +64,7 @@ for (const lever of drawn(['the tab', 'one link'] as const, 1)) {
                 resolve();
               });
             });
-            // eslint-disable-next-line @typescript-eslint/no-deprecated -- nothing else types within a turn of the page
+            // oxlint-disable-next-line typescript/no-deprecated -- nothing else types within a turn of the page
             document.execCommand('insertText', false, typing);
             await handedOver;
           }

@@ -68,34 +68,28 @@ const keyIn = (dataDir: string): Uint8Array =>
 const failure = (reason: string) => ({ name: 'VisitFailed', reason });
 const diskFull = () => Promise.reject(Object.assign(new Error('no space left'), { code: 'ENOSPC' }));
 
-test.concurrent(
-  '[VAULT7] a new device gets a space from the vault alone, also a file of many pieces',
-  async () => {
-    const { ana, vault, dataDir } = await filled();
-    await ana.write(randomBytes(vaultPieceBytesMax * 1.5).toString('hex'));
-    await ana.bringUpToDate();
-    await ana.bringUpToDate();
-    expect(kindsIn(dataDir)).toEqual(['whole', 'part', 'part']);
-    expect(vault.listing.files[2]?.bytes).toBeGreaterThan(3 * vaultPieceBytesMax);
-    const next = await laptop(ana.secret);
-    expect(await next.fetch(ana.firstKey)).toMatchObject({ refused: undefined });
-    expect(next.text).toBe(ana.text);
-    expect(await (await laptop()).fetch(ana.firstKey)).toMatchObject({ refused: 'another-space', added: 0 });
-  },
-);
+test.concurrent('[VAULT7] a new device gets a space from the vault alone, also a file of many pieces', async () => {
+  const { ana, vault, dataDir } = await filled();
+  await ana.write(randomBytes(vaultPieceBytesMax * 1.5).toString('hex'));
+  await ana.bringUpToDate();
+  await ana.bringUpToDate();
+  expect(kindsIn(dataDir)).toEqual(['whole', 'part', 'part']);
+  expect(vault.listing.files[2]?.bytes).toBeGreaterThan(3 * vaultPieceBytesMax);
+  const next = await laptop(ana.secret);
+  expect(await next.fetch(ana.firstKey)).toMatchObject({ refused: undefined });
+  expect(next.text).toBe(ana.text);
+  expect(await (await laptop()).fetch(ana.firstKey)).toMatchObject({ refused: 'another-space', added: 0 });
+});
 
-test.concurrent(
-  '[LOCK11] a vault’s disk holds none of a thousand words, and no id of the space',
-  async () => {
-    const { files, found, search, batches } = await leaksOnDisk(url, newFolder());
-    expect({ files, found }).toEqual({ files: 2, found: {} });
-    expect(search.in(batches.map(batch => Buffer.from(batch)))).toMatchObject({
-      word: 1000,
-      'space id': 1,
-      'replica id': 1,
-    });
-  },
-);
+test.concurrent('[LOCK11] a vault’s disk holds none of a thousand words, and no id of the space', async () => {
+  const { files, found, search, batches } = await leaksOnDisk(url, newFolder());
+  expect({ files, found }).toEqual({ files: 2, found: {} });
+  expect(search.in(batches.map(batch => Buffer.from(batch)))).toMatchObject({
+    word: 1000,
+    'space id': 1,
+    'replica id': 1,
+  });
+});
 
 test.concurrent.each([
   ['changed', (bytes: Buffer) => bytes.fill(bytes[100]! ^ 1, 100, 101)],
@@ -135,213 +129,186 @@ test.concurrent('[VAULT3] another device with the keep link cannot put, drop or 
   expect(keyIn(dataDir)).toEqual(ana.firstKey);
 });
 
-test.concurrent(
-  '[VAULT4] beyond its quota a vault takes nothing, says so, and keeps what it has',
-  async () => {
-    const { ana, vault, dataDir } = await filled(5000);
-    await ana.write(randomBytes(5000).toString('hex'));
-    await expect(ana.bringUpToDate()).rejects.toMatchObject(failure('quota'));
-    expect(vault.news.at(-1)).toMatchObject({ type: 'refused', reason: 'quota' });
-    expect(kindsIn(dataDir)).toEqual(['whole', 'part']);
-  },
-);
+test.concurrent('[VAULT4] beyond its quota a vault takes nothing, says so, and keeps what it has', async () => {
+  const { ana, vault, dataDir } = await filled(5000);
+  await ana.write(randomBytes(5000).toString('hex'));
+  await expect(ana.bringUpToDate()).rejects.toMatchObject(failure('quota'));
+  expect(vault.news.at(-1)).toMatchObject({ type: 'refused', reason: 'quota' });
+  expect(kindsIn(dataDir)).toEqual(['whole', 'part']);
+});
 
-test.concurrent(
-  '[VAULT6] wherever a vault is stopped, its folder has a sound chain with all that it acknowledged',
-  async () => {
-    const stops: { point: string; copy: string; acknowledged: string }[] = [];
-    let [dataDir, acknowledged] = ['', ''];
-    const all = await filled(undefined, point => {
-      // What `kill -9` would leave here.
-      if (dataDir !== '')
-        cpSync(dataDir, stops[stops.push({ point, copy: newFolder(), acknowledged }) - 1]!.copy, {
-          recursive: true,
-        });
-      return Promise.resolve();
-    });
-    const { ana } = all;
-    const keys = [ana.keys];
-    dataDir = all.dataDir;
-    for (const isLocked of [false, true]) {
-      acknowledged = ana.text;
-      await ana.write('More. ');
-      if (isLocked) ana.lock();
-      await ana.bringUpToDate();
-    }
-    keys.push(ana.keys);
-    expect(new Set(stops.map(({ point }) => point))).toEqual(new Set(vaultPoints));
-    for (const { point, copy, acknowledged } of stops) {
-      const folder = new VaultFolder(copy);
-      await folder.scan();
-      const next = await laptop(ana.secret);
-      for (const { name, isDamaged } of folder.files) {
-        expect(isDamaged, point).toBe(false);
-        const sealed = new Uint8Array(await folder.read(name, 0));
-        for (next.keys of keys) await next.space.take(sealed);
-      }
-      expect(next.text, point).toContain(acknowledged);
-      expect([ana.firstKey, keyIn(dataDir)], point).toContainEqual(keyIn(copy));
-    }
-  },
-);
-
-test.concurrent(
-  '[VAULT6] a disk that is full at any step loses nothing, and the vault goes on when there is room',
-  async () => {
-    let fullAt = '';
-    const { ana, vault, dataDir } = await filled(undefined, point =>
-      point === fullAt ? diskFull() : Promise.resolve(),
-    );
-    for (fullAt of vaultPoints.filter(point => point.startsWith('put.'))) {
-      const before = readdirSync(join(dataDir, 'files'));
-      await ana.write('More. ');
-      await expect(ana.bringUpToDate()).rejects.toMatchObject(failure('disk-full'));
-      expect(kindsIn(dataDir)).not.toContain('incoming');
-      expect(readdirSync(join(dataDir, 'files'))).toEqual(expect.arrayContaining(before));
-    }
-    fullAt = '';
+test.concurrent('[VAULT6] wherever a vault is stopped, its folder has a sound chain with all that it acknowledged', async () => {
+  const stops: { point: string; copy: string; acknowledged: string }[] = [];
+  let [dataDir, acknowledged] = ['', ''];
+  const all = await filled(undefined, point => {
+    // What `kill -9` would leave here.
+    if (dataDir !== '')
+      cpSync(dataDir, stops[stops.push({ point, copy: newFolder(), acknowledged }) - 1]!.copy, {
+        recursive: true,
+      });
+    return Promise.resolve();
+  });
+  const { ana } = all;
+  const keys = [ana.keys];
+  dataDir = all.dataDir;
+  for (const isLocked of [false, true]) {
+    acknowledged = ana.text;
+    await ana.write('More. ');
+    if (isLocked) ana.lock();
     await ana.bringUpToDate();
-    expect(vault.trouble).toBeUndefined();
+  }
+  keys.push(ana.keys);
+  expect(new Set(stops.map(({ point }) => point))).toEqual(new Set(vaultPoints));
+  for (const { point, copy, acknowledged } of stops) {
+    const folder = new VaultFolder(copy);
+    await folder.scan();
     const next = await laptop(ana.secret);
-    await next.fetch(ana.firstKey);
-    expect(next.text).toBe(ana.text);
-  },
-);
+    for (const { name, isDamaged } of folder.files) {
+      expect(isDamaged, point).toBe(false);
+      const sealed = new Uint8Array(await folder.read(name, 0));
+      for (next.keys of keys) await next.space.take(sealed);
+    }
+    expect(next.text, point).toContain(acknowledged);
+    expect([ana.firstKey, keyIn(dataDir)], point).toContainEqual(keyIn(copy));
+  }
+});
 
-test.concurrent(
-  '[VAULT8] a device that was restored from long ago fetches before it replaces anything',
-  async () => {
-    const { ana, dataDir } = await filled();
-    const restored = Object.assign(await laptop(ana.secret), {
-      device: ana.device,
-      entry: ana.entry,
-      notes: {},
-    });
-    await restored.bringUpToDate();
-    expect(kindsIn(dataDir)).toEqual(['whole']);
-    const next = await laptop(ana.secret);
-    await next.fetch(ana.firstKey);
-    expect(next.text).toBe('One. Two. ');
-  },
-);
-
-test.concurrent(
-  '[VAULT10] the space hears of a vault only once it has answered, and believes only the owner',
-  async () => {
-    const [ana, stop] = [await laptop(), new AbortController()];
-    const waiting = bringUpToDate(ana.space, ana.network, stop.signal);
-    await ana.write('One. ');
-    stop.abort();
-    await expect(waiting).rejects.toMatchObject(failure('cut'));
-    expect(ana.entry).toBeUndefined();
-    closedAfterwards(await ana.startVault(newFolder()));
-    await ana.bringUpToDate();
-    const entry = { ...(await entryOf(ana.space))!, key: drawKey() };
-    const signature = await (await nobody()).sign(signedPartOf(ana.keys.spaceId, entry));
-    ana.entry = concatBytes(encodeEntry(entry), signature);
-    expect(await entryOf(ana.space)).toBeUndefined();
-    expect(await ana.bringUpToDate()).toBeUndefined();
-  },
-);
-
-test.concurrent(
-  '[VAULT11] after locks the vault gets the last key, another vault in its room gets none, and the old key finds nothing',
-  async () => {
-    const { ana, vault, dataDir } = await filled();
-    await vault.close();
-    ana.lock();
-    await expect(ana.bringUpToDate()).rejects.toMatchObject(failure('away'));
-    const elis = newFolder();
-    const impostor = closedAfterwards(await ana.startVault(elis));
-    const again = closedAfterwards(await ana.startVault(dataDir));
-    ana.lock();
-    await ana.bringUpToDate();
-    const { key, former } = (await entryOf(ana.space))!;
-    expect([keyIn(dataDir), former, keyIn(elis)]).toEqual([key, [], ana.firstKey]);
-    expect(kindsIn(dataDir)).toEqual(['whole']);
-    await Promise.all([impostor.close(), again.close()]);
-
-    // It is started with the link of the first time, as ever.
-    expect(closedAfterwards(await ana.startVault(dataDir)).ignoresLink).toBe(false);
-    const eli = await laptop(ana.secret);
-    await expect(eli.fetch(ana.firstKey)).rejects.toMatchObject(failure('away'));
-    expect(await eli.fetch(key)).toMatchObject({ refused: 'another-space', added: 0 });
-    const next = Object.assign(await laptop(ana.secret), { keys: ana.keys });
-    await next.fetch(key);
-    expect(next.text).toBe('One. Two. ');
-  },
-);
-
-test.concurrent(
-  '[VAULT12] device and vault find each other again, whichever of them stops while the key changes',
-  async () => {
-    let isFull = false;
-    const { ana, dataDir } = await filled(undefined, point =>
-      point === 'link.written' && isFull ? diskFull() : Promise.resolve(),
-    );
-    const first = ana.entry;
-    ana.lock();
-    // The space has the new key, and the vault has not.
-    isFull = true;
+test.concurrent('[VAULT6] a disk that is full at any step loses nothing, and the vault goes on when there is room', async () => {
+  let fullAt = '';
+  const { ana, vault, dataDir } = await filled(undefined, point =>
+    point === fullAt ? diskFull() : Promise.resolve(),
+  );
+  for (fullAt of vaultPoints.filter(point => point.startsWith('put.'))) {
+    const before = readdirSync(join(dataDir, 'files'));
+    await ana.write('More. ');
     await expect(ana.bringUpToDate()).rejects.toMatchObject(failure('disk-full'));
-    isFull = false;
-    const entryThen = ana.entry;
-    const { key, former } = (await entryOf(ana.space))!;
-    expect([keyIn(dataDir), former]).toEqual([ana.firstKey, [ana.firstKey]]);
+    expect(kindsIn(dataDir)).not.toContain('incoming');
+    expect(readdirSync(join(dataDir, 'files'))).toEqual(expect.arrayContaining(before));
+  }
+  fullAt = '';
+  await ana.bringUpToDate();
+  expect(vault.trouble).toBeUndefined();
+  const next = await laptop(ana.secret);
+  await next.fetch(ana.firstKey);
+  expect(next.text).toBe(ana.text);
+});
+
+test.concurrent('[VAULT8] a device that was restored from long ago fetches before it replaces anything', async () => {
+  const { ana, dataDir } = await filled();
+  const restored = Object.assign(await laptop(ana.secret), {
+    device: ana.device,
+    entry: ana.entry,
+    notes: {},
+  });
+  await restored.bringUpToDate();
+  expect(kindsIn(dataDir)).toEqual(['whole']);
+  const next = await laptop(ana.secret);
+  await next.fetch(ana.firstKey);
+  expect(next.text).toBe('One. Two. ');
+});
+
+test.concurrent('[VAULT10] the space hears of a vault only once it has answered, and believes only the owner', async () => {
+  const [ana, stop] = [await laptop(), new AbortController()];
+  const waiting = bringUpToDate(ana.space, ana.network, stop.signal);
+  await ana.write('One. ');
+  stop.abort();
+  await expect(waiting).rejects.toMatchObject(failure('cut'));
+  expect(ana.entry).toBeUndefined();
+  closedAfterwards(await ana.startVault(newFolder()));
+  await ana.bringUpToDate();
+  const entry = { ...(await entryOf(ana.space))!, key: drawKey() };
+  const signature = await (await nobody()).sign(signedPartOf(ana.keys.spaceId, entry));
+  ana.entry = concatBytes(encodeEntry(entry), signature);
+  expect(await entryOf(ana.space)).toBeUndefined();
+  expect(await ana.bringUpToDate()).toBeUndefined();
+});
+
+test.concurrent('[VAULT11] after locks the vault gets the last key, another vault in its room gets none, and the old key finds nothing', async () => {
+  const { ana, vault, dataDir } = await filled();
+  await vault.close();
+  ana.lock();
+  await expect(ana.bringUpToDate()).rejects.toMatchObject(failure('away'));
+  const elis = newFolder();
+  const impostor = closedAfterwards(await ana.startVault(elis));
+  const again = closedAfterwards(await ana.startVault(dataDir));
+  ana.lock();
+  await ana.bringUpToDate();
+  const { key, former } = (await entryOf(ana.space))!;
+  expect([keyIn(dataDir), former, keyIn(elis)]).toEqual([key, [], ana.firstKey]);
+  expect(kindsIn(dataDir)).toEqual(['whole']);
+  await Promise.all([impostor.close(), again.close()]);
+
+  // It is started with the link of the first time, as ever.
+  expect(closedAfterwards(await ana.startVault(dataDir)).ignoresLink).toBe(false);
+  const eli = await laptop(ana.secret);
+  await expect(eli.fetch(ana.firstKey)).rejects.toMatchObject(failure('away'));
+  expect(await eli.fetch(key)).toMatchObject({ refused: 'another-space', added: 0 });
+  const next = Object.assign(await laptop(ana.secret), { keys: ana.keys });
+  await next.fetch(key);
+  expect(next.text).toBe('One. Two. ');
+});
+
+test.concurrent('[VAULT12] device and vault find each other again, whichever of them stops while the key changes', async () => {
+  let isFull = false;
+  const { ana, dataDir } = await filled(undefined, point =>
+    point === 'link.written' && isFull ? diskFull() : Promise.resolve(),
+  );
+  const first = ana.entry;
+  ana.lock();
+  // The space has the new key, and the vault has not.
+  isFull = true;
+  await expect(ana.bringUpToDate()).rejects.toMatchObject(failure('disk-full'));
+  isFull = false;
+  const entryThen = ana.entry;
+  const { key, former } = (await entryOf(ana.space))!;
+  expect([keyIn(dataDir), former]).toEqual([ana.firstKey, [ana.firstKey]]);
+  await ana.bringUpToDate();
+  // The vault has it, and the space has not noted that. Or a second tab has not heard of it at all.
+  for (ana.entry of [entryThen, first]) {
+    await ana.write('More. ');
     await ana.bringUpToDate();
-    // The vault has it, and the space has not noted that. Or a second tab has not heard of it at all.
-    for (ana.entry of [entryThen, first]) {
-      await ana.write('More. ');
-      await ana.bringUpToDate();
-      expect([keyIn(dataDir), await entryOf(ana.space)]).toMatchObject([key, { key, former: [] }]);
-    }
-    expect(kindsIn(dataDir)).toEqual(['whole', 'part', 'part']);
-  },
-);
+    expect([keyIn(dataDir), await entryOf(ana.space)]).toMatchObject([key, { key, former: [] }]);
+  }
+  expect(kindsIn(dataDir)).toEqual(['whole', 'part', 'part']);
+});
 
-test.concurrent(
-  '[PEER7] a vault refuses a folder that is in use, has a readable copy, or has a damaged link',
-  async () => {
-    const [ana, other, dataDir] = [await laptop(), await laptop(), newFolder()];
-    const vault = await ana.startVault(dataDir);
-    await expect(ana.startVault(dataDir)).rejects.toThrow(/Another process/);
-    await vault.close();
-    const same = await other.startVault(dataDir);
-    expect([same.ignoresLink, keyIn(dataDir)]).toEqual([true, ana.firstKey]);
-    await same.close();
-    writeFileSync(join(dataDir, 'vault.json'), '{"ver');
-    await expect(ana.startVault(dataDir)).rejects.toThrow(/is damaged/);
-    mkdirSync(join(dataDir, 'spaces'));
-    await expect(ana.startVault(dataDir)).rejects.toThrow(/can be read/);
-  },
-);
+test.concurrent('[PEER7] a vault refuses a folder that is in use, has a readable copy, or has a damaged link', async () => {
+  const [ana, other, dataDir] = [await laptop(), await laptop(), newFolder()];
+  const vault = await ana.startVault(dataDir);
+  await expect(ana.startVault(dataDir)).rejects.toThrow(/Another process/);
+  await vault.close();
+  const same = await other.startVault(dataDir);
+  expect([same.ignoresLink, keyIn(dataDir)]).toEqual([true, ana.firstKey]);
+  await same.close();
+  writeFileSync(join(dataDir, 'vault.json'), '{"ver');
+  await expect(ana.startVault(dataDir)).rejects.toThrow(/is damaged/);
+  mkdirSync(join(dataDir, 'spaces'));
+  await expect(ana.startVault(dataDir)).rejects.toThrow(/can be read/);
+});
 
-test.concurrent(
-  '[PEER7] each kind of link is refused where the other belongs, and no refusal repeats it',
-  async () => {
-    const fragment = encodeLinkFragment(drawKey());
-    const space = `https://x/s#${fragment}`;
-    const keep = `https://x/s#${encodeKeepFragment({ key: drawKey(), owner: (await nobody()).deviceKey })}`;
-    const read = (...args: string[]) => readVaultOptions(['--vault', '--data', 'here', ...args], {});
-    expect(read('--link', keep, '--vault-max', '1.5GB')).toMatchObject({
-      value: { link: keep, bytesMax: 1.5e9 },
-    });
-    expect(read()).toMatchObject({ value: { link: undefined, bytesMax: 2e9 } });
-    expect(JSON.stringify(read('--link', space))).toContain('This is the link of a space');
-    expect(JSON.stringify(readOptions(['--link', keep, '--data', 'here'], {}))).toContain(
-      'This is a keep link',
-    );
-    const wrong = [
-      [space],
-      [`--link=${space}`],
-      ['--link', keep.slice(0, -1)],
-      ['--export', space],
-      ['--link'],
-    ];
-    const values = ['--link', '--vault-max', '--vitals', '--signaling'].map(flag => [flag, space]);
-    for (const args of [...wrong, ...values, ['--vault-max', '0MB'], ['--vault-max', '500']]) {
-      expect(read(...args).ok).toBe(false);
-      expect(JSON.stringify(read(...args))).not.toContain(fragment);
-    }
-  },
-);
+test.concurrent('[PEER7] each kind of link is refused where the other belongs, and no refusal repeats it', async () => {
+  const fragment = encodeLinkFragment(drawKey());
+  const space = `https://x/s#${fragment}`;
+  const keep = `https://x/s#${encodeKeepFragment({ key: drawKey(), owner: (await nobody()).deviceKey })}`;
+  const read = (...args: string[]) => readVaultOptions(['--vault', '--data', 'here', ...args], {});
+  expect(read('--link', keep, '--vault-max', '1.5GB')).toMatchObject({
+    value: { link: keep, bytesMax: 1.5e9 },
+  });
+  expect(read()).toMatchObject({ value: { link: undefined, bytesMax: 2e9 } });
+  expect(JSON.stringify(read('--link', space))).toContain('This is the link of a space');
+  expect(JSON.stringify(readOptions(['--link', keep, '--data', 'here'], {}))).toContain(
+    'This is a keep link',
+  );
+  const wrong = [
+    [space],
+    [`--link=${space}`],
+    ['--link', keep.slice(0, -1)],
+    ['--export', space],
+    ['--link'],
+  ];
+  const values = ['--link', '--vault-max', '--vitals', '--signaling'].map(flag => [flag, space]);
+  for (const args of [...wrong, ...values, ['--vault-max', '0MB'], ['--vault-max', '500']]) {
+    expect(read(...args).ok).toBe(false);
+    expect(JSON.stringify(read(...args))).not.toContain(fragment);
+  }
+});

@@ -15,7 +15,7 @@ const AT_ONCE = 2;
  */
 const CHECKS = {
   types: checkTypes,
-  lint: () => run(binOf('eslint', 'eslint'), ['.', '--max-warnings', '0']),
+  lint: () => run(binOf('oxlint', 'oxlint'), ['--deny-warnings']),
   deps: () =>
     run(binOf('dependency-cruiser', 'depcruise'), [
       'src',
@@ -27,12 +27,12 @@ const CHECKS = {
       'err-long',
     ]),
   unused: () => run(binOf('knip', 'knip'), ['--no-progress', '--no-config-hints']),
-  format: () => run(binOf('prettier', 'prettier'), ['--check', '--log-level', 'warn', '.']),
+  format: () => run(binOf('oxfmt', 'oxfmt'), ['--check']),
 };
 
 /** The three programs one after the other, so that a fault in each is told at once. */
 async function checkTypes() {
-  const tsc = binOf('typescript', 'tsc');
+  const tsc = binOf('typescript-7', 'tsc');
   let output = '';
   let seconds = 0;
   let ok = true;

@@ -57,7 +57,10 @@ test('a page that four people write; offline, in the dark', async ({ browser }) 
 });
 
 test('a booking sheet on a phone, a board beside it', async ({ browser }) => {
-  const ana = new Booker(await open(browser, server.url, 'Ana', { viewport: { width: 1400, height: 760 } }), 'Ana');
+  const ana = new Booker(
+    await open(browser, server.url, 'Ana', { viewport: { width: 1400, height: 760 } }),
+    'Ana',
+  );
   const phone: Look = { viewport: { width: 390, height: 780 }, deviceScaleFactor: 2, hasTouch: true };
   const yoko = new Booker(await open(browser, await ana.writer.shareLink(), 'Yoko', phone), 'Yoko');
   await ana.writer.connectedTo(1);

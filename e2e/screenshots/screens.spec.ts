@@ -24,7 +24,10 @@ for (const colorScheme of ['light', 'dark'] as const) {
   };
 
   test(`a page, why, share and offline, ${colorScheme}`, async ({ browser }) => {
-    const { yoko } = await fourPeople(browser, server.url, { colorScheme, viewport: { width: 1280, height: 800 } });
+    const { yoko } = await fourPeople(browser, server.url, {
+      colorScheme,
+      viewport: { width: 1280, height: 800 },
+    });
     await picture(yoko, 'page');
     await yoko.openNetworkView();
     // So that the strips have something to show.
@@ -51,7 +54,11 @@ for (const colorScheme of ['light', 'dark'] as const) {
   });
 
   test(`a phone, ${colorScheme}`, async ({ browser }) => {
-    const { yoko } = await fourPeople(browser, server.url, { colorScheme, viewport: { width: 390, height: 780 }, hasTouch: true });
+    const { yoko } = await fourPeople(browser, server.url, {
+      colorScheme,
+      viewport: { width: 390, height: 780 },
+      hasTouch: true,
+    });
     await picture(yoko, 'phone');
     await yoko.openNetworkView();
     await picture(yoko, 'phone-network');
@@ -120,7 +127,11 @@ async function furnished(browser: Browser, look: Look) {
     await page.getByRole('checkbox', { name: 'Assign to me' }).check();
     await page.keyboard.press('Escape');
   };
-  await tag('Smoked fish for eight', 'food', 'From the smokehouse at the pier, before ten. Ask for the corner table, too.');
+  await tag(
+    'Smoked fish for eight',
+    'food',
+    'From the smokehouse at the pier, before ten. Ask for the corner table, too.',
+  );
   await tag('Life vests', 'safety, boat');
   return { yoko, ana };
 }
@@ -149,7 +160,9 @@ for (const [name, look] of [
     await shot('poll');
     await go('Who brings what');
     await expect(page.getByText('Life vests')).toBeVisible();
-    await ana.page.getByRole('button', { name: /^Smoked fish/ }).dragTo(ana.page.getByRole('region', { name: 'Doing' }));
+    await ana.page
+      .getByRole('button', { name: /^Smoked fish/ })
+      .dragTo(ana.page.getByRole('region', { name: 'Doing' }));
     await expect(page.getByTitle('Ana moved this')).toBeVisible();
     await shot('board');
     await page.getByText('Smoked fish for eight').click();

@@ -49,7 +49,9 @@ async function twelve(browser: Browser): Promise<readonly Writer[]> {
   const link = await yoko.shareLink();
   const all = [yoko];
   for (const name of [...names.slice(1), longName])
-    all.push(await Writer.open(await browser.newContext({ viewport: { width: 500, height: 300 } }), link, name));
+    all.push(
+      await Writer.open(await browser.newContext({ viewport: { width: 500, height: 300 } }), link, name),
+    );
   await allEqual(all, text => text === plan);
   return all;
 }

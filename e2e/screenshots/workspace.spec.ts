@@ -101,7 +101,11 @@ for (const [name, look] of [
   ['phone', { colorScheme: 'light', viewport: { width: 390, height: 780 }, hasTouch: true }],
 ] as const) {
   test(`a comment and a merge, ${name}`, async ({ browser }) => {
-    const yoko = await Writer.open(await browser.newContext({ deviceScaleFactor: 2, ...look }), server.url, 'Yoko');
+    const yoko = await Writer.open(
+      await browser.newContext({ deviceScaleFactor: 2, ...look }),
+      server.url,
+      'Yoko',
+    );
     const { page } = yoko;
     const shot = async (screen: string): Promise<void> => {
       await page.evaluate(atRest);

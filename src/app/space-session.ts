@@ -303,7 +303,13 @@ export type TakenFile =
   | {
       readonly ok: false;
       readonly reason:
-        'not-a-backup' | 'newer-version' | 'another-space' | 'short' | 'seal' | 'form' | 'incomplete';
+        | 'not-a-backup'
+        | 'newer-version'
+        | 'another-space'
+        | 'short'
+        | 'seal'
+        | 'form'
+        | 'incomplete';
       readonly added: number;
     };
 

@@ -10,7 +10,8 @@
 import { hexByte, idAt, utf8 } from './bytes.ts';
 
 export type Decoded<T> =
-  { readonly ok: true; readonly value: T } | { readonly ok: false; readonly reason: string };
+  | { readonly ok: true; readonly value: T }
+  | { readonly ok: false; readonly reason: string };
 
 /** Thrown only inside `decode`, to leave a nested reader. It never crosses a module's boundary. */
 class Malformed extends Error {

@@ -25,6 +25,7 @@ export type StepResult = { readonly ok: true } | ({ readonly ok: false } & Refus
 
 /** `index` says where it will be committed, if at all. Only the leader knows it. */
 export type ProposeResult =
-  { readonly ok: true; readonly index?: number } | ({ readonly ok: false } & Refusal);
+  | { readonly ok: true; readonly index?: number }
+  | ({ readonly ok: false } & Refusal);
 
 export const done: StepResult = { ok: true };

@@ -8,7 +8,13 @@ import { assert } from '../base/assert.ts';
 import { toWellFormed } from './text/surrogates.ts';
 
 export type Value =
-  null | boolean | number | string | Uint8Array | readonly Value[] | { readonly [key: string]: Value };
+  | null
+  | boolean
+  | number
+  | string
+  | Uint8Array
+  | readonly Value[]
+  | { readonly [key: string]: Value };
 
 /** Deeper values are refused, because a reader recurses once per level. */
 export const valueDepthMax = 32;

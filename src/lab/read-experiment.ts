@@ -27,7 +27,8 @@ const idMax = 64;
 const clockMsMax = 366 * 24 * 3_600_000;
 
 export type ReadExperiment =
-  { readonly ok: true; readonly experiment: Experiment } | { readonly ok: false; readonly reason: string };
+  | { readonly ok: true; readonly experiment: Experiment }
+  | { readonly ok: false; readonly reason: string };
 
 /** Thrown within this file alone. */
 class Refused extends Error {

@@ -55,5 +55,6 @@ export type PastedRefusal =
   | 'linked';
 
 export type PastedText =
-  { readonly ok: true; readonly text: string } | { readonly ok: false; readonly reason: PastedRefusal };
+  | { readonly ok: true; readonly text: string }
+  | { readonly ok: false; readonly reason: PastedRefusal };
 export type PastedDone = { readonly ok: true } | { readonly ok: false; readonly reason: PastedRefusal };

@@ -123,7 +123,8 @@ export interface StoreTransaction {
  */
 export type StoreFailure = 'full' | 'outdated' | 'closed' | 'failed';
 export type CommitResult =
-  { readonly ok: true } | { readonly ok: false; readonly reason: StoreFailure; readonly cause?: unknown };
+  | { readonly ok: true }
+  | { readonly ok: false; readonly reason: StoreFailure; readonly cause?: unknown };
 
 export interface Store {
   /** Everything that was kept, except the snapshot. */

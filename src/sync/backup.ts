@@ -105,7 +105,8 @@ export interface SealedFile {
 export type FileRefusal = 'not-a-backup' | 'newer-version' | 'another-space' | 'short';
 
 export type DecodedFile =
-  { readonly ok: true; readonly value: SealedFile } | { readonly ok: false; readonly reason: FileRefusal };
+  | { readonly ok: true; readonly value: SealedFile }
+  | { readonly ok: false; readonly reason: FileRefusal };
 
 export function decodeFile(crypto: Crypto, storageKey: Uint8Array, file: Uint8Array): DecodedFile {
   if (magic.some((byte, at) => file[at] !== byte)) return { ok: false, reason: 'not-a-backup' };

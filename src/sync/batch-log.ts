@@ -33,7 +33,14 @@ import { Waiting } from './waiting.ts';
  * `crowd`: it would begin one log too many.
  */
 export type Admission =
-  'delivered' | 'waiting' | 'known' | 'fork' | 'crowd' | 'broken-chain' | 'counter-jump' | 'overflow';
+  | 'delivered'
+  | 'waiting'
+  | 'known'
+  | 'fork'
+  | 'crowd'
+  | 'broken-chain'
+  | 'counter-jump'
+  | 'overflow';
 
 type Deliver = (batch: Batch) => void;
 type Refused = (batch: Batch, admission: Admission) => void;

@@ -28,7 +28,10 @@ export interface SessionToken {
 }
 
 export type SessionGuarantee =
-  'read your writes' | 'monotonic reads' | 'monotonic writes' | 'writes follow reads';
+  | 'read your writes'
+  | 'monotonic reads'
+  | 'monotonic writes'
+  | 'writes follow reads';
 
 export const newSession: SessionToken = { reads: new Map(), writes: new Map() };
 

@@ -108,7 +108,7 @@ export function automerge(load: Require): Library {
             draftOf(held)[value] = true;
           },
           remove: value => {
-            // eslint-disable-next-line @typescript-eslint/no-dynamic-delete -- how Automerge takes a key away
+            // oxlint-disable-next-line typescript/no-dynamic-delete -- how Automerge takes a key away
             delete draftOf(held)[value];
           },
           view: () => Object.keys(held.doc.value).sort(),
@@ -122,7 +122,7 @@ export function automerge(load: Require): Library {
             draftOf(held)[key] = kept(value);
           },
           delete: key => {
-            // eslint-disable-next-line @typescript-eslint/no-dynamic-delete -- how Automerge takes a key away
+            // oxlint-disable-next-line typescript/no-dynamic-delete -- how Automerge takes a key away
             delete draftOf(held)[key];
           },
           view: () =>

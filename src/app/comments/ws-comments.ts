@@ -60,7 +60,8 @@ export class WsComments extends LitElement {
   @property({ attribute: false }) page: PageSession | undefined;
   @property({ attribute: false }) values: ValuesSession | undefined;
   @property({ attribute: false }) session:
-    Pick<SpaceSession, 'writerOf' | 'profile' | 'isReader'> | undefined;
+    | Pick<SpaceSession, 'writerOf' | 'profile' | 'isReader'>
+    | undefined;
   @property({ attribute: false }) draft: Draft | undefined;
   /** The thread that is open. */
   @property({ attribute: false }) thread: string | undefined;

@@ -92,7 +92,7 @@ async function take(step: Step, view: EditorView): Promise<void> {
       return;
     }
     case 'type':
-      // eslint-disable-next-line @typescript-eslint/no-deprecated -- nothing else types within a turn of the page
+      // oxlint-disable-next-line typescript/no-deprecated -- nothing else types within a turn of the page
       document.execCommand('insertText', false, step.text);
       await Promise.resolve();
       return;

@@ -26,7 +26,8 @@ export class WsPast extends LitElement {
   @property({ attribute: false }) past: Past = 1;
   /** The pictures of the space. */
   @property({ attribute: false }) session:
-    Pick<SpaceSession, 'valuesOf' | 'subscribeDocuments' | 'isReader'> | undefined;
+    | Pick<SpaceSession, 'valuesOf' | 'subscribeDocuments' | 'isReader'>
+    | undefined;
   @state() private refused = false;
   #pieces: readonly PastPiece[] = [];
   #view: EditorView | undefined;

@@ -81,7 +81,8 @@ export class Delivery {
   readonly #unlisted: Became[] = [];
   #listedMs = performance.now();
   #settle:
-    { readonly resolve: (answer: Answer) => void; readonly reject: (error: Error) => void } | undefined;
+    | { readonly resolve: (answer: Answer) => void; readonly reject: (error: Error) => void }
+    | undefined;
   #ended: Error | undefined;
 
   constructor(options: DeliveryOptions) {

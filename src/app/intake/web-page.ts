@@ -13,7 +13,8 @@ export type ReadHtml = (html: string) => Promise<FromFile | undefined>;
 const htmlUnitsMax = 16 * 1024 * 1024;
 
 export type WebPage =
-  ({ readonly ok: true } & FromFile) | { readonly ok: false; readonly reason: 'too-long' | 'web-page' };
+  | ({ readonly ok: true } & FromFile)
+  | { readonly ok: false; readonly reason: 'too-long' | 'web-page' };
 
 export async function readWebPage(html: string, read: ReadHtml): Promise<WebPage> {
   const pictures: string[] = [];

@@ -12,7 +12,8 @@ export interface MergeAct {
   readonly label: string;
   /** `turn`: takes back what the side did here, or brings it back. */
   readonly press:
-    { readonly type: 'keep' | 'ask-again' } | { readonly type: 'turn'; readonly side: MergeSide };
+    | { readonly type: 'keep' | 'ask-again' }
+    | { readonly type: 'turn'; readonly side: MergeSide };
 }
 
 /** `other`: as `otherName` returns it. `isKept`: someone here has said that it is to stay. */

@@ -27,7 +27,8 @@ export interface Asked {
     | { readonly asked: boolean; readonly host: boolean; readonly srflx: boolean; readonly tookMs: number }
     | undefined;
   readonly turn:
-    { readonly asked: boolean; readonly relay: boolean; readonly errors: readonly string[] } | undefined;
+    | { readonly asked: boolean; readonly relay: boolean; readonly errors: readonly string[] }
+    | undefined;
   /** Whether one of the signaling servers relays links. */
   readonly relay: RelayProbe | undefined;
 }

@@ -85,7 +85,7 @@ export class WsShare extends LitElement {
   }
 
   override render(): TemplateResult {
-    // eslint-disable-next-line lit-a11y/click-events-have-key-events -- Escape closes a dialog already
+    // oxlint-disable-next-line lit-a11y/click-events-have-key-events -- Escape closes a dialog already
     return html`<dialog aria-labelledby="title" @click=${(event: MouseEvent) => this.#clicked(event)}>
       ${this.opened === 0 ? nothing : this.#body()}
     </dialog>`;

@@ -5,7 +5,12 @@ import type { VisitFault } from '../../space/vault/visit.ts';
 
 /** `no-link`: the text holds no keep link. `space-link`: it holds the link of a space instead. */
 export type VaultFault =
-  VisitFault | KeeperStopped['reason'] | 'offline' | 'unreadable' | 'no-link' | 'space-link';
+  | VisitFault
+  | KeeperStopped['reason']
+  | 'offline'
+  | 'unreadable'
+  | 'no-link'
+  | 'space-link';
 
 /** What the vault said at this tab's last visit. */
 export interface VaultReading {
@@ -37,7 +42,8 @@ export interface VaultView {
 }
 
 export type VaultOutcome<T> =
-  ({ readonly ok: true } & T) | { readonly ok: false; readonly reason: VaultFault };
+  | ({ readonly ok: true } & T)
+  | { readonly ok: false; readonly reason: VaultFault };
 
 export interface VaultSession {
   /** Undefined until the space's entry is checked. */

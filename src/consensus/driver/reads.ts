@@ -43,7 +43,10 @@ export class Reads {
     if (last !== undefined && nowMs - last.askedAtMs < retryMs) return undefined;
     if (last === undefined && this.#waiting.length === 0) return undefined;
     const reads = [...(last?.reads ?? []), ...this.#waiting];
-    const context = new Writer().varUint(this.#nonce).varUint(++this.#named).finish();
+    const context = new Writer()
+      .varUint(this.#nonce)
+      .varUint(++this.#named)
+      .finish();
     this.#rounds = [...this.#rounds.slice(1 - roundsMax), { context, reads, askedAtMs: nowMs }];
     this.#waiting = [];
     return context;

@@ -131,7 +131,7 @@ export class Container {
     this.edited = true;
     this.live.set(replicaId, counter);
     if (appears) note(this);
-    // eslint-disable-next-line @typescript-eslint/no-this-alias
+    // oxlint-disable-next-line typescript/no-this-alias
     for (let around: Container | undefined = this; around !== undefined; around = around.parent)
       around.#order?.add(replicaId, counter, this);
     this.parent?.touch(replicaId, counter, note);

@@ -272,7 +272,15 @@ export const treeKind: Kind<Tree, TreeOp, TreeChange> = {
 };
 
 export type LeafOp =
-  TextOp | ClearableCounterOp | ORSetOp | GSetOp | TwoPhaseSetOp | GCounterOp | MVSetOp | ListOp | TreeOp;
+  | TextOp
+  | ClearableCounterOp
+  | ORSetOp
+  | GSetOp
+  | TwoPhaseSetOp
+  | GCounterOp
+  | MVSetOp
+  | ListOp
+  | TreeOp;
 export type LeafChange =
   | TextChange
   | MarkChange

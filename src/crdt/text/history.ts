@@ -204,7 +204,7 @@ export class TextHistory {
    * already here. `erases`: their deletes went backwards, which operations do not say.
    */
   append(ops: readonly TextOp[], erases = false): void {
-    // Do not use `for … of` here, or anywhere else on the path of a keystroke: eslint.config.js
+    // Do not use `for … of` here, or anywhere else on the path of a keystroke: .oxlintrc.json
     // explains why.
     for (let i = 0; i < ops.length; i++) {
       const op = ops[i] as TextOp;

@@ -230,10 +230,5 @@ export class Validator implements Known {
  */
 export function isChained(op: InsertOp): boolean {
   const { id, parent } = op;
-  return (
-    op.side === 'right' &&
-    parent !== null &&
-    parent.counter === id.counter - 1 &&
-    parent.replicaId === id.replicaId
-  );
+  return op.side === 'right' && parent?.counter === id.counter - 1 && parent.replicaId === id.replicaId;
 }

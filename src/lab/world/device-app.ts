@@ -52,7 +52,8 @@ interface Beginning {
   readonly hasFixedVoters: boolean;
   /** What the space has in it from the beginning; undefined on any device but the first. */
   readonly contents:
-    { readonly text: string; readonly places: readonly string[]; readonly hasRegister: boolean } | undefined;
+    | { readonly text: string; readonly places: readonly string[]; readonly hasRegister: boolean }
+    | undefined;
   /** Only who holds its lock writes on the page. */
   readonly guard: Guard | undefined;
   /** What is shown may be different. */

@@ -9,7 +9,10 @@ import type { Crypto } from '../../base/ports.ts';
 import { fingerprintOf } from '../handshake/fingerprint.ts';
 
 export type BindingRefusal =
-  'no-fingerprint' | 'several-fingerprints' | 'bad-fingerprint' | 'other-certificate';
+  | 'no-fingerprint'
+  | 'several-fingerprints'
+  | 'bad-fingerprint'
+  | 'other-certificate';
 
 export type Binding =
   | { readonly ok: true; readonly local: Uint8Array; readonly remote: Uint8Array }

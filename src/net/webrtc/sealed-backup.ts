@@ -20,7 +20,8 @@ import {
 export type BackupRefusal = FileRefusal | 'seal' | 'form';
 
 export type OpenedBackup =
-  { readonly ok: true; readonly backup: Backup } | { readonly ok: false; readonly reason: BackupRefusal };
+  | { readonly ok: true; readonly backup: Backup }
+  | { readonly ok: false; readonly reason: BackupRefusal };
 
 export async function sealBackup(
   port: Crypto,

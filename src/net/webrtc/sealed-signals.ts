@@ -35,7 +35,8 @@ export type SealRefusal =
   | 'form';
 
 export type Opened =
-  { readonly ok: true; readonly signal: Signal } | { readonly ok: false; readonly reason: SealRefusal };
+  | { readonly ok: true; readonly signal: Signal }
+  | { readonly ok: false; readonly reason: SealRefusal };
 
 const keyIdLabel = utf8('peerloom/signaling-key');
 

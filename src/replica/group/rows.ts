@@ -43,7 +43,9 @@ export interface Seat {
 }
 
 export type ReadSeat =
-  { readonly type: 'none' } | { readonly type: 'lost' } | { readonly type: 'kept'; readonly seat: Seat };
+  | { readonly type: 'none' }
+  | { readonly type: 'lost' }
+  | { readonly type: 'kept'; readonly seat: Seat };
 
 function keyOf(seat: number, kind: number, index?: number): Uint8Array {
   const key = new Uint8Array(index === undefined ? 3 : 11);

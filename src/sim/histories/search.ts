@@ -76,7 +76,8 @@ export function search<State, Input, Output>(
 }
 
 type Attempt =
-  Exclude<SearchResult, { type: 'not-linearizable' }> | { readonly type: 'stuck'; readonly steps: number };
+  | Exclude<SearchResult, { type: 'not-linearizable' }>
+  | { readonly type: 'stuck'; readonly steps: number };
 
 /** Characters in the keys of all states: a quarter of a gigabyte at two bytes each. */
 const keyCharactersMax = 1 << 27;
@@ -105,7 +106,8 @@ class Search<State, Input, Output> {
    * was asked at.
    */
   readonly #needs: (
-    { readonly front: number; readonly groups: readonly (readonly number[])[] } | undefined
+    | { readonly front: number; readonly groups: readonly (readonly number[])[] }
+    | undefined
   )[] = [];
 
   constructor(

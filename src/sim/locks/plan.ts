@@ -12,7 +12,16 @@ import type { Fault, HarmType, Plan, Workload } from '../plan.ts';
  * changed client.
  */
 export type Part =
-  'ana' | 'bo' | 'cy' | 'eli' | 'copy' | 'newcomer' | 'reader' | 'eli-copy' | 'eli-browser' | 'cheat';
+  | 'ana'
+  | 'bo'
+  | 'cy'
+  | 'eli'
+  | 'copy'
+  | 'newcomer'
+  | 'reader'
+  | 'eli-copy'
+  | 'eli-browser'
+  | 'cheat';
 
 /** The first four devices, and their first tabs. */
 export const [ana, bo, cy, eli] = [0, 1, 2, 3];

@@ -13,7 +13,8 @@ import type { GroupView } from '../../../replica/group/view.ts';
 import { placesMax } from './booking-sheet.ts';
 
 export type Answer =
-  { readonly type: 'confirmed'; readonly place: number } | Extract<WishState, { type: 'taken' }>;
+  | { readonly type: 'confirmed'; readonly place: number }
+  | Extract<WishState, { type: 'taken' }>;
 
 /** What is final about a wish; undefined: nothing is, or its author has given it up. */
 export function answerIn(state: WishState | undefined): Answer | undefined {

@@ -39,7 +39,8 @@ interface Seat {
   lastNumber: number;
   heardMs: number;
   apart:
-    { readonly parting: Parting; readonly untilMs: number; readonly company: Set<ReplicaId> } | undefined;
+    | { readonly parting: Parting; readonly untilMs: number; readonly company: Set<ReplicaId> }
+    | undefined;
 }
 
 export class Hall {

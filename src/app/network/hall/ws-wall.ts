@@ -34,7 +34,8 @@ export class WsWall extends LitElement {
   @state() private places: readonly Place[] = [];
   /** The last parting: who was behind the cut, and what everybody had written before it. */
   @state() private last:
-    { readonly apart: ReadonlySet<ReplicaId>; readonly clock: ReadonlyMap<ReplicaId, number> } | undefined;
+    | { readonly apart: ReadonlySet<ReplicaId>; readonly clock: ReadonlyMap<ReplicaId, number> }
+    | undefined;
   @query('dialog') private dialog!: HTMLDialogElement;
 
   #timer: number | undefined;

@@ -13,7 +13,8 @@ import {
 } from './register.ts';
 
 export type CasInput =
-  RegisterInput | { readonly type: 'cas'; readonly key: string; readonly from: Value; readonly to: Value };
+  | RegisterInput
+  | { readonly type: 'cas'; readonly key: string; readonly from: Value; readonly to: Value };
 
 export type CasOutput = RegisterOutput | { readonly type: 'swapped' } | { readonly type: 'refused' };
 

@@ -2,13 +2,15 @@
  * End-to-end tests: the built app in separate browser contexts. Each test starts its own server on a free
  * port (e2e/server.ts), so there is none here. One at a time, unless `--workers` says otherwise: `npm test` plays several files beside
  * each other, and then those tests alone that have the tag `@alone`: they fill the machine, measure time, or change its network.
- * Of those with the tag `@drawn` it plays some at each commit.
+ * Of those with the tag `@drawn` it plays some at each commit. Tests without a tag take the headless shell, if there is one.
  */
 import { fileURLToPath } from 'node:url';
 import { defineConfig } from '@playwright/test';
-import { findChromium, launchArgs } from './scripts/chromium.mjs';
+import { shellLaunch, wholeLaunch } from './scripts/chromium.mjs';
 
-const executablePath = findChromium();
+const whole = { name: 'chromium', use: { launchOptions: wholeLaunch() } };
+const shell = shellLaunch();
+const tagged = /@drawn|@alone/;
 const report = process.env.PEERLOOM_E2E_REPORT;
 
 export default defineConfig({
@@ -22,18 +24,19 @@ export default defineConfig({
   timeout: 300_000,
   expect: { timeout: 60_000 },
   reporter: report === undefined ? 'line' : [['line'], ['json', { outputFile: report }]],
-  projects: [
-    {
-      name: 'chromium',
-      use: {
-        browserName: 'chromium',
-        // Every context is a new browser, and would install the whole app once more: a quarter of what opening a page costs. Specs about
-        // the app as it is installed allow it.
-        serviceWorkers: 'block',
-        // Shorter than a test's, so that a failure names the step that waited.
-        actionTimeout: 150_000,
-        launchOptions: { args: launchArgs(), ...(executablePath === undefined ? {} : { executablePath }) },
-      },
-    },
-  ],
+  use: {
+    browserName: 'chromium',
+    // Every context is a new browser, and would install the whole app once more: a quarter of what opening a page costs. Specs about
+    // the app as it is installed allow it.
+    serviceWorkers: 'block',
+    // Shorter than a test's, so that a failure names the step that waited.
+    actionTimeout: 150_000,
+  },
+  projects:
+    shell === undefined
+      ? [whole]
+      : [
+          { ...whole, grep: tagged },
+          { name: 'shell', grepInvert: tagged, use: { launchOptions: shell } },
+        ],
 });

@@ -6,7 +6,7 @@ import { availableParallelism } from 'node:os';
 import { playwright } from '@vitest/browser-playwright';
 import type { Plugin } from 'vite';
 import { defineConfig } from 'vitest/config';
-import { findChromium, launchArgs } from './scripts/chromium.mjs';
+import { shellLaunch, wholeLaunch } from './scripts/chromium.mjs';
 import { createSignalingServer, type SignalingServer } from './signaling-server/server.ts';
 import { signalingPath } from './src/net/signaling.ts';
 import { allowedForms } from './vite.config.ts';
@@ -21,8 +21,6 @@ const IN_BROWSER = [
   'src/sim/in-chromium/**/*.test.ts',
   'src/lab/in-chromium/**/*.test.ts',
 ];
-
-const executablePath = findChromium();
 
 /** The real signaling server behind the address that tests in the browser have, as in the app. */
 function signaling(): Plugin {
@@ -43,6 +41,25 @@ function signaling(): Plugin {
   };
 }
 
+/**
+ * Each test file loads the app anew, as hundreds of modules. Unless files are watched none of them
+ * changes during a run, so the browser need not ask for it again.
+ */
+const modulesKept: Plugin = {
+  name: 'peerloom-modules-kept',
+  apply: () => process.argv.includes('run'),
+  configureServer(server) {
+    server.middlewares.use((request, response, next) => {
+      if (/^\/(?:src|node_modules)\//.test(request.url ?? '')) {
+        const setHeader = response.setHeader.bind(response);
+        response.setHeader = (name, value) =>
+          setHeader(name, name === 'Cache-Control' ? 'max-age=3600' : value);
+      }
+      next();
+    });
+  },
+};
+
 export default defineConfig({
   test: {
     projects: [
@@ -55,6 +72,7 @@ export default defineConfig({
           hookTimeout: 300_000,
           // Nothing is kept between files that another could see, and to load all modules anew for each takes a minute of processor time.
           isolate: false,
+          setupFiles: ['scripts/equal-bytes.mjs'],
           // Some files wait more than they compute.
           maxWorkers: availableParallelism() + 1,
           sequence: { groupOrder: 0 },
@@ -69,7 +87,7 @@ export default defineConfig({
         },
       },
       {
-        plugins: [signaling()],
+        plugins: [signaling(), modulesKept],
         resolve: { alias: allowedForms },
         // Named here, since a package that Vite finds only while tests run makes it reload the page under them.
         optimizeDeps: {
@@ -129,12 +147,7 @@ export default defineConfig({
           browser: {
             enabled: true,
             headless: true,
-            provider: playwright({
-              launchOptions: {
-                args: launchArgs(),
-                ...(executablePath === undefined ? {} : { executablePath }),
-              },
-            }),
+            provider: playwright({ launchOptions: shellLaunch() ?? wholeLaunch() }),
             instances: [{ browser: 'chromium' }],
             screenshotFailures: false,
           },

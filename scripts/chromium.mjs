@@ -1,7 +1,7 @@
 /**
  * Finds the Chromium that the browser tests and the end-to-end tests drive, and fetches one if
- * there is none. One browser for Vitest, Playwright and the benchmarks, so that they all measure
- * and test the same thing.
+ * there is none. Benchmarks and pictures always take the whole browser; most tests take its
+ * headless shell where there is one.
  */
 import { accessSync, constants, existsSync } from 'node:fs';
 import { createRequire } from 'node:module';
@@ -51,6 +51,36 @@ export function ensureChromium() {
     'No Chromium could be found or installed. Install Chromium or Chrome, or set PEERLOOM_CHROMIUM to the ' +
       `path of one, and run this again.${problems ? `\n${problems}` : ''}`,
   );
+}
+
+/** Debian's. It is Chromium without tabs and bars, and a test takes a fifth less processor time. */
+const SHELL = '/usr/bin/chromium-headless-shell';
+
+/** Installs the headless shell where root may. Tests run without it, too. */
+export function ensureShell() {
+  if (!process.env['PEERLOOM_CHROMIUM'] && !isProgram(SHELL)) installWithApt('chromium-headless-shell');
+}
+
+/**
+ * How Playwright launches the whole browser.
+ * @returns {{ args: string[], executablePath?: string }}
+ */
+export function wholeLaunch() {
+  const executablePath = findChromium();
+  return { args: launchArgs(), ...(executablePath === undefined ? {} : { executablePath }) };
+}
+
+/**
+ * How it launches the headless shell; undefined if there is none, or `PEERLOOM_CHROMIUM` is set.
+ * @returns {{ args: string[], executablePath: string } | undefined}
+ */
+export function shellLaunch() {
+  if (process.env['PEERLOOM_CHROMIUM'] || !isProgram(SHELL)) return undefined;
+  // A spare renderer is started for each context, and ends unused with it.
+  return {
+    args: [...launchArgs(['SpareRendererForSitePerProcess']), '--disable-gpu'],
+    executablePath: SHELL,
+  };
 }
 
 /**

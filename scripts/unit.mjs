@@ -1,6 +1,8 @@
 /**
- * `npm run unit`: the tests that need no browser, with this commit's part of the long ones. With
- * arguments, which go to Vitest, nothing is left out: `npm run unit -- merkle`.
+ * `npm run unit`: the tests of `src` and the server that need no browser, with this commit's part of
+ * the long ones. Those of `headless`, `scripts` and `bench` build and start whole programs, and are
+ * left to `npm test`. With arguments, which go to Vitest, nothing is left out:
+ * `npm run unit -- merkle`, `npm run unit -- headless`.
  */
 import process from 'node:process';
 import { leftOut } from './long-tests.mjs';
@@ -10,7 +12,8 @@ import { ensureInstalled } from './setup.mjs';
 try {
   await ensureInstalled();
   const given = process.argv.slice(2);
-  const args = ['run', '--project', 'core', ...(given.length > 0 ? given : leftOut().args)];
+  const usual = ['src/', 'signaling-server/', ...leftOut().args];
+  const args = ['run', '--project', 'core', ...(given.length > 0 ? given : usual)];
   const { code } = await run(binOf('vitest', 'vitest'), args, { shown: true });
   process.exitCode = code ?? 1;
 } catch (error) {

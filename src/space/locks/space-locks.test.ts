@@ -92,7 +92,8 @@ test('[LOCK17] [LOCK8] links of each kind: the first stays good, a reader reads,
 
   const cy = await Program.start('Cy', bo.space.link);
   cy.write('By Bo’s link. ');
-  await ana.reads('By Bo’s link.');
+  // Cy's log may come before Bo's, and only a device whose log has come can stay.
+  await Promise.all([ana.reads('By Bo’s link.'), ana.reads('By the first link.')]);
   expect(
     ana.space.locks.state.links.map(({ deviceId, entered }) => [deviceId === undefined, entered.length]),
   ).toEqual([

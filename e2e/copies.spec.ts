@@ -44,7 +44,7 @@ test('two full copies, one protected: on both screens, and what an absent one ha
     await bo.page.keyboard.press('Escape');
 
     // Somebody who goes is remembered with when they were seen, and what they have.
-    await ana.page.context().close();
+    await ana.page.goto('about:blank');
     await expect(bo.page.getByRole('region', { name: 'People' })).toContainText(
       /Last seen today \d\d:\d\d · has everything/,
     );

@@ -1,7 +1,7 @@
 /**
  * `npm test`: all kinds of tests, from a fresh clone, in the order in which a fault is cheapest to
- * understand: checks, simulation, the build and its size beside tests in a real browser; unit tests;
- * end to end. A stage that fails does not stop the ones after it. The last line is the count;
+ * understand: checks, simulation, the build and its size, and unit tests, all beside tests in a real
+ * browser; then end to end. A stage that fails does not stop the ones after it. The last line is the count;
  * a runner that crashes or finds no test counts as a failure. What failed is told again before the
  * count, since of a long log often only the end is kept. Of what takes long the commit's hash draws
  * a part (commit.mjs). With `CI` set an end-to-end test that fails is run once more, alone, and
@@ -241,23 +241,25 @@ function failuresIn({ suites = [], specs = [] }) {
 
 const started = performance.now();
 try {
-  await ensureInstalled();
-  ensureChromium();
+  const installing = ensureInstalled();
   ensureShell();
+  await installing;
+  ensureChromium();
   // Beside the stages that need none of them.
   const programs = run(join(ROOT, 'scripts', 'programs.mjs'), []);
   // In the browser one page at a time has the focus, and it often waits for a frame. That leaves
-  // more than a core to the stages that only compute, and that no delay can fail.
-  await Promise.all([
+  // a core to the other stages.
+  const [others] = await Promise.all([
+    drawEndToEnd(),
     (async () => {
       await stage('checks', check);
       await stage('simulation', simulation);
       await stage('build', build);
+      await programs;
+      await stage('unit tests', () => vitest('core', leftOut()));
     })(),
     stage('browser tests', () => vitest('browser')),
   ]);
-  await programs;
-  const [others] = await Promise.all([drawEndToEnd(), stage('unit tests', () => vitest('core', leftOut()))]);
   // Most tests wait more than they compute.
   await stage('end-to-end tests', () =>
     endToEnd(['--grep-invert=@alone', others, '--workers=150%'], MINUTES_MAX.besideEachOther),

@@ -1,7 +1,7 @@
 /**
  * `npm test`: all kinds of tests, from a fresh clone, in the order in which a fault is cheapest to
- * understand: checks, simulation, the build and its size, and unit tests, all beside tests in a real
- * browser; then end to end. A stage that fails does not stop the ones after it. The last line is the count;
+ * understand: checks, simulation, the build and its size beside tests in a real browser; unit
+ * tests; end to end. A stage that fails does not stop the ones after it. The last line is the count;
  * a runner that crashes or finds no test counts as a failure. What failed is told again before the
  * count, since of a long log often only the end is kept. Of what takes long the commit's hash draws
  * a part (commit.mjs). With `CI` set an end-to-end test that fails is run once more, alone, and
@@ -171,16 +171,20 @@ const DRAWN = { besideEachOther: 4, alone: 1 };
 
 /** The argument that leaves out those of them which are not this commit's. */
 async function drawEndToEnd() {
-  const listed = async (...choice) => {
+  const listed = async choice => {
     const { output } = await run(binOf('@playwright/test', 'playwright'), ['test', '--list', ...choice]);
     // None when a file does not load, which the run itself tells.
     return output.split('\n').filter(line => line.includes(' › '));
   };
+  const [besideEachOther, alone] = await Promise.all([
+    listed(['--grep=@drawn', '--grep-invert=@alone']),
+    listed(['--grep=(?=.*@drawn)(?=.*@alone)']),
+  ]);
   // Where a test stands in its file says nothing about it.
   const nameOf = line => line.replace(/:\d+:\d+ ›/, ' ›');
   const groups = [
-    { tests: await listed('--grep=@drawn', '--grep-invert=@alone'), count: DRAWN.besideEachOther },
-    { tests: await listed('--grep=(?=.*@drawn)(?=.*@alone)'), count: DRAWN.alone },
+    { tests: besideEachOther, count: DRAWN.besideEachOther },
+    { tests: alone, count: DRAWN.alone },
   ];
   const others = groups.flatMap(({ tests, count }) => {
     const played = drawn(tests, count, nameOf);
@@ -248,18 +252,19 @@ try {
   // Beside the stages that need none of them.
   const programs = run(join(ROOT, 'scripts', 'programs.mjs'), []);
   // In the browser one page at a time has the focus, and it often waits for a frame. That leaves
-  // a core to the other stages.
-  const [others] = await Promise.all([
-    drawEndToEnd(),
+  // some of a core to the stages that only compute, and that no delay can fail.
+  await Promise.all([
     (async () => {
       await stage('checks', check);
       await stage('simulation', simulation);
       await stage('build', build);
-      await programs;
-      await stage('unit tests', () => vitest('core', leftOut()));
     })(),
     stage('browser tests', () => vitest('browser')),
   ]);
+  await programs;
+  // Not beside the browser's tests: together both take longer than one after the other.
+  await stage('unit tests', () => vitest('core', leftOut()));
+  const others = await drawEndToEnd();
   // Most tests wait more than they compute.
   await stage('end-to-end tests', () =>
     endToEnd(['--grep-invert=@alone', others, '--workers=150%'], MINUTES_MAX.besideEachOther),

@@ -23,7 +23,8 @@ const swarms = [
 /** No seed breaks an invariant, and all of them did something. */
 async function play(script, swarm, say) {
   const { from = commitSeed() } = swarm;
-  const sum = sumUp(await playSeeds(script, { ...swarm, from }), swarm);
+  // A second process would compile the same code again, and take the core of the browser's tests.
+  const sum = sumUp(await playSeeds(script, { ...swarm, from, processes: 1 }), swarm);
   const hours = (sum.simulatedMs / 3_600_000).toFixed(1);
   say(
     `${swarm.scenario}: ${sum.seeds} seeds from ${from} on, ${hours} hours, ${sum.speed.toFixed(0)} times real time a core`,

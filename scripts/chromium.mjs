@@ -53,7 +53,7 @@ export function ensureChromium() {
   );
 }
 
-/** Debian's. It is Chromium without tabs and bars, and a test takes a fifth less processor time. */
+/** Debian's. It is Chromium without tabs and bars, so a page opens for less processor time. */
 const SHELL = '/usr/bin/chromium-headless-shell';
 
 /** Installs the headless shell where root may. Tests run without it, too. */

@@ -262,7 +262,6 @@ try {
     stage('browser tests', () => vitest('browser')),
   ]);
   await programs;
-  // Not beside the browser's tests: together both take longer than one after the other.
   await stage('unit tests', () => vitest('core', leftOut()));
   const others = await drawEndToEnd();
   // Most tests wait more than they compute.

@@ -201,7 +201,7 @@ module.exports = {
         src('base', 'clocks', 'crdt', 'membership', 'consensus', 'sync', 'net', 'storage', 'replica', 'sim'),
         // What the app does for bookings, and what it tells people: the Lab has no words of its own for that.
         '^src/app/documents/bookings/(booking-sheet|booking-words|decided-wishes|wish-desk)\\.ts$',
-        '^src/app/status/words\\.ts$',
+        '^src/app/status/pill-words\\.ts$',
         npm('fflate'),
       ],
       'The Lab plays the production code on the simulator, and adds no protocol of its own.',

@@ -38,7 +38,7 @@ export const plants = [
   plant(
     'sleeper-blames-others',
     'windows go on over a sleep, as if the others had been silent',
-    'watching.ts',
+    'heartbeat-monitor.ts',
     ['watch.phi.reset(this.#context.nowMs());\n      watch.doubtedMs = undefined;', 'watch.doubtedMs = 0;'],
   ),
   plant('older-record-taken', 'a record of an earlier incarnation replaces a later one', 'incoming.ts', [

@@ -25,7 +25,7 @@ import type { Outbox } from './outbox.ts';
 import type { Overlay } from './overlay.ts';
 import { Suspicion } from './suspicion.ts';
 import type { Member, Table } from './table.ts';
-import type { Watching } from './watching.ts';
+import type { HeartbeatMonitor } from './heartbeat-monitor.ts';
 
 export interface AccusationsContext {
   readonly self: ReplicaId;
@@ -33,7 +33,7 @@ export interface AccusationsContext {
   readonly table: Table;
   readonly health: LocalHealth;
   readonly outbox: Outbox;
-  readonly watching: Watching;
+  readonly monitor: HeartbeatMonitor;
   readonly overlay: Overlay;
   readonly nowMs: () => number;
   /** Somebody believes something false about us, under this incarnation. */
@@ -101,7 +101,7 @@ export class Accusations {
   }
 
   suspect(rumour: SuspectRumour, from: ReplicaId): void {
-    const { table, watching, outbox } = this.#context;
+    const { table, monitor, outbox } = this.#context;
     const { replicaId, incarnation, accuser } = rumour;
     if (this.#isAboutUs(rumour, from)) return;
     const member = table.get(replicaId);
@@ -111,12 +111,12 @@ export class Accusations {
     else if (incarnation > member.incarnation) this.#context.refuse('suspect: of a later incarnation', from);
     else if (accuser === replicaId || !table.isPresent(accuser))
       this.#context.refuse('suspect: by nobody', from);
-    else if (watching.hears(replicaId)) outbox.tell(replicaId, rumour);
+    else if (monitor.hears(replicaId)) outbox.tell(replicaId, rumour);
     else this.#take(member, rumour, from);
   }
 
   dead(rumour: DeadRumour, from: ReplicaId, asked: boolean): void {
-    const { table, watching, outbox } = this.#context;
+    const { table, monitor, outbox } = this.#context;
     const { replicaId, incarnation, ageS } = rumour;
     if (this.#isAboutUs(rumour, from)) return;
     const nowMs = this.#context.nowMs();
@@ -132,7 +132,7 @@ export class Accusations {
       if (incarnation > goneAt) table.die(replicaId, incarnation, diedMs, nowMs);
     } else if (member !== undefined && incarnation < member.incarnation)
       outbox.tell(from, recordRumour(member));
-    else if (watching.hears(replicaId)) outbox.tell(replicaId, rumour);
+    else if (monitor.hears(replicaId)) outbox.tell(replicaId, rumour);
     else this.#bury(replicaId, rumour, diedMs, from);
   }
 
@@ -189,7 +189,7 @@ export class Accusations {
   }
 
   #tickSuspect(replicaId: ReplicaId, nowMs: number): void {
-    const { table, health, self, watching } = this.#context;
+    const { table, health, self, monitor } = this.#context;
     const member = table.get(replicaId);
     const suspicion = member?.suspicion;
     if (member === undefined || suspicion === undefined || member.state !== 'suspect') {
@@ -198,7 +198,7 @@ export class Accusations {
     }
     const waitsMs = suspicion.accuses(self) ? 0 : bystanderWaitsMs;
     if (suspicion.remainingMs(nowMs, health.stretch) + waitsMs > 0) return;
-    if (watching.hears(replicaId)) return;
+    if (monitor.hears(replicaId)) return;
     const tired = nowMs - suspicion.sinceMs >= witnessPatience * suspicionMaxMs * health.stretch;
     if (suspicion.confirmations === 0 && !tired && this.#hasSilentWitness(member, suspicion)) return;
     const { incarnation } = member;

@@ -7,7 +7,7 @@
  * Gossip with fixed timeouts calls slow tabs dead. So (SWIM, Das et al. 2002; Lifeguard, Dadgar et
  * al. 2018):
  *
- *     watch     a few neighbours each, by phi accrual (watching.ts); overlay.ts chooses them
+ *     watch     a few neighbours (overlay.ts), by phi accrual (heartbeat-monitor.ts)
  *     doubt     ask them, and others to ask them
  *     accuse    tell all; the accused, or those who hear it, answer with a signed, newer record
  *     bury      once one confirms and its time is over, which confirmations shorten (suspicion.ts)
@@ -45,7 +45,7 @@ import { OwnRecord } from './own-record.ts';
 import type { MemberRecord } from './record.ts';
 import { Table, type Member } from './table.ts';
 import { RoundTrips } from './round-trips.ts';
-import { Watching } from './watching.ts';
+import { HeartbeatMonitor } from './heartbeat-monitor.ts';
 
 const noBytes = new Uint8Array();
 
@@ -58,7 +58,7 @@ export class Membership {
   readonly #health = new LocalHealth();
   readonly #outbox = new Outbox();
   readonly #overlay: Overlay;
-  readonly #watching: Watching;
+  readonly #monitor: HeartbeatMonitor;
   readonly #own: OwnRecord;
   readonly #accusations: Accusations;
   readonly #comparing: Comparing;
@@ -93,7 +93,7 @@ export class Membership {
       this.#refuse(reason, from);
     };
     const own = { self: this.#self, random: config.random, table: this.#table, health: this.#health, nowMs };
-    this.#watching = new Watching({
+    this.#monitor = new HeartbeatMonitor({
       ...own,
       detectorFrom: config.detectorFrom,
       send,
@@ -108,13 +108,13 @@ export class Membership {
       drop: (peer, reason) => this.#dropLink(peer, reason),
       activated: peer => {
         this.#waysOf = undefined;
-        this.#watching.begin(peer);
+        this.#monitor.begin(peer);
         this.#own.viewChanged(this.#nowMs, recordGatherMsOf(this.#table.presentCount));
         emit({ type: 'neighbour', peer, active: true });
       },
       deactivated: peer => {
         this.#waysOf = undefined;
-        this.#watching.end(peer);
+        this.#monitor.end(peer);
         this.#own.viewChanged(this.#nowMs, recordGatherMsOf(this.#table.presentCount));
         emit({ type: 'neighbour', peer, active: false });
       },
@@ -139,7 +139,7 @@ export class Membership {
     this.#accusations = new Accusations({
       ...own,
       outbox: this.#outbox,
-      watching: this.#watching,
+      monitor: this.#monitor,
       overlay: this.#overlay,
       refute: incarnation => {
         if (incarnation < this.#own.incarnation) return;
@@ -173,7 +173,7 @@ export class Membership {
    * accused.
    */
   phiOf(peer: ReplicaId): number | undefined {
-    return this.#watching.phi(peer);
+    return this.#monitor.phi(peer);
   }
   /**
    * Whether we hear nothing from this neighbour. Either it has been silent for too long by our own
@@ -181,10 +181,10 @@ export class Membership {
    * others.
    */
   isSilent(peer: ReplicaId): boolean | undefined {
-    const phi = this.#watching.phi(peer);
+    const phi = this.#monitor.phi(peer);
     if (phi === undefined) return undefined;
     if (phi >= phiSuspect) return true;
-    return this.#table.get(peer)?.state === 'suspect' && !this.#watching.hears(peer);
+    return this.#table.get(peer)?.state === 'suspect' && !this.#monitor.hears(peer);
   }
   get phiThreshold(): number {
     return phiSuspect;
@@ -250,7 +250,7 @@ export class Membership {
         this.#message(input.peer, input.bytes);
         break;
       case 'alive':
-        this.#watching.alive(input.peer);
+        this.#monitor.alive(input.peer);
         break;
       case 'met':
         if (input.session !== this.#config.session) this.#overlay.met(input.session);
@@ -312,7 +312,7 @@ export class Membership {
     this.#health.ticked(gapMs);
     if (gapMs >= wakeAfterMs) this.#wake(gapMs);
     this.#overlay.tick();
-    this.#watching.tick();
+    this.#monitor.tick();
     this.#accusations.tick();
     this.#own.tick(nowMs);
     if (nowMs >= this.#heartbeatDueMs - heartbeatSlackMs) this.#heartbeat(nowMs);
@@ -323,7 +323,7 @@ export class Membership {
 
   #wake(gapMs: number): void {
     this.#health.worst();
-    this.#watching.wake();
+    this.#monitor.wake();
     this.#accusations.wake();
     if (gapMs < tombstoneMs / 2) return;
     for (const { replicaId } of [...this.#table.members()])
@@ -352,11 +352,11 @@ export class Membership {
       return;
     }
     const { message, rumours } = decoded.value;
-    if (message.type !== 'heartbeat') this.#watching.alive(peer);
+    if (message.type !== 'heartbeat') this.#monitor.alive(peer);
     for (const rumour of rumours) this.#rumour(rumour, peer, message.type === 'share');
     switch (message.type) {
       case 'heartbeat':
-        this.#watching.heartbeat(peer, message.sequence);
+        this.#monitor.heartbeat(peer, message.sequence);
         this.#roundTrips.came(peer, message, this.#nowMs);
         this.#accusations.heard(peer);
         this.#comparing.heartbeat(peer, message.tableHash);
@@ -366,10 +366,10 @@ export class Membership {
         this.#send(peer, { type: 'ack', nonce: message.nonce, heard: true });
         break;
       case 'probe-request':
-        this.#watching.asked(peer, message.nonce, message.target, message.hops);
+        this.#monitor.asked(peer, message.nonce, message.target, message.hops);
         break;
       case 'ack':
-        this.#watching.answered(peer, message.nonce, message.heard);
+        this.#monitor.answered(peer, message.nonce, message.heard);
         break;
       case 'gossip':
         break;

@@ -6,7 +6,7 @@ import { behindWords, copiesWords, protectedWords } from '../people/words.ts';
 import type { IconName } from '../ui/all-icons.ts';
 import type { SessionView } from '../workspace/session-controller.ts';
 import { notKeptReason } from './notice-words.ts';
-import type { Tone } from './words.ts';
+import type { Tone } from './pill-words.ts';
 import { changesOf } from '../ui/quantities.ts';
 
 /** One line of evidence behind the pill. */

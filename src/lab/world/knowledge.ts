@@ -8,7 +8,7 @@ import type { SyncChecker } from '../../sim/checker.ts';
 import type { World } from '../../sim/world.ts';
 import type { MemberId } from '../../consensus/member.ts';
 import type { Entry as LogEntry } from '../../consensus/raft/entry.ts';
-import { pillWords } from '../../app/status/words.ts';
+import { pillWords } from '../../app/status/pill-words.ts';
 import type { DeviceIndex } from '../experiment.ts';
 import type { Entry, Knowledge } from '../recording.ts';
 import type { Cast } from './cast.ts';

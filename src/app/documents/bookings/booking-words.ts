@@ -8,7 +8,7 @@ import type { WishState } from '../../../replica/group/client.ts';
 import type { GroupView, RecoveryRefusal } from '../../../replica/group/view.ts';
 import type { Wish } from './booking-sheet.ts';
 import { nameOf } from '../../people/names.ts';
-import type { Tone } from '../../status/words.ts';
+import type { Tone } from '../../status/pill-words.ts';
 import { countOf } from '../../ui/quantities.ts';
 
 export interface WishWords {

@@ -34,7 +34,7 @@ import { PhiAccrual, type FailureDetector } from './phi-accrual.ts';
 import { prefixOf } from './record.ts';
 import type { Table } from './table.ts';
 
-export interface WatchingContext {
+export interface MonitorContext {
   readonly self: ReplicaId;
   readonly random: Random;
   readonly table: Table;
@@ -82,12 +82,12 @@ interface ForOther {
   readonly passedOn: boolean;
 }
 
-export class Watching {
-  readonly #context: WatchingContext;
+export class HeartbeatMonitor {
+  readonly #context: MonitorContext;
   readonly #watches = new Map<ReplicaId, Watch>();
   readonly #forOthers = new Map<number, ForOther>();
 
-  constructor(context: WatchingContext) {
+  constructor(context: MonitorContext) {
     this.#context = context;
   }
 

@@ -1,6 +1,7 @@
 /**
- * Two projects. `core`: whatever needs no browser, in Node. `browser`: the two adapters and the components, in
- * a real headless Chromium, because IndexedDB, WebRTC and focus are exactly what an imitation gets wrong.
+ * Three projects. `core`: whatever needs no browser, in Node. `costs`: those of them that count
+ * steps or memory. `browser`: the two adapters and the components, in a real headless Chromium,
+ * because IndexedDB, WebRTC and focus are exactly what an imitation gets wrong.
  */
 import { availableParallelism } from 'node:os';
 import { playwright } from '@vitest/browser-playwright';
@@ -21,6 +22,28 @@ const IN_BROWSER = [
   'src/sim/in-chromium/**/*.test.ts',
   'src/lab/in-chromium/**/*.test.ts',
 ];
+
+/**
+ * Each of these has a process of its own. Counting steps turns the optimizing compiler off for the
+ * rest of a process, and misses code that was compiled before. Measuring memory collects the whole
+ * heap again and again.
+ */
+const COUNTING = [
+  'src/crdt/document/causal-order.test.ts',
+  'src/crdt/testing/hostile-{bytes,costs,memory}.test.ts',
+  'src/crdt/tree/link-cut.test.ts',
+];
+
+const inNode = {
+  environment: 'node',
+  // Many tests play hundreds of worlds. A busy machine takes long for that, which is no fault.
+  testTimeout: 300_000,
+  hookTimeout: 300_000,
+  setupFiles: ['scripts/equal-bytes.mjs'],
+  // Some files wait more than they compute.
+  maxWorkers: availableParallelism() + 1,
+  sequence: { groupOrder: 0 },
+};
 
 /** The real signaling server behind the address that tests in the browser have, as in the app. */
 function signaling(): Plugin {
@@ -65,17 +88,10 @@ export default defineConfig({
     projects: [
       {
         test: {
+          ...inNode,
           name: 'core',
-          environment: 'node',
-          // Many tests play hundreds of worlds. On a busy machine that takes its time, which is no fault of theirs: none has a shorter limit.
-          testTimeout: 300_000,
-          hookTimeout: 300_000,
-          // Nothing is kept between files that another could see, and to load all modules anew for each takes a minute of processor time.
+          // To load all modules anew for each file takes a minute of processor time.
           isolate: false,
-          setupFiles: ['scripts/equal-bytes.mjs'],
-          // Some files wait more than they compute.
-          maxWorkers: availableParallelism() + 1,
-          sequence: { groupOrder: 0 },
           include: [
             'src/**/*.test.ts',
             'signaling-server/**/*.test.ts',
@@ -83,9 +99,10 @@ export default defineConfig({
             'scripts/**/*.test.{ts,mjs}',
             'bench/*/*.test.ts',
           ],
-          exclude: IN_BROWSER,
+          exclude: [...IN_BROWSER, ...COUNTING],
         },
       },
+      { test: { ...inNode, name: 'costs', include: COUNTING, env: { PEERLOOM_OWN_PROCESS: 'yes' } } },
       {
         plugins: [signaling(), modulesKept],
         resolve: { alias: allowedForms },

@@ -35,54 +35,54 @@ async function bothShow(ana: Writer, bo: PuppetWriter, text: string): Promise<vo
   await expect.poll(() => ana.text()).toBe(text);
 }
 
-test('Firefox and Chromium write one page together, whichever of them dials', async ({ browser }) => {
-  if (firefox === undefined) throw new Error('no Firefox');
-  const ana = await Writer.open(await browser.newContext(), server.url, 'Ana');
-  await ana.type('From Chromium.');
-  const bo = await PuppetWriter.open(firefox, await ana.shareLink());
-  await bothShow(ana, bo, 'From Chromium.');
-  const dialled = new Set<string>();
-  let text = 'From Chromium.';
-  // A page draws its session's id anew each time, and the greater one dials.
-  for (let round = 0; round < 16 && dialled.size < 2; round++) {
-    if (round > 0) {
-      await ana.page.reload();
-      await ana.ready();
-      await bo.reload();
-    }
-    await expect.poll(() => bo.connected()).toBe(1);
-    const session = await ana.page.evaluate(() => globalThis.peerloom?.session.mesh.self ?? '');
-    dialled.add((await bo.session()) > session ? 'Firefox' : 'Chromium');
-    await bo.append(` ${String(round)} from Firefox.`);
-    text += ` ${String(round)} from Firefox.`;
-    await bothShow(ana, bo, text);
-    await ana.append(` ${String(round)} from Chromium.`);
-    text += ` ${String(round)} from Chromium.`;
-    await bothShow(ana, bo, text);
-  }
-  expect([...dialled].sort()).toEqual(['Chromium', 'Firefox']);
-  expect([...ana.errors, ...bo.errors]).toEqual([]);
-});
-
 test(
-  'a page that Firefox has begun is kept there, and Chromium joins it',
+  'Firefox and Chromium write one page together, whichever of them dials',
   { tag: '@drawn' },
   async ({ browser }) => {
     if (firefox === undefined) throw new Error('no Firefox');
-    const bo = await PuppetWriter.open(firefox, server.url);
-    await bo.append('Begun in Firefox.');
-    await expect
-      .poll(() => bo.page.evaluate(() => globalThis.peerloom?.session.status().keeping.type))
-      .toBe('kept');
-    await bo.reload();
-    expect(await bo.text()).toBe('Begun in Firefox.');
-    const ana = await Writer.open(await browser.newContext(), await bo.shareLink(), 'Ana');
-    await bothShow(ana, bo, 'Begun in Firefox.');
-    await ana.append(' Joined from Chromium.');
-    await bothShow(ana, bo, 'Begun in Firefox. Joined from Chromium.');
+    const ana = await Writer.open(await browser.newContext(), server.url, 'Ana');
+    await ana.type('From Chromium.');
+    const bo = await PuppetWriter.open(firefox, await ana.shareLink());
+    await bothShow(ana, bo, 'From Chromium.');
+    const dialled = new Set<string>();
+    let text = 'From Chromium.';
+    // A page draws its session's id anew each time, and the greater one dials.
+    for (let round = 0; round < 16 && dialled.size < 2; round++) {
+      if (round > 0) {
+        await ana.page.reload();
+        await ana.ready();
+        await bo.reload();
+      }
+      await expect.poll(() => bo.connected()).toBe(1);
+      const session = await ana.page.evaluate(() => globalThis.peerloom?.session.mesh.self ?? '');
+      dialled.add((await bo.session()) > session ? 'Firefox' : 'Chromium');
+      await bo.append(` ${String(round)} from Firefox.`);
+      text += ` ${String(round)} from Firefox.`;
+      await bothShow(ana, bo, text);
+      await ana.append(` ${String(round)} from Chromium.`);
+      text += ` ${String(round)} from Chromium.`;
+      await bothShow(ana, bo, text);
+    }
+    expect([...dialled].sort()).toEqual(['Chromium', 'Firefox']);
     expect([...ana.errors, ...bo.errors]).toEqual([]);
   },
 );
+
+test('a page that Firefox has begun is kept there, and Chromium joins it', async ({ browser }) => {
+  if (firefox === undefined) throw new Error('no Firefox');
+  const bo = await PuppetWriter.open(firefox, server.url);
+  await bo.append('Begun in Firefox.');
+  await expect
+    .poll(() => bo.page.evaluate(() => globalThis.peerloom?.session.status().keeping.type))
+    .toBe('kept');
+  await bo.reload();
+  expect(await bo.text()).toBe('Begun in Firefox.');
+  const ana = await Writer.open(await browser.newContext(), await bo.shareLink(), 'Ana');
+  await bothShow(ana, bo, 'Begun in Firefox.');
+  await ana.append(' Joined from Chromium.');
+  await bothShow(ana, bo, 'Begun in Firefox. Joined from Chromium.');
+  expect([...ana.errors, ...bo.errors]).toEqual([]);
+});
 
 const kept = ({ page }: PuppetWriter) =>
   expect.poll(() => page.evaluate(() => globalThis.peerloom?.session.status().keeping.type)).toBe('kept');

@@ -116,37 +116,33 @@ test(
   },
 );
 
-test(
-  'the removed are told, keep their copy, and come back by a new link',
-  { tag: '@drawn' },
-  async ({ browser }) => {
-    const server = await AppServer.start();
-    try {
-      const ana = await come(browser, server.url, 'Ana');
-      await ana.type('Before. ');
-      const eli = await come(browser, await ana.shareLink(), 'Eli');
-      await eli.shows('Before. ');
-      await eli.append('Eli. ');
-      await ana.shows('Before. Eli. ');
-      await askToRemove(eli, 'Ana');
-      await expect(eli.page.getByRole('dialog', { name: 'Only Ana can do this' })).toBeVisible();
-      await eli.page.keyboard.press('Escape');
+test('the removed are told, keep their copy, and come back by a new link', async ({ browser }) => {
+  const server = await AppServer.start();
+  try {
+    const ana = await come(browser, server.url, 'Ana');
+    await ana.type('Before. ');
+    const eli = await come(browser, await ana.shareLink(), 'Eli');
+    await eli.shows('Before. ');
+    await eli.append('Eli. ');
+    await ana.shows('Before. Eli. ');
+    await askToRemove(eli, 'Ana');
+    await expect(eli.page.getByRole('dialog', { name: 'Only Ana can do this' })).toBeVisible();
+    await eli.page.keyboard.press('Escape');
 
-      await askToRemove(ana, 'Eli');
-      await pressAndReload(ana, 'Remove Eli');
-      await expect(notice(ana)).toContainText('No longer in it: Eli.');
-      await expect(notice(eli)).toContainText('ask Ana for a new link');
-      await ana.append('After.');
-      await eli.shows('Before. Eli. ');
+    await askToRemove(ana, 'Eli');
+    await pressAndReload(ana, 'Remove Eli');
+    await expect(notice(ana)).toContainText('No longer in it: Eli.');
+    await expect(notice(eli)).toContainText('ask Ana for a new link');
+    await ana.append('After.');
+    await eli.shows('Before. Eli. ');
 
-      await eli.page.goto(await ana.shareLink());
-      await expect(eli.editor).toContainText('Before. Eli. After.');
-      expect([...ana.errors, ...eli.errors]).toEqual([]);
-    } finally {
-      await server.stop();
-    }
-  },
-);
+    await eli.page.goto(await ana.shareLink());
+    await expect(eli.editor).toContainText('Before. Eli. After.');
+    expect([...ana.errors, ...eli.errors]).toEqual([]);
+  } finally {
+    await server.stop();
+  }
+});
 
 test(
   'a guest whose link nobody confirms is told so, and loses nothing',

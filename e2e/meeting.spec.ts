@@ -22,40 +22,44 @@ test.afterEach(async () => {
   for (const server of servers.splice(0)) await server.stop();
 });
 
-test('with the first server dead people meet on the second, also from a page that was opened without any', async ({
-  browser,
-}) => {
-  const port = await freePort();
-  const second = await started(['--origin', `http://localhost:${String(port)}`]);
-  const first = await started(['--also', `ws://localhost:${String(second.port)}`], port);
-  const listed = async (server: AppServer): Promise<string | undefined> =>
-    /url:"index\.html",revision:"([0-9a-f]+)"/.exec(await (await fetch(`${server.url}/sw.js`)).text())?.[1];
-  expect(await listed(first)).toMatch(new RegExp(`^${(await listed(second)) ?? 'no revision'}[0-9a-f]{8}$`));
+test(
+  'with the first server dead people meet on the second, also from a page that was opened without any',
+  { tag: '@drawn' },
+  async ({ browser }) => {
+    const port = await freePort();
+    const second = await started(['--origin', `http://localhost:${String(port)}`]);
+    const first = await started(['--also', `ws://localhost:${String(second.port)}`], port);
+    const listed = async (server: AppServer): Promise<string | undefined> =>
+      /url:"index\.html",revision:"([0-9a-f]+)"/.exec(await (await fetch(`${server.url}/sw.js`)).text())?.[1];
+    expect(await listed(first)).toMatch(
+      new RegExp(`^${(await listed(second)) ?? 'no revision'}[0-9a-f]{8}$`),
+    );
 
-  const anas = await browser.newContext();
-  const bos = await browser.newContext();
-  const ana = await Writer.open(anas, first.url, 'Ana');
-  await ana.type('Before.');
-  const link = await ana.shareLink();
-  // Bo's browser has the app, and has never met anybody.
-  const visitor = await Writer.open(bos, first.url);
-  await visitor.installed();
-  await visitor.page.close();
-  await first.stop();
-  await expect.poll(async () => (await ana.status()).signaling).toBe('connected');
-  const bo = await Writer.open(bos, link, 'Bo');
-  await expect(bo.editor).toContainText('Before.');
-  await bo.append(' On the second.');
-  await allEqual([ana, bo], text => text === 'Before. On the second.');
-  // Both are on the second alone; the first one back, they are on both, and who comes to that one
-  // meets them.
-  await first.start();
-  const cleo = await Writer.open(await browser.newContext(), link, 'Cleo');
-  await expect(cleo.editor).toContainText('Before. On the second.');
-  await cleo.append(' And a third.');
-  await allEqual([ana, bo, cleo], text => text === 'Before. On the second. And a third.');
-  expect([...ana.errors, ...bo.errors, ...cleo.errors]).toEqual([]);
-});
+    const anas = await browser.newContext();
+    const bos = await browser.newContext();
+    const ana = await Writer.open(anas, first.url, 'Ana');
+    await ana.type('Before.');
+    const link = await ana.shareLink();
+    // Bo's browser has the app, and has never met anybody.
+    const visitor = await Writer.open(bos, first.url);
+    await visitor.installed();
+    await visitor.page.close();
+    await first.stop();
+    await expect.poll(async () => (await ana.status()).signaling).toBe('connected');
+    const bo = await Writer.open(bos, link, 'Bo');
+    await expect(bo.editor).toContainText('Before.');
+    await bo.append(' On the second.');
+    await allEqual([ana, bo], text => text === 'Before. On the second.');
+    // Both are on the second alone; the first one back, they are on both, and who comes to that one
+    // meets them.
+    await first.start();
+    const cleo = await Writer.open(await browser.newContext(), link, 'Cleo');
+    await expect(cleo.editor).toContainText('Before. On the second.');
+    await cleo.append(' And a third.');
+    await allEqual([ana, bo, cleo], text => text === 'Before. On the second. And a third.');
+    expect([...ana.errors, ...bo.errors, ...cleo.errors]).toEqual([]);
+  },
+);
 
 test(
   'somebody in the room who never answers is no person, holds up nobody, and costs one connection at a time',

@@ -67,62 +67,60 @@ async function threeViews(browser: Parameters<Parameters<typeof test>[2]>[0]['br
   return { writers, ana, bo, cleo, anas, bos, cleos, views, cloths };
 }
 
-test('a split and its healing are watched: links, copies and the cloth say on each screen what is so there', async ({
-  browser,
-}) => {
-  const { writers, ana, cleo, anas, bos, cleos, cloths } = await threeViews(browser);
-  await expect.poll(cloths).toBe(1);
-  await expect(anas.region.getByRole('img')).toHaveAttribute('aria-label', '2 of 2 links connected.');
-  await expect(anas.link('Bo')).toContainText('Connected');
-  await expect(anas.copy('Cleo')).toContainText('Same as here');
-
-  // Cleo is cut off by the other two.
-  await anas.switchLink('Cleo');
-  await bos.switchLink('Cleo');
-  await expect(anas.link('Cleo')).toContainText('Cut here');
-  await ana.append(' By Ana.');
-  await cleo.append(' By Cleo.');
-  await expect(cleos.link('Ana')).toContainText(/Silent|No link/);
-  await expect(cleos.link('Bo')).toContainText(/Silent|No link/);
-  await expect(anas.link('Bo')).toContainText('Connected');
-  await expect(anas.copy('Bo')).toContainText('Same as here');
-  await expect(anas.copy('Cleo')).toContainText(/Lacks \d+ change/);
-  await expect.poll(cloths).toBe(2);
-  expect(await anas.cloth()).toBe(await bos.cloth());
-  expect(await anas.cloth()).not.toBe(await cleos.cloth());
-  // Nothing passes a cut, in either direction. A link that was silent for long is made anew
-  // meanwhile, and counts from nothing.
-  const passed = await anas.passed('Cleo');
-  await cleo.append(' More.');
-  await expect.poll(() => cleo.durable()).toBeGreaterThan(3);
-  expect([passed, '0 B ↓ in, 0 B ↑ out']).toContain(await anas.passed('Cleo'));
-
-  await anas.switchLink('Cleo');
-  await bos.switchLink('Cleo');
-  const text = await allEqual(writers, all => all.includes('By Ana.') && all.includes('More.'));
-  expect(text).toContain('By Cleo.');
-  await expect.poll(cloths).toBe(1);
-  await expect(cleos.link('Ana')).toContainText('Connected');
-  await expect(anas.copy('Cleo')).toContainText('Same as here');
-  expect(writers.flatMap(writer => writer.errors)).toEqual([]);
-});
-
 test(
-  'a tab that is switched off is off on its own map and silent on the others',
+  'a split and its healing are watched: links, copies and the cloth say on each screen what is so there',
   { tag: '@drawn' },
   async ({ browser }) => {
-    const { ana, anas, bos, cleos } = await threeViews(browser);
-    await ana.switchNetwork(false);
-    for (const name of ['Bo', 'Cleo']) await expect(anas.link(name)).toContainText('Tab is off');
-    await expect(anas.region.getByRole('img')).toHaveAttribute('aria-label', /This tab is off/);
-    await expect(bos.link('Ana')).toContainText('Silent');
-    await expect(bos.link('Cleo')).toContainText('Connected');
-    await expect(cleos.region.getByRole('img')).toHaveAttribute('aria-label', '1 of 2 links connected.');
-    await ana.switchNetwork(true);
+    const { writers, ana, cleo, anas, bos, cleos, cloths } = await threeViews(browser);
+    await expect.poll(cloths).toBe(1);
+    await expect(anas.region.getByRole('img')).toHaveAttribute('aria-label', '2 of 2 links connected.');
     await expect(anas.link('Bo')).toContainText('Connected');
-    await expect(bos.link('Ana')).toContainText('Connected');
+    await expect(anas.copy('Cleo')).toContainText('Same as here');
+
+    // Cleo is cut off by the other two.
+    await anas.switchLink('Cleo');
+    await bos.switchLink('Cleo');
+    await expect(anas.link('Cleo')).toContainText('Cut here');
+    await ana.append(' By Ana.');
+    await cleo.append(' By Cleo.');
+    await expect(cleos.link('Ana')).toContainText(/Silent|No link/);
+    await expect(cleos.link('Bo')).toContainText(/Silent|No link/);
+    await expect(anas.link('Bo')).toContainText('Connected');
+    await expect(anas.copy('Bo')).toContainText('Same as here');
+    await expect(anas.copy('Cleo')).toContainText(/Lacks \d+ change/);
+    await expect.poll(cloths).toBe(2);
+    expect(await anas.cloth()).toBe(await bos.cloth());
+    expect(await anas.cloth()).not.toBe(await cleos.cloth());
+    // Nothing passes a cut, in either direction. A link that was silent for long is made anew
+    // meanwhile, and counts from nothing.
+    const passed = await anas.passed('Cleo');
+    await cleo.append(' More.');
+    await expect.poll(() => cleo.durable()).toBeGreaterThan(3);
+    expect([passed, '0 B ↓ in, 0 B ↑ out']).toContain(await anas.passed('Cleo'));
+
+    await anas.switchLink('Cleo');
+    await bos.switchLink('Cleo');
+    const text = await allEqual(writers, all => all.includes('By Ana.') && all.includes('More.'));
+    expect(text).toContain('By Cleo.');
+    await expect.poll(cloths).toBe(1);
+    await expect(cleos.link('Ana')).toContainText('Connected');
+    await expect(anas.copy('Cleo')).toContainText('Same as here');
+    expect(writers.flatMap(writer => writer.errors)).toEqual([]);
   },
 );
+
+test('a tab that is switched off is off on its own map and silent on the others', async ({ browser }) => {
+  const { ana, anas, bos, cleos } = await threeViews(browser);
+  await ana.switchNetwork(false);
+  for (const name of ['Bo', 'Cleo']) await expect(anas.link(name)).toContainText('Tab is off');
+  await expect(anas.region.getByRole('img')).toHaveAttribute('aria-label', /This tab is off/);
+  await expect(bos.link('Ana')).toContainText('Silent');
+  await expect(bos.link('Cleo')).toContainText('Connected');
+  await expect(cleos.region.getByRole('img')).toHaveAttribute('aria-label', '1 of 2 links connected.');
+  await ana.switchNetwork(true);
+  await expect(anas.link('Bo')).toContainText('Connected');
+  await expect(bos.link('Ana')).toContainText('Connected');
+});
 
 test(
   'a delay set on one link is on that link’s round trip, and stays when its peer comes back',

@@ -77,7 +77,7 @@ export async function buildLibraries(root = ROOT) {
   await bundle(entriesOf(NODE_LIBRARIES), outDir, { shared: 'node', forNode: true });
   for (const program of ['tsconfig.lib.json', 'tsconfig.space.json']) {
     const args = ['-p', program, '--outDir', outDir, '--pretty', 'false'];
-    const { ok, output } = await run(binOf('typescript', 'tsc'), args);
+    const { ok, output } = await run(binOf('typescript-7', 'tsc'), args);
     if (!ok) throw new Error(output);
   }
   tidyDeclarations(outDir, [...LIBRARIES, ...NODE_LIBRARIES]);

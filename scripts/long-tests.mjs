@@ -1,6 +1,6 @@
 /**
  * The unit tests that repeat at length what shorter ones show. `npm test` and `npm run unit` play
- * some of them at each commit (commit.mjs). Vitest that is called on a file plays all of that file.
+ * one of them at each commit (commit.mjs). Vitest that is called on a file plays all of that file.
  */
 import { drawn } from './commit.mjs';
 
@@ -9,6 +9,7 @@ export const LONG_TESTS = [
   ['bench/types/models.test.ts', 'what comes of the edits is checked'],
   ['headless/always-on.test.ts', 'a test that is killed takes its process with it'],
   ['headless/crowd.test.ts', 'twelve members with at most eight real links each'],
+  ['headless/vault.test.ts', 'wherever a vault is stopped'],
   ['scripts/crash-points.test.mjs', 'killed at a point of this commit’s'],
   ['scripts/crash-points.test.mjs', 'a store that answers before it has written'],
   ['scripts/lab/hunt.test.mjs', 'where nothing is planted no schedule shows anything'],
@@ -17,6 +18,7 @@ export const LONG_TESTS = [
   ['src/crdt/testing/hostile-bytes.test.ts', 'a hundred thousand hostile inputs'],
   ['src/crdt/testing/hostile-costs.test.ts', 'no number anywhere, however large'],
   ['src/crdt/testing/hostile-memory.test.ts', 'what a decoder holds when it refuses'],
+  ['src/lab/experiments/tales.test.ts', 'a visitor who believed'],
   ['src/net/fuzz.test.ts', 'a hundred thousand changed handshakes'],
   ['src/net/node-webrtc/joins.test.ts', 'after hundreds of joins and leaves'],
   ['src/net/pasted.test.ts', 'a hundred thousand changed texts never throw'],
@@ -28,14 +30,11 @@ export const LONG_TESTS = [
   ['src/sync/merkle.test.ts', 'what does not fit into an answer is found by the next walk'],
 ];
 
-/** How many of them one commit plays. */
-const PLAYED = 4;
-
 /**
  * What this commit leaves out: Vitest's arguments for that, and whether a test's name is among it.
  */
 export function leftOut() {
-  const played = drawn(LONG_TESTS, PLAYED);
+  const played = drawn(LONG_TESTS, 1);
   const names = LONG_TESTS.filter(test => !played.includes(test)).map(([, words]) => words);
   const pattern = names.map(words => words.replace(/[$()*+.?[\\\]^{|}]/g, '\\$&')).join('|');
   return {

@@ -1,11 +1,11 @@
 /**
  * `npm test`: all kinds of tests, from a fresh clone, in the order in which a fault is cheapest to
- * understand: checks, simulation, the build and its size beside tests in a real browser; unit
- * tests; end to end. A stage that fails does not stop the ones after it. The last line is the count;
- * a runner that crashes or finds no test counts as a failure. What failed is told again before the
- * count, since of a long log often only the end is kept. Of what takes long the commit's hash draws
- * a part (commit.mjs). With `CI` set an end-to-end test that fails is run once more, alone, and
- * those that passed only then are listed as well.
+ * understand: checks, simulation, the build and its size and unit tests, beside tests in a real
+ * browser; end to end. A stage that fails does not stop the ones after it. The last line is the
+ * count; a runner that crashes or finds no test counts as a failure. What failed is told again
+ * before the count, since of a long log often only the end is kept. Of what takes long the commit's
+ * hash draws a part (commit.mjs). With `CI` set an end-to-end test that fails is run once more,
+ * alone, and those that passed only then are listed as well.
  */
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -14,7 +14,7 @@ import process from 'node:process';
 import { stripVTControlCharacters } from 'node:util';
 import { runChecks } from './check.mjs';
 import { ensureChromium, ensureShell } from './chromium.mjs';
-import { drawn } from './commit.mjs';
+import { drawn, playsAll } from './commit.mjs';
 import { leftOut } from './long-tests.mjs';
 import { ROOT, binOf, inSeconds, run } from './run.mjs';
 import { ensureInstalled } from './setup.mjs';
@@ -28,12 +28,14 @@ const failures = [];
 const unsteady = [];
 
 /**
- * How long a runner may take: at least twice what it takes on two idle cores, and 78 minutes for
- * all of them, 90 with what is run again. One that hangs is then a failure that is told, and the
+ * How long a runner may take: at least twice what it takes on two idle cores, and with what is
+ * run again less than 90 minutes for all. One that hangs is then a failure that is told, and the
  * stages after it still run. The checks, the simulation and the build wait for nobody outside of
- * their own process.
+ * their own process. `PEERLOOM_SEED=all` gets more.
  */
-const MINUTES_MAX = { core: 12, browser: 16, besideEachOther: 30, alone: 20, again: 8 };
+const MINUTES_MAX = playsAll
+  ? { unit: 60, browser: 60, besideEachOther: 120, alone: 60, again: 30 }
+  : { unit: 20, browser: 24, besideEachOther: 24, alone: 16, again: 8 };
 
 /** Of one failure's message, in the list at the end. */
 const TOLD_CHARS_MAX = 1_500;
@@ -95,12 +97,11 @@ function readReport(file) {
 }
 
 /** `others`: the tests that are not this commit's. Vitest calls them skipped; here they do not count. */
-async function vitest(project, others = { args: [], has: () => false }) {
-  const report = join(folder, `${project}.json`);
+async function vitest(kind, others = { args: [], has: () => false }) {
+  const report = join(folder, `${kind}.json`);
   const args = [
     'run',
-    '--project',
-    project,
+    kind === 'browser' ? '--project=browser' : '--project=!browser',
     '--reporter=minimal',
     '--reporter=json',
     `--outputFile.json=${report}`,
@@ -111,7 +112,7 @@ async function vitest(project, others = { args: [], has: () => false }) {
   const exit = await run(binOf('vitest', 'vitest'), args, {
     shown: true,
     env,
-    minutesMax: MINUTES_MAX[project],
+    minutesMax: MINUTES_MAX[kind],
   });
   const json = readReport(report);
   let broken = 0;
@@ -128,7 +129,7 @@ async function vitest(project, others = { args: [], has: () => false }) {
     broken += 1;
     failures.push(told(file, message));
   }
-  return judge(`Vitest (${project})`, exit, {
+  return judge(`Vitest (${kind})`, exit, {
     passed: json?.numPassedTests ?? 0,
     failed: (json?.numFailedTests ?? 0) + broken,
     skipped: (json?.numPendingTests ?? 0) + (json?.numTodoTests ?? 0) - undrawn,
@@ -163,33 +164,15 @@ async function simulation() {
   return { ...count, failures: count.failed > 0 ? [told('simulation', lines.join('\n'))] : [] };
 }
 
-/**
- * Of the end-to-end tests with the tag `@drawn`, how many are played at one commit: beside each
- * other, and alone.
- */
-const DRAWN = { besideEachOther: 4, alone: 1 };
-
-/** The argument that leaves out those of them which are not this commit's. */
+/** The argument that leaves out all end-to-end tests with the tag `@drawn` but this commit's. */
 async function drawEndToEnd() {
-  const listed = async choice => {
-    const { output } = await run(binOf('@playwright/test', 'playwright'), ['test', '--list', ...choice]);
-    // None when a file does not load, which the run itself tells.
-    return output.split('\n').filter(line => line.includes(' › '));
-  };
-  const [besideEachOther, alone] = await Promise.all([
-    listed(['--grep=@drawn', '--grep-invert=@alone']),
-    listed(['--grep=(?=.*@drawn)(?=.*@alone)']),
-  ]);
-  // Where a test stands in its file says nothing about it.
-  const nameOf = line => line.replace(/:\d+:\d+ ›/, ' ›');
-  const groups = [
-    { tests: besideEachOther, count: DRAWN.besideEachOther },
-    { tests: alone, count: DRAWN.alone },
-  ];
-  const others = groups.flatMap(({ tests, count }) => {
-    const played = drawn(tests, count, nameOf);
-    return tests.filter(test => !played.includes(test));
-  });
+  const report = join(folder, 'listed.json');
+  const env = { PEERLOOM_E2E_REPORT: report };
+  await run(binOf('@playwright/test', 'playwright'), ['test', '--list', '--grep=@drawn'], { env });
+  // None when a file does not load, which the run itself tells.
+  const tests = specsIn(readReport(report) ?? {}).map(({ path }) => path.join(' › '));
+  const played = drawn(tests, 1);
+  const others = tests.filter(test => !played.includes(test));
   const file = join(folder, 'others.txt');
   writeFileSync(file, others.join('\n'));
   return `--test-list-invert=${file}`;
@@ -230,9 +213,17 @@ async function playwright(choice, minutesMax) {
   return { count, failures: new Map(failuresIn(json ?? {})) };
 }
 
-/** By the tests' names in the report, of a suite and of those within it: what failed, and how. */
-function failuresIn({ suites = [], specs = [] }) {
-  const here = specs.flatMap(({ id, file, line, title, tests }) =>
+/** The tests of a report, each with its `path`: the file, the groups around it, its title. */
+function specsIn({ suites = [], specs = [] }, above = []) {
+  return [
+    ...specs.map(spec => ({ ...spec, path: [...above, spec.title] })),
+    ...suites.flatMap(suite => specsIn(suite, [...above, suite.title])),
+  ];
+}
+
+/** By the tests' ids in the report: what failed, and how. */
+function failuresIn(report) {
+  return specsIn(report).flatMap(({ id, file, line, title, tests }) =>
     tests
       .filter(({ status }) => status === 'unexpected')
       .map(({ results }) => {
@@ -240,7 +231,6 @@ function failuresIn({ suites = [], specs = [] }) {
         return [id, told(`${file}:${line} ${title}`, message)];
       }),
   );
-  return [...here, ...suites.flatMap(failuresIn)];
 }
 
 const started = performance.now();
@@ -252,21 +242,22 @@ try {
   // Beside the stages that need none of them.
   const programs = run(join(ROOT, 'scripts', 'programs.mjs'), []);
   // In the browser one page at a time has the focus, and it often waits for a frame. That leaves
-  // some of a core to the stages that only compute, and that no delay can fail.
-  await Promise.all([
+  // a core to the other stages.
+  const [others] = await Promise.all([
     (async () => {
       await stage('checks', check);
       await stage('simulation', simulation);
       await stage('build', build);
+      const others = await drawEndToEnd();
+      await programs;
+      await stage('unit tests', () => vitest('unit', leftOut()));
+      return others;
     })(),
     stage('browser tests', () => vitest('browser')),
   ]);
-  await programs;
-  await stage('unit tests', () => vitest('core', leftOut()));
-  const others = await drawEndToEnd();
-  // Most tests wait more than they compute.
+  // One for each core: a test's pages and server fill one, even while it waits.
   await stage('end-to-end tests', () =>
-    endToEnd(['--grep-invert=@alone', others, '--workers=150%'], MINUTES_MAX.besideEachOther),
+    endToEnd(['--grep-invert=@alone', others, '--workers=100%'], MINUTES_MAX.besideEachOther),
   );
   await stage('end-to-end tests that need the machine to themselves', () =>
     // What is left of the others' failures stays.

@@ -13,7 +13,7 @@ try {
   await ensureInstalled();
   const given = process.argv.slice(2);
   const usual = ['src/', 'signaling-server/', ...leftOut().args];
-  const args = ['run', '--project', 'core', ...(given.length > 0 ? given : usual)];
+  const args = ['run', '--project=!browser', ...(given.length > 0 ? given : usual)];
   const { code } = await run(binOf('vitest', 'vitest'), args, { shown: true });
   process.exitCode = code ?? 1;
 } catch (error) {

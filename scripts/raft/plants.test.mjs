@@ -29,8 +29,8 @@ test('there are at least twenty bugs, each under a name of its own', () => {
  */
 const seedsMax = 200;
 
-/** So many of them at one commit. */
-const some = drawn(plants, 3, ({ name }) => name).map(plant => [plant.name, plant]);
+/** This commit's. */
+const some = drawn(plants, 1, ({ name }) => name).map(plant => [plant.name, plant]);
 
 test.each(some)('%s is found', async (_name, plant) => {
   const { script, remove } = await bundle('src/consensus/raft/world.model.ts', 'peerloom-raft', plant);

@@ -1,7 +1,7 @@
 /**
- * What `npm test` plays in the simulator: seeds of the swarm and of groups that agree, other ones
- * at each commit, and one of the bugs that can be planted in what those run on. The named scenarios
- * are tests of `src/sim`; longer searches are `npm run sim`'s.
+ * What `npm test` plays in the simulator: one of the swarms, with other seeds at each commit, and
+ * one of the bugs that can be planted. The named scenarios and each engine's fixed seeds are tests
+ * of `src/sim`; longer searches are `npm run sim`'s.
  */
 import { commitSeed, drawn } from '../commit.mjs';
 import { bundleSim } from './bundle.mjs';
@@ -37,12 +37,12 @@ async function play(script, swarm, say) {
   return idle === undefined && sum.violations.length === 0;
 }
 
-/** A test for each swarm, and one for a bug that must be found. */
+/** A test for this commit's swarm, and one for a bug that must be found. */
 export async function simulate(say) {
   const { script, remove } = await bundleSim();
   let [passed, failed] = [0, 0];
   try {
-    for (const swarm of swarms) {
+    for (const swarm of drawn(swarms, 1, ({ scenario }) => scenario)) {
       if (await play(script, swarm, say)) passed++;
       else failed++;
     }

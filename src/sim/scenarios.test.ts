@@ -1,6 +1,6 @@
 /**
- * Some scenarios at each commit, for half a minute of virtual time: that they hold, and do what
- * they are called after.
+ * One scenario at each commit, for half a minute of virtual time: that it holds, and does what it
+ * is called after.
  */
 import { describe, expect, test } from 'vitest';
 import { drawn } from '../../scripts/commit.mjs';
@@ -13,7 +13,7 @@ const planOf = (name: string, seed: string, minutes = 0.5) => {
   return plan;
 };
 
-const some = drawn(scenarios, 4, ({ name }) => name);
+const some = drawn(scenarios, 1, ({ name }) => name);
 
 test.each(some.map(({ name, invariant }) => [name, invariant] as const))('%s: %s', (name, _invariant) => {
   const { violation, counts } = play(planOf(name, 'named'));

@@ -86,10 +86,12 @@ describe('bytes that claim more than they hold', () => {
         Uint8Array.from([...bytes.subarray(0, at), ...largest, ...bytes.subarray(at + 1)]),
       );
       const length = inputs.reduce((sum, input) => sum + input.length, 0);
-      const allocated = bytesOf(() => {
+      const read = () => {
         for (const input of inputs) decode(input);
-      });
-      expect(allocated, name).toBeLessThan(100 * length + 8000 * inputs.length);
+      };
+      // Once before, since the first call of a decoder allocates its compiled code.
+      read();
+      expect(bytesOf(read), name).toBeLessThan(100 * length + 8000 * inputs.length);
     }
   });
 });

@@ -14,6 +14,8 @@ import { setFlagsFromString } from 'node:v8';
 import { assert } from '../../base/assert.ts';
 import { Reader } from '../../base/codec.ts';
 
+assert(process.env.PEERLOOM_OWN_PROCESS === 'yes', 'the test is among COUNTING in vitest.config.ts');
+
 const session = new Session();
 session.connect();
 // Counts only the library's own files, not the tests, which mostly compare.

@@ -20,6 +20,8 @@ export interface Kind {
   readonly icon: IconName;
   /** What a document is called until someone names it. */
   readonly untitled: string;
+  /** One of the things in it, as they are counted when a file adds some. */
+  readonly item: string;
   /** A spreadsheet can show it: `asTables` of its content. */
   readonly hasRows: boolean;
   readonly content: () => Promise<Content>;

@@ -1,6 +1,6 @@
 /** What is said while files come in, and afterwards. */
 import { assertNever } from '../../base/assert.ts';
-import { kinds, type DocumentKind } from '../documents/by-kind.ts';
+import { kinds } from '../documents/by-kind.ts';
 import { countOf } from '../ui/quantities.ts';
 import type { Became, Outcome } from './delivery.ts';
 import type { Flaw, Reason } from '../documents/incoming.ts';
@@ -31,19 +31,12 @@ export const words = {
   leftOut: (count: number): string => `${filesOf(count)} left out`,
 } as const;
 
-const itemsOf: Readonly<Record<DocumentKind, string>> = {
-  board: 'card',
-  poll: 'answer',
-  bookings: 'line',
-  page: 'line',
-};
-
 /** What came of it, in one sentence. */
 export function outcomeSentence({ became, leftOut, restored, end, missing }: Outcome): string {
   const added = became.filter(one => one.added !== undefined);
   const made = became.length - added.length;
   const [only] = became;
-  const said = added.map(({ added: count = 0, kind }) => `${countOf(count, itemsOf[kind])} added.`);
+  const said = added.map(({ added: count = 0, kind }) => `${countOf(count, kinds[kind].item)} added.`);
   if (made === 1 && only !== undefined && added.length === 0) said.push(`“${only.title}” is here.`);
   else if (made > 0) said.push(`${documentsOf(made)} added.`);
   if (end === 'stopped') said.push(`Stopped. ${missingSentence(missing)}`);

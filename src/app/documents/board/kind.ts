@@ -7,6 +7,7 @@ export const board = {
   also: 'create kanban',
   icon: 'board',
   untitled: 'Untitled board',
+  item: 'card',
   hasRows: true,
   content: () => import('./content.ts'),
   screen: () => import('./screen.ts'),

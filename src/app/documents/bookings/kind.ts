@@ -7,6 +7,7 @@ export const bookings = {
   also: 'create reserve slot seat ticket',
   icon: 'bookings',
   untitled: 'Untitled bookings',
+  item: 'line',
   hasRows: true,
   content: () => import('./content.ts'),
   screen: () => import('./screen.ts'),

@@ -7,6 +7,7 @@ export const page = {
   also: 'create document',
   icon: 'page',
   untitled: 'Untitled',
+  item: 'line',
   hasRows: false,
   content: () => import('./content.ts'),
   screen: undefined,

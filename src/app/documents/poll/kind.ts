@@ -7,6 +7,7 @@ export const poll = {
   also: 'create vote tally',
   icon: 'poll',
   untitled: 'Untitled poll',
+  item: 'answer',
   hasRows: true,
   content: () => import('./content.ts'),
   screen: () => import('./screen.ts'),

@@ -4,7 +4,7 @@
  *
  * Tests, models and contract suites are held to no folder's rule: they may use what tests need.
  */
-const TEST = String.raw`((\.test|\.model|-suite)\.ts$|^src/app/testing/)`;
+const TEST = String.raw`((\.test|\.model|\.testing|-suite)\.ts$|^src/app/testing/)`;
 const ADAPTERS = '^src/(net/webrtc|net/node-webrtc|storage/indexeddb)/';
 /** A package, wherever the package manager put it. */
 const npm = name => `(^|/)node_modules/${name}/`;
@@ -28,6 +28,67 @@ const onlyIn = (place, packagePath, name, comment) => ({
   from: { pathNot: [place] },
   to: { path: packagePath },
 });
+
+/**
+ * The folders of src/app, lowest first. Each may import only those before it, so no two can import
+ * each other. Features load later ones through the lazy imports of chunks.ts alone.
+ */
+const APP_ORDER = [
+  // What a screen sees of an open space.
+  'session',
+  // Features.
+  'people',
+  'status',
+  'images',
+  'documents',
+  'search',
+  'comments',
+  'editor',
+  'page',
+  'clipboard',
+  'history',
+  'merge',
+  'files',
+  'settings',
+  'intake',
+  'network',
+  'sharing',
+  'locks',
+  'vault',
+  // What composes them: the session on a real replica, and the frame around the screens.
+  'runtime',
+  'workspace',
+];
+const appOrder = [
+  ...APP_ORDER.map((folder, at) => ({
+    name: `app-${folder}-imports-lower-folders`,
+    comment: 'A folder of the app imports only those before it in APP_ORDER (.dependency-cruiser.cjs).',
+    severity: 'error',
+    from: { path: `^src/app/${folder}/`, pathNot: [TEST] },
+    to: {
+      path: '^src/app/',
+      pathNot: [
+        `^src/app/(${APP_ORDER.slice(0, at + 1).join('|')})/`,
+        ...(at > 0 ? ['^src/app/chunks\\.ts$'] : []),
+      ],
+    },
+  })),
+  {
+    name: 'app-folder-has-a-place',
+    comment: 'A new folder of the app needs a place in APP_ORDER (.dependency-cruiser.cjs).',
+    severity: 'error',
+    from: { pathNot: [TEST] },
+    to: { path: `^src/app/(?!(${APP_ORDER.join('|')})/)[^/]+/` },
+  },
+  {
+    name: 'chunks-are-lazy',
+    comment: 'Every feature may import chunks.ts, so it may name features only in import().',
+    severity: 'error',
+    from: { path: '^src/app/chunks\\.ts$' },
+    to: { pathNot: ['^src/app/session/'], dependencyTypesNot: ['dynamic-import'] },
+  },
+];
+const LIT = npm('(lit|lit-html|lit-element|@lit)');
 
 module.exports = {
   forbidden: [
@@ -99,8 +160,16 @@ module.exports = {
     ),
     mayImport(
       'space/vault',
-      [src('base', 'vault', 'net/webrtc'), '^src/(net/transport|sync/crypto|clocks/vector-clock)\\.ts$'],
+      [
+        src('base', 'vault', 'net/webrtc', 'space/backup'),
+        '^src/(net/transport|sync/crypto|clocks/vector-clock)\\.ts$',
+      ],
       'How a device meets its vault, in a tab and in Node: the rules of src/vault on the mesh.',
+    ),
+    mayImport(
+      'space/backup',
+      [src('base'), '^src/(sync/backup|clocks/vector-clock)\\.ts$'],
+      'Backups are sealed and opened the same way in a tab and in Node.',
     ),
     mayImport(
       'sim',
@@ -110,12 +179,7 @@ module.exports = {
     ),
     mayImport(
       'net/webrtc',
-      [
-        src('base', 'net'),
-        '^src/sync/backup\\.ts$',
-        '^src/clocks/vector-clock\\.ts$',
-        npm('(@types/)?simple-peer'),
-      ],
+      [src('base', 'net'), npm('(@types/)?simple-peer')],
       'An adapter knows its port and its library. This is the only network input and output in src.',
     ),
     mayImport(
@@ -135,7 +199,7 @@ module.exports = {
         '^src/(net/transport|storage/store|sync/crypto|vault/link)\\.ts$',
       ],
       'What opens a space for the app and for other programs: it knows no screen of ours.',
-      { pathNot: [TEST, '^src/space/(process/|vault/|(node|codemirror)\\.ts$)'] },
+      { pathNot: [TEST, '^src/space/(process/|vault/|backup/|codemirror|node\\.ts$)'] },
     ),
     mayImport(
       'space/process',
@@ -150,23 +214,60 @@ module.exports = {
       { node: true },
     ),
     {
-      name: 'space-imports-editor-apart',
-      comment: "The binding for other people's editors is that of the app's own.",
+      name: 'space-codemirror-imports',
+      comment: 'One editor binding serves the library and the app, so it knows nothing of the app.',
       severity: 'error',
-      from: { path: '^src/space/codemirror\\.ts$' },
+      from: { path: '^src/space/codemirror', pathNot: [TEST] },
       to: {
-        pathNot: [
-          '^src/space/',
-          '^src/app/(editor/|space-session\\.ts$)',
-          '^src/replica/documents/changes-between\\.ts$',
-          npm('@codemirror'),
-        ],
+        pathNot: [src('base', 'crdt', 'replica', 'space'), '^src/ui/(hues|names)\\.ts$', npm('@codemirror')],
       },
     },
     mayImport(
+      'ui',
+      [
+        src('base'),
+        '^src/(crdt|replica)/',
+        '^src/space/locks/locks\\.ts$',
+        LIT,
+        npm('(qr|@fontsource-variable)'),
+      ],
+      'Styles, controls and wording that the app and the Lab share. It lies below both.',
+    ),
+    {
+      name: 'ui-imports-types-only',
+      comment: 'Shared UI describes the state of a space and never runs one.',
+      severity: 'error',
+      from: { path: '^src/ui/', pathNot: [TEST] },
+      to: { path: src('crdt', 'replica', 'space'), dependencyTypesNot: ['type-only'] },
+    },
+    mayImport(
+      'bookings',
+      [src('base', 'crdt', 'replica', 'ui')],
+      'The rules of booking sheets, without screens: the app and the Lab run the same ones.',
+    ),
+    mayImport(
+      'experiment',
+      [src('base', 'membership', 'consensus', 'sync', 'replica'), '^src/storage/crc32c\\.ts$', npm('fflate')],
+      'Experiments and recordings as data: the Lab and the network view both produce them.',
+    ),
+    mayImport(
+      'loom',
+      [src('experiment', 'ui'), LIT],
+      'The Loom draws a recording, whether it came from the simulator or from a live tab.',
+    ),
+    ...appOrder,
+    mayImport(
       'app',
       [
-        src('base', 'replica', 'crdt', 'net/webrtc', 'storage/indexeddb', 'space/tab', 'space/locks'),
+        src(
+          'base',
+          'replica',
+          'crdt',
+          'net/webrtc',
+          'storage/indexeddb',
+          'space/(tab|locks|backup|codemirror)',
+        ),
+        src('ui', 'bookings'),
         '^src/space/(documents|new-secret)\\.ts$',
         // main.ts hands these to the replica or reads them from it; they are ports and forms, never protocols.
         '^src/(net/transport|net/condition|net/framed-links|net/ice|net/join|net/pasted|net/signaling|storage/store|sync/crypto|sync/session-token|clocks/vector-clock)\\.ts$',
@@ -184,25 +285,16 @@ module.exports = {
     ),
     mayImport(
       'app/network/loom',
-      [
-        src('base', 'app'),
-        '^src/net/transport\\.ts$',
-        // The picture, what it is drawn from, and how both leave: one Loom for a world and for life.
-        '^src/lab/[^/]+\\.ts$',
-        '^src/lab/page/(lab-loom|lab-events|timeline|related)\\.ts$',
-        '^src/lab/world/message-words\\.ts$',
-        npm('(lit|lit-html|lit-element|@lit)'),
-      ],
-      "The network view draws this tab's last minute on the Lab's own Loom, and loads it with the view.",
+      [src('base', 'ui', 'experiment', 'loom', 'app'), '^src/net/transport\\.ts$', LIT],
+      "The network view draws this tab's last minute on the Loom, which loads with the view.",
     ),
     mayImport(
       'lab',
       [
         src('base', 'clocks', 'crdt', 'membership', 'consensus', 'sync', 'net', 'storage', 'replica', 'sim'),
         // What the app does for bookings, and what it tells people: the Lab has no words of its own for that.
-        '^src/app/documents/bookings/(booking-sheet|booking-words|decided-wishes|wish-desk)\\.ts$',
-        '^src/app/status/pill-words\\.ts$',
-        npm('fflate'),
+        src('experiment', 'bookings'),
+        '^src/ui/pill-words\\.ts$',
       ],
       'The Lab plays the production code on the simulator, and adds no protocol of its own.',
       { pathNot: [TEST, '^src/lab/page/'] },
@@ -212,11 +304,9 @@ module.exports = {
       [
         '^src/lab/[^/]+\\.ts$',
         '^src/lab/(experiments|hunt)/',
-        // The app's look, and nothing of a space.
-        '^src/app/ui/',
-        '^src/app/(settings/theme|people/names|session/trusted|sharing/ws-qr|files/save-file)\\.ts$',
+        src('ui', 'experiment', 'loom'),
         '^src/replica/documents/changes-between\\.ts$',
-        npm('(lit|lit-html|lit-element|@lit)'),
+        LIT,
         '^virtual:lab-(recordings|workers)$',
       ],
       'The page reads recordings: what it knows of a world came out of the Worker.',
@@ -224,7 +314,7 @@ module.exports = {
     mayImport(
       'headless',
       [
-        src('base', 'replica', 'net/webrtc', 'net/node-webrtc', 'space/process'),
+        src('base', 'replica', 'net/webrtc', 'net/node-webrtc', 'space/process', 'space/backup'),
         '^src/(net|storage)/[^/]+\\.ts$',
         '^src/(sync/crypto|sync/backup|clocks/vector-clock)\\.ts$',
         '^src/(vault/|space/vault/room\\.ts$)',

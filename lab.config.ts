@@ -7,7 +7,7 @@ import { readdirSync } from 'node:fs';
 import { build, type InlineConfig, type Plugin } from 'vite';
 import { VitePWA } from 'vite-plugin-pwa';
 import { browsers, placesIn, workers } from './scripts/lab/workers.ts';
-import type { Recording } from './src/lab/recording.ts';
+import type { Recording } from './src/experiment/recording.ts';
 
 /** JSON knows no infinity, and a device that is gone for good has that phi. */
 const asJson = (recording: Recording): string =>
@@ -132,8 +132,8 @@ export function labBeside(plugins: readonly Plugin[]): Plugin {
     },
     buildStart() {
       if (!this.meta.watchMode) return;
-      for (const name of readdirSync('src/lab', { recursive: true, encoding: 'utf8' }))
-        if (name.endsWith('.ts')) this.addWatchFile(`src/lab/${name}`);
+      for (const name of readdirSync('src', { recursive: true, encoding: 'utf8' }))
+        if (/^(?:lab|loom|experiment)\b.*\.ts$/.test(name)) this.addWatchFile(`src/${name}`);
     },
     async writeBundle() {
       await build(configOf(outDir, false, plugins));

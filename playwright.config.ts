@@ -2,7 +2,7 @@
  * End-to-end tests: the built app in separate browser contexts. Each test starts its own server on a free
  * port (e2e/server.ts), so there is none here. One at a time, unless `--workers` says otherwise: `npm test` plays several files beside
  * each other, and then those tests alone that have the tag `@alone`: they fill the machine, measure time, or change its network.
- * Of those with the tag `@drawn` it plays some at each commit. Tests without a tag take the headless shell, if there is one.
+ * Of those with the tag `@slow` it plays some at each commit. Tests without a tag take the headless shell, if there is one.
  */
 import { fileURLToPath } from 'node:url';
 import { defineConfig } from '@playwright/test';
@@ -10,7 +10,7 @@ import { shellLaunch, wholeLaunch } from './scripts/chromium.mjs';
 
 const whole = { name: 'chromium', use: { launchOptions: wholeLaunch() } };
 const shell = shellLaunch();
-const tagged = /@drawn|@alone/;
+const tagged = /@slow|@alone/;
 const report = process.env.PEERLOOM_E2E_REPORT;
 
 export default defineConfig({

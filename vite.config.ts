@@ -179,10 +179,10 @@ export default defineConfig({
             // The entry, and what links share with the shell: a guest's do not wait for it.
             { name: 'first', test: /\/src\/(?:app\/main|net\/frames|base\/weak-keys)\.ts$/, priority: 1 },
             { name: 'shell', test: /\/src\/app\/start\.ts$/ },
-            { name: 'links', test: /\/src\/app\/session\/links\.ts$/ },
+            { name: 'links', test: /\/src\/app\/runtime\/links\.ts$/ },
             // The network view reads the same messages later. In a chunk of their own they would be a round trip more for everybody.
             { name: 'peer-network', test: /\/src\/replica\/peers\/peer-network\.ts$/ },
-            { name: 'agreement', test: /\/src\/app\/session\/agreement\.ts$/ },
+            { name: 'agreement', test: /\/src\/app\/runtime\/agreement\.ts$/ },
             { name: 'editor', test: /\/src\/app\/editor\/(?:editor|preview\/preview)\.ts$/ },
             { name: 'document-engine', test: /\/src\/replica\/documents\/document-engine\.ts$/ },
           ],

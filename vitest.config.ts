@@ -13,7 +13,7 @@ import { signalingPath } from './src/net/signaling.ts';
 import { allowedForms } from './vite.config.ts';
 
 const IN_BROWSER = [
-  'src/app/**/*.test.ts',
+  'src/{ui,bookings,loom,app}/**/*.test.ts',
   'src/lab/page/*.test.ts',
   'src/space/tab/**/*.test.ts',
   'src/net/webrtc/**/*.test.ts',

@@ -5,7 +5,7 @@
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { startLeashedPeer } from '../headless/leashed.model.ts';
+import { startLeashedPeer } from '../headless/leashed.testing.ts';
 import { AppServer } from './server.ts';
 import { expect, test } from './test.ts';
 import { Writer } from './writer.ts';

@@ -27,7 +27,7 @@ async function pageOf(context: BrowserContext, address: string): Promise<Page> {
   return page;
 }
 
-test('an invitation outlives a disk that fails and the browser inside another program, and leaves the address @drawn', async ({
+test('an invitation outlives a disk that fails and the browser inside another program, and leaves the address @slow', async ({
   browser,
 }) => {
   const ana = await Writer.open(await browser.newContext(), server.url, 'Ana');
@@ -64,7 +64,7 @@ test('an invitation outlives a disk that fails and the browser inside another pr
   expect(cay.url()).not.toContain(new URL(link).hash.slice(1));
 });
 
-test('an address that is no invitation says what it is and makes no space; who has its space is led to the page @drawn', async ({
+test('an address that is no invitation says what it is and makes no space; who has its space is led to the page @slow', async ({
   browser,
 }) => {
   const ana = await Writer.open(await browser.newContext(), server.url, 'Ana');

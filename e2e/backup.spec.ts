@@ -87,7 +87,7 @@ test('export, import into an empty profile and carry changes back by hand: the s
   }
 });
 
-test('a backup opens where nobody has ever seen the space, with the link that was kept with it @drawn', async ({
+test('a backup opens where nobody has ever seen the space, with the link that was kept with it @slow', async ({
   browser,
 }) => {
   const server = await AppServer.start();

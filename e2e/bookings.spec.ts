@@ -46,7 +46,7 @@ test('five devices, three of which decide, are split: the same slot booked on bo
 
 test(
   'the leader is killed in the middle of a booking: one owner, and asking again changes nothing',
-  { tag: '@drawn' },
+  { tag: '@slow' },
   async ({ browser }) => {
     const slots = ['Room 1', 'Room 2', 'Room 3'];
     const all = await bookers(browser, server.url, five, { voters: 3, slots });
@@ -87,7 +87,7 @@ test(
 
 test(
   'a wish outlives its tab; two devices say which of them decides, and who waits for it',
-  { tag: '@drawn' },
+  { tag: '@slow' },
   async ({ browser }) => {
     const [ana, bo] = (await bookers(browser, server.url, ['Ana', 'Bo'], {
       voters: 1,
@@ -126,7 +126,7 @@ test(
 
 test(
   'two tabs of the device that decides: the first is closed, and the second decides',
-  { tag: '@drawn' },
+  { tag: '@slow' },
   async ({ browser }) => {
     const slots = ['Court 1', 'Court 2'];
     const [ana, bo] = (await bookers(browser, server.url, ['Ana', 'Bo'], { voters: 1, slots })) as [
@@ -244,7 +244,7 @@ test('a ticket that a device has in hand is certain at once while nobody else is
   expect(errorsOf([ana, bo])).toEqual([]);
 });
 
-test('a guest on a phone comes to the sheet, not to an empty page, and books under a name @drawn', async ({
+test('a guest on a phone comes to the sheet, not to an empty page, and books under a name @slow', async ({
   browser,
 }) => {
   const [ana] = (await bookers(browser, server.url, ['Ana'], { voters: 1, slots: ['Monday'] })) as [Booker];

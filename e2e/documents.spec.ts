@@ -92,7 +92,7 @@ test('pages are made, named by their first line, renamed, ordered, deleted and r
 
 test(
   'two who make documents apart have made two, and what they call the space is one name',
-  { tag: '@drawn' },
+  { tag: '@slow' },
   async ({ browser }) => {
     const { ana, bo } = await two(browser);
     await ana.type('# Plan');
@@ -203,7 +203,7 @@ test('votes given apart are all counted, a changed mind once; what is counted on
 
 test(
   'another space is made, and one comes back to the first with what was open there',
-  { tag: '@drawn' },
+  { tag: '@slow' },
   async ({ browser }) => {
     const ana = await Writer.open(await browser.newContext(), server.url, 'Ana');
     await ana.type('# Harbour');

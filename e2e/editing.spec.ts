@@ -39,7 +39,7 @@ test('what was written before a reload can still be undone, around what others w
   expect([...ana.errors, ...bo.errors]).toEqual([]);
 });
 
-test('no caret stays on the page of somebody who is offline @drawn', async ({ browser }) => {
+test('no caret stays on the page of somebody who is offline @slow', async ({ browser }) => {
   const ana = await Writer.open(await browser.newContext(), server.url, 'Ana');
   await ana.type('Ferry notes.');
   const bo = await Writer.open(await browser.newContext(), await ana.shareLink(), 'Bo');

@@ -51,7 +51,7 @@ const ways = [
 ] as const;
 
 for (const { colorScheme, width } of drawn(ways, 1, JSON.stringify)) {
-  test(`every screen, ${colorScheme}, ${String(width)} px @drawn`, async ({ browser }) => {
+  test(`every screen, ${colorScheme}, ${String(width)} px @slow`, async ({ browser }) => {
     const viewport = { width, height: 800 };
     const isPhone = width < 700;
     const context = await browser.newContext({ colorScheme, viewport, bypassCSP: true, hasTouch: isPhone });

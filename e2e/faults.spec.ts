@@ -68,7 +68,7 @@ test.afterEach(async () => {
 
 test(
   'a browser killed, not closed, and reopened with the server stopped keeps the last acknowledged keystroke',
-  { tag: '@drawn' },
+  { tag: '@slow' },
   async () => {
     const profile = await mkdtemp(join(tmpdir(), 'peerloom-kill-'));
     const started: KillableBrowser[] = [];
@@ -114,7 +114,7 @@ const logsIn = async (folder: string): Promise<string[]> =>
 
 test(
   'killed in the middle of a write, and killed again: the browser loses nothing of ours',
-  { tag: '@drawn' },
+  { tag: '@slow' },
   async () => {
     const profile = await mkdtemp(join(tmpdir(), 'peerloom-torn-'));
     let running: KillableBrowser | undefined;
@@ -152,7 +152,7 @@ test(
 
 test(
   'a full disk is said, loses nothing kept, sends nothing unkept, and goes on when there is room',
-  { tag: '@drawn' },
+  { tag: '@slow' },
   async ({ browser }) => {
     const profile = await mkdtemp(join(tmpdir(), 'peerloom-full-'));
     const context = await chromium.launchPersistentContext(profile, {
@@ -222,7 +222,7 @@ test('a dead signaling server is said and retried, and people already connected 
 
 test(
   'a killed tab is silent, then gone; a closed one leaves at once; a reload is one person',
-  { tag: '@drawn' },
+  { tag: '@slow' },
   async ({ browser }) => {
     const ana = await Writer.open(await browser.newContext(), server.url, 'Ana');
     await ana.type('x');
@@ -245,7 +245,7 @@ test(
   },
 );
 
-test('malformed frames from a peer are counted and dropped, and the page goes on @drawn', async ({
+test('malformed frames from a peer are counted and dropped, and the page goes on @slow', async ({
   browser,
 }) => {
   const ana = await Writer.open(await browser.newContext(), server.url, 'Ana');
@@ -271,7 +271,7 @@ test('malformed frames from a peer are counted and dropped, and the page goes on
   expect(ana.errors).toEqual([]);
 });
 
-test('malformed messages from the server are counted and dropped, and people still meet @drawn', async ({
+test('malformed messages from the server are counted and dropped, and people still meet @slow', async ({
   browser,
 }) => {
   const context = await browser.newContext();

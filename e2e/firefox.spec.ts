@@ -37,7 +37,7 @@ async function bothShow(ana: Writer, bo: PuppetWriter, text: string): Promise<vo
 
 test(
   'Firefox and Chromium write one page together, whichever of them dials',
-  { tag: '@drawn' },
+  { tag: '@slow' },
   async ({ browser }) => {
     if (firefox === undefined) throw new Error('no Firefox');
     const ana = await Writer.open(await browser.newContext(), server.url, 'Ana');
@@ -87,7 +87,7 @@ test('a page that Firefox has begun is kept there, and Chromium joins it', async
 const kept = ({ page }: PuppetWriter) =>
   expect.poll(() => page.evaluate(() => globalThis.peerloom?.session.status().keeping.type)).toBe('kept');
 
-test('a cold load in Firefox: a caret in an editable page, no dialog, no other origin @drawn', async () => {
+test('a cold load in Firefox: a caret in an editable page, no dialog, no other origin @slow', async () => {
   if (firefox === undefined) throw new Error('no Firefox');
   const asked = new Set<string>();
   const ana = await PuppetWriter.open(firefox, server.url, page => {
@@ -117,7 +117,7 @@ test('a cold load in Firefox: a caret in an editable page, no dialog, no other o
 
 test(
   'Firefox killed after “Kept on this device”, the server stopped, reopened: intact',
-  { tag: '@drawn' },
+  { tag: '@slow' },
   async () => {
     const profile = await mkdtemp(join(tmpdir(), 'peerloom-firefox-'));
     let mine: Browser | undefined;
@@ -147,7 +147,7 @@ test(
 
 test(
   'an invitation into Firefox brings names, carets and text; the key is in no request and no signaling frame',
-  { tag: '@drawn' },
+  { tag: '@slow' },
   async ({ browser }) => {
     if (firefox === undefined) throw new Error('no Firefox');
     const ana = await Writer.open(await browser.newContext(), server.url, 'Ana');
@@ -213,7 +213,7 @@ test(
 
 test(
   'signaling stopped: edits flow between Firefox and Chromium, Firefox says so, and it recovers',
-  { tag: '@drawn' },
+  { tag: '@slow' },
   async ({ browser }) => {
     if (firefox === undefined) throw new Error('no Firefox');
     const ana = await Writer.open(await browser.newContext(), server.url, 'Ana');
@@ -238,7 +238,7 @@ test(
 for (const lever of ['the app’s switch', 'an `offline` event'] as const)
   test(
     `in Firefox ${lever} stops delivery within 200 ms, is seen and heals within five seconds each`,
-    { tag: ['@alone', '@drawn'] },
+    { tag: ['@alone', '@slow'] },
     async ({ browser }) => {
       if (firefox === undefined) throw new Error('no Firefox');
       const bo = await Writer.open(await browser.newContext(), server.url, 'Bo');
@@ -259,7 +259,7 @@ for (const lever of ['the app’s switch', 'an `offline` event'] as const)
 
 test(
   'five peers, two of them in Firefox, split 2 | 3 and edit each kind of document: healed, all is the same and so is its cloth',
-  { tag: '@drawn' },
+  { tag: '@slow' },
   async ({ browser }) => {
     if (firefox === undefined) throw new Error('no Firefox');
     const ana = await Writer.open(await browser.newContext(), server.url, 'Ana');

@@ -47,7 +47,7 @@ async function sit({ page }: Booker, row: number): Promise<void> {
 
 test(
   `a hall of ${String(devices)} is parted by its rows, both sides write and book, and it heals`,
-  { tag: '@drawn' },
+  { tag: '@slow' },
   async ({ browser }) => {
     test.setTimeout(devices > 8 ? 3_600_000 : 600_000);
     const all = await bookers(browser, server.url, ['Ana', 'Bo', 'Cleo'], {

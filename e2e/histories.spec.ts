@@ -19,7 +19,7 @@ test.afterAll(async () => {
 
 test(
   'what five tabs booked and swapped, through a cut and the kill of the leader, can have happened one after the other; with one booking confirmed twice it cannot',
-  { tag: '@drawn' },
+  { tag: '@slow' },
   async ({ browser }) => {
     const all = await bookers(browser, server.url, five, { voters: 3 });
     const [[ana, bo], [cleo, dev, eli]] = await sidesOf(all);

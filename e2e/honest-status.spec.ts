@@ -61,7 +61,7 @@ class Tally {
 
 test(
   'pill, People and network view say at every frame of a minute of random cuts what was done',
-  { tag: '@drawn' },
+  { tag: '@slow' },
   async ({ browser }) => {
     test.setTimeout(400_000);
     const server = await AppServer.start();

@@ -6,14 +6,14 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { chromium, expect, test, type Browser } from '@playwright/test';
-import { startLeashedPeer } from '../headless/leashed.model.ts';
+import { startLeashedPeer } from '../headless/leashed.testing.ts';
 import { findChromium, launchArgs } from '../scripts/chromium.mjs';
 import { Proxy, type Certificate, type ProxyOptions } from './proxies.ts';
 import { selfSigned } from './self-signed.ts';
 import { AppServer, freePort } from './server.ts';
 import { allEqual, Writer } from './writer.ts';
 
-const drawn = { tag: '@drawn' };
+const drawn = { tag: '@slow' };
 let folder: string;
 /** The browser trusts this one, and no other. */
 let certificate: Certificate;

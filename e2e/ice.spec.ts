@@ -95,7 +95,7 @@ test('with relays alone allowed, two browsers write together through coturn, by 
 
 test(
   'coturn gives nothing to credentials that another secret made',
-  { tag: '@drawn' },
+  { tag: '@slow' },
   async ({ browser }) => {
     test.skip(!haveCoturn(), 'no coturn here, and none can be installed: apt-get install coturn');
     coturn = await Coturn.start('the secret of the signaling server', 'the secret of coturn');

@@ -6,7 +6,7 @@ import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import type { Page } from '@playwright/test';
-import { notionExport, obsidianVault } from '../src/app/intake/exports-of-others.model.ts';
+import { notionExport, obsidianVault } from '../src/app/intake/exports-of-others.testing.ts';
 import { AppServer } from './server.ts';
 import { expect, test } from './test.ts';
 import { Writer } from './writer.ts';

@@ -71,7 +71,7 @@ test('the link brings names, carets and text; its key is in no request and no si
   }
 });
 
-test('a guest who comes while nobody is there waits for the space, or finds what they wrote behind the page’s own words @drawn', async ({
+test('a guest who comes while nobody is there waits for the space, or finds what they wrote behind the page’s own words @slow', async ({
   browser,
 }) => {
   const server = await AppServer.start();

@@ -18,7 +18,7 @@ test.afterAll(async () => {
 
 test(
   'by keyboard: a first page, its evidence, an invitation that is copied and followed, and a name',
-  { tag: '@drawn' },
+  { tag: '@slow' },
   async ({ browser }) => {
     const context = await browser.newContext({ permissions: ['clipboard-read', 'clipboard-write'] });
     const ana = await Writer.open(context, server.url);
@@ -80,7 +80,7 @@ test(
 
 test(
   'by keyboard: a comment, its answer and its end; a moment that is looked at, named and restored',
-  { tag: '@drawn' },
+  { tag: '@slow' },
   async ({ browser }) => {
     const ana = await Writer.open(await browser.newContext(), server.url, 'Ana');
     const keys = new Keys(ana.page);
@@ -141,7 +141,7 @@ test(
 
 test(
   'by keyboard: off and on again, and after it what was merged, place by place',
-  { tag: '@drawn' },
+  { tag: '@slow' },
   async ({ browser }) => {
     const ana = await Writer.open(await browser.newContext(), server.url, 'Ana');
     await ana.type('holds the table. Supper at eight.');
@@ -193,7 +193,7 @@ test(
 
 test(
   'by keyboard: cards that are made, opened and moved; votes; a place that is booked and given back',
-  { tag: '@drawn' },
+  { tag: '@slow' },
   async ({ browser }) => {
     const ana = await Writer.open(await browser.newContext(), server.url, 'Ana');
     const { page } = ana;
@@ -260,7 +260,7 @@ test(
 
 test(
   'by keyboard: a link that is cut and slowed, settings, the doctor, an export, home',
-  { tag: '@drawn' },
+  { tag: '@slow' },
   async ({ browser }) => {
     const ana = await Writer.open(await browser.newContext(), server.url, 'Ana');
     const { page } = ana;

@@ -117,7 +117,7 @@ test('one guesses, splits, books on both sides, goes back, on otherwise, and sen
   expect(errors).toEqual([]);
 });
 
-test('the machine finds a planted bug, and shows the schedule in the page @drawn', async ({ page }) => {
+test('the machine finds a planted bug, and shows the schedule in the page @slow', async ({ page }) => {
   const asked: string[] = [];
   page.on('request', request => asked.push(new URL(request.url()).pathname));
   await page.goto(`${server.url}/lab`);
@@ -139,7 +139,7 @@ test('the machine finds a planted bug, and shows the schedule in the page @drawn
   await expect(verdict).toContainText(/One owner at every moment|Nobody has been promised anything/);
 });
 
-test('who has opened it has it without a network @drawn', async ({ browser }) => {
+test('who has opened it has it without a network @slow', async ({ browser }) => {
   const context = await browser.newContext({ serviceWorkers: 'allow' });
   const page = await context.newPage();
   await page.goto(`${server.url}/lab`);

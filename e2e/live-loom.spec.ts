@@ -15,7 +15,7 @@ test.afterEach(async () => {
   await server.stop();
 });
 
-test('the last minute is drawn as it was, opens in the Lab with other words, and ShiViz reads it @drawn', async ({
+test('the last minute is drawn as it was, opens in the Lab with other words, and ShiViz reads it @slow', async ({
   browser,
 }) => {
   const { ana, bo } = await threeTogether(browser, server.url);

@@ -15,7 +15,7 @@ test.afterAll(async () => {
 
 test(
   '[AGREE28] Eli’s device decides and is removed: what was confirmed stays so, and more is confirmed',
-  { tag: '@drawn' },
+  { tag: '@slow' },
   async ({ browser }) => {
     const [ana, eli] = (await bookers(browser, server.url, ['Ana', 'Eli'], {
       voters: 1,

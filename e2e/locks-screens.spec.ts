@@ -71,7 +71,7 @@ test('a reading link shows the page as it is written, and nothing to write with'
 
 test(
   'a new link ends the old one, whose guest is told whom to ask; members go on',
-  { tag: '@drawn' },
+  { tag: '@slow' },
   async ({ browser }) => {
     const server = await AppServer.start();
     try {
@@ -146,7 +146,7 @@ test('the removed are told, keep their copy, and come back by a new link', async
 
 test(
   'a guest whose link nobody confirms is told so, and loses nothing',
-  { tag: '@drawn' },
+  { tag: '@slow' },
   async ({ browser }) => {
     const server = await AppServer.start();
     try {
@@ -167,7 +167,7 @@ test(
   },
 );
 
-test('in a space that nobody founded, a lock is an offer', { tag: '@drawn' }, async ({ browser }) => {
+test('in a space that nobody founded, a lock is an offer', { tag: '@slow' }, async ({ browser }) => {
   const server = await AppServer.start();
   try {
     const link = `${server.url}/s#${encodeLinkFragment(randomBytes(32))}`;
@@ -205,7 +205,7 @@ test('in a space that nobody founded, a lock is an offer', { tag: '@drawn' }, as
 
 test(
   'a tab of the released app is told to reload; with today’s it follows the lock and has lost nothing',
-  { tag: '@drawn' },
+  { tag: '@slow' },
   async ({ browser }) => {
     const [todays, earlier] = [await freePort(), await freePort()];
     const [url, earlierUrl] = [`http://localhost:${String(todays)}`, `http://localhost:${String(earlier)}`];

@@ -3,7 +3,7 @@ import { cp, mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { chromium, type BrowserContext, type Page } from '@playwright/test';
-import { startLeashedPeer } from '../headless/leashed.model.ts';
+import { startLeashedPeer } from '../headless/leashed.testing.ts';
 import { linkOf, lockStateOf, lockWithout, worksUnder } from './locked.ts';
 import { AppServer } from './server.ts';
 import { expect, test } from './test.ts';
@@ -56,7 +56,7 @@ function withProfile(name: string) {
 
 test(
   '[LOCK2] [LOCK3] [LOCK5] Eli is removed while Cy is offline: Cy’s words arrive, and Eli reads and adds nothing',
-  { tag: '@drawn' },
+  { tag: '@slow' },
   async ({ browser }) => {
     const ana = await Writer.open(await browser.newContext(), server.url, 'Ana');
     await ana.append('Ana begins. ');
@@ -154,7 +154,7 @@ test(
 
 test(
   '[LOCK8] a reader with a changed client changes nothing, also among readers alone',
-  { tag: '@drawn' },
+  { tag: '@slow' },
   async ({ browser }) => {
     const ana = await Writer.open(await browser.newContext(), server.url, 'Ana');
     await ana.append('Signed words. ');
@@ -198,7 +198,7 @@ test(
 
 test(
   '[LOCK10] two tabs follow a lock while one of them is typed in, and open from a snapshot afterwards',
-  { tag: '@drawn' },
+  { tag: '@slow' },
   async ({ browser }) => {
     const ana = await Writer.open(await browser.newContext(), server.url, 'Ana');
     await ana.append('Ana begins. ');
@@ -252,7 +252,7 @@ test(
 
 test(
   'a device that has missed a lock gets it by pasted texts, without a server',
-  { tag: '@drawn' },
+  { tag: '@slow' },
   async ({ browser }) => {
     const ana = await Writer.open(await browser.newContext(), server.url, 'Ana');
     await ana.append('Ana begins. ');

@@ -5,7 +5,7 @@ import { expect, test } from './test.ts';
 import { Writer } from './writer.ts';
 
 for (const width of [1024, 390])
-  test(`words a third longer are not cut on any screen, ${String(width)} px @drawn`, async ({ browser }) => {
+  test(`words a third longer are not cut on any screen, ${String(width)} px @slow`, async ({ browser }) => {
     const server = await AppServer.start();
     try {
       const ana = await Writer.open(

@@ -15,7 +15,7 @@ declare global {
   var looked: Looked[] | undefined;
 }
 
-test('a guest reads a long page before its history is here, and writes on it after @drawn', async ({
+test('a guest reads a long page before its history is here, and writes on it after @slow', async ({
   browser,
 }) => {
   const server = await AppServer.start();

@@ -49,7 +49,7 @@ test('the phone that is the same person frees Monday, and the sheet says so', as
   expect(errorsOf([fay, phone])).toEqual([]);
 });
 
-test('where there is no other device the founder frees it, and that stays to be read @drawn', async ({
+test('where there is no other device the founder frees it, and that stays to be read @slow', async ({
   browser,
 }) => {
   const all = await bookers(browser, server.url, ['Fay', 'Ana'], { voters: 1, slots: ['Monday'] });
@@ -71,7 +71,7 @@ test('where there is no other device the founder frees it, and that stays to be 
 
 test(
   'a released version that decides does the same, and what it has confirmed stays',
-  { tag: '@drawn' },
+  { tag: '@slow' },
   async ({ browser }) => {
     const [todays, earlier] = [await freePort(), await freePort()];
     const [url, earlierUrl] = [todays, earlier].map(port => `http://localhost:${String(port)}`) as [

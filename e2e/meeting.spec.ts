@@ -24,7 +24,7 @@ test.afterEach(async () => {
 
 test(
   'with the first server dead people meet on the second, also from a page that was opened without any',
-  { tag: '@drawn' },
+  { tag: '@slow' },
   async ({ browser }) => {
     const port = await freePort();
     const second = await started(['--origin', `http://localhost:${String(port)}`]);
@@ -63,7 +63,7 @@ test(
 
 test(
   'somebody in the room who never answers is no person, holds up nobody, and costs one connection at a time',
-  { tag: '@drawn' },
+  { tag: '@slow' },
   async ({ browser }) => {
     const server = await started();
     const context = await browser.newContext();

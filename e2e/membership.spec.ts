@@ -141,7 +141,7 @@ function seenBy({ page }: Writer): Promise<Seen> {
 
 test(
   'sixteen tabs: one that is killed is grey and then gone everywhere, a reload is one person, and a person who left stays away',
-  { tag: ['@alone', '@drawn'] },
+  { tag: ['@alone', '@slow'] },
   async ({ browser }) => {
     test.setTimeout(600_000);
     const server = await AppServer.start();

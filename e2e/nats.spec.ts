@@ -2,7 +2,7 @@
 import { once } from 'node:events';
 import { connect, createServer, type AddressInfo } from 'node:net';
 import { pipeline } from 'node:stream';
-import { NatsServer } from '../signaling-server/nats/nats-server.model.ts';
+import { NatsServer } from '../signaling-server/nats/nats-server.testing.ts';
 import { AppServer } from './server.ts';
 import { expect, test } from './test.ts';
 import { withoutWebRtc } from './without-webrtc.ts';
@@ -13,7 +13,7 @@ async function healthOf({ url }: AppServer) {
   return (await response.json()) as { counters: Record<string, number> };
 }
 
-test('pages on two processes meet, directly and relayed, and outlive one of them @drawn', async ({
+test('pages on two processes meet, directly and relayed, and outlive one of them @slow', async ({
   browser,
 }) => {
   const nats = await NatsServer.start();

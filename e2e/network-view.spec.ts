@@ -69,7 +69,7 @@ async function threeViews(browser: Parameters<Parameters<typeof test>[2]>[0]['br
 
 test(
   'a split and its healing are watched: links, copies and the cloth say on each screen what is so there',
-  { tag: '@drawn' },
+  { tag: '@slow' },
   async ({ browser }) => {
     const { writers, ana, cleo, anas, bos, cleos, cloths } = await threeViews(browser);
     await expect.poll(cloths).toBe(1);
@@ -124,7 +124,7 @@ test('a tab that is switched off is off on its own map and silent on the others'
 
 test(
   'a delay set on one link is on that link’s round trip, and stays when its peer comes back',
-  { tag: '@drawn' },
+  { tag: '@slow' },
   async ({ browser }) => {
     const { bo, anas } = await threeViews(browser);
     const roundTrip = async (name: string) => {

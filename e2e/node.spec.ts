@@ -9,7 +9,7 @@ import { signalingPath } from '../src/net/signaling.ts';
 import type { TransportEvent } from '../src/net/transport.ts';
 import { Mesh } from '../src/net/webrtc/mesh.ts';
 import { SealedSignals } from '../src/net/webrtc/sealed-signals.ts';
-import { newIdentity } from '../src/net/webrtc/space.model.ts';
+import { newIdentity } from '../src/net/webrtc/space.testing.ts';
 import { decodeGroupMessage } from '../src/replica/group/messages.ts';
 import { nobleCrypto } from '../src/sync/crypto.ts';
 import { decodeSyncMessage, encodeSyncMessage, protocolVersion } from '../src/sync/messages.ts';

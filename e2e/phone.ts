@@ -4,8 +4,8 @@
  */
 import { openMember, type OpenMember } from '../headless/open-member.ts';
 import { Hall } from '../src/app/network/hall/hall.ts';
-import { Tape } from '../src/app/network/loom/tape.ts';
-import { NetworkLevers } from '../src/app/network/network-levers.ts';
+import { Tape } from '../src/app/session/tape.ts';
+import { NetworkLevers } from '../src/app/runtime/network-levers.ts';
 import { firstPageIdOf, type DocumentId } from '../src/base/ids.ts';
 import { SeededRandom } from '../src/base/random.ts';
 import { decodeLinkFragment, spaceKeysOf } from '../src/base/space-keys.ts';

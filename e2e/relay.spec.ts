@@ -3,7 +3,7 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Locator } from '@playwright/test';
-import { startLeashedPeer } from '../headless/leashed.model.ts';
+import { startLeashedPeer } from '../headless/leashed.testing.ts';
 import { Cables, whyNoFirewall } from './cables.ts';
 import { AppServer } from './server.ts';
 import { expect, test } from './test.ts';
@@ -34,7 +34,7 @@ async function metric(name: string): Promise<number> {
 
 test(
   'a guest without WebRTC writes through the server, is shown so, and a cut link stays cut',
-  { tag: '@drawn' },
+  { tag: '@slow' },
   async ({ browser }) => {
     server = await AppServer.start();
     const ana = await Writer.open(await browser.newContext(), server.url, 'Ana');
@@ -77,7 +77,7 @@ test(
 
 test(
   'with the relay switched off there is no link, and the doctor says why',
-  { tag: '@drawn' },
+  { tag: '@slow' },
   async ({ browser }) => {
     server = await AppServer.start(['--no-relay']);
     const ana = await Writer.open(await withoutWebRtc(browser), server.url, 'Ana');
@@ -91,7 +91,7 @@ test(
 
 test(
   'what is more than the server lets through at once is said to be slowed, and arrives',
-  { tag: '@drawn' },
+  { tag: '@slow' },
   async ({ browser }) => {
     const limits = ['frameBytesPerRoomBurst=800000', 'frameBytesPerRoomPerSecond=30000'];
     server = await AppServer.start(limits.flatMap(limit => ['--limit', limit]));
@@ -111,7 +111,7 @@ test(
 
 test(
   'a browser that may make no connection gets a space from the always-on replica',
-  { tag: '@drawn' },
+  { tag: '@slow' },
   async ({ browser }) => {
     server = await AppServer.start();
     const first = await browser.newContext();
@@ -144,7 +144,7 @@ for (const [how, moves] of [
 ] as const) {
   test(
     `with UDP dropped two write; one ${how}, the link becomes direct, and nothing is lost or doubled`,
-    { tag: ['@alone', '@drawn'] },
+    { tag: ['@alone', '@slow'] },
     async () => {
       server = await AppServer.start();
       const without = whyNoFirewall();

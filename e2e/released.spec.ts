@@ -7,7 +7,7 @@ import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { chromium, type BrowserContext } from '@playwright/test';
-import { startLeashedPeer } from '../headless/leashed.model.ts';
+import { startLeashedPeer } from '../headless/leashed.testing.ts';
 import { findChromium, launchArgs } from '../scripts/chromium.mjs';
 import { createSignalingServer } from '../signaling-server/server.ts';
 import { AppServer, freePort } from './server.ts';
@@ -107,7 +107,7 @@ test('a browser profile opens with its text, comment, cards, ballot and confirme
 
 test(
   'two browsers with copies of one profile soon have names of their own, and what each writes',
-  { tag: '@drawn' },
+  { tag: '@slow' },
   async () => {
     await expectFree(profilePort);
     const server = await AppServer.start([], profilePort);
@@ -160,7 +160,7 @@ test('the folder of an always-on replica opens, and hands everything to a guest;
 
 test(
   'a tab of the released app and one of today’s write to each other, and both know that the other has it',
-  { tag: '@drawn' },
+  { tag: '@slow' },
   async ({ browser }) => {
     const [todays, earlier] = [await freePort(), await freePort()];
     const [url, earlierUrl] = [todays, earlier].map(port => `http://localhost:${String(port)}`) as [

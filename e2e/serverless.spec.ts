@@ -40,7 +40,7 @@ async function severable(browser: Browser): Promise<{ context: BrowserContext; s
 
 test(
   'a newcomer whom the server shows one peer meets the other through it',
-  { tag: '@drawn' },
+  { tag: '@slow' },
   async ({ browser }) => {
     const ana = await Writer.open(await browser.newContext(), server.url, 'Ana');
     await ana.type('Ana.');

@@ -11,7 +11,7 @@ test.afterEach(async () => {
   await server.stop();
 });
 
-test('a tab that reloads a moment after it has shown what another wrote shows it again at once @drawn', async ({
+test('a tab that reloads a moment after it has shown what another wrote shows it again at once @slow', async ({
   browser,
 }) => {
   const ana = await Writer.open(await browser.newContext(), server.url, 'Ana');
@@ -32,7 +32,7 @@ test('a tab that reloads a moment after it has shown what another wrote shows it
 
 test(
   'what was shown and cannot be had now is said, and the person may go on without',
-  { tag: '@drawn' },
+  { tag: '@slow' },
   async ({ browser }) => {
     const ana = await Writer.open(await browser.newContext(), server.url, 'Ana');
     await ana.type('Words.');

@@ -44,7 +44,7 @@ async function watch({ page }: Writer): Promise<() => Promise<string[]>> {
 
 test(
   'one of two servers is killed: no member notices, and a guest comes in by the other',
-  { tag: '@drawn' },
+  { tag: '@slow' },
   async ({ browser }) => {
     const [first, second] = await serversOf(2);
     const ana = await Writer.open(await browser.newContext(), first.url, 'Ana');
@@ -76,7 +76,7 @@ test(
 
 test(
   'of four servers members are on the same two, wherever they came from, and the next stands in for a dead one',
-  { tag: '@drawn' },
+  { tag: '@slow' },
   async ({ browser }) => {
     const servers = await serversOf(4);
     const ana = await Writer.open(await browser.newContext(), servers[0].url, 'Ana');
@@ -115,7 +115,7 @@ test(
 
 test(
   'a space without a list, as every released one is, meets on all servers of the page',
-  { tag: '@drawn' },
+  { tag: '@slow' },
   async ({ browser }) => {
     const servers = await serversOf(3);
     // Nobody founds it here.

@@ -61,7 +61,7 @@ for (const until of drawn(['silent', 'gone'] as const, 1)) {
   });
 }
 
-test('a hidden tab says so and keeps its heartbeat', { tag: '@drawn' }, async ({ browser }) => {
+test('a hidden tab says so and keeps its heartbeat', { tag: '@slow' }, async ({ browser }) => {
   const puppets = await startChromium();
   try {
     const ana = await PuppetWriter.open(puppets, server.url);

@@ -12,7 +12,7 @@ const small = { viewport: { width: 960, height: 600 } };
 
 test(
   'what five people did to each kind of document on two sides of a split is the same for all afterwards',
-  { tag: '@drawn' },
+  { tag: '@slow' },
   async ({ browser }) => {
     const server = await AppServer.start();
     try {

@@ -41,7 +41,7 @@ async function editAtRandom(
 
 test(
   'five peers that type 200 random edits each during a 2 | 3 split end equal, every token present',
-  { tag: '@drawn' },
+  { tag: '@slow' },
   async ({ browser }) => {
     test.setTimeout(600_000);
     const server = await AppServer.start();

@@ -50,13 +50,13 @@ test('npm start that is told to end, killed or left by its terminal leaves no se
   await Promise.all(signals.map(async signal => endedBy(signal, 'npm', ['start'], await freePort())));
 });
 
-test('npm run dev that is killed leaves neither server nor builder behind', { tag: '@drawn' }, async () => {
+test('npm run dev that is killed leaves neither server nor builder behind', { tag: '@slow' }, async () => {
   await endedBy('SIGKILL', 'npm', ['run', 'dev'], await freePort());
 });
 
 test(
   'npx peerloom-peer that is told to end, killed or left by its terminal lets go of its folder',
-  { tag: '@drawn' },
+  { tag: '@slow' },
   async () => {
     const dataDir = await mkdtemp(join(tmpdir(), 'peerloom-stopping-'));
     const nobody = `http://127.0.0.1:${String(await freePort())}/s#${encodeLinkFragment(new Uint8Array(32))}`;

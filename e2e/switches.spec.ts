@@ -39,7 +39,7 @@ async function onSlowDisk(browser: Browser): Promise<BrowserContext> {
 }
 
 for (const lever of drawn(['the tab', 'one link'] as const, 1)) {
-  test(`what was handed to the courier before ${lever} was switched off stays here until it is on again @drawn`, async ({
+  test(`what was handed to the courier before ${lever} was switched off stays here until it is on again @slow`, async ({
     browser,
   }) => {
     const ana = await Writer.open(await onSlowDisk(browser), server.url, 'Ana');

@@ -114,7 +114,7 @@ test('a new version is offered, comes with consent alone, and leaves the text as
 
 test(
   'a tab that stays open for days is offered the new version, and so is its neighbour, each once',
-  { tag: '@drawn' },
+  { tag: '@slow' },
   async ({ context }) => {
     await withApp(async (url, publish) => {
       const ana = await Writer.open(context, url, 'Ana');
@@ -144,7 +144,7 @@ test(
 
 test(
   'agreed to while another tab is still opening, the new version comes all the same',
-  { tag: '@drawn' },
+  { tag: '@slow' },
   async ({ context }) => {
     await withApp(async (url, publish) => {
       const ana = await Writer.open(context, url, 'Ana');

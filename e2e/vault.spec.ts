@@ -13,7 +13,7 @@ import {
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Browser, BrowserContext, Locator } from '@playwright/test';
-import { diskOf, drawWords, memoryOf, Search } from '../headless/vault-search.model.ts';
+import { diskOf, drawWords, memoryOf, Search } from '../headless/vault-search.testing.ts';
 import { AppServer } from './server.ts';
 import { expect, test } from './test.ts';
 import { PeerProcess } from './vault-process.ts';
@@ -108,7 +108,7 @@ async function waiting(context: BrowserContext, link: string) {
 
 test(
   'a lost laptop comes back from a vault that was killed in between',
-  { tag: '@drawn' },
+  { tag: '@slow' },
   async ({ browser }) => {
     const { ana, vault, peer, file, spaceLink, keepLink } = await setUp(browser);
     await write(ana, ' Then sow.');
@@ -154,7 +154,7 @@ test(
 
 test(
   '[LOCK11] a vault’s disk and memory hold none of a thousand words and no id; an always-on copy’s do',
-  { tag: '@drawn' },
+  { tag: '@slow' },
   async ({ browser }) => {
     const words = drawWords(1000);
     const { ana, vault, peer, spaceLink } = await setUp(browser, words.slice(0, 500).join(' '));
@@ -194,7 +194,7 @@ test(
 
 test(
   'a shortened file is refused and said so, and the device that set the vault up replaces it',
-  { tag: '@drawn' },
+  { tag: '@slow' },
   async ({ browser }) => {
     const { ana, peer, spaceLink, keepLink } = await setUp(browser);
     await ana.switchNetwork(false);
@@ -218,7 +218,7 @@ test(
 
 test(
   'of two tabs one uploads, unasked once ten minutes have passed',
-  { tag: '@drawn' },
+  { tag: '@slow' },
   async ({ browser }) => {
     const { ana, vault, spaceLink } = await setUp(browser);
     const second = await Writer.open(ana.page.context(), spaceLink);
@@ -242,7 +242,7 @@ test(
 
 test(
   'the link of a space is refused by a vault, which keeps and says nothing of it',
-  { tag: '@drawn' },
+  { tag: '@slow' },
   async ({ browser }) => {
     const link = await (await Writer.open(await browser.newContext(), server.url)).shareLink();
     const peer = startVault(link);
@@ -255,7 +255,7 @@ test(
 
 test(
   'a vault whose disk is full says so, starts again, and gives what it has',
-  { tag: '@drawn' },
+  { tag: '@slow' },
   async ({ browser }) => {
     test.skip(process.getuid?.() !== 0, 'only root may mount a small file system');
     execFileSync('mount', ['-t', 'tmpfs', '-o', 'size=1m', 'tmpfs', root]);
@@ -293,7 +293,7 @@ async function lockAlone(writer: Writer): Promise<void> {
 
 test(
   'after a lock the vault has a new key: the removed fetches nothing, and the new links bring all back',
-  { tag: '@drawn' },
+  { tag: '@slow' },
   async ({ browser }) => {
     const { ana, vault, peer, ...old } = await setUp(browser);
     const eli = await Writer.open(await browser.newContext(), old.spaceLink, 'Eli');
@@ -342,7 +342,7 @@ test(
 
 test(
   'if the device that set a vault up is removed, the others are told to set up another; a reader cannot',
-  { tag: '@drawn' },
+  { tag: '@slow' },
   async ({ browser }) => {
     const ana = await Writer.open(await browser.newContext(), server.url, 'Ana');
     await write(ana, 'Dig first.');

@@ -16,7 +16,7 @@ test.afterEach(async () => {
   await server.stop();
 });
 
-test('how many full copies of the space there are is said, by devices @drawn', async ({ browser }) => {
+test('how many full copies of the space there are is said, by devices @slow', async ({ browser }) => {
   const ana = await Writer.open(await browser.newContext(), server.url, 'Ana');
   await ana.type('Kept twice.');
   const copies = ana.page.getByRole('dialog', { name: 'Where your work is' });
@@ -40,7 +40,7 @@ test('how many full copies of the space there are is said, by devices @drawn', a
 
 test(
   'of two whose clocks differ both are told so, of three the one that is off, until it is set',
-  { tag: '@drawn' },
+  { tag: '@slow' },
   async ({ browser }) => {
     const ana = await Writer.open(await browser.newContext(), server.url, 'Ana');
     await ana.type('On time.');
@@ -66,7 +66,7 @@ test(
 
 test(
   'a browser that has lost all databases of the site still knows the space: its words come back from the others',
-  { tag: '@drawn' },
+  { tag: '@slow' },
   async ({ browser }) => {
     const ana = await Writer.open(await browser.newContext(), server.url, 'Ana');
     await ana.type('Kept by two.');
@@ -119,7 +119,7 @@ async function damage(page: Page, replicaId: string, sequence: number): Promise<
 
 test(
   'a record that is damaged and that nobody has is said, and what is whole can be taken along',
-  { tag: '@drawn' },
+  { tag: '@slow' },
   async ({ browser }) => {
     const ana = await Writer.open(await browser.newContext(), server.url, 'Ana');
     await ana.switchNetwork(false);

@@ -73,7 +73,7 @@ test('by keyboard alone: documents are made, searched, and opened at the place t
   expect(ana.errors).toEqual([]);
 });
 
-test('what others write is found, too @drawn', async ({ browser }) => {
+test('what others write is found, too @slow', async ({ browser }) => {
   const ana = await Writer.open(await browser.newContext(), server.url, 'Ana');
   const bo = await Writer.open(await browser.newContext(), await ana.shareLink(), 'Bo');
   await ana.connectedTo(1);

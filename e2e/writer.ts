@@ -4,11 +4,11 @@ import type { TraceRing } from '../src/base/trace.ts';
 import type { GroupClient } from '../src/replica/group/client.ts';
 import type { SyncStatus } from '../src/replica/status.ts';
 import type { TransportEvent } from '../src/net/transport.ts';
-import type { SpaceSession } from '../src/app/space-session.ts';
+import type { SpaceSession } from '../src/app/session/space-session.ts';
 import { countBeats, tabOf } from './tab.ts';
 
 /**
- * The session as it is behind the screens (src/app/session/local-session.ts), as far as tests look
+ * The session as it is behind the screens (src/app/runtime/local-session.ts), as far as tests look
  * into it.
  */
 interface OpenedSession extends SpaceSession {

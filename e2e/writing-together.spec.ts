@@ -71,7 +71,7 @@ test('an invited browser sees the text, then name, colour and cursor; both type 
   expect([...ana.errors, ...bo.errors]).toEqual([]);
 });
 
-test('two who have drawn the same colour are told apart @drawn', async ({ browser }) => {
+test('two who have drawn the same colour are told apart @slow', async ({ browser }) => {
   const open = async (url: string): Promise<Writer> => {
     const context = await browser.newContext();
     await context.addInitScript(() => {
@@ -113,7 +113,7 @@ test('undo takes back only my own words, and remote edits leave my caret alone',
 });
 
 for (const way of ['the switch', 'DevTools offline'] as const) {
-  const tag = way === 'the switch' ? '' : ' @drawn';
+  const tag = way === 'the switch' ? '' : ' @slow';
   test(`with ${way} off both sides go on, and converge when it is on again${tag}`, async ({ browser }) => {
     const contexts = [await browser.newContext(), await browser.newContext()] as const;
     const ana = await Writer.open(contexts[0], server.url, 'Ana');
@@ -141,7 +141,7 @@ for (const way of ['the switch', 'DevTools offline'] as const) {
 
 test(
   'apart for longer than links live, two browsers find each other again',
-  { tag: '@drawn' },
+  { tag: '@slow' },
   async ({ browser }) => {
     const ana = await Writer.open(await browser.newContext(), server.url, 'Ana');
     await ana.type('before.');

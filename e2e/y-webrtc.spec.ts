@@ -46,7 +46,7 @@ async function losses(apps: readonly Page[]): Promise<string[]> {
   });
 }
 
-test('y-webrtc apps of another origin write one text through faults @drawn', async ({ browser }) => {
+test('y-webrtc apps of another origin write one text through faults @slow', async ({ browser }) => {
   test.setTimeout(playMs + test.info().timeout);
   const site = await serveApp();
   const server = await AppServer.start(['--host', '127.0.0.1', '--no-stun']);

@@ -12,8 +12,8 @@ import { encodeLinkFragment } from '../src/base/space-keys.ts';
 import { endNodeWebRtc } from '../src/net/node-webrtc/node-platform.ts';
 import { groupTuningDefault } from '../src/replica/group/config.ts';
 import { AlwaysOn } from './always-on.ts';
-import { startLeashedPeer } from './leashed.model.ts';
-import { Person } from './person.model.ts';
+import { startLeashedPeer } from './leashed.testing.ts';
+import { Person } from './person.testing.ts';
 
 const root = mkdtempSync(join(tmpdir(), 'peerloom-peer-'));
 const secret = crypto.getRandomValues(new Uint8Array(32));

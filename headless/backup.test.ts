@@ -11,7 +11,7 @@ import { endNodeWebRtc } from '../src/net/node-webrtc/node-platform.ts';
 import { nobleCrypto } from '../src/sync/crypto.ts';
 import { AlwaysOn } from './always-on.ts';
 import { exportTo, importFrom } from './backup.ts';
-import { openBackup, sealBackup } from '../src/net/webrtc/sealed-backup.ts';
+import { openBackup, sealBackup } from '../src/space/backup/sealed-backup.ts';
 
 const root = mkdtempSync(join(tmpdir(), 'peerloom-backup-'));
 afterAll(async () => {

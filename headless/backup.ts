@@ -7,9 +7,9 @@ import type { Replica } from '../src/replica/replica.ts';
 import type { SpaceKeys } from '../src/base/space-keys.ts';
 import { nobleCrypto } from '../src/sync/crypto.ts';
 import type { NodeDriver } from '../src/space/process/node-driver.ts';
-import { sealBackup } from '../src/net/webrtc/sealed-backup.ts';
-import { readWholeLog } from '../src/net/webrtc/whole-log.ts';
-import { takeBackup, type Taken } from '../src/net/webrtc/take-backup.ts';
+import { sealBackup } from '../src/space/backup/sealed-backup.ts';
+import { readWholeLog } from '../src/space/backup/whole-log.ts';
+import { takeBackup, type Taken } from '../src/space/backup/take-backup.ts';
 
 /** After this long without progress, the rest is not going to be delivered. */
 const patienceMs = 10_000;

@@ -9,7 +9,7 @@ import { foundingLog } from '../src/consensus/raft/driver.ts';
 import { readSeat, SeatWriter } from '../src/replica/group/rows.ts';
 import { LevelStore } from '../src/space/process/level-store.ts';
 import { loadOwn } from '../src/space/process/original.ts';
-import { Person } from './person.model.ts';
+import { Person } from './person.testing.ts';
 import { Service } from './service.ts';
 import { serveVitals } from './vitals.ts';
 

@@ -5,7 +5,7 @@ import { endNodeWebRtc } from '../src/net/node-webrtc/node-platform.ts';
 import { activeMax } from '../src/membership/config.ts';
 import { groupTuningDefault } from '../src/replica/group/config.ts';
 import type { GroupView } from '../src/replica/group/view.ts';
-import { Person } from './person.model.ts';
+import { Person } from './person.testing.ts';
 
 const count = 12;
 const secret = crypto.getRandomValues(new Uint8Array(32));

@@ -27,7 +27,7 @@ import { encodeKeepFragment } from '../src/vault/link.ts';
 import { readOptions } from './options.ts';
 import { VaultFolder, vaultPoints } from './vault-folder.ts';
 import { readKeepLink, readVaultOptions } from './vault-options.ts';
-import { Laptop, leaksOnDisk, never } from './vault.model.ts';
+import { Laptop, leaksOnDisk, never } from './vault.testing.ts';
 
 const root = mkdtempSync(join(tmpdir(), 'peerloom-vault-'));
 const newFolder = (): string => mkdtempSync(join(root, 'vault-'));

@@ -96,7 +96,7 @@ export async function crashPoints({
   plant = '',
   say = () => undefined,
 }) {
-  const { script, remove } = await bundle('headless/crash-subject.model.ts', 'peerloom-crash', undefined, [
+  const { script, remove } = await bundle('headless/crash-subject.testing.ts', 'peerloom-crash', undefined, [
     'classic-level',
   ]);
   const root = mkdtempSync(join(tmpdir(), 'peerloom-crash-'));

@@ -26,7 +26,7 @@ export const LONG_TESTS = [
   ['src/replica/reconnect.test.ts', 'after 10,000 keystrokes offline'],
   ['src/replica/repair.test.ts', 'all are found, all are repaired from a peer'],
   ['src/sim/crowd/worlds.test.ts', '40 crowds: nobody well is buried'],
-  ['src/sim/raft/tendermint.test.ts', 'goes on after healing'],
+  ['src/sim/consensus/tendermint.test.ts', 'goes on after healing'],
   ['src/sync/merkle.test.ts', 'what does not fit into an answer is found by the next walk'],
 ];
 

@@ -13,8 +13,8 @@ import { parseArgs } from 'node:util';
 import { ensureInstalled } from './setup.mjs';
 import { bundleSim } from './sim/bundle.mjs';
 import { idleness, reportOf, sumUp, tell } from './sim/outcomes.mjs';
-import { findPlanted, foundShare, plantedMinutesOf, plantedSeeds } from './sim/planted.mjs';
-import { allPlants } from './sim/plants-of.mjs';
+import { findPlanted, foundShare, plantedMinutesOf, plantedSeeds } from './plants/find.mjs';
+import { allPlants } from './plants/by-scenario.mjs';
 import { playSeeds, runSim } from './sim/processes.mjs';
 import { codeOf, openRecord } from './sim/record.mjs';
 

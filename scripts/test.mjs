@@ -164,11 +164,11 @@ async function simulation() {
   return { ...count, failures: count.failed > 0 ? [told('simulation', lines.join('\n'))] : [] };
 }
 
-/** The argument that leaves out all end-to-end tests with the tag `@drawn` but this commit's. */
+/** The argument that leaves out all end-to-end tests with the tag `@slow` but this commit's. */
 async function drawEndToEnd() {
   const report = join(folder, 'listed.json');
   const env = { PEERLOOM_E2E_REPORT: report };
-  await run(binOf('@playwright/test', 'playwright'), ['test', '--list', '--grep=@drawn'], { env });
+  await run(binOf('@playwright/test', 'playwright'), ['test', '--list', '--grep=@slow'], { env });
   // None when a file does not load, which the run itself tells.
   const tests = specsIn(readReport(report) ?? {}).map(({ path }) => path.join(' › '));
   const played = drawn(tests, 1);

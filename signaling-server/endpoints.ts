@@ -4,7 +4,7 @@
  */
 import type { ServerResponse } from 'node:http';
 import process from 'node:process';
-import { metric, type Counted } from './counted.ts';
+import { metric, type Metrics } from './metrics.ts';
 
 export interface Vitals {
   readonly rooms: number;
@@ -16,7 +16,7 @@ export interface Vitals {
   readonly draining: boolean;
   /** Whether NATS is connected; undefined without `--nats`. */
   readonly nats: boolean | undefined;
-  readonly counted: Counted;
+  readonly counted: Metrics;
 }
 
 /** Answers `/healthz`, `/readyz` and `/metrics`; false if the path is none of them. */

@@ -10,14 +10,14 @@
 import type { Server, Socket } from 'node:net';
 import { addressKey } from './addresses.ts';
 import type { Admission } from './admission.ts';
-import type { Counted } from './counted.ts';
+import type { Metrics } from './metrics.ts';
 
 export class PlainConnections {
   readonly #admission: Admission;
   /** For each far end, its address as a key for limits. */
   readonly #addresses = new Map<string, string>();
 
-  constructor(server: Server, admission: Admission, counted: Counted) {
+  constructor(server: Server, admission: Admission, counted: Metrics) {
     this.#admission = admission;
     server.on('connection', (socket: Socket) => {
       const refusal = this.#connected(socket);

@@ -15,7 +15,7 @@ import {
   type ServerMessage,
 } from '../src/net/signaling.ts';
 import type { Admission } from './admission.ts';
-import type { Counted } from './counted.ts';
+import type { Metrics } from './metrics.ts';
 import type { FrameBuckets } from './frame-buckets.ts';
 import { iceRenewMs, type IceServers } from './ice-servers.ts';
 import type { ServerLimits } from './limits.mjs';
@@ -50,7 +50,7 @@ export interface RelaySettings {
   readonly rooms: Rooms;
   /** Undefined if y-webrtc's protocol is switched off. */
   readonly topics: Topics | undefined;
-  readonly counted: Counted;
+  readonly counted: Metrics;
   readonly limits: ServerLimits;
   readonly admission: Admission;
   /** Undefined if the operator lets no frames through. */

@@ -23,8 +23,8 @@ import { WebSocketServer } from 'ws';
 import { signalingPath, signalingTextBytesMax } from '../src/net/signaling.ts';
 import { callerOf } from './addresses.ts';
 import { Admission, type Refusal } from './admission.ts';
-import { OtherServers } from './also.ts';
-import { Counted } from './counted.ts';
+import { OtherServers } from './other-servers.ts';
+import { Metrics } from './metrics.ts';
 import { answerVitals } from './endpoints.ts';
 import { FrameBuckets } from './frame-buckets.ts';
 import { securityHeaders } from './headers.ts';
@@ -91,7 +91,7 @@ export interface SignalingServer {
   /** Why there is no STUN although there should be: Node's code, such as EADDRINUSE. */
   readonly stunFailure: string | undefined;
   /** What has happened so far. Never a topic, a peer or a body. */
-  readonly counted: Counted;
+  readonly counted: Metrics;
   /** From now on the server alone does not keep the process alive. */
   unref(): void;
   /**
@@ -109,7 +109,7 @@ export interface SignalingServer {
 /** Rejects with Node's own error if the port is not available (`code` EADDRINUSE, EACCES …). */
 export async function createSignalingServer(options: SignalingServerOptions): Promise<SignalingServer> {
   const limits: ServerLimits = { ...defaultLimits, ...options.limits };
-  const counted = new Counted();
+  const counted = new Metrics();
   const rooms = new Rooms(limits.rooms);
   const topics = options.withoutYWebrtc === true ? undefined : new Topics(limits);
   const trustedHops = options.trustedHops ?? 0;

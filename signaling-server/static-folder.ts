@@ -4,7 +4,7 @@
  */
 import { cp, readdir, readFile, writeFile } from 'node:fs/promises';
 import { basename, join, resolve } from 'node:path';
-import { OtherServers } from './also.ts';
+import { OtherServers } from './other-servers.ts';
 
 /** In this order, and after all else: a folder that is being served never names a missing file. */
 const lastFiles = ['index.html', 'sw.js'];

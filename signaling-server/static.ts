@@ -12,7 +12,7 @@ import type { IncomingMessage, OutgoingHttpHeaders, ServerResponse } from 'node:
 import { basename, extname, join, sep } from 'node:path';
 import { promisify } from 'node:util';
 import { gzip } from 'node:zlib';
-import type { OtherServers } from './also.ts';
+import type { OtherServers } from './other-servers.ts';
 import { securityHeaders } from './headers.ts';
 
 const CONTENT_TYPES: Readonly<Record<string, string>> = {

@@ -8,7 +8,7 @@ import { createSocket, type Socket } from 'node:dgram';
 import type { AddressInfo } from 'node:net';
 import { answerBinding } from '../src/net/stun.ts';
 import { addressBytes, addressKey } from './addresses.ts';
-import type { Counted } from './counted.ts';
+import type { Metrics } from './metrics.ts';
 import type { ServerLimits } from './limits.mjs';
 import { TokenBuckets } from './token-buckets.ts';
 
@@ -16,7 +16,7 @@ export interface StunOptions {
   /** Where HTTP listens, so that both have the same address. */
   readonly at: AddressInfo;
   readonly limits: ServerLimits;
-  readonly counted: Counted;
+  readonly counted: Metrics;
   /** Monotonic. */
   readonly nowMs: () => number;
 }

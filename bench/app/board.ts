@@ -4,7 +4,7 @@
  */
 import { join } from 'node:path';
 import type { Browser, Page } from 'playwright';
-import type { SpaceSession } from '../../src/app/space-session.ts';
+import type { SpaceSession } from '../../src/app/session/space-session.ts';
 import { editorFinder, launchBrowser, until } from '../browser.ts';
 import { freePort, patienceMs, startServer, type RunningServer } from '../server.ts';
 

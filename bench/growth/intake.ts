@@ -12,7 +12,7 @@ import { join } from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
 import type { Browser, Page } from 'playwright';
 import sharp from 'sharp';
-import type { SpaceSession } from '../../src/app/space-session.ts';
+import type { SpaceSession } from '../../src/app/session/space-session.ts';
 import { SeededRandom } from '../../src/base/random.ts';
 import { launchBrowser, until } from '../browser.ts';
 import { rowOf, type Row } from '../report.ts';

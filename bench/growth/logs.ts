@@ -5,8 +5,8 @@
  */
 import process from 'node:process';
 import { assert } from '../../src/base/assert.ts';
-import { Author } from '../../src/replica/lone.model.ts';
-import { Scene } from '../../src/sim/scene.model.ts';
+import { Author } from '../../src/replica/lone.testing.ts';
+import { Scene } from '../../src/sim/sync/scene.testing.ts';
 import type { Batch } from '../../src/sync/batch.ts';
 import { rowOf, type Row } from '../report.ts';
 

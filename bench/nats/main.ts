@@ -5,7 +5,7 @@
 import { join } from 'node:path';
 import process from 'node:process';
 import { parseArgs } from 'node:util';
-import { NatsServer } from '../../signaling-server/nats/nats-server.model.ts';
+import { NatsServer } from '../../signaling-server/nats/nats-server.testing.ts';
 import { conclude, quantile, rowOf, warnWhenBusy, wholeOption, type Must, type Row } from '../report.ts';
 import { freePort, startServer, type RunningServer } from '../server.ts';
 import { Crowd } from './crowd.ts';

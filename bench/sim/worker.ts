@@ -3,8 +3,8 @@
  * says what that took; then what that world's batches take by themselves (floor.ts).
  */
 import process from 'node:process';
-import { play } from '../../src/sim/play.ts';
-import { scenarioOf } from '../../src/sim/scenarios.ts';
+import { play } from '../../src/sim/sync/play.ts';
+import { scenarioOf } from '../../src/sim/sync/scenarios.ts';
 import { batchesOf, takenInMs } from './floor.ts';
 
 const seconds = Number(process.argv[2]);

@@ -11,7 +11,7 @@ import type { ReplicaId } from '../../src/base/ids.ts';
 import { SeededRandom } from '../../src/base/random.ts';
 import { countAhead, stateHash, type VectorClock } from '../../src/clocks/vector-clock.ts';
 import { encodeGossip } from '../../src/membership/codec.ts';
-import { Line } from '../../src/replica/line.model.ts';
+import { Line } from '../../src/replica/line.testing.ts';
 import { nobleCrypto } from '../../src/sync/crypto.ts';
 import { decodeMerkleItems, encodeMerkleItems, type Short } from '../../src/sync/merkle-messages.ts';
 import type { Key } from '../../src/sync/merkle-nodes.ts';

@@ -1,12 +1,12 @@
 /**
  * `npm run bench -- visits [--seeds N] [--days N] [--only NAME] [--json]`: how long people who look
  * in wait until a booking is certain, by the policy of voters that ships, on a model of visits
- * (src/sim/raft/waits.ts). It is virtual time, so a busy machine changes nothing.
+ * (src/sim/consensus/waits.ts). It is virtual time, so a busy machine changes nothing.
  */
 import process from 'node:process';
 import { parseArgs } from 'node:util';
-import { habits, type Habit } from '../../src/sim/raft/habits.ts';
-import { waitsOf, type Waits } from '../../src/sim/raft/waits.ts';
+import { habits, type Habit } from '../../src/sim/consensus/habits.ts';
+import { waitsOf, type Waits } from '../../src/sim/consensus/waits.ts';
 import { quantile, wholeOption, type Must } from '../report.ts';
 
 /** Of wishes that their own device submits, those that are to be certain at once, in hundredths. */

@@ -2,10 +2,10 @@
 import { pathToFileURL } from 'node:url';
 import { expect, test } from 'vitest';
 import { bugs } from '../../src/lab/hunt/bugs.ts';
-import { hunt, play, scheduleOf } from '../../src/lab/hunt/hunt.model.ts';
+import { hunt, play, scheduleOf } from '../../src/lab/hunt/hunt.testing.ts';
 import { commitSeed, drawn, share } from '../commit.mjs';
 import { bundle } from '../sim/bundle.mjs';
-import { allPlants } from '../sim/plants-of.mjs';
+import { allPlants } from '../plants/by-scenario.mjs';
 
 /** Two cores play twice as many in a minute. */
 const playsMax = 300;
@@ -14,7 +14,7 @@ test.each(drawn(bugs, 1, ({ name }) => name).map(bug => [bug.name, bug]))(
   '%s is found, and shown by a schedule that the same code without it plays well',
   async (name, bug) => {
     const plant = allPlants.find(one => one.name === bug.name);
-    const { script, remove } = await bundle('src/lab/hunt/hunt.model.ts', 'peerloom-hunt', plant);
+    const { script, remove } = await bundle('src/lab/hunt/hunt.testing.ts', 'peerloom-hunt', plant);
     try {
       const planted = await import(pathToFileURL(script).href);
       const { plays, recording, verdict } = planted.hunt('0 0', name, planted.play);

@@ -4,7 +4,7 @@
  */
 import { build, type Plugin } from 'vite';
 import { bugs } from '../../src/lab/hunt/bugs.ts';
-import { allPlants } from '../sim/plants-of.mjs';
+import { allPlants } from '../plants/by-scenario.mjs';
 import { modulesOf, nameOf, planting } from './planting.ts';
 
 export const browsers = ['es2022', 'chrome120', 'firefox121', 'safari17'];

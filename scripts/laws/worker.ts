@@ -1,13 +1,13 @@
 /**
- * Plays worlds of replicas (src/crdt/document/world.model.ts; now and then also
- * src/crdt/text/history-world.model.ts) and tells on standard output, one JSON object a line, how
+ * Plays worlds of replicas (src/crdt/document/world.testing.ts; now and then also
+ * src/crdt/text/history-world.testing.ts) and tells on standard output, one JSON object a line, how
  * far it is and which one broke a law. Each run has a seed of its own, so that any one of them can
  * be played alone.
  */
 import process from 'node:process';
 import { SeededRandom } from '../../src/base/random.ts';
-import { drawPlan, World } from '../../src/crdt/document/world.model.ts';
-import { drawHistoryPlan, playHistory } from '../../src/crdt/text/history-world.model.ts';
+import { drawPlan, World } from '../../src/crdt/document/world.testing.ts';
+import { drawHistoryPlan, playHistory } from '../../src/crdt/text/history-world.testing.ts';
 import { shrink, type Shrinkable } from './shrink.ts';
 
 const [seed = '', from = '0', to = '0', stride = '1'] = process.argv.slice(2);

@@ -3,7 +3,7 @@ import { rmSync } from 'node:fs';
 import { join, relative, sep } from 'node:path';
 import process from 'node:process';
 import { ROOT } from '../run.mjs';
-import { plantsOf } from './plants-of.mjs';
+import { plantsOf } from '../plants/by-scenario.mjs';
 
 /**
  * What becomes of a file that the bug is planted in.

@@ -1,7 +1,7 @@
 /** What the outcomes of many seeds come to, for a person and for a program. */
 import process from 'node:process';
 import { inSeconds } from '../run.mjs';
-import { playsGroup } from './plants-of.mjs';
+import { playsGroup } from '../plants/by-scenario.mjs';
 
 const say = line => process.stdout.write(`${line}\n`);
 

@@ -6,8 +6,8 @@
 import { commitSeed, drawn } from '../commit.mjs';
 import { bundleSim } from './bundle.mjs';
 import { idleness, sumUp } from './outcomes.mjs';
-import { findPlanted, plantedMinutesOf, plantedSeeds } from './planted.mjs';
-import { plantsOf } from './plants-of.mjs';
+import { findPlanted, plantedMinutesOf, plantedSeeds } from '../plants/find.mjs';
+import { plantsOf } from '../plants/by-scenario.mjs';
 import { playSeeds } from './processes.mjs';
 
 /** Seeds and virtual minutes. Those of `locks` are among its first thousand. */

@@ -9,7 +9,7 @@
  */
 import { setTimeout as wait } from 'node:timers/promises';
 import { connect, type ConnectionOptions, type NatsConnection } from '@nats-io/transport-node';
-import type { Counted } from '../counted.ts';
+import type { Metrics } from '../metrics.ts';
 import type { ServerLimits } from '../limits.mjs';
 
 const retryMs = 500;
@@ -20,7 +20,7 @@ export interface BusOptions {
   /** Servers of one NATS cluster, tried in turn. */
   readonly urls: readonly string[];
   readonly limits: Pick<ServerLimits, 'busBufferedBytes' | 'busSilenceMs'>;
-  readonly counted: Counted;
+  readonly counted: Metrics;
   readonly log: (line: string) => void;
   /** Called with each connection, once it has all subscriptions: messages may have been missed. */
   readonly connected: () => void;

@@ -10,7 +10,7 @@ import type { SignalingServer } from '../server.ts';
 import { TopicSocket } from '../y-webrtc/harness.ts';
 import { natsCluster } from './cluster.ts';
 import { encodeRoomMessage } from './messages.ts';
-import { NatsServer } from './nats-server.model.ts';
+import { NatsServer } from './nats-server.testing.ts';
 
 const harness = new Harness({ withoutStun: true });
 const natsServers: NatsServer[] = [];

@@ -9,7 +9,7 @@
  * Pure and synchronous: bus and clock are handed in.
  */
 import { roomPeersMax } from '../../src/base/limits.ts';
-import type { Counted } from '../counted.ts';
+import type { Metrics } from '../metrics.ts';
 import type { FrameBuckets } from '../frame-buckets.ts';
 import type { Directed, OtherProcesses, Rooms } from '../rooms.ts';
 import type { Bus } from './bus.ts';
@@ -26,7 +26,7 @@ export interface SharedRoomsOptions {
   readonly bus: Subjects;
   readonly rooms: Rooms;
   readonly frames: FrameBuckets | undefined;
-  readonly counted: Counted;
+  readonly counted: Metrics;
   readonly rosterEveryMs: number;
   readonly nowMs: () => number;
 }

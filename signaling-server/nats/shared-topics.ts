@@ -3,7 +3,7 @@
  * since the name of a topic may hold any character, also the wildcards of NATS.
  */
 import { createHash } from 'node:crypto';
-import type { Counted } from '../counted.ts';
+import type { Metrics } from '../metrics.ts';
 import { decodeTopicMessage, type Publication } from '../y-webrtc/messages.ts';
 import type { OtherProcesses, Topics } from '../y-webrtc/topics.ts';
 import type { Subjects } from './shared-rooms.ts';
@@ -11,7 +11,7 @@ import type { Subjects } from './shared-rooms.ts';
 const subjectOf = (topic: string): string =>
   `peerloom.v1.topic.${createHash('sha256').update(topic, 'utf16le').digest('hex')}`;
 
-export function sharedTopics(bus: Subjects, topics: Topics, counted: Counted): OtherProcesses {
+export function sharedTopics(bus: Subjects, topics: Topics, counted: Metrics): OtherProcesses {
   return {
     opened(topic: string) {
       bus.subscribe(subjectOf(topic), text => {

@@ -4,7 +4,7 @@
  */
 import { assertNever } from '../../src/base/assert.ts';
 import type { RefusedReason, ServerMessage } from '../../src/net/signaling.ts';
-import type { Counted } from '../counted.ts';
+import type { Metrics } from '../metrics.ts';
 import type { TopicMessage } from './messages.ts';
 import type { Subscriber, Topics } from './topics.ts';
 
@@ -16,7 +16,7 @@ export function obeyTopicMessage(
   message: TopicMessage,
   client: TopicClient,
   topics: Topics,
-  { counted, nowMs }: { readonly counted: Counted; readonly nowMs: () => number },
+  { counted, nowMs }: { readonly counted: Metrics; readonly nowMs: () => number },
 ): void {
   // The socket stays open: it may serve other topics, and y-webrtc would reconnect at once.
   const refuse = (reason: RefusedReason): void => {

@@ -3,7 +3,7 @@
  * first few are enough to show a page and write on it. The browser forgets a failed attempt, so the
  * next use requests the chunk again.
  */
-import { loadTimeline } from './history/timeline-engine.ts';
+import { loadTimeline } from './session/timeline-engine.ts';
 
 /**
  * `import()` answers in a later task even if the chunk is there. The browser would draw a frame in
@@ -29,16 +29,17 @@ export const load = {
   }),
   documentEngine: kept(() => import('../replica/documents/document-engine.ts')),
   /** For a guest at once; for everybody else once the page is on its way to the screen. */
-  links: () => import('./session/links.ts'),
+  links: () => import('./runtime/links.ts'),
   peerNetwork: () => import('../replica/peers/peer-network.ts'),
 
   // Once the page is shown and can be written on.
   beside: () => import('./workspace/beside.ts'),
-  agreement: () => import('./session/agreement.ts'),
+  agreement: () => import('./runtime/agreement.ts'),
   tools: () => import('./workspace/tools.ts'),
-  writingAids: () => import('./editor/writing-aids.ts'),
+  clipboard: () => import('./clipboard/clipboard.ts'),
+  writingAids: () => import('./page/writing-aids.ts'),
   /** The page to read. It is there before anybody asks for it, so that it opens at once. */
-  reading: () => import('./documents/page/ws-reading.ts'),
+  reading: () => import('./page/ws-reading.ts'),
 
   /** What is printed: the browser's own menu does not wait for it. */
   paper: () => import('./files/print.ts'),
@@ -70,7 +71,7 @@ export const load = {
   /** With the first lock that the space has or hears of. */
   spaceLocks: kept(() => import('../space/locks/space-locks.ts')),
   /** With the first link that has to go through the server. */
-  relay: () => import('./session/relay.ts'),
+  relay: () => import('./runtime/relay.ts'),
   /** What is shown where no document is. */
   places: () => import('./workspace/places.ts'),
   /** Why no server takes a socket: for a guest who reaches none. */

@@ -2,7 +2,7 @@
  * The page's entry. These few lines ask for everything that opening a space waits for. start.ts
  * goes on from there, and loads the screens and the replica.
  */
-import { arrive } from './sharing/arrival.ts';
+import { arrive } from './runtime/arrival.ts';
 import { appRoot } from './session/app-root.ts';
 import { askForCompiledScripts } from './compiled-scripts.ts';
 import { load, preload } from './chunks.ts';

@@ -2,12 +2,12 @@
  * The entry for start.ts: one function for each screen that can be shown. It holds only the
  * screens, no session and no network; the editor follows in a chunk of its own.
  */
-import './ui/fonts.css';
-import './ui/tokens.css';
-import './settings/theme.ts';
+import '../ui/fonts.css';
+import '../ui/tokens.css';
+import '../ui/theme.ts';
 import { html, render } from 'lit';
 import type { Failure } from './status/failures.ts';
-import type { SpaceSession } from './space-session.ts';
+import type { SpaceSession } from './session/space-session.ts';
 import './status/ws-failed.ts';
 import './sharing/ws-insecure.ts';
 import './workspace/ws-space.ts';

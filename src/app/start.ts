@@ -1,15 +1,15 @@
 /** Opens the space that arrival.ts has begun with, and shows it, or the reason why it cannot. */
 import { MissingInBrowser } from '../storage/indexeddb/missing-in-browser.ts';
 import { keptAside } from '../storage/indexeddb/spaces-aside.ts';
-import { afterFirstPicture } from './ui/after-frame.ts';
-import type { Arrival } from './sharing/arrival.ts';
+import { afterFirstPicture } from '../ui/after-frame.ts';
+import type { Arrival } from './runtime/arrival.ts';
 import { load } from './chunks.ts';
 import { invitationHere, stayHere } from './sharing/invitation.ts';
-import { isRouteOf, parseRoute, type Route } from './workspace/route.ts';
+import { isRouteOf, parseRoute, type Route } from './session/route.ts';
 import { appRoot } from './session/app-root.ts';
-import { OpenFailure } from './session/gather.ts';
-import { registerServiceWorker } from './session/offline-app.ts';
-import { openSpace } from './session/open-space.ts';
+import { OpenFailure } from './runtime/gather.ts';
+import { registerServiceWorker } from './runtime/offline-app.ts';
+import { openSpace } from './runtime/open-space.ts';
 import * as shell from './shell.ts';
 
 /** Whether a route leads to a place in the space that this tab has open. */

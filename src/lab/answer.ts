@@ -1,7 +1,7 @@
 /** A Worker of the Lab: plays what the page asks for, so that the page goes on drawing meanwhile. */
-import type { Experiment } from './experiment.ts';
-import { readExperiment } from './read-experiment.ts';
-import type { PlayAnswer, PlayRequest, Recording, StandRequest } from './recording.ts';
+import type { Experiment } from '../experiment/experiment.ts';
+import { readExperiment } from '../experiment/read-experiment.ts';
+import type { PlayAnswer, PlayRequest, Recording, StandRequest } from '../experiment/recording.ts';
 
 interface Player {
   play(experiment: Experiment): Recording;

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { figuresOf } from './figures.ts';
-import type { Recording } from './recording.ts';
-import { playTale } from './experiments/tales.model.ts';
+import type { Recording } from '../experiment/recording.ts';
+import { playTale } from './experiments/tales.testing.ts';
 
 const asked = { words: 'takes the boat', isInDoubt: false };
 const message = {

@@ -8,7 +8,7 @@ import { SeededRandom } from '../base/random.ts';
 import { nobleCrypto } from '../sync/crypto.ts';
 import { decodeGossip, encodeGossip, isGossip } from './codec.ts';
 import { decodeRecord, encodeRecord, signedPart } from './record.ts';
-import { record, samples, signedRecord, spaceId } from './samples.model.ts';
+import { record, samples, signedRecord, spaceId } from './samples.testing.ts';
 
 const golden: readonly (readonly [string, string])[] = [
   ['heartbeat', 'c1bc050010203040506070efbeadded804b60200'],

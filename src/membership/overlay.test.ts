@@ -7,7 +7,7 @@ import type { ReplicaId } from '../base/ids.ts';
 import { SeededRandom } from '../base/random.ts';
 import { activeMin, strangerAfterMs } from './config.ts';
 import { Overlay } from './overlay.ts';
-import { record, signedRecord } from './samples.model.ts';
+import { record, signedRecord } from './samples.testing.ts';
 import { Table } from './table.ts';
 
 const idOf = (n: number) => n.toString(16).padStart(32, '0') as ReplicaId;

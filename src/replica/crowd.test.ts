@@ -8,7 +8,7 @@ import { activeMax } from '../membership/config.ts';
 import { decodeSyncMessage } from '../sync/messages.ts';
 import { groupTuningDefault } from './group/config.ts';
 import { Group } from './group/group.ts';
-import { Scene } from '../sim/scene.model.ts';
+import { Scene } from '../sim/sync/scene.testing.ts';
 
 function gathered(replicas: number): Scene {
   const scene = new Scene({ replicas, seed: 'crowd' });

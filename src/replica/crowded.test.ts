@@ -11,8 +11,8 @@ vi.doMock(import('../base/limits.ts'), async original => ({
   logsWrittenMax: 50 as 60_000,
 }));
 const { clockEntriesMax, logsWrittenMax } = await import('../base/limits.ts');
-const { Scene } = await import('../sim/scene.model.ts');
-const { Author } = await import('./lone.model.ts');
+const { Scene } = await import('../sim/sync/scene.testing.ts');
+const { Author } = await import('./lone.testing.ts');
 afterAll(() => {
   vi.doUnmock(import('../base/limits.ts'));
   vi.resetModules();

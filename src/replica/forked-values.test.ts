@@ -10,7 +10,7 @@ import { toHex } from '../base/bytes.ts';
 import type { DocumentId } from '../base/ids.ts';
 import type { Document } from '../crdt/document/document.ts';
 import { encodeDocument } from '../crdt/document/state-codec.ts';
-import { Lone } from './lone.model.ts';
+import { Lone } from './lone.testing.ts';
 
 const board = 'b0'.repeat(16) as DocumentId;
 const poll = 'a0'.repeat(16) as DocumentId;

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { toHex } from '../base/bytes.ts';
 import { decodeBatch, type Batch } from '../sync/batch.ts';
 import { nobleCrypto } from '../sync/crypto.ts';
-import { Author, Lone, page, talk } from './lone.model.ts';
+import { Author, Lone, page, talk } from './lone.testing.ts';
 import { TextTimeline } from './documents/text-timeline.ts';
 
 /** A profile and its copy: one key and one certificate, and from then on two logs. */

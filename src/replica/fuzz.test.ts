@@ -5,9 +5,9 @@ import { SeededRandom } from '../base/random.ts';
 import { decodeBatch } from '../sync/batch.ts';
 import { nobleCrypto } from '../sync/crypto.ts';
 import { decodeSyncMessage, encodeSyncMessage } from '../sync/messages.ts';
-import { Scene } from '../sim/scene.model.ts';
+import { Scene } from '../sim/sync/scene.testing.ts';
 import { gatherMs } from './disk/write-queue.ts';
-import { Lone } from './lone.model.ts';
+import { Lone } from './lone.testing.ts';
 
 interface Traffic {
   readonly authors: readonly ReplicaId[];

@@ -7,7 +7,7 @@ import { decodeBatch, type Batch, type Section } from '../sync/batch.ts';
 import { certificateFor } from '../sync/certificate.ts';
 import { nobleCrypto } from '../sync/crypto.ts';
 import { graceMs } from './peers/requests.ts';
-import { Author, keys, Lone, page, sign, signUnknown } from './lone.model.ts';
+import { Author, keys, Lone, page, sign, signUnknown } from './lone.testing.ts';
 
 function acquainted(): { lone: Lone; author: Author } {
   const lone = new Lone();

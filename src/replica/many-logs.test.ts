@@ -5,12 +5,12 @@ import { assert } from '../base/assert.ts';
 import { toHex } from '../base/bytes.ts';
 import { decode } from '../base/codec.ts';
 import { batchDependenciesMax, clockToldMax, messageBytesMax } from '../base/limits.ts';
-import { Scene } from '../sim/scene.model.ts';
+import { Scene } from '../sim/sync/scene.testing.ts';
 import { decodeBatch, type Batch } from '../sync/batch.ts';
 import { decodeSyncMessage } from '../sync/messages.ts';
 import { nobleCrypto } from '../sync/crypto.ts';
 import { isGossip } from '../membership/codec.ts';
-import { Author } from './lone.model.ts';
+import { Author } from './lone.testing.ts';
 
 /** Each visitor wrote the first batch of a log before meeting anybody, and never came back. */
 const visitors = Array.from({ length: 2 * batchDependenciesMax + 100 }, (_, n) =>

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { Line } from './line.model.ts';
+import { Line } from './line.testing.ts';
 
 test('[SYNC20] after 10,000 keystrokes offline, each a batch, both have all two round trips after the line is there', () => {
   const line = new Line(50);

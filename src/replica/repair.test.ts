@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { toHex } from '../base/bytes.ts';
 import { SeededRandom } from '../base/random.ts';
-import { Scene } from '../sim/scene.model.ts';
-import { damage } from '../storage/damage.model.ts';
+import { Scene } from '../sim/sync/scene.testing.ts';
+import { damage } from '../storage/damage.testing.ts';
 import { recordKinds } from '../storage/records.ts';
 import { scrubEveryMs } from './disk/scrubber.ts';
 

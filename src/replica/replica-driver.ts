@@ -182,8 +182,8 @@ export class ReplicaDriver {
     this.run(this.replica.takeRecords(batches));
   }
 
-  wantLook(documentId: DocumentId): void {
-    this.run(this.replica.wantLook(documentId));
+  requestPreview(documentId: DocumentId): void {
+    this.run(this.replica.requestPreview(documentId));
   }
   setProfile(profile: Profile): void {
     this.run(this.replica.setProfile(profile));

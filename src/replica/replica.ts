@@ -34,13 +34,13 @@ import type { Copies } from './peers/devices.ts';
 import type { Effect, Input } from './effects.ts';
 import { fingerprintOf } from './log/fingerprint.ts';
 import type { ResumedSpace } from './disk/loader.ts';
-import type { Look } from './peers/preview.ts';
+import type { Preview } from './peers/preview.ts';
 import type { OwnLogState } from './log/own-log.ts';
 import type { PresenceState } from './peers/presence.ts';
 import type { Profile } from './peers/profile.ts';
 import type { Verification } from './disk/snapshot-proof.ts';
 import type { Past } from './disk/read-back.ts';
-import type { Held } from './log/inbox.ts';
+import type { InboxUsage } from './log/inbox.ts';
 import type { Gate } from './locks/gate.ts';
 import { Parts } from './parts.ts';
 import type { Seam } from './documents/seams.ts';
@@ -162,7 +162,7 @@ export class Replica {
     return this.#parts.loader.snapshotProof?.verification ?? { type: 'verified' };
   }
   /** Words shown of the space while nothing of it is here. Nobody can write on them. */
-  get look(): Look | undefined {
+  get look(): Preview | undefined {
     return this.#parts.peerNetwork?.exchange.looking.look;
   }
   /** How many batches `clock` has that we lack. */
@@ -275,7 +275,7 @@ export class Replica {
   }
 
   /** What came from outside and waits here, for checks of the limits. */
-  get held(): Held {
+  get held(): InboxUsage {
     const { verifyingBytes, uncertifiedBytes } = this.#parts.inbox;
     const { waitingCount: waitingBatches, waitingBytes } = this.#parts.log;
     return { verifyingBytes, uncertifiedBytes, waitingBatches, waitingBytes };
@@ -415,7 +415,7 @@ export class Replica {
   }
 
   /** Somebody has come by an invitation, and should see this text before the log is here. */
-  wantLook(documentId: DocumentId): readonly Effect[] {
+  requestPreview(documentId: DocumentId): readonly Effect[] {
     if (this.gate === undefined) this.#parts.peerNetwork?.exchange.looking.want(documentId);
     return this.#parts.output.take();
   }

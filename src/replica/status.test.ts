@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { backoffMaxMs, dialTimeoutMs } from '../net/dialer.ts';
-import { Scene } from '../sim/scene.model.ts';
+import { Scene } from '../sim/sync/scene.testing.ts';
 import { freshMs } from './full-copies.ts';
 
 const pill = (scene: Scene, index = 0) => scene.peer(index).replica.status().pill;

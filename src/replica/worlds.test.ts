@@ -2,8 +2,8 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { share } from '../../scripts/commit.mjs';
 import { covers } from '../clocks/vector-clock.ts';
-import { acknowledgeWithinMs, convergeWithinMs } from '../sim/play.ts';
-import { Scene } from '../sim/scene.model.ts';
+import { acknowledgeWithinMs, convergeWithinMs } from '../sim/sync/play.ts';
+import { Scene } from '../sim/sync/scene.testing.ts';
 
 type Happening =
   | {

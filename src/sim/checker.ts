@@ -10,7 +10,7 @@ import type { TextChange } from '../crdt/text/messages.ts';
 import type { LinkId, TransportEvent } from '../net/transport.ts';
 import type { GroupTold } from '../replica/group/config.ts';
 import type { CommitResult, StoreTransaction } from '../storage/store.ts';
-import type { ReplicaProcess } from './replica-process.ts';
+import type { ReplicaProcess } from './sync/replica-process.ts';
 
 /** How a process ended. `power`: its device lost what was not synced. */
 export type Ending = 'close' | 'crash' | 'power';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { goldenHash, goldenPlan, goldenRuns } from './golden.model.ts';
-import { play } from './play.ts';
+import { goldenHash, goldenPlan, goldenRuns } from './golden.testing.ts';
+import { play } from './sync/play.ts';
 
 test.each(goldenRuns)('seed of %s %s gives the same trace in Node', (scenario, seed, hash) => {
   expect(goldenHash(scenario, seed)).toBe(hash);

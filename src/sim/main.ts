@@ -9,19 +9,19 @@ import { createInterface } from 'node:readline';
 import { parseArgs } from 'node:util';
 import { drawLocks } from './locks/plan.ts';
 import { playLocks } from './locks/play.ts';
-import { play } from './play.ts';
-import { days, playDay } from './raft/day.ts';
-import { playedEngines, type PlayedEngine } from './raft/engines.ts';
-import { habits } from './raft/habits.ts';
-import { drawGroup } from './raft/plan.ts';
-import { playGroup } from './raft/play.ts';
-import { shrinkGroupPlan } from './raft/shrink.ts';
-import { playVisits } from './raft/visits.ts';
+import { play } from './sync/play.ts';
+import { days, playDay } from './consensus/day.ts';
+import { playedEngines, type PlayedEngine } from './consensus/engines.ts';
+import { habits } from './consensus/habits.ts';
+import { drawGroup } from './consensus/plan.ts';
+import { playGroup } from './consensus/play.ts';
+import { shrinkGroupPlan } from './consensus/shrink.ts';
+import { playVisits } from './consensus/visits.ts';
 import { playRegisters } from './registers/play.ts';
 import type { Violation } from './checker.ts';
-import { scenarioOf, scenarios, type Scenario } from './scenarios.ts';
-import { asTest, shrinkPlan } from './shrink.ts';
-import { exhaust } from './small-scope.ts';
+import { scenarioOf, scenarios, type Scenario } from './sync/scenarios.ts';
+import { asTest, shrinkPlan } from './sync/shrink.ts';
+import { exhaust } from './sync/small-scope.ts';
 
 const { values, positionals } = parseArgs({
   allowPositionals: true,
@@ -44,7 +44,7 @@ function chosen(): Scenario {
   return scenario;
 }
 
-/** Groups that agree have worlds of their own, one for each engine: src/sim/raft. */
+/** Groups that agree have worlds of their own, one for each engine: src/sim/consensus. */
 const groupEngine = playedEngines.find(({ name }) => name === values.scenario);
 
 /** Registers without a log, in the same weather: src/sim/registers. */

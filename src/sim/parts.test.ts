@@ -6,12 +6,12 @@ import type { TextChange } from '../crdt/text/messages.ts';
 import { decodeBatch } from '../sync/batch.ts';
 import { nobleCrypto } from '../sync/crypto.ts';
 import { spaceKeysOf } from '../base/space-keys.ts';
-import { Author } from './author.ts';
+import { Author } from './sync/author.ts';
 import { DeviceClock, epochMs } from './device-clock.ts';
 import { EventHeap } from './event-heap.ts';
-import { Mirror } from './mirror.ts';
+import { Mirror } from './sync/mirror.ts';
 import { Network, type Schedule, Session } from './network.ts';
-import { Peek, replicaAt, sequenceAt, stampOf } from './peek.ts';
+import { Peek, replicaAt, sequenceAt, stampOf } from './sync/peek.ts';
 import { sharedHashing } from './shared-hashing.ts';
 import { isSignedBy, signatureOf } from './signer.ts';
 

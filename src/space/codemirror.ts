@@ -1,15 +1,15 @@
 /**
- * `peerloom/codemirror`: ties a CodeMirror view to a text of a space. The binding is the app's own
- * (src/app/editor/binding.ts), as an extension.
+ * `peerloom/codemirror`: ties a CodeMirror view to a text of a space. The app's editor uses the
+ * same binding.
  */
 import { EditorState, Prec, Transaction, type Extension } from '@codemirror/state';
 import { EditorView, ViewPlugin, type ViewUpdate } from '@codemirror/view';
-import { boundTo, fromPage, showFrom } from '../app/editor/binding.ts';
-import { changesForPage } from '../app/editor/held-changes.ts';
-import { remoteCursors } from '../app/editor/remote-cursors.ts';
-import { composedChanges } from '../app/editor/text-changes.ts';
-import { undoOf } from '../app/editor/undo.ts';
-import type { PageSession } from '../app/space-session.ts';
+import { boundTo, fromPage, showFrom } from './codemirror/binding.ts';
+import { changesForPage } from './codemirror/held-changes.ts';
+import { remoteCursors } from './codemirror/remote-cursors.ts';
+import { composedChanges } from './codemirror/text-changes.ts';
+import { undoOf } from './codemirror/undo.ts';
+import type { BoundText } from './codemirror/bound-text.ts';
 import { changesBetween } from '../replica/documents/changes-between.ts';
 import type { Presence } from './presence.ts';
 import type { SpaceText } from './space-text.ts';
@@ -29,7 +29,6 @@ const colours = EditorView.baseTheme({
  */
 export function collab(text: SpaceText, presence?: Presence): Extension {
   const { session } = text;
-  // What the binding needs of a page of the app: everything except its past.
   const page = {
     isPreview: false,
     text: () => session.text(),
@@ -41,7 +40,7 @@ export function collab(text: SpaceText, presence?: Presence): Extension {
     },
     cursors: () => (presence === undefined ? [] : session.cursors()),
     subscribeCursors: notify => session.subscribeCursors(notify),
-  } satisfies Partial<PageSession> as Partial<PageSession> as PageSession;
+  } satisfies BoundText;
   const binding = ViewPlugin.define(view => new Binding(page, view));
   return [
     // A `\r` that someone else's device wrote is a character like any other, so places stay equal
@@ -58,13 +57,13 @@ export function collab(text: SpaceText, presence?: Presence): Extension {
 }
 
 class Binding {
-  readonly #page: PageSession;
+  readonly #page: BoundText;
   /** The view shows what the text says, so an edit of one is an edit of the other. */
   #isEqual: boolean;
   #end: (() => void) | undefined;
   #isClosed = false;
 
-  constructor(page: PageSession, view: EditorView) {
+  constructor(page: BoundText, view: EditorView) {
     this.#page = page;
     this.#isEqual = view.state.doc.toString() === page.text();
     // A view cannot be written to while it is being made.

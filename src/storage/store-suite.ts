@@ -2,7 +2,7 @@
 import { afterEach, describe, expect, test } from 'vitest';
 import type { BatchId, ReplicaId } from '../base/ids.ts';
 import { SeededRandom } from '../base/random.ts';
-import { damage, flipped } from './damage.model.ts';
+import { damage, flipped } from './damage.testing.ts';
 import type { RecordKind } from './records.ts';
 import type { AgreementRow, BatchKey, DamagedRecord, Snapshot, Store, StoredBatch } from './store.ts';
 

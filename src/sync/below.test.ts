@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { Author } from '../replica/lone.model.ts';
+import { Author } from '../replica/lone.testing.ts';
 import type { BatchId } from '../base/ids.ts';
 import { BatchLog } from './batch-log.ts';
 import type { Batch } from './batch.ts';

@@ -5,7 +5,7 @@ import { BatchLog, type Admission } from './batch-log.ts';
 import type { Batch } from './batch.ts';
 import { nobleCrypto } from './crypto.ts';
 import { MerkleTree } from './merkle-tree.ts';
-import { keyOf } from './merkle.model.ts';
+import { keyOf } from './merkle.testing.ts';
 
 const authors = 5;
 

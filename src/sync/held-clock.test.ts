@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { ReplicaId } from '../base/ids.ts';
-import { Author } from '../replica/lone.model.ts';
+import { Author } from '../replica/lone.testing.ts';
 import { BatchLog } from './batch-log.ts';
 import { nobleCrypto } from './crypto.ts';
 import type { Batch } from './batch.ts';

@@ -10,7 +10,7 @@ import { decodeMerkleItems, encodeMerkleItems, type MerkleItem } from './merkle-
 import { bucketKeysMax, type Key } from './merkle-nodes.ts';
 import { MerkleTree } from './merkle-tree.ts';
 import { answerWalk, beginDifferent, keysOf, shortOf } from './merkle-walk.ts';
-import { deepKey, keyOf, mutated, treeOf, walk } from './merkle.model.ts';
+import { deepKey, keyOf, mutated, treeOf, walk } from './merkle.testing.ts';
 
 /** Some are spread like hashes, and some begin alike, so that small sets have deep trees. */
 const keys = fc.oneof(

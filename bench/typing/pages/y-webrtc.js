@@ -12,8 +12,8 @@ import { yCollab } from 'y-codemirror.next';
 import { WebrtcProvider } from 'y-webrtc';
 import * as Y from 'yjs';
 import { editorExtensions } from '../../../src/app/editor/setup.ts';
-import '../../../src/app/ui/fonts.css';
-import '../../../src/app/ui/tokens.css';
+import '../../../src/ui/fonts.css';
+import '../../../src/ui/tokens.css';
 
 const query = new URLSearchParams(location.search);
 const peers = Number(query.get('peers'));

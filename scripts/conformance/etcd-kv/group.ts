@@ -2,7 +2,7 @@
  * Three members that agree through Raft, as their only client sees them. Nothing is lost between
  * them, and their disks write at once.
  */
-import { Drivers } from '../../../src/consensus/driver/drivers.model.ts';
+import { Drivers } from '../../../src/consensus/driver/drivers.testing.ts';
 import type { Command, Result } from '../../../src/consensus/machine/commands.ts';
 import type { Machine } from '../../../src/consensus/machine/machine.ts';
 import { foundingLog, type Driver, type DriverEffect } from '../../../src/consensus/raft/driver.ts';

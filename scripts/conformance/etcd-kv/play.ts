@@ -4,7 +4,7 @@ import {
   brokenPromise,
   type Response,
   type Watched,
-} from '../../../src/consensus/machine/watch-promises.model.ts';
+} from '../../../src/consensus/machine/watch-promises.testing.ts';
 import { open, Store, type Answer, type Request } from './store.ts';
 
 export interface Difference {

@@ -21,7 +21,7 @@ import {
 } from '../../../src/consensus/machine/commands.ts';
 import type { Machine } from '../../../src/consensus/machine/machine.ts';
 import { Watch } from '../../../src/consensus/machine/watch.ts';
-import type { Written } from '../../../src/consensus/machine/watch-promises.model.ts';
+import type { Written } from '../../../src/consensus/machine/watch-promises.testing.ts';
 import { Group } from './group.ts';
 
 /** What a transaction does. */

@@ -4,7 +4,7 @@
  * over the others come back, and all must end with one log that has whatever was committed.
  */
 import { lineOf, type Difference } from '../stories.ts';
-import { Ensemble, logOf, told, type Member } from '../../../src/consensus/zab/ensemble.model.ts';
+import { Ensemble, logOf, told, type Member } from '../../../src/consensus/zab/ensemble.testing.ts';
 
 type Step = readonly [verb: string, at: string, ...about: (string | readonly string[])[]];
 export interface Schedule {

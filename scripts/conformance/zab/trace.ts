@@ -3,7 +3,7 @@
  * actions done by our server, and every server's state compared after it.
  */
 import { compare, type Difference } from '../stories.ts';
-import { Ensemble, logOf, told, type Member } from '../../../src/consensus/zab/ensemble.model.ts';
+import { Ensemble, logOf, told, type Member } from '../../../src/consensus/zab/ensemble.testing.ts';
 import type { ZabMessage } from '../../../src/consensus/zab/messages.ts';
 import type { Standing } from '../../../src/consensus/zab/zxid.ts';
 

@@ -2,7 +2,7 @@
 import type { EditorView } from '@codemirror/view';
 import { afterEach, describe, expect, test } from 'vitest';
 import { userEvent } from 'vitest/browser';
-import '../ui/tokens.css';
+import '../../ui/tokens.css';
 import { openEditor } from '../editor/editor.ts';
 import { shownPictures } from '../editor/preview/images.ts';
 import { ImageShelf, preview } from '../editor/preview/preview.ts';

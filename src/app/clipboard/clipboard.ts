@@ -1,6 +1,6 @@
 /** What people bring to a page from the clipboard, and take away from it. */
 import type { Extension } from '@codemirror/state';
-import { roomOnPage } from '../editor/room-on-page.ts';
+import { roomOnPage } from './room-on-page.ts';
 import type { PictureTaker } from '../images/shelved.ts';
 import { copies } from './copy.ts';
 import { pastes } from './paste.ts';

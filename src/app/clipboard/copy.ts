@@ -4,7 +4,7 @@
  */
 import type { Extension } from '@codemirror/state';
 import { ViewPlugin, type EditorView } from '@codemirror/view';
-import { fragmentOf } from '../files/as-html.ts';
+import { fragmentOf } from '../page/as-html.ts';
 import type { ImageShelf } from '../images/image-shelf.ts';
 import { ownMark } from './clip.ts';
 import { pictureTaker } from './pictures.ts';

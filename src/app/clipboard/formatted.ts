@@ -4,7 +4,7 @@
  */
 import { pictureInUrl } from '../images/data-url.ts';
 import { shelved, wordsOf, type PictureTaker } from '../images/shelved.ts';
-import { isBeside } from '../intake/file-names.ts';
+import { isBeside } from '../documents/file-names.ts';
 import { tableOf } from './cells.ts';
 import { holdsPictures, type Clip } from './clip.ts';
 import { codeOf, isCode } from './editor-code.ts';

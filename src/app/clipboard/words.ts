@@ -1,5 +1,5 @@
 /** What is said when people paste. */
-import { countOf } from '../ui/quantities.ts';
+import { countOf } from '../../ui/quantities.ts';
 
 export const words = {
   reading: 'Pasting…',

@@ -3,7 +3,7 @@
  */
 import { expect, test } from 'vitest';
 import type { Document } from '../../crdt/document/document.ts';
-import { documentOf, syncAll } from '../../crdt/document/testing.model.ts';
+import { documentOf, syncAll } from '../../crdt/document/shared.testing.ts';
 import { Text } from '../../crdt/text/text.ts';
 import { replicaId } from '../../crdt/text/text.model.ts';
 import { TextUndo } from '../../crdt/undo/text-undo.ts';

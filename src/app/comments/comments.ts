@@ -13,8 +13,9 @@ import type { OpId } from '../../crdt/context.ts';
 import type { Document } from '../../crdt/document/document.ts';
 import type { RelativePosition } from '../../crdt/text/messages.ts';
 import type { Value } from '../../crdt/value.ts';
-import type { Profile, TextAnchor } from '../space-session.ts';
-import { cleanTitle, keyOf, textValue } from '../documents/values.ts';
+import type { TextAnchor } from '../session/space-session.ts';
+import type { Profile } from '../../replica/peers/profile.ts';
+import { cleanTitle, keyOf, textValue } from '../../ui/values.ts';
 
 /** A comment, in UTF-16 units. */
 export const commentLengthMax = 4000;

@@ -1,5 +1,5 @@
 /** What is said around comments. */
-import { countOf } from '../ui/quantities.ts';
+import { countOf } from '../../ui/quantities.ts';
 
 export const words = {
   yours: 'Your comment',

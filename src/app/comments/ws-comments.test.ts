@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { page, userEvent } from 'vitest/browser';
 import { beginThread, readThreads } from './comments.ts';
-import { documentOf, syncAll } from '../../crdt/document/testing.model.ts';
+import { documentOf, syncAll } from '../../crdt/document/shared.testing.ts';
 import { accessibilityFaults } from '../testing/axe.ts';
 import { PlainSession } from '../testing/plain-session.ts';
 import { peer, status } from '../testing/plain-status.ts';

@@ -6,7 +6,7 @@ import { LitElement, html, nothing, type PropertyValues, type TemplateResult } f
 import { customElement, property, state } from 'lit/decorators.js';
 import { repeat } from 'lit/directives/repeat.js';
 import type { Document } from '../../crdt/document/document.ts';
-import { keepFocus } from '../ui/keep-focus.ts';
+import { keepFocus } from '../../ui/keep-focus.ts';
 import { ValuesController } from '../documents/values-controller.ts';
 import {
   beginThread,
@@ -19,14 +19,15 @@ import {
   type CommentThread,
   type Words,
 } from './comments.ts';
-import { icons } from '../ui/all-icons.ts';
-import type { PageSession, Profile, SpaceSession, TextAnchor, ValuesSession } from '../space-session.ts';
-import { base } from '../ui/base.styles.ts';
-import { tell } from '../ui/tell.ts';
-import { nameOf } from '../people/names.ts';
-import { panelStyles } from '../ui/panel.styles.ts';
-import { whenOf } from '../ui/when.ts';
-import { keyNames } from '../workspace/keys.ts';
+import { icons } from '../../ui/all-icons.ts';
+import type { PageSession, SpaceSession, TextAnchor, ValuesSession } from '../session/space-session.ts';
+import type { Profile } from '../../replica/peers/profile.ts';
+import { base } from '../../ui/base.styles.ts';
+import { tell } from '../../ui/tell.ts';
+import { nameOf } from '../../ui/names.ts';
+import { panelStyles } from '../../ui/panel.styles.ts';
+import { whenOf } from '../../ui/when.ts';
+import { keyNames } from '../../ui/keys.ts';
 import { words } from './words.ts';
 import { styles } from './ws-comments.styles.ts';
 import '../people/ws-avatar.ts';

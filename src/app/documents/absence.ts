@@ -1,9 +1,9 @@
 /** What is shown if a document was removed while someone was reading it. */
 import { html, nothing, type TemplateResult } from 'lit';
-import type { DocumentsView } from '../workspace/documents-controller.ts';
+import type { DocumentsView } from './documents-controller.ts';
 import type { Remover } from './catalogue.ts';
-import { dayOf } from '../ui/when.ts';
-import { nameOf } from '../people/names.ts';
+import { dayOf } from '../../ui/when.ts';
+import { nameOf } from '../../ui/names.ts';
 
 /** Whether there is something to read and to write on. */
 export function isReadable({ absence }: DocumentsView): boolean {

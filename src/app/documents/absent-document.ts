@@ -1,6 +1,6 @@
 /** What is shown in place of a document that is in no list. It loads later than absence.ts. */
 import { html, nothing, type TemplateResult } from 'lit';
-import type { DocumentsView } from '../workspace/documents-controller.ts';
+import type { DocumentsView } from './documents-controller.ts';
 import { deleted } from './absence.ts';
 
 /** `restore`: puts it back into the list. A reader has none. */

@@ -1,5 +1,5 @@
 /** What each kind of document can do, by the kind's name in kinds.ts. */
-import type { IconName } from '../ui/all-icons.ts';
+import type { IconName } from '../../ui/all-icons.ts';
 import type { Content, Kind } from './kind.ts';
 import * as all from './kinds.ts';
 

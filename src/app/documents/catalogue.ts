@@ -17,7 +17,7 @@ import type { Document } from '../../crdt/document/document.ts';
 import type { DocumentMap } from '../../crdt/document/handles/map.ts';
 import type { Value } from '../../crdt/value.ts';
 import { documentKinds, type DocumentKind } from './by-kind.ts';
-import { cleanTitle } from './values.ts';
+import { cleanTitle } from '../../ui/values.ts';
 
 export interface CatalogueEntry {
   readonly documentId: DocumentId;

@@ -9,13 +9,13 @@ import type { Document } from '../../crdt/document/document.ts';
 import { whenIdle } from '../../space/tab/when-idle.ts';
 import { addCard, addColumn, beginBoard, readBoard, setNote, setOnIt, setTags } from './board/board.ts';
 import { words as boardWords } from './board/words.ts';
-import { addBookable, placesMax } from './bookings/booking-sheet.ts';
+import { addBookable, placesMax } from '../../bookings/booking-sheet.ts';
 import type { DocumentKind } from './by-kind.ts';
 import { addAnswer, beginPoll, setSeveral } from './poll/poll.ts';
-import { keyOf } from './values.ts';
-import type { SpaceSession, ValuesSession } from '../space-session.ts';
+import { keyOf } from '../../ui/values.ts';
+import type { SpaceSession, ValuesSession } from '../session/space-session.ts';
 import type { Content, IncomingCard, Seat } from './incoming.ts';
-import { answerOf, lineOf, noteOf, type ListItem } from '../intake/list.ts';
+import { answerOf, lineOf, noteOf, type ListItem } from './list.ts';
 
 /** What a page takes in one go, in UTF-16 units: some milliseconds. */
 const pieceUnits = 64 * 1024;

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import type { DeviceId, DocumentId } from '../../base/ids.ts';
 import { SeededRandom } from '../../base/random.ts';
 import type { Document } from '../../crdt/document/document.ts';
-import { documentOf, syncAll } from '../../crdt/document/testing.model.ts';
+import { documentOf, syncAll } from '../../crdt/document/shared.testing.ts';
 import { addCard, beginBoard, deleteNode, moveCard, readBoard, setTags, type Column } from './board/board.ts';
 import {
   addDocument,
@@ -19,7 +19,7 @@ import { boardAsMarkdown } from './board/content.ts';
 import { cleanText, fileNameOf } from './markdown-files.ts';
 import { pollAsMarkdown } from './poll/content.ts';
 import { beginPoll, count, readPoll, setSeveral, vote } from './poll/poll.ts';
-import { cleanTitle, titleLengthMax } from './values.ts';
+import { cleanTitle, titleLengthMax } from '../../ui/values.ts';
 
 const id = (n: number) => n.toString(16).padStart(32, '0') as DocumentId;
 const device = (n: number) => n.toString(16).padStart(32, '0') as DeviceId;

@@ -1,8 +1,25 @@
 /** What files become: documents as they are to be written, and what is to be said of the rest. */
 import type { DocumentId } from '../../base/ids.ts';
-import type { ListItem } from '../intake/list.ts';
-import type { Piece } from '../intake/references.ts';
-import type { Reading } from '../intake/text-decoding.ts';
+import type { ListItem } from './list.ts';
+
+/** A picture in the text, which gets its address once it is stored. */
+export interface PictureInText {
+  /** Its file's path, or its whole `data:` address. */
+  readonly source: string;
+  /** What it shows, in Markdown. */
+  readonly words: string;
+  /** What stands there if nobody can read the picture. */
+  readonly instead: string;
+}
+export type Piece = string | PictureInText;
+
+/** The file's text in one encoding that it may have. */
+export interface Reading {
+  /** As `TextDecoder` calls it. */
+  readonly encoding: string;
+  /** Its most telling line, cut to a readable length. */
+  readonly sample: string;
+}
 
 /** A file as somebody brought it, with its folders as far as the browser tells them. */
 export interface Brought {

@@ -4,9 +4,9 @@
  */
 import type { LitElement, TemplateResult } from 'lit';
 import type { DocumentId } from '../../base/ids.ts';
-import type { Part } from '../search/parts.ts';
-import type { SpaceSession, ValuesSession } from '../space-session.ts';
-import type { IconName } from '../ui/all-icons.ts';
+import type { Part } from './search-parts.ts';
+import type { SpaceSession, ValuesSession } from '../session/space-session.ts';
+import type { IconName } from '../../ui/all-icons.ts';
 import type { Table } from './tables.ts';
 
 export interface Kind {

@@ -7,7 +7,7 @@ const sources = import.meta.glob<string>(['../**/*.ts', '!./**', '!../testing/**
   eager: true,
 });
 /** The code that decides bookings is loaded for as long as the space is open, whatever is shown. */
-const decides = ['../session/agreement.ts', '../session/local-group.ts'];
+const decides = ['../runtime/agreement.ts', '../runtime/local-group.ts'];
 
 test('a kind of document is a folder and a line: nothing outside of documents/ names one, but the page', () => {
   const names = documentKinds.filter(kind => kind !== 'page').join('|');

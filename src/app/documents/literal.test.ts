@@ -7,11 +7,11 @@ import { gfmStrikethrough, gfmStrikethroughHtml } from 'micromark-extension-gfm-
 import { gfmTable, gfmTableHtml } from 'micromark-extension-gfm-table';
 import { gfmTaskListItem, gfmTaskListItemHtml } from 'micromark-extension-gfm-task-list-item';
 import { expect, test } from 'vitest';
-import { fragmentOf } from '../files/as-html.ts';
+import { fragmentOf } from '../page/as-html.ts';
 import { ImageShelf } from '../images/image-shelf.ts';
 import { PlainSession } from '../testing/plain-session.ts';
 import { literal, literalLines } from './literal.ts';
-import { cleanTitle } from './values.ts';
+import { cleanTitle } from '../../ui/values.ts';
 
 const shelf = new ImageShelf(new PlainSession());
 

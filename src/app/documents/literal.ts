@@ -2,8 +2,8 @@
  * Text that people wrote as text, on its way into Markdown: a card called `# 1 | **x** <b>` is that
  * to every reader of the file. Only marks that a reader could see get a backslash.
  */
-import { addressAt } from '../editor/bare-address.ts';
-import { safeHref } from '../editor/safe-href.ts';
+import { addressAt } from './bare-address.ts';
+import { safeHref } from './safe-href.ts';
 
 const marks = /[\\`*_~[\]<|]|&(?=#?\w+;)|(?<!\S)#/g;
 /** Marks that count only where a line begins: of lists, rules, quotes and headings. */

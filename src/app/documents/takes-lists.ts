@@ -2,11 +2,11 @@
  * A field in which people write one card, answer or slot after the other also takes a whole list: a
  * browser would join its lines to one long name.
  */
-import type { ListItem } from '../intake/list.ts';
+import type { ListItem } from './list.ts';
 import type {} from '../status/remark-controller.ts';
-import { tell } from '../ui/tell.ts';
+import { tell } from '../../ui/tell.ts';
 
-const load = () => import('../intake/pasted-list.ts');
+const load = () => import('./pasted-list.ts');
 type Lists = Awaited<ReturnType<typeof load>>;
 
 /** For pasting and dropping. `add`: adds the items of a list; one line is no list. */

@@ -1,6 +1,6 @@
 /** What a new document can begin with. Nothing remembers that it was a template. */
 import type { DocumentId } from '../../base/ids.ts';
-import type { SpaceSession } from '../space-session.ts';
+import type { SpaceSession } from '../session/space-session.ts';
 import { addCard, beginBoard, readBoard } from './board/board.ts';
 import type { DocumentKind } from './by-kind.ts';
 import { beginPoll, setSeveral } from './poll/poll.ts';

@@ -1,7 +1,7 @@
 /** The title of a document that is not a page. Enter goes on to the first field that adds something. */
 import { html, type TemplateResult } from 'lit';
-import { tell } from '../ui/tell.ts';
-import { titleLengthMax } from './values.ts';
+import { tell } from '../../ui/tell.ts';
+import { titleLengthMax } from '../../ui/values.ts';
 
 interface Host extends HTMLElement {
   readonly name: string;

@@ -1,8 +1,9 @@
 /** Tells a component about each change to a document of named values, and who made it. */
 import type { ReactiveControllerHost } from 'lit';
 import type { DocumentChange } from '../../crdt/document/messages.ts';
-import type { Profile, ValuesSession } from '../space-session.ts';
-import { Following } from '../ui/following.ts';
+import type { ValuesSession } from '../session/space-session.ts';
+import type { Profile } from '../../replica/peers/profile.ts';
+import { Following } from '../../ui/following.ts';
 
 type Changed = (changes: readonly DocumentChange[], author: Profile | undefined) => void;
 

@@ -22,10 +22,10 @@ import {
   type ViewUpdate,
 } from '@codemirror/view';
 import { readThreads } from '../comments/comments.ts';
-import { isFormer } from '../workspace/keys.ts';
-import type { PageSession, ValuesSession } from '../space-session.ts';
-import { showHeld } from './binding.ts';
-import { shownStretch } from './held-changes.ts';
+import { isFormer } from '../../ui/keys.ts';
+import type { PageSession, ValuesSession } from '../session/space-session.ts';
+import { showHeld } from '../../space/codemirror/binding.ts';
+import { shownStretch } from '../../space/codemirror/held-changes.ts';
 
 export type Commenting =
   /**

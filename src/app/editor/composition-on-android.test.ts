@@ -1,5 +1,5 @@
 import { afterAll, expect, test } from 'vitest';
-import '../ui/tokens.css';
+import '../../ui/tokens.css';
 import { compositionSuite, devtools } from './composition-suite.ts';
 
 const { userAgent } = navigator;

@@ -1,4 +1,4 @@
-import '../ui/tokens.css';
+import '../../ui/tokens.css';
 import { compositionSuite } from './composition-suite.ts';
 import { openEditor } from './editor.ts';
 

@@ -9,19 +9,19 @@ import { EditorSelection, EditorState, StateEffect, type Extension, type Text } 
 import { EditorView } from '@codemirror/view';
 import { pageLengthMax } from '../documents/markdown-files.ts';
 import { titleOf } from '../documents/titles.ts';
-import type { PageSession, ValuesSession } from '../space-session.ts';
+import type { PageSession, ValuesSession } from '../session/space-session.ts';
 import { wordsFrom } from './block-marks.ts';
-import { boundTo, reportTo, showFrom, showHeld } from './binding.ts';
+import { boundTo, reportTo, showFrom, showHeld } from '../../space/codemirror/binding.ts';
 import { caretPlace } from './caret-place.ts';
 import { commentMarks, reading, type Commenting } from './comment-marks.ts';
 import { freshText } from './fresh-text.ts';
-import { heldOf, pagePlace, shownPlace } from './held-changes.ts';
+import { heldOf, pagePlace, shownPlace } from '../../space/codemirror/held-changes.ts';
 import { markdownKeys } from './markdown-keys.ts';
 import { markdown } from './markdown.ts';
-import { remoteCursors } from './remote-cursors.ts';
+import { remoteCursors } from '../../space/codemirror/remote-cursors.ts';
 import { editorExtensions, spaceAbove } from './setup.ts';
 import { SteadyView, type Stand } from './steady-view.ts';
-import { undoOf } from './undo.ts';
+import { undoOf } from '../../space/codemirror/undo.ts';
 
 export interface PageEditor {
   /** For code in separate chunks. It is replaced if the look becomes plainer. */

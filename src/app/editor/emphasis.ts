@@ -10,7 +10,7 @@ import { EditorSelection, type ChangeSpec, type EditorState } from '@codemirror/
 import type { Command } from '@codemirror/view';
 import type { SyntaxNode } from '@lezer/common';
 import { wordsFrom } from './block-marks.ts';
-import type { Stretch } from './composition.ts';
+import type { Stretch } from '../../space/codemirror/composition.ts';
 import { letGo } from './preview/touch.ts';
 
 const kinds = {

@@ -18,7 +18,7 @@ import {
 } from '@codemirror/search';
 import { StateEffect, type EditorState } from '@codemirror/state';
 import { EditorView, keymap, runScopeHandlers, type Command, type Panel } from '@codemirror/view';
-import { icons } from '../ui/all-icons.ts';
+import { icons } from '../../ui/all-icons.ts';
 
 /** Nobody counts further, and counting takes time on a long page. */
 const countMax = 1000;

@@ -3,10 +3,11 @@
  * what is new without being told. The marks move with the text, and one timer, set for the oldest
  * mark, removes them.
  */
-import { StateEffect, StateField, type ChangeSet, type Extension, type Range } from '@codemirror/state';
+import { StateEffect, StateField, type Extension, type Range } from '@codemirror/state';
 import { Decoration, EditorView, ViewPlugin, type DecorationSet, type ViewUpdate } from '@codemirror/view';
-import { hueClass } from '../ui/hues.ts';
-import { keysFirst } from '../workspace/keys-first.ts';
+import { hueClass } from '../../ui/hues.ts';
+import { keysFirst } from '../../ui/keys-first.ts';
+import { markFresh, type Fresh } from '../../space/codemirror/binding.ts';
 
 export const freshForMs = 10_000;
 /** After weeks away, more comes than underlines can show. Then only this many places are marked. */
@@ -14,15 +15,6 @@ const rangesMax = 500;
 
 /** Marks end together, so a minute of typing causes a few updates and not one per letter. */
 const fadeEveryMs = 1000;
-
-interface Fresh {
-  /** The changes of the transaction that carries the effect: what they inserted is fresh. */
-  readonly changes: ChangeSet;
-  readonly colour: number;
-  readonly now: number;
-}
-
-export const markFresh = StateEffect.define<Fresh>();
 /** Removes marks that are no longer fresh at this time. */
 const fade = StateEffect.define<number>();
 

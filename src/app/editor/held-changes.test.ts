@@ -2,8 +2,8 @@ import { EditorState, type ChangeSpec } from '@codemirror/state';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { applyChanges } from '../testing/plain-page.ts';
-import { changesForPage, heldChanges, setHeld, splitAt } from './held-changes.ts';
-import { composedChanges } from './text-changes.ts';
+import { changesForPage, heldChanges, setHeld, splitAt } from '../../space/codemirror/held-changes.ts';
+import { composedChanges } from '../../space/codemirror/text-changes.ts';
 
 const someText = fc.string({ unit: fc.constantFrom('a', 'b', '\n', '😀', '字'), maxLength: 4 });
 const someEdit = fc.record({ at: fc.nat(), removed: fc.nat(4), insert: someText });

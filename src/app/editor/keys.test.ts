@@ -2,7 +2,7 @@
 import { keymap, type EditorView } from '@codemirror/view';
 import { afterEach, expect, test } from 'vitest';
 import { userEvent } from 'vitest/browser';
-import '../ui/tokens.css';
+import '../../ui/tokens.css';
 import { PlainPage } from '../testing/plain-page.ts';
 import { PlainValues } from '../testing/plain-session.ts';
 import type { Commenting } from './comment-marks.ts';

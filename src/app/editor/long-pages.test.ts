@@ -2,14 +2,14 @@
 import { Text } from '@codemirror/state';
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import { userEvent } from 'vitest/browser';
-import '../ui/tokens.css';
+import '../../ui/tokens.css';
 import { pageLengthMax } from '../documents/markdown-files.ts';
 import { PlainPage } from '../testing/plain-page.ts';
 import { PlainValues } from '../testing/plain-session.ts';
 import { openEditor } from './editor.ts';
 import { language } from './markdown.ts';
 import { preview } from './preview/preview.ts';
-import { roomOnPage } from './room-on-page.ts';
+import { roomOnPage } from '../clipboard/room-on-page.ts';
 import { eventually } from '../testing/eventually.ts';
 
 let close = (): void => undefined;

@@ -5,8 +5,8 @@
  */
 import { StateEffect, StateField, type Extension, type Range } from '@codemirror/state';
 import { Decoration, EditorView, type DecorationSet } from '@codemirror/view';
-import { hueClass } from '../ui/hues.ts';
-import { shownStretch } from './held-changes.ts';
+import { hueClass } from '../../ui/hues.ts';
+import { shownStretch } from '../../space/codemirror/held-changes.ts';
 
 const tintedForMs = 10_000;
 

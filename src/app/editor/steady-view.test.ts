@@ -2,7 +2,7 @@ import { StateField, type Extension } from '@codemirror/state';
 import { Decoration, EditorView, ViewPlugin, WidgetType, type ViewUpdate } from '@codemirror/view';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { userEvent } from 'vitest/browser';
-import '../ui/tokens.css';
+import '../../ui/tokens.css';
 import { PlainPage } from '../testing/plain-page.ts';
 import { PlainValues } from '../testing/plain-session.ts';
 import { openEditor } from './editor.ts';

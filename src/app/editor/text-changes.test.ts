@@ -2,7 +2,7 @@ import { ChangeSet, Text } from '@codemirror/state';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { applyChanges } from '../testing/plain-page.ts';
-import { composedChanges, sequentialChanges } from './text-changes.ts';
+import { composedChanges, sequentialChanges } from '../../space/codemirror/text-changes.ts';
 
 const textOf = (text: string): Text => Text.of(text.split('\n'));
 const someText = fc.string({ unit: fc.constantFrom('a', 'b', '\n', '\r', '😀', 'é'), maxLength: 40 });

@@ -3,7 +3,7 @@
  * them.
  */
 import { EditorView } from '@codemirror/view';
-import { hueRules } from '../ui/hues.ts';
+import { hueRules } from '../../ui/hues.ts';
 
 /** The space beside the lines. It belongs to the text, so a click beside a line is a click on it. */
 export const side = 'max(24px, calc((100% - var(--measure)) / 2))';

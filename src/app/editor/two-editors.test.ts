@@ -6,7 +6,7 @@
 import { runScopeHandlers, type EditorView } from '@codemirror/view';
 import fc from 'fast-check';
 import { expect, test, vi } from 'vitest';
-import '../ui/tokens.css';
+import '../../ui/tokens.css';
 import { LinkedPage } from '../testing/linked-page.ts';
 import { PlainSession, PlainValues } from '../testing/plain-session.ts';
 import { openEditor } from './editor.ts';

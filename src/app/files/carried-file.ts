@@ -5,10 +5,10 @@
  */
 import { decodeLinkFragment, spaceKeysOf } from '../../base/space-keys.ts';
 import type { SpaceId } from '../../base/ids.ts';
-import { isSealedWith } from '../../net/webrtc/sealed-backup.ts';
+import { isSealedWith } from '../../space/backup/sealed-backup.ts';
 import { nobleCrypto } from '../../sync/crypto.ts';
 import { linkOf } from '../session/page-servers.ts';
-import type { CarriedFile } from '../space-session.ts';
+import type { CarriedFile } from '../session/space-session.ts';
 import { carriedKey } from './carried-key.ts';
 
 const cacheName = 'peerloom-carried';

@@ -4,14 +4,14 @@
  */
 import { zipSync, type Zippable } from 'fflate';
 import type { DocumentId } from '../../base/ids.ts';
-import type { ListedDocument } from '../workspace/documents-controller.ts';
+import type { ListedDocument } from '../documents/documents-controller.ts';
 import { contentOf } from '../documents/by-kind.ts';
 import type { Content } from '../documents/kind.ts';
 import type { Table } from '../documents/tables.ts';
 import { fileNameOf } from '../documents/markdown-files.ts';
 import { ImageShelf, type ShelvedImage } from '../images/image-shelf.ts';
-import type { SpaceSession } from '../space-session.ts';
-import { dataUrlOf, htmlFile } from './as-html.ts';
+import type { SpaceSession } from '../session/space-session.ts';
+import { dataUrlOf, htmlFile } from '../page/as-html.ts';
 
 const jsonVersion = 1;
 

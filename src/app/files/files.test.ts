@@ -1,14 +1,14 @@
 import { strFromU8, unzipSync } from 'fflate';
 import { describe, expect, test } from 'vitest';
 import type { DocumentId } from '../../base/ids.ts';
-import type { ListedDocument } from '../workspace/documents-controller.ts';
+import type { ListedDocument } from '../documents/documents-controller.ts';
 import { addCard, beginBoard, readBoard, setNote, setTags } from '../documents/board/board.ts';
-import { addBookable, addWish, readBookings } from '../documents/bookings/booking-sheet.ts';
+import { addBookable, addWish, readBookings } from '../../bookings/booking-sheet.ts';
 import { beginPoll, readPoll, vote } from '../documents/poll/poll.ts';
 import { ImageShelf } from '../images/image-shelf.ts';
 import { PlainSession } from '../testing/plain-session.ts';
 import { device } from '../testing/plain-status.ts';
-import { fragmentOf, htmlFile } from './as-html.ts';
+import { fragmentOf, htmlFile } from '../page/as-html.ts';
 import { exportDocument, exportSpace } from './exports.ts';
 
 const id = (n: number): DocumentId => n.toString(16).padStart(32, '0') as DocumentId;

@@ -11,14 +11,14 @@ import { gfmStrikethrough, gfmStrikethroughHtml } from 'micromark-extension-gfm-
 import { gfmTable, gfmTableHtml } from 'micromark-extension-gfm-table';
 import { gfmTaskListItem, gfmTaskListItemHtml } from 'micromark-extension-gfm-task-list-item';
 import { afterEach, expect, test } from 'vitest';
-import '../ui/tokens.css';
+import '../../ui/tokens.css';
 import { openEditor } from '../editor/editor.ts';
 import { preview } from '../editor/preview/preview.ts';
 import { ImageShelf } from '../images/image-shelf.ts';
 import { eventually } from '../testing/eventually.ts';
 import { PlainPage } from '../testing/plain-page.ts';
 import { PlainSession, PlainValues } from '../testing/plain-session.ts';
-import { htmlOf } from './as-html.ts';
+import { htmlOf } from '../page/as-html.ts';
 
 const badge = '[![Logo](https://example.org/b.svg)](https://example.org/)';
 const badgeHtml = '<a href="https://example.org/">Logo</a>';

@@ -7,8 +7,8 @@ import { whenIdle } from '../../space/tab/when-idle.ts';
 import { load } from '../chunks.ts';
 import { contentOf } from '../documents/by-kind.ts';
 import type { Content } from '../documents/kind.ts';
-import type { SpaceSession } from '../space-session.ts';
-import type { ListedDocument } from '../workspace/documents-controller.ts';
+import type { SpaceSession } from '../session/space-session.ts';
+import type { ListedDocument } from '../documents/documents-controller.ts';
 
 export interface Printed {
   readonly session: SpaceSession;

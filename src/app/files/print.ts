@@ -7,9 +7,9 @@
  */
 import type { Content } from '../documents/kind.ts';
 import { ImageShelf } from '../images/image-shelf.ts';
-import type { SpaceSession } from '../space-session.ts';
-import type { ListedDocument } from '../workspace/documents-controller.ts';
-import { fragmentOf } from './as-html.ts';
+import type { SpaceSession } from '../session/space-session.ts';
+import type { ListedDocument } from '../documents/documents-controller.ts';
+import { fragmentOf } from '../page/as-html.ts';
 import './print.css';
 
 let sheet: HTMLElement | undefined;

@@ -4,13 +4,13 @@
  */
 import type { SpaceKeys } from '../../base/space-keys.ts';
 import type { ReadonlyVectorClock } from '../../clocks/vector-clock.ts';
-import { sealBackup } from '../../net/webrtc/sealed-backup.ts';
-import { readWholeLog } from '../../net/webrtc/whole-log.ts';
-import { takeBackup } from '../../net/webrtc/take-backup.ts';
+import { sealBackup } from '../../space/backup/sealed-backup.ts';
+import { readWholeLog } from '../../space/backup/whole-log.ts';
+import { takeBackup } from '../../space/backup/take-backup.ts';
 import type { Effect } from '../../replica/effects.ts';
 import type { Replica } from '../../replica/replica.ts';
 import { nobleCrypto } from '../../sync/crypto.ts';
-import type { TakenFile } from '../space-session.ts';
+import type { TakenFile } from '../session/space-session.ts';
 
 /** After this long without progress, the rest is not going to be delivered. */
 const patienceMs = 5000;

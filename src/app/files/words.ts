@@ -1,5 +1,5 @@
 /** What is said when people export. */
-import { countOf } from '../ui/quantities.ts';
+import { countOf } from '../../ui/quantities.ts';
 
 export const words = {
   title: 'Export',

@@ -10,8 +10,8 @@ import {
   type TemplateResult,
 } from 'lit';
 import { load } from '../chunks.ts';
-import type { WsPage } from '../documents/page/ws-page.ts';
-import type { PastMoment } from '../space-session.ts';
+import type { WsPage } from '../page/ws-page.ts';
+import type { PastMoment } from '../session/space-session.ts';
 
 /** People who follow the text with the pointer as they read are not asking. */
 const restMs = 1000;

@@ -7,8 +7,8 @@ import { isId, type ReplicaId } from '../../base/ids.ts';
 import { counterMax } from '../../base/limits.ts';
 import type { Document } from '../../crdt/document/document.ts';
 import type { Value } from '../../crdt/value.ts';
-import type { PageVersion } from '../space-session.ts';
-import { cleanTitle } from '../documents/values.ts';
+import type { PageVersion } from '../session/space-session.ts';
+import { cleanTitle } from '../../ui/values.ts';
 
 /** No space has more logs than this. */
 const logsMax = 4096;

@@ -1,7 +1,9 @@
 /** Which moment of the page's past is shown over it. It closes together with its slider. */
+import type { LitElement } from 'lit';
 import { html, nothing, type TemplateResult } from 'lit';
-import type { WsSpace } from '../workspace/ws-space.ts';
 import type { Past } from './named-versions.ts';
+import type { DocumentId } from '../../base/ids.ts';
+import type { SpaceSession } from '../session/space-session.ts';
 
 declare global {
   interface HTMLElementEventMap {
@@ -12,11 +14,17 @@ declare global {
   }
 }
 
+interface Host extends LitElement {
+  readonly session: SpaceSession | undefined;
+  /** The document on screen. */
+  readonly shown: DocumentId | undefined;
+}
+
 export class PastController {
   past: Past | undefined;
-  readonly #space: WsSpace;
+  readonly #space: Host;
 
-  constructor(space: WsSpace) {
+  constructor(space: Host) {
     this.#space = space;
     space.addEventListener('moment-chosen', ({ detail }) => this.#show(detail ?? undefined));
     space.addEventListener('tab-changed', ({ detail }) => {

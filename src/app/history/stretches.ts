@@ -2,7 +2,7 @@
  * Gathers moments into stretches, the way people remember them: what one person wrote in one go.
  * Pure.
  */
-import type { PastMoment } from '../space-session.ts';
+import type { PastMoment } from '../session/space-session.ts';
 
 /** A new stretch begins after a pause this long, or when someone else writes. */
 export const pauseMs = 60_000;

@@ -4,9 +4,9 @@
  * of the log before it was counted, the changes stay unknown.
  */
 import type { DocumentId, ReplicaId } from '../../base/ids.ts';
-import { textsIn } from '../../replica/log/lanes.ts';
+import { textsIn } from '../../replica/log/divergence.ts';
 import type { Replica } from '../../replica/replica.ts';
-import type { Written } from '../space-session.ts';
+import type { Written } from '../session/space-session.ts';
 import type { AuthorOf } from './local-history.ts';
 import { pauseMs } from './stretches.ts';
 

@@ -5,12 +5,12 @@
  */
 import { LitElement, html, nothing, type TemplateResult } from 'lit';
 import { customElement, property } from 'lit/decorators.js';
-import { hueClass } from '../ui/hues.ts';
-import type { PastMoment } from '../space-session.ts';
-import { base, hues } from '../ui/base.styles.ts';
-import { onDevices } from '../people/words.ts';
-import { nameOf } from '../people/names.ts';
-import { whenOf } from '../ui/when.ts';
+import { hueClass } from '../../ui/hues.ts';
+import type { PastMoment } from '../session/space-session.ts';
+import { base, hues } from '../../ui/base.styles.ts';
+import { onDevices } from '../../ui/pill-words.ts';
+import { nameOf } from '../../ui/names.ts';
+import { whenOf } from '../../ui/when.ts';
 import { styles } from './ws-author.styles.ts';
 
 @customElement('ws-author')

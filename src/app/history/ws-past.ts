@@ -5,16 +5,16 @@
 import { LitElement, html, nothing, type PropertyValues, type TemplateResult } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
 import type { EditorView } from '@codemirror/view';
-import { hueClass } from '../ui/hues.ts';
+import { hueClass } from '../../ui/hues.ts';
 import { ImageShelf } from '../images/image-shelf.ts';
-import type { PageHistory, SpaceSession } from '../space-session.ts';
+import type { PageHistory, SpaceSession } from '../session/space-session.ts';
 import { pastView } from './past-view.ts';
 import { piecesOf, stretchesOf, type PastPiece } from './stretches.ts';
-import { base, hues } from '../ui/base.styles.ts';
-import { tell } from '../ui/tell.ts';
-import { nameOf } from '../people/names.ts';
+import { base, hues } from '../../ui/base.styles.ts';
+import { tell } from '../../ui/tell.ts';
+import { nameOf } from '../../ui/names.ts';
 import type { Past } from './named-versions.ts';
-import { whenOf } from '../ui/when.ts';
+import { whenOf } from '../../ui/when.ts';
 import { styles } from './ws-past.styles.ts';
 
 @customElement('ws-past')

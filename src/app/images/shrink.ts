@@ -2,7 +2,7 @@
  * A picture from outside in the form that a page holds. A Worker does the work (fit-image.ts). Only
  * a drawing (SVG), and photographs that a Worker of this browser cannot read, are read here first.
  */
-import { scriptUrl } from '../session/trusted.ts';
+import { scriptUrl } from '../../ui/trusted.ts';
 import type { FitAnswer, FitRequest } from './fit-image.worker.ts';
 import workerUrl from './fit-image.worker.ts?worker&url';
 import { readImage } from './read-image.ts';

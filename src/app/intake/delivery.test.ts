@@ -3,14 +3,14 @@ import { strFromU8, unzipSync } from 'fflate';
 import { expect, test } from 'vitest';
 import { readBoard } from '../documents/board/board.ts';
 import { readCatalogue } from '../documents/catalogue.ts';
-import { readBookings } from '../documents/bookings/booking-sheet.ts';
+import { readBookings } from '../../bookings/booking-sheet.ts';
 import { readPoll } from '../documents/poll/poll.ts';
 import { titleOf } from '../documents/titles.ts';
 import { exportDocument, type Format } from '../files/exports.ts';
 import { PlainSession } from '../testing/plain-session.ts';
-import { documentHref } from '../workspace/route.ts';
-import { Delivery, takeBack, type Became, type DeliveryOptions } from './delivery.ts';
-import { brought, greyDot, redDotData, samples, tables } from './exports-of-others.model.ts';
+import { documentHref } from '../session/route.ts';
+import { Delivery, takeBack, type ImportedDocument, type DeliveryOptions } from './delivery.ts';
+import { brought, greyDot, redDotData, samples, tables } from './exports-of-others.testing.ts';
 import type { Brought } from '../documents/incoming.ts';
 
 async function deliver(files: readonly Brought[], options: Partial<DeliveryOptions> = {}) {
@@ -29,7 +29,7 @@ async function deliver(files: readonly Brought[], options: Partial<DeliveryOptio
 
 async function exported(
   session: PlainSession,
-  { documentId, kind, title }: Became,
+  { documentId, kind, title }: ImportedDocument,
   format: Format = 'markdown',
 ): Promise<Uint8Array> {
   const href = documentHref(session.spaceId, documentId);
@@ -127,7 +127,7 @@ test('a picture that no browser can read leaves its place in the text, and is na
 
 test('a list is added to the board, the poll or the sheet that it is dropped on', async () => {
   const session = new PlainSession();
-  const documentId = 'ab'.repeat(16) as Became['documentId'];
+  const documentId = 'ab'.repeat(16) as ImportedDocument['documentId'];
   const list = [brought('names.txt', 'Ana\nBo\n')];
   for (const kind of ['board', 'poll', 'bookings'] as const)
     await deliver(list, { session, into: { documentId, kind } });

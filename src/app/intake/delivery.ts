@@ -11,16 +11,16 @@ import { titleOf } from '../documents/titles.ts';
 import { ImageShelf } from '../images/image-shelf.ts';
 import { linesOf } from '../images/shelved.ts';
 import { shrink } from '../images/shrink.ts';
-import { scriptUrl } from '../session/trusted.ts';
-import type { SpaceSession, TakenFile } from '../space-session.ts';
+import { scriptUrl } from '../../ui/trusted.ts';
+import type { SpaceSession, TakenFile } from '../session/space-session.ts';
 import { addItems, pause, writeContent, writePage } from '../documents/document-writer.ts';
-import { extensionOf } from './file-names.ts';
+import { extensionOf } from '../documents/file-names.ts';
 import type { Brought, Flaw, IncomingDocument, LeftOut } from '../documents/incoming.ts';
 import workerUrl from './intake.worker.ts?worker&url';
 import type { FromWorker, ToWorker } from './messages.ts';
 import { pageTitle } from './page-title.ts';
-import type { PictureInText } from './references.ts';
-import type { Reading } from './text-decoding.ts';
+import type { PictureInText } from '../documents/incoming.ts';
+import type { Reading } from '../documents/incoming.ts';
 
 /** An open document that takes lists. */
 export interface OpenList {
@@ -28,7 +28,7 @@ export interface OpenList {
   readonly kind: DocumentKind;
 }
 
-export interface Became {
+export interface ImportedDocument {
   readonly documentId: DocumentId;
   readonly kind: DocumentKind;
   readonly title: string;
@@ -39,7 +39,7 @@ export interface Became {
 }
 
 export interface Outcome {
-  readonly became: readonly Became[];
+  readonly became: readonly ImportedDocument[];
   readonly leftOut: readonly LeftOut[];
   /** What became of backups. */
   readonly restored: readonly TakenFile[];
@@ -77,8 +77,8 @@ export class Delivery {
   readonly #shelf: ImageShelf;
   /** The addresses that pictures got; none: nobody could read it. */
   readonly #stored = new Map<string, readonly string[]>();
-  readonly #became: Became[] = [];
-  readonly #unlisted: Became[] = [];
+  readonly #became: ImportedDocument[] = [];
+  readonly #unlisted: ImportedDocument[] = [];
   #listedMs = performance.now();
   #settle:
     | { readonly resolve: (answer: Answer) => void; readonly reject: (error: Error) => void }
@@ -213,7 +213,7 @@ export class Delivery {
     this.#came({ documentId, kind: 'page', title: name, path, flaws: all, added: undefined }, shown);
   }
   /** `shown`: what the list calls it. */
-  #came(became: Became, shown: string): void {
+  #came(became: ImportedDocument, shown: string): void {
     this.#unlisted.push(became);
     this.#became.push({ ...became, title: shown });
   }
@@ -235,7 +235,7 @@ export class Delivery {
 }
 
 /** Deletes what came in; like anything deleted, it can be restored. */
-export function takeBack(session: SpaceSession, became: readonly Became[]): void {
+export function takeBack(session: SpaceSession, became: readonly ImportedDocument[]): void {
   const remover = { name: session.profile().name, wallMs: Date.now() };
   session.catalogue.transact(catalogue => {
     for (const { documentId, added } of became)

@@ -7,7 +7,7 @@
 import type { ReactiveController, ReactiveControllerHost } from 'lit';
 import { preload } from '../chunks.ts';
 import { documentKinds } from '../documents/by-kind.ts';
-import { tell } from '../ui/tell.ts';
+import { tell } from '../../ui/tell.ts';
 import type { Dropped } from './folders.ts';
 
 export interface BroughtFiles {

@@ -1,5 +1,5 @@
 /** What a file is, by its name, and why some are left out. */
-import { extensionOf, isHidden } from './file-names.ts';
+import { extensionOf, isHidden } from '../documents/file-names.ts';
 import type { Reason } from '../documents/incoming.ts';
 
 export type FileKind = 'text' | 'html' | 'table' | 'data' | 'archive' | 'picture';

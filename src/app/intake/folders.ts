@@ -1,5 +1,5 @@
 /** The files in what was dropped, chosen or pasted, folders included. */
-import { isHidden } from './file-names.ts';
+import { isHidden } from '../documents/file-names.ts';
 import type { Brought } from '../documents/incoming.ts';
 
 /** As the browser hands them over; a folder is still to be read. */

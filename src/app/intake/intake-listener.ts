@@ -1,10 +1,10 @@
 /** Files come seldom. What reads them is loaded with the first. */
+import type { LitElement } from 'lit';
 import { load } from '../chunks.ts';
-import { tell } from '../ui/tell.ts';
-import { frameWords } from '../workspace/frame-words.ts';
-import type { WsSpace } from '../workspace/ws-space.ts';
+import { tell } from '../../ui/tell.ts';
+import { frameWords } from '../session/frame-words.ts';
 
-export function listenForFiles(space: WsSpace): void {
+export function listenForFiles(space: LitElement): void {
   space.addEventListener('files-brought', ({ detail }) => {
     load
       .intake()

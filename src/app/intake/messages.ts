@@ -1,7 +1,7 @@
 /** What the page and the Worker that reads the files say to each other. */
 import type { FromFile } from '../clipboard/formatted.ts';
 import type { Brought, IncomingDocument, LeftOut } from '../documents/incoming.ts';
-import type { Reading } from './text-decoding.ts';
+import type { Reading } from '../documents/incoming.ts';
 
 export type ToWorker =
   | { readonly type: 'open'; readonly files: readonly Brought[]; readonly asList: boolean }

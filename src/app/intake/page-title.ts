@@ -1,7 +1,7 @@
 /** What a page from a file is called. */
 import { fileNameOf } from '../documents/markdown-files.ts';
 import { titleOf } from '../documents/titles.ts';
-import { titleOfFile } from './file-names.ts';
+import { titleOfFile } from '../documents/file-names.ts';
 
 /** Names that nobody chose. */
 const isNoName = (name: string): boolean =>

@@ -11,18 +11,8 @@ import type { SyntaxNode } from '@lezer/common';
 import { parser, type MarkdownConfig } from '@lezer/markdown';
 import type { DocumentId } from '../../base/ids.ts';
 import { pictureAddress } from '../clipboard/clip.ts';
-import { isBeside } from './file-names.ts';
-
-/** A picture in the text, which gets its address once it is stored. */
-export interface PictureInText {
-  /** Its file's path, or its whole `data:` address. */
-  readonly source: string;
-  /** What it shows, in Markdown. */
-  readonly words: string;
-  /** What stands there if nobody can read the picture. */
-  readonly instead: string;
-}
-export type Piece = string | PictureInText;
+import { isBeside } from '../documents/file-names.ts';
+import type { Piece } from '../documents/incoming.ts';
 
 export interface Referred {
   readonly pieces: readonly Piece[];

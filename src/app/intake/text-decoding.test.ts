@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { encodedIn } from './encoded.model.ts';
+import { encodedIn } from './encoded.testing.ts';
 import { decodeText } from './text-decoding.ts';
 
 const utf8 = (text: string) => new TextEncoder().encode(text);

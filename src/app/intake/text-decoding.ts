@@ -8,14 +8,7 @@
  * that is possible, and chooses.
  */
 import { cleanText } from '../documents/markdown-files.ts';
-
-/** The file's text in one encoding that it may have. */
-export interface Reading {
-  /** As `TextDecoder` calls it. */
-  readonly encoding: string;
-  /** Its most telling line, cut to a readable length. */
-  readonly sample: string;
-}
+import type { Reading } from '../documents/incoming.ts';
 
 export type Decoded =
   /** `isDamaged`: a few letters were broken, and are replaced. */

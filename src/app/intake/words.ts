@@ -1,8 +1,8 @@
 /** What is said while files come in, and afterwards. */
 import { assertNever } from '../../base/assert.ts';
 import { kinds } from '../documents/by-kind.ts';
-import { countOf } from '../ui/quantities.ts';
-import type { Became, Outcome } from './delivery.ts';
+import { countOf } from '../../ui/quantities.ts';
+import type { ImportedDocument, Outcome } from './delivery.ts';
 import type { Flaw, Reason } from '../documents/incoming.ts';
 
 const documentsOf = (count: number): string => countOf(count, 'document');
@@ -54,7 +54,7 @@ const missingSentence = (missing: number): string =>
     : `${documentsOf(missing)} ${missing === 1 ? 'was' : 'were'} not added.`;
 
 /** What a file became, unless that is a page. */
-export const kindWords = ({ kind }: Became): string =>
+export const kindWords = ({ kind }: ImportedDocument): string =>
   kind === 'page' ? '' : `${kinds[kind].name.toLowerCase()}, `;
 
 export function flawSentence(flaw: Flaw): string {

@@ -10,8 +10,8 @@ import { accessibilityFaults } from '../testing/axe.ts';
 import { eventually } from '../testing/eventually.ts';
 import { PlainSession } from '../testing/plain-session.ts';
 import { screenForEach } from '../testing/screen.ts';
-import { documentHref } from '../workspace/route.ts';
-import { encodedIn } from './encoded.model.ts';
+import { documentHref } from '../session/route.ts';
+import { encodedIn } from './encoded.testing.ts';
 
 const root = screenForEach();
 

@@ -6,15 +6,22 @@ import { LitElement, html, nothing, type TemplateResult } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
 import { assertNever } from '../../base/assert.ts';
 import { takenSentence } from '../settings/words.ts';
-import type { SpaceSession } from '../space-session.ts';
-import { base } from '../ui/base.styles.ts';
-import { tell } from '../ui/tell.ts';
-import type { DocumentsView } from '../workspace/documents-controller.ts';
-import { documentHref } from '../workspace/route.ts';
-import { Delivery, takeBack, type Became, type OpenList, type Outcome, type Stage } from './delivery.ts';
+import type { SpaceSession } from '../session/space-session.ts';
+import { base } from '../../ui/base.styles.ts';
+import { tell } from '../../ui/tell.ts';
+import type { DocumentsView } from '../documents/documents-controller.ts';
+import { documentHref } from '../session/route.ts';
+import {
+  Delivery,
+  takeBack,
+  type ImportedDocument,
+  type OpenList,
+  type Outcome,
+  type Stage,
+} from './delivery.ts';
 import type { BroughtFiles } from './entrance.ts';
 import { kindOfFile } from './file-kinds.ts';
-import { extensionOf } from './file-names.ts';
+import { extensionOf } from '../documents/file-names.ts';
 import { filesIn } from './folders.ts';
 import type { Brought, LeftOut, Reason } from '../documents/incoming.ts';
 import { flawSentence, kindWords, outcomeSentence, reasons, words } from './words.ts';
@@ -178,7 +185,7 @@ export class WsIntake extends LitElement {
       </div>`;
   }
 
-  #line(session: SpaceSession, one: Became): TemplateResult {
+  #line(session: SpaceSession, one: ImportedDocument): TemplateResult {
     return html`<li>
       <a href=${documentHref(session.spaceId, one.documentId)}>${one.title || one.path}</a>
       <small>${kindWords(one)}${words.from(one.path)}</small>

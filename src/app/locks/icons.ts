@@ -1,5 +1,5 @@
 import { svg } from 'lit';
-import { icon } from '../ui/icons.ts';
+import { icon } from '../../ui/icons.ts';
 
 export const lockIcon = icon(
   svg`<rect width="18" height="11" x="3" y="11" rx="2"/><path d="M7 11V7a5 5 0 0 1 10 0v4"/>`,

@@ -4,8 +4,8 @@
  */
 import { isId, type DeviceId } from '../../base/ids.ts';
 import type { LockInForce, LockState } from '../../space/locks/locks.ts';
-import type { SpaceSession } from '../space-session.ts';
-import { keepChoice, keptChoice } from '../ui/kept-choice.ts';
+import type { SpaceSession } from '../session/space-session.ts';
+import { keepChoice, keptChoice } from '../../ui/kept-choice.ts';
 
 export interface LockNews {
   /** Which lock this is about. */

@@ -1,7 +1,7 @@
 /** What the devices of a lock are called. A lock lists keys; names come from meeting people. */
 import type { DeviceId } from '../../base/ids.ts';
-import { nameOfDevice } from '../people/devices.ts';
-import type { SpaceSession } from '../space-session.ts';
+import { nameOfDevice } from '../session/devices.ts';
+import type { SpaceSession } from '../session/space-session.ts';
 import { words } from './words.ts';
 
 /** Undefined: it was never met by name. */

@@ -1,7 +1,7 @@
 /** Makes a lock from a screen, and remembers what goes on after the reload. */
 import type { DeviceId } from '../../base/ids.ts';
 import type { LockRefusal, Locks } from '../../space/locks/locks.ts';
-import type { SpaceSession } from '../space-session.ts';
+import type { SpaceSession } from '../session/space-session.ts';
 
 export type LinkKind = 'edit' | 'read';
 

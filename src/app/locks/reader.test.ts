@@ -4,7 +4,7 @@ import { page, userEvent } from 'vitest/browser';
 import type { DocumentId } from '../../base/ids.ts';
 import { beginThread } from '../comments/comments.ts';
 import { addCard, addColumn } from '../documents/board/board.ts';
-import { addBookable, addWish, readBookings } from '../documents/bookings/booking-sheet.ts';
+import { addBookable, addWish, readBookings } from '../../bookings/booking-sheet.ts';
 import { asMarkdown, asTables } from '../documents/bookings/content.ts';
 import { addDocument, removeDocument } from '../documents/catalogue.ts';
 import { beginPoll, readPoll } from '../documents/poll/poll.ts';
@@ -13,7 +13,7 @@ import { accessibilityFaults } from '../testing/axe.ts';
 import { PlainSession } from '../testing/plain-session.ts';
 import { device, peer, status } from '../testing/plain-status.ts';
 import { screenForEach } from '../testing/screen.ts';
-import { documentHref } from '../workspace/route.ts';
+import { documentHref } from '../session/route.ts';
 
 const root = screenForEach();
 let session: PlainSession;

@@ -1,7 +1,7 @@
 /** What is said about who may read and write. A pair is a strong sentence and the rest. */
 import type { LockRefusal } from '../../space/locks/locks.ts';
-import { countOf, listOf } from '../ui/quantities.ts';
-import { dayOf } from '../ui/when.ts';
+import { countOf, listOf } from '../../ui/quantities.ts';
+import { dayOf } from '../../ui/when.ts';
 
 export type Pair = readonly [strong: string, rest: string];
 

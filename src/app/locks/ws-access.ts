@@ -6,12 +6,12 @@ import { LitElement, html, nothing, type PropertyValues, type TemplateResult } f
 import { customElement, property, state } from 'lit/decorators.js';
 import { live } from 'lit/directives/live.js';
 import type { Locks } from '../../space/locks/locks.ts';
-import { nameOf } from '../people/names.ts';
+import { nameOf } from '../../ui/names.ts';
 import { words as sharing } from '../sharing/words.ts';
-import type { SpaceSession } from '../space-session.ts';
-import { base } from '../ui/base.styles.ts';
-import { tell } from '../ui/tell.ts';
-import type { SessionView } from '../workspace/session-controller.ts';
+import type { SpaceSession } from '../session/space-session.ts';
+import { base } from '../../ui/base.styles.ts';
+import { tell } from '../../ui/tell.ts';
+import type { SessionView } from '../session/session-controller.ts';
 import { LocksController } from './locks-controller.ts';
 import { knownName } from './names.ts';
 import { forgetShares, keptShares, makeLock, type LinkKind } from './new-lock.ts';

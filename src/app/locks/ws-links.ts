@@ -2,10 +2,10 @@
 import { LitElement, html, nothing, type TemplateResult } from 'lit';
 import { customElement, property } from 'lit/decorators.js';
 import type { GoodLink } from '../../space/locks/locks.ts';
-import type { SpaceSession } from '../space-session.ts';
-import { base } from '../ui/base.styles.ts';
-import { tell } from '../ui/tell.ts';
-import type { SessionView } from '../workspace/session-controller.ts';
+import type { SpaceSession } from '../session/space-session.ts';
+import { base } from '../../ui/base.styles.ts';
+import { tell } from '../../ui/tell.ts';
+import type { SessionView } from '../session/session-controller.ts';
 import { LocksController } from './locks-controller.ts';
 import { namesOf } from './names.ts';
 import { words as all } from './words.ts';

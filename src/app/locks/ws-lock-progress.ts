@@ -1,9 +1,9 @@
 /** How many devices have the new lock, for as long as some lack it. */
 import { LitElement, html, nothing, type TemplateResult } from 'lit';
 import { customElement, property } from 'lit/decorators.js';
-import type { SpaceSession } from '../space-session.ts';
-import { base } from '../ui/base.styles.ts';
-import type { SessionView } from '../workspace/session-controller.ts';
+import type { SpaceSession } from '../session/space-session.ts';
+import { base } from '../../ui/base.styles.ts';
+import type { SessionView } from '../session/session-controller.ts';
 import { namesOf } from './names.ts';
 import { words as all } from './words.ts';
 import { styles } from './ws-lock-progress.styles.ts';

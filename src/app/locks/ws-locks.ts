@@ -5,11 +5,11 @@
 import { LitElement, html, nothing, type TemplateResult } from 'lit';
 import { customElement, property, query, state } from 'lit/decorators.js';
 import type { LockState, Offer } from '../../space/locks/locks.ts';
-import { nameOf } from '../people/names.ts';
-import type { SpaceSession } from '../space-session.ts';
-import { base } from '../ui/base.styles.ts';
-import { tell } from '../ui/tell.ts';
-import type { SessionView } from '../workspace/session-controller.ts';
+import { nameOf } from '../../ui/names.ts';
+import type { SpaceSession } from '../session/space-session.ts';
+import { base } from '../../ui/base.styles.ts';
+import { tell } from '../../ui/tell.ts';
+import type { SessionView } from '../session/session-controller.ts';
 import { lockIcon } from './icons.ts';
 import { keepNews, newsOf, type LockNews } from './lock-news.ts';
 import { namesOf } from './names.ts';

@@ -2,9 +2,9 @@
 import { LitElement, html, nothing, type TemplateResult } from 'lit';
 import { customElement, property } from 'lit/decorators.js';
 import type { Signed } from '../../space/locks/locks.ts';
-import { nameOf } from '../people/names.ts';
+import { nameOf } from '../../ui/names.ts';
 import { styles } from '../sharing/ws-waiting.styles.ts';
-import { base } from '../ui/base.styles.ts';
+import { base } from '../../ui/base.styles.ts';
 import { words } from './words.ts';
 
 @customElement('ws-old-link')

@@ -1,8 +1,8 @@
 /** The mark in the bar of a device that came by a reading link. Pressed, it says how to write. */
 import { LitElement, html, type TemplateResult } from 'lit';
 import { customElement } from 'lit/decorators.js';
-import { base } from '../ui/base.styles.ts';
-import { tell } from '../ui/tell.ts';
+import { base } from '../../ui/base.styles.ts';
+import { tell } from '../../ui/tell.ts';
 import { eyeIcon } from './icons.ts';
 import { words } from './words.ts';
 import { styles } from './ws-reader.styles.ts';

@@ -4,7 +4,7 @@
  */
 import { assertNever } from '../../base/assert.ts';
 import { stands, type MergePlace, type MergeSide, type PageNow, type SideEdit } from './merges.ts';
-import type { Profile } from '../space-session.ts';
+import type { Profile } from '../../replica/peers/profile.ts';
 
 export interface MergeAct {
   /** What is true, if that is more than the text shows. */

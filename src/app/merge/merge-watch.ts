@@ -2,8 +2,8 @@
  * Notices when this tab was apart from everybody and is back, and counts what was merged. It is
  * back when nobody who is here has anything that we lack, and nothing has arrived for a moment.
  */
-import type { Lanes } from '../../replica/log/lanes.ts';
-import { lanesSince } from '../../replica/log/lanes.ts';
+import type { Divergence } from '../../replica/log/divergence.ts';
+import { divergenceSince } from '../../replica/log/divergence.ts';
 import type { Replica } from '../../replica/replica.ts';
 import type { SyncStatus } from '../../replica/status.ts';
 
@@ -16,7 +16,7 @@ const settledAfterMs = 30_000;
 const apartMinMs = 4000;
 
 export interface WatchedMerge {
-  readonly lanes: Lanes;
+  readonly lanes: Divergence;
   /** Milliseconds since 1970. */
   readonly partedMs: number;
   readonly joinedMs: number;
@@ -57,7 +57,7 @@ export class MergeWatch {
     this.#parted = undefined;
     this.#back = undefined;
     if (joinedMs - partedMs < apartMinMs) return false;
-    const lanes = lanesSince(delivered, fork, batch => batch.replicaId === replicaId);
+    const lanes = divergenceSince(delivered, fork, batch => batch.replicaId === replicaId);
     if (lanes.mine.length === 0 || lanes.theirs.length === 0) return false;
     this.merge = { lanes, partedMs, joinedMs };
     return true;

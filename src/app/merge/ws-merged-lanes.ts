@@ -3,11 +3,12 @@
  * bead for each change.
  */
 import { html, svg, type TemplateResult } from 'lit';
-import { hueClass } from '../ui/hues.ts';
-import type { Merge, Profile } from '../space-session.ts';
-import { clockOf } from '../ui/when.ts';
-import { nameOf } from '../people/names.ts';
-import { countOf } from '../ui/quantities.ts';
+import { hueClass } from '../../ui/hues.ts';
+import type { Merge } from '../session/space-session.ts';
+import type { Profile } from '../../replica/peers/profile.ts';
+import { clockOf } from '../../ui/when.ts';
+import { nameOf } from '../../ui/names.ts';
+import { countOf } from '../../ui/quantities.ts';
 import { words } from './words.ts';
 
 /** In units of the picture, which is 400 wide. */

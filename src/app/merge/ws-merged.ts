@@ -12,9 +12,9 @@ import { assertNever } from '../../base/assert.ts';
 import type { DocumentId } from '../../base/ids.ts';
 import type { TextEdit } from '../../crdt/undo/text-edit.ts';
 import { markBoth, showMerge, type Both, type Tint } from '../editor/merge-marks.ts';
-import { hueClass } from '../ui/hues.ts';
-import { icons } from '../ui/all-icons.ts';
-import { nameOf } from '../people/names.ts';
+import { hueClass } from '../../ui/hues.ts';
+import { icons } from '../../ui/all-icons.ts';
+import { nameOf } from '../../ui/names.ts';
 import { actsOf, otherName, type MergeAct } from './merge-acts.ts';
 import {
   doing,
@@ -27,10 +27,10 @@ import {
   type MergePlace,
   type MergeSide,
 } from './merges.ts';
-import type { Merge, SpaceSession } from '../space-session.ts';
-import { base, hues } from '../ui/base.styles.ts';
-import { tell } from '../ui/tell.ts';
-import { timeOf } from '../ui/when.ts';
+import type { Merge, SpaceSession } from '../session/space-session.ts';
+import { base, hues } from '../../ui/base.styles.ts';
+import { tell } from '../../ui/tell.ts';
+import { timeOf } from '../../ui/when.ts';
 import { apartWords, lanes } from './ws-merged-lanes.ts';
 import { words } from './words.ts';
 import { styles } from './ws-merged.styles.ts';

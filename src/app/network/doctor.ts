@@ -5,10 +5,10 @@
 import type { ReplicaId } from '../../base/ids.ts';
 import type { RelayProbe } from '../../net/webrtc/relay/probe.ts';
 import type { PeerStatus } from '../../replica/status.ts';
-import type { Met, Relayed } from '../space-session.ts';
-import { whenOf } from '../ui/when.ts';
-import { nameOf } from '../people/names.ts';
-import { changesOf, duration, wholeDuration } from '../ui/quantities.ts';
+import type { Met, Relayed } from '../session/space-session.ts';
+import { whenOf } from '../../ui/when.ts';
+import { nameOf } from '../../ui/names.ts';
+import { changesOf, duration, wholeDuration } from '../../ui/quantities.ts';
 
 export interface Step {
   readonly key: string;

@@ -2,9 +2,9 @@
 import { assertNever } from '../../base/assert.ts';
 import type { GroupStanding, GroupView } from '../../replica/group/view.ts';
 import type { PeerStatus } from '../../replica/status.ts';
-import type { Relayed } from '../space-session.ts';
-import type { Tone } from '../status/pill-words.ts';
-import { changesOf, wholeDuration } from '../ui/quantities.ts';
+import type { Relayed } from '../session/space-session.ts';
+import type { Tone } from '../../ui/pill-words.ts';
+import { changesOf, wholeDuration } from '../../ui/quantities.ts';
 
 /** `cut`: this link is switched off here. `off`: the whole tab is. */
 export type LinkState = 'connected' | 'silent' | 'gone' | 'cut' | 'off';

@@ -4,7 +4,7 @@ import { faultOf, type ServerFault } from '../../net/webrtc/server-check.ts';
 import type { SyncStatus } from '../../replica/status.ts';
 import { appRoot } from '../session/app-root.ts';
 import { othersAmong, pageServers } from '../session/page-servers.ts';
-import { scriptUrl } from '../session/trusted.ts';
+import { scriptUrl } from '../../ui/trusted.ts';
 import type { Step } from './doctor.ts';
 import { serverSteps, type CheckedServer } from './server-steps.ts';
 

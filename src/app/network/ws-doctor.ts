@@ -11,9 +11,9 @@ import { probeRelay, type RelayProbe } from '../../net/webrtc/relay/probe.ts';
 import { sayingFirst } from '../../net/webrtc/saying-first.ts';
 import { absentStep, networkStep, peerStep, relaySteps, stunStep, type Asked, type Step } from './doctor.ts';
 import { ServerChecks } from './server-checks.ts';
-import { icons } from '../ui/all-icons.ts';
-import type { SpaceSession } from '../space-session.ts';
-import { base } from '../ui/base.styles.ts';
+import { icons } from '../../ui/all-icons.ts';
+import type { SpaceSession } from '../session/space-session.ts';
+import { base } from '../../ui/base.styles.ts';
 import { styles } from './ws-doctor.styles.ts';
 
 /** A server that is there answers sooner. */

@@ -8,13 +8,13 @@
 import { LitElement, html, nothing, svg, type PropertyValues, type TemplateResult } from 'lit';
 import { customElement, property, query } from 'lit/decorators.js';
 import type { ReplicaId } from '../../base/ids.ts';
-import type { NetworkSession } from '../space-session.ts';
-import { Following } from '../ui/following.ts';
-import { hueClass } from '../ui/hues.ts';
+import type { NetworkSession } from '../session/space-session.ts';
+import { Following } from '../../ui/following.ts';
+import { hueClass } from '../../ui/hues.ts';
 import { between, mapOf, placesOf, strokeOf, type Place, type Point } from './mesh-layout.ts';
 import type { LinkState } from './network-words.ts';
-import { base, hues } from '../ui/base.styles.ts';
-import { initialsAmong } from '../people/names.ts';
+import { base, hues } from '../../ui/base.styles.ts';
+import { initialsAmong } from '../../ui/names.ts';
 import { styles } from './ws-mesh.styles.ts';
 
 export interface MeshNode {

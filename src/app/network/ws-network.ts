@@ -7,11 +7,11 @@
  */
 import { LitElement, html, nothing, type PropertyValues, type TemplateResult } from 'lit';
 import { customElement, property, query } from 'lit/decorators.js';
-import type { SpaceSession } from '../space-session.ts';
-import { icons } from '../ui/all-icons.ts';
-import { base, hues } from '../ui/base.styles.ts';
-import { tell } from '../ui/tell.ts';
-import type { SessionView } from '../workspace/session-controller.ts';
+import type { SpaceSession } from '../session/space-session.ts';
+import { icons } from '../../ui/all-icons.ts';
+import { base, hues } from '../../ui/base.styles.ts';
+import { tell } from '../../ui/tell.ts';
+import type { SessionView } from '../session/session-controller.ts';
 import { NetworkController } from './network-controller.ts';
 import type { Pane, Watched } from './panes/pane.ts';
 import * as all from './panes/panes.ts';

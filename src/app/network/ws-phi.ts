@@ -8,8 +8,8 @@
 import { LitElement, html, svg, type TemplateResult } from 'lit';
 import { customElement, property } from 'lit/decorators.js';
 import { samplesMax } from './network-controller.ts';
-import { hueClass } from '../ui/hues.ts';
-import { base, hues } from '../ui/base.styles.ts';
+import { hueClass } from '../../ui/hues.ts';
+import { base, hues } from '../../ui/base.styles.ts';
 import { styles } from './ws-phi.styles.ts';
 
 const width = samplesMax - 1;

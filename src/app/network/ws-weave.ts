@@ -2,7 +2,7 @@
 import { LitElement, html, nothing, svg, type TemplateResult } from 'lit';
 import { customElement, property } from 'lit/decorators.js';
 import { weaveOf, weaveThreads, wordsOf } from './fingerprint.ts';
-import { base } from '../ui/base.styles.ts';
+import { base } from '../../ui/base.styles.ts';
 import { styles } from './ws-weave.styles.ts';
 
 /** How wide a thread is, in units, and the gap between it and its neighbour. */

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import tokens from '../ui/tokens.css?raw';
+import tokens from '../../ui/tokens.css?raw';
 import { clearerColour, firstProfile, freeColour, hueDegrees, isDrawnName } from './first-profile.ts';
 
 test('the hues stand where the stylesheet has them', () => {

@@ -1,5 +1,5 @@
 /** A name and a colour are chosen already when one arrives, and can be changed in place. */
-import type { Profile } from '../space-session.ts';
+import type { Profile } from '../../replica/peers/profile.ts';
 
 const first = [
   'Amber',

@@ -2,7 +2,8 @@
 import type { DeviceId, ReplicaId } from '../../base/ids.ts';
 import type { SyncStatus } from '../../replica/status.ts';
 import type { MetDevice, MetStore } from '../../storage/indexeddb/met-store.ts';
-import type { Met, Profile } from '../space-session.ts';
+import type { Met } from '../session/space-session.ts';
+import type { Profile } from '../../replica/peers/profile.ts';
 
 /** A meeting is known to the half minute; more often would keep a phone's disk awake. */
 export const writtenEveryMs = 30_000;

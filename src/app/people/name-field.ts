@@ -1,8 +1,8 @@
 /** A field for one's own name, which is saved when the focus leaves it. */
 import { html, nothing, type TemplateResult } from 'lit';
 import { nameLengthMax } from '../../base/limits.ts';
-import type { Profile } from '../space-session.ts';
-import { tell } from '../ui/tell.ts';
+import type { Profile } from '../../replica/peers/profile.ts';
+import { tell } from '../../ui/tell.ts';
 
 declare global {
   interface HTMLElementEventMap {

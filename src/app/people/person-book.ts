@@ -26,9 +26,9 @@ import {
 } from '../../replica/group/persons.ts';
 import { verifyEd25519 } from '../../net/webrtc/ed25519.ts';
 import { nobleCrypto } from '../../sync/crypto.ts';
-import type { PersonSession } from '../space-session.ts';
-import { whenOf } from '../ui/when.ts';
-import { nameOf } from './names.ts';
+import type { PersonSession } from '../session/space-session.ts';
+import { whenOf } from '../../ui/when.ts';
+import { nameOf } from '../../ui/names.ts';
 
 /** Of one thing; all are kept. */
 const tracesShown = 4;

@@ -1,8 +1,8 @@
 /** Whose devices are whose is seldom said. What asks about it is loaded when someone wants to. */
+import type { LitElement } from 'lit';
 import { load } from '../chunks.ts';
-import type { WsSpace } from '../workspace/ws-space.ts';
 
-export function listenForPersons(space: WsSpace): void {
+export function listenForPersons(space: LitElement): void {
   space.addEventListener('person-asked', ({ detail }) => {
     load
       .persons()

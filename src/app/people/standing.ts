@@ -1,6 +1,6 @@
 /** Who only reads, as People sees it. Pure. */
 import type { LockState } from '../../space/locks/locks.ts';
-import type { DeviceView } from './devices.ts';
+import type { DeviceView } from '../session/devices.ts';
 
 /** It was met under this key, and the lock does not list it. */
 export function reads({ key, best }: DeviceView, state: LockState | undefined): boolean {

@@ -4,23 +4,24 @@ import { customElement, property, state } from 'lit/decorators.js';
 import { live } from 'lit/directives/live.js';
 import { repeat } from 'lit/directives/repeat.js';
 import type { DeviceId, ReplicaId } from '../../base/ids.ts';
-import { isDoubted, isGone, type DeviceView } from './devices.ts';
-import type { SessionView } from '../workspace/session-controller.ts';
-import { hueClass, hueNames } from '../ui/hues.ts';
-import { base, hues } from '../ui/base.styles.ts';
-import { tell } from '../ui/tell.ts';
+import { isDoubted, isGone, type DeviceView } from '../session/devices.ts';
+import type { SessionView } from '../session/session-controller.ts';
+import { hueClass, hueNames } from '../../ui/hues.ts';
+import { base, hues } from '../../ui/base.styles.ts';
+import { tell } from '../../ui/tell.ts';
 import { isDrawnName } from './first-profile.ts';
 import { nameField } from './name-field.ts';
-import { initialsAmong, nameOf } from './names.ts';
-import { clockWords, copiedWords, deviceLine, words } from './words.ts';
-import { words as sharing } from '../sharing/words.ts';
+import { initialsAmong, nameOf } from '../../ui/names.ts';
+import { clockWords, copiedWords, deviceLine } from '../session/device-words.ts';
+import { words } from './words.ts';
 import { load } from '../chunks.ts';
 import { reads } from './standing.ts';
-import type { Profile, SpaceSession } from '../space-session.ts';
-import { icons } from '../ui/all-icons.ts';
+import type { SpaceSession } from '../session/space-session.ts';
+import type { Profile } from '../../replica/peers/profile.ts';
+import { icons } from '../../ui/all-icons.ts';
 import { styles } from './ws-people.styles.ts';
 import './ws-avatar.ts';
-import '../ui/ws-menu.ts';
+import '../../ui/ws-menu.ts';
 
 @customElement('ws-people')
 export class WsPeople extends LitElement {
@@ -91,7 +92,7 @@ export class WsPeople extends LitElement {
               <p class="name">${name}</p>`
       }
       <p class="line ${best?.state ?? 'gone'}">
-        ${reads(device, this.view?.lock) ? sharing.standing.reads(isGone(device)) : deviceLine(device, Date.now())}
+        ${reads(device, this.view?.lock) ? words.standing.reads(isGone(device)) : deviceLine(device, Date.now())}
       </p>
       <div class="acts">${this.#follow(device, name)} ${this.#menu(device, name)}</div>
     </li>`;
@@ -125,7 +126,7 @@ export class WsPeople extends LitElement {
     const items = [
       ...(isOurs || reads(device, this.view?.lock) ? [] : [item(words.isMe, 'same')]),
       ...(canTakeOut ? [item(words.isLost, 'lost')] : []),
-      { label: sharing.standing.remove, removes: true, run: () => void remove() },
+      { label: words.standing.remove, removes: true, run: () => void remove() },
     ];
     return html`<ws-menu label=${words.more(name)} .items=${items}>${icons.more}</ws-menu>`;
   }
@@ -154,7 +155,7 @@ export class WsPeople extends LitElement {
 
   #alone(): TemplateResult {
     if (this.joining) return html`<p class="empty">${words.looking}</p>`;
-    if (this.view?.isReader === true) return html`<p class="empty">${sharing.standing.alone}</p>`;
+    if (this.view?.isReader === true) return html`<p class="empty">${words.standing.alone}</p>`;
     return html`<div class="empty">
       <p>${words.alone}</p>
       <button type="button" class="button" @click=${() => tell(this, 'share-pressed')}>

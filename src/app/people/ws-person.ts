@@ -4,12 +4,12 @@
  */
 import { LitElement, html, nothing, type TemplateResult } from 'lit';
 import { customElement, property, query, state } from 'lit/decorators.js';
-import type { PersonSession, SpaceSession } from '../space-session.ts';
-import { base } from '../ui/base.styles.ts';
-import { dialogStyles } from '../ui/dialog.styles.ts';
-import { Following } from '../ui/following.ts';
-import { nameOfDevice } from './devices.ts';
-import { nameOf } from './names.ts';
+import type { PersonSession, SpaceSession } from '../session/space-session.ts';
+import { base } from '../../ui/base.styles.ts';
+import { dialogStyles } from '../../ui/dialog.styles.ts';
+import { Following } from '../../ui/following.ts';
+import { nameOfDevice } from '../session/devices.ts';
+import { nameOf } from '../../ui/names.ts';
 import type { PersonQuestion } from './person-questions.ts';
 import { words } from './person-words.ts';
 import { styles } from './ws-person.styles.ts';

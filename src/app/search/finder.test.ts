@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { DocumentId } from '../../base/ids.ts';
 import { Finder } from './finder.ts';
-import { partsOfPage } from './parts.ts';
+import { partsOfPage } from '../documents/search-parts.ts';
 
 const id = (n: number): DocumentId => n.toString(16).padStart(32, '0') as DocumentId;
 const page = (n: number, text: string) => ({ documentId: id(n), parts: partsOfPage(text) });

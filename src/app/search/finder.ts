@@ -4,7 +4,7 @@
  */
 import MiniSearch from 'minisearch';
 import type { DocumentId } from '../../base/ids.ts';
-import type { Part, SearchedDocument } from './parts.ts';
+import type { Part, SearchedDocument } from '../documents/search-parts.ts';
 
 export interface Found {
   readonly documentId: DocumentId;

@@ -1,7 +1,7 @@
 /** The messages between the page and the Worker that searches. */
 import type { DocumentId } from '../../base/ids.ts';
 import type { Found } from './finder.ts';
-import type { SearchedDocument } from './parts.ts';
+import type { SearchedDocument } from '../documents/search-parts.ts';
 
 export type SearchMessage =
   | { readonly type: 'put'; readonly document: SearchedDocument }

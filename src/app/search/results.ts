@@ -2,8 +2,8 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import type { DocumentId } from '../../base/ids.ts';
 import { iconOf } from '../documents/by-kind.ts';
-import { icons } from '../ui/all-icons.ts';
-import type { ListedDocument } from '../workspace/documents-controller.ts';
+import { icons } from '../../ui/all-icons.ts';
+import type { ListedDocument } from '../documents/documents-controller.ts';
 import type { Found } from './finder.ts';
 
 export function results(

@@ -7,12 +7,12 @@ import type { DocumentId } from '../../base/ids.ts';
 import type { CatalogueEntry } from '../documents/catalogue.ts';
 import type { Content } from '../documents/kind.ts';
 import { documentKinds, kinds, type DocumentKind } from '../documents/by-kind.ts';
-import { scriptUrl } from '../session/trusted.ts';
-import type { SpaceSession } from '../space-session.ts';
+import { scriptUrl } from '../../ui/trusted.ts';
+import type { SpaceSession } from '../session/space-session.ts';
 import workerUrl from './search.worker.ts?worker&url';
 import type { Found } from './finder.ts';
 import type { FoundMessage, SearchMessage } from './messages.ts';
-import type { Part } from './parts.ts';
+import type { Part } from '../documents/search-parts.ts';
 
 export { results } from './results.ts';
 export { styles as resultStyles } from './results.styles.ts';

@@ -1,7 +1,7 @@
 /** What a backup is called: by its space, and by the day. */
 import { readCatalogue } from '../documents/catalogue.ts';
 import { titleOf, untitledOf } from '../documents/titles.ts';
-import type { SpaceSession } from '../space-session.ts';
+import type { SpaceSession } from '../session/space-session.ts';
 
 type Named = Pick<SpaceSession, 'catalogue' | 'firstPage' | 'pageOf'>;
 

@@ -1,6 +1,6 @@
 /** What the settings say. */
-import type { TakenFile } from '../space-session.ts';
-import { bytesOf, changesOf, countOf } from '../ui/quantities.ts';
+import type { TakenFile } from '../session/space-session.ts';
+import { bytesOf, changesOf, countOf } from '../../ui/quantities.ts';
 
 export const words = {
   title: 'Settings',

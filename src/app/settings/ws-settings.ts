@@ -5,21 +5,22 @@
 import { LitElement, html, nothing, type TemplateResult } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
 import { live } from 'lit/directives/live.js';
-import type { SessionView } from '../workspace/session-controller.ts';
-import { hueClass, hueNames } from '../ui/hues.ts';
-import { icons } from '../ui/all-icons.ts';
+import type { SessionView } from '../session/session-controller.ts';
+import { hueClass, hueNames } from '../../ui/hues.ts';
+import { icons } from '../../ui/all-icons.ts';
 import { nameField } from '../people/name-field.ts';
-import { connectionHref } from '../workspace/route.ts';
-import { chooseTheme, chosenTheme, themes, type Theme } from './theme.ts';
+import { connectionHref } from '../session/route.ts';
+import { chooseTheme, chosenTheme, themes, type Theme } from '../../ui/theme.ts';
 import { words } from './words.ts';
-import type { Profile, SpaceSession } from '../space-session.ts';
-import { base, hues } from '../ui/base.styles.ts';
-import { tell } from '../ui/tell.ts';
+import type { SpaceSession } from '../session/space-session.ts';
+import type { Profile } from '../../replica/peers/profile.ts';
+import { base, hues } from '../../ui/base.styles.ts';
+import { tell } from '../../ui/tell.ts';
 import { styles } from './ws-settings.styles.ts';
 import './ws-storage.ts';
 import '../people/ws-avatar.ts';
-import '../ui/ws-switch.ts';
-import type { WsSwitch } from '../ui/ws-switch.ts';
+import '../../ui/ws-switch.ts';
+import type { WsSwitch } from '../../ui/ws-switch.ts';
 
 @customElement('ws-settings')
 export class WsSettings extends LitElement {

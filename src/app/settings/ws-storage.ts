@@ -5,12 +5,12 @@
 import { LitElement, html, nothing, type TemplateResult } from 'lit';
 import { customElement, property, query, state } from 'lit/decorators.js';
 import { fileNameOf } from '../documents/markdown-files.ts';
-import { saveFile } from '../files/save-file.ts';
-import { icons } from '../ui/all-icons.ts';
-import type { SpaceSession, StorageReading } from '../space-session.ts';
-import { base } from '../ui/base.styles.ts';
-import { nameOf } from '../people/names.ts';
-import { lostSentences } from '../status/notice-words.ts';
+import { saveFile } from '../../ui/save-file.ts';
+import { icons } from '../../ui/all-icons.ts';
+import type { SpaceSession, StorageReading } from '../session/space-session.ts';
+import { base } from '../../ui/base.styles.ts';
+import { nameOf } from '../../ui/names.ts';
+import { lostSentences } from '../../ui/notice-words.ts';
 import { dayOf, spaceNameOf } from './space-name.ts';
 import { storageWords as words, takenSentence } from './words.ts';
 import { styles } from './ws-storage.styles.ts';

@@ -3,21 +3,25 @@
  * moment longer, so that they can read this. If nobody answers and they have written nothing, what
  * they wait for is shown in place of the page.
  */
-import type { PropertyValues } from 'lit';
+import type { LitElement, PropertyValues } from 'lit';
 import type { SyncStatus } from '../../replica/status.ts';
 import { load } from '../chunks.ts';
-import type { SpaceSession } from '../space-session.ts';
+import type { SpaceSession } from '../session/space-session.ts';
 import type { RemarkController } from '../status/remark-controller.ts';
-import { afterFirstPicture } from '../ui/after-frame.ts';
-import type { DocumentsController } from '../workspace/documents-controller.ts';
-import type { WsSpace } from '../workspace/ws-space.ts';
+import { afterFirstPicture } from '../../ui/after-frame.ts';
+import type { DocumentsController } from '../documents/documents-controller.ts';
 import { nobodyAfterMs } from './guest-patience.ts';
 
 /** For how long the screen says that everything is here. */
 const guestMs = 5000;
 
+interface Host extends LitElement {
+  readonly session: SpaceSession | undefined;
+  joining: boolean;
+}
+
 export class GuestController {
-  readonly #space: WsSpace;
+  readonly #space: Host;
   readonly #documents: DocumentsController;
   readonly #remarks: RemarkController;
   #isGuest = false;
@@ -26,7 +30,7 @@ export class GuestController {
   #isReached = false;
   #arrived: number | undefined;
 
-  constructor(space: WsSpace, documents: DocumentsController, remarks: RemarkController) {
+  constructor(space: Host, documents: DocumentsController, remarks: RemarkController) {
     this.#space = space;
     this.#documents = documents;
     this.#remarks = remarks;
@@ -43,7 +47,7 @@ export class GuestController {
   }
 
   /** Call it before the space is drawn. */
-  look(session: SpaceSession, changed: PropertyValues<WsSpace>): void {
+  look(session: SpaceSession, changed: PropertyValues<Host>): void {
     const space = this.#space;
     if (changed.has('session') && session.awaitedSince !== undefined) space.joining = true;
     // Also for a guest who was quicker than the page: they read how they came.

@@ -5,8 +5,8 @@
  */
 import type { SyncStatus } from '../../replica/status.ts';
 import { nobodyAfterMs } from './guest-patience.ts';
-import { nameOf } from '../people/names.ts';
-import { changesOf } from '../ui/quantities.ts';
+import { nameOf } from '../../ui/names.ts';
+import { changesOf } from '../../ui/quantities.ts';
 
 export interface JoiningStep {
   readonly key: 'server' | 'reached' | 'verified' | 'changes' | 'done';

@@ -27,13 +27,6 @@ export const words = {
   trouble: 'Trouble connecting?',
   compare: 'Not sure it’s the right space? Both of you should see these words here:',
 
-  /** In People: what a device may do. */
-  standing: {
-    remove: 'Remove…',
-    reads: (isGone: boolean): string => (isGone ? 'Can read · offline' : 'Reading'),
-    alone: 'Nobody else is online. You read the copy on this device.',
-  },
-
   paste: {
     title: 'Join without a server',
     about:

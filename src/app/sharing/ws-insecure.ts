@@ -5,8 +5,8 @@
  */
 import { LitElement, html, type TemplateResult } from 'lit';
 import { customElement, property } from 'lit/decorators.js';
-import { mark, wordmark } from '../ui/icons.ts';
-import { base, brand } from '../ui/base.styles.ts';
+import { mark, wordmark } from '../../ui/icons.ts';
+import { base, brand } from '../../ui/base.styles.ts';
 import { words } from './insecure-words.ts';
 import { notice } from '../status/notice.styles.ts';
 

@@ -6,10 +6,10 @@ import { customElement, property } from 'lit/decorators.js';
 import { joiningSteps, words, type JoiningStep } from './joining.ts';
 import { load } from '../chunks.ts';
 import type { ServerChecks } from '../network/server-checks.ts';
-import { connectionHref } from '../workspace/route.ts';
-import type { SessionView } from '../workspace/session-controller.ts';
-import type { NetworkSession } from '../space-session.ts';
-import { base } from '../ui/base.styles.ts';
+import { connectionHref } from '../session/route.ts';
+import type { SessionView } from '../session/session-controller.ts';
+import type { NetworkSession } from '../session/space-session.ts';
+import { base } from '../../ui/base.styles.ts';
 import { styles } from './ws-joining.styles.ts';
 
 const readEveryMs = 500;

@@ -8,12 +8,12 @@ import { customElement, property, state } from 'lit/decorators.js';
 import { fromHex } from '../../base/bytes.ts';
 import type { SpaceId } from '../../base/ids.ts';
 import { wordsOf } from '../network/fingerprint.ts';
-import { icons } from '../ui/all-icons.ts';
-import type { PastedTexts } from '../space-session.ts';
-import { base } from '../ui/base.styles.ts';
+import { icons } from '../../ui/all-icons.ts';
+import type { PastedTexts } from '../session/space-session.ts';
+import { base } from '../../ui/base.styles.ts';
 import { refusalWords, words as all } from './words.ts';
 import { styles } from './ws-paste.styles.ts';
-import './ws-qr.ts';
+import '../../ui/ws-qr.ts';
 
 const words = all.paste;
 

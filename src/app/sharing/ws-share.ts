@@ -2,13 +2,13 @@
 import { LitElement, html, nothing, type TemplateResult } from 'lit';
 import { customElement, property, query, state } from 'lit/decorators.js';
 import { load } from '../chunks.ts';
-import { icons } from '../ui/all-icons.ts';
+import { icons } from '../../ui/all-icons.ts';
 import { isDrawnName } from '../people/first-profile.ts';
 import { nameField } from '../people/name-field.ts';
-import type { SpaceSession } from '../space-session.ts';
-import type { SessionView } from '../workspace/session-controller.ts';
-import { dialogStyles } from '../ui/dialog.styles.ts';
-import { base } from '../ui/base.styles.ts';
+import type { SpaceSession } from '../session/space-session.ts';
+import type { SessionView } from '../session/session-controller.ts';
+import { dialogStyles } from '../../ui/dialog.styles.ts';
+import { base } from '../../ui/base.styles.ts';
 import { words } from './words.ts';
 import { styles } from './ws-share.styles.ts';
 

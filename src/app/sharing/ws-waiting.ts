@@ -5,13 +5,13 @@
 import { LitElement, html, nothing, type TemplateResult } from 'lit';
 import { customElement, property, query, state } from 'lit/decorators.js';
 import { load, preload } from '../chunks.ts';
-import type { SessionView } from '../workspace/session-controller.ts';
+import type { SessionView } from '../session/session-controller.ts';
 import { isDrawnName } from '../people/first-profile.ts';
 import { nameField } from '../people/name-field.ts';
 import { waitingWords, words } from './joining.ts';
-import type { PastedTexts, SpaceSession } from '../space-session.ts';
-import { base } from '../ui/base.styles.ts';
-import { tell } from '../ui/tell.ts';
+import type { PastedTexts, SpaceSession } from '../session/space-session.ts';
+import { base } from '../../ui/base.styles.ts';
+import { tell } from '../../ui/tell.ts';
 import { styles } from './ws-waiting.styles.ts';
 
 @customElement('ws-waiting')

@@ -2,12 +2,12 @@
 import { assertNever } from '../../base/assert.ts';
 import type { Verification } from '../../replica/disk/snapshot-proof.ts';
 import type { Keeping, SyncStatus } from '../../replica/status.ts';
-import { behindWords, copiesWords, protectedWords } from '../people/words.ts';
-import type { IconName } from '../ui/all-icons.ts';
-import type { SessionView } from '../workspace/session-controller.ts';
-import { notKeptReason } from './notice-words.ts';
-import type { Tone } from './pill-words.ts';
-import { changesOf } from '../ui/quantities.ts';
+import { behindWords, copiesWords, protectedWords } from '../session/device-words.ts';
+import type { IconName } from '../../ui/all-icons.ts';
+import type { SessionView } from '../session/session-controller.ts';
+import { notKeptReason } from '../../ui/notice-words.ts';
+import type { Tone } from '../../ui/pill-words.ts';
+import { changesOf } from '../../ui/quantities.ts';
 
 /** One line of evidence behind the pill. */
 export interface Evidence {

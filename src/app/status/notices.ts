@@ -1,6 +1,6 @@
 /** What must be said below the bar if something is wrong with what is kept here. */
 import { html, nothing, type TemplateResult } from 'lit';
-import type { SessionView } from '../workspace/session-controller.ts';
+import type { SessionView } from '../session/session-controller.ts';
 
 /** `text`: the text of the shown document, to be saved elsewhere. */
 export function notices(

@@ -1,10 +1,10 @@
 /** The line under the top bar: what this device got back, or has shown before and waits for. */
 import { LitElement, html, type TemplateResult } from 'lit';
 import { customElement, property } from 'lit/decorators.js';
-import { icons } from '../ui/all-icons.ts';
-import { base } from '../ui/base.styles.ts';
-import { tell } from '../ui/tell.ts';
-import { lostSentences, missingSentences, takenBackSentence, words } from './notice-words.ts';
+import { icons } from '../../ui/all-icons.ts';
+import { base } from '../../ui/base.styles.ts';
+import { tell } from '../../ui/tell.ts';
+import { lostSentences, missingSentences, takenBackSentence, words } from '../../ui/notice-words.ts';
 import { styles } from './ws-arrears.styles.ts';
 
 @customElement('ws-arrears')

@@ -3,14 +3,14 @@ import { LitElement, html, nothing, type TemplateResult } from 'lit';
 import { customElement, property } from 'lit/decorators.js';
 import { live } from 'lit/directives/live.js';
 import { evidence, type Evidence } from './evidence-words.ts';
-import { icons } from '../ui/all-icons.ts';
-import { base, tones } from '../ui/base.styles.ts';
-import { tell } from '../ui/tell.ts';
-import { connectionHref } from '../workspace/route.ts';
-import type { SessionView } from '../workspace/session-controller.ts';
+import { icons } from '../../ui/all-icons.ts';
+import { base, tones } from '../../ui/base.styles.ts';
+import { tell } from '../../ui/tell.ts';
+import { connectionHref } from '../session/route.ts';
+import type { SessionView } from '../session/session-controller.ts';
 import { styles } from './ws-evidence.styles.ts';
-import '../ui/ws-switch.ts';
-import type { WsSwitch } from '../ui/ws-switch.ts';
+import '../../ui/ws-switch.ts';
+import type { WsSwitch } from '../../ui/ws-switch.ts';
 
 @customElement('ws-evidence')
 export class WsEvidence extends LitElement {

@@ -1,8 +1,8 @@
 /** The screen for a space that cannot be shown: what happened, why, and what to do next. */
 import { LitElement, html, nothing, type TemplateResult } from 'lit';
 import { customElement, property, query, state } from 'lit/decorators.js';
-import { icons, mark, wordmark } from '../ui/icons.ts';
-import { base, brand } from '../ui/base.styles.ts';
+import { icons, mark, wordmark } from '../../ui/icons.ts';
+import { base, brand } from '../../ui/base.styles.ts';
 import { failureWords as words, type Failure, type Way } from './failures.ts';
 import { notice } from './notice.styles.ts';
 

@@ -1,10 +1,10 @@
 /** The banner for a disk that refuses: what is at stake, and what helps at once. */
 import { LitElement, html, nothing, type TemplateResult } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
-import { icons } from '../ui/all-icons.ts';
-import { base } from '../ui/base.styles.ts';
-import { timeOf } from '../ui/when.ts';
-import { type NotKeptReason, notKeptSentences, words } from './notice-words.ts';
+import { icons } from '../../ui/all-icons.ts';
+import { base } from '../../ui/base.styles.ts';
+import { timeOf } from '../../ui/when.ts';
+import { type NotKeptReason, notKeptSentences, words } from '../../ui/notice-words.ts';
 import { styles } from './ws-not-kept.styles.ts';
 
 const copiedMs = 2500;

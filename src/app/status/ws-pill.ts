@@ -4,10 +4,10 @@
  */
 import { LitElement, html, nothing, type TemplateResult } from 'lit';
 import { customElement, property, query, state } from 'lit/decorators.js';
-import { icons } from '../ui/icons.ts';
-import { base, tones } from '../ui/base.styles.ts';
-import type { SessionView } from '../workspace/session-controller.ts';
-import { evidenceTitle, pillWords } from './pill-words.ts';
+import { icons } from '../../ui/icons.ts';
+import { base, tones } from '../../ui/base.styles.ts';
+import type { SessionView } from '../session/session-controller.ts';
+import { evidenceTitle, pillWords } from '../../ui/pill-words.ts';
 import { styles } from './ws-pill.styles.ts';
 
 @customElement('ws-pill')

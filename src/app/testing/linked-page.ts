@@ -1,7 +1,7 @@
 /** One page on two replicas. They merge when a test says so, as they do in the product. */
 import type { TextChange, TextOp } from '../../crdt/text/messages.ts';
 import { Text } from '../../crdt/text/text.ts';
-import type { Profile } from '../space-session.ts';
+import type { Profile } from '../../replica/peers/profile.ts';
 import { PlainPage } from './plain-page.ts';
 import { replica } from './plain-status.ts';
 

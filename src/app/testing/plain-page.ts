@@ -10,11 +10,11 @@ import type {
   PageSession,
   PageVersion,
   PastMoment,
-  Profile,
-  RemoteCursor,
   TextAnchor,
   Written,
-} from '../space-session.ts';
+} from '../session/space-session.ts';
+import type { Profile } from '../../replica/peers/profile.ts';
+import type { RemoteCursor } from '../../space/codemirror/bound-text.ts';
 import { stretchesOf } from '../history/stretches.ts';
 import { replica } from './plain-status.ts';
 

@@ -6,7 +6,7 @@
 import type { DeviceId, DocumentId, ReplicaId, SpaceId } from '../../base/ids.ts';
 import { HybridLogicalClock } from '../../clocks/hybrid-logical-clock.ts';
 import { Document } from '../../crdt/document/document.ts';
-import { documentHref } from '../workspace/route.ts';
+import { documentHref } from '../session/route.ts';
 import type { WishState } from '../../replica/group/client.ts';
 import type { GroupView, RecoveryRefusal } from '../../replica/group/view.ts';
 import type { HallWord } from '../../replica/peers/hall-word.ts';
@@ -24,14 +24,14 @@ import type {
   PastedTexts,
   Person,
   PersonSession,
-  Profile,
   SpacePlace,
   SpaceShelf,
   GroupSession,
   SpaceSession,
   StorageSession,
   ValuesSession,
-} from '../space-session.ts';
+} from '../session/space-session.ts';
+import type { Profile } from '../../replica/peers/profile.ts';
 import { PlainLocks } from './plain-locks.ts';
 import { PlainPage } from './plain-page.ts';
 import { device, onlyHere, replica, status } from './plain-status.ts';

@@ -9,7 +9,7 @@ import { decodeLinkFragment, type SpaceKeys } from '../../base/space-keys.ts';
 import { countAhead } from '../../clocks/vector-clock.ts';
 import { browserPlatform } from '../../net/webrtc/platform.ts';
 import { serversInQuery } from '../../net/webrtc/server-addresses.ts';
-import { UnreadableLog } from '../../net/webrtc/whole-log.ts';
+import { UnreadableLog } from '../../space/backup/whole-log.ts';
 import { asVisitor, fetchFiles, type Fetched, type Whereabouts } from '../../space/vault/fetch.ts';
 import {
   bringUpToDate,
@@ -28,9 +28,15 @@ import type { Listing } from '../../vault/messages.ts';
 import { bytesIn, fileEveryMs, isDue } from '../../vault/plan.ts';
 import { load } from '../chunks.ts';
 import { linkOf, pageServers } from '../session/page-servers.ts';
-import type { SpaceSession } from '../space-session.ts';
+import type { SpaceSession } from '../session/space-session.ts';
 import { LocalNotes } from './notes.ts';
-import type { VaultFault, VaultOutcome, VaultReading, VaultSession, VaultView } from './vault-session.ts';
+import type {
+  VaultFault,
+  VaultOutcome,
+  VaultReading,
+  VaultSession,
+  VaultView,
+} from '../session/vault-session.ts';
 import { entryKey, notesKeyOf } from './vault-watch.ts';
 import { words } from './words.ts';
 

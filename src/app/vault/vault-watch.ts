@@ -1,5 +1,5 @@
 /** Loads the vault's code if this space has a vault, or this device is setting one up. */
-import type { SpaceSession } from '../space-session.ts';
+import type { SpaceSession } from '../session/space-session.ts';
 
 /** The entry's name in the root of the catalogue. */
 export const entryKey = 'vault';

@@ -1,9 +1,9 @@
 /** Asks for a keep link, and fetches the space from that vault: in the settings, and for a guest who waits. */
 import { LitElement, html, type TemplateResult } from 'lit';
 import { customElement, property, query, state } from 'lit/decorators.js';
-import type { SpaceSession } from '../space-session.ts';
-import { base } from '../ui/base.styles.ts';
-import { tell } from '../ui/tell.ts';
+import type { SpaceSession } from '../session/space-session.ts';
+import { base } from '../../ui/base.styles.ts';
+import { tell } from '../../ui/tell.ts';
 import { styles } from './vault.styles.ts';
 import { fetchedSentence, words } from './words.ts';
 

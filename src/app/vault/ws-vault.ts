@@ -2,11 +2,11 @@
 import { LitElement, html, nothing, type PropertyValues, type TemplateResult } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
 import { fileNameOf } from '../documents/markdown-files.ts';
-import { saveFile } from '../files/save-file.ts';
+import { saveFile } from '../../ui/save-file.ts';
 import { dayOf, spaceNameOf } from '../settings/space-name.ts';
-import type { SpaceSession } from '../space-session.ts';
-import { base } from '../ui/base.styles.ts';
-import type { VaultSession, VaultView } from './vault-session.ts';
+import type { SpaceSession } from '../session/space-session.ts';
+import { base } from '../../ui/base.styles.ts';
+import type { VaultSession, VaultView } from '../session/vault-session.ts';
 import { styles } from './vault.styles.ts';
 import { faultWords, fetchedSentence, readingSentence, words } from './words.ts';
 import './ws-vault-fetch.ts';

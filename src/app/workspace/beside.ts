@@ -5,7 +5,7 @@
 import '../status/ws-arrears.ts';
 import '../status/ws-evidence.ts';
 import '../status/ws-not-kept.ts';
-import '../people/ws-panel.ts';
+import './ws-panel.ts';
 import './ws-rail.ts';
 import './ws-welcome.ts';
 import '../sharing/ws-share.ts';

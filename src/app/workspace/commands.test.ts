@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { commands, localKeys, rankOf } from './commands.ts';
-import { isFormer, isLetter, keyNames } from './keys.ts';
+import { isFormer, isLetter, keyNames } from '../../ui/keys.ts';
 
 test('no two commands have one key or one name', () => {
   const keys = commands.flatMap(({ keys }) => keys ?? []);

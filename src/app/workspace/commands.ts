@@ -4,8 +4,8 @@
  * has nothing to do at the moment is not offered.
  */
 import { documentKinds, kinds } from '../documents/by-kind.ts';
-import type { IconName } from '../ui/all-icons.ts';
-import { isApple } from './keys.ts';
+import type { IconName } from '../../ui/all-icons.ts';
+import { isApple } from '../../ui/keys.ts';
 
 export type CommandId = (typeof table)[number]['id'];
 

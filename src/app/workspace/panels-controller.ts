@@ -4,10 +4,10 @@
  * a time there, and the focus goes in with it and comes back with it.
  */
 import { load } from '../chunks.ts';
-import type { PanelTab } from '../people/ws-panel.ts';
-import { keepChoice, keptChoice } from '../ui/kept-choice.ts';
-import { MediaController, phone, wide } from '../ui/media-controller.ts';
-import { tell } from '../ui/tell.ts';
+import type { PanelTab } from './ws-panel.ts';
+import { keepChoice, keptChoice } from '../../ui/kept-choice.ts';
+import { MediaController, phone, wide } from '../../ui/media-controller.ts';
+import { tell } from '../../ui/tell.ts';
 import type { WsSpace } from './ws-space.ts';
 
 declare global {

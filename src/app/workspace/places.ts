@@ -6,9 +6,9 @@ import { html, type TemplateResult } from 'lit';
 import { load } from '../chunks.ts';
 import { isReadable } from '../documents/absence.ts';
 import { absentDocument } from '../documents/absent-document.ts';
-import type { SpaceSession } from '../space-session.ts';
-import type { DocumentsView } from './documents-controller.ts';
-import type { SessionView } from './session-controller.ts';
+import type { SpaceSession } from '../session/space-session.ts';
+import type { DocumentsView } from '../documents/documents-controller.ts';
+import type { SessionView } from '../session/session-controller.ts';
 import { words } from './words.ts';
 import './ws-home.ts';
 

@@ -1,8 +1,8 @@
 /** All keys, grouped by what they do, for the sheet and for the settings. */
 import { css, html, nothing, type TemplateResult } from 'lit';
 import { commands, localKeys, sections } from './commands.ts';
-import { keyNames } from './keys.ts';
-import { keyStyles } from '../ui/keys.styles.ts';
+import { keyNames } from '../../ui/keys.ts';
+import { keyStyles } from '../../ui/keys.styles.ts';
 
 function row(keys: string, does: string): TemplateResult {
   const presses = keyNames(keys).map(

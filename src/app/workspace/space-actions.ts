@@ -1,20 +1,20 @@
 /** What each command does to the shown document, or to another document in the rail. */
 import { documentKinds } from '../documents/by-kind.ts';
 import { load } from '../chunks.ts';
-import type { WsPage } from '../documents/page/ws-page.ts';
+import type { WsPage } from '../page/ws-page.ts';
 import type { CommandActions } from './commands.ts';
-import type { DocumentsController, ListedDocument } from './documents-controller.ts';
+import type { DocumentsController, ListedDocument } from '../documents/documents-controller.ts';
 import type { PanelsController } from './panels-controller.ts';
-import { homeHref, settingsHref } from './route.ts';
-import type { SessionController } from './session-controller.ts';
-import type { WayController } from './way-controller.ts';
+import { homeHref, settingsHref } from '../session/route.ts';
+import type { SessionController } from '../session/session-controller.ts';
+import type { NavigationController } from './navigation-controller.ts';
 import type { WsRail } from './ws-rail.ts';
 
 interface SpaceParts {
   readonly documents: DocumentsController;
   readonly panels: PanelsController;
   readonly status: SessionController;
-  readonly way: WayController;
+  readonly way: NavigationController;
   readonly rail: () => WsRail;
   /** Null: no page is shown. */
   readonly page: () => WsPage | null;

@@ -2,7 +2,7 @@
  * What the frame of a space says: the list of documents, the search, the spaces of this device, the
  * first page. What the first screen says, and the commands, load apart: frame-words.ts, commands.ts.
  */
-import { countOf } from '../ui/quantities.ts';
+import { countOf } from '../../ui/quantities.ts';
 
 export const words = {
   close: 'Close',

@@ -7,7 +7,7 @@ import { addCard, beginBoard, readBoard } from '../documents/board/board.ts';
 import { addDocument } from '../documents/catalogue.ts';
 import { beginPoll, readPoll, vote } from '../documents/poll/poll.ts';
 import { newDocumentId, type DocumentId } from '../../base/ids.ts';
-import { documentHref } from './route.ts';
+import { documentHref } from '../session/route.ts';
 import { showSpace } from '../shell.ts';
 import { accessibilityFaults } from '../testing/axe.ts';
 import { expectFocus } from '../testing/focus.ts';

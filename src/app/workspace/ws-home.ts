@@ -3,13 +3,14 @@ import { LitElement, html, nothing, type TemplateResult } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
 import { templates, type Template } from '../documents/templates.ts';
 import { iconOf } from '../documents/by-kind.ts';
-import { icons } from '../ui/all-icons.ts';
-import type { ListedSpace, SpaceShelf } from '../space-session.ts';
-import { base } from '../ui/base.styles.ts';
-import { tell } from '../ui/tell.ts';
-import { dayOf } from '../ui/when.ts';
+import { icons } from '../../ui/all-icons.ts';
+import type { ListedSpace, SpaceShelf } from '../session/space-session.ts';
+import { base } from '../../ui/base.styles.ts';
+import { tell } from '../../ui/tell.ts';
+import { dayOf } from '../../ui/when.ts';
 import { words } from './words.ts';
 import { styles } from './ws-home.styles.ts';
+import { kindOf } from '../documents/catalogue.ts';
 
 /** How many documents, from all spaces, are shown as recent. */
 const recentMax = 6;
@@ -76,7 +77,7 @@ export class WsHome extends LitElement {
           ({ href, kind, title, space, openedMs }) =>
             html`<li>
               <a href=${href}
-                >${icons[iconOf(kind)]}<span class="row-name">${title}</span
+                >${icons[iconOf(kindOf(kind))]}<span class="row-name">${title}</span
                 ><span class="line">${several ? `${space}, ` : ''}${dayOf(openedMs)}</span></a
               >
             </li>`,

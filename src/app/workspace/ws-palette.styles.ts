@@ -1,5 +1,5 @@
 import { css } from 'lit';
-import { keyStyles } from '../ui/keys.styles.ts';
+import { keyStyles } from '../../ui/keys.styles.ts';
 
 const own = css`
   dialog {

@@ -2,14 +2,14 @@
 import { LitElement, html, nothing, type TemplateResult } from 'lit';
 import { customElement, property, query, state } from 'lit/decorators.js';
 import { commands, rankOf, sections, type CommandActions } from './commands.ts';
-import { isLetter, keyNames } from './keys.ts';
-import type { ListedDocument } from './documents-controller.ts';
+import { isLetter, keyNames } from '../../ui/keys.ts';
+import type { ListedDocument } from '../documents/documents-controller.ts';
 import { templates } from '../documents/templates.ts';
 import { iconOf } from '../documents/by-kind.ts';
-import { icons } from '../ui/all-icons.ts';
-import { base } from '../ui/base.styles.ts';
-import { tell } from '../ui/tell.ts';
-import { dialogStyles } from '../ui/dialog.styles.ts';
+import { icons } from '../../ui/all-icons.ts';
+import { base } from '../../ui/base.styles.ts';
+import { tell } from '../../ui/tell.ts';
+import { dialogStyles } from '../../ui/dialog.styles.ts';
 import { words } from './words.ts';
 import { styles } from './ws-palette.styles.ts';
 

@@ -5,14 +5,14 @@
  */
 import { LitElement, adoptStyles, html, nothing, type PropertyValues, type TemplateResult } from 'lit';
 import { customElement, property, query, state } from 'lit/decorators.js';
-import type { DocumentsView, ListedDocument } from './documents-controller.ts';
-import { icons } from '../ui/all-icons.ts';
+import type { DocumentsView, ListedDocument } from '../documents/documents-controller.ts';
+import { icons } from '../../ui/all-icons.ts';
 import type { Found } from '../search/finder.ts';
 import type { results, SpaceSearch } from '../search/space-search.ts';
-import type { SpaceSession } from '../space-session.ts';
-import { base } from '../ui/base.styles.ts';
-import { tell } from '../ui/tell.ts';
-import { isApple, keyNames } from './keys.ts';
+import type { SpaceSession } from '../session/space-session.ts';
+import { base } from '../../ui/base.styles.ts';
+import { tell } from '../../ui/tell.ts';
+import { isApple, keyNames } from '../../ui/keys.ts';
 import { words } from './words.ts';
 import { styles } from './ws-search.styles.ts';
 

@@ -1,10 +1,10 @@
 /** The sheet of shortcuts: the keys of every command, and the keys that belong to one place. */
 import { LitElement, html, type TemplateResult } from 'lit';
 import { customElement, query } from 'lit/decorators.js';
-import { icons } from '../ui/all-icons.ts';
+import { icons } from '../../ui/all-icons.ts';
 import { shortcutList } from './shortcut-list.ts';
-import { base } from '../ui/base.styles.ts';
-import { dialogStyles } from '../ui/dialog.styles.ts';
+import { base } from '../../ui/base.styles.ts';
+import { dialogStyles } from '../../ui/dialog.styles.ts';
 import { words } from './words.ts';
 import { styles } from './ws-shortcuts.styles.ts';
 

@@ -7,7 +7,7 @@ import { PlainSession } from '../testing/plain-session.ts';
 import { peer, replica, status } from '../testing/plain-status.ts';
 import { screenForEach } from '../testing/screen.ts';
 import { showSpace } from '../shell.ts';
-import { dipMs } from '../status/dip.ts';
+import { dipMs } from '../session/dip.ts';
 
 const together = (changes: Parameters<typeof status>[1] = {}) =>
   status(

@@ -6,12 +6,12 @@ import { LitElement, html, type PropertyValues, type TemplateResult } from 'lit'
 import { customElement, property, query } from 'lit/decorators.js';
 import { tinykeys } from 'tinykeys';
 import { commands, type Command, type CommandActions, type CommandId } from './commands.ts';
-import type { DocumentsView } from './documents-controller.ts';
-import { isFormer, isLetter } from './keys.ts';
-import { chooseTheme } from '../settings/theme.ts';
+import type { DocumentsView } from '../documents/documents-controller.ts';
+import { isFormer, isLetter } from '../../ui/keys.ts';
+import { chooseTheme } from '../../ui/theme.ts';
 import { takenSentence } from '../settings/words.ts';
-import type { SpaceSession } from '../space-session.ts';
-import { tell } from '../ui/tell.ts';
+import type { SpaceSession } from '../session/space-session.ts';
+import { tell } from '../../ui/tell.ts';
 import { watchVault } from '../vault/vault-watch.ts';
 import { PrintController, type Printed } from '../files/print-controller.ts';
 import '../files/ws-export.ts';

@@ -1,5 +1,5 @@
 import { css } from 'lit';
-import { onPhone } from '../ui/media-controller.ts';
+import { onPhone } from '../../ui/media-controller.ts';
 
 export const styles = css`
   :host {

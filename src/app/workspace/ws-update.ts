@@ -1,7 +1,7 @@
 /** A new version waits until someone accepts it: a reload interrupts people who are writing. */
 import { LitElement, html, type TemplateResult } from 'lit';
 import { customElement, property } from 'lit/decorators.js';
-import { base } from '../ui/base.styles.ts';
+import { base } from '../../ui/base.styles.ts';
 import { styles } from './ws-update.styles.ts';
 
 @customElement('ws-update')

@@ -5,9 +5,9 @@
 import { LitElement, html, nothing, type TemplateResult } from 'lit';
 import { customElement, property } from 'lit/decorators.js';
 import { load } from '../chunks.ts';
-import type { SpaceSession } from '../space-session.ts';
-import { base } from '../ui/base.styles.ts';
-import { Following } from '../ui/following.ts';
+import type { SpaceSession } from '../session/space-session.ts';
+import { base } from '../../ui/base.styles.ts';
+import { Following } from '../../ui/following.ts';
 import type { CommandActions } from './commands.ts';
 import { words } from './words.ts';
 import { styles } from './ws-welcome.styles.ts';

@@ -1,6 +1,6 @@
 /**
  * One member at work, and several of them together: see SPEC.md. The simulator plays whole groups
- * under faults: src/sim/raft.
+ * under faults: src/sim/consensus.
  */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
@@ -10,7 +10,7 @@ import { decodeMessage, encodeMessage } from '../raft/codec.ts';
 import type { Message } from '../raft/messages.ts';
 import { put, type Command } from '../machine/commands.ts';
 import { Driver, emptyLog } from '../raft/driver.ts';
-import { Drivers, type Sent } from './drivers.model.ts';
+import { Drivers, type Sent } from './drivers.testing.ts';
 import { Requests } from './requests.ts';
 import { decodePiece, encodePiece, PieceReceiver, PieceSender, type PieceFrame } from './snapshot-pieces.ts';
 

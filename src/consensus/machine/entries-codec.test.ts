@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { fromHex, toHex, utf8 } from '../../base/bytes.ts';
 import { SeededRandom } from '../../base/random.ts';
-import { command, entry } from './arbitraries.model.ts';
+import { command, entry } from './arbitraries.testing.ts';
 import { put, transaction, type Command, type LogEntry } from './commands.ts';
 import { decodeEntry, encodeEntry } from './entries-codec.ts';
 import { Machine } from './machine.ts';

@@ -8,7 +8,7 @@ import {
   resourcesMax,
   storeChangesMax,
 } from '../../base/limits.ts';
-import { entry } from './arbitraries.model.ts';
+import { entry } from './arbitraries.testing.ts';
 import {
   compareAndSet,
   put,

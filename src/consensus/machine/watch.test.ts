@@ -5,7 +5,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { toHex } from '../../base/bytes.ts';
-import { command } from './arbitraries.model.ts';
+import { command } from './arbitraries.testing.ts';
 import type { Command, KeyRange, Version } from './commands.ts';
 import { encodeEntry } from './entries-codec.ts';
 import { Machine } from './machine.ts';
@@ -18,7 +18,7 @@ import {
   type Watched,
   type WatchPromise,
   type Written,
-} from './watch-promises.model.ts';
+} from './watch-promises.testing.ts';
 import { Watch } from './watch.ts';
 
 interface World {

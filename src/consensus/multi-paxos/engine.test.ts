@@ -1,7 +1,7 @@
-/** Whole members in one process. Under faults they are the simulator's: src/sim/raft. */
+/** Whole members in one process. Under faults they are the simulator's: src/sim/consensus. */
 import { expect, test } from 'vitest';
 import { utf8 } from '../../base/bytes.ts';
-import { DriversOf, type Sent } from '../driver/drivers.model.ts';
+import { DriversOf, type Sent } from '../driver/drivers.testing.ts';
 import { put } from '../machine/commands.ts';
 import { decodeMessage, encodeMessage } from './codec.ts';
 import { multiPaxos } from './driver.ts';

@@ -9,7 +9,7 @@ import { readIndexPendingMax } from '../../base/limits.ts';
 import { SeededRandom } from '../../base/random.ts';
 import { emptyConfiguration } from './configuration.ts';
 import type { Entry } from './entry.ts';
-import { between, Group } from './group.model.ts';
+import { between, Group } from './group.testing.ts';
 import { MemoryLogStorage } from './log-storage.ts';
 import type { AppendEntries, Message } from './messages.ts';
 import { Raft } from './raft.ts';

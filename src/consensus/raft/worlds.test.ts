@@ -3,7 +3,7 @@
  * must hold.
  */
 import { expect, test } from 'vitest';
-import { World } from './world.model.ts';
+import { World } from './world.testing.ts';
 
 /** The seed in the message is enough to see it again: `new World(seed).play(3000)`. */
 test('[RAFT1] 60 worlds: whatever is lost, doubled, overtaken, cut off and killed, what must hold holds', () => {

@@ -1,4 +1,4 @@
-/** Whole members in one process: see SPEC.md. Under faults, and with liars: src/sim/raft. */
+/** Whole members in one process: see SPEC.md. Under faults, and with liars: src/sim/consensus. */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { toHex, utf8 } from '../../base/bytes.ts';
@@ -6,7 +6,7 @@ import { encodeEntry } from '../machine/entries-codec.ts';
 import { put } from '../machine/commands.ts';
 import { MemoryChain } from './chain.ts';
 import { decodeMessage, encodeMessage } from './codec.ts';
-import { hash, Members, signedVote } from './members.model.ts';
+import { hash, Members, signedVote } from './members.testing.ts';
 import { encodeItem, encodeValue } from './value.ts';
 
 const four = [1, 2, 3, 4];

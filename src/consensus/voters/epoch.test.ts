@@ -5,7 +5,7 @@ import { fromHex, toHex, utf8 } from '../../base/bytes.ts';
 import { SeededRandom } from '../../base/random.ts';
 import type { Entry } from '../raft/entry.ts';
 import { Driver, foundingLog } from '../raft/driver.ts';
-import { Drivers } from '../driver/drivers.model.ts';
+import { Drivers } from '../driver/drivers.testing.ts';
 import type { StoredLog } from '../raft/log-storage.ts';
 import { put, type Command } from '../machine/commands.ts';
 import {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { Ensemble, logOf, type Member } from './ensemble.model.ts';
+import { Ensemble, logOf, type Member } from './ensemble.testing.ts';
 
 /** `c` leads; the first entry is committed everywhere, the second one only it has. */
 function three(): { ensemble: Ensemble; a: Member; b: Member; c: Member } {

@@ -2,9 +2,9 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { toHex } from '../../base/bytes.ts';
 import type { ReplicaId } from '../../base/ids.ts';
-import { damageOps, damageState } from '../testing/damage.model.ts';
-import { lawOf } from '../testing/laws.model.ts';
-import { contextOf, replicaIdOf, type Kind, type Model } from '../testing/world.model.ts';
+import { damageOps, damageState } from '../testing/damage.testing.ts';
+import { lawOf } from '../testing/laws.testing.ts';
+import { contextOf, replicaIdOf, type Kind, type Model } from '../testing/world.testing.ts';
 import {
   decodeClearableCounter,
   decodeClearableOps,

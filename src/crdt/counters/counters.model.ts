@@ -1,7 +1,7 @@
 /** The obvious counter: the sum of the amounts of all operations, each heard once. */
 import fc from 'fast-check';
-import { lawOf } from '../testing/laws.model.ts';
-import type { Kind, Model } from '../testing/world.model.ts';
+import { lawOf } from '../testing/laws.testing.ts';
+import type { Kind, Model } from '../testing/world.testing.ts';
 import {
   countersOfCounterOps,
   decodeGCounter,

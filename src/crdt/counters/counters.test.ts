@@ -4,8 +4,8 @@ import { toHex } from '../../base/bytes.ts';
 import { Writer } from '../../base/codec.ts';
 import { counterMax } from '../../base/limits.ts';
 import type { ReplicaId } from '../../base/ids.ts';
-import { damageOps, damageState } from '../testing/damage.model.ts';
-import { contextOf, replicaIdOf } from '../testing/world.model.ts';
+import { damageOps, damageState } from '../testing/damage.testing.ts';
+import { contextOf, replicaIdOf } from '../testing/world.testing.ts';
 import {
   decodeGCounter,
   decodeGCounterOps,

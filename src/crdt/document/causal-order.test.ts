@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import { SeededRandom } from '../../base/random.ts';
-import { countSteps, stepsOf } from '../testing/steps.model.ts';
+import { countSteps, stepsOf } from '../testing/steps.testing.ts';
 import { inCausalOrder, type Dated } from './causal-order.ts';
 import { rootId } from './container-table.ts';
 import type { DocumentBatch } from './messages.ts';
-import { replicaIdOf } from './testing.model.ts';
+import { replicaIdOf } from './shared.testing.ts';
 
 countSteps();
 

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { SeededRandom } from '../../base/random.ts';
 import { Container } from './container.ts';
 import { mapCode, setKind } from './kinds.ts';
-import { replicaIdOf } from './testing.model.ts';
+import { replicaIdOf } from './shared.testing.ts';
 
 const names = ['a', 'b', 'c'].map(name => replicaIdOf(name));
 const rootOf = () => new Container({ parent: undefined, key: '', kind: mapCode }, undefined);

@@ -7,12 +7,12 @@ import { mapDepthMax, mapKeyBytesMax } from '../../base/limits.ts';
 import type { OpId } from '../context.ts';
 import { rootId } from './container-table.ts';
 import { Document } from './document.ts';
-import { viewOf } from './edits.model.ts';
+import { viewOf } from './edits.testing.ts';
 import { Inbox } from './inbox.ts';
 import { counterKind, mapCode, textKind } from './kinds.ts';
 import type { ContainerId, DocumentBatch, DocumentEvent, Entry } from './messages.ts';
 import { decodeDocument, encodeDocument } from './state-codec.ts';
-import { contextOf, documentOf, made, replicaIdOf, syncAll } from './testing.model.ts';
+import { contextOf, documentOf, made, replicaIdOf, syncAll } from './shared.testing.ts';
 
 describe('values are named', () => {
   test('[DOC2] two replicas that begin the same value at once share it', () => {

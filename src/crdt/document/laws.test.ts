@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { SeededRandom } from '../../base/random.ts';
-import { drawPlan, World } from './world.model.ts';
+import { drawPlan, World } from './world.testing.ts';
 
 // `npm run test:laws` plays as many runs as you like; these are the first of them.
 const runs = 100;

@@ -10,7 +10,7 @@
  */
 import { expect, test } from 'vitest';
 import { SeededRandom } from '../../base/random.ts';
-import { documentOf, syncAll } from './testing.model.ts';
+import { documentOf, syncAll } from './shared.testing.ts';
 import type { Document } from './document.ts';
 
 interface Sequence {

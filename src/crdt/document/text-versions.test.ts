@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { logContext } from '../log-context.ts';
 import { decodeDocument, encodeDocument } from './state-codec.ts';
-import { contextOf, documentOf, made, replicaIdOf, syncAll } from './testing.model.ts';
+import { contextOf, documentOf, made, replicaIdOf, syncAll } from './shared.testing.ts';
 
 test('[TEXT18] [TEXT19] [TEXT20] a text of a document can be looked at, compared, blamed and branched as it was', () => {
   const [a, b] = [documentOf('a'), documentOf('b')];

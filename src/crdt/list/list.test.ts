@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { HybridLogicalClock } from '../../clocks/hybrid-logical-clock.ts';
 import type { Context } from '../context.ts';
-import { replicaIdOf, World } from '../testing/world.model.ts';
+import { replicaIdOf, World } from '../testing/world.testing.ts';
 import { List } from './list.ts';
 import { checkList, listEdits, listKind, listLaws, ModelList, type ListEdit } from './list.model.ts';
 import type { ListOp } from './messages.ts';

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { lastHybridTime } from '../../clocks/hybrid-logical-clock.ts';
 import type { Context } from '../context.ts';
-import { contextOf, replicaIdOf } from '../testing/world.model.ts';
+import { contextOf, replicaIdOf } from '../testing/world.testing.ts';
 import type { Value } from '../value.ts';
 import { ClearableMVRegister, ClearableRegister } from './clearable-register.ts';
 import { LWWRegister } from './lww-register.ts';

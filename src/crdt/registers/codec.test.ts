@@ -3,8 +3,8 @@ import { fromHex, toHex } from '../../base/bytes.ts';
 import { counterMax, stampLogicalMax, stampWallMsMax } from '../../base/limits.ts';
 import { lastHybridTime } from '../../clocks/hybrid-logical-clock.ts';
 import type { OpId } from '../context.ts';
-import { damageOps, damageState } from '../testing/damage.model.ts';
-import { contextOf, replicaIdOf } from '../testing/world.model.ts';
+import { damageOps, damageState } from '../testing/damage.testing.ts';
+import { contextOf, replicaIdOf } from '../testing/world.testing.ts';
 import type { Value } from '../value.ts';
 import {
   decodeLWWOps,

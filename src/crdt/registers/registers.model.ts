@@ -6,8 +6,8 @@ import fc from 'fast-check';
 import { stampLogicalMax, stampWallMsMax } from '../../base/limits.ts';
 import { compareHybridTime, lastHybridTime, type HybridTime } from '../../clocks/hybrid-logical-clock.ts';
 import { compareOpIds, type Context } from '../context.ts';
-import { lawOf } from '../testing/laws.model.ts';
-import type { Kind, Model } from '../testing/world.model.ts';
+import { lawOf } from '../testing/laws.testing.ts';
+import type { Kind, Model } from '../testing/world.testing.ts';
 import type { Value } from '../value.ts';
 import {
   countersOfRegisterOps,

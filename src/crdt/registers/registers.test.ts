@@ -4,7 +4,7 @@ import type { ReplicaId } from '../../base/ids.ts';
 import { clockDriftMaxMs, counterMax, stampLogicalMax, stampWallMsMax } from '../../base/limits.ts';
 import { lastHybridTime, type HybridTime } from '../../clocks/hybrid-logical-clock.ts';
 import type { OpId } from '../context.ts';
-import { contextOf, replicaIdOf } from '../testing/world.model.ts';
+import { contextOf, replicaIdOf } from '../testing/world.testing.ts';
 import type { Value } from '../value.ts';
 import { decodeMVRegister, encodeLWWRegister, encodeMVRegister } from './codec.ts';
 import { LWWRegister } from './lww-register.ts';

@@ -2,8 +2,8 @@ import { expect, test } from 'vitest';
 import { fromHex, toHex } from '../../base/bytes.ts';
 import { counterMax } from '../../base/limits.ts';
 import type { OpId } from '../context.ts';
-import { damageOps, damageState } from '../testing/damage.model.ts';
-import { contextOf, replicaIdOf } from '../testing/world.model.ts';
+import { damageOps, damageState } from '../testing/damage.testing.ts';
+import { contextOf, replicaIdOf } from '../testing/world.testing.ts';
 import type { Value } from '../value.ts';
 import {
   decodeGSetOps,

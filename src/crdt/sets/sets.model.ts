@@ -5,8 +5,8 @@
  */
 import fc from 'fast-check';
 import type { OpId } from '../context.ts';
-import { lawOf } from '../testing/laws.model.ts';
-import type { Kind, Model } from '../testing/world.model.ts';
+import { lawOf } from '../testing/laws.testing.ts';
+import type { Kind, Model } from '../testing/world.testing.ts';
 import { valueKey, type Value } from '../value.ts';
 import {
   countersOfSetOps,

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import type { ReplicaId } from '../../base/ids.ts';
 import { counterMax } from '../../base/limits.ts';
 import type { OpId } from '../context.ts';
-import { contextOf, replicaIdOf } from '../testing/world.model.ts';
+import { contextOf, replicaIdOf } from '../testing/world.testing.ts';
 import type { Value } from '../value.ts';
 import { GSet } from './g-set.ts';
 import type { ORSetOp } from './messages.ts';

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { toHex } from '../../base/bytes.ts';
-import { decoders, hostileTo } from './decoders.model.ts';
-import { readsOf } from './steps.model.ts';
+import { decoders, hostileTo } from './decoders.testing.ts';
+import { readsOf } from './steps.testing.ts';
 
 const all = decoders(40, 6);
 /** A document or a history costs a hundred times as much as a set. */

@@ -5,9 +5,9 @@ import { writeRuns } from '../document/columns.ts';
 import { decodeDocumentHistory } from '../document/history-codec.ts';
 import { textKind } from '../document/kinds.ts';
 import { encodeTextOps } from '../text/codec.ts';
-import { decoders, hostileTo, type Sample } from './decoders.model.ts';
-import { bytesOf, countSteps, stepsOf } from './steps.model.ts';
-import { contextOf, replicaIdOf } from './world.model.ts';
+import { decoders, hostileTo, type Sample } from './decoders.testing.ts';
+import { bytesOf, countSteps, stepsOf } from './steps.testing.ts';
+import { contextOf, replicaIdOf } from './world.testing.ts';
 
 // This must come before anything that is counted.
 countSteps();

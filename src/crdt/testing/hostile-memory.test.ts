@@ -16,8 +16,8 @@ import { decodeGSet, decodeORSet, decodeTwoPhaseSet } from '../sets/state-codec.
 import { decodeTextOps } from '../text/codec.ts';
 import { decodeTreeOps } from '../tree/codec.ts';
 import { decodeTree } from '../tree/state-codec.ts';
-import { heldAtRefusal } from './held.model.ts';
-import { contextOf, replicaIdOf } from './world.model.ts';
+import { heldAtRefusal } from './held.testing.ts';
+import { contextOf, replicaIdOf } from './world.testing.ts';
 
 const author = replicaIdOf('a');
 /** All bombs have about the same length. */

@@ -9,7 +9,7 @@ import type { TextOp } from './messages.ts';
 import { countersOf } from './op-log.ts';
 import { Text } from './text.ts';
 import { replicaId } from './text.model.ts';
-import { checkTree } from './tree-check.model.ts';
+import { checkTree } from './tree-check.testing.ts';
 
 const alice = replicaId('a');
 const bob = replicaId('b');

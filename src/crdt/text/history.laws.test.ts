@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { commitSeed, share } from '../../../scripts/commit.mjs';
 import { SeededRandom } from '../../base/random.ts';
-import { drawHistoryPlan, playHistory } from './history-world.model.ts';
+import { drawHistoryPlan, playHistory } from './history-world.testing.ts';
 
 // `npm run test:laws` plays as many as you like.
 const runs = share(200);

@@ -7,7 +7,7 @@ import { decodeTextOps, encodeTextOps } from './codec.ts';
 import { MarkedModel } from './marks.model.ts';
 import type { MarkOp, TextOp } from './messages.ts';
 import { decodeTextState, encodeTextState } from './state-codec.ts';
-import { contextOf, replicaIdOf } from '../testing/world.model.ts';
+import { contextOf, replicaIdOf } from '../testing/world.testing.ts';
 import { Text } from './text.ts';
 
 /**

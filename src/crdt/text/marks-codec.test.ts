@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { atLeast, share } from '../../../scripts/commit.mjs';
 import { toHex } from '../../base/bytes.ts';
-import { names, play, steps, UndoPeer } from '../undo/undo-peer.model.ts';
+import { names, play, steps, UndoPeer } from '../undo/undo-peer.testing.ts';
 import { decodeExtras, encodeExtras } from './marks-codec.ts';
 import { prune } from './garbage.ts';
 import { encodeTextHistory } from './history-codec.ts';

@@ -4,14 +4,14 @@ import { atLeast, share } from '../../../scripts/commit.mjs';
 import { fromHex, toHex, utf8 } from '../../base/bytes.ts';
 import { counterMax } from '../../base/limits.ts';
 import { SeededRandom } from '../../base/random.ts';
-import { damage } from './damage.model.ts';
-import { play, Room, steps } from './editing.model.ts';
-import type { Editor } from './editing.model.ts';
+import { damage } from './damage.testing.ts';
+import { play, Room, steps } from './editing.testing.ts';
+import type { Editor } from './editing.testing.ts';
 import type { TextOp } from './messages.ts';
 import { decodeTextState, encodeTextState } from './state-codec.ts';
 import { Text } from './text.ts';
 import { replicaId } from './text.model.ts';
-import { checkTree } from './tree-check.model.ts';
+import { checkTree } from './tree-check.testing.ts';
 
 const alice = replicaId('a');
 const bob = replicaId('b');

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { replicaId } from './text.model.ts';
 import { Text } from './text.ts';
-import { checkTree } from './tree-check.model.ts';
+import { checkTree } from './tree-check.testing.ts';
 
 test('[TEXT1] two who type in turns, and delete most of it, read what they typed, however often the text is moved and settled', () => {
   const a = new Text(replicaId('a'), { next: 0 });

@@ -7,7 +7,7 @@ import type { TextChange, TextOp } from './messages.ts';
 import { countersOf, mergeOps } from './op-log.ts';
 import { Text } from './text.ts';
 import { ModelText, replicaId } from './text.model.ts';
-import { checkTree } from './tree-check.model.ts';
+import { checkTree } from './tree-check.testing.ts';
 
 function replay(before: string, changes: readonly TextChange[]): string {
   return changes.reduce(

@@ -16,7 +16,7 @@ import { countersOf } from './op-log.ts';
 import { decodeTextState, encodeTextState } from './state-codec.ts';
 import { Text } from './text.ts';
 import { replicaId } from './text.model.ts';
-import { checkTree } from './tree-check.model.ts';
+import { checkTree } from './tree-check.testing.ts';
 
 const folder = `${process.env.PEERLOOM_CONFORMANCE ?? '../shared/conformance'}/traces`;
 

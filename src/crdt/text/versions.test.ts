@@ -1,14 +1,14 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { share } from '../../../scripts/commit.mjs';
-import { roomWithHistories, steps, versionOf } from './editing.model.ts';
-import type { Editor } from './editing.model.ts';
+import { roomWithHistories, steps, versionOf } from './editing.testing.ts';
+import type { Editor } from './editing.testing.ts';
 import { TextHistory } from './history.ts';
 import type { TextVersion } from './history.ts';
 import type { TextChange, TextOp } from './messages.ts';
 import { Text } from './text.ts';
 import { replicaId } from './text.model.ts';
-import { checkTree } from './tree-check.model.ts';
+import { checkTree } from './tree-check.testing.ts';
 import { TextVersions } from './versions.ts';
 
 const alice = replicaId('a');

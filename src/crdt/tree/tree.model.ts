@@ -7,10 +7,10 @@ import fc from 'fast-check';
 import { compareHybridTime } from '../../clocks/hybrid-logical-clock.ts';
 import { compareOpIds, type OpId } from '../context.ts';
 import { slotsAsInsert } from '../slots/slots.ts';
-import { lawOf } from '../testing/laws.model.ts';
-import type { Kind } from '../testing/world.model.ts';
+import { lawOf } from '../testing/laws.testing.ts';
+import type { Kind } from '../testing/world.testing.ts';
 import { ModelText } from '../text/text.model.ts';
-import { checkTree as checkRuns } from '../text/tree-check.model.ts';
+import { checkTree as checkRuns } from '../text/tree-check.testing.ts';
 import type { Value } from '../value.ts';
 import { decodeTreeOps, encodeTreeOps } from './codec.ts';
 import {

@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { share } from '../../../scripts/commit.mjs';
-import { edits, names, play, positionsOf, relative, settle, steps, UndoPeer } from './undo-peer.model.ts';
-import type { Batch } from './undo-peer.model.ts';
+import { edits, names, play, positionsOf, relative, settle, steps, UndoPeer } from './undo-peer.testing.ts';
+import type { Batch } from './undo-peer.testing.ts';
 
 const peersOf = (count: number) => names.slice(0, count).map(name => new UndoPeer(name));
 

@@ -1,4 +1,4 @@
-import type { Belief, Rules, Tale } from '../experiment.ts';
+import type { Belief, Rules, Tale } from '../../experiment/experiment.ts';
 import { endsReading, endsTold } from './promised.ts';
 
 const [ana, bo, cleo, dov, eli] = [0, 1, 2, 3, 4];

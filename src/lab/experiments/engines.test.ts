@@ -1,8 +1,8 @@
 /** What the tales of groups alone invite to try. */
 import { expect, test } from 'vitest';
-import type { Step } from '../experiment.ts';
-import type { Recording } from '../recording.ts';
-import { otherwise, playTale, taleOf } from './tales.model.ts';
+import type { Step } from '../../experiment/experiment.ts';
+import type { Recording } from '../../experiment/recording.ts';
+import { otherwise, playTale, taleOf } from './tales.testing.ts';
 
 const rulesOf = (id: string) => ({ rules: taleOf(id).tryNext.find(({ rules }) => rules)!.rules! });
 const waitedMs = ({ work }: Recording, device: number) => {

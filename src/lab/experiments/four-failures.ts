@@ -1,5 +1,5 @@
-import type { Tale } from '../experiment.ts';
-import type { Recording } from '../recording.ts';
+import type { Tale } from '../../experiment/experiment.ts';
+import type { Recording } from '../../experiment/recording.ts';
 
 const [ana, bo, cleo, dov, eli] = [0, 1, 2, 3, 4];
 const [monday, tuesday, wednesday, thursday] = ['Monday', 'Tuesday', 'Wednesday', 'Thursday'];

@@ -1,5 +1,5 @@
-import type { Tale } from '../experiment.ts';
-import type { Recording } from '../recording.ts';
+import type { Tale } from '../../experiment/experiment.ts';
+import type { Recording } from '../../experiment/recording.ts';
 import { endsTold } from './promised.ts';
 
 const [ana, bo, cleo] = [0, 1, 2];

@@ -1,6 +1,6 @@
 /** What a tale can say must have happened. */
-import type { DeviceIndex } from '../experiment.ts';
-import type { Booking, Knot, KnotKind, Recording } from '../recording.ts';
+import type { DeviceIndex } from '../../experiment/experiment.ts';
+import type { Booking, Knot, KnotKind, Recording } from '../../experiment/recording.ts';
 
 interface Sought {
   readonly device: DeviceIndex;

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import type { Step } from '../experiment.ts';
-import { isPlayedAlike, linkTo, openLink } from '../link.ts';
+import type { Step } from '../../experiment/experiment.ts';
+import { isPlayedAlike, linkTo, openLink } from '../../experiment/link.ts';
 import { play } from '../world/play.ts';
-import { readExperiment } from '../read-experiment.ts';
-import { playTale, otherwise, taleHashes, taleOf } from './tales.model.ts';
+import { readExperiment } from '../../experiment/read-experiment.ts';
+import { playTale, otherwise, taleHashes, taleOf } from './tales.testing.ts';
 import { endsReading, ownersBy } from './promised.ts';
 import { tales } from './tales.ts';
 

@@ -1,5 +1,5 @@
 /** The experiments that ship, in the order in which they are best read. */
-import type { Tale } from '../experiment.ts';
+import type { Tale } from '../../experiment/experiment.ts';
 import { epochBegins } from './epoch-begins.ts';
 import { clockCannotDecide } from './clock-cannot-decide.ts';
 import { eightBeliefs } from './eight-beliefs.ts';

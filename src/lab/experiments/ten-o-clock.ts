@@ -1,4 +1,4 @@
-import type { Tale } from '../experiment.ts';
+import type { Tale } from '../../experiment/experiment.ts';
 import { endsTold, isEver, neverTold } from './promised.ts';
 
 const [ana, bo, cleo, dov, eli] = [0, 1, 2, 3, 4];

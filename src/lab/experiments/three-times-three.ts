@@ -1,5 +1,5 @@
-import type { Recording } from '../recording.ts';
-import type { Tale } from '../experiment.ts';
+import type { Recording } from '../../experiment/recording.ts';
+import type { Tale } from '../../experiment/experiment.ts';
 import { endsTold, ownersBy } from './promised.ts';
 
 const [ana, bo, cleo, dov, eli, fay, gus, hal, ida] = [0, 1, 2, 3, 4, 5, 6, 7, 8];

@@ -1,4 +1,4 @@
-import type { Step, Tale } from '../experiment.ts';
+import type { Step, Tale } from '../../experiment/experiment.ts';
 import { endsReading } from './promised.ts';
 
 const [ana, bo, cleo] = [0, 1, 2];

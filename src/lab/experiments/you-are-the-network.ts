@@ -1,4 +1,4 @@
-import type { DeviceIndex, Step, Tale } from '../experiment.ts';
+import type { DeviceIndex, Step, Tale } from '../../experiment/experiment.ts';
 
 const [ana, bo, cleo] = [0, 1, 2];
 const place = 'boat';

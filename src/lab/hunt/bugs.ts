@@ -3,10 +3,10 @@
  * Worker of its own (scripts/lab/planting.ts has how): others have shipped them, or papers warn of
  * them.
  */
-import type { Prose } from '../experiment.ts';
+import type { Prose } from '../../experiment/experiment.ts';
 
 export interface Bug {
-  /** As the simulator's tests know it: scripts/sim/plants-of.mjs. */
+  /** As the simulator's tests know it: scripts/plants/by-scenario.mjs. */
   readonly name: string;
   readonly title: string;
   /** What the code does wrong. What comes of it is for the visitor to find. */

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { taleHashes, taleOf } from '../experiments/tales.model.ts';
-import type { PlayAnswer, PlayRequest, StandRequest } from '../recording.ts';
+import { taleHashes, taleOf } from '../experiments/tales.testing.ts';
+import type { PlayAnswer, PlayRequest, StandRequest } from '../../experiment/recording.ts';
 
 let worker: Worker;
 beforeEach(() => {

@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest';
 import { page, userEvent } from 'vitest/browser';
-import '../../app/ui/fonts.css';
-import '../../app/ui/tokens.css';
+import '../../ui/fonts.css';
+import '../../ui/tokens.css';
 import { accessibilityFaults } from '../../app/testing/axe.ts';
 import { screenForEach } from '../../app/testing/screen.ts';
-import type { Recording } from '../recording.ts';
+import type { Recording } from '../../experiment/recording.ts';
 import './lab-clocks.ts';
-import { recording } from './recording.model.ts';
-import { Timeline } from './timeline.ts';
+import { recording } from './recording.testing.ts';
+import { Timeline } from '../../loom/timeline.ts';
 
 const root = screenForEach();
 

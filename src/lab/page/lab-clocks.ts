@@ -4,12 +4,12 @@
  */
 import { LitElement, css, html, nothing, type TemplateResult } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
-import { base, hues } from '../../app/ui/base.styles.ts';
-import { hueClass } from '../../app/ui/hues.ts';
-import type { DeviceIndex } from '../experiment.ts';
+import { base, hues } from '../../ui/base.styles.ts';
+import { hueClass } from '../../ui/hues.ts';
+import type { DeviceIndex } from '../../experiment/experiment.ts';
 import { clockNames, placedBy, type ClockName } from './clock-orders.ts';
-import type { Timeline } from './timeline.ts';
-import { clockMeanings } from './words.ts';
+import type { Timeline } from '../../loom/timeline.ts';
+import { clockMeanings } from '../../loom/words.ts';
 
 @customElement('lab-clocks')
 export class LabClocks extends LitElement {

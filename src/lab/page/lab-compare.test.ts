@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
 import { page, userEvent } from 'vitest/browser';
-import '../../app/ui/fonts.css';
-import '../../app/ui/tokens.css';
+import '../../ui/fonts.css';
+import '../../ui/tokens.css';
 import { accessibilityFaults } from '../../app/testing/axe.ts';
 import { focused } from '../../app/testing/focus.ts';
 import { screenForEach } from '../../app/testing/screen.ts';
-import type { Experiment } from '../experiment.ts';
+import type { Experiment } from '../../experiment/experiment.ts';
 import { playGroup } from '../world/engines/play.ts';
 import './lab-compare.ts';
 

@@ -4,18 +4,18 @@
  */
 import { LitElement, html, nothing, type TemplateResult } from 'lit';
 import { customElement, property, query, state } from 'lit/decorators.js';
-import { base } from '../../app/ui/base.styles.ts';
-import { dialogStyles } from '../../app/ui/dialog.styles.ts';
-import { icons } from '../../app/ui/all-icons.ts';
-import { bytesOf, duration } from '../../app/ui/quantities.ts';
-import { tell } from '../../app/ui/tell.ts';
-import { engineNames, type EngineName } from '../engine-rules.ts';
-import type { Experiment } from '../experiment.ts';
+import { base } from '../../ui/base.styles.ts';
+import { dialogStyles } from '../../ui/dialog.styles.ts';
+import { icons } from '../../ui/all-icons.ts';
+import { bytesOf, duration } from '../../ui/quantities.ts';
+import { tell } from '../../ui/tell.ts';
+import { engineNames, type EngineName } from '../../experiment/engine-rules.ts';
+import type { Experiment } from '../../experiment/experiment.ts';
 import { figureNames, figuresOf, type Figure, type FigureName } from '../figures.ts';
-import type { Recording } from '../recording.ts';
+import type { Recording } from '../../experiment/recording.ts';
 import type { Play } from './stage.ts';
 import { styles } from './lab-compare.styles.ts';
-import { engineWords, secondsOf } from './words.ts';
+import { engineWords, secondsOf } from '../../loom/words.ts';
 
 type Played =
   | { readonly type: 'played'; readonly recording: Recording; readonly figures: readonly Figure[] }

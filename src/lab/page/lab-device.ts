@@ -4,17 +4,17 @@
  */
 import { LitElement, html, nothing, svg, type PropertyValues, type TemplateResult } from 'lit';
 import { customElement, property, query } from 'lit/decorators.js';
-import { base, hues } from '../../app/ui/base.styles.ts';
-import { icon } from '../../app/ui/icons.ts';
-import { tell } from '../../app/ui/tell.ts';
-import '../../app/ui/ws-menu.ts';
-import type { MenuItem } from '../../app/ui/ws-menu.ts';
+import { base, hues } from '../../ui/base.styles.ts';
+import { icon } from '../../ui/icons.ts';
+import { tell } from '../../ui/tell.ts';
+import '../../ui/ws-menu.ts';
+import type { MenuItem } from '../../ui/ws-menu.ts';
 import { changesBetween } from '../../replica/documents/changes-between.ts';
-import type { Action, DeviceIndex } from '../experiment.ts';
-import type { Booking } from '../recording.ts';
+import type { Action, DeviceIndex } from '../../experiment/experiment.ts';
+import type { Booking } from '../../experiment/recording.ts';
 import { styles } from './lab-device.styles.ts';
-import type { Timeline } from './timeline.ts';
-import { linkWords } from './words.ts';
+import type { Timeline } from '../../loom/timeline.ts';
+import { linkWords } from '../../loom/words.ts';
 
 const clockStepMs = 60_000;
 const chevron = icon(svg`<path d="m7 10 5 5 5-5"/>`);

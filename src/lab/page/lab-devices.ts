@@ -3,12 +3,12 @@
  */
 import { LitElement, css, html, type TemplateResult } from 'lit';
 import { customElement, property } from 'lit/decorators.js';
-import { base } from '../../app/ui/base.styles.ts';
-import { tell } from '../../app/ui/tell.ts';
-import type { DeviceIndex } from '../experiment.ts';
-import type { LinkChange, MessageKind } from '../recording.ts';
-import type { Timeline } from './timeline.ts';
-import { linkWords, roleWords } from './words.ts';
+import { base } from '../../ui/base.styles.ts';
+import { tell } from '../../ui/tell.ts';
+import type { DeviceIndex } from '../../experiment/experiment.ts';
+import type { LinkChange, MessageKind } from '../../experiment/recording.ts';
+import type { Timeline } from '../../loom/timeline.ts';
+import { linkWords, roleWords } from '../../loom/words.ts';
 
 @customElement('lab-devices')
 export class LabDevices extends LitElement {

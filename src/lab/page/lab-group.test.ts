@@ -1,12 +1,12 @@
 /** The page with a group alone: what one sees and does where there is no replica. */
 import { describe, expect, test } from 'vitest';
 import { page, userEvent } from 'vitest/browser';
-import '../../app/ui/fonts.css';
-import '../../app/ui/tokens.css';
+import '../../ui/fonts.css';
+import '../../ui/tokens.css';
 import { accessibilityFaults } from '../../app/testing/axe.ts';
 import { screenForEach } from '../../app/testing/screen.ts';
-import type { Experiment } from '../experiment.ts';
-import { taleOf } from '../experiments/tales.model.ts';
+import type { Experiment } from '../../experiment/experiment.ts';
+import { taleOf } from '../experiments/tales.testing.ts';
 import { playGroup } from '../world/engines/play.ts';
 import './lab-page.ts';
 

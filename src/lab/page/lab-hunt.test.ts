@@ -1,14 +1,14 @@
 import { describe, expect, test } from 'vitest';
 import { page, userEvent } from 'vitest/browser';
-import '../../app/ui/fonts.css';
-import '../../app/ui/tokens.css';
+import '../../ui/fonts.css';
+import '../../ui/tokens.css';
 import { accessibilityFaults } from '../../app/testing/axe.ts';
 import { screenForEach } from '../../app/testing/screen.ts';
 import { bugs } from '../hunt/bugs.ts';
 import type { Found } from '../hunt/hunt.ts';
 import './lab-hunt.ts';
 import type { Listener } from './lab-hunt-workers.ts';
-import { experiment, recording } from './recording.model.ts';
+import { experiment, recording } from './recording.testing.ts';
 
 const [bug] = bugs;
 const found: Found = {

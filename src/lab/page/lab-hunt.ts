@@ -4,10 +4,10 @@
  */
 import { LitElement, html, nothing, type PropertyValues, type TemplateResult } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
-import { base } from '../../app/ui/base.styles.ts';
-import { tell } from '../../app/ui/tell.ts';
-import '../../app/ui/ws-switch.ts';
-import type { Experiment, Rules } from '../experiment.ts';
+import { base } from '../../ui/base.styles.ts';
+import { tell } from '../../ui/tell.ts';
+import '../../ui/ws-switch.ts';
+import type { Experiment, Rules } from '../../experiment/experiment.ts';
 import { bugs, type Bug } from '../hunt/bugs.ts';
 import type { Found, Progress } from '../hunt/hunt.ts';
 import { styles as taleStyles } from './lab-tale.styles.ts';
@@ -15,7 +15,7 @@ import { styles } from './lab-hunt.styles.ts';
 import { stepWords } from './lab-hunt-steps.ts';
 import type { StartHunt } from './lab-hunt-workers.ts';
 import { prose } from './prose.ts';
-import { secondsOf } from './words.ts';
+import { secondsOf } from '../../loom/words.ts';
 
 type Hunt =
   | { readonly type: 'none' }

@@ -4,14 +4,14 @@
  */
 import { LitElement, html, nothing, type TemplateResult } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
-import { base, hues } from '../../app/ui/base.styles.ts';
-import { hueClass } from '../../app/ui/hues.ts';
-import type { DeviceIndex } from '../experiment.ts';
-import type { Knowledge, OwnWords } from '../recording.ts';
+import { base, hues } from '../../ui/base.styles.ts';
+import { hueClass } from '../../ui/hues.ts';
+import type { DeviceIndex } from '../../experiment/experiment.ts';
+import type { Knowledge, OwnWords } from '../../experiment/recording.ts';
 import './lab-clocks.ts';
 import { styles } from './lab-knowledge.styles.ts';
-import type { Timeline } from './timeline.ts';
-import { bytesOf, meanings, roleWords, secondsOf, type Word } from './words.ts';
+import type { Timeline } from '../../loom/timeline.ts';
+import { bytesOf, meanings, roleWords, secondsOf, type Word } from '../../loom/words.ts';
 
 /** It says so at this phi (src/membership). */
 const accusedAtPhi = 8;

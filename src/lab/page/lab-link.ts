@@ -3,11 +3,11 @@
  */
 import { LitElement, css, html, type TemplateResult } from 'lit';
 import { customElement, property, query, state } from 'lit/decorators.js';
-import { base } from '../../app/ui/base.styles.ts';
-import { tell } from '../../app/ui/tell.ts';
-import type { DeviceIndex, LinkState } from '../experiment.ts';
-import type { Timeline } from './timeline.ts';
-import { linkWords } from './words.ts';
+import { base } from '../../ui/base.styles.ts';
+import { tell } from '../../ui/tell.ts';
+import type { DeviceIndex, LinkState } from '../../experiment/experiment.ts';
+import type { Timeline } from '../../loom/timeline.ts';
+import { linkWords } from '../../loom/words.ts';
 
 type Way = 'both' | 'there' | 'back';
 const states: readonly LinkState[] = ['whole', 'slow', 'lossy', 'cut', 'held'];

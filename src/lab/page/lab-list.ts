@@ -1,8 +1,8 @@
 /** The experiments that ship, each with what makes one want to try it. */
 import { LitElement, css, html, type TemplateResult } from 'lit';
 import { customElement, property, query } from 'lit/decorators.js';
-import { base } from '../../app/ui/base.styles.ts';
-import type { Tale } from '../experiment.ts';
+import { base } from '../../ui/base.styles.ts';
+import type { Tale } from '../../experiment/experiment.ts';
 import { prose } from './prose.ts';
 
 @customElement('lab-list')

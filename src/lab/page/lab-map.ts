@@ -6,27 +6,18 @@
  */
 import { LitElement, html, nothing, svg, type TemplateResult } from 'lit';
 import { customElement, property, query, state } from 'lit/decorators.js';
-import { base, hues } from '../../app/ui/base.styles.ts';
-import { hueClass } from '../../app/ui/hues.ts';
-import { tell } from '../../app/ui/tell.ts';
-import { initialsOf } from '../../app/people/names.ts';
-import type { Action, DeviceIndex } from '../experiment.ts';
-import type { Booking, LinkChange, MessageKind } from '../recording.ts';
-import {
-  between,
-  cutBetween,
-  distance,
-  distanceToLine,
-  haveRoom,
-  partedBy,
-  placesOf,
-  type Place,
-  type Point,
-} from './map-layout.ts';
+import { base, hues } from '../../ui/base.styles.ts';
+import { hueClass } from '../../ui/hues.ts';
+import { tell } from '../../ui/tell.ts';
+import { initialsOf } from '../../ui/names.ts';
+import type { Action, DeviceIndex } from '../../experiment/experiment.ts';
+import type { Booking, LinkChange, MessageKind } from '../../experiment/recording.ts';
+import { cutBetween, haveRoom, partedBy, placesOf, type Place } from './map-layout.ts';
+import { between, distance, distanceToLine, type Point } from '../../loom/geometry.ts';
 import { styles } from './lab-map.styles.ts';
-import { SizeController } from './size-controller.ts';
-import type { Flight, Timeline } from './timeline.ts';
-import { linkWords, roleWords, secondsOf } from './words.ts';
+import { SizeController } from '../../loom/size-controller.ts';
+import type { Flight, Timeline } from '../../loom/timeline.ts';
+import { linkWords, roleWords, secondsOf } from '../../loom/words.ts';
 
 /** Less is a click. */
 const strokeMinPx = 12;

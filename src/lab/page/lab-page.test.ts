@@ -1,13 +1,13 @@
 import { describe, expect, test } from 'vitest';
 import { page, userEvent, type Locator } from 'vitest/browser';
-import '../../app/ui/fonts.css';
-import '../../app/ui/tokens.css';
+import '../../ui/fonts.css';
+import '../../ui/tokens.css';
 import { accessibilityFaults } from '../../app/testing/axe.ts';
 import { focused } from '../../app/testing/focus.ts';
 import { screenForEach } from '../../app/testing/screen.ts';
-import type { Experiment, Tale } from '../experiment.ts';
+import type { Experiment, Tale } from '../../experiment/experiment.ts';
 import './lab-page.ts';
-import { experiment, recording } from './recording.model.ts';
+import { experiment, recording } from './recording.testing.ts';
 
 const tale: Tale = {
   id: 'model',

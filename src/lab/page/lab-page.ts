@@ -4,22 +4,22 @@
  */
 import { LitElement, html, nothing, type TemplateResult } from 'lit';
 import { customElement, property, query, state } from 'lit/decorators.js';
-import { base, brand, tones } from '../../app/ui/base.styles.ts';
-import { icons, mark, wordmark } from '../../app/ui/icons.ts';
-import type { Action, DeviceIndex, Rules, Tale } from '../experiment.ts';
+import { base, brand, tones } from '../../ui/base.styles.ts';
+import { icons, mark, wordmark } from '../../ui/icons.ts';
+import type { Action, DeviceIndex, Rules, Tale } from '../../experiment/experiment.ts';
 import type { Bug } from '../hunt/bugs.ts';
-import type { Linked } from '../link.ts';
-import type { Recording } from '../recording.ts';
+import type { Linked } from '../../experiment/link.ts';
+import type { Recording } from '../../experiment/recording.ts';
 import './lab-compare.ts';
 import type { LabCompare } from './lab-compare.ts';
 import './lab-device.ts';
 import './lab-devices.ts';
-import './lab-events.ts';
+import '../../loom/lab-events.ts';
 import './lab-hunt.ts';
 import './lab-knowledge.ts';
 import './lab-link.ts';
 import './lab-list.ts';
-import './lab-loom.ts';
+import '../../loom/lab-loom.ts';
 import './lab-map.ts';
 import './lab-part.ts';
 import './lab-share.ts';
@@ -32,11 +32,11 @@ import type { LabShare, ShownPicture } from './lab-share.ts';
 import { styles } from './lab-page.styles.ts';
 import { OpenedPlays } from './opened-plays.ts';
 import { prose } from './prose.ts';
-import { Related } from './related.ts';
+import { Related } from '../../loom/related.ts';
 import { Stage, type Play } from './stage.ts';
 import type { Stand } from './worlds.ts';
-import type { Happening } from './timeline.ts';
-import { engineWords, wordsOf } from './words.ts';
+import type { Happening } from '../../loom/timeline.ts';
+import { engineWords, wordsOf } from '../../loom/words.ts';
 
 /** Who asked for less motion sees the moments one by one. */
 const stillMs = 500;

@@ -4,9 +4,9 @@
  */
 import { LitElement, css, html, type TemplateResult } from 'lit';
 import { customElement, property, query, state } from 'lit/decorators.js';
-import { base } from '../../app/ui/base.styles.ts';
-import { tell } from '../../app/ui/tell.ts';
-import type { DeviceIndex } from '../experiment.ts';
+import { base } from '../../ui/base.styles.ts';
+import { tell } from '../../ui/tell.ts';
+import type { DeviceIndex } from '../../experiment/experiment.ts';
 
 @customElement('lab-part')
 export class LabPart extends LitElement {

@@ -1,10 +1,10 @@
 /** The link of what is shown, copied, and as a QR code for a room with a projector. */
 import { LitElement, css, html, nothing, type TemplateResult } from 'lit';
 import { customElement, property, query, state } from 'lit/decorators.js';
-import { base } from '../../app/ui/base.styles.ts';
-import { dialogStyles } from '../../app/ui/dialog.styles.ts';
-import { icons } from '../../app/ui/all-icons.ts';
-import '../../app/sharing/ws-qr.ts';
+import { base } from '../../ui/base.styles.ts';
+import { dialogStyles } from '../../ui/dialog.styles.ts';
+import { icons } from '../../ui/all-icons.ts';
+import '../../ui/ws-qr.ts';
 
 /** What can be saved as it stands behind the dialog. */
 export interface ShownPicture {

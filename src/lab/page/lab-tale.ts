@@ -4,13 +4,13 @@
  */
 import { LitElement, html, nothing, type PropertyValues, type TemplateResult } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
-import { base } from '../../app/ui/base.styles.ts';
-import { icons } from '../../app/ui/icons.ts';
-import { tell } from '../../app/ui/tell.ts';
-import type { Prose, Rules, Tale } from '../experiment.ts';
+import { base } from '../../ui/base.styles.ts';
+import { icons } from '../../ui/icons.ts';
+import { tell } from '../../ui/tell.ts';
+import type { Prose, Rules, Tale } from '../../experiment/experiment.ts';
 import { prose } from './prose.ts';
 import { styles } from './lab-tale.styles.ts';
-import { secondsOf } from './words.ts';
+import { secondsOf } from '../../loom/words.ts';
 
 @customElement('lab-tale')
 export class LabTale extends LitElement {

@@ -3,7 +3,7 @@
  * or it takes the place of one, in the same minutes. So whatever a teacher chooses, the sum is the
  * same. The questions and answers are the experiment's own. Pure.
  */
-import type { Prose, Question, Tale } from '../experiment.ts';
+import type { Prose, Question, Tale } from '../../experiment/experiment.ts';
 import { bugOf } from '../hunt/bugs.ts';
 
 interface Timed {

@@ -4,14 +4,14 @@
  */
 import { LitElement, css, html, nothing, type PropertyValues, type TemplateResult } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
-import { base, tones } from '../../app/ui/base.styles.ts';
-import { icons } from '../../app/ui/icons.ts';
-import type { Tale } from '../experiment.ts';
+import { base, tones } from '../../ui/base.styles.ts';
+import { icons } from '../../ui/icons.ts';
+import type { Tale } from '../../experiment/experiment.ts';
 import './lab-map.ts';
 import { prose } from './prose.ts';
-import { SizeController } from './size-controller.ts';
+import { SizeController } from '../../loom/size-controller.ts';
 import type { Stage } from './stage.ts';
-import { secondsOf } from './words.ts';
+import { secondsOf } from '../../loom/words.ts';
 
 /** The map is drawn as on a phone, where it has few words, and then enlarged. */
 const mapPx = { width: 350, height: 430 };

@@ -1,13 +1,13 @@
 import { describe, expect, test } from 'vitest';
 import { page, userEvent } from 'vitest/browser';
-import '../../app/ui/fonts.css';
-import '../../app/ui/tokens.css';
+import '../../ui/fonts.css';
+import '../../ui/tokens.css';
 import { accessibilityFaults } from '../../app/testing/axe.ts';
 import { screenForEach } from '../../app/testing/screen.ts';
 import { tales } from '../experiments/tales.ts';
 import './lab-page.ts';
 import './lab-teach.ts';
-import { experiment, recording } from './recording.model.ts';
+import { experiment, recording } from './recording.testing.ts';
 
 const root = screenForEach();
 const [tale] = tales;

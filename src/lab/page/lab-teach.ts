@@ -1,9 +1,9 @@
 /** For who teaches: a lesson of ninety minutes with its questions and answers, and how to take the Lab along. */
 import { LitElement, html, nothing, type TemplateResult } from 'lit';
 import { customElement, property } from 'lit/decorators.js';
-import { base, brand } from '../../app/ui/base.styles.ts';
-import { mark, wordmark } from '../../app/ui/icons.ts';
-import type { Tale } from '../experiment.ts';
+import { base, brand } from '../../ui/base.styles.ts';
+import { mark, wordmark } from '../../ui/icons.ts';
+import type { Tale } from '../../experiment/experiment.ts';
 import { lessonMinutes, partsOf, type Part } from './lab-teach-plan.ts';
 import { styles } from './lab-teach.styles.ts';
 import { prose } from './prose.ts';

@@ -2,9 +2,9 @@
  * The Lab's entry. The first picture is a recording that the build made: it is asked for here,
  * beside the page that shows it.
  */
-import '../../app/ui/fonts.css';
-import '../../app/ui/tokens.css';
-import '../../app/settings/theme.ts';
+import '../../ui/fonts.css';
+import '../../ui/tokens.css';
+import '../../ui/theme.ts';
 import { recordings } from 'virtual:lab-recordings';
 import { addressIn } from './address.ts';
 

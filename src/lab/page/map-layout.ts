@@ -3,16 +3,8 @@
  * in their order, the first on the left above, so that neighbours in the list are neighbours here,
  * and a split of such can be drawn as one line. Pure.
  */
-import type { DeviceIndex } from '../experiment.ts';
-
-export interface Point {
-  readonly x: number;
-  readonly y: number;
-}
-export interface Size {
-  readonly width: number;
-  readonly height: number;
-}
+import type { DeviceIndex } from '../../experiment/experiment.ts';
+import { between, distance, type Point, type Size } from '../../loom/geometry.ts';
 
 /** Where a device's words stand: outside of the ring, where no link runs, or below it. */
 export interface Place extends Point {
@@ -86,20 +78,6 @@ export function haveRoom(
     taken.push(box);
     return true;
   });
-}
-
-export const between = (a: Point, b: Point, share: number): Point => ({
-  x: a.x + (b.x - a.x) * share,
-  y: a.y + (b.y - a.y) * share,
-});
-export const distance = (a: Point, b: Point): number => Math.hypot(a.x - b.x, a.y - b.y);
-
-/** How far `point` is from the line between `a` and `b`. */
-export function distanceToLine(point: Point, a: Point, b: Point): number {
-  const length = distance(a, b);
-  if (length === 0) return distance(point, a);
-  const along = ((point.x - a.x) * (b.x - a.x) + (point.y - a.y) * (b.y - a.y)) / length ** 2;
-  return distance(point, between(a, b, Math.min(1, Math.max(0, along))));
 }
 
 const turn = (a: Point, b: Point, c: Point): number => (b.x - a.x) * (c.y - a.y) - (b.y - a.y) * (c.x - a.x);

@@ -1,5 +1,5 @@
 /** Has the browser keep the Lab, so that it opens where there is no network. */
-import { scriptUrl } from '../../app/session/trusted.ts';
+import { scriptUrl } from '../../ui/trusted.ts';
 
 /** Until then the visitor wants to look at something, and the rest can wait. */
 const firstTimeAfterMs = 3_000;

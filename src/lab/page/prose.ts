@@ -1,6 +1,6 @@
 /** Words with `*emphasis*` and `**names**`, as the page shows them. */
 import { html, type TemplateResult } from 'lit';
-import type { Prose } from '../experiment.ts';
+import type { Prose } from '../../experiment/experiment.ts';
 
 type Shown = string | TemplateResult;
 

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import { page } from 'vitest/browser';
-import '../../app/ui/fonts.css';
-import '../../app/ui/tokens.css';
+import '../../ui/fonts.css';
+import '../../ui/tokens.css';
 import { screenForEach } from '../../app/testing/screen.ts';
 import './lab-page.ts';
-import { recording } from './recording.model.ts';
+import { recording } from './recording.testing.ts';
 import { pictureOf } from './saved-picture.ts';
 
 const root = screenForEach();

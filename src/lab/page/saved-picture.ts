@@ -1,8 +1,8 @@
 /** The Lab's pictures as files, for slides and papers. */
-import { saveFile } from '../../app/files/save-file.ts';
-import type { LabLoom } from './lab-loom.ts';
-import { LoomPicture } from './loom-picture.ts';
-import { EverySlant } from './loom-slants.ts';
+import { saveFile } from '../../ui/save-file.ts';
+import type { LabLoom } from '../../loom/lab-loom.ts';
+import { LoomPicture } from '../../loom/loom-picture.ts';
+import { EverySlant } from '../../loom/loom-slants.ts';
 import { SvgCanvas } from './svg-canvas.ts';
 import { colourOf, svgElement } from './svg-elements.ts';
 import { svgOf } from './svg-of-element.ts';

@@ -1,7 +1,7 @@
 import { expect, test, vi } from 'vitest';
-import type { Experiment } from '../experiment.ts';
-import type { Recording } from '../recording.ts';
-import { recording } from './recording.model.ts';
+import type { Experiment } from '../../experiment/experiment.ts';
+import type { Recording } from '../../experiment/recording.ts';
+import { recording } from './recording.testing.ts';
 import { Stage } from './stage.ts';
 
 /** A stage whose plays are answered by hand. */

@@ -3,9 +3,9 @@
  * visitor does is a step at that moment, and the whole experiment is played again: there is no
  * other state, so a link has everything.
  */
-import type { Action, Experiment, Rules, Step } from '../experiment.ts';
-import type { MessageKind, Recording } from '../recording.ts';
-import { Timeline, type Happening } from './timeline.ts';
+import type { Action, Experiment, Rules, Step } from '../../experiment/experiment.ts';
+import type { MessageKind, Recording } from '../../experiment/recording.ts';
+import { Timeline, type Happening, type PreviousRun } from '../../loom/timeline.ts';
 
 /** Virtual milliseconds in a real one, with how it is said. */
 export const paces = [
@@ -25,12 +25,6 @@ const leastAfterMs = 3000;
 /** Who writes stops the time, which goes on so long after the last letter. */
 const writtenAfterMs = 900;
 
-/** The future that was, before it went on otherwise. */
-export interface Otherwise {
-  readonly fromMs: number;
-  readonly timeline: Timeline;
-}
-
 export type Play = (experiment: Experiment) => Promise<Recording>;
 
 export class Stage {
@@ -46,7 +40,7 @@ export class Stage {
   chosen: Happening | undefined;
   /** What one has just stepped to. */
   reached: Happening | undefined;
-  other: Otherwise | undefined;
+  other: PreviousRun | undefined;
   /** Why the last step could not be played. */
   failure: string | undefined;
   isWaiting = false;

@@ -9,8 +9,8 @@ import { GroupClient } from '../../replica/group/client.ts';
 import { groupTuningDefault, type GroupTold } from '../../replica/group/config.ts';
 import { firstSeat } from '../../replica/group/first-seat.ts';
 import { Group } from '../../replica/group/group.ts';
-import type { ReplicaProcess } from '../../sim/replica-process.ts';
-import type { World } from '../../sim/world.ts';
+import type { ReplicaProcess } from '../../sim/sync/replica-process.ts';
+import type { World } from '../../sim/sync/world.ts';
 import {
   addBookable,
   addWish,
@@ -18,11 +18,11 @@ import {
   readWishes,
   withdrawWish,
   type Wish,
-} from '../../app/documents/bookings/booking-sheet.ts';
-import { nextWords, wishWords } from '../../app/documents/bookings/booking-words.ts';
-import { DecidedWishes } from '../../app/documents/bookings/decided-wishes.ts';
-import { isAmong, WishDesk } from '../../app/documents/bookings/wish-desk.ts';
-import type { Booking } from '../recording.ts';
+} from '../../bookings/booking-sheet.ts';
+import { nextWords, wishWords } from '../../bookings/booking-words.ts';
+import { DecidedWishes } from '../../bookings/decided-wishes.ts';
+import { isAmong, WishDesk } from '../../bookings/wish-desk.ts';
+import type { Booking } from '../../experiment/recording.ts';
 import type { Cast } from './cast.ts';
 import { fixedVoters } from './founding.ts';
 import { GuardedPage, type Guard } from './guarded-page.ts';

@@ -10,8 +10,8 @@ import { groupTuningDefault, type GroupTuning } from '../../replica/group/config
 import { firstSeat } from '../../replica/group/first-seat.ts';
 import { SeatWriter } from '../../replica/group/rows.ts';
 import { signatureOf } from '../../sim/signer.ts';
-import type { World } from '../../sim/world.ts';
-import type { DeviceIndex } from '../experiment.ts';
+import type { World } from '../../sim/sync/world.ts';
+import type { DeviceIndex } from '../../experiment/experiment.ts';
 
 export const fixedVoters: GroupTuning = {
   ...groupTuningDefault,

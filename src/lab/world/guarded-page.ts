@@ -9,7 +9,7 @@
 import { utf8 } from '../../base/bytes.ts';
 import type { Machine } from '../../consensus/machine/machine.ts';
 import type { Answer, GroupClient, HeldLock, Written } from '../../replica/group/client.ts';
-import type { Booking } from '../recording.ts';
+import type { Booking } from '../../experiment/recording.ts';
 
 const key = 'page';
 /** From the look at the lock until the words are on their way. */

@@ -3,14 +3,14 @@
  * is of the others.
  */
 import type { TraceEvent } from '../../base/trace.ts';
-import type { ReplicaProcess } from '../../sim/replica-process.ts';
+import type { ReplicaProcess } from '../../sim/sync/replica-process.ts';
 import type { SyncChecker } from '../../sim/checker.ts';
-import type { World } from '../../sim/world.ts';
+import type { World } from '../../sim/sync/world.ts';
 import type { MemberId } from '../../consensus/member.ts';
 import type { Entry as LogEntry } from '../../consensus/raft/entry.ts';
-import { pillWords } from '../../app/status/pill-words.ts';
-import type { DeviceIndex } from '../experiment.ts';
-import type { Entry, Knowledge } from '../recording.ts';
+import { pillWords } from '../../ui/pill-words.ts';
+import type { DeviceIndex } from '../../experiment/experiment.ts';
+import type { Entry, Knowledge } from '../../experiment/recording.ts';
 import type { Cast } from './cast.ts';
 import type { DeviceApp } from './device-app.ts';
 import { shownEntry } from './entry-words.ts';

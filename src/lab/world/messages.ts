@@ -5,13 +5,13 @@
 import { equalBytes } from '../../base/bytes.ts';
 import type { LinkId, TransportEvent } from '../../net/transport.ts';
 import type { SyncChecker } from '../../sim/checker.ts';
-import type { ReplicaProcess } from '../../sim/replica-process.ts';
-import type { World } from '../../sim/world.ts';
-import type { DeviceIndex } from '../experiment.ts';
-import type { Message } from '../recording.ts';
+import type { ReplicaProcess } from '../../sim/sync/replica-process.ts';
+import type { World } from '../../sim/sync/world.ts';
+import type { DeviceIndex } from '../../experiment/experiment.ts';
+import type { Message } from '../../experiment/recording.ts';
 import type { Cast } from './cast.ts';
-import { saidIn } from './message-words.ts';
-import type { Said } from './raft-words.ts';
+import { saidIn } from '../../experiment/message-words.ts';
+import type { Said } from '../../experiment/raft-words.ts';
 
 /** The slowest link of an experiment takes less, so what is longer under way is lost. */
 const underWayMaxMs = 3000;

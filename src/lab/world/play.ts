@@ -8,11 +8,11 @@
  * than the same step read from a link.
  */
 import type { SyncChecker } from '../../sim/checker.ts';
-import { schedule } from '../../sim/inflict.ts';
-import type { Plan } from '../../sim/plan.ts';
-import { World } from '../../sim/world.ts';
-import type { DeviceIndex, Experiment, Step } from '../experiment.ts';
-import type { Recording } from '../recording.ts';
+import { schedule } from '../../sim/sync/inflict.ts';
+import type { Plan } from '../../sim/sync/plan.ts';
+import { World } from '../../sim/sync/world.ts';
+import type { DeviceIndex, Experiment, Step } from '../../experiment/experiment.ts';
+import type { Recording } from '../../experiment/recording.ts';
 import { Bookings } from './bookings.ts';
 import { Cast } from './cast.ts';
 import { DeviceApp } from './device-app.ts';

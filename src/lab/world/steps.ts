@@ -1,11 +1,11 @@
 /** Does what a step of an experiment says, and keeps account of the faults that last. */
 import { assertNever } from '../../base/assert.ts';
 import { Disk } from '../../sim/disk.ts';
-import { heal } from '../../sim/inflict.ts';
+import { heal } from '../../sim/sync/inflict.ts';
 import type { Node } from '../../sim/node.ts';
-import type { World } from '../../sim/world.ts';
-import type { Action, DeviceIndex } from '../experiment.ts';
-import type { Fault } from '../recording.ts';
+import type { World } from '../../sim/sync/world.ts';
+import type { Action, DeviceIndex } from '../../experiment/experiment.ts';
+import type { Fault } from '../../experiment/recording.ts';
 import type { Cast } from './cast.ts';
 import type { DeviceApp } from './device-app.ts';
 import { Faults } from './faults.ts';

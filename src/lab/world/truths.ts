@@ -2,8 +2,8 @@
  * What each of the eight who believed something of networks had to learn: the network as it is, in
  * the simulator's own terms. Numbers are those of real ones.
  */
-import type { Fault, Shape, StrangerKind } from '../../sim/plan.ts';
-import type { Belief, DeviceIndex, Step } from '../experiment.ts';
+import type { Fault, Shape, StrangerKind } from '../../sim/sync/plan.ts';
+import type { Belief, DeviceIndex, Step } from '../../experiment/experiment.ts';
 
 export interface Truth {
   /** What a band over the whole play says. */

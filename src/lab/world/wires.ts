@@ -4,10 +4,10 @@
  */
 import type { LinkId, TransportEvent } from '../../net/transport.ts';
 import type { SyncChecker } from '../../sim/checker.ts';
-import type { Shape } from '../../sim/plan.ts';
-import type { World } from '../../sim/world.ts';
-import type { Action, DeviceIndex, LinkState } from '../experiment.ts';
-import type { LinkChange } from '../recording.ts';
+import type { Shape } from '../../sim/sync/plan.ts';
+import type { World } from '../../sim/sync/world.ts';
+import type { Action, DeviceIndex, LinkState } from '../../experiment/experiment.ts';
+import type { LinkChange } from '../../experiment/recording.ts';
 import type { Cast } from './cast.ts';
 
 /** Beyond the distance: enough to be seen, and less than what counts as gone. */

@@ -11,10 +11,10 @@ import { mergeInto, type VectorClock } from '../../clocks/vector-clock.ts';
 import type { TextChange } from '../../crdt/text/messages.ts';
 import type { SyncChecker } from '../../sim/checker.ts';
 import { epochMs } from '../../sim/device-clock.ts';
-import type { ReplicaProcess } from '../../sim/replica-process.ts';
-import type { World } from '../../sim/world.ts';
-import type { DeviceIndex } from '../experiment.ts';
-import type { Writing } from '../recording.ts';
+import type { ReplicaProcess } from '../../sim/sync/replica-process.ts';
+import type { World } from '../../sim/sync/world.ts';
+import type { DeviceIndex } from '../../experiment/experiment.ts';
+import type { Writing } from '../../experiment/recording.ts';
 import type { Cast } from './cast.ts';
 
 interface Clocks {

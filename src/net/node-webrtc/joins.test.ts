@@ -7,8 +7,8 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { playsAll } from '../../../scripts/commit.mjs';
 import { createSignalingServer, type SignalingServer } from '../../../signaling-server/server.ts';
 import { SeededRandom } from '../../base/random.ts';
-import { openEnd, type MeetingPlace, type MeshEnd } from '../webrtc/mesh-end.model.ts';
-import { newSpace } from '../webrtc/space.model.ts';
+import { openEnd, type MeetingPlace, type MeshEnd } from '../webrtc/mesh-end.testing.ts';
+import { newSpace } from '../webrtc/space.testing.ts';
 import { endNodeWebRtc, nodePlatform } from './node-platform.ts';
 import { NodePeerConnection } from './peer-connection.ts';
 

@@ -4,11 +4,11 @@
  */
 import { afterAll, expect, test } from 'vitest';
 import { SeededRandom } from '../../base/random.ts';
-import { InPageSocket } from '../webrtc/in-page-server.model.ts';
+import { InPageSocket } from '../webrtc/in-page-server.testing.ts';
 import { Mesh } from '../webrtc/mesh.ts';
 import { sayingFirst } from '../webrtc/saying-first.ts';
 import { SealedSignals } from '../webrtc/sealed-signals.ts';
-import { newIdentity, newSpace } from '../webrtc/space.model.ts';
+import { newIdentity, newSpace } from '../webrtc/space.testing.ts';
 import { endNodeWebRtc, nodePlatform } from './node-platform.ts';
 import { NodePeerConnection } from './peer-connection.ts';
 

@@ -5,7 +5,7 @@
 import { afterAll, beforeAll } from 'vitest';
 import { createSignalingServer, type SignalingServer } from '../../../signaling-server/server.ts';
 import { transportSuite } from '../transport-suite.ts';
-import { openPair } from '../webrtc/mesh-end.model.ts';
+import { openPair } from '../webrtc/mesh-end.testing.ts';
 import { endNodeWebRtc, nodePlatform } from './node-platform.ts';
 
 let server: SignalingServer;

@@ -5,12 +5,12 @@ import type { SignalingServer } from '../../../signaling-server/server.ts';
 import { fromBase64Url, toHex, utf8 } from '../../base/bytes.ts';
 import type { TransportEvent } from '../transport.ts';
 import { transportSuite } from '../transport-suite.ts';
-import { openEnd, openPair, type MeetingPlace, type MeshEnd } from '../webrtc/mesh-end.model.ts';
+import { openEnd, openPair, type MeetingPlace, type MeshEnd } from '../webrtc/mesh-end.testing.ts';
 import type { Platform } from '../webrtc/platform.ts';
 import { relayInThread } from '../webrtc/relay/in-thread.ts';
 import { KeyExchange } from '../webrtc/relay/key-exchange.ts';
 import { probeRelay } from '../webrtc/relay/probe.ts';
-import { newIdentity, newSpace } from '../webrtc/space.model.ts';
+import { newIdentity, newSpace } from '../webrtc/space.testing.ts';
 import { nodePlatform } from './node-platform.ts';
 
 const harness = new Harness({ withoutStun: true });

@@ -3,11 +3,11 @@ import { afterEach, expect, test, vi } from 'vitest';
 import { SeededRandom } from '../../base/random.ts';
 import type { ReplicaId } from '../../base/ids.ts';
 import type { LinkId } from '../transport.ts';
-import { InPageServer } from './in-page-server.model.ts';
+import { InPageServer } from './in-page-server.testing.ts';
 import { Mesh } from './mesh.ts';
 import { browserPlatform } from './platform.ts';
 import { SealedSignals } from './sealed-signals.ts';
-import { newIdentity, newSpace, type Space } from './space.model.ts';
+import { newIdentity, newSpace, type Space } from './space.testing.ts';
 
 class End {
   readonly mesh: Mesh;

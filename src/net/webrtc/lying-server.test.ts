@@ -16,7 +16,7 @@ import type { TransportEvent } from '../transport.ts';
 import { Mesh } from './mesh.ts';
 import { browserPlatform } from './platform.ts';
 import { SealedSignals } from './sealed-signals.ts';
-import { newIdentity, newSpace, type Space } from './space.model.ts';
+import { newIdentity, newSpace, type Space } from './space.testing.ts';
 
 /** The server in between. One page's sockets reach it instead of the network. */
 class LyingServer {

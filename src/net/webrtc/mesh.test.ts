@@ -8,10 +8,10 @@ import { singleFrame } from '../frames.ts';
 import { signalingPath } from '../signaling.ts';
 import type { LinkId, TransportEvent } from '../transport.ts';
 import { transportSuite } from '../transport-suite.ts';
-import { openEnd, openPair } from './mesh-end.model.ts';
+import { openEnd, openPair } from './mesh-end.testing.ts';
 import { browserPlatform, type MakePeer } from './platform.ts';
 import type { LinkIdentity } from './proven-link.ts';
-import { newIdentity, newSpace } from './space.model.ts';
+import { newIdentity, newSpace } from './space.testing.ts';
 
 const place = {
   platform: browserPlatform,

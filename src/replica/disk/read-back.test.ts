@@ -8,7 +8,7 @@ import type { BatchKey, DamagedRecord, ScrubStep, StoredBatch } from '../../stor
 import { decodeBatch, type Batch } from '../../sync/batch.ts';
 import { nobleCrypto } from '../../sync/crypto.ts';
 import { shortOf } from '../../sync/merkle-walk.ts';
-import { Author, Lone, page } from '../lone.model.ts';
+import { Author, Lone, page } from '../lone.testing.ts';
 import { recalledForMs } from './read-back.ts';
 import { scrubEveryMs } from './scrubber.ts';
 import { TextTimeline } from '../documents/text-timeline.ts';

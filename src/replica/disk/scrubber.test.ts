@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import type { BatchKey, DamagedRecord, ScrubStep, StoredBatch, StoredSpace } from '../../storage/store.ts';
 import type { Batch } from '../../sync/batch.ts';
-import { Author, Lone } from '../lone.model.ts';
+import { Author, Lone } from '../lone.testing.ts';
 import { scrubEveryMs, scrubRestMs } from './scrubber.ts';
 
 /**

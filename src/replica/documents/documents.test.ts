@@ -5,7 +5,7 @@ import { decodeBatch, type Batch } from '../../sync/batch.ts';
 import { nobleCrypto } from '../../sync/crypto.ts';
 import { documentEngine, type DocumentEngine } from './document-engine.ts';
 import { Documents } from './documents.ts';
-import { Author, documentsOf, sign } from '../lone.model.ts';
+import { Author, documentsOf, sign } from '../lone.testing.ts';
 
 const documentOf = (n: number) => n.toString(16).padStart(32, '0') as DocumentId;
 

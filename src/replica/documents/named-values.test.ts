@@ -7,11 +7,11 @@ import { fromHex } from '../../base/bytes.ts';
 import type { DocumentId } from '../../base/ids.ts';
 import { batchSectionsMax } from '../../base/limits.ts';
 import { encodeDocument } from '../../crdt/document/state-codec.ts';
-import { Scene } from '../../sim/scene.model.ts';
+import { Scene } from '../../sim/sync/scene.testing.ts';
 import { decodeBatch, documentSection, type Batch } from '../../sync/batch.ts';
 import { nobleCrypto } from '../../sync/crypto.ts';
 import { transactionBytesMax, type Documents } from './documents.ts';
-import { Author, documentsOf, sign } from '../lone.model.ts';
+import { Author, documentsOf, sign } from '../lone.testing.ts';
 
 const board = 'b0'.repeat(16) as DocumentId;
 const poll = 'a0'.repeat(16) as DocumentId;

@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { TextChange } from '../../crdt/text/messages.ts';
-import { Scene } from '../../sim/scene.model.ts';
-import { page } from '../lone.model.ts';
+import { Scene } from '../../sim/sync/scene.testing.ts';
+import { page } from '../lone.testing.ts';
 import type { Replica } from '../replica.ts';
 import { TextTimeline } from './text-timeline.ts';
 

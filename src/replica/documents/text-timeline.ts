@@ -17,7 +17,7 @@ import { TextVersions, type BlameRun } from '../../crdt/text/versions.ts';
 import { textSection, type Batch } from '../../sync/batch.ts';
 import type { Deliveries } from '../../sync/delivery-order.ts';
 import type { Reading } from '../../sync/pasts.ts';
-import type { LaneBatch, Lanes } from '../log/lanes.ts';
+import type { DivergedBatch, Divergence } from '../log/divergence.ts';
 import { renamed } from '../log/renaming.ts';
 
 export interface Moment {
@@ -162,8 +162,8 @@ export class TextTimeline {
    * What two sides made of the text apart, in the order of the text. It leaves out what a side
    * wrote and then deleted again.
    */
-  merge({ fork, mine, theirs }: Lanes): readonly ApartStretch[] {
-    const versionWith = (batches: readonly LaneBatch[]): TextVersion => {
+  merge({ fork, mine, theirs }: Divergence): readonly ApartStretch[] {
+    const versionWith = (batches: readonly DivergedBatch[]): TextVersion => {
       const ids = new Set(batches.map(({ id }) => id));
       return this.#versionOf(({ at, id }) => at < fork || ids.has(id));
     };

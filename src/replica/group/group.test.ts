@@ -9,7 +9,7 @@ import { FencedResource } from '../../consensus/machine/held-lease.ts';
 import { utf8 } from '../../base/bytes.ts';
 import { thereMinutesOf } from './attendance.ts';
 import type { Answer, Locked, Wished, Written } from './client.ts';
-import { Groups, stepMs, tuning, type Tab } from './groups.model.ts';
+import { Groups, stepMs, tuning, type Tab } from './groups.testing.ts';
 
 async function five(): Promise<{ world: Groups; tabs: readonly Tab[] }> {
   const world = new Groups();

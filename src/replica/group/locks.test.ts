@@ -13,7 +13,7 @@ import { nobleCrypto as crypto } from '../../sync/crypto.ts';
 import { JoinedGroup } from '../joined-group.ts';
 import type { Parts } from '../parts.ts';
 import { charterIdOf, signedBytes } from './charter.ts';
-import { Groups, spaceId, type Tab, type TabOptions } from './groups.model.ts';
+import { Groups, spaceId, type Tab, type TabOptions } from './groups.testing.ts';
 import {
   alwaysOn,
   ask,
@@ -28,7 +28,7 @@ import {
   renewed,
   stateOf,
   tell,
-} from './locks.model.ts';
+} from './locks.testing.ts';
 import { decodeGroupMessage, encodeCharterMessage } from './messages.ts';
 import { inFirstTerms } from './renewal.ts';
 import { readSeat } from './rows.ts';

@@ -4,7 +4,7 @@
  */
 import { expect, test } from 'vitest';
 import { SeededRandom } from '../../base/random.ts';
-import { Groups, type Tab } from './groups.model.ts';
+import { Groups, type Tab } from './groups.testing.ts';
 
 const raffle = 'raffle';
 async function sellers(devices: number, places: number) {

@@ -5,7 +5,7 @@
 import { expect, test } from 'vitest';
 import { SeededRandom } from '../../base/random.ts';
 import { Group } from './group.ts';
-import { Groups, type Tab } from './groups.model.ts';
+import { Groups, type Tab } from './groups.testing.ts';
 
 const { Group: Released } = await import(
   /* @vite-ignore */ new URL('../../../e2e/released/a15199c/group.mjs', import.meta.url).href

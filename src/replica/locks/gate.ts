@@ -12,7 +12,15 @@ import type { Key, Keyring } from '../../base/keyring.ts';
 import { asideBatchesMax, lockRecordsMax } from '../../base/limits.ts';
 import { spaceKeysOf } from '../../base/space-keys.ts';
 import type { Batch, RecordBody } from '../../sync/batch.ts';
-import { accessOf, idsOf, isUnder, lineOf, rootOf, type Access, type Line } from '../../sync/locks/access.ts';
+import {
+  accessOf,
+  idsOf,
+  isUnder,
+  lineOf,
+  rootOf,
+  type Access,
+  type LockChain,
+} from '../../sync/locks/access.ts';
 import { Aside } from '../../sync/locks/aside.ts';
 import { bytesIn, recordsIn } from '../../sync/locks/keyring.ts';
 import {
@@ -61,7 +69,7 @@ export class Gate {
   readonly #early = new Map<BatchId, LockRecord>();
   readonly #authors = new Map<ReplicaId, { readonly deviceKey: Uint8Array; readonly device: PublicKey }>();
   #aside = new Aside<Arrival>();
-  #line: Line = [];
+  #line: LockChain = [];
   #access: Access = accessOf([], []);
 
   constructor(config: GateConfig) {

@@ -3,7 +3,7 @@ import { textUpTo, toHex } from '../../base/bytes.ts';
 import type { ReplicaId } from '../../base/ids.ts';
 import { lockNameBytesMax, olderKeysMax } from '../../base/limits.ts';
 import type { RecordBody } from '../../sync/batch.ts';
-import { idsOf, inForce, type Line } from '../../sync/locks/access.ts';
+import { idsOf, inForce, type LockChain } from '../../sync/locks/access.ts';
 import { makeLock, type Ciphers } from '../../sync/locks/lock-keys.ts';
 import { encodeRecord, type PublicKey } from '../../sync/locks/records.ts';
 import type { Replica } from '../replica.ts';
@@ -44,7 +44,7 @@ export interface LockWish {
   /** The other devices that stay. */
   readonly stay: readonly Writer[];
   /** The locks that the device follows. If another device signed them, this is a first lock. */
-  readonly line: Line;
+  readonly line: LockChain;
   /** Every storage key that the device knows, the present one last. */
   readonly storageKeys: readonly Uint8Array[];
   /** As `LockPlan` has it. */

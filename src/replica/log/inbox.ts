@@ -37,7 +37,7 @@ export interface InboxContext {
 }
 
 /** Batches of others on their way into the log. */
-export interface Held {
+export interface InboxUsage {
   /** Their signatures are being checked; at most `verifyingBytesMax`. */
   readonly verifyingBytes: number;
   /** The certificate of their log is missing; at most `uncertifiedBytesMax`. */

@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import type { ReplicaId } from '../../base/ids.ts';
 import type { SyncMessage } from '../../sync/messages.ts';
-import { batchOf, hunt, idOf, Ring } from '../ring.model.ts';
+import { batchOf, hunt, idOf, Ring } from '../ring.testing.ts';
 import { graftAfterMs, nameAfterMs, Broadcast } from './broadcast.ts';
 
 describe('a tree', () => {

@@ -2,9 +2,9 @@ import { expect, test } from 'vitest';
 import type { DeviceId, ReplicaId } from '../../base/ids.ts';
 import { clockDriftMaxMs } from '../../base/limits.ts';
 import { epochMs } from '../../sim/device-clock.ts';
-import { Scene } from '../../sim/scene.model.ts';
+import { Scene } from '../../sim/sync/scene.testing.ts';
 import { clockNoteOf, heardForMs, sayClockEveryMs } from './clock-offsets.ts';
-import { Author, Lone } from '../lone.model.ts';
+import { Author, Lone } from '../lone.testing.ts';
 
 const hourMs = 3_600_000;
 const dayMs = 24 * hourMs;

@@ -11,7 +11,7 @@ import { graceMs } from './requests.ts';
 import { acknowledgeEveryMs } from './due-messages.ts';
 import { gatherMs } from '../disk/write-queue.ts';
 import { Presence } from './presence.ts';
-import { Author, clientOf, Lone, presenceUpdate } from '../lone.model.ts';
+import { Author, clientOf, Lone, presenceUpdate } from '../lone.testing.ts';
 
 /** A replica with a link to an author, whose certificate it holds. */
 function acquainted(): { lone: Lone; author: Author } {

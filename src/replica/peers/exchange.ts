@@ -32,7 +32,7 @@ import type { Effect, Push, Token } from '../effects.ts';
 import { PresenceDue } from './due-messages.ts';
 import { Answers, packsOf } from './answers.ts';
 import { LinkTable, type LinkTableContext } from './link-table.ts';
-import { Looking } from './preview.ts';
+import { PreviewExchange } from './preview.ts';
 import { Notices } from './notices.ts';
 import type { Link } from './peers.ts';
 import type { Presence } from './presence.ts';
@@ -87,7 +87,7 @@ export interface ExchangeContext {
 export class Exchange {
   readonly #context: ExchangeContext;
   readonly linkTable: LinkTable;
-  readonly looking: Looking;
+  readonly looking: PreviewExchange;
   readonly answers: Answers;
   readonly #requests: Requests;
   readonly #acknowledgements: Acknowledgements;
@@ -119,7 +119,7 @@ export class Exchange {
     const { links, peers, upByPeer } = this.linkTable;
     const parts = { ...context, links, peers, upByPeer };
     const sendData = (link: Link, message: SyncMessage) => this.#send(link, 'data', message);
-    this.looking = new Looking({
+    this.looking = new PreviewExchange({
       ...parts,
       sendData,
       nowMs: () => context.nowMs(),

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { Lone, page, talk } from '../lone.model.ts';
+import { Lone, page, talk } from '../lone.testing.ts';
 
 /** What a peer that comes now learns about `lone`. */
 function learnt(lone: Lone): unknown {

@@ -3,7 +3,7 @@ import type { DocumentId } from '../../base/ids.ts';
 import { lookBytesMax } from '../../base/limits.ts';
 import type { Batch } from '../../sync/batch.ts';
 import { lookedAtBatchesMin, wordsAloneMs } from './preview.ts';
-import { Author, Lone, page } from '../lone.model.ts';
+import { Author, Lone, page } from '../lone.testing.ts';
 
 const elsewhere = 'e0'.repeat(16) as DocumentId;
 const words = 'High water at six.';
@@ -12,7 +12,7 @@ const words = 'High water at six.';
 function newcomer(): { lone: Lone; author: Author; batches: Batch[] } {
   const lone = new Lone();
   const author = new Author(1);
-  lone.wantLook();
+  lone.requestPreview();
   const batches = [author.certificate(), author.write(words)];
   lone.meet('link', author.replicaId);
   lone.clockOf('link', author.clock());
@@ -35,7 +35,7 @@ describe('a newcomer', () => {
   test('[SYNC78] asks nobody once there is anything here, or when nobody wants to look', () => {
     const { lone, author, batches } = newcomer();
     lone.batches('link', ...batches);
-    lone.wantLook();
+    lone.requestPreview();
     lone.meet('second', new Author(2).replicaId);
     expect(lone.sentOf('look').length).toBe(1);
     const other = new Lone();
@@ -50,7 +50,7 @@ describe('a newcomer', () => {
     const author = new Author(1);
     const batches = [author.certificate()];
     while (batches.length < lookedAtBatchesMin) batches.push(author.write(words));
-    long.wantLook();
+    long.requestPreview();
     long.meet('link', author.replicaId);
     long.clockOf('link', author.clock());
     long.pass(wordsAloneMs - 20);

@@ -22,7 +22,7 @@ export const wordsAloneMs = 140;
 /** If no more of the log comes for this long, we show what is here instead. */
 const lookStallMs = 5000;
 
-export interface Look {
+export interface Preview {
   readonly documentId: DocumentId;
   readonly text: string;
   /** The peer that shows it. */
@@ -40,12 +40,12 @@ export interface LookingContext {
   changed(documentId: DocumentId): void;
 }
 
-export class Looking {
+export class PreviewExchange {
   readonly #context: LookingContext;
   #wanted: DocumentId | undefined;
   #asked: Link | undefined;
   #askedMs = -Infinity;
-  #look: Look | undefined;
+  #look: Preview | undefined;
   /** How many batches are delivered, and when the last one came. */
   #delivered = 0;
   #movedMs = 0;
@@ -54,7 +54,7 @@ export class Looking {
     this.#context = context;
   }
 
-  get look(): Look | undefined {
+  get look(): Preview | undefined {
     return this.#look;
   }
 

@@ -5,7 +5,7 @@
 import { expect, test } from 'vitest';
 import { nobleCrypto } from '../../sync/crypto.ts';
 import { sharedHashing } from '../shared-hashing.ts';
-import { hunt } from './hunt.model.ts';
+import { hunt } from './hunt.testing.ts';
 import { playCrowd } from './play.ts';
 
 const crypto = sharedHashing(nobleCrypto);

@@ -9,7 +9,7 @@ import { casModel } from './models/compare-and-set.ts';
 import { queueModel, type QueueInput, type QueueOutput } from './models/queue.ts';
 import { registerModel, type RegisterInput, type RegisterOutput } from './models/register.ts';
 import type { History, Model, Operation } from './operation.ts';
-import { cases } from './subjects.model.ts';
+import { cases } from './subjects.testing.ts';
 
 type RegisterOperation = Operation<RegisterInput, RegisterOutput>;
 

@@ -7,7 +7,7 @@ import { queueModel, type QueueInput, type QueueOutput } from './models/queue.ts
 import { registerModel, type RegisterInput, type RegisterOutput } from './models/register.ts';
 import type { History, Model, Operation } from './operation.ts';
 import { shrink } from './shrink.ts';
-import { cases } from './subjects.model.ts';
+import { cases } from './subjects.testing.ts';
 
 function failureOf<Input, Output>(
   model: Model<unknown, Input, Output>,

@@ -11,17 +11,17 @@ import { decodeBatch } from '../../sync/batch.ts';
 import type { Access } from '../../sync/locks/access.ts';
 import { bytesIn, type Move } from '../../sync/locks/keyring.ts';
 import type { Lock, LockRecord } from '../../sync/locks/records.ts';
-import type { Way } from '../../sync/locks/succession.ts';
+import type { LockTransition } from '../../sync/locks/succession.ts';
 import { must, type Ending, type SyncChecker } from '../checker.ts';
-import { Causality, nameOf } from '../checkers/causality.ts';
-import { Convergence } from '../checkers/convergence.ts';
-import { ClaimedCopies } from '../checkers/copies.ts';
-import { Durability } from '../checkers/durability.ts';
-import { Queues } from '../checkers/queues.ts';
-import { Sessions } from '../checkers/sessions.ts';
+import { Causality, nameOf } from '../sync/checkers/causality.ts';
+import { Convergence } from '../sync/checkers/convergence.ts';
+import { ClaimedCopies } from '../sync/checkers/copies.ts';
+import { Durability } from '../sync/checkers/durability.ts';
+import { Queues } from '../sync/checkers/queues.ts';
+import { Sessions } from '../sync/checkers/sessions.ts';
 import type { Node } from '../node.ts';
-import { codeOf } from '../peek.ts';
-import type { World } from '../world.ts';
+import { codeOf } from '../sync/peek.ts';
+import type { World } from '../sync/world.ts';
 import type { Written } from './history.ts';
 import { marksPage, type Tab } from './tab.ts';
 import type { LocksWorld } from './world.ts';
@@ -198,7 +198,7 @@ export class LocksChecker implements SyncChecker {
 
   // ── Locks and keys ────────────────────────────────────────────────────────────────────────────────────────
 
-  moved(tab: Tab, way: Way, { key, under }: Move): void {
+  moved(tab: Tab, way: LockTransition, { key, under }: Move): void {
     const world = this.#world;
     const { device } = tab.node;
     for (const [secret, locks] of world.secrets) {

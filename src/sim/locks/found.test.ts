@@ -1,6 +1,6 @@
 /** Stories of locks that once broke something, or that few seeds tell. */
 import { expect, test } from 'vitest';
-import type { Fault } from '../plan.ts';
+import type { Fault } from '../sync/plan.ts';
 import { ana, bo, cy, eli, type Deed, type LocksPlan, type Part } from './plan.ts';
 import { playLocks } from './play.ts';
 

@@ -3,8 +3,8 @@
  * about locks. As in the swarm, each seed leaves out about half of what could happen.
  */
 import { SeededRandom } from '../../base/random.ts';
-import { between, chance, drawFaults, drawPlan, drawWorkload, oneOf } from '../draw.ts';
-import type { Fault, HarmType, Plan, Workload } from '../plan.ts';
+import { between, chance, drawFaults, drawPlan, drawWorkload, oneOf } from '../sync/draw.ts';
+import type { Fault, HarmType, Plan, Workload } from '../sync/plan.ts';
 
 /**
  * Ana has made the space; Bo, Cy and Eli are in it from the start. `copy`: of Ana's profile.

@@ -10,14 +10,20 @@ import { spaceKeysOf, type SpaceKeys } from '../../base/space-keys.ts';
 import type { TextChange } from '../../crdt/text/messages.ts';
 import { Gate } from '../../replica/locks/gate.ts';
 import type { Shown } from '../../replica/replica-driver.ts';
-import { rootOf, type Line } from '../../sync/locks/access.ts';
+import { rootOf, type LockChain } from '../../sync/locks/access.ts';
 import { bytesIn, withDeclined, withMove, withoutInvitation, withRecords } from '../../sync/locks/keyring.ts';
 import type { Note } from '../../sync/locks/notes.ts';
 import { decodeRecord, isSigned, type Lock } from '../../sync/locks/records.ts';
-import { firstOf, moveOf, successionOf, type Holder, type Way } from '../../sync/locks/succession.ts';
+import {
+  firstOf,
+  moveOf,
+  successionOf,
+  type Holder,
+  type LockTransition,
+} from '../../sync/locks/succession.ts';
 import type { Ending } from '../checker.ts';
 import type { Node } from '../node.ts';
-import { ReplicaProcess } from '../replica-process.ts';
+import { ReplicaProcess } from '../sync/replica-process.ts';
 import { agreedBy } from './curves.ts';
 import { ChangedGate } from './forgeries.ts';
 import type { Seat } from './old-rooms.ts';
@@ -40,7 +46,7 @@ export class Tab extends ReplicaProcess {
   isMoving = false;
   /** It was closed for that. */
   hasMoved = false;
-  line: Line = [];
+  line: LockChain = [];
   readonly #world: LocksWorld;
   readonly #profile: Profile;
   readonly #random;
@@ -76,7 +82,7 @@ export class Tab extends ReplicaProcess {
 
   override start(): void {
     super.start();
-    this.act(() => this.replica.wantLook(marksPage));
+    this.act(() => this.replica.requestPreview(marksPage));
     this.#learn(this.#keyring.records.map(bytesIn));
     this.#sit();
   }
@@ -199,7 +205,7 @@ export class Tab extends ReplicaProcess {
     }
   }
 
-  #follow(way: Way): void {
+  #follow(way: LockTransition): void {
     const world = this.#world;
     const { clock, keys } = this.node.device;
     const agreed = way.locks.map(({ ephemeral }) => agreedBy(world.crypto, keys.sealingKey, ephemeral));

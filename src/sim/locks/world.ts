@@ -5,9 +5,9 @@ import type { Keyring } from '../../base/keyring.ts';
 import { foundedSecret, spaceKeysOf } from '../../base/space-keys.ts';
 import { emptyKeyring, type Move } from '../../sync/locks/keyring.ts';
 import type { Ciphers } from '../../sync/locks/lock-keys.ts';
-import type { Way } from '../../sync/locks/succession.ts';
+import type { LockTransition } from '../../sync/locks/succession.ts';
 import type { Device, Node } from '../node.ts';
-import { World } from '../world.ts';
+import { World } from '../sync/world.ts';
 import { LocksChecker, locksCheckers } from './checker.ts';
 import { hashCurves } from './curves.ts';
 import { History } from './history.ts';
@@ -92,7 +92,7 @@ export class LocksWorld extends World {
   saw(situation: Situation, at?: Device): void {
     if (at === undefined || this.isHonest(at)) this.situations[situation]++;
   }
-  moved(tab: Tab, way: Way, move: Move): void {
+  moved(tab: Tab, way: LockTransition, move: Move): void {
     this.say(tab.node.index, () => `follows ${move.under.map(id => id.slice(0, 8)).join(' ')}`);
     this.#checker.moved(tab, way, move);
     this.secrets.set(move.key.secret, move.under);

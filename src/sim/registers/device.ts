@@ -3,7 +3,7 @@ import type { SeededRandom } from '../../base/random.ts';
 import { Registers } from '../../consensus/caspaxos/registers.ts';
 import { MemoryRegisters, type RegisterChange } from '../../consensus/caspaxos/storage.ts';
 import type { ProposerMode } from '../../consensus/caspaxos/proposer.ts';
-import type { GroupClock } from '../raft/clock.ts';
+import type { GroupClock } from '../consensus/clock.ts';
 
 export class RegisterDevice {
   readonly index: number;

@@ -7,8 +7,8 @@ import type { ProposerMode } from '../../consensus/caspaxos/proposer.ts';
 import { must, type Violation } from '../checker.ts';
 import { check } from '../histories/check.ts';
 import { casModel } from '../histories/models/compare-and-set.ts';
-import type { GroupPlan } from '../raft/plan.ts';
-import { violationOf } from '../world.ts';
+import type { GroupPlan } from '../consensus/plan.ts';
+import { violationOf } from '../sync/world.ts';
 import { RegisterWorld } from './world.ts';
 
 export interface RegisterOutcomeOfSeed {

@@ -1,6 +1,6 @@
 /** Some seconds of what `npm run sim -- --scenario caspaxos` plays for longer. */
 import { expect, test } from 'vitest';
-import { drawGroup } from '../raft/plan.ts';
+import { drawGroup } from '../consensus/plan.ts';
 import { playRegisters } from './play.ts';
 
 test.each(['leader', 'classic', 'fast'] as const)('registers in %s ballots are registers', mode => {

@@ -1,6 +1,6 @@
 /**
  * Members that agree on registers, in the weather and with the faults of a group's plan
- * (../raft/plan.ts): crashes, sleep, cuts, slow disks, loss, repeats. What decides is the code that
+ * (../consensus/plan.ts): crashes, sleep, cuts, slow disks, loss, repeats. What decides is the code that
  * ships.
  */
 import { assertNever } from '../../base/assert.ts';
@@ -12,8 +12,8 @@ import type { RegisterChange } from '../../consensus/caspaxos/storage.ts';
 import { EventHeap } from '../event-heap.ts';
 import type { CasInput, CasOutput } from '../histories/models/compare-and-set.ts';
 import { HistoryRecorder } from '../histories/recorder.ts';
-import { GroupClock } from '../raft/clock.ts';
-import type { GroupFault, GroupPlan } from '../raft/plan.ts';
+import { GroupClock } from '../consensus/clock.ts';
+import type { GroupFault, GroupPlan } from '../consensus/plan.ts';
 import { TraceHash } from '../trace-hash.ts';
 import { ChosenChecker } from './chosen.ts';
 import { RegisterClient, type ClientWorld } from './client.ts';

@@ -7,7 +7,7 @@ import type { Replica } from '../../replica/replica.ts';
 import { nobleCrypto } from '../../sync/crypto.ts';
 import { isListed } from '../../sync/locks/access.ts';
 import type { Lock, PublicKey } from '../../sync/locks/records.ts';
-import type { Holder, Succession, Way } from '../../sync/locks/succession.ts';
+import type { Holder, Succession, LockTransition } from '../../sync/locks/succession.ts';
 import type { GoodLink, LockInForce, LockState, Offer, Signed } from './locks.ts';
 
 export function deviceOf(key: PublicKey): DeviceId {
@@ -75,7 +75,7 @@ function linksOf({ access: { links, entries } }: Gate): GoodLink[] {
     .sort((one, other) => one.wallMs - other.wallMs);
 }
 
-function offerOf({ locks }: Way): Offer | undefined {
+function offerOf({ locks }: LockTransition): Offer | undefined {
   const [lock] = locks;
   const devices = lock?.devices.filter(({ deviceKey }) => locks.every(one => isListed(one, deviceKey))) ?? [];
   return lock && { ...signedOf(lock), devices: devices.map(({ deviceKey }) => deviceOf(deviceKey)) };

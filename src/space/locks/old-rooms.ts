@@ -8,7 +8,7 @@ import type { Keyring } from '../../base/keyring.ts';
 import { spaceKeysOf } from '../../base/space-keys.ts';
 import { OldRoom, type Servers } from '../../net/webrtc/old-room.ts';
 import { nobleCrypto } from '../../sync/crypto.ts';
-import type { Line } from '../../sync/locks/access.ts';
+import type { LockChain } from '../../sync/locks/access.ts';
 import { bytesIn } from '../../sync/locks/keyring.ts';
 import { decodeNote, encodeNote, Notes, type Note } from '../../sync/locks/notes.ts';
 
@@ -22,7 +22,7 @@ const doubt = { forMs: 8000, everyMs: 60_000 };
 export interface OldRoomsContext {
   readonly servers: Servers;
   /** The locks of the founder whom the device follows. */
-  readonly line: () => Line;
+  readonly line: () => LockChain;
   readonly isHeard: (id: BatchId) => boolean;
   readonly heard: (locks: readonly Uint8Array[]) => void;
   /** In the device's own room. */

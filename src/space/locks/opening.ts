@@ -11,7 +11,7 @@ import { nobleCurves } from '../../sync/locks/noble-curves.ts';
 export const ciphers: Ciphers = { crypto: nobleCrypto, curves: nobleCurves };
 
 /** What a device has of a space. It has at least one of the two. */
-export interface Held {
+export interface SpaceCredentials {
   readonly spaceId: SpaceId;
   /** From before the first lock. */
   readonly secret?: Uint8Array | undefined;
@@ -20,7 +20,7 @@ export interface Held {
 
 /** The keyring after a link of version 2 was opened. */
 export function keyringWith(
-  { keyring, secret: first }: Held,
+  { keyring, secret: first }: SpaceCredentials,
   secret: Uint8Array,
   { seed }: LockedLink,
 ): Keyring {
@@ -38,13 +38,13 @@ export function spaceIdOf({
   return locked?.spaceId ?? spaceKeysOf(nobleCrypto, secret).spaceId;
 }
 
-export function keysOf({ spaceId, secret, keyring }: Held): SpaceKeys {
+export function keysOf({ spaceId, secret, keyring }: SpaceCredentials): SpaceKeys {
   const inForce = keyring?.key === undefined ? secret : bytesIn(keyring.key.secret);
   return { ...spaceKeysOf(nobleCrypto, inForce ?? new Uint8Array()), spaceId };
 }
 
 /** Undefined while the device follows no lock. */
-export function gateOf({ spaceId, keyring }: Held, deviceKey: Uint8Array): Gate | undefined {
+export function gateOf({ spaceId, keyring }: SpaceCredentials, deviceKey: Uint8Array): Gate | undefined {
   const key = keyring?.key;
   return keyring && key && new Gate({ ...ciphers, spaceId, deviceKey, keyring: { ...keyring, key } });
 }

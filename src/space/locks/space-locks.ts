@@ -9,7 +9,7 @@ import type { Keyring } from '../../base/keyring.ts';
 import { lockDevicesMax, lockRecordsMax } from '../../base/limits.ts';
 import { encodeLinkFragment } from '../../base/space-keys.ts';
 import type { Servers } from '../../net/webrtc/old-room.ts';
-import { readWholeLog } from '../../net/webrtc/whole-log.ts';
+import { readWholeLog } from '../backup/whole-log.ts';
 import { newLock, writersIn } from '../../replica/locks/new-lock.ts';
 import type { ReplicaDriver, Shown } from '../../replica/replica-driver.ts';
 import { nobleCrypto } from '../../sync/crypto.ts';
@@ -31,20 +31,20 @@ import {
   successionOf,
   type Holder,
   type Succession,
-  type Way,
+  type LockTransition,
 } from '../../sync/locks/succession.ts';
 import { deviceOf, lockStateOf } from './lock-state.ts';
 import type { Candidate, Locks, LockState, NewLock } from './locks.ts';
 import { tellOlderTabs } from './older-tabs.ts';
 import { OldRooms } from './old-rooms.ts';
-import { ciphers, keysOf, type Held } from './opening.ts';
+import { ciphers, keysOf, type SpaceCredentials } from './opening.ts';
 
 export { gateOf, keyringWith, keysOf } from './opening.ts';
 
 export interface LocksHost {
   readonly driver: ReplicaDriver;
   /** As it was when the space opened. */
-  readonly held: Held;
+  readonly held: SpaceCredentials;
   readonly device: { readonly deviceKey: Uint8Array; readonly sealingKey: Uint8Array };
   /** The private half of the sealing key. */
   readonly unsealingKey: CryptoKey;
@@ -300,7 +300,7 @@ export class SpaceLocks implements Locks {
       .catch(() => undefined);
   }
 
-  async #follow(way: Way): Promise<void> {
+  async #follow(way: LockTransition): Promise<void> {
     if (this.#isMoving) return;
     this.#isMoving = true;
     const holder = this.#holder;

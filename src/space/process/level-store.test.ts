@@ -17,7 +17,7 @@ import { SeededRandom } from '../../base/random.ts';
 import { storeSuite } from '../../storage/store-suite.ts';
 import type { StoredBatch } from '../../storage/store.ts';
 import { LevelStore } from './level-store.ts';
-import { levelValues } from './level-values.model.ts';
+import { levelValues } from './level-values.testing.ts';
 
 const root = mkdtempSync(join(tmpdir(), 'peerloom-level-'));
 afterAll(() => {

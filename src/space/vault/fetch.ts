@@ -1,6 +1,6 @@
 /** Lists and fetches a vault's files, as every device with its key can. */
 import type { ReplicaId } from '../../base/ids.ts';
-import type { Taken } from '../../net/webrtc/take-backup.ts';
+import type { Taken } from '../backup/take-backup.ts';
 import type { ListedFile } from '../../vault/messages.ts';
 import { chainsOf } from '../../vault/plan.ts';
 import { nobody, type Network } from './room.ts';

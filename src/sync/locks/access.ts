@@ -21,10 +21,10 @@ export function rootOf({ batch }: Lock): Root {
 }
 
 /** The locks of one founder, each after those before it. */
-export type Line = readonly Lock[];
+export type LockChain = readonly Lock[];
 
 /** The locks that count: the first lock of this root, and what its signer has made after it. */
-export function lineOf(records: Iterable<LockRecord>, root: Root): Line {
+export function lineOf(records: Iterable<LockRecord>, root: Root): LockChain {
   const locks = [...records].filter(record => record.type === 'lock').sort(byId);
   const first = locks.find(lock => lock.before.length === 0 && rootOf(lock) === root);
   if (first === undefined) return [];
@@ -40,13 +40,13 @@ export function lineOf(records: Iterable<LockRecord>, root: Root): Line {
 }
 
 /** Those that are before no other, by id: one, unless the founder signed two at once. */
-export function inForce(line: Line): readonly Lock[] {
+export function inForce(line: LockChain): readonly Lock[] {
   const before = new Set(line.flatMap(lock => lock.before));
   return line.filter(({ batch }) => !before.has(batch.id)).sort(byId);
 }
 
 /** These locks and all before them. */
-export function upTo(line: Line, ids: readonly BatchId[]): Line {
+export function upTo(line: LockChain, ids: readonly BatchId[]): LockChain {
   const reached = new Set(ids);
   for (const lock of line.toReversed())
     if (reached.has(lock.batch.id)) for (const id of lock.before) reached.add(id);

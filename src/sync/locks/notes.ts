@@ -6,7 +6,7 @@
 import { decode, Writer } from '../../base/codec.ts';
 import type { BatchId } from '../../base/ids.ts';
 import { locksAtOnceMax, noteBytesMax, roomPeersMax } from '../../base/limits.ts';
-import { idsOf, inForce, upTo, type Line } from './access.ts';
+import { idsOf, inForce, upTo, type LockChain } from './access.ts';
 import { readIds, writeIds } from './records.ts';
 
 const version = 1;
@@ -43,14 +43,14 @@ export class Notes {
   readonly #told = new Map<string, { knows: boolean; readonly given: Set<BatchId> }>();
 
   /** What a device that has left the room says to each session that it sees there. */
-  greeting(session: string, line: Line): Note {
+  greeting(session: string, line: LockChain): Note {
     this.#told.delete(session);
     this.#toldTo(session).knows = true;
     return { greets: true, have: haveOf(line), locks: [] };
   }
 
   /** `line`: ours, with what the note has added to it. */
-  answers(session: string, note: Note, line: Line): Note[] {
+  answers(session: string, note: Note, line: LockChain): Note[] {
     if (note.greets) this.#told.delete(session);
     const told = this.#toldTo(session);
     const theirs = upTo(line, note.have);
@@ -80,6 +80,6 @@ export class Notes {
   }
 }
 
-function haveOf(line: Line): BatchId[] {
+function haveOf(line: LockChain): BatchId[] {
   return idsOf(inForce(line)).slice(0, locksAtOnceMax);
 }

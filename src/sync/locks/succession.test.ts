@@ -5,7 +5,7 @@ import { rootOf } from './access.ts';
 import { Club, seedOf, type Device } from './club.model.ts';
 import { emptyKeyring, keyOf, withDeclined, withLink, withMove, withRecords } from './keyring.ts';
 import type { Lock } from './records.ts';
-import { moveOf, successionOf, type Holder, type Succession, type Way } from './succession.ts';
+import { moveOf, successionOf, type Holder, type Succession, type LockTransition } from './succession.ts';
 
 const club = new Club();
 const [ana, bo, cy, eli] = ['Ana', 'Bo', 'Cy', 'Eli'].map(name => club.device(name)) as [
@@ -26,7 +26,7 @@ function holder(device: Device, keyring: Keyring = emptyKeyring, firstSecret = c
 function outcome({ follow, offer, leftOut }: Succession) {
   return { follow: follow?.locks, offer: offer?.locks, leftOut };
 }
-function went(device: Device, from: Holder, way: Way | undefined): Keyring {
+function went(device: Device, from: Holder, way: LockTransition | undefined): Keyring {
   const move =
     way &&
     moveOf(

@@ -9,7 +9,7 @@ import { fromHex } from '../../base/bytes.ts';
 import type { Key, Keyring } from '../../base/keyring.ts';
 import type { Crypto } from '../../base/ports.ts';
 import { isFounderOf } from '../../base/space-keys.ts';
-import { idsOf, inForce, isListed, isUnder, lineOf, rootOf, upTo, type Line } from './access.ts';
+import { idsOf, inForce, isListed, isUnder, lineOf, rootOf, upTo, type LockChain } from './access.ts';
 import { bytesIn, keyOf, type Move } from './keyring.ts';
 import { isKeyOf, keptSeedOf, keyForDevice, keyForLink, rootIn, secretOf } from './lock-keys.ts';
 import type { Listed, Lock, PublicKey } from './records.ts';
@@ -25,8 +25,8 @@ export interface Holder {
 }
 
 /** Locks that a device can go to. */
-export interface Way {
-  readonly line: Line;
+export interface LockTransition {
+  readonly line: LockChain;
   /** By id. */
   readonly locks: readonly Lock[];
   /** From a link. Without one, the locks have the key. */
@@ -35,9 +35,9 @@ export interface Way {
 
 export interface Succession {
   /** The locks of the founder whom it follows, later ones included. */
-  readonly line: Line;
-  readonly follow?: Way;
-  readonly offer?: Way;
+  readonly line: LockChain;
+  readonly follow?: LockTransition;
+  readonly offer?: LockTransition;
   /** Its founder's lock in force that does not list it. */
   readonly leftOut?: Lock;
   /** Somebody else's that does not. */
@@ -60,7 +60,7 @@ export function successionOf(holder: Holder, heard: readonly Lock[]): Succession
   };
 }
 
-function ownLineAmong({ crypto, keyring, firstSecret }: Holder, lines: readonly Line[]): Line {
+function ownLineAmong({ crypto, keyring, firstSecret }: Holder, lines: readonly LockChain[]): LockChain {
   const root = keyring.key && rootIn(bytesIn(keyring.key.secret));
   const isOwn = (first: Lock): boolean =>
     root === undefined
@@ -69,7 +69,7 @@ function ownLineAmong({ crypto, keyring, firstSecret }: Holder, lines: readonly 
   return lines.find(line => isOwn(firstOf(line))) ?? [];
 }
 
-function inLine(holder: Holder, line: Line): Partial<Succession> {
+function inLine(holder: Holder, line: LockChain): Partial<Succession> {
   const { key, under } = holder.keyring;
   const locks = inForce(line);
   // A newcomer that has not found the lock of its key has heard too little, not too much.
@@ -79,7 +79,7 @@ function inLine(holder: Holder, line: Line): Partial<Succession> {
 }
 
 /** First locks beside the line that it follows. */
-function amongOthers(holder: Holder, own: Line, lines: readonly Line[]): Partial<Succession> {
+function amongOthers(holder: Holder, own: LockChain, lines: readonly LockChain[]): Partial<Succession> {
   const { keyring, writers, device } = holder;
   const passed = new Set([
     ...keyring.declined,
@@ -113,7 +113,11 @@ function undoes(theirs: readonly Lock[], ours: readonly Lock[]): boolean {
   return !isOpen && theirs.some(({ keptLink, devices }) => keptLink !== undefined || !devices.every(isIn));
 }
 
-function byLink({ crypto, keyring }: Holder, own: Line, lines: readonly Line[]): Partial<Succession> {
+function byLink(
+  { crypto, keyring }: Holder,
+  own: LockChain,
+  lines: readonly LockChain[],
+): Partial<Succession> {
   const { invited: key, under = [] } = keyring;
   if (key === undefined) return {};
   const secret = bytesIn(key.secret);
@@ -140,7 +144,7 @@ function admits({ crypto, device, firstSecret }: Holder, lock: Lock, locks: read
  */
 export function moveOf(
   { crypto, device, firstSecret, keyring }: Holder,
-  { line, locks, key }: Way,
+  { line, locks, key }: LockTransition,
   agreed: readonly Uint8Array[],
 ): Move | undefined {
   const place = { from: keyring.key?.secret, under: idsOf(locks), records: line };
@@ -158,7 +162,7 @@ export function moveOf(
 }
 
 /** A line that was made from its first lock is never empty. */
-export function firstOf(line: Line): Lock {
+export function firstOf(line: LockChain): Lock {
   return line[0] as Lock;
 }
 

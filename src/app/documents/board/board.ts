@@ -11,7 +11,7 @@
 import type { OpId } from '../../../crdt/context.ts';
 import type { Document } from '../../../crdt/document/document.ts';
 import type { Value } from '../../../crdt/value.ts';
-import { cleanTitle, keyOf, textValue } from '../values.ts';
+import { cleanTitle, keyOf, textValue } from '../../../ui/values.ts';
 
 /** A note on a card, in UTF-16 units. */
 export const noteLengthMax = 20_000;

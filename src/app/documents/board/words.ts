@@ -1,5 +1,5 @@
 /** What a board and its cards say. */
-import { countOf } from '../../ui/quantities.ts';
+import { countOf } from '../../../ui/quantities.ts';
 
 const cardsOf = (count: number): string => countOf(count, 'card');
 

@@ -12,8 +12,8 @@ import { repeat } from 'lit/directives/repeat.js';
 import type { OpId } from '../../../crdt/context.ts';
 import type { DocumentChange } from '../../../crdt/document/messages.ts';
 import type { TreeChange } from '../../../crdt/tree/messages.ts';
-import { bundled } from '../../ui/bundles.ts';
-import { keepFocus } from '../../ui/keep-focus.ts';
+import { bundled } from '../../../ui/bundles.ts';
+import { keepFocus } from '../../../ui/keep-focus.ts';
 import type { DocumentElement } from '../kind.ts';
 import { takesLists } from '../takes-lists.ts';
 import { titleField } from '../title-field.ts';
@@ -32,19 +32,20 @@ import {
   type Card,
   type Column,
 } from './board.ts';
-import { keyOf, titleLengthMax } from '../values.ts';
-import { hueClass } from '../../ui/hues.ts';
-import { icons } from '../../ui/all-icons.ts';
-import { CardMotion } from '../../ui/motion.ts';
-import type { Profile, SpaceSession, ValuesSession } from '../../space-session.ts';
-import { base, hues } from '../../ui/base.styles.ts';
-import { documentStyles } from '../../ui/document.styles.ts';
-import { nameOf } from '../../people/names.ts';
+import { keyOf, titleLengthMax } from '../../../ui/values.ts';
+import { hueClass } from '../../../ui/hues.ts';
+import { icons } from '../../../ui/all-icons.ts';
+import { CardMotion } from '../../../ui/motion.ts';
+import type { SpaceSession, ValuesSession } from '../../session/space-session.ts';
+import type { Profile } from '../../../replica/peers/profile.ts';
+import { base, hues } from '../../../ui/base.styles.ts';
+import { documentStyles } from '../../../ui/document.styles.ts';
+import { nameOf } from '../../../ui/names.ts';
 import { words } from './words.ts';
 import { styles } from './ws-board.styles.ts';
 import '../../people/ws-avatar.ts';
 import './ws-card.ts';
-import '../../ui/ws-menu.ts';
+import '../../../ui/ws-menu.ts';
 import type { WsCard } from './ws-card.ts';
 
 /** How long a card shows that someone else moved it. */

@@ -14,13 +14,14 @@ import {
   type Card,
   type Column,
 } from './board.ts';
-import { titleLengthMax } from '../values.ts';
-import { icons } from '../../ui/all-icons.ts';
-import type { Profile, SpaceSession, ValuesSession } from '../../space-session.ts';
+import { titleLengthMax } from '../../../ui/values.ts';
+import { icons } from '../../../ui/all-icons.ts';
+import type { SpaceSession, ValuesSession } from '../../session/space-session.ts';
+import type { Profile } from '../../../replica/peers/profile.ts';
 import type { Document } from '../../../crdt/document/document.ts';
-import { base } from '../../ui/base.styles.ts';
-import { tell } from '../../ui/tell.ts';
-import { dialogStyles } from '../../ui/dialog.styles.ts';
+import { base } from '../../../ui/base.styles.ts';
+import { tell } from '../../../ui/tell.ts';
+import { dialogStyles } from '../../../ui/dialog.styles.ts';
 import { words as all } from './words.ts';
 import { styles } from './ws-card.styles.ts';
 import '../../people/ws-avatar.ts';

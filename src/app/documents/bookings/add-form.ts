@@ -1,9 +1,9 @@
 /** The line in which one writes what else can be booked, and how. */
 import { html, nothing, type TemplateResult } from 'lit';
 import { takesLists } from '../takes-lists.ts';
-import { titleLengthMax } from '../values.ts';
+import { titleLengthMax } from '../../../ui/values.ts';
 import { words } from './words.ts';
-import { bookableKinds, placesMax, type BookableKind } from './booking-sheet.ts';
+import { bookableKinds, placesMax, type BookableKind } from '../../../bookings/booking-sheet.ts';
 
 const placesOffered = 12;
 

@@ -1,10 +1,16 @@
 import type { DocumentId } from '../../../base/ids.ts';
-import type { Part } from '../../search/parts.ts';
-import type { SpaceSession } from '../../space-session.ts';
+import type { Part } from '../search-parts.ts';
+import type { SpaceSession } from '../../session/space-session.ts';
 import { words } from './words.ts';
 import { literal } from '../literal.ts';
 import type { Table } from '../tables.ts';
-import { addBookable, confirmedOf, readBookings, type Bookable, type BookingSheet } from './booking-sheet.ts';
+import {
+  addBookable,
+  confirmedOf,
+  readBookings,
+  type Bookable,
+  type BookingSheet,
+} from '../../../bookings/booking-sheet.ts';
 import { askedWords, requestsOf, seatOf } from './requests.ts';
 
 const sheetOf = (session: SpaceSession, documentId: DocumentId): BookingSheet =>

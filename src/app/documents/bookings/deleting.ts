@@ -4,9 +4,14 @@
  */
 import { html, nothing, type TemplateResult } from 'lit';
 import type { Document } from '../../../crdt/document/document.ts';
-import type { GroupSession } from '../../space-session.ts';
-import { listed } from './booking-words.ts';
-import { putAwayWish, restoreBookable, type Bookable, type BookingSheet } from './booking-sheet.ts';
+import type { GroupSession } from '../../session/space-session.ts';
+import { listed } from '../../../bookings/booking-words.ts';
+import {
+  putAwayWish,
+  restoreBookable,
+  type Bookable,
+  type BookingSheet,
+} from '../../../bookings/booking-sheet.ts';
 import type { Wishes } from './line.ts';
 import { words } from './words.ts';
 

@@ -4,8 +4,8 @@
  */
 import type { ReactiveControllerHost } from 'lit';
 import type { GroupView } from '../../../replica/group/view.ts';
-import type { GroupSession } from '../../space-session.ts';
-import { Following } from '../../ui/following.ts';
+import type { GroupSession } from '../../session/space-session.ts';
+import { Following } from '../../../ui/following.ts';
 
 const lookEveryMs = 1000;
 

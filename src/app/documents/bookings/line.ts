@@ -1,8 +1,8 @@
 /** One thing that can be booked: whose its places are, and what became of our wishes. */
 import type { DeviceId } from '../../../base/ids.ts';
 import type { GroupView } from '../../../replica/group/view.ts';
-import type { GroupSession } from '../../space-session.ts';
-import { wishWords, type WishWords } from './booking-words.ts';
+import type { GroupSession } from '../../session/space-session.ts';
+import { wishWords, type WishWords } from '../../../bookings/booking-words.ts';
 import {
   confirmedOf,
   deviceOf,
@@ -10,8 +10,8 @@ import {
   type Bookable,
   type BookingSheet,
   type Wish,
-} from './booking-sheet.ts';
-import { whenOf } from '../../ui/when.ts';
+} from '../../../bookings/booking-sheet.ts';
+import { whenOf } from '../../../ui/when.ts';
 
 /** Whose a place is. */
 export interface Owner {

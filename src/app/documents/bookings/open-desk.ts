@@ -2,9 +2,9 @@
 import type { DeviceId, DocumentId } from '../../../base/ids.ts';
 import type { GroupClient } from '../../../replica/group/client.ts';
 import type { SyncStatus } from '../../../replica/status.ts';
-import type { GroupSession, ValuesSession } from '../../space-session.ts';
+import type { GroupSession, ValuesSession } from '../../session/space-session.ts';
 import { LiveCatalogue } from '../live-catalogue.ts';
-import { isAmong, WishDesk, type Sheets } from './wish-desk.ts';
+import { isAmong, WishDesk, type Sheets } from '../../../bookings/wish-desk.ts';
 
 interface Session {
   readonly catalogue: ValuesSession;

@@ -1,7 +1,7 @@
 /** A booking sheet for a reader, who is not in the group and so sees wishes but no decisions. */
 import { html, nothing, type TemplateResult } from 'lit';
-import { bundled } from '../../ui/bundles.ts';
-import type { BookingSheet } from './booking-sheet.ts';
+import { bundled } from '../../../ui/bundles.ts';
+import type { BookingSheet } from '../../../bookings/booking-sheet.ts';
 import { askedWords, requestsOf, type Requests } from './requests.ts';
 import { words } from './words.ts';
 

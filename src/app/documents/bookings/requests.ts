@@ -1,5 +1,5 @@
 /** All that a reader knows of bookings: who asked for what. */
-import { earlier, type Bookable, type BookingSheet, type Wish } from './booking-sheet.ts';
+import { earlier, type Bookable, type BookingSheet, type Wish } from '../../../bookings/booking-sheet.ts';
 import { words } from './words.ts';
 
 export interface Requests {

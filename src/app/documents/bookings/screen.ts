@@ -1,6 +1,6 @@
 import { html } from 'lit';
 import type { DeviceId } from '../../../base/ids.ts';
-import { nameOfDevice } from '../../people/devices.ts';
+import { nameOfDevice } from '../../session/devices.ts';
 import type { Screen } from '../kind.ts';
 import './ws-bookings.ts';
 

@@ -4,11 +4,11 @@
  */
 import { html, nothing, type TemplateResult } from 'lit';
 import type { GroupView } from '../../../replica/group/view.ts';
-import type { GroupSession } from '../../space-session.ts';
+import type { GroupSession } from '../../session/space-session.ts';
 import type { DeviceId } from '../../../base/ids.ts';
-import { dayOf } from '../../ui/when.ts';
-import { refusalWords } from './booking-words.ts';
-import type { Bookable } from './booking-sheet.ts';
+import { dayOf } from '../../../ui/when.ts';
+import { refusalWords } from '../../../bookings/booking-words.ts';
+import type { Bookable } from '../../../bookings/booking-sheet.ts';
 import { words } from './words.ts';
 
 const dayMs = 24 * 60 * 60 * 1000;

@@ -1,5 +1,5 @@
 /** Labels and headings of a booking sheet. What became of a wish is in booking-words.ts. */
-import { countOf } from '../../ui/quantities.ts';
+import { countOf } from '../../../ui/quantities.ts';
 
 export const words = {
   sheetName: 'Name of the booking sheet',

@@ -2,15 +2,15 @@ import { beforeEach, describe, expect, test, vi } from 'vitest';
 import { page, userEvent } from 'vitest/browser';
 import type { DeviceId, DocumentId } from '../../../base/ids.ts';
 import type { GroupView } from '../../../replica/group/view.ts';
-import { addBookable, addWish, readBookings } from './booking-sheet.ts';
+import { addBookable, addWish, readBookings } from '../../../bookings/booking-sheet.ts';
 import { addDocument } from '../catalogue.ts';
-import { documentHref } from '../../workspace/route.ts';
+import { documentHref } from '../../session/route.ts';
 import { showSpace } from '../../shell.ts';
 import { accessibilityFaults } from '../../testing/axe.ts';
 import { PlainSession } from '../../testing/plain-session.ts';
 import { device } from '../../testing/plain-status.ts';
 import { screenForEach } from '../../testing/screen.ts';
-import { WsMenu } from '../../ui/ws-menu.ts';
+import { WsMenu } from '../../../ui/ws-menu.ts';
 
 const sheetId = 'e'.repeat(32) as DocumentId;
 let session: PlainSession;

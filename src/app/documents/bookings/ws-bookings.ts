@@ -11,10 +11,16 @@ import type { Document } from '../../../crdt/document/document.ts';
 import type { GroupView } from '../../../replica/group/view.ts';
 import { addForm } from './add-form.ts';
 import { awaySinceMs, takeOverFrom, conflictsOf, quietSinceMs } from './take-over.ts';
-import { decidingWords, nextWords, noRoomWords, wouldCopyHelp, type WishWords } from './booking-words.ts';
-import { bundled } from '../../ui/bundles.ts';
+import {
+  decidingWords,
+  nextWords,
+  noRoomWords,
+  wouldCopyHelp,
+  type WishWords,
+} from '../../../bookings/booking-words.ts';
+import { bundled } from '../../../ui/bundles.ts';
 import { GroupController } from './group-controller.ts';
-import { keepFocus } from '../../ui/keep-focus.ts';
+import { keepFocus } from '../../../ui/keep-focus.ts';
 import type { DocumentElement } from '../kind.ts';
 import { titleField } from '../title-field.ts';
 import { ValuesController } from '../values-controller.ts';
@@ -32,7 +38,7 @@ import {
   type Bookable,
   type BookableKind,
   type BookingSheet,
-} from './booking-sheet.ts';
+} from '../../../bookings/booking-sheet.ts';
 import { readersSheet } from './readers-sheet.ts';
 import { deletedOf, deletingDialog, questionOf } from './deleting.ts';
 import { Wishes, type Line, type OwnWish } from './line.ts';
@@ -40,17 +46,17 @@ import { isDrawnName } from '../../people/first-profile.ts';
 import { nameField } from '../../people/name-field.ts';
 import type { Releasable } from '../../people/person-questions.ts';
 import type { Voter } from '../poll/poll.ts';
-import { titleLengthMax } from '../values.ts';
-import { icons } from '../../ui/all-icons.ts';
-import type { GroupSession, ValuesSession } from '../../space-session.ts';
-import { base, hues } from '../../ui/base.styles.ts';
-import { tell } from '../../ui/tell.ts';
-import { dialogStyles } from '../../ui/dialog.styles.ts';
-import { documentStyles } from '../../ui/document.styles.ts';
+import { titleLengthMax } from '../../../ui/values.ts';
+import { icons } from '../../../ui/all-icons.ts';
+import type { GroupSession, ValuesSession } from '../../session/space-session.ts';
+import { base, hues } from '../../../ui/base.styles.ts';
+import { tell } from '../../../ui/tell.ts';
+import { dialogStyles } from '../../../ui/dialog.styles.ts';
+import { documentStyles } from '../../../ui/document.styles.ts';
 import { words } from './words.ts';
 import { styles } from './ws-bookings.styles.ts';
 import '../../people/ws-avatar.ts';
-import '../../ui/ws-menu.ts';
+import '../../../ui/ws-menu.ts';
 
 const acts: Readonly<Record<WishWords['actions'][number], (document: Document, wish: string) => void>> = {
   confirm: confirmWish,

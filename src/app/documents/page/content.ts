@@ -1,7 +1,7 @@
 /** A page is already Markdown. */
 import type { DocumentId } from '../../../base/ids.ts';
-import { partsOfPage, type Part } from '../../search/parts.ts';
-import type { SpaceSession } from '../../space-session.ts';
+import { partsOfPage, type Part } from '../search-parts.ts';
+import type { SpaceSession } from '../../session/space-session.ts';
 
 const textOf = (session: SpaceSession, documentId: DocumentId): string => session.pageOf(documentId).text();
 

@@ -1,6 +1,6 @@
 import type { DocumentId } from '../../../base/ids.ts';
-import type { Part } from '../../search/parts.ts';
-import type { SpaceSession, ValuesSession } from '../../space-session.ts';
+import type { Part } from '../search-parts.ts';
+import type { SpaceSession, ValuesSession } from '../../session/space-session.ts';
 import { literal } from '../literal.ts';
 import type { Table } from '../tables.ts';
 import { beginPoll, readPoll, setSeveral, type Poll } from './poll.ts';

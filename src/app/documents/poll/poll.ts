@@ -13,7 +13,7 @@ import { isId } from '../../../base/ids.ts';
 import type { OpId } from '../../../crdt/context.ts';
 import type { Document } from '../../../crdt/document/document.ts';
 import type { Value } from '../../../crdt/value.ts';
-import { cleanTitle, keyOf } from '../values.ts';
+import { cleanTitle, keyOf } from '../../../ui/values.ts';
 
 export interface Voter {
   readonly deviceId: DeviceId;

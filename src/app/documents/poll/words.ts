@@ -1,5 +1,5 @@
 /** What a poll says. */
-import { countOf, listOf } from '../../ui/quantities.ts';
+import { countOf, listOf } from '../../../ui/quantities.ts';
 
 export const words = {
   pollName: 'Name of the poll',

@@ -6,8 +6,8 @@ import { LitElement, html, nothing, type PropertyValues, type TemplateResult } f
 import { customElement, property, query, state } from 'lit/decorators.js';
 import { guard } from 'lit/directives/guard.js';
 import type { Document } from '../../../crdt/document/document.ts';
-import { bundled } from '../../ui/bundles.ts';
-import { keepFocus } from '../../ui/keep-focus.ts';
+import { bundled } from '../../../ui/bundles.ts';
+import { keepFocus } from '../../../ui/keep-focus.ts';
 import type { DocumentElement } from '../kind.ts';
 import { takesLists } from '../takes-lists.ts';
 import { titleField } from '../title-field.ts';
@@ -25,16 +25,16 @@ import {
   type Poll,
   type Voter,
 } from './poll.ts';
-import { titleLengthMax } from '../values.ts';
-import { icons } from '../../ui/all-icons.ts';
-import type { ValuesSession } from '../../space-session.ts';
-import { base, hues } from '../../ui/base.styles.ts';
-import { documentStyles } from '../../ui/document.styles.ts';
+import { titleLengthMax } from '../../../ui/values.ts';
+import { icons } from '../../../ui/all-icons.ts';
+import type { ValuesSession } from '../../session/space-session.ts';
+import { base, hues } from '../../../ui/base.styles.ts';
+import { documentStyles } from '../../../ui/document.styles.ts';
 import { words } from './words.ts';
 import { styles } from './ws-poll.styles.ts';
 import '../../people/ws-avatar.ts';
-import '../../ui/ws-menu.ts';
-import type { MenuItem } from '../../ui/ws-menu.ts';
+import '../../../ui/ws-menu.ts';
+import type { MenuItem } from '../../../ui/ws-menu.ts';
 
 /** More faces would push the count away, so the rest are shown as a number. */
 const facesMax = 6;

@@ -1,7 +1,7 @@
 import { EditorView } from '@codemirror/view';
 import { afterEach, expect, test } from 'vitest';
 import { userEvent } from 'vitest/browser';
-import '../../ui/tokens.css';
+import '../../../ui/tokens.css';
 import { PlainPage } from '../../testing/plain-page.ts';
 import { PlainSession, PlainValues } from '../../testing/plain-session.ts';
 import { chooseImage } from '../choose-image.ts';

@@ -6,8 +6,8 @@
 import type { SyntaxNode } from '@lezer/common';
 import type { DocumentId } from '../../../base/ids.ts';
 import { imageIdOf } from '../../images/image-shelf.ts';
-import type { Stretch } from '../composition.ts';
-import { safeHref } from '../safe-href.ts';
+import type { Stretch } from '../../../space/codemirror/composition.ts';
+import { safeHref } from '../../documents/safe-href.ts';
 import { letterOf } from '../syntax/entities.ts';
 import { footnoteName } from '../syntax/footnotes.ts';
 import { targetOf, writtenTarget, type Definitions } from '../syntax/link-targets.ts';

@@ -1,7 +1,7 @@
 import { EditorView } from '@codemirror/view';
 import { afterEach, describe, expect, test } from 'vitest';
 import { userEvent } from 'vitest/browser';
-import '../../ui/tokens.css';
+import '../../../ui/tokens.css';
 import { imageIdFor } from '../../images/image-shelf.ts';
 import { PlainPage } from '../../testing/plain-page.ts';
 import { PlainSession, PlainValues } from '../../testing/plain-session.ts';

@@ -1,6 +1,6 @@
 /** Shows Markdown in its formatted form while people write. */
 import type { Extension } from '@codemirror/state';
-import { clipboardEntrance } from '../../clipboard/entrance.ts';
+import { clipboardEntrance } from '../clipboard-entrance.ts';
 import type { PictureTaker } from '../../images/shelved.ts';
 import { shownPictures } from './images.ts';
 import { caretBesideBullets } from './bullets.ts';

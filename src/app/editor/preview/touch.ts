@@ -7,7 +7,7 @@
  */
 import { StateEffect, StateField, Transaction, type Extension } from '@codemirror/state';
 import { EditorView } from '@codemirror/view';
-import type { Stretch } from '../composition.ts';
+import type { Stretch } from '../../../space/codemirror/composition.ts';
 
 interface Touch {
   readonly isPressed: boolean;

@@ -4,7 +4,7 @@
  */
 import { afterEach, expect, test } from 'vitest';
 import { userEvent } from 'vitest/browser';
-import '../../ui/tokens.css';
+import '../../../ui/tokens.css';
 import { accessibilityFaults } from '../../testing/axe.ts';
 import { imageIdFor } from '../../images/image-shelf.ts';
 import { PlainPage } from '../../testing/plain-page.ts';

@@ -1,8 +1,8 @@
 /** Lectures are held in few spaces. What they need is loaded when somebody holds one. */
+import type { LitElement } from 'lit';
 import { html, type TemplateResult } from 'lit';
 import { load, preload } from '../../chunks.ts';
-import type { Person, SpaceSession } from '../../space-session.ts';
-import type { WsSpace } from '../../workspace/ws-space.ts';
+import type { Person, SpaceSession } from '../../session/space-session.ts';
 
 declare global {
   interface HTMLElementEventMap {
@@ -10,7 +10,7 @@ declare global {
   }
 }
 
-export function listenForLectures(space: WsSpace): void {
+export function listenForLectures(space: LitElement): void {
   space.addEventListener('lecture-asked', () => {
     load
       .hall()

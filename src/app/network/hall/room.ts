@@ -4,7 +4,8 @@
  */
 import type { ReplicaId } from '../../../base/ids.ts';
 import type { HallWord, Parting } from '../../../replica/peers/hall-word.ts';
-import type { Person, Profile } from '../../space-session.ts';
+import type { Person } from '../../session/space-session.ts';
+import type { Profile } from '../../../replica/peers/profile.ts';
 
 export interface Place {
   readonly replicaId: ReplicaId;

@@ -5,9 +5,9 @@
  * A tab knows its own links only. Between the others the Lab has every link whole, and what comes of
  * it there is a play of its own. Pure.
  */
-import type { Experiment, Step } from '../../../lab/experiment.ts';
-import { devicesMax, nameMax, stepsMax } from '../../../lab/read-experiment.ts';
-import type { Recording } from '../../../lab/recording.ts';
+import type { Experiment, Step } from '../../../experiment/experiment.ts';
+import { devicesMax, nameMax, stepsMax } from '../../../experiment/read-experiment.ts';
+import type { Recording } from '../../../experiment/recording.ts';
 
 /** Until then the devices of an experiment meet, and one of them leads. */
 const metMs = 4000;

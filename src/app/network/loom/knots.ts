@@ -1,8 +1,8 @@
 /** What the cores of this tab said, as events on the Loom's threads. Pure. */
 import type { ReplicaId } from '../../../base/ids.ts';
 import type { Traced } from '../../../base/trace.ts';
-import type { DeviceIndex } from '../../../lab/experiment.ts';
-import type { Knot, KnotKind } from '../../../lab/recording.ts';
+import type { DeviceIndex } from '../../../experiment/experiment.ts';
+import type { Knot, KnotKind } from '../../../experiment/recording.ts';
 
 /** A stretch of typing is one event, and not one for each letter. */
 const stretchMs = 400;

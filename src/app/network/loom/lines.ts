@@ -1,7 +1,7 @@
 /** How each link of this tab stood in the last minute, from what is on the tape. Pure. */
 import type { ReplicaId } from '../../../base/ids.ts';
 import type { LinkId } from '../../../net/transport.ts';
-import type { Taped } from './tape.ts';
+import type { Taped } from '../../session/tape.ts';
 
 /** `cut`: switched off here, alone or with the whole tab. `none`: nobody is at the other end. */
 export type LineState = 'whole' | 'cut' | 'none';

@@ -1,12 +1,12 @@
 import { beforeEach, expect, test } from 'vitest';
-import { readExperiment } from '../../../lab/read-experiment.ts';
+import { readExperiment } from '../../../experiment/read-experiment.ts';
 import { encodeGossip } from '../../../membership/codec.ts';
 import { encodeSyncMessage } from '../../../sync/messages.ts';
 import { PlainSession } from '../../testing/plain-session.ts';
 import { peer, replica, status } from '../../testing/plain-status.ts';
 import { experimentOf } from './experiment-of.ts';
 import { LiveRecorder } from './live-recording.ts';
-import { Tape, tapedMs, type Taped } from './tape.ts';
+import { Tape, tapedMs, type Taped } from '../../session/tape.ts';
 
 const nowMs = 100_000;
 const ends = new Map([

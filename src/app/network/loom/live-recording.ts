@@ -7,15 +7,15 @@
  * is heard from there later, and as lost after three seconds of silence.
  */
 import type { ReplicaId } from '../../../base/ids.ts';
-import type { DeviceIndex } from '../../../lab/experiment.ts';
-import type { Fault, Knot, Knowledge, Message, Recording } from '../../../lab/recording.ts';
-import { saidIn } from '../../../lab/world/message-words.ts';
-import { nameOf } from '../../people/names.ts';
-import type { LastMinute, SpaceSession } from '../../space-session.ts';
+import type { DeviceIndex } from '../../../experiment/experiment.ts';
+import type { Fault, Knot, Knowledge, Message, Recording } from '../../../experiment/recording.ts';
+import { saidIn } from '../../../experiment/message-words.ts';
+import { nameOf } from '../../../ui/names.ts';
+import type { LastMinute, SpaceSession } from '../../session/space-session.ts';
 import { leaderOf } from '../panes/leads.ts';
 import { knotsIn } from './knots.ts';
 import { lineTo, stateAt, type LineChange } from './lines.ts';
-import { tapedMs } from './tape.ts';
+import { tapedMs } from '../../session/tape.ts';
 
 /** As in the Lab. */
 const underWayMaxMs = 3000;

@@ -4,17 +4,17 @@
  */
 import { LitElement, html, nothing, type PropertyValues, type TemplateResult } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
-import { linkTo, notPlayed } from '../../../lab/link.ts';
-import type { MessageKind, Recording } from '../../../lab/recording.ts';
-import { shivizLog } from '../../../lab/shiviz.ts';
-import '../../../lab/page/lab-events.ts';
-import '../../../lab/page/lab-loom.ts';
-import { Related } from '../../../lab/page/related.ts';
-import { Timeline, type Happening } from '../../../lab/page/timeline.ts';
-import { saveFile } from '../../files/save-file.ts';
-import type { SpaceSession } from '../../space-session.ts';
-import { base } from '../../ui/base.styles.ts';
-import { keysFirst } from '../../workspace/keys-first.ts';
+import { linkTo, notPlayed } from '../../../experiment/link.ts';
+import type { MessageKind, Recording } from '../../../experiment/recording.ts';
+import { shivizLog } from '../../../experiment/shiviz.ts';
+import '../../../loom/lab-events.ts';
+import '../../../loom/lab-loom.ts';
+import { Related } from '../../../loom/related.ts';
+import { Timeline, type Happening } from '../../../loom/timeline.ts';
+import { saveFile } from '../../../ui/save-file.ts';
+import type { SpaceSession } from '../../session/space-session.ts';
+import { base } from '../../../ui/base.styles.ts';
+import { keysFirst } from '../../../ui/keys-first.ts';
 import { experimentOf, momentOf } from './experiment-of.ts';
 import { LiveRecorder } from './live-recording.ts';
 import { styles } from './ws-loom.styles.ts';

@@ -1,6 +1,6 @@
 /** The role of each tab in the group that decides, as the tab last reported it. */
 import { css, html, type TemplateResult } from 'lit';
-import { nameOf } from '../../people/names.ts';
+import { nameOf } from '../../../ui/names.ts';
 import { groupSentence, roleWords } from '../network-words.ts';
 import { leaderOf } from './leads.ts';
 import { peersOf, profileOf, type Pane, type Watched } from './pane.ts';

@@ -1,6 +1,6 @@
 /** The way to hold a lecture in this space, in which the room is the cluster. */
 import { css, html } from 'lit';
-import { tell } from '../../ui/tell.ts';
+import { tell } from '../../../ui/tell.ts';
 import type { Pane } from './pane.ts';
 
 export const lecture: Pane = {

@@ -2,10 +2,10 @@
 import { css, html } from 'lit';
 import { live } from 'lit/directives/live.js';
 import type { ReplicaId } from '../../../base/ids.ts';
-import { nameOf } from '../../people/names.ts';
-import { tell } from '../../ui/tell.ts';
-import '../../ui/ws-switch.ts';
-import type { WsSwitch } from '../../ui/ws-switch.ts';
+import { nameOf } from '../../../ui/names.ts';
+import { tell } from '../../../ui/tell.ts';
+import '../../../ui/ws-switch.ts';
+import type { WsSwitch } from '../../../ui/ws-switch.ts';
 import { linkWords, meshSentence } from '../network-words.ts';
 import '../ws-mesh.ts';
 import type { MeshNode } from '../ws-mesh.ts';

@@ -2,9 +2,10 @@
 import type { CSSResult, TemplateResult } from 'lit';
 import type { ReplicaId } from '../../../base/ids.ts';
 import type { PeerStatus } from '../../../replica/status.ts';
-import type { Person, Profile, SpaceSession } from '../../space-session.ts';
-import { duration } from '../../ui/quantities.ts';
-import type { SessionView } from '../../workspace/session-controller.ts';
+import type { Person, SpaceSession } from '../../session/space-session.ts';
+import type { Profile } from '../../../replica/peers/profile.ts';
+import { duration } from '../../../ui/quantities.ts';
+import type { SessionView } from '../../session/session-controller.ts';
 import type { NetworkSample } from '../network-controller.ts';
 
 export interface Watched {

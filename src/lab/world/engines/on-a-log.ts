@@ -11,7 +11,7 @@ import { decodeEntry } from '../../../consensus/machine/entries-codec.ts';
 import type { MemberId } from '../../../consensus/member.ts';
 import type { Signing } from '../../../consensus/tendermint/outside.ts';
 import { groupTuningDefault } from '../../../replica/group/config.ts';
-import type { AnyDriver } from '../../../sim/raft/device.ts';
+import type { AnyDriver } from '../../../sim/consensus/device.ts';
 import type { Answer, Ask, Member, MemberHost, Said, Seen, Store } from './member.ts';
 
 const decoder = new TextDecoder();

@@ -2,8 +2,8 @@
  * Who sits at each device: takes places, gives them back, and goes on asking until the group has
  * answered. What they want outlives their page.
  */
-import type { DeviceIndex } from '../../experiment.ts';
-import type { Booking, Request } from '../../recording.ts';
+import type { DeviceIndex } from '../../../experiment/experiment.ts';
+import type { Booking, Request } from '../../../experiment/recording.ts';
 import { Bookings } from '../bookings.ts';
 import type { Told } from '../device-app.ts';
 import type { Group, GroupDevice } from './group.ts';

@@ -4,8 +4,8 @@
  * recording like any other.
  */
 import { assert } from '../../../base/assert.ts';
-import type { Action, DeviceIndex, Experiment } from '../../experiment.ts';
-import type { Recording } from '../../recording.ts';
+import type { Action, DeviceIndex, Experiment } from '../../../experiment/experiment.ts';
+import type { Recording } from '../../../experiment/recording.ts';
 import { Faults } from '../faults.ts';
 import { judgeBookings } from '../verdicts/bookings.ts';
 import { waysOf, Wires } from '../wires.ts';

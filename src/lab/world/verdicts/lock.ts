@@ -1,6 +1,6 @@
 /** That nobody's words go who wrote while it was their turn. */
-import type { DeviceIndex } from '../../experiment.ts';
-import type { Verdict } from '../../recording.ts';
+import type { DeviceIndex } from '../../../experiment/experiment.ts';
+import type { Verdict } from '../../../experiment/recording.ts';
 import type { Played } from './verdicts.ts';
 
 export function judgeLock({ knowledge, beginsMs, experiment }: Played): readonly Verdict[] {

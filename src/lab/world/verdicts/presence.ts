@@ -1,6 +1,6 @@
 /** That nobody is taken for gone who is there and can be heard. */
-import type { DeviceIndex } from '../../experiment.ts';
-import type { Knot, Verdict } from '../../recording.ts';
+import type { DeviceIndex } from '../../../experiment/experiment.ts';
+import type { Knot, Verdict } from '../../../experiment/recording.ts';
 import { secondsOf } from './seconds.ts';
 import type { Played } from './verdicts.ts';
 

@@ -2,8 +2,8 @@
  * That nothing is lost which somebody wrote: the shared page is what the last writer's copy is held
  * against.
  */
-import type { Knowledge, Verdict } from '../../recording.ts';
-import { listed } from '../../../app/documents/bookings/booking-words.ts';
+import type { Knowledge, Verdict } from '../../../experiment/recording.ts';
+import { listed } from '../../../bookings/booking-words.ts';
 import type { Played } from './verdicts.ts';
 
 export function judgeTexts({ knowledge, beginsMs, experiment }: Played): readonly Verdict[] {

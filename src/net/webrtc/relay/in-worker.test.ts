@@ -4,7 +4,7 @@ import { singleFrame } from '../../frames.ts';
 import { signalingPath } from '../../signaling.ts';
 import type { TransportEvent } from '../../transport.ts';
 import { transportSuite } from '../../transport-suite.ts';
-import { openPair, type MeetingPlace, type MeshEnd } from '../mesh-end.model.ts';
+import { openPair, type MeetingPlace, type MeshEnd } from '../mesh-end.testing.ts';
 import { browserPlatform } from '../platform.ts';
 import { relayInWorker } from './in-worker.ts';
 

@@ -1,0 +1,106 @@
+/** The page itself: what it loads, and where it cannot work. */
+import { chromium } from '@playwright/test';
+import { findChromium, launchArgs } from '../scripts/chromium.mjs';
+import { AppServer } from './server.ts';
+import { expect, test } from './test.ts';
+import { Writer } from './writer.ts';
+
+test.use({ serviceWorkers: 'allow' });
+
+let server: AppServer;
+test.beforeAll(async () => {
+  server = await AppServer.start();
+});
+test.afterAll(async () => {
+  await server.stop();
+});
+
+test('a cold load asks no other origin, and the shell stays within its size before the editor', async ({
+  browser,
+}) => {
+  const context = await browser.newContext();
+  const requests: string[] = [];
+  context.on('request', request => requests.push(request.url()));
+  const ana = await Writer.open(context, server.url);
+  await ana.installed();
+  await ana.page.waitForLoadState('networkidle');
+  expect(requests.length).toBeGreaterThan(3);
+  expect(requests.filter(url => new URL(url).origin !== server.url)).toEqual([]);
+  const loaded = await ana.page.evaluate(() =>
+    performance
+      .getEntriesByType('resource')
+      .concat(performance.getEntriesByType('navigation'))
+      .map(entry => entry as PerformanceResourceTiming)
+      .map(({ name, encodedBodySize }) => ({ name, bytes: encodedBodySize })),
+  );
+  const bytesOf = (isWanted: (name: string) => boolean): number => {
+    const found = loaded.filter(({ name }) => isWanted(name));
+    expect(found.length).toBeGreaterThan(0);
+    return found.reduce((sum, { bytes }) => sum + bytes, 0);
+  };
+  // What the page itself names, and the Worker that keeps what is written; all else comes beside
+  // the editor or later.
+  const named: readonly string[] =
+    (await (await ana.page.request.get(server.url)).text()).match(/\/assets\/[\w.-]+/g) ?? [];
+  const isFirst = (name: string): boolean => {
+    const { pathname } = new URL(name);
+    return pathname === '/' || named.includes(pathname) || pathname.includes('/courier.worker-');
+  };
+  expect(bytesOf(isFirst)).toBeLessThan(120_000);
+  // The faces of the interface and of figures; the reading face is the editor's.
+  expect(bytesOf(name => name.endsWith('.woff2') && !name.includes('source-serif'))).toBeLessThan(75_000);
+});
+
+test('a visitor who comes back asks for the scripts that the browser has compiled, once @slow', async ({
+  browser,
+}) => {
+  const context = await browser.newContext();
+  const ana = await Writer.open(context, server.url);
+  /** How each of them was asked for. */
+  const askedBy = (): Promise<string[]> =>
+    ana.page.evaluate(() =>
+      (performance.getEntriesByType('resource') as PerformanceResourceTiming[])
+        .filter(({ name }) => /\/assets\/(?:document-engine|editor)-.*\.js$/.test(name))
+        .map(({ initiatorType }) => initiatorType),
+    );
+  const named = await ana.page.locator('meta[name="peerloom-scripts"]').getAttribute('content');
+  const count = named?.split(' ').length ?? 0;
+  expect(count).toBeGreaterThan(1);
+  expect(await askedBy()).toEqual(Array.from({ length: count }, () => 'script'));
+  await ana.installed();
+  await ana.page.reload();
+  await ana.ready();
+  expect(await askedBy()).toEqual(Array.from({ length: count }, () => 'link'));
+  await context.close();
+});
+
+test('the strict policy is in force and the page runs under it without a complaint', async ({ context }) => {
+  const complaints: string[] = [];
+  context.on('console', message => {
+    if (/Content Security Policy|Trusted/i.test(message.text())) complaints.push(message.text());
+  });
+  const ana = await Writer.open(context, server.url);
+  await ana.type('# Heading\n`code` and *words*');
+  await ana.shareLink();
+  const policy = (await ana.page.request.get(server.url)).headers()['content-security-policy'] ?? '';
+  expect(policy).toContain("require-trusted-types-for 'script'");
+  expect(policy).toContain("default-src 'none'");
+  expect(complaints).toEqual([]);
+});
+
+test('an address that is no secure context says why it cannot work and what to do', async () => {
+  // A name that the browser finds on this machine but does not trust as it trusts localhost.
+  const browser = await chromium.launch({
+    executablePath: findChromium() ?? chromium.executablePath(),
+    args: [...launchArgs(), '--host-resolver-rules=MAP peerloom.test 127.0.0.1'],
+  });
+  try {
+    const page = await browser.newPage();
+    await page.goto(`http://peerloom.test:${String(server.port)}/`);
+    await expect(page.getByRole('heading', { level: 1 })).toHaveText('This address isn’t secure enough');
+    await expect(page.locator('body')).toContainText('npm start -- --tls CERT KEY');
+    await expect(page.getByRole('textbox', { name: 'Page' })).toHaveCount(0);
+  } finally {
+    await browser.close();
+  }
+});

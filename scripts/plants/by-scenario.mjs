@@ -1,0 +1,32 @@
+/** The bugs that a scenario must find. */
+import { multiPaxosPlants } from './multi-paxos.mjs';
+import { operationPlants } from './raft-operation.mjs';
+import { plants as raftPlants } from './raft.mjs';
+import { tendermintPlants } from './tendermint.mjs';
+import { zabPlants } from './zab.mjs';
+import { lockPlants } from './locks.mjs';
+import { plants } from './sync.mjs';
+import { registerPlants } from './caspaxos.mjs';
+
+/**
+ * Of the core alone: drivers wait for every write. The core's own worlds find it
+ * (scripts/plants/raft.test.mjs).
+ */
+const coreAlone = new Set(['vote-not-synced']);
+
+/** Of scenarios that play groups which agree, one for each engine. */
+const ofGroups = {
+  raft: [...raftPlants.filter(({ name }) => !coreAlone.has(name)), ...operationPlants],
+  'multi-paxos': multiPaxosPlants,
+  zab: zabPlants,
+  tendermint: tendermintPlants,
+};
+const ofOwnWorlds = { ...ofGroups, caspaxos: registerPlants, locks: lockPlants };
+/** @param {string} [scenario] */
+export const playsGroup = scenario => Object.hasOwn(ofGroups, scenario ?? '');
+/** @param {string} [scenario] */
+export const hasOwnWorld = scenario => Object.hasOwn(ofOwnWorlds, scenario ?? '');
+/** @param {string} [scenario] */
+export const plantsOf = scenario => (hasOwnWorld(scenario) ? ofOwnWorlds[scenario] : plants);
+/** Each under its name once. */
+export const allPlants = [...plants, ...Object.values(ofOwnWorlds).flat()];

@@ -1,0 +1,61 @@
+/**
+ * Plants each bug in turn and plays until it is found. What counts is an invariant that breaks with
+ * the bug and not without it: the same seed is played again as the code is, and if anything breaks
+ * then too, the search goes on behind it.
+ */
+import { bundleSim } from '../sim/bundle.mjs';
+import { plantsOf, hasOwnWorld } from './by-scenario.mjs';
+import { playSeeds } from '../sim/processes.mjs';
+
+/** Within which a bug has to be found. */
+export const plantedSeeds = 200;
+/**
+ * Of virtual time, in each seed: what a bug needs to show is soon there. A group is played faster
+ * than a space, so for longer. Locks come as often in a short seed as in a long one.
+ */
+export const plantedMinutesOf = scenario => (scenario === 'locks' ? 1 : hasOwnWorld(scenario) ? 5 : 2);
+/** Share of the bugs that must be found. */
+export const foundShare = 0.95;
+
+const firstBroken = outcomes =>
+  outcomes
+    .filter(({ invariant }) => invariant !== undefined)
+    .sort((a, b) => Number(a.seed) - Number(b.seed))[0];
+
+/** Plays `script` until a seed breaks that `plain` plays to its end. */
+async function find(script, plain, { scenario, from, seeds, minutes, processes }) {
+  const swarm = { scenario: hasOwnWorld(scenario) ? scenario : 'sync', minutes, processes, stop: true };
+  const outcomes = [];
+  let next = from;
+  while (next < from + seeds) {
+    outcomes.push(...(await playSeeds(script, { ...swarm, from: next, seeds: from + seeds - next })));
+    const broken = firstBroken(outcomes.filter(({ seed }) => Number(seed) >= next));
+    if (broken === undefined) break;
+    const without = await playSeeds(plain, { ...swarm, from: Number(broken.seed), seeds: 1 });
+    if (firstBroken(without) === undefined) return { outcomes, broken };
+    next = Number(broken.seed) + 1;
+  }
+  return { outcomes, broken: undefined };
+}
+
+/** Of each bug what was played and which outcome shows it, if any. `only`: of these. */
+export async function findPlanted({ onPlant, only, ...range }) {
+  const results = [];
+  const plain = await bundleSim();
+  try {
+    for (const plant of plantsOf(range.scenario)) {
+      if (only?.includes(plant.name) === false) continue;
+      const { script, remove } = await bundleSim(plant.name, range.scenario);
+      try {
+        const result = { plant, ...(await find(script, plain.script, range)) };
+        results.push(result);
+        onPlant(result);
+      } finally {
+        remove();
+      }
+    }
+  } finally {
+    plain.remove();
+  }
+  return results;
+}

@@ -1,4 +1,0 @@
-/** Types for `plants-of.mjs`, for the TypeScript that imports it. */
-import type { Plant } from './bundle.mjs';
-/** Each under its name once. */
-export const allPlants: readonly Plant[];

@@ -1,0 +1,41 @@
+/**
+ * Text that is pasted or dropped on a page is accepted as long as everybody can still write there
+ * quickly. Beyond that, all of it is refused, and the person is told so before the editor reads it.
+ */
+import { Prec, type Extension } from '@codemirror/state';
+import { EditorView } from '@codemirror/view';
+import { holdsPictures, pictureAddress } from './clip.ts';
+import { pageLengthMax } from '../documents/markdown-files.ts';
+
+/** People can still write on a page that is already longer: this much counts as typing. */
+const typedMax = 1000;
+
+/** For a file, its bytes, since it has at most as many letters. */
+function lengthOf(data: DataTransfer | null): number {
+  const text = data?.getData('text/plain') ?? '';
+  // Pictures in it do not stay there.
+  if (text !== '') return holdsPictures(text) ? text.replace(pictureAddress, '').length : text.length;
+  const files = [...(data?.files ?? [])].filter(({ type }) => !type.startsWith('image/'));
+  return files.reduce((sum, { size }) => sum + size, 0);
+}
+
+const millions = (units: number): string => `${(units / 1e6).toFixed(units < 1e7 ? 1 : 0)} million`;
+
+/** `say`: tells the person who writes. */
+export function roomOnPage(say: (words: string) => void): Extension {
+  const refuses = (data: DataTransfer | null, { state }: EditorView): boolean => {
+    const length = lengthOf(data);
+    const all = state.doc.length + length;
+    if (length <= typedMax || all <= pageLengthMax) return false;
+    say(
+      `Nothing was added: with it this page would have ${millions(all)} characters, and ${millions(pageLengthMax)} is the most that stays quick to write on. Add it in parts, on several pages.`,
+    );
+    return true;
+  };
+  return Prec.highest(
+    EditorView.domEventHandlers({
+      paste: (event, view) => refuses(event.clipboardData, view),
+      drop: (event, view) => refuses(event.dataTransfer, view),
+    }),
+  );
+}

@@ -1,0 +1,415 @@
+/**
+ * Lets a component follow what a space holds, and which part of it is shown. The address bar is the
+ * state: links and the browser's own Back button lead from document to document, and a reload
+ * returns to the same one.
+ *
+ * The file is long because each act on a document (make, move, delete …) may change what is shown.
+ */
+import type { ReactiveControllerHost } from 'lit';
+import { lockNote, newDocumentId, type DocumentId } from '../../base/ids.ts';
+import {
+  addDocument,
+  nameSpace,
+  placeDocument,
+  removeDocument,
+  renameDocument,
+  restoreDocument,
+  type Catalogue,
+  type CatalogueEntry,
+  type Remover,
+} from './catalogue.ts';
+import { isReadable } from './absence.ts';
+import { contentOf, kinds, type DocumentKind } from './by-kind.ts';
+import { LiveCatalogue } from './live-catalogue.ts';
+import type { Template } from './templates.ts';
+import { frameWords } from '../session/frame-words.ts';
+import { keysFirst } from '../../ui/keys-first.ts';
+import { documentHref, parseRoute } from '../session/route.ts';
+import { whenIdle } from '../../space/tab/when-idle.ts';
+import type { RecentDocument, SpaceSession } from '../session/space-session.ts';
+import { titleOf, untitledOf } from './titles.ts';
+import { afterFrame } from '../../ui/after-frame.ts';
+import { Following } from '../../ui/following.ts';
+
+interface Renamed {
+  readonly documentId: DocumentId;
+  readonly title: string;
+}
+interface Moved {
+  readonly documentId: DocumentId;
+  /** Undefined: move it to the end. */
+  readonly before: DocumentId | undefined;
+}
+
+declare global {
+  interface HTMLElementEventMap {
+    'space-named': CustomEvent<string>;
+    'document-chosen': CustomEvent<ListedDocument>;
+    'document-renamed': CustomEvent<Renamed>;
+    'document-moved': CustomEvent<Moved>;
+    'document-restored': CustomEvent<DocumentId>;
+    /** The first line of the shown page changed. A page without a title goes by that line. */
+    'first-line-changed': CustomEvent<null>;
+  }
+}
+
+export interface ListedDocument extends CatalogueEntry {
+  /**
+   * What the screen shows: its name; for a page without one, its first line; or else words that
+   * stand in for them.
+   */
+  readonly shown: string;
+  readonly href: string;
+}
+
+/**
+ * Why no list has the document that is asked for: it has not arrived here yet, if it exists at all,
+ * or someone has removed it.
+ */
+export type Absence =
+  | { readonly type: 'unknown' }
+  /**
+   * `isRead`: the document was shown here when it was removed. People who are reading it can go on.
+   */
+  | { readonly type: 'removed'; readonly isRead: boolean; readonly remover: Remover | undefined };
+
+export interface DocumentsView {
+  readonly name: string;
+  readonly documents: readonly ListedDocument[];
+  readonly removed: readonly ListedDocument[];
+  /** Home is shown, not a document. */
+  readonly atHome: boolean;
+  /** Neither Home nor a document is shown, but the settings. */
+  readonly atSettings: boolean;
+  /** What is shown now, or what the address asks for. */
+  readonly current: ListedDocument;
+  /** Undefined: `current` is among the documents. */
+  readonly absence: Absence | undefined;
+}
+
+/** How far into a page to look for its first line. */
+const titleUnits = 400;
+/** How many documents of each space are remembered as recent. */
+const recentMax = 8;
+/** Others' changes are shown this much later: a newcomer gets thousands of them, one by one. */
+const othersSoonMs = 100;
+
+export class DocumentsController {
+  view: DocumentsView | undefined;
+  readonly #host: ReactiveControllerHost;
+  readonly #following: Following<SpaceSession>;
+  /** The document in the address bar; undefined if the address names none. */
+  #currentId: DocumentId | undefined;
+  /**
+   * The document that is shown in that case: the last one that was shown, or one that already has
+   * words on it.
+   */
+  #usualId: DocumentId | undefined;
+  /** The last document that was shown while it was in the list. */
+  #readId: DocumentId | undefined;
+  /** The address that was last followed or named. */
+  #address = '';
+  #atHome = false;
+  #atSettings = false;
+  #catalogue: LiveCatalogue | undefined;
+  /** How each entry is shown. */
+  #listed = new WeakMap<CatalogueEntry, ListedDocument>();
+  /** Documents that someone has written in since their first lines were last read. */
+  readonly #written = new Set<DocumentId>();
+  #reading: number | undefined;
+  #recent: readonly RecentDocument[] = [];
+
+  constructor(host: ReactiveControllerHost & HTMLElement) {
+    this.#host = host;
+    host.addEventListener('space-named', ({ detail }) => this.#nameSpace(detail));
+    host.addEventListener('document-chosen', ({ detail }) => this.open(detail.documentId));
+    host.addEventListener('document-renamed', ({ detail }) => this.#rename(detail.documentId, detail.title));
+    host.addEventListener('document-moved', ({ detail }) => this.#place(detail.documentId, detail.before));
+    host.addEventListener('document-restored', ({ detail }) => this.restore(detail));
+    host.addEventListener('title-changed', ({ detail }) => {
+      if (this.view !== undefined) this.#rename(this.view.current.documentId, detail);
+    });
+    host.addEventListener('first-line-changed', () => afterFrame(() => this.read()));
+    const hashChanged = (): void => this.#follow();
+    this.#following = new Following(host, session => {
+      addEventListener('hashchange', hashChanged);
+      // Nobody reported what was written meanwhile.
+      this.#listed = new WeakMap();
+      const ends = [
+        // When others write on a page, its first line may change.
+        session.subscribe(() => this.read()),
+        session.subscribeDocuments(documentId => this.#written.add(documentId)),
+        session.catalogue.subscribe(changes => {
+          // People see at once what they have just done themselves.
+          if (changes.length === 0) this.read();
+          else this.#readSoon();
+        }),
+        () => removeEventListener('hashchange', hashChanged),
+        () => {
+          window.clearTimeout(this.#reading);
+          this.#reading = undefined;
+          this.#catalogue?.close();
+        },
+      ];
+      return () => {
+        for (const end of ends) end();
+      };
+    });
+  }
+  get #session(): SpaceSession | undefined {
+    return this.#following.target;
+  }
+
+  /** The page that is shown; undefined: something else is shown. */
+  get page(): DocumentId | undefined {
+    const { view } = this;
+    if (view === undefined || view.atHome || view.atSettings || !isReadable(view)) return undefined;
+    return view.current.kind === 'page' ? view.current.documentId : undefined;
+  }
+  /** The title of what is shown. */
+  get title(): string {
+    const { view } = this;
+    if (view?.atHome === true) return frameWords.spaces;
+    return view?.atSettings === true ? frameWords.settings : (view?.current.shown ?? '');
+  }
+
+  follow(session: SpaceSession): void {
+    if (!this.#following.follow(session)) return;
+    this.#catalogue = new LiveCatalogue(session.catalogue, session.firstPage);
+    this.#recent = session.recent;
+    this.#currentId = undefined;
+    this.#usualId = session.lastDocument;
+    this.#readId = undefined;
+    this.#follow();
+  }
+
+  /** Goes to where the address bar points. */
+  #follow(): void {
+    const session = this.#session;
+    if (session === undefined) return;
+    this.#address = location.hash;
+    const route = parseRoute(location.hash.slice(1));
+    this.#atHome = route?.type === 'home';
+    this.#atSettings = route?.type === 'settings';
+    if (route?.type === 'document' && session.spaceId.startsWith(route.space))
+      // An older tab that was told to reload comes back with the address of that note.
+      this.#currentId = route.documentId === lockNote ? undefined : route.documentId;
+    else if (route === undefined) this.#currentId = undefined;
+    this.read();
+  }
+
+  #readSoon(): void {
+    this.#reading ??= window.setTimeout(() => {
+      this.#reading = undefined;
+      keysFirst(() => this.read());
+    }, othersSoonMs);
+  }
+
+  /**
+   * Reads the documents again. It is called with every change of status, so it updates its host
+   * only if something visible has changed.
+   */
+  read(): void {
+    const session = this.#session;
+    if (session === undefined || this.#catalogue === undefined) return;
+    const view = this.#viewOf(session, this.#catalogue.read());
+    if (this.view !== undefined && isSame(this.view, view)) return;
+    this.view = view;
+    const { current, documents, absence } = view;
+    const name = view.name || (documents[0]?.shown ?? current.shown);
+    this.#recent = this.#recentWith(view);
+    if (absence === undefined) this.#readId = current.documentId;
+    if (this.#currentId === undefined) whenIdle(() => this.#nameAddress());
+    session.keepPlace({
+      lastDocument:
+        absence === undefined ? current.documentId : (documents[0]?.documentId ?? session.firstPage),
+      name,
+      documents: documents.length,
+      recent: this.#recent,
+    });
+    this.#host.requestUpdate();
+  }
+
+  /**
+   * People copy the address, and come back to it. So it names the page that is shown: someone who
+   * is sent `/` would see an empty space. An untouched page has nothing to come back to. And an
+   * invitation keeps that place until something has arrived (invitation.ts).
+   */
+  #nameAddress(): void {
+    const { current, documents, name, absence, atHome, atSettings } = this.view ?? {};
+    if (current === undefined || absence !== undefined || atHome === true || atSettings === true) return;
+    const isBlank = current.shown === kinds.page.untitled && documents?.length === 1 && name === '';
+    if (this.#currentId !== undefined || isBlank) return;
+    const { hash } = location;
+    // A link has been followed, and `hashchange` is still to come.
+    if (hash !== this.#address && parseRoute(hash.slice(1)) !== undefined) return;
+    this.#usualId = current.documentId;
+    this.#address = current.href;
+    if (hash !== current.href) history.replaceState(null, '', current.href);
+  }
+
+  /**
+   * The recent documents: the shown one first, the removed ones left out, with their present names.
+   */
+  #recentWith({ documents, current, atHome, atSettings }: DocumentsView): RecentDocument[] {
+    const [last] = this.#recent;
+    const opened = atHome || atSettings || last?.documentId === current.documentId ? undefined : current;
+    const list = opened === undefined ? this.#recent : [{ ...opened, openedMs: Date.now() }, ...this.#recent];
+    const ids = new Set<DocumentId>();
+    return list.flatMap(({ documentId, openedMs }) => {
+      if (ids.has(documentId) || ids.size >= recentMax) return [];
+      const entry = documents.find(one => one.documentId === documentId);
+      if (entry === undefined) return [];
+      ids.add(documentId);
+      return [{ documentId, title: entry.shown, kind: entry.kind, openedMs }];
+    });
+  }
+
+  #viewOf(session: SpaceSession, { name, documents, removed }: Catalogue): DocumentsView {
+    const shown = this.#listOf(session, documents, this.view?.documents);
+    const gone = this.#listOf(session, removed, this.view?.removed);
+    this.#written.clear();
+    const usual = shown.find(({ documentId }) => documentId === this.#usualId) ?? shown[0];
+    const wanted = this.#currentId ?? usual?.documentId ?? session.firstPage;
+    const isWanted = ({ documentId }: ListedDocument): boolean => documentId === wanted;
+    const known = shown.find(isWanted) ?? gone.find(isWanted);
+    return {
+      name,
+      documents: shown,
+      removed: gone,
+      current: known ?? {
+        documentId: wanted,
+        kind: 'unknown',
+        title: '',
+        shown: frameWords.notHere,
+        href: documentHref(session.spaceId, wanted),
+      },
+      absence: shown.some(isWanted) ? undefined : this.#absenceOf(removed, wanted),
+      atHome: this.#atHome,
+      atSettings: this.#atSettings,
+    };
+  }
+  #absenceOf(removed: Catalogue['removed'], documentId: DocumentId): Absence {
+    const entry = removed.find(one => one.documentId === documentId);
+    if (entry === undefined) return { type: 'unknown' };
+    return { type: 'removed', isRead: documentId === this.#readId, remover: entry.remover };
+  }
+
+  /** Returns `before` if the list looks the same. */
+  #listOf(
+    session: SpaceSession,
+    entries: readonly CatalogueEntry[],
+    before: readonly ListedDocument[] = [],
+  ): readonly ListedDocument[] {
+    const listed = entries.map(entry => this.#listedOf(session, entry));
+    return listed.length === before.length && listed.every((one, at) => one === before[at]) ? before : listed;
+  }
+  #listedOf(session: SpaceSession, entry: CatalogueEntry): ListedDocument {
+    const { documentId, title } = entry;
+    const known = this.#listed.get(entry);
+    if (known !== undefined && (title !== '' || !this.#written.has(documentId))) return known;
+    const shown = title || this.#lineOf(session, entry);
+    if (shown === known?.shown) return known;
+    const listed = { ...entry, shown, href: documentHref(session.spaceId, documentId) };
+    this.#listed.set(entry, listed);
+    return listed;
+  }
+  #lineOf(session: SpaceSession, { documentId, kind }: CatalogueEntry): string {
+    if (kind !== 'page') return untitledOf(kind);
+    return titleOf(session.pageOf(documentId).start(titleUnits).split('\n'));
+  }
+
+  // ── What people do ─────────────────────────────────────────────────────────────────────────────
+
+  /** Makes a document that begins as the template says, and goes there. */
+  createFrom({ kind, begin }: Template): void {
+    const session = this.#session;
+    if (session === undefined) return;
+    const documentId = newDocumentId(crypto.getRandomValues(new Uint8Array(16)));
+    const title = begin(session, documentId, new Date());
+    session.catalogue.transact(document => addDocument(document, documentId, kind, title));
+    this.open(documentId);
+  }
+
+  /** Makes a document, fills it with what its kind begins with, and goes there. */
+  async create(kind: DocumentKind): Promise<void> {
+    const content = await kinds[kind].content();
+    const session = this.#session;
+    if (session === undefined) return;
+    const documentId = newDocumentId(crypto.getRandomValues(new Uint8Array(16)));
+    content.begin(session.valuesOf(documentId));
+    session.catalogue.transact(document => addDocument(document, documentId, kind, ''));
+    this.open(documentId);
+  }
+
+  /** Puts a copy behind the document, and goes there. */
+  async duplicate(documentId: DocumentId): Promise<void> {
+    const { documents = [] } = this.view ?? {};
+    const at = documents.findIndex(one => one.documentId === documentId);
+    const original = documents[at];
+    const content = await contentOf(original?.kind ?? 'unknown');
+    const session = this.#session;
+    if (session === undefined || content === undefined || original === undefined) return;
+    if (original.kind === 'unknown') return;
+    const copy = newDocumentId(crypto.getRandomValues(new Uint8Array(16)));
+    content.copy(session, documentId, copy);
+    const { kind, shown } = original;
+    // A page without a title goes by its first line.
+    const title = kind === 'page' && original.title === '' ? '' : `${shown} (copy)`;
+    session.catalogue.transact(document => addDocument(document, copy, kind, title));
+    this.#place(copy, documents[at + 1]?.documentId);
+    this.open(copy);
+  }
+
+  open(documentId: DocumentId): void {
+    const session = this.#session;
+    if (session !== undefined) location.hash = documentHref(session.spaceId, documentId);
+  }
+
+  #rename(documentId: DocumentId, title: string): void {
+    this.#session?.catalogue.transact(document => renameDocument(document, documentId, title));
+  }
+
+  /** If the removed document is the one on the screen, the document beside it is shown instead. */
+  remove(documentId: DocumentId): void {
+    const { documents = [], current } = this.view ?? {};
+    const at = documents.findIndex(one => one.documentId === documentId);
+    const next = documents[at + 1] ?? documents[at - 1];
+    const session = this.#session;
+    const remover = { name: session?.profile().name ?? '', wallMs: Date.now() };
+    session?.catalogue.transact(document => removeDocument(document, documentId, remover));
+    if (current?.documentId === documentId && next !== undefined) this.open(next.documentId);
+  }
+  restore(documentId: DocumentId): void {
+    this.#session?.catalogue.transact(document => restoreDocument(document, documentId));
+  }
+
+  /** Moves a document in front of `before`, or to the end. */
+  #place(documentId: DocumentId, before: DocumentId | undefined): void {
+    const session = this.#session;
+    session?.catalogue.transact(document => placeDocument(document, session.firstPage, documentId, before));
+  }
+
+  /** Whether the document can move by `step` places. */
+  canMove(documentId: DocumentId, step: -1 | 1): boolean {
+    const documents = this.view?.documents ?? [];
+    const at = documents.findIndex(one => one.documentId === documentId);
+    return at !== -1 && documents[at + step] !== undefined;
+  }
+  move(documentId: DocumentId, step: -1 | 1): void {
+    if (!this.canMove(documentId, step)) return;
+    const documents = this.view?.documents ?? [];
+    const to = documents.findIndex(one => one.documentId === documentId) + step;
+    this.#place(documentId, documents[step < 0 ? to : to + 1]?.documentId);
+  }
+
+  #nameSpace(name: string): void {
+    this.#session?.catalogue.transact(document => nameSpace(document, name));
+  }
+}
+
+/** Whether the views look the same. Lists that look the same are the same object. */
+function isSame(a: DocumentsView, b: DocumentsView): boolean {
+  const rest = (view: DocumentsView): string => JSON.stringify({ ...view, documents: 0, removed: 0 });
+  return a.documents === b.documents && a.removed === b.removed && rest(a) === rest(b);
+}

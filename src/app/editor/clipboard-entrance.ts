@@ -1,0 +1,77 @@
+/**
+ * The clipboard of a page before its own code is there, which loads once the page is shown. Somebody
+ * who pastes sooner waits for it: a browser shows what is on the clipboard only while the event
+ * lasts, so all of it is kept, and pasted again.
+ */
+import { Facet, StateEffect, type Extension } from '@codemirror/state';
+import { ViewPlugin, type EditorView } from '@codemirror/view';
+import type { PictureTaker } from '../images/shelved.ts';
+import { afterFirstPicture } from '../../ui/after-frame.ts';
+import { load as chunks } from '../chunks.ts';
+
+const isLoaded = Facet.define<true, boolean>({ combine: values => values.length > 0 });
+
+async function load(view: EditorView, taker: PictureTaker): Promise<void> {
+  if (view.state.facet(isLoaded)) return;
+  const { clipboard } = await chunks.clipboard();
+  if (view.state.facet(isLoaded)) return;
+  view.dispatch({ effects: StateEffect.appendConfig.of([isLoaded.of(true), clipboard(taker)]) });
+}
+
+function copyOf(data: DataTransfer): DataTransfer {
+  const copy = new DataTransfer();
+  for (const type of data.types) if (type !== 'Files') copy.setData(type, data.getData(type));
+  for (const file of data.files) copy.items.add(file);
+  return copy;
+}
+
+export function clipboardEntrance(taker: PictureTaker): Extension {
+  /** Not to be kept a second time, even if nothing could be loaded. */
+  const again = new WeakSet<Event>();
+  const wait = (view: EditorView, event: Event, repeat: () => Event): boolean => {
+    if (view.state.facet(isLoaded) || again.has(event) || view.state.readOnly) return false;
+    const repeated = repeat();
+    again.add(repeated);
+    event.preventDefault();
+    const paste = (): unknown => view.contentDOM.dispatchEvent(repeated);
+    load(view, taker).then(paste, paste);
+    return true;
+  };
+  const how = { bubbles: true, cancelable: true };
+  return ViewPlugin.define(
+    view => {
+      let isClosed = false;
+      afterFirstPicture(() => {
+        if (!isClosed) load(view, taker).catch(() => undefined);
+      });
+      return {
+        destroy: () => {
+          isClosed = true;
+        },
+      };
+    },
+    {
+      eventHandlers: {
+        paste(event, view) {
+          const { clipboardData: data } = event;
+          if (data === null) return false;
+          return wait(
+            view,
+            event,
+            () => new ClipboardEvent('paste', { ...how, clipboardData: copyOf(data) }),
+          );
+        },
+        drop(event, view) {
+          const { dataTransfer: data, clientX, clientY } = event;
+          if (data === null || data.files.length === 0) return false;
+          const place = { clientX, clientY };
+          return wait(
+            view,
+            event,
+            () => new DragEvent('drop', { ...how, ...place, dataTransfer: copyOf(data) }),
+          );
+        },
+      },
+    },
+  );
+}

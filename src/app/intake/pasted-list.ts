@@ -1,3 +1,0 @@
-/** What a field needs to take a list: loaded with the first. */
-export { addItems } from '../documents/document-writer.ts';
-export { lineOf, listOfText } from './list.ts';

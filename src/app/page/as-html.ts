@@ -1,0 +1,99 @@
+/**
+ * Markdown as plain HTML: for paper, for a file that needs no other file, and for the clipboard. It
+ * is the page to read, without what only the app needs. So what people print and hand on says what
+ * they saw, and nothing in it comes from HTML.
+ */
+import type { DocumentId } from '../../base/ids.ts';
+import { blocksOf } from './page-elements.ts';
+import { rightToLeft } from '../editor/right-to-left.ts';
+import type { ImageShelf, ShelvedImage } from '../images/image-shelf.ts';
+
+/** Longer than a book, and the browser lays it all out at once: such a text stays plain. */
+const textUnitsMax = 4 * 1024 * 1024;
+
+/** `hrefOf`: where another document is; undefined: its name alone is shown. */
+type HrefOf = (id: DocumentId) => string | undefined;
+
+export function fragmentOf(text: string, shelf: ImageShelf, hrefOf?: HrefOf): DocumentFragment {
+  const fragment = document.createDocumentFragment();
+  if (text.length > textUnitsMax) {
+    const plain = document.createElement('pre');
+    plain.textContent = text;
+    fragment.append(plain);
+    return fragment;
+  }
+  const picture = (id: DocumentId, words: string): HTMLElement | undefined => {
+    const image = shelf.get(id);
+    if (image === undefined) return undefined;
+    return Object.assign(document.createElement('img'), { src: dataUrlOf(image), alt: words });
+  };
+  const source = { text, picture, ...(hrefOf && { hrefOf }) };
+  fragment.append(...blocksOf(source).map(({ element }) => element));
+  makePlain(fragment, rightToLeft.test(text));
+  return fragment;
+}
+
+/** Markdown in, HTML out. */
+export function htmlOf(text: string, shelf: ImageShelf, hrefOf?: HrefOf): string {
+  const box = document.createElement('div');
+  box.append(fragmentOf(text, shelf, hrefOf));
+  return box.innerHTML;
+}
+
+/** Other programs know neither our classes nor a box that can be ticked. */
+function makePlain(fragment: DocumentFragment, hasDirections: boolean): void {
+  for (const label of fragment.querySelectorAll('label')) {
+    const [box, words] = [label.querySelector('input'), label.querySelector('span')];
+    if (box !== null) {
+      box.toggleAttribute('checked', box.checked);
+      box.disabled = true;
+      delete box.dataset.at;
+    }
+    label.replaceWith(...(box === null ? [] : [box, ' ']), ...(words?.childNodes ?? []));
+  }
+  for (const box of fragment.querySelectorAll('.table')) box.replaceWith(...box.childNodes);
+  for (const cell of fragment.querySelectorAll<HTMLElement>('th, td')) {
+    const [, align] = /^md-(right|center)$/.exec(cell.className) ?? [];
+    if (align !== undefined) cell.setAttribute('align', align);
+    delete cell.dataset.at;
+  }
+  for (const element of fragment.querySelectorAll('[class], [target], [dir]')) {
+    element.removeAttribute('class');
+    element.removeAttribute('target');
+    if (!hasDirections) element.removeAttribute('dir');
+  }
+}
+
+/** An address that holds the picture itself. */
+export function dataUrlOf({ bytes, info }: ShelvedImage): string {
+  let binary = '';
+  for (let at = 0; at < bytes.length; at += 8192)
+    binary += String.fromCharCode(...bytes.subarray(at, at + 8192));
+  return `data:${info.type};base64,${btoa(binary)}`;
+}
+
+const style = `:root{color-scheme:light dark}body{max-width:42rem;margin:3rem auto;padding:0 1.5rem;font:17px/1.65 Georgia,serif;overflow-wrap:anywhere}
+h1,h2,h3{line-height:1.25}pre,code{font:0.86em/1.5 ui-monospace,monospace}pre{overflow-x:auto;white-space:pre-wrap}img{max-width:100%;height:auto}
+table{border-collapse:collapse}th,td{padding:.35em .9em;border-bottom:1px solid #8884;text-align:start;vertical-align:top}[align=right]{text-align:right}[align=center]{text-align:center}
+blockquote{margin-inline:0;padding-inline-start:1.2em;border-inline-start:3px solid #8886}li:has(>input){list-style:none}li>input{margin:0;margin-inline:-1.4em .5em}sup{line-height:0}`;
+
+/** A whole file. Its own policy lets nothing run and nothing load, no matter who opens it. */
+export function htmlFile(title: string, text: string, shelf: ImageShelf, hrefOf?: HrefOf): string {
+  const page = document.implementation.createHTMLDocument(title);
+  const meta = (attributes: Readonly<Record<string, string>>): void => {
+    const element = page.createElement('meta');
+    for (const [name, value] of Object.entries(attributes)) element.setAttribute(name, value);
+    page.head.prepend(element);
+  };
+  meta({ name: 'viewport', content: 'width=device-width, initial-scale=1' });
+  meta({
+    'http-equiv': 'Content-Security-Policy',
+    content: "default-src 'none'; img-src data:; style-src 'unsafe-inline'",
+  });
+  meta({ charset: 'utf-8' });
+  page.body.append(fragmentOf(text, shelf, hrefOf));
+  // The style is written into the text: the app's own policy refuses a style in an element, even in
+  // a document that is never shown.
+  const html = page.documentElement.outerHTML.replace('</head>', () => `<style>${style}</style></head>`);
+  return `<!doctype html>\n${html}\n`;
+}

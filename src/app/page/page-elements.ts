@@ -1,0 +1,205 @@
+/**
+ * A page as real HTML: its headings are headings, its lists are lists. It is made from the same tree
+ * as the page in the editor, so both show the same, and of each block it is known where its text
+ * begins. Paper and files are made from it, too. Nothing in it comes from HTML.
+ */
+import type { SyntaxNode } from '@lezer/common';
+import { language } from '../editor/markdown.ts';
+import { appendInline, appendLines, noteSign, type Source } from '../editor/preview/inline.ts';
+import { tableElement } from '../editor/preview/tables.ts';
+import { footnoteName } from '../editor/syntax/footnotes.ts';
+import { definitionsOf } from '../editor/syntax/link-targets.ts';
+
+export interface Block {
+  /** Where its text begins. */
+  readonly from: number;
+  readonly text: string;
+  /** What the page defined for all of its text then. */
+  readonly defined: string;
+  readonly element: HTMLElement;
+}
+
+/** What has words, … */
+const lines: Readonly<Record<string, string>> = {
+  ATXHeading1: 'h1',
+  ATXHeading2: 'h2',
+  ATXHeading3: 'h3',
+  ATXHeading4: 'h4',
+  ATXHeading5: 'h5',
+  ATXHeading6: 'h6',
+  SetextHeading1: 'h1',
+  SetextHeading2: 'h2',
+  Paragraph: 'p',
+};
+/** … what has other blocks, … */
+const holders: Readonly<Record<string, string>> = {
+  Blockquote: 'blockquote',
+  BulletList: 'ul',
+  OrderedList: 'ol',
+  ListItem: 'li',
+  Footnote: 'div',
+};
+/** … and what is HTML in the text: it is shown as it was written, but for its comments. */
+const foreign = new Set(['HTMLBlock', 'CommentBlock', 'ProcessingInstructionBlock']);
+
+/** As many cells as a browser lays out in a moment. */
+const cellsMax = 20_000;
+
+interface Making extends Source {
+  /** Where the whole block begins that is being made. */
+  readonly begin: number;
+}
+
+/** Undefined for what is not shown: the addresses of links, for instance. */
+function make(node: SyntaxNode, making: Making): HTMLElement | undefined {
+  const { text } = making;
+  const [line, holder] = [lines[node.name], holders[node.name]];
+  if (line !== undefined) return withWords(line, node, making);
+  if (holder !== undefined) return withBlocks(holder, node, making);
+  if (foreign.has(node.name)) {
+    const words = text
+      .slice(node.from, node.to)
+      .replace(/<!--[^]*?-->/g, '')
+      .replace(/<br\s*\/?>/gi, '\n')
+      .trim();
+    if (words === '') return undefined;
+    const element = withDirection('p');
+    appendLines(element, words);
+    return element;
+  }
+  switch (node.name) {
+    case 'FencedCode':
+    case 'CodeBlock': {
+      const box = document.createElement('pre');
+      const code = document.createElement('code');
+      code.append(...node.getChildren('CodeText').map(({ from, to }) => text.slice(from, to)));
+      box.append(code);
+      return box;
+    }
+    case 'Table': {
+      const table = tableElement(node, making, cellsMax);
+      const box = document.createElement(table === undefined ? 'pre' : 'div');
+      if (table !== undefined) box.className = 'table';
+      box.append(table ?? text.slice(node.from, node.to));
+      return box;
+    }
+    case 'HorizontalRule':
+      return document.createElement('hr');
+    case 'Task':
+      return task(node, making);
+    default:
+      return undefined;
+  }
+}
+
+function withDirection(name: string): HTMLElement {
+  const element = document.createElement(name);
+  element.dir = 'auto';
+  return element;
+}
+function withWords(name: string, node: SyntaxNode, making: Making): HTMLElement {
+  const element = withDirection(name);
+  appendInline(element, node, making);
+  // What parted the words from a mark before or below them.
+  while (element.lastChild instanceof HTMLBRElement) element.lastChild.remove();
+  const { firstChild: first, lastChild: last } = element;
+  if (first instanceof Text) first.data = first.data.trimStart();
+  if (last instanceof Text) last.data = last.data.trimEnd();
+  return element;
+}
+
+function withBlocks(name: string, node: SyntaxNode, making: Making): HTMLElement {
+  const { text } = making;
+  const element = withDirection(name);
+  if (element instanceof HTMLOListElement) element.start = parseInt(text.slice(node.from, node.from + 9), 10);
+  const list = node.name === 'ListItem' ? node.parent : null;
+  const isTight = list !== null && !hasGaps(list, text);
+  for (let child = node.firstChild; child !== null; child = child.nextSibling)
+    if (isTight && child.name === 'Paragraph') appendInline(element, child, making);
+    else {
+      const inner = make(child, making);
+      if (inner !== undefined) element.append(inner);
+    }
+  const mark = node.getChild('FootnoteMark');
+  if (mark === null) return element;
+  element.className = 'footnote';
+  const first = element.firstElementChild ?? element;
+  first.prepend(noteSign(footnoteName(text.slice(mark.from, mark.to))), ' ');
+  return element;
+}
+
+const gaps = new WeakMap<object, boolean>();
+
+/** Whether empty lines part its items, or the blocks in one of them. */
+function hasGaps(list: SyntaxNode, text: string): boolean {
+  const known = list.tree === null ? undefined : gaps.get(list.tree);
+  if (known !== undefined) return known;
+  const parts = (node: SyntaxNode): boolean => {
+    for (let child = node.firstChild; child !== null; child = child.nextSibling) {
+      const next = child.nextSibling;
+      if (next !== null && child.name !== 'ListMark' && /\n[ \t>]*\n/.test(text.slice(child.to, next.from)))
+        return true;
+      if (node === list && parts(child)) return true;
+    }
+    return false;
+  };
+  const found = parts(list);
+  if (list.tree !== null) gaps.set(list.tree, found);
+  return found;
+}
+
+/** `data-at`: where its `[` stands in the text of the whole block. */
+function task(node: SyntaxNode, making: Making): HTMLElement {
+  const label = document.createElement('label');
+  const mark = node.getChild('TaskMarker') ?? node;
+  const box = document.createElement('input');
+  box.type = 'checkbox';
+  box.checked = /x/i.test(making.text.slice(mark.from, mark.from + 3));
+  box.dataset.at = String(mark.from - making.begin);
+  label.append(box, withWords('span', node, making));
+  return label;
+}
+
+/**
+ * The blocks of a page. Those that are the same as in `before` are taken from there. So if others
+ * write elsewhere on the page, a person who reads or has selected something notices nothing.
+ */
+export function blocksOf(source: Source, before: readonly Block[] = []): Block[] {
+  const { text } = source;
+  const tree = language.parser.parse(text);
+  const definitions = definitionsOf(tree, (from, to) => text.slice(from, to));
+  const defined = JSON.stringify([[...definitions.addresses], [...definitions.footnotes]]);
+  const nodes: SyntaxNode[] = [];
+  for (let node = tree.topNode.firstChild; node !== null; node = node.nextSibling)
+    if (isShown(node, text)) nodes.push(node);
+  const texts = nodes.map(({ from, to }) => text.slice(from, to));
+  const isSame = (at: number): boolean => {
+    const [block, now] = [before.at(at), texts.at(at)];
+    return block !== undefined && block.text === now && (block.defined === defined || !now.includes('['));
+  };
+  const most = Math.min(before.length, texts.length);
+  let first = 0;
+  while (first < most && isSame(first)) first++;
+  let last = 0;
+  while (last < most - first && isSame(-1 - last)) last++;
+  return nodes.map((node, n) => {
+    const { from } = node;
+    const known = n < first ? before[n] : n < nodes.length - last ? undefined : before.at(n - nodes.length);
+    if (known !== undefined) return { ...known, from, defined };
+    const making = { ...source, begin: from, definitions: () => definitions };
+    const element = make(node, making) ?? document.createElement('p');
+    return { from, text: texts[n] ?? '', defined, element };
+  });
+}
+
+/** What is written for programs, and for those who write, is not. */
+function isShown({ name, from, to }: SyntaxNode, text: string): boolean {
+  if (name === 'LinkReference' || name === 'FrontMatter') return false;
+  return (
+    name !== 'CommentBlock' ||
+    text
+      .slice(from, to)
+      .replace(/<!--[^]*?-->/g, '')
+      .trim() !== ''
+  );
+}

@@ -1,0 +1,124 @@
+import type { EditorView } from '@codemirror/view';
+import { afterEach, expect, test } from 'vitest';
+import { userEvent } from 'vitest/browser';
+import '../../ui/tokens.css';
+import type { DocumentId } from '../../base/ids.ts';
+import { PlainPage } from '../testing/plain-page.ts';
+import { PlainValues } from '../testing/plain-session.ts';
+import { eventually } from '../testing/eventually.ts';
+import type { Commenting } from '../editor/comment-marks.ts';
+import { openEditor } from '../editor/editor.ts';
+import { openFind } from '../editor/find.ts';
+import { preview } from '../editor/preview/preview.ts';
+import { showLinks, writingAids } from './writing-aids.ts';
+
+const ferry = { documentId: 'fe'.repeat(16) as DocumentId, shown: 'Ferry [notes]' };
+const harbour = { documentId: 'ba'.repeat(16) as DocumentId, shown: 'Which harbour?' };
+
+let close = (): void => undefined;
+afterEach(() => close());
+
+function open(text: string) {
+  const page = new PlainPage(text);
+  const host = document.createElement('div');
+  host.style.cssText = 'height: 400px; width: 700px';
+  document.body.append(host);
+  const asked: Commenting[] = [];
+  const editor = openEditor({
+    parent: host,
+    page,
+    values: new PlainValues(),
+    onComment: commenting => asked.push(commenting),
+    onTitle: () => undefined,
+    preview,
+  });
+  editor.extend(writingAids({ documents: () => [ferry, harbour], hrefOf: id => `#/space/${id}` }));
+  close = () => {
+    editor.close();
+    host.remove();
+  };
+  const { view } = editor;
+  view.focus();
+  return { page, host, view, asked };
+}
+const bar = (view: EditorView) => view.dom.querySelector<HTMLElement>('[role=toolbar]')!;
+const button = (view: EditorView, name: string) =>
+  bar(view).querySelector<HTMLButtonElement>(`button[aria-label="${name}"]`)!;
+
+test('a bar over the selection makes it bold, italic, a link, or asks for a comment', async () => {
+  const { page, view, asked } = open('# Plan\n\nThe ferry leaves.');
+  expect(bar(view).hidden).toBe(true);
+  view.dispatch({ selection: { anchor: 12, head: 17 } });
+  await eventually(() => expect(bar(view).hidden).toBe(false));
+  const box = bar(view).getBoundingClientRect();
+  expect(box.bottom).toBeLessThanOrEqual(view.coordsAtPos(12)!.top);
+  await userEvent.click(button(view, 'Bold'));
+  expect(page.text()).toBe('# Plan\n\nThe **ferry** leaves.');
+  expect(button(view, 'Bold').ariaPressed).toBe('true');
+  await userEvent.click(button(view, 'Bold'));
+  await userEvent.click(button(view, 'Comment'));
+  expect(asked).toEqual([{ type: 'begin', from: 12, to: 17 }]);
+
+  await userEvent.click(button(view, 'Link'));
+  await userEvent.keyboard('not an address{Enter}');
+  expect(bar(view).querySelector('input')?.ariaInvalid).toBe('true');
+  await userEvent.fill(bar(view).querySelector('input')!, 'example.org/a_(b)');
+  await userEvent.keyboard('{Enter}');
+  expect(page.text()).toBe('# Plan\n\nThe [ferry](https://example.org/a_%28b%29) leaves.');
+  expect(view.hasFocus).toBe(true);
+  await eventually(() => expect(bar(view).hidden).toBe(true));
+});
+
+test('two brackets offer the documents of the space, and write a link that leads there', async () => {
+  const { page, view, host } = open('');
+  const options = (): string[] => [...host.querySelectorAll('[role=option]')].map(one => one.textContent);
+  await userEvent.keyboard('See [[[[');
+  await eventually(() => expect(options()).toEqual([ferry.shown, harbour.shown]));
+  await userEvent.keyboard('fer{Enter}');
+  expect(page.text()).toBe(`See [Ferry \\[notes\\]](peerloom:${ferry.documentId})`);
+  await userEvent.keyboard(' first');
+  await eventually(() => expect(host.querySelector('.cm-line')?.textContent).toBe('See Ferry [notes] first'));
+  view.dispatch({ selection: { anchor: 6 } });
+  await userEvent.keyboard('{Control>}{Enter}{/Control}');
+  expect(location.hash).toBe(`#/space/${ferry.documentId}`);
+  location.hash = '';
+});
+
+test('a page shows which others link to it, behind its text', async () => {
+  const { view, host } = open('one');
+  showLinks(view, [{ ...ferry, href: '#/space/a' }]);
+  view.dispatch({ changes: { from: 3, insert: '\ntwo' } });
+  const links = (): HTMLAnchorElement[] => [...host.querySelectorAll<HTMLAnchorElement>('nav a')];
+  await eventually(() => expect(links().map(link => link.textContent)).toEqual([ferry.shown]));
+  expect(links()[0]!.getBoundingClientRect().top).toBeGreaterThan(view.coordsAtPos(7)!.bottom);
+  showLinks(view, []);
+  await eventually(() => expect(links()).toEqual([]));
+});
+
+test('a search finds what the editor has not drawn, counts, and replaces all of it', async () => {
+  const lines = Array.from({ length: 1000 }, (_, n) => (n % 300 === 299 ? `needle ${String(n)}` : 'hay'));
+  const { page, view, host } = open(lines.join('\n'));
+  openFind(view);
+  const status = (): string | undefined => host.querySelector('[role=status]')?.textContent;
+  await userEvent.keyboard('Needle');
+  await eventually(() => expect(status()).toBe('3'));
+  await userEvent.keyboard('{Enter}');
+  await eventually(() => expect(status()).toBe('1 of 3'));
+  expect(host.querySelector('.cm-searchMatch-selected')?.textContent).toBe('needle');
+  await userEvent.keyboard('{F3}{Shift>}{F3}{/Shift}{F3}{F3}');
+  await eventually(() => expect(status()).toBe('3 of 3'));
+  const press = (name: string) =>
+    userEvent.click(
+      [...host.querySelectorAll('button')].find(one => (one.ariaLabel ?? one.textContent).trim() === name)!,
+    );
+  await press('Match case');
+  await eventually(() => expect(status()).toBe('None'));
+  await press('Match case');
+  await press('Replace');
+  await userEvent.fill(host.querySelector('[aria-label="Replace with"]')!, 'pin');
+  await press('Replace all');
+  expect(page.text()).toBe(lines.join('\n').replaceAll('needle', 'pin'));
+  await userEvent.keyboard('{Escape}');
+  await eventually(() => expect(host.querySelector('[role=search]')).toBeNull());
+  expect(view.hasFocus).toBe(true);
+});

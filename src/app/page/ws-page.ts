@@ -1,0 +1,266 @@
+/**
+ * The page. It hosts the editor, which is a separate chunk and is loaded when a page is first
+ * shown. A reader gets the page to read in its place, and no editor.
+ *
+ * The editor is a child of this element, not part of its shadow root, and elements that show a page
+ * must keep it out of theirs. In a shadow root, Chromium lays out the whole page each time the
+ * selection is read. CodeMirror reads it at every keystroke before anyone hears of the key, which
+ * takes 2 of a reader's 4 ms. And Safari gives no selection there at all.
+ */
+import { LitElement, html, nothing, type PropertyValues, type TemplateResult } from 'lit';
+import { customElement, property, state } from 'lit/decorators.js';
+import { load, preload } from '../chunks.ts';
+import { base } from '../../ui/base.styles.ts';
+import { tell } from '../../ui/tell.ts';
+import type { EditorView } from '@codemirror/view';
+import type { PageEditor } from '../editor/editor.ts';
+import type { ImageShelf } from '../images/image-shelf.ts';
+import type { PageSession, ValuesSession } from '../session/space-session.ts';
+import { afterFirstPicture } from '../../ui/after-frame.ts';
+import type { ListedDocument } from '../documents/documents-controller.ts';
+import type { PageNotes, Session } from './page-notes.ts';
+import { writtenBy } from './written-by.ts';
+import { styles } from './ws-page.styles.ts';
+import type { WsReading } from './ws-reading.ts';
+
+@customElement('ws-page')
+export class WsPage extends LitElement {
+  static override styles = [base, styles];
+
+  @property({ attribute: false }) page: PageSession | undefined;
+  /** The comments beside the page. */
+  @property({ attribute: false }) values: ValuesSession | undefined;
+  /** The space: its pictures, and its other pages. */
+  @property({ attribute: false }) session: Session | undefined;
+  /** What a page can link to. */
+  @property({ attribute: false }) documents: readonly ListedDocument[] = [];
+  @state() private editor: 'loading' | 'ready' | 'failed' | 'none' = 'loading';
+  /** The page is shown to be read. `from`: the place in the text at its top. */
+  @state() private reading: { readonly from: number } | undefined;
+  #open: PageEditor | undefined;
+  #shelf: ImageShelf | undefined;
+  #wantsFocus = false;
+  #wantsPlace: readonly [from: number, to: number] | undefined;
+  /** Counts openings, so a chunk that arrives too late opens nothing. */
+  #opening = 0;
+  #notes: PageNotes | undefined;
+
+  /** Works even while the editor is still loading. */
+  override focus(): void {
+    if (this.reading !== undefined) this.#reader?.focus();
+    else if (this.#open === undefined) this.#wantsFocus = true;
+    else this.#open.focus();
+  }
+
+  keepInSight(at: number): void {
+    (this.#open ?? this.#reader)?.keepInSight(at);
+  }
+
+  get view(): EditorView | undefined {
+    return this.#open?.view;
+  }
+
+  /** Shows which thread is open. `reveal`: also scrolls to its text. */
+  readThread(thread: string | undefined, reveal: boolean): void {
+    (this.#open ?? this.#reader)?.readThread(thread, reveal);
+  }
+
+  /** Selects a stretch of the text and scrolls to it, even while the editor is still loading. */
+  reveal(from: number, to: number): void {
+    if (this.#open !== undefined) this.reading = undefined;
+    const shown = this.#open ?? this.#reader;
+    if (shown === null) this.#wantsPlace = [from, to];
+    else shown.reveal(from, to);
+  }
+
+  /** The character under this point of the window. */
+  indexAt(x: number, y: number): number | undefined {
+    return this.#open?.indexAt(x, y);
+  }
+
+  get #reader(): WsReading | null {
+    return this.renderRoot.querySelector('ws-reading');
+  }
+  /** Shows the page to be read, or to be written on again, at the same place. */
+  async read(): Promise<void> {
+    if (this.reading !== undefined) {
+      const place = this.#reader?.place ?? 0;
+      const hasMoved = place !== this.reading.from;
+      this.reading = undefined;
+      await this.updateComplete;
+      if (hasMoved) this.#open?.goOnAt(place);
+      else this.#open?.focus();
+      return;
+    }
+    const { page } = this;
+    await load.reading();
+    if (page === this.page) this.reading = { from: this.#open?.placeAtTop() ?? 0 };
+  }
+  get isRead(): boolean {
+    return this.reading !== undefined;
+  }
+
+  /** Searches the whole page. */
+  async find(): Promise<void> {
+    const { openFind } = await load.find();
+    if (this.#open !== undefined) openFind(this.#open.view);
+  }
+
+  /** On a narrow page the button to read would cover words that were scrolled below it. */
+  readonly #scrolled = ({ target }: Event): void => {
+    const scroller = this.view?.scrollDOM;
+    if (scroller !== undefined && target === scroller)
+      this.toggleAttribute('scrolled', scroller.scrollTop > 8);
+  };
+
+  constructor() {
+    super();
+    this.addEventListener('reading-left', () => void this.read());
+    this.addEventListener('scroll', this.#scrolled, { capture: true, passive: true });
+    this.addController({
+      hostConnected: () => {
+        if (this.hasUpdated) void this.#openEditor();
+      },
+      hostDisconnected: () => this.#closeEditor(),
+    });
+  }
+  protected override updated(changed: PropertyValues<this>): void {
+    if (changed.has('page')) void this.#openEditor();
+  }
+
+  async #openEditor(): Promise<void> {
+    this.#closeEditor();
+    const { page, values } = this;
+    if (page === undefined || values === undefined) return;
+    const opening = this.#opening;
+    this.editor = 'loading';
+    try {
+      if (this.session?.isReader === true) {
+        await load.reading();
+        if (opening !== this.#opening) return;
+        this.reading = { from: this.#wantsPlace?.[0] ?? 0 };
+        this.#wantsPlace = undefined;
+        this.editor = 'none';
+        return;
+      }
+      const { openEditor, preview, intake, ImageShelf } = await load.editor();
+      if (opening !== this.#opening) return;
+      const { session } = this;
+      this.#shelf = session && new ImageShelf(session);
+      this.#showWriters(writtenBy(page));
+      const say = (words: string): void => tell(this, 'remark-made', words);
+      this.#open = openEditor({
+        parent: this,
+        page,
+        values,
+        onComment: commenting => tell(this, 'comment-opened', commenting),
+        extensions: this.#shelf === undefined ? [] : intake({ shelf: this.#shelf, say }),
+        preview,
+        onPlain: reason =>
+          say(
+            reason === 'long'
+              ? 'This page is very long, so you see its plain Markdown. It is quicker on several pages.'
+              : 'The preview couldn’t show this page, so you see its plain Markdown. Your text is all here.',
+          ),
+        onTitle: () => {
+          // An empty page has nothing to read.
+          this.requestUpdate();
+          tell(this, 'first-line-changed');
+        },
+      });
+      this.editor = 'ready';
+      // People open a page to write on it. But if someone has already reached a control, that
+      // keeps its focus.
+      if (this.#wantsFocus || document.activeElement === null || document.activeElement === document.body)
+        this.#open.focus();
+      this.#wantsFocus = false;
+      if (this.#wantsPlace !== undefined) this.#open.reveal(...this.#wantsPlace);
+      this.#wantsPlace = undefined;
+      afterFirstPicture(() => void this.#aid(opening));
+    } catch (error) {
+      if (opening === this.#opening) this.editor = 'failed';
+      console.error(error);
+    }
+  }
+  /** People can write without all this, so a failure is no news to them. */
+  async #aid(opening: number): Promise<void> {
+    preload('reading');
+    const { page, session } = this;
+    try {
+      const { writingAids, showLinks, PageNotes, hrefIn } = await load.writingAids();
+      if (opening !== this.#opening || page === undefined || session === undefined) return;
+      const documents = (): readonly ListedDocument[] => this.documents;
+      this.#open?.extend(writingAids({ documents, hrefOf: hrefIn(session) }));
+      this.#notes = new PageNotes({
+        session,
+        page,
+        documents,
+        showWriters: words => this.#showWriters(words),
+        showLinks: from => {
+          if (this.view !== undefined) showLinks(this.view, from);
+        },
+      });
+    } catch (error) {
+      console.error(error);
+    }
+  }
+  /** The editor's theme shows these words under the title. */
+  #showWriters(words: string): void {
+    if (words === '') this.style.removeProperty('--written-by');
+    else this.style.setProperty('--written-by', `"${words}"`);
+    this.view?.requestMeasure();
+  }
+
+  #closeEditor(): void {
+    this.#opening++;
+    this.#notes?.close();
+    this.#notes = undefined;
+    this.reading = undefined;
+    this.#open?.close();
+    this.#open = undefined;
+    this.#shelf?.close();
+    this.#shelf = undefined;
+  }
+
+  override render(): TemplateResult {
+    const { reading } = this;
+    return html`${
+        this.editor === 'ready' && (reading !== undefined || this.page?.text() !== '')
+          ? html`<button
+              type="button"
+              class=${reading === undefined ? 'button quiet read' : 'button read leaves'}
+              @click=${() => void this.read()}
+            >
+              ${reading === undefined ? 'Read' : 'Write'}
+            </button>`
+          : nothing
+      }
+      <slot ?hidden=${reading !== undefined}></slot>
+      ${
+        reading === undefined
+          ? nothing
+          : html`<ws-reading
+              .page=${this.page}
+              .values=${this.values}
+              .session=${this.session}
+              .documents=${this.documents}
+              .from=${reading.from}
+            ></ws-reading>`
+      }
+      ${this.editor === 'loading' ? html`<p class="wait">Opening the page…</p>` : nothing}
+      ${
+        this.editor === 'failed'
+          ? html`<div class="wait failed">
+              <p>The editor did not load. Your text is safe on this device.</p>
+              <button type="button" class="button" @click=${() => void this.#openEditor()}>Try again</button>
+            </div>`
+          : nothing
+      }`;
+  }
+}
+
+declare global {
+  interface HTMLElementTagNameMap {
+    'ws-page': WsPage;
+  }
+}

@@ -1,0 +1,201 @@
+/**
+ * The page to read, in place of the editor, which draws only the lines in sight: so the browser's
+ * own search finds everything, a screen reader goes from heading to heading, and a finger scrolls
+ * without opening a keyboard.
+ *
+ * Others may go on writing. What they write appears when they pause, and only in its own paragraph,
+ * so nobody hears it letter by letter.
+ */
+import { LitElement, html, nothing, type PropertyValues, type TemplateResult } from 'lit';
+import { customElement, property, state } from 'lit/decorators.js';
+import { repeat } from 'lit/directives/repeat.js';
+import { ImageShelf } from '../images/image-shelf.ts';
+import { base } from '../../ui/base.styles.ts';
+import { tell } from '../../ui/tell.ts';
+import { readThreads } from '../comments/comments.ts';
+import type { PageSession, ValuesSession } from '../session/space-session.ts';
+import type { ListedDocument } from '../documents/documents-controller.ts';
+import { blocksOf, type Block } from './page-elements.ts';
+import { hrefIn, linkedFrom, type Session } from './page-notes.ts';
+import { writtenBy } from './written-by.ts';
+import { styles } from './ws-reading.styles.ts';
+
+/** A pause in what others write. */
+const pauseMs = 1000;
+/** Someone who never pauses is read this late. */
+const latestMs = 5000;
+/** Of a page with more blocks, the browser lays out only those in sight. */
+const blocksAtOnce = 500;
+
+@customElement('ws-reading')
+export class WsReading extends LitElement {
+  static override styles = [base, styles];
+
+  @property({ attribute: false }) page: PageSession | undefined;
+  /** The comments beside the page. */
+  @property({ attribute: false }) values: ValuesSession | undefined;
+  @property({ attribute: false }) session: Session | undefined;
+  /** What may have a link to the page. */
+  @property({ attribute: false }) documents: readonly ListedDocument[] = [];
+  /** The place in the text that is at the top. */
+  @property({ attribute: false }) from = 0;
+  @state() private blocks: readonly Block[] = [];
+  #shelf: ImageShelf | undefined;
+  #ends: readonly (() => void)[] = [];
+  #timer: number | undefined;
+  #waitsSinceMs: number | undefined;
+
+  constructor() {
+    super();
+    this.addController({ hostDisconnected: () => this.#leave() });
+  }
+
+  protected override willUpdate(changed: PropertyValues<this>): void {
+    const { page, session } = this;
+    if (!changed.has('page') || page === undefined || session === undefined) return;
+    this.#leave();
+    const shelf = new ImageShelf(session);
+    this.#shelf = shelf;
+    this.#ends = [
+      page.subscribe(() => this.#readSoon()),
+      shelf.subscribe(() => this.#readSoon()),
+      () => shelf.close(),
+    ];
+    this.#read();
+  }
+  protected override updated(changed: PropertyValues<this>): void {
+    if (!changed.has('page')) return;
+    const block = this.#blockAt(this.from);
+    if (block !== this.blocks[0]) block?.element.scrollIntoView();
+    // A reader came here by a search result, or else did not ask for the focus.
+    if (this.session?.isReader !== true) this.focus();
+    else if (this.from > 0) this.reveal(this.from);
+    else if (document.activeElement === document.body)
+      this.#article?.focus({ preventScroll: true, focusVisible: false });
+  }
+  override focus(): void {
+    this.#article?.focus({ preventScroll: true });
+  }
+
+  #blockAt(at: number): Block | undefined {
+    return this.blocks.findLast(({ from }) => from <= at);
+  }
+  keepInSight(at: number): void {
+    this.#blockAt(at)?.element.scrollIntoView({ block: 'nearest' });
+  }
+  /** Marks the block in which a stretch of the text begins, and scrolls to it. */
+  reveal(from: number): void {
+    this.#mark(from);
+    this.focus();
+  }
+  readThread(thread: string | undefined): void {
+    const threads = this.values === undefined ? [] : readThreads(this.values.document);
+    const anchor = threads.find(({ id }) => id === thread)?.anchor;
+    this.#mark(anchor && this.page?.placeOf(anchor)?.from);
+  }
+  #mark(at: number | undefined): void {
+    this.renderRoot.querySelector('.marked')?.classList.remove('marked');
+    const element = at === undefined ? undefined : this.#blockAt(at)?.element;
+    element?.classList.add('marked');
+    element?.scrollIntoView({ block: 'center' });
+  }
+
+  #leave(): void {
+    window.clearTimeout(this.#timer);
+    for (const end of this.#ends) end();
+    this.#ends = [];
+  }
+
+  get #article(): HTMLElement | null {
+    return this.renderRoot.querySelector('article');
+  }
+  /** Where the text begins that is at the top of the window. */
+  get place(): number {
+    const top = this.getBoundingClientRect().top;
+    const block = this.blocks.find(({ element }) => element.getBoundingClientRect().bottom > top + 8);
+    return block?.from ?? 0;
+  }
+
+  #readSoon(): void {
+    window.clearTimeout(this.#timer);
+    const nowMs = performance.now();
+    this.#waitsSinceMs ??= nowMs;
+    // Nobody is interrupted on an empty page.
+    const left = this.blocks.length === 0 ? 0 : this.#waitsSinceMs + latestMs - nowMs;
+    this.#timer = window.setTimeout(() => this.#read(), Math.max(0, Math.min(pauseMs, left)));
+  }
+  #read(): void {
+    this.#waitsSinceMs = undefined;
+    const { page, session } = this;
+    if (page === undefined || session === undefined) return;
+    const source = { text: page.text(), picture: this.#picture, hrefOf: hrefIn(session) };
+    // A picture that was missing may have come.
+    const whole = this.blocks.filter(({ element }) => element.querySelector('.missing') === null);
+    this.blocks = blocksOf(source, whole);
+    if (!session.isReader) return;
+    for (const { element } of this.blocks)
+      for (const box of element.querySelectorAll('input')) box.disabled = true;
+  }
+
+  readonly #picture = (id: Parameters<ImageShelf['url']>[0], words: string): Node => {
+    const url = this.#shelf?.url(id);
+    const shown = document.createElement(url === undefined ? 'span' : 'img');
+    if (shown instanceof HTMLImageElement) Object.assign(shown, { src: url, alt: words });
+    else Object.assign(shown, { className: 'missing', textContent: `${words || 'A picture'}: not here yet` });
+    return shown;
+  };
+
+  /** A ticked box changes one letter, as on the page. */
+  #tick({ target }: Event): void {
+    if (!(target instanceof HTMLInputElement)) return;
+    const block = this.blocks.find(({ element }) => element.contains(target));
+    const at = (block?.from ?? 0) + Number(target.dataset.at);
+    const { page } = this;
+    if (block === undefined || page === undefined || page.isPreview) return;
+    if (/^\[[ xX]\]$/.test(page.text().slice(at, at + 3)))
+      page.replace(at + 1, at + 2, target.checked ? 'x' : ' ');
+  }
+
+  override render(): TemplateResult | typeof nothing {
+    const { page, session, blocks } = this;
+    if (page === undefined || session === undefined) return nothing;
+    const by = blocks[0]?.element.localName === 'h1' ? writtenBy(page) : '';
+    const pages = linkedFrom(session, page, this.documents);
+    const title = (element: HTMLElement): TemplateResult =>
+      html`${element}
+        <p class="by">${by}</p>`;
+    return html`<article
+      tabindex="0"
+      lang=${navigator.language}
+      class=${blocks.length > blocksAtOnce ? 'long' : ''}
+      @change=${(event: Event) => this.#tick(event)}
+      @keydown=${(event: KeyboardEvent) => {
+        if (event.key === 'Escape' && !session.isReader) tell(this, 'reading-left');
+      }}
+    >
+      ${repeat(
+        blocks,
+        ({ element }) => element,
+        ({ element }, n) => (n === 0 && by !== '' ? title(element) : element),
+      )}
+      ${blocks.length === 0 ? html`<p class="by">${session.isReader ? 'Nothing of this page is here yet.' : 'Nothing is written on this page yet.'}</p>` : nothing}
+      ${
+        pages.length === 0
+          ? nothing
+          : html`<nav aria-label="Linked from">
+              Linked from ${pages.map(({ shown, href }) => html`<a href=${href}>${shown}</a> `)}
+            </nav>`
+      }
+    </article>`;
+  }
+}
+
+declare global {
+  interface HTMLElementTagNameMap {
+    'ws-reading': WsReading;
+  }
+  interface HTMLElementEventMap {
+    /** The person wants to write again. */
+    'reading-left': CustomEvent<null>;
+  }
+}

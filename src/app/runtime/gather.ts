@@ -1,0 +1,233 @@
+/**
+ * Everything that opening a space has to wait for: the device's keys, a slot, the disk, and for a
+ * guest the way to others. It is little code with long waits. So the page asks for it first, and
+ * the screens and engines load meanwhile (docs/adr/0024-asked-ahead.md).
+ */
+import type { SpaceKeys, SpaceLink } from '../../base/space-keys.ts';
+import type { SpaceId } from '../../base/ids.ts';
+import { makeDeviceKeys, type DeviceKeys, type StoredKeys } from '../../storage/indexeddb/device-keys.ts';
+import { IndexedDbStore } from '../../storage/indexeddb/indexeddb-store.ts';
+import { MetStore } from '../../storage/indexeddb/met-store.ts';
+import {
+  ProfileStore,
+  type SpacePlaceRecord,
+  type SpaceRecord,
+} from '../../storage/indexeddb/profile-store.ts';
+import { keptAside } from '../../storage/indexeddb/spaces-aside.ts';
+import type { StoredSpace } from '../../storage/store.ts';
+import { newSecret } from '../../space/new-secret.ts';
+import { browserRandom } from '../../space/tab/browser-random.ts';
+import { claimSlot, type Slot } from '../../space/tab/slot.ts';
+import { load } from '../chunks.ts';
+import { isRouteOf, type Route } from '../session/route.ts';
+import type { Profile } from '../../replica/peers/profile.ts';
+import { EarlySockets } from './early-sockets.ts';
+import { firstProfile } from '../people/first-profile.ts';
+import type { Meetings } from './local-session.ts';
+import type { LocksChunk } from './lazy-locks.ts';
+import { Meeting } from './meeting.ts';
+import { pageServers } from '../session/page-servers.ts';
+import { spaceKeysSoon } from './space-keys-soon.ts';
+
+/**
+ * `not-here`: the address names a page in a space that this device does not have. `no-spaces`: the
+ * address asks for the device's own spaces or settings, but it has none.
+ */
+type OpenFailureReason = 'slots' | 'store' | 'damaged' | 'not-here' | 'no-spaces';
+
+export class OpenFailure extends Error {
+  override readonly name = 'OpenFailure';
+  readonly reason: OpenFailureReason;
+  constructor(reason: OpenFailureReason, cause?: unknown) {
+    super(`the space could not be opened: ${reason}`, { cause });
+    this.reason = reason;
+  }
+}
+
+/** What the device has of its own, and what it knows about the space. */
+interface OwnSide {
+  readonly keys: DeviceKeys;
+  readonly profile: Profile;
+  /** The profile was made just now, and nobody knows it yet. */
+  readonly isNewProfile: boolean;
+  readonly profiles: ProfileStore;
+  /** What was shown of the space when it was last open here. */
+  readonly place: SpacePlaceRecord | undefined;
+  /** The servers that the last invitation to this device has named. */
+  readonly named: readonly string[];
+  /** The incarnation under which the device's logs begin in this space. */
+  readonly losses: number;
+  /** The space was made on this device, and nobody has founded its group yet. */
+  readonly isFounder: boolean;
+  readonly held: SpaceRecord;
+}
+
+/** Everything that open-space.ts needs to open a space. */
+export interface Gathered extends OwnSide {
+  /** Loaded if the device has a keyring of the space. */
+  readonly locks: LocksChunk | undefined;
+  readonly spaceKeys: SpaceKeys;
+  /** The person came by an invitation. */
+  readonly isGuest: boolean;
+  readonly meeting: Meeting;
+  readonly slot: Slot;
+  readonly store: IndexedDbStore;
+  readonly stored: StoredSpace;
+  readonly meetings: Meetings;
+}
+
+export interface GatherOptions {
+  readonly invited: SpaceLink | undefined;
+  /** The servers in its query. */
+  readonly named: readonly string[];
+  readonly route: Route | undefined;
+  /** Another tab keeps the store open in an older version, and opening has to wait for it. */
+  readonly blocked: () => void;
+}
+
+/**
+ * If the browser cannot hold a device, rejects with `MissingInBrowser` before anything of the space
+ * is kept.
+ */
+export async function gather(options: GatherOptions): Promise<Gathered> {
+  try {
+    return await gatherAll(options);
+  } catch (error) {
+    // Whatever else went wrong: if the browser lacks what a device needs, that is the reason.
+    if (!(error instanceof OpenFailure)) await makeDeviceKeys();
+    throw error;
+  }
+}
+
+async function gatherAll({ invited, named, route, blocked }: GatherOptions): Promise<Gathered> {
+  const isGuest = invited !== undefined;
+  const sockets = new EarlySockets();
+  const goesAhead = isGuest && navigator.onLine;
+  // What comes over the network takes longest.
+  if (goesAhead) {
+    load.links().catch(() => undefined);
+    sockets.open(pageServers(named));
+    // The browser asks for a module at the end of the turn.
+    await Promise.resolve();
+  }
+  const opening = ProfileStore.open();
+  // If this fails before the keys are here, the code below notices.
+  opening.catch(() => undefined);
+  const known = invited ?? (await recordOf(route, await opening));
+  // A new device has no keys yet. They are made while its disk gives its first answers.
+  const made = isGuest || known === undefined ? makeDeviceKeys() : undefined;
+  made?.catch(() => undefined);
+  const { spaceKeys, locks, ...first } = await keysFor(known, opening, made);
+  const { spaceId } = spaceKeys;
+  const opened = { spaceId, ...first, openedMs: Date.now(), ...(named.length > 0 ? { named } : {}) };
+  const side = ownSide(opening, known === undefined ? { ...opened, founds: true } : opened, made);
+  const disk = Promise.all([side, openStore(spaceId, blocked), openMeetings(spaceId)]);
+  // The disk is at work by now.
+  const meeting = new Meeting(spaceKeys, browserRandom, sockets, goesAhead, pageServers(named));
+  try {
+    const [[own, kept, meetings]] = await Promise.all([disk, goesAhead ? meeting.goAhead() : undefined]);
+    return { locks, spaceKeys, isGuest, meeting, meetings, ...own, ...kept };
+  } catch (error) {
+    // Nobody is to wait for somebody who never comes.
+    meeting.close();
+    throw error;
+  }
+}
+
+/** The keys under which a space opens; without `known`, a new one. `secret`: for the device to keep. */
+async function keysFor(
+  known: SpaceLink | SpaceRecord | undefined,
+  opening: Promise<ProfileStore>,
+  made: Promise<StoredKeys> | undefined,
+): Promise<Pick<Gathered, 'spaceKeys' | 'locks'> & Pick<SpaceRecord, 'secret'>> {
+  let held: SpaceRecord;
+  if (known !== undefined && 'spaceId' in known) held = known;
+  else if (known?.locked !== undefined) {
+    const { secret, locked } = known;
+    const [{ keyringWith }, profiles] = await Promise.all([load.spaceLocks(), opening, made]);
+    held = await profiles.keepKeyring(locked.spaceId, space => keyringWith(space, secret, locked));
+  } else {
+    const secret =
+      known?.secret ?? (await newSecret(await (await opening).signingKey(made ?? makeDeviceKeys())));
+    const spaceKeys = await spaceKeysSoon(secret);
+    // A guest does not wait for the disk to learn that it has no keyring. The copy aside knows.
+    const isLocked = keptAside().some(({ spaceId, keyring }) => spaceId === spaceKeys.spaceId && keyring);
+    const kept =
+      isLocked && (await (await opening).spaces()).find(({ spaceId }) => spaceId === spaceKeys.spaceId);
+    if (!kept) return { spaceKeys, locks: undefined, secret };
+    held = kept;
+  }
+  const { secret, keyring } = held;
+  if (secret && !keyring) return { spaceKeys: await spaceKeysSoon(secret), locks: undefined };
+  const locks = await load.spaceLocks();
+  return { spaceKeys: locks.keysOf(held), locks };
+}
+
+/**
+ * The record of the space that the route names, or of the last one. Undefined: this device has no
+ * space, and the address asks for none. If the named space is not here, this throws: people would
+ * take an empty space for it.
+ */
+async function recordOf(route: Route | undefined, profiles: ProfileStore): Promise<SpaceRecord | undefined> {
+  const spaces = await profiles.spaces();
+  if (route === undefined) return spaces[0];
+  const named = spaces.find(({ spaceId }) => isRouteOf(route, spaceId));
+  if (named === undefined) throw new OpenFailure(route.type === 'document' ? 'not-here' : 'no-spaces');
+  return named;
+}
+
+/** What this device has of its own. From now on the device knows `space`. */
+async function ownSide(
+  opening: Promise<ProfileStore>,
+  space: SpaceRecord,
+  made: Promise<StoredKeys> | undefined,
+): Promise<OwnSide> {
+  const profiles = await opening;
+  // Without keys nothing is written.
+  await made;
+  const [keys, profile, held] = await Promise.all([
+    profiles.deviceKeys(made),
+    profileOf(profiles),
+    profiles.keepSpace(space),
+  ]);
+  const { place, losses = 0, founds, named = [] } = held;
+  return { keys, ...profile, profiles, held, place, named, losses, isFounder: founds === true };
+}
+async function profileOf(profiles: ProfileStore): Promise<Pick<OwnSide, 'profile' | 'isNewProfile'>> {
+  const kept = await profiles.profile();
+  if (kept !== undefined) return { profile: kept, isNewProfile: false };
+  const first = firstProfile();
+  await profiles.setProfile(first);
+  return { profile: first, isNewProfile: true };
+}
+
+async function openStore(
+  spaceId: SpaceId,
+  blocked: () => void,
+): Promise<Pick<Gathered, 'slot' | 'store' | 'stored'>> {
+  const opening = IndexedDbStore.open(spaceId, { blocked });
+  opening.catch(() => undefined);
+  const slot = await claimSlot(spaceId);
+  if (slot === undefined) {
+    opening.then(
+      store => store.close(),
+      () => undefined,
+    );
+    throw new OpenFailure('slots');
+  }
+  const store = await opening.catch((cause: unknown) => {
+    slot.release();
+    throw new OpenFailure('store', cause);
+  });
+  return { slot, store, stored: await store.resume() };
+}
+
+/** It is good to know who was met before, but a space opens without that too. */
+async function openMeetings(spaceId: SpaceId): Promise<Meetings> {
+  try {
+    const store = await MetStore.open(spaceId);
+    return { store, known: await store.all() };
+  } catch {
+    return { store: { keep: () => Promise.resolve(), close: () => undefined }, known: [] };
+  }
+}

@@ -1,0 +1,280 @@
+/**
+ * The space's group in this tab: it is loaded once people can write on the page; then the tab joins
+ * it and listens to it.
+ */
+import { toHex } from '../../base/bytes.ts';
+import type { DeviceId } from '../../base/ids.ts';
+import type { Random } from '../../base/ports.ts';
+import type { GroupClient, WishState } from '../../replica/group/client.ts';
+import type { GroupConfig, GroupTold, GroupTuning } from '../../replica/group/config.ts';
+import { personAndReleaseKeys } from '../../replica/group/person-keys.ts';
+import type { GroupView, RecoveryRefusal } from '../../replica/group/view.ts';
+import type { ReplicaDriver } from '../../replica/replica-driver.ts';
+import type { Replica } from '../../replica/replica.ts';
+import { load } from '../chunks.ts';
+import type { PersonBook, Signer } from '../people/person-book.ts';
+import type { GroupSession } from '../session/space-session.ts';
+import { DecidedWishes } from '../../bookings/decided-wishes.ts';
+import type { openDesk } from '../documents/bookings/open-desk.ts';
+import type { WishDesk } from '../../bookings/wish-desk.ts';
+
+export interface GroupPlace {
+  readonly stored: GroupConfig['stored'];
+  readonly seat: number;
+  readonly isFounder: boolean;
+  readonly random: Random;
+  /**
+   * The device's first seat, once the tab that had it is gone; rejects when `signal` aborts. Absent
+   * if this tab has that seat.
+   */
+  readonly firstSeat?: (signal: AbortSignal) => Promise<GroupPlace>;
+}
+
+interface Around {
+  /** Called once, when there is a client: opens what looks after wishes. */
+  deskOf(open: typeof openDesk, client: () => GroupClient | undefined, holdMs: number): WishDesk;
+  changed(): void;
+  founded(): void;
+  readonly signer: Signer;
+}
+
+declare global {
+  /** Tests wait less long for voters (e2e/group-tuning.ts). */
+  var peerloomGroupTuning: ((tuning: GroupTuning) => GroupTuning) | undefined;
+}
+
+const clock = { monotonicMs: () => performance.now(), wallMs: () => Date.now() };
+/**
+ * If a chunk did not load, the tab asks for it again after this long, as a page that was opened
+ * without a network does.
+ */
+const loadAgainMs = 10_000;
+/** A place that takes longer to arrive is handed back (documents/bookings/places-alike.ts). */
+const takenWithinMs = 30_000;
+/** A decision is on the disk a moment later. */
+const storedSoonMs = 50;
+
+export class LocalGroup implements GroupSession {
+  readonly #driver: ReplicaDriver;
+  readonly #replica: Replica;
+  readonly #around: Around;
+  readonly #place: GroupPlace;
+  readonly #own: readonly DeviceId[];
+  readonly #subscribers = new Set<() => void>();
+  readonly #heldUntilMs = new Map<string, number>();
+  readonly #decided: DecidedWishes;
+  #client: GroupClient | undefined;
+  #desk: WishDesk | undefined;
+  #persons: PersonBook | undefined;
+  #isFounder = false;
+  #isNotifying = false;
+  #isFounded = false;
+  #soon: ReturnType<typeof setTimeout> | undefined;
+  readonly #closing = new AbortController();
+
+  constructor(driver: ReplicaDriver, place: GroupPlace, around: Around) {
+    this.#driver = driver;
+    this.#replica = driver.replica;
+    this.#own = [driver.replica.deviceId];
+    this.#place = place;
+    this.#around = around;
+    this.#decided = new DecidedWishes(
+      () => this.#replica.group,
+      () => this.#lookSoon(),
+    );
+  }
+
+  /**
+   * Loads and joins the group, at a moment when it does not hold up the page's drawing or its first
+   * words. A reader is no member.
+   */
+  begin(): void {
+    if (this.#replica.isReader) return;
+    const soon = 'requestIdleCallback' in globalThis ? requestIdleCallback : setTimeout;
+    soon(() => void this.#load());
+  }
+
+  async #load(): Promise<void> {
+    if (this.#closing.signal.aborted) return;
+    try {
+      const [loaded, isPersisted] = await Promise.all([load.agreement(), navigator.storage.persisted()]);
+      this.#join(loaded, isPersisted);
+    } catch (error) {
+      console.warn('Bookings cannot be decided here yet:', error);
+      setTimeout(() => void this.#load(), loadAgainMs);
+    }
+  }
+  #join(
+    { Group, GroupClient, groupTuningDefault, openDesk }: Awaited<ReturnType<typeof load.agreement>>,
+    isPersisted: boolean,
+  ): void {
+    const { signal } = this.#closing;
+    if (signal.aborted) return;
+    const traits = {
+      isAlwaysOn: false,
+      isVisible: !document.hidden,
+      isPersisted,
+      isInstalled: matchMedia('(display-mode: standalone)').matches,
+      isMobile: matchMedia('(pointer: coarse) and (max-width: 899px)').matches,
+    };
+    this.#client = new GroupClient(call => this.#driver.withGroup(call), clock);
+    const tuning = globalThis.peerloomGroupTuning?.(groupTuningDefault) ?? groupTuningDefault;
+    const sit = ({ stored, seat, isFounder, random }: GroupPlace): void => {
+      const place = { stored, seat, isFounder, random };
+      this.#driver.join(host => new Group(host, { ...place, traits, tuning }));
+      this.#driver.withGroup(group => document.hidden && group.setAway(true));
+    };
+    sit(this.#place);
+    // The member that votes for this device, perhaps the founder, is the one of its first tab. If
+    // that tab is closed, the member would be away while another tab is open.
+    this.#place.firstSeat?.(signal).then(
+      place => {
+        if (!signal.aborted) sit(place);
+      },
+      (error: unknown) => {
+        if (!signal.aborted) console.warn('The first seat of this device cannot be taken:', error);
+      },
+    );
+    this.#desk = this.#around.deskOf(openDesk, () => this.#client, tuning.holdMs);
+    this.#notify();
+  }
+
+  /** The store, locks and bookings; undefined until the client is loaded. */
+  get client(): GroupClient | undefined {
+    return this.#client;
+  }
+  /** Returns only what this disk has too, so that a decision that was shown outlives a crash. */
+  wish(wish: string): WishState | undefined {
+    const state = this.#decided.wish(wish) ?? this.#desk?.answer(wish);
+    if (state !== undefined) return state;
+    const place = this.#replica.group?.confirmedBefore.find(booked => booked.wish === wish)?.place;
+    return place === undefined ? undefined : { type: 'confirmed', place };
+  }
+  #lookSoon(): void {
+    this.#soon ??= setTimeout(() => {
+      this.#soon = undefined;
+      this.#notify();
+    }, storedSoonMs);
+  }
+  hasRoom(resource: string): boolean {
+    return this.#replica.group?.machine?.hasRoom(resource) ?? true;
+  }
+  owners(resource: string): ReadonlyMap<number, string> {
+    const { group } = this.#replica;
+    const before = group?.confirmedBefore.filter(booked => booked.resource === resource) ?? [];
+    const owners = before.length === 0 ? group?.machine?.owners(resource) : undefined;
+    return owners ?? new Map(before.map(({ place, wish }) => [place, wish]));
+  }
+  take(resource: string, done: (wish: string | undefined) => void): void {
+    const { client } = this;
+    if (client === undefined) {
+      done(undefined);
+      return;
+    }
+    const startedMs = performance.now();
+    client.take(resource, wish => {
+      done(performance.now() - startedMs < takenWithinMs ? wish : undefined);
+    });
+  }
+  heldUntilMs(wish: string): number | undefined {
+    const written = this.#client?.heldUntilMs(wish);
+    if (written !== undefined) return written;
+    const forMs = this.#replica.group?.machine?.reservedForMs(wish);
+    if (forMs === undefined) return undefined;
+    // Computed once: the time left arrives in steps, but a time that people see should stand still.
+    const untilMs = this.#heldUntilMs.get(wish) ?? Date.now() + forMs;
+    this.#heldUntilMs.set(wish, untilMs);
+    return untilMs;
+  }
+  agreed(wish: string): number {
+    return this.#decided.agreed(wish);
+  }
+  view(): GroupView | undefined {
+    return this.#replica.group?.view();
+  }
+  subscribe(notify: () => void): () => void {
+    this.#subscribers.add(notify);
+    return () => this.#subscribers.delete(notify);
+  }
+
+  /** Effect `group`. */
+  told(told: GroupTold): void {
+    // Runs after the event that brought this: the listeners may ask for more.
+    queueMicrotask(() => {
+      this.#client?.told(told);
+      this.#notify();
+    });
+    if (this.#isFounded || told.type !== 'changed' || this.view()?.state === 'none') return;
+    this.#isFounded = true;
+    this.#around.founded();
+  }
+  #notify(): void {
+    if (this.#isNotifying) return;
+    this.#isNotifying = true;
+    queueMicrotask(() => {
+      this.#isNotifying = false;
+      this.#desk?.look();
+      this.#lookForPersons();
+      for (const subscriber of this.#subscribers) subscriber();
+    });
+  }
+
+  get persons(): PersonBook | undefined {
+    return this.#persons;
+  }
+  async loadPersons(): Promise<PersonBook | undefined> {
+    const client = this.#client;
+    if (client === undefined) return undefined;
+    const { PersonBook } = await load.persons();
+    this.#persons ??= new PersonBook(client, this.#around.signer, () => {
+      this.#around.changed();
+      this.#notify();
+    });
+    await this.#persons.look(this.view()?.founderKey, this.#replica.gate?.access.writers);
+    return this.#persons;
+  }
+  #lookForPersons(): void {
+    const founderKey = this.view()?.founderKey;
+    this.#isFounder = founderKey === toHex(this.#around.signer.deviceKey);
+    if (this.#persons !== undefined) void this.#persons.look(founderKey, this.#replica.gate?.access.writers);
+    else if (this.#client?.peekRange(personAndReleaseKeys, 1).length === 1)
+      // Who cannot load it sees devices, and no persons; with the next change it is tried again.
+      this.loadPersons().catch(() => undefined);
+  }
+  get ours(): readonly DeviceId[] {
+    return this.#persons?.ours ?? this.#own;
+  }
+  canRelease(device: DeviceId | undefined): boolean {
+    if (device === undefined || this.ours.includes(device)) return false;
+    if (this.#persons !== undefined) return this.#persons.canRelease(device);
+    // Where nobody has said whose devices are whose, the founder may release what others have.
+    return this.#isFounder;
+  }
+  tracesOf(wishes: Parameters<GroupSession['tracesOf']>[0]): readonly string[] {
+    return this.#persons?.tracesOf(wishes) ?? [];
+  }
+
+  quietDays(): number | undefined {
+    return this.#client?.quietDays();
+  }
+  recoverable(): RecoveryRefusal | undefined {
+    const group = this.#replica.group;
+    if (group === undefined) return { reason: 'under-way' };
+    return this.view()?.state === 'none' ? undefined : group.recoverable();
+  }
+  recover(): RecoveryRefusal | undefined {
+    let refusal: RecoveryRefusal | undefined = { reason: 'under-way' };
+    this.#driver.withGroup(group => {
+      refusal = group.view().state === 'none' ? group.found() : group.recover();
+    });
+    return refusal;
+  }
+  freezing(): void {
+    this.#driver.withGroup(group => group.freezing());
+  }
+  close(): void {
+    this.#closing.abort();
+    clearTimeout(this.#soon);
+    this.#desk?.close();
+  }
+}

@@ -1,0 +1,20 @@
+/** What was merged after a stretch apart, for the screens. */
+import type { DocumentId } from '../../base/ids.ts';
+import type { Divergence } from '../../replica/log/divergence.ts';
+import type { Merge, MergedPage } from '../session/space-session.ts';
+import type { LocalDocuments } from './local-documents.ts';
+import type { AuthorOf } from '../history/local-history.ts';
+import type { WatchedMerge } from '../merge/merge-watch.ts';
+
+export function mergeOf({ lanes, partedMs, joinedMs }: WatchedMerge, writerOf: AuthorOf): Merge {
+  const all = [...lanes.mine, ...lanes.theirs];
+  const others = all.filter(({ texts }) => texts.length === 0).length;
+  const beads = all.map(({ replicaId, wallMs }) => ({ ...writerOf(replicaId), wallMs }));
+  return { mine: lanes.mine.length, theirs: lanes.theirs.length, others, partedMs, joinedMs, beads };
+}
+
+/** The past's chunk must have loaded. */
+export function mergedPages(lanes: Divergence, documents: LocalDocuments): readonly MergedPage[] {
+  const ids = new Set<DocumentId>([...lanes.mine, ...lanes.theirs].flatMap(({ texts }) => texts));
+  return [...ids].map(documentId => ({ documentId, text: documents.merged(documentId, lanes) }));
+}

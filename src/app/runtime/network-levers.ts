@@ -1,0 +1,138 @@
+/**
+ * The levers of this tab's links, and the reading of what passes on them. A lever is set for a
+ * peer. A peer that comes back in a new session has a new link, and its lever stands where it
+ * stood.
+ */
+import type { ReplicaId } from '../../base/ids.ts';
+import type { TraceRing } from '../../base/trace.ts';
+import type { LinkId } from '../../net/transport.ts';
+import type { Replica } from '../../replica/replica.ts';
+import type {
+  LastMinute,
+  LinkReading,
+  NetworkReading,
+  NetworkSession,
+  PassedBatch,
+} from '../session/space-session.ts';
+import type { LazyMesh } from './lazy-mesh.ts';
+
+type Levers = Pick<
+  LazyMesh,
+  | 'subscribe'
+  | 'setCondition'
+  | 'setLink'
+  | 'traffic'
+  | 'routeOf'
+  | 'servers'
+  | 'neighboursOf'
+  | 'iceServers'
+  | 'tape'
+>;
+type Known = Pick<Replica, 'replicaId' | 'clock' | 'fingerprint' | 'linkOf' | 'peerClocks'>;
+
+export class NetworkLevers implements NetworkSession {
+  readonly #replica: Known;
+  readonly #mesh: Levers;
+  readonly #trace: Pick<TraceRing, 'subscribe' | 'events'>;
+  readonly #cut = new Set<ReplicaId>();
+  /** While a room is parted: nothing passes but with these. */
+  #company: ReadonlySet<ReplicaId> | undefined;
+  /** Each peer's last link. A link that is down can be switched too, and that dials it. */
+  readonly #linkIds = new Map<ReplicaId, LinkId>();
+  readonly #ends = new Map<LinkId, ReplicaId>();
+  readonly #delays = new Map<ReplicaId, number>();
+
+  /** Create it before the object that sends on the mesh starts to listen. */
+  constructor(replica: Known, mesh: Levers, trace: Pick<TraceRing, 'subscribe' | 'events'>) {
+    this.#replica = replica;
+    this.#mesh = mesh;
+    this.#trace = trace;
+    mesh.subscribe(event => {
+      if (event.type === 'link-up' && event.replicaId !== undefined)
+        this.#linkUp(event.linkId, event.replicaId);
+    });
+  }
+
+  setLink(peer: ReplicaId, on: boolean): void {
+    if (on) this.#cut.delete(peer);
+    else this.#cut.add(peer);
+    const linkId = this.#linkIds.get(peer);
+    if (linkId !== undefined) this.#mesh.setLink(linkId, this.#isOn(peer));
+  }
+
+  /** Returns the peers whose links it has switched. */
+  keepTo(company: ReadonlySet<ReplicaId> | undefined): readonly { peer: ReplicaId; on: boolean }[] {
+    const linked = [...this.#linkIds];
+    const before = linked.map(([peer]) => this.#isOn(peer));
+    this.#company = company;
+    return linked.flatMap(([peer, linkId], at) => {
+      const on = this.#isOn(peer);
+      if (on === before[at]) return [];
+      this.#mesh.setLink(linkId, on);
+      return [{ peer, on }];
+    });
+  }
+  #isOn(peer: ReplicaId): boolean {
+    return !this.#cut.has(peer) && this.#company?.has(peer) !== false;
+  }
+
+  setDelay(peer: ReplicaId, delayMs: number): void {
+    if (delayMs === 0) this.#delays.delete(peer);
+    else this.#delays.set(peer, delayMs);
+    const linkId = this.#linkIds.get(peer);
+    if (linkId !== undefined) this.#mesh.setCondition(linkId, { delayMs });
+  }
+
+  /**
+   * Runs before anybody sends a word on the link: a hello on a link that is cut here would show it
+   * as a link at the other end. The levers know the link from the handshake on. The replica knows
+   * it only once it has heard the peer, and on a cut link it never does.
+   */
+  #linkUp(linkId: LinkId, peer: ReplicaId): void {
+    this.#linkIds.set(peer, linkId);
+    this.#ends.set(linkId, peer);
+    if (!this.#isOn(peer)) this.#mesh.setLink(linkId, false);
+    const delayMs = this.#delays.get(peer);
+    if (delayMs !== undefined) this.#mesh.setCondition(linkId, { delayMs });
+  }
+
+  read(): NetworkReading {
+    const clocks = new Map(this.#replica.peerClocks());
+    const replicaOf = new Map<string, ReplicaId>();
+    for (const peer of clocks.keys()) {
+      const linkId = this.#replica.linkOf(peer);
+      if (linkId !== undefined) replicaOf.set(linkId, peer);
+    }
+    const links = new Map<ReplicaId, LinkReading>();
+    for (const [linkId, peer] of replicaOf) {
+      const named = [...this.#mesh.neighboursOf(linkId)].map(other => replicaOf.get(other));
+      const route = this.#mesh.routeOf(linkId) ?? 'direct';
+      links.set(peer, {
+        ...(route === 'direct' ? {} : { relayed: route }),
+        ...(this.#mesh.traffic(linkId) ?? { inBytes: 0, outBytes: 0 }),
+        delayMs: this.#delays.get(peer) ?? 0,
+        linkedWith: named.filter(other => other !== undefined),
+      });
+    }
+    return { fingerprint: this.#replica.fingerprint(), clock: this.#replica.clock, clocks, links };
+  }
+
+  lastMinute(): LastMinute {
+    return { passed: this.#mesh.tape.entries(), traced: this.#trace.events(), ends: this.#ends };
+  }
+
+  iceServers(): readonly RTCIceServer[] {
+    return this.#mesh.iceServers();
+  }
+
+  servers(): readonly string[] {
+    return this.#mesh.servers();
+  }
+
+  subscribeBatches(notify: (passed: PassedBatch) => void): () => void {
+    return this.#trace.subscribe(({ event }) => {
+      if (event.type === 'batch-sent') notify({ type: 'out', peer: event.to, author: event.replicaId });
+      if (event.type === 'batch-received') notify({ type: 'in', peer: event.from, author: event.replicaId });
+    });
+  }
+}

@@ -1,0 +1,67 @@
+/**
+ * The service worker: with it the app itself loads without a server. A new version waits until the
+ * person agrees.
+ */
+import { appRoot } from '../session/app-root.ts';
+import { askForNewerVersions } from './newer-version.ts';
+import { scriptUrl } from '../../ui/trusted.ts';
+
+/**
+ * In Chromium a worker that asked to take over while another tab was loading can wait for ever; the
+ * next navigation activates it. So if the person has agreed and nothing happens for this long, the
+ * page reloads, and reloads once more after that.
+ */
+const stuckMs = 2_000;
+/**
+ * On the first visit the worker copies the whole app. That must wait while the page is being opened
+ * and somebody's first words are on their way.
+ */
+const firstTimeAfterMs = 3_000;
+/** In the tab's session storage: the person has agreed, and the page was reloaded for that. */
+const agreedKey = 'peerloom:new-version';
+
+/** Calls `ready` with a function that applies the waiting version and reloads the page. */
+export async function registerServiceWorker(ready: (apply: () => void) => void): Promise<void> {
+  if (!('serviceWorker' in navigator) || import.meta.env.DEV) return;
+  const { serviceWorker } = navigator;
+  if (serviceWorker.controller === null) await new Promise(resolve => setTimeout(resolve, firstTimeAfterMs));
+  const registration = await serviceWorker.register(scriptUrl(`${appRoot}sw.js`));
+  let applying = sessionStorage.getItem(agreedKey) !== null;
+  sessionStorage.removeItem(agreedKey);
+  const offer = () => {
+    ready(() => {
+      applying = true;
+      const { waiting } = registration;
+      // Somebody agreed in another tab, so the version is active here already. Only this page is
+      // still the old one.
+      if (waiting === null) {
+        location.reload();
+        return;
+      }
+      waiting.postMessage({ type: 'SKIP_WAITING' });
+      setTimeout(() => {
+        sessionStorage.setItem(agreedKey, '');
+        location.reload();
+      }, stuckMs);
+    });
+  };
+  let isControlled = serviceWorker.controller !== null;
+  serviceWorker.addEventListener('controllerchange', () => {
+    if (applying) location.reload();
+    // Somebody agreed in another tab. The parts that this page has not loaded yet went with the old
+    // version, so the page offers the new version again, even if it was put off here.
+    else if (isControlled) offer();
+    isControlled = true;
+  });
+  // The reload activated the worker, but the worker before it still answered that reload.
+  if (applying && registration.waiting === null) location.reload();
+  // Without an active worker this is the first installation, which replaces nothing.
+  const installed = () => {
+    if (registration.waiting !== null && registration.active !== null) offer();
+  };
+  const follow = () => registration.installing?.addEventListener('statechange', installed);
+  installed();
+  follow();
+  registration.addEventListener('updatefound', follow);
+  askForNewerVersions(registration);
+}

@@ -1,0 +1,197 @@
+/**
+ * Opens a space in this tab: the replica, the links, and the session that the screens see.
+ * Everything is put together here and nowhere else.
+ */
+import { catalogueIdOf, firstPageIdOf } from '../../base/ids.ts';
+import { signEd25519, verifyEd25519 } from '../../net/webrtc/ed25519.ts';
+import { sayingFirst } from '../../net/webrtc/saying-first.ts';
+import { IndexedDbStore } from '../../storage/indexeddb/indexeddb-store.ts';
+import { beginNewLog } from '../../storage/indexeddb/new-log.ts';
+import { browserRandom } from '../../space/tab/browser-random.ts';
+import { isEmpty, openOwnReplica, publicKeysOf } from '../../space/tab/own-replica.ts';
+import { waitForSlot } from '../../space/tab/slot.ts';
+import { nobleCrypto } from '../../sync/crypto.ts';
+import { load } from '../chunks.ts';
+import { afterFrame } from '../../ui/after-frame.ts';
+import type { SpaceSession } from '../session/space-session.ts';
+import type { Gathered } from './gather.ts';
+import type { GroupPlace } from './local-group.ts';
+import { LocalSession } from './local-session.ts';
+import { documentHref } from '../session/route.ts';
+import { linkOf, pageServers } from '../session/page-servers.ts';
+import { shelfOf } from './shelf.ts';
+
+/**
+ * A guest has nothing to see before somebody is reached. To draw the page takes the thread longer
+ * than all the messages that bring up a link, and each of them would wait for it. So for this long
+ * the page waits for them instead.
+ */
+const reachedWithinMs = 700;
+/** Once somebody is reached, the page waits this long for the first words: there may be none. */
+const wordsWithinMs = 200;
+/** How often a tab that is about to reload checks whether everything is kept. */
+const keptEveryMs = 100;
+/** A tab that follows a lock reloads once nothing has been typed for this long. */
+const typingPauseMs = 1000;
+
+/**
+ * Meanwhile a guest's connection is being made, and the browser reports each of its steps between
+ * two turns of the page. A hidden page gets one turn a second at most, and does without.
+ */
+async function turn(isGuest: boolean): Promise<void> {
+  if (isGuest && !document.hidden) await new Promise(resolve => setTimeout(resolve));
+}
+
+/**
+ * Nobody is to wait for somebody who never comes: if a space cannot be opened, this tab leaves the
+ * others.
+ */
+export async function openSpace(gathered: Gathered): Promise<SpaceSession> {
+  try {
+    return await open(gathered);
+  } catch (error) {
+    gathered.meeting.close();
+    throw error;
+  }
+}
+
+async function open(gathered: Gathered): Promise<SpaceSession> {
+  const { held, locks, spaceKeys, isGuest, meeting, slot, store, stored, meetings } = gathered;
+  const { keys, profile, profiles, place, named, isFounder } = gathered;
+  // Another tab has followed a lock since this one chose its keys, or the copy aside had no keyring.
+  if (held.keyring?.key !== undefined && locks?.keysOf(held).topic !== spaceKeys.topic) {
+    history.replaceState(
+      null,
+      '',
+      documentHref(held.spaceId, place?.lastDocument ?? firstPageIdOf(nobleCrypto, held.spaceId)),
+    );
+    location.reload();
+    await new Promise(() => undefined);
+  }
+  const [{ documentEngine }, device] = await Promise.all([load.documentEngine(), publicKeysOf(keys)]);
+  await turn(isGuest);
+  const { replica, wasCleared, uncleanStop } = await openOwnReplica(
+    {
+      keys: spaceKeys,
+      gate: locks?.gateOf(held, device.deviceKey),
+      slot: slot.number,
+      device,
+      documents: documentEngine,
+      session: meeting.session,
+      traced: true,
+    },
+    { stored, store, profiles, wasShown: place !== undefined, losses: gathered.losses, isFounder },
+  );
+  // After the page's own first reads and writes.
+  if (uncleanStop && !isEmpty(stored)) afterFrame(() => void beginNewLog().catch(() => undefined));
+  await turn(isGuest);
+  const sign = (message: Uint8Array) => signEd25519(keys.signing.privateKey, message);
+  meeting.courier.open(spaceKeys.spaceId, keys.signing.privateKey);
+  const firstSeat = async (signal: AbortSignal): Promise<GroupPlace> => {
+    await waitForSlot(spaceKeys.spaceId, 0, signal);
+    const own = await IndexedDbStore.open(spaceKeys.spaceId);
+    const { agreement, damaged } = await own.resume();
+    own.close();
+    return { stored: { agreement, damaged }, seat: 0, isFounder, random: browserRandom };
+  };
+  const reached = isGuest && isEmpty(stored) ? meeting.reached(reachedWithinMs) : undefined;
+  const session = new LocalSession(replica, meeting.mesh, meeting.courier, profile, {
+    locksChunk: locks,
+    locksHost: {
+      held,
+      device,
+      unsealingKey: keys.sealing.privateKey,
+      keep: async change =>
+        (await profiles.keepKeyring(held.spaceId, ({ keyring }) => change(keyring))).keyring,
+      servers: {
+        urls: pageServers(named),
+        random: browserRandom,
+        openSocket: (url, first) => sayingFirst(new WebSocket(url), first),
+      },
+      linkOf: fragment => linkOf(fragment, named),
+      pauseMs: typingPauseMs,
+      reopen: () => location.reload(),
+    },
+    spaceId: spaceKeys.spaceId,
+    firstPage: firstPageIdOf(nobleCrypto, spaceKeys.spaceId),
+    catalogue: catalogueIdOf(nobleCrypto, spaceKeys.spaceId),
+    lastDocument: place?.lastDocument,
+    recent: place?.recent ?? [],
+    shelf: shelfOf(profiles, spaceKeys.spaceId, device.deviceKey),
+    keepPlace: now => void profiles.keepPlace(spaceKeys.spaceId, now),
+    meetings,
+    keys: spaceKeys,
+    wasCleared,
+    // The device that makes a space founds its group, and has rows of the group from then on.
+    isInvited: !isFounder && !wasCleared && stored.agreement.length + stored.damaged.length === 0,
+    isEmpty: isEmpty(stored),
+    company: meet => meeting.company(meet),
+    group: {
+      stored: { agreement: stored.agreement, damaged: stored.damaged },
+      seat: slot.number,
+      // Two tabs that found at the same time would found two groups.
+      isFounder: isFounder && slot.number === 0,
+      random: browserRandom,
+      ...(slot.number === 0 ? {} : { firstSeat }),
+    },
+    founded: () => void profiles.founded(spaceKeys.spaceId),
+    deviceKey: device.deviceKey,
+    sign,
+    isNewProfile: gathered.isNewProfile,
+    keepProfile: changed => void profiles.setProfile(changed),
+    slot: slot.number,
+    release: () => {
+      slot.release();
+    },
+  });
+  meeting.hearNotes((from, text) => session.lazyLocks.tell(loaded => loaded.noteCame(from, text)));
+  meeting.opened({ session, named, isFounder });
+  meeting.tick = () => {
+    session.tick();
+  };
+  meeting.introduce({
+    crypto: nobleCrypto,
+    spaceId: spaceKeys.spaceId,
+    topic: spaceKeys.topic,
+    authentication: spaceKeys.authentication,
+    ...device,
+    slot: slot.number,
+    incarnation: replica.incarnation,
+    sign: message => session.lazyLocks.settled().then(() => sign(message)),
+    verify: verifyEd25519,
+  });
+  meeting.mesh.subscribe(event => {
+    if (event.type === 'copy' && event.isThere)
+      void profiles.countCopy(spaceKeys.spaceId).then(() => reopen(session));
+  });
+  if (await reached) await firstWords(session);
+  await session.settled();
+  session.group.begin();
+  return session;
+}
+
+/**
+ * A copy of this profile is at work under this tab's name, and the others keep the link to only one
+ * of the two. After a reload this tab has another name. It reloads as soon as everything that was
+ * typed is kept.
+ */
+function reopen(session: LocalSession): void {
+  if (session.status().keeping.type === 'kept') location.reload();
+  else setTimeout(reopen, keptEveryMs, session);
+}
+
+/**
+ * Resolves when something of the space is here. Whatever it is, it is one message away once a link
+ * is up.
+ */
+function firstWords(session: LocalSession): Promise<void> {
+  return new Promise(resolve => {
+    const done = (): void => {
+      clearTimeout(timer);
+      unsubscribe();
+      resolve();
+    };
+    const timer = setTimeout(done, wordsWithinMs);
+    const unsubscribe = session.subscribeDocuments(done);
+  });
+}

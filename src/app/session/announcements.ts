@@ -1,0 +1,36 @@
+/** What is said aloud, for people who do not watch the screen. Pure. */
+import type { SyncStatus } from '../../replica/status.ts';
+import type { Person } from './space-session.ts';
+import { nameOf } from '../../ui/names.ts';
+import { listOf } from '../../ui/quantities.ts';
+
+/** Changes that are important enough to be said aloud; undefined for everything else. */
+export interface Presence {
+  readonly online: boolean;
+  /**
+   * The names of the people who can be talked to, by replica. Other tabs of this device are nobody
+   * new.
+   */
+  readonly here: ReadonlyMap<string, string>;
+}
+
+export function presenceOf(status: SyncStatus, people: readonly Person[]): Presence {
+  const here = new Map<string, string>();
+  for (const peer of status.peers) {
+    if (peer.sameDevice || peer.state === 'gone') continue;
+    const person = people.find(one => one.replicaId === peer.replicaId);
+    if (person !== undefined) here.set(peer.replicaId, nameOf(person.profile.name));
+  }
+  return { online: status.online, here };
+}
+
+export function announcement(before: Presence, now: Presence, isReader = false): string | undefined {
+  if (before.online && !now.online)
+    return `You’re offline.${isReader ? '' : ' Keep writing: your changes are sent when you’re back.'}`;
+  const arrived = [...now.here].filter(([replicaId]) => !before.here.has(replicaId)).map(([, name]) => name);
+  const arrivals =
+    arrived.length === 0 ? undefined : `${listOf(arrived)} ${arrived.length === 1 ? 'is' : 'are'} here.`;
+  if (!before.online && now.online)
+    return arrivals === undefined ? 'Back online.' : `Back online. ${arrivals}`;
+  return arrivals;
+}

@@ -1,0 +1,123 @@
+/**
+ * The people of a space as devices: tabs of one browser are one disk, and one line. What a device's
+ * line says is what the best of its tabs says; of a device that is not there it is said when it was
+ * met. Pure.
+ */
+import type { DeviceId, ReplicaId } from '../../base/ids.ts';
+import type { PeerState, PeerStatus, SyncStatus } from '../../replica/status.ts';
+import type { Met, Person, PersonSession, SpaceSession } from './space-session.ts';
+import type { Profile } from '../../replica/peers/profile.ts';
+
+export interface DeviceView {
+  readonly key: string;
+  readonly profile: Profile;
+  /** Tabs of it that were met since this one opened. */
+  readonly tabs: readonly PeerStatus[];
+  /** Of those the one that is heard best. */
+  readonly best: PeerStatus | undefined;
+  readonly away: boolean;
+  /** One of its tabs that were met has said that its disk is kept from eviction. */
+  readonly isProtected: boolean;
+  /** As of `DeviceStatus`. */
+  readonly lacks: number | undefined;
+  readonly metMs: number | undefined;
+  readonly isOurs: boolean;
+  /** Of the same person as the one before it, or ours: lists show a person once. */
+  readonly isAnother: boolean;
+  /** This device may say that it is not that person's any more. */
+  readonly canTakeOut: boolean;
+}
+
+export interface DevicesView {
+  /** Other tabs of this device. */
+  readonly ownTabs: readonly PeerStatus[];
+  /**
+   * Ours first, then those that are here, then the rest by when they were met last; and those of
+   * one person together.
+   */
+  readonly others: readonly DeviceView[];
+}
+
+const order: Readonly<Record<PeerState, number>> = { connected: 0, through: 1, silent: 2, gone: 3 };
+const stranger: Profile = { name: '', colour: 1 };
+
+export function devicesOf(
+  { peers, devices }: Pick<SyncStatus, 'peers' | 'devices'>,
+  people: readonly Person[],
+  met: ReadonlyMap<DeviceId, Met>,
+  persons?: PersonSession,
+): DevicesView {
+  const personOf = (replicaId: ReplicaId) => people.find(person => person.replicaId === replicaId);
+  const lacks = new Map(devices.map(device => [device.deviceId, device.lacks]));
+  const groups = new Map<string, PeerStatus[]>();
+  for (const peer of peers) {
+    if (peer.sameDevice) continue;
+    const key = peer.deviceId ?? peer.replicaId;
+    const group = groups.get(key);
+    if (group === undefined) groups.set(key, [peer]);
+    else group.push(peer);
+  }
+  for (const { deviceId } of devices) if (!groups.has(deviceId)) groups.set(deviceId, []);
+  const others = [...groups].map(([key, group]): DeviceView => {
+    const tabs = group.sort((a, b) => order[a.state] - order[b.state] || a.silentMs - b.silentMs);
+    const [best] = tabs;
+    const known = met.get(key as DeviceId);
+    const here = tabs.filter(({ state }) => state === 'connected' || state === 'through');
+    return {
+      key,
+      profile: (best && personOf(best.replicaId)?.profile) ?? known?.profile ?? stranger,
+      tabs,
+      best,
+      away: here.length > 0 && here.every(({ replicaId }) => personOf(replicaId)?.away === true),
+      isProtected: tabs.some(({ replicaId }) => personOf(replicaId)?.isProtected === true),
+      lacks: lacks.get(key as DeviceId) ?? best?.behind,
+      metMs: known?.metMs,
+      isOurs: persons?.ours.includes(key as DeviceId) === true,
+      isAnother: false,
+      canTakeOut: persons?.canTakeOut(key as DeviceId) === true,
+    };
+  });
+  const rank = (device: DeviceView): number => (device.best === undefined ? 2 : isGone(device) ? 1 : 0);
+  others.sort((a, b) => rank(a) - rank(b) || (rank(a) < 2 ? compare(a.key, b.key) : metOf(b) - metOf(a)));
+  return {
+    ownTabs: peers.filter(peer => peer.sameDevice && peer.state !== 'gone'),
+    others: persons === undefined ? others : byPerson(others, persons),
+  };
+}
+
+function byPerson(devices: readonly DeviceView[], { ours, of }: PersonSession): readonly DeviceView[] {
+  const persons = new Map<readonly DeviceId[], DeviceView[]>([[ours, []]]);
+  for (const device of devices) {
+    const person = of(device.key as DeviceId);
+    const before = persons.get(person);
+    if (before === undefined) persons.set(person, [device]);
+    else before.push({ ...device, isAnother: true });
+  }
+  return [...persons.values()].flat();
+}
+
+/** None of its tabs is heard. */
+export function isGone({ best }: DeviceView): boolean {
+  return best === undefined || best.state === 'gone';
+}
+
+/** It is there, or was a moment ago: it has not been heard for longer than chance explains. */
+export function isDoubted({ best }: DeviceView): boolean {
+  return best?.state === 'silent';
+}
+
+const metOf = ({ metMs }: DeviceView): number => metMs ?? 0;
+const compare = (a: string, b: string): number => (a < b ? -1 : a > b ? 1 : 0);
+
+/**
+ * What people call a device, by the one who uses it; undefined where nobody has said. Ours is ours.
+ */
+export function nameOfDevice(
+  session: Pick<SpaceSession, 'deviceId' | 'profile' | 'people' | 'status' | 'met'>,
+  deviceId: DeviceId,
+): string | undefined {
+  if (deviceId === session.deviceId) return session.profile().name;
+  const tab = session.status().peers.find(peer => peer.deviceId === deviceId);
+  const person = tab && session.people().find(({ replicaId }) => replicaId === tab.replicaId);
+  return person?.profile.name ?? session.met().get(deviceId)?.profile.name;
+}

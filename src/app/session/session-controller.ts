@@ -1,0 +1,204 @@
+/**
+ * Lets a component follow a space. It keeps one reading of the space's status, people and profile.
+ * It renews the reading whenever the session reports a change, and once a second, so that "heard
+ * 0.4 s ago" stays true.
+ */
+import type { ReactiveControllerHost } from 'lit';
+import type { ReplicaId } from '../../base/ids.ts';
+import type { SyncStatus } from '../../replica/status.ts';
+import type { LockState } from '../../space/locks/locks.ts';
+import type { Merge, Person, SpaceSession } from './space-session.ts';
+import type { Profile } from '../../replica/peers/profile.ts';
+import { announcement, presenceOf, type Presence } from './announcements.ts';
+import { devicesOf, type DevicesView } from './devices.ts';
+import { clockWords, deviceLine, peerLine } from './device-words.ts';
+import { dipMs, isDip } from './dip.ts';
+import { keysFirst } from '../../ui/keys-first.ts';
+import { Following } from '../../ui/following.ts';
+
+interface LinkSwitched {
+  readonly replicaId: ReplicaId;
+  readonly on: boolean;
+}
+
+declare global {
+  interface HTMLElementEventMap {
+    'network-switched': CustomEvent<boolean>;
+    'link-switched': CustomEvent<LinkSwitched>;
+    /** Nobody waits for the missing changes any more, or the person has read what came back. */
+    'arrears-dismissed': CustomEvent<null>;
+  }
+}
+
+const tickMs = 1000;
+/** An announcement can be read for this long. */
+const announcedMs = 6000;
+
+export interface SessionView {
+  readonly status: SyncStatus;
+  /**
+   * The status without what lasts only a blink. The pill and its evidence follow this one, so that
+   * they always agree.
+   */
+  readonly calm: SyncStatus;
+  /** How many changes this tab has shown before a reload and does not have now. */
+  readonly missing: number;
+  /** The browser had lost this device's copy. */
+  readonly lostCopy: boolean;
+  readonly people: readonly Person[];
+  readonly devices: DevicesView;
+  /** The browser has promised not to clear this device's copy. */
+  readonly isProtected: boolean;
+  readonly profile: Profile;
+  /** The network switch of this tab, as opposed to what the browser says about its network. */
+  readonly networkSwitch: boolean;
+  /** When the disk began to refuse, in milliseconds since 1970. */
+  readonly notKeptSince: number | undefined;
+  readonly announcement: string;
+  readonly merge: Merge | undefined;
+  readonly isReader: boolean;
+  readonly lock: LockState | undefined;
+}
+
+/** Equal for views that look equal. For a peer, it uses the peer's line in People. */
+function shownOf(view: SessionView): string {
+  const { pill, keeping, online, signaling, takenBack, forked, peers, clockNote } = view.status;
+  const clock = clockNote && clockWords(clockNote);
+  const status = { pill, keeping, online, signaling, takenBack, forked, clock };
+  const lines = peers.map(peer => [peer.replicaId, peer.state, peer.linkOn, peerLine(peer)]);
+  const nowMs = Date.now();
+  const others = view.devices.others.map(device => {
+    const { key, profile, isOurs, isAnother, canTakeOut } = device;
+    return [key, profile, deviceLine(device, nowMs), isOurs, isAnother, canTakeOut];
+  });
+  return JSON.stringify([
+    { ...view, status, calm: view.calm.pill, devices: others },
+    lines,
+    view.devices.ownTabs.length,
+  ]);
+}
+
+export class SessionController {
+  view: SessionView | undefined;
+  readonly #host: ReactiveControllerHost;
+  readonly #following: Following<SpaceSession>;
+  #presence: Presence | undefined;
+  #silence: number | undefined;
+  /** Runs while the screen shows a better status than the real one. */
+  #dip: number | undefined;
+  /** What `view` says, as text. */
+  #words = '';
+
+  constructor(host: ReactiveControllerHost & HTMLElement) {
+    this.#host = host;
+    host.addEventListener('network-switched', ({ detail }) => this.setNetwork(detail));
+    host.addEventListener('link-switched', ({ detail }) =>
+      this.#session?.setLink(detail.replicaId, detail.on),
+    );
+    host.addEventListener('profile-changed', ({ detail }) => {
+      this.#session?.setProfile(detail);
+      // The click that ended the name's field may already need the name.
+      this.#read();
+    });
+    host.addEventListener('arrears-dismissed', () => this.#session?.goOn());
+    this.#following = new Following(host, session => {
+      const unsubscribe = session.subscribe(() => this.#read());
+      const tick = window.setInterval(() => {
+        if (!document.hidden) keysFirst(() => this.#read());
+      }, tickMs);
+      return () => {
+        unsubscribe();
+        window.clearInterval(tick);
+        window.clearTimeout(this.#silence);
+        this.#endDip();
+      };
+    });
+  }
+  get #session(): SpaceSession | undefined {
+    return this.#following.target;
+  }
+
+  follow(session: SpaceSession): void {
+    if (!this.#following.follow(session)) return;
+    this.view = undefined;
+    this.#presence = undefined;
+    this.#read();
+  }
+
+  setNetwork(on: boolean): void {
+    if (this.view !== undefined) this.view = { ...this.view, networkSwitch: on };
+    this.#session?.setNetwork(on);
+    this.#read();
+  }
+
+  #read(): void {
+    const session = this.#session;
+    if (session === undefined) return;
+    const status = session.status();
+    const people = session.people();
+    const presence = presenceOf(status, people);
+    const was = this.#presence;
+    const said = was === undefined ? undefined : announcement(was, presence, session.isReader);
+    this.#presence = presence;
+    if (said !== undefined) this.#hushAfterwards();
+    const before = this.view;
+    // An announcement that someone is here goes when they do.
+    const left = was !== undefined && [...was.here.keys()].some(replicaId => !presence.here.has(replicaId));
+    const devices = devicesOf(status, people, session.met(), session.group.persons);
+    const missing = session.missing();
+    const calm = this.#calmOf(status);
+    const view = {
+      status,
+      calm,
+      missing,
+      lostCopy: session.lostCopy(),
+      people,
+      devices,
+      isProtected: session.isProtected(),
+      profile: session.profile(),
+      networkSwitch: status.online || (!navigator.onLine && (before?.networkSwitch ?? true)),
+      notKeptSince: status.keeping.type === 'not-kept' ? (before?.notKeptSince ?? Date.now()) : undefined,
+      merge: session.merge(),
+      isReader: session.isReader,
+      lock: session.lockState(),
+      announcement: said ?? (left ? '' : (before?.announcement ?? '')),
+    };
+    // While others type, the status is renewed many times a second and says the same. The screens
+    // are not drawn again for that.
+    const words = shownOf(view);
+    if (words === this.#words && before !== undefined) return;
+    this.#words = words;
+    this.view = view;
+    this.#host.requestUpdate();
+  }
+
+  /** A keystroke is on only one disk for a blink. A dip is shown only if it lasts. */
+  #calmOf(status: SyncStatus): SyncStatus {
+    const shown = this.view?.calm;
+    if (shown === undefined || !isDip(shown, status)) {
+      this.#endDip();
+      return status;
+    }
+    this.#dip ??= window.setTimeout(() => {
+      keysFirst(() => {
+        this.#endDip();
+        // Takes the status as it is by now: what came since is no news of its own.
+        if (this.view !== undefined) this.view = { ...this.view, calm: this.#session?.status() ?? status };
+        this.#read();
+      });
+    }, dipMs);
+    return shown;
+  }
+  #endDip(): void {
+    window.clearTimeout(this.#dip);
+    this.#dip = undefined;
+  }
+
+  #hushAfterwards(): void {
+    window.clearTimeout(this.#silence);
+    this.#silence = window.setTimeout(() => {
+      if (this.view !== undefined) this.view = { ...this.view, announcement: '' };
+      this.#host.requestUpdate();
+    }, announcedMs);
+  }
+}

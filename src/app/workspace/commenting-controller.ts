@@ -1,0 +1,66 @@
+/**
+ * The comment that somebody is about to write beside a page, and the thread that is open there.
+ * Both end when another document opens.
+ */
+import { load } from '../chunks.ts';
+import type { Commenting } from '../editor/comment-marks.ts';
+import type { PanelsController } from './panels-controller.ts';
+import type { WsSpace } from './ws-space.ts';
+import type { Draft } from '../comments/ws-comments.ts';
+
+declare global {
+  interface HTMLElementEventMap {
+    /** From the text: somebody began a comment, or opened one. */
+    'comment-opened': CustomEvent<Commenting>;
+    /** From the list beside it: another thread is open; null means none. */
+    'thread-chosen': CustomEvent<string | null>;
+    /** The comment was sent or abandoned. */
+    'draft-ended': CustomEvent<null>;
+  }
+}
+
+export class CommentingController {
+  draft: Draft | undefined;
+  thread: string | undefined;
+  readonly #space: WsSpace;
+  readonly #panels: PanelsController;
+
+  constructor(space: WsSpace, panels: PanelsController) {
+    this.#space = space;
+    this.#panels = panels;
+    space.addEventListener('comment-opened', ({ detail }) => void this.#open(detail));
+    space.addEventListener('thread-chosen', ({ detail }) => this.#read(detail ?? undefined, true));
+    space.addEventListener('draft-ended', () => {
+      this.draft = undefined;
+      space.requestUpdate();
+      // The focus returns to where the person was writing.
+      if (!panels.isPhone) space.focus();
+    });
+  }
+
+  async #open(commenting: Commenting): Promise<void> {
+    if (commenting.type === 'begin') this.#begin(commenting.from, commenting.to);
+    else this.#read(commenting.thread, false);
+    if (!this.#panels.people) await this.#panels.showPeople(true);
+    await load.beside();
+    this.#space.panel.show('comments');
+    if (commenting.type === 'begin' || commenting.keyed) await this.#space.panel.focusComments();
+  }
+  #begin(from: number, to: number): void {
+    const page = this.#space.page?.page;
+    if (page === undefined) return;
+    this.draft = { anchor: page.anchorOf(from, to), quote: page.text().slice(from, to) };
+    this.#space.requestUpdate();
+  }
+  /** `reveal`: scrolls to its place on the page. */
+  #read(thread: string | undefined, reveal: boolean): void {
+    this.thread = thread;
+    this.#space.page?.readThread(thread, reveal);
+    this.#space.requestUpdate();
+  }
+
+  leave(): void {
+    this.draft = undefined;
+    this.thread = undefined;
+  }
+}

@@ -1,0 +1,83 @@
+/**
+ * The ways that lead to a document: to one that was just made, with the focus in it; to a place
+ * that was found, which is scrolled into view; and home. On a phone each way closes the list that
+ * it was chosen in.
+ */
+import type { DocumentId } from '../../base/ids.ts';
+import type { DocumentKind } from '../documents/by-kind.ts';
+import type { Template } from '../documents/templates.ts';
+import type { DocumentsController } from '../documents/documents-controller.ts';
+import type { PanelsController } from './panels-controller.ts';
+import type { Place } from './ws-search.ts';
+import type { WsSpace } from './ws-space.ts';
+
+declare global {
+  interface HTMLElementEventMap {
+    'template-chosen': CustomEvent<Template>;
+    /** The place of a search result. */
+    'place-chosen': CustomEvent<Place>;
+  }
+}
+
+export class NavigationController {
+  readonly #space: WsSpace;
+  readonly #documents: DocumentsController;
+  readonly #panels: PanelsController;
+  /** The place to go to once its document is shown. */
+  #wanted: Place | undefined;
+  /** People write on what they have just made, so the focus goes there next. */
+  #focusNext = false;
+  /** The document that was shown before it. */
+  #focusFor: DocumentId | undefined;
+
+  constructor(space: WsSpace, documents: DocumentsController, panels: PanelsController) {
+    this.#space = space;
+    this.#documents = documents;
+    this.#panels = panels;
+    space.addEventListener('template-chosen', ({ detail }) => {
+      this.#expect();
+      documents.createFrom(detail);
+    });
+    space.addEventListener('place-chosen', ({ detail }) => void this.#toPlace(detail));
+  }
+
+  to(href: string): void {
+    location.hash = href;
+    void this.#panels.showRail(false);
+  }
+
+  async #toPlace(place: Place): Promise<void> {
+    await this.#panels.showRail(false);
+    this.#wanted = place;
+    location.hash = place.document.href;
+    this.#space.requestUpdate();
+  }
+
+  create(kind: DocumentKind): void {
+    this.#expect();
+    void this.#documents.create(kind);
+    void this.#panels.showRail(false);
+  }
+  #expect(): void {
+    this.#focusNext = true;
+    this.#focusFor = this.#documents.view?.current.documentId;
+  }
+
+  /** Call it each time the screen has been drawn. */
+  arrive(): void {
+    const { page, screen, shown } = this.#space;
+    const there = page ?? screen;
+    if (there === null) return;
+    if (this.#focusNext && this.#focusFor !== shown) {
+      this.#focusNext = false;
+      void there.updateComplete.then(() => there.focus());
+    }
+    const wanted = this.#wanted;
+    if (wanted === undefined || wanted.document.documentId !== shown) return;
+    this.#wanted = undefined;
+    void there.updateComplete.then(() => {
+      page?.reveal(wanted.from, wanted.to);
+      if (wanted.key !== '') screen?.reveal?.(wanted.key);
+    });
+  }
+}

@@ -1,0 +1,160 @@
+/** What stands beside the page, in tabs: the people of the space, and the page's history. */
+import { LitElement, html, nothing, type TemplateResult } from 'lit';
+import { customElement, property, query, state } from 'lit/decorators.js';
+import { load } from '../chunks.ts';
+import type { SessionView } from '../session/session-controller.ts';
+import type { ReplicaId } from '../../base/ids.ts';
+import { icons } from '../../ui/all-icons.ts';
+import type { PageSession, SpaceSession, ValuesSession } from '../session/space-session.ts';
+import { base } from '../../ui/base.styles.ts';
+import { tell } from '../../ui/tell.ts';
+import { words } from '../people/words.ts';
+import { styles } from './ws-panel.styles.ts';
+import type { Draft, WsComments } from '../comments/ws-comments.ts';
+import type { Past } from '../history/named-versions.ts';
+import '../people/ws-people.ts';
+
+const { tabs } = words;
+export type PanelTab = keyof typeof tabs;
+const tabNames = Object.keys(tabs) as PanelTab[];
+
+@customElement('ws-panel')
+export class WsPanel extends LitElement {
+  static override styles = [base, styles];
+
+  @property({ attribute: false }) view: SessionView | undefined;
+  @property({ attribute: false }) session: SpaceSession | undefined;
+  @property({ type: Boolean }) joining = false;
+  @property({ type: Boolean }) guest = false;
+  /** What is shown, when that is a page, and what is said beside it. */
+  @property({ attribute: false }) page: PageSession | undefined;
+  @property({ attribute: false }) values: ValuesSession | undefined;
+  @property({ attribute: false }) draft: Draft | undefined;
+  @property({ attribute: false }) following: ReplicaId | undefined;
+  /** The thread that is read. */
+  @property({ attribute: false }) thread: string | undefined;
+  /** How many of the page's moments are shown; undefined: all, as they come. */
+  @property({ attribute: false }) past: Past | undefined;
+  @property({ reflect: true }) tab: PanelTab = 'people';
+  @state() private loaded: Partial<Record<PanelTab, 'loading' | 'ready' | 'failed'>> = {};
+  @query('[aria-selected=true]') private selected!: HTMLElement;
+  @query('.close') private closeButton!: HTMLElement;
+
+  /** For when it opens over the page. */
+  focusFirst(): void {
+    this.closeButton.focus();
+  }
+
+  /** To where one writes what one has to say. */
+  async focusComments(): Promise<void> {
+    this.show('comments');
+    await this.#load('comments');
+    await this.updateComplete;
+    await this.renderRoot.querySelector<WsComments>('ws-comments')?.focusWriting();
+  }
+
+  show(tab: PanelTab): void {
+    if (tab === this.tab) return;
+    this.tab = tab;
+    tell(this, 'tab-changed', tab);
+  }
+
+  /** As the pattern for tabs has it: arrows go and show, the tab key leaves them. */
+  async #key(event: KeyboardEvent): Promise<void> {
+    const step = { ArrowRight: 1, ArrowLeft: -1 }[event.key];
+    if (step === undefined) return;
+    event.preventDefault();
+    const names = this.#tabs;
+    const next = (names.indexOf(this.tab) + step + names.length) % names.length;
+    this.show(names[next] ?? 'people');
+    await this.updateComplete;
+    this.selected.focus();
+  }
+
+  /** Only a page has comments and a history. */
+  get #tabs(): readonly PanelTab[] {
+    return this.page === undefined ? ['people'] : tabNames;
+  }
+
+  protected override willUpdate(): void {
+    if (!this.#tabs.includes(this.tab)) this.show('people');
+    if (this.loaded[this.tab] === undefined || this.loaded[this.tab] === 'failed') void this.#load(this.tab);
+  }
+  async #load(tab: PanelTab): Promise<void> {
+    if (tab === 'people' || this.loaded[tab] === 'ready') return;
+    this.loaded = { ...this.loaded, [tab]: 'loading' };
+    try {
+      await (tab === 'history' ? load.history() : load.comments());
+      this.loaded = { ...this.loaded, [tab]: 'ready' };
+    } catch (error) {
+      console.error(error);
+      this.loaded = { ...this.loaded, [tab]: 'failed' };
+      this.show('people');
+    }
+  }
+
+  #contents(): TemplateResult | typeof nothing {
+    if (this.tab === 'people') {
+      return html`<ws-people
+        .view=${this.view}
+        .session=${this.session}
+        ?joining=${this.joining}
+        ?guest=${this.guest}
+        .following=${this.following}
+      ></ws-people>`;
+    }
+    if (this.loaded[this.tab] !== 'ready') return nothing;
+    return this.tab === 'comments'
+      ? html`<ws-comments
+          .page=${this.page}
+          .values=${this.values}
+          .session=${this.session}
+          .draft=${this.draft}
+          .thread=${this.thread}
+        ></ws-comments>`
+      : html`<ws-history
+          .history=${this.page?.history}
+          .values=${this.values}
+          .past=${this.past}
+          .isReader=${this.session?.isReader === true}
+        ></ws-history>`;
+  }
+
+  override render(): TemplateResult {
+    return html`<aside aria-label=${words.beside}>
+      <div class="head">
+        <div
+          class="tabs"
+          role="tablist"
+          aria-label=${words.beside}
+          @keydown=${(event: KeyboardEvent) => void this.#key(event)}
+        >
+          ${this.#tabs.map(
+            name =>
+              html`<button
+                type="button"
+                role="tab"
+                id=${name}
+                aria-selected=${name === this.tab ? 'true' : 'false'}
+                aria-controls="contents"
+                tabindex=${name === this.tab ? 0 : -1}
+                @click=${() => this.show(name)}
+              >
+                ${tabs[name]}
+              </button>`,
+          )}
+        </div>
+        <button type="button" class="close" @click=${() => tell(this, 'people-closed')}>
+          ${icons.close}<span class="sr-only">${words.close}</span>
+        </button>
+      </div>
+      <div id="contents" role="tabpanel" aria-labelledby=${this.tab}>${this.#contents()}</div>
+    </aside>`;
+  }
+}
+
+declare global {
+  interface HTMLElementTagNameMap {
+    'ws-panel': WsPanel;
+  }
+}

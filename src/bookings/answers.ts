@@ -1,0 +1,42 @@
+/**
+ * What became of wishes, for those who are away: the device that submits another's wish writes the
+ * group's answer into the sheet, and all who have the sheet pass it on. As all that is written, it
+ * is signed by the device that wrote it.
+ *
+ * The group's own word counts wherever it is known. An answer is one of its epoch: people who go on
+ * without a lost majority may decide otherwise, and then it says nothing.
+ */
+import type { Document } from '../crdt/document/document.ts';
+import type { Value } from '../crdt/value.ts';
+import type { WishState } from '../replica/group/client.ts';
+import type { GroupView } from '../replica/group/view.ts';
+import { placesMax } from './booking-sheet.ts';
+
+export type Answer =
+  | { readonly type: 'confirmed'; readonly place: number }
+  | Extract<WishState, { type: 'taken' }>;
+
+/** What is final about a wish; undefined: nothing is, or its author has given it up. */
+export function answerIn(state: WishState | undefined): Answer | undefined {
+  if (state?.type === 'confirmed') return { type: 'confirmed', place: state.place };
+  return state?.type === 'taken' ? state : undefined;
+}
+
+/** Two that were begun apart have the same number, and not the same founder. */
+const epochOf = ({ epoch, founderKey = '', lockedCharterId }: Epoch): string =>
+  `${String(epoch)} ${lockedCharterId ?? founderKey.slice(0, 16)}`;
+type Epoch = Pick<GroupView, 'epoch' | 'founderKey' | 'lockedCharterId'>;
+
+export function writeAnswer(document: Document, wish: string, answer: Answer, group: GroupView): void {
+  const place = answer.type === 'confirmed' ? answer.place : 0;
+  document.map('answers').set(wish, [epochOf(group), answer.type, place]);
+}
+
+export function readAnswer(document: Document, wish: string, group: Epoch): Answer | undefined {
+  const value = document.map('answers').get(wish);
+  const [epoch, type, place] = Array.isArray(value) ? (value as readonly Value[]) : [];
+  if (epoch !== epochOf(group)) return undefined;
+  if (type === 'taken') return { type };
+  const isPlace = typeof place === 'number' && Number.isInteger(place) && place >= 1 && place <= placesMax;
+  return type === 'confirmed' && isPlace ? { type, place } : undefined;
+}

@@ -1,0 +1,289 @@
+/** Booking sheets: what is in the document, and what the screen says of it. */
+import { expect, test } from 'vitest';
+import type { DeviceId, DocumentId } from '../base/ids.ts';
+import { documentOf, syncAll } from '../crdt/document/shared.testing.ts';
+import type { GroupView } from '../replica/group/view.ts';
+import { awaySinceMs } from '../app/documents/bookings/take-over.ts';
+import { decidingWords, nextWords, wishWords, wouldCopyHelp } from './booking-words.ts';
+import {
+  addBookable,
+  addPlaces,
+  addWish,
+  confirmedOf,
+  deleteBookable,
+  readBookings,
+  restoreBookable,
+  withdrawWish,
+  type Bookable,
+} from './booking-sheet.ts';
+import { bookingsAsMarkdown } from '../app/documents/bookings/content.ts';
+
+const sheetId = 'e'.repeat(32) as DocumentId;
+const device = (n: number) => n.toString(16).padStart(32, '0') as DeviceId;
+const random = (n: number) => new Uint8Array(8).fill(n);
+
+function hall() {
+  const [ana, bo] = [documentOf('a1'), documentOf('b2')];
+  ana.transact(() => {
+    addBookable(ana, { title: 'Saturday 10:00', kind: 'slot', places: 7 });
+    addBookable(ana, { title: 'Balcony', kind: 'seats', places: 3 });
+  });
+  syncAll(ana, bo);
+  const [slot, balcony] = readBookings(ana, sheetId).bookables as [Bookable, Bookable];
+  return { ana, bo, slot, balcony };
+}
+
+test('two who wish the same place have two wishes, each of its own device; a wish taken back stays so', () => {
+  const { ana, bo, slot } = hall();
+  expect(slot.places).toBe(1);
+  const wish = { bookable: slot, place: 1, colour: 2 };
+  ana.transact(() => void addWish(ana, { ...wish, deviceId: device(1), who: 'Ana', random: random(1) }));
+  bo.transact(() => void addWish(bo, { ...wish, deviceId: device(2), who: 'Bo', random: random(1) }));
+  syncAll(ana, bo);
+  const { wishes } = readBookings(bo, sheetId);
+  expect(wishes.map(({ who, deviceId }) => [who, deviceId]).toSorted()).toEqual([
+    ['Ana', device(1)],
+    ['Bo', device(2)],
+  ]);
+  expect(new Set(wishes.map(({ resource }) => resource))).toEqual(new Set([slot.resource]));
+  bo.transact(() => withdrawWish(bo, wishes.find(({ who }) => who === 'Bo')?.name ?? ''));
+  syncAll(ana, bo);
+  expect(readBookings(ana, sheetId).wishes.find(({ who }) => who === 'Bo')?.isWithdrawn).toBe(true);
+});
+
+test('there are more places later and never fewer; what is deleted keeps its wishes', () => {
+  const { ana, bo, balcony } = hall();
+  ana.transact(() => addPlaces(ana, balcony, 2));
+  ana.transact(
+    () =>
+      void addWish(ana, {
+        bookable: balcony,
+        place: 5,
+        colour: 1,
+        deviceId: device(1),
+        who: 'Ana',
+        random: random(2),
+      }),
+  );
+  bo.transact(() => deleteBookable(bo, balcony.id, 'Bo'));
+  syncAll(ana, bo);
+  const sheet = readBookings(bo, sheetId);
+  expect(sheet.bookables.map(({ title }) => title)).toEqual(['Saturday 10:00']);
+  expect(sheet.wishes.map(({ place }) => place)).toEqual([5]);
+});
+
+test('what was deleted is brought back to its place, with the same name for the group', () => {
+  const { ana, bo, slot } = hall();
+  bo.transact(() => deleteBookable(bo, slot.id, 'Bo'));
+  syncAll(ana, bo);
+  expect(readBookings(ana, sheetId).deleted).toMatchObject([{ resource: slot.resource, by: 'Bo' }]);
+  ana.transact(() => restoreBookable(ana, slot.id));
+  syncAll(ana, bo);
+  const { bookables, deleted } = readBookings(bo, sheetId);
+  expect(bookables.map(({ title }) => title)).toEqual(['Saturday 10:00', 'Balcony']);
+  expect([bookables[0]?.resource, deleted]).toEqual([slot.resource, []]);
+});
+
+test('what is held is not exported, nor counted as booked', () => {
+  const states = { held: 'reserved', had: 'confirmed' } as const;
+  const group = {
+    owners: () =>
+      new Map([
+        [7, 'held'],
+        [2, 'had'],
+      ]),
+    wish: (name: string) => ({ type: states[name as keyof typeof states], place: 1 }),
+  };
+  const slots = { resource: 'r', kind: 'seats' } as const;
+  expect([...confirmedOf(group, slots, () => false)]).toEqual([[2, 'had']]);
+  // A ticket that nobody wishes is in the hand of a device.
+  const tickets = { resource: 'r', kind: 'tickets' } as const;
+  expect([...confirmedOf(group, tickets, () => false)]).toEqual([]);
+  expect([...confirmedOf(group, tickets, name => name === 'had')]).toEqual([[2, 'had']]);
+});
+
+test('whatever others wrote as a wish is read safely or not at all', () => {
+  const { ana, slot } = hall();
+  ana.transact(() => {
+    const wishes = ana.map('wishes');
+    wishes.map('no wish').set('for', slot.key);
+    wishes.map(`${device(1)}.zz`).set('for', slot.key);
+    for (const [n, place] of [-1, 0.5, 1e9, 'one'].entries()) {
+      const wish = wishes.map(`${device(1)}.${n.toString(16).padStart(16, '0')}`);
+      wish.set('for', slot.key);
+      wish.set('place', place);
+    }
+    const good = wishes.map(`${device(3)}.${'a'.repeat(16)}`);
+    good.set('for', slot.key);
+    good.set('place', 1);
+    good.set('who', ['\u202eevil', 99]);
+    good.set('at', Infinity);
+  });
+  expect(readBookings(ana, sheetId).wishes).toMatchObject([
+    { who: 'evil', colour: 1, place: 1, wallMs: undefined },
+  ]);
+});
+
+const member = (n: number, isReachable = true, isSelf = false) => {
+  return {
+    member: n,
+    deviceId: device(n),
+    replicaId: undefined,
+    isSelf,
+    isReachable,
+    isAlwaysOn: false,
+    applied: 9,
+  };
+};
+const three = (reachable: number): GroupView => ({
+  state: 'member',
+  epoch: 1,
+  founderKey: undefined,
+  role: 'follower',
+  term: 4,
+  commitIndex: 9,
+  applied: 9,
+  leader: undefined,
+  voters: [member(1, true, true), member(2, reachable > 1), member(3, reachable > 2)],
+  learners: 0,
+  reachable,
+  majority: 2,
+  isChanging: false,
+  protection: { type: 'protected', spare: 1 },
+  decides: reachable > 1,
+  standings: new Map(),
+  conflicts: [],
+});
+const nameOf = (deviceId: DeviceId) => ({ [device(2)]: 'Bo', [device(3)]: 'Cleo' })[deviceId];
+const wish = {
+  name: 'w',
+  deviceId: device(1),
+  resource: 'r',
+  place: 1,
+  who: 'Ana',
+  colour: 1,
+  wallMs: undefined,
+  isHeld: false,
+  isWanted: false,
+  isWithdrawn: false,
+  release: undefined,
+  isPutAway: false,
+};
+
+test('a wish says what is true of it: asked, confirmed by how many, taken by whom, certain when who comes', () => {
+  const words = (
+    ...[state, view, owner]: [Parameters<typeof wishWords>[1], GroupView | undefined, string?]
+  ) => wishWords(wish, state, view, { agreed: 2, owner, next: nextWords(view, nameOf) }).words;
+  expect(words(undefined, three(3))).toBe('Requesting…');
+  expect(words({ type: 'confirmed', place: 1 }, three(3))).toBe('Confirmed');
+  expect(words({ type: 'taken' }, three(3), 'Bo')).toBe('Taken by Bo');
+  expect(words({ type: 'taken' }, three(3))).toBe('Taken');
+  expect(words(undefined, three(1))).toBe('Requested. Waiting for Bo’s or Cleo’s device');
+  expect(words(undefined, undefined)).toBe('Requested. Waiting for the device that started this space');
+  // Who leads is being found out; a majority is there.
+  expect(words(undefined, { ...three(3), decides: false })).toBe('Requesting…');
+  const withdrawn = { ...wish, isWithdrawn: true };
+  expect(
+    wishWords(withdrawn, { type: 'confirmed', place: 1 }, three(3), { agreed: 3, owner: undefined }).words,
+  ).toBe('Cancelling…');
+  expect(
+    wishWords(withdrawn, { type: 'confirmed', place: 1 }, three(1), { agreed: 3, owner: undefined }).words,
+  ).toMatch(/^Cancelling\. Waiting for /);
+});
+
+test('who has to come is called by name, and only as many as are needed', () => {
+  const next = (majority: number, ...away: readonly number[]) => {
+    const voters = [member(1, true, true), ...away.map(n => member(n, false))];
+    return nextWords({ ...three(1), voters, majority }, nameOf);
+  };
+  expect(next(2, 2)).toBe('Bo’s device');
+  expect(next(3, 2, 3)).toBe('Bo’s and Cleo’s devices');
+  expect(next(2, 2, 2)).toBe('one of Bo’s devices');
+  expect(next(3, 2, 3, 4)).toBe('2 of Bo’s, Cleo’s and Someone’s devices');
+});
+
+test('those who decide are away since the one was met who would do', () => {
+  const met = new Map([
+    [device(2), 50],
+    [device(3), 70],
+  ]);
+  const since = (view: GroupView) => awaySinceMs(view, deviceId => met.get(deviceId));
+  expect(since(three(1))).toBe(70);
+  expect(since({ ...three(1), majority: 3 })).toBe(50);
+  met.clear();
+  expect(since(three(1))).toBeUndefined();
+});
+
+test('what is held says until when, and is confirmed or let go; after its time it is held no more', () => {
+  const held = { ...wish, isHeld: true };
+  const told = { agreed: 2, owner: undefined, heldUntil: '14:05:30' };
+  const reserved = { type: 'reserved', place: 1 } as const;
+  expect(wishWords(held, reserved, three(3), told)).toEqual({
+    tone: 'waiting',
+    words: 'Held until 14:05:30',
+    actions: ['confirm', 'let-go'],
+  });
+  expect(wishWords(held, reserved, three(1), { ...told, next: 'Bo’s device' }).words).toBe(
+    'Held until 14:05:30. You can confirm it when Bo’s device is online',
+  );
+  expect(wishWords({ ...held, isWanted: true }, reserved, three(3), told).words).toBe('Requesting…');
+  expect(wishWords({ ...held, isWithdrawn: true }, reserved, three(3), told).words).toBe('Cancelling…');
+  expect(wishWords(held, { type: 'expired' }, three(3), told)).toMatchObject({ actions: ['put-away'] });
+  expect(wishWords({ ...held, place: 0 }, { ...reserved, place: 7 }, three(3), told).words).toMatch(
+    /^No\. 7\. /,
+  );
+});
+
+test('it says who decides, and what there is no spare for', () => {
+  const words = (view: GroupView | undefined) => {
+    const { sentence, detail } = decidingWords(view, nameOf);
+    return `${sentence} ${detail}`;
+  };
+  expect(words(three(3))).toBe('3 devices confirm bookings together. Any one of them can be offline.');
+  expect(words(three(2))).toContain('Cleo is offline now.');
+  expect(words(three(1))).toBe(
+    'Bo’s and Cleo’s devices are offline, so new bookings wait. They’re confirmed when one of them is back.',
+  );
+  const alone = { type: 'alone', decides: 1 } as const;
+  const one = { ...three(1), voters: [member(1, true, true)], majority: 1, protection: alone };
+  expect(words(one)).toContain('This device confirms bookings.');
+  expect(words({ ...one, voters: [member(2)] })).toContain('Bo’s device confirms bookings.');
+  expect(words({ ...three(2), protection: { type: 'unprotected' } })).toContain(
+    'All of them have to be online.',
+  );
+  expect(words({ ...three(1), state: 'none' })).toContain(
+    'New bookings wait for the device that started this space.',
+  );
+});
+
+test('a copy that is always on is proposed where there is none', () => {
+  expect(wouldCopyHelp(three(3))).toBe(true);
+  expect(wouldCopyHelp({ ...three(3), voters: [{ ...member(1), isAlwaysOn: true }] })).toBe(false);
+  expect(wouldCopyHelp({ ...three(3), voters: [] })).toBe(false);
+});
+
+test('a booking sheet is a list of who has what', () => {
+  const { ana, slot, balcony } = hall();
+  let name = '';
+  ana.transact(() => {
+    name = addWish(ana, {
+      bookable: slot,
+      place: 1,
+      colour: 1,
+      deviceId: device(1),
+      who: '*Ana*',
+      random: random(1),
+    });
+  });
+  const owners = new Map([
+    [slot.resource, new Map([[1, name]])],
+    [balcony.resource, new Map([[2, 'unknown']])],
+  ]);
+  expect(
+    bookingsAsMarkdown(
+      'Hall',
+      readBookings(ana, sheetId),
+      ({ resource }) => owners.get(resource) ?? new Map(),
+    ),
+  ).toBe('# Hall\n\n- Saturday 10:00: \\*Ana\\*\n- Balcony (1 of 3): 2 Someone\n');
+});

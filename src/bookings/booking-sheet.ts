@@ -1,0 +1,271 @@
+/**
+ * A booking sheet: what there is to book, and who wishes what. The sheet itself is a document like
+ * others and can always be written; who gets what is decided once, by the group
+ * (`src/consensus/machine/bookings.ts`), and is not in here.
+ *
+ * A wish is kept here so that it outlives its tab, and an evening without the others: everybody
+ * sees it, and any device that meets the deciding one submits it. Its name sees to it that it is
+ * decided once. What the group has answered to a wish that another device carried to it travels
+ * back in here, with the epoch for which it is true (`answers.ts`).
+ */
+import { toHex } from '../base/bytes.ts';
+import type { DeviceId, DocumentId } from '../base/ids.ts';
+import { isId } from '../base/ids.ts';
+import type { OpId } from '../crdt/context.ts';
+import type { Document } from '../crdt/document/document.ts';
+import type { Value } from '../crdt/value.ts';
+import type { WishState } from '../replica/group/client.ts';
+import { cleanTitle, keyOf } from '../ui/values.ts';
+
+/** Places of one thing: a hall's seats. What is drawn as a button each must stay drawable. */
+export const placesMax = 400;
+
+/** `slot`: one place, as an hour of a room. `seats`: numbered. `tickets`: the next number. */
+export const bookableKinds = ['slot', 'seats', 'tickets'] as const;
+export type BookableKind = (typeof bookableKinds)[number];
+
+export interface Bookable {
+  readonly id: OpId;
+  readonly key: string;
+  readonly title: string;
+  readonly kind: BookableKind;
+  /** 1 of a slot. */
+  readonly places: number;
+  /** What the group calls it. */
+  readonly resource: string;
+}
+
+export interface Wish {
+  /** The device's id, a point, sixteen hex digits: what the group knows it by. */
+  readonly name: string;
+  readonly deviceId: DeviceId;
+  readonly resource: string;
+  /** 0: any. */
+  readonly place: number;
+  readonly who: string;
+  readonly colour: number;
+  /** When, by its author's clock; undefined where it does not say. */
+  readonly wallMs: number | undefined;
+  /** Held for a while, until it is wanted. */
+  readonly isHeld: boolean;
+  /** What was held is to be had for good. */
+  readonly isWanted: boolean;
+  /** Taken back; what was confirmed of it is given up. */
+  readonly isWithdrawn: boolean;
+  /** By another device than its own: who did signs that, and the group is to keep it. */
+  readonly release: Uint8Array | undefined;
+  /** Of no interest to its author any more: it was taken by another, and that has been seen. */
+  readonly isPutAway: boolean;
+}
+
+export interface DeletedBookable extends Bookable {
+  /** Who deleted it, as they called themselves. */
+  readonly by: string;
+}
+
+export interface BookingSheet {
+  readonly bookables: readonly Bookable[];
+  /** The latest first. What someone has booked of them stays booked. */
+  readonly deleted: readonly DeletedBookable[];
+  readonly wishes: readonly Wish[];
+}
+
+const nodes = (document: Document) => document.tree('bookables');
+const resourceOf = (documentId: DocumentId, key: string): string => `${documentId}/${key}`;
+
+function placesOf(value: Value | undefined): number {
+  return typeof value === 'number' && value >= 1 ? Math.min(placesMax, Math.floor(value)) : 1;
+}
+
+export function readBookings(document: Document, documentId: DocumentId): BookingSheet {
+  return {
+    bookables: readBookables(document, documentId),
+    deleted: readDeleted(document, documentId),
+    wishes: readWishes(document, documentId),
+  };
+}
+
+export function readBookables(document: Document, documentId: DocumentId): readonly Bookable[] {
+  return nodes(document)
+    .children()
+    .map(id => readBookable(document, documentId, id));
+}
+function readDeleted(document: Document, documentId: DocumentId): readonly DeletedBookable[] {
+  const tree = nodes(document);
+  const deleted = tree.children('trash').map((id): DeletedBookable => {
+    return { ...readBookable(document, documentId, id), by: cleanTitle(tree.get(id, 'by')) || 'Someone' };
+  });
+  return deleted.reverse();
+}
+function readBookable(document: Document, documentId: DocumentId, id: OpId): Bookable {
+  const tree = nodes(document);
+  const key = keyOf(id);
+  const kind = bookableKinds.find(one => one === tree.get(id, 'kind')) ?? 'slot';
+  return {
+    id,
+    key,
+    title: cleanTitle(tree.get(id, 'title')),
+    kind,
+    places: kind === 'slot' ? 1 : placesOf(tree.get(id, 'places')),
+    resource: resourceOf(documentId, key),
+  };
+}
+
+/** Also of things that were deleted since. */
+export function readWishes(document: Document, documentId: DocumentId): readonly Wish[] {
+  const wishes = document.map('wishes');
+  return wishes.keys().flatMap((name): Wish[] => {
+    const deviceId = deviceOf(name);
+    const entry = wishes.map(name);
+    const key = entry.get('for');
+    const place = entry.get('place');
+    if (deviceId === undefined || typeof key !== 'string' || key.length > 100) return [];
+    if (typeof place !== 'number' || !Number.isInteger(place) || place < 0 || place > placesMax) return [];
+    const [who, colour] = profileOf(entry.get('who'));
+    return [
+      {
+        name,
+        deviceId,
+        resource: resourceOf(documentId, key),
+        place,
+        who,
+        colour,
+        wallMs: wallMsOf(entry.get('at')),
+        isHeld: entry.get('held') === true,
+        isWanted: entry.get('wanted') === true,
+        isWithdrawn: entry.get('withdrawn') === true,
+        release: releaseIn(entry.get('release')),
+        isPutAway: entry.get('away') === true,
+      },
+    ];
+  });
+}
+
+/** The earliest first, as far as clocks can tell. One that does not say when comes before all. */
+export const earlier = (a: Wish, b: Wish): number =>
+  (a.wallMs ?? 0) - (b.wallMs ?? 0) || (a.name < b.name ? -1 : 1);
+
+/** Two signatures and two names are shorter. */
+const releaseBytesMax = 1024;
+const releaseIn = (value: Value | undefined): Uint8Array | undefined =>
+  value instanceof Uint8Array && value.length <= releaseBytesMax ? value : undefined;
+
+const wallMsMax = 8.64e15;
+function wallMsOf(value: Value | undefined): number | undefined {
+  return typeof value === 'number' && value > 0 && value <= wallMsMax ? value : undefined;
+}
+
+/** Undefined: it is no name of a wish. */
+export function deviceOf(name: string): DeviceId | undefined {
+  const [device = '', rest = ''] = name.split('.');
+  return isId(device) && /^[0-9a-f]{16}$/.test(rest) ? (device as DeviceId) : undefined;
+}
+
+function profileOf(value: Value | undefined): readonly [who: string, colour: number] {
+  const [name, colour] = Array.isArray(value) ? (value as readonly Value[]) : [];
+  const hue = typeof colour === 'number' && colour >= 1 && colour <= 12 ? Math.floor(colour) : 1;
+  return [cleanTitle(name) || 'Someone', hue];
+}
+
+export function addBookable(
+  document: Document,
+  { title, kind, places }: { readonly title: string; readonly kind: BookableKind; readonly places: number },
+): OpId {
+  const tree = nodes(document);
+  return tree.create(
+    { parent: 'root', index: tree.countIn('root') },
+    { title: cleanTitle(title), kind, places: placesOf(places) },
+  );
+}
+
+export function renameBookable(document: Document, bookable: OpId, title: string): void {
+  const tree = nodes(document);
+  if (!tree.isDeleted(bookable)) tree.set(bookable, 'title', cleanTitle(title));
+}
+
+/** More of them; there are never fewer, since someone may have the last one. */
+export function addPlaces(document: Document, { id, places }: Bookable, more: number): void {
+  const tree = nodes(document);
+  if (!tree.isDeleted(id)) tree.set(id, 'places', placesOf(places + more));
+}
+
+/** What was booked of it stays decided, and counts again if someone brings it back. */
+export function deleteBookable(document: Document, bookable: OpId, by: string): void {
+  const tree = nodes(document);
+  const spot = tree.spotOf(bookable);
+  if (spot === undefined || tree.isDeleted(bookable)) return;
+  tree.set(bookable, 'by', by);
+  tree.set(bookable, 'was', spot.index);
+  tree.delete(bookable);
+}
+/** To where it was, as far as that is still there. */
+export function restoreBookable(document: Document, bookable: OpId): void {
+  const tree = nodes(document);
+  if (!tree.isDeleted(bookable)) return;
+  const [was, count] = [tree.get(bookable, 'was'), tree.countIn('root')];
+  const index = typeof was === 'number' && was >= 0 && was < count ? Math.floor(was) : count;
+  tree.move(bookable, { parent: 'root', index });
+}
+
+/** `random`: 8 bytes, or the name that a place in hand has. */
+export function addWish(
+  document: Document,
+  wish: {
+    readonly deviceId: DeviceId;
+    readonly who: string;
+    readonly colour: number;
+    readonly bookable: Bookable;
+    readonly place: number;
+    readonly isHeld?: boolean;
+    readonly wallMs?: number;
+    readonly random: Uint8Array | string;
+  },
+): string {
+  const { random } = wish;
+  const name = typeof random === 'string' ? random : `${wish.deviceId}.${toHex(random.subarray(0, 8))}`;
+  const entry = document.map('wishes').map(name);
+  entry.set('for', wish.bookable.key);
+  entry.set('place', wish.place);
+  entry.set('who', [wish.who, wish.colour]);
+  if (wish.wallMs !== undefined) entry.set('at', wish.wallMs);
+  if (wish.isHeld === true) entry.set('held', true);
+  return name;
+}
+
+export function confirmWish(document: Document, name: string): void {
+  document.map('wishes').map(name).set('wanted', true);
+}
+/** `release`: what another device than its own has signed. */
+export function withdrawWish(document: Document, name: string, release?: Uint8Array): void {
+  const entry = document.map('wishes').map(name);
+  if (release !== undefined) entry.set('release', release);
+  entry.set('withdrawn', true);
+}
+export function putAwayWish(document: Document, name: string): void {
+  document.map('wishes').map(name).set('away', true);
+}
+
+/**
+ * Which wish has which place for good: what is held is nobody's booking. Nor is a ticket that
+ * nobody has wished yet: a device has it in hand. `isWished`: the sheet has a wish of that name.
+ */
+export function confirmedOf(
+  group: Decisions | undefined,
+  { resource, kind }: Pick<Bookable, 'resource' | 'kind'>,
+  isWished: (wish: string) => boolean,
+): ReadonlyMap<number, string> {
+  const owners = [...(group?.owners(resource) ?? [])].sort(([a], [b]) => a - b);
+  return new Map(
+    owners.filter(
+      ([, wish]) => group?.wish(wish)?.type === 'confirmed' && (kind !== 'tickets' || isWished(wish)),
+    ),
+  );
+}
+
+/** What the group has decided, as far as this tab knows. */
+export interface Decisions {
+  /** Undefined: nothing was decided about this wish. */
+  wish(wish: string): WishState | undefined;
+  /** Which wish has which place. */
+  owners(resource: string): ReadonlyMap<number, string>;
+}

@@ -1,0 +1,204 @@
+/**
+ * What a booking sheet says of wishes, and of the devices that confirm them. Pure; the Lab says the
+ * same. Labels and headings are in words.ts.
+ */
+import { resourcesMax } from '../base/limits.ts';
+import type { DeviceId } from '../base/ids.ts';
+import type { WishState } from '../replica/group/client.ts';
+import type { GroupView, RecoveryRefusal } from '../replica/group/view.ts';
+import type { Wish } from './booking-sheet.ts';
+import { nameOf } from '../ui/names.ts';
+import type { Tone } from '../ui/pill-words.ts';
+import { countOf } from '../ui/quantities.ts';
+
+export interface WishWords {
+  readonly tone: Tone;
+  readonly words: string;
+  /** For people who want to know how certain it is. */
+  readonly more?: string;
+  /** What its author may do about it. */
+  readonly actions: readonly ('confirm' | 'withdraw' | 'let-go' | 'cancel' | 'put-away')[];
+}
+
+const isDecided = (state: WishState): boolean => state.type === 'confirmed';
+
+/**
+ * `agreed`: voters known to have it. `owner`: who has the place, if it is known. `heldUntil`: until
+ * when, for people. `hasRoom`: it can be decided.
+ */
+export function wishWords(
+  { isWithdrawn, isHeld, isWanted, place }: Wish,
+  state: WishState | undefined,
+  group: GroupView | undefined,
+  {
+    agreed,
+    owner,
+    heldUntil = '',
+    hasRoom = true,
+    next = nextWords(group, () => undefined),
+  }: {
+    readonly agreed: number;
+    readonly owner: string | undefined;
+    readonly heldUntil?: string;
+    readonly hasRoom?: boolean;
+    readonly next?: string;
+  },
+): WishWords {
+  if (state !== undefined && isDecided(state) && !isWithdrawn && 'place' in state) {
+    const which = place === 0 ? `No. ${String(state.place)}. ` : '';
+    return {
+      tone: 'safe',
+      words: `${which}Confirmed`,
+      more: `${String(agreed)} of ${countOf(group?.voters.length ?? agreed, 'device')} agreed`,
+      actions: ['cancel'],
+    };
+  }
+  if (state?.type === 'taken')
+    return {
+      tone: 'broken',
+      words: owner === undefined ? 'Taken' : `Taken by ${owner}`,
+      actions: ['put-away'],
+    };
+  if (state?.type === 'expired')
+    return { tone: 'broken', words: 'No longer held: the time ran out', actions: ['put-away'] };
+  if (state?.type === 'reserved' && isHeld && !isWanted && !isWithdrawn) {
+    const which = place === 0 ? `No. ${String(state.place)}. ` : '';
+    const waits = group?.decides === true ? '' : `. You can confirm it when ${next} is online`;
+    return {
+      tone: 'waiting',
+      words: `${which}Held until ${heldUntil}${waits}`,
+      actions: ['confirm', 'let-go'],
+    };
+  }
+  const isAsked = canDecide(group);
+  if (isWithdrawn) {
+    const words =
+      state === undefined ? 'Cancelled' : isAsked ? 'Cancelling…' : `Cancelling. Waiting for ${next}`;
+    return { tone: 'calm', words, actions: [] };
+  }
+  if (state === undefined && !hasRoom)
+    return { tone: 'broken', words: 'This space can’t take more bookings', actions: ['withdraw'] };
+  const words = isAsked ? 'Requesting…' : `Requested. Waiting for ${next}`;
+  return { tone: 'waiting', words, actions: ['withdraw'] };
+}
+
+/** What stands above a sheet while the space keeps no more things that are booked. */
+export const noRoomWords = `This space has reached its limit of ${resourcesMax.toLocaleString('en')} different things to book. You can still book what has been booked before. For anything new, start another space.`;
+
+/** Enough are there, though they may still be finding out who leads. */
+const canDecide = (group: GroupView | undefined): boolean =>
+  group?.decides === true ||
+  (group?.state === 'member' && group.voters.length > 0 && group.reachable >= group.majority);
+
+/** Whose device has to come online for a decision: `Ana’s device`, `Ana’s or Bo’s device`. */
+export function nextWords(
+  group: GroupView | undefined,
+  nameOfDevice: (deviceId: DeviceId) => string | undefined,
+): string {
+  if (group === undefined || group.state === 'none') return 'the device that started this space';
+  const missing = group.voters.filter(({ isReachable }) => !isReachable);
+  const needed = group.majority - group.reachable;
+  if (missing.length === 0 || needed <= 0) return 'the device that confirms bookings';
+  const owners = [
+    ...new Set(missing.map(({ deviceId }) => `${nameOf((deviceId && nameOfDevice(deviceId)) ?? '')}’s`)),
+  ];
+  if (missing.length === 1) return `${listed(owners)} device`;
+  if (needed === missing.length) return `${listed(owners)} devices`;
+  if (needed > 1) return `${String(needed)} of ${listed(owners)} devices`;
+  return owners.length === 1 ? `one of ${listed(owners)} devices` : `${listed(owners, 'or')} device`;
+}
+
+/**
+ * Whether a copy that is always on would change anything: some of those who decide are at times
+ * away.
+ */
+export const wouldCopyHelp = (group: GroupView | undefined): boolean =>
+  group !== undefined && group.voters.length > 0 && !group.voters.some(({ isAlwaysOn }) => isAlwaysOn);
+
+export interface DecidingWords {
+  readonly tone: Tone;
+  readonly sentence: string;
+  readonly detail: string;
+}
+
+/** `nameOfDevice`: of another one; undefined where nobody has said. */
+export function decidingWords(
+  group: GroupView | undefined,
+  nameOfDevice: (deviceId: DeviceId) => string | undefined,
+): DecidingWords {
+  const name = (deviceId: DeviceId | undefined): string => nameOf((deviceId && nameOfDevice(deviceId)) ?? '');
+  if (group === undefined) return { tone: 'calm', sentence: 'Connecting…', detail: '' };
+  const { state, voters, reachable, majority, protection } = group;
+  if (state === 'none' || state === 'waiting' || voters.length === 0 || protection === undefined)
+    return {
+      tone: 'waiting',
+      sentence: `New bookings wait for ${state === 'none' ? nextWords(group, nameOfDevice) : 'the devices that confirm them'}.`,
+      detail: 'They’re confirmed as soon as it’s online.',
+    };
+  const missing = voters.filter(({ isReachable }) => !isReachable).map(({ deviceId }) => name(deviceId));
+  if (reachable < majority) return waitingWords(missing, majority - reachable);
+  const offline =
+    missing.length === 0 ? '' : ` ${listed(missing)} ${missing.length === 1 ? 'is' : 'are'} offline now.`;
+  const together = `${countOf(voters.length, 'device')} confirm bookings together.`;
+  switch (protection.type) {
+    case 'alone': {
+      const [only] = voters;
+      return only?.isSelf === true
+        ? {
+            tone: 'calm',
+            sentence: 'This device confirms bookings.',
+            detail: 'While it’s offline, other people’s bookings wait.',
+          }
+        : {
+            tone: 'calm',
+            sentence: `${name(only?.deviceId)}’s device confirms bookings.`,
+            detail: 'While it’s offline, new bookings wait.',
+          };
+    }
+    case 'unprotected':
+      return { tone: 'calm', sentence: together, detail: `All of them have to be online.${offline}` };
+    case 'protected': {
+      const spare = protection.spare === 1 ? 'Any one' : `Any ${String(protection.spare)}`;
+      return { tone: 'safe', sentence: together, detail: `${spare} of them can be offline.${offline}` };
+    }
+  }
+}
+
+/** `needed`: so many of the missing ones have to come. */
+function waitingWords(missing: readonly string[], needed: number): DecidingWords {
+  const [only] = missing;
+  const isOne = missing.length === 1;
+  const whose = listed([...new Set(missing)].map(name => `${name}’s`));
+  const back = isOne
+    ? 'it’s back'
+    : needed === missing.length
+      ? 'they’re back'
+      : needed === 1
+        ? 'one of them is back'
+        : `${String(needed)} of them are back`;
+  return {
+    tone: 'waiting',
+    sentence:
+      only === undefined
+        ? 'New bookings wait.'
+        : `${whose} ${isOne ? 'device is' : 'devices are'} offline, so new bookings wait.`,
+    detail: `They’re confirmed when ${back}.`,
+  };
+}
+
+export const listed = (names: readonly string[], last = 'and'): string =>
+  names.length < 2 ? (names[0] ?? '') : `${names.slice(0, -1).join(', ')} ${last} ${names.at(-1) ?? ''}`;
+
+/** Why this device cannot take over. `nameOfPeer`: of the one who knows more. */
+export function refusalWords(refusal: RecoveryRefusal, further: string | undefined): string {
+  switch (refusal.reason) {
+    case 'not-needed':
+      return 'Enough of them are online. Nothing is lost.';
+    case 'behind':
+      return `${nameOf(further ?? '')}’s device knows about later bookings. Do this on that device.`;
+    case 'knows-nothing':
+      return 'This device doesn’t know about earlier bookings. Do this on a device that does.';
+    case 'under-way':
+      return 'This device is taking over…';
+  }
+}

@@ -1,0 +1,54 @@
+import { expect, test } from 'vitest';
+import type { DeviceId, DocumentId } from '../base/ids.ts';
+import { documentOf } from '../crdt/document/shared.testing.ts';
+import { addBookable, addWish, readBookables } from './booking-sheet.ts';
+import { PlacesAlike } from './places-alike.ts';
+
+const sheetId = 'a'.repeat(32) as DocumentId;
+const deviceId = 'b'.repeat(32) as DeviceId;
+
+function hall() {
+  const document = documentOf('a1');
+  document.transact(() => {
+    addBookable(document, { title: 'Boat', kind: 'slot', places: 1 });
+    addBookable(document, { title: 'Lanterns', kind: 'tickets', places: 40 });
+  });
+  const places = new PlacesAlike();
+  places.read(sheetId, document);
+  const client = {
+    alike: new Map<string, number>(),
+    given: [`${deviceId}.${'0'.repeat(16)}`],
+    settled: [] as boolean[],
+    setAlike: (alike: ReadonlyMap<string, number>) => void (client.alike = new Map(alike)),
+    unsettled: () => client.given,
+    settle: (_name: string, isWished: boolean) => {
+      client.given = [];
+      client.settled.push(isWished);
+    },
+  };
+  return { document, places, client };
+}
+
+test('tickets of sheets that are shown are booked ahead, and nothing else', () => {
+  const { places, client } = hall();
+  places.look(client, 0, () => true);
+  expect([...client.alike.values()]).toEqual([40]);
+  places.look(client, 0, () => false);
+  expect(client.alike.size).toBe(0);
+});
+
+test('what was given out is settled once its sheet has it, and handed back when it has come into none', () => {
+  for (const isWished of [true, false]) {
+    const { document, places, client } = hall();
+    const [, bookable] = readBookables(document, sheetId);
+    const [random = ''] = client.given;
+    if (isWished)
+      document.transact(() => {
+        addWish(document, { deviceId, who: 'Ana', colour: 1, bookable: bookable!, place: 0, random });
+      });
+    places.look(client, 1000, () => true);
+    expect(client.settled).toEqual([]);
+    places.look(client, 100_000, () => true);
+    expect(client.settled).toEqual([isWished]);
+  }
+});

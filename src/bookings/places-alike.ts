@@ -1,0 +1,46 @@
+/**
+ * Places that are alike, such as tickets: some are booked ahead and given out by this device alone
+ * (`src/replica/group/places-in-hand.ts`). Sheets say what is alike, and whether what was given out
+ * has come into one: a page may have been killed in between.
+ */
+import type { DocumentId } from '../base/ids.ts';
+import type { Document } from '../crdt/document/document.ts';
+import type { GroupClient } from '../replica/group/client.ts';
+import { readBookables } from './booking-sheet.ts';
+
+/** By then a wish is on the disk, */
+const keptAfterMs = 5000;
+/** and what is in no sheet will not come into one: it is not used after 30 s (local-group.ts). */
+const lostAfterMs = 60_000;
+
+type Client = Pick<GroupClient, 'setAlike' | 'unsettled' | 'settle'>;
+
+export class PlacesAlike {
+  readonly #sheets = new Map<DocumentId, { readonly document: Document; alike: [string, number][] }>();
+  readonly #seenMs = new Map<string, number>();
+
+  /** A sheet is there, or says something else. */
+  read(documentId: DocumentId, document: Document): void {
+    const tickets = readBookables(document, documentId).filter(({ kind }) => kind === 'tickets');
+    this.#sheets.set(documentId, {
+      document,
+      alike: tickets.map(({ resource, places }) => [resource, places]),
+    });
+  }
+
+  /** `isShown`: whether a sheet is in the list, and not deleted. */
+  look(client: Client, nowMs: number, isShown: (documentId: DocumentId) => boolean): void {
+    const alike = [...this.#sheets].flatMap(([id, sheet]) => (isShown(id) ? sheet.alike : []));
+    client.setAlike(new Map(alike));
+    for (const name of client.unsettled()) {
+      const seenMs = this.#seenMs.get(name) ?? nowMs;
+      this.#seenMs.set(name, seenMs);
+      const isWished = [...this.#sheets.values()].some(({ document }) =>
+        document.map('wishes').keys().includes(name),
+      );
+      if (nowMs - seenMs < (isWished ? keptAfterMs : lostAfterMs)) continue;
+      client.settle(name, isWished);
+      this.#seenMs.delete(name);
+    }
+  }
+}

@@ -1,0 +1,144 @@
+/** Who asks for which wish, and when. The group here is a list of what it was asked. */
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import type { DeviceId, DocumentId } from '../base/ids.ts';
+import { PlainSession } from '../app/testing/plain-session.ts';
+import { device } from '../app/testing/plain-status.ts';
+import { addDocument } from '../app/documents/catalogue.ts';
+import { addBookable, addWish, readBookings, withdrawWish } from './booking-sheet.ts';
+import { openDesk } from '../app/documents/bookings/open-desk.ts';
+import type { WishDesk } from './wish-desk.ts';
+
+const sheetId = 'e'.repeat(32) as DocumentId;
+let session: PlainSession;
+let desk: WishDesk;
+let asked: string[];
+let answers: (() => void)[];
+let noted: string[];
+
+const lead = (isReachable: boolean): void => {
+  session.group.show({ state: 'member', epoch: 1, leader: { isReachable } } as never);
+  desk.look();
+};
+const wish = (deviceId: DeviceId, who: string, wallMs: number, isHeld = false): string => {
+  const { document } = session.valuesOf(sheetId);
+  const [bookable] = readBookings(document, sheetId).bookables;
+  let name = '';
+  session.valuesOf(sheetId).transact(() => {
+    const random = new Uint8Array(8).fill(wallMs);
+    name = addWish(document, {
+      deviceId,
+      who,
+      colour: 1,
+      bookable: bookable!,
+      place: 1,
+      isHeld,
+      wallMs,
+      random,
+    });
+  });
+  return name;
+};
+
+beforeEach(() => {
+  vi.useFakeTimers();
+  session = new PlainSession('');
+  session.catalogue.transact(catalogue => addDocument(catalogue, sheetId, 'bookings', 'Court'));
+  session
+    .valuesOf(sheetId)
+    .transact(document => void addBookable(document, { title: 'Monday', kind: 'slot', places: 1 }));
+  [asked, answers] = [[], []];
+  const { wishes } = session.group;
+  const decide = (
+    name: string,
+    type: 'confirmed' | 'taken' | 'cancelled',
+    done: (answer: unknown) => void,
+  ) => {
+    asked.push(name);
+    answers.push(() => {
+      wishes.set(name, type === 'confirmed' ? { type, place: 1 } : { type });
+      done({ ok: true, value: { type: 'decided' } });
+      desk.look();
+    });
+  };
+  const isTaken = () => [...wishes.values()].some(({ type }) => type === 'confirmed');
+  noted = [];
+  const client = {
+    peek: (key: string) => (noted.includes(key) ? {} : undefined),
+    put: (key: string) => noted.push(key),
+    wish: (name: string) => wishes.get(name),
+    hasRoom: () => true,
+    setAlike: () => undefined,
+    unsettled: () => [],
+    book: (name: string, _: unknown, done: () => void) =>
+      decide(name, isTaken() ? 'taken' : 'confirmed', done),
+    cancel: (name: string, done: () => void) => decide(name, 'cancelled', done),
+  };
+  desk = openDesk(session, () => client as never, 1000);
+});
+afterEach(() => {
+  desk.close();
+  vi.useRealTimers();
+});
+
+test('who meets the one who decides asks for all wishes, the earliest first, and the next once that is decided', () => {
+  lead(false);
+  const cleo = wish(session.deviceId, 'Cleo', 20);
+  const bo = wish(device(2), 'Bo', 10);
+  vi.advanceTimersByTime(10_000);
+  expect(asked).toEqual([]);
+  lead(true);
+  vi.advanceTimersByTime(10);
+  expect(asked).toEqual([bo]);
+  answers[0]?.();
+  vi.advanceTimersByTime(10);
+  expect(asked).toEqual([bo, cleo]);
+  answers[1]?.();
+  vi.advanceTimersByTime(10_000);
+  expect(asked).toHaveLength(2);
+  expect(session.group.wishes.get(bo)).toEqual({ type: 'confirmed', place: 1 });
+});
+
+test('[AGREE25] the answer to a wish that another carried is in the sheet for the one who wished it, and counts in its epoch', () => {
+  lead(true);
+  const bo = wish(device(2), 'Bo', 10);
+  const cleo = wish(session.deviceId, 'Cleo', 20);
+  vi.advanceTimersByTime(10_000);
+  answers[0]?.();
+  vi.advanceTimersByTime(10);
+  answers[1]?.();
+  vi.advanceTimersByTime(10);
+  expect(desk.answer(bo)).toEqual({ type: 'confirmed', place: 1 });
+  expect(desk.answer(cleo)).toBeUndefined();
+  session.group.show({ state: 'member', epoch: 2, leader: undefined } as never);
+  expect(desk.answer(bo)).toBeUndefined();
+});
+
+test('while others are there they ask themselves; what they took back is given up for them later, and a hold is theirs', () => {
+  lead(true);
+  const bo = wish(device(2), 'Bo', 10);
+  wish(device(3), 'Dev', 5, true);
+  vi.advanceTimersByTime(1000);
+  expect(asked).toEqual([]);
+  session.group.wishes.set(bo, { type: 'confirmed', place: 1 });
+  desk.look();
+  vi.advanceTimersByTime(10_000);
+  expect(asked).toEqual([]);
+  session.valuesOf(sheetId).transact(document => withdrawWish(document, bo));
+  vi.advanceTimersByTime(1000);
+  expect(asked).toEqual([]);
+  vi.advanceTimersByTime(10_000);
+  expect(asked).toEqual([bo]);
+});
+
+test('[AGREE24] who gave up what another had booked is noted before that is done, also where it was done already', () => {
+  lead(true);
+  const [bo, dev] = [wish(device(2), 'Bo', 10), wish(device(3), 'Dev', 20)];
+  session.group.wishes.set(bo, { type: 'confirmed', place: 1 });
+  session.group.wishes.set(dev, { type: 'cancelled' });
+  session.valuesOf(sheetId).transact(document => {
+    for (const name of [bo, dev]) withdrawWish(document, name, Uint8Array.of(1));
+  });
+  vi.advanceTimersByTime(10_000);
+  expect(noted).toEqual([bo, dev].map(name => `peerloom/person/released/${name}`));
+  expect(asked).toEqual([bo, dev]);
+});

@@ -1,0 +1,241 @@
+/**
+ * Submits wishes, of this device and of others: who wished may be asleep when the deciding one is
+ * met. More than one who submits does no harm, since a wish is decided once by its name. It looks
+ * at all booking sheets whenever one of them or the group has changed, and what is not decided yet
+ * is asked for, again and again, for as long as it is wished.
+ *
+ * Of those who wish the same place the earliest is asked for first, and the next once that is
+ * decided. So nothing is asked while nobody leads: it would wait in the order in which it came.
+ *
+ * What the group answers to others' wishes goes back to them through the sheet.
+ */
+import type { DeviceId, DocumentId } from '../base/ids.ts';
+import type { Document } from '../crdt/document/document.ts';
+import type { GroupClient, WishState } from '../replica/group/client.ts';
+import type { SyncStatus } from '../replica/status.ts';
+import { releaseKeyOf } from '../replica/group/person-keys.ts';
+import { answerIn, readAnswer, writeAnswer, type Answer } from './answers.ts';
+import { earlier, readBookables, readWishes, type Wish } from './booking-sheet.ts';
+import { PlacesAlike } from './places-alike.ts';
+import type { GroupView } from '../replica/group/view.ts';
+
+interface Values {
+  readonly document: Document;
+  transact(edits: (document: Document) => void): void;
+  subscribe(notify: () => void): () => void;
+}
+
+/** The booking sheets of a space. */
+export interface Sheets {
+  /** `isShown`: it was not removed. */
+  list(): readonly { readonly documentId: DocumentId; readonly isShown: boolean }[];
+  /** There may be another one, or one less. */
+  subscribe(notify: () => void): () => void;
+  valuesOf(documentId: DocumentId): Values;
+}
+
+/** Time as it passes for the device that asks. */
+export interface Timers {
+  nowMs(): number;
+  after(ms: number, run: () => void): void;
+}
+
+/** For whom it submits. */
+export interface Asker {
+  readonly deviceId: DeviceId;
+  readonly group: { view(): GroupView | undefined };
+  readonly holdMs: number;
+  /** Whether this device is here, and hears from the group itself. */
+  isHere(device: DeviceId): boolean;
+}
+
+export const isAmong = (peers: SyncStatus['peers'], device: DeviceId): boolean =>
+  peers.some(({ deviceId, state }) => deviceId === device && state !== 'gone');
+
+/** What was not answered, or refused, is asked for again no sooner. */
+const againMs = 2000;
+/** What others wish they ask for themselves. So long after it was seen here, anybody does. */
+const othersAfterMs = 5000;
+/** A newcomer gets thousands of documents one by one. Sheets are looked for so much later. */
+const sheetsSoonMs = 100;
+
+interface Sheet {
+  readonly values: Values;
+  /** The earliest first, without those about which nothing is to be done; undefined: to be read. */
+  wishes: readonly Wish[] | undefined;
+  readonly end: () => void;
+}
+
+export class WishDesk {
+  readonly #sheets: Sheets;
+  readonly #asker: Asker;
+  readonly #client: () => GroupClient | undefined;
+  readonly #timers: Timers;
+  readonly #following = new Map<DocumentId, Sheet>();
+  readonly #alike = new PlacesAlike();
+  /** When what others want was first seen here. */
+  readonly #seenMs = new Map<string, number>();
+  #epoch = 0;
+  /** By wish, until when it is left alone: for as long as it is being asked for. */
+  readonly #busy = new Map<string, number>();
+  readonly #unsubscribe: () => void;
+  #isLooking = false;
+
+  constructor(sheets: Sheets, asker: Asker, client: () => GroupClient | undefined, timers: Timers) {
+    this.#sheets = sheets;
+    this.#asker = asker;
+    this.#client = client;
+    this.#timers = timers;
+    this.#unsubscribe = sheets.subscribe(() => this.look(sheetsSoonMs));
+    this.look();
+  }
+
+  /** The group has decided something, or can again. */
+  look(soonMs = 0): void {
+    if (this.#isLooking) return;
+    this.#isLooking = true;
+    // Behind whatever changed, all of it at once.
+    this.#timers.after(soonMs, () => {
+      this.#isLooking = false;
+      this.#look();
+    });
+  }
+  #look(): void {
+    const client = this.#client();
+    const view = this.#asker.group.view();
+    const isNew = view !== undefined && view.epoch !== this.#epoch;
+    this.#epoch = view?.epoch ?? this.#epoch;
+    const sheets = this.#sheets.list();
+    for (const { documentId } of sheets) {
+      const sheet = this.#following.get(documentId) ?? this.#follow(documentId);
+      // What was decided may be undone where another device took over.
+      if (isNew) sheet.wishes = undefined;
+      if (client !== undefined && view?.state === 'member')
+        this.#submit(client, documentId, sheet, view.leader?.isReachable === true);
+    }
+    const shown = new Set(sheets.flatMap(({ documentId, isShown }) => (isShown ? [documentId] : [])));
+    if (client !== undefined) this.#alike.look(client, this.#timers.nowMs(), id => shown.has(id));
+  }
+  #follow(documentId: DocumentId): Sheet {
+    const values = this.#sheets.valuesOf(documentId);
+    const end = values.subscribe(() => {
+      sheet.wishes = undefined;
+      this.#alike.read(documentId, values.document);
+      this.look();
+    });
+    this.#alike.read(documentId, values.document);
+    const sheet: Sheet = { values, wishes: undefined, end };
+    this.#following.set(documentId, sheet);
+    return sheet;
+  }
+
+  #submit(client: GroupClient, documentId: DocumentId, sheet: Sheet, isLed: boolean): void {
+    const { document } = sheet.values;
+    const nowMs = this.#timers.nowMs();
+    let places: ReadonlyMap<string, number> | undefined;
+    /** Most wishes are decided long since, and then nobody asks. */
+    const placesOf = (resource: string): number => {
+      places ??= new Map(readBookables(document, documentId).map(one => [one.resource, one.places]));
+      return places.get(resource) ?? -1;
+    };
+    /** Places for which an earlier wish is to be decided first. */
+    const before = new Set<string>();
+    const isOpen = (wish: Wish): boolean => {
+      const { name, resource, place } = wish;
+      const state = client.wish(name);
+      if (!isToDo(wish, state) && traceOf(client, wish) === undefined) return false;
+      const isOthers = wish.deviceId !== this.#asker.deviceId;
+      // A hold is for someone who is there.
+      if (isOthers && wish.isHeld && !wish.isWanted && !wish.isWithdrawn) return false;
+      const isWished = state === undefined;
+      // Of what was deleted nothing more is asked, nor where it would be refused for good.
+      if (isWished && (wish.isWithdrawn || place > placesOf(resource) || !client.hasRoom(resource)))
+        return true;
+      const busyMs = this.#busy.get(name) ?? 0;
+      if (busyMs > nowMs && busyMs < Infinity) return true;
+      const wanted = `${resource} ${String(place)}`;
+      const isFirst = !isWished || !before.has(wanted);
+      if (isWished) before.add(wanted);
+      const waits = isOthers && this.#isLeftToThem(wish, nowMs);
+      if (isLed && isFirst && !waits && busyMs <= nowMs)
+        this.#ask(client, sheet.values, wish, placesOf(resource));
+      return true;
+    };
+    sheet.wishes = (sheet.wishes ?? readWishes(document, documentId).toSorted(earlier)).filter(isOpen);
+  }
+  #isLeftToThem({ name, isWanted, isWithdrawn }: Wish, nowMs: number): boolean {
+    const wanted = [name, isWanted, isWithdrawn].join();
+    const seenMs = this.#seenMs.get(wanted);
+    if (seenMs !== undefined) return nowMs - seenMs < othersAfterMs;
+    this.#seenMs.set(wanted, nowMs);
+    this.#timers.after(othersAfterMs, () => this.look());
+    return true;
+  }
+
+  #ask(client: GroupClient, sheet: Values, wish: Wish, places: number): void {
+    const { name, resource, place } = wish;
+    const answered = ({ ok }: { readonly ok: boolean }): void => {
+      if (!ok) {
+        this.#again(name);
+        return;
+      }
+      this.#busy.delete(name);
+      const isHere = wish.deviceId === this.#asker.deviceId || this.#asker.isHere(wish.deviceId);
+      if (!isHere) this.#passOn(sheet, name, client.wish(name));
+    };
+    this.#busy.set(name, Infinity);
+    // First who gave it up, so that it is known whenever that is done.
+    const trace = traceOf(client, wish);
+    if (trace !== undefined) client.put(releaseKeyOf(name), trace, answered);
+    if (wish.isWithdrawn) client.cancel(name, answered);
+    else if (client.wish(name) !== undefined) client.confirm(name, answered);
+    else {
+      const ttlMs = wish.isHeld && !wish.isWanted ? this.#asker.holdMs : undefined;
+      client.book(name, { resource, places, place, ttlMs }, answer => {
+        if (answer.ok && answer.value.type === 'refused') this.#again(name);
+        else answered(answer);
+      });
+    }
+  }
+  #passOn(sheet: Values, name: string, state: WishState | undefined): void {
+    const view = this.#asker.group.view();
+    const answer = answerIn(state);
+    if (view === undefined || answer === undefined) return;
+    if (readAnswer(sheet.document, name, view)?.type === answer.type) return;
+    sheet.transact(document => writeAnswer(document, name, answer, view));
+  }
+  /** What the group has answered, as others have brought it; its own word is `GroupClient.wish`. */
+  answer(name: string): Answer | undefined {
+    const view = this.#asker.group.view();
+    if (view === undefined) return undefined;
+    for (const { values } of this.#following.values()) {
+      const answer = readAnswer(values.document, name, view);
+      if (answer !== undefined) return answer;
+    }
+    return undefined;
+  }
+  #again(name: string): void {
+    this.#busy.set(name, this.#timers.nowMs() + againMs);
+    this.#timers.after(againMs, () => this.look());
+  }
+
+  close(): void {
+    this.#unsubscribe();
+    for (const { end } of this.#following.values()) end();
+  }
+}
+
+/** Who gave it up in its author's place, where the group has not kept that yet. */
+function traceOf(client: GroupClient, { name, release }: Wish): Uint8Array | undefined {
+  if (release === undefined || client.wish(name) === undefined) return undefined;
+  return client.peek(releaseKeyOf(name)) === undefined ? release : undefined;
+}
+/** Until the sheet says something else. */
+function isToDo({ isWithdrawn, isHeld, isWanted }: Wish, state: WishState | undefined): boolean {
+  // What was asked for before it was taken back may be confirmed all the same, a moment from now;
+  // then it is given up.
+  if (state === undefined) return true;
+  if (isWithdrawn) return state.type === 'confirmed' || state.type === 'reserved';
+  // What is wanted after it has expired stays so: it may be another's by now.
+  return state.type === 'reserved' && (isWanted || !isHeld);
+}

@@ -1,0 +1,85 @@
+import * as fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { toBase64Url } from '../base/bytes.ts';
+import { experiments, groupExperiments } from './experiment.testing.ts';
+import type { Experiment, Step } from './experiment.ts';
+import { tales } from '../lab/experiments/tales.ts';
+import { linkTo, openLink } from './link.ts';
+import { forMsMax } from './read-experiment.ts';
+
+const hash = '7ce1e8abeef7bc99';
+const moments = fc.tuple(fc.oneof(experiments(), groupExperiments()), fc.nat(forMsMax));
+
+test('who opens a link has the same experiment, at the same moment', () => {
+  fc.assert(
+    fc.property(moments, ([experiment, atMs]) => {
+      expect(openLink(linkTo({ experiment, atMs, hash }))).toEqual({
+        type: 'moment',
+        experiment,
+        atMs,
+        hash,
+      });
+    }),
+  );
+});
+
+test('a link that was cut off or changed is told as damaged', () => {
+  fc.assert(
+    fc.property(moments, fc.nat(), fc.nat(63), ([experiment, atMs], place, by) => {
+      const link = linkTo({ experiment, atMs, hash });
+      // The first two digits say which version it is.
+      const at = 2 + (place % (link.length - 2));
+      const digits = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_';
+      const other = digits[(digits.indexOf(link[at]!) + 1 + (by % 63)) % 64]!;
+      expect(openLink(link.slice(0, at))).toEqual({ type: 'damaged' });
+      expect(openLink(link.slice(0, at) + other + link.slice(at + 1))).toEqual({ type: 'damaged' });
+    }),
+  );
+});
+
+test('whatever stands in a fragment, opening it throws nothing', () => {
+  const anything = fc.oneof(fc.string(), fc.uint8Array({ maxLength: 200 }).map(toBase64Url));
+  fc.assert(
+    fc.property(anything, fragment => {
+      expect(['damaged', 'newer']).toContain(openLink(fragment).type);
+    }),
+  );
+});
+
+test('a link of a later version is told as newer, and a whole one that says nonsense as refused', () => {
+  const [{ experiment }] = tales as [(typeof tales)[0]];
+  const link = linkTo({ experiment, atMs: 0, hash });
+  expect(openLink(`Ag${link.slice(2)}`)).toEqual({ type: 'newer' });
+  const nobody = { ...experiment, devices: [], steps: [] };
+  expect(openLink(linkTo({ experiment: nobody, atMs: 0, hash }))).toMatchObject({ type: 'refused' });
+});
+
+/**
+ * What somebody does who tries things for ten minutes: a step every four seconds, a third of them
+ * words.
+ */
+function tenMinutes(): Experiment {
+  const [{ experiment }] = tales as [(typeof tales)[0]];
+  const said = ['Who has the boat? ', 'I do', ' at ten', 'no, Cleo', ', see below', '\n- bread'];
+  const [place] = experiment.places as [string];
+  const steps = Array.from({ length: 150 }, (_, n): Step => {
+    const atMs = 3000 + n * 110 + ((n * 7919) % 97);
+    const device = (n * 31) % 5;
+    const others = [0, 1, 2, 3, 4].filter(one => one !== device);
+    if (n % 3 === 0)
+      return { atMs, type: 'write', device, at: (n * 13) % 90, remove: n % 4, insert: said[n % 6]! };
+    if (n % 7 === 1) return { atMs, type: 'part', groups: [[device], others] };
+    if (n % 7 === 2) return { atMs, type: 'heal' };
+    if (n % 7 === 3) return { atMs, type: 'book', device, place };
+    if (n % 7 === 4)
+      return { atMs, type: 'link', from: device, to: others[0]!, state: 'slow', bothWays: true };
+    return { atMs, type: n % 2 === 0 ? 'kill' : 'start', device };
+  });
+  return { ...experiment, steps };
+}
+
+test('what ships fits into 300 characters, and what a person does in ten minutes into 2,000', () => {
+  for (const { experiment } of tales)
+    expect(linkTo({ experiment, atMs: 12_345, hash }).length).toBeLessThan(300);
+  expect(linkTo({ experiment: tenMinutes(), atMs: 12_345, hash }).length).toBeLessThan(2000);
+});

@@ -1,0 +1,72 @@
+/** What a message is about, and what it says, in the words of its protocol. */
+import { decodeMessage } from '../consensus/raft/codec.ts';
+import { decodeGossip, isGossip } from '../membership/codec.ts';
+import { decodeGroupMessage, type GroupMessage } from '../replica/group/messages.ts';
+import { isOfGroup } from '../replica/joined-group.ts';
+import type { MerkleItem } from '../sync/merkle-messages.ts';
+import { decodeSyncMessage, type SyncMessage } from '../sync/messages.ts';
+import { raftWords, type Said } from './raft-words.ts';
+
+const unread: Said = { kind: 'members', words: 'unknown' };
+
+export function saidIn(bytes: Uint8Array): Said {
+  if (isOfGroup(bytes)) {
+    const decoded = decodeGroupMessage(bytes);
+    return decoded.ok ? ofGroup(decoded.value) : unread;
+  }
+  if (isGossip(bytes)) {
+    const decoded = decodeGossip(bytes);
+    if (!decoded.ok) return unread;
+    const { type } = decoded.value.message;
+    return { kind: type === 'heartbeat' ? 'heartbeat' : 'members', words: type };
+  }
+  const decoded = decodeSyncMessage(bytes);
+  if (!decoded.ok) return unread;
+  const { value } = decoded;
+  const kind = value.type === 'hello' || value.type === 'presence' ? 'members' : 'text';
+  return { kind, words: syncWords(value) };
+}
+
+function syncWords(message: SyncMessage): string {
+  switch (message.type) {
+    case 'batches':
+      return `batches ${message.batches.length}`;
+    case 'want':
+      return `want ${message.keys.length}`;
+    case 'merkle':
+      return `merkle: ${message.items.map(itemWords).join(', ') || 'nothing more'}`;
+    default:
+      return message.type;
+  }
+}
+/** One step of a walk down two trees. */
+function itemWords(item: MerkleItem): string {
+  switch (item.type) {
+    case 'hash':
+      return 'a hash';
+    case 'children':
+      return `${item.hashes.filter(hash => hash !== undefined).length} hashes`;
+    case 'keys':
+      return `${item.keys.length} names`;
+    case 'surplus':
+      return `${item.keys.length} that you lack`;
+  }
+}
+
+function ofGroup(message: GroupMessage): Said {
+  switch (message.type) {
+    case 'standing':
+    case 'charter':
+      return { kind: 'members', words: message.type };
+    case 'relayed': {
+      const said = saidIn(message.relayed.bytes);
+      return { kind: said.kind, words: `${said.words}, passed on` };
+    }
+    case 'frame': {
+      // After the epoch: 0 is a message of Raft, anything else a piece of a snapshot.
+      if (message.bytes[1] !== 0) return { kind: 'log', words: 'snapshot' };
+      const decoded = decodeMessage(message.bytes.subarray(2));
+      return decoded.ok ? raftWords(decoded.value) : unread;
+    }
+  }
+}

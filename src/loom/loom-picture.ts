@@ -1,0 +1,318 @@
+/**
+ * Draws the Loom: a thread a device, messages as slants, faults as bands, bookings as bars,
+ * elections and merges as knots.
+ */
+import type { Booking, Fault, Knot } from '../experiment/recording.ts';
+import { axisPx, rowOf, scaleOf, type LoomScene } from './loom-scene.ts';
+import type { LoomScale } from './loom-scale.ts';
+import { Slants } from './loom-slants.ts';
+import { deviceOf, wordsOf } from './words.ts';
+
+const barPx = 17;
+export const smallDownPx = 13;
+
+export class LoomPicture {
+  readonly #slants: Pick<Slants, 'draw'>;
+
+  constructor(slants: Pick<Slants, 'draw'> = new Slants()) {
+    this.#slants = slants;
+  }
+
+  draw(context: CanvasRenderingContext2D, scene: LoomScene): void {
+    const { width, height } = scene;
+    const ratio = context.canvas.width / width;
+    const scale = scaleOf(scene);
+    context.setTransform(ratio, 0, 0, ratio, 0, 0);
+    context.clearRect(0, 0, width, height);
+    context.textBaseline = 'middle';
+    drawLens(context, scene, scale);
+    drawBands(context, scene, scale);
+    drawAxis(context, scene, scale);
+    this.#slants.draw(context, scene, scale, ratio);
+    drawThreads(context, scene, scale);
+    drawOther(context, scene, scale);
+    drawBookings(context, scene, scale);
+    drawKnots(context, scene, scale);
+    drawMoment(context, scene, scale);
+    drawHovered(context, scene, scale);
+  }
+}
+
+function drawLens(
+  context: CanvasRenderingContext2D,
+  { height, colours }: LoomScene,
+  { lens }: LoomScale,
+): void {
+  context.fillStyle = colours.of('sheet');
+  context.fillRect(lens.fromX, 0, lens.toX - lens.fromX, height - axisPx + 6);
+}
+
+function drawBands(context: CanvasRenderingContext2D, scene: LoomScene, scale: LoomScale): void {
+  const { timeline, seenMs, height, colours } = scene;
+  context.font = `400 11.5px ${colours.ui}`;
+  const faults = timeline.recording.faults.filter(({ fromMs }) => fromMs <= seenMs);
+  const isOfAll = ({ groups, devices }: Fault): boolean =>
+    groups !== undefined || devices.length === 0 || devices.length > 2;
+  for (const fault of faults) {
+    const { fromMs, untilMs, devices } = fault;
+    const isWide = isOfAll(fault);
+    // What begins and ends together is one band.
+    const alike = faults.filter(
+      other => isWide && isOfAll(other) && other.fromMs === fromMs && other.untilMs === untilMs,
+    );
+    if (isWide && alike[0] !== fault) continue;
+    const words = alike.length < 2 ? fault.words : `${fault.words}, and ${String(alike.length - 1)} more`;
+    const [from, to] = [
+      scale.xOf(Math.max(fromMs, scale.beginsMs)),
+      scale.xOf(Math.min(untilMs, scale.endsMs)),
+    ];
+    const [first = 0] = devices;
+    // One link's is on the thread of the device that is not heard, and seen behind its bookings.
+    const halfPx = devices.length === 2 ? 15 : 11;
+    const [top, tall] = isWide ? [0, height - axisPx + 6] : [rowOf(first, scene) - halfPx, 2 * halfPx];
+    context.globalAlpha = isWide || devices.length === 2 ? 0.07 : 0.14;
+    context.fillStyle = colours.of('broken');
+    context.fillRect(from, top, Math.max(1.5, to - from), tall);
+    context.globalAlpha = 1;
+    context.textAlign = 'left';
+    const next = faults.find(other => isOfAll(other) && other.fromMs > fromMs);
+    const until = next === undefined ? scale.right : scale.xOf(next.fromMs);
+    if (isWide) clippedText(context, words, from + 6, 11, until - from - 12);
+  }
+}
+
+/** Readable on whatever runs behind it. */
+function haloedText(
+  context: CanvasRenderingContext2D,
+  words: string,
+  x: number,
+  y: number,
+  ground: string,
+): void {
+  const line = context.strokeStyle;
+  const width = context.lineWidth;
+  [context.strokeStyle, context.lineWidth, context.lineJoin] = [ground, 4, 'round'];
+  context.strokeText(words, x, y);
+  [context.strokeStyle, context.lineWidth] = [line, width];
+  context.fillText(words, x, y);
+}
+
+/** Cut off rather than squeezed. */
+function clippedText(
+  context: CanvasRenderingContext2D,
+  words: string,
+  x: number,
+  y: number,
+  room: number,
+): void {
+  if (room < 14) return;
+  context.save();
+  context.beginPath();
+  context.rect(x, y - 10, room, 20);
+  context.clip();
+  context.fillText(words, x, y);
+  context.restore();
+}
+
+function drawAxis(context: CanvasRenderingContext2D, { height, colours }: LoomScene, scale: LoomScale): void {
+  context.font = `400 10.5px ${colours.mono}`;
+  context.fillStyle = colours.of('ink-3');
+  context.strokeStyle = colours.of('line');
+  context.lineWidth = 1;
+  context.textAlign = 'center';
+  const y = height - 10;
+  let freeFrom = 0;
+  for (let second = Math.ceil(scale.beginsMs / 1000); second * 1000 <= scale.endsMs; second++) {
+    const x = scale.xOf(second * 1000);
+    if (x < freeFrom) continue;
+    context.fillText(String(second), x, y);
+    freeFrom = x + 34;
+  }
+  // In the lens a line each 50 ms says how far it enlarges.
+  const { fromMs, toMs } = scale.lens;
+  context.beginPath();
+  for (let ms = Math.ceil(fromMs / 50) * 50; ms <= toMs; ms += 50) {
+    const x = Math.round(scale.xOf(ms)) + 0.5;
+    context.moveTo(x, height - axisPx + 2);
+    context.lineTo(x, height - axisPx + 6);
+  }
+  context.stroke();
+}
+
+function drawThreads(context: CanvasRenderingContext2D, scene: LoomScene, scale: LoomScale): void {
+  const { timeline, ms, colours } = scene;
+  const x = scale.xOf(ms);
+  context.textAlign = 'left';
+  context.font = `400 13px ${colours.ui}`;
+  timeline.devices.forEach((name, device) => {
+    const y = rowOf(device, scene);
+    context.fillStyle = colours.of('ink-2');
+    clippedText(context, name, 16, y, scale.left - 22);
+    context.lineWidth = 2;
+    context.strokeStyle = colours.of('line');
+    context.beginPath();
+    context.moveTo(x, y);
+    context.lineTo(scale.right, y);
+    context.stroke();
+    context.strokeStyle = colours.peers[device % 12] ?? '';
+    context.beginPath();
+    for (const { fromMs, toMs } of timeline.upTimes(device)) {
+      if (fromMs >= ms || toMs <= scale.beginsMs) continue;
+      context.moveTo(scale.xOf(Math.max(fromMs, scale.beginsMs)), y);
+      context.lineTo(scale.xOf(Math.min(toMs, ms)), y);
+    }
+    context.stroke();
+  });
+}
+
+const barColours: Readonly<Record<Booking['state'], string>> = {
+  wished: 'waiting',
+  held: 'waiting',
+  confirmed: 'thread',
+  refused: 'ink-3',
+  cancelled: 'ink-3',
+};
+
+function drawBookings(context: CanvasRenderingContext2D, scene: LoomScene, scale: LoomScale): void {
+  const { timeline, ms, seenMs, colours, lit } = scene;
+  const verdict = timeline.verdict(ms);
+  context.font = `400 11.5px ${colours.ui}`;
+  context.textAlign = 'left';
+  for (const booking of timeline.bars) {
+    const { device, place, state, fromMs, untilMs } = booking;
+    if (fromMs > seenMs || untilMs <= scale.beginsMs) continue;
+    const y = rowOf(device, scene) - barPx / 2;
+    const isAhead = fromMs > ms;
+    const from = scale.xOf(Math.max(fromMs, scale.beginsMs));
+    const width = scale.xOf(Math.min(untilMs, isAhead ? seenMs : Math.max(ms, fromMs))) - from;
+    if (width < 1) continue;
+    context.globalAlpha = lit !== undefined && !lit.has(booking) ? 0.25 : isAhead ? 0.45 : 1;
+    context.fillStyle = colours.of('sheet');
+    const isWrong =
+      verdict?.holds === false &&
+      verdict.shownBy.some(shown => shown.device === device && shown.atMs === fromMs);
+    context.strokeStyle = colours.of(isWrong ? 'broken' : barColours[state]);
+    context.lineWidth = isWrong ? 2.4 : 1.2;
+    context.setLineDash(state === 'wished' || state === 'held' ? [4, 3] : []);
+    context.beginPath();
+    context.roundRect(from, y, width, barPx, 4);
+    context.fill();
+    context.stroke();
+    context.fillStyle = colours.of('ink-2');
+    clippedText(context, `${place} ${state}`, from + 6, y + barPx / 2 + 0.5, width - 9);
+  }
+  context.setLineDash([]);
+  context.globalAlpha = 1;
+}
+
+/** Those with a name beside them; others are small. */
+const named: Partial<Record<Knot['kind'], string>> = {
+  leads: 'leads',
+  'asks-for-votes': 'asks for votes',
+  refusal: 'refused',
+};
+
+function drawKnots(context: CanvasRenderingContext2D, scene: LoomScene, scale: LoomScale): void {
+  const { timeline, ms, seenMs, colours, lit } = scene;
+  context.font = `400 11.5px ${colours.ui}`;
+  context.textAlign = 'center';
+  const freeFrom = timeline.devices.map(() => 0);
+  for (const knot of timeline.recording.knots) {
+    if (knot.atMs > seenMs || knot.atMs < scale.beginsMs) continue;
+    const word = knot.label ?? named[knot.kind];
+    // The small ones stand under the thread, where no bar covers them.
+    const y = rowOf(knot.device, scene) + (word === undefined ? smallDownPx : 0);
+    const x = scale.xOf(knot.atMs);
+    context.globalAlpha = lit !== undefined && !lit.has(knot) ? 0.2 : knot.atMs > ms ? 0.4 : 1;
+    context.strokeStyle = colours.of(
+      knot.kind === 'suspects' || knot.kind === 'refusal'
+        ? 'broken'
+        : knot.kind === 'leads'
+          ? 'thread'
+          : 'ink-2',
+    );
+    context.fillStyle = colours.of('sheet');
+    context.lineWidth = knot.kind === 'leads' ? 2 : 1.3;
+    context.beginPath();
+    context.arc(x, y, knot.kind === 'leads' ? 5.5 : word === undefined ? 2.6 : 4, 0, 2 * Math.PI);
+    context.fill();
+    context.stroke();
+    if (word === undefined || x < (freeFrom[knot.device] ?? 0)) continue;
+    context.fillStyle = colours.of('ink-2');
+    haloedText(context, word, x, y - 14, colours.of('shade'));
+    freeFrom[knot.device] = x + context.measureText(word).width + 6;
+  }
+  context.globalAlpha = 1;
+}
+
+/** The other future, under the threads: who led, and what was told of bookings. */
+function drawOther(context: CanvasRenderingContext2D, scene: LoomScene, scale: LoomScale): void {
+  const { other, colours } = scene;
+  if (other === undefined) return;
+  const { bars, recording } = other.timeline;
+  context.strokeStyle = context.fillStyle = colours.of('ink-3');
+  context.lineWidth = 1;
+  context.textAlign = 'left';
+  context.font = `400 10.5px ${colours.ui}`;
+  for (const { device, place, state, fromMs, untilMs } of bars) {
+    if (untilMs <= other.fromMs) continue;
+    const y = rowOf(device, scene) + 15;
+    const [from, to] = [
+      scale.xOf(Math.max(fromMs, other.fromMs)),
+      scale.xOf(Math.min(untilMs, scale.endsMs)),
+    ];
+    context.setLineDash(state === 'confirmed' ? [] : [3, 3]);
+    context.beginPath();
+    context.moveTo(from, y - 5);
+    context.lineTo(to, y - 5);
+    context.stroke();
+    const words = `before: ${place} ${state}`;
+    if (context.measureText(words).width < to - from)
+      haloedText(context, words, from + 4, y + 4, colours.of('shade'));
+  }
+  context.setLineDash([]);
+  for (const { device, kind, atMs } of recording.knots) {
+    if (kind !== 'leads' || atMs <= other.fromMs) continue;
+    const [x, y] = [scale.xOf(atMs), rowOf(device, scene) + 10];
+    context.beginPath();
+    context.arc(x, y, 3.5, 0, 2 * Math.PI);
+    context.stroke();
+    haloedText(context, 'before: leads', x + 7, y + 1, colours.of('shade'));
+  }
+  context.globalAlpha = 1;
+}
+
+function drawMoment(
+  context: CanvasRenderingContext2D,
+  { ms, height, colours }: LoomScene,
+  scale: LoomScale,
+): void {
+  const x = scale.xOf(ms);
+  context.strokeStyle = context.fillStyle = colours.of('ink');
+  context.lineWidth = 1.5;
+  context.beginPath();
+  context.moveTo(x, 0);
+  context.lineTo(x, height - axisPx + 6);
+  context.stroke();
+  context.beginPath();
+  context.arc(x, 6, 6, 0, 2 * Math.PI);
+  context.fill();
+}
+
+function drawHovered(context: CanvasRenderingContext2D, scene: LoomScene, scale: LoomScale): void {
+  const { hovered, colours, width } = scene;
+  if (hovered === undefined) return;
+  const words = wordsOf(hovered, scene.timeline);
+  const device = deviceOf(hovered);
+  context.font = `600 12px ${colours.ui}`;
+  context.textAlign = 'left';
+  const room = context.measureText(words).width + 14;
+  const x = Math.min(width - room - 4, Math.max(4, scale.xOf(hovered.atMs) + 10));
+  const y = Math.max(12, rowOf(device, scene) - 24);
+  context.fillStyle = colours.of('ink');
+  context.beginPath();
+  context.roundRect(x, y - 10, room, 20, 4);
+  context.fill();
+  context.fillStyle = colours.of('paper');
+  context.fillText(words, x + 7, y + 0.5);
+}

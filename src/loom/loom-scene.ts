@@ -1,0 +1,50 @@
+/** What the Loom shows, and where in its picture. Pure. */
+import type { DeviceIndex } from '../experiment/experiment.ts';
+import type { MessageKind } from '../experiment/recording.ts';
+import type { Colours } from './loom-colours.ts';
+import { LoomScale } from './loom-scale.ts';
+import type { PreviousRun } from './timeline.ts';
+import type { Happening, Timeline } from './timeline.ts';
+
+export interface LoomScene {
+  readonly timeline: Timeline;
+  readonly ms: number;
+  readonly seenMs: number;
+  readonly kinds: ReadonlySet<MessageKind>;
+  /** What belongs to the chosen event; all else fades. */
+  readonly lit: ReadonlySet<unknown> | undefined;
+  readonly hovered: Happening | undefined;
+  readonly other: PreviousRun | undefined;
+  /** While time runs on as in life, nobody can look through a lens. */
+  readonly isFlat?: boolean;
+  readonly width: number;
+  readonly height: number;
+  readonly colours: Colours;
+}
+
+const labelPx = 84;
+const narrowLabelPx = 52;
+const topPx = 34;
+/** Under the last thread: its small knots. */
+const lowestPx = 16;
+/** Under all: the seconds. */
+export const axisPx = 26;
+
+export function scaleOf({
+  timeline,
+  ms,
+  width,
+  isFlat,
+}: Pick<LoomScene, 'timeline' | 'ms' | 'width' | 'isFlat'>): LoomScale {
+  const { beginsMs, endsMs } = timeline.recording;
+  const left = width < 700 ? narrowLabelPx : labelPx;
+  return new LoomScale({ beginsMs, endsMs, left, right: width - 20 }, ms, isFlat);
+}
+
+export function rowOf(
+  device: DeviceIndex,
+  { timeline, height }: Pick<LoomScene, 'timeline' | 'height'>,
+): number {
+  const rows = Math.max(1, timeline.devices.length - 1);
+  return topPx + (device * (height - topPx - axisPx - lowestPx)) / rows;
+}

@@ -1,0 +1,50 @@
+/**
+ * What led to an event and what it led to, as the Loom lights it: messages, knots and bars. Pure.
+ */
+import { CauseFinder } from '../experiment/causes.ts';
+import type { Booking, Knot, Message } from '../experiment/recording.ts';
+import type { Happening, Timeline } from './timeline.ts';
+
+/** Everybody hears heartbeats, so that through them everything has led to everything. */
+const carries = ({ kind }: Message): boolean => kind !== 'heartbeat' && kind !== 'members';
+
+export class Related {
+  readonly #finder: CauseFinder;
+  /** What a user is told happens at a device like all else. */
+  readonly #told: ReadonlyMap<Knot, Booking>;
+
+  constructor({ recording, bars }: Timeline) {
+    this.#told = new Map(
+      bars.map(bar => [{ device: bar.device, atMs: bar.fromMs, kind: 'writes', words: bar.words }, bar]),
+    );
+    const knots = [...recording.knots, ...this.#told.keys()];
+    this.#finder = new CauseFinder({ ...recording, knots }, carries);
+  }
+
+  /** The event itself among them. Undefined for a fault: it comes from outside. */
+  of(happening: Happening): ReadonlySet<unknown> | undefined {
+    const causes = this.#causesOf(happening);
+    if (causes === undefined) return undefined;
+    const lit = new Set<unknown>(Object.values(happening));
+    for (const { messages, knots } of [causes.before, causes.after]) {
+      for (const message of messages) lit.add(message);
+      for (const knot of knots) lit.add(this.#told.get(knot) ?? knot);
+    }
+    return lit;
+  }
+
+  #causesOf(happening: Happening): ReturnType<CauseFinder['ofKnot']> | undefined {
+    switch (happening.type) {
+      case 'message':
+        return this.#finder.ofMessage(happening.message);
+      case 'knot':
+        return this.#finder.ofKnot(happening.knot);
+      case 'booking': {
+        const told = [...this.#told].find(([, bar]) => bar === happening.booking);
+        return told && this.#finder.ofKnot(told[0]);
+      }
+      case 'fault':
+        return undefined;
+    }
+  }
+}

@@ -1,0 +1,102 @@
+/**
+ * How the page says what a recording has: times, links, faults, and a sentence for each word of
+ * Raft.
+ */
+import type { EngineName } from '../experiment/engine-rules.ts';
+import type { DeviceIndex, LinkState, Prose } from '../experiment/experiment.ts';
+import type { Knowledge } from '../experiment/recording.ts';
+import type { Happening, Timeline } from './timeline.ts';
+
+/** `12.4 s`; `12.43 s` where one steps through messages. */
+export const secondsOf = (ms: number, digits = 1): string => `${(ms / 1000).toFixed(digits)} s`;
+
+export const linkWords: Readonly<Record<LinkState | 'none', string>> = {
+  whole: 'whole',
+  slow: 'slow',
+  lossy: 'lossy',
+  cut: 'cut',
+  held: 'held',
+  none: 'not linked',
+};
+
+export const engineWords: Readonly<Record<EngineName, string>> = {
+  raft: 'Raft',
+  'multi-paxos': 'Multi-Paxos',
+  zab: 'Zab',
+  tendermint: 'Tendermint',
+  caspaxos: 'CASPaxos',
+};
+
+/** What a device is in its group, in a few words. */
+export function roleWords(
+  known: Knowledge | undefined,
+  nameOf: (device: DeviceIndex | undefined) => string,
+): string {
+  if (known === undefined) return 'not opened yet';
+  if (!known.isUp) return 'closed';
+  if (known.own !== undefined) return known.own.is;
+  const { role, term, leader } = known;
+  if (role === 'leader') return `leads, term ${String(term)}`;
+  if (role === 'candidate') return `asks for votes, term ${String(term)}`;
+  return leader === undefined ? `hears nobody lead, term ${String(term)}` : `follows ${nameOf(leader)}`;
+}
+
+/** A sentence for each word that the panel uses. */
+export const meanings = {
+  term: 'An election’s number. A leader that hears of a higher one steps down.',
+  'voted for': 'Each device gives one vote a term, and writes down whom it went to before it says so.',
+  hears: 'Voters this device hears, itself included. Only more than half can decide.',
+  log: 'What was decided, in the order in which it counts. The same numbers hold the same everywhere.',
+  committed: 'So many are on the disks of more than half: nothing takes them back.',
+  suspects: 'φ says how sure it is that another is gone. It grows with silence; at 8 it says so.',
+  sent: 'All that has left this device since it opened. Point at a message to see its size.',
+  edits:
+    'How many edits of each device it has. With the same numbers two devices show the same page, unless a log was written twice. Numbers at the end are of such logs, and of strangers.',
+} as const satisfies Readonly<Record<string, Prose>>;
+export type Word = keyof typeof meanings;
+
+/** The same for each kind of clock. */
+export const clockMeanings = {
+  'wall clock': 'What the device shows at the top of its screen. People set it, and it drifts.',
+  Lamport:
+    'A counter. Who has read a 4 writes a 5. So an answer comes after its question; but a smaller number need not be earlier.',
+  hybrid:
+    'The wall clock, pushed on where a device had read a later time. People can read it, and an answer comes after its question. The app stamps with it.',
+  vector:
+    'A counter for each device. It tells who had read whom. Where neither had, it says so: nobody was first.',
+} as const satisfies Readonly<Record<string, Prose>>;
+
+export const bytesOf = (bytes: number): string =>
+  bytes < 1000 ? `${String(bytes)} bytes` : `${(bytes / 1000).toFixed(1)} kB`;
+
+/** Where it happened. */
+export function deviceOf(happening: Happening): DeviceIndex {
+  switch (happening.type) {
+    case 'message':
+      return happening.message.to;
+    case 'knot':
+      return happening.knot.device;
+    case 'booking':
+      return happening.booking.device;
+    case 'fault':
+      return happening.fault.devices[0] ?? 0;
+  }
+}
+
+/** An event in a sentence. */
+export function wordsOf(happening: Happening, timeline: Timeline): string {
+  switch (happening.type) {
+    case 'message': {
+      const { from, to, words, bytes, isLost } = happening.message;
+      return `${timeline.nameOf(from)} → ${timeline.nameOf(to)}: ${words}, ${bytesOf(bytes)}${isLost ? ', lost' : ''}`;
+    }
+    case 'knot':
+      return `${timeline.nameOf(happening.knot.device)} ${happening.knot.words}`;
+    case 'booking': {
+      const { device, place, words } = happening.booking;
+      return `${timeline.nameOf(device)} is told of ${place}: ${words}`;
+    }
+    case 'fault':
+      return happening.fault.words;
+  }
+}

@@ -1,0 +1,125 @@
+/**
+ * Stories of a group under a lock that end in what was seen. `locks.test.ts` plays them on the code
+ * as it is, and scripts/plants/group.test.mjs with a bug in it.
+ */
+import { toHex } from '../../base/bytes.ts';
+import { counterMax } from '../../base/limits.ts';
+import { nobleCrypto as crypto } from '../../sync/crypto.ts';
+import { signedBytes, type Charter } from './charter.ts';
+import { Groups, signatureOf, spaceId, type ModelLock, type Tab } from './groups.testing.ts';
+import { encodeCharterMessage } from './messages.ts';
+import type { GroupHost } from './config.ts';
+import { locksHashOf } from './writers.ts';
+
+export const stateOf = (tab: Tab, wish: string): string | undefined => tab.client.wish(wish)?.type;
+export function ask(tab: Tab, wish: string, place: number): void {
+  tab.client.book(wish, { resource: 'hall', places: 99, place }, () => undefined);
+}
+/** Until all of `tabs` know what became of it. The first one asks. */
+export function book(tabs: readonly [Tab, ...Tab[]], wish: string, place: number): void {
+  tabs[0].world.until(() => tabs[0].group.view().decides);
+  ask(tabs[0], wish, place);
+  tabs[0].world.until(() => tabs.every(tab => stateOf(tab, wish) !== undefined));
+  tabs[0].world.pass(100);
+}
+export async function follow(lock: ModelLock, ...tabs: readonly Tab[]): Promise<void> {
+  for (const tab of tabs) await tab.follow(lock);
+}
+/** Until all are of one group under the lock, and it decides. */
+export function renewed(...tabs: readonly [Tab, ...Tab[]]): void {
+  const hash = hashOf(tabs[0].options.lock);
+  tabs[0].world.until(() => {
+    const { lockedCharterId } = tabs[0].group.view();
+    return tabs.every(
+      ({ group }) =>
+        group.charter?.locksHash === hash &&
+        group.view().lockedCharterId === lockedCharterId &&
+        group.view().decides,
+    );
+  });
+}
+
+const hashOf = (gate: ModelLock | undefined) => locksHashOf({ crypto, gate } as GroupHost);
+/** The highest epoch there is. Its voter is nobody's member, so it never decides. */
+export function highestCharter({ deviceKey }: Pick<Tab, 'deviceKey'>, lock?: ModelLock): Charter {
+  const log = { lastTerm: 1, lastIndex: 1, term: 2 };
+  const record = { epoch: counterMax, before: 0, signer: toHex(deviceKey), member: 1, ...log };
+  const charter = { record, locksHash: hashOf(lock) };
+  return { ...charter, signature: signatureOf(deviceKey, signedBytes(crypto, spaceId, charter)) };
+}
+export function tell(from: Tab, to: Tab, charter: Charter): void {
+  from.world.send(from, to, encodeCharterMessage(charter));
+  from.world.pass(200);
+}
+
+/** A device that is always on, and so decides once it is a member. */
+export const alwaysOn = { traits: { isAlwaysOn: true } };
+
+/** Cy is away while Eli is removed, follows Eli's charter in the old room, and brings it along. */
+export async function cyBringsElisCharter(): Promise<Record<string, unknown>> {
+  const world = new Groups();
+  const ana = await world.add({ isFounder: true });
+  const [cy, eli] = [await world.add(), await world.add()];
+  book([ana, cy, eli], 'early', 1);
+  const lock = world.lock(ana, [cy]);
+  world.split(cy, eli);
+  await ana.follow(lock);
+  tell(eli, cy, highestCharter(eli));
+  const cyFollowedEli = cy.group.view().epoch === counterMax;
+  world.pass(20_000);
+  const { lockedCharterId } = ana.group.view();
+  world.heal();
+  await cy.follow(lock);
+  // Also what Eli signs once he has seen the lock, and what Cy signed before it.
+  for (const charter of [highestCharter(eli), highestCharter(eli, lock), highestCharter(cy)])
+    tell(cy, ana, charter);
+  ask(cy, 'late', 2);
+  world.pass(10_000);
+  const views = [ana, cy].map(({ group }) => group.view());
+  return {
+    cyFollowedEli,
+    areInAnasGroup: views.map(view => view.decides && view.lockedCharterId === lockedCharterId),
+    early: [ana, cy].map(tab => stateOf(tab, 'early')),
+  };
+}
+export const nobodyIsMoved = {
+  cyFollowedEli: true,
+  areInAnasGroup: [true, true],
+  early: ['confirmed', 'confirmed'],
+};
+
+/** A reader's changed client takes itself for a writer that is always on, and wishes a place. */
+export async function readerWantsAVote(): Promise<Record<string, unknown>> {
+  const world = new Groups();
+  const ana = await world.add({ isFounder: true });
+  const bo = await world.add();
+  book([ana, bo], 'early', 1);
+  const lock = world.lock(ana, [bo]);
+  await follow(lock, ana, bo);
+  renewed(ana, bo);
+  const reader = await world.add({ ...alwaysOn, lock, gate: believing(lock) });
+  const { charter } = ana.group;
+  if (charter !== undefined) tell(ana, reader, charter);
+  ask(reader, 'of the reader', 2);
+  world.pass(15_000);
+  const { voters, learners, standings } = ana.group.view();
+  return {
+    hasCharter: reader.group.view().state !== 'none',
+    votes: voters.some(({ deviceId }) => deviceId === reader.deviceId),
+    members: voters.length + learners,
+    isShown: standings.has(reader.replicaId),
+    wish: stateOf(ana, 'of the reader'),
+  };
+}
+export const readerHasNoVote = {
+  hasCharter: true,
+  votes: false,
+  members: 2,
+  isShown: false,
+  wish: undefined,
+};
+
+/** The gate of a changed client: everybody may write. */
+export function believing({ access }: ModelLock): ModelLock {
+  return { access: { ...access, writers: Object.assign(new Set(access.writers), { has: () => true }) } };
+}

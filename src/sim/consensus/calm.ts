@@ -1,0 +1,57 @@
+/** Days and weeks without planned faults: that people come and go is all that happens. */
+import { violationOf } from '../sync/world.ts';
+import type { GroupPlan } from './plan.ts';
+import type { GroupOutcome } from './play.ts';
+import type { RaftWorld } from './raft-world.ts';
+
+export const minuteMs = 60_000;
+
+export function calmPlan(
+  seed: string,
+  devices: number,
+  minutes: number,
+  ticks: Pick<GroupPlan, 'tickMs' | 'electionTicks' | 'snapshotEveryEntries'>,
+): GroupPlan {
+  return {
+    seed,
+    devices,
+    founders: 1,
+    ...ticks,
+    latencyMs: [15, 60],
+    loss: 0.005,
+    duplicates: 0,
+    late: 0,
+    diskMs: [1, 12],
+    thinkMs: 1000,
+    rates: Array.from({ length: devices }, (_, at) => 1 + ((at % 5) - 2) / 1000),
+    safetyMs: minutes * minuteMs,
+    faults: [],
+    silent: true,
+  };
+}
+
+export interface CalmPlay {
+  readonly world: RaftWorld;
+  readonly counts: object;
+  /** What must hold once the time is over. */
+  end(): void;
+}
+
+export function playCalm(seed: string, minutes: number, begin: () => CalmPlay): GroupOutcome {
+  let played: CalmPlay | undefined;
+  const violation = violationOf(() => {
+    played = begin();
+    played.world.run(minutes * minuteMs);
+    played.end();
+  });
+  if (played === undefined) throw violation ?? new Error('a play that does not begin');
+  const { world, counts } = played;
+  world.counts.elections = world.logs.leaders;
+  return {
+    seed,
+    violation,
+    atMs: world.nowMs,
+    counts: { ...world.counts, ...counts },
+    hash: world.hash.toString(),
+  };
+}

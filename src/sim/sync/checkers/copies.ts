@@ -1,0 +1,62 @@
+/**
+ * The status claims no copy that there is not. It speaks of disks that the replica cannot see, and
+ * of what others wrote as well as of its own; the ledger knows what each disk has had. A disk may
+ * have lost it since, which nobody has heard yet: so what it ever held counts.
+ */
+import type { DeviceId } from '../../../base/ids.ts';
+import { must, type SyncChecker } from '../../checker.ts';
+import type { ReplicaProcess } from '../replica-process.ts';
+import type { World } from '../world.ts';
+import { nameOf } from './causality.ts';
+
+const claimed = 'no copy is claimed that there is not';
+/** A status goes over all logs: it is read at one event in so many. */
+const readEvery = 32;
+
+export class ClaimedCopies implements SyncChecker {
+  readonly invariant = claimed;
+  readonly #world: World;
+  readonly #devices = new Map<DeviceId, number>();
+  /** By device and log, how many batches its disk has had from the first on. */
+  readonly #held = new Map<number, number[]>();
+  #events = 0;
+
+  constructor(world: World) {
+    this.#world = world;
+  }
+
+  opened({ node, replica }: ReplicaProcess): void {
+    this.#devices.set(replica.deviceId, node.device.index);
+  }
+
+  after(process: ReplicaProcess): void {
+    const { forked, plan } = this.#world;
+    // A liar's word counts as a copy, and of a log with branches numbers do not tell which was
+    // held.
+    if (++this.#events % readEvery > 0 || forked || plan.strangers.length > 0) return;
+    const { pill, copies } = process.replica.status();
+    let holding = 0;
+    for (const device of this.#devices.values()) if (this.#hasHeldAll(device, process)) holding++;
+    const said = pill.type === 'together' ? Math.max(pill.holding, copies.holding) : copies.holding;
+    must(
+      said <= holding,
+      claimed,
+      () =>
+        `${nameOf(process)} says ${String(said)} devices have all that it shows, and ${String(holding)} do`,
+    );
+  }
+
+  #hasHeldAll(device: number, { seen }: ReplicaProcess): boolean {
+    return this.#world.ledger.logs.every(({ index }) => this.#heldOf(device, index) >= (seen[index] ?? 0));
+  }
+
+  #heldOf(device: number, log: number): number {
+    let counts = this.#held.get(device);
+    if (counts === undefined) this.#held.set(device, (counts = []));
+    const entries = this.#world.ledger.logs[log]?.entries ?? [];
+    let count = counts[log] ?? 0;
+    while (((entries[count]?.everHeld ?? 0) & (1 << device)) !== 0) count++;
+    counts[log] = count;
+    return count;
+  }
+}

@@ -1,0 +1,192 @@
+/**
+ * Ties a CodeMirror view to a page.
+ *
+ * Places are UTF-16 code units on both sides, and `\n` is the only line break that the editor knows
+ * (setup.ts), so the two texts are equal unit for unit. Whatever a page sends is shown in the same
+ * turn, except for what would cut a word that is being composed (held-changes.ts).
+ */
+import {
+  Annotation,
+  Compartment,
+  EditorState,
+  Facet,
+  StateEffect,
+  Transaction,
+  type ChangeSet,
+  type Extension,
+} from '@codemirror/state';
+import { EditorView } from '@codemirror/view';
+import { assert } from '../../base/assert.ts';
+import type { TextChange } from '../../crdt/text/messages.ts';
+import type { BoundText } from './bound-text.ts';
+import type { Profile } from '../../replica/peers/profile.ts';
+import type { RemoteCursor } from './bound-text.ts';
+import { composition } from './composition.ts';
+import {
+  changesForPage,
+  heldChanges,
+  heldOf,
+  pagePlace,
+  setHeld,
+  shownPlace,
+  splitAt,
+  type HeldChanges,
+} from './held-changes.ts';
+import { cursorsChanged, setCursors } from './remote-cursors.ts';
+import { composedChanges } from './text-changes.ts';
+
+/**
+ * Marks a transaction that the page already has: an undo. It is our own edit, so our caret goes
+ * with it.
+ */
+export const fromPage = Annotation.define<boolean>();
+
+export interface Fresh {
+  /** The changes of the transaction that carries the effect. */
+  readonly changes: ChangeSet;
+  readonly colour: number;
+  readonly now: number;
+}
+/** Accompanies another person's edit, so that an editor can highlight what it inserted. */
+export const markFresh = StateEffect.define<Fresh>();
+
+const isRemote = (transaction: Transaction): boolean => transaction.annotation(Transaction.remote) === true;
+const isReported = (transaction: Transaction): boolean =>
+  isRemote(transaction) || transaction.annotation(fromPage) === true;
+
+/**
+ * Reports our own edits to the page: the `dispatchTransactions` of a view. The page gets an edit
+ * before the view draws it. So the edit is signed meanwhile, and is on its way to the others a
+ * millisecond or two earlier.
+ */
+export const reportTo =
+  (page: BoundText) =>
+  (transactions: readonly Transaction[], view: EditorView): void => {
+    for (const transaction of transactions) {
+      if (!transaction.docChanged || isReported(transaction)) continue;
+      page.edit(changesForPage(transaction), transaction.isUserEvent('input.paste'));
+    }
+    view.update(transactions);
+    if (import.meta.env.DEV) assertEqual(view.state, page);
+  };
+
+/** Reports our selection to the page. */
+function reportSelectionTo(page: BoundText): Extension {
+  return EditorView.updateListener.of(update => {
+    const selected = update.transactions.some(
+      transaction =>
+        !isRemote(transaction) && (transaction.docChanged || transaction.selection !== undefined),
+    );
+    if (!selected && !update.focusChanged) return;
+    const { anchor, head } = update.state.selection.main;
+    const selection = { anchor: pagePlace(update.state, anchor), head: pagePlace(update.state, head) };
+    page.select(update.view.hasFocus ? selection : undefined);
+  });
+}
+
+/** Missing if a view has ended and its state is only the text: see steady-view.ts. */
+const isBound = Facet.define<true, boolean>({ combine: values => values.length > 0 });
+
+const writable = new Compartment();
+/** The second is for code that asks nobody, such as the box of a checklist. */
+const writableOn = (page: BoundText): Extension =>
+  page.isPreview ? [EditorState.readOnly.of(true), EditorState.changeFilter.of(isReported)] : [];
+
+/**
+ * What an editor's state knows of its page: whether the person may write, and what is held back.
+ */
+export const boundTo = (page: BoundText): Extension => [
+  isBound.of(true),
+  heldChanges,
+  composition,
+  writable.of(writableOn(page)),
+  reportSelectionTo(page),
+];
+
+/** The cursors of others, at their places in the shown text. */
+function cursorsOf(page: BoundText, held: HeldChanges | undefined): readonly RemoteCursor[] {
+  const cursors = page.cursors();
+  if (held === undefined) return cursors;
+  return cursors.map(cursor => ({
+    ...cursor,
+    anchor: shownPlace(held, cursor.anchor),
+    head: shownPlace(held, cursor.head),
+  }));
+}
+
+/** `held`: what must still be shown after this. */
+function show(
+  page: BoundText,
+  view: EditorView,
+  changes: ChangeSet,
+  author: Profile | undefined,
+  held?: HeldChanges,
+): void {
+  const effects: StateEffect<unknown>[] = [setHeld.of(held), setCursors.of(cursorsOf(page, held))];
+  if (author !== undefined)
+    effects.push(markFresh.of({ changes, colour: author.colour, now: performance.now() }));
+  if (view.state.readOnly !== page.isPreview) effects.push(writable.reconfigure(writableOn(page)));
+  const height = view.contentHeight;
+  view.dispatch({
+    changes,
+    effects,
+    annotations: [Transaction.remote.of(true), Transaction.addToHistory.of(false)],
+  });
+  // CodeMirror keeps the top line in place when it next measures, once per frame. A second
+  // transaction before that makes it forget how far the first one moved that line. Asking for a
+  // line makes it measure now.
+  if (view.contentHeight !== height) view.lineBlockAtHeight(0);
+  if (import.meta.env.DEV) assertEqual(view.state, page);
+}
+
+/**
+ * Makes the editor show everything that its page has, for code that needs the same places in both.
+ */
+export function showHeld(page: BoundText, view: EditorView): void {
+  const held = heldOf(view.state);
+  if (held !== undefined) show(page, view, held.changes, held.author);
+}
+
+/** Shows the edits and cursors of others, from the page. Returns a function that ends this. */
+export function showFrom(page: BoundText, view: EditorView): () => void {
+  const receive = (list: readonly TextChange[], author: Profile | undefined): void => {
+    // The view that replaces this one begins with everything that the page has.
+    if (!view.state.facet(isBound)) return;
+    const { doc } = view.state;
+    const before = heldOf(view.state);
+    const changes = composedChanges(list, before?.changes.newLength ?? doc.length);
+    const composing = view.plugin(composition);
+    const stretch = composing?.stretch;
+    if (before === undefined && stretch === undefined) {
+      show(page, view, changes, author);
+      return;
+    }
+    const all = before?.changes.compose(changes) ?? changes;
+    const [elsewhere, here] = splitAt(all, stretch ?? doc.lineAt(view.state.selection.main.head));
+    const isOne = before === undefined || before.author?.colour === author?.colour;
+    const held = here.empty ? undefined : { changes: here, author: isOne ? author : undefined };
+    show(page, view, elsewhere, author, held);
+    if (held === undefined) return;
+    composing?.wait(
+      ({ from, to }) => heldOf(view.state)?.changes.touchesRange(from, to) !== false,
+      () => showHeld(page, view),
+    );
+  };
+  const showCursors = (): void => {
+    const cursors = cursorsOf(page, heldOf(view.state));
+    if (!cursorsChanged(view.state, cursors)) return;
+    view.dispatch({ effects: setCursors.of(cursors), annotations: Transaction.remote.of(true) });
+  };
+  const ends = [page.subscribe(receive), page.subscribeCursors(showCursors)];
+  showCursors();
+  return () => {
+    for (const end of ends) end();
+  };
+}
+
+/** Only in development: an editor that differs from its page must not go on writing. */
+function assertEqual(state: EditorState, page: BoundText): void {
+  if (!state.facet(isBound)) return;
+  const length = heldOf(state)?.changes.newLength ?? state.doc.length;
+  assert(length === page.text().length, 'the editor and its page hold texts of different lengths');
+}

@@ -1,0 +1,49 @@
+/**
+ * Undo and redo by the page, which knows who wrote each character (src/crdt/undo). CodeMirror's own
+ * undo would write deleted words again, and anything attached to them, a comment or somebody's
+ * caret, would have lost its place.
+ */
+import type { Extension } from '@codemirror/state';
+import { EditorView, keymap, type Command } from '@codemirror/view';
+import type { BoundText } from './bound-text.ts';
+import { fromPage, showHeld } from './binding.ts';
+import { composedChanges } from './text-changes.ts';
+
+function revert(page: BoundText, which: 'undo' | 'redo', view: EditorView): boolean {
+  showHeld(page, view);
+  const changes = page.revert(which);
+  const last = changes.at(-1);
+  if (last === undefined) return false;
+  view.dispatch({
+    changes: composedChanges(changes, view.state.doc.length),
+    selection: { anchor: last.from + last.insert.length },
+    annotations: fromPage.of(true),
+    userEvent: which,
+    scrollIntoView: true,
+  });
+  return true;
+}
+
+export function undoOf(page: BoundText): Extension {
+  const undo: Command = view => revert(page, 'undo', view);
+  const redo: Command = view => revert(page, 'redo', view);
+  return [
+    keymap.of([
+      { key: 'Mod-z', run: undo, preventDefault: true },
+      { key: 'Mod-Shift-z', run: redo, preventDefault: true },
+      // On a Mac that key shows the browser's history.
+      { key: 'Ctrl-y', mac: 'Mod-Shift-z', run: redo, preventDefault: true },
+    ]),
+    // Handles the browser's own menu, and shaking a phone.
+    EditorView.domEventHandlers({
+      beforeinput: (event, view) => {
+        const which =
+          event.inputType === 'historyUndo' ? 'undo' : event.inputType === 'historyRedo' ? 'redo' : undefined;
+        if (which === undefined) return false;
+        event.preventDefault();
+        revert(page, which, view);
+        return true;
+      },
+    }),
+  ];
+}

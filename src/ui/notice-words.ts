@@ -1,0 +1,93 @@
+/** What is said below the bar if something is or was wrong with what is saved here. */
+import { assertNever } from '../base/assert.ts';
+import type { Keeping } from '../replica/status.ts';
+import { changesOf } from './quantities.ts';
+
+/** What this tab has shown before a reload and has not got back yet. */
+export function missingSentences(
+  missing: number,
+  connected: boolean,
+): { readonly title: string; readonly body: string } {
+  const title = `${changesOf(missing)} you saw here before ${missing === 1 ? 'is' : 'are'} not back yet.`;
+  return {
+    title,
+    body: connected ? 'They’re on their way.' : 'They come back when someone who has them is online.',
+  };
+}
+
+/** Everything that the browser had kept of the space is gone. */
+export const lostSentences = {
+  title: 'This browser lost its copy of this space.',
+  body: 'Get it back from someone who has it, or from a backup.',
+} as const;
+
+/** What this device's own disk had lost and others gave back. */
+export function takenBackSentence(takenBack: number): { readonly title: string; readonly body: string } {
+  return {
+    title: `This device had lost ${changesOf(takenBack)} of yours.`,
+    body: `Your other devices or other people still had ${takenBack === 1 ? 'it, and it’s' : 'them, and they’re'} back.`,
+  };
+}
+
+export type NotKeptReason = Extract<Keeping, { type: 'not-kept' }>['reason'];
+
+export function notKeptReason(reason: NotKeptReason): string {
+  switch (reason) {
+    case 'full':
+      return 'this disk is full';
+    case 'outdated':
+      return 'a newer version is open in another tab';
+    case 'closed':
+      return 'the browser closed the storage';
+    case 'failed':
+      return 'the disk doesn’t answer';
+    case 'crowded':
+      return 'this space is full';
+    default:
+      return assertNever(reason);
+  }
+}
+
+/**
+ * The banner: what happened, what it means for the typed words, and what to do. `since`: a time of
+ * day.
+ */
+export function notKeptSentences(
+  reason: NotKeptReason,
+  since: string,
+): { readonly title: string; readonly body: string } {
+  const title = 'Not saved.';
+  const lives = `What you typed since ${since} is in this tab only.`;
+  switch (reason) {
+    case 'full':
+      return {
+        title,
+        body: `This device’s disk is full. ${lives} Free up some space. Peerloom keeps trying.`,
+      };
+    case 'outdated':
+      return {
+        title,
+        body: `A newer version of Peerloom is open in another tab. ${lives} Copy it, then reload this tab. Everything you wrote before is safe.`,
+      };
+    case 'closed':
+      return { title, body: `The browser closed the storage. ${lives} Copy it, then reload this tab.` };
+    case 'failed':
+      return { title, body: `This device’s disk doesn’t answer. ${lives} Peerloom keeps trying.` };
+    case 'crowded':
+      return {
+        title,
+        body: `This space has reached its limit of devices, so new ones can’t write in it. ${lives} Copy it into a new space.`,
+      };
+    default:
+      return assertNever(reason);
+  }
+}
+
+/** What people press below the bar. */
+export const words = {
+  goOn: 'Continue without them',
+  close: 'Close',
+  copyText: 'Copy the text',
+  copied: 'Copied',
+  copyRefused: 'The browser refused to copy. Select the text and copy it.',
+} as const;

@@ -1,0 +1,61 @@
+import { describe, expect, test } from 'vitest';
+import type { Pill } from '../replica/status.ts';
+import { peer, status } from '../app/testing/plain-status.ts';
+import { isDip } from '../app/session/dip.ts';
+import { pillWords } from './pill-words.ts';
+
+const sentence = (pill: Pill, joining = false): string => {
+  const { word, detail } = pillWords(status(pill), joining);
+  return detail === '' ? word : `${word} · ${detail}`;
+};
+const signaling = 'connected';
+
+describe('the pill', () => {
+  test.each<[Pill, string]>([
+    [{ type: 'offline', changes: 12 }, 'Offline · 12 changes saved here'],
+    [{ type: 'offline', changes: 1 }, 'Offline · 1 change saved here'],
+    [{ type: 'only-here', keeping: false, signaling: 'unreachable' }, 'Saved on this device'],
+    [{ type: 'only-here', keeping: true, signaling }, 'Saving…'],
+    [{ type: 'alone', changes: 3, signaling }, 'Nobody else online · 3 changes to send'],
+    [{ type: 'together', holding: 3, known: 4, keeping: false, signaling }, 'Saved · on 3 of 4 devices'],
+    [{ type: 'together', holding: 3, known: 4, keeping: true, signaling }, 'Saving…'],
+    [{ type: 'not-kept', reason: 'full', changes: 2 }, 'Not saved: this disk is full'],
+  ])('says of %o: %s', (pill, words) => {
+    expect(sentence(pill)).toBe(words);
+  });
+
+  test('says that a guest looks for the others until one is there', () => {
+    expect(sentence({ type: 'only-here', keeping: false, signaling }, true)).toBe('Looking for the others…');
+    expect(sentence({ type: 'not-kept', reason: 'full', changes: 1 }, true)).toBe(
+      'Not saved: this disk is full',
+    );
+  });
+
+  test('says that what is shown is someone’s words, unless something worse is so', () => {
+    const looking = { verification: { type: 'looking', from: peer(1).replicaId } } as const;
+    const words = (pill: Pill) => pillWords({ ...status(pill), ...looking });
+    const together = words({ type: 'together', holding: 1, known: 2, keeping: false, signaling });
+    expect([together.word, together.detail]).toEqual(['Reading', 'not yet verified']);
+    expect(words({ type: 'not-kept', reason: 'full', changes: 1 }).word).toBe('Not saved: this disk is full');
+    expect(words({ type: 'offline', changes: 0 }).word).toBe('Offline');
+  });
+
+  test('takes fewer devices than before for a dip, more devices and other news for news', () => {
+    const at = (holding: number, known = 3, keeping = false) =>
+      status({ type: 'together', holding, known, keeping, signaling });
+    expect(isDip(at(3), at(1))).toBe(true);
+    expect(isDip(at(3), at(3, 3, true))).toBe(true);
+    expect(isDip(at(1), at(3))).toBe(false);
+    expect(isDip(at(3, 3), at(2, 4))).toBe(false);
+    expect(isDip(at(3), status({ type: 'offline', changes: 1 }))).toBe(false);
+  });
+
+  test('never takes it for a dip that someone’s words are shown, however short that is', () => {
+    const together: Pill = { type: 'together', holding: 1, known: 1, keeping: false, signaling };
+    const looking = status(
+      { ...together, keeping: true },
+      { verification: { type: 'looking', from: peer(1).replicaId } },
+    );
+    expect(isDip(status(together), looking)).toBe(false);
+  });
+});

@@ -1,0 +1,100 @@
+/**
+ * What the pill says. Pure. Its words are verbs that people use; each says what is true now, never
+ * more. What is said below it, and in the notices under the bar, loads later: evidence-words.ts,
+ * notice-words.ts.
+ */
+import { assertNever } from '../base/assert.ts';
+import type { SyncStatus } from '../replica/status.ts';
+import type { IconName } from './icons.ts';
+import { notKeptReason } from './notice-words.ts';
+import type { Copies } from '../replica/peers/devices.ts';
+import type { LockState } from '../space/locks/locks.ts';
+import { changesOf, countOf } from './quantities.ts';
+
+/** The hue of a state. `calm` is ink: there is nothing to worry about, and nothing to promise. */
+export type Tone = 'safe' | 'waiting' | 'broken' | 'calm';
+
+export interface PillWords {
+  readonly icon: IconName;
+  readonly tone: Tone;
+  readonly word: string;
+  /** What follows the dot, quieter; empty if the word says it all. */
+  readonly detail: string;
+}
+
+interface Standing {
+  readonly isReader?: boolean;
+  readonly lock?: LockState | undefined;
+}
+
+export function onDevices({ holding, known }: Copies): string {
+  return `on ${String(holding)} of ${countOf(known, 'device')}`;
+}
+
+/**
+ * `joining`: the space was opened by an invitation, nothing is here yet, and nobody is reached yet.
+ */
+export function pillWords(status: SyncStatus, joining = false, { isReader, lock }: Standing = {}): PillWords {
+  const { pill } = status;
+  const idle = isReader === true ? 'you read your copy' : 'nothing to send';
+  if (lock?.leftOut !== undefined && pill.type !== 'not-kept' && pill.type !== 'together')
+    return { icon: 'alone', tone: 'waiting', word: 'Not on the new lock', detail: '' };
+  if (joining && (pill.type === 'only-here' || pill.type === 'alone')) {
+    return { icon: 'search', tone: 'calm', word: 'Looking for the others…', detail: '' };
+  }
+  const { verification } = status;
+  const isUnproven = verification.type === 'reading' || verification.type === 'refuted';
+  if (isUnproven && (pill.type === 'only-here' || pill.type === 'alone')) {
+    return status.keeping.type === 'keeping'
+      ? keepingWords
+      : { icon: 'keeping', tone: 'calm', word: 'Saved', detail: 'not yet verified' };
+  }
+  if (verification.type === 'looking' && pill.type !== 'not-kept' && pill.type !== 'offline')
+    return { icon: 'keeping', tone: 'calm', word: 'Reading', detail: 'not yet verified' };
+  switch (pill.type) {
+    case 'not-kept':
+      return {
+        icon: 'warning',
+        tone: 'broken',
+        word: `Not saved: ${notKeptReason(pill.reason)}`,
+        detail: '',
+      };
+    case 'offline':
+      return pill.changes === 0
+        ? { icon: 'offline', tone: 'waiting', word: 'Offline', detail: idle }
+        : {
+            icon: 'offline',
+            tone: 'waiting',
+            word: `Offline · ${changesOf(pill.changes)} saved here`,
+            detail: '',
+          };
+    case 'only-here':
+      if (pill.keeping) return keepingWords;
+      return { icon: 'single', tone: 'safe', word: 'Saved on this device', detail: '' };
+    case 'alone':
+      if (status.keeping.type === 'keeping') return keepingWords;
+      return pill.changes === 0
+        ? { icon: 'alone', tone: 'calm', word: 'Nobody else online', detail: idle }
+        : {
+            icon: 'alone',
+            tone: 'waiting',
+            word: 'Nobody else online',
+            detail: `${changesOf(pill.changes)} to send`,
+          };
+    case 'together':
+      if (pill.keeping) return keepingWords;
+      return {
+        icon: 'kept',
+        tone: 'safe',
+        word: 'Saved',
+        detail: onDevices(pill),
+      };
+    default:
+      return assertNever(pill);
+  }
+}
+
+const keepingWords: PillWords = { icon: 'keeping', tone: 'calm', word: 'Saving…', detail: '' };
+
+/** Stands above what the pill rests on. */
+export const evidenceTitle = 'Where your work is';

@@ -6,18 +6,14 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { startLeashedPeer } from '../headless/leashed.testing.ts';
-import { AppServer } from './server.ts';
 import { expect, test } from './test.ts';
 import { Writer } from './writer.ts';
 
-let server: AppServer;
 let dataDir: string;
 test.beforeEach(async () => {
-  server = await AppServer.start();
   dataDir = await mkdtemp(join(tmpdir(), 'peerloom-e2e-peer-'));
 });
 test.afterEach(async () => {
-  await server.stop();
   await rm(dataDir, { recursive: true, force: true });
 });
 
@@ -25,6 +21,7 @@ const pillOf = async (writer: Writer) => (await writer.status()).pill;
 
 test('what one wrote and closed, another reads who comes later, through a replica that was killed in between', async ({
   browser,
+  server,
 }) => {
   const first = await browser.newContext();
   const ana = await Writer.open(first, server.url, 'Ana');

@@ -3,17 +3,8 @@
  * browser that will not do.
  */
 import type { BrowserContext, Page } from '@playwright/test';
-import { AppServer } from './server.ts';
 import { expect, test } from './test.ts';
 import { Writer } from './writer.ts';
-
-let server: AppServer;
-test.beforeAll(async () => {
-  server = await AppServer.start();
-});
-test.afterAll(async () => {
-  await server.stop();
-});
 
 const title = (page: Page) => page.getByRole('heading', { level: 1 });
 const editorOf = (page: Page) => page.getByRole('textbox', { name: 'Page' });
@@ -29,6 +20,7 @@ async function pageOf(context: BrowserContext, address: string): Promise<Page> {
 
 test('an invitation outlives a disk that fails and the browser inside another program, and leaves the address @slow', async ({
   browser,
+  server,
 }) => {
   const ana = await Writer.open(await browser.newContext(), server.url, 'Ana');
   await ana.type('The ferry leaves at nine.');
@@ -66,6 +58,7 @@ test('an invitation outlives a disk that fails and the browser inside another pr
 
 test('an address that is no invitation says what it is and makes no space; who has its space is led to the page @slow', async ({
   browser,
+  server,
 }) => {
   const ana = await Writer.open(await browser.newContext(), server.url, 'Ana');
   await ana.type('# Ferry notes');
@@ -105,6 +98,7 @@ test('an address that is no invitation says what it is and makes no space; who h
 
 test('a browser without the keys of a device is told so, with those that have them, and keeps no space', async ({
   browser,
+  server,
 }) => {
   const context = await browser.newContext({ permissions: ['clipboard-read', 'clipboard-write'] });
   await context.addInitScript(() => {

@@ -1,20 +1,12 @@
 /** Bookings: what must be decided once, by a group of devices that come and go. */
 import { Booker, bookers, errorsOf, five, leaderOf, sidesOf, split } from './booking.ts';
 import { soonStable } from './group-tuning.ts';
-import { AppServer } from './server.ts';
 import { expect, test } from './test.ts';
 import { Writer } from './writer.ts';
 
-let server: AppServer;
-test.beforeAll(async () => {
-  server = await AppServer.start();
-});
-test.afterAll(async () => {
-  await server.stop();
-});
-
 test('five devices, three of which decide, are split: the same slot booked on both sides is confirmed once, where two of the three are; the others keep a wish', async ({
   browser,
+  server,
 }) => {
   const all = await bookers(browser, server.url, five, { voters: 3, slots: ['Saturday 10:00'] });
   await expect(all[0]!.deciding).toContainText(
@@ -47,7 +39,7 @@ test('five devices, three of which decide, are split: the same slot booked on bo
 test(
   'the leader is killed in the middle of a booking: one owner, and asking again changes nothing',
   { tag: '@slow' },
-  async ({ browser }) => {
+  async ({ browser, server }) => {
     const slots = ['Room 1', 'Room 2', 'Room 3'];
     const all = await bookers(browser, server.url, five, { voters: 3, slots });
     let up = [...all];
@@ -88,7 +80,7 @@ test(
 test(
   'a wish outlives its tab; two devices say which of them decides, and who waits for it',
   { tag: '@slow' },
-  async ({ browser }) => {
+  async ({ browser, server }) => {
     const [ana, bo] = (await bookers(browser, server.url, ['Ana', 'Bo'], {
       voters: 1,
       slots: ['Table 4', 'Table 5'],
@@ -127,7 +119,7 @@ test(
 test(
   'two tabs of the device that decides: the first is closed, and the second decides',
   { tag: '@slow' },
-  async ({ browser }) => {
+  async ({ browser, server }) => {
     const slots = ['Court 1', 'Court 2'];
     const [ana, bo] = (await bookers(browser, server.url, ['Ana', 'Bo'], { voters: 1, slots })) as [
       Booker,
@@ -148,6 +140,7 @@ test(
 
 test('what is held is nobody else’s until it is confirmed, let go, or its time is over', async ({
   browser,
+  server,
 }) => {
   const slots = ['Boat', 'Bike', 'Tent'];
   const [ana, bo] = (await bookers(browser, server.url, ['Ana', 'Bo'], { voters: 1, slots })) as [
@@ -182,7 +175,7 @@ test('what is held is nobody else’s until it is confirmed, let go, or its time
   expect(errorsOf([ana])).toEqual([]);
 });
 
-test('seats and tickets, by keyboard, on a phone as well', async ({ browser }) => {
+test('seats and tickets, by keyboard, on a phone as well', async ({ browser, server }) => {
   const phone = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true };
   const ana = new Booker(
     await Writer.open(await soonStable(await browser.newContext()), server.url, 'Ana'),
@@ -225,6 +218,7 @@ async function linkOf({ page }: Booker): Promise<string> {
 
 test('a ticket that a device has in hand is certain at once while nobody else is there; the next one waits', async ({
   browser,
+  server,
 }) => {
   const [ana, bo] = (await bookers(browser, server.url, ['Ana', 'Bo'], { voters: 1 })) as [Booker, Booker];
   await ana.page.getByRole('combobox', { name: 'How it is booked' }).selectOption('tickets');
@@ -246,6 +240,7 @@ test('a ticket that a device has in hand is certain at once while nobody else is
 
 test('a guest on a phone comes to the sheet, not to an empty page, and books under a name @slow', async ({
   browser,
+  server,
 }) => {
   const [ana] = (await bookers(browser, server.url, ['Ana'], { voters: 1, slots: ['Monday'] })) as [Booker];
   const phone = await (await browser.newContext({ viewport: { width: 390, height: 780 } })).newPage();

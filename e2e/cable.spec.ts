@@ -18,8 +18,8 @@ for (const [end, until] of [
   test(
     `a cable pulled out at the ${end}, until its link is ${until}, stops delivery and heals within five seconds`,
     { tag: ['@alone', '@slow'] },
-    async () => {
-      await onCables(async ({ ana, bo, host }) => {
+    async ({ server }) => {
+      await onCables(server, async ({ ana, bo, host }) => {
         const off = (): void => {
           host.unplug(end);
         };
@@ -35,8 +35,8 @@ for (const [end, until] of [
 test(
   'a host that comes to another address, as from one network to the next, is met again there',
   { tag: ['@alone', '@slow'] },
-  async () => {
-    await onCables(async ({ ana, bo, host }) => {
+  async ({ server }) => {
+    await onCables(server, async ({ ana, bo, host }) => {
       await ana.append(' At home.');
       await expect(bo.editor).toContainText('At home.');
       host.move();

@@ -1,20 +1,12 @@
 /** The browser's own clipboard, between two spaces and a page that means harm. */
-import { AppServer } from './server.ts';
 import { expect, test } from './test.ts';
 import { Writer } from './writer.ts';
-
-let server: AppServer;
-test.beforeAll(async () => {
-  server = await AppServer.start();
-});
-test.afterAll(async () => {
-  await server.stop();
-});
 
 const hostile = `<style>p{background:url(https://example.org/style.png)}</style><h2 style="color:red" onclick="harmed=1">Plan</h2><p><span style="font-weight:700">bold</span> <a href="javascript:harmed=2">run</a></p><img src="https://example.org/far.png" alt="Far"><img src="https://example.org/pixel.gif" width="1" height="1"><img src=x onerror="harmed=3"><script>harmed=4</script>`;
 
 test('a page with its picture goes from one space to another letter for letter, and to others with its headings', async ({
   browser,
+  server,
 }) => {
   const permissions = ['clipboard-read', 'clipboard-write'];
   const ana = await Writer.open(await browser.newContext({ permissions }), server.url);

@@ -3,7 +3,6 @@
  * of itself, on everybody's screen.
  */
 import type { Page } from '@playwright/test';
-import { AppServer } from './server.ts';
 import { expect, test } from './test.ts';
 import { Writer } from './writer.ts';
 
@@ -18,38 +17,36 @@ async function allowKeeping(page: Page, origin: string): Promise<void> {
   });
 }
 
-test('two full copies, one protected: on both screens, and what an absent one has', async ({ browser }) => {
-  const server = await AppServer.start();
-  try {
-    const ana = await Writer.open(await browser.newContext(), server.url, 'Ana');
-    await ana.type('The ferry leaves at nine.');
-    const bo = await Writer.open(await browser.newContext(), await ana.shareLink(), 'Bo');
-    await ana.connectedTo(1);
-    const evidence = ({ page }: Writer) => page.getByRole('dialog', { name: 'Where your work is' });
-    for (const writer of [ana, bo]) {
-      await writer.openPill();
-      await expect(evidence(writer)).toContainText('Both devices have everything.');
-      await expect(evidence(writer)).toContainText('The browser may clear it when space runs low.');
-      await writer.page.keyboard.press('Escape');
-    }
-
-    await allowKeeping(ana.page, server.url);
-    await ana.page.getByRole('link', { name: 'Settings' }).click();
-    await ana.page.getByRole('button', { name: 'Ask the browser to keep it' }).click();
-    await ana.openPill();
-    await expect(evidence(ana)).toContainText('The browser won’t clear it.');
-    await bo.openPill();
-    await expect(evidence(bo)).toContainText('One other copy is protected from being cleared.');
-    await expect(evidence(bo)).toContainText('The browser may clear it when space runs low.');
-    await bo.page.keyboard.press('Escape');
-
-    // Somebody who goes is remembered with when they were seen, and what they have.
-    await ana.page.goto('about:blank');
-    await expect(bo.page.getByRole('region', { name: 'People' })).toContainText(
-      /Last seen today \d\d:\d\d · has everything/,
-    );
-    expect(bo.errors).toEqual([]);
-  } finally {
-    await server.stop();
+test('two full copies, one protected: on both screens, and what an absent one has', async ({
+  browser,
+  server,
+}) => {
+  const ana = await Writer.open(await browser.newContext(), server.url, 'Ana');
+  await ana.type('The ferry leaves at nine.');
+  const bo = await Writer.open(await browser.newContext(), await ana.shareLink(), 'Bo');
+  await ana.connectedTo(1);
+  const evidence = ({ page }: Writer) => page.getByRole('dialog', { name: 'Where your work is' });
+  for (const writer of [ana, bo]) {
+    await writer.openPill();
+    await expect(evidence(writer)).toContainText('Both devices have everything.');
+    await expect(evidence(writer)).toContainText('The browser may clear it when space runs low.');
+    await writer.page.keyboard.press('Escape');
   }
+
+  await allowKeeping(ana.page, server.url);
+  await ana.page.getByRole('link', { name: 'Settings' }).click();
+  await ana.page.getByRole('button', { name: 'Ask the browser to keep it' }).click();
+  await ana.openPill();
+  await expect(evidence(ana)).toContainText('The browser won’t clear it.');
+  await bo.openPill();
+  await expect(evidence(bo)).toContainText('One other copy is protected from being cleared.');
+  await expect(evidence(bo)).toContainText('The browser may clear it when space runs low.');
+  await bo.page.keyboard.press('Escape');
+
+  // Somebody who goes is remembered with when they were seen, and what they have.
+  await ana.page.goto('about:blank');
+  await expect(bo.page.getByRole('region', { name: 'People' })).toContainText(
+    /Last seen today \d\d:\d\d · has everything/,
+  );
+  expect(bo.errors).toEqual([]);
 });

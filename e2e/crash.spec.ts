@@ -14,7 +14,6 @@ import { chromium } from '@playwright/test';
 import puppeteer, { type Browser, type Page } from 'puppeteer-core';
 import { drawn } from '../scripts/commit.mjs';
 import { findChromium, launchArgs } from '../scripts/chromium.mjs';
-import { AppServer } from './server.ts';
 import { expect, test } from './test.ts';
 import './writer.ts';
 
@@ -136,9 +135,8 @@ const look = (page: Page) =>
   });
 
 for (const point of kills > 1 ? points : drawn(points, 1))
-  test(`killed at ${point}: what was kept is there, and no half batch`, async () => {
+  test(`killed at ${point}: what was kept is there, and no half batch`, async ({ server }) => {
     test.setTimeout(60_000 + kills * 40_000);
-    const server = await AppServer.start();
     const profile = mkdtempSync(join(tmpdir(), 'peerloom-killed-'));
     let [struck, kept] = [0, ''];
     try {
@@ -180,7 +178,6 @@ for (const point of kills > 1 ? points : drawn(points, 1))
       process.stdout.write(`${point}: ${struck} of ${kills} struck, ${words} words kept\n`);
       expect(struck).toBeGreaterThan(kills / 2);
     } finally {
-      await server.stop();
       rmSync(profile, { recursive: true, force: true });
     }
   });

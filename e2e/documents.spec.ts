@@ -1,18 +1,10 @@
 /** Many documents in a space: made, named, ordered and edited by two people, together and apart. */
 import type { Browser, Page } from '@playwright/test';
-import { AppServer } from './server.ts';
+import type { AppServer } from './server.ts';
 import { expect, test } from './test.ts';
 import { Writer } from './writer.ts';
 
-let server: AppServer;
-test.beforeAll(async () => {
-  server = await AppServer.start();
-});
-test.afterAll(async () => {
-  await server.stop();
-});
-
-async function two(browser: Browser): Promise<{ ana: Writer; bo: Writer }> {
+async function two(server: AppServer, browser: Browser): Promise<{ ana: Writer; bo: Writer }> {
   const ana = await Writer.open(await browser.newContext(), server.url, 'Ana');
   const bo = await Writer.open(await browser.newContext(), await ana.shareLink(), 'Bo');
   await ana.connectedTo(1);
@@ -52,8 +44,9 @@ async function addCards(page: Page, to: string, ...titles: readonly string[]): P
 
 test('pages are made, named by their first line, renamed, ordered, deleted and restored; a reload comes back to the one that was open', async ({
   browser,
+  server,
 }) => {
-  const { ana, bo } = await two(browser);
+  const { ana, bo } = await two(server, browser);
   await ana.type('# Ferry notes');
   await expect(links(ana.page)).toHaveText(['Ferry notes']);
   await make(ana.page, 'Page');
@@ -93,8 +86,8 @@ test('pages are made, named by their first line, renamed, ordered, deleted and r
 test(
   'two who make documents apart have made two, and what they call the space is one name',
   { tag: '@slow' },
-  async ({ browser }) => {
-    const { ana, bo } = await two(browser);
+  async ({ browser, server }) => {
+    const { ana, bo } = await two(server, browser);
     await ana.type('# Plan');
     await bo.shows('# Plan');
     await ana.switchNetwork(false);
@@ -121,8 +114,9 @@ test(
 
 test('one card moved by two people at once, by hand and by keys, is in one place and once', async ({
   browser,
+  server,
 }) => {
-  const { ana, bo } = await two(browser);
+  const { ana, bo } = await two(server, browser);
   await make(ana.page, 'Board');
   await addCards(ana.page, 'To do', 'Table cloth', 'Lanterns', 'Charts');
   await expect(links(bo.page)).toHaveText(['Untitled', 'Untitled board']);
@@ -166,8 +160,9 @@ test('one card moved by two people at once, by hand and by keys, is in one place
 
 test('votes given apart are all counted, a changed mind once; what is counted on both sides adds up', async ({
   browser,
+  server,
 }) => {
-  const { ana, bo } = await two(browser);
+  const { ana, bo } = await two(server, browser);
   await make(ana.page, 'Poll');
   await ana.page.getByRole('textbox', { name: 'Name of the poll' }).fill('Which harbour?');
   for (const answer of ['North', 'South']) {
@@ -204,7 +199,7 @@ test('votes given apart are all counted, a changed mind once; what is counted on
 test(
   'another space is made, and one comes back to the first with what was open there',
   { tag: '@slow' },
-  async ({ browser }) => {
+  async ({ browser, server }) => {
     const ana = await Writer.open(await browser.newContext(), server.url, 'Ana');
     await ana.type('# Harbour');
     await make(ana.page, 'Page');

@@ -1,18 +1,10 @@
 /** What people are used to from other editors: undo that outlives a reload, links, copies. */
-import { AppServer } from './server.ts';
 import { expect, test } from './test.ts';
 import { Writer } from './writer.ts';
 
-let server: AppServer;
-test.beforeAll(async () => {
-  server = await AppServer.start();
-});
-test.afterAll(async () => {
-  await server.stop();
-});
-
 test('what was written before a reload can still be undone, around what others wrote', async ({
   browser,
+  server,
 }) => {
   const ana = await Writer.open(await browser.newContext(), server.url, 'Ana');
   await ana.type('First.');
@@ -39,7 +31,7 @@ test('what was written before a reload can still be undone, around what others w
   expect([...ana.errors, ...bo.errors]).toEqual([]);
 });
 
-test('no caret stays on the page of somebody who is offline @slow', async ({ browser }) => {
+test('no caret stays on the page of somebody who is offline @slow', async ({ browser, server }) => {
   const ana = await Writer.open(await browser.newContext(), server.url, 'Ana');
   await ana.type('Ferry notes.');
   const bo = await Writer.open(await browser.newContext(), await ana.shareLink(), 'Bo');
@@ -54,7 +46,7 @@ test('no caret stays on the page of somebody who is offline @slow', async ({ bro
   await expect(caret).toHaveCount(1);
 });
 
-test('a page is duplicated, linked to, and says which page links to it', async ({ context }) => {
+test('a page is duplicated, linked to, and says which page links to it', async ({ context, server }) => {
   const ana = await Writer.open(context, server.url, 'Ana');
   const { page, editor } = ana;
   const rail = page.getByRole('navigation', { name: 'Documents' });

@@ -7,7 +7,6 @@ import { createRequire } from 'node:module';
 import type { Page } from '@playwright/test';
 import { drawn } from '../scripts/commit.mjs';
 import { atRest } from '../src/app/testing/at-rest.ts';
-import { AppServer } from './server.ts';
 import { expect, test } from './test.ts';
 import { Writer } from './writer.ts';
 
@@ -18,14 +17,6 @@ interface Violation {
   readonly impact: string;
   readonly nodes: readonly { readonly html: string }[];
 }
-
-let server: AppServer;
-test.beforeAll(async () => {
-  server = await AppServer.start();
-});
-test.afterAll(async () => {
-  await server.stop();
-});
 
 /** Injected past the page's own policy, as a browser extension is. */
 async function faultsOf(page: Page, screen: string): Promise<string[]> {
@@ -51,7 +42,7 @@ const ways = [
 ] as const;
 
 for (const { colorScheme, width } of drawn(ways, 1, JSON.stringify)) {
-  test(`every screen, ${colorScheme}, ${String(width)} px @slow`, async ({ browser }) => {
+  test(`every screen, ${colorScheme}, ${String(width)} px @slow`, async ({ browser, server }) => {
     const viewport = { width, height: 800 };
     const isPhone = width < 700;
     const context = await browser.newContext({ colorScheme, viewport, bypassCSP: true, hasTouch: isPhone });

@@ -10,7 +10,7 @@ import { extname, join, normalize } from 'node:path';
 import type { Browser, Page } from '@playwright/test';
 import { bundleLibraries } from '../scripts/build-package.mjs';
 import type { Space } from '../src/space/space.ts';
-import { AppServer, freePort } from './server.ts';
+import { freePort, type AppServer } from './server.ts';
 import { expect, test } from './test.ts';
 import { Writer } from './writer.ts';
 
@@ -45,12 +45,13 @@ test.beforeAll(async () => {
     );
   });
   await new Promise<void>(resolve => files.listen(0, '127.0.0.1', resolve));
+});
+test.beforeEach(async ({ startServer }) => {
   const port = await freePort();
-  // Of the pages that may use it the app's own have to be named as well, once any are.
-  app = await AppServer.start(['--origin', origin(), '--origin', `http://localhost:${String(port)}`], port);
+  // Once any origin is named, the app's own has to be named too.
+  app = await startServer(['--origin', origin(), '--origin', `http://localhost:${String(port)}`], port);
 });
 test.afterAll(async () => {
-  await app.stop();
   files.close();
   files.closeAllConnections();
   await rm(built, { recursive: true, force: true });

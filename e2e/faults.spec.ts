@@ -6,7 +6,6 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { chromium, type Browser } from '@playwright/test';
 import { findChromium, launchArgs } from '../scripts/chromium.mjs';
-import { AppServer } from './server.ts';
 import { expect, test } from './test.ts';
 import { allEqual, Writer } from './writer.ts';
 
@@ -58,18 +57,10 @@ class KillableBrowser {
   }
 }
 
-let server: AppServer;
-test.beforeEach(async () => {
-  server = await AppServer.start();
-});
-test.afterEach(async () => {
-  await server.stop();
-});
-
 test(
   'a browser killed, not closed, and reopened with the server stopped keeps the last acknowledged keystroke',
   { tag: '@slow' },
-  async () => {
+  async ({ server }) => {
     const profile = await mkdtemp(join(tmpdir(), 'peerloom-kill-'));
     const started: KillableBrowser[] = [];
     try {
@@ -115,7 +106,7 @@ const logsIn = async (folder: string): Promise<string[]> =>
 test(
   'killed in the middle of a write, and killed again: the browser loses nothing of ours',
   { tag: '@slow' },
-  async () => {
+  async ({ server }) => {
     const profile = await mkdtemp(join(tmpdir(), 'peerloom-torn-'));
     let running: KillableBrowser | undefined;
     const open = async (): Promise<Writer> => {
@@ -153,7 +144,7 @@ test(
 test(
   'a full disk is said, loses nothing kept, sends nothing unkept, and goes on when there is room',
   { tag: '@slow' },
-  async ({ browser }) => {
+  async ({ browser, server }) => {
     const profile = await mkdtemp(join(tmpdir(), 'peerloom-full-'));
     const context = await chromium.launchPersistentContext(profile, {
       executablePath: findChromium() ?? chromium.executablePath(),
@@ -199,6 +190,7 @@ test(
 
 test('a dead signaling server is said and retried, and people already connected go on', async ({
   browser,
+  server,
 }) => {
   const ana = await Writer.open(await browser.newContext(), server.url, 'Ana');
   await ana.type('Before.');
@@ -223,7 +215,7 @@ test('a dead signaling server is said and retried, and people already connected 
 test(
   'a killed tab is silent, then gone; a closed one leaves at once; a reload is one person',
   { tag: '@slow' },
-  async ({ browser }) => {
+  async ({ browser, server }) => {
     const ana = await Writer.open(await browser.newContext(), server.url, 'Ana');
     await ana.type('x');
     const link = await ana.shareLink();
@@ -247,6 +239,7 @@ test(
 
 test('malformed frames from a peer are counted and dropped, and the page goes on @slow', async ({
   browser,
+  server,
 }) => {
   const ana = await Writer.open(await browser.newContext(), server.url, 'Ana');
   await ana.type('Fine.');
@@ -273,6 +266,7 @@ test('malformed frames from a peer are counted and dropped, and the page goes on
 
 test('malformed messages from the server are counted and dropped, and people still meet @slow', async ({
   browser,
+  server,
 }) => {
   const context = await browser.newContext();
   const rubbish = [

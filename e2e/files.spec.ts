@@ -2,17 +2,8 @@
 import { readFile } from 'node:fs/promises';
 import type { Download, Page } from '@playwright/test';
 import { strFromU8, unzipSync } from 'fflate';
-import { AppServer } from './server.ts';
 import { expect, test } from './test.ts';
 import { Writer } from './writer.ts';
-
-let server: AppServer;
-test.beforeAll(async () => {
-  server = await AppServer.start();
-});
-test.afterAll(async () => {
-  await server.stop();
-});
 
 const page1 = `# Ferry notes
 
@@ -49,6 +40,7 @@ async function exported(page: Page, what: string, as: string): Promise<Download>
 
 test('a document and a space are exported as Markdown, HTML and JSON, and a Markdown file comes in as it left', async ({
   browser,
+  server,
 }) => {
   const ana = await Writer.open(await browser.newContext(), server.url, 'Ana');
   const { page } = ana;
@@ -103,7 +95,7 @@ test('a document and a space are exported as Markdown, HTML and JSON, and a Mark
   expect(ana.errors).toEqual([]);
 });
 
-test('votes leave as a spreadsheet for people and as CSV for programs', async ({ browser }) => {
+test('votes leave as a spreadsheet for people and as CSV for programs', async ({ browser, server }) => {
   const ana = await Writer.open(await browser.newContext(), server.url, 'Ana');
   const { page } = ana;
   await command(page, 'new poll');
@@ -124,7 +116,7 @@ test('votes leave as a spreadsheet for people and as CSV for programs', async ({
   expect(ana.errors).toEqual([]);
 });
 
-test('what is printed is the whole document and nothing of the app', async ({ browser }) => {
+test('what is printed is the whole document and nothing of the app', async ({ browser, server }) => {
   const ana = await Writer.open(await browser.newContext(), server.url, 'Ana');
   const { page } = ana;
   await page.evaluate(() => {
@@ -156,7 +148,7 @@ test('what is printed is the whole document and nothing of the app', async ({ br
   expect(ana.errors).toEqual([]);
 });
 
-test('the policy of the page is in the build as well as in its headers', async ({ page }) => {
+test('the policy of the page is in the build as well as in its headers', async ({ page, server }) => {
   await page.goto(server.url);
   const inPage = await page.locator('meta[http-equiv="Content-Security-Policy"]').getAttribute('content');
   const inHeader = (await page.request.get(server.url)).headers()['content-security-policy'] ?? '';

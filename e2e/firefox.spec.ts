@@ -12,22 +12,18 @@ import type { DocumentId } from '../src/base/ids.ts';
 import { decodeLinkFragment } from '../src/base/space-keys.ts';
 import { networkEvent, pull } from './levers.ts';
 import { PuppetWriter, haveFirefox, startFirefox } from './puppets.ts';
-import { AppServer } from './server.ts';
 import { allTheSame, clothOf, connectedOf, everything, tabOf } from './tab.ts';
 import { expect, test } from './test.ts';
 import { Writer, allEqual } from './writer.ts';
 
-let server: AppServer;
 let firefox: Browser | undefined;
 test.beforeEach(async () => {
   test.skip(!haveFirefox(), 'no Firefox here, and none can be installed: apt-get install firefox-esr');
-  server = await AppServer.start();
   firefox = await startFirefox();
 });
 test.afterEach(async () => {
   await firefox?.close();
   firefox = undefined;
-  await server.stop();
 });
 
 async function bothShow(ana: Writer, bo: PuppetWriter, text: string): Promise<void> {
@@ -38,7 +34,7 @@ async function bothShow(ana: Writer, bo: PuppetWriter, text: string): Promise<vo
 test(
   'Firefox and Chromium write one page together, whichever of them dials',
   { tag: '@slow' },
-  async ({ browser }) => {
+  async ({ browser, server }) => {
     if (firefox === undefined) throw new Error('no Firefox');
     const ana = await Writer.open(await browser.newContext(), server.url, 'Ana');
     await ana.type('From Chromium.');
@@ -68,7 +64,7 @@ test(
   },
 );
 
-test('a page that Firefox has begun is kept there, and Chromium joins it', async ({ browser }) => {
+test('a page that Firefox has begun is kept there, and Chromium joins it', async ({ browser, server }) => {
   if (firefox === undefined) throw new Error('no Firefox');
   const bo = await PuppetWriter.open(firefox, server.url);
   await bo.append('Begun in Firefox.');
@@ -87,7 +83,9 @@ test('a page that Firefox has begun is kept there, and Chromium joins it', async
 const kept = ({ page }: PuppetWriter) =>
   expect.poll(() => page.evaluate(() => globalThis.peerloom?.session.status().keeping.type)).toBe('kept');
 
-test('a cold load in Firefox: a caret in an editable page, no dialog, no other origin @slow', async () => {
+test('a cold load in Firefox: a caret in an editable page, no dialog, no other origin @slow', async ({
+  server,
+}) => {
   if (firefox === undefined) throw new Error('no Firefox');
   const asked = new Set<string>();
   const ana = await PuppetWriter.open(firefox, server.url, page => {
@@ -118,7 +116,7 @@ test('a cold load in Firefox: a caret in an editable page, no dialog, no other o
 test(
   'Firefox killed after “Kept on this device”, the server stopped, reopened: intact',
   { tag: '@slow' },
-  async () => {
+  async ({ server }) => {
     const profile = await mkdtemp(join(tmpdir(), 'peerloom-firefox-'));
     let mine: Browser | undefined;
     try {
@@ -148,7 +146,7 @@ test(
 test(
   'an invitation into Firefox brings names, carets and text; the key is in no request and no signaling frame',
   { tag: '@slow' },
-  async ({ browser }) => {
+  async ({ browser, server }) => {
     if (firefox === undefined) throw new Error('no Firefox');
     const ana = await Writer.open(await browser.newContext(), server.url, 'Ana');
     await ana.type('The ferry leaves at nine.');
@@ -214,7 +212,7 @@ test(
 test(
   'signaling stopped: edits flow between Firefox and Chromium, Firefox says so, and it recovers',
   { tag: '@slow' },
-  async ({ browser }) => {
+  async ({ browser, server }) => {
     if (firefox === undefined) throw new Error('no Firefox');
     const ana = await Writer.open(await browser.newContext(), server.url, 'Ana');
     await ana.type('Before.');
@@ -239,7 +237,7 @@ for (const lever of ['the app’s switch', 'an `offline` event'] as const)
   test(
     `in Firefox ${lever} stops delivery within 200 ms, is seen and heals within five seconds each`,
     { tag: ['@alone', '@slow'] },
-    async ({ browser }) => {
+    async ({ browser, server }) => {
       if (firefox === undefined) throw new Error('no Firefox');
       const bo = await Writer.open(await browser.newContext(), server.url, 'Bo');
       await bo.type('Together.');
@@ -260,7 +258,7 @@ for (const lever of ['the app’s switch', 'an `offline` event'] as const)
 test(
   'five peers, two of them in Firefox, split 2 | 3 and edit each kind of document: healed, all is the same and so is its cloth',
   { tag: '@slow' },
-  async ({ browser }) => {
+  async ({ browser, server }) => {
     if (firefox === undefined) throw new Error('no Firefox');
     const ana = await Writer.open(await browser.newContext(), server.url, 'Ana');
     await ana.type('Start. ');

@@ -8,7 +8,6 @@
 import { bookers, errorsOf, type Booker } from './booking.ts';
 import type { PhoneState } from './phone.ts';
 import { Phones } from './phones.ts';
-import { AppServer } from './server.ts';
 import { expect, test } from './test.ts';
 
 const devices = Number(process.env.PEERLOOM_HALL ?? 6);
@@ -20,15 +19,12 @@ const waveMax = 4;
 /** Longer than the parting lasts. */
 const patience = { timeout: devices > 8 ? 420_000 : 240_000 };
 
-let server: AppServer;
 let phones: Phones;
-test.beforeEach(async () => {
-  server = await AppServer.start();
+test.beforeEach(() => {
   phones = new Phones(devices - 3);
 });
 test.afterEach(async () => {
   await phones.close();
-  await server.stop();
 });
 
 const lecture = ({ page }: Booker) => page.getByRole('region', { name: 'A lecture' });
@@ -48,7 +44,7 @@ async function sit({ page }: Booker, row: number): Promise<void> {
 test(
   `a hall of ${String(devices)} is parted by its rows, both sides write and book, and it heals`,
   { tag: '@slow' },
-  async ({ browser }) => {
+  async ({ browser, server }) => {
     test.setTimeout(devices > 8 ? 3_600_000 : 600_000);
     const all = await bookers(browser, server.url, ['Ana', 'Bo', 'Cleo'], {
       voters: 3,

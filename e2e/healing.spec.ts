@@ -4,24 +4,16 @@
  */
 import { drawn } from '../scripts/commit.mjs';
 import { networkEvent, pull } from './levers.ts';
-import { AppServer } from './server.ts';
 import { tabOf } from './tab.ts';
 import { expect, test } from './test.ts';
 import { Writer } from './writer.ts';
-
-let server: AppServer;
-test.beforeEach(async () => {
-  server = await AppServer.start();
-});
-test.afterEach(async () => {
-  await server.stop();
-});
 
 const levers = ['the app’s switch', 'the browser’s offline mode', 'an `offline` event'] as const;
 
 for (const lever of drawn(levers, 1)) {
   test(`${lever} stops delivery within 200 ms, is seen and heals within five seconds each`, async ({
     browser,
+    server,
   }) => {
     const context = await browser.newContext();
     const ana = await Writer.open(context, server.url, 'Ana');

@@ -6,21 +6,12 @@ import { check } from '../src/sim/histories/check.ts';
 import { casModel } from '../src/sim/histories/models/compare-and-set.ts';
 import { bookers, errorsOf, five, sidesOf, split } from './booking.ts';
 import { historyOf, stop, toldTo, work } from './recorded.ts';
-import { AppServer } from './server.ts';
 import { expect, test } from './test.ts';
-
-let server: AppServer;
-test.beforeAll(async () => {
-  server = await AppServer.start();
-});
-test.afterAll(async () => {
-  await server.stop();
-});
 
 test(
   'what five tabs booked and swapped, through a cut and the kill of the leader, can have happened one after the other; with one booking confirmed twice it cannot',
   { tag: '@slow' },
-  async ({ browser }) => {
+  async ({ browser, server }) => {
     const all = await bookers(browser, server.url, five, { voters: 3 });
     const [[ana, bo], [cleo, dev, eli]] = await sidesOf(all);
     const working = [bo, cleo, dev, eli].map((one, n) => work(one, 'bcde'.charAt(n)));

@@ -5,15 +5,17 @@ import { chmod, mkdtemp, readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
-import { chromium, expect, test, type Browser } from '@playwright/test';
+import { chromium, type Browser } from '@playwright/test';
 import { startLeashedPeer } from '../headless/leashed.testing.ts';
 import { findChromium, launchArgs } from '../scripts/chromium.mjs';
 import { Proxy, type Certificate, type ProxyOptions } from './proxies.ts';
 import { selfSigned } from './self-signed.ts';
-import { AppServer, freePort } from './server.ts';
+import { freePort, type AppServer } from './server.ts';
+import { expect, test } from './test.ts';
 import { allEqual, Writer } from './writer.ts';
 
-const drawn = { tag: '@slow' };
+const slow = { tag: '@slow' };
+const behindProxy = ['--trusted-hops', '1'];
 let folder: string;
 /** The browser trusts this one, and no other. */
 let certificate: Certificate;
@@ -52,12 +54,6 @@ test.afterAll(async () => {
 });
 
 const device = (serviceWorkers: 'allow' | 'block' = 'block') => browser.newContext({ serviceWorkers });
-
-async function served(...args: string[]): Promise<AppServer> {
-  const server = await AppServer.start(['--trusted-hops', '1', ...args]);
-  running.push(server);
-  return server;
-}
 async function before(name: 'nginx' | 'caddy', { port }: AppServer, options: Partial<ProxyOptions> = {}) {
   const proxy = await Proxy.start(name, { behind: port, certificate, ...options });
   running.push(proxy);
@@ -106,36 +102,40 @@ async function doctorOf({ page, pill }: Writer) {
   return page.getByRole('region', { name: 'Connection doctor' }).locator('[data-step=meeting]');
 }
 
-test('under a path behind nginx, as in the example', async () => {
-  const server = await served();
+test('under a path behind nginx, as in the example', async ({ startServer }) => {
+  const server = await startServer(behindProxy);
   const { url } = await before('nginx', server);
   const { link } = await firstTest(`${url}/loom/`);
   expect(link.split('#')[0]).toBe(`${url}/loom/s`);
   expect(server.warned).toBe('');
 });
 
-test('as plain files under a path, with the server elsewhere', async () => {
+test('as plain files under a path, with the server elsewhere', async ({ startServer }) => {
   const port = await freePort();
-  const server = await served('--origin', `https://localhost:${String(port)}`);
+  const server = await startServer([...behindProxy, '--origin', `https://localhost:${String(port)}`]);
   const address = `${(await before('nginx', server)).url.replace('http', 'ws')}/loom`;
   const { url } = await staticFiles(address, port);
   const { link } = await firstTest(`${url}/a/b/`);
   expect(link.split('#')[0]).toBe(`${url}/a/b/?via=${address}/signal`);
 });
 
-test('at the root behind nginx, where an invitation may have a "/" too many', drawn, async () => {
-  const change = (example: string) => example.replace('location /loom/', 'location /');
-  const { url } = await before('nginx', await served(), { change });
-  const { link } = await firstTest(`${url}/`);
-  const cleo = await Writer.open(await device(), link.replace('/s#', '/s/#'));
-  await cleo.shows('The north pier. At nine.');
-});
+test(
+  'at the root behind nginx, where an invitation may have a "/" too many',
+  slow,
+  async ({ startServer }) => {
+    const change = (example: string) => example.replace('location /loom/', 'location /');
+    const { url } = await before('nginx', await startServer(behindProxy), { change });
+    const { link } = await firstTest(`${url}/`);
+    const cleo = await Writer.open(await device(), link.replace('/s#', '/s/#'));
+    await cleo.shows('The north pier. At nine.');
+  },
+);
 
 test(
   'under a path behind Caddy, as in the example; app, invitation and Lab open when it is gone',
-  drawn,
-  async () => {
-    const server = await served();
+  slow,
+  async ({ startServer }) => {
+    const server = await startServer(behindProxy);
     const proxy = await before('caddy', server);
     const root = `${proxy.url}/loom/`;
     const { ana, link } = await firstTest(root, 'allow');
@@ -165,23 +165,27 @@ test(
   },
 );
 
-test('the always-on replica finds a server under a path from the link of plain files', drawn, async () => {
-  const port = await freePort();
-  const server = await served('--origin', `https://localhost:${String(port)}`);
-  const { url } = await staticFiles(
-    `${(await before('caddy', server)).url.replace('http', 'ws')}/loom`,
-    port,
-  );
-  const ana = await Writer.open(await device('allow'), `${url}/a/b/`, 'Ana');
-  await ana.type('Kept for later.');
-  const link = await ana.shareLink();
-  const peer = await startLeashedPeer(link, await newFolder(), { NODE_EXTRA_CA_CERTS: certificate.cert });
-  running.push({ stop: () => peer.end('SIGKILL') });
-  await expect(ana.pill).toContainText('on 2 of 2 devices');
-  await ana.installed();
-  await ana.page.context().close();
-  await (await Writer.open(await device(), link)).shows('Kept for later.');
-});
+test(
+  'the always-on replica finds a server under a path from the link of plain files',
+  slow,
+  async ({ startServer }) => {
+    const port = await freePort();
+    const server = await startServer([...behindProxy, '--origin', `https://localhost:${String(port)}`]);
+    const { url } = await staticFiles(
+      `${(await before('caddy', server)).url.replace('http', 'ws')}/loom`,
+      port,
+    );
+    const ana = await Writer.open(await device('allow'), `${url}/a/b/`, 'Ana');
+    await ana.type('Kept for later.');
+    const link = await ana.shareLink();
+    const peer = await startLeashedPeer(link, await newFolder(), { NODE_EXTRA_CA_CERTS: certificate.cert });
+    running.push({ stop: () => peer.end('SIGKILL') });
+    await expect(ana.pill).toContainText('on 2 of 2 devices');
+    await ana.installed();
+    await ana.page.context().close();
+    await (await Writer.open(await device(), link)).shows('Kept for later.');
+  },
+);
 
 for (const [fault, left, log, page] of [
   [
@@ -197,45 +201,55 @@ for (const [fault, left, log, page] of [
     'drops its Upgrade header',
   ],
 ] as const)
-  test(`with ${fault} the log, the doctor and a guest’s page name the cause`, drawn, async () => {
-    const server = await served();
-    const { url } = await before('nginx', server, { change: example => example.replace(left, '') });
-    const ana = await Writer.open(await device(), `${url}/loom/`);
-    const link = await ana.shareLink();
-    await expect(await doctorOf(ana)).toContainText(page);
-    const guest = await (await device()).newPage();
-    await guest.goto(link);
-    await expect(guest.getByRole('region', { name: 'Joining' })).toContainText(page);
-    expect(server.warned.trim().split('\n')).toEqual([expect.stringMatching(log)]);
-  });
+  test(
+    `with ${fault} the log, the doctor and a guest’s page name the cause`,
+    slow,
+    async ({ startServer }) => {
+      const server = await startServer(behindProxy);
+      const { url } = await before('nginx', server, { change: example => example.replace(left, '') });
+      const ana = await Writer.open(await device(), `${url}/loom/`);
+      const link = await ana.shareLink();
+      await expect(await doctorOf(ana)).toContainText(page);
+      const guest = await (await device()).newPage();
+      await guest.goto(link);
+      await expect(guest.getByRole('region', { name: 'Joining' })).toContainText(page);
+      expect(server.warned.trim().split('\n')).toEqual([expect.stringMatching(log)]);
+    },
+  );
 
-test('plain files whose server lacks --origin, and then a certificate that fits, say so', drawn, async () => {
-  const first = await AppServer.start(['--tls', certificate.cert, certificate.key]);
-  running.push(first);
-  const { url } = await staticFiles(`wss://localhost:${String(first.port)}`, await freePort());
-  const refused = await doctorOf(await Writer.open(await device(), `${url}/a/b/`));
-  await expect(refused).toContainText(`Start it with --origin ${url}`);
-  await expect.poll(() => first.warned).toContain(`--origin ${url}`);
+test(
+  'plain files whose server lacks --origin, and then a certificate that fits, say so',
+  slow,
+  async ({ startServer }) => {
+    const first = await startServer(['--tls', certificate.cert, certificate.key]);
+    const { url } = await staticFiles(`wss://localhost:${String(first.port)}`, await freePort());
+    const refused = await doctorOf(await Writer.open(await device(), `${url}/a/b/`));
+    await expect(refused).toContainText(`Start it with --origin ${url}`);
+    await expect.poll(() => first.warned).toContain(`--origin ${url}`);
 
-  await first.stop();
-  const { cert, key } = await newCertificate();
-  const second = await AppServer.start(['--tls', cert, key, '--origin', url], first.port);
-  running.push(second);
-  await expect
-    .poll(() => second.warned)
-    .toContain('A browser refused the certificate. It is for DNS:localhost');
-  const untrusted = await doctorOf(await Writer.open(await device(), `${url}/a/b/`));
-  await expect(untrusted).toContainText('or its certificate doesn’t fit');
-});
+    await first.stop();
+    const { cert, key } = await newCertificate();
+    const second = await startServer(['--tls', cert, key, '--origin', url], first.port);
+    await expect
+      .poll(() => second.warned)
+      .toContain('A browser refused the certificate. It is for DNS:localhost');
+    const untrusted = await doctorOf(await Writer.open(await device(), `${url}/a/b/`));
+    await expect(untrusted).toContainText('or its certificate doesn’t fit');
+  },
+);
 
-test('an installed page whose proxy has got a certificate that does not fit says so', drawn, async () => {
-  const server = await served();
-  const proxy = await before('nginx', server);
-  const ana = await Writer.open(await device('allow'), `${proxy.url}/loom/`);
-  await ana.installed();
-  await proxy.stop();
-  await before('nginx', server, { port: proxy.port, certificate: await newCertificate() });
-  await ana.page.reload();
-  await ana.ready();
-  await expect(await doctorOf(ana)).toContainText('The server has a certificate that doesn’t fit');
-});
+test(
+  'an installed page whose proxy has got a certificate that does not fit says so',
+  slow,
+  async ({ startServer }) => {
+    const server = await startServer(behindProxy);
+    const proxy = await before('nginx', server);
+    const ana = await Writer.open(await device('allow'), `${proxy.url}/loom/`);
+    await ana.installed();
+    await proxy.stop();
+    await before('nginx', server, { port: proxy.port, certificate: await newCertificate() });
+    await ana.page.reload();
+    await ana.ready();
+    await expect(await doctorOf(ana)).toContainText('The server has a certificate that doesn’t fit');
+  },
+);

@@ -4,7 +4,6 @@
  */
 import type { Browser, BrowserContext } from '@playwright/test';
 import { Coturn, haveCoturn } from './coturn.ts';
-import { AppServer } from './server.ts';
 import { expect, test } from './test.ts';
 import { allEqual, Writer } from './writer.ts';
 
@@ -12,10 +11,8 @@ declare global {
   var connections: RTCPeerConnection[];
 }
 
-let server: AppServer;
 let coturn: Coturn | undefined;
 test.afterEach(async () => {
-  await server.stop();
   await coturn?.stop();
   coturn = undefined;
 });
@@ -59,8 +56,8 @@ function pairsInUse(writer: Writer): Promise<string[]> {
 
 test('a page learns of the STUN of its server, asks it, and is told where it came from', async ({
   browser,
+  server,
 }) => {
-  server = await AppServer.start();
   const ana = await Writer.open(await contextWith(browser, 'all'), server.url, 'Ana');
   await ana.type('Seen from outside.');
   const bo = await Writer.open(await browser.newContext(), await ana.shareLink(), 'Bo');
@@ -78,10 +75,11 @@ test('a page learns of the STUN of its server, asks it, and is told where it cam
 
 test('with relays alone allowed, two browsers write together through coturn, by credentials of our server', async ({
   browser,
+  startServer,
 }) => {
   test.skip(!haveCoturn(), 'no coturn here, and none can be installed: apt-get install coturn');
   coturn = await Coturn.start('a secret that coturn and the signaling server share');
-  server = await AppServer.start(['--no-relay', '--turn', coturn.url, coturn.secretFile]);
+  const server = await startServer(['--no-relay', '--turn', coturn.url, coturn.secretFile]);
   const ana = await Writer.open(await contextWith(browser, 'relay'), server.url, 'Ana');
   await ana.type('Over the relay.');
   const bo = await Writer.open(await contextWith(browser, 'relay'), await ana.shareLink(), 'Bo');
@@ -96,11 +94,11 @@ test('with relays alone allowed, two browsers write together through coturn, by 
 test(
   'coturn gives nothing to credentials that another secret made',
   { tag: '@slow' },
-  async ({ browser }) => {
+  async ({ browser, startServer }) => {
     test.skip(!haveCoturn(), 'no coturn here, and none can be installed: apt-get install coturn');
     coturn = await Coturn.start('the secret of the signaling server', 'the secret of coturn');
     const turn = coturn;
-    server = await AppServer.start(['--no-relay', '--turn', turn.url, turn.secretFile]);
+    const server = await startServer(['--no-relay', '--turn', turn.url, turn.secretFile]);
     const ana = await Writer.open(await contextWith(browser, 'relay'), server.url, 'Ana');
     const bo = await Writer.open(await contextWith(browser, 'relay'), await ana.shareLink(), 'Bo');
     await expect.poll(() => turn.refusals).toBeGreaterThanOrEqual(2);

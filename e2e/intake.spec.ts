@@ -7,14 +7,11 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import type { Page } from '@playwright/test';
 import { notionExport, obsidianVault } from '../src/app/intake/exports-of-others.testing.ts';
-import { AppServer } from './server.ts';
 import { expect, test } from './test.ts';
 import { Writer } from './writer.ts';
 
-let server: AppServer;
 let folder: string;
 test.beforeAll(async () => {
-  server = await AppServer.start();
   folder = await mkdtemp(join(tmpdir(), 'peerloom-intake-'));
   for (const { path, file } of obsidianVault) {
     await mkdir(dirname(join(folder, path)), { recursive: true });
@@ -25,13 +22,15 @@ test.beforeAll(async () => {
   await writeFile(join(folder, 'Export.zip'), notionExport());
 });
 test.afterAll(async () => {
-  await server.stop();
   await rm(folder, { recursive: true });
 });
 
 const documentsOf = (page: Page) => page.getByRole('navigation', { name: 'Documents' });
 
-test('a folder of Obsidian and an archive of Notion come in while somebody writes', async ({ browser }) => {
+test('a folder of Obsidian and an archive of Notion come in while somebody writes', async ({
+  browser,
+  server,
+}) => {
   const ana = await Writer.open(await browser.newContext(), server.url, 'Ana');
   const { page } = ana;
   await page.keyboard.type('# Plan\n\n');

@@ -4,22 +4,13 @@
  * opens and closes the focus is where one was.
  */
 import { Keys } from './keys.ts';
-import { AppServer } from './server.ts';
 import { expect, test } from './test.ts';
 import { allEqual, Writer } from './writer.ts';
-
-let server: AppServer;
-test.beforeAll(async () => {
-  server = await AppServer.start();
-});
-test.afterAll(async () => {
-  await server.stop();
-});
 
 test(
   'by keyboard: a first page, its evidence, an invitation that is copied and followed, and a name',
   { tag: '@slow' },
-  async ({ browser }) => {
+  async ({ browser, server }) => {
     const context = await browser.newContext({ permissions: ['clipboard-read', 'clipboard-write'] });
     const ana = await Writer.open(context, server.url);
     const keys = new Keys(ana.page);
@@ -81,7 +72,7 @@ test(
 test(
   'by keyboard: a comment, its answer and its end; a moment that is looked at, named and restored',
   { tag: '@slow' },
-  async ({ browser }) => {
+  async ({ browser, server }) => {
     const ana = await Writer.open(await browser.newContext(), server.url, 'Ana');
     const keys = new Keys(ana.page);
     const { page } = ana;
@@ -142,7 +133,7 @@ test(
 test(
   'by keyboard: off and on again, and after it what was merged, place by place',
   { tag: '@slow' },
-  async ({ browser }) => {
+  async ({ browser, server }) => {
     const ana = await Writer.open(await browser.newContext(), server.url, 'Ana');
     await ana.type('holds the table. Supper at eight.');
     const keys = new Keys(ana.page);
@@ -194,7 +185,7 @@ test(
 test(
   'by keyboard: cards that are made, opened and moved; votes; a place that is booked and given back',
   { tag: '@slow' },
-  async ({ browser }) => {
+  async ({ browser, server }) => {
     const ana = await Writer.open(await browser.newContext(), server.url, 'Ana');
     const { page } = ana;
     const keys = new Keys(page);
@@ -261,7 +252,7 @@ test(
 test(
   'by keyboard: a link that is cut and slowed, settings, the doctor, an export, home',
   { tag: '@slow' },
-  async ({ browser }) => {
+  async ({ browser, server }) => {
     const ana = await Writer.open(await browser.newContext(), server.url, 'Ana');
     const { page } = ana;
     const keys = new Keys(page);

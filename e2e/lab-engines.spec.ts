@@ -1,16 +1,10 @@
 /** Experiments with other engines: loaded by those who open one, or compare. */
-import { AppServer } from './server.ts';
 import { expect, test } from './test.ts';
 
-let server: AppServer;
-test.beforeAll(async () => {
-  server = await AppServer.start();
-});
-test.afterAll(async () => {
-  await server.stop();
-});
-
-test('one compares engines, opens the moment of a figure, and goes on from there', async ({ page }) => {
+test('one compares engines, opens the moment of a figure, and goes on from there', async ({
+  page,
+  server,
+}) => {
   const asked: string[] = [];
   page.on('request', request => asked.push(new URL(request.url()).pathname));
   const engines = () => asked.filter(path => path.includes('/lab-group-worker-'));

@@ -2,13 +2,11 @@
 import { taleHashes, taleOf } from '../src/lab/experiments/tales.testing.ts';
 import { linkTo } from '../src/experiment/link.ts';
 import { haveFirefox, startFirefox } from './puppets.ts';
-import { AppServer } from './server.ts';
 import { expect, test } from './test.ts';
 
-test('Firefox plays each experiment as Node and Chromium do', { tag: '@slow' }, async () => {
+test('Firefox plays each experiment as Node and Chromium do', { tag: '@slow' }, async ({ server }) => {
   test.skip(!haveFirefox(), 'no Firefox here, and none can be installed: apt-get install firefox-esr');
   test.setTimeout(900_000);
-  const server = await AppServer.start();
   const firefox = await startFirefox();
   try {
     const page = await firefox.newPage();
@@ -24,6 +22,5 @@ test('Firefox plays each experiment as Node and Chromium do', { tag: '@slow' }, 
     for (const [id, hash] of taleHashes) expect([id, await noticeOf(id, hash)]).toEqual([id, '']);
   } finally {
     await firefox.close();
-    await server.stop();
   }
 });

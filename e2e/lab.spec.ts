@@ -3,16 +3,7 @@
  * back, go on otherwise, and send the moment on.
  */
 import type { Locator, Page } from '@playwright/test';
-import { AppServer } from './server.ts';
 import { expect, test } from './test.ts';
-
-let server: AppServer;
-test.beforeAll(async () => {
-  server = await AppServer.start();
-});
-test.afterAll(async () => {
-  await server.stop();
-});
 
 const moment = (page: Page): Locator => page.locator('lab-loom').getByRole('slider');
 const onMap = (page: Page, name: string): Locator =>
@@ -52,6 +43,7 @@ async function playUntil(page: Page, name: string, told: RegExp): Promise<void> 
 
 test('one guesses, splits, books on both sides, goes back, on otherwise, and sends the moment on', async ({
   browser,
+  server,
 }) => {
   const context = await browser.newContext({
     viewport: { width: 1440, height: 900 },
@@ -117,7 +109,10 @@ test('one guesses, splits, books on both sides, goes back, on otherwise, and sen
   expect(errors).toEqual([]);
 });
 
-test('the machine finds a planted bug, and shows the schedule in the page @slow', async ({ page }) => {
+test('the machine finds a planted bug, and shows the schedule in the page @slow', async ({
+  page,
+  server,
+}) => {
   const asked: string[] = [];
   page.on('request', request => asked.push(new URL(request.url()).pathname));
   await page.goto(`${server.url}/lab`);
@@ -139,7 +134,7 @@ test('the machine finds a planted bug, and shows the schedule in the page @slow'
   await expect(verdict).toContainText(/One owner at every moment|Nobody has been promised anything/);
 });
 
-test('who has opened it has it without a network @slow', async ({ browser }) => {
+test('who has opened it has it without a network @slow', async ({ browser, server }) => {
   const context = await browser.newContext({ serviceWorkers: 'allow' });
   const page = await context.newPage();
   await page.goto(`${server.url}/lab`);
@@ -157,13 +152,13 @@ test('who has opened it has it without a network @slow', async ({ browser }) => 
   await expect(page.locator('lab-map')).toBeVisible();
 });
 
-test('a damaged link is told as that, and the first experiment is there', async ({ page }) => {
+test('a damaged link is told as that, and the first experiment is there', async ({ page, server }) => {
   await page.goto(`${server.url}/lab#AQdamaged`);
   await expect(page.getByRole('alert')).toContainText('This link is damaged');
   await expect(page.getByRole('heading', { name: 'Ten o’clock, twice' })).toBeVisible();
 });
 
-test('it loads nothing of a space, and a space nothing of it', async ({ page }) => {
+test('it loads nothing of a space, and a space nothing of it', async ({ page, server }) => {
   const asked: string[] = [];
   page.on('request', request => asked.push(new URL(request.url()).pathname));
   await page.goto(`${server.url}/#/lab`);

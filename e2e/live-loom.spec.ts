@@ -3,20 +3,12 @@
  * the Lab without anybody's words, and as a log for ShiViz.
  */
 import { readFile } from 'node:fs/promises';
-import { AppServer } from './server.ts';
 import { expect, test } from './test.ts';
 import { threeTogether } from './three.ts';
 
-let server: AppServer;
-test.beforeEach(async () => {
-  server = await AppServer.start();
-});
-test.afterEach(async () => {
-  await server.stop();
-});
-
 test('the last minute is drawn as it was, opens in the Lab with other words, and ShiViz reads it @slow', async ({
   browser,
+  server,
 }) => {
   const { ana, bo } = await threeTogether(browser, server.url);
   const scripts = () =>

@@ -1,22 +1,14 @@
 /** The page itself: what it loads, and where it cannot work. */
 import { chromium } from '@playwright/test';
 import { findChromium, launchArgs } from '../scripts/chromium.mjs';
-import { AppServer } from './server.ts';
 import { expect, test } from './test.ts';
 import { Writer } from './writer.ts';
 
 test.use({ serviceWorkers: 'allow' });
 
-let server: AppServer;
-test.beforeAll(async () => {
-  server = await AppServer.start();
-});
-test.afterAll(async () => {
-  await server.stop();
-});
-
 test('a cold load asks no other origin, and the shell stays within its size before the editor', async ({
   browser,
+  server,
 }) => {
   const context = await browser.newContext();
   const requests: string[] = [];
@@ -53,6 +45,7 @@ test('a cold load asks no other origin, and the shell stays within its size befo
 
 test('a visitor who comes back asks for the scripts that the browser has compiled, once @slow', async ({
   browser,
+  server,
 }) => {
   const context = await browser.newContext();
   const ana = await Writer.open(context, server.url);
@@ -74,7 +67,10 @@ test('a visitor who comes back asks for the scripts that the browser has compile
   await context.close();
 });
 
-test('the strict policy is in force and the page runs under it without a complaint', async ({ context }) => {
+test('the strict policy is in force and the page runs under it without a complaint', async ({
+  context,
+  server,
+}) => {
   const complaints: string[] = [];
   context.on('console', message => {
     if (/Content Security Policy|Trusted/i.test(message.text())) complaints.push(message.text());
@@ -88,7 +84,7 @@ test('the strict policy is in force and the page runs under it without a complai
   expect(complaints).toEqual([]);
 });
 
-test('an address that is no secure context says why it cannot work and what to do', async () => {
+test('an address that is no secure context says why it cannot work and what to do', async ({ server }) => {
   // A name that the browser finds on this machine but does not trust as it trusts localhost.
   const browser = await chromium.launch({
     executablePath: findChromium() ?? chromium.executablePath(),

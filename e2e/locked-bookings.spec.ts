@@ -1,22 +1,13 @@
 /** Bookings go on when the device that decides them is removed. */
 import { Booker, bookers, errorsOf } from './booking.ts';
 import { linkOf, lockWithout } from './locked.ts';
-import { AppServer } from './server.ts';
 import { expect, test } from './test.ts';
 import { Writer } from './writer.ts';
-
-let server: AppServer;
-test.beforeAll(async () => {
-  server = await AppServer.start();
-});
-test.afterAll(async () => {
-  await server.stop();
-});
 
 test(
   '[AGREE28] Eli’s device decides and is removed: what was confirmed stays so, and more is confirmed',
   { tag: '@slow' },
-  async ({ browser }) => {
+  async ({ browser, server }) => {
     const [ana, eli] = (await bookers(browser, server.url, ['Ana', 'Eli'], {
       voters: 1,
       slots: ['Table 4', 'Table 5'],

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import type { Browser, Locator } from '@playwright/test';
 import { createSignalingServer } from '../signaling-server/server.ts';
 import { encodeLinkFragment } from '../src/base/space-keys.ts';
-import { AppServer, freePort } from './server.ts';
+import { freePort } from './server.ts';
 import { expect, test } from './test.ts';
 import { Writer } from './writer.ts';
 
@@ -41,175 +41,151 @@ async function askToRemove(writer: Writer, name: string): Promise<void> {
   await writer.page.getByRole('menuitem', { name: 'Remove…' }).click();
 }
 
-test('a reading link shows the page as it is written, and nothing to write with', async ({ browser }) => {
-  const server = await AppServer.start();
-  try {
-    const ana = await come(browser, server.url, 'Ana');
-    await ana.type('The ferry leaves at nine.');
-    const link = await turnOnReading(ana);
-    const rae = await come(browser, link, 'Rae');
-    await expect(rae.page.getByRole('article')).toContainText('The ferry leaves at nine.');
-    await expect(button(rae, 'You can read')).toBeVisible();
-    await expect(rae.editor).toBeHidden();
-    await ana.append(' Or at ten.');
-    await expect(rae.page.getByRole('article')).toContainText('Or at ten.');
-    await expect(person(ana, 'Rae')).toContainText('Reading');
-    for (const [writer, copies] of [
-      [rae, 'on 2 of 2 devices'],
-      [ana, 'on 1 of 1 device'],
-    ] as const) {
-      await writer.beside('History');
-      await expect(writer.page.getByRole('tabpanel')).toContainText(copies);
-    }
-    await button(rae, 'Share').click();
-    expect(await takeLink(rae)).toBe(link);
-    expect([...ana.errors, ...rae.errors]).toEqual([]);
-  } finally {
-    await server.stop();
+test('a reading link shows the page as it is written, and nothing to write with', async ({
+  browser,
+  server,
+}) => {
+  const ana = await come(browser, server.url, 'Ana');
+  await ana.type('The ferry leaves at nine.');
+  const link = await turnOnReading(ana);
+  const rae = await come(browser, link, 'Rae');
+  await expect(rae.page.getByRole('article')).toContainText('The ferry leaves at nine.');
+  await expect(button(rae, 'You can read')).toBeVisible();
+  await expect(rae.editor).toBeHidden();
+  await ana.append(' Or at ten.');
+  await expect(rae.page.getByRole('article')).toContainText('Or at ten.');
+  await expect(person(ana, 'Rae')).toContainText('Reading');
+  for (const [writer, copies] of [
+    [rae, 'on 2 of 2 devices'],
+    [ana, 'on 1 of 1 device'],
+  ] as const) {
+    await writer.beside('History');
+    await expect(writer.page.getByRole('tabpanel')).toContainText(copies);
   }
+  await button(rae, 'Share').click();
+  expect(await takeLink(rae)).toBe(link);
+  expect([...ana.errors, ...rae.errors]).toEqual([]);
 });
 
 test(
   'a new link ends the old one, whose guest is told whom to ask; members go on',
   { tag: '@slow' },
-  async ({ browser }) => {
-    const server = await AppServer.start();
-    try {
-      const ana = await come(browser, server.url, 'Ana');
-      await ana.type('Before. ');
-      const old = await ana.shareLink();
-      const bo = await come(browser, old, 'Bo');
-      await bo.shows('Before. ');
-      await bo.append('Bo. ');
-      await ana.shows('Before. Bo. ');
-      await bo.switchNetwork(false);
+  async ({ browser, server }) => {
+    const ana = await come(browser, server.url, 'Ana');
+    await ana.type('Before. ');
+    const old = await ana.shareLink();
+    const bo = await come(browser, old, 'Bo');
+    await bo.shows('Before. ');
+    await bo.append('Bo. ');
+    await ana.shows('Before. Bo. ');
+    await bo.switchNetwork(false);
 
-      await button(ana, 'Share').click();
-      await ana.page.getByText('Links that work').click();
-      await button(ana, 'Make a new link…').click();
-      await expect(ana.page.getByRole('checkbox', { name: /^Bo/ })).toBeChecked();
-      await pressAndReload(ana, 'Make a new link');
-      await expect(ana.page.getByRole('dialog')).toContainText(
-        '1 of 2 devices has the new lock. Missing: Bo.',
-      );
-      const link = await takeLink(ana);
-      expect(link).not.toBe(old);
+    await button(ana, 'Share').click();
+    await ana.page.getByText('Links that work').click();
+    await button(ana, 'Make a new link…').click();
+    await expect(ana.page.getByRole('checkbox', { name: /^Bo/ })).toBeChecked();
+    await pressAndReload(ana, 'Make a new link');
+    await expect(ana.page.getByRole('dialog')).toContainText('1 of 2 devices has the new lock. Missing: Bo.');
+    const link = await takeLink(ana);
+    expect(link).not.toBe(old);
 
-      await bo.openPill();
-      await bo.page.getByRole('switch', { name: 'Network', exact: true }).click();
-      await expect(notice(bo)).toContainText('Ana changed the lock of this space.');
-      await expect(person(ana, 'Bo')).toContainText('Here');
-      await expect(ana.page.getByText('Missing: Bo.').filter({ visible: true })).toHaveCount(0);
+    await bo.openPill();
+    await bo.page.getByRole('switch', { name: 'Network', exact: true }).click();
+    await expect(notice(bo)).toContainText('Ana changed the lock of this space.');
+    await expect(person(ana, 'Bo')).toContainText('Here');
+    await expect(ana.page.getByText('Missing: Bo.').filter({ visible: true })).toHaveCount(0);
 
-      const gil = await come(browser, old, 'Gil');
-      await expect(gil.page.getByRole('heading', { name: 'This link no longer works' })).toBeVisible();
-      await expect(gil.page.getByRole('main')).toContainText('Ask Ana');
-      await gil.page.goto(link);
-      await gil.shows('Before. Bo. ');
-      await gil.append('Gil.');
-      await bo.shows('Before. Bo. Gil.');
-      await expect(notice(gil)).toBeHidden();
-      expect([...ana.errors, ...bo.errors, ...gil.errors]).toEqual([]);
-    } finally {
-      await server.stop();
-    }
+    const gil = await come(browser, old, 'Gil');
+    await expect(gil.page.getByRole('heading', { name: 'This link no longer works' })).toBeVisible();
+    await expect(gil.page.getByRole('main')).toContainText('Ask Ana');
+    await gil.page.goto(link);
+    await gil.shows('Before. Bo. ');
+    await gil.append('Gil.');
+    await bo.shows('Before. Bo. Gil.');
+    await expect(notice(gil)).toBeHidden();
+    expect([...ana.errors, ...bo.errors, ...gil.errors]).toEqual([]);
   },
 );
 
-test('the removed are told, keep their copy, and come back by a new link', async ({ browser }) => {
-  const server = await AppServer.start();
-  try {
-    const ana = await come(browser, server.url, 'Ana');
-    await ana.type('Before. ');
-    const eli = await come(browser, await ana.shareLink(), 'Eli');
-    await eli.shows('Before. ');
-    await eli.append('Eli. ');
-    await ana.shows('Before. Eli. ');
-    await askToRemove(eli, 'Ana');
-    await expect(eli.page.getByRole('dialog', { name: 'Only Ana can do this' })).toBeVisible();
-    await eli.page.keyboard.press('Escape');
+test('the removed are told, keep their copy, and come back by a new link', async ({ browser, server }) => {
+  const ana = await come(browser, server.url, 'Ana');
+  await ana.type('Before. ');
+  const eli = await come(browser, await ana.shareLink(), 'Eli');
+  await eli.shows('Before. ');
+  await eli.append('Eli. ');
+  await ana.shows('Before. Eli. ');
+  await askToRemove(eli, 'Ana');
+  await expect(eli.page.getByRole('dialog', { name: 'Only Ana can do this' })).toBeVisible();
+  await eli.page.keyboard.press('Escape');
 
-    await askToRemove(ana, 'Eli');
-    await pressAndReload(ana, 'Remove Eli');
-    await expect(notice(ana)).toContainText('No longer in it: Eli.');
-    await expect(notice(eli)).toContainText('ask Ana for a new link');
-    await ana.append('After.');
-    await eli.shows('Before. Eli. ');
+  await askToRemove(ana, 'Eli');
+  await pressAndReload(ana, 'Remove Eli');
+  await expect(notice(ana)).toContainText('No longer in it: Eli.');
+  await expect(notice(eli)).toContainText('ask Ana for a new link');
+  await ana.append('After.');
+  await eli.shows('Before. Eli. ');
 
-    await eli.page.goto(await ana.shareLink());
-    await expect(eli.editor).toContainText('Before. Eli. After.');
-    expect([...ana.errors, ...eli.errors]).toEqual([]);
-  } finally {
-    await server.stop();
-  }
+  await eli.page.goto(await ana.shareLink());
+  await expect(eli.editor).toContainText('Before. Eli. After.');
+  expect([...ana.errors, ...eli.errors]).toEqual([]);
 });
 
 test(
   'a guest whose link nobody confirms is told so, and loses nothing',
   { tag: '@slow' },
-  async ({ browser }) => {
-    const server = await AppServer.start();
-    try {
-      const ana = await come(browser, server.url, 'Ana');
-      await turnOnReading(ana);
-      const link = await ana.shareLink();
-      await ana.switchNetwork(false);
-      const gil = await come(browser, link, 'Gil');
-      await gil.type('Early.');
-      await expect(notice(gil)).toContainText('Your link isn’t confirmed yet.');
-      await ana.switchNetwork(true);
-      await ana.shows('Early.');
-      await expect(notice(gil)).toBeHidden();
-      expect([...ana.errors, ...gil.errors]).toEqual([]);
-    } finally {
-      await server.stop();
-    }
+  async ({ browser, server }) => {
+    const ana = await come(browser, server.url, 'Ana');
+    await turnOnReading(ana);
+    const link = await ana.shareLink();
+    await ana.switchNetwork(false);
+    const gil = await come(browser, link, 'Gil');
+    await gil.type('Early.');
+    await expect(notice(gil)).toContainText('Your link isn’t confirmed yet.');
+    await ana.switchNetwork(true);
+    await ana.shows('Early.');
+    await expect(notice(gil)).toBeHidden();
+    expect([...ana.errors, ...gil.errors]).toEqual([]);
   },
 );
 
-test('in a space that nobody founded, a lock is an offer', { tag: '@slow' }, async ({ browser }) => {
-  const server = await AppServer.start();
-  try {
-    const link = `${server.url}/s#${encodeLinkFragment(randomBytes(32))}`;
-    const ana = await come(browser, link, 'Ana');
-    await ana.type('Before. ');
-    const [bo, eli] = [await come(browser, link, 'Bo'), await come(browser, link, 'Eli')];
-    for (const [writer, name] of [
-      [bo, 'Bo'],
-      [eli, 'Eli'],
-    ] as const) {
-      await expect(writer.editor).toContainText('Before.');
-      await writer.append(`${name}. `);
-      for (const other of [ana, bo, eli]) await expect(other.editor).toContainText(`${name}.`);
-    }
-
-    await askToRemove(ana, 'Eli');
-    await button(ana, 'Go on without Eli’s device…').click();
-    await pressAndReload(ana, 'Ask the others to go along');
-    await expect(notice(bo)).toContainText(
-      'Ana goes on with these 2 devices. Go along? Ana, you. Without: Eli.',
-    );
-    await pressAndReload(bo, 'Go along');
-    await bo.append('After.');
-    await ana.shows('Before. Bo. Eli. After.');
-    await eli.shows('Before. Bo. Eli. ');
-
-    await eli.page.context().close();
-    const { page } = await come(browser, link, 'Gil');
-    await expect(page.getByText(/ask Ana/i)).toBeVisible();
-    expect([...ana.errors, ...bo.errors, ...eli.errors]).toEqual([]);
-  } finally {
-    await server.stop();
+test('in a space that nobody founded, a lock is an offer', { tag: '@slow' }, async ({ browser, server }) => {
+  const link = `${server.url}/s#${encodeLinkFragment(randomBytes(32))}`;
+  const ana = await come(browser, link, 'Ana');
+  await ana.type('Before. ');
+  const [bo, eli] = [await come(browser, link, 'Bo'), await come(browser, link, 'Eli')];
+  for (const [writer, name] of [
+    [bo, 'Bo'],
+    [eli, 'Eli'],
+  ] as const) {
+    await expect(writer.editor).toContainText('Before.');
+    await writer.append(`${name}. `);
+    for (const other of [ana, bo, eli]) await expect(other.editor).toContainText(`${name}.`);
   }
+
+  await askToRemove(ana, 'Eli');
+  await button(ana, 'Go on without Eli’s device…').click();
+  await pressAndReload(ana, 'Ask the others to go along');
+  await expect(notice(bo)).toContainText(
+    'Ana goes on with these 2 devices. Go along? Ana, you. Without: Eli.',
+  );
+  await pressAndReload(bo, 'Go along');
+  await bo.append('After.');
+  await ana.shows('Before. Bo. Eli. After.');
+  await eli.shows('Before. Bo. Eli. ');
+
+  await eli.page.context().close();
+  const { page } = await come(browser, link, 'Gil');
+  await expect(page.getByText(/ask Ana/i)).toBeVisible();
+  expect([...ana.errors, ...bo.errors, ...eli.errors]).toEqual([]);
 });
 
 test(
   'a tab of the released app is told to reload; with today’s it follows the lock and has lost nothing',
   { tag: '@slow' },
-  async ({ browser }) => {
+  async ({ browser, startServer }) => {
     const [todays, earlier] = [await freePort(), await freePort()];
     const [url, earlierUrl] = [`http://localhost:${String(todays)}`, `http://localhost:${String(earlier)}`];
-    const server = await AppServer.start(['--origin', url, '--origin', earlierUrl], todays);
+    await startServer(['--origin', url, '--origin', earlierUrl], todays);
     const serve = (...folder: string[]) =>
       createSignalingServer({
         distDir: join(import.meta.dirname, ...folder),
@@ -245,7 +221,6 @@ test(
       expect([...ana.errors, ...bo.errors]).toEqual([]);
     } finally {
       await app.close();
-      await server.stop();
     }
   },
 );

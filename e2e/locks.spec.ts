@@ -5,7 +5,6 @@ import { join } from 'node:path';
 import { chromium, type BrowserContext, type Page } from '@playwright/test';
 import { startLeashedPeer } from '../headless/leashed.testing.ts';
 import { linkOf, lockStateOf, lockWithout, worksUnder } from './locked.ts';
-import { AppServer } from './server.ts';
 import { expect, test } from './test.ts';
 import { allEqual, Writer } from './writer.ts';
 
@@ -13,14 +12,11 @@ declare global {
   var openedAs: string | undefined;
 }
 
-let server: AppServer;
 let folder: string;
 test.beforeEach(async () => {
-  server = await AppServer.start();
   folder = await mkdtemp(join(tmpdir(), 'peerloom-e2e-locks-'));
 });
 test.afterEach(async () => {
-  await server.stop();
   await rm(folder, { recursive: true, force: true, maxRetries: 5 });
 });
 
@@ -57,7 +53,7 @@ function withProfile(name: string) {
 test(
   '[LOCK2] [LOCK3] [LOCK5] Eli is removed while Cy is offline: Cy’s words arrive, and Eli reads and adds nothing',
   { tag: '@slow' },
-  async ({ browser }) => {
+  async ({ browser, server }) => {
     const ana = await Writer.open(await browser.newContext(), server.url, 'Ana');
     await ana.append('Ana begins. ');
     const link = await ana.shareLink();
@@ -155,7 +151,7 @@ test(
 test(
   '[LOCK8] a reader with a changed client changes nothing, also among readers alone',
   { tag: '@slow' },
-  async ({ browser }) => {
+  async ({ browser, server }) => {
     const ana = await Writer.open(await browser.newContext(), server.url, 'Ana');
     await ana.append('Signed words. ');
     // Enough batches for a first look, were there no lock.
@@ -199,7 +195,7 @@ test(
 test(
   '[LOCK10] two tabs follow a lock while one of them is typed in, and open from a snapshot afterwards',
   { tag: '@slow' },
-  async ({ browser }) => {
+  async ({ browser, server }) => {
     const ana = await Writer.open(await browser.newContext(), server.url, 'Ana');
     await ana.append('Ana begins. ');
     const link = await ana.shareLink();
@@ -253,7 +249,7 @@ test(
 test(
   'a device that has missed a lock gets it by pasted texts, without a server',
   { tag: '@slow' },
-  async ({ browser }) => {
+  async ({ browser, server }) => {
     const ana = await Writer.open(await browser.newContext(), server.url, 'Ana');
     await ana.append('Ana begins. ');
     const context = await browser.newContext();

@@ -5,17 +5,9 @@
 import { join } from 'node:path';
 import { createSignalingServer } from '../signaling-server/server.ts';
 import { Booker, bookers, errorsOf } from './booking.ts';
-import { AppServer, freePort } from './server.ts';
+import { freePort } from './server.ts';
 import { expect, test } from './test.ts';
 import { Writer } from './writer.ts';
-
-let server: AppServer;
-test.beforeAll(async () => {
-  server = await AppServer.start();
-});
-test.afterAll(async () => {
-  await server.stop();
-});
 
 /** Both say that they are one person's. */
 async function sayTheSame(phone: Booker, laptop: Booker): Promise<void> {
@@ -30,7 +22,7 @@ async function sayTheSame(phone: Booker, laptop: Booker): Promise<void> {
 }
 const people = ({ page }: Booker) => page.getByRole('region', { name: 'People' });
 
-test('the phone that is the same person frees Monday, and the sheet says so', async ({ browser }) => {
+test('the phone that is the same person frees Monday, and the sheet says so', async ({ browser, server }) => {
   const all = await bookers(browser, server.url, ['Fay', 'Ana', 'Ana'], { voters: 3, slots: ['Monday'] });
   const [fay, laptop, phone] = all as [Booker, Booker, Booker];
   await laptop.book('Monday');
@@ -51,6 +43,7 @@ test('the phone that is the same person frees Monday, and the sheet says so', as
 
 test('where there is no other device the founder frees it, and that stays to be read @slow', async ({
   browser,
+  server,
 }) => {
   const all = await bookers(browser, server.url, ['Fay', 'Ana'], { voters: 1, slots: ['Monday'] });
   const [fay, laptop] = all as [Booker, Booker];
@@ -72,13 +65,13 @@ test('where there is no other device the founder frees it, and that stays to be 
 test(
   'a released version that decides does the same, and what it has confirmed stays',
   { tag: '@slow' },
-  async ({ browser }) => {
+  async ({ browser, startServer }) => {
     const [todays, earlier] = [await freePort(), await freePort()];
     const [url, earlierUrl] = [todays, earlier].map(port => `http://localhost:${String(port)}`) as [
       string,
       string,
     ];
-    const both = await AppServer.start(['--origin', url, '--origin', earlierUrl], todays);
+    await startServer(['--origin', url, '--origin', earlierUrl], todays);
     const distDir = join(import.meta.dirname, 'released', 'a15199c', 'app');
     const app = await createSignalingServer({
       distDir,
@@ -111,7 +104,6 @@ test(
       expect(errorsOf([fay, phone])).toEqual([]);
     } finally {
       await app.close();
-      await both.stop();
     }
   },
 );

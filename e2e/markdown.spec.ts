@@ -3,22 +3,15 @@
  * harm.
  */
 import type { Browser, Page } from '@playwright/test';
-import { AppServer } from './server.ts';
+import type { AppServer } from './server.ts';
 import { expect, test } from './test.ts';
 import { Writer } from './writer.ts';
 
 test.use({ serviceWorkers: 'allow' });
 
-let server: AppServer;
-test.beforeAll(async () => {
-  server = await AppServer.start();
-});
-test.afterAll(async () => {
-  await server.stop();
-});
-
 test('a cold load is an editable page with a caret in it, no dialog, and nothing from anywhere else', async ({
   browser,
+  server,
 }) => {
   const context = await browser.newContext();
   const asked: string[] = [];
@@ -40,7 +33,7 @@ test('a cold load is an editable page with a caret in it, no dialog, and nothing
 test(
   'the largest thing on a first screen is painted within 1.5 s',
   { tag: '@alone' },
-  async ({ browser }) => {
+  async ({ browser, server }) => {
     const paintsMs: number[] = [];
     // The best of three: a busy machine is no fault of the app's.
     for (let visit = 0; visit < 3; visit++) {
@@ -69,6 +62,7 @@ test(
 
 test('undo takes back what one wrote oneself, after others have written around it, and redo brings it back @slow', async ({
   browser,
+  server,
 }) => {
   const ana = await Writer.open(await browser.newContext(), server.url, 'Ana');
   await ana.type('# Plan\n\nThe ferry leaves at nine.');
@@ -121,6 +115,7 @@ async function pastePicture(page: Page): Promise<void> {
 
 test('a pasted picture travels, is shown by its words, outlives a reload, and comes from nobody’s server', async ({
   browser,
+  server,
 }) => {
   const ana = await Writer.open(await browser.newContext(), server.url, 'Ana');
   await ana.type('# Harbour\n\n');
@@ -163,7 +158,7 @@ const heavy: readonly (readonly [string, string])[] = [
 ];
 
 /** A peer writes what is hostile, then each of `texts`. */
-async function meansHarm(browser: Browser, texts: typeof heavy): Promise<void> {
+async function meansHarm(server: AppServer, browser: Browser, texts: typeof heavy): Promise<void> {
   const context = await browser.newContext();
   const asked: string[] = [];
   context.on('request', request => asked.push(new URL(request.url()).origin));
@@ -216,8 +211,8 @@ async function meansHarm(browser: Browser, texts: typeof heavy): Promise<void> {
   expect(ana.errors).toEqual([]);
 }
 
-test('a page that means harm runs nothing and asks for nothing', ({ browser }) =>
-  meansHarm(browser, heavy.slice(0, 1)));
+test('a page that means harm runs nothing and asks for nothing', ({ browser, server }) =>
+  meansHarm(server, browser, heavy.slice(0, 1)));
 
-test('a page that means harm, with megabytes of it, freezes nobody @slow', ({ browser }) =>
-  meansHarm(browser, heavy));
+test('a page that means harm, with megabytes of it, freezes nobody @slow', ({ browser, server }) =>
+  meansHarm(server, browser, heavy));

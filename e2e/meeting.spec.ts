@@ -6,29 +6,19 @@ import { WebSocket } from 'ws';
 import { decodeLinkFragment, spaceKeysOf } from '../src/base/space-keys.ts';
 import { decodeServerMessage, encodeClientMessage } from '../src/net/signaling.ts';
 import { nobleCrypto } from '../src/sync/crypto.ts';
-import { AppServer, freePort } from './server.ts';
+import { freePort, type AppServer } from './server.ts';
 import { expect, test } from './test.ts';
 import { allEqual, Writer } from './writer.ts';
 
 test.use({ serviceWorkers: 'allow' });
 
-const servers: AppServer[] = [];
-async function started(args: readonly string[] = [], port?: number): Promise<AppServer> {
-  const server = await AppServer.start(args, port);
-  servers.push(server);
-  return server;
-}
-test.afterEach(async () => {
-  for (const server of servers.splice(0)) await server.stop();
-});
-
 test(
   'with the first server dead people meet on the second, also from a page that was opened without any',
   { tag: '@slow' },
-  async ({ browser }) => {
+  async ({ browser, startServer }) => {
     const port = await freePort();
-    const second = await started(['--origin', `http://localhost:${String(port)}`]);
-    const first = await started(['--also', `ws://localhost:${String(second.port)}`], port);
+    const second = await startServer(['--origin', `http://localhost:${String(port)}`]);
+    const first = await startServer(['--also', `ws://localhost:${String(second.port)}`], port);
     const listed = async (server: AppServer): Promise<string | undefined> =>
       /url:"index\.html",revision:"([0-9a-f]+)"/.exec(await (await fetch(`${server.url}/sw.js`)).text())?.[1];
     expect(await listed(first)).toMatch(
@@ -64,8 +54,7 @@ test(
 test(
   'somebody in the room who never answers is no person, holds up nobody, and costs one connection at a time',
   { tag: '@slow' },
-  async ({ browser }) => {
-    const server = await started();
+  async ({ browser, server }) => {
     const context = await browser.newContext();
     await context.addInitScript(() => {
       globalThis.alive = new Set();

@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { connect, createServer, type AddressInfo } from 'node:net';
 import { pipeline } from 'node:stream';
 import { NatsServer } from '../signaling-server/nats/nats-server.testing.ts';
-import { AppServer } from './server.ts';
+import type { AppServer } from './server.ts';
 import { expect, test } from './test.ts';
 import { withoutWebRtc } from './without-webrtc.ts';
 import { allEqual, Writer } from './writer.ts';
@@ -15,10 +15,11 @@ async function healthOf({ url }: AppServer) {
 
 test('pages on two processes meet, directly and relayed, and outlive one of them @slow', async ({
   browser,
+  startServer,
 }) => {
   const nats = await NatsServer.start();
   const args = ['--no-stun', '--nats', nats.url];
-  const [one, two] = await Promise.all([AppServer.start(args), AppServer.start(args)]);
+  const [one, two] = await Promise.all([startServer(args), startServer(args)]);
   // The load balancer knows Ana's browser by its name, and keeps her on the first process.
   let forGuests = two;
   const balancer = createServer(socket => {
@@ -50,6 +51,6 @@ test('pages on two processes meet, directly and relayed, and outlive one of them
     await allEqual([ana, cy], text => text === 'One. Two. Three.');
   } finally {
     balancer.close();
-    await Promise.all([one.stop(), two.stop(), nats.kill()]);
+    await nats.kill();
   }
 });

@@ -3,19 +3,11 @@
  * screen, and the cloth is the proof.
  */
 import type { Locator } from '@playwright/test';
-import { AppServer } from './server.ts';
+import type { AppServer } from './server.ts';
 import { expect, test } from './test.ts';
 import { threeTogether } from './three.ts';
 import type { Writer } from './writer.ts';
 import { allEqual } from './writer.ts';
-
-let server: AppServer;
-test.beforeEach(async () => {
-  server = await AppServer.start();
-});
-test.afterEach(async () => {
-  await server.stop();
-});
 
 /** The network view of one tab. */
 class View {
@@ -56,7 +48,7 @@ class View {
   }
 }
 
-async function threeViews(browser: Parameters<Parameters<typeof test>[2]>[0]['browser']) {
+async function threeViews(server: AppServer, browser: Parameters<Parameters<typeof test>[2]>[0]['browser']) {
   const { writers, ana, bo, cleo } = await threeTogether(browser, server.url);
   await allEqual(writers, text => text === 'Together.');
   const views = writers.map(writer => new View(writer));
@@ -70,8 +62,8 @@ async function threeViews(browser: Parameters<Parameters<typeof test>[2]>[0]['br
 test(
   'a split and its healing are watched: links, copies and the cloth say on each screen what is so there',
   { tag: '@slow' },
-  async ({ browser }) => {
-    const { writers, ana, cleo, anas, bos, cleos, cloths } = await threeViews(browser);
+  async ({ browser, server }) => {
+    const { writers, ana, cleo, anas, bos, cleos, cloths } = await threeViews(server, browser);
     await expect.poll(cloths).toBe(1);
     await expect(anas.region.getByRole('img')).toHaveAttribute('aria-label', '2 of 2 links connected.');
     await expect(anas.link('Bo')).toContainText('Connected');
@@ -109,8 +101,11 @@ test(
   },
 );
 
-test('a tab that is switched off is off on its own map and silent on the others', async ({ browser }) => {
-  const { ana, anas, bos, cleos } = await threeViews(browser);
+test('a tab that is switched off is off on its own map and silent on the others', async ({
+  browser,
+  server,
+}) => {
+  const { ana, anas, bos, cleos } = await threeViews(server, browser);
   await ana.switchNetwork(false);
   for (const name of ['Bo', 'Cleo']) await expect(anas.link(name)).toContainText('Tab is off');
   await expect(anas.region.getByRole('img')).toHaveAttribute('aria-label', /This tab is off/);
@@ -125,8 +120,8 @@ test('a tab that is switched off is off on its own map and silent on the others'
 test(
   'a delay set on one link is on that link’s round trip, and stays when its peer comes back',
   { tag: '@slow' },
-  async ({ browser }) => {
-    const { bo, anas } = await threeViews(browser);
+  async ({ browser, server }) => {
+    const { bo, anas } = await threeViews(server, browser);
     const roundTrip = async (name: string) => {
       const said = (await anas.link(name).locator('td.figure').first().textContent()) ?? '';
       return Number.parseFloat(said) * (said.endsWith(' ms') ? 1 : 1000);

@@ -13,7 +13,6 @@ import { newIdentity } from '../src/net/webrtc/space.testing.ts';
 import { decodeGroupMessage } from '../src/replica/group/messages.ts';
 import { nobleCrypto } from '../src/sync/crypto.ts';
 import { decodeSyncMessage, encodeSyncMessage, protocolVersion } from '../src/sync/messages.ts';
-import { AppServer } from './server.ts';
 import { expect, test } from './test.ts';
 import { Writer } from './writer.ts';
 
@@ -29,13 +28,6 @@ function gossipOf(bytes: Uint8Array) {
   return decoded.ok ? { ok: true, value: decoded.value.message } : decoded;
 }
 
-let server: AppServer;
-test.beforeEach(async () => {
-  server = await AppServer.start();
-});
-test.afterEach(async () => {
-  await server.stop();
-});
 test.afterAll(endNodeWebRtc);
 
 for (const [dialler, self] of [
@@ -44,6 +36,7 @@ for (const [dialler, self] of [
 ] as const) {
   test(`a mesh in Node and a page in Chromium meet when ${dialler} dials, and hear each other on both lanes`, async ({
     browser,
+    server,
   }) => {
     const ana = await Writer.open(await browser.newContext(), server.url, 'Ana');
     await ana.type('Hello, Node.');

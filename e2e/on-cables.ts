@@ -1,6 +1,6 @@
 /** Ana and Bo on hosts of their own, each at the end of a real cable, writing one page together. */
 import { Cables, whyNoCables, type Host } from './cables.ts';
-import { AppServer } from './server.ts';
+import type { AppServer } from './server.ts';
 import { expect, test } from './test.ts';
 import { Writer } from './writer.ts';
 
@@ -15,10 +15,13 @@ export interface OnCables {
  * Runs `work` with the two, and clears everything away. Where there can be no cables, or no `slow`
  * ones if those are needed, the test is skipped, and says why.
  */
-export async function onCables(work: (together: OnCables) => Promise<void>, slow = false): Promise<void> {
+export async function onCables(
+  server: AppServer,
+  work: (together: OnCables) => Promise<void>,
+  slow = false,
+): Promise<void> {
   const without = whyNoCables(slow);
   test.skip(without !== undefined, without);
-  const server = await AppServer.start();
   const cables = new Cables();
   try {
     const origin = `http://${cables.address}:${String(server.port)}`;
@@ -33,6 +36,5 @@ export async function onCables(work: (together: OnCables) => Promise<void>, slow
     await work({ ana, bo, host });
   } finally {
     await cables.close();
-    await server.stop();
   }
 }

@@ -5,13 +5,10 @@ import { join } from 'node:path';
 import type { Locator } from '@playwright/test';
 import { startLeashedPeer } from '../headless/leashed.testing.ts';
 import { Cables, whyNoFirewall } from './cables.ts';
-import { AppServer } from './server.ts';
+import type { AppServer } from './server.ts';
 import { expect, test } from './test.ts';
 import { withoutWebRtc } from './without-webrtc.ts';
 import { allEqual, Writer } from './writer.ts';
-
-let server: AppServer;
-test.afterEach(() => server.stop());
 
 async function doctorOf(writer: Writer): Promise<(title: string) => Locator> {
   await writer.openPill();
@@ -27,7 +24,7 @@ const routesOf = (writer: Writer): Promise<string[]> =>
     ),
   );
 
-async function metric(name: string): Promise<number> {
+async function metric(server: AppServer, name: string): Promise<number> {
   const text = await (await fetch(`${server.url}/metrics`)).text();
   return Number(new RegExp(`^peerloom_signaling_${name} (\\d+)$`, 'm').exec(text)?.[1]);
 }
@@ -35,8 +32,7 @@ async function metric(name: string): Promise<number> {
 test(
   'a guest without WebRTC writes through the server, is shown so, and a cut link stays cut',
   { tag: '@slow' },
-  async ({ browser }) => {
-    server = await AppServer.start();
+  async ({ browser, server }) => {
     const ana = await Writer.open(await browser.newContext(), server.url, 'Ana');
     await ana.type('Together.');
     const link = await ana.shareLink();
@@ -78,23 +74,23 @@ test(
 test(
   'with the relay switched off there is no link, and the doctor says why',
   { tag: '@slow' },
-  async ({ browser }) => {
-    server = await AppServer.start(['--no-relay']);
+  async ({ browser, startServer }) => {
+    const server = await startServer(['--no-relay']);
     const ana = await Writer.open(await withoutWebRtc(browser), server.url, 'Ana');
     const bo = await (await browser.newContext()).newPage();
     await bo.goto(await ana.shareLink());
-    await expect.poll(() => metric('refused_total\\{reason="relay-off"\\}')).toBeGreaterThan(0);
+    await expect.poll(() => metric(server, 'refused_total\\{reason="relay-off"\\}')).toBeGreaterThan(0);
     await expect((await doctorOf(ana))('The server relays nothing')).toContainText('--no-relay');
-    expect([await ana.peerStates(), await metric('frames_total')]).toEqual([[], 0]);
+    expect([await ana.peerStates(), await metric(server, 'frames_total')]).toEqual([[], 0]);
   },
 );
 
 test(
   'what is more than the server lets through at once is said to be slowed, and arrives',
   { tag: '@slow' },
-  async ({ browser }) => {
+  async ({ browser, startServer }) => {
     const limits = ['frameBytesPerRoomBurst=800000', 'frameBytesPerRoomPerSecond=30000'];
-    server = await AppServer.start(limits.flatMap(limit => ['--limit', limit]));
+    const server = await startServer(limits.flatMap(limit => ['--limit', limit]));
     const ana = await Writer.open(await browser.newContext(), server.url, 'Ana');
     const bo = await Writer.open(await withoutWebRtc(browser), await ana.shareLink(), 'Bo');
     await ana.connectedTo(1);
@@ -112,8 +108,7 @@ test(
 test(
   'a browser that may make no connection gets a space from the always-on replica',
   { tag: '@slow' },
-  async ({ browser }) => {
-    server = await AppServer.start();
+  async ({ browser, server }) => {
     const first = await browser.newContext();
     const ana = await Writer.open(first, server.url, 'Ana');
     const link = await ana.shareLink();
@@ -145,8 +140,7 @@ for (const [how, moves] of [
   test(
     `with UDP dropped two write; one ${how}, the link becomes direct, and nothing is lost or doubled`,
     { tag: ['@alone', '@slow'] },
-    async () => {
-      server = await AppServer.start();
+    async ({ server }) => {
       const without = whyNoFirewall();
       test.skip(without !== undefined, without);
       const cables = new Cables();
@@ -180,11 +174,11 @@ for (const [how, moves] of [
         if (moves) office.move();
         await expect.poll(write, { intervals: [20], timeout: 120_000 }).toBe('direct,direct');
         // The sockets of the relay are closed, and the server carries nothing more.
-        await expect.poll(() => metric('sockets')).toBe(2);
-        const frames = await metric('frames_total');
+        await expect.poll(() => metric(server, 'sockets')).toBe(2);
+        const frames = await metric(server, 'frames_total');
         await write();
         await allEqual([ana, bo], written);
-        expect(await metric('frames_total')).toBe(frames);
+        expect(await metric(server, 'frames_total')).toBe(frames);
         test.info().annotations.push({ type: 'written', description: `${String(rounds)} words each` });
       } finally {
         await cables.close();

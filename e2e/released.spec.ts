@@ -10,7 +10,7 @@ import { chromium, type BrowserContext } from '@playwright/test';
 import { startLeashedPeer } from '../headless/leashed.testing.ts';
 import { findChromium, launchArgs } from '../scripts/chromium.mjs';
 import { createSignalingServer } from '../signaling-server/server.ts';
-import { AppServer, freePort } from './server.ts';
+import { freePort } from './server.ts';
 import { everything, tabOf } from './tab.ts';
 import { expect, test } from './test.ts';
 import { Writer } from './writer.ts';
@@ -75,9 +75,11 @@ async function openProfile(name: string): Promise<BrowserContext> {
   });
 }
 
-test('a browser profile opens with its text, comment, cards, ballot and confirmed booking', async () => {
+test('a browser profile opens with its text, comment, cards, ballot and confirmed booking', async ({
+  startServer,
+}) => {
   await expectFree(profilePort);
-  const server = await AppServer.start([], profilePort);
+  const server = await startServer([], profilePort);
   const context = await openProfile('one');
   try {
     const fern = await Writer.open(context, `${server.url}/${ferryNotes}`);
@@ -101,16 +103,15 @@ test('a browser profile opens with its text, comment, cards, ballot and confirme
     expect(fern.errors).toEqual([]);
   } finally {
     await context.close();
-    await server.stop();
   }
 });
 
 test(
   'two browsers with copies of one profile soon have names of their own, and what each writes',
   { tag: '@slow' },
-  async () => {
+  async ({ startServer }) => {
     await expectFree(profilePort);
-    const server = await AppServer.start([], profilePort);
+    const server = await startServer([], profilePort);
     const contexts = await Promise.all([openProfile('one'), openProfile('another')]);
     try {
       const [one, another] = (await Promise.all(
@@ -129,15 +130,14 @@ test(
       expect(await one.replicaId()).not.toBe(await another.replicaId());
     } finally {
       await Promise.all(contexts.map(context => context.close()));
-      await server.stop();
     }
   },
 );
 
 test('the folder of an always-on replica opens, and hands everything to a guest; a sealed file brings the same', async ({
   browser,
+  server,
 }) => {
-  const server = await AppServer.start();
   const link = `${server.url}/s${fragment}`;
   await cp(join(released, 'always-on'), folder, { recursive: true });
   const peer = await startLeashedPeer(link, folder);
@@ -154,20 +154,19 @@ test('the folder of an always-on replica opens, and hands everything to a guest;
     expect([...guest.errors, ...reader.errors]).toEqual([]);
   } finally {
     await peer.end('SIGKILL');
-    await server.stop();
   }
 });
 
 test(
   'a tab of the released app and one of today’s write to each other, and both know that the other has it',
   { tag: '@slow' },
-  async ({ browser }) => {
+  async ({ browser, startServer }) => {
     const [todays, earlier] = [await freePort(), await freePort()];
     const [url, earlierUrl] = [todays, earlier].map(port => `http://localhost:${String(port)}`) as [
       string,
       string,
     ];
-    const server = await AppServer.start(['--origin', url, '--origin', earlierUrl], todays);
+    await startServer(['--origin', url, '--origin', earlierUrl], todays);
     // Its pages look for others where they come from, and at today's server.
     const also = [url.replace('http', 'ws')];
     const app = await createSignalingServer({ distDir: join(released, 'app'), port: earlier, also });
@@ -188,7 +187,6 @@ test(
       expect([...before.errors, ...today.errors]).toEqual([]);
     } finally {
       await app.close();
-      await server.stop();
     }
   },
 );

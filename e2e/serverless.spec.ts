@@ -1,19 +1,10 @@
 /** Meeting with little of a server, or none: through peers, and by texts that people carry. */
 import type { Browser, BrowserContext } from '@playwright/test';
 import { signalingPath } from '../src/net/signaling.ts';
-import { AppServer } from './server.ts';
 import { expect, test } from './test.ts';
 import { allEqual, Writer } from './writer.ts';
 
 test.use({ serviceWorkers: 'allow' });
-
-let server: AppServer;
-test.beforeEach(async () => {
-  server = await AppServer.start();
-});
-test.afterEach(async () => {
-  await server.stop();
-});
 
 /** A browser whose way to the signaling server can be taken away. */
 async function severable(browser: Browser): Promise<{ context: BrowserContext; sever: () => Promise<void> }> {
@@ -41,7 +32,7 @@ async function severable(browser: Browser): Promise<{ context: BrowserContext; s
 test(
   'a newcomer whom the server shows one peer meets the other through it',
   { tag: '@slow' },
-  async ({ browser }) => {
+  async ({ browser, server }) => {
     const ana = await Writer.open(await browser.newContext(), server.url, 'Ana');
     await ana.type('Ana.');
     const link = await ana.shareLink();
@@ -66,6 +57,7 @@ test(
 
 test('with the server killed somebody joins by an offer and an answer that are pasted, and meets the rest', async ({
   browser,
+  server,
 }) => {
   const ana = await Writer.open(await browser.newContext(), server.url, 'Ana');
   await ana.type('Ana.');

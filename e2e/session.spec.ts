@@ -1,18 +1,10 @@
 /** A reload loses nothing: what was on the screen is there again when the page is. */
-import { AppServer } from './server.ts';
 import { expect, test } from './test.ts';
 import { Writer } from './writer.ts';
 
-let server: AppServer;
-test.beforeEach(async () => {
-  server = await AppServer.start();
-});
-test.afterEach(async () => {
-  await server.stop();
-});
-
 test('a tab that reloads a moment after it has shown what another wrote shows it again at once @slow', async ({
   browser,
+  server,
 }) => {
   const ana = await Writer.open(await browser.newContext(), server.url, 'Ana');
   const link = await ana.shareLink();
@@ -33,7 +25,7 @@ test('a tab that reloads a moment after it has shown what another wrote shows it
 test(
   'what was shown and cannot be had now is said, and the person may go on without',
   { tag: '@slow' },
-  async ({ browser }) => {
+  async ({ browser, server }) => {
     const ana = await Writer.open(await browser.newContext(), server.url, 'Ana');
     await ana.type('Words.');
     await expect(ana.pill).toContainText('Saved');

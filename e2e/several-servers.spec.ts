@@ -2,26 +2,25 @@
 import { decodeLinkFragment, spaceKeysOf } from '../src/base/space-keys.ts';
 import { rankServers } from '../src/net/webrtc/server-ranks.ts';
 import { nobleCrypto } from '../src/sync/crypto.ts';
-import { AppServer, freePort } from './server.ts';
-import { expect, test } from './test.ts';
+import { freePort, type AppServer } from './server.ts';
+import { expect, test, type StartServer } from './test.ts';
 import { allEqual, Writer } from './writer.ts';
 
-const running: AppServer[] = [];
-test.afterEach(async () => {
-  for (const server of running.splice(0)) await server.stop();
-});
-
 /** Each names all the others, as docs/hosting.md says. */
-async function serversOf(count: number): Promise<[AppServer, AppServer, ...AppServer[]]> {
+async function serversOf(
+  startServer: StartServer,
+  count: number,
+): Promise<[AppServer, AppServer, ...AppServer[]]> {
   const ports = new Set<number>();
   while (ports.size < count) ports.add(await freePort());
   const hosts = [...ports].map(port => `localhost:${String(port)}`);
   const origins = hosts.flatMap(host => ['--origin', `http://${host}`]);
+  const running: AppServer[] = [];
   for (const [at, port] of [...ports].entries()) {
     const also = hosts.flatMap((host, other) => (other === at ? [] : ['--also', `ws://${host}`]));
-    running.push(await AppServer.start([...origins, ...also], port));
+    running.push(await startServer([...origins, ...also], port));
   }
-  return [...running] as [AppServer, AppServer];
+  return running as [AppServer, AppServer];
 }
 
 const signalOf = ({ url }: AppServer): string => `${url.replace('http', 'ws')}/signal`;
@@ -45,8 +44,8 @@ async function watch({ page }: Writer): Promise<() => Promise<string[]>> {
 test(
   'one of two servers is killed: no member notices, and a guest comes in by the other',
   { tag: '@slow' },
-  async ({ browser }) => {
-    const [first, second] = await serversOf(2);
+  async ({ browser, startServer }) => {
+    const [first, second] = await serversOf(startServer, 2);
     const ana = await Writer.open(await browser.newContext(), first.url, 'Ana');
     await ana.type('Before.');
     const link = await ana.shareLink();
@@ -77,8 +76,8 @@ test(
 test(
   'of four servers members are on the same two, wherever they came from, and the next stands in for a dead one',
   { tag: '@slow' },
-  async ({ browser }) => {
-    const servers = await serversOf(4);
+  async ({ browser, startServer }) => {
+    const servers = await serversOf(startServer, 4);
     const ana = await Writer.open(await browser.newContext(), servers[0].url, 'Ana');
     await ana.type('Ranked.');
     const { hash } = new URL(await ana.shareLink());
@@ -116,8 +115,8 @@ test(
 test(
   'a space without a list, as every released one is, meets on all servers of the page',
   { tag: '@slow' },
-  async ({ browser }) => {
-    const servers = await serversOf(3);
+  async ({ browser, startServer }) => {
+    const servers = await serversOf(startServer, 3);
     // Nobody founds it here.
     const link = `${servers[0].url}/s#AQEAAQIDBAUGBwgJCgsMDQ4PEBESExQVFhcYGRobHB0eHw`;
     await (await (await browser.newContext()).newPage()).goto(link);

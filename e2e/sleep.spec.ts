@@ -3,15 +3,12 @@ import { chromium, type Browser } from '@playwright/test';
 import { drawn } from '../scripts/commit.mjs';
 import { findChromium, launchArgs } from '../scripts/chromium.mjs';
 import { PuppetWriter, startChromium } from './puppets.ts';
-import { AppServer } from './server.ts';
 import { expect, test } from './test.ts';
 import { allEqual, healingBeatsMax, Writer } from './writer.ts';
 
-let server: AppServer;
 /** A browser of its own, so that what is done to its processes is done to nobody else's. */
 let other: Browser;
 test.beforeEach(async () => {
-  server = await AppServer.start();
   other = await chromium.launch({
     executablePath: findChromium() ?? chromium.executablePath(),
     args: launchArgs(),
@@ -19,7 +16,6 @@ test.beforeEach(async () => {
 });
 test.afterEach(async () => {
   await other.close();
-  await server.stop();
 });
 
 /** The processes in which this browser's pages run. */
@@ -33,6 +29,7 @@ async function renderersOf(browser: Browser): Promise<number[]> {
 for (const until of drawn(['silent', 'gone'] as const, 1)) {
   test(`a page that sleeps until it is ${until} and wakes has everything within five seconds, and loses nothing`, async ({
     browser,
+    server,
   }) => {
     const ana = await Writer.open(await other.newContext(), server.url, 'Ana');
     await ana.type('Awake.');
@@ -61,7 +58,7 @@ for (const until of drawn(['silent', 'gone'] as const, 1)) {
   });
 }
 
-test('a hidden tab says so and keeps its heartbeat', { tag: '@slow' }, async ({ browser }) => {
+test('a hidden tab says so and keeps its heartbeat', { tag: '@slow' }, async ({ browser, server }) => {
   const puppets = await startChromium();
   try {
     const ana = await PuppetWriter.open(puppets, server.url);

@@ -12,23 +12,27 @@ const pasteLength = 4_000_000;
 test(
   '4 MB pasted over a cable of 1 Mbit/s delay no heartbeat past its threshold',
   { tag: ['@alone', '@slow'] },
-  async () => {
-    await onCables(async ({ ana, bo, host }) => {
-      host.slowDown(1);
-      await bo.countBeats();
-      await bo.watchControl();
-      await ana.paste(pasteLength);
-      await expect
-        .poll(async () => (await bo.text()).length, { timeout: 240_000 })
-        .toBeGreaterThanOrEqual(pasteLength);
-      const gapsMs = await bo.controlGapsMs();
-      const longest = Math.max(...gapsMs);
-      test.info().annotations.push({
-        type: 'longest gap',
-        description: `${longest.toFixed(0)} ms of ${String(gapsMs.length)}`,
-      });
-      expect(longest).toBeLessThanOrEqual(silentAfterMs);
-      expect(await bo.peerStatesSeen()).toEqual(['connected']);
-    }, true);
+  async ({ server }) => {
+    await onCables(
+      server,
+      async ({ ana, bo, host }) => {
+        host.slowDown(1);
+        await bo.countBeats();
+        await bo.watchControl();
+        await ana.paste(pasteLength);
+        await expect
+          .poll(async () => (await bo.text()).length, { timeout: 240_000 })
+          .toBeGreaterThanOrEqual(pasteLength);
+        const gapsMs = await bo.controlGapsMs();
+        const longest = Math.max(...gapsMs);
+        test.info().annotations.push({
+          type: 'longest gap',
+          description: `${longest.toFixed(0)} ms of ${String(gapsMs.length)}`,
+        });
+        expect(longest).toBeLessThanOrEqual(silentAfterMs);
+        expect(await bo.peerStatesSeen()).toEqual(['connected']);
+      },
+      true,
+    );
   },
 );

@@ -5,17 +5,8 @@
  */
 import type { Browser, BrowserContext } from '@playwright/test';
 import { drawn } from '../scripts/commit.mjs';
-import { AppServer } from './server.ts';
 import { expect, test } from './test.ts';
 import { allEqual, Writer } from './writer.ts';
-
-let server: AppServer;
-test.beforeEach(async () => {
-  server = await AppServer.start();
-});
-test.afterEach(async () => {
-  await server.stop();
-});
 
 const answerLateMs = 400;
 
@@ -41,6 +32,7 @@ async function onSlowDisk(browser: Browser): Promise<BrowserContext> {
 for (const lever of drawn(['the tab', 'one link'] as const, 1)) {
   test(`what was handed to the courier before ${lever} was switched off stays here until it is on again @slow`, async ({
     browser,
+    server,
   }) => {
     const ana = await Writer.open(await onSlowDisk(browser), server.url, 'Ana');
     await ana.type('Before.');

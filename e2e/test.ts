@@ -1,14 +1,33 @@
-/**
- * Playwright's `test`, after which the pages of a test are closed. Playwright closes only the
- * context that it made itself: every page that a test opened in one of its own would go on dialling
- * a server that is gone, and the tests after it would share the machine with all of them.
- */
+/** Playwright's `test`, with fixtures that start the server and clean up after each test. */
 import { test as base } from '@playwright/test';
+import { AppServer } from './server.ts';
 
 export { expect } from '@playwright/test';
 
-export const test = base.extend<{ closedAfterwards: undefined }>({
-  closedAfterwards: [
+export type StartServer = (args?: readonly string[], port?: number) => Promise<AppServer>;
+
+interface Fixtures {
+  /** A server with default options, for this test alone. */
+  server: AppServer;
+  /** Starts a server with command-line `args`, on a free port by default. It stops with the test. */
+  startServer: StartServer;
+  closeContexts: undefined;
+}
+
+export const test = base.extend<Fixtures>({
+  startServer: async ({}, use) => {
+    const servers: AppServer[] = [];
+    await use(async (args, port) => {
+      const server = await AppServer.start(args, port);
+      servers.push(server);
+      return server;
+    });
+    await Promise.all(servers.map(server => server.stop()));
+  },
+  server: async ({ startServer }, use) => use(await startServer()),
+  // Playwright closes only the context that it made. The pages of the others would keep dialling a
+  // server that is gone, and slow down every later test.
+  closeContexts: [
     async ({ browser }, use) => {
       await use(undefined);
       await Promise.all(browser.contexts().map(context => context.close()));

@@ -14,24 +14,21 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Browser, BrowserContext, Locator } from '@playwright/test';
 import { diskOf, drawWords, memoryOf, Search } from '../headless/vault-search.testing.ts';
-import { AppServer } from './server.ts';
+import type { AppServer } from './server.ts';
 import { expect, test } from './test.ts';
 import { PeerProcess } from './vault-process.ts';
 import { withoutWebRtc } from './without-webrtc.ts';
 import { Writer } from './writer.ts';
 
-let server: AppServer;
 let root: string;
 let dataDir: string;
 let processes: PeerProcess[];
-test.beforeEach(async () => {
-  server = await AppServer.start();
+test.beforeEach(() => {
   root = mkdtempSync(join(tmpdir(), 'peerloom-e2e-vault-'));
   [dataDir, processes] = [join(root, 'vault'), []];
 });
 test.afterEach(async () => {
   await Promise.all(processes.map(one => one.end('SIGKILL')));
-  await server.stop();
   rmSync(root, { recursive: true, force: true });
 });
 
@@ -80,7 +77,7 @@ async function bothLinks({ page }: Writer, vault: Locator) {
 }
 
 /** Ana has written something and set up a vault, which has its first file. */
-async function setUp(browser: Browser, text = 'Dig first.') {
+async function setUp(server: AppServer, browser: Browser, text = 'Dig first.') {
   const ana = await Writer.open(await browser.newContext(), server.url, 'Ana');
   await write(ana, text);
   const vault = await settings(ana);
@@ -109,8 +106,8 @@ async function waiting(context: BrowserContext, link: string) {
 test(
   'a lost laptop comes back from a vault that was killed in between',
   { tag: '@slow' },
-  async ({ browser }) => {
-    const { ana, vault, peer, file, spaceLink, keepLink } = await setUp(browser);
+  async ({ browser, server }) => {
+    const { ana, vault, peer, file, spaceLink, keepLink } = await setUp(server, browser);
     await write(ana, ' Then sow.');
     await expect(vault.locator('.state')).toContainText('Not there yet: 1 change.');
     await bringUpToDate(vault);
@@ -155,9 +152,9 @@ test(
 test(
   '[LOCK11] a vault’s disk and memory hold none of a thousand words and no id; an always-on copy’s do',
   { tag: '@slow' },
-  async ({ browser }) => {
+  async ({ browser, server }) => {
     const words = drawWords(1000);
-    const { ana, vault, peer, spaceLink } = await setUp(browser, words.slice(0, 500).join(' '));
+    const { ana, vault, peer, spaceLink } = await setUp(server, browser, words.slice(0, 500).join(' '));
     const copyDir = join(root, 'copy');
     const copy = start('--link', spaceLink, '--data', copyDir);
     await write(ana, ` ${words.slice(500).join(' ')}`);
@@ -195,8 +192,8 @@ test(
 test(
   'a shortened file is refused and said so, and the device that set the vault up replaces it',
   { tag: '@slow' },
-  async ({ browser }) => {
-    const { ana, peer, spaceLink, keepLink } = await setUp(browser);
+  async ({ browser, server }) => {
+    const { ana, peer, spaceLink, keepLink } = await setUp(server, browser);
     await ana.switchNetwork(false);
     const [path = ''] = filesOf();
     truncateSync(path, readFileSync(path).length - 1);
@@ -219,8 +216,8 @@ test(
 test(
   'of two tabs one uploads, unasked once ten minutes have passed',
   { tag: '@slow' },
-  async ({ browser }) => {
-    const { ana, vault, spaceLink } = await setUp(browser);
+  async ({ browser, server }) => {
+    const { ana, vault, spaceLink } = await setUp(server, browser);
     const second = await Writer.open(ana.page.context(), spaceLink);
     await write(second, ' Then sow.');
     await expect.poll(() => ana.text()).toContain('Then sow.');
@@ -243,7 +240,7 @@ test(
 test(
   'the link of a space is refused by a vault, which keeps and says nothing of it',
   { tag: '@slow' },
-  async ({ browser }) => {
+  async ({ browser, server }) => {
     const link = await (await Writer.open(await browser.newContext(), server.url)).shareLink();
     const peer = startVault(link);
     expect(await peer.exit).toBe(1);
@@ -256,11 +253,11 @@ test(
 test(
   'a vault whose disk is full says so, starts again, and gives what it has',
   { tag: '@slow' },
-  async ({ browser }) => {
+  async ({ browser, server }) => {
     test.skip(process.getuid?.() !== 0, 'only root may mount a small file system');
     execFileSync('mount', ['-t', 'tmpfs', '-o', 'size=1m', 'tmpfs', root]);
     try {
-      const { ana, vault, peer, keepLink } = await setUp(browser);
+      const { ana, vault, peer, keepLink } = await setUp(server, browser);
       const { bfree, bsize } = statfsSync(root);
       writeFileSync(join(root, 'filler'), new Uint8Array(bfree * bsize));
       await write(ana, ` ${drawWords(2000).join(' ')}`);
@@ -294,8 +291,8 @@ async function lockAlone(writer: Writer): Promise<void> {
 test(
   'after a lock the vault has a new key: the removed fetches nothing, and the new links bring all back',
   { tag: '@slow' },
-  async ({ browser }) => {
-    const { ana, vault, peer, ...old } = await setUp(browser);
+  async ({ browser, server }) => {
+    const { ana, vault, peer, ...old } = await setUp(server, browser);
     const eli = await Writer.open(await browser.newContext(), old.spaceLink, 'Eli');
     await expect.poll(() => eli.text()).toBe('Dig first.');
     await write(eli, ' Eli was here.');
@@ -343,7 +340,7 @@ test(
 test(
   'if the device that set a vault up is removed, the others are told to set up another; a reader cannot',
   { tag: '@slow' },
-  async ({ browser }) => {
+  async ({ browser, server }) => {
     const ana = await Writer.open(await browser.newContext(), server.url, 'Ana');
     await write(ana, 'Dig first.');
     const eli = await Writer.open(await browser.newContext(), await ana.shareLink(), 'Eli');

@@ -4,19 +4,10 @@
  */
 import { readFile } from 'node:fs/promises';
 import type { Page } from '@playwright/test';
-import { AppServer } from './server.ts';
 import { expect, test } from './test.ts';
 import { Writer } from './writer.ts';
 
-let server: AppServer;
-test.beforeEach(async () => {
-  server = await AppServer.start();
-});
-test.afterEach(async () => {
-  await server.stop();
-});
-
-test('how many full copies of the space there are is said, by devices @slow', async ({ browser }) => {
+test('how many full copies of the space there are is said, by devices @slow', async ({ browser, server }) => {
   const ana = await Writer.open(await browser.newContext(), server.url, 'Ana');
   await ana.type('Kept twice.');
   const copies = ana.page.getByRole('dialog', { name: 'Where your work is' });
@@ -41,7 +32,7 @@ test('how many full copies of the space there are is said, by devices @slow', as
 test(
   'of two whose clocks differ both are told so, of three the one that is off, until it is set',
   { tag: '@slow' },
-  async ({ browser }) => {
+  async ({ browser, server }) => {
     const ana = await Writer.open(await browser.newContext(), server.url, 'Ana');
     await ana.type('On time.');
     const slow = await browser.newContext();
@@ -67,7 +58,7 @@ test(
 test(
   'a browser that has lost all databases of the site still knows the space: its words come back from the others',
   { tag: '@slow' },
-  async ({ browser }) => {
+  async ({ browser, server }) => {
     const ana = await Writer.open(await browser.newContext(), server.url, 'Ana');
     await ana.type('Kept by two.');
     const bo = await Writer.open(await browser.newContext(), await ana.shareLink(), 'Bo');
@@ -120,7 +111,7 @@ async function damage(page: Page, replicaId: string, sequence: number): Promise<
 test(
   'a record that is damaged and that nobody has is said, and what is whole can be taken along',
   { tag: '@slow' },
-  async ({ browser }) => {
+  async ({ browser, server }) => {
     const ana = await Writer.open(await browser.newContext(), server.url, 'Ana');
     await ana.switchNetwork(false);
     for (const word of ['whole ', 'damaged ', 'behind it']) {

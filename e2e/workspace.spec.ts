@@ -4,17 +4,8 @@
  */
 import type { Page } from '@playwright/test';
 import { Keys } from './keys.ts';
-import { AppServer } from './server.ts';
 import { expect, test } from './test.ts';
 import { Writer } from './writer.ts';
-
-let server: AppServer;
-test.beforeAll(async () => {
-  server = await AppServer.start();
-});
-test.afterAll(async () => {
-  await server.stop();
-});
 
 const documents = (page: Page) => page.getByRole('navigation', { name: 'Documents' });
 const search = (page: Page) => page.getByRole('searchbox', { name: 'Search all documents' });
@@ -30,6 +21,7 @@ async function command(page: Page, words: string): Promise<void> {
 
 test('by keyboard alone: documents are made, searched, and opened at the place that was found', async ({
   browser,
+  server,
 }) => {
   const ana = await Writer.open(await browser.newContext(), server.url, 'Ana');
   const { page } = ana;
@@ -73,7 +65,7 @@ test('by keyboard alone: documents are made, searched, and opened at the place t
   expect(ana.errors).toEqual([]);
 });
 
-test('what others write is found, too @slow', async ({ browser }) => {
+test('what others write is found, too @slow', async ({ browser, server }) => {
   const ana = await Writer.open(await browser.newContext(), server.url, 'Ana');
   const bo = await Writer.open(await browser.newContext(), await ana.shareLink(), 'Bo');
   await ana.connectedTo(1);
@@ -86,6 +78,7 @@ test('what others write is found, too @slow', async ({ browser }) => {
 
 test('the sheet of shortcuts lists the keys, and a letter that is typed on the page is a letter', async ({
   page,
+  server,
 }) => {
   await page.goto(server.url);
   const editor = page.getByRole('textbox', { name: 'Page' });
@@ -102,7 +95,10 @@ test('the sheet of shortcuts lists the keys, and a letter that is typed on the p
   await expect(sheet).toBeHidden();
 });
 
-test('settings: the name travels, the look is kept, and the keys are told apart', async ({ browser }) => {
+test('settings: the name travels, the look is kept, and the keys are told apart', async ({
+  browser,
+  server,
+}) => {
   const ana = await Writer.open(await browser.newContext({ colorScheme: 'light' }), server.url, 'Ana');
   const bo = await Writer.open(await browser.newContext(), await ana.shareLink(), 'Bo');
   await ana.connectedTo(1);
@@ -136,7 +132,7 @@ test('settings: the name travels, the look is kept, and the keys are told apart'
   await expect(ana.editor).toBeVisible();
 });
 
-test('home: a template is begun, and what was open lately leads back to it', async ({ browser }) => {
+test('home: a template is begun, and what was open lately leads back to it', async ({ browser, server }) => {
   const ana = await Writer.open(await browser.newContext(), server.url, 'Ana');
   await ana.type('# Harbour');
   await command(ana.page, 'spaces');

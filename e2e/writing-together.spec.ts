@@ -1,5 +1,4 @@
 /** The six things a person can do (README), in real Chromium over real WebRTC. */
-import { AppServer } from './server.ts';
 import { expect, test } from './test.ts';
 import { allEqual, Writer } from './writer.ts';
 
@@ -7,15 +6,10 @@ test.use({ serviceWorkers: 'allow' });
 // This file is played last: as one piece it would leave the other workers idle.
 test.describe.configure({ mode: 'parallel' });
 
-let server: AppServer;
-test.beforeEach(async () => {
-  server = await AppServer.start();
-});
-test.afterEach(async () => {
-  await server.stop();
-});
-
-test('a first visit is a page with a caret in it; `/` reopens the last space', async ({ context }) => {
+test('a first visit is a page with a caret in it; `/` reopens the last space', async ({
+  context,
+  server,
+}) => {
   const first = await Writer.open(context, server.url);
   await expect(first.editor).toBeFocused();
   await expect(first.page.getByRole('dialog')).toBeHidden();
@@ -33,6 +27,7 @@ test('a first visit is a page with a caret in it; `/` reopens the last space', a
 
 test('an invited browser sees the text, then name, colour and cursor; both type and stay equal', async ({
   browser,
+  server,
 }) => {
   const ana = await Writer.open(await browser.newContext(), server.url, 'Ana');
   await ana.type('The ferry leaves at 9:20.');
@@ -42,12 +37,8 @@ test('an invited browser sees the text, then name, colour and cursor; both type 
   const guestContext = await browser.newContext();
   const requests: string[] = [];
   guestContext.on('request', request => requests.push(request.url()));
-  const beganMs = Date.now();
   const bo = await Writer.open(guestContext, link);
   await expect(bo.editor).toContainText('The ferry leaves at 9:20.');
-  // Three seconds are promised, for a machine that does nothing else: said here, since a busy one
-  // is no fault of ours.
-  console.log(`invitation to text: ${Date.now() - beganMs} ms`);
   const secret = new URL(link).hash.slice(1);
   expect(bo.page.url()).not.toContain(secret);
   expect(requests.filter(url => url.includes(secret))).toEqual([]);
@@ -71,7 +62,7 @@ test('an invited browser sees the text, then name, colour and cursor; both type 
   expect([...ana.errors, ...bo.errors]).toEqual([]);
 });
 
-test('two who have drawn the same colour are told apart @slow', async ({ browser }) => {
+test('two who have drawn the same colour are told apart @slow', async ({ browser, server }) => {
   const open = async (url: string): Promise<Writer> => {
     const context = await browser.newContext();
     await context.addInitScript(() => {
@@ -91,7 +82,10 @@ test('two who have drawn the same colour are told apart @slow', async ({ browser
   expect([...ana.errors, ...bo.errors]).toEqual([]);
 });
 
-test('undo takes back only my own words, and remote edits leave my caret alone', async ({ browser }) => {
+test('undo takes back only my own words, and remote edits leave my caret alone', async ({
+  browser,
+  server,
+}) => {
   const ana = await Writer.open(await browser.newContext(), server.url, 'Ana');
   await ana.type('start ');
   const bo = await Writer.open(await browser.newContext(), await ana.shareLink(), 'Bo');
@@ -114,7 +108,10 @@ test('undo takes back only my own words, and remote edits leave my caret alone',
 
 for (const way of ['the switch', 'DevTools offline'] as const) {
   const tag = way === 'the switch' ? '' : ' @slow';
-  test(`with ${way} off both sides go on, and converge when it is on again${tag}`, async ({ browser }) => {
+  test(`with ${way} off both sides go on, and converge when it is on again${tag}`, async ({
+    browser,
+    server,
+  }) => {
     const contexts = [await browser.newContext(), await browser.newContext()] as const;
     const ana = await Writer.open(contexts[0], server.url, 'Ana');
     await ana.type('before.');
@@ -142,7 +139,7 @@ for (const way of ['the switch', 'DevTools offline'] as const) {
 test(
   'apart for longer than links live, two browsers find each other again',
   { tag: '@slow' },
-  async ({ browser }) => {
+  async ({ browser, server }) => {
     const ana = await Writer.open(await browser.newContext(), server.url, 'Ana');
     await ana.type('before.');
     const bo = await Writer.open(await browser.newContext(), await ana.shareLink(), 'Bo');
@@ -159,6 +156,7 @@ test(
 
 test('browser closed and server stopped: the page loads, the text is there, editing goes on; later it syncs', async ({
   browser,
+  server,
 }) => {
   const context = await browser.newContext();
   const ana = await Writer.open(context, server.url, 'Ana');
@@ -184,6 +182,7 @@ test('browser closed and server stopped: the page loads, the text is there, edit
 
 test('tabs of one browser are peers of their own, and what any of them kept is in reach of the others', async ({
   context,
+  server,
 }) => {
   const left = await Writer.open(context, server.url);
   const right = await Writer.open(context, server.url);

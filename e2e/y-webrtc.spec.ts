@@ -7,7 +7,6 @@
 import { setTimeout as wait } from 'node:timers/promises';
 import type { Page } from '@playwright/test';
 import { median } from '../bench/report.ts';
-import { AppServer } from './server.ts';
 import { expect, test } from './test.ts';
 import { Writer } from './writer.ts';
 import { serveApp } from './y-webrtc/app.ts';
@@ -46,10 +45,13 @@ async function losses(apps: readonly Page[]): Promise<string[]> {
   });
 }
 
-test('y-webrtc apps of another origin write one text through faults @slow', async ({ browser }) => {
+test('y-webrtc apps of another origin write one text through faults @slow', async ({
+  browser,
+  startServer,
+}) => {
   test.setTimeout(playMs + test.info().timeout);
   const site = await serveApp();
-  const server = await AppServer.start(['--host', '127.0.0.1', '--no-stun']);
+  const server = await startServer(['--host', '127.0.0.1', '--no-stun']);
   // A context each: within one, y-webrtc would use a BroadcastChannel and no server.
   const openApp = async (path: string): Promise<Page> => {
     const page = await (await browser.newContext()).newPage();
@@ -106,7 +108,6 @@ test('y-webrtc apps of another origin write one text through faults @slow', asyn
           `${stuck} connections were stuck.\n`,
       );
   } finally {
-    await server.stop();
     await site.close();
   }
 });

@@ -100,7 +100,7 @@ test('what is packed is what package.json names, built, and nothing else', async
   const belongs =
     /^(?:dist\/(?:assets\/)?[^/]+|dist-node\/[^/]+\.(?:js|md)|dist-lib\/.+\.(?:js|d\.ts|md)|scripts\/with-npm\.mjs|signaling-server\/peerloom\.mjs|headless\/peerloom-peer\.mjs|(?:package\.json|README\.md|CHANGELOG\.md|LICENSE|NOTICE))$/;
   const paths = listed.files.map(({ path }) => path);
-  expect(paths.filter(path => !belongs.test(path) || /\.(?:test|model)\./.test(path))).toEqual([]);
+  expect(paths.filter(path => !belongs.test(path) || /\.(?:test|model|testing)\./.test(path))).toEqual([]);
   expect(paths).toContain('signaling-server/peerloom.mjs');
 });
 

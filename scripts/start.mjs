@@ -24,7 +24,7 @@ const INPUTS = [
   ...['vite.config.ts', 'lab.config.ts', 'tsconfig.json', 'package-lock.json'],
 ];
 /** Never built: changing a test must not rebuild the app. */
-const NOT_BUILT = /\.(?:test|model)\.ts$|\.md$/;
+const NOT_BUILT = /\.(?:test|model|testing)\.ts$|\.md$/;
 
 async function start() {
   endWithNpm('start.mjs');

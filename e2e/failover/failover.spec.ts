@@ -3,7 +3,6 @@
  * goes into docs/testing.md.
  */
 import { bookers, leaderOf, type Booker } from '../booking.ts';
-import { AppServer } from '../server.ts';
 import { expect, test } from '../test.ts';
 
 const kills = Number(process.env.PEERLOOM_KILLS ?? 20);
@@ -20,9 +19,8 @@ const hearsOfLeader = ({ page }: Booker, term: number): Promise<number> =>
     }
   }, term);
 
-test(`${String(kills)} leaders are killed`, async ({ browser }) => {
+test(`${String(kills)} leaders are killed`, async ({ browser, server }) => {
   test.setTimeout(14 * 60_000);
-  const server = await AppServer.start();
   const slots = Array.from({ length: kills }, (_, n) => `Hour ${String(n + 1)} of the day`);
   const all = await bookers(browser, server.url, ['Ana', 'Bo', 'Cleo', 'Dev', 'Eli'], { voters: 3, slots });
   const tookMs: number[] = [];
@@ -52,5 +50,4 @@ test(`${String(kills)} leaders are killed`, async ({ browser }) => {
   );
   console.log(`p50 ${row[0] ?? ''}, p95 ${row[1] ?? ''}, longest ${row[2] ?? ''}`);
   console.log(sorted.map(ms => ms.toFixed(0)).join(' '));
-  await server.stop();
 });

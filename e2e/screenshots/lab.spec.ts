@@ -1,6 +1,5 @@
 /** Each experiment of the Lab as it opens: light, dark, and on a phone. */
 import { tales } from '../../src/lab/experiments/tales.ts';
-import { AppServer } from '../server.ts';
 import { expect, test } from '../test.ts';
 
 const wide = { width: 1440, height: 900 };
@@ -11,16 +10,11 @@ const looks = {
 } as const;
 
 for (const [name, look] of Object.entries(looks))
-  test(`the Lab, ${name}`, async ({ browser }) => {
-    const server = await AppServer.start();
+  test(`the Lab, ${name}`, async ({ browser, server }) => {
     const page = await browser.newPage(look);
-    try {
-      for (const { id, title } of tales) {
-        await page.goto(`${server.url}/lab#/${id}`);
-        await expect(page).toHaveTitle(`${title} · Peerloom Lab`);
-        await page.screenshot({ path: `screenshots/lab-${id}-${name}.png` });
-      }
-    } finally {
-      await server.stop();
+    for (const { id, title } of tales) {
+      await page.goto(`${server.url}/lab#/${id}`);
+      await expect(page).toHaveTitle(`${title} · Peerloom Lab`);
+      await page.screenshot({ path: `screenshots/lab-${id}-${name}.png` });
     }
   });

@@ -5,21 +5,12 @@
 import sharp from 'sharp';
 import { atRest } from '../../src/app/testing/at-rest.ts';
 import { Booker } from '../booking.ts';
-import { AppServer } from '../server.ts';
 import { expect, test } from '../test.ts';
 import { allEqual, type Writer } from '../writer.ts';
 import { fourPeople, open, plan, typeBehind, type Look } from './people.ts';
 
 const folder = 'docs/pictures';
 const wide = { viewport: { width: 1280, height: 800 } };
-
-let server: AppServer;
-test.beforeAll(async () => {
-  server = await AppServer.start();
-});
-test.afterAll(async () => {
-  await server.stop();
-});
 
 async function picture({ page }: Writer, name: string): Promise<void> {
   // What just happened is said for a moment.
@@ -30,7 +21,7 @@ async function picture({ page }: Writer, name: string): Promise<void> {
     .toFile(`${folder}/${name}.webp`);
 }
 
-test('the Lab, when both sides have booked', async ({ browser }) => {
+test('the Lab, when both sides have booked', async ({ browser, server }) => {
   const page = await browser.newPage({ viewport: { width: 1440, height: 900 } });
   await page.goto(`${server.url}/lab`);
   await page.getByRole('button', { name: 'Cleo. Her side' }).click();
@@ -43,7 +34,7 @@ test('the Lab, when both sides have booked', async ({ browser }) => {
     .toFile(`${folder}/lab.webp`);
 });
 
-test('a page that four people write; offline, in the dark', async ({ browser }) => {
+test('a page that four people write; offline, in the dark', async ({ browser, server }) => {
   const light: Look = { ...wide, colorScheme: 'light' };
   const { yoko, ana } = await fourPeople(browser, server.url, light, { ...wide, colorScheme: 'dark' });
   await picture(yoko, 'page');
@@ -56,7 +47,7 @@ test('a page that four people write; offline, in the dark', async ({ browser }) 
   await picture(ana, 'offline');
 });
 
-test('a booking sheet on a phone, a board beside it', async ({ browser }) => {
+test('a booking sheet on a phone, a board beside it', async ({ browser, server }) => {
   const ana = new Booker(
     await open(browser, server.url, 'Ana', { viewport: { width: 1400, height: 760 } }),
     'Ana',
@@ -106,7 +97,7 @@ test('a booking sheet on a phone, a board beside it', async ({ browser }) => {
   await picture(ana.writer, 'board');
 });
 
-test('a split, and its healing', async ({ browser }) => {
+test('a split, and its healing', async ({ browser, server }) => {
   const [width, height] = [640, 440];
   const look: Look = { viewport: { width, height }, deviceScaleFactor: 1, colorScheme: 'light' };
   const ana = await open(browser, server.url, 'Ana', look);

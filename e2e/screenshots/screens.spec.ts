@@ -3,19 +3,11 @@
  */
 import type { Browser } from '@playwright/test';
 import { atRest } from '../../src/app/testing/at-rest.ts';
-import { AppServer } from '../server.ts';
+import type { AppServer } from '../server.ts';
 import { Booker } from '../booking.ts';
 import { expect, test } from '../test.ts';
 import { allEqual, type Writer } from '../writer.ts';
 import { fourPeople, open, plan, typeBehind, type Look } from './people.ts';
-
-let server: AppServer;
-test.beforeAll(async () => {
-  server = await AppServer.start();
-});
-test.afterAll(async () => {
-  await server.stop();
-});
 
 for (const colorScheme of ['light', 'dark'] as const) {
   const picture = async ({ page }: Writer, name: string): Promise<void> => {
@@ -23,7 +15,7 @@ for (const colorScheme of ['light', 'dark'] as const) {
     await page.screenshot({ path: `screenshots/${name}-${colorScheme}.png` });
   };
 
-  test(`a page, why, share and offline, ${colorScheme}`, async ({ browser }) => {
+  test(`a page, why, share and offline, ${colorScheme}`, async ({ browser, server }) => {
     const { yoko } = await fourPeople(browser, server.url, {
       colorScheme,
       viewport: { width: 1280, height: 800 },
@@ -53,7 +45,7 @@ for (const colorScheme of ['light', 'dark'] as const) {
     await picture(yoko, 'offline');
   });
 
-  test(`a phone, ${colorScheme}`, async ({ browser }) => {
+  test(`a phone, ${colorScheme}`, async ({ browser, server }) => {
     const { yoko } = await fourPeople(browser, server.url, {
       colorScheme,
       viewport: { width: 390, height: 780 },
@@ -74,7 +66,7 @@ for (const colorScheme of ['light', 'dark'] as const) {
     await picture(yoko, 'phone-share');
   });
 
-  test(`a first visit and an invitation cut short, ${colorScheme}`, async ({ browser }) => {
+  test(`a first visit and an invitation cut short, ${colorScheme}`, async ({ browser, server }) => {
     const look = { colorScheme, viewport: { width: 1280, height: 800 }, deviceScaleFactor: 2 };
     const first = await open(browser, server.url, 'Yoko', look);
     await first.kept();
@@ -91,7 +83,7 @@ for (const colorScheme of ['light', 'dark'] as const) {
  * A space with a page, a board and a poll, on which two people are; `look` is how one of them sees
  * it.
  */
-async function furnished(browser: Browser, look: Look) {
+async function furnished(server: AppServer, browser: Browser, look: Look) {
   const yoko = await open(browser, server.url, 'Yoko', look);
   await yoko.page.keyboard.insertText(plan);
   const ana = await open(browser, await yoko.shareLink(), 'Ana');
@@ -141,8 +133,8 @@ for (const [name, look] of [
   ['dark', { colorScheme: 'dark', viewport: { width: 1360, height: 860 } }],
   ['phone', { colorScheme: 'light', viewport: { width: 390, height: 780 }, hasTouch: true }],
 ] as const) {
-  test(`board and poll, ${name}`, async ({ browser }) => {
-    const { yoko, ana } = await furnished(browser, look);
+  test(`board and poll, ${name}`, async ({ browser, server }) => {
+    const { yoko, ana } = await furnished(server, browser, look);
     const { page } = yoko;
     const shot = async (screen: string): Promise<void> => {
       await page.evaluate(atRest);
@@ -175,7 +167,7 @@ for (const [name, look] of [
   ['dark', { colorScheme: 'dark', viewport: { width: 1360, height: 860 } }],
   ['phone', { colorScheme: 'light', viewport: { width: 390, height: 780 }, hasTouch: true }],
 ] as const) {
-  test(`booking sheet, ${name}`, async ({ browser }) => {
+  test(`booking sheet, ${name}`, async ({ browser, server }) => {
     const ana = new Booker(await open(browser, server.url, 'Ana', {}), 'Ana');
     const link = await ana.writer.shareLink();
     const yoko = new Booker(await open(browser, link, 'Yoko', look), 'Yoko');

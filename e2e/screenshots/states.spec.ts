@@ -2,18 +2,10 @@
 import type { Browser } from '@playwright/test';
 import { atRest } from '../../src/app/testing/at-rest.ts';
 import { lengthenWords } from '../longer-words.ts';
-import { AppServer } from '../server.ts';
+import type { AppServer } from '../server.ts';
 import { expect, test } from '../test.ts';
 import { Writer, allEqual } from '../writer.ts';
 import { open, plan, type Look } from './people.ts';
-
-let server: AppServer;
-test.beforeAll(async () => {
-  server = await AppServer.start();
-});
-test.afterAll(async () => {
-  await server.stop();
-});
 
 async function shot({ page }: Writer, name: string): Promise<void> {
   await page.evaluate(atRest);
@@ -30,7 +22,7 @@ const screens = {
 } as const satisfies Readonly<Record<string, Look>>;
 
 for (const [name, look] of Object.entries(screens))
-  test(`an empty space, ${name}`, async ({ browser }) => {
+  test(`an empty space, ${name}`, async ({ browser, server }) => {
     const yoko = await Writer.open(await browser.newContext(look), server.url);
     await expect(yoko.page.getByRole('region', { name: 'Getting started' })).toBeVisible();
     await shot(yoko, `empty-${name}`);
@@ -43,7 +35,7 @@ for (const [name, look] of Object.entries(screens))
 const names = ['Yoko', 'Ana', 'Andy', 'Anna', 'Bo', 'Cleo', 'Dev', 'Eli', 'Fay', 'Gus', 'Hana'];
 const longName = 'Maximiliane Featherstonehaugh-Cholmondeley';
 
-async function twelve(browser: Browser): Promise<readonly Writer[]> {
+async function twelve(server: AppServer, browser: Browser): Promise<readonly Writer[]> {
   const yoko = await Writer.open(await browser.newContext(screens.desktop), server.url, 'Yoko');
   await yoko.page.keyboard.insertText(plan);
   const link = await yoko.shareLink();
@@ -56,9 +48,9 @@ async function twelve(browser: Browser): Promise<readonly Writer[]> {
   return all;
 }
 
-test('twelve people, in each window', async ({ browser }) => {
+test('twelve people, in each window', async ({ browser, server }) => {
   test.setTimeout(300_000);
-  const [yoko, , , , , , , , , , , last] = await twelve(browser);
+  const [yoko, , , , , , , , , , , last] = await twelve(server, browser);
   if (yoko === undefined || last === undefined) throw new Error('nobody');
   const { page } = yoko;
   await page
@@ -91,7 +83,7 @@ The long weekend, by day and by place.
 `;
 
 for (const name of ['small', 'phone'] as const)
-  test(`a wide table, ${name}`, async ({ browser }) => {
+  test(`a wide table, ${name}`, async ({ browser, server }) => {
     const yoko = await open(browser, server.url, 'Yoko', screens[name]);
     await yoko.page.keyboard.insertText(wide);
     await shot(yoko, `wide-table-${name}`);
@@ -112,7 +104,10 @@ VHF 16, then 12
 `;
 
 for (const name of ['desktop', 'phone'] as const)
-  test(`selecting, finding and reading in two directions, and files, ${name}`, async ({ browser }) => {
+  test(`selecting, finding and reading in two directions, and files, ${name}`, async ({
+    browser,
+    server,
+  }) => {
     const yoko = await open(browser, server.url, 'Yoko', screens[name]);
     const { page } = yoko;
     await page.keyboard.insertText(mixed);
@@ -139,7 +134,7 @@ for (const name of ['desktop', 'phone'] as const)
     await shot(yoko, `files-${name}`);
   });
 
-test('a guest whom nobody awaits', async ({ browser }) => {
+test('a guest whom nobody awaits', async ({ browser, server }) => {
   const yoko = await open(browser, server.url, 'Yoko');
   const link = await yoko.shareLink();
   await yoko.page.context().close();
@@ -148,7 +143,7 @@ test('a guest whom nobody awaits', async ({ browser }) => {
   await shot(guest, 'waiting');
 });
 
-test('longer words', async ({ browser }) => {
+test('longer words', async ({ browser, server }) => {
   const yoko = await open(browser, server.url, 'Yoko', screens.small);
   await yoko.page.keyboard.insertText(plan);
   const ana = await open(browser, await yoko.shareLink(), 'Ana');
@@ -166,7 +161,7 @@ test('longer words', async ({ browser }) => {
   }
 });
 
-test('paper, from the browser’s own menu', async ({ browser }) => {
+test('paper, from the browser’s own menu', async ({ browser, server }) => {
   const yoko = await open(browser, server.url, 'Yoko', { ...screens.desktop, colorScheme: 'dark' });
   await yoko.page.keyboard.insertText(`${plan}\n${wide}\n${'One more line.\n\n'.repeat(60)}The end.`);
   await yoko.page.pdf({ path: 'screenshots/state-print.pdf', format: 'A4' });

@@ -1,6 +1,5 @@
 /** Pictures of what is around the documents: search, palette, shortcuts, settings, home. */
 import { atRest } from '../../src/app/testing/at-rest.ts';
-import { AppServer } from '../server.ts';
 import { expect, test } from '../test.ts';
 import { Writer } from '../writer.ts';
 
@@ -28,20 +27,12 @@ VHF 16, then 12
 \`\`\`
 `;
 
-let server: AppServer;
-test.beforeAll(async () => {
-  server = await AppServer.start();
-});
-test.afterAll(async () => {
-  await server.stop();
-});
-
 for (const [name, look] of [
   ['light', { colorScheme: 'light', viewport: { width: 1280, height: 800 } }],
   ['dark', { colorScheme: 'dark', viewport: { width: 1280, height: 800 } }],
   ['phone', { colorScheme: 'light', viewport: { width: 390, height: 780 }, hasTouch: true }],
 ] as const) {
-  test(`around the documents, ${name}`, async ({ browser }) => {
+  test(`around the documents, ${name}`, async ({ browser, server }) => {
     const context = await browser.newContext({ deviceScaleFactor: 2, ...look });
     const yoko = await Writer.open(context, server.url);
     const { page } = yoko;
@@ -100,7 +91,7 @@ for (const [name, look] of [
   ['dark', { colorScheme: 'dark', viewport: { width: 1280, height: 800 } }],
   ['phone', { colorScheme: 'light', viewport: { width: 390, height: 780 }, hasTouch: true }],
 ] as const) {
-  test(`a comment and a merge, ${name}`, async ({ browser }) => {
+  test(`a comment and a merge, ${name}`, async ({ browser, server }) => {
     const yoko = await Writer.open(
       await browser.newContext({ deviceScaleFactor: 2, ...look }),
       server.url,

@@ -5,7 +5,6 @@
  * PEERLOOM_SOAK_MINUTES make it smaller.
  */
 import { SeededRandom } from '../../src/base/random.ts';
-import { AppServer } from '../server.ts';
 import { expect, test } from '../test.ts';
 import { Writer, allEqual } from '../writer.ts';
 
@@ -46,53 +45,48 @@ const batchesOf = ({ page }: Writer): Promise<number> =>
     [...(globalThis.peerloom?.session.replica.clock.values() ?? [])].reduce((a, b) => a + b, 0),
   );
 
-test(`${String(peers)} peers write for ${String(minutes)} minutes`, async ({ browser }) => {
-  const server = await AppServer.start();
-  try {
-    const first = await Writer.open(await browser.newContext(small), server.url, 'Peer 0');
-    await first.type('Begun. ');
-    const link = await first.shareLink();
-    const writers = [first];
-    for (let n = 1; n < peers; n++)
-      writers.push(await Writer.open(await browser.newContext(small), link, `Peer ${String(n)}`));
-    await allEqual(writers, text => text === 'Begun. ');
-    const random = new SeededRandom(2026);
-    const written: Minute[] = [];
-    for (let minute = 1; minute <= minutes; minute++) {
-      const until = Date.now() + 60_000;
-      const words: string[] = [];
-      while (Date.now() < until) {
-        const writer = writers[random.below(writers.length)] ?? first;
-        const word = `w${String(minute)}x${String(words.length)} `;
-        await writer.editor.focus();
-        await writer.page.keyboard.press(random.below(2) === 0 ? 'ControlOrMeta+End' : 'ControlOrMeta+Home');
-        await writer.page.keyboard.insertText(word);
-        words.push(word.trim());
-        await writer.page.waitForTimeout(everyMs / writers.length);
-      }
-      const text = await allEqual(writers, all => words.every(word => all.includes(word)));
-      const heap: number[] = [];
-      for (const writer of writers) heap.push(await heapOf(writer));
-      const degrees = await Promise.all(writers.map(degreeOf));
-      const now = { heap, degrees, batches: await batchesOf(first), units: text.length };
-      written.push(now);
-      const mb = (bytes: number): string => (bytes / 1e6).toFixed(1);
-      console.log(
-        `minute ${String(minute)}: equal, ${String(now.units)} units, ${String(now.batches)} batches; degree ${String(Math.min(...degrees))}–${String(Math.max(...degrees))}; heap ${mb(Math.min(...heap))}–${mb(Math.max(...heap))} MB`,
-      );
-      expect(Math.max(...degrees)).toBeLessThanOrEqual(degreeMax);
-      expect(Math.min(...degrees)).toBeGreaterThan(0);
+test(`${String(peers)} peers write for ${String(minutes)} minutes`, async ({ browser, server }) => {
+  const first = await Writer.open(await browser.newContext(small), server.url, 'Peer 0');
+  await first.type('Begun. ');
+  const link = await first.shareLink();
+  const writers = [first];
+  for (let n = 1; n < peers; n++)
+    writers.push(await Writer.open(await browser.newContext(small), link, `Peer ${String(n)}`));
+  await allEqual(writers, text => text === 'Begun. ');
+  const random = new SeededRandom(2026);
+  const written: Minute[] = [];
+  for (let minute = 1; minute <= minutes; minute++) {
+    const until = Date.now() + 60_000;
+    const words: string[] = [];
+    while (Date.now() < until) {
+      const writer = writers[random.below(writers.length)] ?? first;
+      const word = `w${String(minute)}x${String(words.length)} `;
+      await writer.editor.focus();
+      await writer.page.keyboard.press(random.below(2) === 0 ? 'ControlOrMeta+End' : 'ControlOrMeta+Home');
+      await writer.page.keyboard.insertText(word);
+      words.push(word.trim());
+      await writer.page.waitForTimeout(everyMs / writers.length);
     }
-    // What is opened once, such as an engine's own caches, is there after the second minute.
-    const [, settled] = written;
-    const last = written.at(-1);
-    if (settled !== undefined && last !== undefined)
-      for (const [n, bytes] of last.heap.entries())
-        expect(bytes - (settled.heap[n] ?? 0)).toBeLessThan(
-          heapNoiseBytes + 4000 * (last.batches - settled.batches),
-        );
-    expect(writers.flatMap(({ errors }) => errors)).toEqual([]);
-  } finally {
-    await server.stop();
+    const text = await allEqual(writers, all => words.every(word => all.includes(word)));
+    const heap: number[] = [];
+    for (const writer of writers) heap.push(await heapOf(writer));
+    const degrees = await Promise.all(writers.map(degreeOf));
+    const now = { heap, degrees, batches: await batchesOf(first), units: text.length };
+    written.push(now);
+    const mb = (bytes: number): string => (bytes / 1e6).toFixed(1);
+    console.log(
+      `minute ${String(minute)}: equal, ${String(now.units)} units, ${String(now.batches)} batches; degree ${String(Math.min(...degrees))}–${String(Math.max(...degrees))}; heap ${mb(Math.min(...heap))}–${mb(Math.max(...heap))} MB`,
+    );
+    expect(Math.max(...degrees)).toBeLessThanOrEqual(degreeMax);
+    expect(Math.min(...degrees)).toBeGreaterThan(0);
   }
+  // What is opened once, such as an engine's own caches, is there after the second minute.
+  const [, settled] = written;
+  const last = written.at(-1);
+  if (settled !== undefined && last !== undefined)
+    for (const [n, bytes] of last.heap.entries())
+      expect(bytes - (settled.heap[n] ?? 0)).toBeLessThan(
+        heapNoiseBytes + 4000 * (last.batches - settled.batches),
+      );
+  expect(writers.flatMap(({ errors }) => errors)).toEqual([]);
 });

@@ -1,8 +1,7 @@
 /**
- * End-to-end tests: the built app in separate browser contexts. Each test starts its own server on a free
- * port (e2e/server.ts), so there is none here. One at a time, unless `--workers` says otherwise: `npm test` plays several files beside
- * each other, and then those tests alone that have the tag `@alone`: they fill the machine, measure time, or change its network.
- * Of those with the tag `@slow` it plays some at each commit. Tests without a tag take the headless shell, if there is one.
+ * End-to-end tests: the built app in separate browser contexts, with a server for each test
+ * (e2e/test.ts). docs/testing.md explains the tags `@slow` and `@alone`. Tests without a tag use
+ * Chromium's headless shell if it is installed, since it is faster.
  */
 import { fileURLToPath } from 'node:url';
 import { defineConfig } from '@playwright/test';
@@ -11,11 +10,11 @@ import { shellLaunch, wholeLaunch } from './scripts/chromium.mjs';
 const whole = { name: 'chromium', use: { launchOptions: wholeLaunch() } };
 const shell = shellLaunch();
 const tagged = /@slow|@alone/;
-const report = process.env.PEERLOOM_E2E_REPORT;
+const report = process.env.PEERLOOM_REPORT;
 
 export default defineConfig({
   testDir: 'e2e',
-  testIgnore: ['screenshots/**', 'soak/**', 'failover/**'],
+  testIgnore: ['screenshots/**', 'failover/**'],
   globalSetup: fileURLToPath(new URL('e2e/global-setup.ts', import.meta.url)),
   outputDir: 'test-results',
   workers: 1,

@@ -34,8 +34,15 @@ const COUNTING = [
   'src/crdt/tree/link-cut.test.ts',
 ];
 
+const slow = {
+  name: 'slow',
+  description: 'Run by `npm run test:all`, not by `npm test`.',
+  timeout: 1_800_000,
+};
+
 const inNode = {
   environment: 'node',
+  tags: [slow],
   // Many tests play hundreds of worlds. A busy machine takes long for that, which is no fault.
   testTimeout: 300_000,
   hookTimeout: 300_000,
@@ -156,6 +163,7 @@ export default defineConfig({
         },
         test: {
           name: 'browser',
+          tags: [slow],
           sequence: { groupOrder: 1 },
           include: IN_BROWSER,
           // How long is waited for what must come: the same for all, and long, since machines are busy at times.

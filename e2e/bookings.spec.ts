@@ -36,46 +36,45 @@ test('five devices, three of which decide, are split: the same slot booked on bo
   expect(errorsOf(all)).toEqual([]);
 });
 
-test(
-  'the leader is killed in the middle of a booking: one owner, and asking again changes nothing',
-  { tag: '@slow' },
-  async ({ browser, server }) => {
-    const slots = ['Room 1', 'Room 2', 'Room 3'];
-    const all = await bookers(browser, server.url, five, { voters: 3, slots });
-    let up = [...all];
-    for (const [round, slot] of slots.slice(0, 2).entries()) {
-      // The voter that was killed before has been replaced.
-      await expect.poll(async () => (await up[0]?.group())?.reachable).toBe(3);
-      const leader = await leaderOf(up);
-      up = up.filter(one => one !== leader);
-      const [one, two] = up.slice(round) as [Booker, Booker];
-      // All at one moment: a person who asks later may have been told already that it is taken, and
-      // has no button.
-      const atMs = Date.now() + 500;
-      const ask = ({ page }: Booker) =>
-        page.getByRole('button', { name: `Book ${slot}` }).evaluate((button, atMs) => {
-          setTimeout(() => (button as HTMLElement).click(), atMs - Date.now());
-        }, atMs);
-      const fall = async (): Promise<void> => {
-        await leader.page.waitForTimeout(atMs - Date.now());
-        await leader.page.context().close();
-      };
-      await Promise.all([ask(one), ask(two), fall()]);
-      const words = async () =>
-        (await Promise.all([one, two].map(by => by.wish(slot).innerText()))).map(text => text.split(' ')[0]);
-      await expect.poll(async () => (await words()).toSorted()).toEqual(['Confirmed', 'Taken']);
-      // Its owner is the same on every screen; a page that is opened anew asks again, under the
-      // same name.
-      const winner = (await words())[0] === 'Confirmed' ? one : two;
-      await winner.page.reload();
-      await expect(winner.wish(slot)).toHaveText(/^Confirmed/);
-      for (const by of up) await expect(by.bookable(slot).locator('.owner')).toHaveCount(1);
-      for (const by of up.filter(by => by !== winner))
-        await expect(by.bookable(slot).locator('.owner')).toHaveText(new RegExp(winner.name));
-    }
-    expect(errorsOf(up)).toEqual([]);
-  },
-);
+test('the leader is killed in the middle of a booking: one owner, and asking again changes nothing', async ({
+  browser,
+  server,
+}) => {
+  const slots = ['Room 1', 'Room 2', 'Room 3'];
+  const all = await bookers(browser, server.url, five, { voters: 3, slots });
+  let up = [...all];
+  for (const [round, slot] of slots.slice(0, 2).entries()) {
+    // The voter that was killed before has been replaced.
+    await expect.poll(async () => (await up[0]?.group())?.reachable).toBe(3);
+    const leader = await leaderOf(up);
+    up = up.filter(one => one !== leader);
+    const [one, two] = up.slice(round) as [Booker, Booker];
+    // All at one moment: a person who asks later may have been told already that it is taken, and
+    // has no button.
+    const atMs = Date.now() + 500;
+    const ask = ({ page }: Booker) =>
+      page.getByRole('button', { name: `Book ${slot}` }).evaluate((button, atMs) => {
+        setTimeout(() => (button as HTMLElement).click(), atMs - Date.now());
+      }, atMs);
+    const fall = async (): Promise<void> => {
+      await leader.page.waitForTimeout(atMs - Date.now());
+      await leader.page.context().close();
+    };
+    await Promise.all([ask(one), ask(two), fall()]);
+    const words = async () =>
+      (await Promise.all([one, two].map(by => by.wish(slot).innerText()))).map(text => text.split(' ')[0]);
+    await expect.poll(async () => (await words()).toSorted()).toEqual(['Confirmed', 'Taken']);
+    // Its owner is the same on every screen; a page that is opened anew asks again, under the
+    // same name.
+    const winner = (await words())[0] === 'Confirmed' ? one : two;
+    await winner.page.reload();
+    await expect(winner.wish(slot)).toHaveText(/^Confirmed/);
+    for (const by of up) await expect(by.bookable(slot).locator('.owner')).toHaveCount(1);
+    for (const by of up.filter(by => by !== winner))
+      await expect(by.bookable(slot).locator('.owner')).toHaveText(new RegExp(winner.name));
+  }
+  expect(errorsOf(up)).toEqual([]);
+});
 
 test(
   'a wish outlives its tab; two devices say which of them decides, and who waits for it',

@@ -13,7 +13,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { chromium, type Browser } from '@playwright/test';
 import { findChromium, launchArgs } from '../scripts/chromium.mjs';
-import { findProgram } from '../scripts/programs.mjs';
+import { whyMissing } from '../scripts/programs.mjs';
 
 /**
  * The words of a command as one types it; throws with what it said when it fails, or hangs: no test
@@ -49,7 +49,7 @@ export function whyNoCables(slow = false): string | undefined {
 
 /** Why no host can have a firewall here; undefined when it can. */
 export function whyNoFirewall(): string | undefined {
-  return whyNoCables() ?? (findProgram('nftables') === undefined ? 'no nftables here' : undefined);
+  return whyNoCables() ?? whyMissing('nftables');
 }
 
 /** A bridge whose number nobody else has on this machine: making one takes it. */

@@ -6,13 +6,8 @@ import { once } from 'node:events';
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { findProgram } from '../scripts/programs.mjs';
+import { pathOf } from '../scripts/programs.mjs';
 import { freePort } from './server.ts';
-
-/** Installed where it is missing and root may; false when there is none after that. */
-export function haveCoturn(): boolean {
-  return findProgram('coturn') !== undefined;
-}
 
 export class Coturn {
   readonly url: string;
@@ -48,8 +43,7 @@ export class Coturn {
       ...['--use-auth-secret', `--static-auth-secret=${ownSecret}`],
       ...[`--userdb=${join(folder, 'turndb')}`, `--pidfile=${join(folder, 'pid')}`, '--log-file=stdout'],
     ];
-    const program = findProgram('coturn');
-    if (program === undefined) throw new Error('no coturn');
+    const program = pathOf('coturn');
     const child = spawn(program, args, { stdio: ['ignore', 'pipe', 'pipe'] });
     return new Coturn(`turn:127.0.0.1:${port}?transport=udp`, folder, child);
   }

@@ -12,7 +12,6 @@ import { join } from 'node:path';
 import process from 'node:process';
 import { chromium } from '@playwright/test';
 import puppeteer, { type Browser, type Page } from 'puppeteer-core';
-import { drawn } from '../scripts/commit.mjs';
 import { findChromium, launchArgs } from '../scripts/chromium.mjs';
 import { expect, test } from './test.ts';
 import './writer.ts';
@@ -134,50 +133,54 @@ const look = (page: Page) =>
     return { kept, struck: 'struck' in globalThis };
   });
 
-for (const point of kills > 1 ? points : drawn(points, 1))
-  test(`killed at ${point}: what was kept is there, and no half batch`, async ({ server }) => {
-    test.setTimeout(60_000 + kills * 40_000);
-    const profile = mkdtempSync(join(tmpdir(), 'peerloom-killed-'));
-    let [struck, kept] = [0, ''];
-    try {
-      for (let run = 0; run < kills; run++) {
-        const browser = await launch(profile);
-        // At the opening the worker stands before anything is written; elsewhere after some of it.
-        const times = point.startsWith('idb.open') ? 1 : 1 + ((run * 7 + 5) % 12);
-        const page = await open(browser, server.url, [point, times]);
-        const before = await page.evaluate(() => globalThis.peerloom?.session.page.text() ?? '');
-        expect(before.startsWith(kept)).toBe(true);
-        kept = before;
-        for (let key = 0; key < 400; key++) {
-          const seen = await look(page);
-          if (seen.kept !== undefined) kept = seen.kept;
-          if (seen.struck) break;
-          await page.evaluate(
-            (at, word) => globalThis.peerloom?.session.page.edit([{ from: at, to: at, insert: word }]),
-            await page.evaluate(() => globalThis.peerloom?.session.page.text().length ?? 0),
-            `${run}.${key} `,
-          );
-          await new Promise(resolve => setTimeout(resolve, 25));
+for (const point of points)
+  test(
+    `killed at ${point}: what was kept is there, and no half batch`,
+    { tag: point === 'idb.committing' ? [] : '@slow' },
+    async ({ server }) => {
+      test.setTimeout(60_000 + kills * 40_000);
+      const profile = mkdtempSync(join(tmpdir(), 'peerloom-killed-'));
+      let [struck, kept] = [0, ''];
+      try {
+        for (let run = 0; run < kills; run++) {
+          const browser = await launch(profile);
+          // At the opening the worker stands before anything is written; elsewhere after some of it.
+          const times = point.startsWith('idb.open') ? 1 : 1 + ((run * 7 + 5) % 12);
+          const page = await open(browser, server.url, [point, times]);
+          const before = await page.evaluate(() => globalThis.peerloom?.session.page.text() ?? '');
+          expect(before.startsWith(kept)).toBe(true);
+          kept = before;
+          for (let key = 0; key < 400; key++) {
+            const seen = await look(page);
+            if (seen.kept !== undefined) kept = seen.kept;
+            if (seen.struck) break;
+            await page.evaluate(
+              (at, word) => globalThis.peerloom?.session.page.edit([{ from: at, to: at, insert: word }]),
+              await page.evaluate(() => globalThis.peerloom?.session.page.text().length ?? 0),
+              `${run}.${key} `,
+            );
+            await new Promise(resolve => setTimeout(resolve, 25));
+          }
+          if ((await look(page)).struck) struck++;
+          const gone = new Promise(resolve => browser.process()?.once('exit', resolve));
+          browser.process()?.kill('SIGKILL');
+          await gone;
         }
-        if ((await look(page)).struck) struck++;
-        const gone = new Promise(resolve => browser.process()?.once('exit', resolve));
-        browser.process()?.kill('SIGKILL');
-        await gone;
+        const browser = await launch(profile);
+        const page = await open(browser, server.url);
+        const after = await page.evaluate(() => {
+          const session = globalThis.peerloom?.session;
+          const refused = [...(session?.replica.refusals.entries() ?? [])];
+          return { text: session?.page.text() ?? '', lost: session?.status().lost, refused };
+        });
+        expect(after.text.startsWith(kept)).toBe(true);
+        expect([after.lost, after.refused]).toEqual([0, []]);
+        await browser.close();
+        const words = kept.split(' ').length - 1;
+        process.stdout.write(`${point}: ${struck} of ${kills} struck, ${words} words kept\n`);
+        expect(struck).toBeGreaterThan(kills / 2);
+      } finally {
+        rmSync(profile, { recursive: true, force: true });
       }
-      const browser = await launch(profile);
-      const page = await open(browser, server.url);
-      const after = await page.evaluate(() => {
-        const session = globalThis.peerloom?.session;
-        const refused = [...(session?.replica.refusals.entries() ?? [])];
-        return { text: session?.page.text() ?? '', lost: session?.status().lost, refused };
-      });
-      expect(after.text.startsWith(kept)).toBe(true);
-      expect([after.lost, after.refused]).toEqual([0, []]);
-      await browser.close();
-      const words = kept.split(' ').length - 1;
-      process.stdout.write(`${point}: ${struck} of ${kills} struck, ${words} words kept\n`);
-      expect(struck).toBeGreaterThan(kills / 2);
-    } finally {
-      rmSync(profile, { recursive: true, force: true });
-    }
-  });
+    },
+  );

@@ -11,14 +11,14 @@ import type { Browser, Page } from 'puppeteer-core';
 import type { DocumentId } from '../src/base/ids.ts';
 import { decodeLinkFragment } from '../src/base/space-keys.ts';
 import { networkEvent, pull } from './levers.ts';
-import { PuppetWriter, haveFirefox, startFirefox } from './puppets.ts';
+import { PuppetWriter, startFirefox } from './puppets.ts';
 import { allTheSame, clothOf, connectedOf, everything, tabOf } from './tab.ts';
-import { expect, test } from './test.ts';
+import { expect, needs, test } from './test.ts';
 import { Writer, allEqual } from './writer.ts';
 
 let firefox: Browser | undefined;
 test.beforeEach(async () => {
-  test.skip(!haveFirefox(), 'no Firefox here, and none can be installed: apt-get install firefox-esr');
+  needs('firefox-esr');
   firefox = await startFirefox();
 });
 test.afterEach(async () => {

@@ -11,8 +11,9 @@ import { findChromium, launchArgs } from '../scripts/chromium.mjs';
 import { Proxy, type Certificate, type ProxyOptions } from './proxies.ts';
 import { selfSigned } from './self-signed.ts';
 import { freePort, type AppServer } from './server.ts';
-import { expect, test } from './test.ts';
+import { expect, needs, test } from './test.ts';
 import { allEqual, Writer } from './writer.ts';
+import { whyMissing } from '../scripts/programs.mjs';
 
 const slow = { tag: '@slow' };
 const behindProxy = ['--trusted-hops', '1'];
@@ -31,6 +32,7 @@ async function newCertificate(): Promise<Certificate> {
   return files;
 }
 
+test.skip(() => whyMissing('openssl') !== undefined, whyMissing('openssl'));
 test.beforeAll(async () => {
   folder = await mkdtemp(join(tmpdir(), 'peerloom-hosting-'));
   await chmod(folder, 0o755);
@@ -55,12 +57,14 @@ test.afterAll(async () => {
 
 const device = (serviceWorkers: 'allow' | 'block' = 'block') => browser.newContext({ serviceWorkers });
 async function before(name: 'nginx' | 'caddy', { port }: AppServer, options: Partial<ProxyOptions> = {}) {
+  needs(name);
   const proxy = await Proxy.start(name, { behind: port, certificate, ...options });
   running.push(proxy);
   return proxy;
 }
 /** nginx as a host of plain files and nothing else, with the app that `--static` has written. */
 async function staticFiles(server: string, port: number): Promise<Proxy> {
+  needs('nginx');
   const site = join(folder, `site-${String(port)}`);
   const command = ['--import', 'tsx', 'signaling-server/main.ts', '--static', site, '--also', server];
   await promisify(execFile)(process.execPath, command);

@@ -3,8 +3,8 @@
  * TURN.
  */
 import type { Browser, BrowserContext } from '@playwright/test';
-import { Coturn, haveCoturn } from './coturn.ts';
-import { expect, test } from './test.ts';
+import { Coturn } from './coturn.ts';
+import { expect, needs, test } from './test.ts';
 import { allEqual, Writer } from './writer.ts';
 
 declare global {
@@ -77,7 +77,7 @@ test('with relays alone allowed, two browsers write together through coturn, by 
   browser,
   startServer,
 }) => {
-  test.skip(!haveCoturn(), 'no coturn here, and none can be installed: apt-get install coturn');
+  needs('coturn');
   coturn = await Coturn.start('a secret that coturn and the signaling server share');
   const server = await startServer(['--no-relay', '--turn', coturn.url, coturn.secretFile]);
   const ana = await Writer.open(await contextWith(browser, 'relay'), server.url, 'Ana');
@@ -95,7 +95,7 @@ test(
   'coturn gives nothing to credentials that another secret made',
   { tag: '@slow' },
   async ({ browser, startServer }) => {
-    test.skip(!haveCoturn(), 'no coturn here, and none can be installed: apt-get install coturn');
+    needs('coturn');
     coturn = await Coturn.start('the secret of the signaling server', 'the secret of coturn');
     const turn = coturn;
     const server = await startServer(['--no-relay', '--turn', turn.url, turn.secretFile]);

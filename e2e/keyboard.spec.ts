@@ -7,67 +7,66 @@ import { Keys } from './keys.ts';
 import { expect, test } from './test.ts';
 import { allEqual, Writer } from './writer.ts';
 
-test(
-  'by keyboard: a first page, its evidence, an invitation that is copied and followed, and a name',
-  { tag: '@slow' },
-  async ({ browser, server }) => {
-    const context = await browser.newContext({ permissions: ['clipboard-read', 'clipboard-write'] });
-    const ana = await Writer.open(context, server.url);
-    const keys = new Keys(ana.page);
-    const { page } = ana;
-    await ana.type('# Ferry\n\nLeaves at nine.');
-    const pill = ana.pill.getByRole('button');
-    await keys.back(pill);
-    await keys.press('Enter');
-    await expect(page.getByRole('dialog', { name: 'Where your work is' })).toContainText('device');
-    await keys.press('Escape');
-    await expect(page.getByRole('dialog', { name: 'Where your work is' })).toBeHidden();
-    await expect(pill).toBeFocused();
+test('by keyboard: a first page, its evidence, an invitation that is copied and followed, and a name', async ({
+  browser,
+  server,
+}) => {
+  const context = await browser.newContext({ permissions: ['clipboard-read', 'clipboard-write'] });
+  const ana = await Writer.open(context, server.url);
+  const keys = new Keys(ana.page);
+  const { page } = ana;
+  await ana.type('# Ferry\n\nLeaves at nine.');
+  const pill = ana.pill.getByRole('button');
+  await keys.back(pill);
+  await keys.press('Enter');
+  await expect(page.getByRole('dialog', { name: 'Where your work is' })).toContainText('device');
+  await keys.press('Escape');
+  await expect(page.getByRole('dialog', { name: 'Where your work is' })).toBeHidden();
+  await expect(pill).toBeFocused();
 
-    await keys.to(ana.editor);
-    await keys.command('share');
-    const share = page.getByRole('dialog', { name: 'Share this space' });
-    await expect(share.getByRole('textbox', { name: 'Invitation link' })).toBeFocused();
-    await keys.use(share.getByRole('button', { name: 'Copy' }));
-    await expect(share.getByText('Link copied')).toBeAttached();
-    await keys.press('Escape');
-    await expect(share).toBeHidden();
-    await expect(ana.editor).toBeFocused();
+  await keys.to(ana.editor);
+  await keys.command('share');
+  const share = page.getByRole('dialog', { name: 'Share this space' });
+  await expect(share.getByRole('textbox', { name: 'Invitation link' })).toBeFocused();
+  await keys.use(share.getByRole('button', { name: 'Copy' }));
+  await expect(share.getByText('Link copied')).toBeAttached();
+  await keys.press('Escape');
+  await expect(share).toBeHidden();
+  await expect(ana.editor).toBeFocused();
 
-    const bo = await Writer.open(
-      await browser.newContext(),
-      await page.evaluate(() => navigator.clipboard.readText()),
-    );
-    await expect(bo.editor).toBeFocused();
-    await allEqual([ana, bo], text => text.endsWith('at nine.'));
-    const boKeys = new Keys(bo.page);
-    await boKeys.press('ControlOrMeta+End');
-    await boKeys.type(' Bo comes.');
-    await allEqual([ana, bo], text => text.endsWith('Bo comes.'));
+  const bo = await Writer.open(
+    await browser.newContext(),
+    await page.evaluate(() => navigator.clipboard.readText()),
+  );
+  await expect(bo.editor).toBeFocused();
+  await allEqual([ana, bo], text => text.endsWith('at nine.'));
+  const boKeys = new Keys(bo.page);
+  await boKeys.press('ControlOrMeta+End');
+  await boKeys.type(' Bo comes.');
+  await allEqual([ana, bo], text => text.endsWith('Bo comes.'));
 
-    const name = bo.page.getByRole('textbox', { name: 'Your name' });
-    await boKeys.to(name);
-    await boKeys.press('ControlOrMeta+a');
-    await boKeys.type('Bo');
-    await boKeys.press('Enter');
-    await expect(page.getByRole('region', { name: 'People' })).toContainText('Bo');
-    const colour = bo.page.getByRole('button', { name: /your colour$/ });
-    await boKeys.back(colour);
-    await boKeys.press('Enter', 'Tab', 'Tab');
-    await boKeys.press('ArrowRight');
-    await expect(bo.page.getByRole('radio', { checked: true })).toBeFocused();
+  const name = bo.page.getByRole('textbox', { name: 'Your name' });
+  await boKeys.to(name);
+  await boKeys.press('ControlOrMeta+a');
+  await boKeys.type('Bo');
+  await boKeys.press('Enter');
+  await expect(page.getByRole('region', { name: 'People' })).toContainText('Bo');
+  const colour = bo.page.getByRole('button', { name: /your colour$/ });
+  await boKeys.back(colour);
+  await boKeys.press('Enter', 'Tab', 'Tab');
+  await boKeys.press('ArrowRight');
+  await expect(bo.page.getByRole('radio', { checked: true })).toBeFocused();
 
-    // Follow, and one's own way again.
-    const follow = page.getByRole('region', { name: 'People' }).getByRole('button', { name: 'Follow Bo' });
-    await keys.use(follow);
-    await expect(follow).toHaveAttribute('aria-pressed', 'true');
-    await keys.back(page.getByRole('button', { name: 'Stop' }));
-    await keys.press('Enter');
-    await expect(follow).toHaveAttribute('aria-pressed', 'false');
-    await expect(ana.editor).toBeFocused();
-    expect([...ana.errors, ...bo.errors]).toEqual([]);
-  },
-);
+  // Follow, and one's own way again.
+  const follow = page.getByRole('region', { name: 'People' }).getByRole('button', { name: 'Follow Bo' });
+  await keys.use(follow);
+  await expect(follow).toHaveAttribute('aria-pressed', 'true');
+  await keys.back(page.getByRole('button', { name: 'Stop' }));
+  await keys.press('Enter');
+  await expect(follow).toHaveAttribute('aria-pressed', 'false');
+  await expect(ana.editor).toBeFocused();
+  expect([...ana.errors, ...bo.errors]).toEqual([]);
+});
 
 test(
   'by keyboard: a comment, its answer and its end; a moment that is looked at, named and restored',

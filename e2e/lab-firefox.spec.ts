@@ -1,11 +1,11 @@
 /** The built Lab on another engine. A link names the hash of its play, and the page compares it. */
 import { taleHashes, taleOf } from '../src/lab/experiments/tales.testing.ts';
 import { linkTo } from '../src/experiment/link.ts';
-import { haveFirefox, startFirefox } from './puppets.ts';
-import { expect, test } from './test.ts';
+import { startFirefox } from './puppets.ts';
+import { expect, needs, test } from './test.ts';
 
 test('Firefox plays each experiment as Node and Chromium do', { tag: '@slow' }, async ({ server }) => {
-  test.skip(!haveFirefox(), 'no Firefox here, and none can be installed: apt-get install firefox-esr');
+  needs('firefox-esr');
   test.setTimeout(900_000);
   const firefox = await startFirefox();
   try {

@@ -109,10 +109,7 @@ test('one guesses, splits, books on both sides, goes back, on otherwise, and sen
   expect(errors).toEqual([]);
 });
 
-test('the machine finds a planted bug, and shows the schedule in the page @slow', async ({
-  page,
-  server,
-}) => {
+test('the machine finds a planted bug, and shows the schedule in the page', async ({ page, server }) => {
   const asked: string[] = [];
   page.on('request', request => asked.push(new URL(request.url()).pathname));
   await page.goto(`${server.url}/lab`);

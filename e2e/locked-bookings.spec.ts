@@ -4,44 +4,43 @@ import { linkOf, lockWithout } from './locked.ts';
 import { expect, test } from './test.ts';
 import { Writer } from './writer.ts';
 
-test(
-  '[AGREE28] Eli’s device decides and is removed: what was confirmed stays so, and more is confirmed',
-  { tag: '@slow' },
-  async ({ browser, server }) => {
-    const [ana, eli] = (await bookers(browser, server.url, ['Ana', 'Eli'], {
-      voters: 1,
-      slots: ['Table 4', 'Table 5'],
-    })) as [Booker, Booker];
-    // A tab that is hidden hands the right on. Pages of a headless browser are always seen.
-    const hide = (isHidden: boolean) =>
-      ana.page.evaluate(value => {
-        Object.defineProperty(document, 'hidden', { value, configurable: true });
-        Object.defineProperty(document, 'visibilityState', {
-          value: value ? 'hidden' : 'visible',
-          configurable: true,
-        });
-        document.dispatchEvent(new Event('visibilitychange'));
-      }, isHidden);
-    await hide(true);
-    await expect.poll(() => eli.leads()).toBe(true);
-    await hide(false);
-    await expect(ana.deciding).toContainText('Eli’s device confirms bookings.');
-    await ana.book('Table 4');
-    await expect(ana.wish('Table 4')).toHaveText(/^Confirmed/);
+test('[AGREE28] Eli’s device decides and is removed: what was confirmed stays so, and more is confirmed', async ({
+  browser,
+  server,
+}) => {
+  const [ana, eli] = (await bookers(browser, server.url, ['Ana', 'Eli'], {
+    voters: 1,
+    slots: ['Table 4', 'Table 5'],
+  })) as [Booker, Booker];
+  // A tab that is hidden hands the right on. Pages of a headless browser are always seen.
+  const hide = (isHidden: boolean) =>
+    ana.page.evaluate(value => {
+      Object.defineProperty(document, 'hidden', { value, configurable: true });
+      Object.defineProperty(document, 'visibilityState', {
+        value: value ? 'hidden' : 'visible',
+        configurable: true,
+      });
+      document.dispatchEvent(new Event('visibilitychange'));
+    }, isHidden);
+  await hide(true);
+  await expect.poll(() => eli.leads()).toBe(true);
+  await hide(false);
+  await expect(ana.deciding).toContainText('Eli’s device confirms bookings.');
+  await ana.book('Table 4');
+  await expect(ana.wish('Table 4')).toHaveText(/^Confirmed/);
 
-    await lockWithout(ana.writer, [eli.writer]);
-    await expect(ana.wish('Table 4')).toHaveText(/^Confirmed/);
-    await expect(ana.deciding).toContainText('This device confirms bookings.');
-    await expect(ana.wish('Table 4')).toHaveText(/^Confirmed/);
+  await lockWithout(ana.writer, [eli.writer]);
+  await expect(ana.wish('Table 4')).toHaveText(/^Confirmed/);
+  await expect(ana.deciding).toContainText('This device confirms bookings.');
+  await expect(ana.wish('Table 4')).toHaveText(/^Confirmed/);
 
-    const link = await linkOf(ana.writer, 'edit');
-    const bo = new Booker(await Writer.open(await browser.newContext(), link, 'Bo'), 'Bo');
-    await bo.go('Hall');
-    await expect(bo.bookable('Table 4').locator('.owner')).toContainText('Ana');
-    await bo.book('Table 5');
-    await expect(bo.wish('Table 5')).toHaveText(/^Confirmed/);
-    await expect(ana.bookable('Table 5').locator('.owner')).toContainText('Bo');
-    for (const one of [ana, bo]) expect((await one.group())?.conflicts).toEqual([]);
-    expect(errorsOf([ana, bo])).toEqual([]);
-  },
-);
+  const link = await linkOf(ana.writer, 'edit');
+  const bo = new Booker(await Writer.open(await browser.newContext(), link, 'Bo'), 'Bo');
+  await bo.go('Hall');
+  await expect(bo.bookable('Table 4').locator('.owner')).toContainText('Ana');
+  await bo.book('Table 5');
+  await expect(bo.wish('Table 5')).toHaveText(/^Confirmed/);
+  await expect(ana.bookable('Table 5').locator('.owner')).toContainText('Bo');
+  for (const one of [ana, bo]) expect((await one.group())?.conflicts).toEqual([]);
+  expect(errorsOf([ana, bo])).toEqual([]);
+});

@@ -67,45 +67,44 @@ test('a reading link shows the page as it is written, and nothing to write with'
   expect([...ana.errors, ...rae.errors]).toEqual([]);
 });
 
-test(
-  'a new link ends the old one, whose guest is told whom to ask; members go on',
-  { tag: '@slow' },
-  async ({ browser, server }) => {
-    const ana = await come(browser, server.url, 'Ana');
-    await ana.type('Before. ');
-    const old = await ana.shareLink();
-    const bo = await come(browser, old, 'Bo');
-    await bo.shows('Before. ');
-    await bo.append('Bo. ');
-    await ana.shows('Before. Bo. ');
-    await bo.switchNetwork(false);
+test('a new link ends the old one, whose guest is told whom to ask; members go on', async ({
+  browser,
+  server,
+}) => {
+  const ana = await come(browser, server.url, 'Ana');
+  await ana.type('Before. ');
+  const old = await ana.shareLink();
+  const bo = await come(browser, old, 'Bo');
+  await bo.shows('Before. ');
+  await bo.append('Bo. ');
+  await ana.shows('Before. Bo. ');
+  await bo.switchNetwork(false);
 
-    await button(ana, 'Share').click();
-    await ana.page.getByText('Links that work').click();
-    await button(ana, 'Make a new link…').click();
-    await expect(ana.page.getByRole('checkbox', { name: /^Bo/ })).toBeChecked();
-    await pressAndReload(ana, 'Make a new link');
-    await expect(ana.page.getByRole('dialog')).toContainText('1 of 2 devices has the new lock. Missing: Bo.');
-    const link = await takeLink(ana);
-    expect(link).not.toBe(old);
+  await button(ana, 'Share').click();
+  await ana.page.getByText('Links that work').click();
+  await button(ana, 'Make a new link…').click();
+  await expect(ana.page.getByRole('checkbox', { name: /^Bo/ })).toBeChecked();
+  await pressAndReload(ana, 'Make a new link');
+  await expect(ana.page.getByRole('dialog')).toContainText('1 of 2 devices has the new lock. Missing: Bo.');
+  const link = await takeLink(ana);
+  expect(link).not.toBe(old);
 
-    await bo.openPill();
-    await bo.page.getByRole('switch', { name: 'Network', exact: true }).click();
-    await expect(notice(bo)).toContainText('Ana changed the lock of this space.');
-    await expect(person(ana, 'Bo')).toContainText('Here');
-    await expect(ana.page.getByText('Missing: Bo.').filter({ visible: true })).toHaveCount(0);
+  await bo.openPill();
+  await bo.page.getByRole('switch', { name: 'Network', exact: true }).click();
+  await expect(notice(bo)).toContainText('Ana changed the lock of this space.');
+  await expect(person(ana, 'Bo')).toContainText('Here');
+  await expect(ana.page.getByText('Missing: Bo.').filter({ visible: true })).toHaveCount(0);
 
-    const gil = await come(browser, old, 'Gil');
-    await expect(gil.page.getByRole('heading', { name: 'This link no longer works' })).toBeVisible();
-    await expect(gil.page.getByRole('main')).toContainText('Ask Ana');
-    await gil.page.goto(link);
-    await gil.shows('Before. Bo. ');
-    await gil.append('Gil.');
-    await bo.shows('Before. Bo. Gil.');
-    await expect(notice(gil)).toBeHidden();
-    expect([...ana.errors, ...bo.errors, ...gil.errors]).toEqual([]);
-  },
-);
+  const gil = await come(browser, old, 'Gil');
+  await expect(gil.page.getByRole('heading', { name: 'This link no longer works' })).toBeVisible();
+  await expect(gil.page.getByRole('main')).toContainText('Ask Ana');
+  await gil.page.goto(link);
+  await gil.shows('Before. Bo. ');
+  await gil.append('Gil.');
+  await bo.shows('Before. Bo. Gil.');
+  await expect(notice(gil)).toBeHidden();
+  expect([...ana.errors, ...bo.errors, ...gil.errors]).toEqual([]);
+});
 
 test('the removed are told, keep their copy, and come back by a new link', async ({ browser, server }) => {
   const ana = await come(browser, server.url, 'Ana');

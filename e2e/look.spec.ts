@@ -14,7 +14,7 @@ declare global {
   var looked: Looked[] | undefined;
 }
 
-test('a guest reads a long page before its history is here, and writes on it after @slow', async ({
+test('a guest reads a long page before its history is here, and writes on it after', async ({
   browser,
   server,
 }) => {

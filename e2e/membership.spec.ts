@@ -1,5 +1,5 @@
 /**
- * Who is there, in sixteen real tabs: more than have links with each other. A tab that is killed is
+ * Who is there, in twelve and in sixteen real tabs: more than have links with each other. A tab that is killed is
  * grey soon and then gone, on every other screen; a reload is one person; a person who left stays
  * away.
  */
@@ -9,7 +9,6 @@ import { Writer } from './writer.ts';
 
 /** What costs most is sixteen pages painted by software: small ones paint less. */
 const small = { viewport: { width: 900, height: 240 } };
-const tabs = 16;
 /** Five seconds, and ten. */
 const greyBeatsMax = 20;
 const goneBeatsMax = 40;
@@ -138,118 +137,120 @@ function seenBy({ page }: Writer): Promise<Seen> {
   return page.evaluate(() => (globalThis as unknown as { seen: Seen }).seen);
 }
 
-test(
-  'sixteen tabs: one that is killed is grey and then gone everywhere, a reload is one person, and a person who left stays away',
-  { tag: ['@alone', '@slow'] },
-  async ({ browser, server }) => {
-    test.setTimeout(600_000);
-    const { writers, contexts } = await crowdOf(browser, server.url, tabs);
-    await allHere(writers);
-    const [first] = writers;
-    if (first === undefined) throw new Error('nobody');
-    // Watched are those links that were agreed on; one more may be about to be refused.
-    for (const writer of writers) {
-      const linked = (await writer.status()).peers.filter(({ phi }) => phi !== undefined).length;
-      expect(linked).toBeGreaterThan(0);
-      expect(linked).toBeLessThanOrEqual(8);
-    }
-    // What one types crosses the overlay.
-    await first.append(' And apart.');
-    for (const writer of writers) await expect.poll(() => writer.text()).toBe('Together. And apart.');
-
-    // Whether or not there is a link: everyone's caret is seen, and every device's copy counted.
-    for (const { editor, page } of writers) {
-      await editor.focus();
-      await page.keyboard.press('ControlOrMeta+End');
-    }
-    for (const writer of writers) {
-      await expect.poll(() => caretsSeenBy(writer)).toBe(tabs - 1);
-      await expect
-        .poll(async () => (await writer.status()).pill)
-        .toMatchObject({ type: 'together', holding: tabs - 1, known: tabs - 1 });
-    }
-
-    // Two tabs of one device are one person.
-    const both = `(P${String(tabs - 2)}|P${String(tabs - 1)})`;
-    await expect.poll(async () => (await lineOf(first, both)).count).toBe(1);
-
-    // Killed: its renderer is gone, and says nothing.
-    const shown = await barOf(first);
-    const victimIndex = writers.findIndex(
-      (_, index) => ![0, 7, 9, 14, 15].includes(index) && shown.includes(`P${String(index)}`),
-    );
-    const victim = writers[victimIndex];
-    if (victim === undefined) throw new Error('nobody');
-    const victimName = `P${String(victimIndex)}`;
-    const victimId = await victim.replicaId();
-    const rest = writers.filter(writer => writer !== victim);
-    await watchFor(rest, victimId, victimName);
-    const devtools = await victim.page.context().newCDPSession(victim.page);
-    const killedMs = Date.now();
-    void devtools.send('Page.crash').catch(() => undefined);
-    for (const writer of rest) await expect.poll(async () => (await seenBy(writer)).goneMs).not.toBeNull();
-    const seen = await Promise.all(rest.map(seenBy));
-    expect(new Set(seen[0]?.greyIn)).toEqual(new Set(['ws-topbar', 'ws-people']));
-    for (const [type, beatsMax] of [
-      ['grey', greyBeatsMax],
-      ['gone', goneBeatsMax],
-    ] as const) {
-      const times = seen.map(one => one[`${type}Ms`] ?? Infinity);
-      const beats = seen.map(
-        ({ beatsMs }, index) => beatsMs.filter(ms => ms > killedMs && ms <= (times[index] ?? 0)).length,
-      );
-      const range = (values: number[]) => `${String(Math.min(...values))} to ${String(Math.max(...values))}`;
-      const seconds = times.map(ms => Math.round((ms - killedMs) / 100) / 10);
-      test.info().annotations.push({
-        type,
-        description: `after ${range(beats)} beats, ${range(seconds)} s`,
-      });
-      expect(Math.max(...beats)).toBeLessThanOrEqual(beatsMax);
-    }
-    await expect.poll(async () => (await lineOf(first, victimName)).grey).toBe(false);
-    expect((await lineOf(first, victimName)).words).not.toMatch(/^(Here|Reconnecting)/);
-    await expect.poll(() => barOf(first)).not.toContain(victimName);
-
-    // A reload: one person, the same.
-    const reloaded = writers[7];
-    if (reloaded === undefined) throw new Error('nobody');
-    const reloadedId = await reloaded.replicaId();
-    await reloaded.page.reload();
-    await reloaded.ready();
-    expect(await reloaded.replicaId()).toBe(reloadedId);
-    await allHere(rest);
-    for (const writer of rest) {
-      const { peers } = await writer.status();
-      if (writer !== reloaded)
-        expect(peers.filter(({ replicaId }) => replicaId === reloadedId).length).toBe(1);
-    }
-    await expect.poll(async () => (await lineOf(first, 'P7')).words).toMatch(/^Here/);
-    expect((await lineOf(first, 'P7')).count).toBe(1);
-
-    // A person who left stays away: after rounds of gossip, and when all others have reloaded.
-    const left = writers[9];
-    if (left === undefined) throw new Error('nobody');
-    const leftId = await left.replicaId();
-    await left.page.close();
-    const others = rest.filter(writer => writer !== left);
-    const nobody = async () => {
-      for (const writer of others) {
-        const ids = await here(writer);
-        expect(ids).not.toContain(leftId);
-        expect(ids).not.toContain(victimId);
+for (const tabs of [12, 16])
+  test(
+    `${String(tabs)} tabs: one that is killed is grey and then gone everywhere, a reload is one person, and a person who left stays away`,
+    { tag: tabs === 12 ? '@alone' : ['@alone', '@slow'] },
+    async ({ browser, server }) => {
+      test.setTimeout(600_000);
+      const { writers, contexts } = await crowdOf(browser, server.url, tabs);
+      await allHere(writers);
+      const [first] = writers;
+      if (first === undefined) throw new Error('nobody');
+      // Watched are those links that were agreed on; one more may be about to be refused.
+      for (const writer of writers) {
+        const linked = (await writer.status()).peers.filter(({ phi }) => phi !== undefined).length;
+        expect(linked).toBeGreaterThan(0);
+        expect(linked).toBeLessThanOrEqual(8);
       }
-    };
-    for (const writer of others)
-      await expect.poll(async () => (await here(writer)).includes(leftId), { timeout: 60_000 }).toBe(false);
-    await first.page.waitForTimeout(gossipRoundsMs);
-    await nobody();
-    for (const writer of others) {
-      await writer.page.reload();
-      await writer.ready();
-    }
-    await allHere(others);
-    await nobody();
-    expect(others.flatMap(({ errors }) => errors)).toEqual([]);
-    expect(contexts.length).toBe(tabs - 1);
-  },
-);
+      // What one types crosses the overlay.
+      await first.append(' And apart.');
+      for (const writer of writers) await expect.poll(() => writer.text()).toBe('Together. And apart.');
+
+      // Whether or not there is a link: everyone's caret is seen, and every device's copy counted.
+      for (const { editor, page } of writers) {
+        await editor.focus();
+        await page.keyboard.press('ControlOrMeta+End');
+      }
+      for (const writer of writers) {
+        await expect.poll(() => caretsSeenBy(writer)).toBe(tabs - 1);
+        await expect
+          .poll(async () => (await writer.status()).pill)
+          .toMatchObject({ type: 'together', holding: tabs - 1, known: tabs - 1 });
+      }
+
+      // Two tabs of one device are one person.
+      const both = `(P${String(tabs - 2)}|P${String(tabs - 1)})`;
+      await expect.poll(async () => (await lineOf(first, both)).count).toBe(1);
+
+      // Killed: its renderer is gone, and says nothing.
+      const shown = await barOf(first);
+      const victimIndex = writers.findIndex(
+        (_, index) => ![0, 7, 9, tabs - 2, tabs - 1].includes(index) && shown.includes(`P${String(index)}`),
+      );
+      const victim = writers[victimIndex];
+      if (victim === undefined) throw new Error('nobody');
+      const victimName = `P${String(victimIndex)}`;
+      const victimId = await victim.replicaId();
+      const rest = writers.filter(writer => writer !== victim);
+      await watchFor(rest, victimId, victimName);
+      const devtools = await victim.page.context().newCDPSession(victim.page);
+      const killedMs = Date.now();
+      void devtools.send('Page.crash').catch(() => undefined);
+      for (const writer of rest) await expect.poll(async () => (await seenBy(writer)).goneMs).not.toBeNull();
+      const seen = await Promise.all(rest.map(seenBy));
+      expect(new Set(seen[0]?.greyIn)).toEqual(new Set(['ws-topbar', 'ws-people']));
+      for (const [type, beatsMax] of [
+        ['grey', greyBeatsMax],
+        ['gone', goneBeatsMax],
+      ] as const) {
+        const times = seen.map(one => one[`${type}Ms`] ?? Infinity);
+        const beats = seen.map(
+          ({ beatsMs }, index) => beatsMs.filter(ms => ms > killedMs && ms <= (times[index] ?? 0)).length,
+        );
+        const range = (values: number[]) =>
+          `${String(Math.min(...values))} to ${String(Math.max(...values))}`;
+        const seconds = times.map(ms => Math.round((ms - killedMs) / 100) / 10);
+        test.info().annotations.push({
+          type,
+          description: `after ${range(beats)} beats, ${range(seconds)} s`,
+        });
+        expect(Math.max(...beats)).toBeLessThanOrEqual(beatsMax);
+      }
+      await expect.poll(async () => (await lineOf(first, victimName)).grey).toBe(false);
+      expect((await lineOf(first, victimName)).words).not.toMatch(/^(Here|Reconnecting)/);
+      await expect.poll(() => barOf(first)).not.toContain(victimName);
+
+      // A reload: one person, the same.
+      const reloaded = writers[7];
+      if (reloaded === undefined) throw new Error('nobody');
+      const reloadedId = await reloaded.replicaId();
+      await reloaded.page.reload();
+      await reloaded.ready();
+      expect(await reloaded.replicaId()).toBe(reloadedId);
+      await allHere(rest);
+      for (const writer of rest) {
+        const { peers } = await writer.status();
+        if (writer !== reloaded)
+          expect(peers.filter(({ replicaId }) => replicaId === reloadedId).length).toBe(1);
+      }
+      await expect.poll(async () => (await lineOf(first, 'P7')).words).toMatch(/^Here/);
+      expect((await lineOf(first, 'P7')).count).toBe(1);
+
+      // A person who left stays away: after rounds of gossip, and when all others have reloaded.
+      const left = writers[9];
+      if (left === undefined) throw new Error('nobody');
+      const leftId = await left.replicaId();
+      await left.page.close();
+      const others = rest.filter(writer => writer !== left);
+      const nobody = async () => {
+        for (const writer of others) {
+          const ids = await here(writer);
+          expect(ids).not.toContain(leftId);
+          expect(ids).not.toContain(victimId);
+        }
+      };
+      for (const writer of others)
+        await expect.poll(async () => (await here(writer)).includes(leftId), { timeout: 60_000 }).toBe(false);
+      await first.page.waitForTimeout(gossipRoundsMs);
+      await nobody();
+      for (const writer of others) {
+        await writer.page.reload();
+        await writer.ready();
+      }
+      await allHere(others);
+      await nobody();
+      expect(others.flatMap(({ errors }) => errors)).toEqual([]);
+      expect(contexts.length).toBe(tabs - 1);
+    },
+  );

@@ -4,7 +4,7 @@ import { connect, createServer, type AddressInfo } from 'node:net';
 import { pipeline } from 'node:stream';
 import { NatsServer } from '../signaling-server/nats/nats-server.testing.ts';
 import type { AppServer } from './server.ts';
-import { expect, test } from './test.ts';
+import { expect, needs, test } from './test.ts';
 import { withoutWebRtc } from './without-webrtc.ts';
 import { allEqual, Writer } from './writer.ts';
 
@@ -13,10 +13,11 @@ async function healthOf({ url }: AppServer) {
   return (await response.json()) as { counters: Record<string, number> };
 }
 
-test('pages on two processes meet, directly and relayed, and outlive one of them @slow', async ({
+test('pages on two processes meet, directly and relayed, and outlive one of them', async ({
   browser,
   startServer,
 }) => {
+  needs('nats-server');
   const nats = await NatsServer.start();
   const args = ['--no-stun', '--nats', nats.url];
   const [one, two] = await Promise.all([startServer(args), startServer(args)]);

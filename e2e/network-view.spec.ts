@@ -59,47 +59,46 @@ async function threeViews(server: AppServer, browser: Parameters<Parameters<type
   return { writers, ana, bo, cleo, anas, bos, cleos, views, cloths };
 }
 
-test(
-  'a split and its healing are watched: links, copies and the cloth say on each screen what is so there',
-  { tag: '@slow' },
-  async ({ browser, server }) => {
-    const { writers, ana, cleo, anas, bos, cleos, cloths } = await threeViews(server, browser);
-    await expect.poll(cloths).toBe(1);
-    await expect(anas.region.getByRole('img')).toHaveAttribute('aria-label', '2 of 2 links connected.');
-    await expect(anas.link('Bo')).toContainText('Connected');
-    await expect(anas.copy('Cleo')).toContainText('Same as here');
+test('a split and its healing are watched: links, copies and the cloth say on each screen what is so there', async ({
+  browser,
+  server,
+}) => {
+  const { writers, ana, cleo, anas, bos, cleos, cloths } = await threeViews(server, browser);
+  await expect.poll(cloths).toBe(1);
+  await expect(anas.region.getByRole('img')).toHaveAttribute('aria-label', '2 of 2 links connected.');
+  await expect(anas.link('Bo')).toContainText('Connected');
+  await expect(anas.copy('Cleo')).toContainText('Same as here');
 
-    // Cleo is cut off by the other two.
-    await anas.switchLink('Cleo');
-    await bos.switchLink('Cleo');
-    await expect(anas.link('Cleo')).toContainText('Cut here');
-    await ana.append(' By Ana.');
-    await cleo.append(' By Cleo.');
-    await expect(cleos.link('Ana')).toContainText(/Silent|No link/);
-    await expect(cleos.link('Bo')).toContainText(/Silent|No link/);
-    await expect(anas.link('Bo')).toContainText('Connected');
-    await expect(anas.copy('Bo')).toContainText('Same as here');
-    await expect(anas.copy('Cleo')).toContainText(/Lacks \d+ change/);
-    await expect.poll(cloths).toBe(2);
-    expect(await anas.cloth()).toBe(await bos.cloth());
-    expect(await anas.cloth()).not.toBe(await cleos.cloth());
-    // Nothing passes a cut, in either direction. A link that was silent for long is made anew
-    // meanwhile, and counts from nothing.
-    const passed = await anas.passed('Cleo');
-    await cleo.append(' More.');
-    await expect.poll(() => cleo.durable()).toBeGreaterThan(3);
-    expect([passed, '0 B ↓ in, 0 B ↑ out']).toContain(await anas.passed('Cleo'));
+  // Cleo is cut off by the other two.
+  await anas.switchLink('Cleo');
+  await bos.switchLink('Cleo');
+  await expect(anas.link('Cleo')).toContainText('Cut here');
+  await ana.append(' By Ana.');
+  await cleo.append(' By Cleo.');
+  await expect(cleos.link('Ana')).toContainText(/Silent|No link/);
+  await expect(cleos.link('Bo')).toContainText(/Silent|No link/);
+  await expect(anas.link('Bo')).toContainText('Connected');
+  await expect(anas.copy('Bo')).toContainText('Same as here');
+  await expect(anas.copy('Cleo')).toContainText(/Lacks \d+ change/);
+  await expect.poll(cloths).toBe(2);
+  expect(await anas.cloth()).toBe(await bos.cloth());
+  expect(await anas.cloth()).not.toBe(await cleos.cloth());
+  // Nothing passes a cut, in either direction. A link that was silent for long is made anew
+  // meanwhile, and counts from nothing.
+  const passed = await anas.passed('Cleo');
+  await cleo.append(' More.');
+  await expect.poll(() => cleo.durable()).toBeGreaterThan(3);
+  expect([passed, '0 B ↓ in, 0 B ↑ out']).toContain(await anas.passed('Cleo'));
 
-    await anas.switchLink('Cleo');
-    await bos.switchLink('Cleo');
-    const text = await allEqual(writers, all => all.includes('By Ana.') && all.includes('More.'));
-    expect(text).toContain('By Cleo.');
-    await expect.poll(cloths).toBe(1);
-    await expect(cleos.link('Ana')).toContainText('Connected');
-    await expect(anas.copy('Cleo')).toContainText('Same as here');
-    expect(writers.flatMap(writer => writer.errors)).toEqual([]);
-  },
-);
+  await anas.switchLink('Cleo');
+  await bos.switchLink('Cleo');
+  const text = await allEqual(writers, all => all.includes('By Ana.') && all.includes('More.'));
+  expect(text).toContain('By Cleo.');
+  await expect.poll(cloths).toBe(1);
+  await expect(cleos.link('Ana')).toContainText('Connected');
+  await expect(anas.copy('Cleo')).toContainText('Same as here');
+  expect(writers.flatMap(writer => writer.errors)).toEqual([]);
+});
 
 test('a tab that is switched off is off on its own map and silent on the others', async ({
   browser,
@@ -117,21 +116,20 @@ test('a tab that is switched off is off on its own map and silent on the others'
   await expect(bos.link('Ana')).toContainText('Connected');
 });
 
-test(
-  'a delay set on one link is on that link’s round trip, and stays when its peer comes back',
-  { tag: '@slow' },
-  async ({ browser, server }) => {
-    const { bo, anas } = await threeViews(server, browser);
-    const roundTrip = async (name: string) => {
-      const said = (await anas.link(name).locator('td.figure').first().textContent()) ?? '';
-      return Number.parseFloat(said) * (said.endsWith(' ms') ? 1 : 1000);
-    };
-    await anas.region.getByRole('combobox', { name: 'Delay to and from Bo' }).selectOption('1 s');
-    // Smoothed, an eighth with each heartbeat; without the delay it would never be there.
-    await expect.poll(() => roundTrip('Bo')).toBeGreaterThan(1500);
-    expect(await roundTrip('Cleo')).toBeLessThan(await roundTrip('Bo'));
-    await bo.page.reload();
-    await bo.ready();
-    await expect.poll(() => roundTrip('Bo')).toBeGreaterThan(1500);
-  },
-);
+test('a delay set on one link is on that link’s round trip, and stays when its peer comes back', async ({
+  browser,
+  server,
+}) => {
+  const { bo, anas } = await threeViews(server, browser);
+  const roundTrip = async (name: string) => {
+    const said = (await anas.link(name).locator('td.figure').first().textContent()) ?? '';
+    return Number.parseFloat(said) * (said.endsWith(' ms') ? 1 : 1000);
+  };
+  await anas.region.getByRole('combobox', { name: 'Delay to and from Bo' }).selectOption('1 s');
+  // Smoothed, an eighth with each heartbeat; without the delay it would never be there.
+  await expect.poll(() => roundTrip('Bo')).toBeGreaterThan(1500);
+  expect(await roundTrip('Cleo')).toBeLessThan(await roundTrip('Bo'));
+  await bo.page.reload();
+  await bo.ready();
+  await expect.poll(() => roundTrip('Bo')).toBeGreaterThan(1500);
+});

@@ -7,7 +7,7 @@ import { once } from 'node:events';
 import { chmod, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { findProgram } from '../scripts/programs.mjs';
+import { pathOf } from '../scripts/programs.mjs';
 import { freePort, listens } from './server.ts';
 
 export interface Certificate {
@@ -39,8 +39,7 @@ export class Proxy {
   }
 
   static async start(name: 'nginx' | 'caddy', options: ProxyOptions): Promise<Proxy> {
-    const program = findProgram(name);
-    if (program === undefined) throw new Error(`This test needs Debian's package ${name}.`);
+    const program = pathOf(name);
     const { behind, certificate, change = example => example } = options;
     const port = options.port ?? (await freePort());
     const folder = await mkdtemp(join(tmpdir(), 'peerloom-proxy-'));
@@ -83,12 +82,14 @@ function forNginx(site: string, port: number, { cert, key }: Certificate): strin
   const temporary = ['client_body', 'proxy', 'fastcgi', 'uwsgi', 'scgi'].map(
     one => `${one}_temp_path ${one};`,
   );
+  // Where mime.types lies differs between systems.
+  const types = 'text/html html; text/css css; text/javascript js; image/svg+xml svg; application/json json;';
   const here = site
     .replace('listen 443', `listen 127.0.0.1:${String(port)}`)
     .replace('/etc/ssl/example.org/cert.pem', cert)
     .replace('/etc/ssl/example.org/key.pem', key);
   return `daemon off; master_process off; pid pid; events {}
-    http { include /etc/nginx/mime.types; access_log off; ${temporary.join(' ')}\n${here}}`;
+    http { types { ${types} } access_log off; ${temporary.join(' ')}\n${here}}`;
 }
 
 /** It asks nobody for a certificate, and takes no orders. */

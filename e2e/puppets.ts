@@ -6,18 +6,12 @@
 import { chromium } from '@playwright/test';
 import puppeteer, { type Browser, type BrowserContext, type Page } from 'puppeteer-core';
 import { findChromium, launchArgs } from '../scripts/chromium.mjs';
-import { findProgram } from '../scripts/programs.mjs';
+import { pathOf } from '../scripts/programs.mjs';
 import './writer.ts';
-
-/** Installed where it is missing and root may; false when there is none after that. */
-export function haveFirefox(): boolean {
-  return findProgram('firefox-esr') !== undefined;
-}
 
 /** `profile`: a folder that outlives it. */
 export async function startFirefox(profile?: string): Promise<Browser> {
-  const executablePath = findProgram('firefox-esr');
-  if (executablePath === undefined) throw new Error('no Firefox');
+  const executablePath = pathOf('firefox-esr');
   return puppeteer.launch({
     ...(profile === undefined ? {} : { userDataDir: profile }),
     browser: 'firefox',

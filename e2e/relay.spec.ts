@@ -29,47 +29,44 @@ async function metric(server: AppServer, name: string): Promise<number> {
   return Number(new RegExp(`^peerloom_signaling_${name} (\\d+)$`, 'm').exec(text)?.[1]);
 }
 
-test(
-  'a guest without WebRTC writes through the server, is shown so, and a cut link stays cut',
-  { tag: '@slow' },
-  async ({ browser, server }) => {
-    const ana = await Writer.open(await browser.newContext(), server.url, 'Ana');
-    await ana.type('Together.');
-    const link = await ana.shareLink();
-    const loaded = () =>
-      ana.page.evaluate(() =>
-        performance
-          .getEntriesByType('resource')
-          .map(({ name }) => name)
-          .join(),
-      );
-    expect(await loaded()).not.toContain('/relay');
-    const bo = await Writer.open(await withoutWebRtc(browser), link, 'Bo');
-    await expect(bo.editor).toContainText('Together.');
-    await bo.append(' Even here.');
-    await allEqual([ana, bo], text => text === 'Together. Even here.');
-    expect(await loaded()).toContain('/relay');
-
-    await ana.openNetworkView();
-    await expect(ana.networkView.getByRole('rowheader', { name: 'Bo Relayed' })).toBeVisible();
-    await expect(ana.networkView).toContainText('1 of 1 links connected, 1 relayed by the server.');
-    await ana.switchLinks(['Bo'], false);
-    await ana.append(' Unheard.');
-    await bo.connectedTo(0);
-    expect(await bo.text()).not.toContain('Unheard.');
-    await ana.switchLinks(['Bo'], true);
-    await allEqual([ana, bo], text => text === 'Together. Even here. Unheard.');
-
-    const step = await doctorOf(bo);
-    await expect(step('Ana is connected through the server: works')).toContainText(
-      'encrypted from end to end',
+test('a guest without WebRTC writes through the server, is shown so, and a cut link stays cut', async ({
+  browser,
+  server,
+}) => {
+  const ana = await Writer.open(await browser.newContext(), server.url, 'Ana');
+  await ana.type('Together.');
+  const link = await ana.shareLink();
+  const loaded = () =>
+    ana.page.evaluate(() =>
+      performance
+        .getEntriesByType('resource')
+        .map(({ name }) => name)
+        .join(),
     );
-    await expect(step('The server can relay: works')).toBeVisible();
-    expect([...ana.errors, ...bo.errors]).toEqual([]);
-    await bo.page.close();
-    await expect.poll(() => ana.peerStates()).toEqual([]);
-  },
-);
+  expect(await loaded()).not.toContain('/relay');
+  const bo = await Writer.open(await withoutWebRtc(browser), link, 'Bo');
+  await expect(bo.editor).toContainText('Together.');
+  await bo.append(' Even here.');
+  await allEqual([ana, bo], text => text === 'Together. Even here.');
+  expect(await loaded()).toContain('/relay');
+
+  await ana.openNetworkView();
+  await expect(ana.networkView.getByRole('rowheader', { name: 'Bo Relayed' })).toBeVisible();
+  await expect(ana.networkView).toContainText('1 of 1 links connected, 1 relayed by the server.');
+  await ana.switchLinks(['Bo'], false);
+  await ana.append(' Unheard.');
+  await bo.connectedTo(0);
+  expect(await bo.text()).not.toContain('Unheard.');
+  await ana.switchLinks(['Bo'], true);
+  await allEqual([ana, bo], text => text === 'Together. Even here. Unheard.');
+
+  const step = await doctorOf(bo);
+  await expect(step('Ana is connected through the server: works')).toContainText('encrypted from end to end');
+  await expect(step('The server can relay: works')).toBeVisible();
+  expect([...ana.errors, ...bo.errors]).toEqual([]);
+  await bo.page.close();
+  await expect.poll(() => ana.peerStates()).toEqual([]);
+});
 
 test(
   'with the relay switched off there is no link, and the doctor says why',

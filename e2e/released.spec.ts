@@ -157,36 +157,35 @@ test('the folder of an always-on replica opens, and hands everything to a guest;
   }
 });
 
-test(
-  'a tab of the released app and one of today’s write to each other, and both know that the other has it',
-  { tag: '@slow' },
-  async ({ browser, startServer }) => {
-    const [todays, earlier] = [await freePort(), await freePort()];
-    const [url, earlierUrl] = [todays, earlier].map(port => `http://localhost:${String(port)}`) as [
-      string,
-      string,
-    ];
-    await startServer(['--origin', url, '--origin', earlierUrl], todays);
-    // Its pages look for others where they come from, and at today's server.
-    const also = [url.replace('http', 'ws')];
-    const app = await createSignalingServer({ distDir: join(released, 'app'), port: earlier, also });
-    try {
-      const before = await Writer.open(await browser.newContext(), earlierUrl, 'Before');
-      await before.type('Written before. ');
-      const { hash } = new URL(await before.shareLink());
-      const today = await Writer.open(await browser.newContext(), `${url}/s${hash}`, 'Today');
-      await expect(today.editor).toContainText('Written before.');
-      await today.append('Written today. ');
-      await expect(before.editor).toContainText('Written today.');
-      await before.append('And again before.');
-      await today.shows('Written before. Written today. And again before.');
-      for (const writer of [before, today])
-        await expect
-          .poll(async () => (await writer.status()).pill)
-          .toMatchObject({ type: 'together', holding: 2, known: 2 });
-      expect([...before.errors, ...today.errors]).toEqual([]);
-    } finally {
-      await app.close();
-    }
-  },
-);
+test('a tab of the released app and one of today’s write to each other, and both know that the other has it', async ({
+  browser,
+  startServer,
+}) => {
+  const [todays, earlier] = [await freePort(), await freePort()];
+  const [url, earlierUrl] = [todays, earlier].map(port => `http://localhost:${String(port)}`) as [
+    string,
+    string,
+  ];
+  await startServer(['--origin', url, '--origin', earlierUrl], todays);
+  // Its pages look for others where they come from, and at today's server.
+  const also = [url.replace('http', 'ws')];
+  const app = await createSignalingServer({ distDir: join(released, 'app'), port: earlier, also });
+  try {
+    const before = await Writer.open(await browser.newContext(), earlierUrl, 'Before');
+    await before.type('Written before. ');
+    const { hash } = new URL(await before.shareLink());
+    const today = await Writer.open(await browser.newContext(), `${url}/s${hash}`, 'Today');
+    await expect(today.editor).toContainText('Written before.');
+    await today.append('Written today. ');
+    await expect(before.editor).toContainText('Written today.');
+    await before.append('And again before.');
+    await today.shows('Written before. Written today. And again before.');
+    for (const writer of [before, today])
+      await expect
+        .poll(async () => (await writer.status()).pill)
+        .toMatchObject({ type: 'together', holding: 2, known: 2 });
+    expect([...before.errors, ...today.errors]).toEqual([]);
+  } finally {
+    await app.close();
+  }
+});

@@ -22,40 +22,39 @@ test('a tab that reloads a moment after it has shown what another wrote shows it
   expect(bo.errors).toEqual([]);
 });
 
-test(
-  'what was shown and cannot be had now is said, and the person may go on without',
-  { tag: '@slow' },
-  async ({ browser, server }) => {
-    const ana = await Writer.open(await browser.newContext(), server.url, 'Ana');
-    await ana.type('Words.');
-    await expect(ana.pill).toContainText('Saved');
-    // As if the last of what others wrote had been on the screen and never on this disk.
-    await ana.page.evaluate(() => {
-      const session = globalThis.peerloom?.session;
-      if (session === undefined) throw new Error('no session');
-      const key = `peerloom/seen/${session.spaceId}`;
-      const token = [1, 1, ...Array<number>(16).fill(0xab), 3, 0];
-      addEventListener('pagehide', () => {
-        sessionStorage.setItem(
-          key,
-          btoa(String.fromCharCode(...token))
-            .replaceAll('+', '-')
-            .replaceAll('/', '_')
-            .replaceAll('=', ''),
-        );
-      });
+test('what was shown and cannot be had now is said, and the person may go on without', async ({
+  browser,
+  server,
+}) => {
+  const ana = await Writer.open(await browser.newContext(), server.url, 'Ana');
+  await ana.type('Words.');
+  await expect(ana.pill).toContainText('Saved');
+  // As if the last of what others wrote had been on the screen and never on this disk.
+  await ana.page.evaluate(() => {
+    const session = globalThis.peerloom?.session;
+    if (session === undefined) throw new Error('no session');
+    const key = `peerloom/seen/${session.spaceId}`;
+    const token = [1, 1, ...Array<number>(16).fill(0xab), 3, 0];
+    addEventListener('pagehide', () => {
+      sessionStorage.setItem(
+        key,
+        btoa(String.fromCharCode(...token))
+          .replaceAll('+', '-')
+          .replaceAll('/', '_')
+          .replaceAll('=', ''),
+      );
     });
-    await ana.page.reload();
-    await ana.ready();
-    const line = ana.page.getByText('3 changes you saw here before are not back yet.');
-    await expect(line).toBeVisible();
-    await ana.page.reload();
-    await expect(line).toBeVisible();
-    await ana.page.getByRole('button', { name: 'Continue without them' }).click();
-    await expect(line).toBeHidden();
-    await ana.page.reload();
-    await ana.ready();
-    await expect(line).toBeHidden();
-    expect(await ana.text()).toBe('Words.');
-  },
-);
+  });
+  await ana.page.reload();
+  await ana.ready();
+  const line = ana.page.getByText('3 changes you saw here before are not back yet.');
+  await expect(line).toBeVisible();
+  await ana.page.reload();
+  await expect(line).toBeVisible();
+  await ana.page.getByRole('button', { name: 'Continue without them' }).click();
+  await expect(line).toBeHidden();
+  await ana.page.reload();
+  await ana.ready();
+  await expect(line).toBeHidden();
+  expect(await ana.text()).toBe('Words.');
+});

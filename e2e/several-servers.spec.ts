@@ -41,37 +41,32 @@ async function watch({ page }: Writer): Promise<() => Promise<string[]>> {
   return () => noticed.jsonValue();
 }
 
-test(
-  'one of two servers is killed: no member notices, and a guest comes in by the other',
-  { tag: '@slow' },
-  async ({ browser, startServer }) => {
-    const [first, second] = await serversOf(startServer, 2);
-    const ana = await Writer.open(await browser.newContext(), first.url, 'Ana');
-    await ana.type('Before.');
-    const link = await ana.shareLink();
-    expect(link.split('#')[0]).toBe(`${first.url}/s?via=${signalOf(second)}`);
-    const bo = await Writer.open(await browser.newContext(), link, 'Bo');
-    await bo.shows('Before.');
-    await expect.poll(() => Promise.all([first, second].map(socketsOf))).toEqual([2, 2]);
-    // What is loaded after the first page is here.
-    for (const { page } of [ana, bo]) await page.waitForLoadState('networkidle');
-    const noticed = await Promise.all([ana, bo].map(watch));
+test('one of two servers is killed: no member notices, and a guest comes in by the other', async ({
+  browser,
+  startServer,
+}) => {
+  const [first, second] = await serversOf(startServer, 2);
+  const ana = await Writer.open(await browser.newContext(), first.url, 'Ana');
+  await ana.type('Before.');
+  const link = await ana.shareLink();
+  expect(link.split('#')[0]).toBe(`${first.url}/s?via=${signalOf(second)}`);
+  const bo = await Writer.open(await browser.newContext(), link, 'Bo');
+  await bo.shows('Before.');
+  await expect.poll(() => Promise.all([first, second].map(socketsOf))).toEqual([2, 2]);
+  // What is loaded after the first page is here.
+  for (const { page } of [ana, bo]) await page.waitForLoadState('networkidle');
+  const noticed = await Promise.all([ana, bo].map(watch));
 
-    await first.stop();
-    await bo.append(' After.');
-    const cleo = await Writer.open(
-      await browser.newContext(),
-      `${second.url}/s${new URL(link).hash}`,
-      'Cleo',
-    );
-    await cleo.shows('Before. After.');
-    await cleo.append(' And a third.');
-    await allEqual([ana, bo, cleo], text => text === 'Before. After. And a third.');
-    await expect(ana.pill).toContainText('on 3 of 3 devices');
-    expect(await Promise.all(noticed.map(events => events()))).toEqual([[], []]);
-    expect([...ana.errors, ...bo.errors, ...cleo.errors]).toEqual([]);
-  },
-);
+  await first.stop();
+  await bo.append(' After.');
+  const cleo = await Writer.open(await browser.newContext(), `${second.url}/s${new URL(link).hash}`, 'Cleo');
+  await cleo.shows('Before. After.');
+  await cleo.append(' And a third.');
+  await allEqual([ana, bo, cleo], text => text === 'Before. After. And a third.');
+  await expect(ana.pill).toContainText('on 3 of 3 devices');
+  expect(await Promise.all(noticed.map(events => events()))).toEqual([[], []]);
+  expect([...ana.errors, ...bo.errors, ...cleo.errors]).toEqual([]);
+});
 
 test(
   'of four servers members are on the same two, wherever they came from, and the next stands in for a dead one',

@@ -1,6 +1,5 @@
 /** Pages that stop without going away: a machine that sleeps, and a tab that nobody looks at. */
 import { chromium, type Browser } from '@playwright/test';
-import { drawn } from '../scripts/commit.mjs';
 import { findChromium, launchArgs } from '../scripts/chromium.mjs';
 import { PuppetWriter, startChromium } from './puppets.ts';
 import { expect, test } from './test.ts';
@@ -26,36 +25,37 @@ async function renderersOf(browser: Browser): Promise<number[]> {
   return processInfo.filter(({ type }) => type === 'renderer').map(({ id }) => id);
 }
 
-for (const until of drawn(['silent', 'gone'] as const, 1)) {
-  test(`a page that sleeps until it is ${until} and wakes has everything within five seconds, and loses nothing`, async ({
-    browser,
-    server,
-  }) => {
-    const ana = await Writer.open(await other.newContext(), server.url, 'Ana');
-    await ana.type('Awake.');
-    const bo = await Writer.open(await browser.newContext(), await ana.shareLink(), 'Bo');
-    await expect(bo.editor).toContainText('Awake.');
-    await ana.connectedTo(1);
-    await ana.kept();
-    await ana.countBeats();
-    const renderers = await renderersOf(other);
-    for (const pid of renderers) process.kill(pid, 'SIGSTOP');
-    try {
-      await bo.append(' While Ana slept.');
-      await expect.poll(() => bo.peerStates()).toEqual([until]);
-    } finally {
-      for (const pid of renderers) process.kill(pid, 'SIGCONT');
-    }
-    const beats = await ana.beatsUntil('While Ana slept.');
-    test.info().annotations.push({ type: 'healed', description: `after ${String(beats)} beats` });
-    await ana.append(' And woke.');
-    await allEqual([ana, bo], text => text === 'Awake. While Ana slept. And woke.');
-    await bo.connectedTo(1);
-    expect((await bo.peerStates()).length).toBe(1);
-    // Few were counted before it slept.
-    expect(beats).toBeLessThanOrEqual(healingBeatsMax + 4);
-    expect(ana.errors).toEqual([]);
-  });
+for (const until of ['silent', 'gone'] as const) {
+  test(
+    `a page that sleeps until it is ${until} and wakes has everything within five seconds, and loses nothing`,
+    { tag: until === 'silent' ? [] : '@slow' },
+    async ({ browser, server }) => {
+      const ana = await Writer.open(await other.newContext(), server.url, 'Ana');
+      await ana.type('Awake.');
+      const bo = await Writer.open(await browser.newContext(), await ana.shareLink(), 'Bo');
+      await expect(bo.editor).toContainText('Awake.');
+      await ana.connectedTo(1);
+      await ana.kept();
+      await ana.countBeats();
+      const renderers = await renderersOf(other);
+      for (const pid of renderers) process.kill(pid, 'SIGSTOP');
+      try {
+        await bo.append(' While Ana slept.');
+        await expect.poll(() => bo.peerStates()).toEqual([until]);
+      } finally {
+        for (const pid of renderers) process.kill(pid, 'SIGCONT');
+      }
+      const beats = await ana.beatsUntil('While Ana slept.');
+      test.info().annotations.push({ type: 'healed', description: `after ${String(beats)} beats` });
+      await ana.append(' And woke.');
+      await allEqual([ana, bo], text => text === 'Awake. While Ana slept. And woke.');
+      await bo.connectedTo(1);
+      expect((await bo.peerStates()).length).toBe(1);
+      // Few were counted before it slept.
+      expect(beats).toBeLessThanOrEqual(healingBeatsMax + 4);
+      expect(ana.errors).toEqual([]);
+    },
+  );
 }
 
 test('a hidden tab says so and keeps its heartbeat', { tag: '@slow' }, async ({ browser, server }) => {

@@ -1,6 +1,7 @@
 /** Playwright's `test`, with fixtures that start the server and clean up after each test. */
 import { test as base } from '@playwright/test';
 import { AppServer } from './server.ts';
+import { whyMissing, type Program } from '../scripts/programs.mjs';
 
 export { expect } from '@playwright/test';
 
@@ -35,3 +36,9 @@ export const test = base.extend<Fixtures>({
     { auto: true },
   ],
 });
+
+/** Skips the running test, with the reason, unless these programs are installed. */
+export function needs(...programs: readonly Program[]): void {
+  const reason = whyMissing(...programs);
+  test.skip(reason !== undefined, reason);
+}

@@ -103,56 +103,53 @@ async function waiting(context: BrowserContext, link: string) {
   return { writer, screen, fetch };
 }
 
-test(
-  'a lost laptop comes back from a vault that was killed in between',
-  { tag: '@slow' },
-  async ({ browser, server }) => {
-    const { ana, vault, peer, file, spaceLink, keepLink } = await setUp(server, browser);
-    await write(ana, ' Then sow.');
-    await expect(vault.locator('.state')).toContainText('Not there yet: 1 change.');
-    await bringUpToDate(vault);
-    await peer.end('SIGKILL');
-    expect(kinds()).toEqual(['whole', 'part']);
-    const [anas, had] = [await ana.replicaId(), await ana.durable()];
-    expect(ana.errors).toEqual([]);
-    await ana.page.context().close();
+test('a lost laptop comes back from a vault that was killed in between', async ({ browser, server }) => {
+  const { ana, vault, peer, file, spaceLink, keepLink } = await setUp(server, browser);
+  await write(ana, ' Then sow.');
+  await expect(vault.locator('.state')).toContainText('Not there yet: 1 change.');
+  await bringUpToDate(vault);
+  await peer.end('SIGKILL');
+  expect(kinds()).toEqual(['whole', 'part']);
+  const [anas, had] = [await ana.replicaId(), await ana.durable()];
+  expect(ana.errors).toEqual([]);
+  await ana.page.context().close();
 
-    const again = start('--vault', '--data', dataDir, '--vitals', '0');
-    expect(await (await again.vitals('/healthz')).json()).toMatchObject({
-      ok: true,
-      files: 2,
-      bytesMax: 2e9,
-    });
-    expect(await (await again.vitals('/metrics')).text()).toMatch(/^peerloom_peer_vault_age_seconds \d+$/m);
-    const { writer, screen, fetch } = await waiting(await browser.newContext(), spaceLink);
-    await fetch(spaceLink);
-    await expect(screen).toContainText('That’s the link of a space.');
-    await fetch(file);
-    await expect(writer.editor).toContainText('Dig first. Then sow.');
-    await expect(writer.page.getByText(/changes added from the vault/)).toBeVisible();
-    expect(await writer.clockOf(anas)).toBe(had);
-    const seen = await settings(writer);
-    await expect(seen).toContainText('If that device is lost, set up another vault.');
-    await expect(seen.locator('.state')).toContainText('The vault has 2 files');
-    await expect(seen.getByRole('button', { name: 'Bring up to date' })).toHaveCount(0);
-    await press(seen, 'Fetch from it');
-    await expect(seen.locator('.said')).toContainText('You already have everything in the vault.');
-    await press(seen, 'Stop using it');
-    await press(seen, 'Yes, stop');
-    await expect(seen.getByRole('button', { name: 'Set up a vault' })).toBeFocused();
-    expect(writer.errors).toEqual([]);
+  const again = start('--vault', '--data', dataDir, '--vitals', '0');
+  expect(await (await again.vitals('/healthz')).json()).toMatchObject({
+    ok: true,
+    files: 2,
+    bytesMax: 2e9,
+  });
+  expect(await (await again.vitals('/metrics')).text()).toMatch(/^peerloom_peer_vault_age_seconds \d+$/m);
+  const { writer, screen, fetch } = await waiting(await browser.newContext(), spaceLink);
+  await fetch(spaceLink);
+  await expect(screen).toContainText('That’s the link of a space.');
+  await fetch(file);
+  await expect(writer.editor).toContainText('Dig first. Then sow.');
+  await expect(writer.page.getByText(/changes added from the vault/)).toBeVisible();
+  expect(await writer.clockOf(anas)).toBe(had);
+  const seen = await settings(writer);
+  await expect(seen).toContainText('If that device is lost, set up another vault.');
+  await expect(seen.locator('.state')).toContainText('The vault has 2 files');
+  await expect(seen.getByRole('button', { name: 'Bring up to date' })).toHaveCount(0);
+  await press(seen, 'Fetch from it');
+  await expect(seen.locator('.said')).toContainText('You already have everything in the vault.');
+  await press(seen, 'Stop using it');
+  await press(seen, 'Yes, stop');
+  await expect(seen.getByRole('button', { name: 'Set up a vault' })).toBeFocused();
+  expect(writer.errors).toEqual([]);
 
-    const opened = await writer.page.context().newPage();
-    await opened.goto(keepLink);
-    await expect(opened.getByRole('heading')).toHaveText('This is the keep link of a vault');
-    expect(await again.end('SIGTERM')).toBe(0);
-  },
-);
+  const opened = await writer.page.context().newPage();
+  await opened.goto(keepLink);
+  await expect(opened.getByRole('heading')).toHaveText('This is the keep link of a vault');
+  expect(await again.end('SIGTERM')).toBe(0);
+});
 
 test(
   '[LOCK11] a vault’s disk and memory hold none of a thousand words and no id; an always-on copy’s do',
   { tag: '@slow' },
   async ({ browser, server }) => {
+    test.skip(process.platform !== 'linux', 'only Linux shows the memory of a process');
     const words = drawWords(1000);
     const { ana, vault, peer, spaceLink } = await setUp(server, browser, words.slice(0, 500).join(' '));
     const copyDir = join(root, 'copy');

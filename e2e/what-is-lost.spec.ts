@@ -55,27 +55,26 @@ test(
   },
 );
 
-test(
-  'a browser that has lost all databases of the site still knows the space: its words come back from the others',
-  { tag: '@slow' },
-  async ({ browser, server }) => {
-    const ana = await Writer.open(await browser.newContext(), server.url, 'Ana');
-    await ana.type('Kept by two.');
-    const bo = await Writer.open(await browser.newContext(), await ana.shareLink(), 'Bo');
-    await bo.whole();
-    const { page } = ana;
-    await page.goto(`${server.url}/icon.svg`);
-    const devtools = await page.context().newCDPSession(page);
-    await devtools.send('Storage.clearDataForOrigin', { origin: server.url, storageTypes: 'indexeddb' });
-    await page.goto(server.url);
-    await ana.ready();
-    const lost = page.getByRole('status').filter({ hasText: 'This browser lost its copy of this space.' });
-    await expect(lost).toBeVisible();
-    await expect.poll(() => ana.text()).toBe('Kept by two.');
-    await page.locator('ws-arrears').getByRole('button', { name: 'Close' }).click();
-    await expect(lost).toBeHidden();
-  },
-);
+test('a browser that has lost all databases of the site still knows the space: its words come back from the others', async ({
+  browser,
+  server,
+}) => {
+  const ana = await Writer.open(await browser.newContext(), server.url, 'Ana');
+  await ana.type('Kept by two.');
+  const bo = await Writer.open(await browser.newContext(), await ana.shareLink(), 'Bo');
+  await bo.whole();
+  const { page } = ana;
+  await page.goto(`${server.url}/icon.svg`);
+  const devtools = await page.context().newCDPSession(page);
+  await devtools.send('Storage.clearDataForOrigin', { origin: server.url, storageTypes: 'indexeddb' });
+  await page.goto(server.url);
+  await ana.ready();
+  const lost = page.getByRole('status').filter({ hasText: 'This browser lost its copy of this space.' });
+  await expect(lost).toBeVisible();
+  await expect.poll(() => ana.text()).toBe('Kept by two.');
+  await page.locator('ws-arrears').getByRole('button', { name: 'Close' }).click();
+  await expect(lost).toBeHidden();
+});
 
 /** Flips a bit of the record of one batch of that log, behind the page's back. */
 async function damage(page: Page, replicaId: string, sequence: number): Promise<void> {

@@ -122,7 +122,7 @@ test('[PEER5] it decides alone as soon as it is stable, keeps that over a restar
   await peer.close();
 });
 
-test('[PEER1] a test that is killed takes its process with it', async () => {
+test('[PEER1] a test that is killed takes its process with it', { tags: 'slow' }, async () => {
   const dataDir = join(root, 'three');
   // The process that holds the leash is killed, as if a test runner had crashed.
   const holder = spawn(

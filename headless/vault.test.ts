@@ -137,41 +137,45 @@ test.concurrent('[VAULT4] beyond its quota a vault takes nothing, says so, and k
   expect(kindsIn(dataDir)).toEqual(['whole', 'part']);
 });
 
-test.concurrent('[VAULT6] wherever a vault is stopped, its folder has a sound chain with all that it acknowledged', async () => {
-  const stops: { point: string; copy: string; acknowledged: string }[] = [];
-  let [dataDir, acknowledged] = ['', ''];
-  const all = await filled(undefined, point => {
-    // What `kill -9` would leave here.
-    if (dataDir !== '')
-      cpSync(dataDir, stops[stops.push({ point, copy: newFolder(), acknowledged }) - 1]!.copy, {
-        recursive: true,
-      });
-    return Promise.resolve();
-  });
-  const { ana } = all;
-  const keys = [ana.keys];
-  dataDir = all.dataDir;
-  for (const isLocked of [false, true]) {
-    acknowledged = ana.text;
-    await ana.write('More. ');
-    if (isLocked) ana.lock();
-    await ana.bringUpToDate();
-  }
-  keys.push(ana.keys);
-  expect(new Set(stops.map(({ point }) => point))).toEqual(new Set(vaultPoints));
-  for (const { point, copy, acknowledged } of stops) {
-    const folder = new VaultFolder(copy);
-    await folder.scan();
-    const next = await laptop(ana.secret);
-    for (const { name, isDamaged } of folder.files) {
-      expect(isDamaged, point).toBe(false);
-      const sealed = new Uint8Array(await folder.read(name, 0));
-      for (next.keys of keys) await next.space.take(sealed);
+test.concurrent(
+  '[VAULT6] wherever a vault is stopped, its folder has a sound chain with all that it acknowledged',
+  { tags: 'slow' },
+  async () => {
+    const stops: { point: string; copy: string; acknowledged: string }[] = [];
+    let [dataDir, acknowledged] = ['', ''];
+    const all = await filled(undefined, point => {
+      // What `kill -9` would leave here.
+      if (dataDir !== '')
+        cpSync(dataDir, stops[stops.push({ point, copy: newFolder(), acknowledged }) - 1]!.copy, {
+          recursive: true,
+        });
+      return Promise.resolve();
+    });
+    const { ana } = all;
+    const keys = [ana.keys];
+    dataDir = all.dataDir;
+    for (const isLocked of [false, true]) {
+      acknowledged = ana.text;
+      await ana.write('More. ');
+      if (isLocked) ana.lock();
+      await ana.bringUpToDate();
     }
-    expect(next.text, point).toContain(acknowledged);
-    expect([ana.firstKey, keyIn(dataDir)], point).toContainEqual(keyIn(copy));
-  }
-});
+    keys.push(ana.keys);
+    expect(new Set(stops.map(({ point }) => point))).toEqual(new Set(vaultPoints));
+    for (const { point, copy, acknowledged } of stops) {
+      const folder = new VaultFolder(copy);
+      await folder.scan();
+      const next = await laptop(ana.secret);
+      for (const { name, isDamaged } of folder.files) {
+        expect(isDamaged, point).toBe(false);
+        const sealed = new Uint8Array(await folder.read(name, 0));
+        for (next.keys of keys) await next.space.take(sealed);
+      }
+      expect(next.text, point).toContain(acknowledged);
+      expect([ana.firstKey, keyIn(dataDir)], point).toContainEqual(keyIn(copy));
+    }
+  },
+);
 
 test.concurrent('[VAULT6] a disk that is full at any step loses nothing, and the vault goes on when there is room', async () => {
   let fullAt = '';

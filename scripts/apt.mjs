@@ -10,15 +10,16 @@ import process from 'node:process';
 const minutesMax = 8;
 
 /**
- * Installs `name`. What was wrong comes back, or undefined.
- * @param {string} name
+ * Installs packages. Returns what went wrong, or undefined.
+ * @param {string[]} names
  * @returns {string | undefined}
  */
-export function installWithApt(name) {
-  if (process.getuid?.() !== 0 || !existsSync('/usr/bin/apt-get')) return `${name} is for root on Debian.`;
+export function installWithApt(...names) {
+  if (process.getuid?.() !== 0 || !existsSync('/usr/bin/apt-get'))
+    return `Only root on Debian can install ${names.join(', ')}.`;
   const env = { ...process.env, DEBIAN_FRONTEND: 'noninteractive' };
   return (
-    quietly('apt-get', ['update', '-qq'], env) ?? quietly('apt-get', ['install', '-y', '-qq', name], env)
+    quietly('apt-get', ['update', '-qq'], env) ?? quietly('apt-get', ['install', '-y', '-qq', ...names], env)
   );
 }
 

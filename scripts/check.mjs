@@ -48,10 +48,9 @@ async function checkTypes() {
 /**
  * Runs the named checks (all of them when none is named), telling each as it ends.
  * @param {readonly string[]} names
- * @param {number} atOnce
- * @returns {Promise<{ passed: number, failed: number, failures: { name: string, output: string }[] }>}
+ * @returns {Promise<import("./test/results.mjs").Result[]>}
  */
-export async function runChecks(names = [], atOnce = AT_ONCE) {
+export async function runChecks(names = []) {
   const unknown = names.filter(name => !Object.hasOwn(CHECKS, name));
   if (unknown.length > 0) {
     throw new Error(
@@ -59,26 +58,24 @@ export async function runChecks(names = [], atOnce = AT_ONCE) {
     );
   }
   const waiting = names.length > 0 ? [...names] : Object.keys(CHECKS);
-  let passed = 0;
-  const failures = [];
+  const results = [];
   const worker = async () => {
     for (let name = waiting.shift(); name !== undefined; name = waiting.shift()) {
       const { ok, output, seconds } = await CHECKS[name]();
-      if (ok) passed += 1;
-      else failures.push({ name, output });
+      results.push({ name, state: ok ? 'passed' : 'failed', detail: output });
       if (!ok && output.trim()) process.stdout.write(`${output.trimEnd()}\n`);
       process.stdout.write(`${name} ${ok ? 'ok' : 'failed'} (${inSeconds(seconds)})\n`);
     }
   };
-  await Promise.all(Array.from({ length: atOnce }, worker));
-  return { passed, failed: failures.length, failures };
+  await Promise.all(Array.from({ length: AT_ONCE }, worker));
+  return results;
 }
 
 if (import.meta.url === pathToFileURL(process.argv[1] ?? '').href) {
   try {
     await ensureInstalled();
-    const { failed } = await runChecks(process.argv.slice(2));
-    process.exitCode = failed > 0 ? 1 : 0;
+    const results = await runChecks(process.argv.slice(2));
+    process.exitCode = results.some(({ state }) => state === 'failed') ? 1 : 0;
   } catch (error) {
     process.stderr.write(`${error.message}\n`);
     process.exitCode = 1;

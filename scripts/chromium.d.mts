@@ -4,8 +4,6 @@ export function findChromium(): string | undefined;
 export function ensureChromium(): string;
 /** The flags every launch gets. `alsoOff`: further features. */
 export function launchArgs(alsoOff?: readonly string[]): string[];
-/** Installs the headless shell where root may. */
-export function ensureShell(): void;
 /** How Playwright launches the whole browser. */
 export function wholeLaunch(): { args: string[]; executablePath?: string };
 /** How it launches the headless shell, if there is one. */

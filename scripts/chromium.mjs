@@ -56,11 +56,6 @@ export function ensureChromium() {
 /** Debian's. It is Chromium without tabs and bars, so a page opens for less processor time. */
 const SHELL = '/usr/bin/chromium-headless-shell';
 
-/** Installs the headless shell where root may. Tests run without it, too. */
-export function ensureShell() {
-  if (!process.env['PEERLOOM_CHROMIUM'] && !isProgram(SHELL)) installWithApt('chromium-headless-shell');
-}
-
 /**
  * How Playwright launches the whole browser.
  * @returns {{ args: string[], executablePath?: string }}
@@ -109,14 +104,15 @@ const featuresOff = [
 
 /**
  * The flags every launch gets: no calls home, no QUIC (it delays the first request on closed
- * networks), and no sandbox for root, under which Chromium refuses to start with one. `alsoOff`:
+ * networks), and no sandbox, which cannot start as root or without user namespaces. Only
+ * our own pages are loaded, and Playwright does the same by default. `alsoOff`:
  * further features, since only one list counts.
  * @param {readonly string[]} [alsoOff]
  * @returns {string[]}
  */
 export function launchArgs(alsoOff = []) {
   return [
-    ...(process.getuid?.() === 0 ? ['--no-sandbox'] : []),
+    '--no-sandbox',
     '--disable-background-networking',
     '--disable-component-update',
     '--disable-sync',

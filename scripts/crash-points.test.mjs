@@ -3,7 +3,6 @@
  * kept something.
  */
 import { expect, test } from 'vitest';
-import { drawn } from './commit.mjs';
 import { crashPoints, pointsOf } from './crash-points.mjs';
 
 test('there are at least 25 points', () => {
@@ -12,19 +11,27 @@ test('there are at least 25 points', () => {
   expect(new Set(points).size).toBe(points.length);
 });
 
-test('killed at a point of this commit’s, and with a full disk: nothing that was sent or acknowledged is lost', async () => {
-  const points = drawn(pointsOf(), 1);
-  const { rows, violations } = await crashPoints({ points, kills: 1, fulls: 1, atOnce: 2 });
-  expect(violations).toEqual([]);
-  for (const { struck } of rows) expect(struck).toBeGreaterThan(0);
-});
+for (const point of pointsOf())
+  test(
+    `killed at ${point}, and with a full disk: nothing that was sent or acknowledged is lost`,
+    { tags: point === 'commit.strict' ? [] : 'slow' },
+    async () => {
+      const { rows, violations } = await crashPoints({ points: [point], kills: 1, fulls: 1, atOnce: 2 });
+      expect(violations).toEqual([]);
+      for (const { struck } of rows) expect(struck).toBeGreaterThan(0);
+    },
+  );
 
-test('planted: a store that answers before it has written loses what was promised, and is found', async () => {
-  const { violations } = await crashPoints({
-    points: ['commit.strict'],
-    kills: 2,
-    fulls: 0,
-    plant: 'hasty',
-  });
-  expect(violations.join('\n')).toMatch(/were promised and|was sent and is not there/);
-});
+test(
+  'planted: a store that answers before it has written loses what was promised, and is found',
+  { tags: 'slow' },
+  async () => {
+    const { violations } = await crashPoints({
+      points: ['commit.strict'],
+      kills: 2,
+      fulls: 0,
+      plant: 'hasty',
+    });
+    expect(violations.join('\n')).toMatch(/were promised and|was sent and is not there/);
+  },
+);

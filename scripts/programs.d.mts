@@ -1,4 +1,12 @@
-/** The path of a program, by the name of its Debian package; installed first where it is missing and root may. */
-export function findProgram(
-  name: 'firefox-esr' | 'nftables' | 'coturn' | 'nginx' | 'caddy' | 'nats-server',
-): string | undefined;
+/** Types for `programs.mjs`, for the TypeScript that imports it. */
+export type Program =
+  | 'firefox-esr'
+  | 'iproute2'
+  | 'nftables'
+  | 'coturn'
+  | 'nginx'
+  | 'caddy'
+  | 'nats-server'
+  | 'openssl';
+export function whyMissing(...names: readonly Program[]): string | undefined;
+export function pathOf(name: Program): string;

@@ -1,32 +1,50 @@
 /**
- * Programs that some tests need beside Chromium, by the names of Debian's packages.
- * `node scripts/programs.mjs` installs all that are missing, so that no test spends its time on it.
+ * Programs that some tests need besides Chromium. A test whose program is missing is skipped with
+ * that reason. `node scripts/programs.mjs` installs them all, as root on Debian; .ci/run does that.
  */
 import { existsSync } from 'node:fs';
+import { delimiter, join, resolve } from 'node:path';
 import process from 'node:process';
 import { pathToFileURL } from 'node:url';
 import { installWithApt } from './apt.mjs';
 
+/** The commands of each Debian package. */
 const PROGRAMS = {
-  'firefox-esr': '/usr/bin/firefox-esr',
-  nftables: '/usr/sbin/nft',
-  coturn: '/usr/bin/turnserver',
-  nginx: '/usr/sbin/nginx',
-  caddy: '/usr/bin/caddy',
-  'nats-server': '/usr/sbin/nats-server',
+  'chromium-headless-shell': ['/usr/bin/chromium-headless-shell'],
+  'firefox-esr': ['firefox-esr', '/Applications/Firefox.app/Contents/MacOS/firefox'],
+  iproute2: ['ip'],
+  nftables: ['nft'],
+  coturn: ['turnserver'],
+  nginx: ['nginx'],
+  caddy: ['caddy'],
+  'nats-server': ['nats-server'],
+  openssl: ['openssl'],
 };
 
-/**
- * Its path; installed first where it is missing and root may, and undefined when it is not there
- * after that.
- * @param {keyof typeof PROGRAMS} name
- * @returns {string | undefined}
- */
-export function findProgram(name) {
-  const program = PROGRAMS[name];
-  if (!existsSync(program)) installWithApt(name);
-  return existsSync(program) ? program : undefined;
+function find(name) {
+  // Only root has /usr/sbin in its PATH.
+  const folders = [...(process.env.PATH ?? '').split(delimiter), join('/usr', 'sbin')];
+  return PROGRAMS[name].flatMap(command => folders.map(folder => resolve(folder, command))).find(existsSync);
 }
 
-if (import.meta.url === pathToFileURL(process.argv[1] ?? '').href)
-  for (const name of Object.keys(PROGRAMS)) findProgram(name);
+/** Why a test that needs these programs must be skipped; undefined if all are installed. */
+export function whyMissing(...names) {
+  const missing = names.filter(name => find(name) === undefined);
+  return missing.length === 0 ? undefined : `not installed: ${missing.join(', ')}`;
+}
+
+/** The program's path. Throws if it is not installed. */
+export function pathOf(name) {
+  const path = find(name);
+  if (path === undefined) throw new Error(whyMissing(name));
+  return path;
+}
+
+if (import.meta.url === pathToFileURL(process.argv[1] ?? '').href) {
+  const missing = Object.keys(PROGRAMS).filter(name => find(name) === undefined);
+  const problem = missing.length === 0 ? undefined : installWithApt(...missing);
+  if (problem !== undefined) {
+    process.stderr.write(`${problem}\n`);
+    process.exitCode = 1;
+  }
+}

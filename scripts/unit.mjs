@@ -1,18 +1,17 @@
 /**
- * `npm run unit`: the tests of `src` and the server that need no browser, with this commit's part of
- * the long ones. Those of `headless`, `scripts` and `bench` build and start whole programs, and are
+ * `npm run unit`: the tests of `src` and the server that need no browser, without the slow
+ * ones. Those of `headless`, `scripts` and `bench` build and start whole programs, and are
  * left to `npm test`. With arguments, which go to Vitest, nothing is left out:
  * `npm run unit -- merkle`, `npm run unit -- headless`.
  */
 import process from 'node:process';
-import { leftOut } from './long-tests.mjs';
 import { binOf, run } from './run.mjs';
 import { ensureInstalled } from './setup.mjs';
 
 try {
   await ensureInstalled();
   const given = process.argv.slice(2);
-  const usual = ['src/', 'signaling-server/', ...leftOut().args];
+  const usual = ['src/', 'signaling-server/', '--tagsFilter=!slow'];
   const args = ['run', '--project=!browser', ...(given.length > 0 ? given : usual)];
   const { code } = await run(binOf('vitest', 'vitest'), args, { shown: true });
   process.exitCode = code ?? 1;

@@ -1,7 +1,7 @@
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterEach, expect, test } from 'vitest';
+import { afterEach, expect, test, type TestContext } from 'vitest';
 import { selfSigned } from '../e2e/self-signed.ts';
 import { faultOf } from '../src/net/webrtc/server-check.ts';
 import { Admission } from './admission.ts';
@@ -22,11 +22,11 @@ const { signal } = new AbortController();
 const faultAt = ({ port, tls }: SignalingServer, origin?: string) =>
   faultOf(`${tls ? 'wss' : 'ws'}://127.0.0.1:${String(port)}/signal`, origin, signal);
 
-function certificate(): { cert: Buffer; key: Buffer } {
+function certificate({ skip }: TestContext): { cert: Buffer; key: Buffer } {
   const folder = mkdtempSync(join(tmpdir(), 'peerloom-faults-'));
   try {
     const files = selfSigned(folder);
-    if (files === undefined) throw new Error('This test needs openssl.');
+    if (files === undefined) return skip('not installed: openssl');
     return { cert: readFileSync(files.cert), key: readFileSync(files.key) };
   } finally {
     rmSync(folder, { recursive: true });
@@ -69,18 +69,18 @@ test('a path that the proxy has left on is said, and an invitation with a "/" to
   expect(lines).toEqual([expect.stringContaining('take that path off')]);
 });
 
-test('a server that is full, one that is gone and one that nobody vouches for are told apart', async () => {
+test('a server that is full, one that is gone and one that nobody vouches for are told apart', async context => {
   const full = await harness.started({ limits: { sockets: 1 } });
   await harness.joined(full, alice);
   expect(await faultAt(full)).toBe('full');
-  const untrusted = await harness.started({ tls: certificate() });
+  const untrusted = await harness.started({ tls: certificate(context) });
   expect(await faultAt(untrusted)).toBe('certificate');
   await harness.stop();
   expect(await faultAt(full)).toBe('silent');
 });
 
-test('a certificate is said to be expired, early, for another name, or just refused', () => {
-  const { cert } = certificate();
+test('a certificate is said to be expired, early, for another name, or just refused', context => {
+  const { cert } = certificate(context);
   const admission = new Admission({ limits: defaultLimits, origins: [], trustedHops: 0 });
   const inDays = (days: number) =>
     new HostingFaults({ admission, hasOrigins: false, cert, warn, wallMs: () => Date.now() + days * 864e5 });

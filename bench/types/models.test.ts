@@ -118,7 +118,7 @@ function verdict<V>({ wrong }: Workload<V>, view: unknown): string | undefined {
   }
 }
 
-describe('what comes of the edits is checked', () => {
+describe('what comes of the edits is checked', { tags: 'slow' }, () => {
   const library = peerloom();
   test.each(kinds)('%s: a right view passes, and one that is spoiled does not', kind => {
     switch (kind) {

@@ -1,14 +1,14 @@
 /** Stories of other ways to agree, read from where they lie and never copied. */
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import process from 'node:process';
 import { gunzipSync } from 'node:zlib';
-import { describe, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { play as playCasPaxos } from './caspaxos/play.ts';
 import { play as playLateJoiner } from './late-joiner/play.ts';
 import { compareWithSpec } from './spec-graphs/paxos.ts';
 import { play as playTendermint } from './tendermint/play.ts';
 import { play as playZab } from './zab/play.ts';
+import { conformanceData as data, describeWithData } from './data.ts';
 
 test('a story that goes otherwise is told, with its line', () => {
   const quorums = { role: 'quorum', acceptors: 4, classic: 3, fast: 3 };
@@ -43,11 +43,7 @@ test('a story that goes otherwise is told, with its line', () => {
   expect(playZab(schedule(['leads', 's0'], ['dances', 's0']))).toMatchObject({ expected: 'order' });
 });
 
-const data = process.env.PEERLOOM_CONFORMANCE ?? '../shared/conformance';
-const present = existsSync(join(data, 'caspaxos'));
-if (!present) console.log(`skipped: no stories of other ways to agree in ${data}`);
-
-describe.skipIf(!present)('the stories of others', () => {
+describeWithData('the stories of others', 'caspaxos', () => {
   const suites = {
     caspaxos: playCasPaxos,
     tendermint: playTendermint,
@@ -55,7 +51,7 @@ describe.skipIf(!present)('the stories of others', () => {
     zab: playZab,
   };
   const stories = Object.entries(suites).flatMap(([suite, play]) =>
-    (present ? readdirSync(join(data, suite), { recursive: true, encoding: 'utf8' }) : [])
+    readdirSync(join(data, suite), { recursive: true, encoding: 'utf8' })
       .filter(name => name.endsWith('.json'))
       .map(name => ({ name: join(suite, name), play })),
   );

@@ -3,13 +3,14 @@
  * read from where they lie and never copied.
  */
 import { spawnSync } from 'node:child_process';
-import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import process from 'node:process';
 import { describe, expect, test } from 'vitest';
 import { ROOT } from '../run.mjs';
 import { play } from './etcd-kv/play.ts';
+import { describeWithData } from './data.ts';
 
 /** One step a line, as [what is done, the answer, whether it is possible]. */
 const story = (...steps: (readonly [request: object, answer: object, possible?: boolean])[]): string => {
@@ -113,14 +114,10 @@ test('the command tells each wrong story with its line, as one JSON object', () 
   rmSync(folder, { recursive: true });
 });
 
-const data = join(process.env.PEERLOOM_CONFORMANCE ?? '../shared/conformance', 'etcd-kv');
-const present = existsSync(data);
-if (!present) console.log(`skipped: no stories of etcd in ${data}`);
-
-describe.skipIf(!present)('the stories of etcd', () => {
-  const files = present
-    ? readdirSync(data, { recursive: true, encoding: 'utf8' }).filter(name => name.endsWith('.json'))
-    : [];
+describeWithData('the stories of etcd', 'etcd-kv', data => {
+  const files = readdirSync(data, { recursive: true, encoding: 'utf8' }).filter(name =>
+    name.endsWith('.json'),
+  );
   test.each(files)('%s goes as expected, and not otherwise', file => {
     const text = readFileSync(join(data, file), 'utf8');
     expect(play(text)).toBeUndefined();

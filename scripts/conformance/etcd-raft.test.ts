@@ -3,13 +3,14 @@
  * read from where they lie and never copied.
  */
 import { spawnSync } from 'node:child_process';
-import { existsSync, mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import process from 'node:process';
 import { describe, expect, test } from 'vitest';
 import { ROOT } from '../run.mjs';
 import { play } from './etcd-raft/play.ts';
+import { describeWithData } from './data.ts';
 
 const script = (...blocks: string[]) => blocks.map(block => `${block}\n`).join('\n');
 const setUp = 'log-level none\nadd-nodes 2 voters=(1,2) index=2\ncampaign 1\nstabilize\n----\nok';
@@ -91,14 +92,10 @@ describe('scripts', () => {
   });
 });
 
-const data = join(process.env.PEERLOOM_CONFORMANCE ?? '../shared/conformance', 'etcd-raft');
-const present = existsSync(data);
-if (!present) console.log(`skipped: no scripts of etcd in ${data}`);
-
-describe.skipIf(!present)('the scripts of etcd', () => {
-  const files = present
-    ? readdirSync(data, { recursive: true, encoding: 'utf8' }).filter(name => name.endsWith('.txt'))
-    : [];
+describeWithData('the scripts of etcd', 'etcd-raft', data => {
+  const files = readdirSync(data, { recursive: true, encoding: 'utf8' }).filter(name =>
+    name.endsWith('.txt'),
+  );
   test.each(files)('%s goes as expected', file => {
     const { commands, difference } = play(readFileSync(join(data, file), 'utf8'));
     expect(difference).toBeUndefined();

@@ -3,15 +3,7 @@
  * anishathalye/porcupine, MIT), which are read from where they lie and never copied.
  */
 import { spawnSync } from 'node:child_process';
-import {
-  existsSync,
-  mkdirSync,
-  mkdtempSync,
-  readdirSync,
-  readFileSync,
-  rmSync,
-  writeFileSync,
-} from 'node:fs';
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import process from 'node:process';
@@ -19,6 +11,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { ROOT } from '../run.mjs';
 import { findHistories } from './history-files.ts';
 import { judge } from './judge-history.ts';
+import { describeWithData } from './data.ts';
 
 function conformance(...args: string[]) {
   const { status, stdout, stderr } = spawnSync(process.execPath, ['scripts/conformance.mjs', ...args], {
@@ -133,12 +126,8 @@ describe('npm run conformance -- histories', () => {
   });
 });
 
-const data = join(process.env.PEERLOOM_CONFORMANCE ?? '../shared/conformance', 'histories');
-const present = existsSync(data);
-if (!present) console.log(`skipped: no recorded histories in ${data}`);
-
-describe.skipIf(!present)('recorded histories', () => {
-  const { histories } = present ? findHistories(data) : { histories: [] };
+describeWithData('recorded histories', 'histories', data => {
+  const { histories } = findHistories(data);
 
   test.each(histories.map(({ file, text, expected }) => ({ file, text, expected })))(
     '$file is $expected',

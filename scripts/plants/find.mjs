@@ -38,21 +38,24 @@ async function find(script, plain, { scenario, from, seeds, minutes, processes }
   return { outcomes, broken: undefined };
 }
 
-/** Of each bug what was played and which outcome shows it, if any. `only`: of these. */
-export async function findPlanted({ onPlant, only, ...range }) {
+/** Plants one bug and searches for it. `plain` is the simulator's script without the bug. */
+export async function findPlant(plant, plain, range) {
+  const { script, remove } = await bundleSim(plant.name, range.scenario);
+  try {
+    return { plant, ...(await find(script, plain, range)) };
+  } finally {
+    remove();
+  }
+}
+
+/** For each bug of the scenario: the outcomes, and the one that shows the bug, if any. */
+export async function findPlanted({ onPlant, ...range }) {
   const results = [];
   const plain = await bundleSim();
   try {
     for (const plant of plantsOf(range.scenario)) {
-      if (only?.includes(plant.name) === false) continue;
-      const { script, remove } = await bundleSim(plant.name, range.scenario);
-      try {
-        const result = { plant, ...(await find(script, plain.script, range)) };
-        results.push(result);
-        onPlant(result);
-      } finally {
-        remove();
-      }
+      results.push(await findPlant(plant, plain.script, range));
+      onPlant(results.at(-1));
     }
   } finally {
     plain.remove();

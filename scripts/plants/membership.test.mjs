@@ -1,23 +1,14 @@
-import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect, test } from 'vitest';
-import { drawn } from '../commit.mjs';
-import { ROOT } from '../run.mjs';
-import { bundle, filesOf, planted } from '../sim/bundle.mjs';
+import { bundle } from '../sim/bundle.mjs';
 import { plants, spreadingPlants } from './membership.mjs';
+import { testFit, testFound } from './suite.mjs';
 
 const all = [...plants, ...spreadingPlants];
 
-test.each(all.map(plant => [plant.name, plant]))('%s fits the code as it is', (_name, plant) => {
-  for (const file of filesOf(plant)) {
-    const code = readFileSync(join(ROOT, file), 'utf8');
-    expect(planted(code, file, plant)).not.toBe(code);
-  }
-});
+testFit(all);
 
-test('there are at least eight bugs, each under a name of its own', () => {
-  expect(new Set(all.map(({ name }) => name)).size).toBe(all.length);
+test('there are at least eight bugs', () => {
   expect(plants.length).toBeGreaterThanOrEqual(8);
 });
 
@@ -28,10 +19,7 @@ test('there are at least eight bugs, each under a name of its own', () => {
  */
 const seedsMax = 300;
 
-/** Of each kind, at one commit. */
-const some = (bugs, count) => drawn(bugs, count, ({ name }) => name).map(plant => [plant.name, plant]);
-
-const found = (model, cache) => async (_name, plant) => {
+const found = (model, cache) => async plant => {
   const { script, remove } = await bundle(model, cache, plant);
   try {
     const { hunt } = await import(pathToFileURL(script).href);
@@ -40,5 +28,5 @@ const found = (model, cache) => async (_name, plant) => {
     remove();
   }
 };
-test.each(some(plants, 1))('%s is found', found('src/sim/crowd/hunt.testing.ts', 'peerloom-crowd'));
-test.each(some(spreadingPlants, 1))('%s is found', found('src/replica/ring.testing.ts', 'peerloom-ring'));
+testFound(plants, 'in a crowd', found('src/sim/crowd/hunt.testing.ts', 'peerloom-crowd'));
+testFound(spreadingPlants, 'in an overlay', found('src/replica/ring.testing.ts', 'peerloom-ring'));

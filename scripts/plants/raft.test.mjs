@@ -1,25 +1,16 @@
-import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect, test } from 'vitest';
-import { drawn } from '../commit.mjs';
-import { ROOT } from '../run.mjs';
-import { bundle, filesOf, planted } from '../sim/bundle.mjs';
-import { multiPaxosPlants } from './multi-paxos.mjs';
+import { bundle } from '../sim/bundle.mjs';
 import { operationPlants } from './raft-operation.mjs';
 import { plants } from './raft.mjs';
+import { testFit, testFound, testScenario } from './suite.mjs';
 
-const all = [...plants, ...operationPlants, ...multiPaxosPlants];
+const all = [...plants, ...operationPlants];
 
-test.each(all.map(plant => [plant.name, plant]))('%s fits the code as it is', (_name, plant) => {
-  for (const file of filesOf(plant)) {
-    const code = readFileSync(join(ROOT, file), 'utf8');
-    expect(planted(code, file, plant)).not.toBe(code);
-  }
-});
+testFit(all);
+testScenario('raft');
 
-test('there are at least twenty bugs, each under a name of its own', () => {
-  expect(new Set(all.map(({ name }) => name)).size).toBe(all.length);
+test('there are at least twenty bugs', () => {
   expect(all.length).toBeGreaterThanOrEqual(20);
 });
 
@@ -29,10 +20,7 @@ test('there are at least twenty bugs, each under a name of its own', () => {
  */
 const seedsMax = 200;
 
-/** This commit's. */
-const some = drawn(plants, 1, ({ name }) => name).map(plant => [plant.name, plant]);
-
-test.each(some)('%s is found', async (_name, plant) => {
+testFound(plants, 'in worlds of the core alone', async plant => {
   const { script, remove } = await bundle('src/consensus/raft/world.testing.ts', 'peerloom-raft', plant);
   try {
     const { World } = await import(pathToFileURL(script).href);

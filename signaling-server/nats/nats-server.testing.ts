@@ -1,7 +1,7 @@
 /** A real `nats-server` on a free port of this computer, for tests and benchmarks. */
 import { spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
-import { findProgram } from '../../scripts/programs.mjs';
+import { pathOf } from '../../scripts/programs.mjs';
 
 export class NatsServer {
   readonly #args: readonly string[];
@@ -25,8 +25,7 @@ export class NatsServer {
 
   /** On the same port as before. */
   async start(): Promise<void> {
-    const program = findProgram('nats-server');
-    if (program === undefined) throw new Error('This needs Debian’s package nats-server.');
+    const program = pathOf('nats-server');
     const args = ['--addr', '127.0.0.1', '--port', String(this.#port), ...this.#args];
     const child = spawn(program, args, { stdio: ['ignore', 'ignore', 'pipe'] });
     this.#process = child;

@@ -1,6 +1,6 @@
 /** Several servers in this process, and a real nats-server between them. */
 import { connect } from '@nats-io/transport-node';
-import { afterEach, describe, expect, test, vi } from 'vitest';
+import { afterEach, beforeEach, describe, expect, test, vi, type TestContext } from 'vitest';
 import { roomPeersMax } from '../../src/base/limits.ts';
 import { encodeClientMessage, type ServerMessage } from '../../src/net/signaling.ts';
 import { alice, ask, bob, carol, Harness, topic, type Client } from '../harness.ts';
@@ -11,6 +11,7 @@ import { TopicSocket } from '../y-webrtc/harness.ts';
 import { natsCluster } from './cluster.ts';
 import { encodeRoomMessage } from './messages.ts';
 import { NatsServer } from './nats-server.testing.ts';
+import { whyMissing } from '../../scripts/programs.mjs';
 
 const harness = new Harness({ withoutStun: true });
 const natsServers: NatsServer[] = [];
@@ -20,6 +21,11 @@ afterEach(async () => {
   await harness.stop();
   log.length = 0;
 });
+
+function needsNats({ skip }: TestContext): void {
+  const reason = whyMissing('nats-server');
+  skip(reason !== undefined, reason);
+}
 
 const eventually = (check: () => void | Promise<void>) =>
   vi.waitFor(check, { timeout: 120_000, interval: 10 });
@@ -75,6 +81,8 @@ const subject = `peerloom.v1.room.${topic}`;
 const longBody = 'x'.repeat(60_000);
 
 describe('rooms across processes', () => {
+  beforeEach(needsNats);
+
   test('peers meet, exchange signals and frames in order, and leave', async () => {
     const { one, two } = await cluster();
     const [a, b] = await pair(one, two);
@@ -197,6 +205,8 @@ describe('rooms across processes', () => {
 });
 
 describe('when NATS is away', () => {
+  beforeEach(needsNats);
+
   test('rooms of one process go on, and what was missed is made up for', async () => {
     const { nats, one, two } = await cluster();
     const [a, b] = await pair(one, two);

@@ -157,37 +157,41 @@ class End {
   }
 }
 
-test('[NET107] a hundred thousand changed handshakes: nothing throws, one hello is held at most, and only honest words lead up', () => {
-  const random = new SeededRandom(107);
-  // Nonces and certificates stay the same, so an honest dialler says the same each time.
-  const [dialler, answerer] = [new End('dialler', 1), new End('answerer', 2)];
-  const honest: Uint8Array[] = [];
-  while (dialler.said.length > 0) {
-    const words = dialler.said.splice(0);
-    honest.push(...words);
-    for (const bytes of words) answerer.hear(bytes);
-    for (const bytes of answerer.said.splice(0)) dialler.hear(bytes);
-  }
-  const outcomes = { up: 0, refuse: 0, waiting: 0 };
-  for (let run = 0; run < runs; run++) {
-    const end = new End('answerer', 2);
-    const changedAt = random.below(honest.length + 1);
-    let changed = false;
-    for (const [word, said] of honest.entries()) {
-      const other = honest[random.below(honest.length)] ?? said;
-      const bytes = word === changedAt ? mutated(said, other, random) : said;
-      changed ||= bytes.length !== said.length || bytes.some((byte, at) => byte !== said[at]);
-      end.hear(bytes);
-      if (end.machine.heldBytes > handshakeBytesMax) throw new Error('holds more than a hello');
+test(
+  '[NET107] a hundred thousand changed handshakes: nothing throws, one hello is held at most, and only honest words lead up',
+  { tags: 'slow' },
+  () => {
+    const random = new SeededRandom(107);
+    // Nonces and certificates stay the same, so an honest dialler says the same each time.
+    const [dialler, answerer] = [new End('dialler', 1), new End('answerer', 2)];
+    const honest: Uint8Array[] = [];
+    while (dialler.said.length > 0) {
+      const words = dialler.said.splice(0);
+      honest.push(...words);
+      for (const bytes of words) answerer.hear(bytes);
+      for (const bytes of answerer.said.splice(0)) dialler.hear(bytes);
     }
-    const ends = end.kinds.filter(type => type === 'up' || type === 'refuse');
-    const [outcome = 'waiting', ...more] = ends;
-    if (more.length > 0) throw new Error(`ended twice: ${ends.join()}`);
-    // A changed `ready` counts as a frame; any other changed message ends the handshake.
-    if (changed && changedAt < 2 && outcome === 'up') throw new Error('up by a changed word');
-    outcomes[outcome]++;
-  }
-  expect(honest.length).toBe(3);
-  expect(outcomes.up).toBeGreaterThan(runs / 10);
-  expect(outcomes.refuse).toBeGreaterThan(runs / 10);
-});
+    const outcomes = { up: 0, refuse: 0, waiting: 0 };
+    for (let run = 0; run < runs; run++) {
+      const end = new End('answerer', 2);
+      const changedAt = random.below(honest.length + 1);
+      let changed = false;
+      for (const [word, said] of honest.entries()) {
+        const other = honest[random.below(honest.length)] ?? said;
+        const bytes = word === changedAt ? mutated(said, other, random) : said;
+        changed ||= bytes.length !== said.length || bytes.some((byte, at) => byte !== said[at]);
+        end.hear(bytes);
+        if (end.machine.heldBytes > handshakeBytesMax) throw new Error('holds more than a hello');
+      }
+      const ends = end.kinds.filter(type => type === 'up' || type === 'refuse');
+      const [outcome = 'waiting', ...more] = ends;
+      if (more.length > 0) throw new Error(`ended twice: ${ends.join()}`);
+      // A changed `ready` counts as a frame; any other changed message ends the handshake.
+      if (changed && changedAt < 2 && outcome === 'up') throw new Error('up by a changed word');
+      outcomes[outcome]++;
+    }
+    expect(honest.length).toBe(3);
+    expect(outcomes.up).toBeGreaterThan(runs / 10);
+    expect(outcomes.refuse).toBeGreaterThan(runs / 10);
+  },
+);

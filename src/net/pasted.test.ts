@@ -29,7 +29,7 @@ test.each([
   expect(decodePasted(text)).toEqual({ ok: false, reason });
 });
 
-test('[NET130] a hundred thousand changed texts never throw', () => {
+test('[NET130] a hundred thousand changed texts never throw', { tags: 'slow' }, () => {
   const random = new SeededRandom(130);
   const text = encodePasted(pasted);
   for (let n = 0; n < 100_000; n++) {

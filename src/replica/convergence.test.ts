@@ -64,23 +64,27 @@ describe('sending and asking', () => {
     expectOnce(scene.textOf(0), tokens);
   });
 
-  test('[SYNC20] a guest who knows nobody gets the history about once, whichever six peers it meets', () => {
-    const scene = settled(6);
-    for (let round = 0; round < 30; round++) {
-      for (let i = 0; i < 6; i++)
-        scene.type(i, `${String(i)}:${String(round)} `.padEnd(3000, 'lorem ipsum '));
-      scene.run(150);
-    }
-    expectConverged(scene);
-    const stored = scene.peer(0).disk.load().batches;
-    const historyBytes = stored.reduce((sum, { bytes }) => sum + bytes.length, 0);
-    expect(historyBytes).toBeGreaterThan(2 * 256 * 1024);
-    const guest = scene.add({ device: 9 });
-    expectConverged(scene);
-    scene.run(3000);
-    expect(guest.process.session.arrivedBytes).toBeGreaterThan(historyBytes);
-    expect(guest.process.session.arrivedBytes).toBeLessThan(1.3 * historyBytes);
-  });
+  test(
+    '[SYNC20] a guest who knows nobody gets the history about once, whichever six peers it meets',
+    { tags: 'slow' },
+    () => {
+      const scene = settled(6);
+      for (let round = 0; round < 30; round++) {
+        for (let i = 0; i < 6; i++)
+          scene.type(i, `${String(i)}:${String(round)} `.padEnd(3000, 'lorem ipsum '));
+        scene.run(150);
+      }
+      expectConverged(scene);
+      const stored = scene.peer(0).disk.load().batches;
+      const historyBytes = stored.reduce((sum, { bytes }) => sum + bytes.length, 0);
+      expect(historyBytes).toBeGreaterThan(2 * 256 * 1024);
+      const guest = scene.add({ device: 9 });
+      expectConverged(scene);
+      scene.run(3000);
+      expect(guest.process.session.arrivedBytes).toBeGreaterThan(historyBytes);
+      expect(guest.process.session.arrivedBytes).toBeLessThan(1.3 * historyBytes);
+    },
+  );
 
   test('[SYNC20] replicas in a line, where most never meet, hold the same in the end', () => {
     const scene = new Scene({ replicas: 5 });

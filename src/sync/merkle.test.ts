@@ -129,7 +129,7 @@ describe('a walk', () => {
     }
   });
 
-  test('[SYNC35] what does not fit into an answer is found by the next walk', () => {
+  test('[SYNC35] what does not fit into an answer is found by the next walk', { tags: 'slow' }, () => {
     const all = Array.from({ length: 2 * merkleKeysMax }, (_, n) => keyOf(n));
     const [few, many] = [treeOf(all.slice(0, 40)), treeOf(all)];
     let walks = 0;

@@ -6,12 +6,16 @@ import { expect, test } from 'vitest';
 import { World } from './world.testing.ts';
 
 /** The seed in the message is enough to see it again: `new World(seed).play(3000)`. */
-test('[RAFT1] 60 worlds: whatever is lost, doubled, overtaken, cut off and killed, what must hold holds', () => {
-  for (let seed = 1; seed <= 60; seed++) {
-    const world = new World(seed);
-    expect(() => world.play(3000), `seed ${seed}`).not.toThrow();
-  }
-});
+test(
+  '[RAFT1] 60 worlds: whatever is lost, doubled, overtaken, cut off and killed, what must hold holds',
+  { tags: 'slow' },
+  () => {
+    for (let seed = 1; seed <= 60; seed++) {
+      const world = new World(seed);
+      expect(() => world.play(3000), `seed ${seed}`).not.toThrow();
+    }
+  },
+);
 
 test('[RAFT1] the same seed plays the same world', () => {
   const told = (seed: number) => {

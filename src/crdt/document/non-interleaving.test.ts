@@ -35,41 +35,35 @@ const sequences: readonly Sequence[] = [
 /** Each element is a different character. */
 const elementOf = (n: number) => String.fromCharCode(0x4e00 + n);
 
-test.each(sequences)(
-  '[DOC1] $name: forwards, in random histories',
-  ({ insert, read }) => {
-    for (let run = 0; run < 150; run++) {
-      const random = new SeededRandom(`forwards ${String(run)}`);
-      const documents = Array.from({ length: 2 + random.below(4) }, (_, i) =>
-        documentOf((9 - i).toString(16)),
-      );
-      const leftOrigin = new Map<string, string | undefined>();
-      for (let n = 0; n < 24; n++) {
-        const document = documents[random.below(documents.length)]!;
-        const before = read(document);
-        // Mostly where the last insert was, as people type.
-        const index = random.below(3) > 0 ? before.length : random.below(before.length + 1);
-        leftOrigin.set(elementOf(n), before[index - 1]);
-        insert(document, index, elementOf(n));
-        if (random.below(4) === 0) syncAll(...documents.slice(0, 1 + random.below(documents.length)));
-      }
-      syncAll(...documents);
-      const order = read(documents[0]!);
-      expect(order).toHaveLength(24);
-      const isBehind = (element: string, origin: string | undefined): boolean =>
-        leftOrigin.get(element) === origin ||
-        (leftOrigin.get(element) !== undefined && isBehind(leftOrigin.get(element)!, origin));
-      for (const [at, element] of order.entries()) {
-        const origin = leftOrigin.get(element);
-        const from = origin === undefined ? 0 : order.indexOf(origin) + 1;
-        expect(from).toBeLessThanOrEqual(at);
-        for (const between of order.slice(from, at))
-          expect(isBehind(between, origin), `run ${String(run)}: ${between} before ${element}`).toBe(true);
-      }
+test.each(sequences)('[DOC1] $name: forwards, in random histories', { tags: 'slow' }, ({ insert, read }) => {
+  for (let run = 0; run < 150; run++) {
+    const random = new SeededRandom(`forwards ${String(run)}`);
+    const documents = Array.from({ length: 2 + random.below(4) }, (_, i) => documentOf((9 - i).toString(16)));
+    const leftOrigin = new Map<string, string | undefined>();
+    for (let n = 0; n < 24; n++) {
+      const document = documents[random.below(documents.length)]!;
+      const before = read(document);
+      // Mostly where the last insert was, as people type.
+      const index = random.below(3) > 0 ? before.length : random.below(before.length + 1);
+      leftOrigin.set(elementOf(n), before[index - 1]);
+      insert(document, index, elementOf(n));
+      if (random.below(4) === 0) syncAll(...documents.slice(0, 1 + random.below(documents.length)));
     }
-  },
-  60_000,
-);
+    syncAll(...documents);
+    const order = read(documents[0]!);
+    expect(order).toHaveLength(24);
+    const isBehind = (element: string, origin: string | undefined): boolean =>
+      leftOrigin.get(element) === origin ||
+      (leftOrigin.get(element) !== undefined && isBehind(leftOrigin.get(element)!, origin));
+    for (const [at, element] of order.entries()) {
+      const origin = leftOrigin.get(element);
+      const from = origin === undefined ? 0 : order.indexOf(origin) + 1;
+      expect(from).toBeLessThanOrEqual(at);
+      for (const between of order.slice(from, at))
+        expect(isBehind(between, origin), `run ${String(run)}: ${between} before ${element}`).toBe(true);
+    }
+  }
+});
 
 test.each(sequences)(
   '[DOC1] $name: backwards, at one place at once',

@@ -22,24 +22,28 @@ describe('whatever the bytes are', () => {
       for (const { bytes, decode } of samples) expect(decode(bytes), name).toMatchObject({ ok: true });
   });
 
-  test('[CNT8] [SET11] [REG13] [LIST10] [TREE12] [TEXT12] [DOC12] a hundred thousand hostile inputs are taken or refused with a reason, in reads in proportion to their length', () => {
-    let inputCount = 0;
-    for (const [name, samples] of all) {
-      const reasons = new Set<string>();
-      for (const { input, decode } of hostileTo(name, samples, runsOf(name))) {
-        inputCount++;
-        const reads = readsOf(() => {
-          const decoded = decode(input);
-          reasons.add(decoded.ok ? 'taken' : decoded.reason);
-        });
-        // Each byte is read once by itself, and once or twice as part of a section. Anything longer
-        // than half a kilobyte is read twice: first checked, then kept (`decodeTwice`).
-        if (reads > (input.length > 512 ? 8 : 4) * input.length + 16)
-          expect.fail(`${name}: ${String(reads)} reads of ${toHex(input)}`);
+  test(
+    '[CNT8] [SET11] [REG13] [LIST10] [TREE12] [TEXT12] [DOC12] a hundred thousand hostile inputs are taken or refused with a reason, in reads in proportion to their length',
+    { tags: 'slow' },
+    () => {
+      let inputCount = 0;
+      for (const [name, samples] of all) {
+        const reasons = new Set<string>();
+        for (const { input, decode } of hostileTo(name, samples, runsOf(name))) {
+          inputCount++;
+          const reads = readsOf(() => {
+            const decoded = decode(input);
+            reasons.add(decoded.ok ? 'taken' : decoded.reason);
+          });
+          // Each byte is read once by itself, and once or twice as part of a section. Anything longer
+          // than half a kilobyte is read twice: first checked, then kept (`decodeTwice`).
+          if (reads > (input.length > 512 ? 8 : 4) * input.length + 16)
+            expect.fail(`${name}: ${String(reads)} reads of ${toHex(input)}`);
+        }
+        // Damage that reaches only one check would prove little.
+        expect(reasons.has('taken') && reasons.size > 2, `${name}: ${[...reasons].join()}`).toBe(true);
       }
-      // Damage that reaches only one check would prove little.
-      expect(reasons.has('taken') && reasons.size > 2, `${name}: ${[...reasons].join()}`).toBe(true);
-    }
-    expect(inputCount).toBeGreaterThanOrEqual(100_000);
-  });
+      expect(inputCount).toBeGreaterThanOrEqual(100_000);
+    },
+  );
 });

@@ -78,20 +78,24 @@ describe('bytes that claim more than they hold', () => {
     expect(bytesOf(read)).toBeLessThan(2000 * bomb.length);
   });
 
-  test('[CNT8] [SET11] [REG13] [LIST10] [TREE12] [TEXT12] [DOC12] no number anywhere, however large, makes a decoder hold more than its input explains', () => {
-    const largest = Uint8Array.of(0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0x3f);
-    for (const [name, samples] of all) {
-      const { bytes, decode } = samples[0] as Sample;
-      const inputs = Array.from({ length: Math.min(bytes.length, 24) }, (_, at) =>
-        Uint8Array.from([...bytes.subarray(0, at), ...largest, ...bytes.subarray(at + 1)]),
-      );
-      const length = inputs.reduce((sum, input) => sum + input.length, 0);
-      const read = () => {
-        for (const input of inputs) decode(input);
-      };
-      // Once before, since the first call of a decoder allocates its compiled code.
-      read();
-      expect(bytesOf(read), name).toBeLessThan(100 * length + 8000 * inputs.length);
-    }
-  });
+  test(
+    '[CNT8] [SET11] [REG13] [LIST10] [TREE12] [TEXT12] [DOC12] no number anywhere, however large, makes a decoder hold more than its input explains',
+    { tags: 'slow' },
+    () => {
+      const largest = Uint8Array.of(0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0x3f);
+      for (const [name, samples] of all) {
+        const { bytes, decode } = samples[0] as Sample;
+        const inputs = Array.from({ length: Math.min(bytes.length, 24) }, (_, at) =>
+          Uint8Array.from([...bytes.subarray(0, at), ...largest, ...bytes.subarray(at + 1)]),
+        );
+        const length = inputs.reduce((sum, input) => sum + input.length, 0);
+        const read = () => {
+          for (const input of inputs) decode(input);
+        };
+        // Once before, since the first call of a decoder allocates its compiled code.
+        read();
+        expect(bytesOf(read), name).toBeLessThan(100 * length + 8000 * inputs.length);
+      }
+    },
+  );
 });

@@ -252,7 +252,7 @@ function chain(count: number): string {
   return `${parents.join('')}000000`;
 }
 
-describe('what a decoder holds when it refuses', () => {
+describe('what a decoder holds when it refuses', { tags: 'slow' }, () => {
   test.each([...bombs, ...states])(
     '[DOC12] %s: at most four bytes for each byte of its input',
     (_, bytes, decode) => {

@@ -3,9 +3,9 @@
  * copied. Their positions count Unicode code points; a text without astral characters has the same
  * positions in UTF-16.
  */
-import { existsSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { gunzipSync, gzipSync } from 'node:zlib';
-import { describe, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { equalBytes } from '../../base/bytes.ts';
 import { decodeTextOps, encodeTextOps } from './codec.ts';
 import { encodeTextHistory } from './history-codec.ts';
@@ -17,8 +17,9 @@ import { decodeTextState, encodeTextState } from './state-codec.ts';
 import { Text } from './text.ts';
 import { replicaId } from './text.model.ts';
 import { checkTree } from './tree-check.testing.ts';
+import { conformanceData, describeWithData } from '../../../scripts/conformance/data.ts';
 
-const folder = `${process.env.PEERLOOM_CONFORMANCE ?? '../shared/conformance'}/traces`;
+const folder = `${conformanceData}/traces`;
 
 type Patch = readonly [position: number, deleted: number, inserted: string];
 interface Trace {
@@ -64,10 +65,7 @@ class Editor {
   }
 }
 
-const present = existsSync(folder);
-if (!present) console.log(`skipped: no editing traces in ${folder}`);
-
-describe.skipIf(!present)('editing traces', () => {
+describeWithData('editing traces', 'traces', () => {
   for (const name of ['automerge-paper', 'rustcode', 'seph-blog1']) {
     test(`[TEXT1] ${name} replayed here, and its operations applied elsewhere, end as recorded`, () => {
       const trace = read(name);

@@ -145,6 +145,7 @@ test('where one has lied, two have the boat for good: neither log gives way', ()
 
 test.each(taleOf('eight-beliefs').tryNext.map(({ words, rules }) => [words.split('*')[1], rules!] as const))(
   'a visitor who believed “%s” ends with one page and one owner',
+  { tags: 'slow' },
   (_, rules) => {
     const recording = playTale('eight-beliefs', { rules });
     const kept = taleOf('eight-beliefs').mustHappen.map(({ words, isSo }) => [words, isSo(recording)]);

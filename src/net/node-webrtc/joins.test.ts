@@ -4,7 +4,6 @@
  */
 import { readdirSync } from 'node:fs';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { playsAll } from '../../../scripts/commit.mjs';
 import { createSignalingServer, type SignalingServer } from '../../../signaling-server/server.ts';
 import { SeededRandom } from '../../base/random.ts';
 import { openEnd, type MeetingPlace, type MeshEnd } from '../webrtc/mesh-end.testing.ts';
@@ -22,7 +21,7 @@ afterAll(async () => {
   await endNodeWebRtc();
 });
 
-const rooms = playsAll ? 40 : 8;
+const rooms = 40;
 const joinsEach = 25;
 
 const soon = (ms = 5): Promise<void> => new Promise(resolve => setTimeout(resolve, ms));
@@ -67,28 +66,32 @@ async function comeAndGo(place: MeetingPlace, seed: number): Promise<{ stays: Me
   return { stays, met };
 }
 
-test('[NET96] after hundreds of joins and leaves no connection is left, and no descriptor or thread of one', async () => {
-  const place = {
-    platform: nodePlatform,
-    signalingUrls: [`ws://127.0.0.1:${String(server.port)}/signal`],
-  };
-  // After the first few, the library has all its threads and pools.
-  (await comeAndGo(place, 0)).stays.transport.close();
-  await soon(200);
-  const [descriptors, threads] = [held('fd'), held('task')];
-  const all = await Promise.all(
-    Array.from({ length: rooms }, (_, room) => comeAndGo(place, 1000 * (room + 1))),
-  );
-  expect(all.reduce((sum, { met }) => sum + met, 0)).toBeGreaterThan((rooms * joinsEach) / 2);
-  // Those that stay are still there and ticking. Anything they hold now, they hold for nobody.
-  for (let waited = 0; waited < 200 && NodePeerConnection.live > 0; waited++) {
-    for (const { stays } of all) stays.transport.tick();
-    await soon(10);
-  }
-  expect(NodePeerConnection.live).toBe(0);
-  for (const { stays } of all) stays.transport.close();
-  // The kernel gets its resources back a moment later.
-  for (let waited = 0; waited < 400 && held('fd') > descriptors + 10; waited++) await soon(10);
-  expect(held('fd')).toBeLessThanOrEqual(descriptors + 10);
-  expect(held('task')).toBeLessThanOrEqual(threads + 4);
-});
+test(
+  '[NET96] after hundreds of joins and leaves no connection is left, and no descriptor or thread of one',
+  { tags: 'slow' },
+  async () => {
+    const place = {
+      platform: nodePlatform,
+      signalingUrls: [`ws://127.0.0.1:${String(server.port)}/signal`],
+    };
+    // After the first few, the library has all its threads and pools.
+    (await comeAndGo(place, 0)).stays.transport.close();
+    await soon(200);
+    const [descriptors, threads] = [held('fd'), held('task')];
+    const all = await Promise.all(
+      Array.from({ length: rooms }, (_, room) => comeAndGo(place, 1000 * (room + 1))),
+    );
+    expect(all.reduce((sum, { met }) => sum + met, 0)).toBeGreaterThan((rooms * joinsEach) / 2);
+    // Those that stay are still there and ticking. Anything they hold now, they hold for nobody.
+    for (let waited = 0; waited < 200 && NodePeerConnection.live > 0; waited++) {
+      for (const { stays } of all) stays.transport.tick();
+      await soon(10);
+    }
+    expect(NodePeerConnection.live).toBe(0);
+    for (const { stays } of all) stays.transport.close();
+    // The kernel gets its resources back a moment later.
+    for (let waited = 0; waited < 400 && held('fd') > descriptors + 10; waited++) await soon(10);
+    expect(held('fd')).toBeLessThanOrEqual(descriptors + 10);
+    expect(held('task')).toBeLessThanOrEqual(threads + 4);
+  },
+);

@@ -1,6 +1,5 @@
 /** Some seconds of what `npm run sim -- --scenario tendermint` plays for longer. */
 import { expect, test } from 'vitest';
-import { drawn } from '../../../scripts/commit.mjs';
 import { playedEngines } from './engines.ts';
 import { drawGroup } from './plan.ts';
 import { playGroup } from './play.ts';
@@ -29,8 +28,9 @@ test('groups agree though one member lies, and the same seed plays the same worl
  * first rounds came to nothing (500406, 500738). A liar told true time in two parts (500410).
  * Two of six were locked, and their turn to propose came five rounds later (500182).
  */
-test.each(drawn(['500551', '500553', '500406', '500738', '500410', '500182'], 1))(
+test.each(['500551', '500553', '500406', '500738', '500410', '500182'])(
   'seed %s goes on after healing',
+  { tags: 'slow' },
   seed => {
     expect(playGroup(drawGroup(seed, 10), undefined, tendermint).violation?.message).toBeUndefined();
   },

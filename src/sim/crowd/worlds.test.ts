@@ -11,9 +11,13 @@ import { playCrowd } from './play.ts';
 const crypto = sharedHashing(nobleCrypto);
 
 /** One seed in a message is all it takes to see it again: `playCrowd(seed, crypto)`. */
-test('[MEM50] 40 crowds: nobody well is buried, nobody returns by gossip, and in the end all believe what is so', () => {
-  expect(hunt(40)).toBeUndefined();
-});
+test(
+  '[MEM50] 40 crowds: nobody well is buried, nobody returns by gossip, and in the end all believe what is so',
+  { tags: 'slow' },
+  () => {
+    expect(hunt(40)).toBeUndefined();
+  },
+);
 
 test('[MEM50] the same seed plays the same crowd', () => {
   expect(playCrowd(7, crypto)).toEqual(playCrowd(7, crypto));

@@ -1,9 +1,5 @@
-/**
- * One scenario at each commit, for half a minute of virtual time: that it holds, and does what it
- * is called after.
- */
+/** Each named scenario, for half a minute of virtual time: it holds, and its faults really happen. */
 import { describe, expect, test } from 'vitest';
-import { drawn } from '../../../scripts/commit.mjs';
 import { play } from './play.ts';
 import { scenarioOf, scenarios } from './scenarios.ts';
 
@@ -13,14 +9,15 @@ const planOf = (name: string, seed: string, minutes = 0.5) => {
   return plan;
 };
 
-const some = drawn(scenarios, 1, ({ name }) => name);
-
-test.each(some.map(({ name, invariant }) => [name, invariant] as const))('%s: %s', (name, _invariant) => {
-  const { violation, counts } = play(planOf(name, 'named'));
-  if (violation !== undefined) throw violation;
-  for (const count of [counts.edits, counts.messages, counts.merges, counts.commits])
-    expect(count).toBeGreaterThan(0);
-});
+test.each(scenarios.map(({ name, invariant }) => [name, invariant] as const))(
+  '%s: %s',
+  (name, _invariant) => {
+    const { violation, counts } = play(planOf(name, 'named'));
+    if (violation !== undefined) throw violation;
+    for (const count of [counts.edits, counts.messages, counts.merges, counts.commits])
+      expect(count).toBeGreaterThan(0);
+  },
+);
 
 describe('faults happen', () => {
   test('processes crash and come back in crash-recovery', () => {

@@ -3,32 +3,30 @@ import { pathToFileURL } from 'node:url';
 import { expect, test } from 'vitest';
 import { bugs } from '../../src/lab/hunt/bugs.ts';
 import { hunt, play, scheduleOf } from '../../src/lab/hunt/hunt.testing.ts';
-import { commitSeed, drawn, share } from '../commit.mjs';
+import { commitSeed, share } from '../commit.mjs';
 import { bundle } from '../sim/bundle.mjs';
-import { allPlants } from '../plants/by-scenario.mjs';
+import { allPlants } from './by-scenario.mjs';
+import { testFound } from './suite.mjs';
 
 /** Two cores play twice as many in a minute. */
 const playsMax = 300;
 
-test.each(drawn(bugs, 1, ({ name }) => name).map(bug => [bug.name, bug]))(
-  '%s is found, and shown by a schedule that the same code without it plays well',
-  async (name, bug) => {
-    const plant = allPlants.find(one => one.name === bug.name);
-    const { script, remove } = await bundle('src/lab/hunt/hunt.testing.ts', 'peerloom-hunt', plant);
-    try {
-      const planted = await import(pathToFileURL(script).href);
-      const { plays, recording, verdict } = planted.hunt('0 0', name, planted.play);
-      expect(plays).toBeLessThan(playsMax);
-      expect(verdict.holds).toBe(false);
-      const without = play({ ...recording.experiment, rules: { voters: recording.experiment.rules.voters } });
-      expect(without.verdicts.filter(({ holds }) => !holds)).toEqual([]);
-    } finally {
-      remove();
-    }
-  },
-);
+testFound(bugs, 'by a schedule that passes without it', async ({ name }) => {
+  const plant = allPlants.find(one => one.name === name);
+  const { script, remove } = await bundle('src/lab/hunt/hunt.testing.ts', 'peerloom-hunt', plant);
+  try {
+    const planted = await import(pathToFileURL(script).href);
+    const { plays, recording, verdict } = planted.hunt('0 0', name, planted.play);
+    expect(plays).toBeLessThan(playsMax);
+    expect(verdict.holds).toBe(false);
+    const without = play({ ...recording.experiment, rules: { voters: recording.experiment.rules.voters } });
+    expect(without.verdicts.filter(({ holds }) => !holds)).toEqual([]);
+  } finally {
+    remove();
+  }
+});
 
-test('where nothing is planted no schedule shows anything', () => {
+test('where nothing is planted no schedule shows anything', { tags: 'slow' }, () => {
   for (let n = 0; n < share(80); n++) {
     const experiment = scheduleOf(`${String(commitSeed())} ${String(n)}`);
     const wrong = play(experiment).verdicts.filter(({ holds }) => !holds);

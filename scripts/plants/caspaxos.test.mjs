@@ -1,0 +1,5 @@
+import { registerPlants } from './caspaxos.mjs';
+import { testFit, testScenario } from './suite.mjs';
+
+testFit(registerPlants);
+testScenario('caspaxos');

@@ -1,0 +1,5 @@
+import { lockPlants } from './locks.mjs';
+import { testFit, testScenario } from './suite.mjs';
+
+testFit(lockPlants);
+testScenario('locks');

@@ -35,7 +35,7 @@ const ARRAY = 8;
 const RECORD = 9;
 
 export function writeValue(writer: Writer, value: Value, depth = 0): void {
-  assert(depth <= valueDepthMax, 'a value is not nested too deeply');
+  assert(depth <= valueDepthMax, 'a value is not nested too deeply (32 levels), and has no cycle');
   if (value === null) writer.byte(NULL);
   else if (typeof value === 'boolean') writer.byte(value ? TRUE : FALSE);
   else if (typeof value === 'number') writeNumber(writer, value);
@@ -46,6 +46,7 @@ export function writeValue(writer: Writer, value: Value, depth = 0): void {
     writer.byte(ARRAY).varUint(value.length);
     for (const item of value) writeValue(writer, item, depth + 1);
   } else {
+    if (!isRecord(value)) throw notAValue(value);
     const keys = Object.keys(value).sort();
     writer.byte(RECORD).varUint(keys.length);
     for (const key of keys) {
@@ -103,12 +104,34 @@ export function storable(value: Value): Value {
   if (typeof value === 'number') return value + 0;
   if (typeof value === 'string') return toWellFormed(value);
   // What a register holds: its value, between stamps.
-  if (!(value instanceof Uint8Array) && isArray(value) && value.every(isFlat)) return value.map(storable);
+  // Spread, because `map` would skip the holes of a sparse array.
+  if (!(value instanceof Uint8Array) && isArray(value) && value.every(isFlat))
+    return [...value].map(storable);
   const writer = new Writer();
   writeValue(writer, value);
   const copy = decode(writer.finish(), reader => readValue(reader));
   assert(copy.ok, 'a value that was written can be read');
   return copy.value;
+}
+
+/**
+ * A stored value in a form through which callers cannot change the document. Arrays and records are
+ * frozen in place, so reading twice gives the same object. Bytes cannot be frozen: they are copied,
+ * as is whatever contains them.
+ */
+export function immutable<V extends Value | undefined>(value: V): V;
+export function immutable(value: Value | undefined): Value | undefined {
+  if (typeof value !== 'object' || value === null) return value;
+  if (value instanceof Uint8Array) return value.slice();
+  if (Object.isFrozen(value)) return value;
+  let copy: Record<string, Value> | undefined;
+  for (const [key, item] of Object.entries(value)) {
+    const safe = immutable(item);
+    if (Object.is(safe, item)) continue;
+    copy ??= Object.assign(isArray(value) ? [] : Object.create(null), value) as Record<string, Value>;
+    copy[key] = safe;
+  }
+  return Object.freeze(copy ?? value);
 }
 
 /**
@@ -132,6 +155,20 @@ export function valueKey(value: Value): string {
 
 function isArray(value: readonly Value[] | Readonly<Record<string, Value>>): value is readonly Value[] {
   return Array.isArray(value);
+}
+
+/** Whether `value` is a plain object, of this realm or another. */
+function isRecord(value: unknown): boolean {
+  if (typeof value !== 'object') return false;
+  const prototype: unknown = Object.getPrototypeOf(value);
+  return prototype === null || Object.getPrototypeOf(prototype) === null;
+}
+
+function notAValue(value: unknown): TypeError {
+  const name = value instanceof Object && typeof value === 'object' ? value.constructor.name : typeof value;
+  return new TypeError(
+    `cannot store a value of type ${name}; use null, a boolean, a number, a string, a Uint8Array, or arrays and plain objects of these`,
+  );
 }
 
 /** Whether there is nothing inside `value`. */

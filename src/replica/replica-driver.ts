@@ -130,6 +130,11 @@ export class ReplicaDriver {
     this.step({ type: 'tick' });
   }
 
+  /** Once closed, edits are no longer stored. */
+  get isClosed(): boolean {
+    return this.#closed;
+  }
+
   /** Ignores answers that are still to come. */
   close(): void {
     this.#closed = true;

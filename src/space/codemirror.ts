@@ -33,7 +33,7 @@ export function collab(text: SpaceText, presence?: Presence): Extension {
     isPreview: false,
     text: () => session.text(),
     edit: (changes, isApart) => session.edit(changes, isApart),
-    revert: which => session.revert(which),
+    revert: which => (text.edits.isClosed ? [] : session.revert(which)),
     subscribe: notify => session.subscribe(notify),
     select: selection => {
       if (presence !== undefined) session.select(selection);
@@ -47,6 +47,8 @@ export function collab(text: SpaceText, presence?: Presence): Extension {
     // on both sides.
     EditorState.lineSeparator.of('\n'),
     EditorState.readOnly.of(session.isReadOnly),
+    // Nothing typed into a closed space could be stored.
+    EditorState.changeFilter.of(transaction => !text.edits.isClosed || isOfText(transaction)),
     colours,
     remoteCursors,
     boundTo(page),
@@ -55,6 +57,10 @@ export function collab(text: SpaceText, presence?: Presence): Extension {
     EditorView.updateListener.of(update => update.view.plugin(binding)?.report(update)),
   ];
 }
+
+/** Whether the text already has what `transaction` changes. */
+const isOfText = (transaction: Transaction): boolean =>
+  transaction.annotation(Transaction.remote) === true || transaction.annotation(fromPage) === true;
 
 class Binding {
   readonly #page: BoundText;
@@ -84,9 +90,7 @@ class Binding {
   report({ transactions }: ViewUpdate): void {
     if (!this.#isEqual) return;
     for (const transaction of transactions) {
-      const isOfText =
-        transaction.annotation(Transaction.remote) === true || transaction.annotation(fromPage) === true;
-      if (transaction.docChanged && !isOfText)
+      if (transaction.docChanged && !isOfText(transaction))
         this.#page.edit(changesForPage(transaction), transaction.isUserEvent('input.paste'));
     }
   }

@@ -5,6 +5,7 @@
 import type { ReplicaId } from '../base/ids.ts';
 import { cleanName, type Profile } from '../replica/peers/profile.ts';
 import type { ReplicaDriver } from '../replica/replica-driver.ts';
+import { isolated } from './edits.ts';
 
 export interface Present extends Profile {
   /** The id of this tab or process, for as long as the space is open in it. */
@@ -66,6 +67,6 @@ export class Presence {
    * @internal
    */
   changed(): void {
-    for (const notify of this.#readers) notify();
+    for (const notify of this.#readers) isolated(notify);
   }
 }

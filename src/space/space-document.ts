@@ -6,22 +6,10 @@ import type { DocumentList } from '../crdt/document/handles/list.ts';
 import type { DocumentMap } from '../crdt/document/handles/map.ts';
 import type { DocumentSet } from '../crdt/document/handles/sets.ts';
 import type { DocumentTree } from '../crdt/document/handles/tree.ts';
-import { transactionBytesMax } from '../replica/documents/documents.ts';
-import type { SpaceDocuments, ValuesSession } from './documents.ts';
-import { ReadOnly } from './read-only.ts';
+import { TransactionTooLarge } from '../replica/documents/documents.ts';
+import type { ValuesSession } from './documents.ts';
+import type { Edits } from './edits.ts';
 import { SpaceText } from './space-text.ts';
-
-/** Documents whose edits reach the log. */
-const guarded = new WeakSet<Document>();
-
-/**
- * One transaction is kept and sent as a whole, so its size has a limit. Nothing of this one is
- * kept, and the document accepts nothing more until the space is opened again.
- */
-export class TransactionTooLarge extends Error {
-  override readonly name = 'TransactionTooLarge';
-  readonly bytesMax = transactionBytesMax;
-}
 
 /**
  * Named values of any kind. Nothing is created: a value exists once it is named, and two people who
@@ -30,7 +18,7 @@ export class TransactionTooLarge extends Error {
  */
 export class SpaceDocument {
   readonly name: string;
-  readonly #documents: SpaceDocuments;
+  readonly #edits: Edits;
   readonly #values: ValuesSession;
   readonly #textIdOf: (name: string) => DocumentId;
   readonly #spoilt: () => void;
@@ -43,14 +31,14 @@ export class SpaceDocument {
    */
   constructor(
     name: string,
-    documents: SpaceDocuments,
+    edits: Edits,
     documentId: DocumentId,
     textIdOf: (name: string) => DocumentId,
     spoilt: () => void,
   ) {
     this.name = name;
-    this.#documents = documents;
-    this.#values = documents.valuesOf(documentId);
+    this.#edits = edits;
+    this.#values = edits.documents.valuesOf(documentId);
     this.#textIdOf = textIdOf;
     this.#spoilt = spoilt;
   }
@@ -60,7 +48,7 @@ export class SpaceDocument {
    * An edit outside any transaction is one by itself.
    */
   transact(edits: () => void): void {
-    this.#document.transact(edits);
+    this.#document.join(edits);
   }
 
   map(name: string): DocumentMap {
@@ -82,7 +70,7 @@ export class SpaceDocument {
   text(name: string): SpaceText {
     let text = this.#texts.get(name);
     if (text === undefined) {
-      text = textOf(this.#documents, this.#textIdOf(name));
+      text = new SpaceText(this.#edits, this.#textIdOf(name));
       this.#texts.set(name, text);
     }
     return text;
@@ -93,66 +81,40 @@ export class SpaceDocument {
    * our own.
    */
   subscribe(notify: () => void): () => void {
-    return this.#documents.subscribe(documentId => {
-      const isText = () => [...this.#texts.values()].some(({ session }) => session.documentId === documentId);
-      if (documentId === this.#values.documentId || isText()) notify();
-    });
+    return this.#edits.subscribe(
+      documentId =>
+        documentId === this.#values.documentId ||
+        [...this.#texts.values()].some(({ session }) => session.documentId === documentId),
+      notify,
+    );
   }
 
+  /** Anyone who holds a value can edit it, so every edit is routed through the replica. */
   get #document(): Document {
     const { document } = this.#values;
-    if (!guarded.has(document)) this.#guard(document);
+    document.owner ??= edits => this.#edits.run(() => this.#commit(document, edits));
     return document;
   }
 
-  /**
-   * Anyone who holds a value can edit it, and the document alone would close that edit as a batch
-   * that nobody sends. So all edits go through the replica. If `edits` throws, the error is thrown
-   * again once the batch is closed; what was done until then stays done.
-   */
-  #guard(document: Document): void {
-    guarded.add(document);
-    const close = document.transact.bind(document);
-    let isOpen = false;
-    document.transact = edits => {
-      if (isOpen) return close(edits);
-      if (this.#documents.driver.replica.isReader) throw new ReadOnly();
-      if (this.#isSpoilt) throw tooLarge();
-      if (this.#values.document !== document)
-        throw new Error('this value is of before a fork: ask for it again');
-      const thrown: unknown[] = [];
-      isOpen = true;
-      try {
-        this.#values.transact(() => {
-          try {
-            edits();
-          } catch (error) {
-            thrown.push(error);
-          }
-        });
-      } catch {
-        this.#isSpoilt = true;
-        this.#spoilt();
-        throw tooLarge();
-      } finally {
-        isOpen = false;
-      }
-      if (thrown.length > 0) throw thrown[0];
-      return undefined;
-    };
+  /** If `edits` throws, what it did until then is stored, and the error is thrown again. */
+  #commit(document: Document, edits: () => void): void {
+    if (this.#isSpoilt) throw new TransactionTooLarge();
+    if (this.#values.document !== document)
+      throw new Error('this value is from before a fork of the log; ask the document for it again');
+    const thrown: unknown[] = [];
+    try {
+      this.#values.transact(() => {
+        try {
+          edits();
+        } catch (error) {
+          thrown.push(error);
+        }
+      });
+    } catch (error) {
+      this.#isSpoilt = error instanceof TransactionTooLarge;
+      this.#spoilt();
+      throw error;
+    }
+    if (thrown.length > 0) throw thrown[0];
   }
-}
-
-const tooLarge = () =>
-  new TransactionTooLarge(
-    `a transaction has ${String(transactionBytesMax)} bytes at most; open the space again`,
-  );
-
-/** @internal */
-export function textOf(documents: SpaceDocuments, documentId: DocumentId): SpaceText {
-  return new SpaceText(documents.textOf(documentId), notify =>
-    documents.subscribe(changed => {
-      if (changed === documentId) notify();
-    }),
-  );
 }

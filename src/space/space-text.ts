@@ -1,5 +1,6 @@
+import type { DocumentId } from '../base/ids.ts';
 import type { TextSession } from './documents.ts';
-import { ReadOnly } from './read-only.ts';
+import type { Edits } from './edits.ts';
 
 /**
  * A text that several people write at once. Places count UTF-16 code units. It is a separate
@@ -12,12 +13,13 @@ export class SpaceText {
    * @internal
    */
   readonly session: TextSession;
-  readonly #subscribe: (notify: () => void) => () => void;
+  /** @internal */
+  readonly edits: Edits;
 
   /** @internal */
-  constructor(session: TextSession, subscribe: (notify: () => void) => () => void) {
-    this.session = session;
-    this.#subscribe = subscribe;
+  constructor(edits: Edits, documentId: DocumentId) {
+    this.session = edits.documents.textOf(documentId);
+    this.edits = edits;
   }
 
   toString(): string {
@@ -38,17 +40,17 @@ export class SpaceText {
    * stays.
    */
   set(text: string): void {
-    if (this.session.isReadOnly) throw new ReadOnly();
-    this.session.replace(0, this.length, text);
+    checkText(text);
+    this.edits.run(() => this.session.replace(0, this.length, text));
   }
   #write(from: number, to: number, insert: string): void {
-    if (this.session.isReadOnly) throw new ReadOnly();
+    checkText(insert);
     const { length } = this;
     if (!(Number.isInteger(from) && Number.isInteger(to) && 0 <= from && from <= to && to <= length))
       throw new RangeError(
         `the text has ${String(length)} units, and no place from ${String(from)} to ${String(to)}`,
       );
-    this.session.write([{ from, to, insert }]);
+    this.edits.run(() => this.session.write([{ from, to, insert }]));
   }
 
   /** Undoes our own last edits, as far as they still stand. False if nothing is left to undo. */
@@ -59,13 +61,20 @@ export class SpaceText {
     return this.#revert('redo');
   }
   #revert(which: 'undo' | 'redo'): boolean {
-    const changes = this.session.revert(which);
-    this.session.tell(changes, undefined);
-    return changes.length > 0;
+    if (this.session.isReadOnly) return false;
+    return this.edits.run(() => {
+      const changes = this.session.revert(which);
+      this.session.tell(changes, undefined);
+      return changes.length > 0;
+    });
   }
 
   /** Called for every change, including our own. */
   subscribe(notify: () => void): () => void {
-    return this.#subscribe(notify);
+    return this.edits.subscribe(documentId => documentId === this.session.documentId, notify);
   }
+}
+
+function checkText(text: unknown): void {
+  if (typeof text !== 'string') throw new TypeError(`a text takes a string; got ${typeof text}`);
 }

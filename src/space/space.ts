@@ -6,11 +6,12 @@ import { firstPageIdOf, type SpaceId } from '../base/ids.ts';
 import type { ReplicaDriver, Shown } from '../replica/replica-driver.ts';
 import { nobleCrypto } from '../sync/crypto.ts';
 import { SpaceDocuments } from './documents.ts';
+import { Edits, isolated } from './edits.ts';
 import type { Locks } from './locks/locks.ts';
 import { namedDocumentIdOf, namedTextIdOf } from './names.ts';
 import { Presence, someone } from './presence.ts';
-import { SpaceDocument, textOf } from './space-document.ts';
-import type { SpaceText } from './space-text.ts';
+import { SpaceDocument } from './space-document.ts';
+import { SpaceText } from './space-text.ts';
 import { spaceStatusOf, type SpaceStatus } from './status.ts';
 
 /**
@@ -51,6 +52,7 @@ export class Space {
   readonly #spaceId: SpaceId;
   readonly #member: Member;
   readonly #documents: SpaceDocuments;
+  readonly #edits: Edits;
   readonly #named = new Map<string, SpaceDocument>();
   readonly #watchers = new Set<(status: SpaceStatus) => void>();
   #told: string;
@@ -64,7 +66,8 @@ export class Space {
     this.#spaceId = spaceId;
     this.#member = member;
     this.#documents = new SpaceDocuments(driver);
-    this.page = textOf(this.#documents, firstPageIdOf(nobleCrypto, spaceId));
+    this.#edits = new Edits(this.#documents);
+    this.page = new SpaceText(this.#edits, firstPageIdOf(nobleCrypto, spaceId));
     const own = someone();
     this.presence = new Presence(driver, own);
     driver.open(own);
@@ -106,7 +109,7 @@ export class Space {
     if (document === undefined) {
       document = new SpaceDocument(
         name,
-        this.#documents,
+        this.#edits,
         namedDocumentIdOf(nobleCrypto, this.#spaceId, name),
         text => namedTextIdOf(nobleCrypto, this.#spaceId, name, text),
         () => this.#ended(),
@@ -128,13 +131,16 @@ export class Space {
 
   /**
    * Resolves once the disk has everything that was written, as far as it accepts it, and nothing of
-   * the space is running any more.
+   * the space is running any more. From the call on, edits throw `SpaceClosed`.
    */
   close(): Promise<void> {
     this.#closing ??= this.#close();
     return this.#closing;
   }
   async #close(): Promise<void> {
+    this.#edits.close();
+    // If called inside a transaction, that transaction ends first.
+    await Promise.resolve();
     const untilMs = performance.now() + closeWithinMs;
     while (!this.status.kept && this.status.refused === undefined && performance.now() < untilMs)
       await new Promise(resolve => setTimeout(resolve, lookEveryMs));
@@ -155,7 +161,8 @@ export class Space {
         break;
       case 'presence-changed':
         this.#documents.cursorsMoved();
-        this.presence.changed();
+        // Subscribers may edit, which must wait until the replica's step is over.
+        queueMicrotask(() => this.presence.changed());
         this.#changed();
         break;
       case 'own-log-elsewhere':
@@ -185,12 +192,13 @@ export class Space {
     this.#isTelling = true;
     setTimeout(() => {
       this.#isTelling = false;
+      if (this.#member.driver.isClosed && !this.#mustReopen) return;
       const { status } = this;
       const text = JSON.stringify(status);
       if (text === this.#told) return;
       this.#told = text;
       this.presence.changed();
-      for (const notify of this.#watchers) notify(status);
+      for (const notify of this.#watchers) isolated(() => notify(status));
     }, statusSoonMs);
   }
 }

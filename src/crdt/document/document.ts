@@ -52,6 +52,11 @@ export class Document {
   /** The state itself, for the modules of this folder. Everything outside uses the methods. */
   readonly containers = new Container({ parent: undefined, key: '', kind: mapCode }, undefined);
   readonly history: History | undefined;
+  /**
+   * Called with each edit that a handle makes outside a transaction. An owner that must store every
+   * batch sets it, and runs the edit in a `transact` of its own, or throws to refuse it.
+   */
+  owner: ((edit: () => void) => void) | undefined;
   readonly #version: VectorClock = new Map();
   /** The Lamport time of each replica's last batch. */
   readonly #times = new Map<ReplicaId, number>();
@@ -142,13 +147,20 @@ export class Document {
     return batch;
   }
 
+  /** Runs `edits` in the open transaction, or else in a new one. For the handles. */
+  join(edits: () => void): DocumentBatch | undefined {
+    if (this.#open !== undefined || this.owner === undefined) return this.transact(edits);
+    this.owner(edits);
+    return undefined;
+  }
+
   /** Records operations that `container` has just taken. For the handles. */
   edit(
     container: Container,
     run: () => readonly (LeafOp | MapOp)[],
     changes?: () => readonly LeafChange[],
   ): DocumentBatch | undefined {
-    if (this.#open === undefined) return this.transact(() => this.edit(container, run, changes));
+    if (this.#open === undefined) return this.join(() => this.edit(container, run, changes));
     this.#open.note(container, run(), this.context.counter.next, changes);
     return undefined;
   }

@@ -49,7 +49,8 @@ export class TreeNode {
   touched = false;
 
   constructor(name: Parent, born: Slot | undefined) {
-    this.name = name;
+    // Frozen, because callers are given this very object.
+    this.name = Object.freeze(name);
     this.born = born;
     this.slot = born;
   }

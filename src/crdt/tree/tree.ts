@@ -105,10 +105,14 @@ export class Tree {
     assert(parent !== 'trash', 'a new node is not deleted');
     const into = this.#existing(parent);
     const at = this.#gapIn(into, index, undefined);
+    // Before anything changes: a value that cannot be stored must not leave a node behind.
+    const entries = Object.entries<Value | undefined>(values).map(
+      ([key, value]) => [key, value === undefined ? value : storable(value)] as const,
+    );
     const id = this.#draw();
     const place = this.slots.insertAt(at, this.#self, id.counter, 1);
     this.#create({ agent: this.#self, counter: id.counter }, into);
-    const sets = Object.entries(values).flatMap(([key, value]) => this.localSet(id, key, value));
+    const sets = entries.flatMap(([key, value]) => this.localSet(id, key, value));
     return [{ type: 'create', id, parent: into.name as OpId | 'root', place }, ...sets];
   }
 

@@ -10,7 +10,7 @@
  */
 import type { DocumentId, ReplicaId } from '../../base/ids.ts';
 import { batchSectionsMax } from '../../base/limits.ts';
-import { assert, assertNever } from '../../base/assert.ts';
+import { assertNever } from '../../base/assert.ts';
 import { equalBytes } from '../../base/bytes.ts';
 import type { Context, OpId } from '../../crdt/context.ts';
 import type { Counter } from '../../crdt/counter.ts';
@@ -41,6 +41,18 @@ const batchOpsBytesMax = 400 * 1024;
 
 /** Bytes of one transaction on a document: a batch holds it whole, beside the rest of a section. */
 export const transactionBytesMax = batchOpsBytesMax;
+
+/**
+ * One transaction is stored and sent as a whole, so its size has a limit. Nothing of this one is
+ * stored, and the document accepts nothing more until the space is opened again.
+ */
+export class TransactionTooLarge extends Error {
+  override readonly name = 'TransactionTooLarge';
+  readonly bytesMax = transactionBytesMax;
+  constructor() {
+    super(`a transaction has ${String(transactionBytesMax)} bytes at most; open the space again`);
+  }
+}
 
 /** Documents saved at once: some ten milliseconds' worth. */
 const savedAtOnce = 256;
@@ -255,7 +267,7 @@ export class Documents {
     });
     if (batch === undefined) return false;
     const operations = this.#engine.write(batch);
-    assert(operations.length <= transactionBytesMax, 'a transaction fits into a batch');
+    if (operations.length > transactionBytesMax) throw new TransactionTooLarge();
     this.#pending.push({ type: 'document', documentId, operations });
     return true;
   }

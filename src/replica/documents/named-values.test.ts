@@ -92,7 +92,7 @@ describe('one section a transaction', () => {
     for (let n = 0; n < 3; n++) bo.documents.apply(batchOf(ana.documents, ana.author), nobody, expect.fail);
     expect(bo.documents.document(board).root.get('c')).toBe(long);
     expect(() => ana.documents.transact(board, document => document.root.set('d', long + long))).toThrow(
-      'fits',
+      'a transaction has 409600 bytes at most',
     );
   });
 });

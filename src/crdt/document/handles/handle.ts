@@ -41,7 +41,7 @@ export abstract class Handle {
    * them present.
    */
   protected editOrTouch(run: () => readonly LeafOp[], changes: () => readonly LeafChange[]): Edited {
-    return this.document.transact(() => {
+    return this.document.join(() => {
       let taken = 0;
       this.edit(() => {
         const ops = run();

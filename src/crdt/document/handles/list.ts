@@ -1,7 +1,7 @@
 import type { OpId } from '../../context.ts';
 import type { List } from '../../list/list.ts';
 import type { ListChange } from '../../list/messages.ts';
-import type { Value } from '../../value.ts';
+import { immutable, type Value } from '../../value.ts';
 import { Handle, type Edited } from './handle.ts';
 
 /** A list of plain values that can be moved (src/crdt/list). */
@@ -16,11 +16,11 @@ export class DocumentList extends Handle {
 
   /** The element at `index`; `undefined` outside the list. */
   get(index: number): Value | undefined {
-    return this.#list.get(index);
+    return immutable(this.#list.get(index));
   }
 
   toArray(): readonly Value[] {
-    return this.#list.toArray();
+    return this.#list.toArray().map(immutable);
   }
 
   /** Names the element at `index` for ever. */

@@ -119,7 +119,7 @@ export class DocumentMap extends Handle {
    */
   delete(key: string): Edited {
     if (!this.has(key)) return undefined;
-    return this.document.transact(() => {
+    return this.document.join(() => {
       for (const child of this.container.under(key)) if (child.present) this.#clear(child);
       this.document.edit(this.container, () => {
         const { counter, replicaId } = this.document.context;

@@ -1,5 +1,5 @@
 import type { ClearableMVRegister, ClearableRegister } from '../../registers/clearable-register.ts';
-import type { Value } from '../../value.ts';
+import { immutable, type Value } from '../../value.ts';
 import { Handle, type Edited } from './handle.ts';
 
 /** A register in which the last write wins. */
@@ -10,7 +10,7 @@ export class DocumentRegister extends Handle {
 
   /** `undefined` before the first write and after its key was removed. */
   get value(): Value | undefined {
-    return this.#register.value;
+    return immutable(this.#register.value);
   }
 
   /** This is an edit even if the register already shows the same value: it is the later word. */
@@ -33,7 +33,7 @@ export class DocumentMVRegister extends Handle {
 
   /** In the order of their authors' ids, the same on every replica. */
   values(): readonly Value[] {
-    return this.#register.values();
+    return this.#register.values().map(immutable);
   }
 
   /** Overwrites everything that it holds now. */

@@ -1,7 +1,7 @@
 import type { GSet } from '../../sets/g-set.ts';
 import type { ORSet } from '../../sets/or-set.ts';
 import type { TwoPhaseSet } from '../../sets/two-phase-set.ts';
-import type { Value } from '../../value.ts';
+import { immutable, type Value } from '../../value.ts';
 import { Handle, type Edited } from './handle.ts';
 
 /** What all sets can answer. Values are equal if their encodings are equal. */
@@ -18,7 +18,7 @@ abstract class ReadableSet extends Handle {
 
   /** In the order of their encodings, the same on every replica. */
   values(): readonly Value[] {
-    return this.set.values();
+    return this.set.values().map(immutable);
   }
 }
 

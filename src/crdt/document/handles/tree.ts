@@ -1,7 +1,7 @@
 import type { OpId } from '../../context.ts';
 import type { Parent, Spot, TreeChange, TreeOp } from '../../tree/messages.ts';
 import type { Tree } from '../../tree/tree.ts';
-import type { Value } from '../../value.ts';
+import { immutable, type Value } from '../../value.ts';
 import { Handle, type Edited } from './handle.ts';
 
 /**
@@ -41,12 +41,12 @@ export class DocumentTree extends Handle {
   }
 
   get(node: OpId, key: string): Value | undefined {
-    return this.#tree.get(node, key);
+    return immutable(this.#tree.get(node, key));
   }
 
   /** The values of `node` by key, keys sorted. */
   values(node: OpId): ReadonlyMap<string, Value> {
-    return this.#tree.values(node);
+    return new Map([...this.#tree.values(node)].map(([key, value]) => [key, immutable(value)]));
   }
 
   /** Whether `node` can move into `parent` without being inside itself. */
@@ -60,7 +60,7 @@ export class DocumentTree extends Handle {
     this.edit(
       () => {
         const ops = this.#tree.localCreate(spot, values);
-        made = ops[0].id;
+        made = { ...ops[0].id };
         return ops;
       },
       () => (made === undefined ? [] : [placed(made, null, spot), ...setsOf(made, values ?? {})]),

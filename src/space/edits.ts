@@ -1,0 +1,103 @@
+/**
+ * Admits a program's edits and notifies its subscribers.
+ *
+ * A subscriber may write, throw or close the space, so it never runs in the middle of a transaction
+ * or of a step of the replica. Notifications are queued: those of a program's own edit are delivered
+ * before the outermost edit returns, and all others in a microtask.
+ */
+import type { DocumentId } from '../base/ids.ts';
+import type { SpaceDocuments } from './documents.ts';
+import { ReadOnly } from './read-only.ts';
+
+/** The space is closed or closing, so an edit could not be stored. */
+export class SpaceClosed extends Error {
+  override readonly name = 'SpaceClosed';
+  constructor() {
+    super('the space is closed; open it again to write');
+  }
+}
+
+/** Longest chain of subscribers that write in response to each other's writes. */
+const roundsMax = 1000;
+
+/**
+ * Calls a program's callback. As with DOM events, what it throws is reported as uncaught, and
+ * affects neither the caller nor other callbacks.
+ * @internal
+ */
+export function isolated(callback: () => void): void {
+  try {
+    callback();
+  } catch (error) {
+    queueMicrotask(() => {
+      throw error;
+    });
+  }
+}
+
+interface Subscriber {
+  readonly isFor: (documentId: DocumentId) => boolean;
+  readonly notify: () => void;
+}
+
+/** @internal */
+export class Edits {
+  readonly documents: SpaceDocuments;
+  readonly #subscribers = new Set<Subscriber>();
+  readonly #due = new Set<Subscriber>();
+  /** Edits and deliveries that are under way. */
+  #depth = 0;
+  #round = 0;
+  #isClosed = false;
+
+  constructor(documents: SpaceDocuments) {
+    this.documents = documents;
+    documents.subscribe(documentId => {
+      if (this.#depth === 0 && this.#due.size === 0) queueMicrotask(() => this.#deliver());
+      for (const subscriber of this.#subscribers) if (subscriber.isFor(documentId)) this.#due.add(subscriber);
+    });
+  }
+
+  get isClosed(): boolean {
+    return this.#isClosed || this.documents.driver.isClosed;
+  }
+  /** Refuses further edits, and ends all subscriptions. */
+  close(): void {
+    this.#isClosed = true;
+    this.#subscribers.clear();
+    this.#due.clear();
+  }
+
+  /** Runs `edit`, or throws the reason why nothing can be written. */
+  run<Result>(edit: () => Result): Result {
+    if (this.isClosed) throw new SpaceClosed();
+    if (this.documents.driver.replica.isReader) throw new ReadOnly();
+    if (this.#round > roundsMax)
+      throw new RangeError(
+        `subscribers wrote in response to their own writes ${String(roundsMax)} times in a row; write only if the value differs`,
+      );
+    this.#depth++;
+    try {
+      return edit();
+    } finally {
+      if (--this.#depth === 0) this.#deliver();
+    }
+  }
+
+  subscribe(isFor: Subscriber['isFor'], notify: () => void): () => void {
+    const subscriber = { isFor, notify };
+    this.#subscribers.add(subscriber);
+    return () => {
+      this.#subscribers.delete(subscriber);
+      this.#due.delete(subscriber);
+    };
+  }
+
+  #deliver(): void {
+    this.#depth++;
+    for (this.#round = 1; this.#due.size > 0; this.#round++)
+      for (const subscriber of [...this.#due]) if (this.#due.delete(subscriber)) isolated(subscriber.notify);
+    this.#round = 0;
+    this.#depth--;
+  }
+}

@@ -6,6 +6,7 @@ import type { AlwaysOnOptions } from './always-on.ts';
 import { StoreBusy } from '../src/space/process/level-store.ts';
 import { faultOf, type ServerFault } from '../src/net/webrtc/server-check.ts';
 import { Service, type News } from './service.ts';
+import { plainLine } from '../src/base/plain-line.ts';
 
 export interface Log {
   readonly say: (line: string) => void;
@@ -31,7 +32,7 @@ const faults: Readonly<Partial<Record<ServerFault, string>>> = {
 const faultWithinMs = 5000;
 
 /** A name that somebody gave themselves: it must not end the line or steer a terminal. */
-const quoted = (name: string): string => `"${name.replaceAll(/[\p{C}\p{Zl}\p{Zp}]/gu, ' ')}"`;
+const quoted = (name: string): string => `"${plainLine(name.replaceAll(/[\p{Cc}\p{Zl}\p{Zp}]/gu, ' '))}"`;
 
 const messageOf = (error: unknown): string => (error instanceof Error ? error.message : String(error));
 

@@ -3,6 +3,7 @@
  * anything.
  */
 import type { Value } from '../crdt/value.ts';
+import { plainLine } from '../base/plain-line.ts';
 
 /** A title, the name of a column, or an answer: one line, in UTF-16 units. */
 export const titleLengthMax = 200;
@@ -10,11 +11,7 @@ export const titleLengthMax = 200;
 /** One line without control characters, which could make one name read as another. */
 export function cleanTitle(value: Value | undefined): string {
   if (typeof value !== 'string') return '';
-  const clean = value
-    .slice(0, 4 * titleLengthMax)
-    .replace(/[\t\n\r]+/g, ' ')
-    .replace(/[\p{Cc}\p{Cf}\p{Zl}\p{Zp}]/gu, '')
-    .trim();
+  const clean = plainLine(value.slice(0, 4 * titleLengthMax).replace(/[\t\n\r]+/g, ' '));
   return clean.length <= titleLengthMax
     ? clean
     : clean.slice(0, titleLengthMax).replace(/[\ud800-\udbff]$/, '');

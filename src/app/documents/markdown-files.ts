@@ -20,7 +20,8 @@ export function cleanText(text: string): string {
 /** A name that every file system accepts. `end`: the extension without its dot. */
 export function fileNameOf(title: string, end: string): string {
   const plain = title
-    .replace(/[^\p{L}\p{N} .-]+/gu, ' ')
+    // Marks and joiners are spelling after a letter; elsewhere they belong to an emoji.
+    .replace(/(?:[^\p{L}\p{M}\p{N}\p{Join_Control} .-][\p{M}\p{Join_Control}]*)+/gu, ' ')
     .replace(/\s+/g, ' ')
     .replace(/^[. ]+|[. ]+$/g, '');
   return `${plain.slice(0, 80).trim() || 'document'}.${end}`;

@@ -44,7 +44,7 @@ function problemOf(name: string, type: string, shrunk: Shrunk): string | undefin
 export function wordsOf(name: string): string {
   const words = name
     .replace(/\.[a-z0-9]{1,5}$/i, '')
-    .replace(/[^\p{L}\p{M}\p{N} ._-]+/gu, ' ')
+    .replace(/[^\p{L}\p{M}\p{N}\p{Join_Control} ._-]+/gu, ' ')
     .trim();
   return /^(image|img[_-]?\d*|unnamed|screenshot)?$/i.test(words) ? 'Picture' : words.slice(0, 80);
 }

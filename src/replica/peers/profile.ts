@@ -1,5 +1,6 @@
 /** What people say about themselves. Others read it as it comes, so both sides clean it. */
 import { nameLengthMax } from '../../base/limits.ts';
+import { plainLine } from '../../base/plain-line.ts';
 
 export interface Profile {
   readonly name: string;
@@ -12,6 +13,5 @@ export interface Profile {
  * one name read as another.
  */
 export function cleanName(name: string): string {
-  const clean = name.replace(/[\p{Cc}\p{Cf}\p{Zl}\p{Zp}]/gu, '').trim();
-  return Array.from(clean).slice(0, nameLengthMax).join('') || 'Someone';
+  return Array.from(plainLine(name)).slice(0, nameLengthMax).join('') || 'Someone';
 }

@@ -33,11 +33,21 @@ export interface Comment {
   readonly text: string;
 }
 
+/** What tells a thread's words from equal ones, once its anchor is gone (`thread-place.ts`). */
+export interface QuoteContext {
+  readonly before: string;
+  readonly after: string;
+  /** Other occurrences of the quote when the thread began. */
+  readonly twins: readonly TextAnchor[];
+}
+
 export interface CommentThread {
   readonly id: string;
   readonly anchor: TextAnchor;
   /** The text as it was at that time. */
   readonly quote: string;
+  /** Older versions stored none. */
+  readonly context?: QuoteContext | undefined;
   /** There is at least one. */
   readonly comments: readonly Comment[];
   readonly resolved: boolean;
@@ -59,9 +69,10 @@ export function readThreads(document: Document): readonly CommentThread[] {
       const list = map.list('words');
       const comments = list.toArray().flatMap((value, at) => commentFrom(list.idAt(at), value));
       const quote = textValue(map.get('quote'), quoteLengthMax);
+      const context = contextFrom(map.get('context'));
       return comments.length === 0
         ? []
-        : [{ id, anchor, quote, comments, resolved: map.get('resolved') === true }];
+        : [{ id, anchor, quote, context, comments, resolved: map.get('resolved') === true }];
     });
 }
 
@@ -105,6 +116,22 @@ function anchorFrom(value: Value | undefined): TextAnchor | undefined {
   return start === undefined || end === undefined ? undefined : { start, end };
 }
 
+const anchorValue = ({ start, end }: TextAnchor): Value => [valueOf(start), valueOf(end)];
+
+function contextFrom(value: Value | undefined): QuoteContext | undefined {
+  if (!Array.isArray(value)) return undefined;
+  const [before, after, ...twins] = (value as readonly Value[]).slice(0, 64);
+  return {
+    before: textValue(before, quoteLengthMax),
+    after: textValue(after, quoteLengthMax),
+    twins: twins.flatMap(twin => anchorFrom(twin) ?? []),
+  };
+}
+
+/** The part of a selection that is stored as its quote. */
+export const quoteOf = (text: string): string =>
+  text.slice(0, quoteLengthMax).replace(/[\ud800-\udbff]$/, '');
+
 export interface Words extends Profile {
   readonly wallMs: number;
   readonly text: string;
@@ -118,12 +145,14 @@ function wordsOf({ name, colour, wallMs, text }: Words): Value {
 export function beginThread(
   document: Document,
   id: string,
-  { anchor, quote }: { readonly anchor: TextAnchor; readonly quote: string },
+  { anchor, quote, context }: Pick<CommentThread, 'anchor' | 'quote' | 'context'>,
   words: Words,
 ): void {
   const map = threads(document).map(id);
-  map.set('anchor', [valueOf(anchor.start), valueOf(anchor.end)]);
-  map.set('quote', quote.slice(0, quoteLengthMax).replace(/[\ud800-\udbff]$/, ''));
+  map.set('anchor', anchorValue(anchor));
+  map.set('quote', quoteOf(quote));
+  if (context !== undefined)
+    map.set('context', [context.before, context.after, ...context.twins.map(anchorValue)]);
   map.list('words').push(wordsOf(words));
 }
 

@@ -30,6 +30,7 @@ import { whenOf } from '../../ui/when.ts';
 import { keyNames } from '../../ui/keys.ts';
 import { words } from './words.ts';
 import { styles } from './ws-comments.styles.ts';
+import { contextOf, placeOfThread } from './thread-place.ts';
 import '../people/ws-avatar.ts';
 
 /** A thread that somebody is about to begin. */
@@ -100,16 +101,19 @@ export class WsComments extends LitElement {
       this.resolvedShown = true;
   }
   protected override updated(changed: PropertyValues<this>): void {
-    if (changed.has('thread') && this.thread !== undefined)
-      this.renderRoot.querySelector('[aria-current=true]')?.scrollIntoView({ block: 'nearest' });
+    if (!changed.has('thread') || this.thread === undefined) return;
+    const current = this.renderRoot.querySelector('[aria-current=true]');
+    // The search also leads to resolved threads.
+    if (current?.closest('details')?.open === false)
+      current.closest('details')?.toggleAttribute('open', true);
+    current?.scrollIntoView({ block: 'nearest' });
   }
 
   #threads(): readonly Placed[] {
     const { page, values } = this;
     if (page === undefined || values === undefined) return [];
     const placed = readThreads(values.document).map((thread): Placed => {
-      const place = page.placeOf(thread.anchor);
-      return { ...thread, at: place === undefined || place.from === place.to ? undefined : place.from };
+      return { ...thread, at: placeOfThread(page, thread)?.from };
     });
     const first = ({ comments }: Placed): number => comments[0]?.wallMs ?? 0;
     return placed.sort((a, b) => (a.at ?? Infinity) - (b.at ?? Infinity) || first(a) - first(b));
@@ -135,7 +139,8 @@ export class WsComments extends LitElement {
     const id = Array.from(crypto.getRandomValues(new Uint8Array(16)), byte =>
       byte.toString(16).padStart(2, '0'),
     ).join('');
-    this.#transact(document => beginThread(document, id, draft, this.#words(text)));
+    const context = this.page && contextOf(this.page, draft);
+    this.#transact(document => beginThread(document, id, { ...draft, context }, this.#words(text)));
     tell(this, 'draft-ended');
     this.#read(id);
   }

@@ -26,6 +26,7 @@ import { isFormer } from '../../ui/keys.ts';
 import type { PageSession, ValuesSession } from '../session/space-session.ts';
 import { showHeld } from '../../space/codemirror/binding.ts';
 import { shownStretch } from '../../space/codemirror/held-changes.ts';
+import { placeOfThread } from '../comments/thread-place.ts';
 
 export type Commenting =
   /**
@@ -126,11 +127,11 @@ export function commentMarks(
   ask: (commenting: Commenting) => void,
 ): Extension {
   const placed = (state: EditorState): Mark[] =>
-    readThreads(values.document).flatMap(({ id, anchor, resolved }) => {
-      const known = resolved ? undefined : page.placeOf(anchor);
+    readThreads(values.document).flatMap(thread => {
+      const known = thread.resolved ? undefined : placeOfThread(page, thread);
       const place = known && shownStretch(state, known);
       const isShown = place !== undefined && place.from < place.to && place.to <= state.doc.length;
-      return isShown ? [{ thread: id, ...place }] : [];
+      return isShown ? [{ thread: thread.id, ...place }] : [];
     });
 
   const follower = ViewPlugin.fromClass(

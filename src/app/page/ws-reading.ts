@@ -19,6 +19,7 @@ import { blocksOf, type Block } from './page-elements.ts';
 import { hrefIn, linkedFrom, type Session } from './page-notes.ts';
 import { writtenBy } from './written-by.ts';
 import { styles } from './ws-reading.styles.ts';
+import { placeOfThread } from '../comments/thread-place.ts';
 
 /** A pause in what others write. */
 const pauseMs = 1000;
@@ -90,8 +91,8 @@ export class WsReading extends LitElement {
   }
   readThread(thread: string | undefined): void {
     const threads = this.values === undefined ? [] : readThreads(this.values.document);
-    const anchor = threads.find(({ id }) => id === thread)?.anchor;
-    this.#mark(anchor && this.page?.placeOf(anchor)?.from);
+    const read = threads.find(({ id }) => id === thread);
+    this.#mark(read && this.page && placeOfThread(this.page, read)?.from);
   }
   #mark(at: number | undefined): void {
     this.renderRoot.querySelector('.marked')?.classList.remove('marked');

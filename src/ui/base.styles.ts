@@ -102,6 +102,21 @@ export const base = css`
     color: var(--ink);
     background: var(--line-soft);
   }
+  :is(button, input, select, textarea):disabled {
+    cursor: default;
+  }
+  /* Doubled, so that it wins over every variant and its hover. */
+  .button.button:is(:disabled, [aria-disabled='true']) {
+    border-color: transparent;
+    background: var(--line-soft);
+    color: var(--ink-3);
+    cursor: default;
+  }
+  @media (forced-colors: active) {
+    .button.button[aria-disabled='true'] {
+      color: GrayText;
+    }
+  }
   @media (pointer: coarse), (max-width: 699px) {
     .button {
       min-height: 44px;

@@ -80,10 +80,6 @@ export const styles = css`
     max-width: 100%;
     white-space: normal;
   }
-  .button:disabled {
-    opacity: 0.55;
-    cursor: default;
-  }
   @media (max-width: 699px) {
     dialog {
       padding: 8px 16px 20px;

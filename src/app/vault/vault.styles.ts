@@ -27,9 +27,6 @@ export const styles = css`
     gap: 8px;
     margin: 12px 0;
   }
-  [aria-disabled='true'] {
-    opacity: 0.6;
-  }
   code {
     display: block;
     padding: 10px 12px;

@@ -65,6 +65,58 @@ test('by keyboard alone: documents are made, searched, and opened at the place t
   expect(ana.errors).toEqual([]);
 });
 
+test('the search finds every card, a comment that has followed its words, and who booked', async ({
+  browser,
+  server,
+}) => {
+  const context = await browser.newContext({ permissions: ['clipboard-read', 'clipboard-write'] });
+  const ana = await Writer.open(context, server.url, 'Rosalind');
+  const { page } = ana;
+  await ana.type('Bring rope');
+  for (let n = 0; n < 4; n++) await page.keyboard.press('Shift+ArrowLeft');
+  await page.keyboard.press('Shift+F2');
+  await page.getByRole('textbox', { name: 'Your comment' }).fill('The caretaker has some');
+  await page.keyboard.press('ControlOrMeta+Enter');
+  await expect(page.locator('.cm-comment')).toHaveText('rope');
+  await ana.editor.focus();
+  await page.keyboard.press('ControlOrMeta+a');
+  await page.keyboard.press('ControlOrMeta+x');
+  await expect(page.getByText('this text is gone')).toBeVisible();
+  await page.keyboard.press('ControlOrMeta+v');
+  await expect(page.locator('.cm-comment')).toHaveText('rope');
+  await expect(page.getByText('this text is gone')).toBeHidden();
+
+  await command(page, 'new board');
+  await page.getByRole('textbox', { name: 'Add a card to To do' }).focus();
+  const cards = Array.from({ length: 57 }, (_, n) => `Paint plank ${String(n)}`);
+  await page.evaluate(text => navigator.clipboard.writeText(text), cards.join('\n'));
+  await page.keyboard.press('ControlOrMeta+v');
+  await search(page).fill('paint');
+  await expect(results(page)).toHaveCount(50);
+  await page.getByRole('button', { name: 'Show more (7 left)' }).press('Enter');
+  await expect(results(page)).toHaveCount(57);
+
+  await command(page, 'new booking');
+  await page.getByRole('textbox', { name: 'Add what can be booked' }).fill('Minibus');
+  await page.getByRole('combobox', { name: 'How it is booked' }).selectOption({ label: 'Tickets' });
+  await page.getByRole('spinbutton', { name: 'How many' }).fill('1');
+  await page.keyboard.press('Enter');
+  const take = page.getByRole('button', { name: 'Take one: Minibus' });
+  const colour = () => take.evaluate(button => getComputedStyle(button).color);
+  const enabled = await colour();
+  await take.click();
+  await expect(take).toBeDisabled();
+  expect(await colour()).not.toBe(enabled);
+  await search(page).fill('rosalind minibus');
+  await expect(results(page)).toHaveText([/Minibus · Rosalind/]);
+
+  await search(page).fill('caretaker');
+  await results(page).filter({ hasText: 'caretaker' }).click();
+  await expect(page.locator('ws-comments [aria-current=true]')).toContainText('The caretaker has some');
+  await expect(page.locator('.cm-comment-active')).toHaveText('rope');
+  expect(ana.errors).toEqual([]);
+});
+
 test('what others write is found, too @slow', async ({ browser, server }) => {
   const ana = await Writer.open(await browser.newContext(), server.url, 'Ana');
   const bo = await Writer.open(await browser.newContext(), await ana.shareLink(), 'Bo');

@@ -6,7 +6,7 @@
 import type { DocumentId } from '../../base/ids.ts';
 
 export interface Part {
-  /** In documents other than pages: what the part is found by. Empty: the document itself. */
+  /** Names a card, an answer, a slot, or a page's thread. Empty: the document itself. */
   readonly key: string;
   /** In a page: where the part begins, in UTF-16 units. */
   readonly from: number;

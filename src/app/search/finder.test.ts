@@ -38,7 +38,7 @@ describe('Finder', () => {
     finder.put(page(1, text));
     finder.put(page(2, 'Nothing of that kind'));
     for (const query of ['smokeh', 'smokehuose', 'cafe zoe', 'fish smokehouse']) {
-      const [found, ...more] = finder.find(query);
+      const [found, ...more] = finder.find(query, 50).found;
       expect(more).toEqual([]);
       expect(found?.documentId).toBe(id(1));
       const place = text.slice(found?.from, found?.to).toLowerCase();
@@ -57,7 +57,7 @@ describe('Finder', () => {
         '# Ferry notes\n\n- [ ] Ask at **the** smokehouse\n> See [the harbour office](https://harbour.example/a_b) at `9:20`',
       ),
     );
-    const [found] = finder.find('the office');
+    const [found] = finder.find('the office', 50).found;
     expect(found?.snippet).toBe('Ferry notes Ask at the smokehouse See the harbour office at 9:20');
     expect(found?.marks.map(([from, to]) => found.snippet.slice(from, to))).toEqual(['the', 'the', 'office']);
   });
@@ -65,17 +65,28 @@ describe('Finder', () => {
   test('words of a script without spaces are found inside a line', () => {
     const finder = new Finder();
     finder.put(page(1, '明日は北の港で会いましょう'));
-    expect(finder.find('港').map(({ from, to }) => [from, to])).toEqual([[5, 6]]);
+    expect(finder.find('港', 50).found.map(({ from, to }) => [from, to])).toEqual([[5, 6]]);
+  });
+
+  test('every match is counted and can be reached, and one document does not crowd out another', () => {
+    const finder = new Finder();
+    const parts = Array.from({ length: 300 }, (_, n) => ({ key: String(n), from: 0, text: 'paint' }));
+    finder.put({ documentId: id(1), parts });
+    finder.put(page(2, 'Somebody has to paint the long fence behind the shed.'));
+    const { found, total } = finder.find('paint', 20);
+    expect([found.length, total]).toEqual([20, 301]);
+    expect(found.map(({ documentId }) => documentId)).toContain(id(2));
+    expect(finder.find('paint', 400).found).toHaveLength(301);
   });
 
   test('what is written again is found as it is now, and what is dropped is not', () => {
     const finder = new Finder();
     finder.put(page(1, 'lantern'));
     finder.put(page(1, 'rope'));
-    expect(finder.find('lantern')).toEqual([]);
-    expect(finder.find('rope').length).toBe(1);
+    expect(finder.find('lantern', 50).found).toEqual([]);
+    expect(finder.find('rope', 50).found.length).toBe(1);
     finder.drop(id(1));
-    expect(finder.find('rope')).toEqual([]);
+    expect(finder.find('rope', 50).found).toEqual([]);
   });
 
   test('no text and no query throws, and every place lies in its document', () => {
@@ -86,12 +97,12 @@ describe('Finder', () => {
         (text, query) => {
           const finder = new Finder();
           finder.put(page(1, `${text} lantern`));
-          for (const { from, to } of [...finder.find(query), ...finder.find('lantern')]) {
+          for (const { from, to } of [...finder.find(query, 50).found, ...finder.find('lantern', 50).found]) {
             expect(from).toBeGreaterThanOrEqual(0);
             expect(to).toBeGreaterThan(from);
             expect(to).toBeLessThanOrEqual(text.length + 8);
           }
-          expect(finder.find('lantern').length).toBe(1);
+          expect(finder.find('lantern', 50).found.length).toBe(1);
         },
       ),
     );

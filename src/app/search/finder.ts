@@ -8,7 +8,7 @@ import type { Part, SearchedDocument } from '../documents/search-parts.ts';
 
 export interface Found {
   readonly documentId: DocumentId;
-  /** The part's key: empty for a page, and for a document that was found by its name. */
+  /** The part's key: empty for a page's text, and for a document that was found by its name. */
   readonly key: string;
   /** The first hit, in the text of a page. */
   readonly from: number;
@@ -18,14 +18,17 @@ export interface Found {
   readonly marks: readonly (readonly [from: number, to: number])[];
 }
 
-/** The most results per document, and in all. Nobody reads more; another word finds fewer. */
-const perDocumentMax = 3;
-const foundMax = 24;
+export interface Findings {
+  readonly found: readonly Found[];
+  /** How many parts match, including those beyond the limit. */
+  readonly total: number;
+}
+
+/** A document's further results come after those of all others, so that none crowds out the rest. */
+const perDocumentFirst = 10;
 /** UTF-16 units of a snippet before its first hit, and in all. */
 const before = 32;
 const snippetUnits = 140;
-/** Nobody misses words that are not among the first parts of the ranking. */
-const rankedMax = 200;
 
 /** A word. In scripts that write no spaces, each letter is a word. */
 const words =
@@ -83,20 +86,21 @@ export class Finder {
     this.#ids.delete(documentId);
   }
 
-  find(query: string): Found[] {
-    const found: Found[] = [];
+  /** The best `limit` results. */
+  find(query: string, limit: number): Findings {
     const counts = new Map<DocumentId, number>();
-    for (const result of this.#index.search(query).slice(0, rankedMax)) {
-      const known = this.#parts.get(result.id as number);
-      if (known === undefined || found.length >= foundMax) continue;
+    const ranked = this.#index.search(query).flatMap(({ id, terms }) => {
+      const known = this.#parts.get(id as number);
+      if (known === undefined) return [];
       const count = counts.get(known.documentId) ?? 0;
-      if (count >= perDocumentMax) continue;
-      const place = foundIn(known.documentId, known.part, new Set(result.terms));
-      if (place === undefined) continue;
       counts.set(known.documentId, count + 1);
-      found.push(place);
-    }
-    return found;
+      return [{ ...known, terms, turn: Math.floor(count / perDocumentFirst) }];
+    });
+    const found = ranked
+      .sort((a, b) => a.turn - b.turn)
+      .slice(0, limit)
+      .flatMap(({ documentId, part, terms }) => foundIn(documentId, part, new Set(terms)) ?? []);
+    return { found, total: found.length + Math.max(0, ranked.length - limit) };
   }
 }
 

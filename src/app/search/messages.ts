@@ -1,15 +1,15 @@
 /** The messages between the page and the Worker that searches. */
 import type { DocumentId } from '../../base/ids.ts';
-import type { Found } from './finder.ts';
+import type { Findings } from './finder.ts';
 import type { SearchedDocument } from '../documents/search-parts.ts';
 
 export type SearchMessage =
   | { readonly type: 'put'; readonly document: SearchedDocument }
   | { readonly type: 'drop'; readonly documentId: DocumentId }
   /** The answer repeats `ask`. */
-  | { readonly type: 'find'; readonly query: string; readonly ask: number };
+  | { readonly type: 'find'; readonly query: string; readonly limit: number; readonly ask: number };
 
 export interface FoundMessage {
   readonly ask: number;
-  readonly found: readonly Found[];
+  readonly findings: Findings;
 }

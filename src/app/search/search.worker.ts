@@ -14,7 +14,10 @@ addEventListener('message', ({ data: message }: MessageEvent<SearchMessage>) => 
       finder.drop(message.documentId);
       break;
     case 'find':
-      postMessage({ ask: message.ask, found: finder.find(message.query) } satisfies FoundMessage);
+      postMessage({
+        ask: message.ask,
+        findings: finder.find(message.query, message.limit),
+      } satisfies FoundMessage);
       break;
     default:
       assertNever(message);

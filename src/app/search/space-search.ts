@@ -10,9 +10,10 @@ import { documentKinds, kinds, type DocumentKind } from '../documents/by-kind.ts
 import { scriptUrl } from '../../ui/trusted.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import workerUrl from './search.worker.ts?worker&url';
-import type { Found } from './finder.ts';
+import type { Findings } from './finder.ts';
 import type { FoundMessage, SearchMessage } from './messages.ts';
 import type { Part } from '../documents/search-parts.ts';
+import { readThreads } from '../comments/comments.ts';
 
 export { results } from './results.ts';
 export { styles as resultStyles } from './results.styles.ts';
@@ -24,7 +25,7 @@ export class SpaceSearch {
   /** By document: the kind and name that the Worker knows. */
   readonly #told = new Map<DocumentId, string>();
   readonly #changed = new Set<DocumentId>();
-  readonly #asked = new Map<number, (found: readonly Found[]) => void>();
+  readonly #asked = new Map<number, (findings: Findings) => void>();
   readonly #unsubscribe: () => void;
   #asks = 0;
 
@@ -41,8 +42,8 @@ export class SpaceSearch {
     this.#session = session;
     this.#contents = contents;
     this.#worker = new Worker(scriptUrl(workerUrl), { type: 'module' });
-    this.#worker.addEventListener('message', ({ data: { ask, found } }: MessageEvent<FoundMessage>) => {
-      this.#asked.get(ask)?.(found);
+    this.#worker.addEventListener('message', ({ data: { ask, findings } }: MessageEvent<FoundMessage>) => {
+      this.#asked.get(ask)?.(findings);
       this.#asked.delete(ask);
     });
     this.#unsubscribe = session.subscribeDocuments(documentId => {
@@ -52,12 +53,12 @@ export class SpaceSearch {
   }
 
   /** Searches all of `documents`, as they are now. */
-  find(query: string, documents: readonly CatalogueEntry[]): Promise<readonly Found[]> {
+  find(query: string, documents: readonly CatalogueEntry[], limit: number): Promise<Findings> {
     this.#tell(documents);
     const ask = this.#asks++;
     return new Promise(resolve => {
       this.#asked.set(ask, resolve);
-      this.#post({ type: 'find', query, ask });
+      this.#post({ type: 'find', query, limit, ask });
     });
   }
 
@@ -90,6 +91,11 @@ export class SpaceSearch {
   #partsOf({ documentId, kind, title }: CatalogueEntry): Part[] {
     const named: Part[] = title === '' ? [] : [{ key: '', from: 0, text: title }];
     const content = kind === 'unknown' ? undefined : this.#contents.get(kind);
-    return content === undefined ? named : [...named, ...content.partsOf(this.#session, documentId)];
+    if (content === undefined) return named;
+    const threads = kind === 'page' ? readThreads(this.#session.valuesOf(documentId).document) : [];
+    const comments = threads.flatMap(({ id, comments: all }) =>
+      all.map(({ profile, text }) => ({ key: id, from: 0, text: `${profile.name}: ${text}` })),
+    );
+    return [...named, ...content.partsOf(this.#session, documentId), ...comments];
   }
 }

@@ -10,6 +10,7 @@ import type { DocumentsController } from '../documents/documents-controller.ts';
 import type { PanelsController } from './panels-controller.ts';
 import type { Place } from './ws-search.ts';
 import type { WsSpace } from './ws-space.ts';
+import { tell } from '../../ui/tell.ts';
 
 declare global {
   interface HTMLElementEventMap {
@@ -76,8 +77,12 @@ export class NavigationController {
     if (wanted === undefined || wanted.document.documentId !== shown) return;
     this.#wanted = undefined;
     void there.updateComplete.then(() => {
-      page?.reveal(wanted.from, wanted.to);
-      if (wanted.key !== '') screen?.reveal?.(wanted.key);
+      if (wanted.key === '') page?.reveal(wanted.from, wanted.to);
+      else if (page === null) screen?.reveal?.(wanted.key);
+      else {
+        tell(this.#space, 'comment-opened', { type: 'open', thread: wanted.key, keyed: false });
+        tell(this.#space, 'thread-chosen', wanted.key);
+      }
     });
   }
 }

@@ -47,6 +47,7 @@ export const words = {
     commands: 'Commands',
     failed: 'The search didn’t load. Type again to retry.',
     found: (count: number): string => countOf(count, 'result'),
+    more: (left: number): string => `Show more (${String(left)} left)`,
     nothing: (typed: string): string => `No results for “${typed}”.`,
   },
 

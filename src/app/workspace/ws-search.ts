@@ -7,7 +7,7 @@ import { LitElement, adoptStyles, html, nothing, type PropertyValues, type Templ
 import { customElement, property, query, state } from 'lit/decorators.js';
 import type { DocumentsView, ListedDocument } from '../documents/documents-controller.ts';
 import { icons } from '../../ui/all-icons.ts';
-import type { Found } from '../search/finder.ts';
+import type { Findings, Found } from '../search/finder.ts';
 import type { results, SpaceSearch } from '../search/space-search.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { base } from '../../ui/base.styles.ts';
@@ -19,7 +19,7 @@ import { styles } from './ws-search.styles.ts';
 /** A place in a document. */
 export interface Place {
   readonly document: ListedDocument;
-  /** The key of a card or an answer; empty: none. */
+  /** The key of a card, an answer or a thread; empty: none. */
   readonly key: string;
   /** The place in the text of a page. */
   readonly from: number;
@@ -28,6 +28,8 @@ export interface Place {
 
 /** While results are shown, the search finds what others write this much later. */
 const followMs = 700;
+/** Results shown at first, and added by each press of the button below them. */
+const pageSize = 50;
 
 @customElement('ws-search')
 export class WsSearch extends LitElement {
@@ -36,11 +38,12 @@ export class WsSearch extends LitElement {
   @property({ attribute: false }) session: SpaceSession | undefined;
   @property({ attribute: false }) view: DocumentsView | undefined;
   @state() private typed = '';
-  @state() private found: readonly Found[] | undefined;
+  @state() private findings: Findings | undefined;
   @state() private failed = false;
   @query('input') private input!: HTMLInputElement;
   #search: Promise<SpaceSearch> | undefined;
   #results: typeof results | undefined;
+  #limit = pageSize;
   #following: number | undefined;
   /** Counts the searches, so that the answer to an older one is not shown. */
   #asked = 0;
@@ -72,6 +75,7 @@ export class WsSearch extends LitElement {
 
   #typed(words: string): void {
     this.typed = words.trim();
+    this.#limit = pageSize;
     tell(this, 'search-typed', this.typed !== '');
     this.#finding = this.#find();
   }
@@ -85,7 +89,7 @@ export class WsSearch extends LitElement {
     const asked = ++this.#asked;
     const { session, typed } = this;
     if (typed === '' || session === undefined) {
-      this.found = undefined;
+      this.findings = undefined;
       return;
     }
     try {
@@ -95,8 +99,8 @@ export class WsSearch extends LitElement {
       this.#results = results;
       if (asked !== this.#asked) return;
       this.#search ??= SpaceSearch.open(session, () => this.#follow());
-      const found = await (await this.#search).find(typed, this.view?.documents ?? []);
-      if (asked === this.#asked) this.found = found;
+      const findings = await (await this.#search).find(typed, this.view?.documents ?? [], this.#limit);
+      if (asked === this.#asked) this.findings = findings;
       this.failed = false;
     } catch (error) {
       console.error(error);
@@ -127,7 +131,7 @@ export class WsSearch extends LitElement {
     const links = [...this.renderRoot.querySelectorAll<HTMLElement>('a')];
     const at = links.findIndex(link => link.matches(':focus'));
     if (key === 'Escape' && this.typed !== '') this.#clear();
-    else if (key === 'Enter' && at === -1 && !event.isComposing) void this.#openFirst();
+    else if (key === 'Enter' && event.target === this.input && !event.isComposing) void this.#openFirst();
     else if (key === 'ArrowDown') links[at + 1]?.focus();
     else if (key === 'ArrowUp' && at > 0) links[at - 1]?.focus();
     else if (key === 'ArrowUp' && at === 0) this.input.focus();
@@ -157,11 +161,32 @@ export class WsSearch extends LitElement {
         }
       </label>
       ${this.typed === '' ? this.#commands() : nothing}
-      <p class=${this.found?.length === 0 || this.failed ? 'said' : 'sr-only'} role="status">
+      <p class=${this.findings?.total === 0 || this.failed ? 'said' : 'sr-only'} role="status">
         ${this.#said()}
       </p>
-      ${this.found === undefined || this.found.length === 0 ? nothing : this.#results?.(this.found, this.view?.documents ?? [], this.#choose)}
+      ${this.#found()}
     </search>`;
+  }
+
+  #found(): TemplateResult | typeof nothing {
+    const { found = [], total = 0 } = this.findings ?? {};
+    if (found.length === 0) return nothing;
+    return html`${this.#results?.(found, this.view?.documents ?? [], this.#choose)}
+    ${
+      total > found.length
+        ? html`<button type="button" class="button quiet" @click=${() => void this.#showMore()}>
+            ${words.search.more(total - found.length)}
+          </button>`
+        : nothing
+    }`;
+  }
+  async #showMore(): Promise<void> {
+    const shown = this.#limit;
+    this.#limit += pageSize;
+    await this.#find();
+    await this.updateComplete;
+    // The button may be gone now.
+    this.renderRoot.querySelectorAll<HTMLElement>('a')[shown]?.focus();
   }
 
   /** Also for people who have no such keys. */
@@ -181,8 +206,9 @@ export class WsSearch extends LitElement {
 
   #said(): string {
     if (this.failed) return words.search.failed;
-    if (this.found === undefined) return '';
-    return this.found.length === 0 ? words.search.nothing(this.typed) : words.search.found(this.found.length);
+    if (this.findings === undefined) return '';
+    const { total } = this.findings;
+    return total === 0 ? words.search.nothing(this.typed) : words.search.found(total);
   }
 
   readonly #choose = (event: MouseEvent, { key, from, to }: Found, document: ListedDocument): void => {

@@ -156,5 +156,10 @@ export function asJson(session: SpaceSession, documentId: DocumentId): Readonly<
 }
 
 export function partsOf(session: SpaceSession, documentId: DocumentId): Part[] {
-  return sheetOf(session, documentId).bookables.map(({ key, title }) => ({ key, from: 0, text: title }));
+  return requestsOf(sheetOf(session, documentId)).map(({ bookable: { key, title }, wishes }) => {
+    const standing = wishes.filter(({ name }) =>
+      [undefined, 'confirmed', 'reserved'].includes(session.group.wish(name)?.type),
+    );
+    return { key, from: 0, text: [title, ...new Set(standing.map(({ who }) => who))].join(' · ') };
+  });
 }

@@ -5,6 +5,7 @@ import { LitElement, html, type TemplateResult } from 'lit';
 import { customElement, property, query, state } from 'lit/decorators.js';
 import { base } from './base.styles.ts';
 import { styles } from './ws-menu.styles.ts';
+import { closePopoverOnBack } from './back.ts';
 
 export interface MenuItem {
   readonly label: string;
@@ -59,6 +60,7 @@ export class WsMenu extends LitElement {
     if (event.newState === 'open') this.open = true;
   }
   #toggled(event: ToggleEvent): void {
+    closePopoverOnBack(event);
     this.open = event.newState === 'open';
     if (this.#hadFocus) this.trigger.focus();
     this.#hadFocus = false;

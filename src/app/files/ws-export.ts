@@ -13,6 +13,7 @@ import { base } from '../../ui/base.styles.ts';
 import { dialogStyles } from '../../ui/dialog.styles.ts';
 import { words } from './words.ts';
 import { styles } from './ws-export.styles.ts';
+import { showModal } from '../../ui/back.ts';
 
 const formats = Object.entries(words.formats) as [Format, readonly [string, string]][];
 const isForRows = (format: Format): boolean => format === 'xlsx' || format === 'csv';
@@ -31,7 +32,7 @@ export class WsExport extends LitElement {
   show(): void {
     this.saving = 'no';
     this.whole = this.#document === undefined;
-    if (!this.dialog.open) this.dialog.showModal();
+    showModal(this.dialog);
     void this.updateComplete.then(() => this.renderRoot.querySelector<HTMLElement>('input:checked')?.focus());
   }
 

@@ -16,6 +16,7 @@ import { makeLock } from './new-lock.ts';
 import { isQuiet, proposed, ticked, type Listed, type Together } from './staying.ts';
 import { words as all } from './words.ts';
 import { styles } from './ws-new-lock.styles.ts';
+import { showModal } from '../../ui/back.ts';
 
 const words = all.newLock;
 
@@ -57,7 +58,7 @@ export class WsNewLock extends LitElement {
     if (isFounder || (founder === undefined && question.type !== 'remove')) void this.#choose(asked);
     else this.step = 'not-founder';
     await this.updateComplete;
-    if (!this.dialog.open) this.dialog.showModal();
+    showModal(this.dialog);
     this.dialog.focus();
   }
 

@@ -34,6 +34,7 @@ import { timeOf } from '../../ui/when.ts';
 import { apartWords, lanes } from './ws-merged-lanes.ts';
 import { words } from './words.ts';
 import { styles } from './ws-merged.styles.ts';
+import { closeOnBack } from '../../ui/back.ts';
 
 /** The editor of a page that was just opened appears a moment after the page. */
 const editorAfterMs = 300;
@@ -156,6 +157,8 @@ export class WsMerged extends LitElement {
   async #show(open: boolean, key?: string): Promise<void> {
     this.open = open;
     tell(this, 'merge-shown', open);
+    if (open)
+      closeOnBack({ isOpen: () => this.isConnected && this.open, close: () => void this.#show(false) });
     await this.updateComplete;
     if (!open) return;
     const place =

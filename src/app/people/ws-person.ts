@@ -13,6 +13,7 @@ import { nameOf } from '../../ui/names.ts';
 import type { PersonQuestion } from './person-questions.ts';
 import { words } from './person-words.ts';
 import { styles } from './ws-person.styles.ts';
+import { showModal } from '../../ui/back.ts';
 
 type About<Type extends PersonQuestion['type']> = Extract<PersonQuestion, { type: Type }>;
 
@@ -41,7 +42,7 @@ export class WsPerson extends LitElement {
     this.question = question;
     this.waits = false;
     await this.updateComplete;
-    this.dialog?.showModal();
+    showModal(this.dialog);
   }
 
   /** Who booked it themselves need not be asked. */

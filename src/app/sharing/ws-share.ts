@@ -11,6 +11,7 @@ import { dialogStyles } from '../../ui/dialog.styles.ts';
 import { base } from '../../ui/base.styles.ts';
 import { words } from './words.ts';
 import { styles } from './ws-share.styles.ts';
+import { showModal } from '../../ui/back.ts';
 
 const copiedMs = 2500;
 
@@ -54,7 +55,7 @@ export class WsShare extends LitElement {
       console.error(error);
     });
     await this.updateComplete;
-    if (!this.dialog.open) this.dialog.showModal();
+    showModal(this.dialog);
     this.input?.focus();
   }
 

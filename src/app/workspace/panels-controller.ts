@@ -9,6 +9,7 @@ import { keepChoice, keptChoice } from '../../ui/kept-choice.ts';
 import { MediaController, phone, wide } from '../../ui/media-controller.ts';
 import { tell } from '../../ui/tell.ts';
 import type { WsSpace } from './ws-space.ts';
+import { closeOnBack } from '../../ui/back.ts';
 
 declare global {
   interface HTMLElementEventMap {
@@ -136,7 +137,16 @@ export class PanelsController {
     this.rail = this.people = false;
     this.network = 'closed';
   }
+  readonly #overlay = {
+    isOpen: () => this.cover,
+    close: () => {
+      if (this.rail) void this.showRail(false);
+      if (this.people) void this.showPeople(false);
+      if (this.network === 'open') void this.showNetwork(false);
+    },
+  };
   async #drawn(): Promise<void> {
+    if (this.cover) closeOnBack(this.#overlay);
     this.#space.requestUpdate();
     await this.#space.updateComplete;
   }

@@ -12,6 +12,7 @@ import { tell } from '../../ui/tell.ts';
 import { dialogStyles } from '../../ui/dialog.styles.ts';
 import { words } from './words.ts';
 import { styles } from './ws-palette.styles.ts';
+import { showModal } from '../../ui/back.ts';
 
 interface Item {
   readonly section: string;
@@ -49,7 +50,7 @@ export class WsPalette extends LitElement {
     this.typed = '';
     this.chosen = 0;
     this.input.value = '';
-    if (!this.dialog.open) this.dialog.showModal();
+    showModal(this.dialog);
     this.input.focus();
   }
 

@@ -7,6 +7,7 @@ import { base } from '../../ui/base.styles.ts';
 import { dialogStyles } from '../../ui/dialog.styles.ts';
 import { words } from './words.ts';
 import { styles } from './ws-shortcuts.styles.ts';
+import { showModal } from '../../ui/back.ts';
 
 @customElement('ws-shortcuts')
 export class WsShortcuts extends LitElement {
@@ -15,7 +16,7 @@ export class WsShortcuts extends LitElement {
   @query('dialog') private dialog!: HTMLDialogElement;
 
   show(): void {
-    if (!this.dialog.open) this.dialog.showModal();
+    showModal(this.dialog);
     // The browser would choose the button that closes it, and draw a ring around that.
     this.dialog.focus();
   }

@@ -24,6 +24,7 @@ import { tell } from '../../../ui/tell.ts';
 import { dialogStyles } from '../../../ui/dialog.styles.ts';
 import { words as all } from './words.ts';
 import { styles } from './ws-card.styles.ts';
+import { showModal } from '../../../ui/back.ts';
 import '../../people/ws-avatar.ts';
 
 const words = all.opened;
@@ -44,7 +45,7 @@ export class WsCard extends LitElement {
   async show(key: string): Promise<void> {
     this.key = key;
     await this.updateComplete;
-    if (!this.dialog.open) this.dialog.showModal();
+    showModal(this.dialog);
     this.titleInput?.focus();
   }
 

@@ -10,6 +10,7 @@ import { dayOf } from '../../../ui/when.ts';
 import { refusalWords } from '../../../bookings/booking-words.ts';
 import type { Bookable } from '../../../bookings/booking-sheet.ts';
 import { words } from './words.ts';
+import { showModal } from '../../../ui/back.ts';
 
 const dayMs = 24 * 60 * 60 * 1000;
 /** That one device is away is how every evening ends. Only after so long may it be given up. */
@@ -53,7 +54,7 @@ export function takeOverFrom(
     const dialog = (event.currentTarget as HTMLElement).parentElement?.querySelector('dialog');
     if (!dialog) return;
     dialog.returnValue = 'no';
-    dialog.showModal();
+    showModal(dialog);
     await new Promise(resolve => dialog.addEventListener('close', resolve, { once: true }));
     if (dialog.returnValue === 'yes') group.recover();
     answered();

@@ -55,6 +55,7 @@ import { dialogStyles } from '../../../ui/dialog.styles.ts';
 import { documentStyles } from '../../../ui/document.styles.ts';
 import { words } from './words.ts';
 import { styles } from './ws-bookings.styles.ts';
+import { showModal } from '../../../ui/back.ts';
 import '../../people/ws-avatar.ts';
 import '../../../ui/ws-menu.ts';
 
@@ -100,6 +101,11 @@ export class WsBookings extends LitElement implements DocumentElement {
     keepFocus(this);
   }
 
+  reveal(key: string): void {
+    const found = this.renderRoot.querySelector<HTMLElement>(`[data-key="${key}"]`);
+    found?.scrollIntoView({ block: 'nearest' });
+    found?.focus();
+  }
   override focus(): void {
     this.nameInput?.focus();
   }
@@ -157,7 +163,7 @@ export class WsBookings extends LitElement implements DocumentElement {
     };
     this.deleting = deletingDialog(bookable.title || words.untitled, question, answer);
     await this.updateComplete;
-    this.renderRoot.querySelector<HTMLDialogElement>('.deleting')?.showModal();
+    showModal(this.renderRoot.querySelector<HTMLDialogElement>('.deleting'));
   }
 
   async #rename(key: string): Promise<void> {
@@ -307,7 +313,7 @@ export class WsBookings extends LitElement implements DocumentElement {
   #line(line: Line, isRenamed: boolean): TemplateResult {
     const { bookable, owners, wishes } = line;
     const { kind, title, places } = bookable;
-    return html`<li class="bookable">
+    return html`<li class="bookable" data-key=${bookable.key} tabindex="-1">
       <div class="line">
         ${isRenamed ? this.#renameField(bookable) : html`<span class="title">${title || words.untitled}</span>`}
         ${line.hasRoom ? nothing : html`<span class="left">${words.full}</span>`}

@@ -16,6 +16,7 @@ import { tell } from '../../../ui/tell.ts';
 import type { Hall } from './hall.ts';
 import { countdown, placesIn, rowsOf, writtenSince, type Place } from './room.ts';
 import { styles } from './ws-wall.styles.ts';
+import { showModal } from '../../../ui/back.ts';
 
 const lookEveryMs = 500;
 const lengths = [
@@ -53,7 +54,7 @@ export class WsWall extends LitElement {
   async show(): Promise<void> {
     this.#look();
     await this.updateComplete;
-    if (!this.dialog.open) this.dialog.showModal();
+    showModal(this.dialog);
   }
 
   #look(): void {

@@ -52,7 +52,7 @@ test('a subscriber’s write is stored and announced, before the edit that cause
   const todo = ana.document('todo');
   const seen: string[] = [];
   todo.subscribe(() => seen.push(todo.map('m').keys().join()));
-  todo.subscribe(() => void (todo.map('m').has('derived') || todo.map('m').set('derived', 1)));
+  todo.subscribe(() => todo.map('m').has('derived') || todo.map('m').set('derived', 1));
   todo.map('m').set('trigger', 1);
   expect(seen).toEqual(['trigger', 'derived,trigger']);
   todo.map('m').set('later', 1);
@@ -271,8 +271,10 @@ test('after any calls, also from subscribers, a document shows what a peer and a
   const perform = (space: Space, run: number, call: Call): void => {
     const name = `${String(run)}.${String(call.side)}`;
     if (!('calls' in call)) return void simpleCalls[call.type](space.document(name), call);
-    if (call.type === 'transact')
-      return space.document(name).transact(() => call.calls.forEach(inner => perform(space, run, inner)));
+    if (call.type === 'transact') {
+      space.document(name).transact(() => call.calls.forEach(inner => perform(space, run, inner)));
+      return;
+    }
     const at = call.type === 'subscribe' ? space : bo;
     const end = at.document(name).subscribe(() => {
       end();

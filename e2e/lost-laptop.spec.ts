@@ -3,6 +3,7 @@
  * others.
  */
 import { join } from 'node:path';
+import type { Route } from '@playwright/test';
 import { createSignalingServer } from '../signaling-server/server.ts';
 import { Booker, bookers, errorsOf } from './booking.ts';
 import { freePort } from './server.ts';
@@ -39,6 +40,26 @@ test('the phone that is the same person frees Monday, and the sheet says so', as
   await fay.book('Monday');
   await expect(fay.wish('Monday')).toHaveText(/^Confirmed/);
   expect(errorsOf([fay, phone])).toEqual([]);
+});
+
+test('a question that is asked before the device has joined the group arrives all the same', async ({
+  browser,
+  server,
+}) => {
+  const laptop = await Writer.open(await browser.newContext(), server.url, 'Laptop');
+  await laptop.type('Mine.');
+  // A slow network: the code that joins the group arrives only after the question was asked.
+  const context = await browser.newContext();
+  const held: Route[] = [];
+  await context.route('**/assets/agreement-*.js', route => void held.push(route));
+  const phone = await Writer.open(context, await laptop.shareLink(), 'Phone');
+  await phone.page.getByRole('button', { name: 'Laptop: more' }).click();
+  await phone.page.getByRole('menuitem', { name: 'This is me too…' }).click();
+  await phone.page.getByRole('button', { name: 'Yes, it’s mine' }).click();
+  await expect.poll(() => held.length).toBe(1);
+  await held[0]?.continue();
+  await laptop.page.getByRole('button', { name: 'Yes, that’s me' }).click();
+  await expect(phone.page.getByText('Yes. Both devices are yours.')).toBeVisible();
 });
 
 test('where there is no other device the founder frees it, and that stays to be read @slow', async ({

@@ -2,7 +2,7 @@
 import { beforeEach, expect, test } from 'vitest';
 import { toHex } from '../../base/bytes.ts';
 import { deviceIdOf, type DeviceId, type SpaceId } from '../../base/ids.ts';
-import type { Version } from '../../consensus/machine/commands.ts';
+import type { Command, Version } from '../../consensus/machine/commands.ts';
 import { signEd25519 } from '../../net/webrtc/ed25519.ts';
 import { nobleCrypto } from '../../sync/crypto.ts';
 import { PersonBook } from './person-book.ts';
@@ -12,16 +12,28 @@ const spaceId = 'ab'.repeat(16) as SpaceId;
 const store = new Map<string, Version>();
 const cancelled = new Set<string>();
 let revision = 0;
+/** With `in-doubt` a command is applied, but its answer is lost. */
+let trouble: 'unavailable' | 'in-doubt' | undefined;
+function apply(command: Command): void {
+  if (command.type === 'cancel') cancelled.add(command.wish);
+  if (command.type !== 'transaction') return;
+  for (const step of command.operations) {
+    const { key } = step;
+    if (step.type === 'delete') store.delete(key);
+    // The only condition in use is that the key is absent.
+    if (step.type !== 'put' || (command.comparisons.length > 0 && store.has(key))) continue;
+    const createdRevision = store.get(key)?.createdRevision ?? ++revision;
+    store.set(key, { key, value: step.value, revision: ++revision, createdRevision });
+  }
+}
 const client = {
   peek: (key: string) => store.get(key),
   peekRange: ({ from, to = '' }: { from: string; to?: string }) =>
     [...store.values()].filter(({ key }) => key >= from && key < to),
-  put: (key: string, value: Uint8Array) => {
-    const createdRevision = store.get(key)?.createdRevision ?? ++revision;
-    store.set(key, { key, value, revision: ++revision, createdRevision });
+  ask: (command: Command, done: (answer: { ok: boolean }) => void) => {
+    if (trouble !== 'unavailable') apply(command);
+    done({ ok: trouble === undefined });
   },
-  remove: (key: string) => store.delete(key),
-  cancel: (wish: string) => cancelled.add(wish),
   wish: (wish: string) => (cancelled.has(wish) ? { type: 'cancelled' } : undefined),
 };
 
@@ -60,6 +72,24 @@ test('[AGREE22] one device asks, and what the other answers makes them one perso
     expect(founder!.book.of(phone!.id)).toEqual(both.toSorted());
   }
 });
+
+test.each(['unavailable', 'in-doubt'] as const)(
+  '[AGREE22] a question and its answer are repeated when the group is %s',
+  async reason => {
+    trouble = reason;
+    await phone!.book.ask(laptop!.id);
+    trouble = undefined;
+    // In doubt, the question is there, and the phone repeats it only after the answer.
+    if (reason === 'unavailable') await phone!.book.look(founder!.key);
+    await laptop!.book.look(founder!.key);
+    trouble = reason;
+    await laptop!.book.answer(true);
+    trouble = undefined;
+    await laptop!.book.look(founder!.key);
+    await look();
+    expect(phone!.book.ours).toEqual([phone!.id, laptop!.id]);
+  },
+);
 
 test('[AGREE23] [AGREE24] a lost one is taken out by the other, which can still release what that had booked', async () => {
   await phone!.book.ask(laptop!.id);

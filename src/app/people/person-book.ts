@@ -29,6 +29,8 @@ import { nobleCrypto } from '../../sync/crypto.ts';
 import type { PersonSession } from '../session/space-session.ts';
 import { whenOf } from '../../ui/when.ts';
 import { nameOf } from '../../ui/names.ts';
+// Types only: the module is in the group's chunk, which the dialog must not wait for.
+import type { Command, Comparison, Operation } from '../../consensus/machine/commands.ts';
 
 /** Of one thing; all are kept. */
 const tracesShown = 4;
@@ -40,7 +42,7 @@ export interface Signer {
   readonly deviceKey: Uint8Array;
   readonly sign: (message: Uint8Array) => Promise<Uint8Array>;
 }
-type Client = Pick<GroupClient, 'peek' | 'peekRange' | 'put' | 'remove' | 'cancel' | 'wish'>;
+type Client = Pick<GroupClient, 'peek' | 'peekRange' | 'ask' | 'wish'>;
 
 export class PersonBook implements PersonSession {
   readonly #client: Client;
@@ -55,6 +57,8 @@ export class PersonBook implements PersonSession {
   readonly #releases = new Map<string, { readonly revision: number; release?: Release | undefined }>();
   /** Questions that were answered here, which the group may not know yet. */
   readonly #answered = new Set<string>();
+  /** Commands that the group did not take, or may have lost. The next `look` repeats them. */
+  readonly #unsent: Command[] = [];
 
   constructor(client: Client, signer: Signer, changed: () => void) {
     this.#client = client;
@@ -74,6 +78,7 @@ export class PersonBook implements PersonSession {
    * under a lock, the devices whose statements count.
    */
   async look(founderKey: string | undefined, writers?: Readable['writers']): Promise<void> {
+    for (const command of this.#unsent.splice(0)) this.#send(command);
     const versions = this.#client.peekRange(personKeys, personRecordsMax);
     const read = [founderKey, writers?.size, ...versions.map(({ revision }) => revision)].join();
     if (this.#isReading || read === this.#read) return;
@@ -111,7 +116,10 @@ export class PersonBook implements PersonSession {
   }
   async ask(asked: DeviceId): Promise<void> {
     const nonce = toHex(crypto.getRandomValues(new Uint8Array(16)));
-    await this.#say({ type: 'same', asker: this.#own, asked, nonce });
+    const { id, value } = await this.#sign({ type: 'same', asker: this.#own, asked, nonce });
+    // Only creates: a repeat must not overwrite the answer.
+    const key = personKeyOf(id);
+    this.#write({ type: 'put', key, value }, [{ type: 'revision', key, revision: 0 }]);
   }
   async answer(isSame: boolean): Promise<void> {
     const question = this.#question;
@@ -121,7 +129,7 @@ export class PersonBook implements PersonSession {
     this.#answered.add(id);
     this.#changed();
     if (!isSame) {
-      this.#client.remove(key, () => undefined);
+      this.#write({ type: 'delete', key });
       return;
     }
     const value = this.#client.peek(key)?.value;
@@ -138,8 +146,8 @@ export class PersonBook implements PersonSession {
 
   async release(wish: string, who: string): Promise<Uint8Array> {
     const { value } = await this.#sign({ type: 'released', wish, who, wallMs: Date.now() });
-    this.#client.put(releaseKeyOf(wish), value, () => undefined);
-    this.#client.cancel(wish, () => undefined);
+    this.#write({ type: 'put', key: releaseKeyOf(wish), value });
+    this.#send({ type: 'cancel', wish });
     return value;
   }
   tracesOf(wishes: readonly { readonly name: string; readonly who: string }[]): readonly string[] {
@@ -163,9 +171,18 @@ export class PersonBook implements PersonSession {
     return undefined;
   }
 
+  /** `command` must be safe to repeat. */
+  #send(command: Command): void {
+    this.#client.ask(command, ({ ok }) => {
+      if (!ok) this.#unsent.push(command);
+    });
+  }
+  #write(operation: Operation, comparisons: readonly Comparison[] = []): void {
+    this.#send({ type: 'transaction', comparisons, operations: [operation], otherwise: [] });
+  }
   async #say(statement: Statement, before: readonly Signature[] = []): Promise<void> {
     const { id, value } = await this.#sign(statement, before);
-    this.#client.put(personKeyOf(id), value, () => undefined);
+    this.#write({ type: 'put', key: personKeyOf(id), value });
   }
   async #sign(
     statement: Statement,

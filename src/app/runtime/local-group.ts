@@ -49,8 +49,10 @@ const clock = { monotonicMs: () => performance.now(), wallMs: () => Date.now() }
  * without a network does.
  */
 const loadAgainMs = 10_000;
-/** A place that takes longer to arrive is handed back (documents/bookings/places-alike.ts). */
+/** A place that takes longer to arrive is handed back (src/bookings/places-alike.ts). */
 const takenWithinMs = 30_000;
+/** A busy page may never be idle. */
+const idleWaitMs = 2000;
 /** A decision is on the disk a moment later. */
 const storedSoonMs = 50;
 
@@ -71,6 +73,8 @@ export class LocalGroup implements GroupSession {
   #isFounded = false;
   #soon: ReturnType<typeof setTimeout> | undefined;
   readonly #closing = new AbortController();
+  /** Callers of `loadPersons` that came before the client was loaded. */
+  readonly #awaitingClient: ((client: GroupClient) => void)[] = [];
 
   constructor(driver: ReplicaDriver, place: GroupPlace, around: Around) {
     this.#driver = driver;
@@ -90,8 +94,9 @@ export class LocalGroup implements GroupSession {
    */
   begin(): void {
     if (this.#replica.isReader) return;
-    const soon = 'requestIdleCallback' in globalThis ? requestIdleCallback : setTimeout;
-    soon(() => void this.#load());
+    const loadNow = (): void => void this.#load();
+    if ('requestIdleCallback' in globalThis) requestIdleCallback(loadNow, { timeout: idleWaitMs });
+    else setTimeout(loadNow);
   }
 
   async #load(): Promise<void> {
@@ -135,6 +140,7 @@ export class LocalGroup implements GroupSession {
         if (!signal.aborted) console.warn('The first seat of this device cannot be taken:', error);
       },
     );
+    for (const resolve of this.#awaitingClient.splice(0)) resolve(this.#client);
     this.#desk = this.#around.deskOf(openDesk, () => this.#client, tuning.holdMs);
     this.#notify();
   }
@@ -223,8 +229,9 @@ export class LocalGroup implements GroupSession {
     return this.#persons;
   }
   async loadPersons(): Promise<PersonBook | undefined> {
-    const client = this.#client;
-    if (client === undefined) return undefined;
+    if (this.#replica.isReader) return undefined;
+    const client =
+      this.#client ?? (await new Promise<GroupClient>(resolve => this.#awaitingClient.push(resolve)));
     const { PersonBook } = await load.persons();
     this.#persons ??= new PersonBook(client, this.#around.signer, () => {
       this.#around.changed();
@@ -238,7 +245,7 @@ export class LocalGroup implements GroupSession {
     this.#isFounder = founderKey === toHex(this.#around.signer.deviceKey);
     if (this.#persons !== undefined) void this.#persons.look(founderKey, this.#replica.gate?.access.writers);
     else if (this.#client?.peekRange(personAndReleaseKeys, 1).length === 1)
-      // Who cannot load it sees devices, and no persons; with the next change it is tried again.
+      // If the chunk does not load, devices are shown without persons; the next change retries.
       this.loadPersons().catch(() => undefined);
   }
   get ours(): readonly DeviceId[] {

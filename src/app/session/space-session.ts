@@ -349,13 +349,13 @@ export interface GroupSession extends Decisions {
   agreed(wish: string): number;
   /** Undefined until somebody has said whose devices are whose, or it is asked for. */
   readonly persons: PersonSession | undefined;
-  /** Undefined: nobody is known who agrees on it. */
+  /** Waits until this tab has loaded the group's code. Undefined for a reader. */
   loadPersons(): Promise<PersonSession | undefined>;
   /** This device, then others of the same person's. The same array until there is another. */
   readonly ours: readonly DeviceId[];
   /** Whether this device may give up what another person's has booked. */
   canRelease(device: DeviceId | undefined): boolean;
-  /** Of these wishes, by whom they were given up in their authors' place, in words. */
+  /** One sentence for each of these wishes that another device cancelled. */
   tracesOf(wishes: readonly { readonly name: string; readonly who: string }[]): readonly string[];
   /**
    * How many whole days ago anybody here is known to have met the voters; undefined: nobody ever

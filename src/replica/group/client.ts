@@ -199,7 +199,7 @@ export class GroupClient {
   }
   /**
    * Each change of the range from a revision on, in order; `undefined`: the history before now is
-   * gone, read anew. Ends it: the function.
+   * gone, read anew. Returns a function that stops the watch.
    */
   watch(
     range: KeyRange,

@@ -17,6 +17,8 @@ import {
   openNodeParts,
   type NodePlace,
 } from '../src/space/process/node-member.ts';
+import { DecisionRecord } from '../src/replica/group/decision-record.ts';
+import { nobleCrypto } from '../src/sync/crypto.ts';
 
 export interface AlwaysOnOptions extends NodePlace {
   /** The name that people see. */
@@ -59,12 +61,18 @@ export class AlwaysOn extends NodeMember {
     const config = { role: 'always-on', snapshots: false } as const;
     const parts = await openNodeParts({ ...place, offline }, config, {
       shown: ({ type }) => {
+        if (type === 'group' || type === 'document-changed') queueMicrotask(writeRecord);
         if (type === 'own-log-elsewhere') peer.isNamedAnew = true;
       },
       reopen: () => (peer.hasNewLock = true),
     });
     const { driver, stored, isOriginal } = parts;
     const peer = new AlwaysOn(parts);
+    const record = new DecisionRecord(nobleCrypto, parts.keys.spaceId, driver);
+    // It mostly leads. What it leaves to another leader, it looks at again with the next change.
+    const writeRecord = (): void => {
+      if (!driver.isClosed) record.write(performance.now());
+    };
     driver.meet(PeerNetwork);
     driver.open({ name: cleanName(name), colour });
     driver.setProtected(true);

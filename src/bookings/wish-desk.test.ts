@@ -14,6 +14,8 @@ let desk: WishDesk;
 let asked: string[];
 let answers: (() => void)[];
 let noted: string[];
+/** What the decider's record has of earlier epochs. */
+const placesBefore = new Map<string, number>();
 
 const lead = (isReachable: boolean): void => {
   session.group.show({ state: 'member', epoch: 1, leader: { isReachable } } as never);
@@ -73,9 +75,10 @@ beforeEach(() => {
       decide(name, isTaken() ? 'taken' : 'confirmed', done),
     cancel: (name: string, done: () => void) => decide(name, 'cancelled', done),
   };
-  desk = openDesk(session, () => client as never, 1000);
+  desk = openDesk(session, () => client as never, 1000, { placeBefore: name => placesBefore.get(name) });
 });
 afterEach(() => {
+  placesBefore.clear();
   desk.close();
   vi.useRealTimers();
 });
@@ -141,4 +144,16 @@ test('[AGREE24] who gave up what another had booked is noted before that is done
   vi.advanceTimersByTime(10_000);
   expect(noted).toEqual([bo, dev].map(name => `peerloom/person/released/${name}`));
   expect(asked).toEqual([bo, dev]);
+});
+
+test('[AGREE32] what an earlier epoch confirmed is asked for first, though another wish is older', () => {
+  const older = wish(session.deviceId, 'Ana', 1);
+  const confirmed = wish(device(2), 'Bo', 2);
+  placesBefore.set(confirmed, 1);
+  lead(true);
+  vi.advanceTimersByTime(1000);
+  expect(asked).toEqual([confirmed]);
+  answers.shift()?.();
+  vi.advanceTimersByTime(1000);
+  expect(asked).toEqual([confirmed, older]);
 });

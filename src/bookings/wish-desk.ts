@@ -7,7 +7,11 @@
  * Of those who wish the same place the earliest is asked for first, and the next once that is
  * decided. So nothing is asked while nobody leads: it would wait in the order in which it came.
  *
- * What the group answers to others' wishes goes back to them through the sheet.
+ * What an earlier epoch confirmed and this one does not know comes before all of them, and is asked
+ * for with the place that it had.
+ *
+ * What the group answers to others' wishes goes back to them through the sheet, too: older versions
+ * do not read the decider's record.
  */
 import type { DeviceId, DocumentId } from '../base/ids.ts';
 import type { Document } from '../crdt/document/document.ts';
@@ -47,6 +51,10 @@ export interface Asker {
   readonly holdMs: number;
   /** Whether this device is here, and hears from the group itself. */
   isHere(device: DeviceId): boolean;
+  /** The place that an earlier epoch confirmed for a wish, by the decider's record. */
+  placeBefore?(wish: string): number | undefined;
+  /** A sheet has changed, and no group is known. */
+  withoutGroup?(): void;
 }
 
 export const isAmong = (peers: SyncStatus['peers'], device: DeviceId): boolean =>
@@ -113,6 +121,7 @@ export class WishDesk {
       if (client !== undefined && view?.state === 'member')
         this.#submit(client, documentId, sheet, view.leader?.isReachable === true);
     }
+    if (view?.state === 'none') this.#asker.withoutGroup?.();
     const shown = new Set(sheets.flatMap(({ documentId, isShown }) => (isShown ? [documentId] : [])));
     if (client !== undefined) this.#alike.look(client, this.#timers.nowMs(), id => shown.has(id));
   }
@@ -140,7 +149,18 @@ export class WishDesk {
     };
     /** Places for which an earlier wish is to be decided first. */
     const before = new Set<string>();
+    const wishes = sheet.wishes ?? readWishes(document, documentId).toSorted(earlier);
+    const placeBefore = ({ name, isWithdrawn }: Wish): number | undefined =>
+      isWithdrawn || client.wish(name) !== undefined ? undefined : this.#asker.placeBefore?.(name);
+    /** Resources of which an earlier epoch's bookings are still to be taken over. */
+    const inherited = new Set(
+      wishes.flatMap(wish => {
+        const had = placeBefore(wish);
+        return had !== undefined && had <= placesOf(wish.resource) ? [wish.resource] : [];
+      }),
+    );
     const isOpen = (wish: Wish): boolean => {
+      const had = placeBefore(wish);
       const { name, resource, place } = wish;
       const state = client.wish(name);
       if (!isToDo(wish, state) && traceOf(client, wish) === undefined) return false;
@@ -154,14 +174,14 @@ export class WishDesk {
       const busyMs = this.#busy.get(name) ?? 0;
       if (busyMs > nowMs && busyMs < Infinity) return true;
       const wanted = `${resource} ${String(place)}`;
-      const isFirst = !isWished || !before.has(wanted);
+      const isFirst = !isWished || had !== undefined || !(before.has(wanted) || inherited.has(resource));
       if (isWished) before.add(wanted);
-      const waits = isOthers && this.#isLeftToThem(wish, nowMs);
+      const waits = isOthers && had === undefined && this.#isLeftToThem(wish, nowMs);
       if (isLed && isFirst && !waits && busyMs <= nowMs)
-        this.#ask(client, sheet.values, wish, placesOf(resource));
+        this.#ask(client, sheet.values, { ...wish, place: had ?? place }, placesOf(resource));
       return true;
     };
-    sheet.wishes = (sheet.wishes ?? readWishes(document, documentId).toSorted(earlier)).filter(isOpen);
+    sheet.wishes = wishes.filter(isOpen);
   }
   #isLeftToThem({ name, isWanted, isWithdrawn }: Wish, nowMs: number): boolean {
     const wanted = [name, isWanted, isWithdrawn].join();
@@ -213,6 +233,20 @@ export class WishDesk {
       if (answer !== undefined) return answer;
     }
     return undefined;
+  }
+  /** The wishes of all sheets. */
+  wishes(): readonly Wish[] {
+    return this.#sheets
+      .list()
+      .flatMap(({ documentId }) => readWishes(this.#sheets.valuesOf(documentId).document, documentId));
+  }
+  /** Whether this device, or one that is here, waits for a decision. */
+  isAwaited(stateOf: (wish: string) => WishState | undefined): boolean {
+    return this.wishes().some(wish => {
+      const state = stateOf(wish.name);
+      const isHere = wish.deviceId === this.#asker.deviceId || this.#asker.isHere(wish.deviceId);
+      return isHere && isToDo(wish, state) && !(wish.isWithdrawn && state === undefined);
+    });
   }
   #again(name: string): void {
     this.#busy.set(name, this.#timers.nowMs() + againMs);

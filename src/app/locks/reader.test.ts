@@ -126,7 +126,7 @@ test.each(['votes', 'tally'] as const)('a poll by %s shows its counts and takes 
   expect(readPoll(session.valuesOf(id).document)).toEqual(before);
 });
 
-test('a booking sheet shows requests, and says that it cannot show more', async () => {
+test('a booking sheet shows requests, and who has booked what', async () => {
   session.valuesOf(id).transact(sheet => {
     addBookable(sheet, { title: 'Dinghy', kind: 'seats', places: 4 });
     for (const bookable of readBookings(sheet, id).bookables)
@@ -141,12 +141,16 @@ test('a booking sheet shows requests, and says that it cannot show more', async 
   });
   openOn('bookings');
   await expect.element(page.getByText('Seat 3: Ana asked')).toBeVisible();
-  await expect.element(page.getByText('You see requests, not what is confirmed.')).toBeVisible();
   expect(controlsOf('ws-bookings')).toEqual([]);
-  // On paper and in files, no place is called free.
   expect(asMarkdown(session, id, 'Saturday')).toContain('- Dinghy: Seat 3: Ana asked');
-  expect(asTables(session, id)).toMatchObject([
-    { name: 'Requests', rows: [['Dinghy', 3, 'Ana', undefined]] },
-  ]);
+  const rowsOf = (name: string) => asTables(session, id).find(table => table.name === name)?.rows;
+  expect(rowsOf('Requests')).toEqual([['Dinghy', 3, 'Ana', undefined]]);
+  const [wish] = readBookings(session.valuesOf(id).document, id).wishes;
+  session.group.wishes.set(wish!.name, { type: 'confirmed', place: 3 });
+  session.group.placesOf.set(wish!.resource, new Map([[3, wish!.name]]));
+  await expect.element(page.getByText('Seat 3: Ana, confirmed')).toBeVisible();
+  await expect.element(page.getByText('3 of 4 free')).toBeVisible();
+  expect(rowsOf('Requests')).toEqual([]);
+  expect(rowsOf('Bookings')).toEqual([['Dinghy', 3, 'Ana', 'Confirmed', undefined]]);
   expect(await accessibilityFaults()).toEqual([]);
 });

@@ -3,7 +3,7 @@
  * it and listens to it.
  */
 import { toHex } from '../../base/bytes.ts';
-import type { DeviceId } from '../../base/ids.ts';
+import type { DeviceId, SpaceId } from '../../base/ids.ts';
 import type { Random } from '../../base/ports.ts';
 import type { GroupClient, WishState } from '../../replica/group/client.ts';
 import type { GroupConfig, GroupTold, GroupTuning } from '../../replica/group/config.ts';
@@ -17,6 +17,9 @@ import type { GroupSession } from '../session/space-session.ts';
 import { DecidedWishes } from '../../bookings/decided-wishes.ts';
 import type { openDesk } from '../documents/bookings/open-desk.ts';
 import type { WishDesk } from '../../bookings/wish-desk.ts';
+import type { DecisionRecord } from '../../replica/group/decision-record.ts';
+import { nobleCrypto } from '../../sync/crypto.ts';
+import { isRestored, setRestored } from './restored.ts';
 
 export interface GroupPlace {
   readonly stored: GroupConfig['stored'];
@@ -31,8 +34,7 @@ export interface GroupPlace {
 }
 
 interface Around {
-  /** Called once, when there is a client: opens what looks after wishes. */
-  deskOf(open: typeof openDesk, client: () => GroupClient | undefined, holdMs: number): WishDesk;
+  readonly session: Parameters<typeof openDesk>[0] & { readonly spaceId: SpaceId };
   changed(): void;
   founded(): void;
   readonly signer: Signer;
@@ -55,6 +57,8 @@ const takenWithinMs = 30_000;
 const idleWaitMs = 2000;
 /** A decision is on the disk a moment later. */
 const storedSoonMs = 50;
+/** A restored device that is asked for a decision listens this long first: charters are said every 2 s. */
+const takeOverAfterMs = 3000;
 
 export class LocalGroup implements GroupSession {
   readonly #driver: ReplicaDriver;
@@ -67,6 +71,10 @@ export class LocalGroup implements GroupSession {
   readonly #decided: DecidedWishes;
   #client: GroupClient | undefined;
   #desk: WishDesk | undefined;
+  #record: DecisionRecord | undefined;
+  #recording: ReturnType<typeof setTimeout> | undefined;
+  #takingOver: ReturnType<typeof setTimeout> | undefined;
+  #seat: number | undefined;
   #persons: PersonBook | undefined;
   #isFounder = false;
   #isNotifying = false;
@@ -90,10 +98,9 @@ export class LocalGroup implements GroupSession {
 
   /**
    * Loads and joins the group, at a moment when it does not hold up the page's drawing or its first
-   * words. A reader is no member.
+   * words. A reader is no member, and only reads the decider's record.
    */
   begin(): void {
-    if (this.#replica.isReader) return;
     const loadNow = (): void => void this.#load();
     if ('requestIdleCallback' in globalThis) requestIdleCallback(loadNow, { timeout: idleWaitMs });
     else setTimeout(loadNow);
@@ -103,11 +110,19 @@ export class LocalGroup implements GroupSession {
     if (this.#closing.signal.aborted) return;
     try {
       const [loaded, isPersisted] = await Promise.all([load.agreement(), navigator.storage.persisted()]);
-      this.#join(loaded, isPersisted);
+      this.#record ??= this.#openRecord(loaded.DecisionRecord);
+      if (this.#replica.isReader) this.#notify();
+      else this.#join(loaded, isPersisted);
     } catch (error) {
       console.warn('Bookings cannot be decided here yet:', error);
       setTimeout(() => void this.#load(), loadAgainMs);
     }
+  }
+  #openRecord(Record: typeof DecisionRecord): DecisionRecord {
+    const { session } = this.#around;
+    const record = new Record(nobleCrypto, session.spaceId, this.#driver);
+    session.valuesOf(record.documentId).subscribe(() => this.#notify());
+    return record;
   }
   #join(
     { Group, GroupClient, groupTuningDefault, openDesk }: Awaited<ReturnType<typeof load.agreement>>,
@@ -126,6 +141,7 @@ export class LocalGroup implements GroupSession {
     const tuning = globalThis.peerloomGroupTuning?.(groupTuningDefault) ?? groupTuningDefault;
     const sit = ({ stored, seat, isFounder, random }: GroupPlace): void => {
       const place = { stored, seat, isFounder, random };
+      this.#seat = seat;
       this.#driver.join(host => new Group(host, { ...place, traits, tuning }));
       this.#driver.withGroup(group => document.hidden && group.setAway(true));
     };
@@ -141,7 +157,10 @@ export class LocalGroup implements GroupSession {
       },
     );
     for (const resolve of this.#awaitingClient.splice(0)) resolve(this.#client);
-    this.#desk = this.#around.deskOf(openDesk, () => this.#client, tuning.holdMs);
+    this.#desk = openDesk(this.#around.session, () => this.#client, tuning.holdMs, {
+      placeBefore: wish => this.#record?.placeBefore(wish),
+      withoutGroup: () => this.#takeOverIfAwaited(),
+    });
     this.#notify();
   }
 
@@ -149,9 +168,12 @@ export class LocalGroup implements GroupSession {
   get client(): GroupClient | undefined {
     return this.#client;
   }
-  /** Returns only what this disk has too, so that a decision that was shown outlives a crash. */
+  /**
+   * Of the group's own state, returns only what this disk has too, so that a decision that was shown
+   * outlives a crash.
+   */
   wish(wish: string): WishState | undefined {
-    const state = this.#decided.wish(wish) ?? this.#desk?.answer(wish);
+    const state = this.#record?.wish(wish) ?? this.#decided.wish(wish) ?? this.#desk?.answer(wish);
     if (state !== undefined) return state;
     const place = this.#replica.group?.confirmedBefore.find(booked => booked.wish === wish)?.place;
     return place === undefined ? undefined : { type: 'confirmed', place };
@@ -169,7 +191,8 @@ export class LocalGroup implements GroupSession {
     const { group } = this.#replica;
     const before = group?.confirmedBefore.filter(booked => booked.resource === resource) ?? [];
     const owners = before.length === 0 ? group?.machine?.owners(resource) : undefined;
-    return owners ?? new Map(before.map(({ place, wish }) => [place, wish]));
+    const known = owners ?? new Map(before.map(({ place, wish }) => [place, wish]));
+    return this.#record?.owners(resource, known) ?? known;
   }
   take(resource: string, done: (wish: string | undefined) => void): void {
     const { client } = this;
@@ -219,10 +242,47 @@ export class LocalGroup implements GroupSession {
     this.#isNotifying = true;
     queueMicrotask(() => {
       this.#isNotifying = false;
+      this.#writeRecord();
       this.#desk?.look();
       this.#lookForPersons();
       for (const subscriber of this.#subscribers) subscriber();
     });
+  }
+
+  #writeRecord(): void {
+    clearTimeout(this.#recording);
+    if (this.#closing.signal.aborted) return;
+    const againMs = this.#record?.write(performance.now());
+    if (againMs !== undefined) this.#recording = setTimeout(() => this.#writeRecord(), againMs);
+  }
+
+  get isRestored(): boolean {
+    const { spaceId } = this.#around.session;
+    if (this.#replica.isReader || !isRestored(spaceId)) return false;
+    const hasState = (this.#replica.group?.machine?.index ?? 0) > 0;
+    if (hasState) setRestored(spaceId, false);
+    return !hasState;
+  }
+  /** The whole space has come from a backup or a vault. */
+  restored(): void {
+    setRestored(this.#around.session.spaceId, true);
+    this.#notify();
+  }
+  /**
+   * Not at once: the devices that decide may only be switched off, and a higher epoch would undo what
+   * they have confirmed since the backup. Until somebody books, there is time to meet them.
+   */
+  #takeOverIfAwaited(): void {
+    const isDue = (): boolean =>
+      this.#seat === 0 &&
+      this.isRestored &&
+      this.view()?.state === 'none' &&
+      this.#desk?.isAwaited(wish => this.wish(wish)) === true;
+    if (this.#takingOver !== undefined || !isDue()) return;
+    this.#takingOver = setTimeout(() => {
+      this.#takingOver = undefined;
+      if (isDue() && this.recover() !== undefined) this.#takeOverIfAwaited();
+    }, takeOverAfterMs);
   }
 
   get persons(): PersonBook | undefined {
@@ -267,21 +327,34 @@ export class LocalGroup implements GroupSession {
   recoverable(): RecoveryRefusal | undefined {
     const group = this.#replica.group;
     if (group === undefined) return { reason: 'under-way' };
-    return this.view()?.state === 'none' ? undefined : group.recoverable();
+    return this.#startsFromRecord ? group.restorable() : group.recoverable();
   }
   recover(): RecoveryRefusal | undefined {
     let refusal: RecoveryRefusal | undefined = { reason: 'under-way' };
     this.#driver.withGroup(group => {
-      refusal = group.view().state === 'none' ? group.found() : group.recover();
+      const inherited = this.#startsFromRecord ? this.#record?.inheritance() : undefined;
+      // A ticket without a wish was in the hand of a lost device, and is free again.
+      const wished = new Set(this.#desk?.wishes().map(({ name }) => name));
+      refusal =
+        inherited === undefined
+          ? group.recover()
+          : group.restore(
+              inherited.decisions.filter(({ wish }) => wished.has(wish)),
+              inherited.epochBefore,
+            );
     });
     return refusal;
+  }
+  get #startsFromRecord(): boolean {
+    return this.isRestored || this.view()?.state === 'none';
   }
   freezing(): void {
     this.#driver.withGroup(group => group.freezing());
   }
   close(): void {
     this.#closing.abort();
-    clearTimeout(this.#soon);
+    for (const timer of [this.#soon, this.#recording, this.#takingOver]) clearTimeout(timer);
+    this.#takingOver = undefined;
     this.#desk?.close();
   }
 }

@@ -234,7 +234,7 @@ export class LocalSession implements SpaceSession {
       changed: () => this.#changed(),
       founded: place.founded,
       signer: place,
-      deskOf: (open, client, holdMs) => open(this, client, holdMs),
+      session: this,
     });
     this.page = this.pageOf(place.firstPage);
     this.catalogue = this.valuesOf(place.catalogue);

@@ -26,7 +26,7 @@ export class SpaceSearch {
   readonly #told = new Map<DocumentId, string>();
   readonly #changed = new Set<DocumentId>();
   readonly #asked = new Map<number, (findings: Findings) => void>();
-  readonly #unsubscribe: () => void;
+  readonly #ends: readonly (() => void)[];
   #asks = 0;
 
   /** `onChange`: a new search may now find more. */
@@ -46,10 +46,17 @@ export class SpaceSearch {
       this.#asked.get(ask)?.(findings);
       this.#asked.delete(ask);
     });
-    this.#unsubscribe = session.subscribeDocuments(documentId => {
-      this.#changed.add(documentId);
-      onChange();
-    });
+    this.#ends = [
+      session.subscribeDocuments(documentId => {
+        this.#changed.add(documentId);
+        onChange();
+      }),
+      // Who has booked is not in a sheet's own document.
+      session.group.subscribe(() => {
+        for (const [documentId, name] of this.#told)
+          if (name.startsWith('bookings ')) this.#changed.add(documentId);
+      }),
+    ];
   }
 
   /** Searches all of `documents`, as they are now. */
@@ -63,7 +70,7 @@ export class SpaceSearch {
   }
 
   close(): void {
-    this.#unsubscribe();
+    for (const end of this.#ends) end();
     this.#worker.terminate();
   }
 

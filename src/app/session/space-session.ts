@@ -362,6 +362,8 @@ export interface GroupSession extends Decisions {
    * has.
    */
   quietDays(): number | undefined;
+  /** This device got the space from a backup or a vault, and has not been in its group since. */
+  readonly isRestored: boolean;
   /** Why no new epoch could begin here now; undefined: one could. */
   recoverable(): RecoveryRefusal | undefined;
   /**

@@ -233,6 +233,7 @@ export class PlainGroup implements GroupSession {
   agreed(): number {
     return this.current?.voters.length ?? 0;
   }
+  isRestored = false;
   recoverable(): RecoveryRefusal | undefined {
     return this.refusal;
   }

@@ -29,6 +29,12 @@ export interface Booked {
   readonly resource: string;
   readonly place: number;
 }
+/** The outcome of a wish that is not merely reserved. */
+export interface Decision {
+  readonly wish: string;
+  readonly resource: string;
+  readonly state: WishState;
+}
 interface Wish {
   readonly resource: string;
   /** The place that was asked for; 0 is any. */
@@ -90,6 +96,17 @@ export class Bookings {
     return [...this.#wishes].flatMap(([wish, { resource, state }]) =>
       state.type === 'confirmed' ? [{ wish, resource, place: state.place }] : [],
     );
+  }
+  *decisions(): Iterable<Decision> {
+    for (const [wish, { resource, state }] of this.#wishes)
+      if (state.type !== 'reserved') yield { wish, resource, state };
+  }
+  /** Takes over an outcome from another group. A place that is owned by now makes it `taken`. */
+  inherit({ wish, resource, state }: Decision): void {
+    if (this.#wishes.has(wish) || !this.hasRoom(resource)) return;
+    this.offer(resource, 'place' in state ? state.place : 1);
+    if ('place' in state) this.want(wish, resource, state.place);
+    else this.#decide(wish, resource, 0, state);
   }
 
   offer(name: string, places: number): Result {

@@ -12,7 +12,7 @@ import { equalBytes } from '../../base/bytes.ts';
 import { decode, Writer, type Decoded, type Reader } from '../../base/codec.ts';
 import { counterMax, snapshotBytesMax } from '../../base/limits.ts';
 import type { MemberId } from '../member.ts';
-import { Bookings, type Booked } from './bookings.ts';
+import { Bookings, type Booked, type Decision } from './bookings.ts';
 import {
   done,
   refused,
@@ -114,6 +114,15 @@ export class Machine {
   }
   confirmed(): readonly Booked[] {
     return this.#bookings.confirmed();
+  }
+  decisions(): Iterable<Decision> {
+    return this.#bookings.decisions();
+  }
+  /** A first state with these outcomes. Of two on one place, the first in the list has it. */
+  static inheriting(decisions: Iterable<Decision>): Machine {
+    const machine = new Machine();
+    for (const decision of decisions) machine.#bookings.inherit(decision);
+    return machine;
   }
 
   /** Entries come in the order of their indexes; some have no data for the machine. */

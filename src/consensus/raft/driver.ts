@@ -69,8 +69,7 @@ export class Driver extends EngineDriver<LogChange, RaftEngine> {
 }
 
 /** The store of a group's first voters: all begin with the same entry, and nobody has voted. */
-export function foundingLog(voters: readonly MemberId[]): StoredLog {
-  const machine = new Machine();
+export function foundingLog(voters: readonly MemberId[], machine = new Machine()): StoredLog {
   machine.apply(1, new Uint8Array(0));
   const incoming = [...voters].sort((a, b) => a - b);
   const configuration = { incoming, outgoing: [], learners: [], learnersNext: [], autoLeave: false };

@@ -22,9 +22,9 @@ import {
   type DriverEffect,
 } from '../../consensus/raft/driver.ts';
 import type { StoredLog } from '../../consensus/raft/log-storage.ts';
-import type { Booked } from '../../consensus/machine/bookings.ts';
+import type { Booked, Decision } from '../../consensus/machine/bookings.ts';
 import type { Command } from '../../consensus/machine/commands.ts';
-import type { Machine } from '../../consensus/machine/machine.ts';
+import { Machine } from '../../consensus/machine/machine.ts';
 import { recover } from '../../consensus/voters/epoch.ts';
 import type { CommitResult } from '../../storage/store.ts';
 import type { Token } from '../effects.ts';
@@ -189,16 +189,35 @@ export class Group {
 
   /** The first epoch. Undefined: begun. */
   found(): RecoveryRefusal | undefined {
-    if (this.#seat !== undefined) return { reason: 'not-needed' };
+    return this.#seat === undefined ? this.restore([], 0) : { reason: 'not-needed' };
+  }
+  /** Whether `restore` would begin: this member has no state, and nobody who is reached leads. */
+  restorable(): RecoveryRefusal | undefined {
     if (this.#isBusy) return { reason: 'under-way' };
-    const nonce = this.#nonce0;
+    const isLed = this.#knownMembers
+      .here(this.#charterId)
+      .some(({ known, peer }) => peer.isConnected && known.role === 'leader');
+    const isNeeded = this.#seat === undefined || ((this.machine?.index ?? 0) === 0 && !isLed);
+    return isNeeded ? undefined : { reason: 'not-needed' };
+  }
+  /**
+   * Begins an epoch after `epochBefore` and after any that is known, with these decisions and
+   * nothing else of an earlier group. Undefined: begun.
+   */
+  restore(decisions: Iterable<Decision>, epochBefore: number): RecoveryRefusal | undefined {
+    const refusal = this.restorable();
+    if (refusal !== undefined) return refusal;
+    const seat = this.#seat;
+    const nonce = seat === undefined ? this.#nonce0 : this.#newNonce();
+    const before = Math.max(epochBefore, seat?.charter.record.epoch ?? 0);
     const member = memberIdOf(this.#host.crypto, this.#host.deviceKey, nonce);
     const signer = toHex(this.#host.deviceKey);
-    const log = foundingLog([member]);
+    const log = foundingLog([member], Machine.inheriting(decisions));
     const { term: lastTerm, index: lastIndex } = log.compacted;
-    const record = { epoch: 1, before: 0, signer, member, lastTerm, lastIndex, term: lastTerm + 1 };
+    const record = { epoch: before + 1, before, signer, member, lastTerm, lastIndex, term: lastTerm + 1 };
     this.#charterSigning.sign(record, charter => {
-      this.#begin({ nonce, charter, log, before: [] });
+      this.#driver?.freeze();
+      this.#begin({ nonce, charter, log, before: seat?.before ?? [] });
     });
     return undefined;
   }

@@ -26,7 +26,7 @@ export function mayWrite({ gate }: GroupHost, deviceKey: string): boolean {
 }
 
 /** How a charter names the locks in force; undefined in a space that has none. */
-export function locksHashOf({ crypto, gate }: GroupHost): string | undefined {
+export function locksHashOf({ crypto, gate }: Pick<GroupHost, 'crypto' | 'gate'>): string | undefined {
   const ids = gate?.access.locks.map(({ batch }) => fromHex(batch.id));
   return ids && toHex(crypto.hashParts('peerloom/charter-locks', ids).subarray(0, locksHashBytes));
 }

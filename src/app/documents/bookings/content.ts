@@ -28,10 +28,10 @@ export function copy(session: SpaceSession, from: DocumentId, to: DocumentId): v
 export function asMarkdown(session: SpaceSession, documentId: DocumentId, title: string): string {
   const sheet = sheetOf(session, documentId);
   if (session.isReader) {
-    const lines = requestsOf(sheet).map(
+    const lines = requestsOf(sheet, session.group).map(
       one => `- ${literal(one.bookable.title) || words.untitled}: ${literal(askedWords(one))}`,
     );
-    return `${[`# ${literal(title)}`, '', words.reader.about[0], '', ...lines].join('\n')}\n`;
+    return `${[`# ${literal(title)}`, '', ...lines].join('\n')}\n`;
   }
   const wished = new Set(sheet.wishes.map(({ name }) => name));
   return bookingsAsMarkdown(title, sheet, bookable =>
@@ -94,15 +94,12 @@ function takingsOf(session: SpaceSession, { wishes }: BookingSheet, bookable: Bo
 /** How much is free, and who has what. */
 export function asTables(session: SpaceSession, documentId: DocumentId): readonly Table[] {
   const sheet = sheetOf(session, documentId);
-  if (session.isReader) {
-    const rows = requestsOf(sheet).flatMap(({ bookable, wishes }) =>
-      wishes.map(wish => {
-        const asked = wish.wallMs === undefined ? undefined : new Date(wish.wallMs);
-        return [bookable.title, seatOf(bookable, wish), wish.who, asked];
-      }),
-    );
-    return [{ ...words.reader.table, rows }];
-  }
+  const requests = requestsOf(sheet, session.group).flatMap(({ bookable, wishes }) =>
+    wishes.map(wish => {
+      const asked = wish.wallMs === undefined ? undefined : new Date(wish.wallMs);
+      return [bookable.title, seatOf(bookable, wish), wish.who, asked];
+    }),
+  );
   const all = sheet.bookables.map(bookable => ({ bookable, takings: takingsOf(session, sheet, bookable) }));
   const { free, bookings, states } = words.tables;
   return [
@@ -114,6 +111,7 @@ export function asTables(session: SpaceSession, documentId: DocumentId): readonl
         return [title, places, confirmed, held, places - takings.length];
       }),
     },
+    ...(session.isReader ? [{ ...words.reader.table, rows: requests }] : []),
     {
       ...bookings,
       rows: all.flatMap(({ takings }) =>
@@ -131,15 +129,7 @@ export function asTables(session: SpaceSession, documentId: DocumentId): readonl
 
 export function asJson(session: SpaceSession, documentId: DocumentId): Readonly<Record<string, unknown>> {
   const sheet = sheetOf(session, documentId);
-  if (session.isReader)
-    return {
-      bookings: requestsOf(sheet).map(({ bookable, wishes }) => {
-        const { title, kind, places } = bookable;
-        const requests = wishes.map(wish => ({ place: seatOf(bookable, wish), name: wish.who }));
-        return { title, kind, places, requests };
-      }),
-    };
-  const bookings = sheet.bookables.map(bookable => {
+  const bookings = requestsOf(sheet, session.group).map(({ bookable, wishes }) => {
     const { title, kind, places } = bookable;
     const takings = takingsOf(session, sheet, bookable);
     const those = (wanted: Taking['state']) =>
@@ -150,16 +140,17 @@ export function asJson(session: SpaceSession, documentId: DocumentId): Readonly<
           name,
           ...(wallMs === undefined ? {} : { asked: new Date(wallMs).toISOString() }),
         }));
-    return { title, kind, places, confirmed: those('confirmed'), held: those('held') };
+    const requests = wishes.map(wish => ({ place: seatOf(bookable, wish), name: wish.who }));
+    // A reader does not learn what is held: those are among the requests.
+    const open = session.isReader ? { requests } : { held: those('held') };
+    return { title, kind, places, confirmed: those('confirmed'), ...open };
   });
   return { bookings };
 }
 
 export function partsOf(session: SpaceSession, documentId: DocumentId): Part[] {
-  return requestsOf(sheetOf(session, documentId)).map(({ bookable: { key, title }, wishes }) => {
-    const standing = wishes.filter(({ name }) =>
-      [undefined, 'confirmed', 'reserved'].includes(session.group.wish(name)?.type),
-    );
-    return { key, from: 0, text: [title, ...new Set(standing.map(({ who }) => who))].join(' · ') };
+  return requestsOf(sheetOf(session, documentId), session.group).map(({ bookable, owners, wishes }) => {
+    const names = new Set([...owners, ...wishes].map(({ who }) => who));
+    return { key: bookable.key, from: 0, text: [bookable.title, ...names].join(' · ') };
   });
 }

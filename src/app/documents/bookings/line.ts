@@ -109,7 +109,8 @@ export class Wishes {
     const owners = [...(group?.owners(bookable.resource) ?? [])].flatMap(([place, name]): Owner[] => {
       const wish = this.#named.get(name);
       if (wish === undefined && bookable.kind === 'tickets') {
-        if (deviceOf(name) !== this.#ours[0]) kept++;
+        // The record also lists tickets in the hands of devices that may be lost.
+        if (view?.state === 'member' && deviceOf(name) !== this.#ours[0]) kept++;
         return [];
       }
       const decided = group?.wish(name);

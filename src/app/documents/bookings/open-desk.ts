@@ -4,7 +4,7 @@ import type { GroupClient } from '../../../replica/group/client.ts';
 import type { SyncStatus } from '../../../replica/status.ts';
 import type { GroupSession, ValuesSession } from '../../session/space-session.ts';
 import { LiveCatalogue } from '../live-catalogue.ts';
-import { isAmong, WishDesk, type Sheets } from '../../../bookings/wish-desk.ts';
+import { isAmong, WishDesk, type Asker, type Sheets } from '../../../bookings/wish-desk.ts';
 
 interface Session {
   readonly catalogue: ValuesSession;
@@ -15,10 +15,15 @@ interface Session {
   valuesOf(documentId: DocumentId): ValuesSession;
 }
 
-export function openDesk(session: Session, client: () => GroupClient | undefined, holdMs: number): WishDesk {
+export function openDesk(
+  session: Session,
+  client: () => GroupClient | undefined,
+  holdMs: number,
+  more: Pick<Asker, 'placeBefore' | 'withoutGroup'> = {},
+): WishDesk {
   const { deviceId, group } = session;
   const isHere = (device: DeviceId): boolean => isAmong(session.status().peers, device);
-  return new WishDesk(sheetsOf(session), { deviceId, group, holdMs, isHere }, client, {
+  return new WishDesk(sheetsOf(session), { deviceId, group, holdMs, isHere, ...more }, client, {
     nowMs: () => performance.now(),
     after: (ms, run) => void setTimeout(run, ms),
   });

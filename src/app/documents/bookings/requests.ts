@@ -1,28 +1,54 @@
-/** All that a reader knows of bookings: who asked for what. */
-import { earlier, type Bookable, type BookingSheet, type Wish } from '../../../bookings/booking-sheet.ts';
+/** Who has which place and who still waits, as a reader's sheet and the search say it. */
+import {
+  confirmedOf,
+  earlier,
+  type Bookable,
+  type BookingSheet,
+  type Decisions,
+  type Wish,
+} from '../../../bookings/booking-sheet.ts';
 import { words } from './words.ts';
 
 export interface Requests {
   readonly bookable: Bookable;
-  /** Those that still stand, the earliest first. */
+  /** Confirmed, by place. */
+  readonly owners: readonly { readonly place: number; readonly who: string }[];
+  /** Those that stand and have no final outcome, the earliest first. */
   readonly wishes: readonly Wish[];
 }
 
-export function requestsOf({ bookables, wishes }: BookingSheet): readonly Requests[] {
+export function requestsOf(
+  { bookables, wishes }: BookingSheet,
+  group: Decisions | undefined,
+): readonly Requests[] {
+  const names = new Map(wishes.map(({ name, who }) => [name, who]));
   const open = new Map(bookables.map(({ resource }): [string, Wish[]] => [resource, []]));
-  for (const wish of wishes.toSorted(earlier))
-    if (!wish.isWithdrawn && !wish.isPutAway) open.get(wish.resource)?.push(wish);
-  return bookables.map(bookable => ({ bookable, wishes: open.get(bookable.resource) ?? [] }));
+  for (const wish of wishes.toSorted(earlier)) {
+    const { type = 'reserved' } = group?.wish(wish.name) ?? {};
+    if (!wish.isWithdrawn && !wish.isPutAway && type === 'reserved') open.get(wish.resource)?.push(wish);
+  }
+  return bookables.map(bookable => ({
+    bookable,
+    owners: [...confirmedOf(group, bookable, name => names.has(name))].map(([place, name]) => ({
+      place,
+      who: names.get(name) ?? words.someone,
+    })),
+    wishes: open.get(bookable.resource) ?? [],
+  }));
 }
 
 /** Undefined: no particular place was asked for. */
-export const seatOf = ({ kind }: Bookable, { place }: Wish): number | undefined =>
+export const seatOf = ({ kind }: Bookable, { place }: Pick<Wish, 'place'>): number | undefined =>
   kind === 'seats' && place > 0 ? place : undefined;
 
-export function askedWords({ bookable, wishes }: Requests): string {
-  const asked = wishes.map(wish => {
-    const seat = seatOf(bookable, wish);
-    return (seat === undefined ? '' : `${words.seat(seat)}: `) + words.reader.asked(wish.who);
-  });
-  return asked.join(' · ') || words.reader.nobody;
+export function askedWords({ bookable, owners, wishes }: Requests): string {
+  const seated = (one: Pick<Wish, 'place'>, said: string): string => {
+    const seat = seatOf(bookable, one);
+    return seat === undefined ? said : `${words.seat(seat)}: ${said}`;
+  };
+  const said = [
+    ...owners.map(owner => seated(owner, words.reader.booked(owner.who))),
+    ...wishes.map(wish => seated(wish, words.reader.asked(wish.who))),
+  ];
+  return said.join(' · ') || words.reader.nobody;
 }

@@ -35,7 +35,7 @@ export function quietSinceMs(ownMs: number | undefined, days: number | undefined
   return ownMs === undefined || writtenMs === undefined ? (ownMs ?? writtenMs) : Math.max(ownMs, writtenMs);
 }
 
-/** Offered once they have been away for weeks, behind the explanation of what it costs. */
+/** Offered once they have been away for weeks, or to a restored device, behind the explanation of what it costs. */
 export function takeOverFrom(
   group: GroupSession | undefined,
   view: GroupView | undefined,
@@ -45,9 +45,10 @@ export function takeOverFrom(
   if (group === undefined || view === undefined) return nothing;
   const refusal = group.recoverable();
   if (refusal?.reason === 'not-needed' || refusal?.reason === 'under-way') return nothing;
-  if (sinceMs === undefined) return nothing;
+  const { isRestored } = group;
+  if (sinceMs === undefined && !isRestored) return nothing;
   const nowMs = Date.now();
-  if (nowMs < sinceMs + givenUpAfterMs)
+  if (!isRestored && sinceMs !== undefined && nowMs < sinceMs + givenUpAfterMs)
     return html`<p class="take-over">${words.takeOver.soon(dayOf(sinceMs + givenUpAfterMs, nowMs))}</p>`;
   const isFirst = view.state === 'none';
   const ask = async (event: Event): Promise<void> => {
@@ -61,7 +62,9 @@ export function takeOverFrom(
   };
   const { takeOver } = words;
   return html`<div class="take-over">
-    <p>${isFirst ? takeOver.first : takeOver.later} ${takeOver.cost}</p>
+    <p>
+      ${isRestored ? words.restored.takeOver : isFirst ? takeOver.first : takeOver.later} ${takeOver.cost}
+    </p>
     ${
       refusal === undefined
         ? html`<button type="button" class="button" @click=${(event: Event) => void ask(event)}>
@@ -71,7 +74,9 @@ export function takeOverFrom(
     }
     <dialog aria-label=${takeOver.title}>
       <h2>${takeOver.title}</h2>
-      <p>${isFirst ? takeOver.sure : takeOver.unseen(dayOf(sinceMs, nowMs))}</p>
+      <p>
+        ${isRestored ? words.restored.sure : isFirst ? takeOver.sure : takeOver.unseen(dayOf(sinceMs ?? nowMs, nowMs))}
+      </p>
       <p>${takeOver.risk}</p>
       <form method="dialog" class="choices">
         <button class="button" value="no">${takeOver.wait}</button>

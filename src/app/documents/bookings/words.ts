@@ -57,8 +57,8 @@ export const words = {
   full: 'Limit reached',
 
   reader: {
-    about: ['You see requests, not what is confirmed.', 'Only devices that can edit learn who got a place.'],
-    places: (places: number): string => countOf(places, 'place'),
+    about: ['You can see who has booked what.', 'To book, you need a link that can edit.'],
+    booked: (who: string): string => `${who}, confirmed`,
     asked: (who: string): string => `${who} asked`,
     nobody: 'No requests',
     table: { name: 'Requests', head: ['What', 'Place', 'Name', 'Requested'] },
@@ -94,6 +94,14 @@ export const words = {
     dismissOne: (title: string): string => `Dismiss: ${title}`,
     you: 'You',
     more: (count: number): string => `${String(count)} more`,
+  },
+
+  restored: {
+    sentence: 'Restored from a backup, with the bookings that were confirmed by then.',
+    detail:
+      'With the next booking, this device takes over confirming them. If others still have this space, go online with them first.',
+    takeOver: 'If the devices that confirmed bookings are lost, this device can go on from the backup.',
+    sure: 'Do this only if you know that they’re lost. Bookings confirmed after the backup aren’t known here.',
   },
 
   takeOver: {

@@ -333,9 +333,13 @@ export class WsBookings extends LitElement implements DocumentElement {
 
   override render(): TemplateResult | typeof nothing {
     if (this.values === undefined || this.documentId === undefined) return nothing;
-    if (this.isReader) return readersSheet(titleField(this, words.sheetName, words.placeholder), this.#sheet);
+    if (this.isReader)
+      return readersSheet(titleField(this, words.sheetName, words.placeholder), this.#sheet, this.group);
     const { view } = this.#deciding;
-    const { tone, sentence, detail } = decidingWords(view, this.nameOfDevice);
+    const { tone, sentence, detail } =
+      this.group?.isRestored === true && view?.state === 'none'
+        ? { tone: 'calm', ...words.restored }
+        : decidingWords(view, this.nameOfDevice);
     const next = nextWords(view, this.nameOfDevice);
     return html`<div class="sheet">
       ${titleField(this, words.sheetName, words.placeholder)}

@@ -16,3 +16,11 @@ export async function soonStable(context: BrowserContext): Promise<BrowserContex
   });
   return context;
 }
+
+/** The founder's device stays the only voter, however long a test takes. */
+export async function neverStable(context: BrowserContext): Promise<BrowserContext> {
+  await context.addInitScript(() => {
+    globalThis.peerloomGroupTuning = tuning => ({ ...tuning, bounds: { ...tuning.bounds, stableMs: 1e9 } });
+  });
+  return context;
+}

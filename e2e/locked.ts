@@ -4,7 +4,7 @@ import type { DeviceId } from '../src/base/ids.ts';
 import type { LockState } from '../src/space/locks/locks.ts';
 import type { Writer } from './writer.ts';
 
-/** A page that follows a lock loads again, and answers nothing meanwhile. */
+/** Undefined while the page is loading. */
 export function lockStateOf({ page }: Writer): Promise<LockState | undefined> {
   return page.evaluate(() => globalThis.peerloom?.session.lockState()).catch(() => undefined);
 }

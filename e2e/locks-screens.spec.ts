@@ -1,45 +1,21 @@
 /** Reading links, new links and offers, through the screens alone. */
 import { randomBytes } from 'node:crypto';
 import { join } from 'node:path';
-import type { Browser, Locator } from '@playwright/test';
 import { createSignalingServer } from '../signaling-server/server.ts';
 import { encodeLinkFragment } from '../src/base/space-keys.ts';
+import {
+  askToRemove,
+  button,
+  come,
+  notice,
+  person,
+  pressAndFollow,
+  takeLink,
+  turnOnReading,
+} from './access-screens.ts';
 import { freePort } from './server.ts';
 import { expect, test } from './test.ts';
-import { Writer } from './writer.ts';
-
-const button = ({ page }: Writer, name: string): Locator => page.getByRole('button', { name, exact: true });
-const notice = ({ page }: Writer): Locator => page.getByRole('region', { name: 'Lock of this space' });
-const linkField = ({ page }: Writer): Locator => page.getByRole('textbox', { name: 'Invitation link' });
-const person = ({ page }: Writer, name: string): Locator =>
-  page.getByRole('region', { name: 'People' }).getByRole('listitem').filter({ hasText: name });
-
-const come = async (browser: Browser, link: string, name: string): Promise<Writer> =>
-  Writer.open(await browser.newContext(), link, name);
-
-/** Presses a button after which the space opens again. */
-async function pressAndReload(writer: Writer, name: string): Promise<void> {
-  await Promise.all([writer.page.waitForEvent('load', { timeout: 60_000 }), button(writer, name).click()]);
-  await writer.ready();
-}
-/** Takes the link that Share shows, and closes it. */
-async function takeLink(writer: Writer): Promise<string> {
-  const link = await linkField(writer).inputValue();
-  await writer.page.getByRole('dialog').getByRole('button', { name: 'Close' }).click();
-  return link;
-}
-async function turnOnReading(founder: Writer): Promise<string> {
-  await button(founder, 'Share').click();
-  await founder.page.getByRole('radio', { name: 'Can read' }).check();
-  await pressAndReload(founder, 'Turn on reading links');
-  await expect(founder.page.getByRole('radio', { name: 'Can read' })).toBeChecked();
-  return takeLink(founder);
-}
-async function askToRemove(writer: Writer, name: string): Promise<void> {
-  await writer.beside('People');
-  await button(writer, `${name}: more`).click();
-  await writer.page.getByRole('menuitem', { name: 'Remove…' }).click();
-}
+import type { Writer } from './writer.ts';
 
 test('a reading link shows the page as it is written, and nothing to write with', async ({
   browser,
@@ -83,15 +59,17 @@ test('a new link ends the old one, whose guest is told whom to ask; members go o
   await button(ana, 'Share').click();
   await ana.page.getByText('Links that work').click();
   await button(ana, 'Make a new link…').click();
-  await expect(ana.page.getByRole('checkbox', { name: /^Bo/ })).toBeChecked();
-  await pressAndReload(ana, 'Make a new link');
-  await expect(ana.page.getByRole('dialog')).toContainText('1 of 2 devices has the new lock. Missing: Bo.');
+  await ana.page.getByRole('radiogroup', { name: 'Bo' }).getByRole('radio', { name: 'Stays' }).check();
+  await pressAndFollow(ana, 'Make a new link');
+  await expect(ana.page.getByRole('dialog')).toContainText(
+    '1 of 2 devices has the change of access. Missing: Bo.',
+  );
   const link = await takeLink(ana);
   expect(link).not.toBe(old);
 
   await bo.openPill();
   await bo.page.getByRole('switch', { name: 'Network', exact: true }).click();
-  await expect(notice(bo)).toContainText('Ana changed the lock of this space.');
+  await expect(notice(bo)).toContainText('Ana changed who has access to this space.');
   await expect(person(ana, 'Bo')).toContainText('Here');
   await expect(ana.page.getByText('Missing: Bo.').filter({ visible: true })).toHaveCount(0);
 
@@ -118,7 +96,7 @@ test('the removed are told, keep their copy, and come back by a new link', async
   await eli.page.keyboard.press('Escape');
 
   await askToRemove(ana, 'Eli');
-  await pressAndReload(ana, 'Remove Eli');
+  await pressAndFollow(ana, 'Remove Eli');
   await expect(notice(ana)).toContainText('No longer in it: Eli.');
   await expect(notice(eli)).toContainText('ask Ana for a new link');
   await ana.append('After.');
@@ -163,11 +141,11 @@ test('in a space that nobody founded, a lock is an offer', { tag: '@slow' }, asy
 
   await askToRemove(ana, 'Eli');
   await button(ana, 'Go on without Eli’s device…').click();
-  await pressAndReload(ana, 'Ask the others to go along');
+  await pressAndFollow(ana, 'Ask the others to go along');
   await expect(notice(bo)).toContainText(
     'Ana goes on with these 2 devices. Go along? Ana, you. Without: Eli.',
   );
-  await pressAndReload(bo, 'Go along');
+  await pressAndFollow(bo, 'Go along');
   await bo.append('After.');
   await ana.shows('Before. Bo. Eli. After.');
   await eli.shows('Before. Bo. Eli. ');
@@ -202,7 +180,7 @@ test(
 
       await turnOnReading(ana);
       const note = ({ page }: Writer) =>
-        page.getByRole('link', { name: 'Reload: this space has a new lock' });
+        page.getByRole('link', { name: 'Reload: access to this space has changed' });
       await expect(note(bo)).toBeVisible();
       await bo.append('Meanwhile.');
       await bo.kept();

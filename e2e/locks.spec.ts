@@ -207,7 +207,7 @@ test(
       for (
         let after = 0;
         session !== undefined && after < 10;
-        after += Number(session.lockState()?.isMoving === true)
+        after += Number(session.lockState()?.lock !== undefined)
       ) {
         const at = session.page.text().length;
         session.page.replace(at, at, 'b');

@@ -67,7 +67,7 @@ export class Phone {
     });
     const { replica, driver, mesh } = member;
     const levers = new NetworkLevers(
-      replica,
+      { replica },
       {
         subscribe: notify => {
           listeners.push(notify);

@@ -276,12 +276,10 @@ test(
 
 /** Signs a lock that lists nobody else, and waits until the tab has opened the space again. */
 async function lockAlone(writer: Writer): Promise<void> {
-  const opened = writer.page.waitForEvent('load');
   await writer.page.evaluate(async () => {
     const locks = await globalThis.peerloom?.session.locks();
     void locks?.lock({ stay: [], name: 'Ana' });
   });
-  await opened;
   await writer.page.waitForFunction(() => globalThis.peerloom?.session.lockState()?.lock !== undefined);
 }
 

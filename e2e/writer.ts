@@ -193,6 +193,13 @@ export class Writer {
 
   async shareLink(): Promise<string> {
     await this.page.getByRole('button', { name: 'Share' }).click();
+    // Under a lock, an editing link is made only when it is chosen.
+    const isUnchosen = await this.page.evaluate(() => {
+      // The first release has no locks.
+      const session = globalThis.peerloom?.session;
+      return session && 'lockState' in session && session.lockState()?.hasEditLink === false;
+    });
+    if (isUnchosen === true) await this.page.getByRole('radio', { name: 'Can edit' }).check();
     const link = await this.page.getByRole('textbox', { name: 'Invitation link' }).inputValue();
     await this.page.keyboard.press('Escape');
     await expect(this.page.getByRole('dialog')).toBeHidden();

@@ -10,6 +10,7 @@ import { Group } from '../src/replica/group/group.ts';
 import type { Traits } from '../src/replica/group/messages.ts';
 import { PeerNetwork } from '../src/replica/peers/peer-network.ts';
 import { cleanName } from '../src/replica/peers/profile.ts';
+import { DeviceNames } from '../src/replica/peers/device-names.ts';
 import {
   NodeMember,
   nodeRandom,
@@ -62,6 +63,8 @@ export class AlwaysOn extends NodeMember {
     const parts = await openNodeParts({ ...place, offline }, config, {
       shown: ({ type }) => {
         if (type === 'group' || type === 'document-changed') queueMicrotask(writeRecord);
+        // Not within the step that reports it.
+        if (type === 'status-changed') queueMicrotask(writeName);
         if (type === 'own-log-elsewhere') peer.isNamedAnew = true;
       },
       reopen: () => (peer.hasNewLock = true),
@@ -72,6 +75,11 @@ export class AlwaysOn extends NodeMember {
     // It mostly leads. What it leaves to another leader, it looks at again with the next change.
     const writeRecord = (): void => {
       if (!driver.isClosed) record.write(performance.now());
+    };
+    const names = new DeviceNames(driver);
+    names.read();
+    const writeName = (): void => {
+      if (!driver.isClosed) names.publish({ name, isAlwaysOn: true });
     };
     driver.meet(PeerNetwork);
     driver.open({ name: cleanName(name), colour });

@@ -85,16 +85,21 @@ function tell(news: News, { dataDir, signalingUrls }: AlwaysOnOptions, { say, wa
       );
       break;
     case 'new-lock':
-      say(`The space has a new lock, and this copy has its key. It keeps the key in ${dataDir}.`);
+      say(`Access to the space has changed, and this copy has the new key. It keeps the key in ${dataDir}.`);
       break;
     case 'left-out':
       warn(
-        `${quoted(news.name)} has given the space a new lock that leaves this copy out. It keeps what it has, and gets nothing new. To let it in again, start it with a new link from Share.`,
+        `${quoted(news.name)} has gone on without this copy. It keeps what it has, and gets nothing new from them. To let it in again, start it with a new link from Share.`,
+      );
+      break;
+    case 'left-behind':
+      warn(
+        `${quoted(news.name)} and others have gone on without this copy, so it has stopped confirming bookings. To follow them, start it with a new link from their Share. To go on without them, remove them in the app.`,
       );
       break;
     case 'offer':
       warn(
-        `${quoted(news.name)} goes on under a new lock, and nothing proves that they made the space. To go along, start this copy with a new link from their Share.`,
+        `${quoted(news.name)} asks everyone to go on with them, and a copy cannot answer that. This copy needs a new link: to go along, start it with one from their Share.`,
       );
       break;
     case 'unreached':

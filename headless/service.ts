@@ -22,7 +22,7 @@ const unreachedLooks = 60;
 export type News =
   | { readonly type: 'copied' | 'alone-again' | 'renamed' | 'new-lock' }
   /** A lock does not list this device, or is an offer that nobody here can answer. */
-  | { readonly type: 'left-out' | 'offer'; readonly name: string }
+  | { readonly type: 'left-out' | 'left-behind' | 'offer'; readonly name: string }
   /** No signaling server can be reached, or one can again. */
   | { readonly type: 'unreached' | 'reached' }
   /** The disk refuses new words, or accepts them again. */
@@ -40,8 +40,8 @@ export class Service {
   #beginning: Promise<void> | undefined;
   #looksUnreached = 0;
   #notKept = '';
-  /** When the last lock that it has told of was made. */
-  #toldLockMs: number | undefined;
+  /** The last news of a lock that it has reported. */
+  #toldLock = '';
 
   private constructor(options: AlwaysOnOptions, peer: AlwaysOn, tell: (news: News) => void) {
     // The folder was moved only before this first start.
@@ -108,11 +108,13 @@ export class Service {
   }
 
   #lookAtLocks(): void {
-    const { leftOut, offer } = this.#peer.locks.state;
-    const lock = leftOut ?? offer;
-    if (lock === undefined || lock.wallMs === this.#toldLockMs) return;
-    this.#toldLockMs = lock.wallMs;
-    this.#tell({ type: leftOut === undefined ? 'offer' : 'left-out', name: lock.name });
+    const { leftOut, leftBehind, offer } = this.#peer.locks.state;
+    const accepted = leftBehind?.acceptedBy && leftBehind;
+    const lock = accepted ?? leftOut ?? offer ?? leftBehind;
+    const type = accepted ? 'left-behind' : lock === offer ? 'offer' : 'left-out';
+    if (lock === undefined || this.#toldLock === `${type} ${String(lock.wallMs)}`) return;
+    this.#toldLock = `${type} ${String(lock.wallMs)}`;
+    this.#tell({ type, name: lock.name });
   }
 
   #beginAnew(news: News): void {

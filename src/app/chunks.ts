@@ -70,6 +70,10 @@ export const load = {
   },
   /** With the first lock that the space has or hears of. */
   spaceLocks: kept(() => import('../space/locks/space-locks.ts')),
+  /** When this tab follows a lock. */
+  reconnect: () => import('./runtime/reconnect.ts'),
+  /** On a device that reads. */
+  unsharedWords: () => import('./runtime/unshared-words.ts'),
   /** With the first link that has to go through the server. */
   relay: () => import('./runtime/relay.ts'),
   /** What is shown where no document is. */

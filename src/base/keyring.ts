@@ -27,6 +27,19 @@ export interface Keyring {
   readonly rooms: readonly { readonly secret: string; readonly leftMs: number }[];
   /** A link that was opened on this copy, and whose lock has not been seen yet. */
   readonly invited?: Key;
+  /**
+   * Verified batches that the device does not go by, and must remember while it is offline: a lock
+   * that leaves it out, an open offer, an acceptance.
+   */
+  readonly news?: readonly string[];
   /** Roots of offers that the person has declined, in hex. */
   readonly declined: readonly string[];
+}
+
+/**
+ * Whether the device has left the key under which a replica works. `secret` is undefined for the
+ * key from before the first lock.
+ */
+export function isReplaced(stored: Keyring | undefined, secret: string | undefined): boolean {
+  return stored?.key !== undefined && stored.key.secret !== secret;
 }

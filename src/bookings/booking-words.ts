@@ -59,6 +59,9 @@ export function wishWords(
       words: owner === undefined ? 'Taken' : `Taken by ${owner}`,
       actions: ['put-away'],
     };
+  // The device was removed, and the ticket that it had in hand went back on sale.
+  if (state?.type === 'cancelled' && !isWithdrawn)
+    return { tone: 'broken', words: 'No longer confirmed', actions: ['put-away'] };
   if (state?.type === 'expired')
     return { tone: 'broken', words: 'No longer held: the time ran out', actions: ['put-away'] };
   if (state?.type === 'reserved' && isHeld && !isWanted && !isWithdrawn) {
@@ -88,7 +91,10 @@ export const noRoomWords = `This space has reached its limit of ${resourcesMax.t
 /** Enough are there, though they may still be finding out who leads. */
 const canDecide = (group: GroupView | undefined): boolean =>
   group?.decides === true ||
-  (group?.state === 'member' && group.voters.length > 0 && group.reachable >= group.majority);
+  (group?.state === 'member' &&
+    group.isPaused !== true &&
+    group.voters.length > 0 &&
+    group.reachable >= group.majority);
 
 /** Whose device has to come online for a decision: `Ana’s device`, `Ana’s or Bo’s device`. */
 export function nextWords(
@@ -125,10 +131,27 @@ export interface DecidingWords {
 export function decidingWords(
   group: GroupView | undefined,
   nameOfDevice: (deviceId: DeviceId) => string | undefined,
+  needsLink: (deviceId: DeviceId) => boolean = () => false,
 ): DecidingWords {
   const name = (deviceId: DeviceId | undefined): string => nameOf((deviceId && nameOfDevice(deviceId)) ?? '');
   if (group === undefined) return { tone: 'calm', sentence: 'Connecting…', detail: '' };
   const { state, voters, reachable, majority, protection } = group;
+  if (group.isPaused)
+    return {
+      tone: 'waiting',
+      sentence: 'The others went on without this device, so it confirms no bookings.',
+      detail:
+        'What you see here may be out of date. Open a new link from them, or choose “Go on separately” above.',
+    };
+  const stranded = voters.find(
+    ({ isReachable, deviceId }) => !isReachable && deviceId && needsLink(deviceId),
+  );
+  if (stranded !== undefined && reachable < majority)
+    return {
+      tone: 'waiting',
+      sentence: `The always-on copy “${name(stranded.deviceId)}” needs a new link, so new bookings wait.`,
+      detail: 'Get one from Share, and start the copy again with it.',
+    };
   if (state === 'none' || state === 'waiting' || voters.length === 0 || protection === undefined)
     return {
       tone: 'waiting',

@@ -52,3 +52,23 @@ test('what was given out is settled once its sheet has it, and handed back when 
     expect(client.settled).toEqual([isWished]);
   }
 });
+
+test('tickets in the hand of a removed device are freed once, and those that it gave out stay', () => {
+  const { document, places } = hall();
+  const [, bookable] = readBookables(document, sheetId);
+  const [given, inHand, anothers] = [
+    `${deviceId}.${'0'.repeat(16)}`,
+    `${deviceId}.${'1'.repeat(16)}`,
+    `${'c'.repeat(32)}.${'2'.repeat(16)}`,
+  ];
+  document.transact(() => {
+    addWish(document, { deviceId, who: 'Eli', colour: 1, bookable: bookable!, place: 0, random: given });
+  });
+  const cancelled: string[] = [];
+  const client = {
+    owners: () => new Map([given, inHand, anothers].map((name, at) => [at + 1, name])),
+    cancel: (name: string) => void cancelled.push(name),
+  };
+  for (const removed of [[], [deviceId], [deviceId]]) places.freeTicketsOf(client, removed);
+  expect(cancelled).toEqual([inHand]);
+});

@@ -3,10 +3,10 @@
  * (`src/replica/group/places-in-hand.ts`). Sheets say what is alike, and whether what was given out
  * has come into one: a page may have been killed in between.
  */
-import type { DocumentId } from '../base/ids.ts';
+import type { DeviceId, DocumentId } from '../base/ids.ts';
 import type { Document } from '../crdt/document/document.ts';
 import type { GroupClient } from '../replica/group/client.ts';
-import { readBookables } from './booking-sheet.ts';
+import { deviceOf, readBookables } from './booking-sheet.ts';
 
 /** By then a wish is on the disk, */
 const keptAfterMs = 5000;
@@ -17,6 +17,8 @@ type Client = Pick<GroupClient, 'setAlike' | 'unsettled' | 'settle'>;
 
 export class PlacesAlike {
   readonly #sheets = new Map<DocumentId, { readonly document: Document; alike: [string, number][] }>();
+  /** Tickets whose cancellation has not been answered. */
+  readonly #freeing = new Set<string>();
   readonly #seenMs = new Map<string, number>();
 
   /** A sheet is there, or says something else. */
@@ -26,6 +28,19 @@ export class PlacesAlike {
       document,
       alike: tickets.map(({ resource, places }) => [resource, places]),
     });
+  }
+
+  /** Cancels the tickets that removed devices had in hand: they can neither give them out nor back. */
+  freeTicketsOf(client: Pick<GroupClient, 'owners' | 'cancel'>, removed: readonly DeviceId[]): void {
+    if (removed.length === 0) return;
+    for (const { document, alike } of this.#sheets.values())
+      for (const name of alike.flatMap(([resource]) => [...client.owners(resource).values()])) {
+        const isStuck =
+          removed.some(device => device === deviceOf(name)) && !document.map('wishes').has(name);
+        if (!isStuck || this.#freeing.has(name)) continue;
+        this.#freeing.add(name);
+        client.cancel(name, () => this.#freeing.delete(name));
+      }
   }
 
   /** `isShown`: whether a sheet is in the list, and not deleted. */

@@ -20,6 +20,7 @@ import type { SyncStatus } from '../replica/status.ts';
 import { releaseKeyOf } from '../replica/group/person-keys.ts';
 import { answerIn, readAnswer, writeAnswer, type Answer } from './answers.ts';
 import { earlier, readBookables, readWishes, type Wish } from './booking-sheet.ts';
+import { noteConflicts, unnoted } from './conflicts.ts';
 import { PlacesAlike } from './places-alike.ts';
 import type { GroupView } from '../replica/group/view.ts';
 
@@ -53,6 +54,8 @@ export interface Asker {
   isHere(device: DeviceId): boolean;
   /** The place that an earlier epoch confirmed for a wish, by the decider's record. */
   placeBefore?(wish: string): number | undefined;
+  /** The devices that a lock has removed, once all that they wrote before it is here. */
+  removed?(): readonly DeviceId[];
   /** A sheet has changed, and no group is known. */
   withoutGroup?(): void;
 }
@@ -120,10 +123,14 @@ export class WishDesk {
       if (isNew) sheet.wishes = undefined;
       if (client !== undefined && view?.state === 'member')
         this.#submit(client, documentId, sheet, view.leader?.isReachable === true);
+      const conflicts = unnoted(sheet.values.document, view?.conflicts ?? []);
+      if (conflicts.length > 0) sheet.values.transact(document => noteConflicts(document, conflicts));
     }
     if (view?.state === 'none') this.#asker.withoutGroup?.();
     const shown = new Set(sheets.flatMap(({ documentId, isShown }) => (isShown ? [documentId] : [])));
     if (client !== undefined) this.#alike.look(client, this.#timers.nowMs(), id => shown.has(id));
+    if (client !== undefined && view?.decides === true)
+      this.#alike.freeTicketsOf(client, this.#asker.removed?.() ?? []);
   }
   #follow(documentId: DocumentId): Sheet {
     const values = this.#sheets.valuesOf(documentId);

@@ -19,6 +19,7 @@ export class JoinedGroup {
   readonly #parts: Parts;
   readonly #isOnline: () => boolean;
   #group: Group | undefined;
+  #isPaused = false;
 
   constructor(parts: Parts, isOnline: () => boolean) {
     this.#parts = parts;
@@ -47,7 +48,14 @@ export class JoinedGroup {
       reached: () => (this.#isOnline() ? (this.#parts.peerNetwork?.reached() ?? []) : []),
       ...output,
     });
+    if (this.#isPaused) this.#group.setPaused(true);
     return this.#group;
+  }
+
+  /** Holds for a member that joins later, too. */
+  setPaused(isPaused: boolean): void {
+    if (isPaused !== this.#isPaused) this.#group?.setPaused(isPaused);
+    this.#isPaused = isPaused;
   }
 
   /** False if it was not a message of the group's. */

@@ -104,15 +104,28 @@ export interface ReplicaPorts {
 }
 
 export class ReplicaDriver {
-  /** For reading. A direct call that changes it returns effects, which must go to `run`. */
-  readonly replica: Replica;
+  #replica: Replica;
   readonly #ports: ReplicaPorts;
   #wakeAtMs = Infinity;
   #closed = false;
 
   constructor(replica: Replica, ports: ReplicaPorts) {
-    this.replica = replica;
+    this.#replica = replica;
     this.#ports = ports;
+  }
+
+  /** For reading. A direct call that changes it returns effects, which must go to `run`. */
+  get replica(): Replica {
+    return this.#replica;
+  }
+
+  /**
+   * Drives another replica on the same ports, and ignores the answers that are still due to the one
+   * before. That one must have no link and no commit under way.
+   */
+  replace(replica: Replica): void {
+    this.#replica = replica;
+    this.#wakeAtMs = Infinity;
   }
 
   step(input: Input): void {
@@ -209,6 +222,9 @@ export class ReplicaDriver {
   join(begin: (host: GroupHost) => Group): void {
     this.run(this.replica.join(begin));
   }
+  pauseGroup(isPaused: boolean): void {
+    this.run(this.replica.pauseGroup(isPaused));
+  }
   /** Undefined if no group has been joined. */
   withGroup<Value>(call: (group: Group) => Value): Value | undefined {
     let value: Value | undefined;
@@ -216,16 +232,21 @@ export class ReplicaDriver {
     return value;
   }
 
+  #answer(asker: Replica, input: Input): void {
+    if (asker === this.#replica) this.step(input);
+  }
+
   #do(effect: Effect): void {
+    const asker = this.#replica;
     switch (effect.type) {
       case 'verify':
         this.#ports.verify(effect, holds => {
-          this.step({ type: 'verified', token: effect.token, holds });
+          this.#answer(asker, { type: 'verified', token: effect.token, holds });
         });
         break;
       case 'sign':
         this.#ports.sign(effect.message, signature => {
-          this.step({ type: 'signed', token: effect.token, signature });
+          this.#answer(asker, { type: 'signed', token: effect.token, signature });
         });
         break;
       case 'dial':
@@ -236,17 +257,17 @@ export class ReplicaDriver {
         break;
       case 'scrub':
         this.#ports.scrub(effect.after, effect.recordsMax, step => {
-          this.step({ type: 'scrubbed', token: effect.token, step });
+          this.#answer(asker, { type: 'scrubbed', token: effect.token, step });
         });
         break;
       case 'rest':
         this.#ports.idle(() => {
-          this.step({ type: 'idle', token: effect.token });
+          this.#answer(asker, { type: 'idle', token: effect.token });
         });
         break;
       case 'keep-rows':
         this.#ports.keepRows(effect.transaction, result => {
-          this.step({ type: 'rows-kept', token: effect.token, result });
+          this.#answer(asker, { type: 'rows-kept', token: effect.token, result });
         });
         break;
       case 'send':

@@ -93,6 +93,10 @@ export class Replica {
   get gate(): Gate | undefined {
     return this.#parts.config.gate;
   }
+  /** Other devices whose batches are in the log, and that may no longer write. */
+  get removedDevices(): readonly DeviceId[] {
+    return this.#parts.devices.out;
+  }
   /** It came by a reading link: it writes no log, and edits change nothing. */
   get isReader(): boolean {
     return this.gate?.isReader === true;
@@ -145,6 +149,10 @@ export class Replica {
    */
   peerIds(): Iterable<ReplicaId> {
     return this.#parts.peerNetwork?.peerIds() ?? [];
+  }
+  /** Our own caret, as the others are told it. */
+  get selection(): PresenceState['selection'] {
+    return this.#parts.carets.own.selection;
   }
   presenceOf(peer: ReplicaId): PresenceState | undefined {
     return this.#parts.peerNetwork?.presence.of(peer);
@@ -487,6 +495,11 @@ export class Replica {
   join(begin: (host: GroupHost) => Group): readonly Effect[] {
     const group = this.#joined.join(begin);
     if (this.hasCopy) group?.copied();
+    return this.#parts.output.take();
+  }
+  /** As `Group.setPaused`. */
+  pauseGroup(isPaused: boolean): readonly Effect[] {
+    this.#joined.setPaused(isPaused);
     return this.#parts.output.take();
   }
   withGroup(run: (group: Group) => void): readonly Effect[] {

@@ -197,7 +197,7 @@ export class SpaceDocuments {
   readonly #values = new Map<DocumentId, ValuesSession>();
   readonly #cursorReaders = new Set<() => void>();
   readonly #readers = new Set<(documentId: DocumentId) => void>();
-  readonly #seams: Seams;
+  #seams: Seams;
 
   /** `edited`: called for each edit that is made here. */
   constructor(driver: ReplicaDriver, edited: () => void = () => undefined) {
@@ -252,6 +252,13 @@ export class SpaceDocuments {
   ): void {
     this.#values.get(documentId)?.tell(changes, author);
     this.changed(documentId);
+  }
+
+  /** The driver has another replica. Tells the readers of values; texts need `textChanged`. */
+  replicaReplaced(): void {
+    this.#seams = new Seams(this.driver.replica);
+    for (const documentId of [...this.#values.keys()]) this.valuesChanged(documentId, [], undefined);
+    this.cursorsMoved();
   }
 
   beginningCame(documentId: DocumentId, author: ReplicaId): void {

@@ -10,6 +10,7 @@ export { serversOf } from './link.ts';
 export type {
   Candidate,
   GoodLink,
+  LeftBehind,
   LockInForce,
   LockRefusal,
   Locks,

@@ -95,13 +95,13 @@ export interface UnknownBody {
   readonly kind: number;
 }
 
-/** Says who may write, and uses no counters. `locks/records.ts` reads it. */
+/** Says who may write (`locks/records.ts`) or what a device is called, and uses no counters. */
 export interface RecordBody {
   readonly type: 'record';
   readonly kind: number;
   readonly bytes: Uint8Array;
 }
-export const recordKinds = { lock: 2, link: 3, entry: 4, receipt: 5 } as const;
+export const recordKinds = { lock: 2, link: 3, entry: 4, receipt: 5, name: 6 } as const;
 
 export type Body = Certificate | Operations | RecordBody | UnknownBody;
 
@@ -142,7 +142,7 @@ function readBody(kind: number, reader: Reader): Body {
     return { type: 'operations', firstCounter, sections };
   }
   const bytes = reader.bytes(reader.left);
-  if (kind <= recordKinds.receipt) return { type: 'record', kind, bytes };
+  if (kind <= recordKinds.name) return { type: 'record', kind, bytes };
   return { type: 'unknown', kind };
 }
 

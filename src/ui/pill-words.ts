@@ -6,6 +6,7 @@
 import { assertNever } from '../base/assert.ts';
 import type { SyncStatus } from '../replica/status.ts';
 import type { IconName } from './icons.ts';
+import { nameOf } from './names.ts';
 import { notKeptReason } from './notice-words.ts';
 import type { Copies } from '../replica/peers/devices.ts';
 import type { LockState } from '../space/locks/locks.ts';
@@ -38,7 +39,19 @@ export function pillWords(status: SyncStatus, joining = false, { isReader, lock 
   const { pill } = status;
   const idle = isReader === true ? 'you read your copy' : 'nothing to send';
   if (lock?.leftOut !== undefined && pill.type !== 'not-kept' && pill.type !== 'together')
-    return { icon: 'alone', tone: 'waiting', word: 'Not on the new lock', detail: '' };
+    return { icon: 'alone', tone: 'waiting', word: 'No access', detail: 'needs a new link' };
+  if (lock?.leftBehind !== undefined && pill.type !== 'not-kept') {
+    const { name, acceptedBy } = lock.leftBehind;
+    if (acceptedBy !== undefined)
+      return { icon: 'alone', tone: 'waiting', word: 'The others went on', detail: 'needs a new link' };
+    if (pill.type === 'alone')
+      return {
+        icon: 'alone',
+        tone: 'waiting',
+        word: `${nameOf(name)} went on without this device`,
+        detail: '',
+      };
+  }
   if (joining && (pill.type === 'only-here' || pill.type === 'alone')) {
     return { icon: 'search', tone: 'calm', word: 'Looking for the others…', detail: '' };
   }

@@ -11,7 +11,7 @@ import type { AuthorOf } from './local-history.ts';
 import { pauseMs } from './stretches.ts';
 
 export class WrittenCount {
-  readonly #replica: Replica;
+  readonly replica: Replica;
   readonly #documentId: DocumentId;
   readonly #authorOf: AuthorOf;
   /** How much of the log has been counted. */
@@ -20,13 +20,13 @@ export class WrittenCount {
   #last: { readonly replicaId: ReplicaId; readonly wallMs: number } | undefined;
 
   constructor(replica: Replica, documentId: DocumentId, authorOf: AuthorOf) {
-    this.#replica = replica;
+    this.replica = replica;
     this.#documentId = documentId;
     this.#authorOf = authorOf;
   }
 
   now(): Written {
-    const replica = this.#replica;
+    const { replica } = this;
     const people = new Set<string>();
     for (const { replicaId, end } of replica.text(this.#documentId).tree.agents.all()) {
       const { self, profile } = this.#authorOf(replicaId);
@@ -39,7 +39,7 @@ export class WrittenCount {
   }
 
   #count(): void {
-    const { delivered } = this.#replica;
+    const { delivered } = this.replica;
     for (let batch = delivered.at(this.#read); batch !== undefined; batch = delivered.at(++this.#read)) {
       const { body, replicaId, stamp } = batch;
       if (!textsIn(body).includes(this.#documentId)) continue;

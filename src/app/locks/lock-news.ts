@@ -1,6 +1,6 @@
 /**
  * What a member is told once about a new lock. A lock lists who is in, so who went is worked out
- * from whom this browser knew, and kept until the next lock.
+ * from the log and from whom this browser knew, and kept until the next lock.
  */
 import { isId, type DeviceId } from '../../base/ids.ts';
 import type { LockInForce, LockState } from '../../space/locks/locks.ts';
@@ -23,17 +23,21 @@ const idOf = ({ deviceId, wallMs }: LockInForce): string => `${deviceId} ${Strin
 /** `before`: the last result, which stands in for a browser that keeps nothing. */
 export function newsOf(
   session: SpaceSession,
-  { lock, links, role }: LockState,
+  { lock, links, role, removed }: LockState,
   before: LockNews | undefined,
 ): LockNews | undefined {
   if (lock === undefined) return undefined;
-  if (before?.lock === idOf(lock)) return before;
-  const kept = keptNews(session);
-  if (kept?.lock === idOf(lock)) return kept;
+  const kept = before?.lock === idOf(lock) ? before : keptNews(session);
+  if (kept?.lock === idOf(lock)) {
+    // The log of a device that was away brings more of them.
+    const more = removed.filter(deviceId => !kept.out.includes(deviceId));
+    if (more.length === 0) return kept;
+    return keepNews(session, { ...kept, out: [...kept.out, ...more], went: [...kept.went, ...more] });
+  }
   const { devices, peers } = session.status();
   const known = new Set([...session.met().keys(), ...devices.map(({ deviceId }) => deviceId)]);
   for (const { deviceId } of [...lock.devices, ...peers]) if (deviceId !== undefined) known.delete(deviceId);
-  const out = [...known];
+  const out = [...new Set([...known, ...removed])];
   // It is no news to those who came after it.
   const cameAfter = role !== 'writer' || links.some(({ entered }) => entered.includes(session.deviceId));
   const went = out.filter(deviceId => kept?.out.includes(deviceId) !== true);

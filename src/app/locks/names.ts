@@ -1,10 +1,10 @@
-/** What the devices of a lock are called. A lock lists keys; names come from meeting people. */
+/** What the devices of a lock are called. A lock lists keys; names come from the log and from meetings. */
 import type { DeviceId } from '../../base/ids.ts';
 import { nameOfDevice } from '../session/devices.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { words } from './words.ts';
 
-/** Undefined: it was never met by name. */
+/** Undefined: neither has a name for it. */
 export function knownName(session: SpaceSession, deviceId: DeviceId | undefined): string | undefined {
   const name = deviceId && nameOfDevice(session, deviceId)?.trim();
   if (name !== undefined && name !== '') return name;
@@ -18,8 +18,10 @@ export function namesOf(session: SpaceSession, devices: readonly DeviceId[]): re
   const others = devices.filter(deviceId => deviceId !== session.deviceId);
   const names = others.flatMap(deviceId => knownName(session, deviceId) ?? []);
   const unmet = others.length - names.length;
+  const counts = new Map<string, number>();
+  for (const name of names) counts.set(name, (counts.get(name) ?? 0) + 1);
   return [
-    ...names,
+    ...[...counts].map(([name, count]) => words.named(name, count)),
     ...(others.length < devices.length ? [words.you] : []),
     ...(unmet > 0 ? [words.unmetAmong(unmet)] : []),
   ];

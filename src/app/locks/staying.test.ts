@@ -1,35 +1,62 @@
 import { expect, test } from 'vitest';
 import { device } from '../testing/plain-status.ts';
-import { proposed, quietMs, ticked, type Listed, type Together } from './staying.ts';
+import { proposalFor, quietMs, withChoice, type Listed, type Occasion, type Together } from './staying.ts';
 
 const nowMs = 10 * quietMs;
-const one = (n: number, name: string | undefined, agoMs = 0): Listed => ({
-  deviceId: device(n),
-  name,
+const member: Listed = {
+  deviceId: device(2),
+  name: 'Cy',
   firstMs: 0,
-  lastMs: nowMs - agoMs,
+  lastMs: nowMs,
   invitedBy: undefined,
-});
-const listed = [
-  one(1, 'Eli'),
-  one(2, 'Eli'),
-  one(3, undefined),
-  one(4, 'Dee', quietMs + 1),
-  one(5, 'Bo', quietMs),
-];
-const elis = [device(1), device(2)];
-const together: Together = deviceId => (elis.includes(deviceId) ? elis : [deviceId]);
+  link: undefined,
+  lastEdit: undefined,
+  wasKept: false,
+  isNamed: true,
+  isMet: false,
+  isOurs: false,
+  isAlwaysOn: false,
+  isLate: false,
+};
+const removing: Occasion = { type: 'remove', going: [device(1)], goingName: 'Eli', nowMs };
+const renewing: Occasion = { type: 'renew', going: [], goingName: undefined, nowMs };
+const copy = { isAlwaysOn: true, isMet: true };
 
-test('with the removed go their other devices, strangers, and those not seen for over 90 days', () => {
-  expect([...proposed(listed, [device(1)], together, nowMs)]).toEqual([device(5)]);
+test.each<[string, Partial<Listed>, onRemoval: boolean | undefined, onNewLink: boolean | undefined]>([
+  ['a member who was never met', {}, true, undefined],
+  ['a member who was met', { isMet: true }, true, undefined],
+  ['a member who was kept the last time', { wasKept: true }, true, true],
+  ['our other device', { isOurs: true, name: 'Eli', isLate: true }, true, true],
+  ['a device with the name of the removed', { name: ' eli', wasKept: true }, false, true],
+  ['a device that came by the link of the removed', { invitedBy: device(1) }, undefined, undefined],
+  ['a device without name, edit or meeting', { isNamed: false }, undefined, false],
+  ['a device without a name that was met', { isNamed: false, isMet: true }, undefined, undefined],
+  ['a device that joins while the list is shown', { isLate: true }, undefined, undefined],
+  [
+    'a device not seen for over 90 days',
+    { wasKept: true, lastMs: nowMs - quietMs - 1 },
+    undefined,
+    undefined,
+  ],
+  ['the only always-on copy', copy, true, true],
+])('the proposal for %s', (_, facts, onRemoval, onNewLink) => {
+  const one = { ...member, ...facts };
+  expect([removing, renewing].map(occasion => proposalFor(one, [one], occasion).stays)).toEqual([
+    onRemoval,
+    onNewLink,
+  ]);
+  expect(proposalFor(one, [one], { ...renewing, type: 'reading' }).stays).toBe(true);
 });
 
-test('if nobody is removed, everybody stays', () => {
-  expect(proposed(listed, [], together, nowMs).size).toBe(5);
+test('of two always-on copies, neither is proposed for a new link', () => {
+  const one = { ...member, ...copy };
+  expect(proposalFor(one, [one, { ...one, deviceId: device(3) }], renewing).stays).toBeUndefined();
 });
 
-test('a person is unticked as a whole, and ticked again device by device', () => {
-  const without = ticked(new Set([...elis, device(5)]), device(2), false, together);
-  expect([...without]).toEqual([device(5)]);
-  expect([...ticked(without, device(1), true, together)]).toEqual([device(5), device(1)]);
+test('a person goes as a whole, and is kept device by device', () => {
+  const elis = [device(1), device(2)];
+  const together: Together = () => elis;
+  const without = withChoice(new Map(), device(2), false, together);
+  expect([...without.values()]).toEqual([false, false]);
+  expect([...withChoice(without, device(1), true, together).values()]).toEqual([true, false]);
 });

@@ -1,40 +1,75 @@
-/** Who stays under a new lock: what is proposed, and what a tick changes. Pure. */
+/**
+ * Who stays under a new lock: what the app proposes, and what a tick changes. Pure. A name proves
+ * nothing, so where a member and an intruder look alike there is no proposal and the person chooses.
+ */
 import type { DeviceId } from '../../base/ids.ts';
 import type { Candidate } from '../../space/locks/locks.ts';
 
-/** A device that was not seen for this long has to be ticked by hand. */
+/** A device that was not seen for this long may have changed hands. */
 export const quietMs = 90 * 24 * 60 * 60 * 1000;
 
 export interface Listed extends Candidate {
-  /** Undefined: it was never met by name. */
   readonly name: string | undefined;
+  /** A person chose that name. Every browser begins with a random one. */
+  readonly isNamed: boolean;
+  /** It has been online together with this device. */
+  readonly isMet: boolean;
+  /** It has signed that it is this person's. */
+  readonly isOurs: boolean;
+  readonly isAlwaysOn: boolean;
+  /** It appeared after the list was first shown. */
+  readonly isLate: boolean;
+}
+
+export interface Occasion {
+  /** `renew`: a link has leaked. `reading`: the link stays good, so nobody can be kept out. */
+  readonly type: 'remove' | 'renew' | 'reading';
+  /** The devices that the person has asked to go on without. */
+  readonly going: readonly DeviceId[];
+  /** Set if a person goes, and not only a device of theirs. */
+  readonly goingName: string | undefined;
+  readonly nowMs: number;
+}
+
+export type Reason = 'same-name' | 'late' | 'quiet' | 'their-link' | 'unnamed' | 'no-trace' | 'any-link';
+
+export interface Proposal {
+  /** Undefined: the person has to choose. */
+  readonly stays: boolean | undefined;
+  readonly reason?: Reason;
+}
+
+const folded = (name: string | undefined) => name?.normalize('NFKC').trim().toLowerCase();
+
+/** `all`: every device on the list. */
+export function proposalFor(one: Listed, all: readonly Listed[], occasion: Occasion): Proposal {
+  const { type, going, goingName, nowMs } = occasion;
+  const choose = (reason: Reason): Proposal => ({ stays: undefined, reason });
+  if (going.includes(one.deviceId)) return { stays: false };
+  if (type === 'reading' || one.isOurs) return { stays: true };
+  if (goingName !== undefined && folded(one.name) === folded(goingName))
+    return { stays: false, reason: 'same-name' };
+  if (one.isLate) return choose('late');
+  if (nowMs - one.lastMs > quietMs) return choose('quiet');
+  if (one.wasKept) return { stays: true };
+  if (one.invitedBy !== undefined && going.includes(one.invitedBy)) return choose('their-link');
+  if (type === 'remove') return one.isNamed ? { stays: true } : choose('unnamed');
+  // Any other device came by a link that may be the leaked one.
+  if (!one.isNamed && !one.isMet && one.lastEdit === undefined) return { stays: false, reason: 'no-trace' };
+  // A group has one always-on copy. An intruder's would be a second.
+  const isTheCopy = one.isAlwaysOn && one.isMet && all.filter(other => other.isAlwaysOn).length === 1;
+  return isTheCopy ? { stays: true } : choose('any-link');
 }
 
 /** The devices that go with this one: all of its person's, unless that person is us. */
 export type Together = (deviceId: DeviceId) => readonly DeviceId[];
 
-export const isQuiet = ({ lastMs }: Candidate, nowMs: number): boolean => nowMs - lastMs > quietMs;
-
-/** If nobody is to go, everybody stays. Otherwise those who are in doubt have to be ticked. */
-export function proposed(
-  listed: readonly Listed[],
-  going: readonly DeviceId[],
-  together: Together,
-  nowMs: number,
-): ReadonlySet<DeviceId> {
-  const out = new Set(going.flatMap(together));
-  const stays = (one: Listed): boolean =>
-    going.length === 0 || (!out.has(one.deviceId) && one.name !== undefined && !isQuiet(one, nowMs));
-  return new Set(listed.filter(stays).map(({ deviceId }) => deviceId));
-}
-
-/** A person goes as a whole. Each device is ticked again alone, so a lost one can stay out. */
-export function ticked(
-  staying: ReadonlySet<DeviceId>,
+/** A person goes as a whole. Each device is kept alone, so a lost one can stay out. */
+export function withChoice(
+  chosen: ReadonlyMap<DeviceId, boolean>,
   deviceId: DeviceId,
   stays: boolean,
   together: Together,
-): ReadonlySet<DeviceId> {
-  const out = together(deviceId);
-  return new Set(stays ? [...staying, deviceId] : [...staying].filter(one => !out.includes(one)));
+): ReadonlyMap<DeviceId, boolean> {
+  return new Map([...chosen, ...(stays ? [deviceId] : together(deviceId)).map(one => [one, stays] as const)]);
 }

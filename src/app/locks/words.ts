@@ -1,7 +1,8 @@
 /** What is said about who may read and write. A pair is a strong sentence and the rest. */
 import type { LockRefusal } from '../../space/locks/locks.ts';
 import { countOf, listOf } from '../../ui/quantities.ts';
-import { dayOf } from '../../ui/when.ts';
+import { dayOf, whenOf } from '../../ui/when.ts';
+import type { Reason } from './staying.ts';
 
 export type Pair = readonly [strong: string, rest: string];
 
@@ -13,6 +14,7 @@ export const words = {
   you: 'you',
   unmet: 'A device you haven’t met',
   unmetAmong: (count: number): string => `${count === 1 ? 'a device' : devicesOf(count)} you haven’t met`,
+  named: (name: string, count: number): string => (count === 1 ? name : `${name} (${devicesOf(count)})`),
   founder: 'the person who started this space',
   failed: 'That didn’t load. Try again.',
 
@@ -31,15 +33,16 @@ export const words = {
     ],
     readersOwn: 'You can read, so your link lets others read.',
     needsLock:
-      'Reading links need a lock: a signed list of the devices that can edit. Everyone who is here stays, and the link you have shared keeps working. The space reloads once, on every device.',
+      'Reading links aren’t on in this space yet. If you turn them on, everyone who is here can still edit, and the link you have shared keeps working.',
+    choose: 'Choose what the link allows.',
     allow: 'Turn on reading links',
     allowAsOffer: 'Turn on reading links…',
     ask: (founder: string): string =>
       `Reading links aren’t on in this space yet. Ask ${founder} to choose “Can read” here once; after that you can give them out, too.`,
     notYet: 'There is no such link until the space has reached this device.',
-    several: 'This space has two locks at once. No link works until a new one is made, below.',
+    several: 'Access was changed in two places at once. No link works until a new one is made, below.',
     leftOut: (name: string): string =>
-      `${name} has changed the lock, and this device isn’t on it. A link from here doesn’t lead to the others.`,
+      `${name} went on without this device. A link from here doesn’t lead to the others.`,
   },
 
   links: {
@@ -56,10 +59,14 @@ export const words = {
 
   progress: {
     count: (have: number, all: number): string =>
-      `${String(have)} of ${devicesOf(all)} ${have === 1 ? 'has' : 'have'} the new lock.`,
+      `${String(have)} of ${devicesOf(all)} ${have === 1 ? 'has' : 'have'} the change of access.`,
     missing: (names: readonly string[]): string => `Missing: ${listOf(names)}.`,
     meaning:
       'They get it when they’re online with one that has it. Until then, anyone who was removed or has an old link can read what they write.',
+    asked:
+      'They’re asked to go along when they’re online with one that has. Anyone who says no needs a new link to come back.',
+    needsLink: (names: readonly string[]): string =>
+      `${listOf(names)} ${names.length === 1 ? 'needs' : 'need'} a new link: an always-on copy can’t be asked. Get a link from Share, and start the copy again with it.`,
     harmless: 'They get it when they’re online with one that has it. What they write arrives then.',
   },
 
@@ -67,40 +74,63 @@ export const words = {
     remove: {
       title: (name: string): string => `Remove ${name}?`,
       about: (name: string): string =>
-        `The space gets a new lock: ${name} can’t read or change anything written under it, and every link made so far stops working, reading links too. It can’t take back the copy that ${name} already has, or undo their edits.`,
+        `${name} can’t read or change anything written from now on, and every link made so far stops working, reading links too. It can’t take back the copy that ${name} already has, or undo their edits.`,
       yes: (name: string): string => `Remove ${name}`,
+    },
+    lost: {
+      title: (name: string): string => `Remove ${name}’s lost device?`,
+      about:
+        'Whoever finds it can’t read or change anything written from now on, and every link made so far stops working, reading links too. It can’t take back the copy on that device.',
+      yes: 'Remove the device',
     },
     renew: {
       title: 'Make a new link?',
       about:
-        'The space gets a new lock: every link made so far stops working, reading links too, and the devices ticked below go on without needing one. It can’t take back what anyone has already read.',
+        'Every link made so far stops working, reading links too. The devices that stay go on without needing one. It can’t take back what anyone has already read.',
       yes: 'Make a new link',
     },
     reading: {
       title: 'Turn on reading links?',
-      about:
-        'The space gets a lock: a signed list of the devices that can edit. The link you have shared keeps working.',
+      about: 'The devices below can still edit, and the link you have shared keeps working.',
     },
     offer:
       'The others are asked whether they go along with you. Those who say no stay behind, and no longer get your changes.',
+    offerCopy: 'An always-on copy can’t be asked: start it with a new link afterwards.',
     offerYes: 'Ask the others to go along',
     stays: 'Who stays',
     own: 'This device',
     ownLine: 'Always stays',
     yours: 'yours',
-    by: (name: string): string => `by ${name}’s link`,
-    byYours: 'by your link',
-    seen: (firstMs: number, lastMs: number, nowMs: number): string => {
-      const [first, last] = [dayOf(firstMs, nowMs), dayOf(lastMs, nowMs)];
-      return first === last ? `first and last seen ${last}` : `first seen ${first} · last seen ${last}`;
-    },
-    quiet: 'not for over 90 days',
+    alwaysOn: 'always-on copy',
+    firstLink: 'the first link',
+    yourLink: 'your link',
+    linkOf: (name = 'someone'): string => `${name}’s link`,
+    came: (wallMs: number, link: string, nowMs: number): string => `Came ${whenOf(wallMs, nowMs)} by ${link}`,
+    lastSeen: (wallMs: number, nowMs: number): string => `last seen ${dayOf(wallMs, nowMs)}`,
+    neverMet: 'never online with you',
+    wrote: (text: string, where: string, wallMs: number, nowMs: number): string =>
+      `Last ${text === '' ? 'changed' : `wrote “${text}” in`} ${where}, ${whenOf(wallMs, nowMs)}`,
+    wroteNothing: 'Has written nothing',
+    theList: 'the list of documents',
+    aDocument: 'a document',
+    reasons: {
+      'same-name': 'Has the same name. Tick it if this is someone else.',
+      late: 'Joined just now.',
+      quiet: 'Not seen for over 90 days.',
+      'their-link': 'Came by the link of a device that is being removed.',
+      unnamed: 'Nobody has chosen its name, so it could be anyone’s.',
+      'no-trace': 'No chosen name, no edits, never met. Tick it if you know it.',
+      'any-link': 'It came by a link, like anyone who found one.',
+    } satisfies Record<Reason, string>,
+    keep: 'Stays',
+    leave: 'Remove',
+    keepOpen: (count: number): string => `I know all ${String(count)}: they stay`,
     reads: 'Reading who has written here…',
     secondBrowser: (name: string | undefined): string =>
-      `Tick only devices you know. If ${name ?? 'someone'} has a second browser here under another name, it stays if it is ticked.`,
-    count: (stay: number, all: number): string =>
-      `${String(stay)} of ${devicesOf(all)} ${stay === 1 ? 'stays' : 'stay'}`,
-    busy: 'Changing the lock…',
+      `Keep only devices you know. Anyone can choose any name, so ${name ?? 'someone'} may be here under another one.`,
+    count: (stay: number, all: number, open: number): string =>
+      `${String(stay)} of ${devicesOf(all)} ${stay === 1 ? 'stays' : 'stay'}${open === 0 ? '' : ` · choose for ${String(open)}`}`,
+    busy: 'Changing access…',
   },
 
   notFounder: {
@@ -118,14 +148,15 @@ export const words = {
 
   refused: {
     reader: 'This device can only read.',
-    moving: 'The lock is being changed already.',
+    moving: 'Access is being changed already.',
     'not-kept': 'This device can’t save right now, so nothing was changed. Free some space and try again.',
-    'too-many': 'A lock can’t list that many devices. Untick some.',
+    'too-many': 'That many devices can’t stay. Remove some.',
+    'new-device': 'Another device has just joined, so nothing was changed. Choose whether it stays.',
   } satisfies Record<LockRefusal, string>,
 
   notices: {
-    label: 'Lock of this space',
-    moving: ['This space has a new lock.', 'It reloads as soon as everything is saved.'],
+    label: 'Access to this space',
+    moving: ['Access to this space has changed.', 'This tab reconnects as soon as everything is saved.'],
     invited: [
       'Waiting for someone to answer the new link.',
       'You can go on with your copy. It joins the others when one of them is online.',
@@ -135,13 +166,28 @@ export const words = {
       'What you write is saved here, and reaches the others once a device that knows the link is online.',
     ],
     leftOut: (name: string, wallMs: number): Pair => [
-      `${name} changed the lock of this space ${onDay(wallMs)}. This device isn’t on it.`,
+      `${name} changed who has access ${onDay(wallMs)}. This device is no longer in the space.`,
       `You keep your copy and can go on alone. To join the others again, ask ${name} for a new link.`,
     ],
     readerLeftOut: (name: string, wallMs: number): Pair => [
-      `${name} changed the lock of this space ${onDay(wallMs)}, which ended your reading link.`,
+      `${name} changed who has access ${onDay(wallMs)}, which ended your reading link.`,
       `You keep your copy, but get no more changes. Ask ${name} for a new link.`,
     ],
+    wentAlone: (name: string, wallMs: number): Pair => [
+      `${name} went on without this device ${onDay(wallMs)}.`,
+      `Nobody else is known to have gone along. What you write and confirm here no longer reaches ${name}, so a place can be booked twice. To follow, ask ${name} for a new link.`,
+    ],
+    checkWith: (name: string): string =>
+      `Anyone with a link can do this, under any name, so check with ${name}.`,
+    wentOn: (name: string, other: string, wallMs: number): Pair => [
+      `${name} went on without this device ${onDay(wallMs)}, and ${other} went along.`,
+      `To join them, ask ${name} for a new link. What you wrote here comes along.`,
+    ],
+    paused:
+      'Until then this device confirms no bookings. If you go on separately it does again, and a place can be booked both here and there.',
+    separately: 'Go on separately',
+    leftMayConfirm:
+      'They need a new link to come back. Bookings that they confirm meanwhile don’t count here, and show as conflicts then.',
     offer: (name: string, count: number): string =>
       `${name} goes on with ${count === 1 ? 'one device' : `these ${devicesOf(count)}`}.`,
     goAlong: 'Go along?',
@@ -158,15 +204,26 @@ export const words = {
       'The link shared so far keeps working.',
     ],
     changed: (name: string | undefined, out: readonly string[]): Pair => [
-      `${name ?? 'You'} changed the lock of this space.`,
-      `${out.length === 0 ? '' : `No longer in it: ${listOf(out)}. `}Earlier links have stopped working; Share has a new one.`,
+      `${name ?? 'You'} changed who has access to this space.`,
+      `${out.length === 0 ? '' : `No longer in it: ${listOf(out)}. `}Earlier links have stopped working; make a new link in Share.`,
     ],
+  },
+
+  unshared: {
+    notice: 'Some of what you wrote is only on this device.',
+    show: 'Show…',
+    title: 'What only this device has',
+    about:
+      'It hadn’t reached the others when this device lost the right to edit, so the documents don’t show it. It stays here, and returns to its place if you open a link that can edit.',
+    export: 'Export',
+    wholePage: 'The whole page, as this device had it',
+    fileName: 'What I wrote.md',
   },
 
   oldLink: {
     title: 'This link no longer works',
     about: (name: string, wallMs: number): string =>
-      `${name} changed the lock of this space ${onDay(wallMs)}, which ended every link made before.`,
+      `${name} changed who has access ${onDay(wallMs)}, which ended every link made before.`,
     ask: (name: string): string => `Ask ${name}, or the person who invited you, for a new link.`,
   },
 } as const;

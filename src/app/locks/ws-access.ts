@@ -1,6 +1,6 @@
 /**
  * In Share, above the link: whether it is for editing or for reading. Where there is no such link,
- * it says why and what helps.
+ * it says why and what helps. Under a lock an editing link is made only when somebody chooses it.
  */
 import { LitElement, html, nothing, type PropertyValues, type TemplateResult } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
@@ -14,11 +14,13 @@ import { tell } from '../../ui/tell.ts';
 import type { SessionView } from '../session/session-controller.ts';
 import { LocksController } from './locks-controller.ts';
 import { knownName } from './names.ts';
-import { forgetShares, keptShares, makeLock, type LinkKind } from './new-lock.ts';
+import { makeLock } from './new-lock.ts';
 import { words as all } from './words.ts';
 import { styles } from './ws-access.styles.ts';
 
 const words = all.access;
+
+type LinkKind = 'edit' | 'read';
 
 @customElement('ws-access')
 export class WsAccess extends LitElement {
@@ -40,13 +42,23 @@ export class WsAccess extends LitElement {
     if (session === undefined) return;
     this.#locks.follow(session, changed.has('opened'));
     if (changed.has('opened')) {
-      this.kind = session.isReader ? 'read' : (keptShares(session) ?? 'edit');
+      this.kind = session.isReader ? 'read' : 'edit';
       this.failure = '';
-      forgetShares(session);
     }
     const { locks } = this.#locks;
-    const own = this.kind === (session.isReader ? 'read' : 'edit') ? session.shareLink() : '';
-    this.#link = locks === undefined ? own : (locks.link(this.kind) ?? '');
+    const isOwn = this.kind === (session.isReader ? 'read' : 'edit');
+    if (this.#isUnchosen) this.#link = '';
+    else
+      this.#link = locks === undefined ? (isOwn ? session.shareLink() : '') : (locks.link(this.kind) ?? '');
+  }
+  get #isUnchosen(): boolean {
+    return this.kind === 'edit' && this.session?.lockState()?.hasEditLink === false;
+  }
+  async #choose(session: SpaceSession, kind: LinkKind): Promise<void> {
+    this.kind = kind;
+    if (!this.#isUnchosen) return;
+    (this.#locks.locks ?? (await session.locks())).link('edit');
+    this.requestUpdate();
   }
   protected override updated(): void {
     const meaning = this.kind === 'edit' ? sharing.meaning : words.reading;
@@ -59,9 +71,8 @@ export class WsAccess extends LitElement {
     this.failure = '';
     try {
       const stay = (await locks.candidates()).map(({ deviceId }) => deviceId);
-      const refusal = await makeLock(session, locks, { stay, keepsLink: true, shares: 'read' });
-      if (refusal === undefined) return;
-      this.failure = all.refused[refusal];
+      const refusal = await makeLock(session, locks, { stay, keepsLink: true });
+      if (refusal !== undefined) this.failure = all.refused[refusal];
     } catch (error) {
       console.error(error);
       this.failure = all.failed;
@@ -78,6 +89,7 @@ export class WsAccess extends LitElement {
     if (this.#link !== '') return nothing;
     if (lock?.isSeveral === true) return says(words.several);
     if (session.awaitedSince !== undefined || role !== 'writer') return says(words.notYet);
+    if (this.#isUnchosen) return says(words.choose);
     if (!isFounder && founder !== undefined)
       return says(words.ask(knownName(session, founder) ?? all.founder));
     const allow = (): void => {
@@ -99,8 +111,8 @@ export class WsAccess extends LitElement {
         <input
           type="radio"
           name="kind"
-          .checked=${live(kind === this.kind)}
-          @change=${() => (this.kind = kind)}
+          .checked=${live(kind === this.kind && !this.#isUnchosen)}
+          @change=${() => void this.#choose(session, kind)}
         />${words[kind]}
       </label>`;
     return html`${

@@ -4,6 +4,7 @@ import { customElement, property } from 'lit/decorators.js';
 import type { SpaceSession } from '../session/space-session.ts';
 import { base } from '../../ui/base.styles.ts';
 import type { SessionView } from '../session/session-controller.ts';
+import { needsLink } from '../session/devices.ts';
 import { namesOf } from './names.ts';
 import { words as all } from './words.ts';
 import { styles } from './ws-lock-progress.styles.ts';
@@ -25,12 +26,15 @@ export class WsLockProgress extends LitElement {
     const { devices, keepsLink } = lock;
     const missing = devices.filter(({ hasLock }) => !hasLock).map(({ deviceId }) => deviceId);
     if (missing.length === 0) return nothing;
+    const stranded = missing.filter(deviceId => needsLink(session, deviceId));
+    const meaning = keepsLink ? words.harmless : lock.offeredMs === lock.wallMs ? words.asked : words.meaning;
     return html`<div>
       <p>
         <b>${words.count(devices.length - missing.length, devices.length)}</b>
         ${words.missing(namesOf(session, missing))}
       </p>
-      <p class="meaning">${keepsLink ? words.harmless : words.meaning}</p>
+      ${stranded.length === 0 ? nothing : html`<p>${words.needsLink(namesOf(session, stranded))}</p>`}
+      ${stranded.length === missing.length ? nothing : html`<p class="meaning">${meaning}</p>`}
     </div>`;
   }
 }

@@ -39,8 +39,11 @@ export const styles = css`
     .icon {
       margin-top: 2px;
     }
-    section:has(.primary) {
+    section:has(.primary, .caution) {
       flex-wrap: wrap;
+    }
+    section:has(.caution) .says {
+      flex-basis: 80%;
     }
     .buttons:has(.primary),
     .buttons:has(.primary) .button {

@@ -1,7 +1,7 @@
 /** Removing, links and notices, as people see them. */
 import { beforeEach, describe, expect, test } from 'vitest';
 import { page, userEvent } from 'vitest/browser';
-import type { LockInForce, LockState } from '../../space/locks/locks.ts';
+import type { Candidate, LockInForce, LockState } from '../../space/locks/locks.ts';
 import { lockNote } from '../../base/ids.ts';
 import { readCatalogue } from '../documents/catalogue.ts';
 import { showSpace } from '../shell.ts';
@@ -30,7 +30,7 @@ beforeEach(() => {
   session = new PlainSession('# Plan');
   locks = session.plainLocks;
   localStorage.removeItem(`peerloom-lock-${session.spaceId}`);
-  sessionStorage.clear();
+  localStorage.removeItem(`peerloom-offer-${session.spaceId}`);
   session.show(status(together, { peers: [peer(1), peer(2), peer(3)] }), ['Ana', 'Bo', 'Eli']);
   const nowMs = Date.now();
   session.metBefore.set(device(5), { profile: { name: 'Dee', colour: 5 }, metMs: nowMs - 2 * quietMs });
@@ -39,14 +39,24 @@ beforeEach(() => {
     firstMs: nowMs - 3 * quietMs,
     lastMs: n === 5 ? nowMs - 2 * quietMs : nowMs,
     invitedBy: n === 4 ? device(3) : undefined,
+    link: n === 4 ? { deviceId: device(3), wallMs: nowMs } : undefined,
+    wasKept: false,
+    lastEdit: n === 2 ? { documentId: session.firstPage, wallMs: nowMs, text: '<b>cake</b>' } : undefined,
   }));
 });
 
 const button = (name: string) => page.getByRole('button', { name, exact: true });
 const people = () => page.getByRole('region', { name: 'People' });
-const notice = () => page.getByRole('region', { name: 'Lock of this space' });
+const notice = () => page.getByRole('region', { name: 'Access to this space' });
 const link = () => page.getByRole('textbox', { name: 'Invitation link' });
 const box = (name: RegExp) => page.getByRole('checkbox', { name });
+const undecided = (name: string) => page.getByRole('radiogroup', { name });
+const choose = (name: string, what: 'Stays' | 'Remove') =>
+  undecided(name).getByRole('radio', { name: what }).click();
+const unmet = 'A device you haven’t met';
+async function leaveOutTheDoubtful(): Promise<void> {
+  for (const name of [unmet, 'Dee']) await choose(name, 'Remove');
+}
 const open = (): void => showSpace(root(), session);
 function reload(): void {
   const old = root().firstElementChild;
@@ -87,31 +97,65 @@ test('by keys: the dialog is read from its top, and Escape returns to the menu',
   open();
   await remove('Eli');
   await expect.element(box(/^Eli/)).toBeVisible();
-  await userEvent.keyboard('{Tab} ');
-  await expect.element(box(/^A device you haven’t met/)).toBeChecked();
+  await userEvent.keyboard('{Tab}{Tab} ');
+  await expect.element(undecided(unmet).getByRole('radio', { name: 'Stays' })).toBeChecked();
   await userEvent.keyboard('{Escape}');
   await expect.poll(() => button('Eli: more').element().matches(':focus')).toBe(true);
   expect(locks.made).toEqual([]);
 });
 
 describe('removing', () => {
-  test('leaves out the removed, strangers and the long gone', async () => {
+  test('leaves out the removed, and makes the person choose for strangers and the long gone', async () => {
     open();
     await remove('Eli');
-    await expect.element(box(/^A device you haven’t met by Eli’s link/i)).not.toBeChecked();
-    await expect.element(box(/^Dee.*over 90 days/)).not.toBeChecked();
+    await expect.element(undecided(unmet)).toHaveTextContent(/Came .* by Eli’s link · never online with you/);
+    await expect.element(undecided('Dee')).toHaveTextContent('over 90 days');
+    await expect.element(box(/^Bo .* by the first link.*Last wrote “<b>cake<\/b>” in “Plan”/)).toBeChecked();
+    await expect.element(page.getByText('3 of 6 devices stay · choose for 2')).toBeVisible();
+    await expect.element(button('Remove Eli')).toBeDisabled();
+    await leaveOutTheDoubtful();
     await box(/^Eli/).click();
     await expect.element(button('Remove Eli')).toBeDisabled();
     await box(/^Eli/).click();
     await button('Remove Eli').click();
     await expect.poll(stays).toEqual([[1, 2]]);
-    expect(locks.made[0]).toMatchObject({ name: 'Yoko', keepsLink: false });
+    expect(locks.made[0]).toMatchObject({ name: 'Yoko', keepsLink: false, leave: [3, 4, 5].map(device) });
+  });
+
+  test('names a device from the log, and lists one that joins meanwhile without a default', async () => {
+    locks.others = locks.others.filter(({ deviceId }) => deviceId < device(4));
+    const [ana] = locks.others as [Candidate];
+    locks.others = [...locks.others, { ...ana, deviceId: device(6) }];
+    session.logged.names.set(device(6), { name: 'Cy', isAlwaysOn: false, wallMs: 0 });
+    open();
+    await remove('Eli');
+    await expect.element(box(/^Cy/)).toBeChecked();
+    locks.others = [...locks.others, { ...ana, deviceId: device(7) }];
+    session.logged.names.set(device(7), { name: 'Fay', isAlwaysOn: false, wallMs: 0 });
+    session.show(session.status(), ['Ana', 'Bo', 'Eli']);
+    await expect.element(undecided('Fay')).toHaveTextContent('Joined just now.');
+    await expect.element(button('Remove Eli')).toBeDisabled();
+    await choose('Fay', 'Stays');
+    await button('Remove Eli').click();
+    await expect.poll(stays).toEqual([[1, 2, 6, 7]]);
+  });
+
+  test('follows from a lost device, and keeps the other devices of its person', async () => {
+    (await session.group.loadPersons()).ours = [device(0), device(3), device(2)];
+    open();
+    await button('Eli: more').click();
+    await page.getByRole('menuitem', { name: 'This device is lost…' }).click();
+    await button('Yes, it’s lost').click();
+    await leaveOutTheDoubtful();
+    await button('Remove the device').click();
+    await expect.poll(stays).toEqual([[1, 2]]);
   });
 
   test('takes the other devices of that person along', async () => {
     (await session.group.loadPersons()).theirs = [[device(3), device(2)]];
     open();
     await remove('Eli');
+    await leaveOutTheDoubtful();
     await button('Remove Eli').click();
     await expect.poll(stays).toEqual([[1]]);
   });
@@ -120,6 +164,7 @@ describe('removing', () => {
     locks.refusal = 'not-kept';
     open();
     await remove('Eli');
+    await leaveOutTheDoubtful();
     await button('Remove Eli').click();
     await expect.element(page.getByRole('alert')).toHaveTextContent('nothing was changed');
     locks.refusal = undefined;
@@ -133,6 +178,7 @@ describe('removing', () => {
     await remove('Eli');
     await expect.element(page.getByRole('dialog', { name: 'Only Ana can do this' })).toBeVisible();
     await button('Go on without Ana’s device…').click();
+    await leaveOutTheDoubtful();
     await button('Ask the others to go along').click();
     await expect.poll(stays).toEqual([[2]]);
   });
@@ -142,6 +188,7 @@ describe('removing', () => {
     open();
     await remove('Eli');
     await button('Go on without Eli’s device…').click();
+    await leaveOutTheDoubtful();
     await button('Ask the others to go along').click();
     await expect.poll(stays).toEqual([[1, 2]]);
   });
@@ -158,9 +205,24 @@ describe('People', () => {
   test('says who lacks the new lock, until all have it', async () => {
     locks.show({ lock: lockOf([0, 1, 2, 3], [2]) });
     open();
-    await expect.element(people().getByText('3 of 4 devices have the new lock. Missing: Bo.')).toBeVisible();
+    await expect
+      .element(people().getByText('3 of 4 devices have the change of access. Missing: Bo.'))
+      .toBeVisible();
     locks.show({ lock: lockOf([0, 1, 2, 3]) });
-    await expect.element(people().getByText('the new lock')).not.toBeInTheDocument();
+    await expect.element(people().getByText('change of access')).not.toBeInTheDocument();
+  });
+
+  test('says that an always-on copy needs a new link after an offer, unless it has had one', async () => {
+    const devices = [{ deviceId: device(6), replicaIds: [], lacks: undefined, isCatchingUp: false }];
+    session.show({ ...status(together), devices }, []);
+    session.logged.names.set(device(6), { name: 'Pi', isAlwaysOn: true, wallMs: 0 });
+    locks.show({ lock: { ...lockOf([0, 6], [6]), offeredMs: 5 } });
+    open();
+    await expect.element(people().getByText('Needs a new link', { exact: true })).toBeVisible();
+    await expect.element(people().getByText(/^Pi needs a new link.*start the copy again/)).toBeVisible();
+    session.logged.rekeyedMs.set(device(6), 6);
+    locks.show({});
+    await expect.element(people().getByText('Not seen yet')).toBeVisible();
   });
 
   test('shows a device that the lock does not list as reading, not as behind', async () => {
@@ -188,7 +250,7 @@ describe('Share', () => {
     await expect.element(page.getByRole('radio', { name: 'Can edit' })).toBeChecked();
   });
 
-  test('turns reading links on with everybody staying, and shows one after the reload, once', async () => {
+  test('turns reading links on with everybody staying, and then shows one', async () => {
     open();
     await shareReading();
     await expect.element(link()).not.toBeInTheDocument();
@@ -196,9 +258,20 @@ describe('Share', () => {
     await expect.poll(stays).toEqual([[1, 2, 3, 4, 5]]);
     expect(locks.made[0]?.keepsLink).toBe(true);
     locks.show({ isMoving: false, lock: { ...lockOf([0, 1, 2, 3]), keepsLink: true } });
-    reload();
     await expect.element(link()).toHaveValue(locks.readingLink);
-    expect(sessionStorage).toHaveLength(0);
+  });
+
+  test('makes no editing link until that is chosen', async () => {
+    locks.show({ lock: lockOf([0, 1, 2, 3]), hasEditLink: false });
+    open();
+    await button('Share').click();
+    await expect.element(page.getByText('Choose what the link allows.')).toBeVisible();
+    await expect.element(link()).not.toBeInTheDocument();
+    await page.getByRole('radio', { name: 'Can read' }).click();
+    await expect.element(link()).toHaveValue(locks.readingLink);
+    expect(locks.state.hasEditLink).toBe(false);
+    await page.getByRole('radio', { name: 'Can edit' }).click();
+    await expect.element(link()).toHaveValue(session.link);
   });
 
   test('says whom to ask for reading links', async () => {
@@ -209,7 +282,7 @@ describe('Share', () => {
     await expect.element(link()).not.toBeInTheDocument();
   });
 
-  test('lists the links, and makes a new one with everybody ticked', async () => {
+  test('lists the links, and makes a new one once the person has chosen who stays', async () => {
     const links = [{ deviceId: device(1), wallMs: Date.now(), entered: [device(2), device(4)] }];
     locks.show({ lock: lockOf([0, 1, 2, 3]), links });
     open();
@@ -217,8 +290,12 @@ describe('Share', () => {
     await page.getByText('Links that work').click();
     await expect.element(page.getByText('used by Bo and a device you haven’t met')).toBeVisible();
     await button('Make a new link…').click();
+    await expect.element(box(/^A device you haven’t met/)).not.toBeChecked();
+    await expect.element(button('Make a new link')).toBeDisabled();
+    await choose('Eli', 'Remove');
+    await button('I know all 3: they stay').click();
     await button('Make a new link').click();
-    await expect.poll(stays).toEqual([[1, 2, 3, 4, 5]]);
+    await expect.poll(stays).toEqual([[1, 2, 5]]);
   });
 
   test('gives no link while there are two locks', async () => {
@@ -236,7 +313,7 @@ describe('notices', () => {
     open();
     await expect
       .element(notice())
-      .toHaveTextContent('Ana changed the lock of this space. No longer in it: Dee.');
+      .toHaveTextContent('Ana changed who has access to this space. No longer in it: Dee.');
     await notice().getByRole('button', { name: 'Close' }).click();
     reload();
     await expect.element(people()).toBeVisible();
@@ -255,8 +332,30 @@ describe('notices', () => {
       .element(notice())
       .toHaveTextContent(`${name} goes on with these 3 devices. Go along? Ana, Bo, you. Without: Eli.`);
     await button('Go along').click();
-    await expect.element(notice()).toHaveTextContent('It reloads');
+    await expect.element(notice()).not.toBeInTheDocument();
     expect(locks.answers).toEqual([true]);
+  });
+
+  test('the summary names those who were never met, and counts the devices of one name', async () => {
+    for (const n of [6, 7]) session.logged.names.set(device(n), { name: 'Cy', isAlwaysOn: false, wallMs: 0 });
+    locks.show({ lock: lockOf([0, 1, 2, 3]), removed: [6, 7, 8].map(device) });
+    open();
+    await expect
+      .element(notice())
+      .toHaveTextContent('No longer in it: Dee, Cy (2 devices) and a device you haven’t met.');
+  });
+
+  test('an offer without this device is told; once it is accepted, the person has to decide', async () => {
+    locks.show({ leftBehind: { ...signed, acceptedBy: undefined } });
+    open();
+    await expect.element(notice()).toHaveTextContent('Ana went on without this device today. Nobody else');
+    await notice().getByRole('button', { name: 'Close' }).click();
+    await expect.element(notice()).not.toBeInTheDocument();
+    locks.show({ leftBehind: { ...signed, acceptedBy: device(2) } });
+    await expect.element(notice()).toHaveTextContent(/and Bo went along.*confirms no bookings/);
+    expect(await accessibilityFaults()).toEqual([]);
+    await button('Go on separately').click();
+    await expect.element(notice()).not.toBeInTheDocument();
   });
 
   test('a device that was left out keeps its page, and waits once a new link is opened', async () => {

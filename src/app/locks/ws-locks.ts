@@ -4,19 +4,20 @@
  */
 import { LitElement, html, nothing, type TemplateResult } from 'lit';
 import { customElement, property, query, state } from 'lit/decorators.js';
-import type { LockState, Offer } from '../../space/locks/locks.ts';
+import type { DeviceId } from '../../base/ids.ts';
+import type { LeftBehind, LockState, Offer } from '../../space/locks/locks.ts';
 import { nameOf } from '../../ui/names.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { base } from '../../ui/base.styles.ts';
-import { tell } from '../../ui/tell.ts';
+import { keepChoice, keptChoice } from '../../ui/kept-choice.ts';
 import type { SessionView } from '../session/session-controller.ts';
 import { lockIcon } from './icons.ts';
 import { keepNews, newsOf, type LockNews } from './lock-news.ts';
 import { namesOf } from './names.ts';
-import { keptShares } from './new-lock.ts';
 import { words as all, type Pair } from './words.ts';
 import { styles } from './ws-locks.styles.ts';
 import './ws-new-lock.ts';
+import './ws-unshared.ts';
 import type { LockQuestion, WsNewLock } from './ws-new-lock.ts';
 
 const words = all.notices;
@@ -33,6 +34,8 @@ export class WsLocks extends LitElement {
   @property({ type: Boolean }) waiting = false;
   @state() private news: LockNews | undefined;
   @state() private hasLasted = false;
+  /** The time of an offer without this device whose notice was closed. */
+  @state() private closedMs: number | undefined;
   @query('ws-new-lock') private dialog!: WsNewLock;
 
   constructor() {
@@ -62,28 +65,51 @@ export class WsLocks extends LitElement {
     if (session !== undefined && view?.lock?.isMoving === false)
       this.news = newsOf(session, view.lock, this.news);
   }
-  protected override firstUpdated(): void {
-    if (this.session !== undefined && keptShares(this.session) !== undefined) tell(this, 'share-pressed');
-  }
 
   /** The most pressing thing only. */
   #notice(session: SpaceSession, state: LockState): TemplateResult | typeof nothing {
-    const { leftOut, offer, lock, role } = state;
+    const { leftOut, leftBehind, offer, lock, role } = state;
     const { news } = this;
-    if (state.isMoving) return line(words.moving);
+    // Otherwise it takes a blink, and a line that comes and goes would move the page.
+    if (state.isMoving) return this.view?.status.keeping.type === 'not-kept' ? line(words.moving) : nothing;
     if (state.isInvited) return line(words.invited);
     if (offer !== undefined) return this.#offer(session, offer);
     if (this.waiting) return nothing;
+    if (leftBehind?.acceptedBy !== undefined)
+      return this.#leftBehind(session, leftBehind, leftBehind.acceptedBy);
     if (leftOut !== undefined) {
       const says = role === 'reader' ? words.readerLeftOut : words.leftOut;
       return line(says(nameOf(leftOut.name), leftOut.wallMs));
     }
+    const closedKey = `peerloom-offer-${session.spaceId}`;
+    if (leftBehind !== undefined && leftBehind.wallMs !== (this.closedMs ?? Number(keptChoice(closedKey)))) {
+      const close = (): void => keepChoice(closedKey, String((this.closedMs = leftBehind.wallMs)));
+      const name = nameOf(leftBehind.name);
+      return line(
+        words.wentAlone(name, leftBehind.wallMs),
+        this.#button(all.close, close),
+        words.checkWith(name),
+      );
+    }
     if (role === 'entering') return this.hasLasted ? line(words.entering) : nothing;
     if (lock === undefined || news === undefined || news.isRead) return nothing;
     const who = lock.deviceId === session.deviceId ? undefined : nameOf(lock.name);
+    const went = news.went.filter(id => !lock.devices.some(({ deviceId }) => deviceId === id));
+    const isOffer = lock.offeredMs === lock.wallMs && went.length > 0;
     return line(
-      lock.keepsLink ? words.readingOn(who) : words.changed(who, namesOf(session, news.went)),
+      lock.keepsLink ? words.readingOn(who) : words.changed(who, namesOf(session, went)),
       this.#button(all.close, () => (this.news = keepNews(session, { ...news, isRead: true }))),
+      isOffer ? words.leftMayConfirm : undefined,
+    );
+  }
+
+  #leftBehind(session: SpaceSession, { name, wallMs }: LeftBehind, acceptedBy: DeviceId): TemplateResult {
+    const [other = ''] = namesOf(session, [acceptedBy]);
+    const separately = (): void => void session.locks().then(locks => locks.goOnSeparately());
+    return line(
+      words.wentOn(nameOf(name), other, wallMs),
+      session.isReader ? undefined : this.#button(words.separately, separately),
+      session.isReader ? undefined : words.paused,
     );
   }
 
@@ -118,6 +144,7 @@ export class WsLocks extends LitElement {
   override render(): TemplateResult {
     const { session, view } = this;
     return html`<div aria-live="polite">${session && view?.lock && this.#notice(session, view.lock)}</div>
+      ${session?.isReader === true ? html`<ws-unshared .session=${session}></ws-unshared>` : nothing}
       <ws-new-lock .session=${session}></ws-new-lock>`;
   }
 }

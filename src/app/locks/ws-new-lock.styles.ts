@@ -30,28 +30,56 @@ export const styles = css`
     font-weight: 600;
   }
   .devices {
-    max-height: max(132px, 100dvh - 460px);
+    max-height: max(180px, 100dvh - 460px);
     overflow-y: auto;
     border: 1px solid var(--line);
     border-radius: var(--radius);
     background: var(--sheet);
   }
-  label {
+  .device {
     display: grid;
     grid-template-columns: 18px minmax(0, 1fr);
     column-gap: 12px;
     align-items: center;
     padding: 6px 12px;
+  }
+  .device > :not(:first-child) {
+    grid-column: 2;
+  }
+  label {
     cursor: pointer;
   }
-  label + label {
+  .facts {
+    display: grid;
+  }
+  .mark {
+    align-self: start;
+    color: var(--waiting);
+    font-weight: 600;
+    line-height: 20px;
+    text-align: center;
+  }
+  .options,
+  .options label {
+    display: flex;
+    align-items: center;
+    gap: 8px;
+    min-height: 32px;
+    font-size: 14px;
+  }
+  .options {
+    gap: 24px;
+  }
+  .devices + .button {
+    margin-top: 4px;
+  }
+  .device + .device {
     border-top: 1px solid var(--line-soft);
   }
   label:has(:disabled) {
     cursor: default;
   }
   input {
-    grid-row: span 2;
     width: 18px;
     height: 18px;
     margin: 0;
@@ -67,8 +95,8 @@ export const styles = css`
     font-size: 13px;
     line-height: 18px;
   }
-  .line::first-letter {
-    text-transform: uppercase;
+  .reason {
+    color: var(--ink);
   }
   .choices {
     align-items: center;

@@ -5,15 +5,25 @@
 import { LitElement, html, nothing, type TemplateResult } from 'lit';
 import { customElement, property, query, state } from 'lit/decorators.js';
 import { live } from 'lit/directives/live.js';
+import { repeat } from 'lit/directives/repeat.js';
 import type { DeviceId } from '../../base/ids.ts';
 import type { Locks } from '../../space/locks/locks.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { base } from '../../ui/base.styles.ts';
 import { dialogStyles } from '../../ui/dialog.styles.ts';
+import { Following } from '../../ui/following.ts';
 import { tell } from '../../ui/tell.ts';
 import { knownName } from './names.ts';
+import { factsOf, listedOf } from './device-facts.ts';
 import { makeLock } from './new-lock.ts';
-import { isQuiet, proposed, ticked, type Listed, type Together } from './staying.ts';
+import {
+  proposalFor,
+  withChoice,
+  type Listed,
+  type Occasion,
+  type Proposal,
+  type Together,
+} from './staying.ts';
 import { words as all } from './words.ts';
 import { styles } from './ws-new-lock.styles.ts';
 import { showModal } from '../../ui/back.ts';
@@ -21,7 +31,8 @@ import { showModal } from '../../ui/back.ts';
 const words = all.newLock;
 
 export type LockQuestion =
-  | { readonly type: 'remove'; readonly device: DeviceId; readonly name: string }
+  /** `isLost`: only this device goes, and its person's others stay. */
+  | { readonly type: 'remove'; readonly device: DeviceId; readonly name: string; readonly isLost?: boolean }
   | { readonly type: 'renew' }
   /** A first lock for the sake of reading links, where it has to be an offer. */
   | { readonly type: 'reading' };
@@ -32,6 +43,8 @@ interface Asked {
   readonly question: LockQuestion;
 }
 
+type Row = Listed & Proposal;
+
 @customElement('ws-new-lock')
 export class WsNewLock extends LitElement {
   static override styles = [base, dialogStyles, styles];
@@ -40,10 +53,17 @@ export class WsNewLock extends LitElement {
   @state() private asked: Asked | undefined;
   @state() private step: 'not-founder' | 'choosing' | 'locking' = 'choosing';
   /** Undefined while the log is read. */
-  @state() private listed: readonly Listed[] | undefined;
-  @state() private staying: ReadonlySet<DeviceId> = new Set();
+  @state() private rows: readonly Row[] | undefined;
+  /** What the person has said, over what is proposed. */
+  @state() private chosen: ReadonlyMap<DeviceId, boolean> = new Map();
   @state() private failure = '';
   @query('dialog') private dialog!: HTMLDialogElement;
+
+  /** While the list is shown. */
+  readonly #following = new Following<Asked | undefined>(
+    this,
+    asked => asked?.session.subscribe(() => void this.#read(asked)) ?? (() => undefined),
+  );
 
   async ask(question: LockQuestion): Promise<void> {
     const { session } = this;
@@ -68,50 +88,92 @@ export class WsNewLock extends LitElement {
   };
 
   async #choose(asked: Asked): Promise<void> {
-    const { session, locks, question } = asked;
     this.step = 'choosing';
-    this.listed = undefined;
+    this.rows = undefined;
+    this.chosen = new Map();
     this.failure = '';
+    this.#following.follow(asked);
+    await this.#read(asked);
+  }
+
+  async #read(asked: Asked): Promise<void> {
     try {
-      const candidates = await locks.candidates();
-      if (asked !== this.asked) return;
-      const listed = candidates.map(one => ({
-        ...one,
-        name: knownName(session, one.deviceId),
-        // A device that only reads for a while writes no batch.
-        lastMs: Math.max(one.lastMs, session.met().get(one.deviceId)?.metMs ?? 0),
-      }));
-      const removed = question.type === 'remove' ? [question.device] : [];
-      const lost = lostFounder(asked);
-      const staying = proposed(listed, removed, this.#together, Date.now());
-      this.staying = new Set([...staying].filter(deviceId => deviceId !== lost));
-      // Those who would go stand first, where nobody has to scroll to them.
-      const rank = ({ deviceId }: Listed): number => (this.staying.has(deviceId) ? 1 : 0);
-      this.listed = listed.sort((a, b) => rank(a) - rank(b) || (a.name ?? '').localeCompare(b.name ?? ''));
+      const candidates = await asked.locks.candidates();
+      if (asked !== this.#following.target || this.step !== 'choosing') return;
+      const before = this.rows;
+      const shown = (deviceId: DeviceId) => before?.find(row => row.deviceId === deviceId);
+      const listed = candidates.map(one =>
+        listedOf(asked.session, one, before !== undefined && shown(one.deviceId)?.isLate !== false),
+      );
+      const occasion = this.#occasion(asked);
+      const rows = listed.map((one): Row => {
+        // Once shown, a proposal stands: a device must not change it by taking another name.
+        const { stays, reason } = shown(one.deviceId) ?? proposalFor(one, listed, occasion);
+        return { ...one, stays, ...(reason && { reason }) };
+      });
+      // What needs a look stands first. Rows never move under the pointer, so late ones come last.
+      const rank = ({ deviceId, stays }: Row): number => {
+        if (before === undefined) return stays === undefined ? 1 : 2 * Number(stays);
+        const at = before.findIndex(row => row.deviceId === deviceId);
+        return at < 0 ? before.length : at;
+      };
+      this.rows = rows.sort((a, b) => rank(a) - rank(b) || (a.name ?? '').localeCompare(b.name ?? ''));
     } catch (error) {
       console.error(error);
       this.failure = all.failed;
     }
   }
 
-  async #lock({ session, locks, question }: Asked): Promise<void> {
+  #occasion(asked: Asked): Occasion {
+    const { session, question } = asked;
+    const removed = question.type === 'remove' ? question : undefined;
+    const isPerson =
+      removed !== undefined && removed.isLost !== true && !session.group.ours.includes(removed.device);
+    const going = [isPerson ? this.#together(removed.device) : removed?.device, lostFounder(asked)];
+    return {
+      type: question.type,
+      going: going.flatMap(one => one ?? []),
+      goingName: isPerson ? knownName(session, removed.device) : undefined,
+      nowMs: Date.now(),
+    };
+  }
+
+  /** The devices that stay, that go, or that the person has yet to choose for. */
+  #those(stays: boolean | undefined): DeviceId[] {
+    const rows = this.rows?.filter(row => (this.chosen.get(row.deviceId) ?? row.stays) === stays);
+    return rows?.map(({ deviceId }) => deviceId) ?? [];
+  }
+
+  async #lock(asked: Asked): Promise<void> {
+    const { session, locks, question } = asked;
     this.step = 'locking';
     this.failure = '';
     this.dialog.focus();
+    const keepsLink = question.type === 'reading';
     const refusal = await makeLock(session, locks, {
-      stay: [...this.staying],
-      keepsLink: question.type === 'reading',
-      shares: ({ remove: undefined, renew: 'edit', reading: 'read' } as const)[question.type],
+      stay: this.#those(true),
+      keepsLink,
+      ...(!keepsLink && { leave: this.#those(false) }),
     });
-    // Otherwise the dialog stays as it is until the page reloads.
-    if (refusal === undefined) return;
     this.step = 'choosing';
-    this.failure = all.refused[refusal];
+    if (refusal !== undefined) {
+      this.failure = all.refused[refusal];
+      await this.#read(asked);
+      return;
+    }
+    // Share is open behind this dialog, and shows it.
+    if (question.type === 'renew') locks.link('edit');
+    this.dialog.close();
   }
 
   override render(): TemplateResult {
     const { asked, step } = this;
-    return html`<dialog aria-labelledby="title" aria-describedby="about" tabindex="-1">
+    return html`<dialog
+      aria-labelledby="title"
+      aria-describedby="about"
+      tabindex="-1"
+      @close=${() => this.#following.follow(undefined)}
+    >
       ${asked && (step === 'not-founder' ? this.#notFounder(asked) : this.#choice(asked))}
     </dialog>`;
   }
@@ -139,29 +201,41 @@ export class WsNewLock extends LitElement {
 
   #choice(asked: Asked): TemplateResult {
     const { session, locks, question } = asked;
-    const { listed, staying } = this;
+    const { rows } = this;
+    const [staying, open] = [this.#those(true), this.#those(undefined)];
     const { isFounder } = locks.state;
     const lost = lostFounder(asked);
     const [title, about, yes] = wordsOf(question);
     const isLocking = this.step === 'locking';
     const removed = question.type === 'remove' ? question : undefined;
     // A dialog that says "Remove Eli" must not keep Eli.
-    const keepsRemoved = removed !== undefined && staying.has(removed.device);
-    const count = listed === undefined ? words.reads : words.count(staying.size + 1, listed.length + 1);
+    const keepsRemoved = removed !== undefined && staying.includes(removed.device);
+    const count =
+      rows === undefined ? words.reads : words.count(staying.length + 1, rows.length + 1, open.length);
+    const hasCopy = rows?.some(row => row.isAlwaysOn && staying.includes(row.deviceId)) === true;
+    const keepOpen = (): void => {
+      this.chosen = new Map([...this.chosen, ...open.map(deviceId => [deviceId, true] as const)]);
+      this.dialog.focus();
+    };
     return html`<h2 id="title">
         ${lost === undefined ? title : all.notFounder.withoutTitle(knownName(session, lost))}
       </h2>
       <p id="about">${about}</p>
-      ${isFounder ? nothing : html`<p>${words.offer}</p>`}
+      ${isFounder ? nothing : html`<p>${words.offer} ${hasCopy ? words.offerCopy : ''}</p>`}
       <fieldset ?disabled=${isLocking}>
         <legend>${words.stays}</legend>
         <div class="devices">
-          ${listed?.map(one => this.#device(session, one))}
-          <label>
+          ${repeat(
+            rows ?? [],
+            row => row.deviceId,
+            row => this.#device(session, row),
+          )}
+          <label class="device">
             <input type="checkbox" checked disabled />
             <span class="name">${words.own}</span><span class="line">${words.ownLine}</span>
           </label>
         </div>
+        ${open.length < 2 ? nothing : html`<button type="button" class="button quiet" @click=${keepOpen}>${words.keepOpen(open.length)}</button>`}
       </fieldset>
       ${question.type === 'reading' ? nothing : html`<p class="quiet">${words.secondBrowser(removed?.name)}</p>`}
       <p class="failure" role="alert">${this.failure}</p>
@@ -173,7 +247,7 @@ export class WsNewLock extends LitElement {
         <button
           type="button"
           class="button primary"
-          ?disabled=${isLocking || listed === undefined || keepsRemoved}
+          ?disabled=${isLocking || rows === undefined || keepsRemoved || open.length > 0}
           @click=${() => void this.#lock(asked)}
         >
           <span>${isFounder ? yes : words.offerYes}</span>
@@ -181,28 +255,31 @@ export class WsNewLock extends LitElement {
       </div>`;
   }
 
-  #device(session: SpaceSession, device: Listed): TemplateResult {
-    const { deviceId, name, invitedBy, firstMs, lastMs } = device;
-    const nowMs = Date.now();
-    const inviter = knownName(session, invitedBy);
-    const line = [
-      session.group.ours.includes(deviceId) ? words.yours : '',
-      invitedBy === session.deviceId ? words.byYours : inviter === undefined ? '' : words.by(inviter),
-      words.seen(firstMs, lastMs, nowMs),
-      isQuiet(device, nowMs) ? words.quiet : '',
-    ];
-    return html`<label>
-      <input
-        type="checkbox"
-        .checked=${live(this.staying.has(deviceId))}
-        @change=${({ currentTarget }: Event) => {
-          const { checked } = currentTarget as HTMLInputElement;
-          this.staying = ticked(this.staying, deviceId, checked, this.#together);
-        }}
-      />
-      <span class="name">${name ?? all.unmet}</span>
-      <span class="line">${line.filter(part => part !== '').join(' · ')}</span>
-    </label>`;
+  #device(session: SpaceSession, row: Row): TemplateResult {
+    const { deviceId, name = all.unmet, reason } = row;
+    const stays = this.chosen.get(deviceId) ?? row.stays;
+    const choose = (to: boolean): void => {
+      this.chosen = withChoice(this.chosen, deviceId, to, this.#together);
+    };
+    const [came, wrote] = factsOf(session, row, Date.now());
+    const facts = html`<span class="name">${name}</span> <span class="line">${came}</span>
+      <span class="line">${wrote}</span>
+      ${reason === undefined ? nothing : html`<span class="line reason">${words.reasons[reason]}</span>`}`;
+    if (row.stays !== undefined)
+      return html`<label class="device">
+        <input type="checkbox" .checked=${live(stays === true)} @change=${() => choose(stays !== true)} />
+        ${facts}
+      </label>`;
+    const option = (to: boolean): TemplateResult =>
+      html`<label>
+        <input type="radio" name=${deviceId} .checked=${live(stays === to)} @change=${() => choose(to)} />
+        ${to ? words.keep : words.leave}
+      </label>`;
+    return html`<div class="device" role="radiogroup" aria-label=${name} aria-describedby="of-${deviceId}">
+      <span class="mark" aria-hidden="true">${stays === undefined ? '?' : ''}</span>
+      <span class="facts" id="of-${deviceId}">${facts}</span>
+      <span class="options">${option(true)} ${option(false)}</span>
+    </div>`;
   }
 }
 
@@ -215,6 +292,8 @@ function wordsOf(question: LockQuestion): readonly [title: string, about: string
   const { remove, renew, reading } = words;
   switch (question.type) {
     case 'remove':
+      if (question.isLost === true)
+        return [words.lost.title(question.name), words.lost.about, words.lost.yes];
       return [remove.title(question.name), remove.about(question.name), remove.yes(question.name)];
     case 'renew':
       return [renew.title, renew.about, renew.yes];

@@ -15,7 +15,7 @@ export const words = {
     title: 'Is that device lost?',
     /** `name`: whose it was; undefined: ours. */
     about: (name: string | undefined): string =>
-      `Then it no longer counts as ${name ?? 'yours'}${name === undefined ? '' : '’s'}. Anyone who has the device can still read this space.`,
+      `Then it no longer counts as ${name ?? 'yours'}${name === undefined ? '' : '’s'}. Anyone who has the device can still read this space until it is removed, which is the next step.`,
     keep: 'Keep it',
     yes: 'Yes, it’s lost',
   },

@@ -4,6 +4,9 @@
  */
 import { LitElement, html, nothing, type TemplateResult } from 'lit';
 import { customElement, property, query, state } from 'lit/decorators.js';
+import type { DeviceId } from '../../base/ids.ts';
+import { tell } from '../../ui/tell.ts';
+import { load } from '../chunks.ts';
 import type { PersonSession, SpaceSession } from '../session/space-session.ts';
 import { base } from '../../ui/base.styles.ts';
 import { dialogStyles } from '../../ui/dialog.styles.ts';
@@ -75,8 +78,14 @@ export class WsPerson extends LitElement {
       return;
     }
     this.waits = isAsking;
+    // Taking it out waits for the group, which may have been on that very device.
+    if (!isAsking) void this.#askToRemove(question);
     const persons = await session?.group.loadPersons();
     await (isAsking ? persons?.ask(question.device) : persons?.takeOut(question.device));
+  }
+  async #askToRemove({ device, name }: { device: DeviceId; name: string }): Promise<void> {
+    await load.locks();
+    tell(this, 'lock-asked', { type: 'remove', device, name, isLost: true });
   }
 
   override render(): TemplateResult {

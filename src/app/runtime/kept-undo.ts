@@ -15,20 +15,20 @@ type Kept = Map<string, readonly TextEdit[]>;
 
 export class KeptUndo {
   readonly #key: string;
-  readonly #replica: Replica;
+  readonly #driver: { readonly replica: Replica };
   /** What was kept before, by document, for the texts that nobody has written on since. */
   #before: Kept | undefined;
 
-  constructor(spaceId: SpaceId, replica: Replica) {
-    this.#key = `peerloom/undo/${spaceId}/${replica.replicaId}`;
-    this.#replica = replica;
+  constructor(spaceId: SpaceId, driver: { readonly replica: Replica }) {
+    this.#key = `peerloom/undo/${spaceId}/${driver.replica.replicaId}`;
+    this.#driver = driver;
   }
 
   /** Call it before the first edit of this text. */
   resume(documentId: DocumentId): void {
     this.#before ??= read(this.#key);
     const edits = this.#before.get(documentId);
-    if (edits !== undefined) this.#replica.resumeUndo(documentId, edits);
+    if (edits !== undefined) this.#driver.replica.resumeUndo(documentId, edits);
     this.#before.delete(documentId);
   }
 
@@ -36,7 +36,7 @@ export class KeptUndo {
   keep(documentIds: Iterable<DocumentId>): void {
     const kept: Kept = new Map(this.#before ?? read(this.#key));
     for (const documentId of documentIds) {
-      const edits = this.#replica.undoable(documentId).slice(-editsMax);
+      const edits = this.#driver.replica.undoable(documentId).slice(-editsMax);
       if (edits.length > 0) kept.set(documentId, edits);
     }
     const text = JSON.stringify(Object.fromEntries(kept));

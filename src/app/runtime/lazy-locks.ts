@@ -42,7 +42,13 @@ export class LazyLocks {
   /** As `SpaceLocks.settled`. */
   async settled(): Promise<void> {
     await this.#told;
+    await this.reread();
     await this.loaded?.settled();
+  }
+  /** As `SpaceLocks.reread`. Another tab may have stored the first keyring. */
+  async reread(): Promise<void> {
+    if (this.loaded !== undefined || (await this.#host.read()) !== undefined)
+      await (await this.load()).reread();
   }
   setOnline(online: boolean): void {
     this.#isOnline = online;

@@ -18,13 +18,13 @@ export class LazyMesh implements Transport {
   readonly self: LinkId;
   /** What passed here, for the network view. */
   readonly tape = new Tape();
-  readonly #load: () => Promise<Mesh>;
+  /** Undefined between `end` and `renew`. */
+  #load: (() => Promise<Mesh>) | undefined;
   readonly #subscribers = new Set<(event: TransportEvent) => void>();
   readonly #before = new Counters();
   #mesh: Mesh | undefined;
   #coming: Promise<Mesh> | undefined;
   #online = false;
-  #closed = false;
   /** The events from before there was a session to hear them. */
   #untold: TransportEvent[] | undefined;
 
@@ -70,9 +70,19 @@ export class LazyMesh implements Transport {
     this.#mesh?.tick();
   }
   close(): void {
-    this.#closed = true;
-    this.#mesh?.close();
+    this.end();
     this.#subscribers.clear();
+  }
+
+  /** Ends every link and leaves the room. Subscribers stay for the mesh that `renew` brings. */
+  end(): void {
+    this.#mesh?.close();
+    this.#load = this.#mesh = this.#coming = undefined;
+  }
+  /** The next `setOnline` loads another mesh. */
+  renew(load: () => Promise<Mesh>): void {
+    this.end();
+    this.#load = load;
   }
 
   // ── Levers and readings ───────────────────────────────────────────────────────────────────────────────────
@@ -135,12 +145,16 @@ export class LazyMesh implements Transport {
   // ── Arrival ───────────────────────────────────────────────────────────────────────────────────────────────
 
   #arrived(): Promise<Mesh> {
-    this.#coming ??= this.#load().then(
+    const load = this.#load;
+    if (load === undefined) return Promise.reject(new Error('this tab has left the room'));
+    this.#coming ??= load().then(
       mesh => {
-        this.#begin(mesh);
+        if (load === this.#load) this.#begin(mesh);
+        else mesh.close();
         return mesh;
       },
       (error: unknown) => {
+        if (load !== this.#load) throw error;
         this.#coming = undefined;
         this.#before.add('links did not load');
         this.#notify({ type: 'signaling', state: 'unreachable' });
@@ -151,10 +165,6 @@ export class LazyMesh implements Transport {
   }
 
   #begin(mesh: Mesh): void {
-    if (this.#closed) {
-      mesh.close();
-      return;
-    }
     this.#mesh = mesh;
     mesh.subscribe(event => {
       this.#notify(event);

@@ -22,7 +22,6 @@ import { KeptUndo } from './kept-undo.ts';
 import { WrittenCount } from '../history/written.ts';
 
 export class LocalDocuments {
-  readonly #replica: Replica;
   readonly #documents: SpaceDocuments;
   readonly #writerOf: AuthorOf;
   readonly #pages = new Map<DocumentId, PageSession>();
@@ -36,11 +35,44 @@ export class LocalDocuments {
 
   /** `edited`: called for each edit that is made here. */
   constructor(spaceId: SpaceId, driver: ReplicaDriver, edited: () => void, writerOf: AuthorOf) {
-    this.#replica = driver.replica;
-    this.#undo = new KeptUndo(spaceId, driver.replica);
+    this.#undo = new KeptUndo(spaceId, driver);
     this.#documents = new SpaceDocuments(driver, edited);
     this.#writerOf = writerOf;
     this.#isNewcomer = this.#replica.clock.size === 0;
+  }
+
+  get #replica(): Replica {
+    return this.#documents.driver.replica;
+  }
+
+  /** The driver has replaced `before`. Editors keep their caret and what they can undo. */
+  replicaReplaced(before: Replica): void {
+    const { selection } = before;
+    const look = this.#look;
+    this.#look = undefined;
+    for (const documentId of this.#pages.keys()) {
+      const [old, text] = [before.text(documentId), this.#replica.text(documentId)];
+      const undoable = before.undoable(documentId);
+      if (undoable.length > 0) this.#replica.resumeUndo(documentId, undoable);
+      const [was, is] = [look?.documentId === documentId ? look.text : old.toString(), text.toString()];
+      const caret = selection?.documentId === documentId ? selection : undefined;
+      const [anchor, head] = [caret && text.indexOf(caret.anchor), caret && text.indexOf(caret.head)];
+      // Each side of the caret is compared alone, so that no change reaches across it.
+      const at = (caret && old.indexOf(caret.head)) ?? 0;
+      const changes = [
+        ...changesBetween(was.slice(at), is.slice(head)).map(({ from, to, insert }) => ({
+          from: at + from,
+          to: at + to,
+          insert,
+        })),
+        ...changesBetween(was.slice(0, at), is.slice(0, head ?? 0)),
+      ];
+      if (was !== is || look?.documentId === documentId)
+        this.#documents.textChanged(documentId, changes, undefined);
+      if (anchor !== undefined && head !== undefined)
+        this.#documents.textOf(documentId).select({ anchor, head });
+    }
+    this.#documents.replicaReplaced();
   }
 
   pageOf(documentId: DocumentId): PageSession {
@@ -99,42 +131,46 @@ export class LocalDocuments {
 
   #makePage(text: TextSession): PageSession {
     const { documentId } = text;
-    const replica = this.#replica;
+    const { driver } = this.#documents;
     const isNewcomer = this.#isNewcomer;
     /** Nobody writes on a look: places in its words are not places in the text. */
     const shown = () => (this.#isLook(documentId) ? this.#look?.text : undefined);
     const history = new LocalHistory(
       known => {
         const { TextTimeline } = timelineEngine();
-        const now = replica.text(documentId);
-        return known?.text === now ? known : new TextTimeline(now, documentId, replica);
+        const now = driver.replica.text(documentId);
+        return known?.text === now ? known : new TextTimeline(now, documentId, driver.replica);
       },
       this.#writerOf,
       changes => {
         // The text contains words that are in no batch yet, and so in no version. Places in the two
         // would differ.
-        if (replica.isBatching) return false;
+        if (driver.replica.isBatching) return false;
         text.write(changes);
         return true;
       },
-      from => replica.past(from) === 'here',
-      id => replica.copiesOf(id),
+      from => driver.replica.past(from) === 'here',
+      id => driver.replica.copiesOf(id),
     );
     let isResumed = false;
     const resume = (): void => {
       if (!isResumed) this.#undo.resume(documentId);
       isResumed = true;
     };
-    const count = new WrittenCount(replica, documentId, this.#writerOf);
+    let count: WrittenCount | undefined;
     return {
       history,
-      written: () => count.now(),
+      written: () => {
+        const { replica } = driver;
+        if (count?.replica !== replica) count = new WrittenCount(replica, documentId, this.#writerOf);
+        return count.now();
+      },
       get isPreview() {
         return shown() !== undefined;
       },
       get isNewHere() {
-        const beginnings = beginningsOf(replica.text(documentId));
-        return isNewcomer && beginnings.every(({ author }) => author !== replica.replicaId);
+        const beginnings = beginningsOf(driver.replica.text(documentId));
+        return isNewcomer && beginnings.every(({ author }) => author !== driver.replica.replicaId);
       },
       text: () => shown() ?? text.text(),
       start: length => shown()?.slice(0, length) ?? text.start(length),

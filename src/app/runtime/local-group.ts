@@ -62,9 +62,8 @@ const takeOverAfterMs = 3000;
 
 export class LocalGroup implements GroupSession {
   readonly #driver: ReplicaDriver;
-  readonly #replica: Replica;
   readonly #around: Around;
-  readonly #place: GroupPlace;
+  #place: GroupPlace;
   readonly #own: readonly DeviceId[];
   readonly #subscribers = new Set<() => void>();
   readonly #heldUntilMs = new Map<string, number>();
@@ -80,13 +79,12 @@ export class LocalGroup implements GroupSession {
   #isNotifying = false;
   #isFounded = false;
   #soon: ReturnType<typeof setTimeout> | undefined;
-  readonly #closing = new AbortController();
+  #closing = new AbortController();
   /** Callers of `loadPersons` that came before the client was loaded. */
   readonly #awaitingClient: ((client: GroupClient) => void)[] = [];
 
   constructor(driver: ReplicaDriver, place: GroupPlace, around: Around) {
     this.#driver = driver;
-    this.#replica = driver.replica;
     this.#own = [driver.replica.deviceId];
     this.#place = place;
     this.#around = around;
@@ -94,6 +92,19 @@ export class LocalGroup implements GroupSession {
       () => this.#replica.group,
       () => this.#lookSoon(),
     );
+  }
+
+  get #replica(): Replica {
+    return this.#driver.replica;
+  }
+
+  /** The driver has another replica, whose member begins from these rows. */
+  rejoin(stored: GroupPlace['stored']): void {
+    this.close();
+    this.#closing = new AbortController();
+    this.#place = { ...this.#place, stored, isFounder: this.#place.isFounder && !this.#isFounded };
+    this.#client = this.#desk = this.#persons = this.#soon = this.#takingOver = undefined;
+    void this.#load();
   }
 
   /**
@@ -129,7 +140,7 @@ export class LocalGroup implements GroupSession {
     isPersisted: boolean,
   ): void {
     const { signal } = this.#closing;
-    if (signal.aborted) return;
+    if (signal.aborted || this.#client !== undefined) return;
     const traits = {
       isAlwaysOn: false,
       isVisible: !document.hidden,
@@ -159,6 +170,11 @@ export class LocalGroup implements GroupSession {
     for (const resolve of this.#awaitingClient.splice(0)) resolve(this.#client);
     this.#desk = openDesk(this.#around.session, () => this.#client, tuning.holdMs, {
       placeBefore: wish => this.#record?.placeBefore(wish),
+      removed: () => {
+        const replica = this.#replica;
+        const hasLocks = replica.gate?.access.locks.every(({ batch }) => replica.has(batch.id));
+        return hasLocks === true ? replica.removedDevices : [];
+      },
       withoutGroup: () => this.#takeOverIfAwaited(),
     });
     this.#notify();

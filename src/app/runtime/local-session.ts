@@ -10,12 +10,16 @@ import { TraceRing } from '../../base/trace.ts';
 import type { PeerNetwork } from '../../replica/peers/peer-network.ts';
 import { cleanName } from '../../replica/peers/profile.ts';
 import type { Replica } from '../../replica/replica.ts';
+import { DeviceNames } from '../../replica/peers/device-names.ts';
 import type { Locks, LockState } from '../../space/locks/locks.ts';
 import type { LocksHost } from '../../space/locks/space-locks.ts';
+import type { SpaceCredentials } from '../../space/locks/opening.ts';
 import { closedWell } from '../../space/tab/closed-well.ts';
 import type { Courier } from '../../space/tab/courier.ts';
+import type { TabConfig } from '../../space/tab/own-replica.ts';
 import { TabDriver } from '../../space/tab/tab-driver.ts';
 import type { MetDevice, MetStore } from '../../storage/indexeddb/met-store.ts';
+import { watchAside } from '../../storage/indexeddb/spaces-aside.ts';
 import type {
   HallSession,
   Merge,
@@ -28,6 +32,7 @@ import type {
   SpacePlace,
   SpaceShelf,
   SpaceSession,
+  UnsharedWords,
   ValuesSession,
 } from '../session/space-session.ts';
 import type { Profile } from '../../replica/peers/profile.ts';
@@ -64,6 +69,9 @@ const arrivingMs = 3000;
  */
 const unknownMs = 10_000;
 
+/** A name goes into the log once it has stood for this long, and not letter by letter. */
+const renamedAfterMs = 1000;
+
 export interface Meetings {
   readonly store: Pick<MetStore, 'keep' | 'close'>;
   readonly known: readonly MetDevice[];
@@ -75,6 +83,7 @@ export interface Meetings {
 export interface SessionContext {
   readonly locksChunk: LocksChunk | undefined;
   readonly locksHost: Omit<LocksHost, 'driver' | 'mesh'>;
+  readonly replicaConfig: Omit<TabConfig, 'keys' | 'gate'>;
   readonly spaceId: SpaceId;
   readonly firstPage: DocumentId;
   readonly catalogue: DocumentId;
@@ -89,7 +98,7 @@ export interface SessionContext {
   readonly isInvited: boolean;
   /** The disk has nothing of the space. */
   readonly isEmpty: boolean;
-  /** Calls back once, before anything is heard from others. */
+  /** Calls back before anything is heard from others. */
   readonly company: (meet: (Others: typeof PeerNetwork) => void) => void;
   readonly group: GroupPlace;
   readonly founded: () => void;
@@ -129,33 +138,33 @@ export class LocalSession implements SpaceSession {
   readonly storage: LocalStorage;
   readonly group: LocalGroup;
   readonly lazyLocks: LazyLocks;
-  readonly replica: Replica;
   readonly mesh: LazyMesh;
   /** The last events of the cores: for the console, later for the Lab. */
   readonly trace = new TraceRing();
   readonly #driver: TabDriver;
   readonly #courier: Courier;
-  readonly #place: SessionContext;
+  #place: SessionContext;
   readonly #subscribers = new Set<() => void>();
   readonly #documents: LocalDocuments;
   readonly #lastProfiles = new Map<ReplicaId, Profile>();
   readonly #book: MetBook;
-  readonly #watch: MergeWatch;
+  readonly #names: DeviceNames;
+  #watch: MergeWatch;
   #merge: Merge | undefined;
   /** The place that is still to be remembered. */
   #shown: SpacePlace | undefined;
   readonly #unlisten = new AbortController();
-  readonly #seen: Seen;
+  #seen: Seen;
   #wentOn = false;
   #profile: Profile;
   #colourIsDrawn: boolean;
   #switchedOn = true;
   #notifying = false;
+  #renamedMs = -Infinity;
   #notifiedMs = -Infinity;
   readonly #openedMs = performance.now();
 
   constructor(replica: Replica, mesh: LazyMesh, courier: Courier, profile: Profile, place: SessionContext) {
-    this.replica = replica;
     this.mesh = mesh;
     this.#courier = courier;
     this.#profile = profile;
@@ -165,12 +174,9 @@ export class LocalSession implements SpaceSession {
     this.#watch = new MergeWatch(replica);
     this.#book = new MetBook(place.meetings.store, place.meetings.known, peer => this.#profileOf(peer));
     this.storage = new LocalStorage(
-      {
-        replica,
-        keys: place.keys,
-        run: effects => {
-          this.#driver.run(effects);
-        },
+      () => {
+        const { replica: asker, keys } = this;
+        return { replica: asker, keys, run: effects => asker === this.replica && this.#driver.run(effects) };
       },
       place.wasCleared,
       () => {
@@ -178,7 +184,7 @@ export class LocalSession implements SpaceSession {
         this.#changed();
       },
     );
-    this.network = new NetworkLevers(replica, mesh, this.trace);
+    this.network = new NetworkLevers(this, mesh, this.trace);
     this.pasted = {
       offer: () => mesh.offerText(),
       answer: async offer => {
@@ -221,9 +227,14 @@ export class LocalSession implements SpaceSession {
         else this.#changed();
       },
     });
-    this.lazyLocks = new LazyLocks({ ...place.locksHost, driver: this.#driver, mesh }, place.locksChunk, () =>
-      this.#changed(),
+    this.#names = new DeviceNames(this.#driver);
+    const room = { sendNote: (to: string, text: string) => mesh.sendNote(to, text), close: () => mesh.end() };
+    this.lazyLocks = new LazyLocks(
+      { ...place.locksHost, driver: this.#driver, mesh: room },
+      place.locksChunk,
+      () => this.#changed(),
     );
+    this.#guardKey(place.locksHost.held);
     this.#documents = new LocalDocuments(
       place.spaceId,
       this.#driver,
@@ -266,9 +277,55 @@ export class LocalSession implements SpaceSession {
       { signal },
     );
     document.addEventListener('freeze', () => this.group.freezing(), { signal });
+    watchAside(place.spaceId, () => this.#rereadKeyring(), signal);
     this.#driver.setAway(document.hidden);
     place.company(Others => this.#meet(Others));
     this.#applyNetwork();
+  }
+
+  /** A lock replaces it. */
+  get replica(): Replica {
+    return this.#driver.replica;
+  }
+  /** A lock replaces them. */
+  get keys(): SpaceKeys {
+    return this.#place.keys;
+  }
+  get isClosed(): boolean {
+    return this.#unlisten.signal.aborted;
+  }
+
+  #guardKey({ keyring }: SpaceCredentials): void {
+    this.#courier.worksUnder(keyring?.key?.secret, () => {
+      this.mesh.end();
+      this.#rereadKeyring();
+    });
+  }
+  /** If the code of locks does not load, the next batch or link tries again. */
+  #rereadKeyring(): void {
+    this.lazyLocks.reread().catch(() => undefined);
+  }
+
+  /** Goes on with a replica that was opened under a new key. The screens stay as they are. */
+  rekey(replica: Replica, keys: SpaceKeys, held: SpaceCredentials, rows: GroupPlace['stored']): void {
+    const before = this.replica;
+    this.#place = { ...this.#place, keys };
+    this.#driver.replace(replica);
+    this.#guardKey(held);
+    // What a removed device wrote last may be gone now, and will not come back.
+    this.#seen = new Seen(this.spaceId, replica);
+    this.#seen.forget();
+    this.#watch = new MergeWatch(replica);
+    this.#merge = undefined;
+    this.lazyLocks.loaded?.resume(held);
+    this.#driver.open(this.#profile);
+    this.#driver.setAway(document.hidden);
+    this.#driver.setProtected(this.storage.isProtected);
+    this.#place.company(Others => this.#meet(Others));
+    this.group.rejoin(rows);
+    this.#documents.replicaReplaced(before);
+    this.#applyNetwork();
+    this.#changed();
   }
 
   /** Others may arrive from now on. */
@@ -328,8 +385,9 @@ export class LocalSession implements SpaceSession {
   writerOf(replicaId: ReplicaId): { readonly profile: Profile; readonly self: boolean } {
     const device = this.replica.deviceOf(replicaId) ?? this.deviceId;
     if (device === this.deviceId) return { profile: this.#profile, self: true };
-    const met = this.#book.met.get(device)?.profile;
-    return { profile: this.#profileOf(replicaId) ?? met ?? strangerOf(replicaId), self: false };
+    const met = this.#profileOf(replicaId) ?? this.#book.met.get(device)?.profile;
+    const name = this.#names.names.get(device)?.name;
+    return { profile: met ?? { ...strangerOf(replicaId), ...(name !== undefined && { name }) }, self: false };
   }
 
   /**
@@ -415,6 +473,10 @@ export class LocalSession implements SpaceSession {
   met(): ReadonlyMap<DeviceId, Met> {
     return this.#book.met;
   }
+  named(): DeviceNames {
+    this.#names.read();
+    return this.#names;
+  }
   isProtected(): boolean {
     return this.storage.isProtected;
   }
@@ -429,6 +491,7 @@ export class LocalSession implements SpaceSession {
   }
 
   #changed(): void {
+    this.#names.read();
     // Changes are gathered, and told outside the path of a keystroke: what the screens say about
     // state may follow a moment later.
     if (this.#notifying) return;
@@ -465,6 +528,7 @@ export class LocalSession implements SpaceSession {
   setProfile(profile: Profile): void {
     this.#colourIsDrawn &&= profile.colour === this.#profile.colour;
     this.#profile = { name: cleanName(profile.name), colour: profile.colour };
+    this.#renamedMs = performance.now();
     this.#place.keepProfile(this.#profile);
     this.#driver.setProfile(this.#profile);
     this.#changed();
@@ -505,11 +569,18 @@ export class LocalSession implements SpaceSession {
     return this.lazyLocks.load();
   }
 
+  async unsharedWords(): Promise<readonly UnsharedWords[]> {
+    return (await load.unsharedWords()).unsharedWords(this, this.#place.replicaConfig);
+  }
+
   async vault() {
     return (await load.vault()).vaultOf(this, this.#place);
   }
 
   tick(): void {
+    this.#names.read();
+    if (performance.now() - this.#renamedMs >= renamedAfterMs)
+      this.#names.publish({ name: this.#profile.name, isAlwaysOn: false });
     this.#driver.tick();
     this.#documents.closeSeams();
     this.#noteMerge();

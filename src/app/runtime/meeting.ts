@@ -8,6 +8,7 @@ import { toHex } from '../../base/bytes.ts';
 import type { Random } from '../../base/ports.ts';
 import type { SpaceKeys } from '../../base/space-keys.ts';
 import { joinOf } from '../../net/join.ts';
+import type { Mesh } from '../../net/webrtc/mesh.ts';
 import type { LinkIdentity } from '../../net/webrtc/proven-link.ts';
 import type { LinkId } from '../../net/transport.ts';
 import type { PeerNetwork } from '../../replica/peers/peer-network.ts';
@@ -27,6 +28,7 @@ export class Meeting {
   readonly courier: Courier;
   readonly mesh: LazyMesh;
   readonly #sockets: EarlySockets;
+  readonly #loadMesh: (keys: SpaceKeys, identity: Promise<LinkIdentity>) => Promise<Mesh>;
   /** Says who we are; call it once. */
   readonly introduce: (identity: LinkIdentity) => void;
   /** From then on the space says at which servers its members meet; call it once. */
@@ -41,7 +43,7 @@ export class Meeting {
 
   /** `signalingUrls`: where to go until the space is open. */
   constructor(
-    { topic, signaling }: SpaceKeys,
+    keys: SpaceKeys,
     random: Random,
     sockets: EarlySockets,
     isHurried: boolean,
@@ -53,9 +55,9 @@ export class Meeting {
     // are there already have not.
     if (isHurried) drawn[0] = 0;
     this.session = toHex(drawn);
-    sockets.sayFirst(joinOf(topic, this.session));
+    sockets.sayFirst(joinOf(keys.topic, this.session));
     let introduce!: (identity: LinkIdentity) => void;
-    const identity = new Promise<LinkIdentity>(resolve => (introduce = resolve));
+    const firstIdentity = new Promise<LinkIdentity>(resolve => (introduce = resolve));
     this.introduce = introduce;
     let opened!: (space: OpenedSpace) => void;
     const space = new Promise<OpenedSpace>(resolve => (opened = resolve));
@@ -72,7 +74,7 @@ export class Meeting {
     // To start a Worker takes as much of the machine as half the way to others. For a guest it
     // starts after the first words.
     if (!isHurried) this.courier.begin();
-    this.mesh = new LazyMesh(this.session, async () => {
+    this.#loadMesh = async ({ topic, signaling }, identity) => {
       const loading = Promise.all([load.links(), this.#isAhead || this.#others()]);
       // Otherwise the room would hold somebody who answers nobody.
       loading.catch(() => {
@@ -95,10 +97,18 @@ export class Meeting {
         random,
         seed,
       });
-    });
+    };
+    this.mesh = new LazyMesh(this.session, () => this.#loadMesh(keys, firstIdentity));
     this.tick = () => {
       this.mesh.tick();
     };
+  }
+
+  /** Meets the others in the room of another key from now on. */
+  rekey(keys: SpaceKeys, identity: LinkIdentity): void {
+    // They have joined the old room.
+    this.#sockets.close();
+    this.mesh.renew(() => this.#loadMesh(keys, Promise.resolve(identity)));
   }
 
   /** Goes to others now, before the space is open. Resolves when the space may be opened. */
@@ -119,6 +129,7 @@ export class Meeting {
     const { PeerNetwork } = await load.peerNetwork();
     this.#PeerNetwork = PeerNetwork;
     this.#meet?.(PeerNetwork);
+    this.#meet = undefined;
   }
 
   /**

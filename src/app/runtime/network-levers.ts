@@ -31,7 +31,7 @@ type Levers = Pick<
 type Known = Pick<Replica, 'replicaId' | 'clock' | 'fingerprint' | 'linkOf' | 'peerClocks'>;
 
 export class NetworkLevers implements NetworkSession {
-  readonly #replica: Known;
+  readonly #session: { readonly replica: Known };
   readonly #mesh: Levers;
   readonly #trace: Pick<TraceRing, 'subscribe' | 'events'>;
   readonly #cut = new Set<ReplicaId>();
@@ -43,8 +43,12 @@ export class NetworkLevers implements NetworkSession {
   readonly #delays = new Map<ReplicaId, number>();
 
   /** Create it before the object that sends on the mesh starts to listen. */
-  constructor(replica: Known, mesh: Levers, trace: Pick<TraceRing, 'subscribe' | 'events'>) {
-    this.#replica = replica;
+  constructor(
+    session: { readonly replica: Known },
+    mesh: Levers,
+    trace: Pick<TraceRing, 'subscribe' | 'events'>,
+  ) {
+    this.#session = session;
     this.#mesh = mesh;
     this.#trace = trace;
     mesh.subscribe(event => {
@@ -97,10 +101,11 @@ export class NetworkLevers implements NetworkSession {
   }
 
   read(): NetworkReading {
-    const clocks = new Map(this.#replica.peerClocks());
+    const { replica } = this.#session;
+    const clocks = new Map(replica.peerClocks());
     const replicaOf = new Map<string, ReplicaId>();
     for (const peer of clocks.keys()) {
-      const linkId = this.#replica.linkOf(peer);
+      const linkId = replica.linkOf(peer);
       if (linkId !== undefined) replicaOf.set(linkId, peer);
     }
     const links = new Map<ReplicaId, LinkReading>();
@@ -114,7 +119,7 @@ export class NetworkLevers implements NetworkSession {
         linkedWith: named.filter(other => other !== undefined),
       });
     }
-    return { fingerprint: this.#replica.fingerprint(), clock: this.#replica.clock, clocks, links };
+    return { fingerprint: replica.fingerprint(), clock: replica.clock, clocks, links };
   }
 
   lastMinute(): LastMinute {

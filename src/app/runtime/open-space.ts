@@ -3,7 +3,9 @@
  * Everything is put together here and nowhere else.
  */
 import { catalogueIdOf, firstPageIdOf } from '../../base/ids.ts';
+import type { SpaceKeys } from '../../base/space-keys.ts';
 import { signEd25519, verifyEd25519 } from '../../net/webrtc/ed25519.ts';
+import type { LinkIdentity } from '../../net/webrtc/proven-link.ts';
 import { sayingFirst } from '../../net/webrtc/saying-first.ts';
 import { IndexedDbStore } from '../../storage/indexeddb/indexeddb-store.ts';
 import { beginNewLog } from '../../storage/indexeddb/new-log.ts';
@@ -31,8 +33,6 @@ const reachedWithinMs = 700;
 const wordsWithinMs = 200;
 /** How often a tab that is about to reload checks whether everything is kept. */
 const keptEveryMs = 100;
-/** A tab that follows a lock reloads once nothing has been typed for this long. */
-const typingPauseMs = 1000;
 
 /**
  * Meanwhile a guest's connection is being made, and the browser reports each of its steps between
@@ -70,16 +70,15 @@ async function open(gathered: Gathered): Promise<SpaceSession> {
   }
   const [{ documentEngine }, device] = await Promise.all([load.documentEngine(), publicKeysOf(keys)]);
   await turn(isGuest);
+  const config = {
+    slot: slot.number,
+    device,
+    documents: documentEngine,
+    session: meeting.session,
+    traced: true,
+  };
   const { replica, wasCleared, uncleanStop } = await openOwnReplica(
-    {
-      keys: spaceKeys,
-      gate: locks?.gateOf(held, device.deviceKey),
-      slot: slot.number,
-      device,
-      documents: documentEngine,
-      session: meeting.session,
-      traced: true,
-    },
+    { ...config, keys: spaceKeys, gate: locks?.gateOf(held, device.deviceKey) },
     { stored, store, profiles, wasShown: place !== undefined, losses: gathered.losses, isFounder },
   );
   // After the page's own first reads and writes.
@@ -95,7 +94,19 @@ async function open(gathered: Gathered): Promise<SpaceSession> {
     return { stored: { agreement, damaged }, seat: 0, isFounder, random: browserRandom };
   };
   const reached = isGuest && isEmpty(stored) ? meeting.reached(reachedWithinMs) : undefined;
-  const session = new LocalSession(replica, meeting.mesh, meeting.courier, profile, {
+  const identityOf = ({ spaceId, topic, authentication }: SpaceKeys): LinkIdentity => ({
+    crypto: nobleCrypto,
+    spaceId,
+    topic,
+    authentication,
+    ...device,
+    slot: slot.number,
+    incarnation: replica.incarnation,
+    sign: message => session.lazyLocks.settled().then(() => sign(message)),
+    verify: verifyEd25519,
+  });
+  const session: LocalSession = new LocalSession(replica, meeting.mesh, meeting.courier, profile, {
+    replicaConfig: config,
     locksChunk: locks,
     locksHost: {
       held,
@@ -103,14 +114,21 @@ async function open(gathered: Gathered): Promise<SpaceSession> {
       unsealingKey: keys.sealing.privateKey,
       keep: async change =>
         (await profiles.keepKeyring(held.spaceId, ({ keyring }) => change(keyring))).keyring,
+      read: () => profiles.keyring(held.spaceId),
       servers: {
         urls: pageServers(named),
         random: browserRandom,
         openSocket: (url, first) => sayingFirst(new WebSocket(url), first),
       },
       linkOf: fragment => linkOf(fragment, named),
-      pauseMs: typingPauseMs,
-      reopen: () => location.reload(),
+      reopen: () =>
+        void load
+          .reconnect()
+          .then(({ reconnect }) => reconnect({ session, meeting, profiles, config, identityOf }))
+          .catch((error: unknown) => {
+            console.warn('The space could not be reopened in place:', error);
+            reopen(session);
+          }),
     },
     spaceId: spaceKeys.spaceId,
     firstPage: firstPageIdOf(nobleCrypto, spaceKeys.spaceId),
@@ -149,18 +167,9 @@ async function open(gathered: Gathered): Promise<SpaceSession> {
   meeting.tick = () => {
     session.tick();
   };
-  meeting.introduce({
-    crypto: nobleCrypto,
-    spaceId: spaceKeys.spaceId,
-    topic: spaceKeys.topic,
-    authentication: spaceKeys.authentication,
-    ...device,
-    slot: slot.number,
-    incarnation: replica.incarnation,
-    sign: message => session.lazyLocks.settled().then(() => sign(message)),
-    verify: verifyEd25519,
-  });
+  meeting.introduce(identityOf(spaceKeys));
   meeting.mesh.subscribe(event => {
+    // A copy of this profile works under this tab's name. After a reload this tab has another.
     if (event.type === 'copy' && event.isThere)
       void profiles.countCopy(spaceKeys.spaceId).then(() => reopen(session));
   });
@@ -170,11 +179,7 @@ async function open(gathered: Gathered): Promise<SpaceSession> {
   return session;
 }
 
-/**
- * A copy of this profile is at work under this tab's name, and the others keep the link to only one
- * of the two. After a reload this tab has another name. It reloads as soon as everything that was
- * typed is kept.
- */
+/** Reloads as soon as everything that was typed is stored. */
 function reopen(session: LocalSession): void {
   if (session.status().keeping.type === 'kept') location.reload();
   else setTimeout(reopen, keptEveryMs, session);

@@ -54,6 +54,7 @@ const ana: DeviceView = {
   isOurs: false,
   isAnother: false,
   canTakeOut: false,
+  needsLink: false,
 };
 
 test('a device that is not there is remembered by when it was seen', () => {

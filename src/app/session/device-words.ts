@@ -95,7 +95,8 @@ function stateParts(peer: PeerStatus, away: boolean): readonly string[] {
 }
 
 /** What a device's line in People says. `nowMs`: since 1970. */
-export function deviceLine({ best, tabs, away, lacks, metMs }: DeviceView, nowMs: number): string {
+export function deviceLine({ best, tabs, away, lacks, metMs, needsLink }: DeviceView, nowMs: number): string {
+  if (needsLink && best === undefined) return 'Needs a new link';
   if (best === undefined) {
     const seen = metMs === undefined ? 'Not seen yet' : `Last seen ${whenOf(metMs, nowMs)}`;
     return lacks === undefined ? seen : `${seen} · ${behind(lacks)}`;

@@ -21,6 +21,8 @@ export interface DeviceView {
   /** As of `DeviceStatus`. */
   readonly lacks: number | undefined;
   readonly metMs: number | undefined;
+  /** As `needsLink`. */
+  readonly needsLink: boolean;
   readonly isOurs: boolean;
   /** Of the same person as the one before it, or ours: lists show a person once. */
   readonly isAnother: boolean;
@@ -46,6 +48,7 @@ export function devicesOf(
   people: readonly Person[],
   met: ReadonlyMap<DeviceId, Met>,
   persons?: PersonSession,
+  logged?: { nameOf(deviceId: DeviceId): string | undefined; needsLink(deviceId: DeviceId): boolean },
 ): DevicesView {
   const personOf = (replicaId: ReplicaId) => people.find(person => person.replicaId === replicaId);
   const lacks = new Map(devices.map(device => [device.deviceId, device.lacks]));
@@ -62,10 +65,15 @@ export function devicesOf(
     const tabs = group.sort((a, b) => order[a.state] - order[b.state] || a.silentMs - b.silentMs);
     const [best] = tabs;
     const known = met.get(key as DeviceId);
+    const name = logged?.nameOf(key as DeviceId);
     const here = tabs.filter(({ state }) => state === 'connected' || state === 'through');
     return {
       key,
-      profile: (best && personOf(best.replicaId)?.profile) ?? known?.profile ?? stranger,
+      profile: (best && personOf(best.replicaId)?.profile) ?? {
+        ...(known?.profile ?? stranger),
+        ...(name !== undefined && { name }),
+      },
+      needsLink: logged?.needsLink(key as DeviceId) === true,
       tabs,
       best,
       away: here.length > 0 && here.every(({ replicaId }) => personOf(replicaId)?.away === true),
@@ -113,11 +121,32 @@ const compare = (a: string, b: string): number => (a < b ? -1 : a > b ? 1 : 0);
  * What people call a device, by the one who uses it; undefined where nobody has said. Ours is ours.
  */
 export function nameOfDevice(
-  session: Pick<SpaceSession, 'deviceId' | 'profile' | 'people' | 'status' | 'met'>,
+  session: Pick<SpaceSession, 'deviceId' | 'profile' | 'people' | 'status' | 'met' | 'named'>,
   deviceId: DeviceId,
 ): string | undefined {
   if (deviceId === session.deviceId) return session.profile().name;
   const tab = session.status().peers.find(peer => peer.deviceId === deviceId);
   const person = tab && session.people().find(({ replicaId }) => replicaId === tab.replicaId);
-  return person?.profile.name ?? session.met().get(deviceId)?.profile.name;
+  const known = session.named().names.get(deviceId) ?? session.met().get(deviceId)?.profile;
+  return (person?.profile ?? known)?.name;
+}
+
+/** Copies of releases that wrote no name into the log are known by their default name. */
+export function isAlwaysOn(session: Pick<SpaceSession, 'met' | 'named'>, deviceId: DeviceId): boolean {
+  const named = session.named().names.get(deviceId);
+  return named?.isAlwaysOn ?? session.met().get(deviceId)?.profile.name === 'Always on';
+}
+
+/**
+ * Whether a device that stays will not come by itself: an always-on copy cannot answer an offer, so
+ * somebody has to start it with a new link.
+ */
+export function needsLink(
+  session: Pick<SpaceSession, 'met' | 'named' | 'lockState'>,
+  deviceId: DeviceId,
+): boolean {
+  const { offeredMs, devices } = session.lockState()?.lock ?? {};
+  if (offeredMs === undefined || devices?.find(one => one.deviceId === deviceId)?.hasLock !== false)
+    return false;
+  return isAlwaysOn(session, deviceId) && (session.named().rekeyedMs.get(deviceId) ?? 0) < offeredMs;
 }

@@ -10,7 +10,7 @@ import type { LockState } from '../../space/locks/locks.ts';
 import type { Merge, Person, SpaceSession } from './space-session.ts';
 import type { Profile } from '../../replica/peers/profile.ts';
 import { announcement, presenceOf, type Presence } from './announcements.ts';
-import { devicesOf, type DevicesView } from './devices.ts';
+import { devicesOf, needsLink, type DevicesView } from './devices.ts';
 import { clockWords, deviceLine, peerLine } from './device-words.ts';
 import { dipMs, isDip } from './dip.ts';
 import { keysFirst } from '../../ui/keys-first.ts';
@@ -144,7 +144,10 @@ export class SessionController {
     const before = this.view;
     // An announcement that someone is here goes when they do.
     const left = was !== undefined && [...was.here.keys()].some(replicaId => !presence.here.has(replicaId));
-    const devices = devicesOf(status, people, session.met(), session.group.persons);
+    const devices = devicesOf(status, people, session.met(), session.group.persons, {
+      nameOf: deviceId => session.named().names.get(deviceId)?.name,
+      needsLink: deviceId => needsLink(session, deviceId),
+    });
     const missing = session.missing();
     const calm = this.#calmOf(status);
     const view = {

@@ -17,6 +17,7 @@ import type { Decisions } from '../../bookings/booking-sheet.ts';
 import type { GroupView, RecoveryRefusal } from '../../replica/group/view.ts';
 import type { Copies } from '../../replica/peers/devices.ts';
 import type { HallWord } from '../../replica/peers/hall-word.ts';
+import type { DeviceNames } from '../../replica/peers/device-names.ts';
 import type { LockState, Locks } from '../../space/locks/locks.ts';
 import type { SyncStatus } from '../../replica/status.ts';
 import type { ApartStretch } from '../../replica/documents/text-timeline.ts';
@@ -405,6 +406,14 @@ export interface HallSession {
   keepTo(company: ReadonlySet<ReplicaId> | undefined): void;
 }
 
+/** Of one document. */
+export interface UnsharedWords {
+  readonly title: string;
+  readonly passages: readonly string[];
+  /** The whole page with those passages in place; empty for other kinds of document. */
+  readonly page: string;
+}
+
 export interface SpaceSession {
   readonly group: GroupSession;
   readonly hall: HallSession;
@@ -451,6 +460,8 @@ export interface SpaceSession {
   caretOf(replicaId: ReplicaId): { readonly documentId: DocumentId; readonly at: number } | undefined;
   /** The other devices that were ever met here. */
   met(): ReadonlyMap<DeviceId, Met>;
+  /** What the log says of each device, also of those that were never met. */
+  named(): Pick<DeviceNames, 'names' | 'rekeyedMs'>;
   /**
    * Whether the browser has promised not to evict this device's copy when disk space runs short.
    */
@@ -479,6 +490,8 @@ export interface SpaceSession {
   lockState(): LockState | undefined;
   /** Loads their code. */
   locks(): Promise<Locks>;
+  /** What this device wrote before it became a reader, and nobody else has. */
+  unsharedWords(): Promise<readonly UnsharedWords[]>;
   readonly pasted: PastedTexts;
   readonly storage: StorageSession;
   /** Loads its code. Absent where there is no network to find a vault on. */

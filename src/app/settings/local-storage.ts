@@ -13,12 +13,13 @@ const askAfterMs = 1500;
 
 export class LocalStorage implements StorageSession {
   readonly wasCleared: boolean;
-  readonly #files: SpaceFiles;
+  /** A lock replaces the replica and the keys. */
+  readonly #files: () => SpaceFiles;
   readonly #changed: () => void;
   #asked = false;
   isProtected = false;
 
-  constructor(files: SpaceFiles, wasCleared: boolean, changed: () => void) {
+  constructor(files: () => SpaceFiles, wasCleared: boolean, changed: () => void) {
     this.#files = files;
     this.wasCleared = wasCleared;
     this.#changed = changed;
@@ -52,15 +53,15 @@ export class LocalStorage implements StorageSession {
 
   async wholeSpace(): Promise<Blob> {
     const { toFile } = await import('../files/space-files.ts');
-    return toFile(this.#files, new Map());
+    return toFile(this.#files(), new Map());
   }
   async changesFor(device: DeviceId): Promise<Blob> {
     const { toFile } = await import('../files/space-files.ts');
-    return toFile(this.#files, new Map(this.#files.replica.ackedBy(device) ?? []));
+    return toFile(this.#files(), new Map(this.#files().replica.ackedBy(device) ?? []));
   }
   async take(file: Blob): Promise<TakenFile> {
     const { takeFile } = await import('../files/space-files.ts');
-    return takeFile(this.#files, file);
+    return takeFile(this.#files(), file);
   }
 
   async carry(file: Blob, text: string): Promise<CarriedFile> {
@@ -72,7 +73,7 @@ export class LocalStorage implements StorageSession {
   }
   async #takeCarried(): Promise<TakenFile> {
     const { carriedTo } = await import('../files/carried-file.ts');
-    const file = await carriedTo(this.#files.keys.spaceId);
+    const file = await carriedTo(this.#files().keys.spaceId);
     return file === undefined ? { ok: true, added: 0 } : this.take(file);
   }
 }

@@ -68,7 +68,7 @@ export const storageWords = {
   linkName: (name: string, day: string): string => `${name} ${day} link`,
   backupName: (name: string, day: string): string => `${name} ${day}`,
   changesName: (name: string, day: string): string => `${name} changes ${day}`,
-  linkFile: (name: string, link: string): string =>
+  linkFile: (name: string, link: string, isReader: boolean): string =>
     `The link of the space “${name}”:
 
 ${link}
@@ -76,7 +76,7 @@ ${link}
 To restore a backup of it, open Peerloom in any browser, choose Settings, “Restore from a file”, and
 select the backup. If Peerloom asks for the link, paste it.
 
-Anyone who has this link can read and edit everything in the space.
+Anyone who has this link can ${isReader ? 'read everything in the space, and change nothing' : 'read and edit everything in the space'}.
 `,
   linkOf: 'Link of that space',
   openBackup: 'Open the backup',

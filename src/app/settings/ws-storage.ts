@@ -79,7 +79,7 @@ export class WsStorage extends LitElement {
     return fileNameOf(nameOf(spaceNameOf(session).slice(0, 50), dayOf(new Date())), end);
   }
   #saveLink(session: SpaceSession): void {
-    const text = words.linkFile(spaceNameOf(session), session.shareLink());
+    const text = words.linkFile(spaceNameOf(session), session.shareLink(), session.isReader);
     saveFile(this.#fileName(session, words.linkName, 'txt'), new Blob([text], { type: 'text/plain' }));
   }
 

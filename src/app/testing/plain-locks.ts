@@ -10,7 +10,10 @@ export class PlainLocks implements Locks {
     lock: undefined,
     links: [],
     leftOut: undefined,
+    leftBehind: undefined,
     offer: undefined,
+    removed: [],
+    hasEditLink: true,
     isInvited: false,
     isMoving: false,
   };
@@ -39,6 +42,7 @@ export class PlainLocks implements Locks {
   link(kind: 'edit' | 'read'): string | undefined {
     const { role, lock } = this.state;
     if (lock?.isSeveral === true) return undefined;
+    if (kind === 'edit' && role === 'writer' && !this.state.hasEditLink) this.show({ hasEditLink: true });
     if (kind === 'edit') return role === 'reader' ? undefined : this.#ownLink();
     return lock === undefined && role !== 'reader' ? undefined : this.readingLink;
   }
@@ -50,6 +54,9 @@ export class PlainLocks implements Locks {
     this.made.push(lock);
     this.show({ isMoving: true });
     return Promise.resolve({ ok: true });
+  }
+  goOnSeparately(): void {
+    this.show({ leftBehind: undefined });
   }
   answer(goesAlong: boolean): void {
     this.answers.push(goesAlong);

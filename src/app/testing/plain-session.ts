@@ -371,6 +371,14 @@ export class PlainSession implements SpaceSession {
   met(): ReadonlyMap<DeviceId, Met> {
     return this.metBefore;
   }
+  readonly logged: ReturnType<SpaceSession['named']> = { names: new Map(), rekeyedMs: new Map() };
+  named(): ReturnType<SpaceSession['named']> {
+    return this.logged;
+  }
+  unshared: Awaited<ReturnType<SpaceSession['unsharedWords']>> = [];
+  unsharedWords(): ReturnType<SpaceSession['unsharedWords']> {
+    return Promise.resolve(this.unshared);
+  }
   protected = true;
   isProtected(): boolean {
     return this.protected;

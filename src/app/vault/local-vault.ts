@@ -5,7 +5,7 @@
  */
 import { equalBytes } from '../../base/bytes.ts';
 import { deviceIdOf } from '../../base/ids.ts';
-import { decodeLinkFragment, type SpaceKeys } from '../../base/space-keys.ts';
+import { decodeLinkFragment } from '../../base/space-keys.ts';
 import { countAhead } from '../../clocks/vector-clock.ts';
 import { browserPlatform } from '../../net/webrtc/platform.ts';
 import { serversInQuery } from '../../net/webrtc/server-addresses.ts';
@@ -42,12 +42,12 @@ import { words } from './words.ts';
 
 const lookEveryMs = 2000;
 
-type Session = SpaceSession & Pick<KeptSpace, 'replica'>;
+type Session = SpaceSession & Pick<KeptSpace, 'replica' | 'keys'>;
 
 const vaults = new WeakMap<SpaceSession, VaultSession>();
 
-export function vaultOf(session: Session, place: Signer & { readonly keys: SpaceKeys }): VaultSession {
-  const vault = vaults.get(session) ?? new LocalVault(session, place.keys, place);
+export function vaultOf(session: Session, device: Signer): VaultSession {
+  const vault = vaults.get(session) ?? new LocalVault(session, device);
   vaults.set(session, vault);
   return vault;
 }
@@ -69,12 +69,20 @@ class LocalVault implements VaultSession {
   /** While visits fail: since when, and when to try again. */
   #failing: { readonly sinceMs: number; readonly againMs: number } | undefined;
 
-  constructor(session: Session, keys: SpaceKeys, device: Signer) {
-    const { catalogue, replica, storage } = session;
+  constructor(session: Session, device: Signer) {
+    const { catalogue, storage } = session;
     this.#session = session;
     this.#notes = new LocalNotes(session.spaceId, () => this.#notify());
     this.#space = {
-      ...{ keys, device, replica, notes: this.#notes },
+      // A lock replaces both.
+      get keys() {
+        return session.keys;
+      },
+      get replica() {
+        return session.replica;
+      },
+      device,
+      notes: this.#notes,
       take: sealed => storage.take(new Blob([sealed])),
       entry: {
         get: () => catalogue.document.root.get(entryKey),
@@ -83,7 +91,7 @@ class LocalVault implements VaultSession {
     };
     catalogue.subscribe(() => this.#check());
     session.subscribe(() => {
-      if (!session.status().online) this.#leave();
+      if (!session.status().online || session.lockState()?.isMoving === true) this.#leave();
       this.#notify();
     });
     this.#check();

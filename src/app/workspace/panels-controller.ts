@@ -130,7 +130,9 @@ export class PanelsController {
 
   async showShare(): Promise<void> {
     await load.beside();
-    await this.#space.share.show(this.#space.session?.shareLink() ?? '');
+    const { session, share } = this.#space;
+    // Opening Share must not make a link.
+    await share.show(session?.lockState()?.hasEditLink === false ? '' : (session?.shareLink() ?? ''));
   }
 
   #closeOthers(): void {

@@ -25,6 +25,8 @@ export interface OldRoomEvents {
 }
 
 export class OldRoom {
+  /** The other sessions in the room. */
+  readonly present = new Set<LinkId>();
   readonly #self = toHex(crypto.getRandomValues(new Uint8Array(16)));
   readonly #signals: Promise<SealedSignals>;
   readonly #meeting: MeetingPoints;
@@ -41,9 +43,12 @@ export class OldRoom {
       { ...servers, topic, self: this.#self },
       {
         state: nothing,
-        absent: nothing,
+        absent: session => void this.present.delete(session),
         refused: nothing,
-        present: events.present,
+        present: session => {
+          this.present.add(session);
+          events.present(session);
+        },
         signal: (from, body) =>
           this.#inOrder(async signals => {
             const opened = await signals.open(from, this.#self, body);

@@ -77,6 +77,7 @@ export class Group {
   /** No copy of our store can be our member: its number was drawn after it, or copies know. */
   #isOnlyOurs: boolean;
   #shown = '';
+  #isPaused = false;
 
   constructor(replica: GroupHost, config: GroupConfig) {
     const host = amongWriters(replica);
@@ -142,7 +143,7 @@ export class Group {
    * `answered` will tell of it under `number`. False while we are in no group, or too much waits.
    */
   request(command: Command, number: number): boolean {
-    if (this.#driver === undefined) return false;
+    if (this.#driver === undefined || this.#isPaused) return false;
     const { request, effects } = this.#driver.request(command);
     const isAsked = this.#questions.requested(request, number);
     this.#do(effects);
@@ -153,7 +154,7 @@ export class Group {
    * asked.
    */
   read(number: number): boolean {
-    if (this.#driver === undefined) return false;
+    if (this.#driver === undefined || this.#isPaused) return false;
     const { read, effects } = this.#driver.read();
     const isAsked = this.#questions.reading(read, number);
     this.#do(effects);
@@ -165,7 +166,9 @@ export class Group {
    * nobody knows what was agreed on.
    */
   get inHand(): PlacesInHand | undefined {
-    return this.#driver === undefined || this.#driver.isFrozen ? undefined : this.#firstSeat?.places;
+    return this.#driver === undefined || this.#driver.isFrozen || this.#isPaused
+      ? undefined
+      : this.#firstSeat?.places;
   }
   /** `given` under `number` tells of it. */
   take(resource: string, number: number): void {
@@ -182,7 +185,14 @@ export class Group {
   }
 
   view(): GroupView {
-    return viewOf(this.#host, this.#driver, this.#seat, this.#knownMembers, this.#charterId);
+    const view = viewOf(this.#host, this.#driver, this.#seat, this.#knownMembers, this.#charterId);
+    return this.#isPaused ? { ...view, decides: false, isPaused: true } : view;
+  }
+
+  /** A paused member decides nothing and has no vote, as if it were offline. It keeps its state. */
+  setPaused(isPaused: boolean): void {
+    this.#isPaused = isPaused;
+    this.#changed();
   }
 
   // ── Epochs ────────────────────────────────────────────────────────────────────────────────────────────────
@@ -293,7 +303,7 @@ export class Group {
   }
   /** A newcomer waits for its entry, too. */
   get #isBusy(): boolean {
-    if (!mayWrite(this.#host, toHex(this.#host.deviceKey))) return true;
+    if (this.#isPaused || !mayWrite(this.#host, toHex(this.#host.deviceKey))) return true;
     return this.#charterSigning.isSigning || (this.#writing.isBusy && this.#driver === undefined);
   }
 
@@ -425,7 +435,7 @@ export class Group {
       const known = this.#knownMembers.of(peer);
       // Of another group, or not introduced yet: as if it had been lost.
       if (known === undefined || known.charterId !== this.#charterId || this.#driver === undefined) return;
-      this.#do(this.#driver.receive(known.member, message.bytes));
+      if (!this.#isPaused) this.#do(this.#driver.receive(known.member, message.bytes));
     }
   }
 
@@ -501,6 +511,7 @@ export class Group {
       );
     const { term, leaderId, commitIndex, role } = status ?? {};
     const shown = [
+      this.#isPaused,
       this.#charterId,
       role,
       term,
@@ -520,12 +531,13 @@ export class Group {
     return this.#host.clock.monotonicMs();
   }
   nextDueMs(): number {
-    return Math.min(this.#driver?.nextTickMs ?? Infinity, this.#writing.dueMs);
+    return Math.min((this.#isPaused ? undefined : this.#driver?.nextTickMs) ?? Infinity, this.#writing.dueMs);
   }
   tick(): void {
     const nowMs = this.#nowMs;
     this.#writing.tick(nowMs);
     this.#relay.tick();
+    if (this.#isPaused) return;
     if (this.#doubles.isThere) this.copied();
     this.#driver?.setPriority(this.#priority);
     this.#do(this.#driver?.pass(nowMs) ?? []);

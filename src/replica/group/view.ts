@@ -66,6 +66,8 @@ export interface GroupView {
   readonly protection: Protection | undefined;
   /** Whether something that is asked now can be decided, as far as we know. */
   readonly decides: boolean;
+  /** Others have gone on without this device, and its person has not decided what to do (LOCK20). */
+  readonly isPaused?: true;
   readonly standings: ReadonlyMap<ReplicaId, GroupStanding>;
   /** Bookings that an epoch confirmed which does not count any more. */
   readonly conflicts: readonly Conflict[];

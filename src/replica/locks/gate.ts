@@ -105,6 +105,12 @@ export class Gate {
   isAside(id: BatchId): boolean {
     return this.#aside.has(id);
   }
+  /** What this device wrote while it could, and nothing that counts names. */
+  ownAside(): Batch[] {
+    return [...this.#aside.items()]
+      .map(({ batch }) => batch)
+      .filter(({ replicaId }) => this.#authors.get(replicaId)?.device === this.#device);
+  }
   /** Whether the disk may hold a batch that does not count between two of one log that do. */
   hasForkAside(countOf: (replicaId: ReplicaId) => number): boolean {
     for (const { batch, from } of this.#aside.items())

@@ -57,6 +57,9 @@ export class Devices {
   get known(): number {
     return this.#others.size - this.#out.size + Number(this.#ownReplicas.size > 0);
   }
+  get out(): readonly DeviceId[] {
+    return [...this.#out.keys()];
+  }
   get owners(): ReadonlyMap<ReplicaId, DeviceId> {
     return this.#owners;
   }

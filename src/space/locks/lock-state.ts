@@ -7,7 +7,13 @@ import type { Replica } from '../../replica/replica.ts';
 import { nobleCrypto } from '../../sync/crypto.ts';
 import { isListed } from '../../sync/locks/access.ts';
 import type { Lock, PublicKey } from '../../sync/locks/records.ts';
-import type { Holder, Succession, LockTransition } from '../../sync/locks/succession.ts';
+import {
+  isFounders,
+  type Holder,
+  type LeftBehind,
+  type LockTransition,
+  type Succession,
+} from '../../sync/locks/succession.ts';
 import type { GoodLink, LockInForce, LockState, Offer, Signed } from './locks.ts';
 
 export function deviceOf(key: PublicKey): DeviceId {
@@ -18,7 +24,11 @@ export function lockStateOf(
   replica: Replica,
   holder: Holder,
   next: Succession,
-  isMoving: boolean,
+  {
+    isMoving,
+    hasEditLink,
+    leftBehind,
+  }: Pick<LockState, 'isMoving' | 'hasEditLink'> & { leftBehind: LeftBehind | undefined },
 ): LockState {
   const { gate } = replica;
   const founder = founderOf(replica, holder, next);
@@ -30,9 +40,15 @@ export function lockStateOf(
     role: replica.isReader ? 'reader' : writes ? 'writer' : 'entering',
     isFounder: founder === replica.deviceId,
     founder,
-    lock: gate && lockInForceOf(gate),
+    lock: gate && lockInForceOf(gate, offeredMsOf(holder, next)),
     links: gate === undefined ? [] : linksOf(gate),
     leftOut: leftOut && signedOf(leftOut),
+    leftBehind: leftBehind && {
+      ...signedOf(leftBehind.lock),
+      acceptedBy: leftBehind.acceptance && deviceOf(leftBehind.acceptance.signer),
+    },
+    removed: replica.removedDevices,
+    hasEditLink,
     offer: next.offer && offerOf(next.offer),
     isInvited: holder.keyring.invited !== undefined && next.offer?.key === undefined,
     isMoving,
@@ -52,7 +68,17 @@ function signedOf({ signer, name, batch }: Lock): Signed {
   return { deviceId: deviceOf(signer), name, wallMs: batch.stamp.wallMs };
 }
 
-function lockInForceOf({ access: { locks, writers, links }, records }: Gate): LockInForce | undefined {
+/** A device without the first secret knows an offer only if a lock came before it. */
+function offeredMsOf(holder: Holder, { line }: Succession): number | undefined {
+  const [first] = line;
+  if (first === undefined || isFounders(holder, line)) return undefined;
+  return holder.firstSecret !== undefined || first.older.length > 1 ? first.batch.stamp.wallMs : undefined;
+}
+
+function lockInForceOf(
+  { access: { locks, writers, links }, records }: Gate,
+  offeredMs: number | undefined,
+): LockInForce | undefined {
   const [lock] = locks;
   if (lock === undefined) return undefined;
   // Whatever a device says under a lock, it says with the lock's key.
@@ -62,6 +88,7 @@ function lockInForceOf({ access: { locks, writers, links }, records }: Gate): Lo
     devices: [...writers].map(key => ({ deviceId: deviceOf(key), hasLock: have.has(key) })),
     keepsLink: [...links.values()].includes(lock),
     isSeveral: locks.length > 1,
+    offeredMs,
   };
 }
 

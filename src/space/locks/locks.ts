@@ -2,7 +2,7 @@
  * Who may read and write in a space, as screens and programs see it and change it. The rules are in
  * src/sync/locks/SPEC.md.
  */
-import type { DeviceId } from '../../base/ids.ts';
+import type { DeviceId, DocumentId } from '../../base/ids.ts';
 
 /** Who signed a lock, by the name that they gave themselves, and when by their clock. */
 export interface Signed {
@@ -20,6 +20,8 @@ export interface LockInForce extends Signed {
   readonly keepsLink: boolean;
   /** The founder signed two locks at once. No link can be made before the next lock. */
   readonly isSeveral: boolean;
+  /** Set if it goes back to an offer, which each device had to accept: when that was made. */
+  readonly offeredMs?: number | undefined;
 }
 
 /** An editing link that is good. Reading links leave no trace, so nobody can list them. */
@@ -37,6 +39,15 @@ export interface Offer extends Signed {
   readonly devices: readonly DeviceId[];
 }
 
+/** An offer that does not list this device. */
+export interface LeftBehind extends Signed {
+  /**
+   * Another writer that has gone along. From then on this device confirms no bookings, until it opens
+   * a new link or `goOnSeparately` is called.
+   */
+  readonly acceptedBy: DeviceId | undefined;
+}
+
 export interface LockState {
   /**
    * `entering`: it came by an editing link that no member has confirmed yet. It writes, and that
@@ -52,7 +63,12 @@ export interface LockState {
   readonly links: readonly GoodLink[];
   /** A later lock does not list this device: it was removed, or its link is an old one. */
   readonly leftOut: Signed | undefined;
+  readonly leftBehind: LeftBehind | undefined;
   readonly offer: Offer | undefined;
+  /** The other devices that once wrote here, and no longer may. */
+  readonly removed: readonly DeviceId[];
+  /** False if `link('edit')` would have to make a link first. */
+  readonly hasEditLink: boolean;
   /** A newer link was opened on this copy, and nobody has answered under it yet. */
   readonly isInvited: boolean;
   /** It has a new key, has ended its links, and opens again once everything is kept. */
@@ -67,11 +83,21 @@ export interface Candidate {
   readonly lastMs: number;
   /** The device by whose link it came, if it came since the last lock. */
   readonly invitedBy: DeviceId | undefined;
+  /** The link by which it last came, and its maker; undefined for the space's first link. */
+  readonly link: { readonly deviceId: DeviceId; readonly wallMs: number } | undefined;
+  /** Somebody chose to keep it when the lock in force was made. */
+  readonly wasKept: boolean;
+  /** Its last edit. `text`: the end of what it typed there, if that is a page. */
+  readonly lastEdit:
+    | { readonly documentId: DocumentId; readonly wallMs: number; readonly text: string }
+    | undefined;
 }
 
 export interface NewLock {
   /** Who stays, of the candidates. This device always does. */
   readonly stay: readonly DeviceId[];
+  /** Who does not. If this is given, a candidate in neither list makes the lock fail with `new-device`. */
+  readonly leave?: readonly DeviceId[];
   /** What this device's person is called. Those who open an old link are told to ask them. */
   readonly name: string;
   /** For a first lock that only makes reading links possible: the link so far stays good. */
@@ -79,14 +105,14 @@ export interface NewLock {
 }
 
 /** A refusal has signed nothing. `not-kept`: the disk refuses. `too-many`: more devices than a lock can list. */
-export type LockRefusal = 'reader' | 'moving' | 'not-kept' | 'too-many';
+export type LockRefusal = 'reader' | 'moving' | 'not-kept' | 'too-many' | 'new-device';
 
 export interface Locks {
   /** The same object until something in it changes. */
   readonly state: LockState;
   subscribe(notify: () => void): () => void;
   /**
-   * The whole link. Undefined if this device cannot give one: an editing link as a reader, a reading
+   * The whole link; the first call under a lock makes the editing link. Undefined if this device cannot give one: an editing link as a reader, a reading
    * link in a space without a lock, any link while `isSeveral`.
    */
   link(kind: 'edit' | 'read'): string | undefined;
@@ -99,4 +125,6 @@ export interface Locks {
   lock(lock: NewLock): Promise<{ readonly ok: true } | { readonly ok: false; readonly reason: LockRefusal }>;
   /** Answers `state.offer`. A declined one is not offered again. */
   answer(goesAlong: boolean): void;
+  /** Answers `state.leftBehind`: this device stays apart from them, and confirms bookings again. */
+  goOnSeparately(): void;
 }

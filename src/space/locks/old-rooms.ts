@@ -11,11 +11,14 @@ import { nobleCrypto } from '../../sync/crypto.ts';
 import type { LockChain } from '../../sync/locks/access.ts';
 import { bytesIn } from '../../sync/locks/keyring.ts';
 import { decodeNote, encodeNote, Notes, type Note } from '../../sync/locks/notes.ts';
+import type { Receipt } from '../../sync/locks/records.ts';
 
-/** Until then an old link is told what has happened. After it, nobody answers. */
+/** For this long an old link is told what has happened. */
 const sitsForMs = 90 * 24 * 3_600_000;
-/** Each room takes a socket. Somebody who has missed more locks than this needs a new link. */
+/** Each room takes a socket. */
 const roomsMax = 3;
+/** While a device that stays lacks the lock, one more socket visits the older rooms in turn. */
+const visitMs = 15_000;
 /** How long and how often links wait for announced locks. Any peer can announce one, so both are bounded. */
 const doubt = { forMs: 8000, everyMs: 60_000 };
 
@@ -23,6 +26,7 @@ export interface OldRoomsContext {
   readonly servers: Servers;
   /** The locks of the founder whom the device follows. */
   readonly line: () => LockChain;
+  readonly acceptances: () => readonly Receipt[];
   readonly isHeard: (id: BatchId) => boolean;
   readonly heard: (locks: readonly Uint8Array[]) => void;
   /** In the device's own room. */
@@ -32,6 +36,8 @@ export interface OldRoomsContext {
 export class OldRooms {
   readonly #context: OldRoomsContext;
   readonly #rooms = new Map<string, OldRoom>();
+  readonly #notes = new WeakMap<OldRoom, Notes>();
+  #nextVisit: ReturnType<typeof setTimeout> | undefined;
   readonly #ownNotes = new Notes();
   #isOnline = false;
   #announced: { readonly ids: readonly BatchId[]; readonly atMs: number } = { ids: [], atMs: -Infinity };
@@ -40,18 +46,40 @@ export class OldRooms {
     this.#context = context;
   }
 
-  /** `keepsLink`: the lock in force keeps the link of the first room, so that room is always served. */
-  sit({ rooms, invited }: Keyring, keepsLink: boolean): void {
+  /**
+   * `keepsLink`: the lock in force keeps the link of the first room, so that room is always served.
+   * `isAnyMissing`: it lists a device that has not got it, and that may be in any room.
+   */
+  sit(keyring: Keyring, keepsLink: boolean, isAnyMissing: boolean): void {
+    const { rooms, invited } = keyring;
     const recent = rooms
       .filter(({ leftMs }) => keepsLink || Date.now() - leftMs < sitsForMs)
       .slice(-roomsMax);
-    const secrets = [...recent, ...(invited ? [invited] : [])].map(({ secret }) => secret);
+    const older = isAnyMissing ? rooms.filter(room => !recent.includes(room)).reverse() : [];
+    const turn = Math.floor(performance.now() / visitMs);
+    const visited = older[turn % older.length];
+    clearTimeout(this.#nextVisit);
+    if (older.length > 1)
+      this.#nextVisit = setTimeout(
+        () => this.sit(keyring, keepsLink, isAnyMissing),
+        (turn + 1) * visitMs - performance.now(),
+      );
+    const secrets = [...recent, visited, invited].flatMap(room => room?.secret ?? []);
     for (const [secret, room] of this.#rooms) {
       if (secrets.includes(secret)) continue;
       room.close();
       this.#rooms.delete(secret);
     }
     for (const secret of secrets) if (!this.#rooms.has(secret)) this.#rooms.set(secret, this.#enter(secret));
+  }
+
+  /** There is more to tell those who were greeted before. */
+  greetAgain(): void {
+    for (const room of this.#rooms.values()) for (const session of room.present) this.#greet(room, session);
+  }
+  #greet(room: OldRoom, session: string): void {
+    const greeting = this.#notes.get(room)?.greeting(session, this.#context.line());
+    if (greeting !== undefined) room.send(session, textOf(greeting));
   }
 
   setOnline(online: boolean): void {
@@ -87,6 +115,7 @@ export class OldRooms {
   }
 
   close(): void {
+    clearTimeout(this.#nextVisit);
     for (const room of this.#rooms.values()) room.close();
     this.#rooms.clear();
   }
@@ -94,19 +123,20 @@ export class OldRooms {
   #enter(secret: string): OldRoom {
     const notes = new Notes();
     const room: OldRoom = new OldRoom(spaceKeysOf(nobleCrypto, bytesIn(secret)), this.#context.servers, {
-      present: session => room.send(session, textOf(notes.greeting(session, this.#context.line()))),
+      present: session => this.#greet(room, session),
       note: (from, text) => {
         const note = noteOf(text);
         for (const answer of note ? this.#answers(notes, from, note) : []) room.send(from, answer);
       },
     });
+    this.#notes.set(room, notes);
     if (this.#isOnline) room.setOnline(true);
     return room;
   }
 
   #answers(notes: Notes, from: string, note: Note): string[] {
     this.#context.heard(note.locks);
-    return notes.answers(from, note, this.#context.line()).map(textOf);
+    return notes.answers(from, note, this.#context.line(), this.#context.acceptances()).map(textOf);
   }
 }
 

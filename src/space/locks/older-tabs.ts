@@ -15,7 +15,7 @@ export async function tellOlderTabs(driver: ReplicaDriver, spaceId: SpaceId): Pr
   driver.transact(catalogueIdOf(nobleCrypto, spaceId), document => {
     const entry = document.map('documents').map(lockNote);
     entry.set('kind', 'lock');
-    entry.set('title', 'Reload: this space has a new lock');
+    entry.set('title', 'Reload: access to this space has changed');
   });
   for (const untilMs = performance.now() + patienceMs; performance.now() < untilMs;) {
     const { keeping, peers } = driver.replica.status();

@@ -4,9 +4,8 @@
  * in `sync/locks/succession.ts`, and what counts in `replica/locks/gate.ts`.
  */
 import { toBase64Url, toHex } from '../../base/bytes.ts';
-import type { BatchId } from '../../base/ids.ts';
-import type { Keyring } from '../../base/keyring.ts';
-import { lockDevicesMax, lockRecordsMax } from '../../base/limits.ts';
+import { isReplaced, type Keyring } from '../../base/keyring.ts';
+import { lockDevicesMax } from '../../base/limits.ts';
 import { encodeLinkFragment } from '../../base/space-keys.ts';
 import type { Servers } from '../../net/webrtc/old-room.ts';
 import { readWholeLog } from '../backup/whole-log.ts';
@@ -14,25 +13,32 @@ import { newLock, writersIn } from '../../replica/locks/new-lock.ts';
 import type { ReplicaDriver, Shown } from '../../replica/replica-driver.ts';
 import { nobleCrypto } from '../../sync/crypto.ts';
 import { idsOf, rootOf } from '../../sync/locks/access.ts';
+import { HeardRecords, newsOf } from '../../sync/locks/heard.ts';
 import {
   bytesIn,
   emptyKeyring,
+  newsIn,
   recordsIn,
   withDeclined,
   withMove,
+  withNews,
   withoutInvitation,
   withRecords,
 } from '../../sync/locks/keyring.ts';
 import { linkKeyOf, lockChanceBytes } from '../../sync/locks/lock-keys.ts';
-import { decodeRecord, encodeRecord, isSigned, lockKeyBytes, type Lock } from '../../sync/locks/records.ts';
+import { encodeRecord, lockKeyBytes, type Receipt } from '../../sync/locks/records.ts';
 import {
+  acceptancesOf,
   firstOf,
+  leftBehindOf,
   moveOf,
   successionOf,
   type Holder,
+  type LeftBehind,
   type Succession,
   type LockTransition,
 } from '../../sync/locks/succession.ts';
+import { candidatesIn } from './candidates.ts';
 import { deviceOf, lockStateOf } from './lock-state.ts';
 import type { Candidate, Locks, LockState, NewLock } from './locks.ts';
 import { tellOlderTabs } from './older-tabs.ts';
@@ -50,11 +56,12 @@ export interface LocksHost {
   readonly unsealingKey: CryptoKey;
   /** Applies the change to what the disk has, and resolves with the result once that is kept. */
   readonly keep: (change: (keyring: Keyring | undefined) => Keyring) => Promise<Keyring>;
+  /** What the disk has now. Other tabs of the device write there too. */
+  readonly read: () => Promise<Keyring | undefined>;
   readonly servers: Servers;
   readonly mesh: { sendNote(to: string, text: string): void; close(): void };
   readonly linkOf: (fragment: string) => string;
-  /** Opening again loses what is typed meanwhile, so it waits for a pause this long. */
-  readonly pauseMs: number;
+  /** The device has a new key, the links have ended and every edit is stored. */
   readonly reopen: () => void;
   /** Nobody can be asked: a link that the device was given is followed to any root. */
   readonly trustsLinks?: boolean;
@@ -68,11 +75,13 @@ const retryMs = 2000;
 export class SpaceLocks implements Locks {
   readonly #host: LocksHost;
   readonly #rooms: OldRooms;
-  /** Each has been verified. */
-  readonly #heard = new Map<BatchId, Lock>();
+  readonly #heard: HeardRecords;
   readonly #subscribers = new Set<() => void>();
+  #held: SpaceCredentials;
   #keyring: Keyring;
   #next: Succession = { line: [] };
+  #leftBehind: LeftBehind | undefined;
+  #acceptances: readonly Receipt[] = [];
   #state: LockState | undefined;
   /** What `#state` was derived from. A new device shows as a new log. */
   #inputs: readonly unknown[] = [];
@@ -82,16 +91,28 @@ export class SpaceLocks implements Locks {
 
   constructor(host: LocksHost) {
     this.#host = host;
+    this.#held = host.held;
     this.#keyring = host.held.keyring ?? emptyKeyring;
+    this.#heard = new HeardRecords(ciphers, host.held.spaceId);
     this.#rooms = new OldRooms({
       servers: host.servers,
       line: () => this.#next.line,
+      acceptances: () => this.#acceptances,
       isHeard: id => this.#heard.has(id),
       heard: locks => this.#locksCame(locks),
       send: (to, text) => host.mesh.sendNote(to, text),
     });
-    for (const record of recordsIn(nobleCrypto, host.held.spaceId, this.#keyring))
-      if (record.type === 'lock') this.#heard.set(record.batch.id, record);
+    this.resume(host.held);
+  }
+
+  /** The driver has a replica that was opened with `held`. */
+  resume(held: SpaceCredentials): void {
+    this.#held = held;
+    this.#keyring = held.keyring ?? emptyKeyring;
+    this.#isMoving = this.#hasWrittenLink = false;
+    for (const record of recordsIn(nobleCrypto, held.spaceId, this.#keyring))
+      if (record.type === 'lock') this.#heard.add(record);
+    for (const record of newsIn(nobleCrypto, held.spaceId, this.#keyring)) this.#heard.add(record);
     this.#accessChanged();
   }
 
@@ -100,11 +121,19 @@ export class SpaceLocks implements Locks {
   get state(): LockState {
     const { replica } = this.#host.driver;
     // Screens ask at every render, and the answer costs a hash for each device.
-    const inputs = [replica.gate?.access, replica.clock.size, this.#keyring, this.#next, this.#isMoving];
+    const inputs = [
+      replica.gate?.access,
+      replica.clock.size,
+      this.#keyring,
+      this.#next,
+      this.#isMoving,
+      this.#hasWrittenLink,
+    ];
     if (this.#state !== undefined && inputs.every((input, at) => input === this.#inputs[at]))
       return this.#state;
     this.#inputs = inputs;
-    const state = lockStateOf(replica, this.#holder, this.#next, this.#isMoving);
+    const own = { isMoving: this.#isMoving, hasEditLink: this.#hasEditLink(), leftBehind: this.#leftBehind };
+    const state = lockStateOf(replica, this.#holder, this.#next, own);
     if (this.#state === undefined || JSON.stringify(state) !== JSON.stringify(this.#state))
       this.#state = state;
     return this.#state;
@@ -115,7 +144,8 @@ export class SpaceLocks implements Locks {
   }
 
   link(kind: 'edit' | 'read'): string | undefined {
-    const { held, driver, linkOf } = this.#host;
+    const { driver, linkOf } = this.#host;
+    const held = this.#held;
     const { gate } = driver.replica;
     const key = held.keyring?.key;
     if (gate === undefined || key === undefined)
@@ -126,6 +156,13 @@ export class SpaceLocks implements Locks {
       this.state.role === 'writer' ? this.#ownSeed() : bytesIn(key.seed ?? this.#keyring.ownSeed ?? '');
     const seed = kind === 'edit' ? seedOf() : undefined;
     return linkOf(encodeLinkFragment(bytesIn(key.secret), { spaceId: held.spaceId, seed }));
+  }
+  #hasEditLink(): boolean {
+    const { gate } = this.#host.driver.replica;
+    if (gate === undefined || this.#hasWrittenLink) return true;
+    if (!gate.access.writers.has(this.#holder.device)) return !gate.isReader;
+    const { ownSeed } = this.#keyring;
+    return ownSeed !== undefined && gate.access.links.has(linkKeyOf(ciphers, bytesIn(ownSeed)));
   }
   /** The seed of this device's editing link. The first call makes the link. */
   #ownSeed(): Uint8Array {
@@ -143,30 +180,29 @@ export class SpaceLocks implements Locks {
   async candidates(): Promise<Candidate[]> {
     const { replica } = this.#host.driver;
     await readWholeLog(replica);
-    const { links } = this.state;
-    return writersIn(replica)
-      .map(({ deviceKey, firstMs, lastMs }) => ({ deviceId: deviceOf(deviceKey), firstMs, lastMs }))
-      .filter(({ deviceId }) => deviceId !== replica.deviceId)
-      .map(one => ({
-        ...one,
-        invitedBy: links.find(({ entered }) => entered.includes(one.deviceId))?.deviceId,
-      }));
+    return candidatesIn(replica, this.state.links);
   }
 
-  async lock({ stay, name, keepsLink = false }: NewLock): ReturnType<Locks['lock']> {
-    const { driver, device, held } = this.#host;
+  async lock({ stay, leave, name, keepsLink = false }: NewLock): ReturnType<Locks['lock']> {
+    const { driver, device } = this.#host;
+    const held = this.#held;
     const { replica } = driver;
     const isRead = await readWholeLog(replica).then(
       () => true,
       () => false,
     );
     if (this.state.role !== 'writer') return { ok: false, reason: 'reader' };
-    if (this.#isMoving || this.#isClosed) return { ok: false, reason: 'moving' };
+    const hasMoved = (): boolean => this.#isMoving || this.#isClosed || this.#held !== held;
+    if (hasMoved()) return { ok: false, reason: 'moving' };
     if (!isRead || replica.status().keeping.type === 'not-kept') return { ok: false, reason: 'not-kept' };
     const writers = writersIn(replica).filter(({ deviceKey }) => stay.includes(deviceOf(deviceKey)));
     if (writers.length >= lockDevicesMax) return { ok: false, reason: 'too-many' };
     if (replica.gate === undefined) await tellOlderTabs(driver, held.spaceId);
-    if (this.state.isMoving || !this.#isOpen()) return { ok: false, reason: 'moving' };
+    if (hasMoved()) return { ok: false, reason: 'moving' };
+    // A device may have joined while the person chose, or just now.
+    const chosen = new Set([replica.deviceId, ...stay, ...(leave ?? [])]);
+    if (leave && writersIn(replica).some(({ deviceKey }) => !chosen.has(deviceOf(deviceKey))))
+      return { ok: false, reason: 'new-device' };
     const wish = {
       own: device,
       name,
@@ -179,8 +215,7 @@ export class SpaceLocks implements Locks {
     // The lock is in the log now, and cannot be refused any more. The device follows it like any
     // other once the disk has it; if the disk refuses, the status says so and it is tried again.
     const isRefused = () => replica.status().keeping.type === 'not-kept';
-    const isMoving = () => this.#isMoving;
-    while (!isMoving() && !isRefused() && this.#isOpen()) await pause(lookEveryMs);
+    while (!hasMoved() && !isRefused()) await pause(lookEveryMs);
     return { ok: true };
   }
 
@@ -192,20 +227,20 @@ export class SpaceLocks implements Locks {
     this.#decide();
   }
 
+  goOnSeparately(): void {
+    const line = this.#leftBehind?.line;
+    if (line === undefined) return;
+    this.#change(keyring => withDeclined(keyring, rootOf(firstOf(line))));
+    this.#decide();
+  }
+
   // ── What the space hands in ───────────────────────────────────────────────────────────────────────────────
 
   /** Bytes from anybody. */
   #locksCame(locks: readonly Uint8Array[]): void {
-    const { size } = this.#heard;
-    for (const bytes of locks) {
-      const lock = decodeRecord(nobleCrypto, this.#host.held.spaceId, bytes);
-      if (lock?.type !== 'lock' || this.#heard.has(lock.batch.id) || !isSigned(ciphers.curves, lock))
-        continue;
-      this.#heard.set(lock.batch.id, lock);
-    }
-    if (this.#heard.size > size) this.#decide();
-    // Another tab of this device may have answered, and says so in the room that it has left.
-    else if (this.#next.offer !== undefined) this.#change(keyring => keyring);
+    const isKnown = (signer: string): boolean =>
+      this.#host.driver.replica.status().devices.some(({ deviceId }) => deviceId === deviceOf(signer));
+    if (this.#heard.hear(locks, isKnown)) this.#decide();
   }
   /** Takes the effects that concern locks, and passes over the others. */
   shown(effect: Shown): void {
@@ -214,8 +249,7 @@ export class SpaceLocks implements Locks {
   }
   #accessChanged(): void {
     const { gate } = this.#host.driver.replica;
-    for (const record of gate?.records ?? [])
-      if (record.type === 'lock') this.#heard.set(record.batch.id, record);
+    for (const record of gate?.records ?? []) if (record.type === 'lock') this.#heard.add(record);
     this.#decide();
   }
   noteCame(from: string, text: string): void {
@@ -223,10 +257,35 @@ export class SpaceLocks implements Locks {
   }
   /**
    * A link is proven only after this. A device that comes back into an old room is greeted sooner
-   * than a link comes up, so it hears of the lock before it says anything to a removed device.
+   * than a link comes up, so it hears of the lock before it says anything to a removed device. If
+   * nobody greets it, another tab of its own may still have followed a lock.
    */
   async settled(): Promise<void> {
-    while ((this.#rooms.isInDoubt || this.#isMoving) && this.#isOpen()) await pause(lookEveryMs);
+    const waits = (): boolean => (this.#rooms.isInDoubt || this.#isMoving) && this.#isOpen();
+    do {
+      while (waits()) await pause(lookEveryMs);
+      await this.reread();
+    } while (waits());
+  }
+  /** Takes over what other tabs of the device have stored: a new key, a lock, an answer, a link. */
+  async reread(): Promise<void> {
+    const held = this.#held;
+    const stored = await this.#host.read();
+    if (stored === undefined || held !== this.#held || this.#isMoving || this.#isClosed) return;
+    if (isReplaced(stored, this.#secret)) {
+      void this.#leave();
+      return;
+    }
+    const { records, declined, ownSeed = stored.ownSeed } = this.#keyring;
+    const answered = stored.declined.filter(root => !declined.includes(root));
+    if (answered.length > 0 || ownSeed !== this.#keyring.ownSeed) {
+      this.#keyring = { ...answered.reduce(withDeclined, this.#keyring), ...(ownSeed && { ownSeed }) };
+      this.#decide();
+    }
+    const known = new Set(records);
+    this.#locksCame(
+      [...stored.records, ...(stored.news ?? [])].filter(text => !known.has(text)).map(bytesIn),
+    );
   }
   answerPasted(offer: string): Promise<string | undefined> {
     return this.#rooms.answerPasted(offer);
@@ -242,11 +301,11 @@ export class SpaceLocks implements Locks {
   // ── What follows from it ──────────────────────────────────────────────────────────────────────────────────
 
   get #holder(): Holder {
-    const { device, held, driver } = this.#host;
+    const { device, driver } = this.#host;
     return {
       crypto: nobleCrypto,
       device: toHex(device.deviceKey),
-      firstSecret: held.secret,
+      firstSecret: this.#held.secret,
       keyring: this.#keyring,
       writers: driver.replica.gate?.access.writers,
     };
@@ -259,21 +318,39 @@ export class SpaceLocks implements Locks {
     if (this.#isMoving || this.#isClosed) return;
     const { driver, trustsLinks } = this.#host;
     this.#keepRecords();
-    const next = (this.#next = successionOf(this.#holder, [...this.#heard.values()]));
-    for (const [id, lock] of this.#heard)
-      if (this.#heard.size > lockRecordsMax && !next.line.includes(lock)) this.#heard.delete(id);
+    const { locks, receipts } = this.#heard;
+    const next = (this.#next = successionOf(this.#holder, locks));
+    const leftBehind = (this.#leftBehind = leftBehindOf(this.#holder, locks, receipts));
+    const news = newsOf(next, leftBehind);
+    this.#heard.trim([...next.line, ...news]);
+    // Not within the step that brought the news.
+    queueMicrotask(() => driver.pauseGroup(this.#leftBehind?.acceptance !== undefined));
     if (next.isInvitationOld === true) this.#change(withoutInvitation);
     const way =
       next.follow ?? (trustsLinks === true && next.offer?.key !== undefined ? next.offer : undefined);
     if (way !== undefined) void this.#follow(way);
     else {
       this.#keepRecords();
-      this.#rooms.sit(this.#keyring, this.state.lock?.keepsLink === true);
+      if (withNews(this.#keyring, news) !== this.#keyring) this.#change(keyring => withNews(keyring, news));
+      this.#sit();
       // A guest with an old link meets no member, and learns here which lock its key belongs to.
       if (driver.replica.gate?.access.locks.length === 0)
         queueMicrotask(() => driver.takeRecords(next.line.map(({ batch }) => batch.bytes)));
     }
     this.#tell();
+  }
+
+  #sit(): void {
+    const { keepsLink = false, devices = [] } = this.state.lock ?? {};
+    this.#rooms.sit(
+      this.#keyring,
+      keepsLink,
+      devices.some(({ hasLock }) => !hasLock),
+    );
+    const before = this.#acceptances.length;
+    const records = this.#host.driver.replica.gate?.records ?? [];
+    this.#acceptances = acceptancesOf(this.#holder, this.#next.line, records);
+    if (this.#acceptances.length > before) this.#rooms.greetAgain();
   }
 
   #keepRecords(): void {
@@ -287,16 +364,17 @@ export class SpaceLocks implements Locks {
 
   /** Under which this replica works; undefined without a lock. */
   get #secret(): string | undefined {
-    return this.#host.held.keyring?.key?.secret;
+    return this.#held.keyring?.key?.secret;
   }
 
   /** If the disk refuses, the change is lost with this tab, and the others say it again. */
   #change(change: (keyring: Keyring) => Keyring): void {
-    const isOurs = (keyring: Keyring) => keyring.key?.secret === this.#secret;
+    const secret = this.#secret;
+    const isOurs = (keyring: Keyring) => keyring.key?.secret === secret;
     this.#keyring = change(this.#keyring);
     this.#host
       .keep((keyring = emptyKeyring) => (isOurs(keyring) ? change(keyring) : keyring))
-      .then(kept => (isOurs(kept) || this.#isMoving ? undefined : this.#leave()))
+      .then(kept => (isOurs(kept) ? undefined : this.reread()))
       .catch(() => undefined);
   }
 
@@ -319,7 +397,7 @@ export class SpaceLocks implements Locks {
 
   /** From here on nothing leaves under the old key. What was typed is kept under it first (LOCK10). */
   async #leave(change?: (keyring: Keyring | undefined) => Keyring): Promise<void> {
-    const { driver, mesh, keep, pauseMs, reopen } = this.#host;
+    const { driver, mesh, keep, reopen } = this.#host;
     const { replica } = driver;
     this.#isMoving = true;
     this.#tell();
@@ -329,15 +407,8 @@ export class SpaceLocks implements Locks {
     if (replica.isAsking) driver.step({ type: 'online', online: false });
     while (change && this.#isOpen() && (await keep(change).catch(() => undefined)) === undefined)
       await pause(retryMs);
-    let [end, sinceMs] = [replica.ownEnd, performance.now()];
-    while (this.#isOpen()) {
-      if (replica.ownEnd !== end) [end, sinceMs] = [replica.ownEnd, performance.now()];
-      if (performance.now() - sinceMs >= pauseMs && replica.status().keeping.type === 'kept') {
-        reopen();
-        return;
-      }
-      await pause(lookEveryMs);
-    }
+    while (this.#isOpen() && replica.status().keeping.type !== 'kept') await pause(lookEveryMs);
+    if (this.#isOpen()) reopen();
   }
 
   #tell(): void {

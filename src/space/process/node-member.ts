@@ -152,10 +152,10 @@ export async function openNodeParts(
     device: { deviceKey, sealingKey },
     unsealingKey,
     keep: change => keyring.keep(change),
+    read: () => Promise.resolve(keyring.keyring),
     servers: { urls: signalingUrls, random: nodeRandom, openSocket: nodePlatform.openSocket },
     mesh,
     linkOf: fragment => linkOf(fragment, signalingUrls),
-    pauseMs: 0,
     reopen: () => events.reopen(),
     trustsLinks: true,
   });

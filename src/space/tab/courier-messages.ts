@@ -14,6 +14,8 @@ export interface Signed {
 export type ToCourier =
   /** The first message, sent once. */
   | { readonly type: 'open'; readonly spaceId: SpaceId; readonly signingKey: CryptoKey }
+  /** The key under which the tab works, as in `isReplaced`. */
+  | { readonly type: 'key'; readonly secret: string | undefined }
   /**
    * The frame leaves on the outbox lane of each link as soon as the signed transaction is on the
    * disk.
@@ -37,6 +39,8 @@ export type ToCourier =
 export type FromCourier =
   /** Sent four times a second, even while the tab is hidden. */
   | { readonly type: 'tick' }
+  /** Another tab has replaced that key. It comes before the answer to the commit that found out. */
+  | { readonly type: 'key-replaced' }
   | { readonly type: 'scrubbed'; readonly number: number; readonly step: ScrubStep }
   /** For each one, whether its signature holds. */
   | { readonly type: 'verified'; readonly number: number; readonly holds: readonly boolean[] }

@@ -20,6 +20,8 @@ export class Courier implements OutboxCarrier {
   readonly #verifying = new Map<number, (holds: readonly boolean[] | undefined) => void>();
   #lastNumber = 0;
   #broken = false;
+  #commits = 0;
+  #keyReplaced: (() => void) | undefined;
 
   /**
    * `tick` is called four times a second, even in a hidden tab. `start` starts courier.worker.ts.
@@ -40,6 +42,7 @@ export class Courier implements OutboxCarrier {
     this.#worker = this.#start();
     this.#worker.onmessage = ({ data: message }: MessageEvent<FromCourier>) => {
       if (message.type === 'tick') this.#tick();
+      else if (message.type === 'key-replaced') this.#keyReplaced?.();
       else if (message.type === 'scrubbed') this.#scrubbed(message.number, message.step);
       else if (message.type === 'verified') this.#verified(message.number, message.holds);
       else this.#answer(message.number, message.committed);
@@ -59,9 +62,24 @@ export class Courier implements OutboxCarrier {
     this.#tell({ type: 'open', spaceId, signingKey });
   }
 
+  /**
+   * Names the key under which the tab works, as in `isReplaced`. Once the device has another, no new
+   * batch leaves from here, and `replaced` must end the links before it returns.
+   */
+  worksUnder(secret: string | undefined, replaced: () => void): void {
+    this.#keyReplaced = replaced;
+    this.#tell({ type: 'key', secret });
+  }
+
+  /** How many commits there have been; undefined while one is under way. */
+  get commits(): number | undefined {
+    return this.#waiting.size === 0 ? this.#commits : undefined;
+  }
+
   /** Signs, keeps, then sends. Never rejects. One call at a time. */
   commit(commit: Keep): Promise<Committed> {
     if (this.#broken) return Promise.resolve(notCommitted);
+    this.#commits++;
     const number = ++this.#lastNumber;
     return new Promise(resolve => {
       this.#waiting.set(number, resolve);

@@ -2,12 +2,17 @@
  * The Worker of an open space. It signs batches, keeps them and then sends them, one after another,
  * while the page draws what was typed. It checks others' signatures if many are due. And it
  * provides the beat, since a hidden tab's own timers slow down to one per second or per minute.
+ *
+ * Before a batch leaves, it rereads the device's keyring. A tab that slept through a lock still has
+ * its old links, and no event is sure to reach it before the next keystroke does.
  */
 import { assertNever } from '../../base/assert.ts';
+import { isReplaced } from '../../base/keyring.ts';
 import type { LinkId } from '../../net/transport.ts';
 import { Ed25519Verifier } from '../../net/webrtc/ed25519.ts';
 import { OutboxLane } from '../../net/webrtc/outbox-lane.ts';
 import { IndexedDbStore } from '../../storage/indexeddb/indexeddb-store.ts';
+import { ProfileStore } from '../../storage/indexeddb/profile-store.ts';
 import { fillIn, type Keep } from '../../replica/replica-driver.ts';
 import type { CommitResult } from '../../storage/store.ts';
 import type { FromCourier, ToCourier } from './courier-messages.ts';
@@ -18,6 +23,8 @@ const lane = new OutboxLane();
 const verifier = new Ed25519Verifier();
 let opening: Promise<IndexedDbStore | undefined> = Promise.resolve(undefined);
 let signingKey: CryptoKey | undefined;
+let secret: string | undefined;
+let isKeyReplaced = (): Promise<boolean> => Promise.resolve(false);
 /** For each commit under way, the links it goes to. */
 const going = new Set<Set<LinkId>>();
 
@@ -28,8 +35,14 @@ const say = (message: FromCourier): void => {
 async function commit({ number, commit }: Extract<ToCourier, { type: 'commit' }>): Promise<void> {
   const linkIds = new Set(commit.linkIds);
   going.add(linkIds);
+  // Read beside the signature and the strict write, which take longer.
+  const checking = commit.sign && isKeyReplaced();
   const signature = commit.sign && (await signed(commit.sign.message));
   const result = await keep(commit, signature);
+  if (await checking) {
+    linkIds.clear();
+    say({ type: 'key-replaced' });
+  }
   going.delete(linkIds);
   const { frame } = commit;
   const sent = result.ok && frame !== undefined ? [...linkIds].filter(id => lane.send(id, frame)) : [];
@@ -72,9 +85,16 @@ async function keep(commit: Keep, signature: Uint8Array | undefined): Promise<Co
 
 self.onmessage = ({ data: message }: MessageEvent<ToCourier>) => {
   switch (message.type) {
-    case 'open':
+    case 'open': {
+      const { spaceId } = message;
       signingKey = message.signingKey;
-      opening = IndexedDbStore.open(message.spaceId).catch(() => undefined);
+      opening = IndexedDbStore.open(spaceId).catch(() => undefined);
+      const profiles = ProfileStore.open().catch(() => undefined);
+      isKeyReplaced = async () => isReplaced(await (await profiles)?.keyring(spaceId), secret);
+      break;
+    }
+    case 'key':
+      ({ secret } = message);
       break;
     case 'commit':
       void commit(message);

@@ -16,6 +16,7 @@ import { IndexedDbStore } from '../../storage/indexeddb/indexeddb-store.ts';
 import { MissingInBrowser } from '../../storage/indexeddb/missing-in-browser.ts';
 import { beginNewLog } from '../../storage/indexeddb/new-log.ts';
 import { ProfileStore, type SpaceRecord } from '../../storage/indexeddb/profile-store.ts';
+import { watchAside } from '../../storage/indexeddb/spaces-aside.ts';
 import type { StoredSpace } from '../../storage/store.ts';
 import { nobleCrypto } from '../../sync/crypto.ts';
 import { linkOf } from '../link.ts';
@@ -189,12 +190,17 @@ class TabMember implements Member {
       unsealingKey: disk.deviceKeys.sealing.privateKey,
       keep: async change =>
         (await disk.profiles.keepKeyring(keys.spaceId, held => change(held.keyring))).keyring,
+      read: () => disk.profiles.keyring(keys.spaceId),
       servers: { urls: signaling, random: browserRandom, openSocket: browserPlatform.openSocket },
       mesh: this.#mesh,
       linkOf: fragment => linkOf(fragment, signaling),
-      pauseMs: 0,
       reopen: () => events.reopen(),
     });
+    this.#courier.worksUnder(disk.record.keyring?.key?.secret, () => {
+      this.#mesh.close();
+      void this.locks.reread();
+    });
+    watchAside(keys.spaceId, () => void this.locks.reread(), this.#unlisten.signal);
     this.driver.meet(PeerNetwork);
   }
 

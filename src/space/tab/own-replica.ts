@@ -51,9 +51,20 @@ export interface OwnReplica {
   readonly uncleanStop: boolean;
 }
 
+export type TabConfig = Pick<
+  ReplicaConfig,
+  'keys' | 'gate' | 'slot' | 'device' | 'documents' | 'session' | 'traced'
+>;
+const ports = { crypto: nobleCrypto, clock: browserClock, random: browserRandom };
+
+/** Opens the replica that this tab has just stopped in order. `stored`: the whole store. */
+export function reopenOwnReplica(given: TabConfig, stored: StoredSpace, incarnation: number): Replica {
+  return openReplica({ ...given, ...ports }, stored, incarnation);
+}
+
 /** Closes the store: the courier, which keeps what is written, opens its own. */
 export async function openOwnReplica(
-  given: Pick<ReplicaConfig, 'keys' | 'gate' | 'slot' | 'device' | 'documents' | 'session' | 'traced'>,
+  given: TabConfig,
   { stored, store, profiles, wasShown, losses, isFounder }: OwnPast,
 ): Promise<OwnReplica> {
   const { spaceId } = given.keys;
@@ -62,7 +73,7 @@ export async function openOwnReplica(
     given.slot,
     stored.heads.map(({ batchId }) => batchId),
   );
-  const config = { ...given, crypto: nobleCrypto, clock: browserClock, random: browserRandom, uncleanStop };
+  const config = { ...given, ...ports, uncleanStop };
   // Our logs went with what was cleared, and others may have them.
   const wasCleared = wasShown && isEmpty(stored);
   let incarnation = wasCleared ? await profiles.countLoss(spaceId) : losses;

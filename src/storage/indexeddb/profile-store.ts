@@ -125,6 +125,20 @@ export class ProfileStore {
     const spaces = await this.#database.getAll('spaces');
     return spaces.sort((a, b) => b.openedMs - a.openedMs);
   }
+  space(spaceId: SpaceId): Promise<SpaceRecord | undefined> {
+    return this.#database.get('spaces', spaceId);
+  }
+  /**
+   * As any tab of the device has last stored it. Safari closes the databases of a tab that sleeps,
+   * so the copy in local storage is the fallback.
+   */
+  async keyring(spaceId: SpaceId): Promise<Keyring | undefined> {
+    try {
+      return (await this.space(spaceId))?.keyring;
+    } catch {
+      return keptAside().find(space => space.spaceId === spaceId)?.keyring;
+    }
+  }
   /** The space is opened now. What was last shown of it stays. */
   async keepSpace(space: SpaceRecord): Promise<SpaceRecord> {
     const before = await this.#database.get('spaces', space.spaceId);

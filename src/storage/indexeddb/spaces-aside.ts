@@ -23,6 +23,11 @@ export function keepAside({ spaceId, secret, founds: _, ...rest }: SpaceRecord):
   }
 }
 
+/** Calls `notify` when another tab has changed the record of this space. */
+export function watchAside(spaceId: SpaceId, notify: () => void, signal: AbortSignal): void {
+  addEventListener('storage', ({ key }) => key === prefix + spaceId && notify(), { signal });
+}
+
 export function keptAside(): SpaceRecord[] {
   try {
     return Object.entries(localStorage).flatMap(([key, value]) =>

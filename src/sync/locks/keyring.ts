@@ -85,6 +85,24 @@ export function withRecords(
   return { ...keyring, records: [...texts], ...(under.length > 0 && { under }) };
 }
 
+/** Older news is dropped beyond this: anybody who has a link can sign offers without end. */
+const newsMax = 16;
+
+export function newsIn(crypto: Crypto, spaceId: SpaceId, keyring: Keyring): LockRecord[] {
+  return recordsIn(crypto, spaceId, { ...keyring, records: keyring.news ?? [] });
+}
+
+/** The same keyring if it has them all. */
+export function withNews(keyring: Keyring, records: readonly LockRecord[]): Keyring {
+  const texts = records
+    .map(({ batch }) => toBase64Url(batch.bytes))
+    .filter(text => !keyring.records.includes(text));
+  const { news = [] } = keyring;
+  if (texts.every(text => news.includes(text))) return keyring;
+  const older = news.filter(text => !texts.includes(text));
+  return { ...keyring, news: [...older, ...texts].slice(-Math.max(newsMax, texts.length)) };
+}
+
 export function withDeclined(keyring: Keyring, root: Root): Keyring {
   const isInvited = keyring.invited !== undefined && rootIn(bytesIn(keyring.invited.secret)) === root;
   return { ...(isInvited ? withoutInvitation(keyring) : keyring), declined: [...keyring.declined, root] };

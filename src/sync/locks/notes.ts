@@ -7,7 +7,7 @@ import { decode, Writer } from '../../base/codec.ts';
 import type { BatchId } from '../../base/ids.ts';
 import { locksAtOnceMax, noteBytesMax, roomPeersMax } from '../../base/limits.ts';
 import { idsOf, inForce, upTo, type LockChain } from './access.ts';
-import { readIds, writeIds } from './records.ts';
+import { readIds, writeIds, type Receipt } from './records.ts';
 
 const version = 1;
 
@@ -16,6 +16,7 @@ export interface Note {
   readonly greets?: true;
   /** The locks in force, as the sender knows them. */
   readonly have: readonly BatchId[];
+  /** Batches: locks, then acceptances of them. */
   readonly locks: readonly Uint8Array[];
 }
 
@@ -49,12 +50,17 @@ export class Notes {
     return { greets: true, have: haveOf(line), locks: [] };
   }
 
-  /** `line`: ours, with what the note has added to it. */
-  answers(session: string, note: Note, line: LockChain): Note[] {
+  /**
+   * `line`: ours, with what the note has added to it. `acceptances` go to a device that follows
+   * none of these locks.
+   */
+  answers(session: string, note: Note, line: LockChain, acceptances: readonly Receipt[] = []): Note[] {
     if (note.greets) this.#told.delete(session);
     const told = this.#toldTo(session);
     const theirs = upTo(line, note.have);
-    const lacked = line.filter(lock => !theirs.includes(lock) && !told.given.has(lock.batch.id));
+    const unknown =
+      theirs.length === 0 ? [...line, ...acceptances] : line.filter(lock => !theirs.includes(lock));
+    const lacked = unknown.filter(({ batch }) => !told.given.has(batch.id));
     const asks = !told.knows && note.have.some(id => !theirs.some(({ batch }) => batch.id === id));
     const packs: Uint8Array[][] = asks || lacked.length > 0 ? [[]] : [];
     let packed = 0;

@@ -80,7 +80,8 @@ type Signed<Fields> = Fields & { readonly batch: Batch };
 export type Lock = Signed<LockFields>;
 export type Link = Signed<LinkFields>;
 export type Entry = Signed<EntryFields>;
-export type LockRecord = Lock | Link | Entry | Signed<ReceiptFields>;
+export type Receipt = Signed<ReceiptFields>;
+export type LockRecord = Lock | Link | Entry | Receipt;
 
 export function encodeRecord(fields: RecordFields): RecordBody {
   const writer = new Writer().id(fields.signer);
@@ -109,7 +110,7 @@ export function writeIds(writer: Writer, ids: readonly BatchId[]): void {
 /** What a batch says as a record. Nothing is verified. */
 export function readRecord(batch: Batch): LockRecord | undefined {
   const { body } = batch;
-  if (body.type !== 'record') return undefined;
+  if (body.type !== 'record' || body.kind === recordKinds.name) return undefined;
   const read = decode(body.bytes, reader => readFields(body.kind, reader));
   return read.ok ? { ...read.value, batch } : undefined;
 }

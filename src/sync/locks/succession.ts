@@ -12,7 +12,7 @@ import { isFounderOf } from '../../base/space-keys.ts';
 import { idsOf, inForce, isListed, isUnder, lineOf, rootOf, upTo, type LockChain } from './access.ts';
 import { bytesIn, keyOf, type Move } from './keyring.ts';
 import { isKeyOf, keptSeedOf, keyForDevice, keyForLink, rootIn, secretOf } from './lock-keys.ts';
-import type { Listed, Lock, PublicKey } from './records.ts';
+import type { Listed, Lock, LockRecord, PublicKey, Receipt } from './records.ts';
 
 export interface Holder {
   readonly crypto: Crypto;
@@ -47,10 +47,7 @@ export interface Succession {
 }
 
 export function successionOf(holder: Holder, heard: readonly Lock[]): Succession {
-  const lines = heard
-    .filter(({ before }) => before.length === 0)
-    .sort(latestFirst)
-    .map(first => lineOf(heard, rootOf(first)));
+  const lines = linesAmong(heard);
   const line = ownLineAmong(holder, lines);
   return {
     line,
@@ -58,6 +55,60 @@ export function successionOf(holder: Holder, heard: readonly Lock[]): Succession
     ...inLine(holder, line),
     ...byLink(holder, line, lines),
   };
+}
+
+function linesAmong(heard: readonly Lock[]): LockChain[] {
+  return heard
+    .filter(({ before }) => before.length === 0)
+    .sort(latestFirst)
+    .map(first => lineOf(heard, rootOf(first)));
+}
+
+/** An offer that leaves the device out. */
+export interface LeftBehind {
+  readonly line: LockChain;
+  /** Its lock in force that does not list the device. */
+  readonly lock: Lock;
+  /** By a writer other than the offer's signer. Without one the offer proves nothing. */
+  readonly acceptance: Receipt | undefined;
+}
+
+/**
+ * An accepted one, if there is any (LOCK20). `receipts`: verified, and signed by writers whose logs
+ * the device has.
+ */
+export function leftBehindOf(
+  holder: Holder,
+  heard: readonly Lock[],
+  receipts: readonly Receipt[],
+): LeftBehind | undefined {
+  const lines = linesAmong(heard);
+  const all = linesBeside(holder, ownLineAmong(holder, lines), lines).flatMap(line => {
+    const locks = inForce(line);
+    const lock = locks.find(one => !admits(holder, one, locks));
+    const accepts = ({ signer, under }: Receipt): boolean =>
+      signer !== firstOf(line).signer && signer !== holder.device && upTo(line, under).length > 0;
+    return lock === undefined ? [] : [{ line, lock, acceptance: receipts.find(accepts) }];
+  });
+  return all.find(({ acceptance }) => acceptance !== undefined) ?? all[0];
+}
+
+/** How many of them a device passes on. One is enough, but the receiver may not know every signer. */
+const acceptancesMax = 16;
+
+/** What a device shows to those who follow other locks. The founder's locks need no acceptance. */
+export function acceptancesOf(holder: Holder, line: LockChain, records: readonly LockRecord[]): Receipt[] {
+  if (isFounders(holder, line)) return [];
+  return records.filter(record => record.type === 'receipt').slice(0, acceptancesMax);
+}
+
+/** Whether the device can tell that the space's secret names the signer of these locks. */
+export function isFounders({ crypto, firstSecret }: Holder, [first]: LockChain): boolean {
+  return (
+    first !== undefined &&
+    firstSecret !== undefined &&
+    isFounderOf(crypto, firstSecret, fromHex(first.signer))
+  );
 }
 
 function ownLineAmong({ crypto, keyring, firstSecret }: Holder, lines: readonly LockChain[]): LockChain {
@@ -78,23 +129,29 @@ function inLine(holder: Holder, line: LockChain): Partial<Succession> {
   return leftOut === undefined ? { follow: { line, locks } } : { leftOut };
 }
 
-/** First locks beside the line that it follows. */
-function amongOthers(holder: Holder, own: LockChain, lines: readonly LockChain[]): Partial<Succession> {
-  const { keyring, writers, device } = holder;
+/** The other founders' lines that the device has to reckon with. */
+function linesBeside({ keyring, writers }: Holder, own: LockChain, lines: readonly LockChain[]): LockChain[] {
   const passed = new Set([
     ...keyring.declined,
     ...keyring.rooms.map(({ secret }) => rootIn(bytesIn(secret))),
   ]);
   const [ours] = own;
-  let found: Partial<Succession> = {};
-  for (const line of lines) {
+  return lines.filter(line => {
     const first = firstOf(line);
-    if (line === own || passed.has(rootOf(first))) continue;
+    if (line === own || passed.has(rootOf(first))) return false;
     // Each lock holds the keys before it, so one with fewer is from a time that we have left.
-    if (writers?.has(first.signer) === false || first.older.length < (ours?.older.length ?? 0)) continue;
-    const locks = inForce(line);
+    if (writers?.has(first.signer) === false || first.older.length < (ours?.older.length ?? 0)) return false;
+    return first.signer !== ours?.signer || !undoes(inForce(line), inForce(own));
+  });
+}
+
+function amongOthers(holder: Holder, own: LockChain, lines: readonly LockChain[]): Partial<Succession> {
+  const { device } = holder;
+  const [ours] = own;
+  let found: Partial<Succession> = {};
+  for (const line of linesBeside(holder, own, lines)) {
+    const [first, locks] = [firstOf(line), inForce(line)];
     const elsewhere = locks.find(lock => !admits(holder, lock, locks));
-    if (first.signer === ours?.signer && undoes(locks, inForce(own))) continue;
     const isTrusted = first.signer === device || first.signer === ours?.signer;
     if (elsewhere !== undefined) found = { elsewhere, ...found };
     else if (!isTrusted) found = { offer: { line, locks }, ...found };

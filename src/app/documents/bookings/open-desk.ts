@@ -19,7 +19,7 @@ export function openDesk(
   session: Session,
   client: () => GroupClient | undefined,
   holdMs: number,
-  more: Pick<Asker, 'placeBefore' | 'withoutGroup'> = {},
+  more: Pick<Asker, 'placeBefore' | 'removed' | 'withoutGroup'> = {},
 ): WishDesk {
   const { deviceId, group } = session;
   const isHere = (device: DeviceId): boolean => isAmong(session.status().peers, device);

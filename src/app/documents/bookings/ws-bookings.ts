@@ -18,6 +18,7 @@ import {
   wouldCopyHelp,
   type WishWords,
 } from '../../../bookings/booking-words.ts';
+import { conflictsIn } from '../../../bookings/conflicts.ts';
 import { bundled } from '../../../ui/bundles.ts';
 import { GroupController } from './group-controller.ts';
 import { keepFocus } from '../../../ui/keep-focus.ts';
@@ -76,6 +77,7 @@ export class WsBookings extends LitElement implements DocumentElement {
   @property({ attribute: false }) group: GroupSession | undefined;
   /** Who wishes in this tab. */
   @property({ attribute: false }) me: Voter | undefined;
+  @property({ attribute: false }) needsLink: ((deviceId: DeviceId) => boolean) | undefined;
   @property({ attribute: false }) nameOfDevice: (deviceId: DeviceId) => string | undefined = () => undefined;
   /** When another device was met last. */
   @property({ attribute: false }) metMs: (deviceId: DeviceId) => number | undefined = () => undefined;
@@ -339,7 +341,10 @@ export class WsBookings extends LitElement implements DocumentElement {
     const { tone, sentence, detail } =
       this.group?.isRestored === true && view?.state === 'none'
         ? { tone: 'calm', ...words.restored }
-        : decidingWords(view, this.nameOfDevice);
+        : decidingWords(view, this.nameOfDevice, this.needsLink);
+    const conflicts = conflictsIn(this.values.document, this.documentId, view?.conflicts ?? [], resource =>
+      this.group?.owners(resource),
+    );
     const next = nextWords(view, this.nameOfDevice);
     return html`<div class="sheet">
       ${titleField(this, words.sheetName, words.placeholder)}
@@ -361,8 +366,7 @@ export class WsBookings extends LitElement implements DocumentElement {
       )}
       ${this.deleting ?? nothing}
       ${deletedOf(this.#sheet, this.#wishes, this.group, edits => this.#edit(edits))}
-      ${conflictsOf(view?.conflicts ?? [], this.#sheet.bookables, name => this.#wishes.whoOf(name))}
-      ${this.#foot(view)}
+      ${conflictsOf(conflicts, this.#sheet.bookables, name => this.#wishes.whoOf(name))} ${this.#foot(view)}
     </div>`;
   }
 

@@ -1,0 +1,89 @@
+/** For a device that wrote and now only reads: the words that never reached the others, to see and to export. */
+import { LitElement, css, html, nothing, type PropertyValues, type TemplateResult } from 'lit';
+import { customElement, property, query, state } from 'lit/decorators.js';
+import { showModal } from '../../ui/back.ts';
+import { base } from '../../ui/base.styles.ts';
+import { dialogStyles } from '../../ui/dialog.styles.ts';
+import { saveFile } from '../../ui/save-file.ts';
+import type { SpaceSession, UnsharedWords } from '../session/space-session.ts';
+import { eyeIcon } from './icons.ts';
+import { words as all } from './words.ts';
+import { styles } from './ws-locks.styles.ts';
+
+const words = all.unshared;
+const excerptLength = 80;
+
+@customElement('ws-unshared')
+export class WsUnshared extends LitElement {
+  static override styles = [
+    base,
+    dialogStyles,
+    styles,
+    css`
+      dialog {
+        width: 560px;
+        overflow-wrap: anywhere;
+      }
+      h3 {
+        margin: 16px 0 4px;
+        font-size: 15px;
+      }
+      blockquote {
+        margin: 4px 0;
+        padding-left: 12px;
+        border-left: 2px solid var(--line);
+        white-space: pre-wrap;
+      }
+    `,
+  ];
+
+  @property({ attribute: false }) session: SpaceSession | undefined;
+  @state() private documents: readonly UnsharedWords[] = [];
+  @query('dialog') private dialog!: HTMLDialogElement;
+
+  protected override willUpdate(changed: PropertyValues<this>): void {
+    if (changed.has('session'))
+      this.session?.unsharedWords().then(documents => (this.documents = documents), console.error);
+  }
+
+  #export(): void {
+    const parts = this.documents.flatMap(({ title, passages, page }) => [
+      `# ${title}`,
+      ...passages,
+      ...(page === '' ? [] : [`## ${words.wholePage}`, page]),
+    ]);
+    saveFile(words.fileName, new Blob([`${parts.join('\n\n')}\n`], { type: 'text/markdown' }));
+  }
+
+  override render(): TemplateResult | typeof nothing {
+    const letters = Array.from(this.documents[0]?.passages[0]?.slice(0, 4 * excerptLength) ?? '');
+    if (letters.length === 0) return nothing;
+    const excerpt = letters.slice(0, excerptLength).join('') + (letters.length > excerptLength ? '…' : '');
+    return html`<section aria-label=${words.title}>
+        ${eyeIcon}
+        <p class="says">
+          <b>${words.notice}</b> <q><bdi>${excerpt}</bdi></q>
+        </p>
+        <button type="button" class="button" @click=${() => showModal(this.dialog)}>${words.show}</button>
+      </section>
+      <dialog aria-labelledby="title">
+        <h2 id="title">${words.title}</h2>
+        <p>${words.about}</p>
+        ${this.documents.map(
+          ({ title, passages }) =>
+            html`<h3>${title}</h3>
+              ${passages.map(passage => html`<blockquote dir="auto" .textContent=${passage}></blockquote>`)}`,
+        )}
+        <div class="choices">
+          <button type="button" class="button" @click=${() => this.dialog.close()}>${all.close}</button>
+          <button type="button" class="button primary" @click=${() => this.#export()}>${words.export}</button>
+        </div>
+      </dialog>`;
+  }
+}
+
+declare global {
+  interface HTMLElementTagNameMap {
+    'ws-unshared': WsUnshared;
+  }
+}

@@ -1,0 +1,93 @@
+/**
+ * What a device wrote before it became a reader, and nobody else has. Those batches no longer count,
+ * so the documents do not show them, but the disk keeps them. A second replica without a gate
+ * replays the disk, and is only read.
+ */
+import { catalogueIdOf, type DocumentId } from '../../base/ids.ts';
+import type { DocumentMap } from '../../crdt/document/handles/map.ts';
+import type { IdRange } from '../../crdt/text/messages.ts';
+import { shownPlaces } from '../../crdt/text/shown-places.ts';
+import type { Text } from '../../crdt/text/text.ts';
+import { editsIn, type Edit } from '../../replica/documents/edits-in.ts';
+import { reopenOwnReplica, type TabConfig } from '../../space/tab/own-replica.ts';
+import { IndexedDbStore } from '../../storage/indexeddb/indexeddb-store.ts';
+import { nobleCrypto } from '../../sync/crypto.ts';
+import { readCatalogue } from '../documents/catalogue.ts';
+import { titleOf, untitledOf } from '../documents/titles.ts';
+import type { UnsharedWords } from '../session/space-session.ts';
+import type { LocalSession } from './local-session.ts';
+
+const pollMs = 100;
+
+export async function unsharedWords(
+  session: LocalSession,
+  config: Omit<TabConfig, 'keys' | 'gate'>,
+): Promise<readonly UnsharedWords[]> {
+  while (session.replica.verification.type === 'reading' && !session.isClosed)
+    await new Promise(resolve => setTimeout(resolve, pollMs));
+  const { replica, keys, catalogue, firstPage } = session;
+  const inserted = insertedBy(replica.gate?.ownAside().flatMap(editsIn) ?? []);
+  if (inserted.size === 0) return [];
+  const store = await IndexedDbStore.open(keys.spaceId);
+  const stored = await store.load().finally(() => store.close());
+  const own = reopenOwnReplica({ ...config, keys }, stored, replica.incarnation);
+  const list = catalogueIdOf(nobleCrypto, keys.spaceId);
+  const { documents, removed } = readCatalogue(own.document(list), firstPage);
+  const sharedTitles = new Set(wordsIn(catalogue.document.root));
+  return [...documents, ...removed].flatMap(({ documentId, kind, title }) => {
+    const ranges = inserted.get(documentId);
+    const isRenamed = inserted.has(list) && title !== '' && !sharedTitles.has(title);
+    if (ranges === undefined && !isRenamed) return [];
+    const text = own.text(documentId);
+    const shared = new Set(wordsIn(replica.document(documentId).root));
+    const values = new Set(wordsIn(own.document(documentId).root).filter(one => !shared.has(one)));
+    const passages = [...(isRenamed ? [title] : []), ...passagesOf(text, ranges ?? []), ...values];
+    const page = text.toString();
+    const shown = title || (kind === 'page' ? titleOf(page.split('\n')) : untitledOf(kind));
+    return passages.length === 0 ? [] : [{ title: shown, passages, page }];
+  });
+}
+
+/** For each document that these edits change, the characters that they insert into its text. */
+function insertedBy(edits: readonly Edit[]): Map<DocumentId, IdRange[]> {
+  const inserted = new Map<DocumentId, IdRange[]>();
+  for (const { documentId, textOps } of edits) {
+    const ranges = inserted.get(documentId) ?? [];
+    inserted.set(documentId, ranges);
+    for (const op of textOps)
+      if (op.type === 'insert') ranges.push({ target: op.id, length: op.text.length });
+  }
+  return inserted;
+}
+
+/** Neighbouring characters make one passage, in whatever order they were typed. */
+function passagesOf(text: Text, ranges: readonly IdRange[]): string[] {
+  const joined: { from: number; to: number }[] = [];
+  for (const { from, to } of shownPlaces(text, ranges).toSorted((a, b) => a.from - b.from)) {
+    const last = joined.at(-1);
+    if (last?.to === from) last.to = to;
+    else joined.push({ from, to });
+  }
+  return joined.map(({ from, to }) => text.slice(from, to).trim()).filter(passage => passage !== '');
+}
+
+/** The words in a document of any kind: its strings, without ids. */
+function wordsIn(map: DocumentMap): string[] {
+  const valueOf = (key: string, kind: string): unknown => {
+    if (kind === 'map') return wordsIn(map.map(key));
+    if (kind === 'register') return map.get(key);
+    if (kind === 'text') return map.text(key).toString();
+    if (kind === 'list') return map.list(key).toArray();
+    if (kind !== 'tree') return undefined;
+    const tree = map.tree(key);
+    return [...tree.walk()].map(({ id }) => [...tree.values(id).values()]);
+  };
+  return map.keys().flatMap(key => map.kinds(key).flatMap(kind => stringsIn(valueOf(key, kind))));
+}
+
+function stringsIn(value: unknown): string[] {
+  if (typeof value === 'string') return value.trim() === '' || /^[0-9a-f]{16}\S*$/.test(value) ? [] : [value];
+  return typeof value === 'object' && value !== null && !(value instanceof Uint8Array)
+    ? Object.values(value).flatMap(stringsIn)
+    : [];
+}

@@ -1,0 +1,78 @@
+/**
+ * What devices call themselves, from the log. Presence names only those who are online together, and
+ * a value in a document could be overwritten by any writer. So each device signs its own name as a
+ * record in its own log (docs/protocols/batch.md).
+ */
+import { decode, Writer } from '../../base/codec.ts';
+import type { DeviceId } from '../../base/ids.ts';
+import { nameLengthMax } from '../../base/limits.ts';
+import { cleanName } from './profile.ts';
+import type { ReplicaDriver } from '../replica-driver.ts';
+import type { Replica } from '../replica.ts';
+import { recordKinds, type Batch } from '../../sync/batch.ts';
+
+export interface DeviceName {
+  readonly name: string;
+  /** It says that it is an always-on copy, where nobody can answer a question. */
+  readonly isAlwaysOn: boolean;
+}
+
+export class DeviceNames {
+  readonly names = new Map<DeviceId, DeviceName & { readonly wallMs: number }>();
+  /** When each device last said that it has the key of a lock, in milliseconds since 1970. */
+  readonly rekeyedMs = new Map<DeviceId, number>();
+  readonly #driver: ReplicaDriver;
+  #replica: Replica | undefined;
+  /** How many delivered batches have been read. */
+  #read = 0;
+  /** Two tabs may hold different names for a while, so each writes a name once. */
+  #written: string | undefined;
+
+  constructor(driver: ReplicaDriver) {
+    this.#driver = driver;
+  }
+
+  /** Reads what was delivered since the last call. Memory drops old batches, so call it at each tick. */
+  read(): void {
+    const { replica } = this.#driver;
+    if (replica.verification.type === 'reading') return;
+    if (replica !== this.#replica) [this.#replica, this.#read] = [replica, 0];
+    for (const { delivered } = replica; this.#read < delivered.length; this.#read++) {
+      const batch = delivered.at(this.#read);
+      const deviceId = batch?.body.type === 'record' ? replica.deviceOf(batch.replicaId) : undefined;
+      if (batch !== undefined && deviceId !== undefined) this.#note(deviceId, batch);
+    }
+  }
+
+  #note(deviceId: DeviceId, { body, stamp: { wallMs } }: Batch): void {
+    if (body.type !== 'record') return;
+    if (body.kind !== recordKinds.name) {
+      this.rekeyedMs.set(deviceId, Math.max(wallMs, this.rekeyedMs.get(deviceId) ?? 0));
+      return;
+    }
+    const read = decode(body.bytes, reader => ({
+      isAlwaysOn: (reader.byte() & 1) === 1,
+      name: cleanName(reader.varString(4 * nameLengthMax)),
+    }));
+    if (read.ok && wallMs >= (this.names.get(deviceId)?.wallMs ?? 0))
+      this.names.set(deviceId, { ...read.value, wallMs });
+  }
+
+  /**
+   * Writes this device's name unless the log has it. It waits until another device is connected, so
+   * that it never shows as a change that is still to be sent.
+   */
+  publish({ name, isAlwaysOn }: DeviceName): void {
+    const { replica } = this.#driver;
+    if (name === this.#written || replica.isReader || replica.isAsking) return;
+    const { peers, verification } = replica.status();
+    const hasCompany = peers.some(({ state, sameDevice }) => state === 'connected' && !sameDevice);
+    if (!hasCompany || verification.type !== 'verified') return;
+    this.read();
+    this.#written = name;
+    const clean = cleanName(name);
+    if (this.names.get(replica.deviceId)?.name === clean) return;
+    const bytes = new Writer().byte(Number(isAlwaysOn)).varString(clean).finish();
+    this.#driver.record({ type: 'record', kind: recordKinds.name, bytes });
+  }
+}

@@ -1,0 +1,72 @@
+/** What the log says of each device that a new lock can list. The whole log must be in memory. */
+import type { DeviceId, DocumentId } from '../../base/ids.ts';
+import { editsIn, type Edit } from '../../replica/documents/edits-in.ts';
+import { writersIn } from '../../replica/locks/new-lock.ts';
+import type { Replica } from '../../replica/replica.ts';
+import { isListed } from '../../sync/locks/access.ts';
+import { readRecord, type PublicKey } from '../../sync/locks/records.ts';
+import { deviceOf } from './lock-state.ts';
+import type { Candidate, GoodLink } from './locks.ts';
+
+/** Typing makes a batch for each key, so the last words are spread over this many. */
+const lastBatches = 200;
+const lastUnits = 60;
+
+export function candidatesIn(replica: Replica, goodLinks: readonly GoodLink[]): Candidate[] {
+  const links = new Map<PublicKey, NonNullable<Candidate['link']>>();
+  const entries = new Map<DeviceId, PublicKey>();
+  const edits = new Map<DeviceId, Parameters<typeof editsIn>[0][]>();
+  for (const batch of replica.delivered) {
+    const deviceId = batch && replica.deviceOf(batch.replicaId);
+    if (batch === undefined || deviceId === undefined) continue;
+    const record = readRecord(batch);
+    if (record?.type === 'link' && !links.has(record.link))
+      links.set(record.link, { deviceId, wallMs: batch.stamp.wallMs });
+    if (record?.type === 'entry') entries.set(deviceId, record.link);
+    if (batch.body.type !== 'operations') continue;
+    const own = edits.get(deviceId) ?? [];
+    edits.set(deviceId, own);
+    own.push(batch);
+  }
+  const locks = replica.gate?.access.locks ?? [];
+  return writersIn(replica).flatMap(({ deviceKey, firstMs, lastMs }) => {
+    const deviceId = deviceOf(deviceKey);
+    if (deviceId === replica.deviceId) return [];
+    return {
+      deviceId,
+      firstMs,
+      lastMs,
+      invitedBy: goodLinks.find(({ entered }) => entered.includes(deviceId))?.deviceId,
+      link: links.get(entries.get(deviceId) ?? ''),
+      // A lock that keeps the link lists everybody without asking.
+      wasKept: locks.length > 0 && locks.every(lock => !lock.keptLink && isListed(lock, deviceKey)),
+      lastEdit: lastEditOf(edits.get(deviceId)?.slice(-lastBatches).flatMap(editsIn) ?? []),
+    };
+  });
+}
+
+function lastEditOf(edits: readonly Edit[]): Candidate['lastEdit'] {
+  let last: { documentId: DocumentId; wallMs: number } | undefined;
+  /** The code units that it typed in that document and did not delete, by their ids. */
+  const typed = new Map<string, string>();
+  for (const { documentId, wallMs, textOps } of edits) {
+    if (documentId !== last?.documentId) typed.clear();
+    last = { documentId, wallMs };
+    for (const op of textOps) {
+      if (op.type !== 'insert' && op.type !== 'delete') continue;
+      const [first, length] = op.type === 'insert' ? [op.id, op.text.length] : [op.target, op.length];
+      for (let at = Math.max(0, length - lastUnits); at < length; at++) {
+        const id = `${first.replicaId} ${String(first.counter + at)}`;
+        if (op.type === 'insert') typed.set(id, op.text.charAt(at));
+        else typed.delete(id);
+      }
+    }
+  }
+  const text = [...typed.values()]
+    .slice(-lastUnits)
+    .join('')
+    .replace(/\p{Cs}/gu, '');
+  return (
+    last && { ...last, text: `${typed.size >= lastUnits ? '…' : ''}${text.replace(/\s+/g, ' ').trim()}` }
+  );
+}

@@ -1,0 +1,80 @@
+/**
+ * The locks and acceptances that a device has heard of, from anybody and on any path. Each is
+ * verified once. `succession.ts` decides what follows from them.
+ */
+import type { BatchId, SpaceId } from '../../base/ids.ts';
+import { lockRecordsMax } from '../../base/limits.ts';
+import type { Ciphers } from './lock-keys.ts';
+import {
+  decodeRecord,
+  isSigned,
+  type Lock,
+  type LockRecord,
+  type PublicKey,
+  type Receipt,
+} from './records.ts';
+import type { LeftBehind, Succession } from './succession.ts';
+
+export class HeardRecords {
+  readonly #ciphers: Ciphers;
+  readonly #spaceId: SpaceId;
+  readonly #locks = new Map<BatchId, Lock>();
+  /** One for each signer and lock. */
+  readonly #receipts = new Map<string, Receipt>();
+
+  constructor(ciphers: Ciphers, spaceId: SpaceId) {
+    this.#ciphers = ciphers;
+    this.#spaceId = spaceId;
+  }
+
+  get locks(): Lock[] {
+    return [...this.#locks.values()];
+  }
+  get receipts(): Receipt[] {
+    return [...this.#receipts.values()];
+  }
+  has(id: BatchId): boolean {
+    return this.#locks.has(id);
+  }
+
+  /** Takes a record that was verified before. */
+  add(record: LockRecord): void {
+    if (record.type === 'lock') this.#locks.set(record.batch.id, record);
+    else if (record.type === 'receipt') this.#receipts.set(keyOf(record), record);
+  }
+
+  /** Takes untrusted bytes. A receipt counts only if its signer `isKnown`. False: nothing was new. */
+  hear(batches: readonly Uint8Array[], isKnown: (signer: PublicKey) => boolean): boolean {
+    const isNew = (record: LockRecord): boolean => {
+      if (record.type !== 'receipt') return record.type === 'lock' && !this.has(record.batch.id);
+      const isOfLocks = record.under.length > 0 && record.under.every(id => this.has(id));
+      return isOfLocks && !this.#receipts.has(keyOf(record)) && isKnown(record.signer);
+    };
+    let isNews = false;
+    for (const bytes of batches) {
+      const record = decodeRecord(this.#ciphers.crypto, this.#spaceId, bytes);
+      if (record === undefined || !isNew(record) || !isSigned(this.#ciphers.curves, record)) continue;
+      this.add(record);
+      isNews = true;
+    }
+    return isNews;
+  }
+
+  /** Drops the oldest beyond the limit, except those that are `needed`. */
+  trim(needed: readonly LockRecord[]): void {
+    for (const records of [this.#locks, this.#receipts] as Map<string, LockRecord>[])
+      for (const [key, record] of records)
+        if (records.size > lockRecordsMax && !needed.includes(record)) records.delete(key);
+  }
+}
+
+const keyOf = ({ signer, under }: Receipt): string => `${signer} ${under[0] ?? ''}`;
+
+/** What a device must still know when it next opens, perhaps offline. */
+export function newsOf(
+  { line, leftOut, offer }: Succession,
+  leftBehind: LeftBehind | undefined,
+): LockRecord[] {
+  const { line: other = [], acceptance } = leftBehind ?? {};
+  return [...(leftOut ? line : []), ...(offer?.line ?? []), ...other, ...(acceptance ? [acceptance] : [])];
+}

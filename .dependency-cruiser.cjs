@@ -173,7 +173,20 @@ module.exports = {
     ),
     mayImport(
       'sim',
-      [src('base', 'clocks', 'crdt', 'membership', 'consensus', 'sync', 'net', 'storage', 'replica')],
+      [
+        src(
+          'base',
+          'clocks',
+          'crdt',
+          'membership',
+          'consensus',
+          'sync',
+          'net',
+          'storage',
+          'replica',
+          'bookings',
+        ),
+      ],
       'The simulator runs the very cores that ship, and only those: what it cannot replay it may not import.',
       { pathNot: [TEST, '^src/sim/main\\.ts$'] },
     ),

@@ -155,4 +155,25 @@ export const lockPlants = [
     'hasFirstSecret || keyring.under !== undefined ?',
     'false ?',
   ]),
+  plant(
+    'lock19-keyring-not-reread',
+    'a tab that slept through its device’s lock links and writes under the old key',
+    tab,
+    ['this.#read(); // before a link', ''],
+    ['this.#read(); // before a batch', ''],
+  ),
+  plant('lock19-old-link-sends', 'the keyring is reread before a link, and not before a batch', tab, [
+    'this.#read(); // before a batch',
+    '',
+  ]),
+  plant('lock20-acceptance-unsaid', 'notes carry an offer, and not who has accepted it', notes, [
+    '[...line, ...acceptances]',
+    'line',
+  ]),
+  plant(
+    'lock21-one-owner-told',
+    'a conflict stays with the members of the epoch that lost',
+    'src/bookings/wish-desk.ts',
+    ['if (conflicts.length > 0)', 'if (false)'],
+  ),
 ];

@@ -6,6 +6,7 @@ import { fromHex, toHex } from '../../base/bytes.ts';
 import type { BatchId, DocumentId } from '../../base/ids.ts';
 import { spaceKeysOf } from '../../base/space-keys.ts';
 import type { TraceEvent } from '../../base/trace.ts';
+import type { TransportEvent } from '../../net/transport.ts';
 import type { CommitResult, StoreTransaction } from '../../storage/store.ts';
 import { decodeBatch } from '../../sync/batch.ts';
 import type { Access } from '../../sync/locks/access.ts';
@@ -39,6 +40,9 @@ export const rules = {
   typed: '[LOCK10] what is typed while a lock arrives stays',
   unlocked: '[LOCK13] without a lock nothing is said or kept of locks',
   offer: '[LOCK15] nobody follows a stranger unasked',
+  stale: '[LOCK19] no tab links or sends under a key that its device has replaced',
+  behind: '[LOCK20] an accepted offer stops those whom it leaves out, and nothing else does',
+  owners: '[LOCK21] two owners of one slot are both told',
 };
 
 /** What a device has read may be gone when it opens again: a removed device wrote it. */
@@ -252,7 +256,12 @@ export class LocksChecker implements SyncChecker {
       }
       const batch = decodeBatch(world.crypto, bytes);
       if (!batch.ok) continue;
-      history.add({ batch: batch.value, author: tab.device, device: node.device.index, under: tab.under });
+      history.add({
+        batch: batch.value,
+        author: tab.device,
+        device: node.device.index,
+        under: tab.writesUnder,
+      });
       const record = history.records.get(batchId);
       if (record !== undefined && world.isHonest(node.device)) this.#recorded(tab, record);
     }
@@ -321,6 +330,38 @@ export class LocksChecker implements SyncChecker {
     this.#storage.set(secret, key);
     return key;
   }
+
+  heard(tab: Tab, { type }: TransportEvent): void {
+    if (type === 'link-up') must(!tab.isStale, rules.stale, () => `${nameOf(tab)} links under an old key`);
+  }
+
+  /** Checks why a tab has stopped, and that it decides nothing more. */
+  told(tab: Tab): void {
+    const { group } = tab.replica;
+    if (group?.view().isPaused !== true) {
+      this.#pausedAt.delete(tab);
+      return;
+    }
+    const { history } = this.#world;
+    const receipt = tab.acceptance && history.records.get(tab.acceptance.batch.id);
+    const [lock] = receipt?.type === 'receipt' ? history.locksOf(receipt.under) : [];
+    must(
+      lock !== undefined && lock.signer !== receipt?.signer,
+      rules.behind,
+      () => `${nameOf(tab)} stops for an offer alone`,
+    );
+    const end = `${String(group.member?.status().id)} ${String(group.member?.status().lastIndex)}`;
+    const before = this.#pausedAt.get(tab) ?? end;
+    const isOtherMember = before.split(' ')[0] !== end.split(' ')[0];
+    must(
+      isOtherMember || before === end,
+      rules.behind,
+      () => `${nameOf(tab)} has stopped, and its log grows`,
+    );
+    this.#pausedAt.set(tab, end);
+  }
+  /** For each tab that has stopped: its member, and where that one's log ended. */
+  readonly #pausedAt = new WeakMap<Tab, string>();
 
   sending(tab: Tab, [code]: Uint8Array): void {
     if (code === codeOf.records)

@@ -1,6 +1,6 @@
 /** Does what people do in a plan. A deed that cannot be done yet is tried again twice a second. */
 import { assertNever } from '../../base/assert.ts';
-import { fromHex, toBase64Url } from '../../base/bytes.ts';
+import { fromHex, toBase64Url, toHex } from '../../base/bytes.ts';
 import type { Key } from '../../base/keyring.ts';
 import { spaceKeysOf } from '../../base/space-keys.ts';
 import { newLock, writersIn } from '../../replica/locks/new-lock.ts';
@@ -9,6 +9,7 @@ import { bytesIn, emptyKeyring, keyOf, withLink } from '../../sync/locks/keyring
 import { linkKeyOf, lockChanceBytes } from '../../sync/locks/lock-keys.ts';
 import { encodeRecord } from '../../sync/locks/records.ts';
 import type { Device } from '../node.ts';
+import { setOnline } from '../sync/inflict.ts';
 import { forgeriesOf } from './forgeries.ts';
 import { ana, bo, type Deed } from './plan.ts';
 import type { Tab } from './tab.ts';
@@ -24,6 +25,8 @@ export class Deeds {
   readonly #seeds = new WeakMap<Tab, Uint8Array>();
   /** Tabs that have been asked for a lock. */
   readonly #locking = new WeakSet<Tab>();
+  /** The key of a founder who was given up, and comes back. */
+  #absentFounder: string | undefined;
 
   constructor(world: LocksWorld) {
     this.#world = world;
@@ -53,7 +56,7 @@ export class Deeds {
     const world = this.#world;
     if (deed.type === 'copy') return this.#copy(world.device(deed.device), world.device(deed.to));
     if (deed.type === 'open') return this.#open(deed);
-    if (deed.type === 'lose') return this.#lose(deed.removes);
+    if (deed.type === 'lose') return this.#lose(deed);
     if (deed.type === 'rot') return this.#rot(world.device(deed.device), deed.record);
     const tab = world.tab(deed.node);
     if (tab === undefined) return false;
@@ -62,6 +65,10 @@ export class Deeds {
         return this.#lock(tab, deed.removes, deed.keepsLink);
       case 'link':
         return this.#link(tab, world.device(deed.to), deed.edits);
+      case 'book':
+        return tab.booker?.book(deed.slot) === true;
+      case 'backup':
+        return this.#backUp(tab, deed);
       case 'forge':
         return this.#forge(tab);
       case 'file': {
@@ -82,12 +89,17 @@ export class Deeds {
     const { gate } = replica;
     if (this.#locking.has(tab) || gate?.mayWrite(node.device.keys.deviceKey) === false) return false;
     if (replica.past() !== 'here') return false;
+    const isGivenUp = (key: string): boolean => node.index === bo && key === this.#absentFounder;
+    // Once she is given up, she signs nothing more.
+    if (tab.device === this.#absentFounder) return true;
     const rooms = world.profiles.get(node.device)?.keyring.rooms ?? [];
     const left = rooms.map(({ secret }) => spaceKeysOf(world.crypto, bytesIn(secret)).storage);
     const wish = {
       own: node.device.keys,
       name: world.partOf(node.device),
-      stay: writersIn(replica).filter(({ deviceKey }) => !removes || !world.isHostile(fromHex(deviceKey))),
+      stay: writersIn(replica).filter(
+        ({ deviceKey }) => !isGivenUp(deviceKey) && (!removes || !world.isHostile(fromHex(deviceKey))),
+      ),
       line,
       storageKeys: [...(gate?.olderKeys() ?? []), ...left, tab.keys.storage],
       keptSecret: keepsLink && gate === undefined ? bytesIn(tab.secret) : undefined,
@@ -108,6 +120,28 @@ export class Deeds {
     const key = tab.under.length === 1 ? this.#keyOf(tab, edits) : undefined;
     if (key === undefined) return false;
     this.#openLink(to, key).invitedTo = tab.under;
+    return true;
+  }
+
+  /** A restored device is a guest who brings the backup's batches. Its link may have ended by then. */
+  #backUp(tab: Tab, { to, afterMs }: Extract<Deed, { type: 'backup' }>): boolean {
+    const world = this.#world;
+    const key = tab.under.length === 1 ? this.#keyOf(tab, true) : undefined;
+    if ((tab.replica.gate !== undefined && key === undefined) || tab.replica.past() !== 'here') return false;
+    const batches = [...tab.replica.batchesBeyond(new Map())];
+    const take = (): void => {
+      const restored = world.tab(to);
+      if (restored === undefined) world.at(world.nowMs + retryMs, take);
+      restored?.act(() => [...restored.replica.takeRecords(batches), ...restored.replica.take(batches)]);
+    };
+    world.at(world.nowMs + afterMs, () => {
+      if (!world.isTyping) return;
+      world.saw('backupsRestored');
+      if (key === undefined)
+        this.#give(world.device(to), { firstSecret: bytesIn(tab.secret), keyring: emptyKeyring });
+      else this.#openLink(world.device(to), key).invitedTo = tab.under;
+      take();
+    });
     return true;
   }
 
@@ -157,16 +191,13 @@ export class Deeds {
     this.#give(device, profile);
     if (locks === undefined) return true;
     this.#try(world.nowMs + retryMs, { type: 'lock', node: index, ...locks, keepsLink: false }, () => {
-      world.at(world.nowMs + 4 * retryMs, () => {
-        node.online = true;
-        node.whenAwake(() => node.process?.setOnline(true));
-      });
+      world.at(world.nowMs + 4 * retryMs, () => setOnline(node, true));
     });
     return true;
   }
 
   /** It waits until Bo may write under Ana's last locks: who else would go on is not modelled. */
-  #lose(removes: boolean): boolean {
+  #lose({ removes, awayMs }: Extract<Deed, { type: 'lose' }>): boolean {
     const world = this.#world;
     const { history } = world;
     const heir = world.tab(bo);
@@ -179,12 +210,22 @@ export class Deeds {
     if (heir === undefined || String(heir.under) !== String(last)) return false;
     if (heir.replica.gate?.mayWrite(fromHex(heir.device)) === false) return false;
     if (nodes.some(({ process }) => this.#locking.has(process as Tab))) return false;
-    for (const node of nodes) world.stop(node, 'power');
-    for (const device of devices) {
-      device.epoch++;
-      world.profiles.delete(device);
-      this.#copies.delete(device);
+    if (awayMs === undefined) {
+      for (const node of nodes) world.stop(node, 'power');
+      for (const device of devices) {
+        device.epoch++;
+        world.profiles.delete(device);
+        this.#copies.delete(device);
+      }
+    } else {
+      this.#absentFounder = toHex(world.device(ana).keys.deviceKey);
+      for (const node of nodes) setOnline(node, false);
+      world.at(world.nowMs + awayMs, () => {
+        world.saw('foundersBack');
+        for (const node of nodes) if (!node.online) setOnline(node, true);
+      });
     }
+    world.leader = bo;
     world.saw('foundersLost');
     this.#try(world.nowMs + 6 * retryMs, { type: 'lock', node: bo, removes, keepsLink: false });
     return true;

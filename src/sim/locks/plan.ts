@@ -9,7 +9,7 @@ import type { Fault, HarmType, Plan, Workload } from '../sync/plan.ts';
 /**
  * Ana has made the space; Bo, Cy and Eli are in it from the start. `copy`: of Ana's profile.
  * `eli-copy`: of his, from last week. `eli-browser`: another device of his. `cheat`: a reader with a
- * changed client.
+ * changed client. `restored`: a new device that opens a member's backup.
  */
 export type Part =
   | 'ana'
@@ -19,6 +19,7 @@ export type Part =
   | 'copy'
   | 'newcomer'
   | 'reader'
+  | 'restored'
   | 'eli-copy'
   | 'eli-browser'
   | 'cheat';
@@ -34,8 +35,11 @@ export type Deed =
   | { readonly type: 'copy'; readonly device: number; readonly to: number }
   /** A copy is opened. With `locks` it signs a lock before it goes online. */
   | { readonly type: 'open'; readonly device: number; readonly locks?: { readonly removes: boolean } }
-  /** Ana's devices are gone for good, and Bo offers to go on. */
-  | { readonly type: 'lose'; readonly removes: boolean }
+  /** Ana's devices are gone, for good or for `awayMs`, and Bo offers to go on. */
+  | { readonly type: 'lose'; readonly removes: boolean; readonly awayMs?: number }
+  | { readonly type: 'book'; readonly node: number; readonly slot: number }
+  /** The node saves a backup and its link, which device `to` opens after `afterMs`. */
+  | { readonly type: 'backup'; readonly node: number; readonly to: number; readonly afterMs: number }
   /** A stored batch rots, which Ana can give back: this one, counting round, or a drawn one. */
   | { readonly type: 'rot'; readonly device: number; readonly record?: number }
   /** Records that must not count: `forgeries.ts`. */
@@ -62,6 +66,7 @@ const extras: readonly (readonly [Part, oneIn: number])[] = [
   ['eli-copy', 2],
   ['eli-browser', 3],
   ['cheat', 2],
+  ['restored', 3],
 ];
 /** Deeds say who is copied and what may rot, and a wiped device would be a newcomer. */
 const leftOut: readonly HarmType[] = ['clone', 'wipe', 'corrupt'];
@@ -73,7 +78,8 @@ export function drawLocks(seed: string, minutes: number): LocksPlan {
   const parts: Part[] = ['ana', 'bo', 'cy', 'eli'];
   for (const [part, oneIn] of extras) if (chance(random, oneIn)) parts.push(part);
   const devices = parts.map((_, device) => device);
-  for (const device of [ana, oneOf(random, [bo, cy])]) if (chance(random, 3)) devices.push(device);
+  for (const device of [ana, oneOf(random, [bo, cy])])
+    if (chance(random, device === ana ? 2 : 3)) devices.push(device);
   const nodes = devices.map(device => ({ device, workload: calmed(drawWorkload(random, minutes)) }));
   const story = new Story(random.split('story'), parts, devices, safetyMs);
   const drawn = drawFaults(random.split('faults'), nodes, safetyMs);
@@ -124,8 +130,8 @@ class Story {
     this.#lock();
     this.#beAway();
     for (const [device, part] of parts.entries()) this.#play(device, part);
-    if (chance(random, 4))
-      this.#at(this.#after(this.#locks[0]), { type: 'lose', removes: chance(random, 2) });
+    this.#sleep();
+    if (chance(random, 3)) this.#loseFounder();
     else if (chance(random, 3) && !parts.includes('copy'))
       for (const device of [bo, cy, cy]) this.#at(this.#after(0.2), { type: 'rot', device });
   }
@@ -147,6 +153,36 @@ class Story {
         this.#befall(at + between(random, 0, oneOf(random, [20, 300])) / this.#safetyMs, 0.01, harm);
       }
     }
+  }
+
+  /** A second tab sleeps through the removal, and wakes beside Eli before anybody has told either. */
+  #sleep(): void {
+    const random = this.#random;
+    for (const [node, device] of this.#devices.entries()) {
+      if (node < this.#parts.length || chance(random, 4)) continue;
+      const [from, length] = [this.#removal - between(random, 0.002, 0.05), between(random, 0.06, 0.15)];
+      this.#befall(from, length, { type: chance(random, 2) ? 'freeze' : 'offline', node });
+      const isApart = (one: number) => one === node || this.#devices[one] === eli;
+      const nodes = [...this.#devices.keys()];
+      const groups = [nodes.filter(isApart), nodes.filter(one => !isApart(one))];
+      if (device === ana || chance(random, 2))
+        this.#befall(from, length + 0.1, { type: 'partition', groups, oneWay: false });
+    }
+  }
+
+  /** If Ana comes back, she and Bo have booked the same slots meanwhile. */
+  #loseFounder(): void {
+    const random = this.#random;
+    const removes = chance(random, 2);
+    if (this.#parts.includes('copy') || chance(random, 3)) {
+      this.#at(this.#after(this.#locks[0]), { type: 'lose', removes });
+      return;
+    }
+    const at = between(random, 0.1, 0.7);
+    this.#at(at, { type: 'lose', removes, awayMs: Math.round(between(random, 0.1, 0.3) * this.#safetyMs) });
+    this.#at(at / 2, { type: 'book', node: oneOf(random, [ana, bo, cy]), slot: 0 });
+    for (const node of [ana, bo, cy])
+      for (const slot of [1, 2]) this.#at(at + between(random, 0.01, 0.25), { type: 'book', node, slot });
   }
 
   /** Cy misses a lock or all of them: offline, or cut off with Eli. */
@@ -183,6 +219,14 @@ class Story {
         if (at === this.#locks.at(-1) || chance(random, 2))
           this.#at(at + between(random, 0.01, 0.15), { type: 'link', node: giver(), to: device, edits });
       }
+    } else if (part === 'restored') {
+      const afterMs = Math.round(between(random, 0.01, 0.3) * this.#safetyMs);
+      this.#at(between(random, 0.1, 0.65), {
+        type: 'backup',
+        node: oneOf(random, members),
+        to: device,
+        afterMs,
+      });
     } else if (part === 'eli-copy') {
       this.#at(between(random, 0.05, this.#removal - 0.05), { type: 'copy', device: eli, to: device });
       this.#at(this.#removal + between(random, 0, 0.1), { type: 'open', device });

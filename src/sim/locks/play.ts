@@ -16,7 +16,7 @@ import { convergeWithinMs, describe, hasConverged, takeTurns, type Outcome } fro
 import { violationOf } from '../sync/world.ts';
 import { rules } from './checker.ts';
 import { Deeds } from './deeds.ts';
-import { ana, bo, type LocksPlan } from './plan.ts';
+import { ana, type LocksPlan } from './plan.ts';
 import type { Situations } from './situations.ts';
 import { marksPage, type Tab } from './tab.ts';
 import { LocksWorld } from './world.ts';
@@ -33,6 +33,7 @@ export function playLocks(plan: LocksPlan, trace?: (line: string) => void): Outc
     deeds.schedule();
     world.run(plan.safetyMs);
     live(world, deeds);
+    tellOwners(world);
   });
   if (violation !== undefined) world.say(-1, () => `VIOLATION ${violation.invariant}: ${violation.message}`);
   const { counts, situations, hash, nowMs, network } = world;
@@ -51,7 +52,7 @@ function live(world: LocksWorld, deeds: Deeds): void {
   world.say(-1, () => 'heals');
   heal(world, world.nodes);
   const honest = world.nodes.filter(({ device }) => world.isHonest(device) && world.profiles.has(device));
-  const leader = world.profiles.has(world.device(ana)) ? ana : bo;
+  const { leader } = world;
   const isCopy = ({ device }: Node) => world.partOf(device) === 'copy';
   if (honest.some(isCopy)) takeTurns(world, honest);
   if (world.situations.twoRoots > 0) world.run(world.nowMs + greetedWithinMs);
@@ -59,6 +60,7 @@ function live(world: LocksWorld, deeds: Deeds): void {
   const others = honest.filter(node => !stayers.includes(node));
   world.situations.stayers += devicesOf(stayers).length;
   if (others.length === 0) return;
+  tellLeftBehind(world, stayers, others);
   const last = lastLocks(world, leader) ?? [];
   world.situations.stranded += devicesOf(others).filter(device => isLetIn(world, device, last)).length;
   // No link is made under two locks, and none leads back to a secret that a device has left.
@@ -76,6 +78,46 @@ function live(world: LocksWorld, deeds: Deeds): void {
   settle(world, leader, () => honest);
 }
 
+/** Whoever shares a room with a writer that it knows, and that has accepted an offer without it, stops. */
+function tellLeftBehind(world: LocksWorld, stayers: readonly Node[], others: readonly Node[]): void {
+  const founder = tabsOf(world, others).filter(({ node }) => node.device.index === ana);
+  const isUntold = (tab: Tab): boolean =>
+    tab.acceptance === undefined &&
+    tabsOf(world, stayers).some(
+      other =>
+        other.node.device.index !== world.leader &&
+        other.replica.gate?.records.some(
+          ({ type, signer }) => type === 'receipt' && signer === other.device,
+        ) === true &&
+        tab.knows(other.device) &&
+        tab.knows(other.line[0]?.signer ?? '') &&
+        other.line[0]?.signer !== tab.line[0]?.signer &&
+        [...other.rooms].includes(tab.secret),
+    );
+  until(
+    world,
+    () => !founder.some(isUntold),
+    () => 'the founder is not told that the others went on',
+    rules.behind,
+  );
+}
+
+/** All honest devices have met by now. */
+function tellOwners(world: LocksWorld): void {
+  for (const [slot, owners] of world.owners) {
+    const devices = new Set([...owners.values()].filter(device => world.profiles.has(device)));
+    if (devices.size < 2) continue;
+    world.saw('twoOwners');
+    const untold = () =>
+      [...devices].filter(({ index }) => world.tab(index)?.booker?.conflicts.includes(slot) !== true);
+    const said = () =>
+      `device ${untold()
+        .map(({ index }) => index)
+        .join(' and ')} shows no conflict`;
+    until(world, () => untold().length === 0, said, rules.owners);
+  }
+}
+
 function tabsOf(world: LocksWorld, nodes: readonly Node[]): Tab[] {
   return nodes.flatMap(({ index }) => world.tab(index) ?? []);
 }
@@ -83,10 +125,15 @@ function devicesOf(nodes: readonly Node[]): Device[] {
   return [...new Set(nodes.map(({ device }) => device))];
 }
 
-function until(world: LocksWorld, holds: () => boolean, said = () => 'the founder cannot act'): void {
+function until(
+  world: LocksWorld,
+  holds: () => boolean,
+  said = () => 'the founder cannot act',
+  rule = rules.same,
+): void {
   const untilMs = world.nowMs + convergeWithinMs;
   while (!holds()) {
-    must(world.nowMs < untilMs, rules.same, said);
+    must(world.nowMs < untilMs, rule, said);
     world.run(world.nowMs + lookEveryMs);
   }
 }

@@ -26,6 +26,19 @@ export function noSituations() {
     offersTaken: 0,
     offersDeclined: 0,
     foundersLost: 0,
+    /** The founder was only offline, and comes back after the offer. */
+    foundersBack: 0,
+    /** A tab considers an offer that leaves it out: before any acceptance, and after one. */
+    leftByOfferAlone: 0,
+    leftBehind: 0,
+    /** A tab that has missed its device's lock is about to link, or to write a batch. */
+    staleAtLink: 0,
+    staleAtBatch: 0,
+    /** A new device opens a backup with its link. */
+    backupsRestored: 0,
+    bookings: 0,
+    /** Slots that two devices were both confirmed. */
+    twoOwners: 0,
     entries: 0,
     entriesByNewcomersLink: 0,
     readersOpened: 0,

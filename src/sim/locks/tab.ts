@@ -4,17 +4,29 @@
  * production code's. A crash may come between any two steps.
  */
 import { fromHex, toBase64Url, toHex } from '../../base/bytes.ts';
-import type { BatchId, DocumentId } from '../../base/ids.ts';
-import type { Keyring } from '../../base/keyring.ts';
+import { deviceIdOf, type BatchId, type DocumentId } from '../../base/ids.ts';
+import { isReplaced, type Keyring } from '../../base/keyring.ts';
 import { spaceKeysOf, type SpaceKeys } from '../../base/space-keys.ts';
 import type { TextChange } from '../../crdt/text/messages.ts';
 import { Gate } from '../../replica/locks/gate.ts';
 import type { Shown } from '../../replica/replica-driver.ts';
 import { rootOf, type LockChain } from '../../sync/locks/access.ts';
-import { bytesIn, withDeclined, withMove, withoutInvitation, withRecords } from '../../sync/locks/keyring.ts';
-import type { Note } from '../../sync/locks/notes.ts';
-import { decodeRecord, isSigned, type Lock } from '../../sync/locks/records.ts';
 import {
+  bytesIn,
+  newsIn,
+  withNews,
+  withDeclined,
+  withMove,
+  withoutInvitation,
+  withRecords,
+} from '../../sync/locks/keyring.ts';
+import { HeardRecords, newsOf } from '../../sync/locks/heard.ts';
+import type { Note } from '../../sync/locks/notes.ts';
+import type { Receipt } from '../../sync/locks/records.ts';
+import {
+  acceptancesOf,
+  leftBehindOf,
+  type Succession,
   firstOf,
   moveOf,
   successionOf,
@@ -24,6 +36,7 @@ import {
 import type { Ending } from '../checker.ts';
 import type { Node } from '../node.ts';
 import { ReplicaProcess } from '../sync/replica-process.ts';
+import type { Booker } from './booker.ts';
 import { agreedBy } from './curves.ts';
 import { ChangedGate } from './forgeries.ts';
 import type { Seat } from './old-rooms.ts';
@@ -32,8 +45,6 @@ import type { LocksWorld, Profile } from './world.ts';
 /** A page beside the typists', where each word is written once and none is deleted. */
 export const marksPage = 'e'.repeat(32) as DocumentId;
 const retryMs = 250;
-/** As in the app: it sits in so many of the rooms that it has left. */
-const roomsMax = 3;
 
 export class Tab extends ReplicaProcess {
   readonly keys: SpaceKeys;
@@ -47,16 +58,24 @@ export class Tab extends ReplicaProcess {
   /** It was closed for that. */
   hasMoved = false;
   line: LockChain = [];
+  /** Set once a known writer has accepted an offer that leaves it out. */
+  acceptance: Receipt | undefined;
+  /** The locks of its device's keyring when it began to write its latest batch. */
+  writesUnder: readonly BatchId[] = [];
+  booker: Booker | undefined;
   readonly #world: LocksWorld;
   readonly #profile: Profile;
   readonly #random;
-  readonly #heard = new Map<BatchId, Lock>();
+  readonly #heard: HeardRecords;
+  /** It gets no event when another tab changes the keyring, as if it had slept through that. */
+  readonly #missesEvents: boolean;
   readonly #seats = new Map<string, Seat>();
   /** As it has last read or written it. */
   #keyring: Keyring;
   /** Changes of the keyring that the disk has not answered. */
   #keeping = 0;
   #isAsked = false;
+  #acceptances: readonly Receipt[] = [];
 
   constructor(world: LocksWorld, node: Node, profile: Profile) {
     const { keyring, firstSecret = new Uint8Array() } = profile;
@@ -73,6 +92,8 @@ export class Tab extends ReplicaProcess {
     this.#profile = profile;
     this.#keyring = keyring;
     this.#random = node.random.split(`tab ${String(node.session)}`);
+    this.#heard = new HeardRecords(ciphers, spaceId);
+    this.#missesEvents = node.slot > 0;
     this.keys = keys;
     this.secret = toBase64Url(secret);
     this.device = toHex(deviceKey);
@@ -83,8 +104,11 @@ export class Tab extends ReplicaProcess {
   override start(): void {
     super.start();
     this.act(() => this.replica.requestPreview(marksPage));
+    const { crypto, spaceId } = this.#world;
+    for (const record of newsIn(crypto, spaceId, this.#keyring)) this.#heard.add(record);
     this.#learn(this.#keyring.records.map(bytesIn));
     this.#sit();
+    this.booker = this.#world.bookerFor(this);
   }
   override stop(ending: Ending): void {
     super.stop(ending);
@@ -109,16 +133,34 @@ export class Tab extends ReplicaProcess {
 
   override tick(): void {
     super.tick();
-    this.#read();
+    if (!this.#missesEvents || !this.#world.isTyping) this.#read();
+    this.#world.booked(this);
     for (const seat of this.#seats.values()) this.#greet(seat);
     this.#reopen();
   }
 
+  /** Whether its device has another key by now. */
+  get isStale(): boolean {
+    return isReplaced(this.#profile.keyring, this.replica.gate && this.secret);
+  }
+  protected override mayLink(): boolean {
+    if (this.isStale && !this.isMoving) this.#world.saw('staleAtLink', this.node.device);
+    this.#read(); // before a link
+    return !this.isMoving;
+  }
+  protected override beforeOwnCommit(): void {
+    if (this.isStale && !this.isMoving) this.#world.saw('staleAtBatch', this.node.device);
+    this.writesUnder = this.#world.secrets.get(this.#profile.keyring.key?.secret ?? '') ?? [];
+    this.#read(); // before a batch
+  }
+
   protected override shown(effect: Shown): void {
     super.shown(effect);
-    if (effect.type === 'lock-came') this.#soon(0, () => this.#learn([effect.bytes]));
-    if (effect.type === 'access-changed') this.#soon(0, () => this.#keepRecords());
-    if (effect.type === 'status-changed' && this.isMoving) this.#soon(0, () => this.#reopen());
+    if (effect.type === 'lock-came') this.soon(0, () => this.#learn([effect.bytes]));
+    if (effect.type === 'access-changed') this.soon(0, () => this.#keepRecords());
+    if (effect.type === 'group') this.soon(0, () => this.booker?.told(effect.told));
+    if (effect.type === 'document-changed') this.booker?.sheetChanged();
+    if (effect.type === 'status-changed' && this.isMoving) this.soon(0, () => this.#reopen());
   }
 
   // ── The keyring ───────────────────────────────────────────────────────────────────────────────────────────
@@ -135,7 +177,7 @@ export class Tab extends ReplicaProcess {
         return;
       }
       this.#profile.keyring = change(this.#profile.keyring);
-      this.#soon(0, () => {
+      this.soon(0, () => {
         this.#keeping--;
         kept?.();
         this.#read();
@@ -152,7 +194,7 @@ export class Tab extends ReplicaProcess {
     this.#keyring = keyring;
     if (keyring.key?.secret !== before.key?.secret || keyring.key?.seed !== before.key?.seed) this.#leave();
     this.#sit();
-    this.#decide();
+    this.#learn((keyring.news ?? []).map(bytesIn));
   }
 
   #keepRecords(): void {
@@ -166,12 +208,14 @@ export class Tab extends ReplicaProcess {
   // ── Locks ─────────────────────────────────────────────────────────────────────────────────────────────────
 
   #learn(batches: readonly Uint8Array[]): void {
-    const { crypto, ciphers, spaceId } = this.#world;
-    for (const bytes of batches) {
-      const lock = decodeRecord(crypto, spaceId, bytes);
-      if (lock?.type === 'lock' && isSigned(ciphers.curves, lock)) this.#heard.set(lock.batch.id, lock);
-    }
+    this.#heard.hear(batches, signer => this.knows(signer));
     this.#decide();
+  }
+
+  /** Whether this key is of another device that may write, and whose log is here. */
+  knows(deviceKey: string): boolean {
+    const id = deviceIdOf(this.#world.crypto, fromHex(deviceKey));
+    return this.replica.status().devices.some(({ deviceId }) => deviceId === id);
   }
 
   get #holder(): Holder {
@@ -183,8 +227,10 @@ export class Tab extends ReplicaProcess {
   #decide(isAnswer = false): void {
     if (this.isMoving) return;
     const world = this.#world;
-    const { line, follow, offer, isInvitationOld } = successionOf(this.#holder, [...this.#heard.values()]);
+    const next = successionOf(this.#holder, this.#heard.locks);
+    const { line, follow, offer, isInvitationOld } = next;
     this.line = line;
+    if (follow === undefined) this.#reckonWithOffers(next);
     // A guest with an old link meets no member, and learns here which lock its key belongs to.
     if (this.replica.gate?.access.locks.length === 0)
       this.act(() => this.replica.takeRecords(line.map(({ batch }) => batch.bytes)));
@@ -198,11 +244,26 @@ export class Tab extends ReplicaProcess {
       else this.keep(keyring => withDeclined(keyring, rootOf(first)));
     } else if (offer !== undefined && !this.#isAsked) {
       this.#isAsked = true;
-      this.#soon(3000 * this.#random.fraction(), () => {
+      this.soon(3000 * this.#random.fraction(), () => {
         this.#isAsked = false;
         this.#decide(true);
       });
     }
+  }
+
+  #reckonWithOffers(next: Succession): void {
+    const world = this.#world;
+    const leftBehind = leftBehindOf(this.#holder, this.#heard.locks, this.#heard.receipts);
+    const news = newsOf(next, leftBehind);
+    if (withNews(this.#keyring, news) !== this.#keyring && this.#keeping === 0)
+      this.keep(keyring => withNews(keyring, news));
+    if (leftBehind !== undefined)
+      world.saw(leftBehind.acceptance ? 'leftBehind' : 'leftByOfferAlone', this.node.device);
+    this.acceptance = leftBehind?.acceptance;
+    this.act(() => this.replica.pauseGroup(this.acceptance !== undefined));
+    const before = this.#acceptances.length;
+    this.#acceptances = acceptancesOf(this.#holder, next.line, this.replica.gate?.records ?? []);
+    if (this.#acceptances.length > before) for (const seat of this.#seats.values()) seat.seen.clear();
   }
 
   #follow(way: LockTransition): void {
@@ -226,7 +287,7 @@ export class Tab extends ReplicaProcess {
     this.session.close();
     this.#sit();
     // The person has not noticed.
-    if (this.#random.below(2) === 0) for (const ms of [0, 1, 10]) this.#soon(ms, () => this.#mark());
+    if (this.#random.below(2) === 0) for (const ms of [0, 1, 10]) this.soon(ms, () => this.#mark());
   }
 
   #reopen(): void {
@@ -247,10 +308,7 @@ export class Tab extends ReplicaProcess {
   #sit(): void {
     const { oldRooms } = this.#world;
     const { rooms, invited } = this.#keyring;
-    const all = [
-      this.secret,
-      ...[...rooms.slice(-roomsMax), ...(invited ? [invited] : [])].map(({ secret }) => secret),
-    ];
+    const all = [this.secret, ...[...rooms, ...(invited ? [invited] : [])].map(({ secret }) => secret)];
     const secrets = this.alive && !this.isMoving ? all : [];
     for (const [secret, seat] of this.#seats) {
       if (secrets.includes(secret)) continue;
@@ -279,11 +337,13 @@ export class Tab extends ReplicaProcess {
   hear(seat: Seat, from: Seat, note: Note): void {
     this.#learn(note.locks);
     if (this.isMoving) this.#world.saw('movesByNote', this.node.device);
-    for (const answer of this.isMoving ? [] : seat.notes.answers(from.tab.session.id, note, this.line))
+    for (const answer of this.isMoving
+      ? []
+      : seat.notes.answers(from.tab.session.id, note, this.line, this.#acceptances))
       this.#world.oldRooms.send(seat, from, answer);
   }
 
-  #soon(afterMs: number, run: () => void): void {
+  soon(afterMs: number, run: () => void): void {
     this.#world.at(this.#world.nowMs + afterMs, () => {
       if (!this.alive) return;
       this.node.whenAwake(() => {

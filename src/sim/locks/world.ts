@@ -8,6 +8,7 @@ import type { Ciphers } from '../../sync/locks/lock-keys.ts';
 import type { LockTransition } from '../../sync/locks/succession.ts';
 import type { Device, Node } from '../node.ts';
 import { World } from '../sync/world.ts';
+import { Booker } from './booker.ts';
 import { LocksChecker, locksCheckers } from './checker.ts';
 import { hashCurves } from './curves.ts';
 import { History } from './history.ts';
@@ -35,6 +36,11 @@ export class LocksWorld extends World {
   readonly profiles = new Map<Device, Profile>();
   /** The locks of every secret but the first. */
   readonly secrets = new Map<string, readonly BatchId[]>();
+  /** The node that makes the locks in the end. */
+  leader = ana;
+  /** By slot: the wishes that their honest authors were shown as confirmed, and on which device. */
+  readonly owners = new Map<string, Map<string, Device>>();
+  #isGroupFounded = false;
   readonly #checker: LocksChecker;
   readonly #chance = this.random.split('keys');
 
@@ -86,6 +92,23 @@ export class LocksWorld extends World {
   }
   protected override processOn(node: Node): Tab {
     return new Tab(this, node, this.profiles.get(node.device) as Profile);
+  }
+
+  /** Undefined where nobody books, and for devices that are no members of the group. */
+  bookerFor(tab: Tab): Booker | undefined {
+    const { device, index } = tab.node;
+    const isMember = !tab.replica.isReader && !/copy|cheat/.test(this.partOf(device));
+    if (!isMember || !this.plan.deeds.some(({ deed }) => deed.type === 'book')) return undefined;
+    const isFounder = index === ana && !this.#isGroupFounded;
+    this.#isGroupFounded ||= isFounder;
+    return new Booker(this, tab, isFounder);
+  }
+  booked({ booker, node: { device } }: Tab): void {
+    for (const { name, resource } of this.isHonest(device) ? (booker?.confirmed() ?? []) : []) {
+      const owners = this.owners.get(resource) ?? new Map<string, Device>();
+      if (!owners.has(name)) this.saw('bookings');
+      this.owners.set(resource, owners.set(name, device));
+    }
   }
 
   /** Counts what has happened; with `at`, only on an honest device. */

@@ -163,7 +163,7 @@ function nodesOf(world: World, device: Device): Node[] {
   return world.nodes.filter(node => node.device === device);
 }
 
-function setOnline(node: Node, online: boolean): void {
+export function setOnline(node: Node, online: boolean): void {
   node.online = online;
   node.whenAwake(() => {
     node.process?.setOnline(online);

@@ -207,7 +207,17 @@ export class ReplicaProcess implements Process {
     this.#world.handled(this);
   }
 
+  /** The handshake's last question, before the replica hears of a link. */
+  protected mayLink(): boolean {
+    return true;
+  }
+  /** A new batch of this replica is about to be written and pushed. */
+  protected beforeOwnCommit(): void {
+    return;
+  }
+
   #transport(event: TransportEvent): void {
+    if (event.type === 'link-up' && !this.mayLink()) return;
     this.#world.watch.heard(this, event);
     if (event.type === 'drained') return;
     this.#driver.step(event);
@@ -326,7 +336,9 @@ export class ReplicaProcess implements Process {
     }
     const signature = signatureOf(this.node.device.keys.deviceKey, sign.message);
     this.#world.at(this.#world.nowMs + 0.2 + this.#random.fraction(), () => {
-      if (this.alive) then(signature);
+      if (!this.alive) return;
+      this.beforeOwnCommit();
+      then(signature);
     });
   }
 

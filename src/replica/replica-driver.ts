@@ -106,6 +106,7 @@ export interface ReplicaPorts {
 export class ReplicaDriver {
   #replica: Replica;
   readonly #ports: ReplicaPorts;
+  readonly #subscribers = new Set<() => void>();
   #wakeAtMs = Infinity;
   #closed = false;
 
@@ -136,6 +137,13 @@ export class ReplicaDriver {
   run(effects: readonly Effect[]): void {
     for (const effect of effects) this.#do(effect);
     this.#schedule();
+    for (const notify of this.#subscribers) notify();
+  }
+
+  /** Calls `notify` after each step or call, and on closing. Returns a function that stops this. */
+  subscribe(notify: () => void): () => void {
+    this.#subscribers.add(notify);
+    return () => this.#subscribers.delete(notify);
   }
 
   wake(): void {
@@ -151,6 +159,7 @@ export class ReplicaDriver {
   /** Ignores answers that are still to come. */
   close(): void {
     this.#closed = true;
+    for (const notify of this.#subscribers) notify();
   }
 
   // ── What is done to the replica, each as it is described there ────────────────────────────────────────────

@@ -6,6 +6,7 @@
 import { catalogueIdOf, lockNote, type SpaceId } from '../../base/ids.ts';
 import type { ReplicaDriver } from '../../replica/replica-driver.ts';
 import { nobleCrypto } from '../../sync/crypto.ts';
+import { until } from '../until.ts';
 
 /** A peer that is slow must not hold up a removal. */
 const patienceMs = 3000;
@@ -17,10 +18,11 @@ export async function tellOlderTabs(driver: ReplicaDriver, spaceId: SpaceId): Pr
     entry.set('kind', 'lock');
     entry.set('title', 'Reload: access to this space has changed');
   });
-  for (const untilMs = performance.now() + patienceMs; performance.now() < untilMs;) {
+  const isTold = (): boolean => {
     const { keeping, peers } = driver.replica.status();
-    const isTold = peers.every(({ state, behind }) => state !== 'connected' || behind === 0);
-    if (keeping.type !== 'keeping' && isTold) return;
-    await new Promise(resolve => setTimeout(resolve, 50));
-  }
+    return (
+      keeping.type !== 'keeping' && peers.every(({ state, behind }) => state !== 'connected' || behind === 0)
+    );
+  };
+  await until(driver, isTold, AbortSignal.timeout(patienceMs));
 }

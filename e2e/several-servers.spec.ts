@@ -53,8 +53,7 @@ test('one of two servers is killed: no member notices, and a guest comes in by t
   const bo = await Writer.open(await browser.newContext(), link, 'Bo');
   await bo.shows('Before.');
   await expect.poll(() => Promise.all([first, second].map(socketsOf))).toEqual([2, 2]);
-  // What is loaded after the first page is here.
-  for (const { page } of [ana, bo]) await page.waitForLoadState('networkidle');
+  for (const writer of [ana, bo]) await writer.loaded();
   const noticed = await Promise.all([ana, bo].map(watch));
 
   await first.stop();

@@ -275,6 +275,14 @@ export class Writer {
       return [...counts].reduce((sum, count) => sum + count, 0);
     }, by);
   }
+  /** Waits for the chunks that a page loads unasked, so that its server may go away. */
+  async loaded(): Promise<void> {
+    const isLoaded = () =>
+      ['ws-tools', 'ws-rail', 'ws-reading'].every(name => customElements.get(name) !== undefined) &&
+      globalThis.peerloom?.session.group.view() !== undefined;
+    await expect.poll(() => this.page.evaluate(isLoaded)).toBe(true);
+  }
+
   /** The app can be loaded without its server from now on. */
   async installed(): Promise<void> {
     await this.page.evaluate(() => navigator.serviceWorker.ready.then(() => undefined));

@@ -44,7 +44,7 @@ beforeAll(async () => {
   await Promise.all([buildLibraries(packed), buildCommands(packed)]);
   mkdirSync(join(packed, 'dist'));
   writeFileSync(join(packed, 'dist', 'index.html'), '<!doctype html><title>Peerloom</title>\n');
-  const alone = files.filter(name => !name.endsWith('/'));
+  const alone = files.filter(name => !/\/$|\.md$/.test(name));
   for (const name of [
     ...alone,
     'package.json',
@@ -98,10 +98,20 @@ test('what is packed is what package.json names, built, and nothing else', async
   const { stdout } = await npm(['pack', '--dry-run', '--json'], ROOT);
   const [listed] = JSON.parse(stdout) as [{ files: { path: string }[] }];
   const belongs =
-    /^(?:dist\/(?:assets\/)?[^/]+|dist-node\/[^/]+\.(?:js|md)|dist-lib\/.+\.(?:js|d\.ts|md)|scripts\/with-npm\.mjs|signaling-server\/peerloom\.mjs|headless\/peerloom-peer\.mjs|(?:package\.json|README\.md|CHANGELOG\.md|LICENSE|NOTICE))$/;
+    /^(?:dist\/(?:assets\/)?[^/]+|dist-node\/[^/]+\.(?:js|md)|dist-lib\/.+\.(?:js|d\.ts|md)|scripts\/with-npm\.mjs|signaling-server\/peerloom\.mjs|headless\/peerloom-peer\.mjs|(?:docs|examples)\/.+|(?!.*node_modules).+\.md|(?:package\.json|LICENSE|NOTICE))$/;
   const paths = listed.files.map(({ path }) => path);
   expect(paths.filter(path => !belongs.test(path) || /\.(?:test|model|testing)\./.test(path))).toEqual([]);
   expect(paths).toContain('signaling-server/peerloom.mjs');
+  // The README's manuals and pictures come along, and so do the manuals that those link to.
+  const linked = paths
+    .filter(path => path.endsWith('.md') && !path.startsWith('dist'))
+    .flatMap(page =>
+      [...readFileSync(join(ROOT, page), 'utf8').matchAll(/\]\((?!\w+:)([^)#]+\.(?:md|webp))/g)].map(
+        ([, link = '']) => join(dirname(page), link),
+      ),
+    );
+  expect(linked).toContain('docs/library.md');
+  expect(linked.filter(path => !paths.includes(path))).toEqual([]);
 });
 
 test('nothing of Node is in a library but in what is for Node', () => {
@@ -113,6 +123,18 @@ test('nothing of Node is in a library but in what is for Node', () => {
   const imports = new RegExp(`(?:from|import) ?["'](?:node:.*|${builtinModules.join('|')})["']`);
   const withNode = scripts.filter(name => imports.test(readFileSync(join(library, name), 'utf8')));
   expect(withNode.filter(name => name !== join('space', 'node.js'))).toEqual([]);
+});
+
+test('peerloom/codemirror can be imported in Node, as server-side rendering does', async () => {
+  const peers = join(home, 'node_modules', '@codemirror');
+  symlinkSync(join(ROOT, 'node_modules', '@codemirror'), peers, 'dir');
+  try {
+    const code = "console.log(typeof (await import('peerloom/codemirror')).collab)";
+    const { stdout } = await runFile(process.execPath, ['--input-type=module', '-e', code], { cwd: home });
+    expect(stdout).toBe('function\n');
+  } finally {
+    rmSync(peers);
+  }
 });
 
 test('nothing comes with the package but itself', async () => {

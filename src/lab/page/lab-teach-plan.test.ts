@@ -1,5 +1,4 @@
 import { expect, test } from 'vitest';
-import lecture from '../../../docs/lecture.md?raw';
 import { tales } from '../experiments/tales.ts';
 import { bugs } from '../hunt/bugs.ts';
 import { lessonMinutes, partsOf, plan } from './lab-teach-plan.ts';
@@ -19,19 +18,6 @@ test('each experiment that ships has one place in the lesson', () => {
     ...instead.map(other => other.tale),
   ]);
   expect(placed.map(({ id }) => id).toSorted()).toEqual(tales.map(({ id }) => id).toSorted());
-});
-
-test('docs/lecture.md has the same plan', () => {
-  const row = (minutes: number, shown: string, instead: readonly string[]) =>
-    `| ${String(minutes)} | ${shown} | ${instead.join(' · ')} |`;
-  const table = parts.map(({ minutes, title, instead }) =>
-    row(
-      minutes,
-      title,
-      instead.map(({ tale }) => tale.title),
-    ),
-  );
-  expect(lecture).toContain(table.join('\n'));
 });
 
 test('each part has something to ask, with an answer, and what it names is there', () => {

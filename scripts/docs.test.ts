@@ -1,0 +1,76 @@
+/** Every link, heading anchor and file path in the documentation leads somewhere. */
+import { existsSync, readFileSync, readdirSync } from 'node:fs';
+import { posix } from 'node:path';
+import { micromark } from 'micromark';
+import { gfmTable, gfmTableHtml } from 'micromark-extension-gfm-table';
+import { expect, test } from 'vitest';
+import { ROOT } from './run.mjs';
+
+const GENERATED = /^(?:\..*|node_modules|dist.*|screenshots|test-results)$/;
+
+function filesIn(folder: string): string[] {
+  return readdirSync(posix.join(ROOT, folder), { withFileTypes: true }).flatMap(entry => {
+    const path = posix.join(folder, entry.name);
+    if (!entry.isDirectory()) return [path];
+    return GENERATED.test(entry.name) && path !== 'e2e/screenshots' ? [] : [path, ...filesIn(path)];
+  });
+}
+const files = filesIn('.');
+const pages = files.filter(file => file.endsWith('.md'));
+
+const exists = (path: string): boolean => existsSync(posix.join(ROOT, path));
+const read = (path: string): string => readFileSync(posix.join(ROOT, path), 'utf8');
+const htmlOf = (markdown: string): string =>
+  micromark(markdown, {
+    allowDangerousHtml: true,
+    extensions: [gfmTable()],
+    htmlExtensions: [gfmTableHtml()],
+  });
+const captured = (text: string, pattern: RegExp): string[] =>
+  [...text.matchAll(pattern)].map(([, first = '']) => first);
+
+/** As GitHub derives them from headings. */
+const anchorsOf = (page: string): string[] =>
+  captured(htmlOf(read(page)), /<h\d>(.*?)<\/h\d>/gs).map(heading =>
+    heading
+      .toLowerCase()
+      .replace(/<.*?>|&\w+;|[^\p{L}\p{N} _-]/gu, '')
+      .replaceAll(' ', '-'),
+  );
+
+function brokenLinks(page: string, markdown: string): string[] {
+  return captured(htmlOf(markdown), /<(?:a href|img src)="(?![a-z]+:)(.*?)"/g).filter(link => {
+    const [path = '', anchor] = decodeURI(link).split('#');
+    const target = path === '' ? page : posix.join(posix.dirname(page), path);
+    return !exists(target) || (anchor !== undefined && !anchorsOf(target).includes(anchor));
+  });
+}
+
+/** A source file by any ending of its path, or anything below one of the top folders. */
+const PATH =
+  /(?<![\w./*<>{}…@$-])((?:src|e2e|scripts|docs|bench|headless|signaling-server|examples)\/[\w./-]*\w|[\w.-][\w./-]*\.(?:ts|mjs|cjs|md)|(?<=`)[a-z][\w/-]*\/(?=`))(?![\w*{<…-]|[./][\w*{<…])/g;
+
+/** Placeholders, a folder of a vault's data, and a protocol's label. */
+const NOT_IN_REPOSITORY = /NAME|^lock\/$|^peerloom\/relay-room\/$/;
+
+function brokenPaths(page: string, markdown: string): string[] {
+  // Links are checked above, and examples name files of the reader's own.
+  const prose = markdown.replace(/^```[^]*?^```|\]\(.*?\)|https?:\S+/gm, ' ');
+  return captured(prose, PATH).filter(path => {
+    const ending = `/${path.replace(/\/$/, '')}`;
+    if (GENERATED.test(path.split('/')[0] ?? '') || NOT_IN_REPOSITORY.test(path)) return false;
+    const isNear = exists(path) || exists(posix.join(posix.dirname(page), path));
+    return !isNear && !files.some(file => file.endsWith(ending));
+  });
+}
+
+test('the checks find a missing file, heading and path', () => {
+  const links = '[a](testing.md) [b](nowhere.md) [c](../README.md#peerloom) [d](../README.md#nothing)';
+  expect(brokenLinks('docs/glossary.md', links)).toEqual(['nowhere.md', '../README.md#nothing']);
+  const paths = '`src/crdt/text`, `src/crdt/gone`, `raft/log.ts`, `raft/gone.ts` and `gone/`.';
+  expect(brokenPaths('README.md', paths)).toEqual(['src/crdt/gone', 'raft/gone.ts', 'gone/']);
+});
+
+test.each([...pages, 'NOTICE'])('%s', page => {
+  expect([...brokenLinks(page, read(page)), ...brokenPaths(page, read(page))]).toEqual([]);
+});

@@ -92,11 +92,7 @@ const LIT = npm('(lit|lit-html|lit-element|@lit)');
 
 module.exports = {
   forbidden: [
-    mayImport(
-      'base',
-      [npm('lib0')],
-      'base is what everything stands on: codecs on lib0 and nothing else, or it would drag the rest along.',
-    ),
+    mayImport('base', [], 'Everything imports base, so base imports nothing.'),
     mayImport('clocks', [src('base')], 'Clocks are arithmetic on ids: they know no protocol and no library.'),
     mayImport(
       'crdt',
@@ -317,7 +313,7 @@ module.exports = {
       [
         '^src/lab/[^/]+\\.ts$',
         '^src/lab/(experiments|hunt)/',
-        src('ui', 'experiment', 'loom'),
+        src('base', 'ui', 'experiment', 'loom'),
         '^src/replica/documents/changes-between\\.ts$',
         LIT,
         '^virtual:lab-(recordings|workers)$',

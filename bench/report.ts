@@ -1,6 +1,6 @@
 /**
  * What every suite reports, in the one shape that `npm run bench -- SUITE --json` prints: rows of
- * medians, and the ratios that must hold.
+ * medians, and whether each target is met.
  */
 import { execFileSync } from 'node:child_process';
 import { availableParallelism, cpus, loadavg } from 'node:os';
@@ -38,7 +38,7 @@ export interface Failed extends Subject {
 export type Row = Measured | Failed;
 
 /** A ratio of medians of one run of the suite, and the most it may be. */
-export interface Must {
+export interface Target {
   readonly name: string;
   readonly value: number;
   readonly limit: number;
@@ -54,7 +54,7 @@ export interface Ratio {
 export interface Report {
   readonly suite: string;
   readonly rows: readonly Row[];
-  readonly musts: readonly Must[];
+  readonly targets: readonly Target[];
   readonly ratios?: readonly Ratio[];
 }
 
@@ -91,12 +91,12 @@ export function rowOf(
 }
 
 /** The ratio of two rows; undefined when one of them was not measured. */
-export function mustOf(
+export function targetOf(
   name: string,
   ours: Row | undefined,
   theirs: Row | undefined,
   limit: number,
-): Must | undefined {
+): Target | undefined {
   if (ours === undefined || theirs === undefined || 'failed' in ours || 'failed' in theirs) return undefined;
   const ratio = ours.median / theirs.median;
   return { name, value: rounded(ratio), limit, holds: ratio <= limit };
@@ -129,8 +129,8 @@ export function warnWhenBusy(): void {
  */
 export function conclude(report: Report, json: boolean): void {
   if (json) {
-    const { suite, rows, musts, ratios } = report;
-    const said = { suite, machine: machine(), commit: commit(), rows, musts };
+    const { suite, rows, targets, ratios } = report;
+    const said = { suite, machine: machine(), commit: commit(), rows, musts: targets };
     const all =
       ratios === undefined
         ? said
@@ -142,7 +142,7 @@ export function conclude(report: Report, json: boolean): void {
   process.exitCode = wrong ? 1 : 0;
 }
 
-function table({ suite, rows, musts, ratios = [] }: Report): string {
+function table({ suite, rows, targets, ratios = [] }: Report): string {
   const { cpu, cores, node } = machine();
   const lines = [
     ['subject', 'measure', 'library', 'median', 'min', 'max', 'runs'],
@@ -165,7 +165,7 @@ function table({ suite, rows, musts, ratios = [] }: Report): string {
       .join('  ')
       .trimEnd(),
   );
-  const limited = musts.map(
+  const limited = targets.map(
     ({ name, value, limit, holds }) =>
       `${name}: ${value.toFixed(2)}, at most ${limit.toFixed(2)}: ${holds ? 'holds' : 'DOES NOT HOLD'}`,
   );

@@ -14,6 +14,7 @@ import { join } from 'node:path';
 import { chromium, type Browser } from '@playwright/test';
 import { findChromium, launchArgs } from '../scripts/chromium.mjs';
 import { whyMissing } from '../scripts/programs.mjs';
+import { errorMessage } from '../src/base/errors.ts';
 
 /**
  * The words of a command as one types it; throws with what it said when it fails, or hangs: no test
@@ -41,7 +42,7 @@ export function whyNoCables(slow = false): string | undefined {
     if (slow) sh(`ip netns exec ${name} ${slowness('plx', 1)}`);
     return undefined;
   } catch (error) {
-    return `no network namespaces here: ${error instanceof Error ? error.message : String(error)}`;
+    return `no network namespaces here: ${errorMessage(error)}`;
   } finally {
     spawnSync('ip', ['netns', 'del', name]);
   }

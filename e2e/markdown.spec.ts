@@ -9,15 +9,11 @@ import { Writer } from './writer.ts';
 
 test.use({ serviceWorkers: 'allow' });
 
-test('a cold load is an editable page with a caret in it, no dialog, and nothing from anywhere else', async ({
-  browser,
-  server,
-}) => {
+test('a cold load is an editable page with a caret in it, and no dialog', async ({ browser, server }) => {
   const context = await browser.newContext();
-  const asked: string[] = [];
-  context.on('request', request => asked.push(new URL(request.url()).origin));
   const page = await context.newPage();
-  page.on('dialog', () => asked.push('a dialog of the browser'));
+  const dialogs: string[] = [];
+  page.on('dialog', dialog => dialogs.push(dialog.message()));
   await page.goto(server.url);
   const editor = page.getByRole('textbox', { name: 'Page' });
   await expect(editor).toBeFocused();
@@ -25,9 +21,7 @@ test('a cold load is an editable page with a caret in it, no dialog, and nothing
   await expect(page.locator('dialog[open]')).toHaveCount(0);
   await page.keyboard.type('At once');
   await expect(editor).toContainText('At once');
-  await page.waitForLoadState('networkidle');
-  expect(asked.length).toBeGreaterThan(3);
-  expect([...new Set(asked)]).toEqual([server.url]);
+  expect(dialogs).toEqual([]);
 });
 
 test(

@@ -7,6 +7,7 @@ import { StoreBusy } from '../src/space/process/level-store.ts';
 import { faultOf, type ServerFault } from '../src/net/webrtc/server-check.ts';
 import { Service, type News } from './service.ts';
 import { plainLine } from '../src/base/plain-line.ts';
+import { errorMessage } from '../src/base/errors.ts';
 
 export interface Log {
   readonly say: (line: string) => void;
@@ -33,8 +34,6 @@ const faultWithinMs = 5000;
 
 /** A name that somebody gave themselves: it must not end the line or steer a terminal. */
 const quoted = (name: string): string => `"${plainLine(name.replaceAll(/[\p{Cc}\p{Zl}\p{Zp}]/gu, ' '))}"`;
-
-const messageOf = (error: unknown): string => (error instanceof Error ? error.message : String(error));
 
 /**
  * Rejects with a sentence. `failed`: it could not go on after a copy of it had gone, and has said
@@ -66,7 +65,7 @@ export async function keepCopy(options: AlwaysOnOptions, log: Log, failed: () =>
 export function openFailure(error: unknown, dataDir: string): string {
   return error instanceof StoreBusy
     ? `Another process has this space open in ${dataDir}.`
-    : `Could not open ${dataDir}: ${messageOf(error)}`;
+    : `Could not open ${dataDir}: ${errorMessage(error)}`;
 }
 
 function tell(news: News, { dataDir, signalingUrls }: AlwaysOnOptions, { say, warn }: Log): void {
@@ -123,6 +122,6 @@ function tell(news: News, { dataDir, signalingUrls }: AlwaysOnOptions, { say, wa
       say('New changes are saved again.');
       break;
     case 'failed':
-      warn(`Could not open ${dataDir} again: ${messageOf(news.error)}`);
+      warn(`Could not open ${dataDir} again: ${errorMessage(news.error)}`);
   }
 }

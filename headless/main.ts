@@ -4,6 +4,7 @@ import type { AlwaysOn } from './always-on.ts';
 import { missingNative } from './natives.ts';
 import { readOptions, usage, version, type PeerOptions } from './options.ts';
 import { readVaultOptions, type VaultOptions } from './vault-options.ts';
+import { errorMessage } from '../src/base/errors.ts';
 
 const say = (line: string): void => {
   process.stdout.write(`${line}\n`);
@@ -15,7 +16,6 @@ const fail = (line: string): void => {
   warn(line);
   process.exitCode = 1;
 };
-const messageOf = (error: unknown): string => (error instanceof Error ? error.message : String(error));
 
 async function main(): Promise<void> {
   const args = process.argv.slice(2);
@@ -36,7 +36,7 @@ async function run(options: PeerOptions | VaultOptions): Promise<void> {
     if ('bytesMax' in options) await (await import('./vault-command.ts')).runVault(options, { say, warn });
     else await (options.file === undefined ? serve(options) : withFile(options, options.file));
   } catch (error) {
-    fail(messageOf(error));
+    fail(errorMessage(error));
   }
 }
 
@@ -67,7 +67,7 @@ async function serve(options: PeerOptions): Promise<void> {
     vitals = await serveVitals(service, vitalsPort);
     say(`Vitals: http://127.0.0.1:${vitals.port}/healthz and /metrics`);
   } catch (error) {
-    fail(`No vitals on port ${vitalsPort}: ${messageOf(error)}`);
+    fail(`No vitals on port ${vitalsPort}: ${errorMessage(error)}`);
   }
 }
 
@@ -79,7 +79,7 @@ async function withFile(options: PeerOptions, { to, path }: NonNullable<PeerOpti
     throw new Error(openFailure(error, options.dataDir), { cause: error });
   });
   await (to === 'export' ? exported(peer, path) : imported(peer, path)).catch((error: unknown) => {
-    fail(`${path}: ${messageOf(error)}`);
+    fail(`${path}: ${errorMessage(error)}`);
   });
   await peer.close();
   await endNodeWebRtc();

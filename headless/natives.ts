@@ -2,6 +2,7 @@
  * The native packages that keeping a copy needs. An installation may lack them, and then it can do
  * everything else.
  */
+import { errorMessage } from '../src/base/errors.ts';
 
 const natives: readonly {
   readonly name: string;
@@ -18,7 +19,7 @@ export async function missingNative(): Promise<string | undefined> {
     try {
       await load();
     } catch (error) {
-      const [why = ''] = (error instanceof Error ? error.message : String(error)).split('\n', 1);
+      const [why = ''] = errorMessage(error).split('\n', 1);
       return [
         `To keep a copy takes the package ${name}, which ${does}. Here it does not load:`,
         `  ${why}`,

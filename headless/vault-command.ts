@@ -7,11 +7,10 @@ import type { Log } from './keeping.ts';
 import type { VaultOptions } from './vault-options.ts';
 import { Vault, VaultRefused, type VaultNews } from './vault.ts';
 import { metric, serveReports, type Reports } from './vitals.ts';
+import { errorMessage } from '../src/base/errors.ts';
 
 /** It says that no server answers if two looks in a row find none: one that restarts is back sooner. */
 const lookEveryMs = 15_000;
-
-const messageOf = (error: unknown): string => (error instanceof Error ? error.message : String(error));
 
 /** Rejects with a sentence. */
 export async function runVault(options: VaultOptions, { say, warn }: Log): Promise<void> {
@@ -31,7 +30,7 @@ export async function runVault(options: VaultOptions, { say, warn }: Log): Promi
   };
   const vault = await Vault.open(options, tell).catch((error: unknown) => {
     if (error instanceof VaultRefused) throw error;
-    throw new Error(`Could not open ${dataDir}: ${messageOf(error)}`, { cause: error });
+    throw new Error(`Could not open ${dataDir}: ${errorMessage(error)}`, { cause: error });
   });
   say(`Peerloom's vault is running. It keeps files that it can’t read in ${dataDir}.`);
   if (vault.ignoresLink)
@@ -60,7 +59,7 @@ export async function runVault(options: VaultOptions, { say, warn }: Log): Promi
   process.on('SIGHUP', stop);
   if (vitalsPort === undefined) return;
   const { port } = await serveReports(reportsOf(vault, options), vitalsPort).catch((error: unknown) => {
-    throw new Error(`No vitals on port ${String(vitalsPort)}: ${messageOf(error)}`, { cause: error });
+    throw new Error(`No vitals on port ${String(vitalsPort)}: ${errorMessage(error)}`, { cause: error });
   });
   say(`Vitals: http://127.0.0.1:${String(port)}/healthz and /metrics`);
 }

@@ -28,6 +28,7 @@ import {
 } from '../src/vault/messages.ts';
 import { VaultFolder, type VaultReach, type VaultState } from './vault-folder.ts';
 import { readKeepLink, type VaultOptions } from './vault-options.ts';
+import { errorMessage } from '../src/base/errors.ts';
 
 /** A tab that was closed says nothing. This is enough for a device to seal a large space. */
 const silentForMs = 5 * 60_000;
@@ -261,7 +262,7 @@ export class Vault {
     this.#troubled({
       type: 'refused',
       reason,
-      detail: error instanceof Error ? error.message : String(error),
+      detail: errorMessage(error),
     });
     return reason;
   }

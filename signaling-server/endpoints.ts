@@ -16,15 +16,15 @@ export interface Vitals {
   readonly draining: boolean;
   /** Whether NATS is connected; undefined without `--nats`. */
   readonly nats: boolean | undefined;
-  readonly counted: Metrics;
+  readonly metrics: Metrics;
 }
 
 /** Answers `/healthz`, `/readyz` and `/metrics`; false if the path is none of them. */
 export function answerVitals(path: string | undefined, response: ServerResponse, vitals: Vitals): boolean {
   switch (path) {
     case '/healthz': {
-      const { rooms, topics, sockets, connections, draining, nats, counted } = vitals;
-      const body = { ok: true, rooms, topics, sockets, connections, draining, nats, counters: counted };
+      const { rooms, topics, sockets, connections, draining, nats, metrics } = vitals;
+      const body = { ok: true, rooms, topics, sockets, connections, draining, nats, counters: metrics };
       send(response, 200, 'application/json', `${JSON.stringify(body)}\n`);
       return true;
     }
@@ -44,7 +44,7 @@ export function answerVitals(path: string | undefined, response: ServerResponse,
   }
 }
 
-function metricsOf({ rooms, topics, sockets, connections, draining, nats, counted }: Vitals): string {
+function metricsOf({ rooms, topics, sockets, connections, draining, nats, metrics }: Vitals): string {
   const gauge = (name: string, help: string, value: number): Iterable<string> =>
     metric(name, 'gauge', help, [['', value]]);
   const lines = [
@@ -56,7 +56,7 @@ function metricsOf({ rooms, topics, sockets, connections, draining, nats, counte
     ...gauge('resident_memory_bytes', 'Memory of the process.', process.memoryUsage.rss()),
     ...gauge('uptime_seconds', 'Since the process began.', Math.floor(process.uptime())),
     ...(nats === undefined ? [] : gauge('nats_connected', '1 while NATS is connected.', nats ? 1 : 0)),
-    ...counted.metrics(nats !== undefined),
+    ...metrics.prometheusLines(nats !== undefined),
   ];
   return `${lines.join('\n')}\n`;
 }

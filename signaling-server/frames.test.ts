@@ -30,7 +30,7 @@ test('a frame reaches one peer of the same room, and nobody before `join`', asyn
   expect(await to.next()).toEqual({ type: 'frame', from: alice, body: 'sealed' });
   expect(await elsewhere.drain()).toEqual([]);
   expect(await sent(await harness.connected(server), bob, 1)).toEqual(['not-joined']);
-  expect(server.counted.toJSON()).toMatchObject({ frames: 1, 'framesDropped: nobody there': 1 });
+  expect(server.metrics.toJSON()).toMatchObject({ frames: 1, 'framesDropped: nobody there': 1 });
 });
 
 test('with the relay switched off a frame is refused, and signals pass', async () => {
@@ -82,6 +82,6 @@ test('a gigabyte is refused within its first fiftieth, and the sender is told wh
   const heard = [await from.next()];
   while (heard.at(-1)?.type !== 'refused') heard.push(await from.next());
   expect([...new Set(kinds(heard))]).toEqual(['joined', 'pause', 'relay-full']);
-  expect(server.counted.get('frameBytes')).toBeLessThan(1e9 / 50);
+  expect(server.metrics.get('frameBytes')).toBeLessThan(1e9 / 50);
   expect(kinds(await to.drain()).at(-1)).toBe('left');
 });

@@ -70,7 +70,7 @@ describe('who is let in', () => {
       'null',
     ])
       expect([origin, await upgrade(server, { origin })]).toEqual([origin, 403]);
-    expect(server.counted.get('upgradesRefused', 'origin')).toBe(7);
+    expect(server.metrics.get('upgradesRefused', 'origin')).toBe(7);
   });
 
   test('sockets are capped in all and per address, and one that goes makes room', async () => {
@@ -81,8 +81,8 @@ describe('who is let in', () => {
     expect(await upgrade(server, from('1.1.1.1'))).toBe(503);
     expect(await upgrade(server, from('2.2.2.2'))).toBe(101);
     expect(await upgrade(server, from('3.3.3.3'))).toBe(503);
-    expect(server.counted.get('upgradesRefused', 'full for this address')).toBe(1);
-    expect(server.counted.get('upgradesRefused', 'full')).toBe(1);
+    expect(server.metrics.get('upgradesRefused', 'full for this address')).toBe(1);
+    expect(server.metrics.get('upgradesRefused', 'full')).toBe(1);
     first.socket.close();
     await first.closed;
     await until(async () => (await vitals(server)).sockets === 2);
@@ -107,8 +107,8 @@ describe('who is let in', () => {
     const statuses: number[] = [];
     for (let n = 0; n < 4; n++) statuses.push((await ask(server, '/missing')).status);
     expect(statuses).toEqual([404, 404, 404, 429]);
-    expect(server.counted.get('upgradesRefused', 'too fast')).toBe(1);
-    expect(server.counted.get('requestsRefused', 'too fast')).toBe(1);
+    expect(server.metrics.get('upgradesRefused', 'too fast')).toBe(1);
+    expect(server.metrics.get('requestsRefused', 'too fast')).toBe(1);
     // The people who run the server always get an answer.
     expect((await ask(server, '/healthz')).status).toBe(200);
   });
@@ -136,7 +136,7 @@ describe('what a socket may send', () => {
       'signal',
       'left',
     ]);
-    expect(server.counted.get('tooFast', 'socket')).toBe(faultsMax);
+    expect(server.metrics.get('tooFast', 'socket')).toBe(faultsMax);
   });
 
   test('sockets of one address share a bucket; another address has its own', async () => {
@@ -159,7 +159,7 @@ describe('what a socket may send', () => {
       ['pong', 'refused', 'refused'],
       ['pong', 'pong', 'pong'],
     ]);
-    expect(server.counted.get('tooFast', 'address')).toBe(2);
+    expect(server.metrics.get('tooFast', 'address')).toBe(2);
   });
 
   test('a signal carries 64 KiB and not a byte more; a longer text ends the socket', async () => {
@@ -176,7 +176,7 @@ describe('what a socket may send', () => {
     expect((await a.drain()).map(({ type }) => type)).toEqual(['joined', 'signal']);
     b.socket.send('x'.repeat(signalingTextBytesMax + 1));
     expect(await b.closed).toBe(1009);
-    expect(server.counted.get('socketErrors', 'WS_ERR_UNSUPPORTED_MESSAGE_LENGTH')).toBe(1);
+    expect(server.metrics.get('socketErrors', 'WS_ERR_UNSUPPORTED_MESSAGE_LENGTH')).toBe(1);
   });
 
   test('no compression is agreed upon, whatever a client offers', async () => {
@@ -194,7 +194,7 @@ describe('slow and half-open connections', () => {
     const [silent, slow] = [await raw(server, ''), await raw(server, half)];
     const [first, second] = await Promise.all([heardUntilEnd(silent), heardUntilEnd(slow)]);
     for (const text of [first, second]) expect(text).toMatch(/^HTTP\/1.1 408/);
-    expect(server.counted.get('badRequests', 'too slow')).toBe(2);
+    expect(server.metrics.get('badRequests', 'too slow')).toBe(2);
     // All that is left of the two is this question.
     await until(async () => (await vitals(server)).connections === 1);
   });
@@ -205,7 +205,7 @@ describe('slow and half-open connections', () => {
     const dripping = setInterval(() => drip.write('x'), 10);
     await until(async () => (await vitals(server)).connections === 1);
     clearInterval(dripping);
-    expect(server.counted.get('badRequests', 'too slow')).toBe(1);
+    expect(server.metrics.get('badRequests', 'too slow')).toBe(1);
   });
 
   test('they are capped per address and in all, and sockets that are open go on', async () => {
@@ -215,7 +215,7 @@ describe('slow and half-open connections', () => {
     const held: Socket[] = [];
     for (let n = 0; n < 5; n++) held.push(await raw(server, half));
     expect(await heardUntilEnd(await raw(server, half))).toBe('');
-    expect(server.counted.get('connectionsRefused', 'full for this address')).toBe(1);
+    expect(server.metrics.get('connectionsRefused', 'full for this address')).toBe(1);
     b.socket.send(encodeClientMessage({ type: 'signal', to: alice, body: 'x' }));
     expect((await a.drain()).map(({ type }) => type)).toEqual(['joined', 'signal']);
     for (const socket of held) socket.destroy();
@@ -334,9 +334,9 @@ describe('STUN and TURN', () => {
       value: { address: Uint8Array.of(127, 0, 0, 1), port: asker.address().port },
     });
     asker.close();
-    expect(server.counted.get('stunAnswered', 'answered')).toBe(1);
-    expect(server.counted.get('stunDropped', 'short')).toBe(2);
-    expect(server.counted.get('stunDropped', 'too long')).toBe(1);
+    expect(server.metrics.get('stunAnswered', 'answered')).toBe(1);
+    expect(server.metrics.get('stunDropped', 'short')).toBe(2);
+    expect(server.metrics.get('stunDropped', 'too long')).toBe(1);
   });
 
   test('an address that asks too fast hears nothing, and is counted', async () => {
@@ -348,7 +348,7 @@ describe('STUN and TURN', () => {
     let answers = 0;
     asker.on('message', () => answers++);
     for (let n = 0; n < 10; n++) asker.send(encodeStun(request), server.port, '127.0.0.1');
-    await until(() => server.counted.get('stunDropped', 'too fast') === 7);
+    await until(() => server.metrics.get('stunDropped', 'too fast') === 7);
     await until(() => answers === 3);
     asker.close();
   });

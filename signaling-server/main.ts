@@ -10,6 +10,7 @@ import { setFlagsFromString } from 'node:v8';
 import { command, listenFailure, readOptions, usage, version, type ServerOptions } from './options.mjs';
 import { createSignalingServer, type SignalingServer, type SignalingServerOptions } from './server.ts';
 import { writeStaticFolder } from './static-folder.ts';
+import { errorMessage } from '../src/base/errors.ts';
 
 /**
  * Under load V8 lets the space for young objects grow to 48 MB, and keeps it: that is more than
@@ -104,7 +105,7 @@ async function writeApp(folder: string, { also }: ServerOptions): Promise<void> 
   try {
     await writeStaticFolder(distDir, folder, also);
   } catch (error) {
-    fail(error instanceof Error ? error.message : String(error));
+    fail(errorMessage(error));
     return;
   }
   say(`The app is in ${folder}. Copy it to any host of plain files, under any path.`);
@@ -122,7 +123,7 @@ async function keepSpaces(server: SignalingServer, { keep: links, dataDir }: Ser
     const { Household } = await import('../headless/household.ts');
     return await Household.open({ links, dataDir, server, log: { say, warn } });
   } catch (error) {
-    fail(error instanceof Error ? error.message : String(error));
+    fail(errorMessage(error));
     return undefined;
   }
 }

@@ -64,7 +64,7 @@ export class Metrics {
    * Counters without a label appear as 0 even before anything was added to them, because a rate
    * needs a beginning.
    */
-  *metrics(withNats: boolean): Generator<string> {
+  *prometheusLines(withNats: boolean): Generator<string> {
     for (const family of Object.keys(families) as Family[]) {
       if (family.startsWith('nats') && !withNats) continue;
       const { help, by }: { readonly help: string; readonly by?: string } = families[family];

@@ -17,12 +17,12 @@ export class PlainConnections {
   /** For each far end, its address as a key for limits. */
   readonly #addresses = new Map<string, string>();
 
-  constructor(server: Server, admission: Admission, counted: Metrics) {
+  constructor(server: Server, admission: Admission, metrics: Metrics) {
     this.#admission = admission;
     server.on('connection', (socket: Socket) => {
       const refusal = this.#connected(socket);
       if (refusal === undefined) return;
-      counted.add('connectionsRefused', refusal);
+      metrics.add('connectionsRefused', refusal);
       socket.destroy();
     });
   }

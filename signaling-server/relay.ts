@@ -50,7 +50,7 @@ export interface RelaySettings {
   readonly rooms: Rooms;
   /** Undefined if y-webrtc's protocol is switched off. */
   readonly topics: Topics | undefined;
-  readonly counted: Metrics;
+  readonly metrics: Metrics;
   readonly limits: ServerLimits;
   readonly admission: Admission;
   /** Undefined if the operator lets no frames through. */
@@ -99,7 +99,7 @@ export class RelaySocket implements Member {
     // A frame that is too long, broken UTF-8, a reset: ws closes the socket itself, and 'close'
     // follows.
     socket.on('error', error => {
-      settings.counted.add('socketErrors', 'code' in error ? String(error.code) : error.name);
+      settings.metrics.add('socketErrors', 'code' in error ? String(error.code) : error.name);
     });
     socket.on('close', () => {
       this.#left();
@@ -111,10 +111,10 @@ export class RelaySocket implements Member {
   }
 
   send(message: ServerMessage): void {
-    const { counted, limits } = this.#settings;
+    const { metrics, limits } = this.#settings;
     // A receiver that is slow loses a link before it loses its socket, and with it all links.
     if (message.type === 'frame' && this.#socket.bufferedAmount > 0.75 * limits.bufferedBytes) {
-      counted.add('framesDropped', 'slow receiver');
+      metrics.add('framesDropped', 'slow receiver');
       return;
     }
     this.sendText(encodeServerMessage(message));
@@ -122,14 +122,14 @@ export class RelaySocket implements Member {
 
   sendText(text: string): void {
     if (this.#socket.readyState !== this.#socket.OPEN) return;
-    const { counted, limits } = this.#settings;
+    const { metrics, limits } = this.#settings;
     if (this.#socket.bufferedAmount > limits.bufferedBytes) {
-      counted.add('dropped', 'slow receiver');
+      metrics.add('dropped', 'slow receiver');
       this.terminate();
       return;
     }
     this.#socket.send(text, error => {
-      if (error) counted.add('sendsFailed');
+      if (error) metrics.add('sendsFailed');
     });
   }
 
@@ -141,7 +141,7 @@ export class RelaySocket implements Member {
   }
 
   #tell(reason: RefusedReason, retryAfterMs?: number): void {
-    this.#settings.counted.add('refused', reason);
+    this.#settings.metrics.add('refused', reason);
     this.send({ type: 'refused', reason, ...(retryAfterMs === undefined ? {} : { retryAfterMs }) });
   }
 
@@ -154,7 +154,7 @@ export class RelaySocket implements Member {
   /** Called every `pingEveryMs`. */
   checkAlive(): void {
     if (this.#missedPings >= missedPingsMax) {
-      this.#settings.counted.add('dropped', 'silent');
+      this.#settings.metrics.add('dropped', 'silent');
       this.terminate();
       return;
     }
@@ -183,13 +183,13 @@ export class RelaySocket implements Member {
       this.#obey(decoded.value, bytes.length);
       return;
     }
-    this.#settings.counted.add('malformed', decoded.reason);
+    this.#settings.metrics.add('malformed', decoded.reason);
     this.#fault('malformed');
   }
 
   /** False if the socket speaks Peerloom's protocol, or may yet: its first `subscribe` decides. */
   #receivedForTopics(bytes: Buffer): boolean {
-    const { topics, counted } = this.#settings;
+    const { topics, metrics } = this.#settings;
     if (topics === undefined) return false;
     const decoded = decodeTopicMessage(bytes.toString('utf8'));
     if (decoded.ok && decoded.value.type === 'subscribe') {
@@ -199,7 +199,7 @@ export class RelaySocket implements Member {
     if (!this.#usesTopics) return false;
     if (decoded.ok) obeyTopicMessage(decoded.value, this, topics, this.#settings);
     else {
-      counted.add('malformed', decoded.reason);
+      metrics.add('malformed', decoded.reason);
       this.#fault('malformed');
     }
     return true;
@@ -207,21 +207,21 @@ export class RelaySocket implements Member {
 
   /** 0, or how long to wait until the buckets hold enough again. */
   #tooFastMs(bytes: number): number {
-    const { admission, counted, limits } = this.#settings;
+    const { admission, metrics, limits } = this.#settings;
     const nowMs = this.#settings.nowMs();
     const rate = { burst: limits.messageBytesBurst, perSecond: limits.messageBytesPerSecond };
     const ownMs = this.#bytes.take(rate, bytes, nowMs);
     if (ownMs > 0) {
-      counted.add('tooFast', 'socket');
+      metrics.add('tooFast', 'socket');
       return ownMs;
     }
     const addressMs = admission.messageBytes.take(this.#caller.address, bytes, nowMs);
-    if (addressMs > 0) counted.add('tooFast', 'address');
+    if (addressMs > 0) metrics.add('tooFast', 'address');
     return addressMs;
   }
 
   #obey(message: ClientMessage, bytes: number): void {
-    const { rooms, counted } = this.#settings;
+    const { rooms, metrics } = this.#settings;
     switch (message.type) {
       case 'join': {
         if (this.#seat !== undefined) {
@@ -237,12 +237,12 @@ export class RelaySocket implements Member {
         this.#seat = joined.seat;
         clearTimeout(this.#joinTimer);
         this.#joinTimer = undefined;
-        counted.add('joined');
+        metrics.add('joined');
         return;
       }
       case 'signal':
         if (this.#seat === undefined) this.#fault('not-joined');
-        else counted.add(rooms.relay(this.#seat, message.to, message.body) ? 'relayed' : 'nobodyThere');
+        else metrics.add(rooms.relay(this.#seat, message.to, message.body) ? 'relayed' : 'nobodyThere');
         return;
       case 'frame':
         this.#relayFrame(message.to, message.body, bytes);
@@ -256,7 +256,7 @@ export class RelaySocket implements Member {
   }
 
   #relayFrame(to: string, body: string, bytes: number): void {
-    const { rooms, frames, counted, nowMs } = this.#settings;
+    const { rooms, frames, metrics, nowMs } = this.#settings;
     const seat = this.#seat;
     if (frames === undefined || seat === undefined) {
       this.#fault(frames === undefined ? 'relay-off' : 'not-joined');
@@ -265,16 +265,16 @@ export class RelaySocket implements Member {
     const own = (this.#frameBytes ??= new TokenBucket());
     const verdict = frames.take({ own, topic: seat.topic, address: this.#caller.address }, bytes, nowMs());
     if (verdict.type === 'drop') {
-      counted.add('framesDropped', verdict.bucket);
+      metrics.add('framesDropped', verdict.bucket);
       this.#fault('relay-full', verdict.waitMs);
       return;
     }
     if (rooms.relay(seat, to, body, 'frame')) {
-      counted.add('frames');
-      counted.add('frameBytes', '', bytes);
-    } else counted.add('framesDropped', 'nobody there');
+      metrics.add('frames');
+      metrics.add('frameBytes', '', bytes);
+    } else metrics.add('framesDropped', 'nobody there');
     if (verdict.type === 'pause') {
-      counted.add('framesPaused', verdict.bucket);
+      metrics.add('framesPaused', verdict.bucket);
       this.send({ type: 'pause', forMs: patience(verdict.waitMs) });
     }
   }

@@ -37,7 +37,7 @@ describe('relay', () => {
     a.socket.send(encodeClientMessage({ type: 'signal', to: bob, body: 'x' }));
     expect(await a.drain()).toEqual([]);
     expect(await b.drain()).toEqual([]);
-    expect(server.counted.get('nobodyThere')).toBe(1);
+    expect(server.metrics.get('nobodyThere')).toBe(1);
   });
 
   test('a peer that joins again replaces its older socket', async () => {
@@ -79,8 +79,8 @@ describe('relay', () => {
       expect(await client.next()).toEqual({ type: 'refused', reason: 'malformed' });
     }
     expect(await client.closed).toBe(1008);
-    expect(server.counted.get('malformed', 'not JSON')).toBe(1);
-    expect(server.counted.get('malformed', 'binary')).toBe(1);
+    expect(server.metrics.get('malformed', 'not JSON')).toBe(1);
+    expect(server.metrics.get('malformed', 'binary')).toBe(1);
     const huge = await connected(server);
     huge.socket.send('x'.repeat(100_000));
     expect(await huge.closed).toBe(1009);
@@ -135,12 +135,12 @@ describe('relay', () => {
     slow.socket.pause();
     const message = encodeClientMessage({ type: 'signal', to: alice, body: 'x'.repeat(signalBytesMax) });
     const heard: ServerMessage[] = [];
-    for (let sent = 0; server.counted.get('dropped', 'slow receiver') === 0 && sent < 1000; sent++) {
+    for (let sent = 0; server.metrics.get('dropped', 'slow receiver') === 0 && sent < 1000; sent++) {
       b.socket.send(message);
       if (sent % 20 === 0) heard.push(...(await b.drain()));
     }
     heard.push(...(await b.drain()));
-    expect(server.counted.get('dropped', 'slow receiver')).toBe(1);
+    expect(server.metrics.get('dropped', 'slow receiver')).toBe(1);
     expect(heard).toEqual([{ type: 'left', peer: alice }]);
   });
 
@@ -149,7 +149,7 @@ describe('relay', () => {
     const { socket, closed } = await joined(server, alice);
     Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 1000);
     await Promise.race([closed, new Promise(resolve => socket.once('ping', resolve))]);
-    expect(server.counted.get('dropped', 'silent')).toBe(0);
+    expect(server.metrics.get('dropped', 'silent')).toBe(0);
   });
 
   test('a peer that answers no pings is dropped; one that does stays', async () => {
@@ -157,10 +157,10 @@ describe('relay', () => {
     const silent = await connected(server);
     silent.socket.pause();
     silent.socket.send(encodeClientMessage({ type: 'join', v: 1, topic, peer: alice }));
-    await until(() => server.counted.get('joined') === 1);
+    await until(() => server.metrics.get('joined') === 1);
     const b = await joined(server, bob);
     expect(await b.next()).toEqual({ type: 'left', peer: alice });
-    expect(server.counted.get('dropped', 'silent')).toBe(1);
+    expect(server.metrics.get('dropped', 'silent')).toBe(1);
     expect(await b.drain()).toEqual([]);
   });
 

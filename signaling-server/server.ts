@@ -75,7 +75,7 @@ export interface SignalingServerOptions {
 
 export type ClusterParts = Pick<
   RelaySettings,
-  'rooms' | 'topics' | 'frames' | 'counted' | 'limits' | 'nowMs'
+  'rooms' | 'topics' | 'frames' | 'metrics' | 'limits' | 'nowMs'
 >;
 
 export interface Cluster {
@@ -91,7 +91,7 @@ export interface SignalingServer {
   /** Why there is no STUN although there should be: Node's code, such as EADDRINUSE. */
   readonly stunFailure: string | undefined;
   /** What has happened so far. Never a topic, a peer or a body. */
-  readonly counted: Metrics;
+  readonly metrics: Metrics;
   /** From now on the server alone does not keep the process alive. */
   unref(): void;
   /**
@@ -109,7 +109,7 @@ export interface SignalingServer {
 /** Rejects with Node's own error if the port is not available (`code` EADDRINUSE, EACCES …). */
 export async function createSignalingServer(options: SignalingServerOptions): Promise<SignalingServer> {
   const limits: ServerLimits = { ...defaultLimits, ...options.limits };
-  const counted = new Metrics();
+  const metrics = new Metrics();
   const rooms = new Rooms(limits.rooms);
   const topics = options.withoutYWebrtc === true ? undefined : new Topics(limits);
   const trustedHops = options.trustedHops ?? 0;
@@ -118,7 +118,7 @@ export async function createSignalingServer(options: SignalingServerOptions): Pr
   const files = new StaticFiles(options.distDir, tls, new OtherServers(options.also ?? []));
   const nowMs = (): number => performance.now();
   const frames = options.withoutRelay === true ? undefined : new FrameBuckets(limits);
-  const parts = { rooms, topics, frames, counted, limits, nowMs };
+  const parts = { rooms, topics, frames, metrics, limits, nowMs };
   const cluster = options.createCluster?.(parts);
   const faults = new HostingFaults({
     admission,
@@ -137,21 +137,21 @@ export async function createSignalingServer(options: SignalingServerOptions): Pr
       connections: admission.connections.all,
       draining,
       nats: cluster?.isConnected(),
-      counted,
+      metrics,
     };
     if (answerVitals(request.url, response, vitals)) return;
     const address = callerOf(request, trustedHops);
     const refusal = draining ? leaving : admission.request(address, nowMs());
     const headers = securityHeaders(request.headers.host, tls);
     if (refusal !== undefined) {
-      counted.add('requestsRefused', refusal.reason);
+      metrics.add('requestsRefused', refusal.reason);
       const status = Number.parseInt(refusal.status, 10);
       answer(response, status, 'Not now.', { ...headers, 'retry-after': '5', connection: 'close' });
       return;
     }
     if (faults.request(request, response, address)) return;
     files.serve(request, response).catch(() => {
-      counted.add('failures', 'static');
+      metrics.add('failures', 'static');
       if (response.headersSent) response.destroy();
       else answer(response, 500, 'Something went wrong here.', headers);
     });
@@ -171,11 +171,11 @@ export async function createSignalingServer(options: SignalingServerOptions): Pr
   http.on('clientError', (error: Error & { readonly code?: string }, socket) => {
     faults.handshakeFailed(error.code, socket instanceof TLSSocket ? socket.servername : undefined);
     const late = error.code === 'ERR_HTTP_REQUEST_TIMEOUT';
-    counted.add('badRequests', late ? 'too slow' : 'malformed');
+    metrics.add('badRequests', late ? 'too slow' : 'malformed');
     endWith(socket, late ? '408 Request Timeout' : '400 Bad Request');
   });
 
-  const plain = new PlainConnections(http, admission, counted);
+  const plain = new PlainConnections(http, admission, metrics);
   const webSockets = new WebSocketServer({
     noServer: true,
     clientTracking: false,
@@ -184,7 +184,7 @@ export async function createSignalingServer(options: SignalingServerOptions): Pr
     maxPayload: signalingTextBytesMax,
   });
   webSockets.on('wsClientError', (_error, socket) => {
-    counted.add('upgradesRefused', 'malformed');
+    metrics.add('upgradesRefused', 'malformed');
     endWith(socket, '400 Bad Request');
   });
 
@@ -196,14 +196,14 @@ export async function createSignalingServer(options: SignalingServerOptions): Pr
     });
   });
   http.on('error', () => {
-    counted.add('failures', 'listen');
+    metrics.add('failures', 'listen');
   });
   const at = http.address() as AddressInfo;
   let stun: UdpSocket | undefined;
   let stunFailure: string | undefined;
   if (options.withoutStun !== true) {
     try {
-      stun = await startStun({ at, limits, counted, nowMs });
+      stun = await startStun({ at, limits, metrics, nowMs });
     } catch (error) {
       // Another program has the UDP port. Peers of one network meet without STUN too.
       stunFailure = error instanceof Error && 'code' in error ? String(error.code) : String(error);
@@ -221,7 +221,7 @@ export async function createSignalingServer(options: SignalingServerOptions): Pr
     const topicsOnly = request.url?.split('?', 1)[0] !== signalingPath;
     const refusal = topicsOnly ? topicsRefusal(request, address) : upgradeRefusal(request, address);
     if (refusal !== undefined) {
-      counted.add('upgradesRefused', refusal.reason);
+      metrics.add('upgradesRefused', refusal.reason);
       endWith(socket, refusal.status);
       return;
     }
@@ -234,7 +234,7 @@ export async function createSignalingServer(options: SignalingServerOptions): Pr
   // Separate functions: made inside the handler above, they would keep each socket's request in
   // memory.
   const upgradeFailed = (): void => {
-    counted.add('socketErrors', 'upgrade');
+    metrics.add('socketErrors', 'upgrade');
   };
   const upgradeRefusal = (request: IncomingMessage, address: string): Refusal | undefined => {
     faults.socketAsked(request);
@@ -281,7 +281,7 @@ export async function createSignalingServer(options: SignalingServerOptions): Pr
     for (const holding of [http, pinging, stun]) holding?.unref();
   };
   const close = (): Promise<void> => (closing ??= drain());
-  return { port: at.port, tls, stunFailure, counted, unref, openInside, close };
+  return { port: at.port, tls, stunFailure, metrics, unref, openInside, close };
 }
 
 const closeGraceMs = 200;

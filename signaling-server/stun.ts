@@ -16,31 +16,31 @@ export interface StunOptions {
   /** Where HTTP listens, so that both have the same address. */
   readonly at: AddressInfo;
   readonly limits: ServerLimits;
-  readonly counted: Metrics;
+  readonly metrics: Metrics;
   /** Monotonic. */
   readonly nowMs: () => number;
 }
 
 /** Rejects with Node's own error if the port is not available. */
-export async function startStun({ at, limits, counted, nowMs }: StunOptions): Promise<Socket> {
+export async function startStun({ at, limits, metrics, nowMs }: StunOptions): Promise<Socket> {
   const rate = { burst: limits.stunBurst, perSecond: limits.stunPerSecond };
   const buckets = new TokenBuckets(rate, limits.addresses);
   const socket = createSocket(at.family === 'IPv6' ? 'udp6' : 'udp4');
   socket.on('message', (packet, sender) => {
     if (buckets.take(addressKey(sender.address), 1, nowMs()) > 0) {
-      counted.add('stunDropped', 'too fast');
+      metrics.add('stunDropped', 'too fast');
       return;
     }
     const address = addressBytes(sender.address);
     if (address === undefined || sender.port === 0) return;
     const answer = answerBinding(packet, { address, port: sender.port });
     if (!answer.ok) {
-      counted.add('stunDropped', answer.reason);
+      metrics.add('stunDropped', answer.reason);
       return;
     }
-    counted.add('stunAnswered', answer.kind);
+    metrics.add('stunAnswered', answer.kind);
     socket.send(answer.bytes, sender.port, sender.address, error => {
-      if (error) counted.add('failures', 'stun send');
+      if (error) metrics.add('failures', 'stun send');
     });
   });
   await new Promise<void>((resolve, reject) => {
@@ -51,7 +51,7 @@ export async function startStun({ at, limits, counted, nowMs }: StunOptions): Pr
     });
   });
   socket.on('error', () => {
-    counted.add('failures', 'stun');
+    metrics.add('failures', 'stun');
   });
   return socket;
 }

@@ -14,12 +14,13 @@ import {
   wholeOption,
   ROOT,
   warnWhenBusy,
-  type Must,
+  type Target,
   type Row,
 } from '../report.ts';
 import { readTrace } from '../text/traces.ts';
 import { BoardPage } from './board.ts';
 import { AppSpace, prepare } from './space.ts';
+import { errorMessage } from '../../src/base/errors.ts';
 
 /** What people wait for without noticing (issue of the workspace, "Speed"). */
 const caretMsMax = 300;
@@ -73,7 +74,7 @@ function readOptions(): Options {
 
 const say = (line: string): void => void process.stderr.write(`${line}\n`);
 
-function mustBe(row: Row, limit: number): Must[] {
+function targetFor(row: Row, limit: number): Target[] {
   if ('failed' in row) return [];
   return [{ name: `${row.measure}, ms`, value: row.median, limit, holds: row.median <= limit }];
 }
@@ -82,7 +83,7 @@ function mustBe(row: Row, limit: number): Must[] {
 const movingS = 4;
 
 /** A first visit, and cards that move. */
-async function measureBoard({ runs, cards }: Options): Promise<{ rows: Row[]; musts: Must[] }> {
+async function measureBoard({ runs, cards }: Options): Promise<{ rows: Row[]; targets: Target[] }> {
   const paints: number[] = [];
   const p95s: number[] = [];
   let failed: string | undefined;
@@ -97,7 +98,7 @@ async function measureBoard({ runs, cards }: Options): Promise<{ rows: Row[]; mu
       );
     }
   } catch (error) {
-    failed = error instanceof Error ? error.message : String(error);
+    failed = errorMessage(error);
   } finally {
     await board.close();
   }
@@ -109,7 +110,10 @@ async function measureBoard({ runs, cards }: Options): Promise<{ rows: Row[]; mu
     );
   const paint = row('first visit', 'largest contentful paint', paints);
   const frames = row(`board of ${cards} cards`, 'frame p95 while ten cards a second move', p95s);
-  return { rows: [paint, frames], musts: [...mustBe(paint, paintMsMax), ...mustBe(frames, frameMsMax)] };
+  return {
+    rows: [paint, frames],
+    targets: [...targetFor(paint, paintMsMax), ...targetFor(frames, frameMsMax)],
+  };
 }
 
 async function main(): Promise<void> {
@@ -122,10 +126,10 @@ async function main(): Promise<void> {
     ...(wanted.includes('board') ? [await measureBoard(options)] : []),
   ];
   const rows = parts.flatMap(part => part.rows);
-  conclude({ suite: 'app', rows, musts: parts.flatMap(part => part.musts) }, options.json);
+  conclude({ suite: 'app', rows, targets: parts.flatMap(part => part.targets) }, options.json);
 }
 
-async function measurePage(options: Options): Promise<{ rows: Row[]; musts: Must[] }> {
+async function measurePage(options: Options): Promise<{ rows: Row[]; targets: Target[] }> {
   const { trace: file, runs, peers } = options;
   const trace = readTrace(file);
   if (trace.concurrent) throw new Error('A page is typed by one person here: a sequential trace, please.');
@@ -157,7 +161,7 @@ async function measurePage(options: Options): Promise<{ rows: Row[]; musts: Must
     await space.invite(peers);
     await measureKeys(together, keys => space.typeTogether(keys));
   } catch (error) {
-    failed = error instanceof Error ? error.message : String(error);
+    failed = errorMessage(error);
   } finally {
     await space.close();
   }
@@ -179,12 +183,12 @@ async function measurePage(options: Options): Promise<{ rows: Row[]; musts: Must
     rowFor('a short page', keyMeasure),
     key,
   ];
-  return { rows, musts: [...mustBe(caret, caretMsMax), ...mustBe(key, keyMsMax)] };
+  return { rows, targets: [...targetFor(caret, caretMsMax), ...targetFor(key, keyMsMax)] };
 }
 
 try {
   await main();
 } catch (error) {
-  say(error instanceof Error ? error.message : String(error));
+  say(errorMessage(error));
   process.exitCode = 1;
 }

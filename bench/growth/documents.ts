@@ -25,6 +25,7 @@ import { editorFinder, launchBrowser, until } from '../browser.ts';
 import { rowOf, type Row } from '../report.ts';
 import { freePort, patienceMs, startServer } from '../server.ts';
 import { prose } from '../typing/prose.ts';
+import { errorMessage } from '../../src/base/errors.ts';
 
 const recorder = fileURLToPath(new URL('../newcomer/pages/recorder.js', import.meta.url));
 /** To each space, after one that is not counted. */
@@ -72,7 +73,7 @@ export async function documents(sizes: readonly number[]): Promise<Row[]> {
       try {
         await measure(browser, port, size, figures);
       } catch (error) {
-        failed = error instanceof Error ? error.message : String(error);
+        failed = errorMessage(error);
       }
       for (const [figure, measure] of Object.entries(measures)) {
         const subject = { subject: `${size} documents`, measure, library: 'peerloom', unit: 'ms' } as const;

@@ -18,6 +18,7 @@ import { launchBrowser, until } from '../browser.ts';
 import { rowOf, type Row } from '../report.ts';
 import { freePort, patienceMs, startServer } from '../server.ts';
 import { keystrokes, prose } from '../typing/prose.ts';
+import { errorMessage } from '../../src/base/errors.ts';
 
 const keyIntervalMs = 120;
 /** Compiling, first layouts and the service worker's installation are over by then. */
@@ -66,7 +67,7 @@ export async function intake(notes: number, runs: number): Promise<Row[]> {
     for (let run = 0; run < runs; run++)
       measured.push(await measure(browser, `http://localhost:${port}`, folder, notes));
   } catch (error) {
-    failed = error instanceof Error ? error.message : String(error);
+    failed = errorMessage(error);
   } finally {
     await browser.close();
     await server.close();

@@ -5,13 +5,14 @@
  * tenth of each.
  */
 import { parseArgs } from 'node:util';
-import { conclude, mustOf, warnWhenBusy, type Must, type Row } from '../report.ts';
+import { conclude, targetOf, warnWhenBusy, type Target, type Row } from '../report.ts';
 import { prepare } from '../app/space.ts';
 import { day } from './day.ts';
 import { documents } from './documents.ts';
 import { intake, intakeMeasures } from './intake.ts';
 import { logs } from './logs.ts';
 import { sheets } from './sheets.ts';
+import { errorMessage } from '../../src/base/errors.ts';
 
 const { values } = parseArgs({
   allowPositionals: true,
@@ -56,27 +57,27 @@ async function main(): Promise<void> {
   await prepare();
   const rows: Row[] = [];
   for (const name of asked) rows.push(...((await parts[name]?.()) ?? []));
-  conclude({ suite: 'growth', rows, musts: mustsOf(rows) }, values.json);
+  conclude({ suite: 'growth', rows, targets: targetsOf(rows) }, values.json);
 }
 
-function mustsOf(rows: readonly Row[]): Must[] {
-  const musts: (Must | undefined)[] = [];
+function targetsOf(rows: readonly Row[]): Target[] {
+  const targets: (Target | undefined)[] = [];
   const [steps, first] = [new Map<string, Row>(), new Map<string, Row>()];
   for (const row of rows) {
     const kind = `${row.subject.replace(/[\d.]+/, 'N')}, ${row.measure}`;
     const [before, least] = [steps.get(kind), first.get(kind)];
     const name = `${row.subject}, ${row.measure}`;
     if (row.subject.endsWith('logs') && !row.measure.includes('processor'))
-      musts.push(mustOf(`${name} ÷ the least`, row, least, laterMost));
+      targets.push(targetOf(`${name} ÷ the least`, row, least, laterMost));
     if (row.measure === 'all of it there, processor')
-      musts.push(mustOf(`${name} ÷ a size smaller`, row, before, workMost));
+      targets.push(targetOf(`${name} ÷ a size smaller`, row, before, workMost));
     if (row.measure === 'first words on the screen')
-      musts.push(mustOf(`${name} ÷ a size smaller`, row, before, laterMost));
+      targets.push(targetOf(`${name} ÷ a size smaller`, row, before, laterMost));
     if (['a click', 'a drag', 'a paste'].includes(row.measure))
-      musts.push(mustOf(`${name} ÷ a size smaller`, row, before, workMost));
+      targets.push(targetOf(`${name} ÷ a size smaller`, row, before, workMost));
     const isKey = ['a key', intakeMeasures.key, intakeMeasures.task].includes(row.measure);
     if ((isKey || row.measure.startsWith('thread of a key')) && !('failed' in row))
-      musts.push({
+      targets.push({
         name: `${name}, ms`,
         value: row.median,
         limit: keyMsMost,
@@ -85,11 +86,11 @@ function mustsOf(rows: readonly Row[]): Must[] {
     steps.set(kind, row);
     if (least === undefined) first.set(kind, row);
   }
-  musts.push(memoryMust(rows.filter(({ measure }) => measure === 'memory beside the documents')));
-  return musts.filter(must => must !== undefined);
+  targets.push(memoryTarget(rows.filter(({ measure }) => measure === 'memory beside the documents')));
+  return targets.filter(must => must !== undefined);
 }
 
-function memoryMust(rows: readonly Row[]): Must | undefined {
+function memoryTarget(rows: readonly Row[]): Target | undefined {
   const [first, last] = [rows[0], rows.at(-1)];
   if (rows.length < 2 || first === undefined || last === undefined || 'failed' in first || 'failed' in last)
     return undefined;
@@ -105,6 +106,6 @@ function memoryMust(rows: readonly Row[]): Must | undefined {
 try {
   await main();
 } catch (error) {
-  process.stderr.write(`${error instanceof Error ? error.message : String(error)}\n`);
+  process.stderr.write(`${errorMessage(error)}\n`);
   process.exitCode = 1;
 }

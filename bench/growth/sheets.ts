@@ -10,6 +10,7 @@ import type { SpaceSession, ValuesSession } from '../../src/app/session/space-se
 import { editorFinder, launchBrowser, until } from '../browser.ts';
 import { rowOf, type Row } from '../report.ts';
 import { freePort, patienceMs, startServer, type RunningServer } from '../server.ts';
+import { errorMessage } from '../../src/base/errors.ts';
 
 export interface SheetSizes {
   readonly slots: readonly number[];
@@ -242,7 +243,7 @@ export async function sheets({ slots, cards, pastes }: SheetSizes): Promise<Row[
     try {
       for (const [measure, values] of Object.entries(await browser.space(use))) row(measure, values);
     } catch (error) {
-      row('all', [], error instanceof Error ? error.message : String(error));
+      row('all', [], errorMessage(error));
     }
   };
   try {

@@ -16,8 +16,9 @@ import { bugs } from '../../src/lab/hunt/bugs.ts';
 import { linkTo } from '../../src/experiment/link.ts';
 import { prepare } from '../app/space.ts';
 import { launchBrowser, until } from '../browser.ts';
-import { conclude, quantile, rowOf, warnWhenBusy, wholeOption, type Must, type Row } from '../report.ts';
+import { conclude, quantile, rowOf, warnWhenBusy, wholeOption, type Target, type Row } from '../report.ts';
 import { freePort, startServer } from '../server.ts';
+import { errorMessage } from '../../src/base/errors.ts';
 
 const { values } = parseArgs({
   allowPositionals: true,
@@ -66,11 +67,11 @@ const eight: Experiment = {
 
 /** What is measured, in the order of a visit. */
 const measures = {
-  picture: { measure: 'first visit until the picture', mustMs: 1000 },
-  frame: { measure: 'frame, p95, eight devices', mustMs: frameMsMax },
-  drag: { measure: 'dragged moment, p95', mustMs: 50 },
-  otherwise: { measure: 'go on otherwise, five devices', mustMs: 300 },
-  atOnce: { measure: 'go on otherwise twice at once', mustMs: undefined },
+  picture: { measure: 'first visit until the picture', targetMs: 1000 },
+  frame: { measure: 'frame, p95, eight devices', targetMs: frameMsMax },
+  drag: { measure: 'dragged moment, p95', targetMs: 50 },
+  otherwise: { measure: 'go on otherwise, five devices', targetMs: 300 },
+  atOnce: { measure: 'go on otherwise twice at once', targetMs: undefined },
 } as const;
 type Measure = keyof typeof measures;
 
@@ -150,23 +151,28 @@ async function main(): Promise<void> {
     await server.close();
   }
   const rows: Row[] = [];
-  const musts: Must[] = [];
+  const targets: Target[] = [];
   const all = [
     ...Object.entries(measures).map(([name, one]) => ({ ...one, taken: figures[name as Measure] })),
-    ...[...hunts].map(([bug, ms]) => ({ measure: `hunt, ${bug}`, mustMs: huntMsMax, taken: [ms] })),
+    ...[...hunts].map(([bug, ms]) => ({ measure: `hunt, ${bug}`, targetMs: huntMsMax, taken: [ms] })),
   ];
-  for (const { measure, mustMs, taken } of all) {
+  for (const { measure, targetMs, taken } of all) {
     const row = rowOf({ subject: 'lab', measure, library: 'peerloom', unit: 'ms' }, taken, undefined);
     rows.push(row);
-    if ('median' in row && mustMs !== undefined)
-      musts.push({ name: `${measure}, ms`, value: row.median, limit: mustMs, holds: row.median <= mustMs });
+    if ('median' in row && targetMs !== undefined)
+      targets.push({
+        name: `${measure}, ms`,
+        value: row.median,
+        limit: targetMs,
+        holds: row.median <= targetMs,
+      });
   }
-  conclude({ suite: 'lab', rows, musts }, values.json);
+  conclude({ suite: 'lab', rows, targets }, values.json);
 }
 
 try {
   await main();
 } catch (error) {
-  process.stderr.write(`${error instanceof Error ? error.message : String(error)}\n`);
+  process.stderr.write(`${errorMessage(error)}\n`);
   process.exitCode = 1;
 }

@@ -11,8 +11,9 @@
 import process from 'node:process';
 import { parseArgs } from 'node:util';
 import { bundle } from '../bundle.ts';
-import { conclude, mustOf, rowOf, wholeOption, type Must, type Row } from '../report.ts';
+import { conclude, targetOf, rowOf, wholeOption, type Target, type Row } from '../report.ts';
 import { Turns } from '../turns.ts';
+import { errorMessage } from '../../src/base/errors.ts';
 
 const { values } = parseArgs({
   allowPositionals: true,
@@ -87,23 +88,23 @@ async function main(): Promise<void> {
     for (const [measure, all] of figures)
       rows.push(rowOf({ subject, measure, library: 'peerloom', unit: unitOf(measure) }, all, undefined));
   }
-  conclude({ suite: 'membership', rows, musts: mustsOf(rows, sizes) }, values.json);
+  conclude({ suite: 'membership', rows, targets: targetsOf(rows, sizes) }, values.json);
 }
 
-function mustsOf(rows: readonly Row[], sizes: readonly number[]): Must[] {
+function targetsOf(rows: readonly Row[], sizes: readonly number[]): Target[] {
   const find = (size: number, measure: string) =>
     rows.find(row => row.subject === `${String(size)} members` && row.measure === measure);
-  const musts: (Must | undefined)[] = [];
+  const targets: (Target | undefined)[] = [];
   for (const [measure, limit] of Object.entries(limitsAt32)) {
     const row = find(32, measure);
     // The slowest run counts: nobody is suspected in the median.
     if (row !== undefined && 'max' in row)
-      musts.push({ name: `${measure}, 32 members`, value: row.max, limit, holds: row.max <= limit });
+      targets.push({ name: `${measure}, 32 members`, value: row.max, limit, holds: row.max <= limit });
   }
   for (const size of sizes) {
     const row = find(size, 'false deaths');
     if (row !== undefined && 'max' in row)
-      musts.push({
+      targets.push({
         name: `false deaths in ${String(minutesAt(size))} simulated minutes, ${row.subject}`,
         value: row.max,
         limit: 0,
@@ -111,13 +112,13 @@ function mustsOf(rows: readonly Row[], sizes: readonly number[]): Must[] {
       });
   }
   for (const [measure, limit] of Object.entries(growth))
-    musts.push(mustOf(`${measure}, 1,000 ÷ 100 members`, find(1000, measure), find(100, measure), limit));
-  return musts.filter(must => must !== undefined);
+    targets.push(targetOf(`${measure}, 1,000 ÷ 100 members`, find(1000, measure), find(100, measure), limit));
+  return targets.filter(must => must !== undefined);
 }
 
 try {
   await main();
 } catch (error) {
-  process.stderr.write(`${error instanceof Error ? error.message : String(error)}\n`);
+  process.stderr.write(`${errorMessage(error)}\n`);
   process.exitCode = 1;
 }

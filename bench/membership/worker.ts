@@ -10,6 +10,7 @@ import { Crowd, throttledTickMs, type CrowdNode } from '../../src/sim/crowd/crow
 import { CrowdLedger } from '../../src/sim/crowd/ledger.ts';
 import { sharedHashing } from '../../src/sim/shared-hashing.ts';
 import { nobleCrypto } from '../../src/sync/crypto.ts';
+import { errorMessage } from '../../src/base/errors.ts';
 
 const [what = '', sizeText = '', seed = '', minutesText = ''] = process.argv.slice(2);
 const [size, minutes] = [Number(sizeText), Number(minutesText)];
@@ -98,7 +99,5 @@ function hour(): Record<string, number> {
 try {
   process.stdout.write(`${JSON.stringify({ result: what === 'hour' ? hour() : speed() })}\n`);
 } catch (error) {
-  process.stdout.write(
-    `${JSON.stringify({ failed: error instanceof Error ? error.message : String(error) })}\n`,
-  );
+  process.stdout.write(`${JSON.stringify({ failed: errorMessage(error) })}\n`);
 }

@@ -14,8 +14,9 @@ import { parseArgs } from 'node:util';
 import { createSignalingServer } from '../../signaling-server/server.ts';
 import { activeMax } from '../../src/membership/config.ts';
 import { bundle } from '../bundle.ts';
-import { conclude, quantile, rowOf, warnWhenBusy, wholeOption, type Must, type Row } from '../report.ts';
+import { conclude, quantile, rowOf, warnWhenBusy, wholeOption, type Target, type Row } from '../report.ts';
 import type { Answer, Ask, MemberState } from './words.ts';
+import { errorMessage } from '../../src/base/errors.ts';
 
 const { values } = parseArgs({
   allowPositionals: true,
@@ -142,7 +143,7 @@ async function main(): Promise<void> {
   const secret = Buffer.from(crypto.getRandomValues(new Uint8Array(32))).toString('hex');
   const url = `ws://127.0.0.1:${String(server.port)}/signal`;
   const rows: Row[] = [];
-  const musts: Must[] = [];
+  const targets: Target[] = [];
   const row = (
     measure: string,
     unit: 'ms' | 'count',
@@ -150,7 +151,7 @@ async function main(): Promise<void> {
     subject = `${String(peers)} peers`,
   ) => rows.push(rowOf({ subject, measure, library: 'peerloom', unit }, figures, undefined));
   const must = (name: string, value: number, limit: number) =>
-    musts.push({ name, value, limit, holds: value <= limit });
+    targets.push({ name, value, limit, holds: value <= limit });
   let workers: Worker[] = [];
   try {
     workers = Array.from({ length: processes }, (_, n) => {
@@ -199,12 +200,12 @@ async function main(): Promise<void> {
     await Promise.all(workers.map(worker => worker.kill()));
     await server.close();
   }
-  conclude({ suite: 'mesh', rows, musts }, values.json);
+  conclude({ suite: 'mesh', rows, targets }, values.json);
 }
 
 try {
   await main();
 } catch (error) {
-  process.stderr.write(`${error instanceof Error ? error.message : String(error)}\n`);
+  process.stderr.write(`${errorMessage(error)}\n`);
   process.exitCode = 1;
 }

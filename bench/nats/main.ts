@@ -6,10 +6,11 @@ import { join } from 'node:path';
 import process from 'node:process';
 import { parseArgs } from 'node:util';
 import { NatsServer } from '../../signaling-server/nats/nats-server.testing.ts';
-import { conclude, quantile, rowOf, warnWhenBusy, wholeOption, type Must, type Row } from '../report.ts';
+import { conclude, quantile, rowOf, warnWhenBusy, wholeOption, type Target, type Row } from '../report.ts';
 import { freePort, startServer, type RunningServer } from '../server.ts';
 import { Crowd } from './crowd.ts';
 import { Pair } from './pair.ts';
+import { errorMessage } from '../../src/base/errors.ts';
 
 const backWithinMs = 60_000;
 const besideMs = 10_000;
@@ -26,7 +27,7 @@ const awayMs = 1000 * wholeOption('away-seconds', values['away-seconds']);
 warnWhenBusy();
 
 const rows: Row[] = [];
-const musts: Must[] = [];
+const targets: Target[] = [];
 function note(subject: string, measure: string, valueMs: number): void {
   process.stderr.write(`${subject}, ${measure}: ${valueMs.toFixed(1)} ms\n`);
   rows.push(rowOf({ subject, measure, library: 'peerloom', unit: 'ms' }, [valueMs], undefined));
@@ -42,7 +43,7 @@ async function noteReturn(subject: string, crowd: Crowd, event: () => unknown): 
   await crowd.allBack();
   const value = performance.now() - startMs;
   note(subject, `all ${sockets} back`, value);
-  musts.push({ name: `${subject}, ms`, value, limit: backWithinMs, holds: value <= backWithinMs });
+  targets.push({ name: `${subject}, ms`, value, limit: backWithinMs, holds: value <= backWithinMs });
 }
 
 const nats = await NatsServer.start();
@@ -89,9 +90,9 @@ try {
   const leftMs = abandoned.left().then(() => performance.now() - killedMs);
   await Promise.all([leftMs, noteReturn('a process killed', all, kill.bind(null, second))]);
   note('a process killed', 'its peer has left', await leftMs);
-  conclude({ suite: 'nats', rows, musts }, values.json);
+  conclude({ suite: 'nats', rows, targets }, values.json);
 } catch (error) {
-  process.stderr.write(`${error instanceof Error ? error.message : String(error)}\n`);
+  process.stderr.write(`${errorMessage(error)}\n`);
   process.exitCode = 1;
 } finally {
   crowd?.close();

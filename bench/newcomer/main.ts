@@ -6,13 +6,23 @@
 import { join } from 'node:path';
 import process from 'node:process';
 import { parseArgs } from 'node:util';
-import { conclude, mustOf, rowOf, wholeOption, ROOT, warnWhenBusy, type Must, type Row } from '../report.ts';
+import {
+  conclude,
+  targetOf,
+  rowOf,
+  wholeOption,
+  ROOT,
+  warnWhenBusy,
+  type Target,
+  type Row,
+} from '../report.ts';
 import { readTrace, type Trace } from '../text/traces.ts';
 import type { Contestant } from '../typing/contestant.ts';
 import { Peerloom } from '../typing/peerloom.ts';
 import { YWebrtc } from '../typing/y-webrtc.ts';
 import { Letter } from '../letter.ts';
 import { Room, type Arrival } from './room.ts';
+import { errorMessage } from '../../src/base/errors.ts';
 
 const conformance = process.env.PEERLOOM_CONFORMANCE ?? join(ROOT, '..', 'shared', 'conformance');
 const { values } = parseArgs({
@@ -53,23 +63,23 @@ async function main(): Promise<void> {
         arrivals.get(library)?.push(arrival);
       });
   } catch (error) {
-    failed = messageOf(error);
+    failed = errorMessage(error);
   } finally {
     for (const contestant of contestants) await contestant.close();
     await letter.close();
   }
   const rows: Row[] = [];
-  const musts: Must[] = [];
+  const targets: Target[] = [];
   for (const [measure, of] of measures) {
     const [ours, theirs] = ['peerloom', 'y-webrtc'].map(library => {
       const values = arrivals.get(library)?.map(of);
       return values && rowOf({ subject: trace.name, measure, library, unit: 'ms' }, values, failed);
     });
     rows.push(...[ours, theirs].filter(row => row !== undefined));
-    const must = measure.endsWith('there') && mustOf(`${measure} ÷ y-webrtc`, ours, theirs, 1.0);
-    if (must) musts.push(must);
+    const must = measure.endsWith('there') && targetOf(`${measure} ÷ y-webrtc`, ours, theirs, 1.0);
+    if (must) targets.push(must);
   }
-  conclude({ suite: 'newcomer', rows, musts }, values.json);
+  conclude({ suite: 'newcomer', rows, targets }, values.json);
 }
 
 /** Newcomers to rooms that are opened for them, each with a browser of its own. */
@@ -102,11 +112,9 @@ async function receive(
   }
 }
 
-const messageOf = (error: unknown): string => (error instanceof Error ? error.message : String(error));
-
 try {
   await main();
 } catch (error) {
-  say(messageOf(error));
+  say(errorMessage(error));
   process.exitCode = 1;
 }

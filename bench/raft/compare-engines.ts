@@ -4,7 +4,7 @@
  */
 import process from 'node:process';
 import { bundle } from '../bundle.ts';
-import { rowOf, type Must, type Row } from '../report.ts';
+import { rowOf, type Target, type Row } from '../report.ts';
 import { Turns } from '../turns.ts';
 
 /** `pace`: a part of the proposals, where each costs more. `share`: of Raft's, for all others. */
@@ -37,7 +37,7 @@ const registers: readonly Contest[] = [3, 5].map(voters => ({
 
 export async function compareEngines(
   { runs, proposals }: { readonly runs: number; readonly proposals: number },
-  report: { readonly rows: Row[]; readonly musts: Must[] },
+  report: { readonly rows: Row[]; readonly targets: Target[] },
 ): Promise<void> {
   const say = (line: string): boolean => process.stderr.write(`${line}\n`);
   const port = new Turns(await bundle('bench/raft/engines.ts', 'raft-engines'), say);
@@ -63,12 +63,12 @@ export async function compareEngines(
       return rowOf({ ...named, library, unit: '1/s' }, figures, reason, wrong);
     });
     report.rows.push(...rows);
-    if (contest.share !== undefined) report.musts.push(...mustsOf(rows, contest.share));
+    if (contest.share !== undefined) report.targets.push(...targetsOf(rows, contest.share));
   }
 }
 
 /** So much of what the first does. */
-function mustsOf([first, ...others]: readonly Row[], least: number): readonly Must[] {
+function targetsOf([first, ...others]: readonly Row[], least: number): readonly Target[] {
   return others.flatMap(other => {
     if (first === undefined || !('median' in first && 'median' in other)) return [];
     const value = Math.round((100 * first.median) / other.median) / 100;

@@ -21,6 +21,7 @@ import type { Signing } from '../../src/consensus/tendermint/outside.ts';
 import { foundingHistory } from '../../src/consensus/zab/driver.ts';
 import { ZabEngine } from '../../src/consensus/zab/engine.ts';
 import type { HistoryChange } from '../../src/consensus/zab/history.ts';
+import { errorMessage } from '../../src/base/errors.ts';
 
 const [name = '', ...numbers] = process.argv.slice(2);
 const [voters, batch, count] = numbers.map(Number) as [number, number, number];
@@ -174,7 +175,5 @@ try {
   if (proposals === undefined) throw new Error(`there is no engine called "${name}"`);
   process.stdout.write(`${JSON.stringify({ result: { proposals } })}\n`);
 } catch (error) {
-  process.stdout.write(
-    `${JSON.stringify({ failed: error instanceof Error ? error.message : String(error) })}\n`,
-  );
+  process.stdout.write(`${JSON.stringify({ failed: errorMessage(error) })}\n`);
 }

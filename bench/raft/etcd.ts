@@ -8,6 +8,7 @@ import { existsSync, mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import process from 'node:process';
 import { ROOT } from '../report.ts';
+import { errorMessage } from '../../src/base/errors.ts';
 
 const sources = '/usr/share/gocode';
 
@@ -35,7 +36,7 @@ export function buildEtcdRaft(): { readonly program: string } | { readonly missi
     return { program };
   } catch (error) {
     return {
-      missing: `cannot be built: ${error instanceof Error ? error.message : String(error)}`.slice(0, 200),
+      missing: `cannot be built: ${errorMessage(error)}`.slice(0, 200),
     };
   }
 }

@@ -8,6 +8,7 @@ import { SeededRandom } from '../../src/base/random.ts';
 import { Driver, foundingLog, type DriverEffect } from '../../src/consensus/raft/driver.ts';
 import { put } from '../../src/consensus/machine/commands.ts';
 import { EventHeap } from '../../src/sim/event-heap.ts';
+import { errorMessage } from '../../src/base/errors.ts';
 
 const [voters, oneWayMs, writeMs, count] = process.argv.slice(2).map(Number) as [
   number,
@@ -71,7 +72,5 @@ try {
   const median = took[took.length >> 1] ?? 0;
   process.stdout.write(`${JSON.stringify({ result: { latency: median } })}\n`);
 } catch (error) {
-  process.stdout.write(
-    `${JSON.stringify({ failed: error instanceof Error ? error.message : String(error) })}\n`,
-  );
+  process.stdout.write(`${JSON.stringify({ failed: errorMessage(error) })}\n`);
 }

@@ -10,10 +10,11 @@
 import process from 'node:process';
 import { parseArgs } from 'node:util';
 import { bundle } from '../bundle.ts';
-import { conclude, rowOf, warnWhenBusy, wholeOption, type Must, type Ratio, type Row } from '../report.ts';
+import { conclude, rowOf, warnWhenBusy, wholeOption, type Target, type Ratio, type Row } from '../report.ts';
 import { Turns, type Cell } from '../turns.ts';
 import { compareEngines } from './compare-engines.ts';
 import { buildEtcdRaft } from './etcd.ts';
+import { errorMessage } from '../../src/base/errors.ts';
 
 const { values } = parseArgs({
   allowPositionals: true,
@@ -52,7 +53,7 @@ async function main(): Promise<void> {
   const worker = await bundle('bench/raft/worker.ts', 'raft-worker');
   const turns = new Turns(worker, line => process.stderr.write(`${line}\n`));
   const rows: Row[] = [];
-  const musts: Must[] = [];
+  const targets: Target[] = [];
   const ratios: Ratio[] = [];
   const etcd = buildEtcdRaft();
   for (const { subject, measure, voters, batch, least } of cells) {
@@ -75,14 +76,14 @@ async function main(): Promise<void> {
       ratios.push({ name: `peerloom ÷ ${goRaft}, ${measure}, ${subject}`, value: row.median / other.median });
     // A must is something that may not be exceeded: microseconds of a core for a proposal.
     const [value, limit] = [Math.round(1e8 / row.median) / 100, 1e6 / least];
-    musts.push({
+    targets.push({
       name: `µs of a core a proposal, ${measure}, ${subject}`,
       value,
       limit,
       holds: value <= limit,
     });
   }
-  await compareEngines({ runs, proposals }, { rows, musts });
+  await compareEngines({ runs, proposals }, { rows, targets });
   const latencyWorker = await bundle('bench/raft/latency.ts', 'raft-latency');
   const latencyTurns = new Turns(latencyWorker, line => process.stderr.write(`${line}\n`));
   for (const { voters, oneWayMs, writeMs } of latencies) {
@@ -102,7 +103,7 @@ async function main(): Promise<void> {
     if (!('median' in row)) continue;
     const value = Math.round((100 * row.median) / (2 * oneWayMs + writeMs)) / 100;
     const name = `commit latency ÷ (round trip + strict write), ${subject}`;
-    musts.push({ name, value, limit: latencyShare, holds: value <= latencyShare });
+    targets.push({ name, value, limit: latencyShare, holds: value <= latencyShare });
   }
   const meshWorker = await bundle('bench/raft/over-mesh.ts', 'raft-over-mesh');
   const meshTurns = new Turns(meshWorker, line => process.stderr.write(`${line}\n`));
@@ -127,14 +128,14 @@ async function main(): Promise<void> {
     if (oneWayMs === 0 || !('median' in commit && 'median' in roundTrip && 'median' in write)) continue;
     const value = Math.round((100 * commit.median) / (roundTrip.median + write.median)) / 100;
     const name = `commit latency ÷ (round trip + strict write), ${subject}`;
-    musts.push({ name, value, limit: latencyShare, holds: value <= latencyShare });
+    targets.push({ name, value, limit: latencyShare, holds: value <= latencyShare });
   }
-  conclude({ suite: 'raft', rows, musts, ratios }, values.json);
+  conclude({ suite: 'raft', rows, targets, ratios }, values.json);
 }
 
 try {
   await main();
 } catch (error) {
-  process.stderr.write(`${error instanceof Error ? error.message : String(error)}\n`);
+  process.stderr.write(`${errorMessage(error)}\n`);
   process.exitCode = 1;
 }

@@ -20,6 +20,7 @@ import { groupTuningDefault } from '../../src/replica/group/config.ts';
 import { Group } from '../../src/replica/group/group.ts';
 import type { Store } from '../../src/storage/store.ts';
 import { openMember, type OpenMember } from '../../headless/open-member.ts';
+import { errorMessage } from '../../src/base/errors.ts';
 
 const [voters, oneWayMs, count] = process.argv.slice(2).map(Number) as [number, number, number];
 /** The first byte of what only this file says. */
@@ -160,7 +161,7 @@ let line: string;
 try {
   line = JSON.stringify({ result: await main(dir) });
 } catch (error) {
-  line = JSON.stringify({ failed: error instanceof Error ? error.message : String(error) });
+  line = JSON.stringify({ failed: errorMessage(error) });
 }
 rmSync(dir, { recursive: true, force: true });
 process.stdout.write(`${line}\n`, () => process.exit(0));

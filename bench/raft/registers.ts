@@ -10,6 +10,7 @@ import { Registers } from '../../src/consensus/caspaxos/registers.ts';
 import { MemoryRegisters } from '../../src/consensus/caspaxos/storage.ts';
 import { put } from '../../src/consensus/machine/commands.ts';
 import { raft } from '../../src/consensus/raft/driver.ts';
+import { errorMessage } from '../../src/base/errors.ts';
 
 const [name = '', ...numbers] = process.argv.slice(2);
 const [voters, count] = numbers.map(Number) as [number, number];
@@ -120,7 +121,5 @@ try {
   if (group === undefined) throw new Error(`there is no "${name}"`);
   process.stdout.write(`${JSON.stringify({ result: { proposals: measure(group) } })}\n`);
 } catch (error) {
-  process.stdout.write(
-    `${JSON.stringify({ failed: error instanceof Error ? error.message : String(error) })}\n`,
-  );
+  process.stdout.write(`${JSON.stringify({ failed: errorMessage(error) })}\n`);
 }

@@ -9,6 +9,7 @@ import { emptyConfiguration } from '../../src/consensus/raft/configuration.ts';
 import { MemoryLogStorage } from '../../src/consensus/raft/log-storage.ts';
 import type { Message } from '../../src/consensus/raft/messages.ts';
 import { Raft } from '../../src/consensus/raft/raft.ts';
+import { errorMessage } from '../../src/base/errors.ts';
 
 const [voters, batch, count] = process.argv.slice(2).map(Number) as [number, number, number];
 const warmUp = Math.floor(count / 4);
@@ -102,7 +103,5 @@ try {
     `${JSON.stringify({ result: { proposals: (agreed * 1e6) / (used.user + used.system) } })}\n`,
   );
 } catch (error) {
-  process.stdout.write(
-    `${JSON.stringify({ failed: error instanceof Error ? error.message : String(error) })}\n`,
-  );
+  process.stdout.write(`${JSON.stringify({ failed: errorMessage(error) })}\n`);
 }

@@ -61,4 +61,4 @@ const rows = (['direct', 'relayed'] as const).flatMap(library =>
 );
 const value = median(results.map(({ direct, relayed }) => median(relayed) - median(direct)));
 const must = { name: 'median, relayed − direct, ms', value, limit: laterMsMax, holds: value <= laterMsMax };
-conclude({ suite: 'relay', rows, musts: [must] }, values.json);
+conclude({ suite: 'relay', rows, targets: [must] }, values.json);

@@ -9,9 +9,10 @@ import { createInterface } from 'node:readline';
 import type { Readable, Writable } from 'node:stream';
 import { setTimeout as wait } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
-import { conclude, rowOf, ROOT, warnWhenBusy, wholeOption, type Must, type Row } from '../report.ts';
+import { conclude, rowOf, ROOT, warnWhenBusy, wholeOption, type Target, type Row } from '../report.ts';
 import { freePort, startServer } from '../server.ts';
 import type { Load, Step } from './protocol.ts';
+import { errorMessage } from '../../src/base/errors.ts';
 
 const settleMs = 2000;
 const relayedPerSecond = 10_000;
@@ -169,7 +170,7 @@ async function malformedOf(library: string, port: number): Promise<number> {
 }
 
 /** An absolute bound on one of our own medians. */
-function mustBeBelow(name: string, row: Row | undefined, limit: number): Must[] {
+function targetBelow(name: string, row: Row | undefined, limit: number): Target[] {
   if (row === undefined || 'failed' in row) return [];
   return [{ name, value: row.median, limit, holds: row.median <= limit }];
 }
@@ -190,7 +191,7 @@ async function main(): Promise<void> {
         await runOnce(library, options, results, say);
       } catch (error) {
         ended.add(library);
-        results.fail(library, 'under attack p99', error instanceof Error ? error.message : String(error));
+        results.fail(library, 'under attack p99', errorMessage(error));
       }
     }
   const subject = `${options.sockets} sockets`;
@@ -199,21 +200,21 @@ async function main(): Promise<void> {
   );
   const own = (measure: Measure): Row | undefined =>
     rows.find(row => row.library === 'peerloom' && row.measure === measure);
-  const musts = [
-    ...mustBeBelow(`resident memory of ${subject}, bytes`, own('resident memory'), 150_000_000),
-    ...mustBeBelow('relay p99 at 10,000 messages/s, ms', own('relay p99'), 50),
-    ...mustBeBelow(
+  const targets = [
+    ...targetBelow(`resident memory of ${subject}, bytes`, own('resident memory'), 150_000_000),
+    ...targetBelow('relay p99 at 10,000 messages/s, ms', own('relay p99'), 50),
+    ...targetBelow(
       'p99 beside 1,000 malformed frames/s and 2,000 half-open connections, ms',
       own('under attack p99'),
       100,
     ),
   ];
-  conclude({ suite: 'signaling', rows, musts }, options.json);
+  conclude({ suite: 'signaling', rows, targets }, options.json);
 }
 
 try {
   await main();
 } catch (error) {
-  process.stderr.write(`${error instanceof Error ? error.message : String(error)}\n`);
+  process.stderr.write(`${errorMessage(error)}\n`);
   process.exitCode = 1;
 }

@@ -7,8 +7,9 @@
 import process from 'node:process';
 import { parseArgs } from 'node:util';
 import { bundle } from '../bundle.ts';
-import { conclude, rowOf, warnWhenBusy, wholeOption, type Must, type Row } from '../report.ts';
+import { conclude, rowOf, warnWhenBusy, wholeOption, type Target, type Row } from '../report.ts';
 import { Turns } from '../turns.ts';
+import { errorMessage } from '../../src/base/errors.ts';
 
 const realTimeLeast = 500;
 
@@ -46,20 +47,20 @@ async function main(): Promise<void> {
     rows.push(rowOf({ ...subject, measure, unit }, figures, undefined));
   }
   const speed = rows.find(row => row.measure === 'speed');
-  const musts: Must[] = [];
+  const targets: Target[] = [];
   if (speed !== undefined && 'median' in speed) {
     // A must is something that may not be exceeded: milliseconds of a core for a second of virtual
     // time.
     const value = Math.round(100_000 / speed.median) / 100;
     const limit = 1000 / realTimeLeast;
-    musts.push({ name: 'ms of a core a simulated second, busy', value, limit, holds: value <= limit });
+    targets.push({ name: 'ms of a core a simulated second, busy', value, limit, holds: value <= limit });
   }
-  conclude({ suite: 'sim', rows, musts }, values.json);
+  conclude({ suite: 'sim', rows, targets }, values.json);
 }
 
 try {
   await main();
 } catch (error) {
-  process.stderr.write(`${error instanceof Error ? error.message : String(error)}\n`);
+  process.stderr.write(`${errorMessage(error)}\n`);
   process.exitCode = 1;
 }

@@ -6,6 +6,7 @@ import process from 'node:process';
 import { play } from '../../src/sim/sync/play.ts';
 import { scenarioOf } from '../../src/sim/sync/scenarios.ts';
 import { batchesOf, takenInMs } from './floor.ts';
+import { errorMessage } from '../../src/base/errors.ts';
 
 const seconds = Number(process.argv[2]);
 const warmUpSeconds = 60;
@@ -48,7 +49,5 @@ try {
   };
   process.stdout.write(`${JSON.stringify({ result })}\n`);
 } catch (error) {
-  process.stdout.write(
-    `${JSON.stringify({ failed: error instanceof Error ? error.message : String(error) })}\n`,
-  );
+  process.stdout.write(`${JSON.stringify({ failed: errorMessage(error) })}\n`);
 }

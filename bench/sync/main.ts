@@ -8,8 +8,9 @@
 import process from 'node:process';
 import { parseArgs } from 'node:util';
 import { bundle } from '../bundle.ts';
-import { conclude, rowOf, warnWhenBusy, wholeOption, type Must, type Row } from '../report.ts';
+import { conclude, rowOf, warnWhenBusy, wholeOption, type Target, type Row } from '../report.ts';
 import { Turns } from '../turns.ts';
+import { errorMessage } from '../../src/base/errors.ts';
 
 const { values } = parseArgs({
   allowPositionals: true,
@@ -79,7 +80,7 @@ async function main(): Promise<void> {
       ),
     );
   conclude(
-    { suite: 'sync', rows: rows.sort(bySubject), musts: mustsOf(rows), ratios: ratiosOf(rows) },
+    { suite: 'sync', rows: rows.sort(bySubject), targets: targetsOf(rows), ratios: ratiosOf(rows) },
     values.json,
   );
 }
@@ -88,19 +89,19 @@ function bySubject(a: Row, b: Row): number {
   return a.subject.localeCompare(b.subject, 'en', { numeric: true }) || a.measure.localeCompare(b.measure);
 }
 
-function mustsOf(rows: readonly Row[]): Must[] {
-  const musts: Must[] = [];
+function targetsOf(rows: readonly Row[]): Target[] {
+  const targets: Target[] = [];
   for (const row of rows) {
     if (row.library === 'peerloom reconnect' && row.measure === 'round trips' && !('failed' in row)) {
       const holds = row.max <= reconnectMost;
-      musts.push({ name: `${row.measure}, ${row.subject}`, value: row.max, limit: reconnectMost, holds });
+      targets.push({ name: `${row.measure}, ${row.subject}`, value: row.max, limit: reconnectMost, holds });
     }
     if (row.library !== 'peerloom merkle' || !row.subject.endsWith(' 0 missing') || 'failed' in row) continue;
     if (row.measure === 'time') continue;
     const limit = row.measure === 'bytes' ? equalBytesMost : 1;
-    musts.push({ name: `${row.measure}, ${row.subject}`, value: row.max, limit, holds: row.max <= limit });
+    targets.push({ name: `${row.measure}, ${row.subject}`, value: row.max, limit, holds: row.max <= limit });
   }
-  return musts;
+  return targets;
 }
 
 function ratiosOf(rows: readonly Row[]): { name: string; value: number }[] {
@@ -116,6 +117,6 @@ function ratiosOf(rows: readonly Row[]): { name: string; value: number }[] {
 try {
   await main();
 } catch (error) {
-  process.stderr.write(`${error instanceof Error ? error.message : String(error)}\n`);
+  process.stderr.write(`${errorMessage(error)}\n`);
   process.exitCode = 1;
 }

@@ -18,6 +18,7 @@ import type { Key } from '../../src/sync/merkle-nodes.ts';
 import { MerkleTree } from '../../src/sync/merkle-tree.ts';
 import { answerWalk, beginWalk, shortOf } from '../../src/sync/merkle-walk.ts';
 import { encodeSyncMessage } from '../../src/sync/messages.ts';
+import { errorMessage } from '../../src/base/errors.ts';
 
 const [library = '', sizeText = '', seed = ''] = process.argv.slice(2);
 const size = Number(sizeText);
@@ -204,7 +205,5 @@ try {
   else await measureY();
   process.stdout.write(`${JSON.stringify({ result })}\n`);
 } catch (error) {
-  process.stdout.write(
-    `${JSON.stringify({ failed: error instanceof Error ? error.message : String(error) })}\n`,
-  );
+  process.stdout.write(`${JSON.stringify({ failed: errorMessage(error) })}\n`);
 }

@@ -11,8 +11,9 @@ import { conclude, ROOT, rowOf, warnWhenBusy, type Row } from '../report.ts';
 import { rowsOf, Turns, type Outcome } from '../turns.ts';
 import { buildWorker, engineBytes } from './build.ts';
 import { clients, processorTime, warm } from './measures.ts';
-import { Musts, tenTimesSuffix } from './musts.ts';
+import { Musts, tenTimesSuffix } from './targets.ts';
 import { nameOf, readTrace, repeated, traceFiles, type Trace } from './traces.ts';
+import { errorMessage } from '../../src/base/errors.ts';
 
 const libraries = ['gap-buffer', 'peerloom', 'json-joy', 'diamond-types', 'yjs', 'loro', 'automerge'];
 const withoutReplicas = 'gap-buffer';
@@ -89,7 +90,6 @@ function readOptions(): Options {
   };
 }
 
-const messageOf = (error: unknown): string => (error instanceof Error ? error.message : String(error));
 const say = (line: string): void => {
   process.stderr.write(`${line}\n`);
 };
@@ -111,9 +111,9 @@ class Suite {
     try {
       return readTrace(file);
     } catch (error) {
-      say(messageOf(error));
+      say(errorMessage(error));
       const of = { subject: nameOf(file), measure: 'trace', library: 'all', unit: 'ms' } as const;
-      this.rows.push(rowOf(of, [], messageOf(error)));
+      this.rows.push(rowOf(of, [], errorMessage(error)));
       return undefined;
     }
   }
@@ -211,7 +211,7 @@ async function main(): Promise<void> {
     if (options.only.includes('ten times') && repeatedOne !== undefined) await suite.tenTimes(repeatedOne);
     if (options.only.includes('clients')) await suite.clients();
     if (options.only.includes('bundle')) await suite.bundle();
-    conclude({ suite: 'text', rows: suite.rows, musts: new Musts(suite.rows, shapes).list }, options.json);
+    conclude({ suite: 'text', rows: suite.rows, targets: new Musts(suite.rows, shapes).list }, options.json);
   } finally {
     rmSync(folder, { recursive: true, force: true });
   }
@@ -220,6 +220,6 @@ async function main(): Promise<void> {
 try {
   await main();
 } catch (error) {
-  say(messageOf(error));
+  say(errorMessage(error));
   process.exitCode = 1;
 }

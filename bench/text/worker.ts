@@ -20,6 +20,7 @@ import { yjs } from './libraries/yjs.ts';
 import * as measures from './measures.ts';
 import type { Artifacts, Result } from './measures.ts';
 import type { Trace } from './traces.ts';
+import { errorMessage } from '../../src/base/errors.ts';
 
 const open: Readonly<Record<string, (require: Require) => Library>> = {
   peerloom,
@@ -90,7 +91,5 @@ try {
   for (let i = 0; isWarm && i < measures.warmUps; i++) run(wanted);
   process.stdout.write(`${JSON.stringify({ result: run(wanted) })}\n`);
 } catch (error) {
-  process.stdout.write(
-    `${JSON.stringify({ failed: error instanceof Error ? error.message : String(error) })}\n`,
-  );
+  process.stdout.write(`${JSON.stringify({ failed: errorMessage(error) })}\n`);
 }

@@ -9,6 +9,7 @@ import { conclude, warnWhenBusy, type Measured, type Ratio, type Row } from '../
 import { rowsOf, Turns } from '../turns.ts';
 import { kinds, type Kind } from './library.ts';
 import { subjects } from './subjects.ts';
+import { errorMessage } from '../../src/base/errors.ts';
 
 const own = 'peerloom';
 /** Who has it, or something that can stand in for it. */
@@ -103,12 +104,12 @@ async function main(): Promise<void> {
       ),
     );
   }
-  conclude({ suite: kind, rows, musts: [], ratios: ratiosOf(rows) }, json);
+  conclude({ suite: kind, rows, targets: [], ratios: ratiosOf(rows) }, json);
 }
 
 try {
   await main();
 } catch (error) {
-  process.stderr.write(`${error instanceof Error ? error.message : String(error)}\n`);
+  process.stderr.write(`${errorMessage(error)}\n`);
   process.exitCode = 1;
 }

@@ -15,6 +15,7 @@ import { yjs } from './libraries/yjs.ts';
 import { measure, type Result } from './measure.ts';
 import { subjects } from './subjects.ts';
 import type { Subject } from './workload.ts';
+import { errorMessage } from '../../src/base/errors.ts';
 
 const open: Readonly<Record<string, (require: Require) => Library>> = {
   peerloom,
@@ -62,7 +63,5 @@ function runOf<V extends { view(): unknown }>({ shared, subjects }: Pair<V>, nam
 try {
   process.stdout.write(`${JSON.stringify({ result: run(process.argv.slice(2)) })}\n`);
 } catch (error) {
-  process.stdout.write(
-    `${JSON.stringify({ failed: error instanceof Error ? error.message : String(error) })}\n`,
-  );
+  process.stdout.write(`${JSON.stringify({ failed: errorMessage(error) })}\n`);
 }

@@ -4,12 +4,13 @@
  */
 import process from 'node:process';
 import { parseArgs } from 'node:util';
-import { conclude, median, mustOf, quantile, rowOf, warnWhenBusy, type Row } from '../report.ts';
+import { conclude, median, targetOf, quantile, rowOf, warnWhenBusy, type Row } from '../report.ts';
 import type { Contestant } from './contestant.ts';
 import { Peerloom } from './peerloom.ts';
 import { keystrokes, prose } from './prose.ts';
 import { runOnce, type Typing } from './run.ts';
 import { YWebrtc } from './y-webrtc.ts';
+import { errorMessage } from '../../src/base/errors.ts';
 
 const warmUp = 10;
 const documentLines = 200;
@@ -57,7 +58,6 @@ class Result {
   failed: string | undefined;
 }
 
-const messageOf = (error: unknown): string => (error instanceof Error ? error.message : String(error));
 const say = (line: string): void => {
   process.stderr.write(`${line}\n`);
 };
@@ -73,7 +73,7 @@ async function takeTurns({ peers, runs, keys, only }: Options): Promise<Map<stri
     try {
       await work(result);
     } catch (error) {
-      result.failed = messageOf(error);
+      result.failed = errorMessage(error);
       say(`${contestant.library} failed: ${result.failed}`);
     }
   };
@@ -112,16 +112,16 @@ async function main(): Promise<void> {
     );
   const medians = rowsOf('latency median', ({ medians }) => medians);
   const p95s = rowsOf('latency p95', ({ p95s }) => p95s);
-  const musts = [
-    mustOf('p95 ÷ y-webrtc', p95s.get('peerloom'), p95s.get('y-webrtc'), 1.0),
-    mustOf('median ÷ y-webrtc', medians.get('peerloom'), medians.get('y-webrtc'), 1.25),
+  const targets = [
+    targetOf('p95 ÷ y-webrtc', p95s.get('peerloom'), p95s.get('y-webrtc'), 1.0),
+    targetOf('median ÷ y-webrtc', medians.get('peerloom'), medians.get('y-webrtc'), 1.25),
   ].filter(must => must !== undefined);
-  conclude({ suite: 'typing', rows: [...medians.values(), ...p95s.values()], musts }, options.json);
+  conclude({ suite: 'typing', rows: [...medians.values(), ...p95s.values()], targets }, options.json);
 }
 
 try {
   await main();
 } catch (error) {
-  say(messageOf(error));
+  say(errorMessage(error));
   process.exitCode = 1;
 }

@@ -7,7 +7,8 @@ import process from 'node:process';
 import { parseArgs } from 'node:util';
 import { habits, type Habit } from '../../src/sim/consensus/habits.ts';
 import { waitsOf, type Waits } from '../../src/sim/consensus/waits.ts';
-import { quantile, wholeOption, type Must } from '../report.ts';
+import { quantile, wholeOption, type Target } from '../report.ts';
+import { errorMessage } from '../../src/base/errors.ts';
 
 /** Of wishes that their own device submits, those that are to be certain at once, in hundredths. */
 const leastSoon: Readonly<Record<string, number>> = {
@@ -62,7 +63,7 @@ function waitsOfAll(habit: Habit, seeds: number, days: number): Waits {
 
 function main(): void {
   const [seeds, days] = [wholeOption('seeds', values.seeds), wholeOption('days', values.days)];
-  const musts: Must[] = [];
+  const targets: Target[] = [];
   const rows = habits
     .filter(
       ({ name, hasServer, speed }) =>
@@ -82,11 +83,12 @@ function main(): void {
       // A must is something that may not be exceeded: those who have to wait.
       if (first !== undefined && least !== undefined) {
         const [value, limit] = [Math.round(100 - first.soon), 100 - least];
-        musts.push({ name: `${habit.name}: % not certain at once`, value, limit, holds: value <= limit });
+        targets.push({ name: `${habit.name}: % not certain at once`, value, limit, holds: value <= limit });
       }
       return { habit: habit.name, wishes: own.length, columns };
     });
-  if (values.json) process.stdout.write(`${JSON.stringify({ suite: 'visits', seeds, days, rows, musts })}\n`);
+  if (values.json)
+    process.stdout.write(`${JSON.stringify({ suite: 'visits', seeds, days, rows, targets })}\n`);
   else {
     const names = rows[0]?.columns.map(({ name }) => name) ?? [];
     const line = (cells: readonly string[]): string => `| ${cells.join(' | ')} |\n`;
@@ -98,15 +100,15 @@ function main(): void {
       );
       process.stdout.write(line([habit, ...cells]));
     }
-    for (const { name, value, limit, holds } of musts)
+    for (const { name, value, limit, holds } of targets)
       if (!holds) process.stdout.write(`${name}: ${String(value)}, at most ${String(limit)}\n`);
   }
-  process.exitCode = musts.every(({ holds }) => holds) ? 0 : 1;
+  process.exitCode = targets.every(({ holds }) => holds) ? 0 : 1;
 }
 
 try {
   main();
 } catch (error) {
-  process.stderr.write(`${error instanceof Error ? error.message : String(error)}\n`);
+  process.stderr.write(`${errorMessage(error)}\n`);
   process.exitCode = 1;
 }

@@ -9,6 +9,7 @@ import { join, relative } from 'node:path';
 import process from 'node:process';
 import { parseArgs } from 'node:util';
 import { play } from './etcd-raft/play.ts';
+import { errorMessage } from '../../src/base/errors.ts';
 
 export function findScripts(folder: string): readonly { readonly file: string; readonly text: string }[] {
   return readdirSync(folder, { recursive: true, withFileTypes: true })
@@ -60,6 +61,6 @@ function describe(
 try {
   main();
 } catch (error) {
-  process.stderr.write(`${error instanceof Error ? error.message : String(error)}\n`);
+  process.stderr.write(`${errorMessage(error)}\n`);
   process.exitCode = 1;
 }

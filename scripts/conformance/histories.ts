@@ -11,6 +11,7 @@ import { drawPicture } from '../../src/sim/histories/picture.ts';
 import { drawTable } from '../../src/sim/histories/table.ts';
 import { findHistories, tableSuffix, type FoundHistory } from './history-files.ts';
 import { judge, type Judgement } from './judge-history.ts';
+import { errorMessage } from '../../src/base/errors.ts';
 
 interface Failure {
   readonly file: string;
@@ -87,6 +88,6 @@ function main(): void {
 try {
   main();
 } catch (error) {
-  process.stderr.write(`${error instanceof Error ? error.message : String(error)}\n`);
+  process.stderr.write(`${errorMessage(error)}\n`);
   process.exitCode = 1;
 }

@@ -9,6 +9,7 @@ import process from 'node:process';
 import { parseArgs } from 'node:util';
 import { gunzipSync } from 'node:zlib';
 import { compareWithSpec, isPaxos, type SpecGraph } from './spec-graphs/paxos.ts';
+import { errorMessage } from '../../src/base/errors.ts';
 
 function read(path: string): Partial<SpecGraph> {
   const bytes = readFileSync(path);
@@ -57,6 +58,6 @@ function main(): void {
 try {
   main();
 } catch (error) {
-  process.stderr.write(`${error instanceof Error ? error.message : String(error)}\n`);
+  process.stderr.write(`${errorMessage(error)}\n`);
   process.exitCode = 1;
 }

@@ -6,6 +6,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import process from 'node:process';
 import { parseArgs } from 'node:util';
+import { errorMessage } from '../../src/base/errors.ts';
 
 export interface Difference {
   readonly line: number;
@@ -55,7 +56,7 @@ export function runStories(suite: string, play: PlayStory): void {
   try {
     playAll(suite, play);
   } catch (error) {
-    process.stderr.write(`${error instanceof Error ? error.message : String(error)}\n`);
+    process.stderr.write(`${errorMessage(error)}\n`);
     process.exitCode = 1;
   }
 }

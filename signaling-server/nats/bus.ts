@@ -11,6 +11,7 @@ import { setTimeout as wait } from 'node:timers/promises';
 import { connect, type ConnectionOptions, type NatsConnection } from '@nats-io/transport-node';
 import type { Metrics } from '../metrics.ts';
 import type { ServerLimits } from '../limits.mjs';
+import { errorMessage } from '../../src/base/errors.ts';
 
 const retryMs = 500;
 /** A round trip is asked for after this many bytes, so that a burst does not wait for the next. */
@@ -20,7 +21,7 @@ export interface BusOptions {
   /** Servers of one NATS cluster, tried in turn. */
   readonly urls: readonly string[];
   readonly limits: Pick<ServerLimits, 'busBufferedBytes' | 'busSilenceMs'>;
-  readonly counted: Metrics;
+  readonly metrics: Metrics;
   readonly log: (line: string) => void;
   /** Called with each connection, once it has all subscriptions: messages may have been missed. */
   readonly connected: () => void;
@@ -71,9 +72,9 @@ export class Bus {
 
   /** False if the text was dropped. The publisher's own listener does not get it. */
   publish(subject: string, text: string): boolean {
-    const { counted, limits } = this.#options;
+    const { metrics, limits } = this.#options;
     const dropped = (reason: string): false => {
-      counted.add('natsDropped', reason);
+      metrics.add('natsDropped', reason);
       return false;
     };
     const session = this.#session;
@@ -86,7 +87,7 @@ export class Bus {
       // The connection has just ended, or NATS has a `max_payload` below that of our messages.
       return dropped('refused');
     }
-    counted.add('natsSent');
+    metrics.add('natsSent');
     session.sentBytes += bytes.length;
     if (session.sentBytes - session.askedBytes >= confirmEveryBytes) void confirm(session);
     return true;
@@ -113,7 +114,7 @@ export class Bus {
         }
         reason = await this.#watch(this.#begin(connection, url));
       } catch (error) {
-        reason = error instanceof Error ? error.message : String(error);
+        reason = errorMessage(error);
       }
       this.#end();
       if (this.#isClosed()) return;
@@ -141,7 +142,7 @@ export class Bus {
     };
     this.#session = session;
     this.#logged.clear();
-    this.#options.counted.add('natsConnects');
+    this.#options.metrics.add('natsConnects');
     this.#options.log(`Connected to NATS at ${url.host}.`);
     void this.#logRefusals(connection);
     for (const [subject, listener] of this.#listeners) this.#listen(subject, listener);
@@ -186,7 +187,7 @@ export class Bus {
       callback: (error, message) => {
         if (error !== null || this.#session !== session) return;
         session.isHeard = true;
-        this.#options.counted.add('natsReceived');
+        this.#options.metrics.add('natsReceived');
         listener(message.string());
       },
     });

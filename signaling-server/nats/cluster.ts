@@ -8,7 +8,7 @@ import { sharedTopics } from './shared-topics.ts';
 /** A process serves its own rooms while NATS is away, also from the start. */
 export function natsCluster(
   urls: readonly string[],
-  { rooms, topics, frames, counted, limits, nowMs }: ClusterParts,
+  { rooms, topics, frames, metrics, limits, nowMs }: ClusterParts,
   log: (line: string) => void,
 ): Cluster {
   const connected = (): void => {
@@ -17,12 +17,12 @@ export function natsCluster(
     // announcement would never meet, so they are made to connect again.
     topics?.dropSubscribers();
   };
-  const bus = new Bus({ urls, limits, counted, log, connected });
+  const bus = new Bus({ urls, limits, metrics, log, connected });
   const { rosterEveryMs } = limits;
   const process = randomBytes(16).toString('hex');
-  const shared = new SharedRooms({ process, bus, rooms, frames, counted, rosterEveryMs, nowMs });
+  const shared = new SharedRooms({ process, bus, rooms, frames, metrics, rosterEveryMs, nowMs });
   rooms.shareWith(shared);
-  topics?.shareWith(sharedTopics(bus, topics, counted));
+  topics?.shareWith(sharedTopics(bus, topics, metrics));
   const renew = (): void => {
     shared.renewDue();
   };

@@ -105,14 +105,14 @@ describe('rooms across processes', () => {
     const [otherA, otherB] = await pair(one, two, '22'.repeat(32));
     b.socket.close();
     expect(await a.next()).toEqual({ type: 'left', peer: bob });
-    const [sent, received] = [one.counted.get('natsSent'), two.counted.get('natsReceived')];
+    const [sent, received] = [one.metrics.get('natsSent'), two.metrics.get('natsReceived')];
     const c = await harness.joined(one, carol);
     send(a, carol, 'near');
     await c.next();
     send(otherA, bob, 'far');
     await otherB.next();
     // The roster with Carol and `far`; of these only `far`.
-    expect([one.counted.get('natsSent'), two.counted.get('natsReceived')]).toEqual([sent + 2, received + 1]);
+    expect([one.metrics.get('natsSent'), two.metrics.get('natsReceived')]).toEqual([sent + 2, received + 1]);
   });
 
   test('a peer that moves to another process is reached there, and stays when its old socket ends', async () => {
@@ -142,7 +142,7 @@ describe('rooms across processes', () => {
     await other.drain();
     for (const peer of peers) expect(await a.next()).toEqual({ type: 'joined', peer });
     await expect(harness.joined(one, carol)).rejects.toThrow('refused');
-    expect(one.counted.get('refused', 'room-full')).toBe(1);
+    expect(one.metrics.get('refused', 'room-full')).toBe(1);
     // One who is in the room may still move.
     await harness.joined(one, bob);
   });
@@ -154,7 +154,7 @@ describe('rooms across processes', () => {
     await b.next();
     send(b, alice, longBody, 'frame');
     expect(await b.next()).toMatchObject({ type: 'refused', reason: 'relay-full' });
-    expect(two.counted.get('framesDropped', 'room')).toBe(1);
+    expect(two.metrics.get('framesDropped', 'room')).toBe(1);
   });
 
   test('a receiver that does not read holds up no other room', async () => {
@@ -166,7 +166,7 @@ describe('rooms across processes', () => {
       await slowA.drain();
       send(a, bob, 'quick');
       expect(await b.next()).toMatchObject({ body: 'quick' });
-    } while (two.counted.get('framesDropped', 'slow receiver') === 0);
+    } while (two.metrics.get('framesDropped', 'slow receiver') === 0);
   });
 
   test('the peers of a process that falls silent leave; what is no message is counted', async () => {
@@ -185,7 +185,7 @@ describe('rooms across processes', () => {
       { type: 'joined', peer: bob },
       { type: 'left', peer: bob },
     ]);
-    expect(server.counted.get('natsDropped', 'malformed')).toBe(malformed.length);
+    expect(server.metrics.get('natsDropped', 'malformed')).toBe(malformed.length);
   });
 
   test('y-webrtc’s topics cross too, whatever they are called', async () => {
@@ -236,7 +236,7 @@ describe('when NATS is away', () => {
     nats.signal('SIGSTOP');
     for (let n = 0; n < 8; n++) send(a, bob, longBody, 'frame');
     await a.drain();
-    expect(one.counted.get('natsDropped', 'too slow')).toBe(3);
+    expect(one.metrics.get('natsDropped', 'too slow')).toBe(3);
     nats.signal('SIGCONT');
     await eventually(async () => {
       send(a, bob, 'again');

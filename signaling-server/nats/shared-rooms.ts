@@ -26,7 +26,7 @@ export interface SharedRoomsOptions {
   readonly bus: Subjects;
   readonly rooms: Rooms;
   readonly frames: FrameBuckets | undefined;
-  readonly counted: Metrics;
+  readonly metrics: Metrics;
   readonly rosterEveryMs: number;
   readonly nowMs: () => number;
 }
@@ -108,10 +108,10 @@ export class SharedRooms implements OtherProcesses {
   }
 
   #received(topic: string, text: string): void {
-    const { rooms, frames, counted, nowMs } = this.#options;
+    const { rooms, frames, metrics, nowMs } = this.#options;
     const room = this.#rooms.get(topic);
     const decoded = decodeRoomMessage(text);
-    if (!decoded.ok) counted.add('natsDropped', 'malformed');
+    if (!decoded.ok) metrics.add('natsDropped', 'malformed');
     // Our own message can come back if it left on an earlier connection.
     if (!decoded.ok || room === undefined || decoded.value.process === this.#options.process) return;
     const { value } = decoded;

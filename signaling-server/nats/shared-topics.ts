@@ -11,14 +11,14 @@ import type { Subjects } from './shared-rooms.ts';
 const subjectOf = (topic: string): string =>
   `peerloom.v1.topic.${createHash('sha256').update(topic, 'utf16le').digest('hex')}`;
 
-export function sharedTopics(bus: Subjects, topics: Topics, counted: Metrics): OtherProcesses {
+export function sharedTopics(bus: Subjects, topics: Topics, metrics: Metrics): OtherProcesses {
   return {
     opened(topic: string) {
       bus.subscribe(subjectOf(topic), text => {
         const decoded = decodeTopicMessage(text);
         if (decoded.ok && decoded.value.type === 'publish' && decoded.value.topic === topic)
           topics.deliver(decoded.value);
-        else counted.add('natsDropped', 'malformed');
+        else metrics.add('natsDropped', 'malformed');
       });
     },
     closed(topic: string) {

@@ -16,11 +16,11 @@ export function obeyTopicMessage(
   message: TopicMessage,
   client: TopicClient,
   topics: Topics,
-  { counted, nowMs }: { readonly counted: Metrics; readonly nowMs: () => number },
+  { metrics, nowMs }: { readonly metrics: Metrics; readonly nowMs: () => number },
 ): void {
   // The socket stays open: it may serve other topics, and y-webrtc would reconnect at once.
   const refuse = (reason: RefusedReason): void => {
-    counted.add('refused', reason);
+    metrics.add('refused', reason);
     client.send({ type: 'refused', reason });
   };
   switch (message.type) {
@@ -33,9 +33,9 @@ export function obeyTopicMessage(
       for (const topic of message.topics) topics.unsubscribe(client, topic);
       return;
     case 'publish':
-      if (topics.publish(client, message, nowMs())) counted.add('published');
+      if (topics.publish(client, message, nowMs())) metrics.add('published');
       else {
-        counted.add('tooFast', 'published');
+        metrics.add('tooFast', 'published');
         refuse('too-fast');
       }
       return;

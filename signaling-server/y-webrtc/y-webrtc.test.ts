@@ -142,7 +142,7 @@ describe('the limits hold for y-webrtc', () => {
     for (let n = 0; n < 10; n++) fast.socket.send('{"type":"publish","topic":"a"}');
     long.socket.send('x'.repeat(signalingTextBytesMax + 1));
     expect([await fast.closed, await long.closed]).toEqual([1008, 1009]);
-    expect(server.counted.get('published')).toBe(2);
+    expect(server.metrics.get('published')).toBe(2);
     const { port } = await harness.started({ limits: { joinMs: 1 } });
     const [, reason] = (await once(new WebSocket(`ws://127.0.0.1:${port}/`), 'close')) as [number, Buffer];
     expect(reason.toString()).toBe('join-timeout');

@@ -11,6 +11,7 @@ import { OpenFailure } from './runtime/gather.ts';
 import { registerServiceWorker } from './runtime/offline-app.ts';
 import { openSpace } from './runtime/open-space.ts';
 import * as shell from './shell.ts';
+import { errorMessage } from '../base/errors.ts';
 
 /** Whether a route leads to a place in the space that this tab has open. */
 let isOpen: ((route: Route) => boolean) | undefined;
@@ -106,7 +107,7 @@ function failureOf(error: unknown, arrival: Arrival): shell.Failure {
   const link = 'link' in arrival ? arrival.link : location.href;
   if (error instanceof MissingInBrowser) return shell.unsupported([error.what], link);
   const isStorage = error instanceof OpenFailure || error instanceof DOMException;
-  if (!isStorage) return shell.openingFailed(error instanceof Error ? error.message : String(error));
+  if (!isStorage) return shell.openingFailed(errorMessage(error));
   switch (error instanceof OpenFailure ? error.reason : 'store') {
     case 'slots':
       return shell.openingFailed(shell.failureWords.tooManyTabs);

@@ -1,8 +1,6 @@
 /**
  * Every bound on what an outsider can make us hold or do, each with its reason. They are checked
  * before allocation. Our own side keeps the same bounds, so an honest peer is never refused.
- *
- * The file is long because the bounds depend on each other, and are read side by side.
  */
 
 /**

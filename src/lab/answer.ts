@@ -2,6 +2,7 @@
 import type { Experiment } from '../experiment/experiment.ts';
 import { readExperiment } from '../experiment/read-experiment.ts';
 import type { PlayAnswer, PlayRequest, Recording, StandRequest } from '../experiment/recording.ts';
+import { errorMessage } from '../base/errors.ts';
 
 interface Player {
   play(experiment: Experiment): Recording;
@@ -16,7 +17,7 @@ function answerTo({ id, experiment }: PlayRequest, player: Player): PlayAnswer {
     return { id, type: 'played', recording: player.play(read.experiment) };
   } catch (error) {
     // An assertion of the cores: with what a visitor does, one may find a mistake of ours.
-    return { id, type: 'failed', reason: error instanceof Error ? error.message : String(error) };
+    return { id, type: 'failed', reason: errorMessage(error) };
   }
 }
 

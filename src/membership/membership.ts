@@ -16,8 +16,6 @@
  * Rumours travel behind any message that is sent (outbox.ts); those of life and death go at once.
  * Each heartbeat has a sum over the table (table.ts), which shows what was lost on the way. SPEC.md
  * numbers the rules.
- *
- * The file is long because all inputs come through here; files beside it do the work.
  */
 import { assertNever } from '../base/assert.ts';
 import { equalBytes } from '../base/bytes.ts';

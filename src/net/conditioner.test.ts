@@ -1,7 +1,4 @@
-/**
- * The conditioner: each setting alone, then the laws of all together. The file is long because the
- * laws need a generator of every setting.
- */
+/** The conditioner: each setting alone, then the laws of all together. */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { clearCondition, reorderHoldMs, type Condition } from './condition.ts';

@@ -128,7 +128,7 @@ export type Effect =
    * all that shows it now: opened anew, this replica has another name.
    */
   | { readonly type: 'own-log-elsewhere' }
-  /** The same in a document of named values. */
+  /** Like `text-changed`, for a document of named values. */
   | {
       readonly type: 'document-changed';
       readonly documentId: DocumentId;

@@ -1,8 +1,6 @@
 /**
  * One replica alone with the test, which plays its disk, its signatures and its peers by hand; and
  * an author of batches who keeps the rules until told to break one.
- *
- * The file is long because it plays every port of a replica.
  */
 import { assertNever } from '../base/assert.ts';
 import { concatBytes, equalBytes, utf8 } from '../base/bytes.ts';

@@ -8,8 +8,6 @@
  * This file has what you can ask of a replica and do to it. The files beside it take a batch on its
  * way: it is closed (`own-log.ts`) or received (`inbox.ts`), delivered and applied (`delivery.ts`),
  * kept (`commits.ts`), told (`peer-network.ts`) and acknowledged (`devices.ts`).
- *
- * It is long because the whole surface of a replica stands here; each act is a few lines.
  */
 import { assertNever } from '../base/assert.ts';
 import type { BatchId, DeviceId, DocumentId, ReplicaId } from '../base/ids.ts';

@@ -6,8 +6,6 @@
  * each link, inside `FramedLinks`. Below it a channel delivers in order after its latency, as SCTP
  * over ICE does, and may clog: then everything waits and comes at once. Who dials whom, and when
  * again, is the production dialler's business.
- *
- * The file is long because it has both ends of a channel: each acts on the other.
  */
 import { frameBytesMax } from '../base/limits.ts';
 import type { SeededRandom } from '../base/random.ts';

@@ -9,8 +9,6 @@
  * A log that two replicas have written has branches (`branches.ts`), each with its own name in the
  * clock. A log can part only while everything that the disk has is in memory, since the names in it
  * are read again.
- *
- * The file is long because delivery, waiting and branches all change the same clock and frontier.
  */
 import { assert } from '../base/assert.ts';
 import type { BatchId, ReplicaId } from '../base/ids.ts';

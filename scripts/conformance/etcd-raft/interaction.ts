@@ -9,8 +9,6 @@
  * what is compared; all other lines must be equal. A command that prints nothing but such lines is
  * compared as one that prints `ok`. Log levels count for one thing: at `none` nothing is printed at
  * all.
- *
- * The file is long because it is one interpreter, with a method for each command.
  */
 import { SeededRandom } from '../../../src/base/random.ts';
 import type { ConfigurationChange, MemberChange } from '../../../src/consensus/raft/configuration.ts';

@@ -92,7 +92,7 @@ export const places: Extension = [waiting, look];
 /** People see nothing of what is quicker than this. */
 const patienceMs = 300;
 
-export interface Place {
+export interface PasteTarget {
   say(words: string): void;
   /** Puts Markdown there; undefined: what was there stays. The place is gone afterwards. */
   fill(markdown: string | undefined): void;
@@ -101,7 +101,7 @@ export interface Place {
 let lastId = 0;
 
 /** At the selection. The caret goes to its end, so that people write on behind it. */
-export function openPlace(view: EditorView): Place {
+export function openPlace(view: EditorView): PasteTarget {
   const { from, to } = view.state.selection.main;
   const id = ++lastId;
   const isSince = performance.now();

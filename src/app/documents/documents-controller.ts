@@ -2,8 +2,6 @@
  * Lets a component follow what a space holds, and which part of it is shown. The address bar is the
  * state: links and the browser's own Back button lead from document to document, and a reload
  * returns to the same one.
- *
- * The file is long because each act on a document (make, move, delete …) may change what is shown.
  */
 import type { ReactiveControllerHost } from 'lit';
 import { lockNote, newDocumentId, type DocumentId } from '../../base/ids.ts';

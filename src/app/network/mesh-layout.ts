@@ -11,7 +11,7 @@ export interface Point {
   readonly y: number;
 }
 
-export interface Place extends Point {
+export interface PlacedPeer extends Point {
   /** Where its name stands, seen from here. */
   readonly name: Point & { readonly anchor: 'start' | 'middle' | 'end' };
 }
@@ -52,7 +52,7 @@ const fewMax = 6;
 export const mapOf = (count: number): MeshMap => (count > fewMax ? many : few);
 
 /** `count` places, the first on the left: names are wide, and so are pictures. */
-export function placesOf(count: number): readonly Place[] {
+export function placesOf(count: number): readonly PlacedPeer[] {
   const { width, height, radius, margin, isRing } = mapOf(count);
   const centre = { x: width / 2, y: (margin.top + height - margin.bottom) / 2 };
   const below = { x: 0, y: radius + 18, anchor: 'middle' } as const;
@@ -71,7 +71,7 @@ export function placesOf(count: number): readonly Place[] {
 }
 
 /** A name outside the ring: beside its peer, and at the ring's top and bottom above and below it. */
-function around(radius: number, across: number, down: number): Place['name'] {
+function around(radius: number, across: number, down: number): PlacedPeer['name'] {
   const side = Math.sign(across);
   const anchor = side === 0 ? 'middle' : side < 0 ? 'end' : 'start';
   if (Math.abs(across) >= 0.4) return { x: side * (radius + 8), y: 4, anchor };

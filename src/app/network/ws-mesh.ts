@@ -11,7 +11,7 @@ import type { ReplicaId } from '../../base/ids.ts';
 import type { NetworkSession } from '../session/space-session.ts';
 import { Following } from '../../ui/following.ts';
 import { hueClass } from '../../ui/hues.ts';
-import { between, mapOf, placesOf, strokeOf, type Place, type Point } from './mesh-layout.ts';
+import { between, mapOf, placesOf, strokeOf, type PlacedPeer, type Point } from './mesh-layout.ts';
 import type { LinkState } from './network-words.ts';
 import { base, hues } from '../../ui/base.styles.ts';
 import { initialsAmong } from '../../ui/names.ts';
@@ -54,7 +54,7 @@ export class WsMesh extends LitElement {
   @property({ attribute: false }) network: NetworkSession | undefined;
   @property({ attribute: false }) colourOf: (author: ReplicaId) => number = () => 1;
   @query('.runs') private runs!: SVGGElement;
-  #places = new Map<string, Place>();
+  #places = new Map<string, PlacedPeer>();
   readonly #batches = new Following<NetworkSession>(this, network =>
     network.subscribeBatches(({ type, peer, author }) => this.#run(peer, type, this.colourOf(author))),
   );

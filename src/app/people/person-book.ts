@@ -5,7 +5,7 @@
  */
 import { fromHex, toHex } from '../../base/bytes.ts';
 import { deviceIdOf, type DeviceId, type SpaceId } from '../../base/ids.ts';
-import type { GroupClient } from '../../replica/group/client.ts';
+import type { Command, Comparison, GroupClient, Operation } from '../../replica/group/client.ts';
 import { personKeyOf, personKeys, releaseKeyOf } from '../../replica/group/person-keys.ts';
 import {
   decodePersonRecord,
@@ -29,8 +29,6 @@ import { nobleCrypto } from '../../sync/crypto.ts';
 import type { PersonSession } from '../session/space-session.ts';
 import { whenOf } from '../../ui/when.ts';
 import { nameOf } from '../../ui/names.ts';
-// Types only: the module is in the group's chunk, which the dialog must not wait for.
-import type { Command, Comparison, Operation } from '../../consensus/machine/commands.ts';
 
 /** Of one thing; all are kept. */
 const tracesShown = 4;

@@ -1,8 +1,6 @@
 /**
  * A space that is open in this tab, as the screens see it. It brings together the replica, the
  * links, the disk and the group.
- *
- * The file is long because it holds the whole of `SpaceSession`; the parts are in files beside it.
  */
 import type { DeviceId, DocumentId, ReplicaId, SpaceId } from '../../base/ids.ts';
 import { encodeLinkFragment, type SpaceKeys } from '../../base/space-keys.ts';

@@ -1,14 +1,8 @@
 import { expect, test } from 'vitest';
 import { device, peer } from '../testing/plain-status.ts';
 import type { DeviceView } from './devices.ts';
-import {
-  behindWords,
-  clockWords,
-  copiesWords,
-  deviceLine,
-  peerLine,
-  protectedWords,
-} from './device-words.ts';
+import { clockWords, deviceLine, peerLine } from './device-words.ts';
+import { behindWords, copiesWords, protectedWords } from '../status/copy-words.ts';
 import { onDevices } from '../../ui/pill-words.ts';
 
 test('how many devices have everything is one sentence, of the numbers that the pill shows', () => {

@@ -2,8 +2,6 @@
  * What a screen sees of an open space. The components know only this interface. main.ts gives them
  * the real session (a replica over WebRTC and IndexedDB); component tests give them a small,
  * obvious one.
- *
- * The file is long because it is that one interface, with the types and the meaning of each part.
  */
 import type { DeviceId, DocumentId, ReplicaId, SpaceId } from '../../base/ids.ts';
 import type { Traced } from '../../base/trace.ts';

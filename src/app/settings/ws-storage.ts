@@ -14,6 +14,7 @@ import { lostSentences } from '../../ui/notice-words.ts';
 import { dayOf, spaceNameOf } from './space-name.ts';
 import { storageWords as words, takenSentence } from './words.ts';
 import { styles } from './ws-storage.styles.ts';
+import { errorMessage } from '../../base/errors.ts';
 
 /**
  * Safari deletes what a page has kept after seven days without a visit, unless it is installed
@@ -54,7 +55,7 @@ export class WsStorage extends LitElement {
     try {
       this.said = await work();
     } catch (error) {
-      this.said = words.failed(error instanceof Error ? error.message : String(error));
+      this.said = words.failed(errorMessage(error));
     }
     this.busy = false;
     await this.#read();

@@ -2,7 +2,7 @@
 import { assertNever } from '../../base/assert.ts';
 import type { Verification } from '../../replica/disk/snapshot-proof.ts';
 import type { Keeping, SyncStatus } from '../../replica/status.ts';
-import { behindWords, copiesWords, protectedWords } from '../session/device-words.ts';
+import { behindWords, copiesWords, protectedWords } from './copy-words.ts';
 import type { IconName } from '../../ui/all-icons.ts';
 import type { SessionView } from '../session/session-controller.ts';
 import { notKeptReason } from '../../ui/notice-words.ts';

@@ -3,15 +3,15 @@ export interface Failure {
   readonly title: string;
   readonly reason: string;
   /** What helps most comes first. */
-  readonly ways?: readonly Way[];
+  readonly ways?: readonly Remedy[];
 }
 
-export type Way =
+export type Remedy =
   | { readonly label: string; readonly run: () => void }
   /** A link that opens the same space in another browser. */
   | { readonly copy: string };
 
-const reload = (label = 'Try again'): Way => ({ label, run: () => location.reload() });
+const reload = (label = 'Try again'): Remedy => ({ label, run: () => location.reload() });
 
 /** Why what someone was sent did not invite them, and what to ask for. */
 const askForInvitation =
@@ -24,7 +24,7 @@ const askForInvitation =
 const browsers = 'Chrome or Edge 137, Firefox 136, Safari 18.4, or anything newer';
 
 /** The fragment names no space. `own` leads to the person's own spaces. */
-export function invalidLink(own: Way): Failure {
+export function invalidLink(own: Remedy): Failure {
   return {
     title: 'This link is incomplete',
     reason: 'Email and chat apps sometimes cut long links. Ask for it again and copy the whole line.',
@@ -40,12 +40,12 @@ export function newerLink(): Failure {
   };
 }
 
-export function leadsNowhere(own: Way): Failure {
+export function leadsNowhere(own: Remedy): Failure {
   return { title: 'There’s nothing at this address', reason: askForInvitation, ways: [own] };
 }
 
 /** The address of a page in a space that this device does not have. */
-export function notOnThisDevice(own: Way): Failure {
+export function notOnThisDevice(own: Remedy): Failure {
   return {
     title: 'This page isn’t on this device',
     reason: `This address only works for people who already have the space. ${askForInvitation}`,
@@ -54,7 +54,7 @@ export function notOnThisDevice(own: Way): Failure {
 }
 
 /** The address asks for the person's own spaces or settings, and there are none. */
-export function noSpaces(own: Way): Failure {
+export function noSpaces(own: Remedy): Failure {
   return {
     title: 'There are no spaces on this device yet',
     reason: `This address shows the spaces of the device you open it on. ${askForInvitation}`,

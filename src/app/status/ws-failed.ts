@@ -3,7 +3,7 @@ import { LitElement, html, nothing, type TemplateResult } from 'lit';
 import { customElement, property, query, state } from 'lit/decorators.js';
 import { icons, mark, wordmark } from '../../ui/icons.ts';
 import { base, brand } from '../../ui/base.styles.ts';
-import { failureWords as words, type Failure, type Way } from './failures.ts';
+import { failureWords as words, type Failure, type Remedy } from './failures.ts';
 import { notice } from './notice.styles.ts';
 
 @customElement('ws-failed')
@@ -46,7 +46,7 @@ export class WsFailed extends LitElement {
       </main>`;
   }
 
-  #button(way: Way, isFirst: boolean): TemplateResult {
+  #button(way: Remedy, isFirst: boolean): TemplateResult {
     const run = 'copy' in way ? () => void this.#copy(way.copy) : way.run;
     return html`<button type="button" class="button ${isFirst ? 'primary' : ''}" @click=${() => run()}>
       ${'copy' in way ? html`${icons.copy}${words.copy}` : way.label}

@@ -1,7 +1,5 @@
 /**
  * A space without a replica: tests and the gallery set everything that it says. Never ships.
- *
- * The file is long because it implements the whole of `SpaceSession`.
  */
 import type { DeviceId, DocumentId, ReplicaId, SpaceId } from '../../base/ids.ts';
 import { HybridLogicalClock } from '../../clocks/hybrid-logical-clock.ts';

@@ -2,14 +2,14 @@
 import { decodeKeepFragment } from '../../vault/link.ts';
 import { linkOf } from '../session/page-servers.ts';
 import { invitationHere, serversInvitedTo } from '../sharing/invitation.ts';
-import { invalidLink, type Failure, type Way } from '../status/failures.ts';
+import { invalidLink, type Failure, type Remedy } from '../status/failures.ts';
 import { words } from './words.ts';
 import './ws-vault.ts';
 
 export { vaultOf } from './local-vault.ts';
 
 /** What to say in a tab that was opened with a keep link, or with the beginning of one. */
-export function keepLinkOpened(own: Way): Failure {
+export function keepLinkOpened(own: Remedy): Failure {
   const fragment = invitationHere(location) ?? '';
   if (decodeKeepFragment(fragment) === undefined) return invalidLink(own);
   return { ...words.opened, ways: [{ copy: linkOf(fragment, serversInvitedTo()) }, own] };

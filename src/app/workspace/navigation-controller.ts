@@ -8,7 +8,7 @@ import type { DocumentKind } from '../documents/by-kind.ts';
 import type { Template } from '../documents/templates.ts';
 import type { DocumentsController } from '../documents/documents-controller.ts';
 import type { PanelsController } from './panels-controller.ts';
-import type { Place } from './ws-search.ts';
+import type { SearchLocation } from './ws-search.ts';
 import type { WsSpace } from './ws-space.ts';
 import { tell } from '../../ui/tell.ts';
 
@@ -16,7 +16,7 @@ declare global {
   interface HTMLElementEventMap {
     'template-chosen': CustomEvent<Template>;
     /** The place of a search result. */
-    'place-chosen': CustomEvent<Place>;
+    'place-chosen': CustomEvent<SearchLocation>;
   }
 }
 
@@ -25,7 +25,7 @@ export class NavigationController {
   readonly #documents: DocumentsController;
   readonly #panels: PanelsController;
   /** The place to go to once its document is shown. */
-  #wanted: Place | undefined;
+  #wanted: SearchLocation | undefined;
   /** People write on what they have just made, so the focus goes there next. */
   #focusNext = false;
   /** The document that was shown before it. */
@@ -47,7 +47,7 @@ export class NavigationController {
     void this.#panels.showRail(false);
   }
 
-  async #toPlace(place: Place): Promise<void> {
+  async #toPlace(place: SearchLocation): Promise<void> {
     await this.#panels.showRail(false);
     this.#wanted = place;
     location.hash = place.document.href;

@@ -12,7 +12,7 @@ import type { SessionView } from '../session/session-controller.ts';
 import { words } from './words.ts';
 import './ws-home.ts';
 
-export interface Place {
+export interface ScreenContext {
   readonly session: SpaceSession;
   readonly status: SessionView | undefined;
   readonly view: DocumentsView;
@@ -20,7 +20,7 @@ export interface Place {
   readonly restore: (() => void) | undefined;
 }
 
-export function shownPlace(place: Place): TemplateResult {
+export function shownPlace(place: ScreenContext): TemplateResult {
   const { session, view } = place;
   if (view.atSettings) return settings(place);
   if (view.atHome) return html`<ws-home .shelf=${session.shelf} .isReader=${session.isReader}></ws-home>`;
@@ -31,7 +31,7 @@ export function shownPlace(place: Place): TemplateResult {
   </div>`;
 }
 
-function settings({ session, status }: Place): TemplateResult {
+function settings({ session, status }: ScreenContext): TemplateResult {
   // The settings come with the tools.
   Promise.all([load.tools(), load.doctor(), load.vault()]).catch((error: unknown) => console.error(error));
   return html`<ws-settings .session=${session} .view=${status}></ws-settings>`;

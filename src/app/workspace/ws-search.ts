@@ -17,7 +17,7 @@ import { words } from './words.ts';
 import { styles } from './ws-search.styles.ts';
 
 /** A place in a document. */
-export interface Place {
+export interface SearchLocation {
   readonly document: ListedDocument;
   /** The key of a card, an answer or a thread; empty: none. */
   readonly key: string;

@@ -2,8 +2,6 @@
  * The frame of a space: the bar, the rail, the shown document, and what stands beside it. The frame
  * only places them. What happens in them comes up here as an event, and the controller that is
  * responsible listens for it.
- *
- * The file is long because every part of the screen has its place here.
  */
 import { LitElement, html, nothing, render, type PropertyValues, type TemplateResult } from 'lit';
 import { customElement, property, query, state } from 'lit/decorators.js';

@@ -12,9 +12,6 @@
  * **Time.** Ticks follow the monotonic clock. After a long pause only a few of them pass: a member
  * that slept has heard nothing, and should hear who leads before it concludes anything from the
  * silence. A leader tells the machine how much time passed while it led (`advance`).
- *
- * The file is long because all inputs of a member come through here, and share one queue to the
- * disk.
  */
 import { assert } from '../../base/assert.ts';
 import { concatBytes } from '../../base/bytes.ts';

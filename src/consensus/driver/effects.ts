@@ -18,7 +18,7 @@ export type EngineDriverEffect<Change, Own = never> =
    */
   | { readonly type: 'persist'; readonly token: number; readonly changes: readonly Change[] }
   | { readonly type: 'send'; readonly to: MemberId; readonly bytes: Uint8Array }
-  | Answer
+  | ReplyEffect
   /** This member sent something that no honest member sends. It changed nothing. */
   | { readonly type: 'refused'; readonly from: MemberId; readonly reason: string }
   /**
@@ -29,7 +29,7 @@ export type EngineDriverEffect<Change, Own = never> =
   | Own;
 
 /** The answer to something that was asked of the group. */
-export type Answer =
+export type ReplyEffect =
   | { readonly type: 'answered'; readonly request: number; readonly outcome: Outcome }
   /**
    * The machine can be read now: it has applied everything that was committed when the read was

@@ -6,9 +6,9 @@
 import { Writer } from '../../base/codec.ts';
 import { equalBytes } from '../../base/bytes.ts';
 import { clientWaitingMax } from '../../base/limits.ts';
-import type { Answer } from './effects.ts';
+import type { ReplyEffect } from './effects.ts';
 
-const none: readonly Answer[] = [];
+const none: readonly ReplyEffect[] = [];
 /** An engine may take longer to answer than we wait before we ask again. */
 const roundsMax = 8;
 
@@ -68,7 +68,7 @@ export class Reads {
       .filter(({ reads }) => reads.length > 0);
   }
   /** The machine has applied entries up to `index`. */
-  onApplied(index: number): readonly Answer[] {
+  onApplied(index: number): readonly ReplyEffect[] {
     if (this.#confirmed.length === 0) return none;
     const now = this.#confirmed.filter(confirmed => confirmed.index <= index);
     if (now.length > 0) this.#confirmed = this.#confirmed.filter(confirmed => confirmed.index > index);

@@ -7,7 +7,7 @@ import type { MemberId } from '../member.ts';
 import type { Command } from '../machine/commands.ts';
 import { encodeEntry } from '../machine/entries-codec.ts';
 import type { Applied } from '../machine/machine.ts';
-import type { Answer } from './effects.ts';
+import type { ReplyEffect } from './effects.ts';
 
 interface Pending {
   readonly request: number;
@@ -93,7 +93,7 @@ export class Requests {
     return this.#nextSequence;
   }
 
-  onApplied(applied: Applied): readonly Answer[] {
+  onApplied(applied: Applied): readonly ReplyEffect[] {
     if (applied.type === 'opened') {
       if (applied.member === this.#member && applied.nonce === this.#nonce && this.#session === 0)
         this.#session = applied.session;
@@ -116,7 +116,7 @@ export class Requests {
   onRestored(): void {
     this.hurry();
   }
-  #startOver(): readonly Answer[] {
+  #startOver(): readonly ReplyEffect[] {
     const doubtful = [...this.#inFlight.values()];
     this.#inFlight.clear();
     this.#session = 0;

@@ -27,7 +27,7 @@ import {
 import { decodeEntry } from './entries-codec.ts';
 import { Leases } from './leases.ts';
 import { Revisions, type RangeRead } from './revisions.ts';
-import { Sessions, type Answer } from './sessions.ts';
+import { Sessions, type SessionReply } from './sessions.ts';
 import type { Watch } from './watch.ts';
 
 /** The result of an entry, for anyone who waits for it. */
@@ -41,7 +41,7 @@ export type Applied =
       readonly type: 'request';
       readonly session: number;
       readonly sequence: number;
-      readonly answer: Answer;
+      readonly answer: SessionReply;
     };
 
 const snapshotVersion = 1;

@@ -21,7 +21,7 @@ interface Session {
   readonly answers: Map<number, Result>;
 }
 
-export type Answer =
+export type SessionReply =
   | { readonly type: 'answered'; readonly result: Result }
   /** The client has said that it has this answer. */
   | { readonly type: 'answered-before' }
@@ -49,7 +49,7 @@ export class Sessions {
     { session: id, sequence, unansweredFrom }: { session: number; sequence: number; unansweredFrom: number },
     nowMs: number,
     execute: () => Result,
-  ): Answer {
+  ): SessionReply {
     const session = this.#sessions.get(id);
     if (session === undefined) return { type: 'session-expired' };
     session.seenMs = nowMs;

@@ -360,7 +360,7 @@ export class Paxos {
     for (;;) {
       const accept = leader.take(this.#ticks, raftEntriesMax, this.#config.messageBytesMax);
       if (accept === undefined) break;
-      // Who is away asks when it is back.
+      // An absent member asks when it returns.
       this.#send(
         this.#others.filter(id => this.#isHeard(id)),
         accept,

@@ -1,7 +1,5 @@
 /**
  * Bugs that others had, each told as a story, and what etcd's scripts have no command for.
- *
- * The file is long because each story spells out its messages. The stories share no state.
  */
 import { describe, expect, test } from 'vitest';
 import { utf8 } from '../../base/bytes.ts';

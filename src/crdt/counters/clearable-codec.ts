@@ -5,7 +5,7 @@ import { decodeTwice, Writer, type Decoded, type Reader } from '../../base/codec
 import { idBytes, type ReplicaId } from '../../base/ids.ts';
 import type { Context } from '../context.ts';
 import { readOps, readVersion } from '../ops-codec.ts';
-import { ClearableCounter, type ClearableCounterOp, type Seen } from './clearable-counter.ts';
+import { ClearableCounter, type ClearableCounterOp, type ObservedSums } from './clearable-counter.ts';
 import { decodePNCounter, encodePNCounter } from './codec.ts';
 import type { Replicas } from '../replicas.ts';
 import { readReplicaId } from '../state-codec.ts';
@@ -91,16 +91,16 @@ function readAmount(reader: Reader): number {
   return amount > amountInlineMax ? amount : reader.fail('amount not in its one form');
 }
 
-function writeSeen(writer: Writer, all: readonly Seen[]): void {
+function writeSeen(writer: Writer, all: readonly ObservedSums[]): void {
   writer.varUint(all.length);
   for (const { replicaId, increments, decrements } of all)
     writer.bytes(fromHex(replicaId)).varUint(increments).varUint(decrements);
 }
 
-function readSeen(reader: Reader, atLeast = 1): readonly Seen[] {
+function readSeen(reader: Reader, atLeast = 1): readonly ObservedSums[] {
   const count = reader.varUint(Math.floor(reader.left / idBytes));
   if (count < atLeast) reader.fail('clears nothing');
-  const all: Seen[] = [];
+  const all: ObservedSums[] = [];
   let last = '';
   for (let i = 0; i < count; i++) {
     const replicaId = readReplicaId(reader);

@@ -15,7 +15,7 @@ import type { CounterChange, PNCounterOp } from './messages.ts';
 import { PNCounter } from './pn-counter.ts';
 
 /** How far one replica's two sums had come. At least one is above 0. */
-export interface Seen {
+export interface ObservedSums {
   readonly replicaId: ReplicaId;
   readonly increments: number;
   readonly decrements: number;
@@ -28,7 +28,7 @@ export interface Seen {
 export interface CounterClearOp {
   readonly type: 'clear';
   readonly id: OpId;
-  readonly seen: readonly Seen[];
+  readonly seen: readonly ObservedSums[];
 }
 
 export type ClearableCounterOp = PNCounterOp | CounterClearOp;
@@ -36,7 +36,7 @@ export type ClearableCounterOp = PNCounterOp | CounterClearOp;
 export class ClearableCounter {
   readonly counter: PNCounter;
   /** The highest sums that any clear has seen. */
-  readonly floors: Map<ReplicaId, Seen>;
+  readonly floors: Map<ReplicaId, ObservedSums>;
   readonly #context: Context;
   /**
    * The exact value. It is counted on first use and after a clear, and then kept: adding it up
@@ -44,7 +44,11 @@ export class ClearableCounter {
    */
   #sum: bigint | undefined = undefined;
 
-  constructor(context: Context, counter = new PNCounter(context), floors = new Map<ReplicaId, Seen>()) {
+  constructor(
+    context: Context,
+    counter = new PNCounter(context),
+    floors = new Map<ReplicaId, ObservedSums>(),
+  ) {
     this.#context = context;
     this.counter = counter;
     this.floors = floors;
@@ -70,7 +74,7 @@ export class ClearableCounter {
 
   /** Clears everything that was counted so far, by anyone. What others count meanwhile stays. */
   localClear(): readonly ClearableCounterOp[] {
-    const seen: Seen[] = [];
+    const seen: ObservedSums[] = [];
     for (const [replicaId, { increments, decrements }] of this.counter.tally.shares) {
       const floor = this.floors.get(replicaId);
       if (increments > (floor?.increments ?? 0) || decrements > (floor?.decrements ?? 0))
@@ -152,7 +156,7 @@ function counts(ops: readonly ClearableCounterOp[]): readonly PNCounterOp[] {
   return ops.filter(op => op.type !== 'clear');
 }
 
-function refuseSeen(seen: readonly Seen[]): string | undefined {
+function refuseSeen(seen: readonly ObservedSums[]): string | undefined {
   let last = '';
   for (const { replicaId, increments, decrements } of seen) {
     if (!isId(replicaId) || replicaId <= last) return 'malformed clear';

@@ -15,7 +15,7 @@ import {
   ClearableCounter,
   type ClearableCounterOp,
   type CounterClearOp,
-  type Seen,
+  type ObservedSums,
 } from './clearable-counter.ts';
 import type { CounterChange } from './messages.ts';
 
@@ -69,7 +69,7 @@ const kind: Kind<ClearableCounter, ClearableCounterOp, CounterChange, number, nu
   replay: (before, changes) => changes.at(-1)?.value ?? before,
 };
 
-function cleared(counter: number, ...seen: readonly Seen[]): CounterClearOp {
+function cleared(counter: number, ...seen: readonly ObservedSums[]): CounterClearOp {
   return { type: 'clear', id: { replicaId: bob, counter }, seen };
 }
 

@@ -1,7 +1,4 @@
-/**
- * The rules of a document, one example each. The file is long because `Document` has many rules;
- * the tests share no state.
- */
+/** The rules of a document, one example each. */
 import { describe, expect, test } from 'vitest';
 import { mapDepthMax, mapKeyBytesMax } from '../../base/limits.ts';
 import type { OpId } from '../context.ts';

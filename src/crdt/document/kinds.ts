@@ -1,6 +1,6 @@
 /**
  * The kinds of values that a document holds. A code stands in saved bytes and is never reused. To
- * add a kind, add it here, and a way to reach it in handles.ts.
+ * add a kind, add it here, and a way to reach it in handles/.
  */
 import type { Decoded } from '../../base/codec.ts';
 import {

@@ -5,7 +5,7 @@
  */
 import type { HybridTime } from '../../clocks/hybrid-logical-clock.ts';
 import type { OpId } from '../context.ts';
-import type { Place } from '../text/gap.ts';
+import type { InsertPosition } from '../text/gap.ts';
 import type { Value } from '../value.ts';
 
 /**
@@ -16,7 +16,7 @@ import type { Value } from '../value.ts';
 export interface ListInsertOp {
   readonly type: 'insert';
   readonly id: OpId;
-  readonly place: Place;
+  readonly place: InsertPosition;
   readonly values: readonly Value[];
 }
 
@@ -40,7 +40,7 @@ export interface ListMoveOp {
   readonly id: OpId;
   readonly stamp: HybridTime;
   readonly element: OpId;
-  readonly place: Place;
+  readonly place: InsertPosition;
 }
 
 /** `set`: `element` holds `value`, unless a later set says otherwise. Uses one counter. */

@@ -12,7 +12,7 @@ import type { ReplicaId } from '../../base/ids.ts';
 import type { OpId } from '../context.ts';
 import { refuseId } from '../log-order.ts';
 import { slotsAsInsert, type Slots } from '../slots/slots.ts';
-import type { Place } from '../text/gap.ts';
+import type { InsertPosition } from '../text/gap.ts';
 import type { Agent } from '../text/agents.ts';
 import type { InsertOp } from '../text/messages.ts';
 import { Validator } from '../text/validate.ts';
@@ -56,7 +56,7 @@ export class ListValidator {
     }
   }
 
-  #refuseInsert(id: OpId, place: Place, count: number): string | undefined {
+  #refuseInsert(id: OpId, place: InsertPosition, count: number): string | undefined {
     if (count === 0) return 'no values';
     if (!isRange(id.counter, count)) return 'counter out of range';
     const end = id.counter + count;
@@ -75,7 +75,7 @@ export class ListValidator {
     id: OpId,
     stamp: Parameters<typeof isHybridTime>[0],
     element: OpId,
-    place: Place,
+    place: InsertPosition,
   ): string | undefined {
     if (!isHybridTime(stamp)) return 'stamp out of range';
     const reason = this.#refuseElements(id, element, 1);

@@ -16,7 +16,7 @@ import { counterMax } from '../../base/limits.ts';
 import type { Context, OpId } from '../context.ts';
 import type { Agent } from '../text/agents.ts';
 import { insertAfter } from '../text/gap.ts';
-import type { Place } from '../text/gap.ts';
+import type { InsertPosition } from '../text/gap.ts';
 import type { InsertOp } from '../text/messages.ts';
 import { RunTree } from '../text/run-tree.ts';
 import { ROOT } from '../text/runs.ts';
@@ -89,7 +89,7 @@ export class Slots {
    * Makes the slots `counter`, … of `agent` just behind the shown slot `index - 1`. Returns where
    * they hang.
    */
-  insertAt(index: number, agent: Agent, counter: number, count: number): Place {
+  insertAt(index: number, agent: Agent, counter: number, count: number): InsertPosition {
     const { blocks } = this.tree;
     const run = index === 0 ? ROOT : blocks.locate(index - 1);
     const offset = index === 0 ? 1 : index - blocks.cursorStart;
@@ -108,7 +108,7 @@ export class Slots {
    * Makes slots that another replica placed. All are new, and `place` is known. Returns the index
    * of the first.
    */
-  insert(agent: Agent, counter: number, count: number, place: Place): number {
+  insert(agent: Agent, counter: number, count: number, place: InsertPosition): number {
     const { agents, blocks, runs } = this.tree;
     const parentCounter = place.parent?.counter ?? 0;
     const parent =
@@ -171,7 +171,7 @@ export function slotId(slot: Slot): OpId {
  * New slots as a text's insert, so that `../text/validate.ts` can check them: the tree and the
  * rules are the same (TEXT6).
  */
-export function slotsAsInsert(id: OpId, place: Place, count: number): InsertOp {
+export function slotsAsInsert(id: OpId, place: InsertPosition, count: number): InsertOp {
   return { type: 'insert', id, parent: place.parent, side: place.side, text: marksOf(count) };
 }
 

@@ -10,7 +10,7 @@ import type { InsertOp } from './messages.ts';
 import type { RunTree } from './run-tree.ts';
 import { ROOT } from './runs.ts';
 
-export type Place = Pick<InsertOp, 'parent' | 'side'>;
+export type InsertPosition = Pick<InsertOp, 'parent' | 'side'>;
 
 /**
  * Puts `text` just behind the first `offset` characters of `run`. `at`: the position of that place,
@@ -24,7 +24,7 @@ export function insertAfter(
   run: number,
   offset: number,
   at: number,
-): Place {
+): InsertPosition {
   const { blocks, runs } = tree;
   const length = runs.length[run] as number;
   if (offset === length && runs.right[run] === 0) {
@@ -44,14 +44,26 @@ export function insertAfter(
 }
 
 /** Puts `text` just behind the character `id`. */
-export function insertBehind(tree: RunTree, agent: Agent, counter: number, text: string, id: OpId): Place {
+export function insertBehind(
+  tree: RunTree,
+  agent: Agent,
+  counter: number,
+  text: string,
+  id: OpId,
+): InsertPosition {
   const run = runOf(tree, id);
   const offset = id.counter + 1 - (tree.runs.start[run] as number);
   return insertAfter(tree, agent, counter, text, run, offset, -1);
 }
 
 /** Puts `text` just before the character `id`. */
-export function insertBefore(tree: RunTree, agent: Agent, counter: number, text: string, id: OpId): Place {
+export function insertBefore(
+  tree: RunTree,
+  agent: Agent,
+  counter: number,
+  text: string,
+  id: OpId,
+): InsertPosition {
   const { runs } = tree;
   const run = runOf(tree, id);
   const offset = id.counter - (runs.start[run] as number);

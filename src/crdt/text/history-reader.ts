@@ -9,7 +9,7 @@ import { counterMax } from '../../base/limits.ts';
 import type { Context, OpId } from '../context.ts';
 import { readPlaces } from '../replica-table.ts';
 import { decodeExtension } from './extension-codec.ts';
-import type { Place } from './gap.ts';
+import type { InsertPosition } from './gap.ts';
 import { TextHistory } from './history.ts';
 import type { Base } from './history.ts';
 import {
@@ -221,7 +221,7 @@ class HistoryReader {
     return this.#gaps.left > 0 ? this.#gaps.varUint(counterMax) : Infinity;
   }
 
-  #readPlace(): Place {
+  #readPlace(): InsertPosition {
     const on = this.#ids.varUint(2 * this.#replicas.length + 1);
     const side = on % 2 === 1 ? 'left' : 'right';
     if (on < 2) return { parent: null, side };
@@ -229,7 +229,7 @@ class HistoryReader {
     return { parent: { replicaId, counter: this.#ids.varUint(counterMax) }, side };
   }
 
-  #insert(id: OpId, length: number, place: Place): void {
+  #insert(id: OpId, length: number, place: InsertPosition): void {
     const text = this.#inserted.slice(this.#insertedAt, this.#insertedAt + length);
     if (text.length < length) this.#reader.fail('text of another length');
     this.#insertedAt += length;

@@ -10,7 +10,7 @@
  */
 import { opId } from '../context.ts';
 import type { OpId } from '../context.ts';
-import type { Place } from './gap.ts';
+import type { InsertPosition } from './gap.ts';
 import { ROOT } from './runs.ts';
 import type { Text } from './text.ts';
 
@@ -21,7 +21,7 @@ export interface Piece {
 }
 
 /** Where an insert at `index` would hang, `0 <= index <= text.length`. */
-export function placeAt(text: Text, index: number): Place {
+export function placeAt(text: Text, index: number): InsertPosition {
   const { tree } = text;
   const { blocks, runs } = tree;
   const run = index === 0 ? ROOT : blocks.locate(index - 1);
@@ -36,12 +36,12 @@ export function placeAt(text: Text, index: number): Place {
 }
 
 /** The index at which somebody would have typed what hangs there, or `undefined`. */
-export function indexOfPlace(text: Text, { parent, side }: Place): number | undefined {
+export function indexOfPlace(text: Text, { parent, side }: InsertPosition): number | undefined {
   const index = parent === null ? 0 : text.indexOf({ id: parent, assoc: side === 'left' ? 1 : -1 });
   return index !== undefined && samePlace(placeAt(text, index), { parent, side }) ? index : undefined;
 }
 
-function samePlace(a: Place, b: Place): boolean {
+function samePlace(a: InsertPosition, b: InsertPosition): boolean {
   if (a.side !== b.side || a.parent === null || b.parent === null)
     return a.parent === b.parent && a.side === b.side;
   return a.parent.counter === b.parent.counter && a.parent.replicaId === b.parent.replicaId;

@@ -18,7 +18,7 @@ import type { Counter } from '../counter.ts';
 import type { Agent } from './agents.ts';
 import type { Extras } from './extras.ts';
 import { insertAfter, insertBehind } from './gap.ts';
-import type { Place } from './gap.ts';
+import type { InsertPosition } from './gap.ts';
 import { deleteOp, insertOp } from './messages.ts';
 import type { DeleteOp, TextOp } from './messages.ts';
 import { mergeOps } from './op-log.ts';
@@ -138,7 +138,12 @@ export class LocalEdits {
   }
 
   /** If marks end at a deleted character, new text may have to go behind that one instead. */
-  #insertAmongMarks(extras: Extras, position: number, counter: number, text: string): Place | undefined {
+  #insertAmongMarks(
+    extras: Extras,
+    position: number,
+    counter: number,
+    text: string,
+  ): InsertPosition | undefined {
     const gap = extras.marks.gapAt(snap(this.#tree, position));
     if (gap === undefined) return undefined;
     return insertBehind(this.#tree, this.agent, counter, text, opId(gap.agent.replicaId, gap.counter));

@@ -5,7 +5,7 @@
  */
 import type { HybridTime } from '../../clocks/hybrid-logical-clock.ts';
 import type { OpId } from '../context.ts';
-import type { Place } from '../text/gap.ts';
+import type { InsertPosition } from '../text/gap.ts';
 import type { Value } from '../value.ts';
 
 /** What a node can be in: another node, the root, or the trash, which has the deleted nodes. */
@@ -19,7 +19,7 @@ export interface TreeCreateOp {
   readonly type: 'create';
   readonly id: OpId;
   readonly parent: Exclude<Parent, 'trash'>;
-  readonly place: Place;
+  readonly place: InsertPosition;
 }
 
 /**
@@ -32,7 +32,7 @@ export interface TreeMoveOp {
   readonly stamp: HybridTime;
   readonly node: OpId;
   readonly parent: Parent;
-  readonly place: Place;
+  readonly place: InsertPosition;
 }
 
 /** `set`: `key` of `node` has `value`, or none, unless a later set says otherwise. */

@@ -15,7 +15,7 @@ import { assert } from '../../base/assert.ts';
 import { compareHybridTime, type HybridTime } from '../../clocks/hybrid-logical-clock.ts';
 import { compareOpIds, type Applied, type Context, type OpId } from '../context.ts';
 import { Slots, type Slot } from '../slots/slots.ts';
-import type { Place } from '../text/gap.ts';
+import type { InsertPosition } from '../text/gap.ts';
 import type { Agent } from '../text/agents.ts';
 import { toWellFormed } from '../text/surrogates.ts';
 import { storable, type Value } from '../value.ts';
@@ -208,7 +208,7 @@ export class Tree {
   }
 
   /** The slot of an operation from outside; `undefined` if it is already here. */
-  #newSlot({ replicaId, counter }: OpId, place: Place): Slot | undefined {
+  #newSlot({ replicaId, counter }: OpId, place: InsertPosition): Slot | undefined {
     const agent = this.slots.agent(replicaId);
     if (this.slots.has(agent, counter)) return undefined;
     this.slots.insert(agent, counter, 1, place);

@@ -16,6 +16,7 @@ import type { Recording } from '../../experiment/recording.ts';
 import type { Play } from './stage.ts';
 import { styles } from './lab-compare.styles.ts';
 import { engineWords, secondsOf } from '../../loom/words.ts';
+import { errorMessage } from '../../base/errors.ts';
 
 type Played =
   | { readonly type: 'played'; readonly recording: Recording; readonly figures: readonly Figure[] }
@@ -68,7 +69,7 @@ export class LabCompare extends LitElement {
         (recording): Played => ({ type: 'played', recording, figures: figuresOf(recording) }),
         (error: unknown): Played => ({
           type: 'failed',
-          reason: error instanceof Error ? error.message : String(error),
+          reason: errorMessage(error),
         }),
       );
       if (this.#compared !== experiment) return;

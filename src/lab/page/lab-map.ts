@@ -12,7 +12,7 @@ import { tell } from '../../ui/tell.ts';
 import { initialsOf } from '../../ui/names.ts';
 import type { Action, DeviceIndex } from '../../experiment/experiment.ts';
 import type { Booking, LinkChange, MessageKind } from '../../experiment/recording.ts';
-import { cutBetween, haveRoom, partedBy, placesOf, type Place } from './map-layout.ts';
+import { cutBetween, haveRoom, partedBy, placesOf, type PlacedDevice } from './map-layout.ts';
 import { between, distance, distanceToLine, type Point } from '../../loom/geometry.ts';
 import { styles } from './lab-map.styles.ts';
 import { SizeController } from '../../loom/size-controller.ts';
@@ -40,7 +40,7 @@ export class LabMap extends LitElement {
   @property({ attribute: false }) opened: DeviceIndex | undefined;
   @state() private stroke: readonly Point[] = [];
   @query('.ground') private ground!: HTMLElement;
-  #places: readonly Place[] = [];
+  #places: readonly PlacedDevice[] = [];
   readonly #sized = new SizeController(this);
 
   // ── Drawing a line, clicking a link ────────────────────────────────────────────────────────────
@@ -81,7 +81,7 @@ export class LabMap extends LitElement {
       tell(this, 'link-opened', { from: nearest[0], to: nearest[1], x, y });
   }
 
-  #place(device: DeviceIndex): Place {
+  #place(device: DeviceIndex): PlacedDevice {
     return this.#places[device] ?? { x: 0, y: 0, side: 'below', height: 'middle' };
   }
   #pairs(): (readonly [DeviceIndex, DeviceIndex])[] {

@@ -59,7 +59,7 @@ export class LabPage extends LitElement {
   @property({ attribute: false }) startHunt: StartHunt = () => () => undefined;
   /** Plays an experiment, in the Worker. */
   @property({ attribute: false }) play: Play = () => Promise.reject(new Error('Nothing plays here.'));
-  /** Has what plays be at a moment, for what a visitor may do there. */
+  /** Advances the Worker to this moment, so that the next action is quick. */
   @property({ attribute: false }) stand: Stand = () => undefined;
   /** The address that shows a moment. */
   @property({ attribute: false }) linkOf: (moment: Linked) => string = () => location.href;
@@ -124,7 +124,7 @@ export class LabPage extends LitElement {
     });
   }
 
-  /** Who drags on would have it begin in vain, and who lets time run does not rest. */
+  /** Debounced while dragging, throttled while playing. */
   #standSoon(): void {
     if (this.#stage?.isPlaying === true && this.#resting !== undefined) return;
     clearTimeout(this.#resting);

@@ -7,7 +7,7 @@ import type { DeviceIndex } from '../../experiment/experiment.ts';
 import { between, distance, type Point, type Size } from '../../loom/geometry.ts';
 
 /** Where a device's words stand: outside of the ring, where no link runs, or below it. */
-export interface Place extends Point {
+export interface PlacedDevice extends Point {
   readonly side: 'left' | 'right' | 'below';
   readonly height: 'upper' | 'middle' | 'lower';
 }
@@ -19,7 +19,7 @@ const narrowBelowPx = 640;
 const radiusMaxPx = 300;
 
 /** `count` places in a picture of this size. */
-export function placesOf(count: number, { width, height }: Size): readonly Place[] {
+export function placesOf(count: number, { width, height }: Size): readonly PlacedDevice[] {
   const isNarrow = width < narrowBelowPx;
   const room = isNarrow ? narrow : wide;
   const centre = { x: width / 2, y: (room.top + height - room.bottom) / 2 };
@@ -53,7 +53,7 @@ const letterPx = 6;
 const linePx = 14;
 
 /** A device with the first two lines of its words, from its middle. */
-const deviceBoxes: Readonly<Record<Place['side'], Box>> = {
+const deviceBoxes: Readonly<Record<PlacedDevice['side'], Box>> = {
   left: { left: -130, right: 29, top: -29, bottom: 29 },
   right: { left: -29, right: 130, top: -29, bottom: 29 },
   below: { left: -40, right: 40, top: -22, bottom: 62 },
@@ -65,7 +65,7 @@ const deviceBoxes: Readonly<Record<Place['side'], Box>> = {
  */
 export function haveRoom(
   words: readonly (Point & { readonly text: string })[],
-  places: readonly Place[],
+  places: readonly PlacedDevice[],
   { width }: Size,
 ): readonly boolean[] {
   const taken = places.map(({ x, y, side }): Box => {

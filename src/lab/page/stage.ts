@@ -6,6 +6,7 @@
 import type { Action, Experiment, Rules, Step } from '../../experiment/experiment.ts';
 import type { MessageKind, Recording } from '../../experiment/recording.ts';
 import { Timeline, type Happening, type PreviousRun } from '../../loom/timeline.ts';
+import { errorMessage } from '../../base/errors.ts';
 
 /** Virtual milliseconds in a real one, with how it is said. */
 export const paces = [
@@ -187,7 +188,7 @@ export class Stage {
         this.#settle(undefined);
       },
       (error: unknown) => {
-        if (asked === this.#asked) this.#settle(error instanceof Error ? error.message : String(error));
+        if (asked === this.#asked) this.#settle(errorMessage(error));
       },
     );
   }

@@ -12,6 +12,7 @@ import { startHunt } from './lab-hunt-workers.ts';
 import './lab-page.ts';
 import { keepOffline } from './offline.ts';
 import { Worlds } from './worlds.ts';
+import { errorMessage } from '../../base/errors.ts';
 
 /** A recording as the build writes it; what is undefined has no form in JSON but `null`. */
 async function recordingIn(answer: Response): Promise<Recording> {
@@ -111,7 +112,7 @@ export async function start(
   };
   const failed = (error: unknown): void => {
     console.error(error);
-    page.notice = `This could not be shown: ${error instanceof Error ? error.message : String(error)}.`;
+    page.notice = `This could not be shown: ${errorMessage(error)}.`;
   };
   addEventListener('hashchange', () => void show().catch(failed));
   await show(picture).catch(failed);

@@ -1,8 +1,6 @@
 /**
  * The handshake between two ends, and everybody who is refused. Signatures are Node's; the adapters
  * use WebCrypto's.
- *
- * The file is long because all tests need the two ends that its first third builds.
  */
 import { createPublicKey, generateKeyPairSync, sign, verify, type KeyObject } from 'node:crypto';
 import fc from 'fast-check';

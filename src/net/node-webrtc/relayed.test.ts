@@ -159,7 +159,7 @@ test('[NET163] at the ceiling of a room a link is slowed and says so, and nothin
   await until(() => messages().length === sent);
   expect(messages().map(bytes => bytes[1])).toEqual(Array.from({ length: sent }, (_, at) => at + 1));
   expect(downs()).toEqual([]);
-  expect(narrow.counted.get('framesDropped', 'room')).toBe(0);
+  expect(narrow.metrics.get('framesDropped', 'room')).toBe(0);
 });
 
 test('[NET165] a server that relays nothing is named as the reason, and another one is used', async () => {
@@ -179,11 +179,11 @@ test('[NET165] when the server of a link goes, the link comes back through the o
   const both = [await harness.started(), await harness.started()];
   const { isUp, send, messages, downs } = await pair(place(both));
   await until(isUp);
-  await both.find(({ counted }) => counted.get('frames') > 0)?.close();
+  await both.find(({ metrics }) => metrics.get('frames') > 0)?.close();
   await until(() => downs().length > 0 && isUp());
   send(Uint8Array.of(0, 1));
   await until(() => messages().length > 0);
-  expect(both.map(({ counted }) => counted.get('frames') > 0)).toEqual([true, true]);
+  expect(both.map(({ metrics }) => metrics.get('frames') > 0)).toEqual([true, true]);
 });
 
 test('[NET166] the code of the relay is asked for again if it did not load', async () => {

@@ -12,7 +12,7 @@ import type { ReplicaId } from '../../base/ids.ts';
 import {
   ClearableCounter,
   type ClearableCounterOp,
-  type Seen,
+  type ObservedSums,
 } from '../../crdt/counters/clearable-counter.ts';
 import type { Container } from '../../crdt/document/container.ts';
 import type { Document } from '../../crdt/document/document.ts';
@@ -37,7 +37,7 @@ import type { ListOp } from '../../crdt/list/messages.ts';
 import type { MapOp } from '../../crdt/map/messages.ts';
 import type { MVSetOp } from '../../crdt/registers/messages.ts';
 import type { ORSetOp } from '../../crdt/sets/messages.ts';
-import type { Place } from '../../crdt/text/gap.ts';
+import type { InsertPosition } from '../../crdt/text/gap.ts';
 import type { TextOp } from '../../crdt/text/messages.ts';
 import type { Parent, TreeOp } from '../../crdt/tree/messages.ts';
 import type { Names, Reading } from '../../sync/pasts.ts';
@@ -195,7 +195,7 @@ class As {
     return typeof parent === 'string' ? parent : idOf(parent, this.#names);
   }
 
-  #place({ parent, side }: Place): Place | undefined {
+  #place({ parent, side }: InsertPosition): InsertPosition | undefined {
     if (parent === null) return { parent, side };
     const id = idOf(parent, this.#names);
     return id && { parent: id, side };
@@ -212,7 +212,7 @@ class As {
   #counterOp(op: ClearableCounterOp, container: ContainerId): ClearableCounterOp {
     if (op.type !== 'clear') return op;
     const value = valueAt(this.#document.containers, container)?.leaf(this.#document.context);
-    const seen = new Map<ReplicaId, Seen>();
+    const seen = new Map<ReplicaId, ObservedSums>();
     for (const one of op.seen) {
       const line = this.#reading.lineOf(one.replicaId);
       let { increments, decrements } = one;

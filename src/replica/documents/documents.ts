@@ -5,8 +5,6 @@
  * a **document** of named values (a board, a poll, the catalogue of a space). Nobody creates
  * either: a value exists once it is named. So an operation on a document that nobody here has
  * opened or heard of is applied like any other, and is there when somebody looks.
- *
- * The file is long because both kinds of value share one counter and one batch.
  */
 import type { DocumentId, ReplicaId } from '../../base/ids.ts';
 import { batchSectionsMax } from '../../base/limits.ts';

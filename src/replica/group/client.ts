@@ -15,7 +15,9 @@ import {
   remove,
   transaction,
   type Command,
+  type Comparison,
   type KeyRange,
+  type Operation,
   type Result,
   type Version,
   type WishState,
@@ -27,7 +29,7 @@ import type { GroupTold } from './config.ts';
 import type { Group } from './group.ts';
 import { heldUntilMs } from './holds.ts';
 
-export type { WishState };
+export type { Command, Comparison, Operation, WishState };
 
 /**
  * `unavailable`: we are in no group, or too much waits. `in-doubt`: it was perhaps done, and

@@ -1,8 +1,6 @@
 /**
  * The group of a space: found, joined, grown, split, killed, lost and begun anew, over links and
  * disks of a small world.
- *
- * The file is long because each rule of SPEC.md needs a whole story. The stories share no state.
  */
 import { expect, test } from 'vitest';
 import { FencedResource } from '../../consensus/machine/held-lease.ts';

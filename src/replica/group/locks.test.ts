@@ -1,7 +1,5 @@
 /**
  * The group under locks: who is a member, which charters count, and how bookings go on.
- *
- * The file is long because each rule of SPEC.md needs a whole story. The stories share no state.
  */
 import { expect, test } from 'vitest';
 import { share } from '../../../scripts/commit.mjs';

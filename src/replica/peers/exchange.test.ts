@@ -1,7 +1,4 @@
-/**
- * What a replica says on its links, with the test as its peer. The file is long because it has a
- * test for each rule of `exchange.ts`.
- */
+/** What a replica says on its links, with the test as its peer. */
 import { describe, expect, test } from 'vitest';
 import type { ReplicaId } from '../../base/ids.ts';
 import { stateHash } from '../../clocks/vector-clock.ts';

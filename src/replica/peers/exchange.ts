@@ -6,8 +6,6 @@
  * clocks: a peer's clock shows what it has and we lack, and we ask **one** peer at a time for it.
  * That also finds whatever a cut or a lossy link has lost, since each heartbeat of membership
  * carries a hash of the sender's clock.
- *
- * The file is long because every message passes here. Files beside it do what follows from each.
  */
 import { assertNever } from '../../base/assert.ts';
 import type { BatchId, DocumentId, ReplicaId } from '../../base/ids.ts';

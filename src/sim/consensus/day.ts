@@ -7,7 +7,7 @@
 import { SeededRandom } from '../../base/random.ts';
 import { must } from '../checker.ts';
 import { calmPlan, minuteMs, playCalm, type CalmPlay } from './calm.ts';
-import { Governor, type Seen } from './governor.ts';
+import { Governor, type Observation } from './governor.ts';
 import { waitOf } from './habits.ts';
 import type { GroupOutcome } from './play.ts';
 import { RaftWorld, type RaftDevice } from './raft-world.ts';
@@ -160,7 +160,7 @@ class DayOf implements CalmPlay {
     if (this.#hidden.has(leader)) this.world.did(leader, leader.driver.handOver());
     this.#governor.govern(leader);
   }
-  #seen(device: RaftDevice): Seen {
+  #seen(device: RaftDevice): Observation {
     const heard = this.world.nowMs - (this.#changedMs.get(device) ?? 0) >= presenceMs;
     return {
       isUp: device.isUp === heard,

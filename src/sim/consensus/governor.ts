@@ -4,15 +4,19 @@ import { groupTuningDefault } from '../../replica/group/config.ts';
 import type { RaftDevice, RaftWorld } from './raft-world.ts';
 
 /** What others know of a device by now. */
-export type Seen = Omit<Candidate, 'member' | 'device' | 'lag'>;
+export type Observation = Omit<Candidate, 'member' | 'device' | 'lag'>;
 
 export class Governor {
   readonly #world: RaftWorld;
-  readonly #seen: (device: RaftDevice) => Seen;
+  readonly #seen: (device: RaftDevice) => Observation;
   readonly #bounds: PolicyBounds;
   readonly #policies = new Map<RaftDevice, { readonly term: number; readonly policy: VoterPolicy }>();
 
-  constructor(world: RaftWorld, seen: (device: RaftDevice) => Seen, bounds = groupTuningDefault.bounds) {
+  constructor(
+    world: RaftWorld,
+    seen: (device: RaftDevice) => Observation,
+    bounds = groupTuningDefault.bounds,
+  ) {
     this.#world = world;
     this.#seen = seen;
     this.#bounds = bounds;

@@ -14,7 +14,7 @@ import { MemoryLogStorage } from '../../consensus/raft/log-storage.ts';
 import type { GroupFault } from './plan.ts';
 import type { RaftDevice, RaftWorld } from './raft-world.ts';
 
-/** Fewer voters cannot lose one. */
+/** The smallest group that survives the loss of a voter. */
 const votersLeast = 3;
 const pollMs = 50;
 const leavesWithinMs = 400;

@@ -5,8 +5,6 @@
  *
  * What only one engine has, its checkers and its own ways to change members, is a world that
  * extends this one: engines.ts names them.
- *
- * The file is long because devices, network and time are one world: each event touches all three.
  */
 import { assertNever } from '../../base/assert.ts';
 import { SeededRandom } from '../../base/random.ts';

@@ -6,8 +6,6 @@
  * Everything is drawn from the seed. A crash is silent, as a killed tab is; a freeze keeps what
  * arrives until it ends; a throttled node's timers come once a second, while what arrives is taken
  * at once, as browsers do it.
- *
- * It is long because members, links and time are one world: each event touches all three.
  */
 import { assert } from '../../base/assert.ts';
 import type { ReplicaId, SpaceId } from '../../base/ids.ts';

@@ -2,8 +2,6 @@
  * A replica as a node runs it: the production machine and its production driver, on simulated
  * ports. The counterpart of `src/app/session`: opens from disk, signs, keeps, sends, ticks; its
  * editor is a `Mirror`.
- *
- * The file is long because it has a simulated adapter for every port of the driver.
  */
 import type { DocumentId, ReplicaId } from '../../base/ids.ts';
 import type { TraceEvent } from '../../base/trace.ts';

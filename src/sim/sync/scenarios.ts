@@ -3,8 +3,6 @@
  * that what they show has a name: the eight fallacies of distributed computing (Deutsch, Gosling
  * 1994–97) and the fault models of the handbooks. The numbers are those of real networks: 0.5 ms
  * within a zone, 50–200 ms across regions, 600 ms by satellite.
- *
- * It is long because it is a table.
  */
 import { SeededRandom } from '../../base/random.ts';
 import { drawFaultsOf, drawPlan, type Mix } from './draw.ts';

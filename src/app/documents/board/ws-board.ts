@@ -2,8 +2,6 @@
  * A board: columns, and cards that people drag or move by keys from one column to another. A card
  * is a node of a tree (board.ts), so if two people move one at once, there is still one card. For a
  * moment, the card names the other person who moved it.
- *
- * The file is long because pointer, keys and others' changes all act on the one card that is moved.
  */
 import { LitElement, html, nothing, type PropertyValues, type TemplateResult } from 'lit';
 import { customElement, property, query, state } from 'lit/decorators.js';

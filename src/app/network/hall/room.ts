@@ -7,7 +7,7 @@ import type { HallWord, Parting } from '../../../replica/peers/hall-word.ts';
 import type { Person } from '../../session/space-session.ts';
 import type { Profile } from '../../../replica/peers/profile.ts';
 
-export interface Place {
+export interface Attendee {
   readonly replicaId: ReplicaId;
   readonly profile: Profile;
   /** Undefined: takes part, and is never cut off by its own device. */
@@ -26,11 +26,11 @@ export interface Heard {
 }
 
 /** `before`: what it was at the last look. */
-export function placesIn(heard: Heard, before: readonly Place[]): readonly Place[] {
+export function placesIn(heard: Heard, before: readonly Attendee[]): readonly Attendee[] {
   const { people, words, reached, lecturer, parting } = heard;
   const isBehind = (row: number | undefined): boolean =>
     row !== undefined && parting !== undefined && row >= parting.fromRow;
-  const places = new Map<ReplicaId, Place>();
+  const places = new Map<ReplicaId, Attendee>();
   for (const place of before)
     if (isBehind(place.row)) places.set(place.replicaId, { ...place, state: 'apart' });
   for (const { replicaId, profile, self } of people) {
@@ -44,8 +44,10 @@ export function placesIn(heard: Heard, before: readonly Place[]): readonly Place
 }
 
 /** From the front to the back; those without a row come first. */
-export function rowsOf(places: readonly Place[]): readonly (readonly [row: number | undefined, Place[]])[] {
-  const rows = new Map<number | undefined, Place[]>();
+export function rowsOf(
+  places: readonly Attendee[],
+): readonly (readonly [row: number | undefined, Attendee[]])[] {
+  const rows = new Map<number | undefined, Attendee[]>();
   for (const place of places) rows.set(place.row, [...(rows.get(place.row) ?? []), place]);
   return [...rows].sort(([a = 0], [b = 0]) => a - b);
 }

@@ -14,7 +14,7 @@ import { base } from '../../../ui/base.styles.ts';
 import { countOf } from '../../../ui/quantities.ts';
 import { tell } from '../../../ui/tell.ts';
 import type { Hall } from './hall.ts';
-import { countdown, placesIn, rowsOf, writtenSince, type Place } from './room.ts';
+import { countdown, placesIn, rowsOf, writtenSince, type Attendee } from './room.ts';
 import { styles } from './ws-wall.styles.ts';
 import { showModal } from '../../../ui/back.ts';
 
@@ -32,7 +32,7 @@ export class WsWall extends LitElement {
 
   @property({ attribute: false }) session!: SpaceSession;
   @property({ attribute: false }) hall!: Hall;
-  @state() private places: readonly Place[] = [];
+  @state() private places: readonly Attendee[] = [];
   /** The last parting: who was behind the cut, and what everybody had written before it. */
   @state() private last:
     | { readonly apart: ReadonlySet<ReplicaId>; readonly clock: ReadonlyMap<ReplicaId, number> }

@@ -11,7 +11,16 @@ import { decodeRegister } from '../../../consensus/caspaxos/register-state.ts';
 import { Registers, type RegistersEffect } from '../../../consensus/caspaxos/registers.ts';
 import { MemoryRegisters } from '../../../consensus/caspaxos/storage.ts';
 import { nobody, type MemberId } from '../../../consensus/member.ts';
-import type { Answer, Ask, Member, MemberHost, NameOf, PlayedEngine, Said, Seen } from './member.ts';
+import type {
+  MemberReply,
+  Ask,
+  Member,
+  MemberHost,
+  NameOf,
+  PlayedEngine,
+  Said,
+  MemberState,
+} from './member.ts';
 import { unread } from './on-a-log.ts';
 
 const ballotWords = ({ round, proposer }: Ballot, nameOf: NameOf): string =>
@@ -72,7 +81,7 @@ class RegisterMember implements Member {
     this.#do(this.#registers.receive(from, bytes));
   }
 
-  ask(ask: Ask, told: (answer: Answer) => void): void {
+  ask(ask: Ask, told: (answer: MemberReply) => void): void {
     if (ask.type === 'take') this.#take(ask, 0, told);
     else
       this.#request({ type: 'read', key: ask.place }, read => {
@@ -81,7 +90,7 @@ class RegisterMember implements Member {
       });
   }
   /** Where the register was emptied again, its version is no longer 0. */
-  #take(ask: Ask, ifVersion: number, told: (answer: Answer) => void): void {
+  #take(ask: Ask, ifVersion: number, told: (answer: MemberReply) => void): void {
     const refused = (owner: string, version: number): void => {
       if (owner === free) this.#take(ask, version, told);
       else told({ ok: true, owner });
@@ -93,7 +102,7 @@ class RegisterMember implements Member {
     value: string,
     ifVersion: number,
     refused: (owner: string, version: number) => void,
-    told: (answer: Answer) => void,
+    told: (answer: MemberReply) => void,
   ): void {
     this.#request({ type: 'write', key: place, value: utf8(value), ifVersion }, outcome => {
       if (!outcome.ok) told({ ok: false });
@@ -138,7 +147,7 @@ class RegisterMember implements Member {
     }
   }
 
-  see(): Seen {
+  see(): MemberState {
     const registers = [...this.#disk.registers];
     const lines = registers.map(([place, { promised, accepted, value }]) => {
       const owner = value === undefined ? 'nothing' : ownerIn(value) || 'free';

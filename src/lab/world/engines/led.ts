@@ -1,8 +1,8 @@
 /** What engines with a leader have in common: who leads, in the words of each. */
 import { nobody, type MemberId } from '../../../consensus/member.ts';
-import type { NameOf, Seen } from './member.ts';
+import type { NameOf, MemberState } from './member.ts';
 
-export interface Led extends Pick<Seen, 'isReady' | 'leader' | 'role' | 'mark'> {
+export interface Led extends Pick<MemberState, 'isReady' | 'leader' | 'role' | 'mark'> {
   readonly is: string;
 }
 

@@ -12,7 +12,7 @@ export interface Ask {
   readonly place: string;
   readonly who: string;
 }
-export type Answer =
+export type MemberReply =
   /** Who has the place now, if anybody does. */
   | { readonly ok: true; readonly owner: string | undefined }
   /** It may have been done or not, or may yet be. */
@@ -29,7 +29,10 @@ export interface Said {
 export type Mark = Pick<Knot, 'kind' | 'words' | 'label'> & { readonly whom?: MemberId };
 
 /** What a member knows. Members are named by their numbers here. */
-export interface Seen extends Pick<Knowledge, 'role' | 'term' | 'firstIndex' | 'entries' | 'committed'> {
+export interface MemberState extends Pick<
+  Knowledge,
+  'role' | 'term' | 'firstIndex' | 'entries' | 'committed'
+> {
   /** Could do what it is asked for, as far as it knows. */
   readonly isReady: boolean;
   readonly leader: MemberId;
@@ -55,8 +58,8 @@ export interface Member {
   readonly nextMs: number;
   pass(): void;
   receive(from: MemberId, bytes: Uint8Array): void;
-  ask(ask: Ask, told: (answer: Answer) => void): void;
-  see(): Seen;
+  ask(ask: Ask, told: (answer: MemberReply) => void): void;
+  see(): MemberState;
 }
 
 /** What a device keeps, and starts its member with. */

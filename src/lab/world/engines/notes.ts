@@ -3,7 +3,7 @@ import { nobody } from '../../../consensus/member.ts';
 import type { DeviceIndex } from '../../../experiment/experiment.ts';
 import type { Knot, Knowledge, Message, Work } from '../../../experiment/recording.ts';
 import type { Group, GroupDevice, GroupWatch } from './group.ts';
-import type { Mark, PlayedEngine, Seen } from './member.ts';
+import type { Mark, PlayedEngine, MemberState } from './member.ts';
 
 type Open = { -readonly [Field in keyof Message]: Message[Field] };
 
@@ -95,7 +95,7 @@ export class Notes implements GroupWatch {
   }
 
   #knownIn(
-    { leader, voters, role, term, firstIndex, entries, committed, own }: Seen,
+    { leader, voters, role, term, firstIndex, entries, committed, own }: MemberState,
     before: Knowledge['entries'],
   ): Known {
     const group = this.#groupOf();

@@ -12,7 +12,7 @@ import type { MemberId } from '../../../consensus/member.ts';
 import type { Signing } from '../../../consensus/tendermint/outside.ts';
 import { groupTuningDefault } from '../../../replica/group/config.ts';
 import type { AnyDriver } from '../../../sim/consensus/device.ts';
-import type { Answer, Ask, Member, MemberHost, Said, Seen, Store } from './member.ts';
+import type { MemberReply, Ask, Member, MemberHost, Said, MemberState, Store } from './member.ts';
 
 const decoder = new TextDecoder();
 const commandOf = ({ type, place, who }: Ask): Command => {
@@ -25,7 +25,7 @@ const commandOf = ({ type, place, who }: Ask): Command => {
       )
     : transaction([{ type: 'value', key: place, value }], [{ type: 'delete', key: place }]);
 };
-function answerTo({ type, who }: Ask, result: Result): Answer {
+function answerTo({ type, who }: Ask, result: Result): MemberReply {
   if (result.type !== 'transacted') return { ok: false };
   const found = result.read[0]?.value;
   if (type === 'leave') return { ok: true, owner: undefined };
@@ -58,7 +58,7 @@ export const unread: Said = { kind: 'members', words: 'unknown' };
 /** How an engine's members are run and looked at. */
 export interface LogKind<Change, Disk, Driver> {
   readonly kind: EngineKind<Change, Disk, Driver>;
-  see(driver: Driver, disk: Disk): Seen;
+  see(driver: Driver, disk: Disk): MemberState;
   /** What the engine asks of the world besides; what follows is done by `does`. */
   sign?(
     effect: Signing,
@@ -88,7 +88,7 @@ class LogMember<Change, Disk, Driver extends AnyDriver<Change>> implements Membe
   readonly #disk: Disk;
   readonly #driver: Driver;
   readonly #host: MemberHost;
-  readonly #asked = new Map<number, { readonly ask: Ask; readonly told: (answer: Answer) => void }>();
+  readonly #asked = new Map<number, { readonly ask: Ask; readonly told: (answer: MemberReply) => void }>();
 
   constructor(engine: LogKind<Change, Disk, Driver>, disk: Disk, driver: Driver, host: MemberHost) {
     this.#engine = engine;
@@ -106,10 +106,10 @@ class LogMember<Change, Disk, Driver extends AnyDriver<Change>> implements Membe
   receive(from: MemberId, bytes: Uint8Array): void {
     this.#do(this.#driver.receive(from, bytes));
   }
-  see(): Seen {
+  see(): MemberState {
     return this.#engine.see(this.#driver, this.#disk);
   }
-  ask(ask: Ask, told: (answer: Answer) => void): void {
+  ask(ask: Ask, told: (answer: MemberReply) => void): void {
     const { request, effects } = this.#driver.request(commandOf(ask));
     if (request !== undefined) this.#asked.set(request, { ask, told });
     this.#do(effects);

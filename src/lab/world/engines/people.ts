@@ -7,7 +7,7 @@ import type { Booking, Request } from '../../../experiment/recording.ts';
 import { Bookings } from '../bookings.ts';
 import type { Told } from '../device-app.ts';
 import type { Group, GroupDevice } from './group.ts';
-import type { Answer, Ask } from './member.ts';
+import type { MemberReply, Ask } from './member.ts';
 
 type Open = { -readonly [Field in keyof Request]: Request[Field] };
 
@@ -74,7 +74,7 @@ export class People {
       });
     });
   }
-  #answered(device: GroupDevice, wish: Wish, answer: Answer): void {
+  #answered(device: GroupDevice, wish: Wish, answer: MemberReply): void {
     const { ask, request } = wish;
     if (!answer.ok) {
       request.isInDoubt = true;

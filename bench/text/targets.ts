@@ -1,5 +1,5 @@
 /** The ratios that must hold, from the medians of one run of the suite. */
-import type { Must, Row } from '../report.ts';
+import type { Target, Row } from '../report.ts';
 import type { Trace } from './traces.ts';
 
 const own = 'peerloom';
@@ -13,7 +13,7 @@ export const engineGzipMax = 20_000;
 type Shape = Pick<Trace, 'name' | 'concurrent' | 'patches'>;
 
 export class Musts {
-  readonly list: Must[] = [];
+  readonly list: Target[] = [];
   readonly #rows: readonly Row[];
 
   constructor(rows: readonly Row[], traces: readonly Shape[]) {

@@ -233,13 +233,7 @@ module.exports = {
     },
     mayImport(
       'ui',
-      [
-        src('base'),
-        '^src/(crdt|replica)/',
-        '^src/space/locks/locks\\.ts$',
-        LIT,
-        npm('(qr|@fontsource-variable)'),
-      ],
+      [src('base'), '^src/(crdt|replica)/', LIT, npm('(qr|@fontsource-variable)')],
       'Styles, controls and wording that the app and the Lab share. It lies below both.',
     ),
     {
@@ -247,7 +241,7 @@ module.exports = {
       comment: 'Shared UI describes the state of a space and never runs one.',
       severity: 'error',
       from: { path: '^src/ui/', pathNot: [TEST] },
-      to: { path: src('crdt', 'replica', 'space'), dependencyTypesNot: ['type-only'] },
+      to: { path: src('crdt', 'replica'), dependencyTypesNot: ['type-only'] },
     },
     mayImport(
       'bookings',

@@ -9,7 +9,6 @@ import type { IconName } from './icons.ts';
 import { nameOf } from './names.ts';
 import { notKeptReason } from './notice-words.ts';
 import type { Copies } from '../replica/peers/devices.ts';
-import type { LockState } from '../space/locks/locks.ts';
 import { changesOf, countOf } from './quantities.ts';
 
 /** The hue of a state. `calm` is ink: there is nothing to worry about, and nothing to promise. */
@@ -23,9 +22,14 @@ export interface PillWords {
   readonly detail: string;
 }
 
+/** What the pill reads of `LockState` (src/space/locks/locks.ts), which lies above this folder. */
+interface LockStanding {
+  readonly leftOut: object | undefined;
+  readonly leftBehind: { readonly name: string; readonly acceptedBy: string | undefined } | undefined;
+}
 interface Standing {
   readonly isReader?: boolean;
-  readonly lock?: LockState | undefined;
+  readonly lock?: LockStanding | undefined;
 }
 
 export function onDevices({ holding, known }: Copies): string {

@@ -1,5 +1,5 @@
 /**
- * A space without a replica: tests and the gallery set everything that it says. Never ships.
+ * A space without a replica: tests set everything that it says. Never ships.
  */
 import type { DeviceId, DocumentId, ReplicaId, SpaceId } from '../../base/ids.ts';
 import { HybridLogicalClock } from '../../clocks/hybrid-logical-clock.ts';

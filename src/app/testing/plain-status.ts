@@ -1,4 +1,4 @@
-/** The status of a space for tests and the gallery: peers by number, nothing wrong. */
+/** The status of a space for tests: peers by number, nothing wrong. */
 import type { DeviceId, ReplicaId } from '../../base/ids.ts';
 import type { PeerStatus, Pill, SyncStatus } from '../../replica/status.ts';
 

@@ -1,7 +1,6 @@
 /**
- * The ways that lead to a document: to one that was just made, with the focus in it; to a place
- * that was found, which is scrolled into view; and home. On a phone each way closes the list that
- * it was chosen in.
+ * Navigates to a new document and focuses it, to a search result and scrolls it into view, or home.
+ * On a phone, navigating closes the list in which the target was chosen.
  */
 import type { DocumentId } from '../../base/ids.ts';
 import type { DocumentKind } from '../documents/by-kind.ts';

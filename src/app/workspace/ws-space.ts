@@ -75,7 +75,7 @@ export class WsSpace extends LitElement {
   readonly #documents = new DocumentsController(this);
   readonly #panels = new PanelsController(this);
   readonly #remarks = new RemarkController(this);
-  readonly #way = new NavigationController(this, this.#documents, this.#panels);
+  readonly #navigation = new NavigationController(this, this.#documents, this.#panels);
   readonly #guest = new GuestController(this, this.#documents, this.#remarks);
   readonly #past = new PastController(this);
   readonly #author = new AuthorController(this);
@@ -133,7 +133,7 @@ export class WsSpace extends LitElement {
         documents: this.#documents,
         panels: this.#panels,
         status: this.#status,
-        way: this.#way,
+        way: this.#navigation,
         rail: () => this.rail,
         page: () => this.page,
         exportShown: () => void this.#runCommand('export'),
@@ -186,7 +186,7 @@ export class WsSpace extends LitElement {
     // The caret disappeared with the page.
     if (hadFocus && this.#guest.isWaiting)
       void this.updateComplete.then(() => this.renderRoot.querySelector('ws-waiting')?.focus());
-    this.#way.arrive();
+    this.#navigation.arrive();
   }
 
   get #title(): string {

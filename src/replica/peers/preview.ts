@@ -20,7 +20,7 @@ export const lookedAtBatchesMin = 256;
  */
 export const wordsAloneMs = 140;
 /** If no more of the log comes for this long, we show what is here instead. */
-const lookStallMs = 5000;
+const previewStallMs = 5000;
 
 export interface Preview {
   readonly documentId: DocumentId;
@@ -29,7 +29,7 @@ export interface Preview {
   readonly from: ReplicaId;
 }
 
-export interface LookingContext {
+export interface PreviewContext {
   readonly log: BatchLog;
   readonly upByPeer: ReadonlyMap<ReplicaId, Link>;
   nowMs(): number;
@@ -41,7 +41,7 @@ export interface LookingContext {
 }
 
 export class PreviewExchange {
-  readonly #context: LookingContext;
+  readonly #context: PreviewContext;
   #wanted: DocumentId | undefined;
   #asked: Link | undefined;
   #askedMs = -Infinity;
@@ -50,7 +50,7 @@ export class PreviewExchange {
   #delivered = 0;
   #movedMs = 0;
 
-  constructor(context: LookingContext) {
+  constructor(context: PreviewContext) {
     this.#context = context;
   }
 
@@ -124,7 +124,7 @@ export class PreviewExchange {
       this.#movedMs = nowMs;
     }
     const isHere = this.#isBegun && log.countLacked(this.#asked.clock) === 0;
-    if (isHere || nowMs - this.#movedMs > lookStallMs) this.#end();
+    if (isHere || nowMs - this.#movedMs > previewStallMs) this.#end();
   }
 
   #end(): void {

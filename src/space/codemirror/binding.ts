@@ -1,8 +1,8 @@
 /**
  * Ties a CodeMirror view to a page.
  *
- * Places are UTF-16 code units on both sides, and `\n` is the only line break that the editor knows
- * (setup.ts), so the two texts are equal unit for unit. Whatever a page sends is shown in the same
+ * Positions are UTF-16 code units on both sides, and the editor must treat only `\n` as a line
+ * break, so the two texts are equal unit for unit. Whatever a page sends is shown in the same
  * turn, except for what would cut a word that is being composed (held-changes.ts).
  */
 import {

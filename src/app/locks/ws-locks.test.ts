@@ -214,9 +214,9 @@ describe('People', () => {
 
   test('says that an always-on copy needs a new link after an offer, unless it has had one', async () => {
     const devices = [{ deviceId: device(6), replicaIds: [], lacks: undefined, isCatchingUp: false }];
-    session.show({ ...status(together), devices }, []);
+    session.show({ ...status(together, { peers: [peer(1)] }), devices }, ['Ana']);
     session.logged.names.set(device(6), { name: 'Pi', isAlwaysOn: true, wallMs: 0 });
-    locks.show({ lock: { ...lockOf([0, 6], [6]), offeredMs: 5 } });
+    locks.show({ lock: { ...lockOf([0, 1, 6], [6]), offeredMs: 5 } });
     open();
     await expect.element(people().getByText('Needs a new link', { exact: true })).toBeVisible();
     await expect.element(people().getByText(/^Pi needs a new link.*start the copy again/)).toBeVisible();

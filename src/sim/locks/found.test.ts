@@ -83,6 +83,30 @@ test('[LOCK2] what Cy wrote offline stayed aside, since the certificate of its l
   expect(played({ deeds, faults })).toMatchObject({ rotten: 1, stayers: 3 });
 });
 
+test('[LOCK19] a tab that slept through its device’s lock woke beside Eli, and gave him what it wrote', () => {
+  const sleeper = eli + 1;
+  const groups = [[sleeper, eli], [ana, bo, cy]];
+  for (const type of ['offline', 'freeze'] as const) {
+    const faults = [
+      [2500, 2000, { type, node: sleeper }],
+      [2500, 7000, { type: 'partition', groups, oneWay: false }],
+    ] as const;
+    const counts = played({ tabs: [ana], deeds: [[3000, lock(ana, true)]], faults });
+    expect(counts.staleAtLink + counts.staleAtBatch).toBeGreaterThan(0);
+  }
+});
+
+test('[LOCK20] [LOCK21] the founder came back after an offer, and nobody was told that a slot had two owners', () => {
+  const deeds = [
+    [1500, { type: 'lose', removes: false, awayMs: 7000 }],
+    [2000, { type: 'book', node: ana, slot: 0 }],
+    [6000, { type: 'book', node: bo, slot: 0 }],
+  ] as const;
+  const counts = played({ deeds });
+  expect(counts).toMatchObject({ foundersBack: 1, twoOwners: 1 });
+  expect(counts.leftBehind).toBeGreaterThan(0);
+});
+
 test('[LOCK6] of two locks at once one lists Eli, and his second browser comes in by his link under it', () => {
   const [copy, browser] = [eli + 1, eli + 2];
   const deeds = [

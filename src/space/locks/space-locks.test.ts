@@ -163,6 +163,45 @@ test('[LOCK13] [LOCK15] [LOCK18] a space of the first release takes a first lock
   await Promise.all([old.close(), fresh.close()]);
 });
 
+test('the candidates say by which link each came and what it last wrote, and one that was not shown stops the lock', async () => {
+  const ana = await Program.start('Ana');
+  const bo = await Program.start('Bo', ana.link);
+  bo.write('Bo brings caxe');
+  bo.space.page.delete('Bo brings ca'.length, 2);
+  bo.write('ke.');
+  await ana.reads('Bo brings cake.');
+  const { locks } = ana.space;
+  expect(await locks.candidates()).toMatchObject([{ link: undefined, wasKept: false, lastEdit: { text: 'Bo brings cake.' } }]);
+  expect(await locks.lock({ stay: [], leave: [], name: 'Ana' })).toEqual({ ok: false, reason: 'new-device' });
+  await Promise.all([ana.locks(() => true), bo.follows()]);
+
+  expect(bo.space.locks.state.hasEditLink).toBe(false);
+  const cy = await Program.start('Cy', bo.space.link);
+  expect(bo.space.locks.state.hasEditLink).toBe(true);
+  cy.write('Cy.');
+  await ana.reads('Cy.');
+  const [bos, cys] = await ana.space.locks.candidates();
+  expect([bos?.wasKept, cys?.wasKept, cys?.link?.deviceId]).toEqual([true, false, bos?.deviceId]);
+});
+
+test('a device that has missed more locks than there are open rooms needs no new link; a removed one remembers', async () => {
+  const ana = await Program.start('Ana');
+  const [cy, eli] = [await Program.start('Cy', ana.link), await Program.start('Eli', ana.link)];
+  cy.write('Cy. ');
+  await ana.reads('Cy. ');
+  await cy.space.close();
+  const stays = (await ana.space.locks.candidates()).find(({ lastEdit }) => lastEdit)?.deviceId;
+  for (let n = 0; n < 4; n++) await ana.locks(id => id === stays);
+  ana.write('After four.');
+  await cy.open();
+  await cy.follows();
+  await cy.reads('After four.');
+  await vi.waitFor(() => expect(eli.space.locks.state.leftOut).toBeDefined(), soon);
+  await Promise.all([ana.space.close(), cy.space.close()]);
+  await eli.open();
+  expect(eli.space.locks.state.leftOut?.name).toBe('Ana');
+});
+
 test('a keyring that cannot be read opens nothing, and stays as it is', async () => {
   const ana = await Program.start('Ana');
   await ana.locks(() => true);

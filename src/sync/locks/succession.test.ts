@@ -3,9 +3,11 @@ import { toBase64Url } from '../../base/bytes.ts';
 import type { Keyring } from '../../base/keyring.ts';
 import { rootOf } from './access.ts';
 import { Club, seedOf, type Device } from './club.model.ts';
-import { emptyKeyring, keyOf, withDeclined, withLink, withMove, withRecords } from './keyring.ts';
-import type { Lock } from './records.ts';
-import { moveOf, successionOf, type Holder, type Succession, type LockTransition } from './succession.ts';
+import { HeardRecords, newsOf } from './heard.ts';
+import { emptyKeyring, keyOf, newsIn, withNews, withDeclined, withLink, withMove, withRecords } from './keyring.ts';
+import { Notes } from './notes.ts';
+import { readRecord, type Lock, type Receipt } from './records.ts';
+import { acceptancesOf, leftBehindOf, moveOf, successionOf, type Holder, type Succession, type LockTransition } from './succession.ts';
 
 const club = new Club();
 const [ana, bo, cy, eli] = ['Ana', 'Bo', 'Cy', 'Eli'].map(name => club.device(name)) as [
@@ -97,6 +99,49 @@ describe('any other first lock', () => {
     expect(outcome(successionOf(holder(cy, withDeclined(under, rootOf(byBo))), [first, byBo]))).toEqual({});
     expect(outcome(successionOf(holder(cy, under), [first, club.lock(eli, [cy], [], older(9))]))).toEqual({});
     expect(outcome(successionOf(holder(cy, club.keyringUnder(byBo)), [first, byBo]))).toEqual({});
+  });
+});
+
+describe('an offer that leaves a device out', () => {
+  const offer = club.lock(bo, [cy], [], older(1));
+  const receipt = (signer: Device, lock: Lock) =>
+    readRecord(signer.record({ type: 'receipt', signer: signer.key, under: [lock.batch.id] })) as Receipt;
+  /** What Ana makes of these records. She knows Bo and Cy, and not Eli. */
+  function told(records: readonly (Lock | Receipt)[], keyring = emptyKeyring) {
+    const heard = new HeardRecords(club, club.spaceId);
+    for (const record of newsIn(club.crypto, club.spaceId, keyring)) heard.add(record);
+    heard.hear(records.map(({ batch }) => batch.bytes), signer => signer !== eli.key);
+    return leftBehindOf(holder(ana, keyring), heard.locks, heard.receipts);
+  }
+
+  test('[LOCK20] is accepted only by the signed receipt of another known writer', () => {
+    const forged = readRecord(eli.record({ type: 'receipt', signer: cy.key, under: [offer.batch.id] })) as Receipt;
+    const other = club.lock(cy, [ana], [], older(1));
+    const worthless = [receipt(bo, offer), receipt(eli, offer), forged, other, receipt(cy, other)];
+    expect(told([offer, ...worthless])).toMatchObject({ lock: { signer: bo.key }, acceptance: undefined });
+    expect(told([offer, ...worthless, receipt(cy, offer)])?.acceptance?.signer).toBe(cy.key);
+  });
+
+  test('[LOCK20] is remembered through any number of later offers, until the person decides', () => {
+    let keyring = withNews(emptyKeyring, newsOf({ line: [] }, told([offer, receipt(cy, offer)])));
+    for (let n = 0; n < 20; n++) {
+      const later = club.lock(eli, [], [], older(2));
+      keyring = withNews(keyring, [later, ...newsOf({ line: [] }, told([later], keyring))]);
+    }
+    expect(keyring.news).toHaveLength(16);
+    expect(told([], keyring)?.acceptance?.signer).toBe(cy.key);
+    expect(told([], withDeclined(keyring, rootOf(offer)))?.acceptance).toBeUndefined();
+  });
+
+  test('[LOCK9] its acceptances go only to those who follow none of its locks; the founder’s locks have none', () => {
+    const accepted = [receipt(cy, offer)];
+    const given = (have: readonly Lock[]) =>
+      new Notes()
+        .answers('', { have: have.map(({ batch }) => batch.id), locks: [] }, [offer], accepted)
+        .flatMap(({ locks }) => locks).length;
+    expect([given([]), given([first]), given([offer])]).toEqual([2, 2, 0]);
+    expect(acceptancesOf(holder(cy), [offer], accepted)).toEqual(accepted);
+    expect(acceptancesOf(holder(cy), [first], [receipt(cy, first)])).toEqual([]);
   });
 });
 

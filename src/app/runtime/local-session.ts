@@ -568,7 +568,7 @@ export class LocalSession implements SpaceSession {
   }
 
   async unsharedWords(): Promise<readonly UnsharedWords[]> {
-    return (await load.unsharedWords()).unsharedWords(this, this.#place.replicaConfig);
+    return (await load.unsharedWords()).unsharedWords(this, this.#driver, this.#place.replicaConfig);
   }
 
   async vault() {

@@ -9,7 +9,9 @@ import type { IdRange } from '../../crdt/text/messages.ts';
 import { shownPlaces } from '../../crdt/text/shown-places.ts';
 import type { Text } from '../../crdt/text/text.ts';
 import { editsIn, type Edit } from '../../replica/documents/edits-in.ts';
+import type { ReplicaDriver } from '../../replica/replica-driver.ts';
 import { reopenOwnReplica, type TabConfig } from '../../space/tab/own-replica.ts';
+import { until } from '../../space/until.ts';
 import { IndexedDbStore } from '../../storage/indexeddb/indexeddb-store.ts';
 import { nobleCrypto } from '../../sync/crypto.ts';
 import { readCatalogue } from '../documents/catalogue.ts';
@@ -17,14 +19,12 @@ import { titleOf, untitledOf } from '../documents/titles.ts';
 import type { UnsharedWords } from '../session/space-session.ts';
 import type { LocalSession } from './local-session.ts';
 
-const pollMs = 100;
-
 export async function unsharedWords(
   session: LocalSession,
+  driver: ReplicaDriver,
   config: Omit<TabConfig, 'keys' | 'gate'>,
 ): Promise<readonly UnsharedWords[]> {
-  while (session.replica.verification.type === 'reading' && !session.isClosed)
-    await new Promise(resolve => setTimeout(resolve, pollMs));
+  await until(driver, () => driver.replica.verification.type !== 'reading');
   const { replica, keys, catalogue, firstPage } = session;
   const inserted = insertedBy(replica.gate?.ownAside().flatMap(editsIn) ?? []);
   if (inserted.size === 0) return [];

@@ -128,7 +128,7 @@ export class Deeds {
     const world = this.#world;
     const key = tab.under.length === 1 ? this.#keyOf(tab, true) : undefined;
     if ((tab.replica.gate !== undefined && key === undefined) || tab.replica.past() !== 'here') return false;
-    const batches = [...tab.replica.batchesBeyond(new Map())];
+    const [batches, { under }] = [[...tab.replica.batchesBeyond(new Map())], tab];
     const take = (): void => {
       const restored = world.tab(to);
       if (restored === undefined) world.at(world.nowMs + retryMs, take);
@@ -139,7 +139,7 @@ export class Deeds {
       world.saw('backupsRestored');
       if (key === undefined)
         this.#give(world.device(to), { firstSecret: bytesIn(tab.secret), keyring: emptyKeyring });
-      else this.#openLink(world.device(to), key).invitedTo = tab.under;
+      else this.#openLink(world.device(to), key).invitedTo = under;
       take();
     });
     return true;

@@ -38,6 +38,7 @@ import {
   type Succession,
   type LockTransition,
 } from '../../sync/locks/succession.ts';
+import { until } from '../until.ts';
 import { candidatesIn } from './candidates.ts';
 import { deviceOf, lockStateOf } from './lock-state.ts';
 import type { Candidate, Locks, LockState, NewLock } from './locks.ts';
@@ -215,7 +216,7 @@ export class SpaceLocks implements Locks {
     // The lock is in the log now, and cannot be refused any more. The device follows it like any
     // other once the disk has it; if the disk refuses, the status says so and it is tried again.
     const isRefused = () => replica.status().keeping.type === 'not-kept';
-    while (!hasMoved() && !isRefused()) await pause(lookEveryMs);
+    await until(driver, () => hasMoved() || isRefused());
     return { ok: true };
   }
 
@@ -407,7 +408,7 @@ export class SpaceLocks implements Locks {
     if (replica.isAsking) driver.step({ type: 'online', online: false });
     while (change && this.#isOpen() && (await keep(change).catch(() => undefined)) === undefined)
       await pause(retryMs);
-    while (this.#isOpen() && replica.status().keeping.type !== 'kept') await pause(lookEveryMs);
+    await until(driver, () => replica.status().keeping.type === 'kept');
     if (this.#isOpen()) reopen();
   }
 

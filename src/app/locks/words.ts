@@ -194,8 +194,6 @@ export const words = {
     without: (names: readonly string[]): string => `Without: ${names.join(', ')}.`,
     caution: (name: string): string =>
       `Anyone here can ask this, under any name, so check with ${name} first. If you go along, only that device can remove people, and those left out get no more of your changes.`,
-    notListed: (name: string): string =>
-      `This device isn’t among them. To follow, ask ${name} for a new link.`,
     yes: 'Go along',
     no: 'Not me',
     /** `name`: undefined if this device did it. */

@@ -117,8 +117,6 @@ export class WsLocks extends LitElement {
     const who = nameOf(name);
     const answer = (goesAlong: boolean) => () => void session.locks().then(locks => locks.answer(goesAlong));
     const says = words.offer(who, devices.length);
-    if (!devices.includes(session.deviceId))
-      return line([says, words.notListed(who)], this.#button(all.close, answer(false)));
     const out = session
       .status()
       .devices.map(({ deviceId }) => deviceId)

@@ -42,7 +42,8 @@ import { words } from './words.ts';
 
 const lookEveryMs = 2000;
 
-type Session = SpaceSession & Pick<KeptSpace, 'replica' | 'keys'>;
+type Session = SpaceSession &
+  Pick<KeptSpace, 'replica' | 'keys'> & { readonly lazyLocks: { reread(): Promise<void> } };
 
 const vaults = new WeakMap<SpaceSession, VaultSession>();
 
@@ -83,6 +84,12 @@ class LocalVault implements VaultSession {
       },
       device,
       notes: this.#notes,
+      isKeyReplaced: async () => {
+        await session.lazyLocks.reread();
+        // A visit that was ended is no failure, so the next one is not put off.
+        if (!this.#mayWrite()) this.#leave();
+        return !this.#mayWrite();
+      },
       take: sealed => storage.take(new Blob([sealed])),
       entry: {
         get: () => catalogue.document.root.get(entryKey),

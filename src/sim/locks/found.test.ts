@@ -85,7 +85,10 @@ test('[LOCK2] what Cy wrote offline stayed aside, since the certificate of its l
 
 test('[LOCK19] a tab that slept through its device’s lock woke beside Eli, and gave him what it wrote', () => {
   const sleeper = eli + 1;
-  const groups = [[sleeper, eli], [ana, bo, cy]];
+  const groups = [
+    [sleeper, eli],
+    [ana, bo, cy],
+  ];
   for (const type of ['offline', 'freeze'] as const) {
     const faults = [
       [2500, 2000, { type, node: sleeper }],

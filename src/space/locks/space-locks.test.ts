@@ -171,7 +171,9 @@ test('the candidates say by which link each came and what it last wrote, and one
   bo.write('ke.');
   await ana.reads('Bo brings cake.');
   const { locks } = ana.space;
-  expect(await locks.candidates()).toMatchObject([{ link: undefined, wasKept: false, lastEdit: { text: 'Bo brings cake.' } }]);
+  expect(await locks.candidates()).toMatchObject([
+    { link: undefined, wasKept: false, lastEdit: { text: 'Bo brings cake.' } },
+  ]);
   expect(await locks.lock({ stay: [], leave: [], name: 'Ana' })).toEqual({ ok: false, reason: 'new-device' });
   await Promise.all([ana.locks(() => true), bo.follows()]);
 

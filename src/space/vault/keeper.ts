@@ -47,6 +47,8 @@ export interface KeptSpace {
     batchesBeyond(clock: ReadonlyVectorClock): Iterable<Uint8Array>;
   };
   readonly take: Take;
+  /** Whether another tab has given the device a new key since this one last looked (LOCK19). */
+  readonly isKeyReplaced?: () => Promise<boolean>;
   /** The value `vault` in the root of the catalogue. */
   readonly entry: { get(): unknown; set(value: Uint8Array): void };
   /** `set` changes the fields that it is given. */
@@ -188,6 +190,7 @@ async function fill(space: KeptSpace, visit: Visit): Promise<Listing> {
   if (sealed.length > vaultFileBytesMax) throw new KeeperStopped('too-large');
   const name = toHex(new Uint8Array(await crypto.subtle.digest('SHA-256', sealed)));
   const file = { name, isWhole: plan.type === 'whole', bytes: sealed.length };
+  if (await space.isKeyReplaced?.()) throw new KeeperStopped('not-kept');
   await visit.put(file, sealed);
   space.notes.set({ receipt: receiptAfter(receipt, file, own, Date.now()) });
   return tidied(visit);

@@ -4,10 +4,27 @@ import type { Keyring } from '../../base/keyring.ts';
 import { rootOf } from './access.ts';
 import { Club, seedOf, type Device } from './club.model.ts';
 import { HeardRecords, newsOf } from './heard.ts';
-import { emptyKeyring, keyOf, newsIn, withNews, withDeclined, withLink, withMove, withRecords } from './keyring.ts';
+import {
+  emptyKeyring,
+  keyOf,
+  newsIn,
+  withNews,
+  withDeclined,
+  withLink,
+  withMove,
+  withRecords,
+} from './keyring.ts';
 import { Notes } from './notes.ts';
 import { readRecord, type Lock, type Receipt } from './records.ts';
-import { acceptancesOf, leftBehindOf, moveOf, successionOf, type Holder, type Succession, type LockTransition } from './succession.ts';
+import {
+  acceptancesOf,
+  leftBehindOf,
+  moveOf,
+  successionOf,
+  type Holder,
+  type Succession,
+  type LockTransition,
+} from './succession.ts';
 
 const club = new Club();
 const [ana, bo, cy, eli] = ['Ana', 'Bo', 'Cy', 'Eli'].map(name => club.device(name)) as [
@@ -110,12 +127,17 @@ describe('an offer that leaves a device out', () => {
   function told(records: readonly (Lock | Receipt)[], keyring = emptyKeyring) {
     const heard = new HeardRecords(club, club.spaceId);
     for (const record of newsIn(club.crypto, club.spaceId, keyring)) heard.add(record);
-    heard.hear(records.map(({ batch }) => batch.bytes), signer => signer !== eli.key);
+    heard.hear(
+      records.map(({ batch }) => batch.bytes),
+      signer => signer !== eli.key,
+    );
     return leftBehindOf(holder(ana, keyring), heard.locks, heard.receipts);
   }
 
   test('[LOCK20] is accepted only by the signed receipt of another known writer', () => {
-    const forged = readRecord(eli.record({ type: 'receipt', signer: cy.key, under: [offer.batch.id] })) as Receipt;
+    const forged = readRecord(
+      eli.record({ type: 'receipt', signer: cy.key, under: [offer.batch.id] }),
+    ) as Receipt;
     const other = club.lock(cy, [ana], [], older(1));
     const worthless = [receipt(bo, offer), receipt(eli, offer), forged, other, receipt(cy, other)];
     expect(told([offer, ...worthless])).toMatchObject({ lock: { signer: bo.key }, acceptance: undefined });

@@ -176,7 +176,7 @@ for (const tabs of [12, 16])
       // Killed: its renderer is gone, and says nothing.
       const shown = await barOf(first);
       const victimIndex = writers.findIndex(
-        (_, index) => ![0, 7, 9, tabs - 2, tabs - 1].includes(index) && shown.includes(`P${String(index)}`),
+        (_, index) => index > 0 && index < tabs - 2 && shown.includes(`P${String(index)}`),
       );
       const victim = writers[victimIndex];
       if (victim === undefined) throw new Error('nobody');
@@ -212,8 +212,8 @@ for (const tabs of [12, 16])
       await expect.poll(() => barOf(first)).not.toContain(victimName);
 
       // A reload: one person, the same.
-      const reloaded = writers[7];
-      if (reloaded === undefined) throw new Error('nobody');
+      const [, reloaded, left] = rest as [Writer, Writer, Writer];
+      const reloadedName = `P${String(writers.indexOf(reloaded))}`;
       const reloadedId = await reloaded.replicaId();
       await reloaded.page.reload();
       await reloaded.ready();
@@ -224,12 +224,10 @@ for (const tabs of [12, 16])
         if (writer !== reloaded)
           expect(peers.filter(({ replicaId }) => replicaId === reloadedId).length).toBe(1);
       }
-      await expect.poll(async () => (await lineOf(first, 'P7')).words).toMatch(/^Here/);
-      expect((await lineOf(first, 'P7')).count).toBe(1);
+      await expect.poll(async () => (await lineOf(first, reloadedName)).words).toMatch(/^Here/);
+      expect((await lineOf(first, reloadedName)).count).toBe(1);
 
       // A person who left stays away: after rounds of gossip, and when all others have reloaded.
-      const left = writers[9];
-      if (left === undefined) throw new Error('nobody');
       const leftId = await left.replicaId();
       await left.page.close();
       const others = rest.filter(writer => writer !== left);

@@ -138,6 +138,8 @@ export default defineConfig({
             'lit',
             'lit/decorators.js',
             'lit/directives/guard.js',
+            'lit/directives/keyed.js',
+            'lit/directive.js',
             'lit/directives/join.js',
             'lit/directives/live.js',
             'lit/directives/repeat.js',

@@ -25,10 +25,19 @@ export const base = css`
     list-style: none;
   }
   button,
-  input {
+  input,
+  textarea {
     font: inherit;
     color: inherit;
     letter-spacing: inherit;
+  }
+  :where(.text-field) {
+    display: block;
+    margin: 0;
+    overflow: hidden;
+    align-content: center;
+    field-sizing: content;
+    resize: none;
   }
   button {
     background: none;

@@ -138,6 +138,11 @@ export class Line {
     for (const { driver } of this.ends) driver.step({ type: 'link-up', linkId });
   }
 
+  disconnect(): void {
+    this.#isUp = false;
+    for (const { driver } of this.ends) driver.step({ type: 'link-down', linkId, reason: 'closed' });
+  }
+
   /** Runs until `done`, and returns how many round trips passed. */
   roundTripsUntil(done: () => boolean): number {
     const beganMs = this.nowMs;

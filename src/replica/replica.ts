@@ -116,6 +116,10 @@ export class Replica {
   get delivered(): Deliveries {
     return this.#parts.log.delivered;
   }
+  /** The delivered batches that no other batch builds on. */
+  get frontier(): Iterable<BatchId> {
+    return this.#parts.log.frontier;
+  }
   /**
    * Whether everything delivered from this place on is in memory. Ask before you look back. If it
    * is not, it is read back from the disk; effect `status-changed` comes when that is done, and it
@@ -331,7 +335,7 @@ export class Replica {
   closeSeam({ documentId, at, before, insert }: Seam): readonly Effect[] {
     if (this.isReader) return [];
     const caret = this.#parts.carets.ownIn(documentId);
-    this.#parts.delivery.documents.insertBefore(documentId, before, insert);
+    this.#parts.delivery.documents.insertBefore(documentId, before ?? at, insert);
     if (caret !== undefined) this.#parts.carets.ownTyped(caret, [{ from: at, to: at, insert }]);
     return this.#edited();
   }

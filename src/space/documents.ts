@@ -87,7 +87,14 @@ export class TextSession {
     this.tell(changes, undefined);
     this.#documents.wrote(this.documentId);
   }
-  /** The same, with the smallest change that puts `insert` there. */
+  /** The same for text that nobody typed here, which undo therefore leaves alone. */
+  insertUntracked(at: number, insert: string): void {
+    if (this.isReadOnly) return;
+    this.#driver.closeSeam({ documentId: this.documentId, at, insert });
+    this.tell([{ from: at, to: at, insert }], undefined);
+    this.#documents.wrote(this.documentId);
+  }
+  /** Like `write`, with the smallest change that puts `insert` there. */
   replace(from: number, to: number, insert: string): void {
     const changes = changesBetween(this.#text.slice(from, to), insert);
     this.write(changes.map(change => ({ ...change, from: from + change.from, to: from + change.to })));

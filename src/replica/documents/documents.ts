@@ -214,9 +214,13 @@ export class Documents {
     if (isApart) undo.closeGroup();
   }
 
-  /** Inserts text that no person typed, just before this character, so no undo takes it back. */
-  insertBefore(documentId: DocumentId, id: OpId, insert: string): void {
-    this.#note(documentId, this.text(documentId).localInsertBefore(id, insert));
+  /** Inserts text that no person typed, before a character or an index, so no undo takes it back. */
+  insertBefore(documentId: DocumentId, place: OpId | number, insert: string): void {
+    const text = this.text(documentId);
+    this.#note(
+      documentId,
+      typeof place === 'number' ? text.localInsert(place, insert) : text.localInsertBefore(place, insert),
+    );
   }
 
   /**

@@ -69,7 +69,11 @@ export class Persons {
   readonly #persons = new Map<DeviceId, readonly DeviceId[]>();
 
   /** `founder`: who has begun the group. */
-  constructor(versions: readonly Version[], founder: DeviceId | undefined, readable: Readable) {
+  constructor(
+    versions: readonly Pick<Version, 'key' | 'value' | 'createdRevision'>[],
+    founder: DeviceId | undefined,
+    readable: Readable,
+  ) {
     const threads: Thread[] = [];
     const questions: Question[] = [];
     const cuts: Cut[] = [];

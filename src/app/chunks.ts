@@ -35,6 +35,8 @@ export const load = {
   // Once the page is shown and can be written on.
   beside: () => import('./workspace/beside.ts'),
   agreement: () => import('./runtime/agreement.ts'),
+  /** Once the log has a second author. */
+  upkeep: () => import('./runtime/upkeep.ts'),
   tools: () => import('./workspace/tools.ts'),
   clipboard: () => import('./clipboard/clipboard.ts'),
   writingAids: () => import('./page/writing-aids.ts'),
@@ -48,6 +50,8 @@ export const load = {
   author: () => Promise.all([import('./history/ws-author.ts'), loadTimeline()]),
   comments: () => import('./comments/ws-comments.ts'),
   doctor: () => import('./network/ws-doctor.ts'),
+  /** Renaming, in the list, a document that people may have voted or booked in. */
+  editing: () => import('./documents/editing.ts'),
   files: () => import('./files/files.ts'),
   find: () => import('./editor/find.ts'),
   /** With the first lecture. */

@@ -10,13 +10,13 @@ import {
   addPlaces,
   addWish,
   confirmedOf,
-  deleteBookable,
   readBookings,
-  restoreBookable,
+  sheetTree,
   withdrawWish,
   type Bookable,
 } from './booking-sheet.ts';
 import { bookingsAsMarkdown } from '../app/documents/bookings/content.ts';
+import { restoreNode, trashNode } from '../app/documents/edits.ts';
 
 const sheetId = 'e'.repeat(32) as DocumentId;
 const device = (n: number) => n.toString(16).padStart(32, '0') as DeviceId;
@@ -65,7 +65,9 @@ test('there are more places later and never fewer; what is deleted keeps its wis
         random: random(2),
       }),
   );
-  bo.transact(() => deleteBookable(bo, balcony.id, 'Bo'));
+  bo.transact(() =>
+    trashNode(bo.tree(sheetTree), balcony.id, { deviceId: device(2), name: 'Bo', colour: 1 }),
+  );
   syncAll(ana, bo);
   const sheet = readBookings(bo, sheetId);
   expect(sheet.bookables.map(({ title }) => title)).toEqual(['Saturday 10:00']);
@@ -74,10 +76,10 @@ test('there are more places later and never fewer; what is deleted keeps its wis
 
 test('what was deleted is brought back to its place, with the same name for the group', () => {
   const { ana, bo, slot } = hall();
-  bo.transact(() => deleteBookable(bo, slot.id, 'Bo'));
+  bo.transact(() => trashNode(bo.tree(sheetTree), slot.id, { deviceId: device(2), name: 'Bo', colour: 1 }));
   syncAll(ana, bo);
   expect(readBookings(ana, sheetId).deleted).toMatchObject([{ resource: slot.resource, by: 'Bo' }]);
-  ana.transact(() => restoreBookable(ana, slot.id));
+  ana.transact(() => restoreNode(ana.tree(sheetTree), slot.id, false));
   syncAll(ana, bo);
   const { bookables, deleted } = readBookings(bo, sheetId);
   expect(bookables.map(({ title }) => title)).toEqual(['Saturday 10:00', 'Balcony']);

@@ -70,7 +70,8 @@ export interface BookingSheet {
   readonly wishes: readonly Wish[];
 }
 
-const nodes = (document: Document) => document.tree('bookables');
+export const sheetTree = 'bookables';
+const nodes = (document: Document) => document.tree(sheetTree);
 const resourceOf = (documentId: DocumentId, key: string): string => `${documentId}/${key}`;
 
 function placesOf(value: Value | undefined): number {
@@ -178,33 +179,10 @@ export function addBookable(
   );
 }
 
-export function renameBookable(document: Document, bookable: OpId, title: string): void {
-  const tree = nodes(document);
-  if (!tree.isDeleted(bookable)) tree.set(bookable, 'title', cleanTitle(title));
-}
-
 /** More of them; there are never fewer, since someone may have the last one. */
 export function addPlaces(document: Document, { id, places }: Bookable, more: number): void {
   const tree = nodes(document);
   if (!tree.isDeleted(id)) tree.set(id, 'places', placesOf(places + more));
-}
-
-/** What was booked of it stays decided, and counts again if someone brings it back. */
-export function deleteBookable(document: Document, bookable: OpId, by: string): void {
-  const tree = nodes(document);
-  const spot = tree.spotOf(bookable);
-  if (spot === undefined || tree.isDeleted(bookable)) return;
-  tree.set(bookable, 'by', by);
-  tree.set(bookable, 'was', spot.index);
-  tree.delete(bookable);
-}
-/** To where it was, as far as that is still there. */
-export function restoreBookable(document: Document, bookable: OpId): void {
-  const tree = nodes(document);
-  if (!tree.isDeleted(bookable)) return;
-  const [was, count] = [tree.get(bookable, 'was'), tree.countIn('root')];
-  const index = typeof was === 'number' && was >= 0 && was < count ? Math.floor(was) : count;
-  tree.move(bookable, { parent: 'root', index });
 }
 
 /** `random`: 8 bytes, or the name that a place in hand has. */

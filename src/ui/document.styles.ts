@@ -26,7 +26,6 @@ export const documentStyles = css`
     color: var(--ink);
     font: 600 32px/40px var(--read);
     letter-spacing: -0.012em;
-    text-overflow: ellipsis;
   }
   .name::placeholder {
     color: var(--ink-3);
@@ -46,11 +45,12 @@ export const documentStyles = css`
   .add {
     width: 100%;
     min-height: 32px;
-    padding: 0 8px;
+    padding: 4px 8px;
     border: 1px solid transparent;
     border-radius: var(--radius);
     background: none;
     font-size: 14px;
+    line-height: 20px;
   }
   .add::placeholder {
     color: var(--ink-3);
@@ -63,9 +63,101 @@ export const documentStyles = css`
     border-color: var(--line-control);
     background: var(--sheet);
   }
+  .trace {
+    margin-top: 8px;
+    padding-left: 10px;
+    border-left: 2px solid var(--waiting);
+    color: var(--ink-2);
+    font-size: 14px;
+    line-height: 20px;
+    overflow-wrap: anywhere;
+  }
+  .own-name {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: 4px 12px;
+    margin-top: 16px;
+    color: var(--ink-2);
+  }
+  .own-name textarea {
+    flex: 1 1 8em;
+    min-width: 0;
+    min-height: 44px;
+    padding: 4px 10px;
+    border: 1px solid var(--line-control);
+    border-radius: var(--radius);
+    background: var(--sheet);
+    color: var(--ink);
+    font-size: 16px;
+  }
+  .trash {
+    margin-top: 16px;
+    font-size: 14px;
+    line-height: 20px;
+  }
+  .trash summary {
+    width: max-content;
+    color: var(--ink-2);
+    line-height: 28px;
+    cursor: pointer;
+  }
+  .trash li {
+    display: flex;
+    align-items: start;
+    justify-content: space-between;
+    gap: 12px;
+    padding: 8px 0;
+    border-top: 1px solid var(--line-soft);
+    overflow-wrap: anywhere;
+  }
+  .trash p {
+    color: var(--ink-2);
+    white-space: pre-line;
+  }
+  .trash .by {
+    color: var(--ink-3);
+    font-size: 13px;
+  }
+  .undo-notice p {
+    position: fixed;
+    left: 50%;
+    bottom: 68px;
+    z-index: 1;
+    translate: -50% 0;
+    display: flex;
+    align-items: center;
+    gap: 4px;
+    width: max-content;
+    max-width: calc(100% - 32px);
+    padding: 4px 6px 4px 14px;
+    border: 1px solid var(--line-control);
+    border-radius: var(--radius-2);
+    background: var(--paper);
+    font-size: 14px;
+    line-height: 20px;
+    overflow-wrap: anywhere;
+  }
+  .undo-notice button {
+    display: grid;
+    flex: none;
+    place-items: center;
+    min-height: 28px;
+    padding: 0 6px;
+    color: var(--ink-3);
+  }
+  .undo-notice .link {
+    color: var(--thread);
+    font-weight: 600;
+  }
   @media (pointer: coarse), (max-width: 699px) {
-    .add {
+    .add,
+    .undo-notice button {
+      min-width: 44px;
       min-height: 44px;
+    }
+    .trash summary {
+      line-height: 44px;
     }
   }
   @media (max-width: 699px) {

@@ -48,7 +48,6 @@ export interface CommentThread {
   readonly quote: string;
   /** Older versions stored none. */
   readonly context?: QuoteContext | undefined;
-  /** There is at least one. */
   readonly comments: readonly Comment[];
   readonly resolved: boolean;
 }
@@ -57,8 +56,12 @@ const threads = (document: Document) => document.map('comments');
 
 /**
  * In the order of their ids, which has no meaning: a list on the screen sorts them by their places.
+ * A thread whose comments are all deleted is left out, unless `isKept`.
  */
-export function readThreads(document: Document): readonly CommentThread[] {
+export function readThreads(
+  document: Document,
+  isKept: (id: string) => boolean = () => false,
+): readonly CommentThread[] {
   return threads(document)
     .keys()
     .filter(isId)
@@ -70,7 +73,7 @@ export function readThreads(document: Document): readonly CommentThread[] {
       const comments = list.toArray().flatMap((value, at) => commentFrom(list.idAt(at), value));
       const quote = textValue(map.get('quote'), quoteLengthMax);
       const context = contextFrom(map.get('context'));
-      return comments.length === 0
+      return comments.length === 0 && !isKept(id)
         ? []
         : [{ id, anchor, quote, context, comments, resolved: map.get('resolved') === true }];
     });

@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest';
 import { page, userEvent } from 'vitest/browser';
-import { beginThread, readThreads } from './comments.ts';
+import { beginThread, deleteComment, readThreads, setResolved, type CommentThread } from './comments.ts';
 import { documentOf, syncAll } from '../../crdt/document/shared.testing.ts';
 import { accessibilityFaults } from '../testing/axe.ts';
 import { PlainSession } from '../testing/plain-session.ts';
 import { peer, status } from '../testing/plain-status.ts';
 import { screenForEach } from '../testing/screen.ts';
-import { focused } from '../testing/focus.ts';
+import { expectFocus, focused } from '../testing/focus.ts';
 import { showSpace } from '../shell.ts';
 
 const root = screenForEach();
@@ -114,4 +114,39 @@ test('two documents that met say the same of their threads', async () => {
   const theirs = documentOf('c3');
   syncAll(mine, theirs);
   expect(readThreads(theirs)).toEqual(readThreads(mine));
+});
+
+describe('an unsent text', () => {
+  const reload = (): void => {
+    const fresh = Object.assign(document.createElement('ws-space'), { session });
+    root().querySelector('ws-space')?.replaceWith(fresh);
+  };
+
+  test('of a new comment is back after a reload, on the same words', async () => {
+    await open();
+    await userEvent.keyboard('{Control>}{End}{/Control}{Shift>}{ArrowLeft>6/}{F2}{/Shift}');
+    await page.getByRole('textbox', { name: 'Your comment' }).fill('Ours or theirs?');
+    reload();
+    await expect.element(page.getByRole('textbox', { name: 'Your comment' })).toHaveValue('Ours or theirs?');
+    await page.getByRole('button', { name: 'Comment', exact: true }).click();
+    expect(threads().find(({ quote }) => quote === 'table.')?.comments[0]?.text).toBe('Ours or theirs?');
+  });
+
+  test('of a reply stays when someone resolves the thread or deletes its comment, and after a reload', async () => {
+    await open();
+    await page.getByRole('tab', { name: 'Comments' }).click();
+    await page.getByRole('button', { name: 'Reply' }).click();
+    const reply = page.getByRole('textbox', { name: 'Reply' });
+    await expectFocus(reply);
+    await userEvent.keyboard('The early');
+    const [{ id, comments }] = threads() as [CommentThread];
+    const values = session.valuesOf(session.firstPage);
+    values.transact(document => setResolved(document, id, true));
+    await userEvent.keyboard(' one');
+    values.transact(document => deleteComment(document, id, comments[0]!.id));
+    reload();
+    await expect.element(reply).toHaveValue('The early one');
+    await page.getByRole('button', { name: 'Send' }).click();
+    expect(threads()).toMatchObject([{ resolved: false, comments: [{ text: 'The early one' }] }]);
+  });
 });

@@ -20,7 +20,7 @@ import {
   type Words,
 } from './comments.ts';
 import { icons } from '../../ui/all-icons.ts';
-import type { PageSession, SpaceSession, TextAnchor, ValuesSession } from '../session/space-session.ts';
+import type { PageSession, SpaceSession, ValuesSession } from '../session/space-session.ts';
 import type { Profile } from '../../replica/peers/profile.ts';
 import { base } from '../../ui/base.styles.ts';
 import { tell } from '../../ui/tell.ts';
@@ -31,13 +31,11 @@ import { keyNames } from '../../ui/keys.ts';
 import { words } from './words.ts';
 import { styles } from './ws-comments.styles.ts';
 import { contextOf, placeOfThread } from './thread-place.ts';
+import type { DocumentId } from '../../base/ids.ts';
+import { draftOf, storeDraft } from '../../ui/drafts.ts';
+import { draftField, submitDraft } from '../../ui/field.ts';
+import { commentDraftId, type Draft } from './comment-drafts.ts';
 import '../people/ws-avatar.ts';
-
-/** A thread that somebody is about to begin. */
-export interface Draft {
-  readonly anchor: TextAnchor;
-  readonly quote: string;
-}
 
 interface Placed extends CommentThread {
   /** Undefined if nothing of its text is left. */
@@ -59,6 +57,7 @@ const placesOf = (threads: readonly Placed[]): string =>
 export class WsComments extends LitElement {
   static override styles = [base, panelStyles, styles];
 
+  @property({ attribute: false }) documentId: DocumentId | undefined;
   @property({ attribute: false }) page: PageSession | undefined;
   @property({ attribute: false }) values: ValuesSession | undefined;
   @property({ attribute: false }) session:
@@ -72,6 +71,8 @@ export class WsComments extends LitElement {
   #timer: number | undefined;
   /** The places of the threads when they were last drawn. */
   #places = '';
+  /** The open thread, if it was already resolved when it was opened. */
+  #amongResolved: string | undefined;
 
   constructor() {
     super();
@@ -97,8 +98,11 @@ export class WsComments extends LitElement {
 
   protected override willUpdate(changed: PropertyValues<this>): void {
     if (this.values !== undefined) this.#controller.follow(this.values);
-    if (changed.has('thread') && this.#threads().some(({ id, resolved }) => id === this.thread && resolved))
-      this.resolvedShown = true;
+    if (!changed.has('thread')) return;
+    this.#amongResolved = this.#threads().find(
+      ({ id, resolved }) => id === this.thread && resolved && !this.#hasDraft(id),
+    )?.id;
+    if (this.#amongResolved !== undefined) this.resolvedShown = true;
   }
   protected override updated(changed: PropertyValues<this>): void {
     if (!changed.has('thread') || this.thread === undefined) return;
@@ -112,13 +116,16 @@ export class WsComments extends LitElement {
   #threads(): readonly Placed[] {
     const { page, values } = this;
     if (page === undefined || values === undefined) return [];
-    const placed = readThreads(values.document).map((thread): Placed => {
+    const placed = readThreads(values.document, id => this.#hasDraft(id)).map((thread): Placed => {
       return { ...thread, at: placeOfThread(page, thread)?.from };
     });
     const first = ({ comments }: Placed): number => comments[0]?.wallMs ?? 0;
     return placed.sort((a, b) => (a.at ?? Infinity) - (b.at ?? Infinity) || first(a) - first(b));
   }
 
+  #hasDraft(thread: string): boolean {
+    return draftOf(commentDraftId(this.documentId, thread)) !== '';
+  }
   get #isReader(): boolean {
     return this.session?.isReader === true;
   }
@@ -145,14 +152,15 @@ export class WsComments extends LitElement {
     this.#read(id);
   }
 
-  /** A field to write in: one line that grows. Calls `send` with its text. */
-  #box(label: string, action: string, send: (text: string) => void, cancel: () => void): TemplateResult {
-    const submit = (form: HTMLFormElement): void => {
-      const box = form.elements.namedItem('words') as HTMLTextAreaElement;
-      const text = box.value.trim();
-      if (text === '') return;
-      box.value = '';
-      send(text);
+  /** The field for a reply to `thread`, or for a new comment. Escape keeps its text, Cancel drops it. */
+  #box(thread: string | undefined, send: (text: string) => void, close: () => void): TemplateResult {
+    const id = commentDraftId(this.documentId, thread);
+    const [label, action] = thread === undefined ? [words.yours, words.comment] : [words.reply, words.send];
+    const submit = (form: HTMLFormElement): void => submitDraft(form.querySelector('textarea'), send);
+    const cancel = (): void => {
+      storeDraft(id, '');
+      this.requestUpdate();
+      close();
     };
     return html`<form
       @submit=${(event: SubmitEvent) => {
@@ -167,17 +175,16 @@ export class WsComments extends LitElement {
         if (event.key === 'Escape') {
           event.preventDefault();
           event.stopPropagation();
-          cancel();
+          close();
         }
       }}
     >
-      <textarea
-        name="words"
-        rows="1"
-        aria-label=${label}
-        placeholder=${label === words.reply ? words.replyHere : label}
-        maxlength=${commentLengthMax}
-      ></textarea>
+      ${draftField(id, {
+        label,
+        placeholder: thread === undefined ? label : words.replyHere,
+        lengthMax: commentLengthMax,
+        isMultiline: true,
+      })}
       <div class="actions">
         <button type="submit" class="button primary">${action}</button>
         <button type="button" class="button quiet" @click=${cancel}>${words.cancel}</button>
@@ -240,10 +247,9 @@ export class WsComments extends LitElement {
         )}
       </ul>
       ${
-        isRead && !this.#isReader
+        (isRead || this.#hasDraft(id)) && !this.#isReader
           ? this.#box(
-              words.reply,
-              words.send,
+              id,
               said => this.#transact(document => reply(document, id, this.#words(said))),
               () => this.#read(undefined),
             )
@@ -269,8 +275,11 @@ export class WsComments extends LitElement {
   override render(): TemplateResult {
     const threads = this.#threads();
     this.#places = placesOf(threads);
-    const open = threads.filter(({ resolved }) => !resolved);
-    const resolved = threads.filter(thread => thread.resolved);
+    // A thread stays where it is while a reply is being written, even if someone resolves it.
+    const open = threads.filter(
+      ({ id, resolved }) => !resolved || (this.#hasDraft(id) && id !== this.#amongResolved),
+    );
+    const resolved = threads.filter(thread => !open.includes(thread));
     const nowMs = Date.now();
     const [before, after] = words.howTo;
     const [keys = []] = keyNames('Shift+F2');
@@ -288,8 +297,7 @@ export class WsComments extends LitElement {
         : html`<div class="draft">
             <p class="quote"><q>${this.draft.quote.slice(0, quoteShown)}</q></p>
             ${this.#box(
-              words.yours,
-              words.comment,
+              undefined,
               text => this.#begin(text),
               () => tell(this, 'draft-ended'),
             )}

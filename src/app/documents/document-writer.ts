@@ -7,7 +7,7 @@ import type { DocumentId } from '../../base/ids.ts';
 import type { OpId } from '../../crdt/context.ts';
 import type { Document } from '../../crdt/document/document.ts';
 import { whenIdle } from '../../space/tab/when-idle.ts';
-import { addCard, addColumn, beginBoard, readBoard, setNote, setOnIt, setTags } from './board/board.ts';
+import { addCard, addColumn, beginBoard, fillCard, readBoard } from './board/board.ts';
 import { words as boardWords } from './board/words.ts';
 import { addBookable, placesMax } from '../../bookings/booking-sheet.ts';
 import type { DocumentKind } from './by-kind.ts';
@@ -70,10 +70,8 @@ async function addAll<T>(
 
 function addIncomingCard(document: Document, column: OpId, card: IncomingCard): void {
   const id = addCard(document, column, card.title);
-  if (id === undefined) return;
-  if (card.note !== '') setNote(document, id, card.note);
-  if (card.tags.length > 0) setTags(document, id, card.tags);
-  for (const name of card.people) setOnIt(document, id, { name, colour: 1 }, true);
+  const people = card.people.map(name => ({ name, colour: 1 }));
+  if (id !== undefined) fillCard(document, id, { ...card, people });
 }
 
 const cardOf = (item: ListItem): IncomingCard => ({

@@ -7,10 +7,8 @@ import type { ReactiveControllerHost } from 'lit';
 import { lockNote, newDocumentId, type DocumentId } from '../../base/ids.ts';
 import {
   addDocument,
-  nameSpace,
   placeDocument,
   removeDocument,
-  renameDocument,
   restoreDocument,
   type Catalogue,
   type CatalogueEntry,
@@ -29,10 +27,6 @@ import { titleOf, untitledOf } from './titles.ts';
 import { afterFrame } from '../../ui/after-frame.ts';
 import { Following } from '../../ui/following.ts';
 
-interface Renamed {
-  readonly documentId: DocumentId;
-  readonly title: string;
-}
 interface Moved {
   readonly documentId: DocumentId;
   /** Undefined: move it to the end. */
@@ -41,9 +35,7 @@ interface Moved {
 
 declare global {
   interface HTMLElementEventMap {
-    'space-named': CustomEvent<string>;
     'document-chosen': CustomEvent<ListedDocument>;
-    'document-renamed': CustomEvent<Renamed>;
     'document-moved': CustomEvent<Moved>;
     'document-restored': CustomEvent<DocumentId>;
     /** The first line of the shown page changed. A page without a title goes by that line. */
@@ -119,14 +111,9 @@ export class DocumentsController {
 
   constructor(host: ReactiveControllerHost & HTMLElement) {
     this.#host = host;
-    host.addEventListener('space-named', ({ detail }) => this.#nameSpace(detail));
     host.addEventListener('document-chosen', ({ detail }) => this.open(detail.documentId));
-    host.addEventListener('document-renamed', ({ detail }) => this.#rename(detail.documentId, detail.title));
     host.addEventListener('document-moved', ({ detail }) => this.#place(detail.documentId, detail.before));
     host.addEventListener('document-restored', ({ detail }) => this.restore(detail));
-    host.addEventListener('title-changed', ({ detail }) => {
-      if (this.view !== undefined) this.#rename(this.view.current.documentId, detail);
-    });
     host.addEventListener('first-line-changed', () => afterFrame(() => this.read()));
     const hashChanged = (): void => this.#follow();
     this.#following = new Following(host, session => {
@@ -364,10 +351,6 @@ export class DocumentsController {
     if (session !== undefined) location.hash = documentHref(session.spaceId, documentId);
   }
 
-  #rename(documentId: DocumentId, title: string): void {
-    this.#session?.catalogue.transact(document => renameDocument(document, documentId, title));
-  }
-
   /** If the removed document is the one on the screen, the document beside it is shown instead. */
   remove(documentId: DocumentId): void {
     const { documents = [], current } = this.view ?? {};
@@ -399,10 +382,6 @@ export class DocumentsController {
     const documents = this.view?.documents ?? [];
     const to = documents.findIndex(one => one.documentId === documentId) + step;
     this.#place(documentId, documents[step < 0 ? to : to + 1]?.documentId);
-  }
-
-  #nameSpace(name: string): void {
-    this.#session?.catalogue.transact(document => nameSpace(document, name));
   }
 }
 

@@ -4,7 +4,15 @@ import type { DeviceId, DocumentId } from '../../base/ids.ts';
 import { SeededRandom } from '../../base/random.ts';
 import type { Document } from '../../crdt/document/document.ts';
 import { documentOf, syncAll } from '../../crdt/document/shared.testing.ts';
-import { addCard, beginBoard, deleteNode, moveCard, readBoard, setTags, type Column } from './board/board.ts';
+import {
+  addCard,
+  beginBoard,
+  boardTree,
+  changeTags,
+  moveCard,
+  readBoard,
+  type Column,
+} from './board/board.ts';
 import {
   addDocument,
   nameSpace,
@@ -20,6 +28,7 @@ import { cleanText, fileNameOf } from './markdown-files.ts';
 import { pollAsMarkdown } from './poll/content.ts';
 import { beginPoll, count, readPoll, setSeveral, vote } from './poll/poll.ts';
 import { cleanTitle, titleLengthMax } from '../../ui/values.ts';
+import { trashNode } from './edits.ts';
 
 const id = (n: number) => n.toString(16).padStart(32, '0') as DocumentId;
 const device = (n: number) => n.toString(16).padStart(32, '0') as DeviceId;
@@ -157,8 +166,8 @@ describe('board', () => {
     const [toFind, onIt, packed] = columns;
     const cloth = toFind?.cards[0];
     if (!cloth || !onIt || !packed) throw new Error('the board is not as it was begun');
-    ana.transact(() => moveCard(ana, cloth.id, onIt.id, 0));
-    bo.transact(() => moveCard(bo, cloth.id, packed.id, 0));
+    ana.transact(() => moveCard(cloth.id, onIt.id, 0)(ana));
+    bo.transact(() => moveCard(cloth.id, packed.id, 0)(bo));
     const all = bothRead(ana, bo, shape);
     expect(all.filter(column => column.includes('cloth')).length).toBe(1);
     expect(all.join().split('cloth').length).toBe(2);
@@ -170,12 +179,12 @@ describe('board', () => {
     const cloth = toFind?.cards[0];
     if (!cloth || !onIt) throw new Error('the board is not as it was begun');
     expect(readBoard(ana, { columns }).columns.every((column, at) => column === columns[at])).toBe(true);
-    bo.transact(() => moveCard(bo, cloth.id, onIt.id, 0));
+    bo.transact(() => moveCard(cloth.id, onIt.id, 0)(bo));
     syncAll(ana, bo);
     const moved = readBoard(ana, { columns });
     expect(moved.columns.map((column, at) => column === columns[at])).toEqual([false, false, true]);
     expect(moved.columns[1]?.cards[0]).toBe(cloth);
-    ana.transact(() => setTags(ana, cloth.id, ['house']));
+    ana.transact(() => changeTags(cloth.id, [], ['house'])(ana));
     const tagged = readBoard(ana, moved);
     expect(tagged.columns[1]?.cards[0]?.tags).toEqual(['house']);
     expect(tagged).toEqual(readBoard(ana));
@@ -186,10 +195,10 @@ describe('board', () => {
     const [toFind] = columns;
     const cloth = toFind?.cards[0];
     if (!toFind || !cloth) throw new Error('the board is not as it was begun');
-    expect(ana.transact(() => moveCard(ana, cloth.id, toFind.id, 0))).toBeUndefined();
-    ana.transact(() => moveCard(ana, cloth.id, toFind.id, 1));
+    expect(ana.transact(() => moveCard(cloth.id, toFind.id, 0)(ana))).toBeUndefined();
+    ana.transact(() => moveCard(cloth.id, toFind.id, 1)(ana));
     expect(shape(ana)[0]).toBe('To find: lanterns, cloth, charts');
-    ana.transact(() => moveCard(ana, cloth.id, toFind.id, 99));
+    ana.transact(() => moveCard(cloth.id, toFind.id, 99)(ana));
     expect(shape(ana)[0]).toBe('To find: lanterns, charts, cloth');
   });
 
@@ -198,23 +207,25 @@ describe('board', () => {
     const [toFind, onIt] = columns;
     const cloth = toFind?.cards[0];
     if (!toFind || !onIt || !cloth) throw new Error('the board is not as it was begun');
-    ana.transact(() => deleteNode(ana, toFind.id));
-    bo.transact(() => moveCard(bo, cloth.id, onIt.id, 0));
+    ana.transact(() =>
+      trashNode(ana.tree(boardTree), toFind.id, { deviceId: device(1), name: 'Ana', colour: 1 }),
+    );
+    bo.transact(() => moveCard(cloth.id, onIt.id, 0)(bo));
     expect(bothRead(ana, bo, shape)).toEqual(['On it: cloth', 'Packed: ']);
     // Deleted cards do not move, and nothing goes into deleted columns.
     expect(ana.transact(() => void addCard(ana, toFind.id, 'rope'))).toBeUndefined();
-    expect(ana.transact(() => moveCard(ana, cloth.id, toFind.id, 0))).toBeUndefined();
+    expect(ana.transact(() => moveCard(cloth.id, toFind.id, 0)(ana))).toBeUndefined();
   });
 
   test('tags added at once are all there; one removed while another adds it again stays', () => {
     const { ana, bo, columns } = packing();
     const cloth = columns[0]?.cards[0];
     if (!cloth) throw new Error('the board is not as it was begun');
-    ana.transact(() => setTags(ana, cloth.id, ['house']));
-    bo.transact(() => setTags(bo, cloth.id, ['food']));
+    ana.transact(() => changeTags(cloth.id, [], ['house'])(ana));
+    bo.transact(() => changeTags(cloth.id, [], ['food'])(bo));
     const tags = (document: Document) => readBoard(document).columns[0]?.cards[0]?.tags;
     expect(bothRead(ana, bo, tags)).toEqual(['food', 'house']);
-    ana.transact(() => setTags(ana, cloth.id, ['house']));
+    ana.transact(() => changeTags(cloth.id, ['food', 'house'], ['house'])(ana));
     expect(bothRead(ana, bo, tags)).toEqual(['house']);
   });
 });
@@ -236,35 +247,37 @@ describe('poll', () => {
   test('a ballot each: voting twice is one vote, and a changed mind is not two', () => {
     const { ana, bo, keys } = harbours();
     const [north = '', south = ''] = keys;
-    ana.transact(() => vote(ana, ana1, north));
-    bo.transact(() => vote(bo, bo1, north));
+    ana.transact(() => vote(ana1, north)(ana));
+    bo.transact(() => vote(bo1, north)(bo));
     expect(bothRead(ana, bo, votes)).toEqual(['North: Ana Bo', 'South: ']);
-    bo.transact(() => vote(bo, bo1, south));
+    bo.transact(() => vote(bo1, south)(bo));
     expect(bothRead(ana, bo, votes)).toEqual(['North: Ana', 'South: Bo']);
-    bo.transact(() => vote(bo, bo1, south));
+    bo.transact(() => vote(bo1, south)(bo));
     expect(bothRead(ana, bo, document => readPoll(document).voted)).toBe(1);
   });
 
   test('two tabs of a device that chose apart have no vote until they choose again', () => {
     const { ana, bo, keys } = harbours();
     const [north = '', south = ''] = keys;
-    ana.transact(() => vote(ana, ana1, north));
-    bo.transact(() => vote(bo, ana1, south));
-    expect(bothRead(ana, bo, document => readPoll(document).undecided)).toEqual([ana1]);
-    ana.transact(() => vote(ana, ana1, south));
+    ana.transact(() => vote(ana1, north)(ana));
+    bo.transact(() => vote(ana1, south)(bo));
+    expect(bothRead(ana, bo, document => readPoll(document).undecided.map(({ voter }) => voter))).toEqual([
+      ana1,
+    ]);
+    ana.transact(() => vote(ana1, south)(ana));
     expect(bothRead(ana, bo, votes)).toEqual(['North: ', 'South: Ana']);
     ana.transact(() => setSeveral(ana, true));
-    ana.transact(() => vote(ana, ana1, north));
+    ana.transact(() => vote(ana1, north)(ana));
     expect(bothRead(ana, bo, votes)).toEqual(['North: Ana', 'South: Ana']);
   });
 
   test('of what is counted at once nothing is lost', () => {
     const { ana, bo, keys } = harbours();
     const [north = ''] = keys;
-    for (let n = 0; n < 3; n++) ana.transact(() => count(ana, north, 1));
-    bo.transact(() => count(bo, north, 1));
-    bo.transact(() => count(bo, north, -1));
-    bo.transact(() => count(bo, north, -1));
+    for (let n = 0; n < 3; n++) ana.transact(() => count(north, 1)(ana));
+    bo.transact(() => count(north, 1)(bo));
+    bo.transact(() => count(north, -1)(bo));
+    bo.transact(() => count(north, -1)(bo));
     expect(bothRead(ana, bo, document => readPoll(document).answers[0]?.count)).toBe(2);
   });
 });
@@ -276,7 +289,7 @@ describe('Markdown files', () => {
       beginBoard(document, ['To *do*']);
       const [column] = readBoard(document).columns;
       const card = column && addCard(document, column.id, '<b> [x](javascript:y)');
-      if (card) setTags(document, card, ['food']);
+      if (card) changeTags(card, [], ['food'])(document);
       beginPoll(document, 'votes', ['North']);
     });
     expect(boardAsMarkdown('Who # brings', readBoard(document))).toBe(
@@ -284,7 +297,7 @@ describe('Markdown files', () => {
     );
     const [north] = readPoll(document).answers;
     document.transact(() => {
-      if (north) vote(document, { deviceId: device(1), name: 'Ana', colour: 2 }, north.key);
+      if (north) vote({ deviceId: device(1), name: 'Ana', colour: 2 }, north.key)(document);
     });
     expect(pollAsMarkdown('Where?', readPoll(document))).toBe('# Where?\n\n- North: 1 (Ana)\n');
   });

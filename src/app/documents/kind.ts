@@ -4,6 +4,8 @@
  */
 import type { LitElement, TemplateResult } from 'lit';
 import type { DocumentId } from '../../base/ids.ts';
+import type { OpId } from '../../crdt/context.ts';
+import type { Party } from './agreed.ts';
 import type { Part } from './search-parts.ts';
 import type { SpaceSession, ValuesSession } from '../session/space-session.ts';
 import type { IconName } from '../../ui/all-icons.ts';
@@ -29,7 +31,25 @@ export interface Kind {
   readonly screen: (() => Promise<{ readonly screen: Screen }>) | undefined;
 }
 
+/** The items of a document that is a tree of titled nodes: cards, answers, slots. */
+export interface Items {
+  /** The name of the tree. */
+  readonly tree: string;
+  /** It has two levels. */
+  readonly isNested?: boolean;
+  /** What an item holds beside its title, as lines of text. It may be deleted. */
+  contents(session: SpaceSession, documentId: DocumentId, node: OpId): readonly string[];
+  /** Absent if nobody commits to an item. */
+  readonly agreed?: {
+    /** "booked", "voted for". */
+    readonly verb: string;
+    /** Who has committed to the item with this key or, without one, to any item. */
+    parties(session: SpaceSession, documentId: DocumentId, key: string | undefined): readonly Party[];
+  };
+}
+
 export interface Content {
+  readonly items?: Items;
   /** Fills a new document. */
   begin(values: ValuesSession): void;
   /** Fills the new document `to` with what people put into `from`, without their votes and bookings. */
@@ -55,16 +75,9 @@ export interface Shown {
   readonly documentId: DocumentId;
   readonly title: string;
 }
-/** One element, which sends `title-changed`. */
+/** One element, usually a `DocumentScreen`. */
 export type Screen = (shown: Shown) => TemplateResult;
 export interface DocumentElement extends LitElement {
   /** Scrolls to a search result, by the key that `partsOf` gave it. */
   reveal?(key: string): void;
-}
-
-declare global {
-  interface HTMLElementEventMap {
-    /** Someone renamed the document that is shown. */
-    'title-changed': CustomEvent<string>;
-  }
 }

@@ -22,6 +22,7 @@ import { remoteCursors } from '../../space/codemirror/remote-cursors.ts';
 import { editorExtensions, spaceAbove } from './setup.ts';
 import { SteadyView, type Stand } from './steady-view.ts';
 import { undoOf } from '../../space/codemirror/undo.ts';
+import './ws-note.ts';
 
 export interface PageEditor {
   /** For code in separate chunks. It is replaced if the look becomes plainer. */

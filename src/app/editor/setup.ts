@@ -43,7 +43,7 @@ const typesCharacter = /(?:^| |Mod-|Shift-)Alt-\S(?: |$)/;
 export const spaceAbove = 48;
 
 /** `look`: how the text is shown, and the keys for that. */
-export function editorExtensions(look: Extension = markdown): Extension {
+export function editorExtensions(look: Extension = markdown, label = 'Page'): Extension {
   return [
     // A `\r` that someone else's device wrote is a character like any other, so places stay equal
     // on both sides.
@@ -61,7 +61,7 @@ export function editorExtensions(look: Extension = markdown): Extension {
     EditorView.lineWrapping,
     placeholder('Start writing…'),
     EditorView.contentAttributes.of({
-      'aria-label': 'Page',
+      'aria-label': label,
       spellcheck: 'true',
       autocorrect: 'on',
       autocapitalize: 'sentences',

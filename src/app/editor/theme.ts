@@ -6,7 +6,7 @@ import { EditorView } from '@codemirror/view';
 import { hueRules } from '../../ui/hues.ts';
 
 /** The space beside the lines. It belongs to the text, so a click beside a line is a click on it. */
-export const side = 'max(24px, calc((100% - var(--measure)) / 2))';
+export const side = 'max(var(--side, 24px), calc((100% - var(--measure)) / 2))';
 /** One step of a list: a box and the space behind it. */
 const step = 28;
 

@@ -2,7 +2,7 @@ import { strFromU8, unzipSync } from 'fflate';
 import { describe, expect, test } from 'vitest';
 import type { DocumentId } from '../../base/ids.ts';
 import type { ListedDocument } from '../documents/documents-controller.ts';
-import { addCard, beginBoard, readBoard, setNote, setTags } from '../documents/board/board.ts';
+import { addCard, beginBoard, readBoard, fillCard } from '../documents/board/board.ts';
 import { addBookable, addWish, readBookings } from '../../bookings/booking-sheet.ts';
 import { beginPoll, readPoll, vote } from '../documents/poll/poll.ts';
 import { ImageShelf } from '../images/image-shelf.ts';
@@ -41,12 +41,11 @@ async function furnished() {
   session.valuesOf(id(2)).transact(document => {
     beginBoard(document, ['To do']);
     const card = addCard(document, readBoard(document).columns[0]!.id, 'Rope')!;
-    setTags(document, card, ['deck']);
-    setNote(document, card, 'Twelve metres');
+    fillCard(document, card, { note: 'Twelve metres', tags: ['deck'], people: [] });
   });
   session.valuesOf(id(3)).transact(document => {
     beginPoll(document, 'votes', ['North', 'South']);
-    vote(document, { deviceId: device(1), name: 'Ana', colour: 2 }, readPoll(document).answers[0]!.key);
+    vote({ deviceId: device(1), name: 'Ana', colour: 2 }, readPoll(document).answers[0]!.key)(document);
   });
   session.valuesOf(id(4)).transact(document => {
     addBookable(document, { title: 'Van', kind: 'seats', places: 3 });

@@ -82,10 +82,10 @@ export const styles = css`
     display: flex;
     gap: 8px;
   }
-  .naming input {
+  .naming textarea {
     flex: 1;
     min-width: 0;
-    height: 32px;
+    min-height: 32px;
     padding: 0 8px;
     border: 1px solid var(--line-control);
     border-radius: var(--radius);
@@ -118,8 +118,9 @@ export const styles = css`
     margin: 12px 16px;
   }
   @media (pointer: coarse), (max-width: 699px) {
-    input {
-      height: 44px;
+    input,
+    .naming textarea {
+      min-height: 44px;
     }
     .stretch {
       min-height: 56px;

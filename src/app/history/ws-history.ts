@@ -21,6 +21,8 @@ import { nameOf } from '../../ui/names.ts';
 import { countOf } from '../../ui/quantities.ts';
 import { whenOf } from '../../ui/when.ts';
 import { styles } from './ws-history.styles.ts';
+import type { DocumentId } from '../../base/ids.ts';
+import { draftField, submitDraft } from '../../ui/field.ts';
 import '../people/ws-avatar.ts';
 import './ws-past.ts';
 
@@ -35,6 +37,7 @@ export class WsHistory extends LitElement {
 
   @property({ attribute: false }) history: PageHistory | undefined;
   /** The named moments. */
+  @property({ attribute: false }) documentId: DocumentId | undefined;
   @property({ attribute: false }) values: ValuesSession | undefined;
   @property({ attribute: false }) past: Past | undefined;
   @property({ attribute: false }) isReader = false;
@@ -85,10 +88,13 @@ export class WsHistory extends LitElement {
     return typeof this.past === 'number' ? this.past : this.moments.length;
   }
 
+  get #draftId(): string {
+    return `${this.documentId ?? ''}/version`;
+  }
   async #startNaming(): Promise<void> {
     this.naming = true;
     await this.updateComplete;
-    this.renderRoot.querySelector<HTMLInputElement>('.naming input')?.focus();
+    this.renderRoot.querySelector<HTMLElement>('.naming textarea')?.focus();
   }
   /** The focus goes back to the button that opened it. */
   async #endNaming(): Promise<void> {
@@ -97,9 +103,8 @@ export class WsHistory extends LitElement {
     this.renderRoot.querySelector<HTMLElement>('.named .button')?.focus();
   }
   #name(name: string): void {
-    void this.#endNaming();
     const { history } = this;
-    if (name.trim() === '' || history === undefined) return;
+    if (history === undefined) return;
     const id = Array.from(crypto.getRandomValues(new Uint8Array(16)), byte =>
       byte.toString(16).padStart(2, '0'),
     );
@@ -116,7 +121,10 @@ export class WsHistory extends LitElement {
               class="naming"
               @submit=${(event: SubmitEvent) => {
                 event.preventDefault();
-                this.#name((event.currentTarget as HTMLFormElement).querySelector('input')?.value ?? '');
+                submitDraft((event.currentTarget as HTMLFormElement).querySelector('textarea'), name =>
+                  this.#name(name),
+                );
+                void this.#endNaming();
               }}
               @keydown=${(event: KeyboardEvent) => {
                 if (event.key !== 'Escape') return;
@@ -124,12 +132,7 @@ export class WsHistory extends LitElement {
                 void this.#endNaming();
               }}
             >
-              <input
-                type="text"
-                aria-label="Name of this version"
-                maxlength="200"
-                placeholder="Before the meeting"
-              />
+              ${draftField(this.#draftId, { label: 'Name of this version', placeholder: 'Before the meeting' })}
               <button type="submit" class="button primary">Name</button>
             </form>`
           : html`<button

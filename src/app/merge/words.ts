@@ -17,6 +17,24 @@ export const words = {
   close: 'Back to the page',
   elsewhere: (changes: number): string =>
     `${countOf(changes, 'change')} to boards, polls, bookings and the list of documents ${changes === 1 ? 'is' : 'are'} merged, too.`,
+  /** Of entries that call for a decision. */
+  open: (count: number): string => `${countOf(count, 'change')} ${count === 1 ? 'needs' : 'need'} a look.`,
+  openHeading: 'Changes that need a look',
+  nothingOpen: 'Nothing else needs a look.',
+  noteIn: (title: string): string => `A note in ${title}`,
+  entries: {
+    space: 'The name of the space',
+    overwritten: (name: string, now: string): string =>
+      `${name} wrote this while someone else changed it too. It now reads “${now}”.`,
+    note: (name: string, title: string): string =>
+      `${name} wrote this in the note of “${title}” while someone else changed it too.`,
+    deleted: (name: string, title: string): string =>
+      `${name} worked on ${title === '' ? 'this' : `“${title}”`} while someone else deleted it.`,
+    restore: 'Restore',
+    discard: 'Discard',
+    leaveDeleted: 'Leave it deleted',
+    seen: 'Got it',
+  },
   deletedPage: 'A page that was deleted',
   nothingHere: 'There’s no text here now.',
   you: 'You',

@@ -135,6 +135,14 @@ export const styles = css`
     white-space: pre-wrap;
     overflow-wrap: anywhere;
   }
+  .place {
+    font-weight: 600;
+    font-size: 14px;
+  }
+  li > div {
+    --c: var(--waiting);
+    overflow-wrap: anywhere;
+  }
   em {
     color: var(--ink-2);
   }

@@ -3,7 +3,8 @@
  * where the sides parted to where they met, and the places that either side wrote, as they are now.
  * Both sides' words stay unless someone presses a button, which says whose words go. Afterwards
  * the place says that they went, and offers a way back. All this is read from the text, because
- * another device, or an undo in the editor, may do the same.
+ * another device, or an undo in the editor, may do the same. What a merge hid elsewhere is listed
+ * first (ws-review-list.ts), also without a stretch apart.
  */
 import type { EditorView } from '@codemirror/view';
 import { LitElement, html, nothing, type PropertyValues, type TemplateResult } from 'lit';
@@ -35,6 +36,10 @@ import { apartWords, lanes } from './ws-merged-lanes.ts';
 import { words } from './words.ts';
 import { styles } from './ws-merged.styles.ts';
 import { closeOnBack } from '../../ui/back.ts';
+import type { DocumentsView } from '../documents/documents-controller.ts';
+import { isNoteOf } from '../documents/note-ids.ts';
+import type { ReviewEntry } from '../documents/review.ts';
+import { entriesFor, sentenceOf } from './ws-review-list.ts';
 
 /** The editor of a page that was just opened appears a moment after the page. */
 const editorAfterMs = 300;
@@ -60,8 +65,7 @@ export class WsMerged extends LitElement {
   @property({ attribute: false }) shown: DocumentId | undefined;
   /** Its editor, if the document is a page. */
   @property({ attribute: false }) editor: () => EditorView | undefined = () => undefined;
-  /** Empty: the document was deleted. */
-  @property({ attribute: false }) titleOf: (documentId: DocumentId) => string = () => '';
+  @property({ attribute: false }) documents: Pick<DocumentsView, 'documents' | 'removed'> | undefined;
   @state() private open = false;
   @state() private dismissed: Merge | undefined;
   @state() private pages: readonly Page[] = [];
@@ -69,6 +73,9 @@ export class WsMerged extends LitElement {
   @state() private kept: ReadonlySet<string> = new Set();
   /** By place and side: the edit that brings back exactly what a press here took away. */
   readonly #back = new Map<string, TextEdit>();
+  #entries: readonly ReviewEntry[] = [];
+  /** The entries that were open when the line was dismissed. A reload shows them again. */
+  #dismissedEntries = new Set<string>();
   #timer: number | undefined;
   #end: (() => void) | undefined;
 
@@ -85,6 +92,7 @@ export class WsMerged extends LitElement {
 
   protected override willUpdate(changed: PropertyValues<this>): void {
     if (changed.has('session')) this.#listen();
+    this.#entries = this.session === undefined ? [] : entriesFor(this.session);
     if (changed.has('merge') && this.merge !== undefined) this.#read();
     else if (changed.has('shown')) this.#timer = window.setTimeout(() => this.#mark(false), editorAfterMs);
   }
@@ -92,9 +100,21 @@ export class WsMerged extends LitElement {
   /** A place shows the text as it is now, no matter who changes it. */
   #listen(): void {
     this.#end?.();
-    this.#end = this.session?.subscribeDocuments(documentId => {
-      if (this.open && this.pages.some(page => page.documentId === documentId)) this.requestUpdate();
-    });
+    const ends = [
+      this.session?.catalogue.subscribe(() => this.requestUpdate()),
+      this.session?.subscribeDocuments(() => {
+        if (this.open) this.requestUpdate();
+      }),
+    ];
+    this.#end = () => ends.forEach(end => end?.());
+  }
+
+  /** Empty if the document was deleted. */
+  #titleOf(id: DocumentId): string {
+    const { documents = [] } = this.documents ?? {};
+    const holder = documents.find(({ documentId }) => isNoteOf(id, documentId));
+    if (holder !== undefined) return words.noteIn(holder.shown);
+    return documents.find(({ documentId }) => documentId === id)?.shown ?? '';
   }
 
   #read(): void {
@@ -202,24 +222,36 @@ export class WsMerged extends LitElement {
 
   /** One line at a time is said at the foot of a page (ws-space.styles.ts). */
   protected override updated(): void {
-    this.toggleAttribute('says', this.merge !== undefined && !this.open && this.dismissed !== this.merge);
+    this.toggleAttribute('says', !this.open && this.#line() !== '');
   }
 
   #dismiss(): void {
     this.dismissed = this.merge;
+    this.#dismissedEntries = new Set(this.#entries.map(({ key }) => key));
+    this.requestUpdate();
     const view = this.editor();
     if (view !== undefined) markBoth(view, []);
     tell(this, 'merge-shown', false);
   }
 
+  /** What the line at the foot says; empty if there is no news. */
+  #line(): string {
+    const { merge, session } = this;
+    const [first, second] = this.#entries;
+    const back = merge === undefined || merge === this.dismissed ? '' : words.back(this.#others(merge));
+    if (session === undefined || this.#entries.every(({ key }) => this.#dismissedEntries.has(key)))
+      return back;
+    const isOneNotice = first?.type === 'notice' && second === undefined;
+    return `${back} ${isOneNotice ? sentenceOf(session, first) : words.open(this.#entries.length)}`.trim();
+  }
+
   override render(): TemplateResult | typeof nothing {
-    const { merge } = this;
-    if (merge === undefined) return nothing;
-    if (this.open) return this.#over(merge);
-    if (this.dismissed === merge) return nothing;
+    if (this.open) return this.#over(this.merge);
+    const line = this.#line();
+    if (line === '') return nothing;
     return html`<div class="line">
       <p role="status">
-        ${words.back(this.#others(merge))}
+        ${line}
         <button type="button" class="link" @click=${() => void this.#show(true)}>${words.review}</button>
       </p>
       <button
@@ -240,7 +272,7 @@ export class WsMerged extends LitElement {
     return [...new Set(names)];
   }
 
-  #over(merge: Merge): TemplateResult {
+  #over(merge: Merge | undefined): TemplateResult {
     const { session } = this;
     const close = (): void => void this.#show(false);
     return html`<section
@@ -254,19 +286,42 @@ export class WsMerged extends LitElement {
       <div class="text">
         <header>
           <div>
-            <h2 tabindex="-1">${words.heading(timeOf(merge.joinedMs, Date.now()))}</h2>
-            <p class="sum">
-              ${words.sum(merge.mine, merge.theirs, apartWords(merge.joinedMs - merge.partedMs))}
-              ${this.#lossWords(merge)}
-            </p>
+            <h2 tabindex="-1">
+              ${merge === undefined ? words.openHeading : words.heading(timeOf(merge.joinedMs, Date.now()))}
+            </h2>
+            <p class="sum">${this.#summary(merge)}</p>
           </div>
           <button type="button" class="button" @click=${close}>${words.close}</button>
         </header>
-        ${session === undefined ? nothing : lanes(merge, session.profile())}
+        ${merge && session && lanes(merge, session.profile())} ${this.#list(merge !== undefined)}
         ${this.#pagesWritten.map(page => this.#page(page))}
-        ${merge.others === 0 ? nothing : html`<p class="sum">${words.elsewhere(merge.others)}</p>`}
+        ${
+          merge === undefined || merge.others === 0 || this.#entries.length > 0
+            ? nothing
+            : html`<p class="sum">${words.elsewhere(merge.others)}</p>`
+        }
       </div>
     </section>`;
+  }
+
+  #summary(merge: Merge | undefined): string {
+    const { length } = this.#entries;
+    if (merge === undefined) return length === 0 ? words.nothingOpen : words.open(length);
+    const sum = words.sum(merge.mine, merge.theirs, apartWords(merge.joinedMs - merge.partedMs));
+    return `${sum} ${length === 0 ? this.#lossWords(merge) : words.open(length)}`;
+  }
+
+  #list(hasHeading: boolean): TemplateResult | typeof nothing {
+    if (this.#entries.length === 0) return nothing;
+    const { documents = [], removed = [] } = this.documents ?? {};
+    const all = [...documents, ...removed];
+    return html`${hasHeading ? html`<h3>${words.openHeading}</h3>` : nothing}
+      <ws-review-list
+        .session=${this.session}
+        .entries=${this.#entries}
+        .titleOf=${(id: DocumentId) => all.find(({ documentId }) => documentId === id)?.shown ?? ''}
+        @entry-closed=${() => this.renderRoot.querySelector('h2')?.focus()}
+      ></ws-review-list>`;
   }
 
   /** True at any time, even after someone has removed another's words. */
@@ -274,7 +329,7 @@ export class WsMerged extends LitElement {
     const isAllThere = this.#pagesWritten.every(({ documentId, places }) => {
       const page = this.session?.pageOf(documentId);
       return (
-        this.titleOf(documentId) !== '' &&
+        this.#titleOf(documentId) !== '' &&
         page !== undefined &&
         places.every(({ sides }) => [...sides.values()].every(edit => isWhole(edit, page)))
       );
@@ -288,7 +343,7 @@ export class WsMerged extends LitElement {
   }
 
   #page({ documentId, places }: Page): TemplateResult {
-    const title = this.titleOf(documentId);
+    const title = this.#titleOf(documentId);
     return html`<h3>${title === '' ? words.deletedPage : title}</h3>
       <ul>
         ${places.map(place => this.#place(place, title === ''))}

@@ -1,44 +1,20 @@
-/** A field for one's own name, which is saved when the focus leaves it. */
-import { html, nothing, type TemplateResult } from 'lit';
+/** The field for one's own name. */
 import { nameLengthMax } from '../../base/limits.ts';
-import type { Profile } from '../../replica/peers/profile.ts';
-import { tell } from '../../ui/tell.ts';
-
-declare global {
-  interface HTMLElementEventMap {
-    'profile-changed': CustomEvent<Profile>;
-  }
-}
-
-function rename(input: HTMLInputElement, profile: Profile): void {
-  const name = input.value.trim().slice(0, nameLengthMax);
-  if (name === '' || name === profile.name) input.value = profile.name;
-  else tell(input, 'profile-changed', { ...profile, name });
-}
-
-function key(event: KeyboardEvent, profile: Profile): void {
-  const input = event.currentTarget as HTMLInputElement;
-  if (event.key === 'Enter' && !event.isComposing) input.blur();
-  if (event.key === 'Escape') {
-    input.value = profile.name;
-    input.blur();
-    event.stopPropagation();
-  }
-}
+import { field } from '../../ui/field.ts';
+import type { SpaceSession } from '../session/space-session.ts';
 
 /** `label`: undefined if a `<label>` is around it. */
-export function nameField(profile: Profile, className: string, label?: string): TemplateResult {
-  return html`<input
-    class=${className}
-    type="text"
-    aria-label=${label ?? nothing}
-    autocomplete="nickname"
-    autocapitalize="words"
-    spellcheck="false"
-    enterkeyhint="done"
-    maxlength=${nameLengthMax}
-    .value=${profile.name}
-    @change=${(event: Event) => rename(event.currentTarget as HTMLInputElement, profile)}
-    @keydown=${(event: KeyboardEvent) => key(event, profile)}
-  />`;
+export function nameField(
+  session: Pick<SpaceSession, 'profile' | 'setProfile'> | undefined,
+  className: string,
+  label?: string,
+): unknown {
+  return field(
+    {
+      id: 'own-name',
+      read: () => session?.profile().name ?? '',
+      write: name => session?.setProfile({ ...session.profile(), name: name.trim() }),
+    },
+    { className, label, lengthMax: nameLengthMax, isName: true, isRequired: true, isCancellable: true },
+  );
 }

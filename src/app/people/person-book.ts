@@ -13,7 +13,6 @@ import {
   messageOf,
   statementIdOf,
   type Signature,
-  type Signed,
   type Statement,
 } from '../../replica/group/person-records.ts';
 import {
@@ -24,10 +23,10 @@ import {
   type Readable,
   type Release,
 } from '../../replica/group/persons.ts';
-import { verifyEd25519 } from '../../net/webrtc/ed25519.ts';
 import { nobleCrypto } from '../../sync/crypto.ts';
 import type { PersonSession } from '../session/space-session.ts';
 import { whenOf } from '../../ui/when.ts';
+import { checked } from './signatures.ts';
 import { nameOf } from '../../ui/names.ts';
 
 /** Of one thing; all are kept. */
@@ -191,22 +190,4 @@ export class PersonBook implements PersonSession {
     const signatures = [...before, { deviceKey, signature: await sign(message) }];
     return { id: statementIdOf(message), value: encodePersonRecord({ statement, signatures }) };
   }
-}
-
-/** Reads twice: to learn which signatures there are, and then knowing which of them hold. */
-async function checked<T>(read: (holds: Readable['holds']) => T): Promise<T> {
-  const found = new Map<string, Signed>();
-  const nameOf = ({ deviceKey, message, signature }: Signed): string =>
-    [deviceKey, message, signature].map(toHex).join();
-  read(signed => {
-    found.set(nameOf(signed), signed);
-    return false;
-  });
-  const holding = new Set<string>();
-  await Promise.all(
-    [...found].map(async ([name, { deviceKey, message, signature }]) => {
-      if (await verifyEd25519(deviceKey, message, signature)) holding.add(name);
-    }),
-  );
-  return read(signed => holding.has(nameOf(signed)));
 }

@@ -93,21 +93,22 @@ export const styles = css`
       opacity: 1;
     }
   }
-  input.name {
+  textarea.name {
     grid-column: 2 / -1;
     width: calc(100% - 1px);
-    height: 24px;
+    min-height: 24px;
+    white-space: pre-wrap;
     margin: -2px 0 -2px -7px;
     padding: 0 6px;
     border: 1px solid transparent;
     border-radius: var(--radius);
     background: none;
   }
-  input.name:hover,
-  .unnamed input.name {
+  textarea.name:hover,
+  .unnamed textarea.name {
     border-color: var(--line);
   }
-  input.name:focus {
+  textarea.name:focus {
     border-color: var(--thread);
     background: var(--sheet);
     outline: none;
@@ -192,13 +193,13 @@ export const styles = css`
       width: 44px;
       height: 52px;
     }
-    input.name {
-      height: 44px;
+    textarea.name {
+      min-height: 44px;
       margin-block: -12px;
       font-size: 16px;
     }
     /* Its border shows, and must not cross the line below. */
-    .unnamed input.name {
+    .unnamed textarea.name {
       margin-block: 0;
     }
     .person > p.name {

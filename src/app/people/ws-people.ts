@@ -52,7 +52,7 @@ export class WsPeople extends LitElement {
       >
         <ws-avatar name=${profile.name} .initials=${initials} colour=${profile.colour}></ws-avatar>
       </button>
-      ${nameField(profile, 'name', words.yourName)}
+      ${nameField(this.session, 'name', words.yourName)}
       <p class="line">
         ${[isUnnamed ? words.nameYourself : words.you(devices.ownTabs.length), ...notes.filter(note => note !== '')].join(' · ')}
       </p>
@@ -166,6 +166,9 @@ export class WsPeople extends LitElement {
 }
 
 declare global {
+  interface HTMLElementEventMap {
+    'profile-changed': CustomEvent<Profile>;
+  }
   interface HTMLElementTagNameMap {
     'ws-people': WsPeople;
   }

@@ -182,6 +182,7 @@ export class LocalDocuments {
       replace: (from, to, insert) => {
         if (shown() === undefined) text.replace(from, to, insert);
       },
+      insertUntracked: (at, insert) => text.insertUntracked(at, insert),
       revert: which => {
         if (shown() !== undefined) return [];
         resume();

@@ -47,6 +47,7 @@ import { MetBook } from '../people/met-book.ts';
 import { NetworkLevers } from './network-levers.ts';
 import { load } from '../chunks.ts';
 import { Seen } from './seen.ts';
+import type { Upkeep } from './upkeep.ts';
 
 /** Changes of status gather for this long before the screens hear of them: too short to be seen. */
 const statusSoonMs = 60;
@@ -69,6 +70,8 @@ const unknownMs = 10_000;
 
 /** A name goes into the log once it has stood for this long, and not letter by letter. */
 const renamedAfterMs = 1000;
+/** How long to wait before asking again for a chunk that did not load. */
+const upkeepRetryMs = 10_000;
 
 export interface Meetings {
   readonly store: Pick<MetStore, 'keep' | 'close'>;
@@ -149,6 +152,8 @@ export class LocalSession implements SpaceSession {
   readonly #names: DeviceNames;
   #watch: MergeWatch;
   #merge: Merge | undefined;
+  #upkeep: Upkeep | undefined;
+  #upkeepAskedMs = -Infinity;
   /** The place that is still to be remembered. */
   #shown: SpacePlace | undefined;
   readonly #unlisten = new AbortController();
@@ -468,6 +473,9 @@ export class LocalSession implements SpaceSession {
     const at = selection && this.replica.text(selection.documentId).indexOf(selection.head);
     return selection === undefined || at === undefined ? undefined : { documentId: selection.documentId, at };
   }
+  devicesOfPerson(deviceId: DeviceId): readonly DeviceId[] {
+    return this.#upkeep?.persons.devicesOf(deviceId) ?? [deviceId];
+  }
   met(): ReadonlyMap<DeviceId, Met> {
     return this.#book.met;
   }
@@ -582,6 +590,18 @@ export class LocalSession implements SpaceSession {
     this.#driver.tick();
     this.#documents.closeSeams();
     this.#noteMerge();
+    this.#keepUp(performance.now());
+  }
+
+  #keepUp(nowMs: number): void {
+    if (this.#upkeep !== undefined) this.#upkeep.tick(nowMs);
+    else if (this.replica.clock.size > 1 && nowMs - this.#upkeepAskedMs > upkeepRetryMs) {
+      this.#upkeepAskedMs = nowMs;
+      load.upkeep().then(
+        ({ Upkeep }) => (this.#upkeep ??= new Upkeep(this, this.#place.catalogue, () => this.#changed())),
+        () => undefined,
+      );
+    }
   }
 
   close(): void {

@@ -142,6 +142,8 @@ export interface PageSession extends BoundText {
   start(length: number): string;
   /** An edit that the editor does not show yet, but will. */
   replace(from: number, to: number, insert: string): void;
+  /** The same for text that nobody typed here, which undo therefore leaves alone. */
+  insertUntracked(at: number, insert: string): void;
   /**
    * Takes back what anybody did, as far as it is still in effect, and tells the listeners of
    * `subscribe`. It returns the edit that this was: taking that back restores exactly what went.
@@ -456,6 +458,8 @@ export interface SpaceSession {
   writerOf(replicaId: ReplicaId): { readonly profile: Profile; readonly self: boolean };
   /** Where a peer's caret is, if it is anywhere. */
   caretOf(replicaId: ReplicaId): { readonly documentId: DocumentId; readonly at: number } | undefined;
+  /** All devices of the person who owns this one, ascending. Readers know them too. */
+  devicesOfPerson(deviceId: DeviceId): readonly DeviceId[];
   /** The other devices that were ever met here. */
   met(): ReadonlyMap<DeviceId, Met>;
   /** What the log says of each device, also of those that were never met. */

@@ -72,7 +72,7 @@ export const styles = css`
   }
   .text {
     width: 100%;
-    height: 36px;
+    min-height: 36px;
     padding: 0 10px;
     border: 1px solid var(--line-control);
     border-radius: var(--radius);

@@ -61,7 +61,7 @@ export class WsSettings extends LitElement {
         <ws-avatar name=${profile.name} colour=${profile.colour}></ws-avatar>
         <label>
           <span>${words.name}</span>
-          ${nameField(profile, 'text')}
+          ${nameField(this.session, 'text')}
         </label>
       </div>
       <fieldset class="hues">

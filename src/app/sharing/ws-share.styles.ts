@@ -14,9 +14,10 @@ export const styles = css`
     gap: 8px;
     margin-bottom: 16px;
   }
-  input {
+  input,
+  .text {
     min-width: 0;
-    height: 36px;
+    min-height: 36px;
     padding: 0 10px;
     border: 1px solid var(--line-control);
     border-radius: var(--radius);
@@ -95,10 +96,11 @@ export const styles = css`
       flex-direction: column;
     }
     .row > input,
-    input {
+    input,
+    .text {
       flex: none;
       width: 100%;
-      height: 44px;
+      min-height: 44px;
       font-size: 16px;
     }
   }

@@ -123,7 +123,7 @@ export class WsShare extends LitElement {
       ${
         this.isUnnamed && view !== undefined
           ? html`<label class="called"
-              ><span>${words.yourName}</span>${nameField(view.profile, 'text')}</label
+              ><span>${words.yourName}</span>${nameField(this.session, 'text')}</label
             >`
           : nothing
       }

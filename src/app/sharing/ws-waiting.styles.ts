@@ -41,8 +41,9 @@ export const styles = css`
     font-size: 14px;
     line-height: 20px;
   }
-  input {
-    height: 36px;
+  .text {
+    min-width: 12em;
+    min-height: 36px;
     padding: 0 10px;
     border: 1px solid var(--line-control);
     border-radius: var(--radius);
@@ -51,8 +52,8 @@ export const styles = css`
     font-size: 15px;
   }
   @media (max-width: 699px) {
-    input {
-      height: 44px;
+    .text {
+      min-height: 44px;
       font-size: 16px;
     }
     section {

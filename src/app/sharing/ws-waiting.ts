@@ -55,7 +55,7 @@ export class WsWaiting extends LitElement {
             ? this.#paste()
             : nothing
       }
-      ${this.isUnnamed ? html`<label><span>${words.yourName}</span>${nameField(view.profile, 'text')}</label>` : nothing}
+      ${this.isUnnamed ? html`<label><span>${words.yourName}</span>${nameField(this.session, 'text')}</label>` : nothing}
       ${way === undefined && view.status.online ? this.#vault() : nothing}
     </section>`;
   }

@@ -128,6 +128,11 @@ export class PlainPage implements PageSession {
     this.edit(changes);
     for (const notify of this.#readers) notify(changes, undefined);
   }
+  insertUntracked(at: number, insert: string): void {
+    this.#text.localInsert(at, insert);
+    for (const notify of this.#readers) notify([{ from: at, to: at, insert }], undefined);
+    this.onChange();
+  }
   revert(which: 'undo' | 'redo'): readonly TextChange[] {
     const changes = this.#undo[which]()?.changes ?? [];
     this.onChange();

@@ -365,6 +365,9 @@ export class PlainSession implements SpaceSession {
   caretOf(replicaId: ReplicaId): { documentId: DocumentId; at: number } | undefined {
     return this.carets.get(replicaId);
   }
+  devicesOfPerson(deviceId: DeviceId): readonly DeviceId[] {
+    return this.group.persons?.of(deviceId) ?? [deviceId];
+  }
   readonly metBefore = new Map<DeviceId, Met>();
   met(): ReadonlyMap<DeviceId, Met> {
     return this.metBefore;

@@ -11,12 +11,15 @@ export function screenForEach(): () => HTMLElement {
   beforeEach(async () => {
     await page.viewport(1280, 800);
     localStorage.removeItem('peerloom-people');
+    for (const key of Object.keys(localStorage))
+      if (key.startsWith('peerloom/draft/')) localStorage.removeItem(key);
     history.replaceState(null, '', location.pathname);
     root = document.createElement('div');
     document.body.append(root);
   });
   afterEach(() => {
     root.remove();
+    document.querySelector('ws-question')?.remove();
     document.documentElement.style.removeProperty('color-scheme');
     history.replaceState(null, '', location.pathname);
   });

@@ -231,6 +231,13 @@ export const localKeys: readonly {
     ],
   },
   {
+    place: 'On a board, a poll or a booking sheet',
+    keys: [
+      { keys: '$mod+Z', does: 'Undo what you did' },
+      { keys: isApple ? '$mod+Shift+Z' : '$mod+Shift+Z $mod+Y', does: 'Redo' },
+    ],
+  },
+  {
     place: 'On a board',
     keys: [
       { keys: 'Space', does: 'Pick up a card, or drop it' },

@@ -1,12 +1,13 @@
 /**
  * The comment that somebody is about to write beside a page, and the thread that is open there.
- * Both end when another document opens.
+ * An unsent comment or reply is shown again when its page is opened.
  */
 import { load } from '../chunks.ts';
 import type { Commenting } from '../editor/comment-marks.ts';
 import type { PanelsController } from './panels-controller.ts';
 import type { WsSpace } from './ws-space.ts';
-import type { Draft } from '../comments/ws-comments.ts';
+import type { DocumentId } from '../../base/ids.ts';
+import { hasCommentDrafts, storedDraft, storeDraftPlace, type Draft } from '../comments/comment-drafts.ts';
 
 declare global {
   interface HTMLElementEventMap {
@@ -41,15 +42,19 @@ export class CommentingController {
   async #open(commenting: Commenting): Promise<void> {
     if (commenting.type === 'begin') this.#begin(commenting.from, commenting.to);
     else this.#read(commenting.thread, false);
+    await this.#showPanel();
+    if (commenting.type === 'begin' || commenting.keyed) await this.#space.panel.focusComments();
+  }
+  async #showPanel(): Promise<void> {
     if (!this.#panels.people) await this.#panels.showPeople(true);
     await load.beside();
     this.#space.panel.show('comments');
-    if (commenting.type === 'begin' || commenting.keyed) await this.#space.panel.focusComments();
   }
   #begin(from: number, to: number): void {
     const page = this.#space.page?.page;
     if (page === undefined) return;
     this.draft = { anchor: page.anchorOf(from, to), quote: page.text().slice(from, to) };
+    storeDraftPlace(this.#space.shown, this.draft);
     this.#space.requestUpdate();
   }
   /** `reveal`: scrolls to its place on the page. */
@@ -59,8 +64,11 @@ export class CommentingController {
     this.#space.requestUpdate();
   }
 
-  leave(): void {
-    this.draft = undefined;
+  /** Another document is shown. */
+  enter(documentId: DocumentId | undefined): void {
+    this.draft = storedDraft(documentId);
     this.thread = undefined;
+    if (!hasCommentDrafts(documentId)) return;
+    this.#space.updateComplete.then(() => this.#showPanel()).catch((error: unknown) => console.error(error));
   }
 }

@@ -8,6 +8,7 @@ import type { SpaceSession } from '../session/space-session.ts';
 import type { DocumentsController } from '../documents/documents-controller.ts';
 import type { WsSpace } from './ws-space.ts';
 import { nameOf } from '../../ui/names.ts';
+import { isNoteOf } from '../documents/note-ids.ts';
 
 declare global {
   interface HTMLElementEventMap {
@@ -83,6 +84,11 @@ export class FollowController implements ReactiveController {
   #look(session: SpaceSession, replicaId: ReplicaId): void {
     const caret = session.caretOf(replicaId);
     if (caret === undefined) return;
+    const holder = this.#documents.view?.documents.find(one => isNoteOf(caret.documentId, one.documentId));
+    if (holder !== undefined) {
+      if (this.#space.shown !== holder.documentId) this.#documents.open(holder.documentId);
+      return;
+    }
     if (!this.#isAt(caret.documentId)) {
       if (this.#met === caret.documentId) this.#stop();
       else this.#documents.open(caret.documentId);

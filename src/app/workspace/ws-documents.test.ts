@@ -35,7 +35,7 @@ beforeEach(() => {
   session.valuesOf(pollId).transact(poll => {
     beginPoll(poll, 'votes', ['North', 'South']);
     const [north] = readPoll(poll).answers;
-    if (north) vote(poll, { deviceId: device(7), name: 'Bo', colour: 3 }, north.key);
+    if (north) vote({ deviceId: device(7), name: 'Bo', colour: 3 }, north.key)(poll);
   });
 });
 
@@ -129,6 +129,7 @@ describe('behaviour', () => {
     await expect.element(page.getByText('Choose as many as you like.')).toBeVisible();
     await expect.element(name).toHaveValue('Which pier');
     await userEvent.keyboard('{Enter}');
+    await page.getByRole('button', { name: 'Rename it' }).click();
     await expect.element(page.getByRole('link', { name: 'Which pier' })).toBeVisible();
   });
 

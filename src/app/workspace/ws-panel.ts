@@ -10,7 +10,9 @@ import { base } from '../../ui/base.styles.ts';
 import { tell } from '../../ui/tell.ts';
 import { words } from '../people/words.ts';
 import { styles } from './ws-panel.styles.ts';
-import type { Draft, WsComments } from '../comments/ws-comments.ts';
+import type { DocumentId } from '../../base/ids.ts';
+import type { Draft } from '../comments/comment-drafts.ts';
+import type { WsComments } from '../comments/ws-comments.ts';
 import type { Past } from '../history/named-versions.ts';
 import '../people/ws-people.ts';
 
@@ -27,6 +29,7 @@ export class WsPanel extends LitElement {
   @property({ type: Boolean }) joining = false;
   @property({ type: Boolean }) guest = false;
   /** What is shown, when that is a page, and what is said beside it. */
+  @property({ attribute: false }) documentId: DocumentId | undefined;
   @property({ attribute: false }) page: PageSession | undefined;
   @property({ attribute: false }) values: ValuesSession | undefined;
   @property({ attribute: false }) draft: Draft | undefined;
@@ -106,6 +109,7 @@ export class WsPanel extends LitElement {
     if (this.loaded[this.tab] !== 'ready') return nothing;
     return this.tab === 'comments'
       ? html`<ws-comments
+          .documentId=${this.documentId}
           .page=${this.page}
           .values=${this.values}
           .session=${this.session}
@@ -113,6 +117,7 @@ export class WsPanel extends LitElement {
           .thread=${this.thread}
         ></ws-comments>`
       : html`<ws-history
+          .documentId=${this.documentId}
           .history=${this.page?.history}
           .values=${this.values}
           .past=${this.past}

@@ -19,16 +19,19 @@ export const styles = css`
     scrollbar-color: var(--line) transparent;
   }
   .space {
+    flex: none;
     width: 100%;
-    height: 32px;
-    padding: 0 8px;
+    min-height: 32px;
+    padding: 3px 8px;
     border: 1px solid transparent;
     border-radius: var(--radius);
     background: none;
     font: 600 16px/24px var(--read);
-    text-overflow: ellipsis;
   }
   .space::placeholder {
+    overflow: hidden;
+    text-overflow: ellipsis;
+    white-space: nowrap;
     color: var(--ink-3);
     font-weight: 400;
     opacity: 1;
@@ -138,8 +141,8 @@ export const styles = css`
   .rename {
     flex: 1;
     min-width: 0;
-    height: 32px;
-    padding: 0 8px;
+    min-height: 32px;
+    padding: 3px 8px;
     border: 1px solid var(--line-control);
     border-radius: var(--radius);
     background: var(--sheet);

@@ -7,8 +7,7 @@ import type { DocumentId } from '../../base/ids.ts';
 import { commands, type CommandActions, type CommandId } from './commands.ts';
 import type { DocumentsView, ListedDocument } from '../documents/documents-controller.ts';
 import { RowsController } from './rows-controller.ts';
-import { titleLengthMax } from '../../ui/values.ts';
-import { iconOf } from '../documents/by-kind.ts';
+import { contentOf, iconOf } from '../documents/by-kind.ts';
 import { icons } from '../../ui/all-icons.ts';
 import { homeHref, settingsHref } from '../session/route.ts';
 import { EntranceController } from '../intake/entrance.ts';
@@ -21,6 +20,10 @@ import '../../ui/ws-menu.ts';
 import './ws-search.ts';
 import type { MenuItem } from '../../ui/ws-menu.ts';
 import type { WsSearch } from './ws-search.ts';
+import { field, type StoredText } from '../../ui/field.ts';
+import { load } from '../chunks.ts';
+import { storedTitle } from '../documents/review.ts';
+import { titleOf } from '../documents/titles.ts';
 
 /** The type of a dragged document, so that nothing else is taken for one. */
 const dragType = 'application/x-peerloom-document';
@@ -58,6 +61,8 @@ export class WsRail extends LitElement {
     () => this.renderRoot.querySelector('nav'),
   );
   @state() private showsRemoved = false;
+  /** The title of the document in `renaming`. */
+  #title: StoredText | undefined;
   readonly #entrance = new EntranceController(this);
   readonly #chosen = ({ currentTarget }: Event): void => {
     const input = currentTarget as HTMLInputElement;
@@ -88,18 +93,45 @@ export class WsRail extends LitElement {
   }
 
   async rename(documentId: DocumentId): Promise<void> {
+    const { session } = this;
+    const kind = this.view?.documents.find(one => one.documentId === documentId)?.kind;
+    if (session === undefined || kind === undefined) return;
+    // A page has no items, so renaming one waits for nothing.
+    const content = kind === 'page' ? undefined : await contentOf(kind);
+    this.#title = content?.items
+      ? (await load.editing()).editingOf(session, documentId, content.items).title()
+      : storedTitle(session, { documentId });
     this.renaming = documentId;
     await this.updateComplete;
+    this.renameInput?.focus();
     this.renameInput?.select();
   }
 
-  #renamed(document: ListedDocument, input: HTMLInputElement, keep: boolean): void {
-    if (this.renaming !== document.documentId) return;
-    this.renaming = undefined;
-    const title = input.value.trim();
-    if (keep && title !== document.shown && title !== '')
-      tell(this, 'document-renamed', { documentId: document.documentId, title });
-    void this.#focusOn(document);
+  #renameField(document: ListedDocument): unknown {
+    const stored = this.#title;
+    if (stored === undefined) return nothing;
+    // A page without a title shows its first line, and keeps following it if that is not changed.
+    const { documentId, kind } = document;
+    const start = kind === 'page' ? (this.session?.pageOf(documentId).start(400) ?? '') : '';
+    const firstLine = start.trim() === '' ? '' : titleOf(start.split('\n'));
+    return field(
+      {
+        ...stored,
+        read: () => stored.read() || firstLine,
+        write: (text, typing) => stored.write(text.trim() === firstLine ? '' : text, typing),
+      },
+      {
+        label: words.rail.documentName,
+        className: 'rename',
+        isRequired: true,
+        isCancellable: true,
+        left: () => {
+          if (this.renaming !== documentId) return;
+          this.renaming = undefined;
+          if (globalThis.document.activeElement === globalThis.document.body) void this.#focusOn(document);
+        },
+      },
+    );
   }
 
   /** A document that was moved keeps the focus. */
@@ -194,20 +226,7 @@ export class WsRail extends LitElement {
   #item(document: ListedDocument, row: number, count: number, current: boolean): TemplateResult {
     const { documentId, kind, shown, href } = document;
     if (this.renaming === documentId)
-      return html`<li aria-posinset=${row + 1} aria-setsize=${count}>
-        <input
-          class="rename"
-          aria-label=${words.rail.documentName}
-          maxlength=${titleLengthMax}
-          .value=${document.title || (shown === words.untitled ? '' : shown)}
-          @blur=${(event: Event) => this.#renamed(document, event.currentTarget as HTMLInputElement, true)}
-          @keydown=${(event: KeyboardEvent) => {
-            if (event.isComposing || (event.key !== 'Enter' && event.key !== 'Escape')) return;
-            event.stopPropagation();
-            this.#renamed(document, event.currentTarget as HTMLInputElement, event.key === 'Enter');
-          }}
-        />
-      </li>`;
+      return html`<li aria-posinset=${row + 1} aria-setsize=${count}>${this.#renameField(document)}</li>`;
     const before = this.dropBefore === documentId ? 'drop' : '';
     return html`<li
       class=${before}
@@ -238,20 +257,17 @@ export class WsRail extends LitElement {
     const { removed, documents } = view;
     const [first] = documents;
     return html`<nav aria-label=${words.rail.documents}>
-        <input
-          class="space"
-          ?readonly=${this.#isReader}
-          ?hidden=${this.#isReader && view.name === ''}
-          aria-label=${words.rail.spaceName}
-          placeholder=${first === undefined || first.shown === words.untitled ? words.rail.nameSpace : first.shown}
-          maxlength=${titleLengthMax}
-          spellcheck="false"
-          .value=${view.name}
-          @change=${(event: Event) => tell(this, 'space-named', (event.currentTarget as HTMLInputElement).value)}
-          @keydown=${(event: KeyboardEvent) => {
-            if (event.key === 'Enter' && !event.isComposing) (event.currentTarget as HTMLInputElement).blur();
-          }}
-        />
+        ${
+          this.session === undefined || (this.#isReader && view.name === '')
+            ? nothing
+            : field(storedTitle(this.session, {}), {
+                label: words.rail.spaceName,
+                className: 'space',
+                placeholder:
+                  first === undefined || first.shown === words.untitled ? words.rail.nameSpace : first.shown,
+                isReadOnly: this.#isReader,
+              })
+        }
         <input
           class="file"
           type="file"

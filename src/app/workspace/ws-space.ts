@@ -5,6 +5,7 @@
  */
 import { LitElement, html, nothing, render, type PropertyValues, type TemplateResult } from 'lit';
 import { customElement, property, query, state } from 'lit/decorators.js';
+import { keyed } from 'lit/directives/keyed.js';
 import { assertNever } from '../../base/assert.ts';
 import type { DocumentId } from '../../base/ids.ts';
 import { load, preload } from '../chunks.ts';
@@ -30,6 +31,7 @@ import { base } from '../../ui/base.styles.ts';
 import { LoadingController } from '../../ui/loading-controller.ts';
 import type { CommandActions, CommandId } from './commands.ts';
 import { DocumentsController, type ListedDocument } from '../documents/documents-controller.ts';
+import { ReviewController } from './review-controller.ts';
 import { PanelsController } from './panels-controller.ts';
 import { frameWords } from '../session/frame-words.ts';
 import { SessionController, type SessionView } from '../session/session-controller.ts';
@@ -63,9 +65,6 @@ export class WsSpace extends LitElement {
   @query('ws-network') readonly network!: WsNetwork | null;
   @query('ws-tools') private tools!: WsTools;
   @state() private besideFailed = false;
-  /** Whether the code is loaded that shows a merge after a stretch apart. */
-  @state() private merging: 'not-yet' | 'ready' = 'not-yet';
-  @state() private mergeOpen = false;
   /** The document's own title is out of sight. */
   @state() private titled = false;
   #documentTitle: string | undefined;
@@ -81,6 +80,7 @@ export class WsSpace extends LitElement {
   readonly #author = new AuthorController(this);
   readonly #follow = new FollowController(this, this.#documents);
   readonly #commenting = new CommentingController(this, this.#panels);
+  readonly #review = new ReviewController(this, this.#documents);
   readonly #loading = new LoadingController(this);
 
   constructor() {
@@ -157,8 +157,10 @@ export class WsSpace extends LitElement {
     if (documentId !== this.shown) {
       this.shown = documentId;
       this.#past.leave();
-      this.#commenting.leave();
+      this.#commenting.enter(documentId);
     }
+    // Notes use the editor too.
+    if (!session.isReader && current?.kind !== 'page') preload('editor');
     if (session.isReader || session.lockState() !== undefined) preload('locks');
     this.#guest.look(session, changed);
     if (this.joining || hasCompany(this.#status.view)) this.#panels.greet();
@@ -200,7 +202,7 @@ export class WsSpace extends LitElement {
     const { session } = this;
     const { page } = this.#documents;
     if (session === undefined || this.#documents.view === undefined) return;
-    const isCovered = this.#past.past !== undefined || this.mergeOpen || this.#panels.cover;
+    const isCovered = this.#past.past !== undefined || this.#review.isOpen || this.#panels.cover;
     render(
       page === undefined || this.#guest.isWaiting
         ? nothing
@@ -236,8 +238,8 @@ export class WsSpace extends LitElement {
     return this.#loading.show(
       screen,
       loaded =>
-        html`<div class="document" ?inert=${this.#panels.cover}>
-          ${loaded.screen({ session, documentId, title })}
+        html`<div class="document" ?inert=${this.#panels.cover || this.#review.isOpen}>
+          ${keyed(documentId, loaded.screen({ session, documentId, title }))}
         </div>`,
     );
   }
@@ -264,30 +266,6 @@ export class WsSpace extends LitElement {
       .write=${() => this.focus()}
       ?inert=${this.#panels.cover}
     ></ws-welcome>`;
-  }
-
-  #renderMerge(session: SpaceSession, { merge }: SessionView): TemplateResult | typeof nothing {
-    if (merge === undefined) return nothing;
-    if (this.merging === 'not-yet') {
-      // Nobody misses a line that does not load: everything is merged without it.
-      load.merge().then(
-        () => (this.merging = 'ready'),
-        (error: unknown) => console.error(error),
-      );
-      return nothing;
-    }
-    const titles = this.#documents.view?.documents;
-    return html`<ws-merged
-      .session=${session}
-      .merge=${merge}
-      .shown=${this.shown}
-      .editor=${() => this.page?.view}
-      .titleOf=${(id: DocumentId) => titles?.find(one => one.documentId === id)?.shown ?? ''}
-      @merge-shown=${(event: CustomEvent<boolean>) => {
-        this.mergeOpen = event.detail;
-        if (!event.detail) void this.updateComplete.then(() => this.focus());
-      }}
-    ></ws-merged>`;
   }
 
   #renderNetwork(session: SpaceSession, view: SessionView): TemplateResult | typeof nothing {
@@ -347,7 +325,7 @@ export class WsSpace extends LitElement {
             : nothing
         }
         ${this.#renderScreen(session)} ${this.#past.render()} ${this.#author.render()}
-        ${this.#renderMerge(session, view)} ${this.#follow.render()} ${this.#renderRemoved()}
+        ${this.#review.render(session, view.merge)} ${this.#follow.render()} ${this.#renderRemoved()}
         <p
           class="status ${this.#remarks.said === undefined ? '' : 'remark'}"
           role="status"
@@ -358,6 +336,7 @@ export class WsSpace extends LitElement {
       <ws-panel
         .view=${view}
         .session=${session}
+        .documentId=${page}
         .page=${page && session.pageOf(page)}
         .values=${page && session.valuesOf(page)}
         .draft=${this.#commenting.draft}

@@ -6,15 +6,17 @@
  * wins), and tags and people are OR-Sets (adding wins).
  *
  * Deleting moves a node to the trash, so the cards of a deleted column go with it, unless someone
- * moved them out at the same time.
+ * moved them out at the same time. A card's note is a text of its own (`../notes.ts`).
  */
 import type { OpId } from '../../../crdt/context.ts';
 import type { Document } from '../../../crdt/document/document.ts';
 import type { Value } from '../../../crdt/value.ts';
 import { cleanTitle, keyOf, textValue } from '../../../ui/values.ts';
+import { Directory, encodePerson, personIn, type StoredPerson } from '../../people/directory.ts';
+import { isLive, moveNode, setMember, together, type Edit } from '../edits.ts';
+import { noteLengthMax } from '../notes.ts';
 
-/** A note on a card, in UTF-16 units. */
-export const noteLengthMax = 20_000;
+export const boardTree = 'board';
 
 export interface Card {
   readonly id: OpId;
@@ -23,12 +25,7 @@ export interface Card {
   readonly title: string;
   readonly note: string;
   readonly tags: readonly string[];
-  readonly people: readonly CardPerson[];
-}
-
-export interface CardPerson {
-  readonly name: string;
-  readonly colour: number;
+  readonly people: readonly StoredPerson[];
 }
 
 export interface Column {
@@ -42,27 +39,53 @@ export interface Board {
   readonly columns: readonly Column[];
 }
 
-const nodes = (document: Document) => document.tree('board');
+/** What a card refers to outside the board's document. */
+export interface BoardContext {
+  readonly directory: Directory;
+  readonly noteOf: (card: OpId) => string;
+}
 
-/** `before`: the last result. Cards and columns that have not changed are the same objects. */
-export function readBoard(document: Document, before?: Board): Board {
+const nodes = (document: Document) => document.tree(boardTree);
+
+/** Without a context, notes and names are as the document stores them. */
+export function cardReader(document: Document, context?: BoardContext): (id: OpId) => Card {
   const tree = nodes(document);
   const [tagsOf, peopleOf] = [setsIn(document, 'tags'), setsIn(document, 'people')];
+  const withText = new Set(document.map('notes').keys());
+  const directory = context?.directory ?? new Directory();
+  return id => {
+    const key = keyOf(id);
+    return {
+      id,
+      key,
+      title: cleanTitle(tree.get(id, 'title')),
+      note:
+        context && withText.has(key) ? context.noteOf(id) : textValue(tree.get(id, 'note'), noteLengthMax),
+      tags: tagsOf(key).map(cleanTitle).filter(Boolean),
+      people: peopleOf(key)
+        .map(value => personIn(value, directory))
+        .filter(({ name }) => name !== '')
+        .filter((one, at, all) => all.findIndex(other => isSamePerson(one, other, directory)) === at),
+    };
+  };
+}
+
+export const isSamePerson = (a: StoredPerson, b: StoredPerson, directory: Directory): boolean =>
+  a.deviceId !== undefined && b.deviceId !== undefined
+    ? directory.isSame(a.deviceId, b.deviceId)
+    : a.name === b.name;
+
+/** `before`: the last result. Cards and columns that have not changed are the same objects. */
+export function readBoard(document: Document, before?: Board, context?: BoardContext): Board {
+  const tree = nodes(document);
+  const cardOf = cardReader(document, context);
   const known = new Map(before?.columns.map(column => [column.key, column]));
   const knownCards = new Map(before?.columns.flatMap(({ cards }) => cards.map(card => [card.key, card])));
   const columns = tree.children().map((id): Column => {
     // No screen puts a card inside a card. If it happens, it counts as a card of the column.
     const cards = [...tree.walk(id)].map(({ id: card }): Card => {
-      const key = keyOf(card);
-      const read = {
-        id: card,
-        key,
-        title: cleanTitle(tree.get(card, 'title')),
-        note: textValue(tree.get(card, 'note'), noteLengthMax),
-        tags: tagsOf(key).map(cleanTitle).filter(Boolean),
-        people: peopleOf(key).flatMap(personOf),
-      };
-      const last = knownCards.get(key);
+      const read = cardOf(card);
+      const last = knownCards.get(read.key);
       return last !== undefined && saysSame(last, read) ? last : read;
     });
     const read = { id, key: keyOf(id), title: cleanTitle(tree.get(id, 'title')), cards };
@@ -89,14 +112,6 @@ function saysSame(a: Card, b: Card): boolean {
   return plain || JSON.stringify([a.tags, a.people]) === JSON.stringify([b.tags, b.people]);
 }
 
-function personOf(value: Value): CardPerson[] {
-  if (!Array.isArray(value)) return [];
-  const [name, colour] = value as readonly Value[];
-  const hue = typeof colour === 'number' && colour >= 1 && colour <= 12 ? Math.floor(colour) : 1;
-  const clean = cleanTitle(name);
-  return clean === '' ? [] : [{ name: clean, colour: hue }];
-}
-
 /** The columns of a new board. Only its creator writes them, so nobody doubles them. */
 export function beginBoard(document: Document, titles: readonly string[]): void {
   titles.forEach(title => void addColumn(document, title));
@@ -110,58 +125,49 @@ export function addColumn(document: Document, title: string): OpId {
 /** Adds it at the end of its column. `undefined` if the column is gone. */
 export function addCard(document: Document, column: OpId, title: string): OpId | undefined {
   const tree = nodes(document);
-  if (!isThere(document, column)) return undefined;
+  if (!isLive(tree, column)) return undefined;
   return tree.create({ parent: column, index: tree.countIn(column) }, { title: cleanTitle(title) });
 }
 
-/** Whether this node exists and nobody has deleted it meanwhile. */
-export function isThere(document: Document, node: OpId): boolean {
-  const tree = nodes(document);
-  return tree.spotOf(node) !== undefined && !tree.isDeleted(node);
+/** `index` does not count the node that moves. If something is gone meanwhile, nothing moves. */
+export const moveCard = (card: OpId, column: OpId, index: number): Edit =>
+  moveNode(boardTree, card, { parent: column, index });
+export const moveColumn = (column: OpId, index: number): Edit =>
+  moveNode(boardTree, column, { parent: 'root', index });
+
+/** Gives a new card its note, tags and people. The note becomes a text when someone opens it. */
+export function fillCard(
+  document: Document,
+  id: OpId,
+  { note, tags, people }: Pick<Card, 'note' | 'tags' | 'people'>,
+): void {
+  if (note !== '') nodes(document).set(id, 'note', note.slice(0, noteLengthMax));
+  changeTags(id, [], tags)(document);
+  for (const person of people) document.map('people').orSet(keyOf(id)).add(encodePerson(person));
 }
 
-/** `index` does not count the card that moves. If something is gone meanwhile, nothing moves. */
-export function moveCard(document: Document, card: OpId, column: OpId, index: number): void {
-  const tree = nodes(document);
-  if (!isThere(document, card) || !isThere(document, column) || !tree.canMove(card, column)) return;
-  const others = tree.children(column).filter(id => keyOf(id) !== keyOf(card));
-  const to = Math.max(0, Math.min(index, others.length));
-  const now = tree.spotOf(card);
-  if (now !== undefined && now.parent !== 'root' && now.parent !== 'trash')
-    if (keyOf(now.parent) === keyOf(column) && now.index === to) return;
-  tree.move(card, { parent: column, index: to });
+/** Applies only the difference between two lists, so what others add meanwhile stays. */
+export function changeTags(card: OpId, from: readonly string[], to: readonly string[]): Edit {
+  const setOf = (document: Document) => document.map('tags').orSet(keyOf(card));
+  const [old, wanted] = [new Set(from.map(cleanTitle)), new Set(to.map(cleanTitle))];
+  return document =>
+    together([
+      ...setOf(document)
+        .values()
+        .filter(tag => old.has(cleanTitle(tag)) && !wanted.has(cleanTitle(tag)))
+        .map(tag => setMember(setOf, tag, false)),
+      ...[...wanted].filter(tag => tag !== '' && !old.has(tag)).map(tag => setMember(setOf, tag, true)),
+    ])(document);
 }
 
-/** `index` as in `moveCard`. */
-export function moveColumn(document: Document, column: OpId, index: number): void {
-  const tree = nodes(document);
-  if (!isThere(document, column)) return;
-  const to = Math.max(0, Math.min(index, tree.children().length - 1));
-  if (tree.spotOf(column)?.index !== to) tree.move(column, { parent: 'root', index: to });
-}
-
-export function renameNode(document: Document, node: OpId, title: string): void {
-  if (isThere(document, node)) nodes(document).set(node, 'title', cleanTitle(title));
-}
-
-export function setNote(document: Document, card: OpId, note: string): void {
-  if (isThere(document, card)) nodes(document).set(card, 'note', note.slice(0, noteLengthMax));
-}
-
-export function deleteNode(document: Document, node: OpId): void {
-  if (isThere(document, node)) nodes(document).delete(node);
-}
-
-/** Adds and removes only what differs, so what others add at the same time stays. */
-export function setTags(document: Document, card: OpId, tags: readonly string[]): void {
-  const set = document.map('tags').orSet(keyOf(card));
-  const wanted = new Set(tags.map(cleanTitle).filter(Boolean));
-  for (const tag of set.values()) if (typeof tag !== 'string' || !wanted.has(tag)) set.remove(tag);
-  for (const tag of wanted) if (!set.has(tag)) set.add(tag);
-}
-
-export function setOnIt(document: Document, card: OpId, { name, colour }: CardPerson, on: boolean): void {
-  const set = document.map('people').orSet(keyOf(card));
-  if (on) set.add([name, colour]);
-  else for (const one of set.values()) if (personOf(one)[0]?.name === name) set.remove(one);
+export function assign(card: OpId, person: StoredPerson, isAssigned: boolean, directory: Directory): Edit {
+  const setOf = (document: Document) => document.map('people').orSet(keyOf(card));
+  if (isAssigned) return setMember(setOf, encodePerson(person), true);
+  return document =>
+    together(
+      setOf(document)
+        .values()
+        .filter(value => isSamePerson(personIn(value, directory), person, directory))
+        .map(value => setMember(setOf, value, false)),
+    )(document);
 }

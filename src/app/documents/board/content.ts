@@ -3,11 +3,14 @@ import type { Part } from '../search-parts.ts';
 import type { SpaceSession, ValuesSession } from '../../session/space-session.ts';
 import { literal, literalLines } from '../literal.ts';
 import type { Table } from '../tables.ts';
-import { addCard, addColumn, beginBoard, readBoard, setNote, setOnIt, setTags, type Board } from './board.ts';
+import { addCard, addColumn, beginBoard, fillCard, readBoard, type Board } from './board.ts';
+import { contextOf } from './items.ts';
 import { words } from './words.ts';
 
+export { items } from './items.ts';
+
 const boardOf = (session: SpaceSession, documentId: DocumentId): Board =>
-  readBoard(session.valuesOf(documentId).document);
+  readBoard(session.valuesOf(documentId).document, undefined, contextOf(session, documentId));
 
 export function begin(values: ValuesSession): void {
   values.transact(document => beginBoard(document, words.columns));
@@ -20,10 +23,7 @@ export function copy(session: SpaceSession, from: DocumentId, to: DocumentId): v
       const column = addColumn(document, title);
       for (const card of cards) {
         const id = addCard(document, column, card.title);
-        if (id === undefined) continue;
-        if (card.note !== '') setNote(document, id, card.note);
-        if (card.tags.length > 0) setTags(document, id, card.tags);
-        for (const person of card.people) setOnIt(document, id, person, true);
+        if (id !== undefined) fillCard(document, id, card);
       }
     });
 }

@@ -4,9 +4,8 @@ import './ws-board.ts';
 
 export const screen: Screen = ({ session, documentId, title }) =>
   html`<ws-board
-    .values=${session.valuesOf(documentId)}
-    .profile=${session.profile()}
     .session=${session}
+    .documentId=${documentId}
     .name=${title}
     .isReader=${session.isReader}
   ></ws-board>`;

@@ -22,6 +22,8 @@ export const words = {
   table: { name: 'Cards', head: ['Column', 'Card', 'Note', 'Tags', 'People'] },
   keys: 'Press Enter to open it, Space to pick it up, then arrow keys to move it.',
   card: 'card',
+  workAs: 'Your name on cards',
+  draft: (text: string): string => `Your unsent card: ${text}`,
   movedBy: (name: string): string => `${name} moved this`,
 
   carrying: {
@@ -38,6 +40,7 @@ export const words = {
     label: 'Card',
     close: 'Close',
     gone: 'Someone deleted this card.',
+    restore: 'Restore it',
     title: 'Title',
     column: 'Column',
     note: 'Note',

@@ -10,6 +10,14 @@ export const styles = css`
     flex: none;
     padding-bottom: 20px;
   }
+  .sheet.below {
+    max-height: 45%;
+    padding-block: 0;
+    overflow-y: auto;
+  }
+  .below > :is(.trash, .own-name) {
+    margin: 0 0 16px;
+  }
   .columns {
     display: flex;
     flex: 1;
@@ -55,14 +63,17 @@ export const styles = css`
   .heading {
     flex: 1;
     min-width: 0;
-    height: 28px;
-    padding: 0 6px;
+    min-height: 28px;
+    padding: 3px 6px;
     border: 1px solid transparent;
     border-radius: var(--radius);
     background: none;
     font-size: 14px;
+    line-height: 20px;
     font-weight: 600;
-    text-overflow: ellipsis;
+  }
+  .column > .add {
+    flex: none;
   }
   .heading:hover {
     border-color: var(--line);
@@ -192,7 +203,7 @@ export const styles = css`
       scroll-snap-align: start;
     }
     .heading {
-      height: 44px;
+      min-height: 44px;
     }
     .card {
       min-height: 44px;

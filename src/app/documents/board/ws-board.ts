@@ -3,69 +3,68 @@
  * is a node of a tree (board.ts), so if two people move one at once, there is still one card. For a
  * moment, the card names the other person who moved it.
  */
-import { LitElement, html, nothing, type PropertyValues, type TemplateResult } from 'lit';
-import { customElement, property, query, state } from 'lit/decorators.js';
+import { html, nothing, type PropertyValues, type TemplateResult } from 'lit';
+import { customElement, query, state } from 'lit/decorators.js';
 import { guard } from 'lit/directives/guard.js';
 import { repeat } from 'lit/directives/repeat.js';
 import type { OpId } from '../../../crdt/context.ts';
 import type { DocumentChange } from '../../../crdt/document/messages.ts';
 import type { TreeChange } from '../../../crdt/tree/messages.ts';
+import type { Profile } from '../../../replica/peers/profile.ts';
+import { icons } from '../../../ui/all-icons.ts';
+import { base, hues } from '../../../ui/base.styles.ts';
 import { bundled } from '../../../ui/bundles.ts';
-import { keepFocus } from '../../../ui/keep-focus.ts';
-import type { DocumentElement } from '../kind.ts';
+import { documentStyles } from '../../../ui/document.styles.ts';
+import { draftField, field } from '../../../ui/field.ts';
+import { Following } from '../../../ui/following.ts';
+import { hueClass } from '../../../ui/hues.ts';
+import { CardMotion } from '../../../ui/motion.ts';
+import { nameOf } from '../../../ui/names.ts';
+import { keyOf } from '../../../ui/values.ts';
+import type { Directory } from '../../people/directory.ts';
+import type { SpaceSession } from '../../session/space-session.ts';
+import { DocumentScreen } from '../document-screen.ts';
+import { isNoteOf } from '../note-ids.ts';
 import { takesLists } from '../takes-lists.ts';
-import { titleField } from '../title-field.ts';
-import { ValuesController } from '../values-controller.ts';
-import { Carrying } from './carrying.ts';
-import { dropIndex } from './drop-index.ts';
 import {
   addCard,
   addColumn,
-  deleteNode,
   moveCard,
   moveColumn,
   readBoard,
-  renameNode,
   type Board,
   type Card,
   type Column,
 } from './board.ts';
-import { keyOf, titleLengthMax } from '../../../ui/values.ts';
-import { hueClass } from '../../../ui/hues.ts';
-import { icons } from '../../../ui/all-icons.ts';
-import { CardMotion } from '../../../ui/motion.ts';
-import type { SpaceSession, ValuesSession } from '../../session/space-session.ts';
-import type { Profile } from '../../../replica/peers/profile.ts';
-import { base, hues } from '../../../ui/base.styles.ts';
-import { documentStyles } from '../../../ui/document.styles.ts';
-import { nameOf } from '../../../ui/names.ts';
+import { Carrying } from './carrying.ts';
+import { dropIndex } from './drop-index.ts';
+import { cardDraftId, contextOf, items } from './items.ts';
 import { words } from './words.ts';
 import { styles } from './ws-board.styles.ts';
+import type { WsCard } from './ws-card.ts';
+import '../../../ui/ws-menu.ts';
 import '../../people/ws-avatar.ts';
 import './ws-card.ts';
-import '../../../ui/ws-menu.ts';
-import type { WsCard } from './ws-card.ts';
 
+/** While someone types in a note, the board is read at most this often. */
+const notesEveryMs = 250;
 /** How long a card shows that someone else moved it. */
 const movedMs = 2500;
 
 @customElement('ws-board')
-export class WsBoard extends LitElement implements DocumentElement {
+export class WsBoard extends DocumentScreen {
   static override styles = [base, hues, documentStyles, styles];
 
-  @property({ attribute: false }) values: ValuesSession | undefined;
-  @property({ attribute: false }) profile: Profile = { name: '', colour: 1 };
-  /** Whom cards can be assigned to. */
-  @property({ attribute: false }) session: Pick<SpaceSession, 'people' | 'met'> | undefined;
-  @property() name = '';
-  @property({ attribute: false }) isReader = false;
+  protected readonly items = items;
+  /** This person has added a card. */
+  @state() private hasAdded = false;
   /** Where a dragged card would go. */
   @state() private drop: { readonly column: string; readonly index: number } | undefined;
   @query('ws-card') private cardDialog!: WsCard;
-  @query('.name') private nameInput!: HTMLInputElement | null;
   #board: Board = { columns: [] };
   /** The document has changed since `#board` was read. */
   #stale = true;
+  #directory: Directory | undefined;
   #dragged: Card | undefined;
   #drawing = false;
   /** By card: the other person who has just moved or changed it. */
@@ -80,19 +79,23 @@ export class WsBoard extends LitElement implements DocumentElement {
     focus: key => this.#find(key)?.focus(),
     changed: () => this.requestUpdate(),
   });
-  readonly #following = new ValuesController(this, (changes, author) => {
-    this.#stale = true;
-    if (author !== undefined) this.#noteMovers(changes, author);
+  readonly #notes = new Following<SpaceSession>(this, session => {
+    let timer: number | undefined;
+    return session.subscribeDocuments(textId => {
+      if (!isNoteOf(textId, this.documentId)) return;
+      timer ??= window.setTimeout(() => {
+        timer = undefined;
+        this.#stale = true;
+        this.requestUpdate();
+      }, notesEveryMs);
+    });
   });
 
-  constructor() {
-    super();
-    keepFocus(this);
+  protected changed(changes: readonly DocumentChange[], author: Profile | undefined): void {
+    this.#stale = true;
+    if (author !== undefined) this.#noteMovers(changes, author);
   }
 
-  override focus(): void {
-    this.nameInput?.focus();
-  }
   /** Scrolls to a card or a column, by its key. */
   reveal(key: string): void {
     const found = this.#find(key);
@@ -101,15 +104,14 @@ export class WsBoard extends LitElement implements DocumentElement {
   }
 
   protected override willUpdate(changed: PropertyValues<this>): void {
-    const { values } = this;
-    if (values === undefined) return;
-    if (changed.has('values')) {
-      this.#following.follow(values);
-      this.#carrying.letGo();
-      this.#movers.clear();
-    }
+    super.willUpdate(changed);
+    this.#notes.follow(this.session);
+    const { directory } = this.viewer;
     // Dragging one card over another must not read a thousand cards again.
-    if (this.#stale) this.#board = readBoard(values.document, this.#board);
+    if (!this.#stale && directory === this.#directory) return;
+    const context = contextOf(this.session, this.documentId, directory);
+    this.#board = readBoard(this.editing.values.document, this.#board, context);
+    this.#directory = directory;
     this.#stale = false;
   }
 
@@ -125,7 +127,7 @@ export class WsBoard extends LitElement implements DocumentElement {
   }
 
   #move(card: OpId, column: OpId, index: number): void {
-    this.values?.transact(document => moveCard(document, card, column, index));
+    this.editing.apply(moveCard(card, column, index));
   }
 
   // ── By keys ────────────────────────────────────────────────────────────────────────────────────
@@ -146,7 +148,7 @@ export class WsBoard extends LitElement implements DocumentElement {
     this.#find(key)?.focus();
   }
   #find(key: string): HTMLElement | null {
-    return this.renderRoot.querySelector<HTMLElement>(`[data-key="${key}"]`);
+    return this.renderRoot.querySelector<HTMLElement>(`[data-key="${key}"], .heading[data-field$="/${key}"]`);
   }
 
   // ── By hand ────────────────────────────────────────────────────────────────────────────────────
@@ -186,34 +188,21 @@ export class WsBoard extends LitElement implements DocumentElement {
     await this.cardDialog.show(card.key);
   }
 
-  #add(event: KeyboardEvent, add: (title: string) => void): void {
-    if (event.key !== 'Enter' || event.isComposing) return;
-    const input = event.currentTarget as HTMLInputElement;
-    const title = input.value.trim();
-    if (title === '') return;
-    input.value = '';
-    add(title);
-  }
-
   #takesCards({ key }: Column) {
-    return takesLists(async (items, { addItems }) => {
-      if (this.values !== undefined) await addItems(this.values, 'board', items, key);
-    });
+    return takesLists((list, { addItems }) =>
+      this.editing.addAll(() => addItems(this.editing.values, 'board', list, key)),
+    );
   }
 
   #columnMenu(column: Column, at: number) {
-    const move = (index: number) => () => {
-      this.values?.transact(document => moveColumn(document, column.id, index));
-    };
+    const move = (index: number) => () => this.editing.apply(moveColumn(column.id, index));
     return [
       { label: words.moveLeft, disabled: at === 0, run: move(at - 1) },
       { label: words.moveRight, disabled: at === this.#board.columns.length - 1, run: move(at + 1) },
       {
         label: words.deleteColumn(column.cards.length),
         removes: true,
-        run: () => {
-          this.values?.transact(document => deleteNode(document, column.id));
-        },
+        run: () => void this.editing.delete(column.id),
       },
     ];
   }
@@ -223,7 +212,9 @@ export class WsBoard extends LitElement implements DocumentElement {
     const mover = this.#movers.get(card.key);
     const isHeld = this.#carrying.key === card.key;
     const isDragged = this.#dragged?.key === card.key;
-    return guard([card, mover, isHeld, dropHere, isDragged], () => this.#card(card, mover, isHeld, dropHere));
+    return guard([card, mover, isHeld, dropHere, isDragged, this.isReader], () =>
+      this.#card(card, mover, isHeld, dropHere),
+    );
   }
 
   #card(card: Card, mover: Profile | undefined, isHeld: boolean, dropHere: boolean): TemplateResult {
@@ -288,7 +279,7 @@ export class WsBoard extends LitElement implements DocumentElement {
     const held = cards.find(card => card.key === this.#carrying.key);
     const moved = this.#movers.size === 0 ? [] : cards.map(card => this.#movers.get(card.key));
     const isLast = at === this.#board.columns.length - 1;
-    return guard([column, at, isLast, drop, dragged, held, ...moved], () =>
+    return guard([column, at, isLast, this.isReader, drop, dragged, held, ...moved], () =>
       this.#column(column, at, drop, dragged),
     );
   }
@@ -307,22 +298,12 @@ export class WsBoard extends LitElement implements DocumentElement {
       @drop=${(event: DragEvent) => this.#dropped(event, column)}
     >
       <div class="head">
-        <input
-          class="heading"
-          data-key=${column.key}
-          aria-label=${words.columnName}
-          placeholder=${words.untitled}
-          maxlength=${titleLengthMax}
-          ?readonly=${this.isReader}
-          .value=${column.title}
-          @change=${(event: Event) => {
-            const { value } = event.currentTarget as HTMLInputElement;
-            this.values?.transact(document => renameNode(document, column.id, value));
-          }}
-          @keydown=${(event: KeyboardEvent) => {
-            if (event.key === 'Enter' && !event.isComposing) (event.currentTarget as HTMLInputElement).blur();
-          }}
-        />
+        ${field(this.editing.title(column.id), {
+          label: words.columnName,
+          className: 'heading',
+          placeholder: words.untitled,
+          isReadOnly: this.isReader,
+        })}
         <span class="count" aria-label=${words.cards(column.cards.length)}>${column.cards.length}</span>
         <ws-menu
           ?hidden=${this.isReader}
@@ -334,54 +315,50 @@ export class WsBoard extends LitElement implements DocumentElement {
       <div class="cards ${dropLast ? 'drop-last' : ''}">
         ${bundled(column.cards, 44, card => this.#guarded(card, card === dropCard))}
       </div>
-      <input
-        class="add"
-        ?hidden=${this.isReader}
-        aria-label=${words.addCardTo(column.title)}
-        placeholder=${words.addCard}
-        maxlength=${titleLengthMax}
-        @paste=${this.#takesCards(column)}
-        @drop=${this.#takesCards(column)}
-        @keydown=${(event: KeyboardEvent) =>
-          this.#add(event, title => {
-            this.values?.transact(document => void addCard(document, column.id, title));
-          })}
-      />
+      ${
+        this.isReader
+          ? nothing
+          : draftField(
+              cardDraftId(this.documentId, column.id),
+              {
+                label: words.addCardTo(column.title),
+                className: 'add',
+                placeholder: words.addCard,
+                pasted: this.#takesCards(column),
+              },
+              title => {
+                this.editing.add(document => addCard(document, column.id, title));
+                this.hasAdded = true;
+              },
+            )
+      }
     </section>`;
   }
 
-  override render(): TemplateResult | typeof nothing {
-    const { values } = this;
-    if (values === undefined) return nothing;
+  override render(): TemplateResult {
     const { columns } = this.#board;
-    return html`<div class="sheet">${titleField(this, words.boardName, words.placeholder)}</div>
+    return html`<div class="sheet">${this.titleField(words.boardName, words.placeholder)}</div>
       <div class="columns">
         ${repeat(
           columns,
           column => column.key,
           (column, at) => this.#guardedColumn(column, at),
         )}
-        <div class="another" ?hidden=${this.isReader}>
-          <input
-            class="add"
-            aria-label=${words.addColumn}
-            title=${words.addColumn}
-            placeholder="+"
-            maxlength=${titleLengthMax}
-            @keydown=${(event: KeyboardEvent) =>
-              this.#add(event, title => {
-                this.values?.transact(document => void addColumn(document, title));
-              })}
-          />
+        <div class="another" title=${words.addColumn} ?hidden=${this.isReader}>
+          ${draftField(
+            `${this.documentId}/new`,
+            { label: words.addColumn, className: 'add', placeholder: '+' },
+            title => this.editing.add(document => addColumn(document, title)),
+          )}
         </div>
       </div>
+      <div class="sheet below">${this.namePrompt(words.workAs, this.hasAdded)} ${this.deletedItems()}</div>
       <p id="keys" hidden>${words.keys}</p>
       <p class="sr-only" role="status">${this.#carrying.said}</p>
       <ws-card
-        .values=${values}
+        .editing=${this.editing}
         .board=${this.#board}
-        .profile=${this.profile}
-        .session=${this.session}
+        .directory=${this.viewer.directory}
         .isReader=${this.isReader}
         @card-closed=${(event: CustomEvent<string>) => void this.#focusCard(event.detail)}
       ></ws-card>`;

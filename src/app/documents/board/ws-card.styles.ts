@@ -1,30 +1,35 @@
 import { css } from 'lit';
 
 export const styles = css`
+  dialog {
+    width: 560px;
+  }
+  .head {
+    align-items: start;
+  }
   .title {
     flex: 1;
     min-width: 0;
-    height: 40px;
-    padding: 0;
+    padding: 6px 0;
     border: 0;
     background: none;
-    font: 600 20px/32px var(--read);
+    font: 600 20px/28px var(--read);
   }
   .title:focus-visible {
     outline: none;
     box-shadow: 0 2px 0 var(--thread);
   }
-  label:not(.face) {
+  .row {
     display: grid;
-    grid-template-columns: 72px 1fr;
+    grid-template-columns: 72px minmax(0, 1fr);
     align-items: baseline;
     margin-top: 12px;
     font-size: 14px;
   }
-  label:not(.face) > span {
+  .row > span {
     color: var(--ink-3);
   }
-  label > :is(select, textarea, input:not([type])) {
+  .row > :is(select, textarea, .note) {
     width: 100%;
     min-height: 36px;
     padding: 6px 10px;
@@ -34,7 +39,7 @@ export const styles = css`
     color: inherit;
     font: inherit;
   }
-  label > :is([readonly], select:disabled) {
+  .row > :is([readonly], select:disabled) {
     border-color: transparent;
     background: none;
     opacity: 1;
@@ -44,8 +49,25 @@ export const styles = css`
   :disabled .face {
     cursor: default;
   }
-  textarea {
-    resize: vertical;
+  .row:has(.note) {
+    align-items: start;
+  }
+  .row:has(.note) > span {
+    line-height: 36px;
+  }
+  .row > .note {
+    display: block;
+    min-height: 102px;
+    padding: 0;
+  }
+  .note:focus-within {
+    outline: 2px solid var(--thread);
+    outline-offset: 2px;
+  }
+  .note > p {
+    padding: 6px 10px;
+    white-space: pre-wrap;
+    overflow-wrap: anywhere;
   }
   fieldset {
     display: grid;
@@ -110,7 +132,7 @@ export const styles = css`
     margin: 8px 0 16px;
   }
   @media (pointer: coarse), (max-width: 699px) {
-    label > :is(select, textarea, input:not([type])),
+    .row > :is(select, textarea, .note),
     .face {
       min-height: 44px;
     }

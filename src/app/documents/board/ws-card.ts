@@ -1,52 +1,59 @@
-/** One card, opened. Each field is saved when the focus leaves it. */
+/** One card, opened. */
 import { LitElement, html, nothing, type TemplateResult } from 'lit';
 import { customElement, property, query, state } from 'lit/decorators.js';
+import { keyed } from 'lit/directives/keyed.js';
 import { live } from 'lit/directives/live.js';
+import type { OpId } from '../../../crdt/context.ts';
+import { icons } from '../../../ui/all-icons.ts';
+import { base } from '../../../ui/base.styles.ts';
+import { dialogStyles } from '../../../ui/dialog.styles.ts';
+import { field, type StoredText } from '../../../ui/field.ts';
+import { tell } from '../../../ui/tell.ts';
+import { keyOf } from '../../../ui/values.ts';
+import { Directory, selfOf, type StoredPerson } from '../../people/directory.ts';
+import { isDrawnName } from '../../people/first-profile.ts';
+import { nameField } from '../../people/name-field.ts';
+import type { Editing } from '../editing.ts';
+import { nodeOf } from '../edits.ts';
+import { Note } from '../notes.ts';
 import {
-  deleteNode,
+  assign,
+  boardTree,
+  cardReader,
+  changeTags,
+  isSamePerson,
   moveCard,
-  noteLengthMax,
-  renameNode,
-  setNote,
-  setOnIt,
-  setTags,
   type Board,
   type Card,
   type Column,
 } from './board.ts';
-import { titleLengthMax } from '../../../ui/values.ts';
-import { icons } from '../../../ui/all-icons.ts';
-import type { SpaceSession, ValuesSession } from '../../session/space-session.ts';
-import type { Profile } from '../../../replica/peers/profile.ts';
-import type { Document } from '../../../crdt/document/document.ts';
-import { base } from '../../../ui/base.styles.ts';
-import { tell } from '../../../ui/tell.ts';
-import { dialogStyles } from '../../../ui/dialog.styles.ts';
 import { words as all } from './words.ts';
 import { styles } from './ws-card.styles.ts';
 import { showModal } from '../../../ui/back.ts';
 import '../../people/ws-avatar.ts';
 
 const words = all.opened;
+const tagsLengthMax = 2000;
 
 @customElement('ws-card')
 export class WsCard extends LitElement {
   static override styles = [base, dialogStyles, styles];
 
-  @property({ attribute: false }) values: ValuesSession | undefined;
+  @property({ attribute: false }) editing!: Editing;
   @property({ attribute: false }) board: Board = { columns: [] };
-  @property({ attribute: false }) profile: Profile = { name: '', colour: 1 };
-  @property({ attribute: false }) session: Pick<SpaceSession, 'people' | 'met'> | undefined;
+  @property({ attribute: false }) directory = new Directory();
   @property({ attribute: false }) isReader = false;
   @state() private key: string | undefined;
+  /** A guest without a name has taken this card. */
+  @state() private asksName = false;
   @query('dialog') private dialog!: HTMLDialogElement;
-  @query('.title') private titleInput!: HTMLInputElement | null;
+  @query('.title') private titleField!: HTMLElement | null;
 
   async show(key: string): Promise<void> {
     this.key = key;
     await this.updateComplete;
     showModal(this.dialog);
-    this.titleInput?.focus();
+    this.titleField?.focus();
   }
 
   get #place(): { card: Card; column: Column } | undefined {
@@ -57,13 +64,12 @@ export class WsCard extends LitElement {
     return undefined;
   }
 
-  #edit(edits: (document: Document) => void): void {
-    this.values?.transact(edits);
-  }
-
   #closed(): void {
     const { key } = this;
+    // The event comes a moment late, and another card may be open by then.
+    if (this.dialog.open) return;
     this.key = undefined;
+    this.asksName = false;
     if (key !== undefined) tell(this, 'card-closed', key);
   }
 
@@ -74,43 +80,56 @@ export class WsCard extends LitElement {
     </dialog>`;
   }
 
-  /** Someone deleted the card while it was open. */
+  /** Someone deleted the card, or its column, while it was open. */
   #gone(): TemplateResult | typeof nothing {
-    if (this.key === undefined) return nothing;
+    const card = nodeOf(this.key);
+    if (card === undefined) return nothing;
+    const restore = (): void => {
+      const parent = this.editing.values.document.tree(boardTree).spotOf(card)?.parent;
+      this.editing.restore(typeof parent === 'object' ? parent : card);
+    };
     return html`<p class="gone">${words.gone}</p>
-      <button type="button" class="button" @click=${() => this.dialog.close()}>${words.close}</button>`;
+      <div class="choices">
+        <button type="button" class="button" @click=${() => this.dialog.close()}>${words.close}</button>
+        <button type="button" class="button primary" ?hidden=${this.isReader} @click=${restore}>
+          ${words.restore}
+        </button>
+      </div>`;
+  }
+
+  #tags(card: OpId): StoredText {
+    const { editing } = this;
+    return {
+      id: `${editing.documentId}/${keyOf(card)}/tags`,
+      read: () => cardReader(editing.values.document)(card).tags.join(', '),
+      write: (text, typing) =>
+        editing.apply(changeTags(card, typing.previous.split(','), text.split(',')), typing),
+    };
   }
 
   #fields(card: Card, column: Column): TemplateResult {
     const { id } = card;
-    const { isReader } = this;
-    const valueOf = (event: Event) => (event.currentTarget as HTMLInputElement | HTMLTextAreaElement).value;
+    const { editing, isReader } = this;
+    const note = new Note(editing.session, editing.documentId, boardTree, id);
     return html`<div class="head">
-        <input
-          class="title"
-          aria-label=${words.title}
-          maxlength=${titleLengthMax}
-          placeholder=${all.untitled}
-          ?readonly=${isReader}
-          .value=${card.title}
-          @change=${(event: Event) => this.#edit(document => renameNode(document, id, valueOf(event)))}
-          @keydown=${(event: KeyboardEvent) => {
-            if (event.key !== 'Enter' || event.isComposing) return;
-            (event.currentTarget as HTMLInputElement).blur();
-            this.dialog.close();
-          }}
-        />
+        ${field(editing.title(id), {
+          label: words.title,
+          className: 'title',
+          placeholder: all.untitled,
+          isReadOnly: isReader,
+          entered: () => this.dialog.close(),
+        })}
         <button type="button" class="close" @click=${() => this.dialog.close()}>
           ${icons.close}<span class="sr-only">${words.close}</span>
         </button>
       </div>
-      <label>
+      <label class="row">
         <span>${words.column}</span>
         <select
           ?disabled=${isReader}
           @change=${(event: Event) => {
             const to = this.board.columns[(event.currentTarget as HTMLSelectElement).selectedIndex];
-            if (to !== undefined) this.#edit(document => moveCard(document, id, to.id, to.cards.length));
+            if (to !== undefined) editing.apply(moveCard(id, to.id, to.cards.length));
           }}
         >
           ${this.board.columns.map(
@@ -119,37 +138,37 @@ export class WsCard extends LitElement {
           )}
         </select>
       </label>
-      <label ?hidden=${isReader && card.note === ''}>
+      <div class="row" ?hidden=${isReader && card.note === ''}>
         <span>${words.note}</span>
-        <textarea
-          rows="4"
-          maxlength=${noteLengthMax}
-          ?readonly=${isReader}
-          .value=${card.note}
-          @change=${(event: Event) => this.#edit(document => setNote(document, id, valueOf(event)))}
-        ></textarea>
-      </label>
-      <label ?hidden=${isReader && card.tags.length === 0}>
+        ${
+          isReader
+            ? html`<div class="note"><p>${card.note}</p></div>`
+            : keyed(
+                note.id,
+                html`<ws-note class="note" label=${words.note} .note=${note}><p>${card.note}</p></ws-note>`,
+              )
+        }
+      </div>
+      <label class="row" ?hidden=${isReader && card.tags.length === 0}>
         <span>${words.tags}</span>
-        <input
-          placeholder=${words.tagsLike}
-          ?readonly=${isReader}
-          .value=${card.tags.join(', ')}
-          @change=${(event: Event) =>
-            this.#edit(document => setTags(document, id, valueOf(event).split(',')))}
-        />
+        ${field(this.#tags(id), { placeholder: words.tagsLike, lengthMax: tagsLengthMax, isReadOnly: isReader })}
       </label>
       <fieldset ?disabled=${isReader} ?hidden=${isReader && card.people.length === 0}>
         <legend>${words.people}</legend>
         <div class="faces">${this.#everyone(card).map(person => this.#face(card, person))}</div>
       </fieldset>
+      ${
+        this.asksName
+          ? html`<label class="row"><span>${all.workAs}</span>${nameField(editing.session, '')}</label>`
+          : nothing
+      }
       <div class="foot" ?hidden=${isReader}>
         <button
           type="button"
           class="button quiet removes"
           @click=${() => {
-            this.#edit(document => deleteNode(document, id));
             this.dialog.close();
+            void editing.delete(id);
           }}
         >
           ${words.delete}
@@ -157,30 +176,28 @@ export class WsCard extends LitElement {
       </div>`;
   }
 
-  /** Ourselves first, then everybody who was ever here, and who is on the card. */
-  #everyone({ people }: Card): readonly Profile[] {
+  /** This person first, then everyone else who is known here or is on the card. */
+  #everyone({ people }: Card): readonly StoredPerson[] {
     if (this.isReader) return people;
-    const others = [
-      ...(this.session?.people() ?? []).map(({ profile }) => profile),
-      ...[...(this.session?.met().values() ?? [])].map(({ profile }) => profile),
-      ...people,
-    ];
-    const byName = new Map([this.profile, ...others].map(person => [person.name, person]));
-    byName.set(this.profile.name, this.profile);
-    return [...byName.values()].filter(({ name }) => name.trim() !== '');
+    const { directory } = this;
+    return [selfOf(this.editing.session), ...directory.everyone(), ...people].filter(
+      (one, at, everyone) => everyone.findIndex(other => isSamePerson(one, other, directory)) === at,
+    );
   }
 
-  #face({ id, people }: Card, person: Profile): TemplateResult {
+  #face({ id, people }: Card, person: StoredPerson): TemplateResult {
     const { name, colour } = person;
-    const isMe = name === this.profile.name;
+    const { editing, directory } = this;
+    const isMe = isSamePerson(person, selfOf(editing.session), directory);
     return html`<label class="face">
       <input
         type="checkbox"
         aria-label=${words.assign(isMe ? undefined : name)}
-        .checked=${live(people.some(one => one.name === name))}
+        .checked=${live(people.some(one => isSamePerson(one, person, directory)))}
         @change=${(event: Event) => {
           const { checked } = event.currentTarget as HTMLInputElement;
-          this.#edit(document => setOnIt(document, id, person, checked));
+          editing.apply(assign(id, person, checked, directory));
+          this.asksName ||= isMe && checked && isDrawnName(name);
         }}
       />
       <ws-avatar name=${name} colour=${colour}></ws-avatar>${isMe ? words.me : name}

@@ -1,45 +1,48 @@
 /** The line in which one writes what else can be booked, and how. */
 import { html, nothing, type TemplateResult } from 'lit';
 import { takesLists } from '../takes-lists.ts';
-import { titleLengthMax } from '../../../ui/values.ts';
+import { draftField, submitDraft } from '../../../ui/field.ts';
+import type { Editing } from '../editing.ts';
 import { words } from './words.ts';
-import { bookableKinds, placesMax, type BookableKind } from '../../../bookings/booking-sheet.ts';
+import { addBookable, bookableKinds, placesMax, type BookableKind } from '../../../bookings/booking-sheet.ts';
 
 const placesOffered = 12;
 
 export function addForm(
+  editing: Editing,
   kind: BookableKind,
   choose: (kind: BookableKind) => void,
-  add: (bookable: { title: string; kind: BookableKind; places: number }) => void,
 ): TemplateResult {
-  const addList = takesLists((items, { lineOf }) => {
-    for (const item of items) {
-      const places = item.places ?? (kind === 'slot' ? 1 : placesOffered);
-      add({ title: lineOf(item), kind: kind === 'slot' && places > 1 ? 'tickets' : kind, places });
-    }
-  });
+  const pasted = takesLists((items, { lineOf }) =>
+    editing.addAll(() => {
+      for (const item of items) {
+        const places = item.places ?? (kind === 'slot' ? 1 : placesOffered);
+        const bookable = {
+          title: lineOf(item),
+          kind: kind === 'slot' && places > 1 ? 'tickets' : kind,
+          places,
+        };
+        editing.values.transact(document => void addBookable(document, bookable));
+      }
+    }),
+  );
   return html`<form
     class="new"
     @submit=${(event: SubmitEvent) => {
       event.preventDefault();
       const form = event.currentTarget as HTMLFormElement;
-      const data = new FormData(form);
-      const title = data.get('title');
-      if (typeof title !== 'string' || title.trim() === '') return;
-      const places = kind === 'slot' ? 1 : Number(data.get('places') ?? 1);
-      add({ title, kind, places });
-      (form.elements.namedItem('title') as HTMLInputElement).value = '';
+      const places = kind === 'slot' ? 1 : Number(new FormData(form).get('places') ?? 1);
+      submitDraft(form.querySelector('textarea'), title =>
+        editing.add(document => addBookable(document, { title, kind, places })),
+      );
     }}
   >
-    <input
-      class="add"
-      name="title"
-      aria-label=${words.add.title}
-      placeholder=${words.add.placeholder}
-      maxlength=${titleLengthMax}
-      @paste=${addList}
-      @drop=${addList}
-    />
+    ${draftField(`${editing.documentId}/new`, {
+      label: words.add.title,
+      className: 'add',
+      placeholder: words.add.placeholder,
+      pasted,
+    })}
     <select
       aria-label=${words.add.kind}
       @change=${(event: Event) => choose((event.currentTarget as HTMLSelectElement).value as BookableKind)}

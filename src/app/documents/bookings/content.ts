@@ -7,14 +7,13 @@ import type { Table } from '../tables.ts';
 import {
   addBookable,
   confirmedOf,
-  readBookings,
   type Bookable,
   type BookingSheet,
 } from '../../../bookings/booking-sheet.ts';
 import { askedWords, requestsOf, seatOf } from './requests.ts';
+import { sheetOf } from './items.ts';
 
-const sheetOf = (session: SpaceSession, documentId: DocumentId): BookingSheet =>
-  readBookings(session.valuesOf(documentId).document, documentId);
+export { items } from './items.ts';
 
 export function begin(): void {
   // What can be booked is for people to say.

@@ -1,19 +1,14 @@
 /**
- * Deleting what someone has booked: the question before, and what stands in the sheet afterwards,
- * so that those who had booked it learn of it and anybody can restore it.
+ * Booked items that were deleted. They stay on the sheet, so that those who had booked them learn
+ * of it and anybody can restore them. What was booked of them counts again then.
  */
 import { html, nothing, type TemplateResult } from 'lit';
-import type { Document } from '../../../crdt/document/document.ts';
 import type { GroupSession } from '../../session/space-session.ts';
 import { listed } from '../../../bookings/booking-words.ts';
-import {
-  putAwayWish,
-  restoreBookable,
-  type Bookable,
-  type BookingSheet,
-} from '../../../bookings/booking-sheet.ts';
+import { putAwayWish, type Bookable, type BookingSheet } from '../../../bookings/booking-sheet.ts';
 import type { Wishes } from './line.ts';
 import { words } from './words.ts';
+import type { Editing } from '../editing.ts';
 
 /** More of them are not shown; the latest are. */
 const shownMax = 5;
@@ -33,42 +28,12 @@ function bookersOf(bookable: Bookable, wishes: Wishes, group: GroupSession | und
 const haveWords = (bookers: readonly string[]): string =>
   `${listed(bookers)} ${bookers.length > 1 || bookers[0] === words.deleting.you ? 'have' : 'has'}`;
 
-/** Undefined: nobody has booked it, and nobody need be asked. */
-export function questionOf(
-  bookable: Bookable,
-  wishes: Wishes,
-  group: GroupSession | undefined,
-): string | undefined {
-  const bookers = bookersOf(bookable, wishes, group);
-  return bookers.length === 0 ? undefined : `${haveWords(bookers)} booked it.`;
-}
-
-/** `answer`: what was chosen. */
-export function deletingDialog(
-  title: string,
-  question: string,
-  answer: (yes: boolean) => void,
-): TemplateResult {
-  return html`<dialog
-    class="deleting"
-    aria-label=${words.deleting.title(title)}
-    @close=${(event: Event) => answer((event.currentTarget as HTMLDialogElement).returnValue === 'yes')}
-  >
-    <h2>${words.deleting.title(title)}</h2>
-    <p>${question} ${words.deleting.about}</p>
-    <form method="dialog" class="choices">
-      <button class="button" value="no">${words.deleting.keep}</button>
-      <button class="button primary" value="yes">${words.deleting.delete}</button>
-    </form>
-  </dialog>`;
-}
-
 /** What is deleted and booked, until those who booked it have put that away. */
 export function deletedOf(
   { deleted }: BookingSheet,
   wishes: Wishes,
   group: GroupSession | undefined,
-  edit: (edits: (document: Document) => void) => void,
+  editing: Editing,
 ): TemplateResult | typeof nothing {
   const lines: TemplateResult[] = [];
   for (const bookable of deleted) {
@@ -86,7 +51,7 @@ export function deletedOf(
           type="button"
           class="button"
           aria-label=${words.deleting.restoreOne(title)}
-          @click=${() => edit(document => restoreBookable(document, bookable.id))}
+          @click=${() => editing.restore(bookable.id)}
         >
           ${words.deleting.restore}
         </button>
@@ -97,7 +62,7 @@ export function deletedOf(
                 type="button"
                 class="button quiet"
                 aria-label=${words.deleting.dismissOne(title)}
-                @click=${() => edit(document => own.forEach(name => putAwayWish(document, name)))}
+                @click=${() => editing.values.transact(document => own.forEach(name => putAwayWish(document, name)))}
               >
                 ${words.deleting.dismiss}
               </button>`

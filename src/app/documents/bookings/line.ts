@@ -70,6 +70,9 @@ export class Wishes {
     }
   }
 
+  for({ resource }: Bookable): readonly Wish[] {
+    return this.#of.get(resource) ?? [];
+  }
   isMine(name: string): boolean {
     return this.#isOurs(this.#named.get(name)?.deviceId);
   }
@@ -122,7 +125,7 @@ export class Wishes {
       const isReleasable = group?.canRelease(wish?.deviceId) === true;
       return [{ name, place, who: wish?.who, colour: wish?.colour ?? 1, isMine, isHeld, isReleasable }];
     });
-    const all = this.#of.get(bookable.resource) ?? [];
+    const all = this.for(bookable);
     const own = all.filter(({ deviceId }) => this.#isOurs(deviceId));
     const hasRoom = group?.hasRoom(bookable.resource) ?? true;
     return {

@@ -36,6 +36,8 @@ export const words = {
   yours: 'Yours',
   heldForYou: 'Held for you',
   holds: (who: string): string => `${who} holds it`,
+  verb: 'booked',
+  bookedBy: (names: readonly string[]): string => `Booked by ${names.join(', ')}`,
   bookAs: 'Book under the name',
   book: 'Book',
   bookOne: (title: string): string => `Book ${title}`,
@@ -82,10 +84,6 @@ export const words = {
     'To free what it has booked, choose Release… beside the booking, on another device of the same person. If there is none, ask the person who started this space to do it.',
 
   deleting: {
-    title: (title: string): string => `Delete ${title}?`,
-    about: 'The sheet will show that you deleted it, and anyone can restore it.',
-    keep: 'Keep it',
-    delete: 'Delete it',
     section: 'Deleted, but booked',
     who: (by: string): string => `${by} deleted`,
     restore: 'Restore',

@@ -123,6 +123,9 @@ export const styles = css`
     font-size: 14px;
     line-height: 20px;
   }
+  .bookable .trace {
+    margin: 2px 0 6px;
+  }
   .others {
     padding: 2px 0 6px;
     color: var(--ink-2);
@@ -162,8 +165,8 @@ export const styles = css`
   .rename {
     flex: 1;
     min-width: 0;
-    height: 36px;
-    padding: 0 10px;
+    min-height: 36px;
+    padding: 4px 10px;
     border: 1px solid var(--line-control);
     border-radius: var(--radius);
     background: var(--sheet);
@@ -178,7 +181,7 @@ export const styles = css`
     width: auto;
     min-width: 0;
     min-height: 40px;
-    padding: 0 14px;
+    padding: 4px 14px;
     font-size: 15px;
   }
   .new select,
@@ -229,25 +232,6 @@ export const styles = css`
   .deleted span {
     flex: 1 1 200px;
     overflow-wrap: anywhere;
-  }
-  .own-name {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
-    gap: 4px 12px;
-    margin-top: 16px;
-    color: var(--ink-2);
-  }
-  .own-name input {
-    flex: 1 1 8em;
-    min-width: 0;
-    min-height: 44px;
-    padding: 0 10px;
-    border: 1px solid var(--line-control);
-    border-radius: var(--radius);
-    background: var(--sheet);
-    color: var(--ink);
-    font-size: 16px;
   }
   .foot {
     display: flex;

@@ -153,7 +153,7 @@ test('deleting what someone has booked asks, tells them, and can be undone', asy
   ] as const) {
     await page.getByRole('button', { name: 'Saturday 10:00: more' }).click();
     await page.getByRole('menuitem', { name: 'Delete' }).click();
-    await expect.element(page.getByText(/Ana has booked it\. The sheet will show/)).toBeVisible();
+    await expect.element(page.getByText(/Ana has booked it\. They’ll be told/)).toBeVisible();
     await page.getByRole('button', { name: answer }).click();
     await expect.poll(titles).toBe(left);
   }
@@ -182,7 +182,7 @@ test('what another device of mine has booked is mine: I cancel it, and the sheet
   await expect.poll(() => wishes()[0]?.isWithdrawn).toBe(true);
   expect(persons.said).toEqual([`release ${name}`]);
   expect(wishes()[0]?.release).toEqual(Uint8Array.of(1));
-  await expect.element(page.getByText('Ana had it. Released by Yoko')).toBeVisible();
+  await expect.element(page.getByText('Yoko had it. Released by Yoko')).toBeVisible();
 });
 
 test('who may releases what a lost device had booked, after a question; nobody else is offered that', async () => {

@@ -3,10 +3,10 @@
  * *confirmed* when the group has said so and never before, and it says whose devices confirm, since
  * with few devices that is what everything hangs on.
  */
-import { LitElement, html, nothing, type PropertyValues, type TemplateResult } from 'lit';
-import { customElement, property, query, state } from 'lit/decorators.js';
+import { html, nothing, type PropertyValues, type TemplateResult } from 'lit';
+import { customElement, state } from 'lit/decorators.js';
 import { guard } from 'lit/directives/guard.js';
-import type { DeviceId, DocumentId } from '../../../base/ids.ts';
+import type { DeviceId } from '../../../base/ids.ts';
 import type { Document } from '../../../crdt/document/document.ts';
 import type { GroupView } from '../../../replica/group/view.ts';
 import { addForm } from './add-form.ts';
@@ -21,42 +21,36 @@ import {
 import { conflictsIn } from '../../../bookings/conflicts.ts';
 import { bundled } from '../../../ui/bundles.ts';
 import { GroupController } from './group-controller.ts';
-import { keepFocus } from '../../../ui/keep-focus.ts';
-import type { DocumentElement } from '../kind.ts';
-import { titleField } from '../title-field.ts';
-import { ValuesController } from '../values-controller.ts';
 import {
-  addBookable,
   addPlaces,
   addWish,
   confirmWish,
-  deleteBookable,
   placesMax,
   putAwayWish,
-  readBookings,
-  renameBookable,
+  readWishes,
   withdrawWish,
   type Bookable,
   type BookableKind,
   type BookingSheet,
 } from '../../../bookings/booking-sheet.ts';
 import { readersSheet } from './readers-sheet.ts';
-import { deletedOf, deletingDialog, questionOf } from './deleting.ts';
+import { deletedOf } from './deleting.ts';
 import { Wishes, type Line, type OwnWish } from './line.ts';
-import { isDrawnName } from '../../people/first-profile.ts';
-import { nameField } from '../../people/name-field.ts';
 import type { Releasable } from '../../people/person-questions.ts';
-import type { Voter } from '../poll/poll.ts';
-import { titleLengthMax } from '../../../ui/values.ts';
 import { icons } from '../../../ui/all-icons.ts';
-import type { GroupSession, ValuesSession } from '../../session/space-session.ts';
+import type { GroupSession } from '../../session/space-session.ts';
 import { base, hues } from '../../../ui/base.styles.ts';
 import { tell } from '../../../ui/tell.ts';
 import { dialogStyles } from '../../../ui/dialog.styles.ts';
 import { documentStyles } from '../../../ui/document.styles.ts';
 import { words } from './words.ts';
 import { styles } from './ws-bookings.styles.ts';
-import { showModal } from '../../../ui/back.ts';
+import { selfOf, type Directory } from '../../people/directory.ts';
+import { nameOfDevice, needsLink } from '../../session/devices.ts';
+import { recordAgreed, tracesOf } from '../agreed.ts';
+import { DocumentScreen } from '../document-screen.ts';
+import type { Edit } from '../edits.ts';
+import { items, partiesOf, sheetOf } from './items.ts';
 import '../../people/ws-avatar.ts';
 import '../../../ui/ws-menu.ts';
 
@@ -69,38 +63,25 @@ const acts: Readonly<Record<WishWords['actions'][number], (document: Document, w
 };
 
 @customElement('ws-bookings')
-export class WsBookings extends LitElement implements DocumentElement {
+export class WsBookings extends DocumentScreen {
   static override styles = [base, hues, documentStyles, dialogStyles, styles];
 
-  @property({ attribute: false }) values: ValuesSession | undefined;
-  @property({ attribute: false }) documentId: DocumentId | undefined;
-  @property({ attribute: false }) group: GroupSession | undefined;
-  /** Who wishes in this tab. */
-  @property({ attribute: false }) me: Voter | undefined;
-  @property({ attribute: false }) needsLink: ((deviceId: DeviceId) => boolean) | undefined;
-  @property({ attribute: false }) nameOfDevice: (deviceId: DeviceId) => string | undefined = () => undefined;
-  /** When another device was met last. */
-  @property({ attribute: false }) metMs: (deviceId: DeviceId) => number | undefined = () => undefined;
-  @property() name = '';
-  @property({ attribute: false }) isReader = false;
-  @state() private renaming: string | undefined;
-  /** The question whether it is meant. */
-  @state() private deleting: TemplateResult | undefined;
+  protected readonly items = items;
   @state() private kind: BookableKind = 'slot';
-  @query('.name') private nameInput!: HTMLInputElement | null;
   #sheet: BookingSheet = { bookables: [], deleted: [], wishes: [] };
-  /** The document says something else than `#sheet`. */
+  /** The document has changed since `#sheet` was read. */
   #stale = true;
-  #asksName = false;
-  /** Whose wishes are ours in `#wishes`. */
+  /** What `#sheet` and `#wishes` were read with. */
+  #directory: Directory | undefined;
   #ours: readonly DeviceId[] | undefined;
   #wishes = new Wishes(this.#sheet);
-  readonly #following = new ValuesController(this, () => (this.#stale = true));
   readonly #deciding = new GroupController(this);
 
-  constructor() {
-    super();
-    keepFocus(this);
+  private get group(): GroupSession {
+    return this.session.group;
+  }
+  protected changed(): void {
+    this.#stale = true;
   }
 
   reveal(key: string): void {
@@ -108,40 +89,59 @@ export class WsBookings extends LitElement implements DocumentElement {
     found?.scrollIntoView({ block: 'nearest' });
     found?.focus();
   }
-  override focus(): void {
-    this.nameInput?.focus();
-  }
 
   protected override willUpdate(changed: PropertyValues<this>): void {
-    const { values, documentId, group } = this;
-    if (changed.has('group') && group !== undefined) this.#deciding.follow(group);
-    if (changed.has('values') && values !== undefined) this.#following.follow(values);
-    if (changed.has('documentId') || group?.ours !== this.#ours) this.#stale = true;
-    // Once a second someone looks who is there; no wish is read again for that.
-    if (!this.#stale || values === undefined || documentId === undefined) return;
+    super.willUpdate(changed);
+    const { group } = this;
+    const { directory } = this.viewer;
+    this.#deciding.follow(group);
+    // The group causes an update once a second; no wish is read again for that.
+    if (!this.#stale && group.ours === this.#ours && directory === this.#directory) return;
     this.#stale = false;
-    this.#ours = group?.ours;
-    this.#sheet = readBookings(values.document, documentId);
+    this.#ours = group.ours;
+    this.#directory = directory;
+    this.#sheet = sheetOf(this.session, this.documentId, directory);
     this.#wishes = new Wishes(this.#sheet, this.#ours);
   }
 
   #edit(edits: (document: Document) => void): void {
-    this.values?.transact(edits);
+    this.editing.values.transact(edits);
   }
   #wish(bookable: Bookable, place: number, isHeld = false, name?: string): void {
-    const { me } = this;
-    if (me === undefined) return;
-    const random = name ?? crypto.getRandomValues(new Uint8Array(8));
-    const { deviceId, name: who, colour } = me;
-    const wish = { deviceId, who, colour, bookable, place, isHeld, random, wallMs: Date.now() };
-    this.#edit(document => void addWish(document, wish));
+    this.editing.apply(this.#asking(bookable, place, isHeld, name));
+  }
+  /** Undoing a request cancels it. Undoing that asks again, and someone else may have been quicker. */
+  #asking(bookable: Bookable, place: number, isHeld: boolean, name?: string): Edit {
+    return document => {
+      const random = name ?? crypto.getRandomValues(new Uint8Array(8));
+      const { deviceId, name: who, colour } = selfOf(this.session);
+      const wish = addWish(document, {
+        deviceId,
+        who,
+        colour,
+        bookable,
+        place,
+        isHeld,
+        random,
+        wallMs: Date.now(),
+      });
+      recordAgreed(document, bookable.id, wish, this.editing.title(bookable.id).read());
+      recordAgreed(document, undefined, wish, this.editing.title().read());
+      return this.#cancelling(bookable, wish);
+    };
+  }
+  #cancelling(bookable: Bookable, name: string): Edit {
+    return document => {
+      const wish = readWishes(document, this.documentId).find(one => one.name === name);
+      if (wish === undefined || wish.isWithdrawn) return undefined;
+      withdrawWish(document, name);
+      return this.#asking(bookable, wish.place, wish.isHeld && !wish.isWanted);
+    };
   }
 
   /** A ticket that this device has in hand is given out at once, also by a device alone. */
   #take(bookable: Bookable): void {
-    const { group } = this;
-    if (group === undefined) this.#wish(bookable, 0);
-    else group.take(bookable.resource, name => this.#wish(bookable, 0, false, name));
+    this.group.take(bookable.resource, name => this.#wish(bookable, 0, false, name));
   }
 
   /** What another device has booked: who gives it up signs that. */
@@ -151,42 +151,19 @@ export class WsBookings extends LitElement implements DocumentElement {
     tell(this, 'person-asked', { type: 'release', title, bookings, withdraw });
   }
 
-  async #delete(bookable: Bookable): Promise<void> {
-    const question = questionOf(bookable, this.#wishes, this.group);
-    const run = (): void =>
-      this.#edit(document => deleteBookable(document, bookable.id, this.me?.name ?? ''));
-    if (question === undefined) {
-      run();
-      return;
-    }
-    const answer = (yes: boolean): void => {
-      this.deleting = undefined;
-      if (yes) run();
-    };
-    this.deleting = deletingDialog(bookable.title || words.untitled, question, answer);
-    await this.updateComplete;
-    showModal(this.renderRoot.querySelector<HTMLDialogElement>('.deleting'));
-  }
-
-  async #rename(key: string): Promise<void> {
-    this.renaming = key;
-    await this.updateComplete;
-    this.renderRoot.querySelector<HTMLInputElement>('.rename')?.select();
-  }
-
   // ── What is shown ──────────────────────────────────────────────────────────────────────────────
 
   #menu({ bookable, owners, hasRoom }: Line): TemplateResult {
     const { kind, places } = bookable;
     const releasable = owners.filter(({ isReleasable }) => isReleasable);
-    const items = [
+    const entries = [
       // Of numbered places any that is free; which, is said when it is held.
       {
         label: kind === 'slot' ? words.hold : words.holdOne,
         disabled: !hasRoom || owners.length >= places,
         run: () => this.#wish(bookable, kind === 'slot' ? 1 : 0, true),
       },
-      { label: words.rename, run: () => void this.#rename(bookable.key) },
+      { label: words.rename, run: () => void this.rename(bookable.id) },
       ...(kind === 'slot' || places >= placesMax
         ? []
         : [
@@ -201,30 +178,10 @@ export class WsBookings extends LitElement implements DocumentElement {
       {
         label: words.delete,
         removes: true,
-        run: () => void this.#delete(bookable),
+        run: () => void this.editing.delete(bookable.id),
       },
     ];
-    return html`<ws-menu label=${words.more(bookable.title)} .items=${items}>${icons.more}</ws-menu>`;
-  }
-
-  #renameField(bookable: Bookable): TemplateResult {
-    const done = (event: Event, keep: boolean): void => {
-      if (this.renaming !== bookable.key) return;
-      this.renaming = undefined;
-      const { value } = event.currentTarget as HTMLInputElement;
-      if (keep && value.trim() !== '') this.#edit(document => renameBookable(document, bookable.id, value));
-    };
-    return html`<input
-      class="rename"
-      aria-label=${words.bookable}
-      maxlength=${titleLengthMax}
-      .value=${bookable.title}
-      @blur=${(event: Event) => done(event, true)}
-      @keydown=${(event: KeyboardEvent) => {
-        if (!event.isComposing && (event.key === 'Enter' || event.key === 'Escape'))
-          done(event, event.key === 'Enter');
-      }}
-    />`;
+    return html`<ws-menu label=${words.more(bookable.title)} .items=${entries}>${icons.more}</ws-menu>`;
   }
 
   #slot({ bookable, owners: [owner], asked, hasRoom }: Line): TemplateResult | typeof nothing {
@@ -301,9 +258,10 @@ export class WsBookings extends LitElement implements DocumentElement {
           class="button ${action === 'confirm' ? 'primary' : 'quiet'}"
           aria-label="${label}: ${title}${isSeat ? `, ${words.seat(place)}` : ''}"
           @click=${() => {
-            if (does === withdrawWish && !name.startsWith(this.me?.deviceId ?? ''))
-              this.#release(bookable, [{ name }]);
-            else this.#edit(document => does(document, name));
+            if (does !== withdrawWish) this.#edit(document => does(document, name));
+            else if (name.startsWith(this.session.deviceId))
+              this.editing.apply(this.#cancelling(bookable, name));
+            else this.#release(bookable, [{ name }]);
           }}
         >
           ${label}
@@ -312,12 +270,12 @@ export class WsBookings extends LitElement implements DocumentElement {
     </p>`;
   }
 
-  #line(line: Line, isRenamed: boolean): TemplateResult {
+  #line(line: Line, isRenamed: boolean, traces: readonly string[]): TemplateResult {
     const { bookable, owners, wishes } = line;
     const { kind, title, places } = bookable;
     return html`<li class="bookable" data-key=${bookable.key} tabindex="-1">
       <div class="line">
-        ${isRenamed ? this.#renameField(bookable) : html`<span class="title">${title || words.untitled}</span>`}
+        ${isRenamed ? this.renameField(bookable.id, words.bookable) : html`<span class="title">${title || words.untitled}</span>`}
         ${line.hasRoom ? nothing : html`<span class="left">${words.full}</span>`}
         ${kind === 'slot' ? this.#slot(line) : nothing} ${kind === 'tickets' ? this.#tickets(line) : nothing}
         ${
@@ -328,57 +286,62 @@ export class WsBookings extends LitElement implements DocumentElement {
         ${this.#menu(line)}
       </div>
       ${kind === 'seats' ? this.#seats(line) : nothing}
+      ${traces.map(trace => html`<p class="trace">${trace}</p>`)}
       ${line.others.map(said => html`<p class="others">${said}</p>`)}
       <div aria-live="polite">${wishes.map(wish => this.#own(bookable, wish))}</div>
     </li>`;
   }
 
-  override render(): TemplateResult | typeof nothing {
-    if (this.values === undefined || this.documentId === undefined) return nothing;
-    if (this.isReader)
-      return readersSheet(titleField(this, words.sheetName, words.placeholder), this.#sheet, this.group);
+  /** Without a bookable: of the sheet's own title. */
+  #traces(bookable?: Bookable): readonly string[] {
+    const wishes = bookable === undefined ? this.#sheet.wishes : this.#wishes.for(bookable);
+    const { document } = this.editing.values;
+    return tracesOf(
+      document,
+      bookable ?? { title: this.name },
+      partiesOf(wishes, this.group),
+      words.verb,
+      this.viewer,
+    );
+  }
+
+  override render(): TemplateResult {
+    const title = html`${this.titleField(words.sheetName, words.placeholder)}
+    ${this.#traces().map(trace => html`<p class="trace">${trace}</p>`)}`;
+    if (this.isReader) return readersSheet(title, this.#sheet, this.group);
+    const nameOf = (deviceId: DeviceId): string | undefined => nameOfDevice(this.session, deviceId);
     const { view } = this.#deciding;
     const { tone, sentence, detail } =
-      this.group?.isRestored === true && view?.state === 'none'
+      this.group.isRestored && view?.state === 'none'
         ? { tone: 'calm', ...words.restored }
-        : decidingWords(view, this.nameOfDevice, this.needsLink);
-    const conflicts = conflictsIn(this.values.document, this.documentId, view?.conflicts ?? [], resource =>
-      this.group?.owners(resource),
+        : decidingWords(view, nameOf, deviceId => needsLink(this.session, deviceId));
+    const conflicts = conflictsIn(
+      this.editing.values.document,
+      this.documentId,
+      view?.conflicts ?? [],
+      resource => this.group.owners(resource),
     );
-    const next = nextWords(view, this.nameOfDevice);
+    const next = nextWords(view, nameOf);
     return html`<div class="sheet">
-      ${titleField(this, words.sheetName, words.placeholder)}
+      ${title}
       <p class="promise deciding ${tone}" role="status"><strong>${sentence}</strong> ${detail}</p>
-      ${this.#ownName()}
-      ${this.group?.hasRoom('') === false ? html`<p class="full">${noRoomWords}</p>` : nothing}
+      ${this.namePrompt(words.bookAs, this.#sheet.bookables.length > 0)}
+      ${this.group.hasRoom('') ? nothing : html`<p class="full">${noRoomWords}</p>`}
       <div class="bookables">
         ${bundled(this.#sheet.bookables, 58, bookable => {
           const line = this.#wishes.lineOf(bookable, this.group, view, next);
-          const isRenamed = this.renaming === bookable.key;
+          const [isRenamed, traces] = [this.isRenaming(bookable.key), this.#traces(bookable)];
           // Of two thousand lines a click changes one.
-          return guard([JSON.stringify(line), isRenamed], () => this.#line(line, isRenamed));
+          return guard([JSON.stringify([line, traces]), isRenamed], () =>
+            this.#line(line, isRenamed, traces),
+          );
         })}
       </div>
-      ${addForm(
-        this.kind,
-        kind => (this.kind = kind),
-        bookable => this.#edit(document => void addBookable(document, bookable)),
-      )}
-      ${this.deleting ?? nothing}
-      ${deletedOf(this.#sheet, this.#wishes, this.group, edits => this.#edit(edits))}
+      ${addForm(this.editing, this.kind, kind => (this.kind = kind))}
+      ${deletedOf(this.#sheet, this.#wishes, this.group, this.editing)}
       ${conflictsOf(conflicts, this.#sheet.bookables, name => this.#wishes.whoOf(name))} ${this.#foot(view)}
+      ${this.deletedItems()}
     </div>`;
-  }
-
-  /** A booking keeps the name under which it was made. On a phone nothing else asks for one. */
-  #ownName(): TemplateResult | typeof nothing {
-    const { me } = this;
-    if (me === undefined || this.#sheet.bookables.length === 0) return nothing;
-    // It stays once it is filled in: the lines would move under the finger that presses Book.
-    this.#asksName ||= isDrawnName(me.name);
-    if (!this.#asksName) return nothing;
-    const field = nameField({ name: me.name, colour: me.colour }, 'text');
-    return html`<label class="own-name">${words.bookAs}${field}</label>`;
   }
 
   #foot(view: GroupView | undefined): TemplateResult {
@@ -392,8 +355,9 @@ export class WsBookings extends LitElement implements DocumentElement {
         ? undefined
         : quietSinceMs(
             // Who never met them knows how long a wish has been waiting.
-            awaySinceMs(view, this.metMs) ?? this.#wishes.waitingSinceMs(group),
-            group?.quietDays(),
+            awaySinceMs(view, deviceId => this.session.met().get(deviceId)?.metMs) ??
+              this.#wishes.waitingSinceMs(group),
+            group.quietDays(),
           );
     const [before, after] = words.alwaysOn;
     const takeOver = takeOverFrom(group, view, sinceMs, () => this.requestUpdate());

@@ -1,13 +1,16 @@
 import type { DocumentId } from '../../../base/ids.ts';
 import type { Part } from '../search-parts.ts';
 import type { SpaceSession, ValuesSession } from '../../session/space-session.ts';
+import { directoryOf } from '../../people/directory.ts';
 import { literal } from '../literal.ts';
 import type { Table } from '../tables.ts';
 import { beginPoll, readPoll, setSeveral, type Poll } from './poll.ts';
 import { words } from './words.ts';
 
+export { items } from './items.ts';
+
 const pollOf = (session: SpaceSession, documentId: DocumentId): Poll =>
-  readPoll(session.valuesOf(documentId).document);
+  readPoll(session.valuesOf(documentId).document, directoryOf(session));
 
 export function begin(values: ValuesSession): void {
   values.transact(document => beginPoll(document, 'votes', []));

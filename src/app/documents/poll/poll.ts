@@ -1,31 +1,29 @@
 /**
- * A poll has a question, its answers, and one ballot per device. Beside these there are tallies,
+ * A poll has a question, its answers, and one vote per person. Beside these there are tallies,
  * which anybody can count up and down.
  *
  * One counter per answer would count a person who votes twice as two people, and a changed mind as
- * two votes. So a ballot is a set of answers under the voter's own name (OR-Set). Voting again
- * changes the same ballot, and two tabs of one device share it. In a tally every touch counts, so
+ * two votes. So a ballot is a set of answers under the voter's device (OR-Set), and a person's
+ * vote is the union of their devices' ballots. Voting again changes all of those. In a tally every touch counts, so
  * tallies are counters (PN-Counter). Answers are nodes of a tree, because they have an order, and
  * because their names may change.
  */
-import type { DeviceId } from '../../../base/ids.ts';
-import { isId } from '../../../base/ids.ts';
+import { isId, type DeviceId } from '../../../base/ids.ts';
 import type { OpId } from '../../../crdt/context.ts';
 import type { Document } from '../../../crdt/document/document.ts';
 import type { Value } from '../../../crdt/value.ts';
 import { cleanTitle, keyOf } from '../../../ui/values.ts';
+import { decodePerson, Directory, encodePerson, personIn, type PersonRef } from '../../people/directory.ts';
+import { setMember, together, type Edit } from '../edits.ts';
 
-export interface Voter {
-  readonly deviceId: DeviceId;
-  readonly name: string;
-  readonly colour: number;
-}
+export const pollTree = 'answers';
 
 export interface Answer {
   readonly id: OpId;
   readonly key: string;
   readonly title: string;
-  readonly voters: readonly Voter[];
+  /** Those whose vote counts. */
+  readonly voters: readonly PersonRef[];
   /** The count of the tally. */
   readonly count: number;
 }
@@ -36,40 +34,49 @@ export interface Poll {
   /** Whether a ballot may have several answers. */
   readonly several: boolean;
   readonly answers: readonly Answer[];
-  /** How many devices have a ballot that counts. */
+  /** How many people have a vote that counts. */
   readonly voted: number;
-  /** Devices with two answers where only one is allowed. They count once they choose again. */
-  readonly undecided: readonly Voter[];
+  /** People with several answers where one is allowed. They count once they choose again. */
+  readonly undecided: readonly Ballot[];
 }
 
-const nodes = (document: Document) => document.tree('answers');
+export interface Ballot {
+  readonly voter: PersonRef;
+  /** The keys of the chosen answers, deleted ones included. */
+  readonly chosen: readonly string[];
+}
 
-export function readPoll(document: Document): Poll {
+const nodes = (document: Document) => document.tree(pollTree);
+const ballotOf = (deviceId: string) => (document: Document) => document.map('ballots').orSet(deviceId);
+const chosenBy = (document: Document, deviceId: string): string[] =>
+  ballotOf(deviceId)(document)
+    .values()
+    .filter(value => typeof value === 'string');
+
+/** One for each device that has chosen something. */
+export function readBallots(document: Document, directory: Directory): Ballot[] {
+  return (document.map('ballots').keys().filter(isId) as DeviceId[]).flatMap(deviceId => {
+    const chosen = chosenBy(document, deviceId);
+    const { name, colour } = decodePerson(document.map('names').get(deviceId));
+    const voter = directory.resolve({ deviceId, name: name || 'Someone', colour });
+    return chosen.length === 0 ? [] : [{ voter, chosen }];
+  });
+}
+
+export function readPoll(document: Document, directory = new Directory()): Poll {
   const tree = nodes(document);
   const several = document.root.get('several') === true;
   const ids = tree.children();
-  const known = new Set(ids.map(keyOf));
-  const ballots = document.map('ballots');
-  const names = document.map('names');
-  const voters = new Map<string, Voter[]>();
-  const undecided: Voter[] = [];
-  let voted = 0;
-  for (const deviceId of ballots.keys()) {
-    if (!isId(deviceId)) continue;
-    const chosen = chosenBy(document, deviceId).filter(key => known.has(key));
-    if (chosen.length === 0) continue;
-    const voter = { deviceId: deviceId as DeviceId, ...profileOf(names.get(deviceId)) };
-    if (chosen.length > 1 && !several) {
-      undecided.push(voter);
-      continue;
-    }
-    voted++;
-    for (const key of chosen) {
-      const those = voters.get(key);
-      if (those === undefined) voters.set(key, [voter]);
-      else those.push(voter);
-    }
+  const voters = new Map(ids.map((id): [string, PersonRef[]] => [keyOf(id), []]));
+  const byPerson = new Map<DeviceId, Ballot>();
+  for (const { voter, chosen } of readBallots(document, directory)) {
+    const person = directory.personOf(voter.deviceId);
+    const all = new Set([...(byPerson.get(person)?.chosen ?? []), ...chosen.filter(key => voters.has(key))]);
+    if (all.size > 0) byPerson.set(person, { voter, chosen: [...all] });
   }
+  const undecided = several ? [] : [...byPerson.values()].filter(({ chosen }) => chosen.length > 1);
+  for (const { voter, chosen } of byPerson.values())
+    if (several || chosen.length === 1) for (const key of chosen) voters.get(key)?.push(voter);
   const counts = document.map('counts');
   const counted = new Set(counts.keys());
   const answers = ids.map((id): Answer => {
@@ -83,27 +90,12 @@ export function readPoll(document: Document): Poll {
     };
   });
   const by = document.root.get('by') === 'tally' ? 'tally' : 'votes';
-  return { by, several, answers, voted, undecided };
-}
-
-function chosenBy(document: Document, deviceId: string): string[] {
-  const values = document.map('ballots').orSet(deviceId).values();
-  return values.filter(value => typeof value === 'string');
-}
-
-function profileOf(value: Value | undefined): { name: string; colour: number } {
-  const [name, colour] = Array.isArray(value) ? (value as readonly Value[]) : [];
-  const hue = typeof colour === 'number' && colour >= 1 && colour <= 12 ? Math.floor(colour) : 1;
-  return { name: cleanTitle(name) || 'Someone', colour: hue };
+  return { by, several, answers, voted: byPerson.size - undecided.length, undecided };
 }
 
 export function beginPoll(document: Document, by: Poll['by'], answers: readonly string[]): void {
   document.root.set('by', by);
   for (const answer of answers) addAnswer(document, answer);
-}
-
-export function setBy(document: Document, by: Poll['by']): void {
-  document.root.set('by', by);
 }
 
 export function setSeveral(document: Document, several: boolean): void {
@@ -115,39 +107,66 @@ export function addAnswer(document: Document, title: string): OpId {
   return tree.create({ parent: 'root', index: tree.countIn('root') }, { title: cleanTitle(title) });
 }
 
-export function renameAnswer(document: Document, answer: OpId, title: string): void {
-  const tree = nodes(document);
-  if (!tree.isDeleted(answer)) tree.set(answer, 'title', cleanTitle(title));
+/** Each change of the rules, and the one that takes it back. */
+export const ruleChanges = { several: 'single', single: 'several', tally: 'votes', votes: 'tally' } as const;
+export type RuleChange = keyof typeof ruleChanges;
+
+/** No ballot and no count is touched. If there are any, the change is recorded. False if it is in force. */
+export function changeRules(document: Document, change: RuleChange, by: PersonRef): boolean {
+  const { by: counting, several, voted, undecided, answers } = readPoll(document);
+  if (change === counting || change === (several ? 'several' : 'single')) return false;
+  if (change === 'tally' || change === 'votes') document.root.set('by', change);
+  else setSeveral(document, change === 'several');
+  if (voted + undecided.length > 0 || answers.some(answer => answer.count !== 0))
+    document.list('rule-changes').push([change, encodePerson(by)]);
+  return true;
 }
 
-/** Ballots for it are kept, and count again if someone restores the answer. */
-export function deleteAnswer(document: Document, answer: OpId): void {
-  const tree = nodes(document);
-  if (!tree.isDeleted(answer)) tree.delete(answer);
+/** The changes that were made after voting began, the earliest first. */
+export function readRuleChanges(
+  document: Document,
+  directory: Directory,
+): readonly { readonly change: RuleChange; readonly name: string }[] {
+  return document
+    .list('rule-changes')
+    .toArray()
+    .flatMap(value => {
+      const [change, by] = Array.isArray(value) ? (value as readonly Value[]) : [];
+      return typeof change === 'string' && Object.hasOwn(ruleChanges, change)
+        ? [{ change: change as RuleChange, name: personIn(by, directory).name }]
+        : [];
+    });
 }
 
 /**
- * Gives `answer` our vote, or withdraws it. If only one answer is allowed, the others lose the
- * vote.
+ * Gives `answer` the person's vote, or withdraws it. If only one answer is allowed, the others lose
+ * the vote.
  */
-export function vote(document: Document, voter: Voter, answer: string): void {
-  const ballot = document.map('ballots').orSet(voter.deviceId);
-  const several = document.root.get('several') === true;
-  const chosen = chosenBy(document, voter.deviceId);
-  const takesBack = chosen.includes(answer) && (several || chosen.length === 1);
-  if (takesBack) ballot.remove(answer);
-  else {
-    if (!several) for (const other of chosen) if (other !== answer) ballot.remove(other);
-    if (!chosen.includes(answer)) ballot.add(answer);
-  }
-  const name: Value = [voter.name, voter.colour];
-  if (JSON.stringify(document.map('names').get(voter.deviceId)) !== JSON.stringify(name))
-    document.map('names').set(voter.deviceId, name);
-}
+export const vote =
+  (voter: PersonRef, answer: string, directory = new Directory()): Edit =>
+  document => {
+    const several = document.root.get('several') === true;
+    const live = new Set(nodes(document).children().map(keyOf));
+    const held = directory
+      .devicesOf(voter.deviceId)
+      .flatMap(device => chosenBy(document, device).map(key => ({ device, key })));
+    const has = held.some(({ key }) => key === answer);
+    const takesBack = has && (several || held.every(({ key }) => key === answer || !live.has(key)));
+    const removed = held.filter(({ key }) => (takesBack ? key === answer : !several && key !== answer));
+    const name: Value = [voter.name, voter.colour];
+    if (JSON.stringify(document.map('names').get(voter.deviceId)) !== JSON.stringify(name))
+      document.map('names').set(voter.deviceId, name);
+    return together([
+      ...removed.map(({ device, key }) => setMember(ballotOf(device), key, false)),
+      ...(has ? [] : [setMember(ballotOf(voter.deviceId), answer, true)]),
+    ])(document);
+  };
 
-/** `amount`: 1 or -1. */
-export function count(document: Document, answer: string, amount: 1 | -1): void {
-  const counter = document.map('counts').counter(answer);
-  const room = amount > 0 ? counter.room.increments : counter.room.decrements;
-  if (room > 0) counter.add(amount);
-}
+export const count =
+  (answer: string, amount: 1 | -1): Edit =>
+  document => {
+    const counter = document.map('counts').counter(answer);
+    if ((amount > 0 ? counter.room.increments : counter.room.decrements) === 0) return undefined;
+    counter.add(amount);
+    return count(answer, amount > 0 ? -1 : 1);
+  };

@@ -4,8 +4,8 @@ import './ws-poll.ts';
 
 export const screen: Screen = ({ session, documentId, title }) =>
   html`<ws-poll
-    .values=${session.valuesOf(documentId)}
-    .voter=${{ deviceId: session.deviceId, ...session.profile() }}
+    .session=${session}
+    .documentId=${documentId}
     .name=${title}
     .isReader=${session.isReader}
   ></ws-poll>`;

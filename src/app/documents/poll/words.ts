@@ -27,11 +27,41 @@ export const words = {
     votes: { name: 'Votes', head: ['Answer', 'Name'] },
   },
   options: 'Poll options',
-  several: 'Allow several choices',
-  single: 'Allow one choice only',
-  tally: 'Use counters',
-  byBallot: 'Use votes',
-  ownUndecided: 'You voted differently in two tabs while offline. Vote again to make it count.',
-  undecided: (names: readonly string[]): string =>
-    `${listOf(names)} voted twice while offline. ${names.length === 1 ? 'That vote counts' : 'Those votes count'} once they vote again.`,
+  voteAs: 'Vote under the name',
+  verb: 'voted for',
+  votesOf: (count: number, names: readonly string[]): string =>
+    `${countOf(count, 'vote')}: ${names.join(', ')}`,
+  counted: (count: number): string => `Counted: ${String(count)}`,
+
+  /** For each change of the rules: its menu item, what it does to the votes, and its trace. */
+  rules: {
+    several: {
+      label: 'Allow several choices',
+      effect: 'All votes stay, and people can add more.',
+      did: 'allowed several choices after voting began.',
+    },
+    single: {
+      label: 'Allow one choice only',
+      effect: 'A vote for several answers is kept, but doesn’t count until that person picks one.',
+      did: 'allowed one choice only after voting began.',
+    },
+    tally: {
+      label: 'Use counters',
+      effect: 'The votes are kept, but don’t count until the poll uses votes again.',
+      did: 'switched from votes to counters.',
+    },
+    votes: {
+      label: 'Use votes',
+      effect: 'The counts are kept, but aren’t shown until the poll uses counters again.',
+      did: 'switched from counters to votes.',
+    },
+  },
+  changeRules: { title: 'Change the rules?', no: 'Keep the rules', yes: 'Change them' },
+  keptVotes: (count: number): string =>
+    `${countOf(count, 'person', 'people')} voted earlier. Those votes count again if the poll uses votes.`,
+  keptCounts: 'Earlier counts are kept. They show again if the poll uses counters.',
+  undecided: (name: string | undefined, titles: readonly string[]): string =>
+    `${name ?? 'You'} chose ${listOf(titles)}, and this poll now takes one choice. ${
+      name === undefined ? 'Pick one to make your vote count.' : 'The vote counts once they pick one.'
+    }`,
 } as const;

@@ -4,16 +4,21 @@ export const styles = css`
   .answers {
     margin: 20px -4px 4px;
   }
-  ul {
+  .answers ul {
     display: flex;
     flex-direction: column;
     gap: 8px;
     padding: 4px;
   }
-  li {
+  .answers li {
     display: flex;
+    flex-wrap: wrap;
     align-items: center;
-    gap: 4px;
+    gap: 0 4px;
+  }
+  li .trace {
+    flex-basis: 100%;
+    margin-top: 4px;
   }
   li ws-menu {
     color: var(--ink-3);
@@ -128,15 +133,15 @@ export const styles = css`
   .rename {
     flex: 1;
     min-width: 0;
-    height: 48px;
-    padding: 0 14px;
+    min-height: 48px;
+    padding: 8px 14px;
     border: 1px solid var(--line-control);
     border-radius: var(--radius);
     background: var(--sheet);
   }
   .add {
     min-height: 40px;
-    padding: 0 14px;
+    padding: 4px 14px;
     font-size: 15px;
   }
   .undecided {

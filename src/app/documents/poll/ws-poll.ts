@@ -2,59 +2,55 @@
  * A poll: its answers, each with its ballots. In a tally, where every touch counts, each answer has
  * a counter instead.
  */
-import { LitElement, html, nothing, type PropertyValues, type TemplateResult } from 'lit';
-import { customElement, property, query, state } from 'lit/decorators.js';
+import { html, nothing, type TemplateResult } from 'lit';
+import { customElement, state } from 'lit/decorators.js';
 import { guard } from 'lit/directives/guard.js';
-import type { Document } from '../../../crdt/document/document.ts';
+import { icons } from '../../../ui/all-icons.ts';
+import { ask } from '../../../ui/ask.ts';
+import { base, hues } from '../../../ui/base.styles.ts';
 import { bundled } from '../../../ui/bundles.ts';
-import { keepFocus } from '../../../ui/keep-focus.ts';
-import type { DocumentElement } from '../kind.ts';
+import { documentStyles } from '../../../ui/document.styles.ts';
+import { draftField } from '../../../ui/field.ts';
+import { nameOf } from '../../../ui/names.ts';
+import type { MenuItem } from '../../../ui/ws-menu.ts';
+import { selfOf, type PersonRef } from '../../people/directory.ts';
+import { recordAgreed, tracesOf } from '../agreed.ts';
+import { DocumentScreen } from '../document-screen.ts';
+import type { Step } from '../editing.ts';
 import { takesLists } from '../takes-lists.ts';
-import { titleField } from '../title-field.ts';
-import { ValuesController } from '../values-controller.ts';
+import { items, partiesOf } from './items.ts';
 import {
   addAnswer,
+  changeRules,
   count,
-  deleteAnswer,
+  readBallots,
   readPoll,
-  renameAnswer,
-  setBy,
-  setSeveral,
+  readRuleChanges,
+  ruleChanges,
   vote,
   type Answer,
+  type Ballot,
   type Poll,
-  type Voter,
+  type RuleChange,
 } from './poll.ts';
-import { titleLengthMax } from '../../../ui/values.ts';
-import { icons } from '../../../ui/all-icons.ts';
-import type { ValuesSession } from '../../session/space-session.ts';
-import { base, hues } from '../../../ui/base.styles.ts';
-import { documentStyles } from '../../../ui/document.styles.ts';
 import { words } from './words.ts';
 import { styles } from './ws-poll.styles.ts';
-import '../../people/ws-avatar.ts';
 import '../../../ui/ws-menu.ts';
-import type { MenuItem } from '../../../ui/ws-menu.ts';
+import '../../people/ws-avatar.ts';
 
+const ruleChangesShown = 3;
 /** More faces would push the count away, so the rest are shown as a number. */
 const facesMax = 6;
 
 @customElement('ws-poll')
-export class WsPoll extends LitElement implements DocumentElement {
+export class WsPoll extends DocumentScreen {
   static override styles = [base, hues, documentStyles, styles];
 
-  @property({ attribute: false }) values: ValuesSession | undefined;
-  /** The person whose ballot this tab changes. */
-  @property({ attribute: false }) voter: Voter | undefined;
-  @property() name = '';
-  @property({ attribute: false }) isReader = false;
-  @state() private renaming: string | undefined;
-  @query('.name') private nameInput!: HTMLInputElement | null;
-  readonly #following = new ValuesController(this);
+  protected readonly items = items;
+  @state() private hasVoted = false;
 
-  constructor() {
-    super();
-    keepFocus(this);
+  protected changed(): void {
+    // Each update reads the whole poll.
   }
 
   /** Scrolls to an answer, by its key. */
@@ -63,70 +59,55 @@ export class WsPoll extends LitElement implements DocumentElement {
     found?.scrollIntoView({ block: 'nearest' });
     found?.focus();
   }
-  override focus(): void {
-    this.nameInput?.focus();
+
+  readonly #takesAnswers = takesLists((list, { addItems }) =>
+    this.editing.addAll(() => addItems(this.editing.values, 'poll', list)),
+  );
+
+  #vote({ id, key, title }: Answer): void {
+    if (this.isReader) return;
+    const voter = selfOf(this.session);
+    this.editing.apply(document => {
+      recordAgreed(document, id, voter.deviceId, title);
+      recordAgreed(document, undefined, voter.deviceId, this.editing.title().read());
+      return vote(voter, key, this.viewer.directory)(document);
+    });
+    this.hasVoted = true;
   }
 
-  protected override willUpdate(changed: PropertyValues<this>): void {
-    if (changed.has('values') && this.values !== undefined) this.#following.follow(this.values);
+  async #changeRules(change: RuleChange, { by, answers }: Poll): Promise<void> {
+    const question = { ...words.changeRules, text: words.rules[change].effect };
+    // Nobody knows who counted.
+    const hasCounts = by === 'tally' && answers.some(answer => answer.count !== 0);
+    const asked = hasCounts ? question : this.editing.question(undefined, question);
+    if (await ask(asked)) this.editing.record(this.#changing(change)());
   }
-
-  #edit(edits: (document: Document) => void): void {
-    this.values?.transact(edits);
-  }
-
-  readonly #takesAnswers = takesLists(async (items, { addItems }) => {
-    if (this.values !== undefined) await addItems(this.values, 'poll', items);
-  });
-
-  async #rename(key: string): Promise<void> {
-    this.renaming = key;
-    await this.updateComplete;
-    this.renderRoot.querySelector<HTMLInputElement>('.rename')?.select();
-  }
-
-  #vote(answer: Answer): void {
-    const { voter } = this;
-    if (voter !== undefined && !this.isReader) this.#edit(document => vote(document, voter, answer.key));
+  #changing(change: RuleChange): Step {
+    const { editing } = this;
+    return () => {
+      if (!editing.did(document => changeRules(document, change, selfOf(editing.session)))) return undefined;
+      editing.tell(undefined, `${words.rules[change].did} ${words.rules[change].effect}`);
+      return this.#changing(ruleChanges[change]);
+    };
   }
 
   // ── What is shown ──────────────────────────────────────────────────────────────────────────────
 
   #menu(answer: Answer): TemplateResult {
-    const items = [
-      { label: words.rename, run: () => void this.#rename(answer.key) },
-      {
-        label: words.delete,
-        removes: true,
-        run: () => this.#edit(document => deleteAnswer(document, answer.id)),
-      },
+    const entries = [
+      { label: words.rename, run: () => void this.rename(answer.id) },
+      { label: words.delete, removes: true, run: () => void this.editing.delete(answer.id) },
     ];
-    return html`<ws-menu ?hidden=${this.isReader} label=${words.more(answer.title)} .items=${items}
+    return html`<ws-menu ?hidden=${this.isReader} label=${words.more(answer.title)} .items=${entries}
       >${icons.more}</ws-menu
     >`;
   }
 
-  #renameField(answer: Answer): TemplateResult {
-    const done = (event: Event, keep: boolean): void => {
-      if (this.renaming !== answer.key) return;
-      this.renaming = undefined;
-      const { value } = event.currentTarget as HTMLInputElement;
-      if (keep && value.trim() !== '') this.#edit(document => renameAnswer(document, answer.id, value));
-    };
-    return html`<input
-      class="rename"
-      aria-label=${words.answer}
-      maxlength=${titleLengthMax}
-      .value=${answer.title}
-      @blur=${(event: Event) => done(event, true)}
-      @keydown=${(event: KeyboardEvent) => {
-        if (!event.isComposing && (event.key === 'Enter' || event.key === 'Escape'))
-          done(event, event.key === 'Enter');
-      }}
-    />`;
+  #isOwn({ deviceId }: PersonRef): boolean {
+    return this.viewer.directory.isSame(deviceId, this.session.deviceId);
   }
 
-  #faces(voters: readonly Voter[]): TemplateResult {
+  #faces(voters: readonly PersonRef[]): TemplateResult {
     return html`<span class="faces" aria-hidden="true"
       >${voters
         .slice(0, facesMax)
@@ -138,7 +119,7 @@ export class WsPoll extends LitElement implements DocumentElement {
 
   #ballot(answer: Answer, poll: Poll): TemplateResult {
     const { voters } = answer;
-    const mine = voters.some(({ deviceId }) => deviceId === this.voter?.deviceId);
+    const mine = voters.some(voter => this.#isOwn(voter));
     const share = poll.voted === 0 ? 0 : voters.length / poll.voted;
     const names = voters.map(({ name }) => name).join(', ');
     return html`<button
@@ -160,28 +141,37 @@ export class WsPoll extends LitElement implements DocumentElement {
   }
 
   /** Draws an answer again only if its content has changed. */
-  #guarded(answer: Answer, poll: Poll): unknown {
+  #guarded(answer: Answer, poll: Poll, ballots: readonly Ballot[]): unknown {
     const { by, several, voted } = poll;
-    const isRenamed = this.renaming === answer.key;
-    const said = JSON.stringify([answer, by, several, voted, isRenamed, this.voter?.deviceId]);
+    const isRenamed = this.isRenaming(answer.key);
+    const traces = this.#traces(answer, ballots, answer.key);
+    const said = JSON.stringify([answer, by, several, voted, isRenamed, traces, this.isReader]);
     return guard(
-      [said],
+      [said, this.viewer.directory],
       () =>
         html`<li data-key=${answer.key}>
           ${
             isRenamed
-              ? this.#renameField(answer)
+              ? this.renameField(answer.id, words.answer)
               : by === 'votes'
                 ? this.#ballot(answer, poll)
                 : this.#counter(answer)
           }
-          ${this.#menu(answer)}
+          ${this.#menu(answer)} ${traces.map(trace => html`<p class="trace">${trace}</p>`)}
         </li>`,
     );
   }
 
+  #traces(
+    subject: Parameters<typeof tracesOf>[1],
+    ballots: readonly Ballot[],
+    key?: string,
+  ): readonly string[] {
+    return tracesOf(this.editing.values.document, subject, partiesOf(ballots, key), words.verb, this.viewer);
+  }
+
   #counter(answer: Answer): TemplateResult {
-    const change = (amount: 1 | -1) => () => this.#edit(document => count(document, answer.key, amount));
+    const change = (amount: 1 | -1) => () => this.editing.apply(count(answer.key, amount));
     return html`<div class="counter">
       <span class="title">${answer.title || words.untitled}</span>
       <button
@@ -206,68 +196,73 @@ export class WsPoll extends LitElement implements DocumentElement {
     </div>`;
   }
 
-  override render(): TemplateResult | typeof nothing {
-    const { values } = this;
-    if (values === undefined) return nothing;
-    const poll = readPoll(values.document);
+  override render(): TemplateResult {
+    const { document } = this.editing.values;
+    const { directory } = this.viewer;
+    const [poll, ballots] = [readPoll(document, directory), readBallots(document, directory)];
     return html`<div class="sheet">
-      ${titleField(this, words.pollName, words.placeholder)}
+      ${this.titleField(words.pollName, words.placeholder)}
       <p class="promise" ?hidden=${this.isReader}>
         ${poll.by === 'tally' ? words.byTally : poll.several ? words.byVotesSeveral : words.byVotes}
       </p>
-      <div class="answers">${bundled(poll.answers, 56, answer => this.#guarded(answer, poll))}</div>
-      <input
-        class="add"
-        ?hidden=${this.isReader}
-        aria-label=${words.addAnswer}
-        placeholder=${poll.answers.length === 0 ? words.addFirst : words.addAnswer}
-        maxlength=${titleLengthMax}
-        @paste=${this.#takesAnswers}
-        @drop=${this.#takesAnswers}
-        @keydown=${(event: KeyboardEvent) => {
-          const input = event.currentTarget as HTMLInputElement;
-          if (event.key !== 'Enter' || event.isComposing || input.value.trim() === '') return;
-          const title = input.value;
-          input.value = '';
-          this.#edit(document => void addAnswer(document, title));
-        }}
-      />
-      ${this.#foot(poll)}
+      ${this.#traces({ title: this.name }, ballots).map(trace => html`<p class="trace">${trace}</p>`)}
+      <div class="answers">${bundled(poll.answers, 56, answer => this.#guarded(answer, poll, ballots))}</div>
+      ${
+        this.isReader
+          ? nothing
+          : draftField(
+              `${this.documentId}/new`,
+              {
+                label: words.addAnswer,
+                className: 'add',
+                placeholder: poll.answers.length === 0 ? words.addFirst : words.addAnswer,
+                pasted: this.#takesAnswers,
+              },
+              title => this.editing.add(values => addAnswer(values, title)),
+            )
+      }
+      ${this.namePrompt(words.voteAs, this.hasVoted)}
+      ${this.#uncounted(poll).map(said => html`<p class="undecided">${said}</p>`)}
+      ${readRuleChanges(document, directory)
+        .slice(-ruleChangesShown)
+        .map(({ change, name }) => html`<p class="trace">${nameOf(name)} ${words.rules[change].did}</p>`)}
+      ${this.#foot(poll)} ${this.deletedItems()}
     </div>`;
   }
 
-  #foot(poll: Poll): TemplateResult {
-    const { by, several, voted, undecided } = poll;
-    const own = undecided.some(({ deviceId }) => deviceId === this.voter?.deviceId);
-    return html`${
-        undecided.length === 0
-          ? nothing
-          : html`<p class="undecided">
-              ${own ? words.ownUndecided : words.undecided(undecided.map(({ name }) => name))}
-            </p>`
-      }
-      <div class="foot">
-        <span role="status"
-          >${by === 'votes' ? (several ? words.people(voted) : words.votes(voted)) : ''}</span
-        >
-        <ws-menu ?hidden=${this.isReader} label=${words.options} .items=${this.#options(poll)}
-          >${icons.settings}</ws-menu
-        >
-      </div>`;
+  /** What is stored but does not count under the present rules. */
+  #uncounted({ by, answers, voted, undecided }: Poll): readonly string[] {
+    if (by === 'tally')
+      return voted + undecided.length === 0 ? [] : [words.keptVotes(voted + undecided.length)];
+    return [
+      ...undecided.map(({ voter, chosen }) =>
+        words.undecided(
+          this.#isOwn(voter) ? undefined : voter.name,
+          answers.filter(({ key }) => chosen.includes(key)).map(({ title }) => title || words.untitled),
+        ),
+      ),
+      ...(answers.some(answer => answer.count !== 0) ? [words.keptCounts] : []),
+    ];
   }
 
-  #options({ by, several }: Poll): readonly MenuItem[] {
-    const isTally = by === 'tally';
+  #foot(poll: Poll): TemplateResult {
+    const { by, several, voted } = poll;
+    return html`<div class="foot">
+      <span role="status">${by === 'votes' ? (several ? words.people(voted) : words.votes(voted)) : ''}</span>
+      <ws-menu ?hidden=${this.isReader} label=${words.options} .items=${this.#options(poll)}
+        >${icons.settings}</ws-menu
+      >
+    </div>`;
+  }
+
+  #options(poll: Poll): readonly MenuItem[] {
+    const item = (change: RuleChange): MenuItem => ({
+      label: words.rules[change].label,
+      run: () => void this.#changeRules(change, poll),
+    });
     return [
-      {
-        label: several ? words.single : words.several,
-        disabled: isTally,
-        run: () => this.#edit(document => setSeveral(document, !several)),
-      },
-      {
-        label: isTally ? words.byBallot : words.tally,
-        run: () => this.#edit(document => setBy(document, isTally ? 'votes' : 'tally')),
-      },
+      { ...item(poll.several ? 'single' : 'several'), disabled: poll.by === 'tally' },
+      item(ruleChanges[poll.by]),
     ];
   }
 }

@@ -1,0 +1,30 @@
+/** Unsent comments and replies of a page, and the words that a new comment is about. */
+import type { DocumentId } from '../../base/ids.ts';
+import { draftOf, hasDrafts, storeDraft } from '../../ui/drafts.ts';
+import type { TextAnchor } from '../session/space-session.ts';
+
+/** A thread that somebody is about to begin. */
+export interface Draft {
+  readonly anchor: TextAnchor;
+  readonly quote: string;
+}
+
+const quoteStoredMax = 1000;
+
+/** Without a thread: of a new comment. */
+export const commentDraftId = (page: DocumentId | undefined, thread = 'new'): string =>
+  `${page ?? ''}/comment/${thread}`;
+const placeId = (page: DocumentId | undefined): string => `${page ?? ''}/commented`;
+
+export const hasCommentDrafts = (page: DocumentId | undefined): boolean =>
+  hasDrafts(commentDraftId(page, ''));
+
+export function storeDraftPlace(page: DocumentId | undefined, { anchor, quote }: Draft): void {
+  storeDraft(placeId(page), JSON.stringify({ anchor, quote: quote.slice(0, quoteStoredMax) }));
+}
+
+/** Undefined unless some text of a new comment is stored. */
+export function storedDraft(page: DocumentId | undefined): Draft | undefined {
+  const place = draftOf(placeId(page));
+  return place === '' || draftOf(commentDraftId(page)) === '' ? undefined : (JSON.parse(place) as Draft);
+}

@@ -1,0 +1,42 @@
+import type { DocumentId } from '../../../base/ids.ts';
+import type { OpId } from '../../../crdt/context.ts';
+import { draftOf } from '../../../ui/drafts.ts';
+import { keyOf } from '../../../ui/values.ts';
+import { directoryOf } from '../../people/directory.ts';
+import type { SpaceSession } from '../../session/space-session.ts';
+import type { Items } from '../kind.ts';
+import { Note } from '../notes.ts';
+import { boardTree, cardReader, type BoardContext, type Card } from './board.ts';
+import { words } from './words.ts';
+
+export const contextOf = (
+  session: SpaceSession,
+  documentId: DocumentId,
+  directory = directoryOf(session),
+): BoardContext => ({ directory, noteOf: card => new Note(session, documentId, boardTree, card).read() });
+
+export const cardDraftId = (documentId: DocumentId, column: OpId): string =>
+  `${documentId}/${keyOf(column)}/new`;
+
+const detailsOf = ({ tags, people, note }: Card): string[] => [
+  ...tags,
+  ...people.map(({ name }) => name),
+  note,
+];
+const joined = (parts: readonly string[]): string => parts.filter(part => part !== '').join(' · ');
+
+export const items: Items = {
+  tree: boardTree,
+  isNested: true,
+  contents(session, documentId, node) {
+    const { document } = session.valuesOf(documentId);
+    const cardOf = cardReader(document, contextOf(session, documentId));
+    const inside = [...document.tree(boardTree).walk(node)].map(({ id }) => cardOf(id));
+    const draft = draftOf(cardDraftId(documentId, node));
+    return [
+      joined(detailsOf(cardOf(node))),
+      ...inside.map(card => joined([card.title, ...detailsOf(card)])),
+      draft === '' ? '' : words.draft(draft),
+    ].filter(line => line !== '');
+  },
+};

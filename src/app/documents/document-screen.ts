@@ -1,0 +1,211 @@
+/**
+ * The base class of the screens of boards, polls and sheets. It gives them a title, undo and redo,
+ * the list of deleted items, and people's present names. An element shows one document for life.
+ */
+import { LitElement, html, nothing, type PropertyValues, type TemplateResult } from 'lit';
+import { property, state } from 'lit/decorators.js';
+import type { DocumentId } from '../../base/ids.ts';
+import type { OpId } from '../../crdt/context.ts';
+import type { DocumentChange } from '../../crdt/document/messages.ts';
+import type { Profile } from '../../replica/peers/profile.ts';
+import { icons } from '../../ui/all-icons.ts';
+import { draftOf } from '../../ui/drafts.ts';
+import { field } from '../../ui/field.ts';
+import { keepFocus } from '../../ui/keep-focus.ts';
+import { isLetter } from '../../ui/keys.ts';
+import { cleanTitle, keyOf } from '../../ui/values.ts';
+import { DirectoryController } from '../people/directory.ts';
+import { isDrawnName } from '../people/first-profile.ts';
+import { nameField } from '../people/name-field.ts';
+import type { SpaceSession } from '../session/space-session.ts';
+import type { Viewer } from './agreed.ts';
+import { words } from './editing-words.ts';
+import { editingOf, type Editing } from './editing.ts';
+import { deleterOf } from './edits.ts';
+import type { DocumentElement, Items } from './kind.ts';
+import { ValuesController } from './values-controller.ts';
+
+const noticeMs = 10_000;
+const deletedShown = 50;
+
+export abstract class DocumentScreen extends LitElement implements DocumentElement {
+  @property({ attribute: false }) session!: SpaceSession;
+  @property({ attribute: false }) documentId!: DocumentId;
+  /** The title, so that a rename causes an update. */
+  @property() name = '';
+  @property({ attribute: false }) isReader = false;
+  /** The key of the item whose title is being edited. */
+  @state() protected renaming: string | undefined;
+  @state() private deletedLimit = 0;
+  @state() private said = '';
+  protected abstract readonly items: Items;
+  readonly #people = new DirectoryController(this);
+  readonly #values = new ValuesController(this, (changes, author) => this.changed(changes, author));
+  #noticed: Editing['lastDeleted'];
+  #asksName = false;
+
+  constructor() {
+    super();
+    keepFocus(this);
+    // After a deletion the focus may be on the body.
+    const key = (event: KeyboardEvent): void => this.#key(event);
+    this.addController({
+      hostConnected: () => addEventListener('keydown', key),
+      hostDisconnected: () => removeEventListener('keydown', key),
+    });
+  }
+
+  protected get editing(): Editing {
+    return editingOf(this.session, this.documentId, this.items);
+  }
+  protected get viewer(): Viewer {
+    return { deviceId: this.session.deviceId, directory: this.#people.directory };
+  }
+  /** The document has changed. An update follows. */
+  protected abstract changed(changes: readonly DocumentChange[], author: Profile | undefined): void;
+
+  override focus(): void {
+    this.renderRoot.querySelector<HTMLElement>('.name')?.focus();
+  }
+
+  protected override willUpdate(_changed: PropertyValues): void {
+    const { editing } = this;
+    this.#people.follow(this.session);
+    this.#values.follow(editing.values);
+    if (editing.lastDeleted === this.#noticed) return;
+    const noticed = (this.#noticed = editing.lastDeleted);
+    setTimeout(() => {
+      if (editing.lastDeleted === noticed) this.#hideNotice();
+    }, noticeMs);
+  }
+  #hideNotice(): void {
+    this.editing.lastDeleted = undefined;
+    this.requestUpdate();
+  }
+
+  #key(event: KeyboardEvent): void {
+    if (!(event.ctrlKey || event.metaKey) || event.altKey || event.defaultPrevented || this.isReader) return;
+    const isRedo = event.shiftKey ? isLetter(event, 'Z') : event.ctrlKey && isLetter(event, 'Y');
+    if (!isRedo && !isLetter(event, 'Z')) return;
+    // Fields and dialogs elsewhere keep the keys, and so does a screen that is covered.
+    const path = event.composedPath();
+    const isElsewhere =
+      !path.includes(this) &&
+      path.some(part => part instanceof HTMLElement && part.matches('input, textarea, dialog'));
+    if (isElsewhere || this.closest('[inert]') !== null) return;
+    event.preventDefault();
+    this.#revert(isRedo ? 'redo' : 'undo');
+  }
+  #revert(which: 'undo' | 'redo'): void {
+    this.said = this.editing.revert(which) ? words.reverted[which] : words.nothingTo[which];
+    this.requestUpdate();
+  }
+
+  /** Enter moves on to the first field that adds something. */
+  protected titleField(label: string, placeholder: string): unknown {
+    return field(this.editing.title(), {
+      label,
+      className: 'name',
+      placeholder: this.isReader ? words.untitled : placeholder,
+      isReadOnly: this.isReader,
+      entered: () => this.renderRoot.querySelector<HTMLElement>('.add')?.focus(),
+    });
+  }
+
+  protected async rename(node: OpId): Promise<void> {
+    this.renaming = keyOf(node);
+    await this.updateComplete;
+    const element = this.renderRoot.querySelector<HTMLTextAreaElement>(
+      `.rename[data-field$="/${keyOf(node)}"]`,
+    );
+    element?.focus();
+    element?.select();
+  }
+  /** Also true after a reload that interrupted a rename which needs confirmation. */
+  protected isRenaming(key: string): boolean {
+    return !this.isReader && (this.renaming === key || draftOf(`${this.documentId}/${key}`) !== '');
+  }
+  protected renameField(node: OpId, label: string): unknown {
+    return field(this.editing.title(node), {
+      label,
+      className: 'rename',
+      isRequired: true,
+      isCancellable: true,
+      left: () => {
+        if (this.renaming === keyOf(node)) this.renaming = undefined;
+        this.requestUpdate();
+      },
+    });
+  }
+
+  /** Asks a guest who has not chosen a name for one, from when `isNeeded` is first true. */
+  protected namePrompt(label: string, isNeeded: boolean): TemplateResult | typeof nothing {
+    // It stays once it is filled in, or the lines would move under the finger.
+    this.#asksName ||= isNeeded && !this.isReader && isDrawnName(this.session.profile().name);
+    if (!this.#asksName) return nothing;
+    return html`<label class="own-name">${label}${nameField(this.session, 'text')}</label>`;
+  }
+
+  /** What was deleted, the latest first, and the Undo notice. */
+  protected deletedItems(): TemplateResult {
+    const { lastDeleted, values } = this.editing;
+    const count = values.document.tree(this.items.tree).countIn('trash');
+    return html`${count === 0 ? nothing : this.#deletedList(count)}
+      <div class="undo-notice" role="status">
+        ${
+          lastDeleted === undefined
+            ? html`<span class="sr-only">${this.said}</span>`
+            : html`<p>
+                <span>${words.justDeleted(lastDeleted.title)}</span>
+                <button type="button" class="link" @click=${() => this.#revert('undo')}>${words.undo}</button>
+                <button type="button" aria-label=${words.dismiss} @click=${() => this.#hideNotice()}>
+                  ${icons.close}
+                </button>
+              </p>`
+        }
+      </div>`;
+  }
+
+  #deletedList(count: number): TemplateResult {
+    const { deletedLimit: limit } = this;
+    const tree = this.editing.values.document.tree(this.items.tree);
+    const shown = limit === 0 ? [] : tree.children('trash').slice(-limit).toReversed();
+    return html`<details
+      class="trash"
+      .open=${limit > 0}
+      @toggle=${({ currentTarget }: Event) =>
+        (this.deletedLimit = (currentTarget as HTMLDetailsElement).open ? deletedShown : 0)}
+    >
+      <summary>${words.deletedList(count)}</summary>
+      <ul>
+        ${shown.map(node => {
+          const title = cleanTitle(tree.get(node, 'title')) || words.untitled;
+          const deleter = deleterOf(tree, node, this.viewer.directory);
+          return html`<li>
+            <div>
+              <strong>${title}</strong>
+              ${this.items.contents(this.session, this.documentId, node).map(line => html`<p>${line}</p>`)}
+              ${deleter === '' ? nothing : html`<p class="by">${words.deletedBy(deleter)}</p>`}
+            </div>
+            <button
+              type="button"
+              class="button"
+              ?hidden=${this.isReader}
+              aria-label=${words.restoreOne(title)}
+              @click=${() => this.editing.restore(node)}
+            >
+              ${words.restore}
+            </button>
+          </li>`;
+        })}
+      </ul>
+      ${
+        count > limit && limit > 0
+          ? html`<button type="button" class="button quiet" @click=${() => (this.deletedLimit = Infinity)}>
+              ${words.showAll}
+            </button>`
+          : nothing
+      }
+    </details>`;
+  }
+}

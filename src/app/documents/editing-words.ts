@@ -1,0 +1,44 @@
+/** What boards, polls and sheets say about renaming, deleting and undoing. */
+import type { Question } from '../../ui/ask.ts';
+
+const quoted = (title: string): string => `“${title || 'Untitled'}”`;
+const agreedTo = (verb = ''): string => `, which you ${verb}.`;
+
+/** `verb`: "booked" or "voted for". */
+export const words = {
+  you: 'you',
+  affected: (names: string, count: number, verb: string): string =>
+    `${names} ${count === 1 ? 'has' : 'have'} ${verb} it.`,
+  rename: (from: string, to: string): Question => ({
+    title: `Rename ${quoted(from)} to ${quoted(to)}?`,
+    text: 'They’ll be told, and the old name stays visible.',
+    no: 'Keep the name',
+    yes: 'Rename it',
+  }),
+  delete: (title: string): Question => ({
+    title: `Delete ${title || 'Untitled'}?`,
+    text: 'They’ll be told, and anyone can restore it.',
+    no: 'Keep it',
+    yes: 'Delete it',
+  }),
+
+  // Notices follow the name of their author.
+  renamed: (from: string, to: string, verb?: string): string =>
+    `renamed ${quoted(from)}${agreedTo(verb)} It is now ${quoted(to)}.`,
+  deleted: (title: string, verb?: string): string => `deleted ${quoted(title)}${agreedTo(verb)}`,
+  restored: (title: string, verb?: string): string => `restored ${quoted(title)}${agreedTo(verb)}`,
+  trace: (names: string, verb: string, former: string, renamer: string): string =>
+    `This was ${quoted(former)} when ${names} ${verb} it.${renamer === '' ? '' : ` ${renamer} renamed it.`}`,
+
+  justDeleted: (title: string): string => `Deleted ${quoted(title)}.`,
+  undo: 'Undo',
+  dismiss: 'Dismiss',
+  reverted: { undo: 'Undone.', redo: 'Redone.' },
+  nothingTo: { undo: 'Nothing to undo.', redo: 'Nothing to redo.' },
+  deletedList: (count: number): string => `Deleted (${String(count)})`,
+  deletedBy: (name: string): string => `Deleted by ${name}`,
+  untitled: 'Untitled',
+  restore: 'Restore',
+  restoreOne: (title: string): string => `Restore ${title}`,
+  showAll: 'Show all',
+} as const;

@@ -1,0 +1,235 @@
+/**
+ * What a person does in a board, a poll or a sheet: each action can be undone, and an action on
+ * something that others have booked or voted for asks first, tells them, and leaves a trace.
+ */
+import type { DocumentId } from '../../base/ids.ts';
+import type { OpId } from '../../crdt/context.ts';
+import type { Document } from '../../crdt/document/document.ts';
+import { ask, type Question } from '../../ui/ask.ts';
+import type { StoredText, Typing } from '../../ui/field.ts';
+import { listOf } from '../../ui/quantities.ts';
+import { cleanTitle, keyOf } from '../../ui/values.ts';
+import { directoryOf, selfOf } from '../people/directory.ts';
+import type { SpaceSession, ValuesSession } from '../session/space-session.ts';
+import { recordRename, type Party } from './agreed.ts';
+import { words } from './editing-words.ts';
+import { restoreNode, trashNode, type Edit } from './edits.ts';
+import type { Items } from './kind.ts';
+import { addToReview, storedTitle, targetKey, type Target } from './review.ts';
+
+/** Does something and returns its inverse; undefined if it changed nothing. */
+export type Step = () => Step | undefined;
+
+const stepsMax = 200;
+
+const all = new WeakMap<ValuesSession, Editing>();
+
+/** The same object as long as the space is open, so undo survives a visit to another document. */
+export function editingOf(session: SpaceSession, documentId: DocumentId, items: Items): Editing {
+  const values = session.valuesOf(documentId);
+  const editing = all.get(values) ?? new Editing(session, documentId, items);
+  all.set(values, editing);
+  return editing;
+}
+
+export class Editing {
+  readonly session: SpaceSession;
+  readonly documentId: DocumentId;
+  readonly values: ValuesSession;
+  readonly items: Items;
+  /** What the last action deleted, for the Undo notice; undefined after any other action. */
+  lastDeleted: { readonly title: string } | undefined;
+  readonly #steps: Record<'undo' | 'redo', Step[]> = { undo: [], redo: [] };
+  /** The typing that the top of the undo stack takes back. */
+  #typing: Typing | undefined;
+
+  constructor(session: SpaceSession, documentId: DocumentId, items: Items) {
+    this.session = session;
+    this.documentId = documentId;
+    this.values = session.valuesOf(documentId);
+    this.items = items;
+  }
+
+  // ── Undo ───────────────────────────────────────────────────────────────────────────────────────
+
+  /** `typing`: all edits with the same one are undone together. */
+  apply(edit: Edit, typing?: Typing): void {
+    const inverse = this.stepOf(edit)();
+    if (inverse === undefined) return;
+    const earlier = typing !== undefined && typing === this.#typing ? this.#steps.undo.pop() : undefined;
+    this.record(earlier === undefined ? inverse : sequence([inverse, earlier]), typing);
+  }
+
+  /** Makes an action that was just done undoable. */
+  record(inverse: Step | undefined, typing?: Typing): void {
+    if (inverse === undefined) return;
+    if (this.#steps.undo.push(inverse) > stepsMax) this.#steps.undo.shift();
+    this.#steps.redo = [];
+    this.#typing = typing;
+    this.lastDeleted = undefined;
+  }
+
+  stepOf(edit: Edit): Step {
+    return () => {
+      let inverse: Edit | undefined;
+      this.values.transact(document => (inverse = edit(document)));
+      return inverse && this.stepOf(inverse);
+    };
+  }
+
+  /** Skips steps that others have made void. False if there was none left. */
+  revert(which: 'undo' | 'redo'): boolean {
+    this.#typing = undefined;
+    this.lastDeleted = undefined;
+    for (let step; (step = this.#steps[which].pop()) !== undefined;) {
+      const inverse = step();
+      if (inverse === undefined) continue;
+      this.#steps[which === 'undo' ? 'redo' : 'undo'].push(inverse);
+      return true;
+    }
+    return false;
+  }
+
+  // ── Nodes ──────────────────────────────────────────────────────────────────────────────────────
+
+  add(create: (document: Document) => OpId | undefined): void {
+    this.values.transact(document => {
+      const node = create(document);
+      this.record(node && this.#deleting(node));
+    });
+  }
+
+  /** Makes all nodes that this replica creates during `create` one undo step. */
+  async addAll(create: () => Promise<void> | void): Promise<void> {
+    const { replicaId, counter } = this.values.document.context;
+    const first = counter.next;
+    await create();
+    const added = [...this.values.document.tree(this.items.tree).walk()]
+      .map(({ id }) => id)
+      .filter(id => id.replicaId === replicaId && id.counter >= first);
+    if (added.length > 0) this.record(sequence(added.toReversed().map(id => this.#deleting(id))));
+  }
+
+  async delete(node: OpId): Promise<void> {
+    const title = this.#titleOf(node);
+    const question = this.question(node, words.delete(title));
+    if (question !== undefined && !(await ask(question))) return;
+    const inverse = this.#deleting(node)();
+    this.record(inverse);
+    if (inverse !== undefined) this.lastDeleted = { title };
+  }
+
+  restore(node: OpId): void {
+    this.record(this.#restoring(node)());
+  }
+
+  #deleting(node: OpId): Step {
+    return () => {
+      const parties = this.#others(node);
+      const tree = this.values.document.tree(this.items.tree);
+      if (!this.did(() => trashNode(tree, node, selfOf(this.session)))) return undefined;
+      this.tell(node, words.deleted(this.#titleOf(node), this.items.agreed?.verb), parties);
+      return this.#restoring(node);
+    };
+  }
+  #restoring(node: OpId): Step {
+    return () => {
+      const tree = this.values.document.tree(this.items.tree);
+      if (!this.did(() => restoreNode(tree, node, this.items.isNested === true))) return undefined;
+      this.tell(node, words.restored(this.#titleOf(node), this.items.agreed?.verb));
+      return this.#deleting(node);
+    };
+  }
+  /** Runs `change` as a transaction, and returns its result. */
+  did(change: (document: Document) => boolean): boolean {
+    let isDone = false;
+    this.values.transact(document => (isDone = change(document)));
+    return isDone;
+  }
+
+  // ── Titles ─────────────────────────────────────────────────────────────────────────────────────
+
+  /** The title of a node, or of the document. */
+  title(node?: OpId): StoredText {
+    const stored = storedTitle(this.session, this.#target(node));
+    return {
+      ...stored,
+      write: (text, typing) => {
+        if (this.#renaming(node, stored.read(), text, typing.before)() === undefined) return;
+        if (typing === this.#typing) this.#steps.undo.pop();
+        this.record(this.#renaming(node, stored.read(), typing.before), typing);
+      },
+      confirmation: (text, { before }) => {
+        if (before === '' || cleanTitle(text) === before) return undefined;
+        const question = this.question(node, words.rename(before, cleanTitle(text)));
+        return question && (() => ask(question));
+      },
+    };
+  }
+
+  /** Does nothing unless the title is `from`. `agreedTo`: the title before the typing began. */
+  #renaming(node: OpId | undefined, from: string, text: string, agreedTo = from): Step {
+    return () => {
+      const stored = storedTitle(this.session, this.#target(node));
+      const to = cleanTitle(text);
+      if (stored.read() !== from || from === to) return undefined;
+      stored.write(to, { before: from, previous: from });
+      const parties = this.#parties(node);
+      if (parties.length > 0 && agreedTo !== '') {
+        const rename = { node, from: agreedTo, to, by: selfOf(this.session) };
+        this.values.transact(document => recordRename(document, rename, parties, directoryOf(this.session)));
+        this.tell(node, words.renamed(agreedTo, to, this.items.agreed?.verb));
+      }
+      return this.#renaming(node, to, from);
+    };
+  }
+
+  #titleOf(node: OpId): string {
+    return storedTitle(this.session, this.#target(node)).read();
+  }
+  #target(node: OpId | undefined): Target {
+    return { documentId: this.documentId, ...(node && { node: { tree: this.items.tree, id: node } }) };
+  }
+
+  // ── What others agreed to ──────────────────────────────────────────────────────────────────────
+
+  /** Completes a question with who is affected. Undefined if nobody else is. */
+  question(node: OpId | undefined, question: Question): Question | undefined {
+    const names = [...new Set(this.#others(node).map(({ name }) => name))];
+    if (names.length === 0 || this.items.agreed === undefined) return undefined;
+    const affected = words.affected(listOf(names), names.length, this.items.agreed.verb);
+    return { ...question, text: `${affected} ${question.text}` };
+  }
+
+  /** Leaves a notice for each other person who agreed to the node, or to anything in the document. */
+  tell(node: OpId | undefined, text: string, parties = this.#others(node)): void {
+    const target = this.#target(node);
+    const author = this.session.deviceId;
+    this.session.catalogue.transact(catalogue => {
+      for (const to of new Set(parties.map(({ deviceId }) => deviceId)))
+        addToReview(catalogue, {
+          key: `${targetKey(target)} ${to}`,
+          type: 'notice',
+          target,
+          text,
+          author,
+          to,
+        });
+    });
+  }
+
+  #parties(node: OpId | undefined): readonly Party[] {
+    return this.items.agreed?.parties(this.session, this.documentId, node && keyOf(node)) ?? [];
+  }
+  #others(node: OpId | undefined): readonly Party[] {
+    const own = this.session.devicesOfPerson(this.session.deviceId);
+    return this.#parties(node).filter(({ deviceId }) => !own.includes(deviceId));
+  }
+}
+
+const sequence =
+  (steps: readonly Step[]): Step =>
+  () => {
+    const inverses = steps.flatMap(step => step() ?? []);
+    return inverses.length === 0 ? undefined : sequence(inverses.reverse());
+  };

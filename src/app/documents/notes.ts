@@ -1,0 +1,210 @@
+/**
+ * The note of a tree node, such as a card: a collaborative text like a page's, under a derived id.
+ *
+ * Released versions store a note as the node's last-writer-wins value `note`, and so do imports.
+ * That value is still read and written:
+ *
+ * - A stored value that is not yet **known** is merged into the text by the first writer who opens
+ *   the note. Until then `read` shows what the merge will give. A merge never deletes.
+ * - Two devices may merge the same value while apart. Each records the characters it inserted as a
+ *   **copy**. Of equal copies the first counts; the others are hidden at once and deleted later.
+ * - After editing, the text is stored as the value again, so that older tabs show it.
+ *
+ * docs/protocols/app-documents.md has the stored form.
+ */
+import { toHex, utf8 } from '../../base/bytes.ts';
+import { isId, type DocumentId, type ReplicaId } from '../../base/ids.ts';
+import { counterMax } from '../../base/limits.ts';
+import type { OpId } from '../../crdt/context.ts';
+import type { IdRange } from '../../crdt/text/messages.ts';
+import type { Value } from '../../crdt/value.ts';
+import { changesBetween } from '../../replica/documents/changes-between.ts';
+import { nobleCrypto } from '../../sync/crypto.ts';
+import { keyOf, textValue } from '../../ui/values.ts';
+import type { PageSession, SpaceSession } from '../session/space-session.ts';
+import { noteIdPrefix } from './note-ids.ts';
+
+/** The stored value of a note, in UTF-16 units. The text may be longer. */
+export const noteLengthMax = 20_000;
+
+const hashOf = (text: string): string => toHex(nobleCrypto.sha256(utf8(text)).subarray(0, 8));
+
+export const noteIdOf = (documentId: DocumentId, node: OpId): DocumentId =>
+  (noteIdPrefix(documentId) + hashOf(keyOf(node))) as DocumentId;
+
+type NoteSession = Pick<SpaceSession, 'pageOf' | 'valuesOf' | 'subscribeDocuments'>;
+
+interface Copy extends IdRange {
+  /** Equal for equal copies. */
+  readonly hash: string;
+}
+
+/** What to insert so that `text` has everything that `value` says. */
+function missingFrom(text: string, value: string): { at: number; insert: string } | undefined {
+  const [change] = changesBetween(text, value);
+  if (change === undefined) return undefined;
+  if (change.from === change.to) return { at: change.from, insert: change.insert };
+  const sentences = value.split(/\n|(?<=[.!?])\s+/).filter(sentence => !text.includes(sentence.trim()));
+  return sentences.length === 0 ? undefined : { at: text.length, insert: `\n\n${sentences.join('\n')}` };
+}
+
+export class Note {
+  readonly id: DocumentId;
+  readonly #session: NoteSession;
+  readonly #documentId: DocumentId;
+  readonly #tree: string;
+  readonly #node: OpId;
+
+  constructor(session: NoteSession, documentId: DocumentId, tree: string, node: OpId) {
+    this.id = noteIdOf(documentId, node);
+    this.#session = session;
+    this.#documentId = documentId;
+    this.#tree = tree;
+    this.#node = node;
+  }
+
+  get page(): PageSession {
+    return this.#session.pageOf(this.id);
+  }
+  get #values(): ReturnType<SpaceSession['valuesOf']> {
+    return this.#session.valuesOf(this.#documentId);
+  }
+  get #facts() {
+    return this.#values.document.map('notes').gSet(keyOf(this.#node));
+  }
+  get #stored(): string {
+    return textValue(this.#values.document.tree(this.#tree).get(this.#node, 'note'), noteLengthMax);
+  }
+  #record(fact: Value): void {
+    if (!this.#facts.has(fact)) this.#values.transact(() => void this.#facts.add(fact));
+  }
+
+  /** Calls `notify` when the text or the node's document changes. Returns a function that stops it. */
+  subscribe(notify: () => void): () => void {
+    return this.#session.subscribeDocuments(id => {
+      if (id === this.id || id === this.#documentId) notify();
+    });
+  }
+
+  /** What the note says. Changes nothing, so readers see the same. */
+  read(): string {
+    const { page } = this;
+    const hidden = page.shownPlaces(this.#duplicates().map(({ duplicate }) => duplicate));
+    let text = page.text();
+    for (const { from, to } of hidden.toSorted((a, b) => b.from - a.from))
+      text = text.slice(0, from) + text.slice(to);
+    const missing = this.#missing(text, this.#stored);
+    return missing === undefined ? text : text.slice(0, missing.at) + missing.insert + text.slice(missing.at);
+  }
+
+  /** Whether a stored value that was never merged says something that the note lacks. */
+  lacks(value: string): boolean {
+    return this.#missing(this.read(), value) !== undefined;
+  }
+
+  /** Makes the text itself say what `read` returns. Call it before editing, and after changes. */
+  settle(): void {
+    for (const { duplicate, original } of this.#duplicates()) this.#drop(duplicate, original);
+    this.#merge(this.#stored);
+    // A list of thousands of cards reads only the texts of those that have a fact.
+    if (!this.#facts.present && this.page.text() !== '') this.#record(hashOf(''));
+  }
+
+  /** Adds a stored value that lost to a concurrent one. */
+  restore(value: string): void {
+    this.settle();
+    this.#merge(value);
+    this.mirror();
+  }
+
+  /** Adds to the text what a stored value says and the text lacks. */
+  #merge(value: string): void {
+    if (value === '') return;
+    const { page } = this;
+    const missing = this.#missing(page.text(), value);
+    if (missing !== undefined) {
+      const { at, insert } = missing;
+      page.insertUntracked(at, insert);
+      const { id } = page.anchorOf(at, at + insert.length).start;
+      if (id !== null)
+        this.#record([hashOf(hashOf(value) + insert), id.replicaId, id.counter, insert.length]);
+    }
+    this.#record(hashOf(value));
+  }
+
+  /** Stores the text as the node's value, for older tabs. */
+  mirror(): void {
+    this.settle();
+    const value = this.page
+      .text()
+      .slice(0, noteLengthMax)
+      .replace(/[\ud800-\udbff]$/, '');
+    if (value === this.#stored) return;
+    this.#values.transact(document => {
+      this.#facts.add(hashOf(value));
+      document.tree(this.#tree).set(this.#node, 'note', value);
+    });
+  }
+
+  #missing(text: string, value: string): ReturnType<typeof missingFrom> {
+    return value === '' || this.#facts.has(hashOf(value)) ? undefined : missingFrom(text, value);
+  }
+
+  /** Every copy but the first of its kind. The order is that of concurrent inserts in the text. */
+  #duplicates(): { readonly duplicate: Copy; readonly original: Copy }[] {
+    const copies = this.#facts
+      .values()
+      .flatMap(decodeCopy)
+      .sort((a, b) => (keyOf(a.target) < keyOf(b.target) ? -1 : 1));
+    return copies.flatMap(duplicate => {
+      const original = copies.find(
+        ({ hash, length }) => hash === duplicate.hash && length === duplicate.length,
+      );
+      return original === undefined || original === duplicate ? [] : [{ duplicate, original }];
+    });
+  }
+
+  /** Deletes a duplicate, after repeating in the original what was edited in the duplicate. */
+  #drop(duplicate: Copy, original: Copy): void {
+    const { page } = this;
+    const remove = (ranges: IdRange[]): void =>
+      void page.takeBack({ inserted: ranges, deleted: [], marked: [] }, false);
+    const dropped = `dropped ${keyOf(duplicate.target)}`;
+    if (!this.#facts.has(dropped)) {
+      const offsets = Array.from({ length: duplicate.length }, (_, offset) => offset);
+      const deleted = offsets.filter(offset => page.shownPlaces([unitOf(duplicate, offset)]).length === 0);
+      // Recorded first: others must not take the deletion below for a person's, and repeat it.
+      this.#record(dropped);
+      remove(deleted.map(offset => unitOf(original, offset)));
+    }
+    remove([duplicate]);
+    // Deleting twice is harmless and inserting twice is not, so only one replica moves insertions.
+    if (duplicate.target.replicaId !== this.#values.document.context.replicaId) return;
+    const indexOf = (copy: Copy, offset: number): number => {
+      const position = { id: unitOf(copy, offset).target, assoc: 1 } as const;
+      return page.placeOf({ start: position, end: position })?.from ?? 0;
+    };
+    for (let offset = duplicate.length - 1; indexOf(duplicate, offset) > indexOf(duplicate, 0); offset--) {
+      const [from, to] = [indexOf(duplicate, offset - 1), indexOf(duplicate, offset)];
+      if (from === to) continue;
+      const inserted = page.text().slice(from, to);
+      page.insertUntracked(indexOf(original, offset), inserted);
+      page.replace(indexOf(duplicate, offset - 1), indexOf(duplicate, offset), '');
+    }
+  }
+}
+
+const unitOf = ({ target }: Copy, offset: number): IdRange => ({
+  target: { ...target, counter: target.counter + offset },
+  length: 1,
+});
+
+function decodeCopy(value: Value): Copy[] {
+  const [hash, replicaId, counter, length] = Array.isArray(value) ? (value as readonly Value[]) : [];
+  const isCount = (count: Value | undefined, max: number): count is number =>
+    typeof count === 'number' && Number.isInteger(count) && count >= 0 && count <= max;
+  if (typeof hash !== 'string' || typeof replicaId !== 'string' || !isId(replicaId)) return [];
+  if (!isCount(length, 2 * noteLengthMax) || length === 0 || !isCount(counter, counterMax - length))
+    return [];
+  return [{ hash, target: { replicaId: replicaId as ReplicaId, counter }, length }];
+}

@@ -1,0 +1,127 @@
+/**
+ * What a merge could not keep visible, and what people must be told. The entries are stored in the
+ * catalogue, so every device shows them until someone decides, also after a reload.
+ * docs/protocols/app-documents.md has the stored form.
+ */
+import { isId, type DeviceId, type DocumentId } from '../../base/ids.ts';
+import type { OpId } from '../../crdt/context.ts';
+import type { Document } from '../../crdt/document/document.ts';
+import type { Value } from '../../crdt/value.ts';
+import type { StoredText } from '../../ui/field.ts';
+import { cleanTitle, keyOf, textValue } from '../../ui/values.ts';
+import type { SpaceSession } from '../session/space-session.ts';
+import { nameSpace, renameDocument } from './catalogue.ts';
+import { nodeOf } from './edits.ts';
+
+/** The space itself, a document, or a node of a document's tree. */
+export interface Target {
+  readonly documentId?: DocumentId;
+  readonly node?: { readonly tree: string; readonly id: OpId };
+}
+
+const entryTypes = [
+  /** `text` is a title that lost to a concurrent one. */
+  'title',
+  /** The same, and it was written as it is, although the winner contains it. */
+  'shortened-title',
+  /** `text` is a note of an older version that lost to a concurrent one. */
+  'note',
+  /** `author` worked on the target while someone else deleted it. */
+  'deletion',
+  /** `author` changed what the device `to` had booked or voted for; `text` says how. */
+  'notice',
+] as const;
+
+export interface ReviewEntry {
+  /** Equal on all devices that find the same loss. */
+  readonly key: string;
+  readonly type: (typeof entryTypes)[number];
+  readonly target: Target;
+  readonly text: string;
+  readonly author?: DeviceId | undefined;
+  readonly to?: DeviceId | undefined;
+}
+
+const textLengthMax = 20_000;
+
+export const targetKey = ({ documentId, node }: Target): string =>
+  `${documentId ?? 'space'}${node === undefined ? '' : `/${keyOf(node.id)}`}`;
+
+export function readReview(catalogue: Document): readonly ReviewEntry[] {
+  const entries = catalogue.map('review');
+  const closed = catalogue.root.gSet('reviewed');
+  return entries.keys().flatMap(key => (closed.has(key) ? [] : decodeEntry(key, entries.get(key))));
+}
+
+/** Does nothing if the entry is there, or was closed. A notice replaces the one before it. */
+export function addToReview(catalogue: Document, entry: ReviewEntry): void {
+  const { key, type, target, text, author = null, to = null } = entry;
+  const entries = catalogue.map('review');
+  if (type !== 'notice' && (entries.has(key) || catalogue.root.gSet('reviewed').has(key))) return;
+  const { documentId = null, node } = target;
+  entries.set(key, [type, documentId, node?.tree ?? null, node ? keyOf(node.id) : null, text, author, to]);
+}
+
+export function closeEntry(catalogue: Document, { key, type }: ReviewEntry): void {
+  catalogue.map('review').delete(key);
+  // A device that reads the log later finds the same loss again.
+  if (type !== 'notice') catalogue.root.gSet('reviewed').add(key);
+}
+
+function decodeEntry(key: string, value: Value | undefined): ReviewEntry[] {
+  const [code, document, tree, node, text, author, to] = Array.isArray(value)
+    ? (value as readonly Value[])
+    : [];
+  const type = entryTypes.find(one => one === code);
+  if (type === undefined) return [];
+  const idOf = (id: Value | undefined) => (typeof id === 'string' && isId(id) ? id : undefined);
+  const [documentId, id] = [idOf(document) as DocumentId | undefined, nodeOf(node)];
+  const isNode =
+    documentId !== undefined && id !== undefined && typeof tree === 'string' && /^\w{1,40}$/.test(tree);
+  return [
+    {
+      key,
+      type,
+      target: isNode ? { documentId, node: { tree, id } } : documentId === undefined ? {} : { documentId },
+      text: textValue(text, textLengthMax),
+      author: idOf(author) as DeviceId | undefined,
+      to: idOf(to) as DeviceId | undefined,
+    },
+  ];
+}
+
+/** The title of a target, for a field. What the field overwrites unseen goes to Review. */
+export function storedTitle(
+  session: Pick<SpaceSession, 'catalogue' | 'valuesOf'>,
+  target: Target,
+): StoredText {
+  const { catalogue } = session;
+  const { documentId, node } = target;
+  const id = targetKey(target);
+  const read = (): string => {
+    if (documentId === undefined) return cleanTitle(catalogue.document.root.get('name'));
+    if (node === undefined)
+      return cleanTitle(catalogue.document.map('documents').map(documentId).get('title'));
+    const tree = session.valuesOf(documentId).document.tree(node.tree);
+    return tree.spotOf(node.id) === undefined ? '' : cleanTitle(tree.get(node.id, 'title'));
+  };
+  return {
+    id,
+    read,
+    write: text => {
+      if (cleanTitle(text) === read()) return;
+      if (documentId === undefined) catalogue.transact(document => nameSpace(document, text));
+      else if (node === undefined) catalogue.transact(document => renameDocument(document, documentId, text));
+      else
+        session
+          .valuesOf(documentId)
+          .transact(document => void document.tree(node.tree).set(node.id, 'title', cleanTitle(text)));
+    },
+    overwrites: text => {
+      if (text === '') return;
+      catalogue.transact(document =>
+        addToReview(document, { key: `typed ${crypto.randomUUID()}`, type: 'title', target, text }),
+      );
+    },
+  };
+}

@@ -1,0 +1,91 @@
+/**
+ * The page's editor on a note: Markdown, links, checklists and carets, without comments or
+ * pictures. It comes with the editor's chunk; until then the element shows its children.
+ */
+import { EditorState, Prec } from '@codemirror/state';
+import { EditorView } from '@codemirror/view';
+import { css, LitElement } from 'lit';
+import { customElement, property } from 'lit/decorators.js';
+import { boundTo, reportTo, showFrom } from '../../space/codemirror/binding.ts';
+import { remoteCursors } from '../../space/codemirror/remote-cursors.ts';
+import { undoOf } from '../../space/codemirror/undo.ts';
+import type { Note } from '../documents/notes.ts';
+import { freshText } from './fresh-text.ts';
+import { markdown } from './markdown.ts';
+import { preview } from './preview/preview.ts';
+import { editorExtensions } from './setup.ts';
+
+const small = Prec.high(
+  EditorView.theme({
+    '.cm-scroller': { fontFamily: 'var(--ui)', fontSize: '15px', lineHeight: '24px' },
+    '.cm-content': { padding: '6px 0', minHeight: '100px' },
+    '.md-h1, .md-h2, .md-h3': { fontSize: '17px', lineHeight: '24px' },
+  }),
+);
+
+/** An element shows one note for life. */
+@customElement('ws-note')
+export class WsNote extends LitElement {
+  static override styles = css`
+    :host {
+      --measure: 100%;
+      --side: 10px;
+      display: block;
+    }
+  `;
+
+  @property({ attribute: false }) note!: Note;
+  @property() label = '';
+  #close: (() => void) | undefined;
+
+  constructor() {
+    super();
+    this.addController({ hostDisconnected: () => this.#close?.() });
+  }
+
+  protected override firstUpdated(): void {
+    if (!this.isConnected) return;
+    const { note } = this;
+    const { page } = note;
+    note.settle();
+    const extensions = [editorExtensions(markdown, this.label), small, preview, remoteCursors, freshText];
+    const root = this.renderRoot as ShadowRoot;
+    const view = new EditorView({
+      root,
+      parent: root,
+      state: EditorState.create({ doc: page.text(), extensions: [extensions, boundTo(page), undoOf(page)] }),
+      dispatchTransactions: reportTo(page),
+    });
+    let isEdited = false;
+    let isDue = false;
+    // Settling and mirroring may edit the text, which the editor does not allow during its update.
+    const unsubscribe = note.subscribe(() => {
+      isEdited ||= this.matches(':focus-within');
+      if (isDue) return;
+      isDue = true;
+      queueMicrotask(() => {
+        note.settle();
+        isDue = false;
+      });
+    });
+    const mirror = (): void => {
+      if (isEdited) queueMicrotask(() => note.mirror());
+      isEdited = false;
+    };
+    this.addEventListener('focusout', mirror);
+    const stopShowing = showFrom(page, view);
+    this.#close = () => {
+      unsubscribe();
+      stopShowing();
+      view.destroy();
+      page.select(undefined);
+      mirror();
+    };
+  }
+}
+
+declare global {
+  interface HTMLElementTagNameMap {
+    'ws-note': WsNote;
+  }
+}

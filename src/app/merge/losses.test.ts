@@ -1,0 +1,134 @@
+/** What a merge hides is found in the log of two real replicas, and reaches Review on both. */
+import { expect, test } from 'vitest';
+import type { DocumentId } from '../../base/ids.ts';
+import { addCard, addColumn, boardTree, changeTags, moveCard, readBoard } from '../documents/board/board.ts';
+import { items } from '../documents/board/items.ts';
+import { addDocument, removeDocument } from '../documents/catalogue.ts';
+import { editingOf } from '../documents/editing.ts';
+import { Note } from '../documents/notes.ts';
+import { items as pollItems } from '../documents/poll/items.ts';
+import { addAnswer, readPoll, vote } from '../documents/poll/poll.ts';
+import { closeEntry, storedTitle, type Target } from '../documents/review.ts';
+import { selfOf } from '../people/directory.ts';
+import type { SpaceSession } from '../session/space-session.ts';
+import { twoDevices } from '../testing/two-devices.ts';
+import { entriesFor } from './ws-review-list.ts';
+
+const documentId = 'b0'.repeat(16) as DocumentId;
+
+function board() {
+  const { ana, bo, meet } = twoDevices();
+  ana.catalogue.transact(catalogue => addDocument(catalogue, documentId, 'board', 'Jobs'));
+  ana.valuesOf(documentId).transact(document => {
+    addCard(document, addColumn(document, 'To do'), 'Shed');
+    addCard(document, addColumn(document, 'Done'), 'Gate');
+  });
+  meet();
+  const [toDo, done] = readBoard(ana.valuesOf(documentId).document).columns;
+  const review = () => {
+    meet();
+    expect(entriesFor(bo)).toEqual(entriesFor(ana));
+    return entriesFor(ana);
+  };
+  const [toDoId, doneId] = [toDo!.id, done!.id];
+  return {
+    ana,
+    bo,
+    meet,
+    review,
+    toDo: toDoId,
+    done: doneId,
+    shed: toDo!.cards[0]!.id,
+    gate: done!.cards[0]!.id,
+  };
+}
+type Board = ReturnType<typeof board>;
+const on = (session: SpaceSession) => editingOf(session, documentId, items);
+
+/** One write for each keystroke. */
+function type(session: SpaceSession, target: Target, more: string): string {
+  const title = storedTitle(session, target);
+  const before = title.read();
+  for (let n = 1; n <= more.length; n++) title.write(before + more.slice(0, n), { before, previous: before });
+  return title.read();
+}
+
+test.each<[string, (board: Board) => Target]>([
+  ['a card', ({ shed }) => ({ documentId, node: { tree: boardTree, id: shed } })],
+  ['a document', () => ({ documentId })],
+  ['the space', () => ({})],
+])('of two concurrent titles of %s, the loser stays in Review until someone decides', (_name, targetOf) => {
+  const all = board();
+  const { ana, bo, review } = all;
+  const target = targetOf(all);
+  const titles = [type(ana, target, 'green'), type(bo, target, 'red')];
+  const [entry, ...others] = review();
+  expect([[entry?.text, storedTitle(ana, target).read()].sort(), others]).toEqual([titles, []]);
+  type(bo, target, ' later');
+  expect(review()).toEqual([entry]);
+  ana.catalogue.transact(catalogue => closeEntry(catalogue, entry!));
+  localStorage.clear();
+  expect(review()).toEqual([]);
+});
+
+test('titles written one after the other, or to the same words, or on different cards need no review', () => {
+  const { ana, bo, review, shed, gate } = board();
+  const targetOf = (id: typeof shed) => ({ documentId, node: { tree: boardTree, id } });
+  type(ana, targetOf(shed), 'one');
+  type(bo, targetOf(gate), 'two');
+  expect(review()).toEqual([]);
+  storedTitle(bo, targetOf(shed)).write('Barn', { before: '', previous: '' });
+  for (const session of [ana, bo]) type(session, targetOf(gate), '!');
+  expect(review()).toEqual([]);
+});
+
+test.each<[string, (board: Board) => void]>([
+  ['adds a card', ({ bo, toDo }) => on(bo).add(document => addCard(document, toDo, 'Roof'))],
+  ['moves a card in', ({ bo, gate, toDo }) => on(bo).apply(moveCard(gate, toDo, 0))],
+  ['renames a card', ({ bo, shed }) => type(bo, { documentId, node: { tree: boardTree, id: shed } }, '!')],
+  ['tags a card', ({ bo, shed }) => on(bo).apply(changeTags(shed, [], ['paint']))],
+  ['writes a note', ({ bo, shed }) => new Note(bo, documentId, boardTree, shed).page.replace(0, 0, 'Green')],
+])('a column that is deleted while someone %s is offered in Review', async (_name, work) => {
+  const all = board();
+  const { ana, bo, toDo, review } = all;
+  await on(ana).delete(toDo);
+  work(all);
+  expect(review()).toMatchObject([{ type: 'deletion', target: { node: { id: toDo } }, author: bo.deviceId }]);
+  on(bo).restore(toDo);
+  expect(review()).toEqual([]);
+});
+
+test('a deletion that saw everything, or that two people made, or that races with other work needs no review', async () => {
+  const { ana, bo, meet, review, toDo, done, shed } = board();
+  on(bo).apply(changeTags(shed, [], ['paint']));
+  meet();
+  await on(ana).delete(toDo);
+  await on(bo).delete(toDo);
+  on(bo).add(document => addCard(document, done, 'Roof'));
+  expect(review()).toEqual([]);
+});
+
+test('a card that is moved and deleted at once is on the board or in Review', async () => {
+  const { ana, bo, review, done, shed } = board();
+  on(bo).apply(moveCard(shed, done, 0));
+  await on(ana).delete(shed);
+  const entries = review();
+  expect(entries.length).toBe(ana.valuesOf(documentId).document.tree(boardTree).isDeleted(shed) ? 1 : 0);
+});
+
+test('a vote for an answer that is deleted meanwhile is offered in Review', async () => {
+  const { ana, bo, review } = board();
+  ana.valuesOf(documentId).transact(document => addAnswer(document, 'North'));
+  review();
+  const [north] = readPoll(bo.valuesOf(documentId).document).answers;
+  await editingOf(ana, documentId, pollItems).delete(north!.id);
+  bo.valuesOf(documentId).transact(vote(selfOf(bo), north!.key));
+  expect(review()).toMatchObject([{ type: 'deletion', target: { node: { id: north!.id } } }]);
+});
+
+test('a document that is deleted while someone writes in it is offered in Review', () => {
+  const { ana, bo, review } = board();
+  ana.catalogue.transact(catalogue => removeDocument(catalogue, documentId, { name: 'Ana', wallMs: 1 }));
+  bo.pageOf(documentId).replace(0, 0, 'Unseen');
+  expect(review()).toMatchObject([{ type: 'deletion', target: { documentId } }]);
+});

@@ -1,0 +1,170 @@
+/**
+ * Finds in the log what a merge hid: a title that lost to a concurrent one, and work on something
+ * that was deleted concurrently. The state cannot tell: a tree keeps only the winning value (TREE6),
+ * and a later rename clears a register's siblings. The log can, whichever version wrote it.
+ */
+import type { DeviceId, DocumentId, ReplicaId } from '../../base/ids.ts';
+import type { OpId } from '../../crdt/context.ts';
+import type { Document } from '../../crdt/document/document.ts';
+import { registerKind, treeKind } from '../../crdt/document/kinds.ts';
+import { pathOf, type EditEntry } from '../../crdt/document/messages.ts';
+import type { MVSetOp } from '../../crdt/registers/messages.ts';
+import type { TreeOp } from '../../crdt/tree/messages.ts';
+import type { Value } from '../../crdt/value.ts';
+import { keyOf } from '../../ui/values.ts';
+import { isNoteOf } from '../documents/note-ids.ts';
+import { noteIdOf } from '../documents/notes.ts';
+import { targetKey, type ReviewEntry, type Target } from '../documents/review.ts';
+import { isPartOf } from './open-entries.ts';
+import {
+  areConcurrent,
+  outcomeOf,
+  type LoggedEdit,
+  type Origin,
+  type RegisterWrite,
+} from '../../replica/documents/concurrent-edits.ts';
+
+export interface LogContext {
+  readonly catalogueId: DocumentId;
+  document(documentId: DocumentId): Document;
+  deviceOf(replicaId: ReplicaId): DeviceId | undefined;
+}
+
+interface Write extends RegisterWrite {
+  readonly text: string;
+}
+interface Register {
+  readonly target: Target;
+  readonly type: 'title' | 'note';
+  /** In the order of delivery. */
+  readonly writes: Write[];
+}
+interface Deletion extends Origin {
+  readonly id: OpId;
+  readonly target: Target;
+}
+/** One section that is not a deletion. */
+interface Work extends Origin {
+  readonly documentId: DocumentId;
+  /** Every name in it that could be the key of a node. */
+  readonly keys: Set<string>;
+}
+
+export function lossesIn(logged: readonly LoggedEdit[], context: LogContext): readonly ReviewEntry[] {
+  const edits = new Edits(context.catalogueId);
+  for (const edit of logged) edits.read(edit);
+  return [
+    ...[...edits.registers.values()].flatMap(register => overwritten(register, context)),
+    ...edits.deletions.flatMap(deletion => swallowed(deletion, edits.work, context)),
+  ];
+}
+
+function overwritten({ target, type, writes }: Register, context: LogContext): ReviewEntry[] {
+  const { winner, losers } = outcomeOf(writes);
+  return losers
+    .filter(({ text }) => text !== '')
+    .map(({ id, text, replicaId }) => ({
+      key: `${targetKey(target)} ${keyOf(id)}`,
+      // Review hides a title that the winner contains, unless it was not just the start of it.
+      type:
+        type === 'title' && winner?.replicaId !== replicaId && isPartOf(text, winner?.text ?? '')
+          ? 'shortened-title'
+          : type,
+      target,
+      text,
+      author: context.deviceOf(replicaId),
+    }));
+}
+
+function swallowed(deletion: Deletion, work: readonly Work[], context: LogContext): ReviewEntry[] {
+  const { id, target } = deletion;
+  const { documentId, node } = target;
+  if (documentId === undefined) return [];
+  const concurrent = work.filter(
+    one =>
+      areConcurrent(one, deletion) && (one.documentId === documentId || isNoteOf(one.documentId, documentId)),
+  );
+  if (concurrent.length === 0) return [];
+  const tree = node && context.document(documentId).tree(node.tree);
+  if (node !== undefined && tree?.spotOf(node.id) === undefined) return [];
+  const nodes = node && tree ? [node.id, ...[...tree.walk(node.id)].map(inner => inner.id)] : [];
+  const keys = new Set(nodes.flatMap(one => [keyOf(one), noteIdOf(documentId, one)]));
+  const hidden = concurrent.find(one => node === undefined || [...one.keys].some(key => keys.has(key)));
+  if (hidden === undefined) return [];
+  const author = context.deviceOf(hidden.replicaId);
+  return [{ key: `${targetKey(target)} ${keyOf(id)}`, type: 'deletion', target, text: '', author }];
+}
+
+/** Sorts the operations of the log into writes of titles, deletions, and other work. */
+class Edits {
+  readonly registers = new Map<string, Register>();
+  readonly deletions: Deletion[] = [];
+  readonly work: Work[] = [];
+  readonly #catalogueId: DocumentId;
+
+  constructor(catalogueId: DocumentId) {
+    this.#catalogueId = catalogueId;
+  }
+
+  read({ documentId, entries, ...origin }: LoggedEdit): void {
+    const work = { ...origin, documentId, keys: new Set<string>([documentId]) };
+    const deletions = this.deletions.length;
+    for (const entry of entries) {
+      if (documentId === this.#catalogueId) this.#readCatalogue(entry, origin);
+      else if (entry.container.kind === treeKind.code) this.#readTree(entry, work);
+      else readKeys(entry, work.keys);
+    }
+    if (this.deletions.length === deletions) this.work.push(work);
+  }
+
+  #readTree({ container, ops }: EditEntry, work: Work): void {
+    const { documentId, keys } = work;
+    for (const op of ops as readonly TreeOp[]) {
+      if (op.type !== 'set' && typeof op.parent !== 'string') keys.add(keyOf(op.parent));
+      if (op.type === 'create') continue;
+      keys.add(keyOf(op.node));
+      const target = { documentId, node: { tree: container.key, id: op.node } };
+      if (op.type === 'move') {
+        if (op.parent === 'trash') this.deletions.push({ ...work, id: op.id, target });
+      } else if (op.key === 'title' || op.key === 'note') this.#write(target, op.key, work, op, op.value);
+    }
+  }
+
+  #readCatalogue({ container, ops }: EditEntry, origin: Origin): void {
+    if (container.kind !== registerKind.code) return;
+    const [first, documentId, key] = pathOf(container) as [string, DocumentId?, string?];
+    const target = first === 'documents' && documentId !== undefined ? { documentId } : undefined;
+    for (const { id, value: stamped } of ops as readonly MVSetOp[]) {
+      const [wallMs, logical, value] = Array.isArray(stamped) ? (stamped as readonly Value[]) : [];
+      if (typeof wallMs !== 'number' || typeof logical !== 'number') continue;
+      const op = { id, stamp: { wallMs, logical } };
+      if (first === 'name') this.#write({}, 'title', origin, op, value);
+      if (target === undefined) continue;
+      if (key === 'title') {
+        this.#write(target, 'title', origin, op, value);
+        this.work.push({ ...origin, ...target, keys: new Set() });
+      } else if (key === 'removed' && value === true) this.deletions.push({ ...origin, id, target });
+    }
+  }
+
+  #write(
+    target: Target,
+    type: Register['type'],
+    { clock, replicaId }: Origin,
+    { id, stamp }: Pick<Write, 'id' | 'stamp'>,
+    value: Value | undefined,
+  ): void {
+    const key = `${targetKey(target)} ${type}`;
+    const register = this.registers.get(key) ?? { target, type, writes: [] };
+    this.registers.set(key, register);
+    register.writes.push({ clock, replicaId, id, stamp, text: typeof value === 'string' ? value : '' });
+  }
+}
+
+/** Tags, people and counts are stored under a node's key; ballots and wishes have it as a value. */
+function readKeys({ container, ops }: EditEntry, keys: Set<string>): void {
+  for (const key of pathOf(container)) keys.add(key);
+  for (const op of ops)
+    for (const value of 'value' in op ? [op.value].flat() : [])
+      if (typeof value === 'string') keys.add(value);
+}

@@ -1,0 +1,66 @@
+/** Which entries of Review still call for a decision. */
+import { assertNever } from '../../base/assert.ts';
+import { changesBetween } from '../../replica/documents/changes-between.ts';
+import { cleanTitle } from '../../ui/values.ts';
+import { Note } from '../documents/notes.ts';
+import { storedTitle, targetKey, type ReviewEntry } from '../documents/review.ts';
+import type { SpaceSession } from '../session/space-session.ts';
+
+type Session = Pick<SpaceSession, 'catalogue' | 'valuesOf' | 'pageOf' | 'subscribeDocuments'>;
+
+/** Whether typing on in one place turns `part` into `whole`. */
+export const isPartOf = (part: string, whole: string): boolean =>
+  changesBetween(part, whole).every(({ from, to }) => from === to);
+
+export function noteOf(session: Session, { target: { documentId, node } }: ReviewEntry): Note | undefined {
+  return documentId && node && new Note(session, documentId, node.tree, node.id);
+}
+
+/**
+ * Leaves out what is visible anyway. Two people who type in one title at once overwrite each other
+ * at every keystroke, so a title is also left out if a longer one continues it.
+ */
+export function openEntries(session: Session, entries: readonly ReviewEntry[]): readonly ReviewEntry[] {
+  const alike = new Map<string, ReviewEntry[]>();
+  for (const entry of entries) {
+    const key = `${targetKey(entry.target)} ${entry.type === 'shortened-title' ? 'title' : entry.type}`;
+    alike.set(key, [...(alike.get(key) ?? []), entry]);
+  }
+  return [...alike.values()].flatMap(group =>
+    group.filter(
+      (entry, at) => isOpen(session, entry) && !group.some((other, n) => covers(other, entry, n < at)),
+    ),
+  );
+}
+
+function covers(other: ReviewEntry, entry: ReviewEntry, isEarlier: boolean): boolean {
+  if (entry.type === 'notice') return false;
+  if (other.text === entry.text) return isEarlier;
+  return entry.type !== 'shortened-title' && isPartOf(entry.text, other.text);
+}
+
+function isOpen(session: Session, entry: ReviewEntry): boolean {
+  const { type, target, text } = entry;
+  const { documentId, node } = target;
+  const tree = documentId && node && session.valuesOf(documentId).document.tree(node.tree);
+  const spot = node && tree?.spotOf(node.id);
+  if (node !== undefined && spot === undefined) return false;
+  switch (type) {
+    case 'title':
+      return !isPartOf(cleanTitle(text), storedTitle(session, target).read());
+    case 'shortened-title':
+      return cleanTitle(text) !== storedTitle(session, target).read();
+    case 'note':
+      return noteOf(session, entry)?.lacks(text) === true;
+    case 'deletion':
+      if (node !== undefined) return spot?.parent === 'trash';
+      return (
+        documentId !== undefined &&
+        session.catalogue.document.map('documents').map(documentId).get('removed') === true
+      );
+    case 'notice':
+      return true;
+    default:
+      return assertNever(type);
+  }
+}

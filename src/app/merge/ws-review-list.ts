@@ -1,0 +1,138 @@
+/** The entries of Review that call for a decision: what a merge hid, and notices for this person. */
+import { LitElement, html, nothing, type TemplateResult } from 'lit';
+import { customElement, property } from 'lit/decorators.js';
+import { repeat } from 'lit/directives/repeat.js';
+import { assertNever } from '../../base/assert.ts';
+import type { DocumentId } from '../../base/ids.ts';
+import { base } from '../../ui/base.styles.ts';
+import { nameOf } from '../../ui/names.ts';
+import { tell } from '../../ui/tell.ts';
+import { contentOf } from '../documents/by-kind.ts';
+import { kindOf, restoreDocument } from '../documents/catalogue.ts';
+import { editingOf, type Editing } from '../documents/editing.ts';
+import { closeEntry, readReview, storedTitle, type ReviewEntry } from '../documents/review.ts';
+import { nameOfDevice } from '../session/devices.ts';
+import type { SpaceSession } from '../session/space-session.ts';
+import { noteOf, openEntries } from './open-entries.ts';
+import { words as all } from './words.ts';
+import { styles } from './ws-merged.styles.ts';
+
+const words = all.entries;
+
+/** What this person is asked to look at. */
+export function entriesFor(session: SpaceSession): readonly ReviewEntry[] {
+  if (session.isReader) return [];
+  const own = session.devicesOfPerson(session.deviceId);
+  const entries = readReview(session.catalogue.document).filter(
+    ({ to }) => to === undefined || own.includes(to),
+  );
+  return openEntries(session, entries);
+}
+
+/** What happened, in one sentence. */
+export function sentenceOf(session: SpaceSession, { type, target, text, author }: ReviewEntry): string {
+  const isOwn = author !== undefined && session.devicesOfPerson(session.deviceId).includes(author);
+  const name = isOwn ? all.you : nameOf((author && nameOfDevice(session, author)) ?? '');
+  const title = storedTitle(session, target).read();
+  switch (type) {
+    case 'title':
+    case 'shortened-title':
+      return words.overwritten(name, title);
+    case 'note':
+      return words.note(name, title);
+    case 'deletion':
+      return words.deleted(name, title);
+    case 'notice':
+      return `${name} ${text}`;
+    default:
+      return assertNever(type);
+  }
+}
+
+@customElement('ws-review-list')
+export class WsReviewList extends LitElement {
+  static override styles = [base, styles];
+
+  @property({ attribute: false }) session!: SpaceSession;
+  @property({ attribute: false }) entries: readonly ReviewEntry[] = [];
+  @property({ attribute: false }) titleOf: (documentId: DocumentId) => string = () => '';
+
+  /** Undefined for a page, and for the space. */
+  async #editingOf({ target: { documentId } }: ReviewEntry): Promise<Editing | undefined> {
+    const { session } = this;
+    if (documentId === undefined) return undefined;
+    const content = await contentOf(
+      kindOf(session.catalogue.document.map('documents').map(documentId).get('kind')),
+    );
+    return content?.items && editingOf(session, documentId, content.items);
+  }
+
+  async #restore(entry: ReviewEntry): Promise<void> {
+    const { session } = this;
+    const { type, target, text } = entry;
+    const { documentId, node } = target;
+    const editing = await this.#editingOf(entry);
+    if (type === 'note') noteOf(session, entry)?.restore(text);
+    else if (type !== 'deletion') {
+      const title = editing?.title(node?.id) ?? storedTitle(session, target);
+      const typing = { before: title.read(), previous: title.read() };
+      if ((await title.confirmation?.(text, typing)?.()) === false) return;
+      title.write(text, typing);
+    } else if (node !== undefined) editing?.restore(node.id);
+    else if (documentId !== undefined)
+      session.catalogue.transact(catalogue => restoreDocument(catalogue, documentId));
+    this.#close(entry);
+  }
+
+  #close(entry: ReviewEntry): void {
+    this.session.catalogue.transact(catalogue => closeEntry(catalogue, entry));
+    tell(this, 'entry-closed');
+  }
+
+  override render(): TemplateResult {
+    return html`<ul>
+      ${repeat(
+        this.entries,
+        ({ key }) => key,
+        entry => this.#entry(entry),
+      )}
+    </ul>`;
+  }
+
+  #entry(entry: ReviewEntry): TemplateResult {
+    const { type, target, text } = entry;
+    const place = target.documentId === undefined ? words.space : this.titleOf(target.documentId);
+    const subject =
+      type === 'deletion' ? storedTitle(this.session, target).read() || place : text.slice(0, 80);
+    return html`<li>
+      <div>
+        <p class="place">${place}</p>
+        ${type === 'deletion' || type === 'notice' ? nothing : html`<p class="words"><ins>${text}</ins></p>`}
+        <p class="sum">${sentenceOf(this.session, entry)}</p>
+      </div>
+      <div class="acts">
+        <button
+          type="button"
+          class="link"
+          ?hidden=${type === 'notice'}
+          aria-label="${words.restore} ${subject}"
+          @click=${() => void this.#restore(entry)}
+        >
+          ${words.restore}
+        </button>
+        <button type="button" class="link" @click=${() => this.#close(entry)}>
+          ${type === 'notice' ? words.seen : type === 'deletion' ? words.leaveDeleted : words.discard}
+        </button>
+      </div>
+    </li>`;
+  }
+}
+
+declare global {
+  interface HTMLElementTagNameMap {
+    'ws-review-list': WsReviewList;
+  }
+  interface HTMLElementEventMap {
+    'entry-closed': CustomEvent<null>;
+  }
+}

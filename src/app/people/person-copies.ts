@@ -1,0 +1,67 @@
+/**
+ * Which devices belong to one person, for counting votes. The signed statements live in the group's
+ * store, which readers and restored devices lack. So members copy them into the catalogue, and every
+ * device derives persons from those copies. A copy counts only if its signatures hold.
+ */
+import { fromHex } from '../../base/bytes.ts';
+import { deviceIdOf, type DeviceId, type SpaceId } from '../../base/ids.ts';
+import type { Value } from '../../crdt/value.ts';
+import { decodePersonRecord } from '../../replica/group/person-records.ts';
+import { personRecordsMax, Persons, type Readable } from '../../replica/group/persons.ts';
+import { nobleCrypto } from '../../sync/crypto.ts';
+import type { ValuesSession } from '../session/space-session.ts';
+import { checked } from './signatures.ts';
+
+type Statement = ConstructorParameters<typeof Persons>[0][number];
+
+/** A question has one signature, and is replaced when it is answered. */
+function isFinal(value: Uint8Array): boolean {
+  const record = decodePersonRecord(value);
+  return record.ok && (record.value.statement.type !== 'same' || record.value.signatures.length > 1);
+}
+
+export class PersonCopies {
+  readonly #catalogue: ValuesSession;
+  readonly #spaceId: SpaceId;
+  #persons: Persons | undefined;
+  /** What `#persons` was derived from. */
+  #inputs = '';
+
+  constructor(catalogue: ValuesSession, spaceId: SpaceId) {
+    this.#catalogue = catalogue;
+    this.#spaceId = spaceId;
+  }
+
+  devicesOf(deviceId: DeviceId): readonly DeviceId[] {
+    return this.#persons?.of(deviceId) ?? [deviceId];
+  }
+
+  /** Copies the statements of the group's store that the catalogue lacks. */
+  copy(statements: readonly Statement[]): void {
+    const copies = this.#catalogue.document.map('persons');
+    for (const { key, value, createdRevision } of statements)
+      if (value !== undefined && !copies.has(key) && isFinal(value))
+        this.#catalogue.transact(() => void copies.set(key, [value, createdRevision]));
+  }
+
+  /** Derives persons again if the copies, the founder or the writers have changed. True if it did. */
+  async read(founderKey: string | undefined, writers: Readable['writers']): Promise<boolean> {
+    const copies = this.#catalogue.document.map('persons');
+    const keys = copies.keys().slice(0, personRecordsMax);
+    const inputs = [founderKey, writers?.size, ...keys].join();
+    if (keys.length === 0 || inputs === this.#inputs) return false;
+    this.#inputs = inputs;
+    const statements = keys.flatMap((key): Statement[] => {
+      const copy = copies.get(key);
+      const [value, createdRevision] = Array.isArray(copy) ? (copy as readonly Value[]) : [];
+      return value instanceof Uint8Array && typeof createdRevision === 'number'
+        ? [{ key, value, createdRevision }]
+        : [];
+    });
+    const founder = founderKey === undefined ? undefined : deviceIdOf(nobleCrypto, fromHex(founderKey));
+    const readable = { crypto: nobleCrypto, spaceId: this.#spaceId, writers };
+    const persons = await checked(holds => new Persons(statements, founder, { ...readable, holds }));
+    if (inputs === this.#inputs) this.#persons = persons;
+    return true;
+  }
+}

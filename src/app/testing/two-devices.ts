@@ -1,0 +1,56 @@
+/** Two real replicas with the app's documents and upkeep. They edit apart until `meet` is called. */
+import type { DocumentId, SpaceId } from '../../base/ids.ts';
+import { Line } from '../../replica/line.testing.ts';
+import type { ReplicaDriver } from '../../replica/replica-driver.ts';
+import { LocalDocuments } from '../runtime/local-documents.ts';
+import { Upkeep } from '../runtime/upkeep.ts';
+import type { SpaceSession } from '../session/space-session.ts';
+import { PlainSession } from './plain-session.ts';
+
+const catalogueId = 'ca'.repeat(16) as DocumentId;
+
+function deviceOn(driver: ReplicaDriver, name: string) {
+  const { replica } = driver;
+  const spaceId = crypto.randomUUID() as SpaceId;
+  const plain = new PlainSession();
+  plain.setProfile({ name, colour: 1 });
+  const documents = new LocalDocuments(
+    spaceId,
+    driver,
+    () => undefined,
+    id => plain.writerOf(id),
+  );
+  const session: SpaceSession = Object.assign(plain, {
+    spaceId,
+    replica,
+    deviceId: replica.deviceId,
+    catalogue: documents.valuesOf(catalogueId),
+    pageOf: (id: DocumentId) => documents.pageOf(id),
+    valuesOf: (id: DocumentId) => documents.valuesOf(id),
+  });
+  const upkeep = () =>
+    new Upkeep(session as ConstructorParameters<typeof Upkeep>[0], catalogueId, () => undefined);
+  return { session, upkeep };
+}
+
+export function twoDevices(): { ana: SpaceSession; bo: SpaceSession; meet: () => void } {
+  const line = new Line(5);
+  const [first, second] = line.ends;
+  const [ana, bo] = [deviceOn(first.driver, 'Ana'), deviceOn(second.driver, 'Bo')];
+  const pass = (forMs: number): void => {
+    let isOver = false;
+    line.after(forMs, () => (isOver = true));
+    line.roundTripsUntil(() => isOver);
+  };
+  const meet = (): void => {
+    pass(100);
+    line.connect();
+    pass(2000);
+    // A new one each time, as after a reload.
+    for (const upkeep of [ana.upkeep(), bo.upkeep()]) for (const nowMs of [0, 60_000]) upkeep.tick(nowMs);
+    pass(2000);
+    line.disconnect();
+  };
+  meet();
+  return { ana: ana.session, bo: bo.session, meet };
+}

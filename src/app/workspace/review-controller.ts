@@ -1,0 +1,60 @@
+/** Shows Review over the document: after a stretch apart, and while it has entries. */
+import { html, nothing, type TemplateResult } from 'lit';
+import { Following } from '../../ui/following.ts';
+import { load } from '../chunks.ts';
+import type { DocumentsController } from '../documents/documents-controller.ts';
+import type { Merge, SpaceSession } from '../session/space-session.ts';
+import type { WsSpace } from './ws-space.ts';
+
+export class ReviewController {
+  /** It covers the document. */
+  isOpen = false;
+  readonly #space: WsSpace;
+  readonly #documents: DocumentsController;
+  readonly #following: Following<SpaceSession>;
+  #hasEntries = false;
+  #isLoaded = false;
+
+  constructor(space: WsSpace, documents: DocumentsController) {
+    this.#space = space;
+    this.#documents = documents;
+    this.#following = new Following(space, ({ catalogue }) => {
+      const read = (): void => {
+        if (this.#hasEntries || catalogue.document.map('review').keys().length === 0) return;
+        this.#hasEntries = true;
+        space.requestUpdate();
+      };
+      read();
+      return catalogue.subscribe(read);
+    });
+  }
+
+  render(session: SpaceSession, merge: Merge | undefined): TemplateResult | typeof nothing {
+    const space = this.#space;
+    this.#following.follow(session);
+    if (merge === undefined && !this.#hasEntries) return nothing;
+    if (!this.#isLoaded) {
+      // If it does not load, the next update tries again. The entries are stored.
+      load.merge().then(
+        () => {
+          this.#isLoaded = true;
+          space.requestUpdate();
+        },
+        (error: unknown) => console.error(error),
+      );
+      return nothing;
+    }
+    return html`<ws-merged
+      .session=${session}
+      .merge=${merge}
+      .shown=${space.shown}
+      .editor=${() => space.page?.view}
+      .documents=${this.#documents.view}
+      @merge-shown=${({ detail }: CustomEvent<boolean>) => {
+        this.isOpen = detail;
+        space.requestUpdate();
+        if (!detail) void space.updateComplete.then(() => space.focus());
+      }}
+    ></ws-merged>`;
+  }
+}

@@ -9,6 +9,8 @@ import { Booker, bookers, errorsOf } from './booking.ts';
 import { freePort } from './server.ts';
 import { expect, test } from './test.ts';
 import { Writer } from './writer.ts';
+import type { DocumentId } from '../src/base/ids.ts';
+import { linkOf, lockWithout, worksUnder } from './locked.ts';
 
 /** Both say that they are one person's. */
 async function sayTheSame(phone: Booker, laptop: Booker): Promise<void> {
@@ -40,6 +42,62 @@ test('the phone that is the same person frees Monday, and the sheet says so', as
   await fay.book('Monday');
   await expect(fay.wish('Monday')).toHaveText(/^Confirmed/);
   expect(errorsOf([fay, phone])).toEqual([]);
+});
+
+test('two devices of one person have one vote, also for a reader, and a later name shows on it', async ({
+  browser,
+  server,
+}) => {
+  const laptop = await Writer.open(await browser.newContext(), server.url, 'Laptop');
+  await laptop.type('Mine.');
+  const phone = await Writer.open(await browser.newContext(), await laptop.shareLink(), 'Phone');
+  await sayTheSame(new Booker(phone, 'Phone'), new Booker(laptop, 'Laptop'));
+  await laptop.page.keyboard.press('Escape');
+  await laptop.page.getByRole('button', { name: 'New document' }).click();
+  await laptop.page.getByRole('menuitem', { name: 'Poll' }).click();
+  await laptop.page.getByRole('textbox', { name: 'Add an answer' }).fill('Green');
+  await laptop.page.keyboard.press('Enter');
+  await phone.page.getByRole('link', { name: 'Untitled poll' }).click();
+  await phone.switchNetwork(false);
+  for (const { page } of [laptop, phone]) await page.getByRole('button', { name: 'Green, 0 votes' }).click();
+  await phone.switchNetwork(true);
+  for (const writer of [laptop, phone]) await writer.rename('Ana');
+  await worksUnder(phone, await lockWithout(laptop, [], true));
+  await expect(laptop.page.getByRole('button', { name: 'Green, 1 vote: Ana', exact: true })).toBeVisible();
+
+  const reader = await Writer.open(await browser.newContext(), await linkOf(laptop, 'read'));
+  await reader.page.getByRole('link', { name: 'Untitled poll' }).click();
+  await expect(reader.page.getByRole('button', { name: 'Green, 1 vote: Ana', exact: true })).toBeVisible();
+  const ballots = await reader.page.evaluate(
+    id => globalThis.peerloom?.session.valuesOf(id).document.map('ballots').keys().length,
+    reader.page.url().slice(-32) as DocumentId,
+  );
+  expect(ballots).toBe(2);
+});
+
+test('renaming a booked slot asks first, tells its owner wherever they are, and leaves a trace', async ({
+  browser,
+  server,
+}) => {
+  const [ana, ben] = (await bookers(browser, server.url, ['Ana', 'Ben'], {
+    voters: 1,
+    slots: ['Monday'],
+  })) as [Booker, Booker];
+  await ben.book('Monday');
+  await expect(ana.bookable('Monday').locator('.owner')).toHaveText(/Ben$/);
+  await ben.page.getByRole('navigation', { name: 'Documents' }).getByRole('link').first().click();
+  await ana.page.getByRole('button', { name: 'Monday: more' }).click();
+  await ana.page.getByRole('menuitem', { name: 'Rename' }).click();
+  await ana.page.getByRole('textbox', { name: 'What can be booked', exact: true }).fill('Friday');
+  await ana.page.keyboard.press('Enter');
+  await expect(ana.page.getByRole('dialog')).toContainText('Ben has booked it.');
+  await ana.page.getByRole('button', { name: 'Rename it' }).click();
+  await expect(
+    ben.page.getByText('Ana renamed “Monday”, which you booked. It is now “Friday”.'),
+  ).toBeVisible();
+  await ben.page.goBack();
+  await expect(ben.bookable('Friday')).toContainText('This was “Monday” when you booked it. Ana renamed it.');
+  expect(errorsOf([ana, ben])).toEqual([]);
 });
 
 test('a question that is asked before the device has joined the group arrives all the same', async ({

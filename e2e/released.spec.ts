@@ -184,6 +184,32 @@ test('a tab of the released app and one of today’s write to each other, and bo
       await expect
         .poll(async () => (await writer.status()).pill)
         .toMatchObject({ type: 'together', holding: 2, known: 2 });
+
+    // A card's note is a value there and a text here.
+    const note = ({ page }: Writer) => page.getByRole('textbox', { name: 'Note' });
+    const addToNote = async (writer: Writer, words: string): Promise<void> => {
+      await writer.page.getByRole('button', { name: 'Shed' }).click();
+      await note(writer).focus();
+      await writer.page.keyboard.press('ControlOrMeta+End');
+      await writer.page.keyboard.type(words);
+      await writer.page.getByRole('dialog').getByRole('button', { name: 'Close' }).click();
+    };
+    await today.page.getByRole('button', { name: 'New document' }).click();
+    await today.page.getByRole('menuitem', { name: 'Board' }).click();
+    await today.page.getByRole('textbox', { name: 'Add a card to To do' }).fill('Shed');
+    await today.page.keyboard.press('Enter');
+    await before.page.getByRole('link', { name: 'Untitled board' }).click();
+    let said = '';
+    for (const [writer, words] of [
+      [before, 'Green.'],
+      [today, ' Two tins.'],
+      [before, ' A ladder.'],
+      [today, ' Soon.'],
+    ] as const) {
+      await addToNote(writer, words);
+      said += words;
+      for (const { page } of [before, today]) await expect(page.locator('.card .note')).toHaveText(said);
+    }
     expect([...before.errors, ...today.errors]).toEqual([]);
   } finally {
     await app.close();

@@ -44,7 +44,8 @@ const inNode = {
   environment: 'node',
   tags: [slow],
   // Many tests play hundreds of worlds. A busy machine takes long for that, which is no fault.
-  testTimeout: 300_000,
+  // A full run does four times the random runs.
+  testTimeout: process.env.PEERLOOM_FULL_RUN === undefined ? 300_000 : 1_200_000,
   hookTimeout: 300_000,
   setupFiles: ['scripts/equal-bytes.mjs'],
   // Some files wait more than they compute.

@@ -1,5 +1,5 @@
 /** What the pill's word rests on, line by line; with the network's switch, and the ways to more. */
-import { LitElement, html, nothing, type TemplateResult } from 'lit';
+import { LitElement, html, nothing, type PropertyValues, type TemplateResult } from 'lit';
 import { customElement, property } from 'lit/decorators.js';
 import { live } from 'lit/directives/live.js';
 import { evidence, type Evidence } from './evidence-words.ts';
@@ -11,6 +11,7 @@ import type { SessionView } from '../session/session-controller.ts';
 import { styles } from './ws-evidence.styles.ts';
 import '../../ui/ws-switch.ts';
 import type { WsSwitch } from '../../ui/ws-switch.ts';
+import { closeOnBack } from '../../ui/back.ts';
 
 @customElement('ws-evidence')
 export class WsEvidence extends LitElement {
@@ -18,6 +19,11 @@ export class WsEvidence extends LitElement {
 
   /** Undefined: nobody reads the evidence. It changes with each keystroke, and would repaint. */
   @property({ attribute: false }) view: SessionView | undefined;
+
+  protected override updated(changed: PropertyValues<this>): void {
+    if (this.view !== undefined && changed.get('view') === undefined)
+      closeOnBack({ isOpen: () => this.isConnected && this.view !== undefined, close: () => this.#leave() });
+  }
 
   /** Someone goes from here to what says more. */
   #leave(): void {

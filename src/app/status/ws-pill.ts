@@ -9,7 +9,6 @@ import { base, tones } from '../../ui/base.styles.ts';
 import type { SessionView } from '../session/session-controller.ts';
 import { evidenceTitle, pillWords } from '../../ui/pill-words.ts';
 import { styles } from './ws-pill.styles.ts';
-import { closePopoverOnBack } from '../../ui/back.ts';
 
 @customElement('ws-pill')
 export class WsPill extends LitElement {
@@ -61,7 +60,6 @@ export class WsPill extends LitElement {
         role="dialog"
         aria-labelledby="why-title"
         @beforetoggle=${(event: ToggleEvent) => this.#place(event)}
-        @toggle=${closePopoverOnBack}
       >
         <h2 id="why-title">${evidenceTitle}</h2>
         <ws-evidence

@@ -9,3 +9,5 @@ import './ws-panel.ts';
 import './ws-rail.ts';
 import './ws-welcome.ts';
 import '../sharing/ws-share.ts';
+
+export { closeOnBack } from '../../ui/back.ts';

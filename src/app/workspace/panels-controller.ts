@@ -9,7 +9,6 @@ import { keepChoice, keptChoice } from '../../ui/kept-choice.ts';
 import { MediaController, phone, wide } from '../../ui/media-controller.ts';
 import { tell } from '../../ui/tell.ts';
 import type { WsSpace } from './ws-space.ts';
-import { closeOnBack } from '../../ui/back.ts';
 
 declare global {
   interface HTMLElementEventMap {
@@ -148,7 +147,7 @@ export class PanelsController {
     },
   };
   async #drawn(): Promise<void> {
-    if (this.cover) closeOnBack(this.#overlay);
+    if (this.cover) (await load.beside()).closeOnBack(this.#overlay);
     this.#space.requestUpdate();
     await this.#space.updateComplete;
   }

@@ -17,6 +17,8 @@ import {
   entryOf,
   holdingOf,
   KeeperStopped,
+  needsLockFile,
+  needsNewKey,
   type KeptSpace,
 } from '../../space/vault/keeper.ts';
 import type { Network, Signer } from '../../space/vault/room.ts';
@@ -120,7 +122,8 @@ class LocalVault implements VaultSession {
     return {
       keeper,
       link: link === undefined ? '' : linkOf(encodeKeepFragment(link), this.#session.network.servers()),
-      awaitsKey: isKept && (entry?.mark !== mark || entry.former.length > 0),
+      awaitsKey:
+        isKept && (entry === undefined || needsNewKey(this.#space, entry) || entry.former.length > 0),
       hasNewLinks: isKept && entry?.isRekeyed === true && entry.mark === mark && saved !== mark,
       behind: keeper === 'this' && receipt?.mark === mark ? countAhead(clock, receipt.clock) : undefined,
       reading: this.#reading,
@@ -188,11 +191,17 @@ class LocalVault implements VaultSession {
     const found = text === undefined ? this.#entry && { vault: this.#entry, servers: [] } : keepLinkIn(text);
     if (found === undefined)
       return { ok: false, reason: isSpaceLinkIn(text ?? '') ? 'space-link' : 'no-link' };
-    return this.#tried(signal =>
+    const { keys } = this.#space;
+    let taking: Promise<unknown> | undefined;
+    const take: KeptSpace['take'] = sealed => (taking = this.#space.take(sealed));
+    const outcome = await this.#tried(signal =>
       asVisitor(this.#network(found.servers), found.vault, signal, async visit =>
-        fetchFiles(visit, (await visit.list()).files, this.#space.take),
+        fetchFiles(visit, (await visit.list()).files, take),
       ),
     );
+    // A lock file ends the visit, and gives this device the key of the other files.
+    await taking?.catch(() => undefined);
+    return this.#space.keys === keys ? outcome : this.fetch(text);
   }
 
   async #keepFresh(): Promise<void> {
@@ -211,7 +220,9 @@ class LocalVault implements VaultSession {
     if (!this.#session.status().online) return false;
     const own = holdingOf(this.#space);
     const isRekeying = this.#entry?.mark !== own.mark || this.#entry.former.length > 0;
-    return keeper === 'pending' || isRekeying || isDue(receipt, own, Date.now());
+    return (
+      keeper === 'pending' || isRekeying || needsLockFile(this.#space) || isDue(receipt, own, Date.now())
+    );
   }
   /** A tab that is about to open the space again has the keys from before a lock. */
   #mayWrite(): boolean {
@@ -273,7 +284,7 @@ class LocalVault implements VaultSession {
       const entry = await entryOf(this.#space);
       [this.#entry, this.#isChecked] = [entry, true];
       if (entry?.host !== before?.host) this.#reading = this.#fault = undefined;
-      else if (entry?.mark !== before?.mark && this.#keeper(undefined) === 'this')
+      else if (String(entry?.key) !== String(before?.key) && this.#keeper(undefined) === 'this')
         this.#say(words.changedRemark);
       this.#notify();
     });

@@ -25,11 +25,13 @@ export const words = {
   ],
   changed: [
     'The keep link has changed,',
-    'because this space got a new lock. Save both links again: those you saved before won’t bring the space back. The vault keeps running as it is.',
+    'because this space got a new link. Save both links again: those you saved before won’t bring the space back. The vault keeps running as it is.',
   ],
   changedRemark: 'The keep link of your vault has changed. Save both links again, in Settings.',
-  awaitsKey:
-    'The vault doesn’t have its new key yet. It gets it when it’s online together with the device that set it up. Until then the old links still fetch its old files, so keep them, too.',
+  awaitsKey: [
+    'The vault doesn’t have its new key yet.',
+    'It gets it when it’s online together with the device that set it up. Until then only the links you saved before bring the space back, so keep them. Afterwards only the new ones do.',
+  ],
   noSpaceLink: 'This space has no link right now. Share says what to do.',
   saveBoth: 'Save both links',
   fileName: (name: string, day: string): string => `${name} ${day} vault links`,
@@ -43,7 +45,7 @@ The keep link of its vault:
 ${keepLink}
 
 To get the space back, open the first link in any browser, choose “Fetch from a vault…”, and paste
-the second. A new lock changes both links: save them again then.
+the second. Removing someone or making a new link changes both links: save them again then.
 
 Anyone who has the first link can get into the space. Don’t give it to the person who runs the vault.
 `,
@@ -117,7 +119,7 @@ export function fetchedSentence(fetched: VaultOutcome<Fetched>): string {
     case 'empty':
       return 'The vault is empty.';
     case 'another-space':
-      return `The vault’s files don’t open with this link of the space. They’re damaged, of another space, or from before or after a new lock. ${got}`;
+      return `The vault’s files don’t open with this link of the space. They’re damaged, of another space, or from before or after a new link was made. Open the link that was saved with the keep link. ${got}`;
     case 'newer-version':
       return `A file in the vault is damaged or from a newer version, and was refused. ${got}`;
     case 'incomplete':

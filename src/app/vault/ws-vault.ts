@@ -155,6 +155,7 @@ export class WsVault extends LitElement {
       reading?.isDamaged === true ? words.damaged : '',
       behind === undefined ? '' : words.behind(behind),
     ];
+    const advice = view.awaitsKey ? words.awaitsKey : view.hasNewLinks ? words.changed : undefined;
     const update = async (): Promise<string> => {
       const outcome = await vault.bringUpToDate();
       return outcome.ok
@@ -166,7 +167,6 @@ export class WsVault extends LitElement {
     return html`<p class="state">${state.join(' ')}</p>
       <p class="waiting" role="status">${fault === undefined ? nothing : faultWords[fault]}</p>
       ${keeper === 'out' ? strong(words.out, 'waiting') : html`<p>${keeper === 'this' ? words.fromHere : words.fromOther}</p>`}
-      ${view.awaitsKey ? html`<p>${words.awaitsKey}</p>` : nothing}
       <div class="actions">
         ${keeper === 'this' ? this.#button(words.update, update) : nothing}
         ${this.#button(words.fetch, async () => fetchedSentence(await vault.fetch()))}
@@ -176,7 +176,7 @@ export class WsVault extends LitElement {
       ${
         keeper === 'out'
           ? nothing
-          : html`${view.hasNewLinks ? strong(words.changed, 'waiting') : strong(words.keepBoth)}
+          : html`${advice === undefined ? strong(words.keepBoth) : strong(advice, 'waiting')}
               <div class="actions">
                 ${this.#saveBoth(session, vault, view)} ${this.#copy(words.copyLink, view.link)}
               </div>`

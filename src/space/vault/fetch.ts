@@ -57,6 +57,9 @@ export async function fetchFiles(visit: Visit, files: readonly ListedFile[], tak
       const taken = await take(await visit.get(file));
       added += taken.added;
       if (!taken.ok) refused ??= taken.reason;
+      // The second file may be a lock file, which leads this device to the key of the first (VAULT13).
+      if (!taken.ok && taken.reason === 'another-space' && file.isWhole && chain[1] !== undefined)
+        await take(await visit.get(chain[1]));
       // Such a file opened, and only some of it does not count. The next one may well.
       if (!taken.ok && taken.reason !== 'incomplete') break;
       ageMs = file.ageMs;

@@ -1,6 +1,6 @@
 /**
  * What the device that set a vault up does on each visit: it gives the vault a new key after a
- * lock, and a file with what the vault lacks. Each step is noted before the next one depends on it,
+ * lock that ends links, and a file with what the vault lacks. Each step is noted before the next one depends on it,
  * so the device or the vault may stop anywhere (src/vault/SPEC.md).
  */
 import { concatBytes, equalBytes, toHex } from '../../base/bytes.ts';
@@ -19,6 +19,7 @@ import { dropBefore, planOf, receiptAfter, type Holding, type Receipt } from '..
 import { fetchFiles, type Take } from './fetch.ts';
 import type { Network, Signer } from './room.ts';
 import { Visit, VisitFailed } from './visit.ts';
+import type { Gate } from '../../replica/locks/gate.ts';
 
 /** How long the device's own disk may take for an entry. */
 const keptWithinMs = 30_000;
@@ -43,6 +44,7 @@ export interface KeptSpace {
     readonly durableClock: ReadonlyVectorClock;
     readonly replicaId: ReplicaId;
     readonly isBatching: boolean;
+    readonly gate?: Pick<Gate, 'access' | 'olderKeys'> | undefined;
     past(): 'here' | 'reading' | 'damaged' | 'failed';
     batchesBeyond(clock: ReadonlyVectorClock): Iterable<Uint8Array>;
   };
@@ -69,6 +71,29 @@ export const drawKey = (): Uint8Array => crypto.getRandomValues(new Uint8Array(k
 
 export function holdingOf({ keys, replica }: KeptSpace): Holding {
   return { clock: new Map(replica.durableClock), mark: markOf(nobleCrypto, keys.storage) };
+}
+
+/**
+ * While the lock in force keeps the link from before it: that lock, and the storage key of that link.
+ * Such a lock removes nobody, so the links that people have saved must go on working (VAULT13).
+ */
+function keptLinkOf({ replica: { gate } }: KeptSpace): { lock: Uint8Array; key: Uint8Array } | undefined {
+  const [lock, another] = gate?.access.locks ?? [];
+  const key = lock?.keptLink === undefined || another !== undefined ? undefined : gate?.olderKeys()[0];
+  return lock && key && { lock: lock.batch.bytes, key };
+}
+
+/** Whether the vault key of `entry` is known to somebody who has lost access since. */
+export function needsNewKey(space: KeptSpace, { mark }: Entry): boolean {
+  const good = [space.keys.storage, keptLinkOf(space)?.key];
+  return !good.some(key => key !== undefined && markOf(nobleCrypto, key) === mark);
+}
+
+/** Whether the chain that was put last is a whole file that still lacks its lock file. */
+export function needsLockFile(space: KeptSpace): boolean {
+  const { receipt } = space.notes.get();
+  const isOurs = receipt?.mark === markOf(nobleCrypto, space.keys.storage);
+  return isOurs && receipt.names.length === 1 && keptLinkOf(space) !== undefined;
 }
 
 /** Undefined if the space has no vault, or the value is not signed by the device that it names. */
@@ -108,7 +133,9 @@ export async function bringUpToDate(
   }
 
   if (found === undefined || !equalBytes(found.owner, device.deviceKey)) return undefined;
-  const entry = found.mark === mark ? found : rekeyed(found, keyUnder(mark, notes), mark);
+  // A key that stays gets the new mark too, or an older version would replace it.
+  const marked = found.mark === mark ? found : { ...found, mark };
+  const entry = needsNewKey(space, found) ? rekeyed(found, keyUnder(mark, notes), mark) : marked;
   if (entry !== found) await keepEntry(space, entry);
   // The vault hears of a key only when this disk has it, also if an earlier try wrote it.
   else if (entry.former.length > 0) await kept(space);
@@ -175,9 +202,9 @@ async function kept({ replica }: KeptSpace): Promise<void> {
 async function fill(space: KeptSpace, visit: Visit): Promise<Listing> {
   // What was written a moment ago goes along. If this disk refuses it, the rest is needed all the more.
   await kept(space).catch(() => undefined);
+  if (needsLockFile(space)) await putLockFile(space, visit);
   const listing = await tidied(visit);
-  const { receipt } = space.notes.get();
-  const plan = planOf(listing, receipt, holdingOf(space));
+  const plan = planOf(listing, space.notes.get().receipt, holdingOf(space));
   if (plan.type === 'nothing') return listing;
   if (plan.type === 'whole' && plan.fetchesFirst) {
     const { refused } = await fetchFiles(visit, listing.files, space.take);
@@ -186,14 +213,41 @@ async function fill(space: KeptSpace, visit: Visit): Promise<Listing> {
   const since = plan.type === 'part' ? plan.since : new Map();
   const { own, batches } = await batchesSince(space, since);
   const backup = { spaceId: space.keys.spaceId, since, clock: own.clock, batches };
-  const sealed = await sealBackup(nobleCrypto, space.keys.storage, backup);
+  await put(
+    space,
+    visit,
+    await sealBackup(nobleCrypto, space.keys.storage, backup),
+    plan.type === 'whole',
+    own,
+  );
+  // Before the older chain goes, which the kept link opens by itself.
+  if (needsLockFile(space)) await putLockFile(space, visit);
+  return tidied(visit);
+}
+
+/** The lock alone, sealed for the link that it keeps. With it, that link gets the key of the chain. */
+async function putLockFile(space: KeptSpace, visit: Visit): Promise<void> {
+  const kept = keptLinkOf(space);
+  const { files } = await visit.list();
+  if (kept === undefined || files.at(-1)?.name !== space.notes.get().receipt?.names[0]) return;
+  const backup = { spaceId: space.keys.spaceId, since: new Map(), clock: new Map(), batches: [kept.lock] };
+  const own = { ...holdingOf(space), clock: backup.clock };
+  await put(space, visit, await sealBackup(nobleCrypto, kept.key, backup), false, own);
+}
+
+async function put(
+  space: KeptSpace,
+  visit: Visit,
+  sealed: Uint8Array<ArrayBuffer>,
+  isWhole: boolean,
+  own: Holding,
+): Promise<void> {
   if (sealed.length > vaultFileBytesMax) throw new KeeperStopped('too-large');
   const name = toHex(new Uint8Array(await crypto.subtle.digest('SHA-256', sealed)));
-  const file = { name, isWhole: plan.type === 'whole', bytes: sealed.length };
+  const file = { name, isWhole, bytes: sealed.length };
   if (await space.isKeyReplaced?.()) throw new KeeperStopped('not-kept');
   await visit.put(file, sealed);
-  space.notes.set({ receipt: receiptAfter(receipt, file, own, Date.now()) });
-  return tidied(visit);
+  space.notes.set({ receipt: receiptAfter(space.notes.get().receipt, file, own, Date.now()) });
 }
 
 /** The listing, without the files that a newer whole one has made needless. */

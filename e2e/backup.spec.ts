@@ -123,7 +123,7 @@ test('a backup opens where nobody has ever seen the space, with the link that wa
   const own = await mika.writer.page.evaluate(() => globalThis.peerloom?.session.shareLink() ?? '');
   await field.fill(own);
   await field.press('Enter');
-  await expect(mika.storage.locator('.said')).toContainText('different space');
+  await expect(mika.storage.locator('.said')).toContainText('needs the link that its space had');
   await field.fill(files[1]?.buffer.toString() ?? '');
   await field.press('Enter');
   await expect(mika.writer.editor).toContainText('Dig first.');

@@ -92,12 +92,15 @@ test('the always-on folder opens with the link from before both locks, and serve
   const link = await linkOf('ended-edit', server.url);
   const peer = new PeerProcess('--link', link, '--data', await copyOf('always-on'), '--moved');
   try {
+    const { page } = await Writer.open(await browser.newContext(tall), await linkOf('read', server.url));
+    for (const words of expected.page.words) await expect(page.getByRole('article')).toContainText(words);
+    // No writer's tab has been here, so the always-on copy has recorded what it had decided.
+    await open(page, expected.sheet.name);
+    await expect(page.getByRole('main')).toContainText(/Ana, confirmed[^]*Bo, confirmed/);
     await showsAll(
       await Writer.open(await browser.newContext(tall), await linkOf('edit', server.url)),
       'confirmed',
     );
-    const { page } = await Writer.open(await browser.newContext(tall), await linkOf('read', server.url));
-    for (const words of expected.page.words) await expect(page.getByRole('article')).toContainText(words);
   } finally {
     await peer.end('SIGKILL');
   }

@@ -4,39 +4,53 @@
  * which space.
  */
 import { decodeLinkFragment, spaceKeysOf } from '../../base/space-keys.ts';
-import type { SpaceId } from '../../base/ids.ts';
+import { fromHex, toHex } from '../../base/bytes.ts';
 import { isSealedWith } from '../../space/backup/sealed-backup.ts';
 import { nobleCrypto } from '../../sync/crypto.ts';
 import { linkOf } from '../session/page-servers.ts';
-import type { CarriedFile } from '../session/space-session.ts';
+import type { CarriedFile, TakenFile } from '../session/space-session.ts';
 import { carriedKey } from './carried-key.ts';
+import { takeFile, type SpaceFiles } from './space-files.ts';
 
 const cacheName = 'peerloom-carried';
 const address = '/carried.peerloom';
 /** As much of a file as says with which key it was sealed. */
 const headerBytes = 1024;
+/** The storage key of the link waits with the file. */
+const keyHeader = 'x-storage-key';
 
-/** `text` has the link of the space somewhere. Goes there if the link opens the file. */
-export async function carryFile(file: Blob, text: string): Promise<CarriedFile> {
+/** `text` has the link of the space somewhere. Goes there if the file may open there. */
+export async function carryFile(
+  { keys, replica, shelf }: SpaceFiles,
+  file: Blob,
+  text: string,
+): Promise<CarriedFile> {
   const fragment = /#([\w-]{20,})/.exec(text)?.[1] ?? text.trim();
   const link = decodeLinkFragment(fragment);
   if (!link.ok) return 'no-link';
   const { storage, spaceId } = { ...spaceKeysOf(nobleCrypto, link.secret), ...link.locked };
   const start = new Uint8Array(await file.slice(0, headerBytes).arrayBuffer());
-  if (!isSealedWith(nobleCrypto, storage, start)) return 'other-link';
+  const isOpen = spaceId === keys.spaceId;
+  // If this device has that space, it also has the older keys. Those of the open one were tried.
+  const mayHaveKey = !isOpen && (await shelf.spaces()).some(space => space.spaceId === spaceId);
+  if (!mayHaveKey && !isSealedWith(nobleCrypto, storage, start)) return 'other-link';
+  if (isOpen && link.locked === undefined && replica.gate?.access.locks.length === 0)
+    return 'newer-link-open';
   const cache = await caches.open(cacheName);
-  await cache.put(address, new Response(file));
+  await cache.put(address, new Response(file, { headers: { [keyHeader]: toHex(storage) } }));
   sessionStorage.setItem(carriedKey, spaceId);
   location.assign(linkOf(fragment));
   return 'on-its-way';
 }
 
-/** The file that was carried to this space. It is handed out once. */
-export async function carriedTo(spaceId: SpaceId): Promise<Blob | undefined> {
-  if (sessionStorage.getItem(carriedKey) !== spaceId) return undefined;
+/** Takes in the file that was carried to this space, once. */
+export async function takeCarried(files: () => SpaceFiles): Promise<TakenFile> {
+  if (sessionStorage.getItem(carriedKey) !== files().keys.spaceId) return { ok: true, added: 0 };
   sessionStorage.removeItem(carriedKey);
-  const cache = await caches.open(cacheName);
-  const file = await (await cache.match(address))?.blob();
+  const response = await (await caches.open(cacheName)).match(address);
+  const [file, key] = [await response?.blob(), response?.headers.get(keyHeader) ?? undefined];
   await caches.delete(cacheName);
-  return file;
+  return file === undefined
+    ? { ok: true, added: 0 }
+    : takeFile(files, file, key === undefined ? key : fromHex(key));
 }

@@ -4,13 +4,16 @@
  */
 import type { SpaceKeys } from '../../base/space-keys.ts';
 import type { ReadonlyVectorClock } from '../../clocks/vector-clock.ts';
-import { sealBackup } from '../../space/backup/sealed-backup.ts';
+import { openBackup, sealBackup } from '../../space/backup/sealed-backup.ts';
 import { readWholeLog } from '../../space/backup/whole-log.ts';
 import { takeBackup } from '../../space/backup/take-backup.ts';
 import type { Effect } from '../../replica/effects.ts';
 import type { Replica } from '../../replica/replica.ts';
 import { nobleCrypto } from '../../sync/crypto.ts';
-import type { TakenFile } from '../session/space-session.ts';
+import type { SpaceShelf, TakenFile } from '../session/space-session.ts';
+import type { Locks } from '../../space/locks/locks.ts';
+import type { Backup } from '../../sync/backup.ts';
+import { decodeBatch, recordKinds } from '../../sync/batch.ts';
 
 /** After this long without progress, the rest is not going to be delivered. */
 const patienceMs = 5000;
@@ -19,6 +22,11 @@ export interface SpaceFiles {
   readonly replica: Replica;
   readonly keys: SpaceKeys;
   readonly run: (effects: readonly Effect[]) => void;
+  /** The space's locks, once their code is loaded. */
+  readonly locks: () => Promise<Locks>;
+  /** A file has brought the whole space. */
+  readonly restored: () => void;
+  readonly shelf: Pick<SpaceShelf, 'spaces'>;
 }
 
 /** What the disk has beyond `since`. */
@@ -31,15 +39,60 @@ export async function toFile({ replica, keys }: SpaceFiles, since: ReadonlyVecto
   return new Blob([bytes], { type: 'application/octet-stream' });
 }
 
-export async function takeFile({ replica, keys, run }: SpaceFiles, file: Blob): Promise<TakenFile> {
-  await until(() => replica.verification.type !== 'reading');
-  return takeBackup(nobleCrypto, keys, new Uint8Array(await file.arrayBuffer()), {
+/** The whole space, with what a device needs to go on from it. */
+export async function toBackup(files: SpaceFiles): Promise<Blob> {
+  const { replica } = files;
+  // Under a lock, the link that is saved with the file lets a device write only if the file has its record.
+  if (replica.gate !== undefined) (await files.locks()).link('edit');
+  await until(() => replica.status().keeping.type !== 'keeping', patienceMs);
+  return toFile(files, new Map());
+}
+
+/**
+ * `files`: asked again after a lock in the file has moved this device. `linkKey`: the storage key of a
+ * link that came with the file, and that the device may not have yet.
+ */
+export async function takeFile(
+  files: () => SpaceFiles,
+  file: Blob,
+  linkKey?: Uint8Array,
+): Promise<TakenFile> {
+  await until(() => files().replica.verification.type !== 'reading');
+  const { replica, keys, run, restored } = files();
+  const bytes = new Uint8Array(await file.arrayBuffer());
+  let opened: Backup | undefined;
+  const taken = await takeBackup(nobleCrypto, keys, bytes, {
     replica,
     run,
     patienceMs,
+    opened: backup => (opened = backup),
   });
+  // A vault's lock file, which is news only to a device without a lock.
+  if (opened?.clock.size === 0 && replica.gate === undefined) await follow(files, opened);
+  else if (opened?.since.size === 0 && taken.added > 0) restored();
+  if (opened !== undefined || linkKey === undefined) return taken;
+  // Only its locks for now: under the old key, the rest could reach a device that they remove.
+  const newer = await openBackup(nobleCrypto, linkKey, bytes);
+  if (!newer.ok || !(await follow(files, newer.backup))) return taken;
+  return takeFile(files, file, linkKey);
 }
 
-async function until(holds: () => boolean): Promise<void> {
-  while (!holds()) await new Promise(resolve => setTimeout(resolve, 10));
+/** Hands the locks in a file to the device. Resolves with whether it has another key by them. */
+async function follow(files: () => SpaceFiles, { batches }: Backup): Promise<boolean> {
+  const { keys, run } = files();
+  const locks = await files().locks();
+  for (const bytes of batches) {
+    const batch = decodeBatch(nobleCrypto, bytes);
+    const body = batch.ok ? batch.value.body : undefined;
+    if (body?.type === 'record' && body.kind === recordKinds.lock) run([{ type: 'lock-came', bytes }]);
+  }
+  await pause();
+  // An offer waits for the person's answer.
+  await until(() => !locks.state.isMoving && locks.state.offer === undefined);
+  return files().keys !== keys;
 }
+
+async function until(holds: () => boolean, withinMs = Infinity): Promise<void> {
+  for (const endMs = performance.now() + withinMs; !holds() && performance.now() < endMs;) await pause();
+}
+const pause = () => new Promise(resolve => setTimeout(resolve, 10));

@@ -161,6 +161,11 @@ export const words = {
       'Waiting for someone to answer the new link.',
       'You can go on with your copy. It joins the others when one of them is online.',
     ],
+    restored: [
+      'This backup doesn’t know your link.',
+      'What you write reaches others once a device that knows it is online. If none is left, go on from the backup with a new link.',
+    ],
+    goOnRestored: 'Go on from the backup…',
     entering: [
       'Your link isn’t confirmed yet.',
       'What you write is saved here, and reaches the others once a device that knows the link is online.',

@@ -91,6 +91,11 @@ export class WsLocks extends LitElement {
         words.checkWith(name),
       );
     }
+    if (role === 'entering' && lock !== undefined && session.group.isRestored)
+      return line(
+        words.restored,
+        this.#button(words.goOnRestored, () => void this.#ask({ type: 'renew' })),
+      );
     if (role === 'entering') return this.hasLasted ? line(words.entering) : nothing;
     if (lock === undefined || news === undefined || news.isRead) return nothing;
     const who = lock.deviceId === session.deviceId ? undefined : nameOf(lock.name);

@@ -74,8 +74,10 @@ export class WsNewLock extends LitElement {
     if (session === undefined || locks === undefined || this.step === 'locking') return;
     const asked = { session, locks, question };
     this.asked = asked;
-    const { isFounder, founder } = locks.state;
-    if (isFounder || (founder === undefined && question.type !== 'remove')) void this.#choose(asked);
+    const { isFounder, founder, role } = locks.state;
+    const isAlone = role === 'entering' && session.group.isRestored;
+    if (isFounder || isAlone || (founder === undefined && question.type !== 'remove'))
+      void this.#choose(asked);
     else this.step = 'not-founder';
     await this.updateComplete;
     showModal(this.dialog);

@@ -17,9 +17,7 @@ import type { GroupSession } from '../session/space-session.ts';
 import { DecidedWishes } from '../../bookings/decided-wishes.ts';
 import type { openDesk } from '../documents/bookings/open-desk.ts';
 import type { WishDesk } from '../../bookings/wish-desk.ts';
-import type { DecisionRecord } from '../../replica/group/decision-record.ts';
-import { nobleCrypto } from '../../sync/crypto.ts';
-import { isRestored, setRestored } from './restored.ts';
+import type { RecordedBookings } from './recorded-bookings.ts';
 
 export interface GroupPlace {
   readonly stored: GroupConfig['stored'];
@@ -57,8 +55,6 @@ const takenWithinMs = 30_000;
 const idleWaitMs = 2000;
 /** A decision is on the disk a moment later. */
 const storedSoonMs = 50;
-/** A restored device that is asked for a decision listens this long first: charters are said every 2 s. */
-const takeOverAfterMs = 3000;
 
 export class LocalGroup implements GroupSession {
   readonly #driver: ReplicaDriver;
@@ -70,9 +66,7 @@ export class LocalGroup implements GroupSession {
   readonly #decided: DecidedWishes;
   #client: GroupClient | undefined;
   #desk: WishDesk | undefined;
-  #record: DecisionRecord | undefined;
-  #recording: ReturnType<typeof setTimeout> | undefined;
-  #takingOver: ReturnType<typeof setTimeout> | undefined;
+  #recorded: RecordedBookings | undefined;
   #seat: number | undefined;
   #persons: PersonBook | undefined;
   #isFounder = false;
@@ -103,7 +97,7 @@ export class LocalGroup implements GroupSession {
     this.close();
     this.#closing = new AbortController();
     this.#place = { ...this.#place, stored, isFounder: this.#place.isFounder && !this.#isFounded };
-    this.#client = this.#desk = this.#persons = this.#soon = this.#takingOver = undefined;
+    this.#client = this.#desk = this.#persons = this.#soon = undefined;
     void this.#load();
   }
 
@@ -121,7 +115,7 @@ export class LocalGroup implements GroupSession {
     if (this.#closing.signal.aborted) return;
     try {
       const [loaded, isPersisted] = await Promise.all([load.agreement(), navigator.storage.persisted()]);
-      this.#record ??= this.#openRecord(loaded.DecisionRecord);
+      this.#recorded ??= this.#openRecord(loaded.RecordedBookings);
       if (this.#replica.isReader) this.#notify();
       else this.#join(loaded, isPersisted);
     } catch (error) {
@@ -129,11 +123,11 @@ export class LocalGroup implements GroupSession {
       setTimeout(() => void this.#load(), loadAgainMs);
     }
   }
-  #openRecord(Record: typeof DecisionRecord): DecisionRecord {
+  #openRecord(Recorded: typeof RecordedBookings): RecordedBookings {
     const { session } = this.#around;
-    const record = new Record(nobleCrypto, session.spaceId, this.#driver);
-    session.valuesOf(record.documentId).subscribe(() => this.#notify());
-    return record;
+    const recorded = new Recorded(this.#driver, session.spaceId, () => this.#desk);
+    session.valuesOf(recorded.record.documentId).subscribe(() => this.#notify());
+    return recorded;
   }
   #join(
     { Group, GroupClient, groupTuningDefault, openDesk }: Awaited<ReturnType<typeof load.agreement>>,
@@ -169,13 +163,14 @@ export class LocalGroup implements GroupSession {
     );
     for (const resolve of this.#awaitingClient.splice(0)) resolve(this.#client);
     this.#desk = openDesk(this.#around.session, () => this.#client, tuning.holdMs, {
-      placeBefore: wish => this.#record?.placeBefore(wish),
+      placeBefore: wish => this.#recorded?.record.placeBefore(wish),
       removed: () => {
         const replica = this.#replica;
         const hasLocks = replica.gate?.access.locks.every(({ batch }) => replica.has(batch.id));
         return hasLocks === true ? replica.removedDevices : [];
       },
-      withoutGroup: () => this.#takeOverIfAwaited(),
+      // One tab acts for the device.
+      withoutGroup: () => this.#seat === 0 && this.#recorded?.takeOverIfAwaited(),
     });
     this.#notify();
   }
@@ -189,7 +184,7 @@ export class LocalGroup implements GroupSession {
    * outlives a crash.
    */
   wish(wish: string): WishState | undefined {
-    const state = this.#record?.wish(wish) ?? this.#decided.wish(wish) ?? this.#desk?.answer(wish);
+    const state = this.#recorded?.record.wish(wish) ?? this.#decided.wish(wish) ?? this.#desk?.answer(wish);
     if (state !== undefined) return state;
     const place = this.#replica.group?.confirmedBefore.find(booked => booked.wish === wish)?.place;
     return place === undefined ? undefined : { type: 'confirmed', place };
@@ -208,7 +203,7 @@ export class LocalGroup implements GroupSession {
     const before = group?.confirmedBefore.filter(booked => booked.resource === resource) ?? [];
     const owners = before.length === 0 ? group?.machine?.owners(resource) : undefined;
     const known = owners ?? new Map(before.map(({ place, wish }) => [place, wish]));
-    return this.#record?.owners(resource, known) ?? known;
+    return this.#recorded?.record.owners(resource, known) ?? known;
   }
   take(resource: string, done: (wish: string | undefined) => void): void {
     const { client } = this;
@@ -258,47 +253,21 @@ export class LocalGroup implements GroupSession {
     this.#isNotifying = true;
     queueMicrotask(() => {
       this.#isNotifying = false;
-      this.#writeRecord();
+      this.#recorded?.write();
       this.#desk?.look();
       this.#lookForPersons();
       for (const subscriber of this.#subscribers) subscriber();
     });
   }
 
-  #writeRecord(): void {
-    clearTimeout(this.#recording);
-    if (this.#closing.signal.aborted) return;
-    const againMs = this.#record?.write(performance.now());
-    if (againMs !== undefined) this.#recording = setTimeout(() => this.#writeRecord(), againMs);
-  }
-
   get isRestored(): boolean {
-    const { spaceId } = this.#around.session;
-    if (this.#replica.isReader || !isRestored(spaceId)) return false;
-    const hasState = (this.#replica.group?.machine?.index ?? 0) > 0;
-    if (hasState) setRestored(spaceId, false);
-    return !hasState;
+    return this.#recorded?.isRestored === true;
   }
   /** The whole space has come from a backup or a vault. */
-  restored(): void {
-    setRestored(this.#around.session.spaceId, true);
+  async restored(): Promise<void> {
+    (await load.agreement()).setRestored(this.#around.session.spaceId, true);
     this.#notify();
-  }
-  /**
-   * Not at once: the devices that decide may only be switched off, and a higher epoch would undo what
-   * they have confirmed since the backup. Until somebody books, there is time to meet them.
-   */
-  #takeOverIfAwaited(): void {
-    const isDue = (): boolean =>
-      this.#seat === 0 &&
-      this.isRestored &&
-      this.view()?.state === 'none' &&
-      this.#desk?.isAwaited(wish => this.wish(wish)) === true;
-    if (this.#takingOver !== undefined || !isDue()) return;
-    this.#takingOver = setTimeout(() => {
-      this.#takingOver = undefined;
-      if (isDue() && this.recover() !== undefined) this.#takeOverIfAwaited();
-    }, takeOverAfterMs);
+    this.#around.changed();
   }
 
   get persons(): PersonBook | undefined {
@@ -341,36 +310,17 @@ export class LocalGroup implements GroupSession {
     return this.#client?.quietDays();
   }
   recoverable(): RecoveryRefusal | undefined {
-    const group = this.#replica.group;
-    if (group === undefined) return { reason: 'under-way' };
-    return this.#startsFromRecord ? group.restorable() : group.recoverable();
+    return this.#recorded === undefined ? { reason: 'under-way' } : this.#recorded.recoverable();
   }
   recover(): RecoveryRefusal | undefined {
-    let refusal: RecoveryRefusal | undefined = { reason: 'under-way' };
-    this.#driver.withGroup(group => {
-      const inherited = this.#startsFromRecord ? this.#record?.inheritance() : undefined;
-      // A ticket without a wish was in the hand of a lost device, and is free again.
-      const wished = new Set(this.#desk?.wishes().map(({ name }) => name));
-      refusal =
-        inherited === undefined
-          ? group.recover()
-          : group.restore(
-              inherited.decisions.filter(({ wish }) => wished.has(wish)),
-              inherited.epochBefore,
-            );
-    });
-    return refusal;
-  }
-  get #startsFromRecord(): boolean {
-    return this.isRestored || this.view()?.state === 'none';
+    return this.#recorded === undefined ? { reason: 'under-way' } : this.#recorded.recover();
   }
   freezing(): void {
     this.#driver.withGroup(group => group.freezing());
   }
   close(): void {
     this.#closing.abort();
-    for (const timer of [this.#soon, this.#recording, this.#takingOver]) clearTimeout(timer);
-    this.#takingOver = undefined;
+    clearTimeout(this.#soon);
     this.#desk?.close();
   }
 }

@@ -179,7 +179,14 @@ export class LocalSession implements SpaceSession {
     this.storage = new LocalStorage(
       () => {
         const { replica: asker, keys } = this;
-        return { replica: asker, keys, run: effects => asker === this.replica && this.#driver.run(effects) };
+        return {
+          replica: asker,
+          keys,
+          shelf: this.shelf,
+          run: effects => asker === this.replica && this.#driver.run(effects),
+          locks: () => this.locks(),
+          restored: () => void this.group.restored(),
+        };
       },
       place.wasCleared,
       () => {

@@ -280,9 +280,10 @@ export type TakenFile =
 
 /**
  * What became of a backup of another space: the tab goes there with it, or `text` has no link of a
- * space, or not the one that opens this file.
+ * space, or not the one that opens this file. `newer-link-open`: it is the space's first link, and
+ * this device has begun an empty copy under a later one.
  */
-export type CarriedFile = 'on-its-way' | 'no-link' | 'other-link';
+export type CarriedFile = 'on-its-way' | 'no-link' | 'other-link' | 'newer-link-open';
 
 export interface StorageSession {
   read(): Promise<StorageReading>;

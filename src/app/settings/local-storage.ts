@@ -52,8 +52,8 @@ export class LocalStorage implements StorageSession {
   }
 
   async wholeSpace(): Promise<Blob> {
-    const { toFile } = await import('../files/space-files.ts');
-    return toFile(this.#files(), new Map());
+    const { toBackup } = await import('../files/space-files.ts');
+    return toBackup(this.#files());
   }
   async changesFor(device: DeviceId): Promise<Blob> {
     const { toFile } = await import('../files/space-files.ts');
@@ -61,19 +61,18 @@ export class LocalStorage implements StorageSession {
   }
   async take(file: Blob): Promise<TakenFile> {
     const { takeFile } = await import('../files/space-files.ts');
-    return takeFile(this.#files(), file);
+    return takeFile(this.#files, file);
   }
 
   async carry(file: Blob, text: string): Promise<CarriedFile> {
     const { carryFile } = await import('../files/carried-file.ts');
-    return carryFile(file, text);
+    return carryFile(this.#files(), file, text);
   }
   takeCarried(): Promise<TakenFile> | undefined {
     return isFileCarried() ? this.#takeCarried() : undefined;
   }
   async #takeCarried(): Promise<TakenFile> {
-    const { carriedTo } = await import('../files/carried-file.ts');
-    const file = await carriedTo(this.#files().keys.spaceId);
-    return file === undefined ? { ok: true, added: 0 } : this.take(file);
+    const { takeCarried } = await import('../files/carried-file.ts');
+    return takeCarried(this.#files);
   }
 }

@@ -83,7 +83,10 @@ Anyone who has this link can ${isReader ? 'read everything in the space, and cha
   carried: {
     'on-its-way': 'Opening that space…',
     'no-link': 'That isn’t the link of a space. It looks like https://…/s#… and ends with many letters.',
-    'other-link': 'That link belongs to a different space than the backup.',
+    'other-link':
+      'That link doesn’t open this backup. It needs the link that its space had on the day it was made. If someone was removed or a new link was made since, paste the earlier link, or restore on a device that is still in the space.',
+    'newer-link-open':
+      'This browser is waiting for that space under a newer link. Restore the backup here once a member has been online, or now in another browser or profile.',
   },
   aboutBackup:
     'A backup has every change of this space. It can be opened only with the link of the space, so keep that with it. Restoring adds what’s missing and replaces nothing.',
@@ -108,7 +111,7 @@ export function takenSentence(taken: TakenFile): string {
     case 'newer-version':
       return 'A newer version made that file. Reload to get it, then try again.';
     case 'another-space':
-      return 'That’s a backup of another space. To open it, paste the link of that space.';
+      return 'This device has no key for that file. It’s of another space, or from before or after a new link was made. To open it, paste the link that was saved with it.';
     case 'incomplete':
       return `${added}. The rest builds on changes that are missing here. Get a file that has those, too.`;
     default:

@@ -72,7 +72,7 @@ test('a backup offers its link, and one of another space asks for that space’s
   await page.getByRole('textbox', { name: 'Link of that space' }).fill('https://example.org/s#abc');
   expect(await accessibilityFaults()).toEqual([]);
   await userEvent.keyboard('{Enter}');
-  await expect.element(page.getByText('belongs to a different space')).toBeVisible();
+  await expect.element(page.getByText('needs the link that its space had')).toBeVisible();
   expect(carry).toHaveBeenCalledWith(expect.any(File), 'https://example.org/s#abc');
   vi.restoreAllMocks();
 });

@@ -6,6 +6,7 @@ import type { Crypto } from '../../base/ports.ts';
 import type { SpaceKeys } from '../../base/space-keys.ts';
 import { countAhead, covers, type ReadonlyVectorClock } from '../../clocks/vector-clock.ts';
 import { isSealedWith, openBackup, type BackupRefusal } from './sealed-backup.ts';
+import type { Backup } from '../../sync/backup.ts';
 
 /** How many batches the replica gets at once, each of at most 512 KiB. */
 const batchesAtOnce = 8;
@@ -28,6 +29,8 @@ export interface Taking<Effects> {
   readonly run: (effects: Effects) => void;
   /** After this long without any progress, the rest will not be delivered. */
   readonly patienceMs: number;
+  /** Called once the file has proved to be of this space. */
+  readonly opened?: (backup: Backup) => void;
 }
 
 export type Taken =
@@ -46,13 +49,14 @@ export async function takeBackup<Effects>(
   crypto: Crypto,
   keys: SpaceKeys,
   bytes: Uint8Array<ArrayBuffer>,
-  { replica, run, patienceMs }: Taking<Effects>,
+  { replica, run, patienceMs, opened: onOpened }: Taking<Effects>,
 ): Promise<Taken> {
   const older = replica.gate?.olderKeys().find(key => isSealedWith(crypto, key, bytes));
   const opened = await openBackup(crypto, older ?? keys.storage, bytes);
   if (!opened.ok) return { ...opened, added: 0 };
   const { spaceId, clock, batches } = opened.backup;
   if (spaceId !== keys.spaceId) return { ok: false, reason: 'another-space', added: 0 };
+  onOpened?.(opened.backup);
   const before = new Map(replica.clock);
   run(replica.takeRecords(batches));
   for (let at = 0; at < batches.length; at += batchesAtOnce) {

@@ -192,7 +192,8 @@ export class SpaceLocks implements Locks {
       () => true,
       () => false,
     );
-    if (this.state.role !== 'writer') return { ok: false, reason: 'reader' };
+    // A device that is not in yet may have come from a backup, with nobody left to let it in (LOCK15).
+    if (replica.isReader || replica.gate?.access.locks.length === 0) return { ok: false, reason: 'reader' };
     const hasMoved = (): boolean => this.#isMoving || this.#isClosed || this.#held !== held;
     if (hasMoved()) return { ok: false, reason: 'moving' };
     if (!isRead || replica.status().keeping.type === 'not-kept') return { ok: false, reason: 'not-kept' };

@@ -130,7 +130,11 @@ function inLine(holder: Holder, line: LockChain): Partial<Succession> {
 }
 
 /** The other founders' lines that the device has to reckon with. */
-function linesBeside({ keyring, writers }: Holder, own: LockChain, lines: readonly LockChain[]): LockChain[] {
+function linesBeside(
+  { keyring, writers, device }: Holder,
+  own: LockChain,
+  lines: readonly LockChain[],
+): LockChain[] {
   const passed = new Set([
     ...keyring.declined,
     ...keyring.rooms.map(({ secret }) => rootIn(bytesIn(secret))),
@@ -139,8 +143,9 @@ function linesBeside({ keyring, writers }: Holder, own: LockChain, lines: readon
   return lines.filter(line => {
     const first = firstOf(line);
     if (line === own || passed.has(rootOf(first))) return false;
+    if (first.signer !== device && writers?.has(first.signer) === false) return false;
     // Each lock holds the keys before it, so one with fewer is from a time that we have left.
-    if (writers?.has(first.signer) === false || first.older.length < (ours?.older.length ?? 0)) return false;
+    if (first.older.length < (ours?.older.length ?? 0)) return false;
     return first.signer !== ours?.signer || !undoes(inForce(line), inForce(own));
   });
 }

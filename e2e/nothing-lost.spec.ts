@@ -12,7 +12,8 @@ import { Writer } from './writer.ts';
 
 const seed = String(commitSeed());
 const rounds = Number(process.env.PEERLOOM_ROUNDS ?? 3);
-const main = (page: Page) => page.getByRole('main');
+/** A page is slotted into `main`, so it is not among its descendants. */
+const main = (page: Page) => page.locator('main, ws-page');
 const dialog = (page: Page) => page.getByRole('dialog');
 /** Items that open in a dialog, such as cards. */
 const openable = (page: Page) => main(page).locator('[role=button][aria-roledescription]');
@@ -122,7 +123,7 @@ async function readable(page: Page): Promise<string> {
   const deleted = main(page).locator('details:not([open]) > summary', { hasText: /^Deleted/ });
   if (await deleted.isVisible()) await deleted.press('Enter');
   const read = async () =>
-    `${await main(page).ariaSnapshot()} ${(await openable(page).allTextContents()).join(' ')}`;
+    `${await page.getByRole('main').ariaSnapshot()} ${(await openable(page).or(main(page).getByRole('textbox')).allTextContents()).join(' ')}`;
   let text = await read();
   const review = main(page).getByRole('button', { name: 'Review', exact: true });
   if (await review.isVisible()) {

@@ -23,6 +23,7 @@ import { nobleCrypto } from '../../sync/crypto.ts';
 import { keyOf, textValue } from '../../ui/values.ts';
 import type { PageSession, SpaceSession } from '../session/space-session.ts';
 import { noteIdPrefix } from './note-ids.ts';
+import { isPartOf } from './is-part-of.ts';
 
 /** The stored value of a note, in UTF-16 units. The text may be longer. */
 export const noteLengthMax = 20_000;
@@ -43,7 +44,7 @@ interface Copy extends IdRange {
 function missingFrom(text: string, value: string): { at: number; insert: string } | undefined {
   const [change] = changesBetween(text, value);
   if (change === undefined) return undefined;
-  if (change.from === change.to) return { at: change.from, insert: change.insert };
+  if (isPartOf(text, value)) return { at: change.from, insert: change.insert };
   const sentences = value.split(/\n|(?<=[.!?])\s+/).filter(sentence => !text.includes(sentence.trim()));
   return sentences.length === 0 ? undefined : { at: text.length, insert: `\n\n${sentences.join('\n')}` };
 }

@@ -71,6 +71,19 @@ test.each<[string, (board: Board) => Target]>([
   expect(review()).toEqual([]);
 });
 
+test('a loser stays in Review although a later title has its letters around others', () => {
+  const { ana, bo, review } = board();
+  const write = (session: SpaceSession, ...titles: string[]) => {
+    for (const title of titles)
+      storedTitle(session, { documentId }).write(title, { before: '', previous: '' });
+  };
+  write(ana, 'Green');
+  write(bo, 'R', 'Re', 'Red');
+  review();
+  write(bo, 'Grey seen');
+  expect(review()).toMatchObject([{ text: 'Green' }]);
+});
+
 test('titles written one after the other, or to the same words, or on different cards need no review', () => {
   const { ana, bo, review, shed, gate } = board();
   const targetOf = (id: typeof shed) => ({ documentId, node: { tree: boardTree, id } });

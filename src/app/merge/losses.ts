@@ -15,7 +15,7 @@ import { keyOf } from '../../ui/values.ts';
 import { isNoteOf } from '../documents/note-ids.ts';
 import { noteIdOf } from '../documents/notes.ts';
 import { targetKey, type ReviewEntry, type Target } from '../documents/review.ts';
-import { isPartOf } from './open-entries.ts';
+import { isPartOf } from '../documents/is-part-of.ts';
 import {
   areConcurrent,
   outcomeOf,

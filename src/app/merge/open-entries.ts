@@ -1,16 +1,12 @@
 /** Which entries of Review still call for a decision. */
 import { assertNever } from '../../base/assert.ts';
-import { changesBetween } from '../../replica/documents/changes-between.ts';
 import { cleanTitle } from '../../ui/values.ts';
 import { Note } from '../documents/notes.ts';
 import { storedTitle, targetKey, type ReviewEntry } from '../documents/review.ts';
 import type { SpaceSession } from '../session/space-session.ts';
+import { isPartOf } from '../documents/is-part-of.ts';
 
 type Session = Pick<SpaceSession, 'catalogue' | 'valuesOf' | 'pageOf' | 'subscribeDocuments'>;
-
-/** Whether typing on in one place turns `part` into `whole`. */
-export const isPartOf = (part: string, whole: string): boolean =>
-  changesBetween(part, whole).every(({ from, to }) => from === to);
 
 export function noteOf(session: Session, { target: { documentId, node } }: ReviewEntry): Note | undefined {
   return documentId && node && new Note(session, documentId, node.tree, node.id);
@@ -36,7 +32,9 @@ export function openEntries(session: Session, entries: readonly ReviewEntry[]): 
 function covers(other: ReviewEntry, entry: ReviewEntry, isEarlier: boolean): boolean {
   if (entry.type === 'notice') return false;
   if (other.text === entry.text) return isEarlier;
-  return entry.type !== 'shortened-title' && isPartOf(entry.text, other.text);
+  const isSameAuthor =
+    entry.author === undefined || other.author === undefined || entry.author === other.author;
+  return isSameAuthor && entry.type !== 'shortened-title' && isPartOf(entry.text, other.text);
 }
 
 function isOpen(session: Session, entry: ReviewEntry): boolean {

@@ -5,7 +5,7 @@
 import type { DocumentId, ReplicaId } from '../../base/ids.ts';
 import { personKeys } from '../../replica/group/person-keys.ts';
 import { personRecordsMax } from '../../replica/group/persons.ts';
-import { editsIn } from '../../replica/documents/concurrent-edits.ts';
+import { loggedEditsOf } from '../../replica/documents/concurrent-edits.ts';
 import { windowOf } from '../../replica/log/concurrent-batches.ts';
 import { keepChoice, keptChoice } from '../../ui/kept-choice.ts';
 import { addToReview, closeEntry, readReview } from '../documents/review.ts';
@@ -82,7 +82,7 @@ export class Upkeep {
       replica.past();
       return false;
     }
-    const found = lossesIn(editsIn(window), {
+    const found = lossesIn(loggedEditsOf(window), {
       catalogueId: this.#catalogueId,
       document: documentId => replica.document(documentId),
       deviceOf: replicaId => replica.deviceOf(replicaId),

@@ -20,7 +20,7 @@ export interface LoggedEdit extends Origin {
 }
 
 /** `window`: from `windowOf`. */
-export function editsIn(window: readonly Batch[]): readonly LoggedEdit[] {
+export function loggedEditsOf(window: readonly Batch[]): readonly LoggedEdit[] {
   const clocks = clocksOf(window);
   return window.flatMap(({ body, replicaId }, at) => {
     const clock = clocks[at];

@@ -44,3 +44,14 @@ test('[AGREE28] Eli’s device decides and is removed: what was confirmed stays 
   for (const one of [ana, bo]) expect((await one.group())?.conflicts).toEqual([]);
   expect(errorsOf([ana, bo])).toEqual([]);
 });
+
+test('the ticket that a removed device had in hand goes back on sale @slow', async ({ browser, server }) => {
+  const [ana, eli] = (await bookers(browser, server.url, ['Ana', 'Eli'], { voters: 1 })) as [Booker, Booker];
+  await ana.page.getByRole('combobox', { name: 'How it is booked' }).selectOption('tickets');
+  await ana.offer('Lantern');
+  const left = ana.bookable('Lantern').locator('.left');
+  await expect(left).toHaveText('11 of 12 left, 1 on other devices');
+  await lockWithout(ana.writer, [eli.writer]);
+  await expect(left).toHaveText('12 of 12 left');
+  expect(errorsOf([ana])).toEqual([]);
+});

@@ -7,8 +7,7 @@
  * that is, so an entry is a multi-value register and readers rank its siblings. A member overwrites
  * an entry only if its own state is later and differs, so a new epoch rewrites only what it changes.
  */
-import { fromHex, toHex } from '../../base/bytes.ts';
-import { idBytes, type DocumentId, type SpaceId } from '../../base/ids.ts';
+import { decisionRecordIdOf, type DocumentId, type SpaceId } from '../../base/ids.ts';
 import { counterMax, placesMax } from '../../base/limits.ts';
 import type { Crypto } from '../../base/ports.ts';
 import type { Decision } from '../../consensus/machine/bookings.ts';
@@ -75,8 +74,7 @@ export class DecisionRecord {
   #missingSinceMs: number | undefined;
 
   constructor(crypto: Crypto, spaceId: SpaceId, host: RecordHost) {
-    const hash = crypto.hashParts('peerloom/decision-record', [fromHex(spaceId)]);
-    this.documentId = toHex(hash.subarray(0, idBytes)) as DocumentId;
+    this.documentId = decisionRecordIdOf(crypto, spaceId);
     this.#crypto = crypto;
     this.#host = host;
   }

@@ -1,8 +1,9 @@
 /** What the log says of each device that a new lock can list. The whole log must be in memory. */
-import type { DeviceId, DocumentId } from '../../base/ids.ts';
+import { decisionRecordIdOf, type DeviceId, type DocumentId, type SpaceId } from '../../base/ids.ts';
 import { editsIn, type Edit } from '../../replica/documents/edits-in.ts';
 import { writersIn } from '../../replica/locks/new-lock.ts';
 import type { Replica } from '../../replica/replica.ts';
+import { nobleCrypto } from '../../sync/crypto.ts';
 import { isListed } from '../../sync/locks/access.ts';
 import { readRecord, type PublicKey } from '../../sync/locks/records.ts';
 import { deviceOf } from './lock-state.ts';
@@ -12,7 +13,12 @@ import type { Candidate, GoodLink } from './locks.ts';
 const lastBatches = 200;
 const lastUnits = 60;
 
-export function candidatesIn(replica: Replica, goodLinks: readonly GoodLink[]): Candidate[] {
+export function candidatesIn(
+  replica: Replica,
+  spaceId: SpaceId,
+  goodLinks: readonly GoodLink[],
+): Candidate[] {
+  const decisions = decisionRecordIdOf(nobleCrypto, spaceId);
   const links = new Map<PublicKey, NonNullable<Candidate['link']>>();
   const entries = new Map<DeviceId, PublicKey>();
   const edits = new Map<DeviceId, Parameters<typeof editsIn>[0][]>();
@@ -23,7 +29,9 @@ export function candidatesIn(replica: Replica, goodLinks: readonly GoodLink[]): 
     if (record?.type === 'link' && !links.has(record.link))
       links.set(record.link, { deviceId, wallMs: batch.stamp.wallMs });
     if (record?.type === 'entry') entries.set(deviceId, record.link);
-    if (batch.body.type !== 'operations') continue;
+    // The app writes that record, and no person.
+    if (batch.body.type !== 'operations' || batch.body.sections.every(one => one.documentId === decisions))
+      continue;
     const own = edits.get(deviceId) ?? [];
     edits.set(deviceId, own);
     own.push(batch);

@@ -181,7 +181,7 @@ export class SpaceLocks implements Locks {
   async candidates(): Promise<Candidate[]> {
     const { replica } = this.#host.driver;
     await readWholeLog(replica);
-    return candidatesIn(replica, this.state.links);
+    return candidatesIn(replica, this.#held.spaceId, this.state.links);
   }
 
   async lock({ stay, leave, name, keepsLink = false }: NewLock): ReturnType<Locks['lock']> {

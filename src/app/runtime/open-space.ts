@@ -91,6 +91,8 @@ async function open(gathered: Gathered): Promise<SpaceSession> {
     const own = await IndexedDbStore.open(spaceKeys.spaceId);
     const { agreement, damaged } = await own.resume();
     own.close();
+    // The tab that had the seat may have left rows from under a later lock (LOCK19).
+    await session.lazyLocks.settled();
     return { stored: { agreement, damaged }, seat: 0, isFounder, random: browserRandom };
   };
   const reached = isGuest && isEmpty(stored) ? meeting.reached(reachedWithinMs) : undefined;

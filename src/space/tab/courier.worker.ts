@@ -12,7 +12,7 @@ import type { LinkId } from '../../net/transport.ts';
 import { Ed25519Verifier } from '../../net/webrtc/ed25519.ts';
 import { OutboxLane } from '../../net/webrtc/outbox-lane.ts';
 import { IndexedDbStore } from '../../storage/indexeddb/indexeddb-store.ts';
-import { ProfileStore } from '../../storage/indexeddb/profile-store.ts';
+import { keyringReader } from '../../storage/indexeddb/keyring-reader.ts';
 import { fillIn, type Keep } from '../../replica/replica-driver.ts';
 import type { CommitResult } from '../../storage/store.ts';
 import type { FromCourier, ToCourier } from './courier-messages.ts';
@@ -89,8 +89,8 @@ self.onmessage = ({ data: message }: MessageEvent<ToCourier>) => {
       const { spaceId } = message;
       signingKey = message.signingKey;
       opening = IndexedDbStore.open(spaceId).catch(() => undefined);
-      const profiles = ProfileStore.open().catch(() => undefined);
-      isKeyReplaced = async () => isReplaced(await (await profiles)?.keyring(spaceId), secret);
+      const readKeyring = keyringReader(spaceId);
+      isKeyReplaced = async () => isReplaced(await readKeyring(), secret);
       break;
     }
     case 'key':

@@ -119,12 +119,16 @@ export const documentStyles = css`
     color: var(--ink-3);
     font-size: 13px;
   }
-  .undo-notice p {
-    position: fixed;
-    left: 50%;
-    bottom: 68px;
+  /* Above the line that Review shows at the foot. */
+  .undo-notice {
+    position: sticky;
+    bottom: 96px;
     z-index: 1;
-    translate: -50% 0;
+    pointer-events: none;
+  }
+  .undo-notice p {
+    margin: 12px auto 0;
+    pointer-events: auto;
     display: flex;
     align-items: center;
     gap: 4px;

@@ -18,7 +18,8 @@ export const words = {
   elsewhere: (changes: number): string =>
     `${countOf(changes, 'change')} to boards, polls, bookings and the list of documents ${changes === 1 ? 'is' : 'are'} merged, too.`,
   /** Of entries that call for a decision. */
-  open: (count: number): string => `${countOf(count, 'change')} ${count === 1 ? 'needs' : 'need'} a look.`,
+  open: (count: number): string =>
+    count === 1 ? 'One change needs a look.' : `There are ${String(count)} changes to look at.`,
   openHeading: 'Changes that need a look',
   nothingOpen: 'Nothing else needs a look.',
   noteIn: (title: string): string => `A note in ${title}`,

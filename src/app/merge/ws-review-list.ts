@@ -1,6 +1,6 @@
 /** The entries of Review that call for a decision: what a merge hid, and notices for this person. */
-import { LitElement, html, nothing, type TemplateResult } from 'lit';
-import { customElement, property } from 'lit/decorators.js';
+import { LitElement, html, nothing, type PropertyValues, type TemplateResult } from 'lit';
+import { customElement, property, state } from 'lit/decorators.js';
 import { repeat } from 'lit/directives/repeat.js';
 import { assertNever } from '../../base/assert.ts';
 import type { DocumentId } from '../../base/ids.ts';
@@ -57,6 +57,23 @@ export class WsReviewList extends LitElement {
   @property({ attribute: false }) entries: readonly ReviewEntry[] = [];
   @property({ attribute: false }) titleOf: (documentId: DocumentId) => string = () => '';
 
+  /** By entry: what a deleted item holds. */
+  @state() private contents = new Map<string, readonly string[]>();
+
+  protected override willUpdate(changed: PropertyValues<this>): void {
+    if (changed.has('entries')) this.#readContents().catch((error: unknown) => console.error(error));
+  }
+  async #readContents(): Promise<void> {
+    const contents = new Map<string, readonly string[]>();
+    for (const entry of this.entries) {
+      const { node } = entry.target;
+      if (entry.type !== 'deletion' || node === undefined) continue;
+      const editing = await this.#editingOf(entry);
+      contents.set(entry.key, editing?.items.contents(this.session, editing.documentId, node.id) ?? []);
+    }
+    this.contents = contents;
+  }
+
   /** Undefined for a page, and for the space. */
   async #editingOf({ target: { documentId } }: ReviewEntry): Promise<Editing | undefined> {
     const { session } = this;
@@ -108,6 +125,7 @@ export class WsReviewList extends LitElement {
       <div>
         <p class="place">${place}</p>
         ${type === 'deletion' || type === 'notice' ? nothing : html`<p class="words"><ins>${text}</ins></p>`}
+        ${this.contents.get(entry.key)?.map(line => html`<p class="words">${line}</p>`)}
         <p class="sum">${sentenceOf(this.session, entry)}</p>
       </div>
       <div class="acts">

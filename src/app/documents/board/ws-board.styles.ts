@@ -15,6 +15,10 @@ export const styles = css`
     padding-block: 0;
     overflow-y: auto;
   }
+  .below > .undo-notice {
+    position: fixed;
+    inset-inline: 0;
+  }
   .below > :is(.trash, .own-name) {
     margin: 0 0 16px;
   }

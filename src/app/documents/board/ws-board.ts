@@ -51,6 +51,13 @@ const notesEveryMs = 250;
 /** How long a card shows that someone else moved it. */
 const movedMs = 2500;
 
+/** The face of a card shows its note as plain text. */
+const withoutMarks = (note: string): string =>
+  note
+    .replace(/^ *[-*+] \[([ xX])\] /gm, (_, box) => (box === ' ' ? '☐ ' : '☑ '))
+    .replace(/^#{1,6} /gm, '')
+    .replace(/\*\*([^*\n]+)\*\*/g, '$1');
+
 @customElement('ws-board')
 export class WsBoard extends DocumentScreen {
   static override styles = [base, hues, documentStyles, styles];
@@ -253,7 +260,7 @@ export class WsBoard extends DocumentScreen {
               : nothing
           }${card.title || words.untitled}
         </p>
-        ${card.note === '' ? nothing : html`<p class="note">${card.note}</p>`}
+        ${card.note === '' ? nothing : html`<p class="note">${withoutMarks(card.note)}</p>`}
         ${
           card.tags.length + card.people.length === 0
             ? nothing

@@ -271,7 +271,7 @@ module.exports = {
           'space/(tab|locks|backup|codemirror)',
         ),
         src('ui', 'bookings'),
-        '^src/space/(documents|new-secret)\\.ts$',
+        '^src/space/(documents|new-secret|until)\\.ts$',
         // main.ts hands these to the replica or reads them from it; they are ports and forms, never protocols.
         '^src/(net/transport|net/condition|net/framed-links|net/ice|net/join|net/pasted|net/signaling|storage/store|sync/crypto|sync/session-token|clocks/vector-clock)\\.ts$',
         src('vault', 'space/vault'),

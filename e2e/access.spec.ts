@@ -98,6 +98,7 @@ test('a writer who becomes a reader sees and exports the words that only they ha
     'My own chapter.',
   );
   await expect(eli.page.getByRole('article')).not.toContainText('My own chapter.');
+  expect(await eli.page.getByText('not back yet').count()).toBe(0);
   await button(eli, 'Show…').click();
   const [file] = await Promise.all([eli.page.waitForEvent('download'), button(eli, 'Export').click()]);
   expect(await readFile(await file.path(), 'utf8')).toMatch(

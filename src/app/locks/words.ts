@@ -124,7 +124,7 @@ export const words = {
     } satisfies Record<Reason, string>,
     keep: 'Stays',
     leave: 'Remove',
-    keepOpen: (count: number): string => `I know all ${String(count)}: they stay`,
+    keepOpen: (count: number): string => `I know ${count === 2 ? 'both' : `all ${String(count)}`}: they stay`,
     reads: 'Reading who has written here…',
     secondBrowser: (name: string | undefined): string =>
       `Keep only devices you know. Anyone can choose any name, so ${name ?? 'someone'} may be here under another one.`,

@@ -322,9 +322,7 @@ export class LocalSession implements SpaceSession {
     this.#place = { ...this.#place, keys };
     this.#driver.replace(replica);
     this.#guardKey(held);
-    // What a removed device wrote last may be gone now, and will not come back.
     this.#seen = new Seen(this.spaceId, replica);
-    this.#seen.forget();
     this.#watch = new MergeWatch(replica);
     this.#merge = undefined;
     this.lazyLocks.loaded?.resume(held);

@@ -58,7 +58,6 @@ export async function reconnect(context: ReconnectContext): Promise<void> {
       const replica = reopenOwnReplica({ ...config, keys, gate }, stored, old.incarnation);
       // A reader has other screens. That follows only from a link that the person has just opened.
       if (replica.isReader !== old.isReader || replica.replicaId !== old.replicaId) {
-        session.goOn();
         location.reload();
         return;
       }

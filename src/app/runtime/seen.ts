@@ -27,7 +27,9 @@ export class Seen {
   #kept = '';
 
   constructor(spaceId: SpaceId, replica: Replica) {
-    this.#key = `peerloom/seen/${spaceId}`;
+    // What was shown under an earlier key may no longer count, and then never comes back.
+    const under = replica.gate === undefined ? '' : `/${toBase64Url(replica.gate.keyHash)}`;
+    this.#key = `peerloom/seen/${spaceId}${under}`;
     this.#replica = replica;
     this.#before = read(this.#key);
   }

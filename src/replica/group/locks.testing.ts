@@ -8,7 +8,6 @@ import { nobleCrypto as crypto } from '../../sync/crypto.ts';
 import { signedBytes, type Charter } from './charter.ts';
 import { Groups, signatureOf, spaceId, type ModelLock, type Tab } from './groups.testing.ts';
 import { encodeCharterMessage } from './messages.ts';
-import type { GroupHost } from './config.ts';
 import { locksHashOf } from './writers.ts';
 
 export const stateOf = (tab: Tab, wish: string): string | undefined => tab.client.wish(wish)?.type;
@@ -39,7 +38,7 @@ export function renewed(...tabs: readonly [Tab, ...Tab[]]): void {
   });
 }
 
-const hashOf = (gate: ModelLock | undefined) => locksHashOf({ crypto, gate } as GroupHost);
+const hashOf = (gate: ModelLock | undefined) => locksHashOf({ crypto, gate });
 /** The highest epoch there is. Its voter is nobody's member, so it never decides. */
 export function highestCharter({ deviceKey }: Pick<Tab, 'deviceKey'>, lock?: ModelLock): Charter {
   const log = { lastTerm: 1, lastIndex: 1, term: 2 };

@@ -15,7 +15,7 @@ const isFirst = name => page.includes(`/assets/${name}`) || name.startsWith('cou
 const later = [
   ['engine of boards and polls, beside the editor', /^document-engine-/, 45],
   ['links, beside the editor', /^links-/, 45],
-  ['what is said on links, beside them', /^peer-network-/, 25],
+  ['what is said on links, beside them', /^peer-network-/, 26],
   ['locks and their curves, with the first one', /^(?:space-locks|reconnect|unshared-words|edits-in)-/, 28],
   ['the relay, with its Worker, at the first link that needs it', /^relay(?:\.worker)?-/, 10],
   ['what stands beside the page', /^(?:beside|ws-menu|qr)-/, 22],
@@ -24,6 +24,11 @@ const later = [
     'screens of boards, polls, bookings and home, at their first use',
     /^(?:screen|places|values-controller)-/,
     22,
+  ],
+  [
+    'what those screens share: fields, notes, undo, and who wrote what',
+    /^(?:editing|edits|field|items|notes|open-entries|review|signatures|takes-lists|upkeep)-/,
+    21,
   ],
   ['search, with its Worker, at the first one', /^(?:search\.worker|space-search)-/, 12],
   [
@@ -50,7 +55,7 @@ const later = [
   ['the Loom of the last minute, with the network view', /^(?:ws-loom|browser|messages)-/, 32],
   ['why a server takes no socket, with the doctor or when a guest reaches none', /^server-checks-/, 3],
   ['a lecture, with the first one', /^(?:ws-hall|hall-word)-/, 7],
-  ['editor, with its preview of Markdown', /^editor-/, 125],
+  ['editor, with its preview of Markdown', /^editor-/, 126],
   [
     'help for writing, once the page can be written on, and the page to read',
     /^(?:writing-aids|ws-reading|page-notes)-/,
@@ -59,7 +64,7 @@ const later = [
   ['the vault, with the settings or if the space has one', /^vault-/, 12],
   ['find and replace, at the first search', /^find-/, 15],
 ];
-const rest = ['network view, panels and files, at their first use', 49];
+const rest = ['network view, panels and files, at their first use', 52];
 
 const pathOf = name => `dist/assets/${name}`;
 const budget = (name, names, kB, more = []) => ({

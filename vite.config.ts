@@ -15,7 +15,26 @@ const plainStyles: Plugin = {
   transform: {
     filter: { id: /\.styles\.ts$/ },
     handler: code =>
-      code.replace(/css`[^`]*`/g, sheet => sheet.replace(/\/\*.*?\*\//gs, '').replace(/\s+/g, ' ')),
+      code.replace(/css`[^`]*`/g, sheet =>
+        sheet
+          .replace(/\/\*.*?\*\//gs, '')
+          .replace(/\s+/g, ' ')
+          .replace(/([:;{]) | (?=\{)/g, '$1'),
+      ),
+  },
+};
+
+/**
+ * Drops the indentation of templates. The line breaks stay, so white space between elements does too,
+ * and so do the two spaces that indent code in a `<pre>`.
+ */
+const plainTemplates: Plugin = {
+  name: 'plain-templates',
+  enforce: 'pre',
+  apply: 'build',
+  transform: {
+    filter: { id: /\/src\/(?:app|ui)\/.*\.ts$/, code: /\b(?:html|svg)`/ },
+    handler: code => code.replace(/^ {4,}/gm, ''),
   },
 };
 
@@ -171,6 +190,8 @@ export default defineConfig({
     rolldownOptions: {
       // Most of it is the Lab's build, which runs within this one.
       checks: { bundlerTimings: false },
+      // Otherwise the first chunk exports every limit that a later one reads.
+      optimization: { inlineConst: { mode: 'all', pass: 3 } },
       output: {
         // The entry, and what the first page is made of, come as one file each: a browser asks for six at a time, and what is shared with later
         // chunks would be a dozen.
@@ -201,6 +222,7 @@ export default defineConfig({
   worker: { format: 'es' },
   plugins: [
     ...pagePlugins,
+    plainTemplates,
     shellBesideEntry,
     scriptsNamed,
     editorCompiledAhead,

@@ -56,6 +56,8 @@ export const load = {
   find: () => import('./editor/find.ts'),
   /** With the first lecture. */
   hall: () => import('./network/hall/ws-hall.ts'),
+  /** Instead of the app, on a page that is not a secure context. */
+  insecure: () => import('./sharing/ws-insecure.ts'),
   /** With the first file that somebody brings. */
   intake: () => import('./intake/ws-intake.ts'),
   history: () => Promise.all([import('./history/ws-history.ts'), loadTimeline()]),

@@ -6,10 +6,10 @@ import '../ui/fonts.css';
 import '../ui/tokens.css';
 import '../ui/theme.ts';
 import { html, render } from 'lit';
+import { load } from './chunks.ts';
 import type { Failure } from './status/failures.ts';
 import type { SpaceSession } from './session/space-session.ts';
 import './status/ws-failed.ts';
-import './sharing/ws-insecure.ts';
 import './workspace/ws-space.ts';
 import './workspace/ws-update.ts';
 
@@ -24,7 +24,8 @@ export function showSpace(root: HTMLElement, session: SpaceSession, options: Sho
   render(html`<ws-space .session=${session} ?joining=${options.joining === true}></ws-space>`, root);
 }
 
-export function showInsecure(root: HTMLElement): void {
+export async function showInsecure(root: HTMLElement): Promise<void> {
+  await load.insecure();
   render(html`<ws-insecure></ws-insecure>`, root);
 }
 

@@ -61,7 +61,7 @@ export function start(root: HTMLElement, arrival: Arrival): void {
 
 async function show(root: HTMLElement, arrival: Arrival): Promise<void> {
   if (arrival.type === 'insecure') {
-    shell.showInsecure(root);
+    await shell.showInsecure(root);
     return;
   }
   // How version 2 and kind 3 begin in base64url.

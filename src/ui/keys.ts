@@ -5,6 +5,7 @@
  * Mac, Alt types ß. So no shortcut has Alt and a letter. If the letters are Cyrillic or Greek, a
  * shortcut is the key at the same place, as it is in operating systems.
  */
+import type { Press } from './letter-key.ts';
 export const isApple = /Mac|iPhone|iPad/.test(navigator.userAgent);
 
 const names: Readonly<Record<string, string>> = {
@@ -21,14 +22,6 @@ const names: Readonly<Record<string, string>> = {
 /** The words on the keys: for each press, its keys. */
 export function keyNames(keys: string): readonly (readonly string[])[] {
   return keys.split(' ').map(press => press.split('+').map(key => names[key] ?? key));
-}
-
-type Press = Pick<KeyboardEvent, 'key' | 'code' | 'altKey' | 'ctrlKey' | 'metaKey' | 'getModifierState'>;
-
-/** Whether this letter (`A` to `Z`) was pressed while Ctrl or ⌘ was held down. */
-export function isLetter({ key, code }: Press, letter: string): boolean {
-  if (/^\p{Script=Latin}$/u.test(key)) return key.toUpperCase() === letter;
-  return /^\p{L}$/u.test(key) && code === `Key${letter}`;
 }
 
 /**

@@ -1,13 +1,12 @@
 /**
  * What the pill says. Pure. Its words are verbs that people use; each says what is true now, never
  * more. What is said below it, and in the notices under the bar, loads later: evidence-words.ts,
- * notice-words.ts.
+ * app/status/notice-words.ts.
  */
 import { assertNever } from '../base/assert.ts';
-import type { SyncStatus } from '../replica/status.ts';
+import type { Keeping, SyncStatus } from '../replica/status.ts';
 import type { IconName } from './icons.ts';
 import { nameOf } from './names.ts';
-import { notKeptReason } from './notice-words.ts';
 import type { Copies } from '../replica/peers/devices.ts';
 import { changesOf, countOf } from './quantities.ts';
 
@@ -115,3 +114,22 @@ const keepingWords: PillWords = { icon: 'keeping', tone: 'calm', word: 'Savingâ€
 
 /** Stands above what the pill rests on. */
 export const evidenceTitle = 'Where your work is';
+
+export type NotKeptReason = Extract<Keeping, { type: 'not-kept' }>['reason'];
+
+export function notKeptReason(reason: NotKeptReason): string {
+  switch (reason) {
+    case 'full':
+      return 'this disk is full';
+    case 'outdated':
+      return 'a newer version is open in another tab';
+    case 'closed':
+      return 'the browser closed the storage';
+    case 'failed':
+      return 'the disk doesnâ€™t answer';
+    case 'crowded':
+      return 'this space is full';
+    default:
+      return assertNever(reason);
+  }
+}

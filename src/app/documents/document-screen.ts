@@ -12,7 +12,7 @@ import { icons } from '../../ui/all-icons.ts';
 import { draftOf } from '../../ui/drafts.ts';
 import { field } from '../../ui/field.ts';
 import { keepFocus } from '../../ui/keep-focus.ts';
-import { isLetter } from '../../ui/keys.ts';
+import { isLetter } from '../../ui/letter-key.ts';
 import { cleanTitle, keyOf } from '../../ui/values.ts';
 import { DirectoryController } from '../people/directory.ts';
 import { isDrawnName } from '../people/first-profile.ts';

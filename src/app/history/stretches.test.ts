@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { countsOf, pauseMs, piecesOf, stretchesOf } from './stretches.ts';
+import { countsOf, piecesOf, stretchesOf } from './stretches.ts';
+import { pauseMs } from './written.ts';
 import { applyChanges } from '../testing/plain-page.ts';
 import { replica } from '../testing/plain-status.ts';
 

@@ -3,9 +3,7 @@
  * Pure.
  */
 import type { PastMoment } from '../session/space-session.ts';
-
-/** A new stretch begins after a pause this long, or when someone else writes. */
-export const pauseMs = 60_000;
+import { pauseMs } from './written.ts';
 
 export interface Stretch {
   /** Its moments run from number `from` up to, but not including, number `to`. */

@@ -8,7 +8,9 @@ import { textsIn } from '../../replica/log/divergence.ts';
 import type { Replica } from '../../replica/replica.ts';
 import type { Written } from '../session/space-session.ts';
 import type { AuthorOf } from './local-history.ts';
-import { pauseMs } from './stretches.ts';
+
+/** A new stretch begins after a pause this long, or when someone else writes. */
+export const pauseMs = 60_000;
 
 export class WrittenCount {
   readonly replica: Replica;

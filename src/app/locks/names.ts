@@ -1,6 +1,6 @@
 /** What the devices of a lock are called. A lock lists keys; names come from the log and from meetings. */
 import type { DeviceId } from '../../base/ids.ts';
-import { nameOfDevice } from '../session/devices.ts';
+import { nameOfDevice } from '../people/device-name.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { words } from './words.ts';
 

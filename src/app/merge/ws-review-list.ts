@@ -11,7 +11,7 @@ import { contentOf } from '../documents/by-kind.ts';
 import { kindOf, restoreDocument } from '../documents/catalogue.ts';
 import { editingOf, type Editing } from '../documents/editing.ts';
 import { closeEntry, readReview, storedTitle, type ReviewEntry } from '../documents/review.ts';
-import { nameOfDevice } from '../session/devices.ts';
+import { nameOfDevice } from '../people/device-name.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { noteOf, openEntries } from './open-entries.ts';
 import { words as all } from './words.ts';

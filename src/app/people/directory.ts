@@ -9,7 +9,7 @@ import type { Value } from '../../crdt/value.ts';
 import type { Profile } from '../../replica/peers/profile.ts';
 import { Following } from '../../ui/following.ts';
 import { cleanTitle } from '../../ui/values.ts';
-import { nameOfDevice } from '../session/devices.ts';
+import { nameOfDevice } from './device-name.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { isDrawnName } from './first-profile.ts';
 

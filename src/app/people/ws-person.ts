@@ -11,7 +11,7 @@ import type { PersonSession, SpaceSession } from '../session/space-session.ts';
 import { base } from '../../ui/base.styles.ts';
 import { dialogStyles } from '../../ui/dialog.styles.ts';
 import { Following } from '../../ui/following.ts';
-import { nameOfDevice } from '../session/devices.ts';
+import { nameOfDevice } from './device-name.ts';
 import { nameOf } from '../../ui/names.ts';
 import type { PersonQuestion } from './person-questions.ts';
 import { words } from './person-words.ts';

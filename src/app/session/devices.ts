@@ -117,20 +117,6 @@ export function isDoubted({ best }: DeviceView): boolean {
 const metOf = ({ metMs }: DeviceView): number => metMs ?? 0;
 const compare = (a: string, b: string): number => (a < b ? -1 : a > b ? 1 : 0);
 
-/**
- * What people call a device, by the one who uses it; undefined where nobody has said. Ours is ours.
- */
-export function nameOfDevice(
-  session: Pick<SpaceSession, 'deviceId' | 'profile' | 'people' | 'status' | 'met' | 'named'>,
-  deviceId: DeviceId,
-): string | undefined {
-  if (deviceId === session.deviceId) return session.profile().name;
-  const tab = session.status().peers.find(peer => peer.deviceId === deviceId);
-  const person = tab && session.people().find(({ replicaId }) => replicaId === tab.replicaId);
-  const known = session.named().names.get(deviceId) ?? session.met().get(deviceId)?.profile;
-  return (person?.profile ?? known)?.name;
-}
-
 /** Copies of releases that wrote no name into the log are known by their default name. */
 export function isAlwaysOn(session: Pick<SpaceSession, 'met' | 'named'>, deviceId: DeviceId): boolean {
   const named = session.named().names.get(deviceId);

@@ -10,7 +10,7 @@ import { icons } from '../../ui/all-icons.ts';
 import type { SpaceSession, StorageReading } from '../session/space-session.ts';
 import { base } from '../../ui/base.styles.ts';
 import { nameOf } from '../../ui/names.ts';
-import { lostSentences } from '../../ui/notice-words.ts';
+import { lostSentences } from '../status/notice-words.ts';
 import { dayOf, spaceNameOf } from './space-name.ts';
 import { storageWords as words, takenSentence } from './words.ts';
 import { styles } from './ws-storage.styles.ts';

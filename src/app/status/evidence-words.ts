@@ -5,7 +5,7 @@ import type { Keeping, SyncStatus } from '../../replica/status.ts';
 import { behindWords, copiesWords, protectedWords } from './copy-words.ts';
 import type { IconName } from '../../ui/all-icons.ts';
 import type { SessionView } from '../session/session-controller.ts';
-import { notKeptReason } from '../../ui/notice-words.ts';
+import { notKeptReason } from '../../ui/pill-words.ts';
 import type { Tone } from '../../ui/pill-words.ts';
 import { changesOf } from '../../ui/quantities.ts';
 

@@ -4,7 +4,8 @@ import { customElement, property, state } from 'lit/decorators.js';
 import { icons } from '../../ui/all-icons.ts';
 import { base } from '../../ui/base.styles.ts';
 import { timeOf } from '../../ui/when.ts';
-import { type NotKeptReason, notKeptSentences, words } from '../../ui/notice-words.ts';
+import { notKeptSentences, words } from './notice-words.ts';
+import type { NotKeptReason } from '../../ui/pill-words.ts';
 import { styles } from './ws-not-kept.styles.ts';
 
 const copiedMs = 2500;

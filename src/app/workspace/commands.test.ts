@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { commands, localKeys, rankOf } from './commands.ts';
-import { isFormer, isLetter, keyNames } from '../../ui/keys.ts';
+import { isFormer, keyNames } from '../../ui/keys.ts';
+import { isLetter } from '../../ui/letter-key.ts';
 
 test('no two commands have one key or one name', () => {
   const keys = commands.flatMap(({ keys }) => keys ?? []);

@@ -1,5 +1,5 @@
 import { load } from '../chunks.ts';
-import { isLetter } from '../../ui/keys.ts';
+import { isLetter } from '../../ui/letter-key.ts';
 
 /** A page that never rests gets its keys after this long. */
 const restMs = 2000;

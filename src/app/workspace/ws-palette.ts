@@ -2,7 +2,8 @@
 import { LitElement, html, nothing, type TemplateResult } from 'lit';
 import { customElement, property, query, state } from 'lit/decorators.js';
 import { commands, rankOf, sections, type CommandActions } from './commands.ts';
-import { isLetter, keyNames } from '../../ui/keys.ts';
+import { keyNames } from '../../ui/keys.ts';
+import { isLetter } from '../../ui/letter-key.ts';
 import type { ListedDocument } from '../documents/documents-controller.ts';
 import { templates } from '../documents/templates.ts';
 import { iconOf } from '../documents/by-kind.ts';

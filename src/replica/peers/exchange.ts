@@ -24,7 +24,7 @@ import type { MerkleTree } from '../../sync/merkle-tree.ts';
 import { decodeSyncMessage, encodeSyncMessage, type SyncMessage } from '../../sync/messages.ts';
 import { Acknowledgements } from './acknowledgements.ts';
 import { Requests } from './requests.ts';
-import { WallClocks } from './clock-offsets.ts';
+import { WallClocks } from './wall-clocks.ts';
 import { Comparison } from './comparison.ts';
 import type { Effect, Push, Token } from '../effects.ts';
 import { PresenceDue } from './due-messages.ts';

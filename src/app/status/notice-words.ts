@@ -1,7 +1,7 @@
 /** What is said below the bar if something is or was wrong with what is saved here. */
-import { assertNever } from '../base/assert.ts';
-import type { Keeping } from '../replica/status.ts';
-import { changesOf } from './quantities.ts';
+import { assertNever } from '../../base/assert.ts';
+import type { NotKeptReason } from '../../ui/pill-words.ts';
+import { changesOf } from '../../ui/quantities.ts';
 
 /** What this tab has shown before a reload and has not got back yet. */
 export function missingSentences(
@@ -27,25 +27,6 @@ export function takenBackSentence(takenBack: number): { readonly title: string; 
     title: `This device had lost ${changesOf(takenBack)} of yours.`,
     body: `Your other devices or other people still had ${takenBack === 1 ? 'it, and it’s' : 'them, and they’re'} back.`,
   };
-}
-
-export type NotKeptReason = Extract<Keeping, { type: 'not-kept' }>['reason'];
-
-export function notKeptReason(reason: NotKeptReason): string {
-  switch (reason) {
-    case 'full':
-      return 'this disk is full';
-    case 'outdated':
-      return 'a newer version is open in another tab';
-    case 'closed':
-      return 'the browser closed the storage';
-    case 'failed':
-      return 'the disk doesn’t answer';
-    case 'crowded':
-      return 'this space is full';
-    default:
-      return assertNever(reason);
-  }
 }
 
 /**

@@ -1,7 +1,8 @@
 /**
- * Three projects. `core`: whatever needs no browser, in Node. `costs`: those of them that count
- * steps or memory. `browser`: the two adapters and the components, in a real headless Chromium,
- * because IndexedDB, WebRTC and focus are exactly what an imitation gets wrong.
+ * The projects. `core`: whatever needs no browser, in Node. `costs`: those of them that count steps or
+ * memory. `simulation` and `plants`: the simulator, and the planted bugs. `browser`: the two adapters
+ * and the components, in a real headless Chromium, because IndexedDB, WebRTC and focus are exactly
+ * what an imitation gets wrong.
  */
 import { availableParallelism } from 'node:os';
 import { playwright } from '@vitest/browser-playwright';
@@ -33,6 +34,9 @@ const COUNTING = [
   'src/crdt/testing/hostile-{bytes,costs,memory}.test.ts',
   'src/crdt/tree/link-cut.test.ts',
 ];
+
+const SIMULATION = ['src/sim/**/*.test.ts', 'scripts/sim/*.test.mjs'];
+const PLANTS = ['scripts/plants/*.test.mjs'];
 
 const slow = {
   name: 'slow',
@@ -107,9 +111,11 @@ export default defineConfig({
             'scripts/**/*.test.{ts,mjs}',
             'bench/*/*.test.ts',
           ],
-          exclude: [...IN_BROWSER, ...COUNTING],
+          exclude: [...IN_BROWSER, ...COUNTING, ...SIMULATION, ...PLANTS],
         },
       },
+      { test: { ...inNode, name: 'simulation', isolate: false, include: SIMULATION, exclude: IN_BROWSER } },
+      { test: { ...inNode, name: 'plants', isolate: false, include: PLANTS } },
       { test: { ...inNode, name: 'costs', include: COUNTING, env: { PEERLOOM_OWN_PROCESS: 'yes' } } },
       {
         plugins: [signaling(), modulesKept],

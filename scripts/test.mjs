@@ -15,21 +15,13 @@ import { ensureInstalled } from './setup.mjs';
 import { countLine, describeFailure, skipLines, strictly } from './test/results.mjs';
 import { listedAsSlow, playwright, vitest } from './test/runners.mjs';
 
-const SIMULATION = ['src/sim/', 'scripts/sim/'];
-const PLANTS = ['scripts/plants/'];
-
 /** Each returns its results. The numbers are minutes after which a runner of `npm test` counts as hung. */
 const PARTS = {
   checks: () => runChecks(),
   build: async () => [await build(), await tool('size', 'size-limit', [])],
-  unit: options =>
-    inVitest(
-      ['--project=!browser', ...[...SIMULATION, ...PLANTS].map(at => `--exclude=${at}**`)],
-      20,
-      options,
-    ),
-  simulation: options => inVitest(['--project=core', ...SIMULATION], 10, options),
-  plants: options => inVitest(['--project=core', ...PLANTS], 6, options),
+  unit: options => inVitest(['--project=core', '--project=costs'], 20, options),
+  simulation: options => inVitest(['--project=simulation'], 10, options),
+  plants: options => inVitest(['--project=plants'], 6, options),
   browser: options => inVitest(['--project=browser'], 30, options),
   // One worker for each core: a test's pages and server fill one.
   e2e: options => endToEnd('^(?!.*@alone)', ['--workers=100%'], 26, options),

@@ -113,7 +113,15 @@ class Binding extends Directive {
     const element = this.#element;
     this.#known = this.#stored.read();
     if (element.value === this.#known) return;
-    element.value = this.#known;
+    // Only the part that differs, so that a caret which rests in the field keeps its place.
+    const [old, text] = [element.value, this.#known];
+    const most = Math.min(old.length, text.length);
+    let [start, end] = [0, 0];
+    while (start < most && old[start] === text[start]) start++;
+    while (end < most - start && old.at(-1 - end) === text.at(-1 - end)) end++;
+    if (element.matches(':focus'))
+      element.setRangeText(text.slice(start, text.length - end), start, old.length - end);
+    else element.value = text;
     this.#grow();
   }
 

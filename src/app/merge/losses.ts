@@ -12,7 +12,7 @@ import type { MVSetOp } from '../../crdt/registers/messages.ts';
 import type { TreeOp } from '../../crdt/tree/messages.ts';
 import type { Value } from '../../crdt/value.ts';
 import { keyOf } from '../../ui/values.ts';
-import { isNoteOf } from '../documents/note-ids.ts';
+import { noteIdPrefix } from '../documents/note-ids.ts';
 import { noteIdOf } from '../documents/notes.ts';
 import { targetKey, type ReviewEntry, type Target } from '../documents/review.ts';
 import { isPartOf } from '../documents/is-part-of.ts';
@@ -55,7 +55,9 @@ export function lossesIn(logged: readonly LoggedEdit[], context: LogContext): re
   for (const edit of logged) edits.read(edit);
   return [
     ...[...edits.registers.values()].flatMap(register => overwritten(register, context)),
-    ...edits.deletions.flatMap(deletion => swallowed(deletion, edits.work, context)),
+    ...edits.deletions.flatMap(deletion =>
+      swallowed(deletion, edits.workOn(deletion.target.documentId), context),
+    ),
   ];
 }
 
@@ -80,10 +82,7 @@ function swallowed(deletion: Deletion, work: readonly Work[], context: LogContex
   const { id, target } = deletion;
   const { documentId, node } = target;
   if (documentId === undefined) return [];
-  const concurrent = work.filter(
-    one =>
-      areConcurrent(one, deletion) && (one.documentId === documentId || isNoteOf(one.documentId, documentId)),
-  );
+  const concurrent = work.filter(one => areConcurrent(one, deletion));
   if (concurrent.length === 0) return [];
   const tree = node && context.document(documentId).tree(node.tree);
   if (node !== undefined && tree?.spotOf(node.id) === undefined) return [];
@@ -99,11 +98,20 @@ function swallowed(deletion: Deletion, work: readonly Work[], context: LogContex
 class Edits {
   readonly registers = new Map<string, Register>();
   readonly deletions: Deletion[] = [];
-  readonly work: Work[] = [];
+  /** By the start of a document's id, which its notes share. */
+  readonly #work = new Map<string, Work[]>();
   readonly #catalogueId: DocumentId;
 
   constructor(catalogueId: DocumentId) {
     this.#catalogueId = catalogueId;
+  }
+
+  /** The work on a document and on its notes. */
+  workOn(documentId: DocumentId | undefined): Work[] {
+    const prefix = documentId === undefined ? '' : noteIdPrefix(documentId);
+    const work = this.#work.get(prefix) ?? [];
+    this.#work.set(prefix, work);
+    return work;
   }
 
   read({ documentId, entries, ...origin }: LoggedEdit): void {
@@ -114,7 +122,7 @@ class Edits {
       else if (entry.container.kind === treeKind.code) this.#readTree(entry, work);
       else readKeys(entry, work.keys);
     }
-    if (this.deletions.length === deletions) this.work.push(work);
+    if (this.deletions.length === deletions) this.workOn(documentId).push(work);
   }
 
   #readTree({ container, ops }: EditEntry, work: Work): void {
@@ -142,7 +150,7 @@ class Edits {
       if (target === undefined) continue;
       if (key === 'title') {
         this.#write(target, 'title', origin, op, value);
-        this.work.push({ ...origin, ...target, keys: new Set() });
+        this.workOn(target.documentId).push({ ...origin, ...target, keys: new Set() });
       } else if (key === 'removed' && value === true) this.deletions.push({ ...origin, id, target });
     }
   }

@@ -2,11 +2,11 @@
  * Background work in a space with several authors, whatever is on the screen: it puts what a merge
  * hid into Review, and keeps the copies of who owns which device. A separate chunk.
  */
-import type { DocumentId, ReplicaId } from '../../base/ids.ts';
+import type { BatchId, DocumentId, ReplicaId } from '../../base/ids.ts';
 import { personKeys } from '../../replica/group/person-keys.ts';
 import { personRecordsMax } from '../../replica/group/persons.ts';
 import { loggedEditsOf } from '../../replica/documents/concurrent-edits.ts';
-import { windowOf } from '../../replica/log/concurrent-batches.ts';
+import { windowOf, type Checkpoint } from '../../replica/log/concurrent-batches.ts';
 import { keepChoice, keptChoice } from '../../ui/kept-choice.ts';
 import { addToReview, closeEntry, readReview } from '../documents/review.ts';
 import { lossesIn } from '../merge/losses.ts';
@@ -28,8 +28,8 @@ export class Upkeep {
   readonly #session: Session;
   readonly #catalogueId: DocumentId;
   readonly #changed: () => void;
-  /** How many batches of each log have been searched. It is stored, so a reload misses none. */
-  #searched: ReadonlyMap<ReplicaId, number>;
+  /** What has been searched. It is stored, so a reload misses nothing. */
+  #searched: Checkpoint;
   #searchedLength = 0;
   #length = 0;
   #grownMs = 0;
@@ -42,7 +42,9 @@ export class Upkeep {
     this.#catalogueId = catalogueId;
     this.#changed = changed;
     this.persons = new PersonCopies(session.catalogue, session.spaceId);
-    this.#searched = new Map(JSON.parse(keptChoice(this.#searchedKey) ?? '[]') as [ReplicaId, number][]);
+    const stored = keptChoice(this.#searchedKey) ?? '[[], []]';
+    const [clock, frontier] = JSON.parse(stored) as [[ReplicaId, number][], BatchId[]];
+    this.#searched = { clock: new Map(clock), frontier };
   }
 
   get #searchedKey(): string {
@@ -68,16 +70,8 @@ export class Upkeep {
   #search(): boolean {
     const session = this.#session;
     const { replica, catalogue } = session;
-    const clock = new Map(replica.clock);
-    const searchedOf = (replicaId: ReplicaId): number => this.#searched.get(replicaId) ?? 0;
-    const count = [...clock].reduce((sum, [id, length]) => sum + Math.max(0, length - searchedOf(id)), 0);
-    if (count === 0) return true;
-    const window = windowOf(
-      replica.delivered,
-      replica.frontier,
-      count,
-      batch => batch.sequence >= searchedOf(batch.replicaId),
-    );
+    const now = { clock: new Map(replica.clock), frontier: [...replica.frontier] };
+    const window = windowOf(replica.delivered, now.clock, this.#searched);
     if (window === undefined) {
       replica.past();
       return false;
@@ -94,8 +88,8 @@ export class Upkeep {
     const open = new Set(openEntries(session, entries));
     for (const entry of entries)
       if (!open.has(entry)) catalogue.transact(document => closeEntry(document, entry));
-    this.#searched = clock;
-    keepChoice(this.#searchedKey, JSON.stringify([...clock]));
+    this.#searched = now;
+    keepChoice(this.#searchedKey, JSON.stringify([[...now.clock], now.frontier]));
     return true;
   }
 

@@ -1,41 +1,88 @@
 /**
  * Which delivered batches were written without knowing each other. A batch names its parents by
- * hash and carries no vector clock, so the clocks are computed here, and only for the end of the
- * log: back to a batch that everything after it builds on (a critical version; Gentle and
- * Kleppmann, "Collaborative Text Editing with Eg-walker", 2025, section 3.5).
+ * hash and carries no vector clock, so the clocks are computed here, and only for a window: the new
+ * batches, and the older ones that some of them did not know. Those are found as git finds a merge
+ * base, by walking back until everything left is a common ancestor.
  */
-import type { BatchId } from '../../base/ids.ts';
+import type { BatchId, ReplicaId } from '../../base/ids.ts';
 import type { Batch } from '../../sync/batch.ts';
 import type { Deliveries } from '../../sync/delivery-order.ts';
 
 const parentsOf = ({ previous, dependencies }: Batch): readonly BatchId[] =>
   previous === undefined ? dependencies : [previous, ...dependencies];
 
+/** A state of the log. */
+export interface Checkpoint {
+  readonly clock: ReadonlyMap<ReplicaId, number>;
+  readonly frontier: readonly BatchId[];
+}
+
 /**
- * The last `count` batches that satisfy `isNew`, and all that may be concurrent with one of them, in
- * the order of delivery. Undefined if memory lacks some.
+ * The batches that `clock` has beyond `since`, and all that are concurrent with an edit among them,
+ * in the order of delivery. Undefined if memory lacks some.
  */
 export function windowOf(
   delivered: Deliveries,
-  frontier: Iterable<BatchId>,
-  count: number,
-  isNew: (batch: Batch) => boolean,
+  clock: Checkpoint['clock'],
+  since: Checkpoint,
 ): readonly Batch[] | undefined {
+  const fresh = newBatches(delivered, clock, since.clock);
+  if (fresh === undefined) return undefined;
+  // Every new edit knows all that one of these knows. Each gets a bit.
+  const bits = new Map(firstEdits(fresh).map((id, at) => [id, 1n << BigInt(at)]));
+  const all = (1n << BigInt(bits.size)) - 1n;
+  if (all === 0n) return fresh;
+  const unseen = new Set(fresh.map(({ id }) => id));
+  /** For each batch that is still to come, the first edits that know it. */
+  const knownBy = new Map<BatchId, bigint>();
+  /** Those of them that may be concurrent with one. */
+  const open = new Set(since.frontier);
   const window: Batch[] = [];
-  const pending = new Set(frontier);
-  for (
-    let place = delivered.length - 1, left = count;
-    place >= 0 && (left > 0 || pending.size > 1);
-    place--
-  ) {
+  for (let place = delivered.length - 1; place >= 0 && unseen.size + open.size > 0; place--) {
     const batch = delivered.at(place);
     if (batch === undefined) return undefined;
-    if (isNew(batch)) left--;
-    pending.delete(batch.id);
-    for (const parent of parentsOf(batch)) pending.add(parent);
-    window.push(batch);
+    const { id } = batch;
+    const mask = (knownBy.get(id) ?? 0n) | (bits.get(id) ?? 0n);
+    const isOpen = open.delete(id) && mask !== all;
+    if (unseen.delete(id) || isOpen) window.push(batch);
+    knownBy.delete(id);
+    for (const parent of parentsOf(batch)) {
+      const known = (knownBy.get(parent) ?? 0n) | mask;
+      knownBy.set(parent, known);
+      if (known === all) open.delete(parent);
+      else if (isOpen) open.add(parent);
+    }
   }
   return window.reverse();
+}
+
+function newBatches(
+  delivered: Deliveries,
+  clock: Checkpoint['clock'],
+  before: Checkpoint['clock'],
+): Batch[] | undefined {
+  const count = [...clock].reduce(
+    (sum, [id, length]) => sum + Math.max(0, length - (before.get(id) ?? 0)),
+    0,
+  );
+  const fresh: Batch[] = [];
+  for (let place = delivered.length - 1; place >= 0 && fresh.length < count; place--) {
+    const batch = delivered.at(place);
+    if (batch === undefined) return undefined;
+    if (batch.sequence >= (before.get(batch.replicaId) ?? 0)) fresh.push(batch);
+  }
+  return fresh.reverse();
+}
+
+/** The batches with operations that build on no other such batch among these. */
+function firstEdits(batches: readonly Batch[]): BatchId[] {
+  const edited = new Set<BatchId>();
+  return batches.flatMap(batch => {
+    const followsEdit = parentsOf(batch).some(parent => edited.has(parent));
+    const isEdit = batch.body.type === 'operations';
+    if (isEdit || followsEdit) edited.add(batch.id);
+    return isEdit && !followsEdit ? [batch.id] : [];
+  });
 }
 
 /** A batch's position in a chain of batches, and how much of each chain it builds on. */

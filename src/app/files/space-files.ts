@@ -6,14 +6,12 @@ import type { SpaceKeys } from '../../base/space-keys.ts';
 import type { ReadonlyVectorClock } from '../../clocks/vector-clock.ts';
 import { openBackup, sealBackup } from '../../space/backup/sealed-backup.ts';
 import { readWholeLog } from '../../space/backup/whole-log.ts';
-import { takeBackup } from '../../space/backup/take-backup.ts';
+import { locksIn, takeBackup, type Backup } from '../../space/backup/take-backup.ts';
 import type { Effect } from '../../replica/effects.ts';
 import type { Replica } from '../../replica/replica.ts';
 import { nobleCrypto } from '../../sync/crypto.ts';
 import type { SpaceShelf, TakenFile } from '../session/space-session.ts';
 import type { Locks } from '../../space/locks/locks.ts';
-import type { Backup } from '../../sync/backup.ts';
-import { decodeBatch, recordKinds } from '../../sync/batch.ts';
 
 /** After this long without progress, the rest is not going to be delivered. */
 const patienceMs = 5000;
@@ -78,14 +76,10 @@ export async function takeFile(
 }
 
 /** Hands the locks in a file to the device. Resolves with whether it has another key by them. */
-async function follow(files: () => SpaceFiles, { batches }: Backup): Promise<boolean> {
+async function follow(files: () => SpaceFiles, backup: Backup): Promise<boolean> {
   const { keys, run } = files();
   const locks = await files().locks();
-  for (const bytes of batches) {
-    const batch = decodeBatch(nobleCrypto, bytes);
-    const body = batch.ok ? batch.value.body : undefined;
-    if (body?.type === 'record' && body.kind === recordKinds.lock) run([{ type: 'lock-came', bytes }]);
-  }
+  for (const bytes of locksIn(nobleCrypto, backup)) run([{ type: 'lock-came', bytes }]);
   await pause();
   // An offer waits for the person's answer.
   await until(() => !locks.state.isMoving && locks.state.offer === undefined);

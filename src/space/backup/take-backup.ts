@@ -7,6 +7,9 @@ import type { SpaceKeys } from '../../base/space-keys.ts';
 import { countAhead, covers, type ReadonlyVectorClock } from '../../clocks/vector-clock.ts';
 import { isSealedWith, openBackup, type BackupRefusal } from './sealed-backup.ts';
 import type { Backup } from '../../sync/backup.ts';
+import { decodeBatch, recordKinds } from '../../sync/batch.ts';
+
+export type { Backup };
 
 /** How many batches the replica gets at once, each of at most 512 KiB. */
 const batchesAtOnce = 8;
@@ -77,3 +80,12 @@ export async function takeBackup<Effects>(
 }
 
 const pause = () => new Promise(resolve => setTimeout(resolve, 10));
+
+/** The batches of a backup that are locks. */
+export function locksIn(crypto: Crypto, { batches }: Backup): Uint8Array[] {
+  return batches.filter(bytes => {
+    const batch = decodeBatch(crypto, bytes);
+    const body = batch.ok ? batch.value.body : undefined;
+    return body?.type === 'record' && body.kind === recordKinds.lock;
+  });
+}

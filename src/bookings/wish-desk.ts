@@ -157,8 +157,10 @@ export class WishDesk {
     /** Places for which an earlier wish is to be decided first. */
     const before = new Set<string>();
     const wishes = sheet.wishes ?? readWishes(document, documentId).toSorted(earlier);
-    const placeBefore = ({ name, isWithdrawn }: Wish): number | undefined =>
-      isWithdrawn || client.wish(name) !== undefined ? undefined : this.#asker.placeBefore?.(name);
+    const placeBefore = ({ name, isWithdrawn }: Wish): number | undefined => {
+      const had = isWithdrawn ? undefined : this.#asker.placeBefore?.(name);
+      return had === undefined || client.wish(name) !== undefined ? undefined : had;
+    };
     /** Resources of which an earlier epoch's bookings are still to be taken over. */
     const inherited = new Set(
       wishes.flatMap(wish => {

@@ -158,13 +158,13 @@ module.exports = {
       'space/vault',
       [
         src('base', 'vault', 'net/webrtc', 'space/backup'),
-        '^src/(net/transport|sync/crypto|clocks/vector-clock|replica/locks/gate)\\.ts$',
+        '^src/(net/transport|sync/crypto|clocks/vector-clock|replica/locks/gate|space/until)\\.ts$',
       ],
       'How a device meets its vault, in a tab and in Node: the rules of src/vault on the mesh.',
     ),
     mayImport(
       'space/backup',
-      [src('base'), '^src/(sync/backup|sync/batch|clocks/vector-clock)\\.ts$'],
+      [src('base'), '^src/(sync/backup|sync/batch|clocks/vector-clock|space/until)\\.ts$'],
       'Backups are sealed and opened the same way in a tab and in Node.',
     ),
     mayImport(

@@ -35,7 +35,7 @@ test('[PEER4] a space goes into a file and out of it again, and an import merges
   const file = join(root, 'space.peerloom');
   const ana = await opened('ana');
   await write(ana, ...Array.from({ length: 30 }, (_, n) => `Line ${String(n)}.\n`));
-  await exportTo(file, ana.keys, ana.replica);
+  await exportTo(file, ana.keys, ana.driver);
 
   const bo = await opened('bo');
   await write(bo, 'Bo was here.\n');
@@ -50,7 +50,7 @@ test('[PEER4] a space goes into a file and out of it again, and an import merges
   expect(await importFrom(file, bo.keys, bo.replica, bo.driver)).toEqual({ ok: true, added: 0 });
 
   // And back: then both are equal, down to the ids.
-  await exportTo(file, bo.keys, bo.replica);
+  await exportTo(file, bo.keys, bo.driver);
   expect((await importFrom(file, ana.keys, ana.replica, ana.driver)).ok).toBe(true);
   expect(textOf(ana)).toBe(textOf(bo));
   expect(ana.replica.durableClock).toEqual(bo.replica.durableClock);
@@ -71,7 +71,7 @@ test('[PEER4] selected changes carry by hand what one side lacks, and refused pa
   const file = join(root, 'some.peerloom');
   writeFileSync(file, await sealBackup(nobleCrypto, ana.keys.storage, backup));
   const whole = join(root, 'whole.peerloom');
-  await exportTo(whole, ana.keys, ana.replica);
+  await exportTo(whole, ana.keys, ana.driver);
   await ana.close();
   const bo = await opened('dee');
   // What these changes build on is missing until the rest arrives.
@@ -86,7 +86,7 @@ test('[PEER4] a file that was changed, cut, reassembled or made for another spac
   const ana = await opened('eve');
   await write(ana, 'x'.repeat(200_000));
   const file = join(root, 'hostile.peerloom');
-  await exportTo(file, ana.keys, ana.replica);
+  await exportTo(file, ana.keys, ana.driver);
   const { storage } = ana.keys;
   await ana.close();
   const bytes = new Uint8Array(readFileSync(file));

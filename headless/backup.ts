@@ -15,11 +15,12 @@ import { takeBackup, type Taken } from '../src/space/backup/take-backup.ts';
 const patienceMs = 10_000;
 
 /**
- * `replica` must be idle. The file is written whole or not at all. Resolves with the number of
+ * The replica must be idle. The file is written whole or not at all. Resolves with the number of
  * batches in it.
  */
-export async function exportTo(file: string, keys: SpaceKeys, replica: Replica): Promise<number> {
-  await readWholeLog(replica);
+export async function exportTo(file: string, keys: SpaceKeys, driver: NodeDriver): Promise<number> {
+  const { replica } = driver;
+  await readWholeLog(driver, replica);
   const batches = [...replica.batchesBeyond(new Map())];
   const backup = { spaceId: keys.spaceId, since: new Map(), clock: replica.durableClock, batches };
   const sealed = await sealBackup(nobleCrypto, keys.storage, backup);
@@ -43,6 +44,7 @@ export async function importFrom(
 ): Promise<Taken> {
   return takeBackup(nobleCrypto, keys, await readFile(file), {
     replica,
+    driver,
     run: effects => driver.run(effects),
     patienceMs,
   });

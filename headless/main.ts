@@ -84,9 +84,9 @@ async function withFile(options: PeerOptions, { to, path }: NonNullable<PeerOpti
   await peer.close();
   await endNodeWebRtc();
 }
-async function exported({ keys, replica }: AlwaysOn, path: string): Promise<void> {
+async function exported({ keys, driver }: AlwaysOn, path: string): Promise<void> {
   const { exportTo } = await import('./backup.ts');
-  say(`Wrote ${await exportTo(path, keys, replica)} changes to ${path}.`);
+  say(`Wrote ${await exportTo(path, keys, driver)} changes to ${path}.`);
 }
 async function imported({ keys, replica, driver }: AlwaysOn, path: string): Promise<void> {
   const { importFrom } = await import('./backup.ts');

@@ -54,9 +54,9 @@ export class Laptop {
 
   get space(): KeptSpace {
     const { replica, driver } = this.#member;
-    const taking = { replica, run: driver.run.bind(driver), patienceMs: 30_000 };
+    const taking = { replica, driver, run: driver.run.bind(driver), patienceMs: 30_000 };
     return {
-      ...{ keys: this.keys, device: this.device, replica },
+      ...{ keys: this.keys, device: this.device, replica, driver },
       take: sealed => takeBackup(nobleCrypto, this.keys, sealed, taking),
       entry: { get: () => this.entry, set: value => (this.entry = value) },
       notes: { get: () => this.notes, set: changed => (this.notes = { ...this.notes, ...changed }) },

@@ -12,12 +12,14 @@ import type { Replica } from '../../replica/replica.ts';
 import { nobleCrypto } from '../../sync/crypto.ts';
 import type { SpaceShelf, TakenFile } from '../session/space-session.ts';
 import type { Locks } from '../../space/locks/locks.ts';
+import { until, type Watched } from '../../space/until.ts';
 
 /** After this long without progress, the rest is not going to be delivered. */
 const patienceMs = 5000;
 
 export interface SpaceFiles {
   readonly replica: Replica;
+  readonly driver: Watched;
   readonly keys: SpaceKeys;
   readonly run: (effects: readonly Effect[]) => void;
   /** The space's locks, once their code is loaded. */
@@ -28,8 +30,11 @@ export interface SpaceFiles {
 }
 
 /** What the disk has beyond `since`. */
-export async function toFile({ replica, keys }: SpaceFiles, since: ReadonlyVectorClock): Promise<Blob> {
-  await readWholeLog(replica);
+export async function toFile(
+  { driver, replica, keys }: SpaceFiles,
+  since: ReadonlyVectorClock,
+): Promise<Blob> {
+  await readWholeLog(driver, replica);
   const clock = new Map(replica.durableClock);
   const batches = [...replica.batchesBeyond(since)];
   const backup = { spaceId: keys.spaceId, since, clock, batches };
@@ -42,7 +47,11 @@ export async function toBackup(files: SpaceFiles): Promise<Blob> {
   const { replica } = files;
   // Under a lock, the link that is saved with the file lets a device write only if the file has its record.
   if (replica.gate !== undefined) (await files.locks()).link('edit');
-  await until(() => replica.status().keeping.type !== 'keeping', patienceMs);
+  await until(
+    files.driver,
+    () => replica.status().keeping.type !== 'keeping',
+    AbortSignal.timeout(patienceMs),
+  );
   return toFile(files, new Map());
 }
 
@@ -55,12 +64,13 @@ export async function takeFile(
   file: Blob,
   linkKey?: Uint8Array,
 ): Promise<TakenFile> {
-  await until(() => files().replica.verification.type !== 'reading');
-  const { replica, keys, run, restored } = files();
+  await until(files().driver, () => files().replica.verification.type !== 'reading');
+  const { driver, replica, keys, run, restored } = files();
   const bytes = new Uint8Array(await file.arrayBuffer());
   let opened: Backup | undefined;
   const taken = await takeBackup(nobleCrypto, keys, bytes, {
     replica,
+    driver,
     run,
     patienceMs,
     opened: backup => (opened = backup),
@@ -80,13 +90,9 @@ async function follow(files: () => SpaceFiles, backup: Backup): Promise<boolean>
   const { keys, run } = files();
   const locks = await files().locks();
   for (const bytes of locksIn(nobleCrypto, backup)) run([{ type: 'lock-came', bytes }]);
-  await pause();
+  // The locks act on what they have heard in a later task.
+  await new Promise(resolve => setTimeout(resolve, 10));
   // An offer waits for the person's answer.
-  await until(() => !locks.state.isMoving && locks.state.offer === undefined);
+  await until(files().driver, () => !locks.state.isMoving && locks.state.offer === undefined);
   return files().keys !== keys;
 }
-
-async function until(holds: () => boolean, withinMs = Infinity): Promise<void> {
-  for (const endMs = performance.now() + withinMs; !holds() && performance.now() < endMs;) await pause();
-}
-const pause = () => new Promise(resolve => setTimeout(resolve, 10));

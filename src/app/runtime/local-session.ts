@@ -48,6 +48,7 @@ import { NetworkLevers } from './network-levers.ts';
 import { load } from '../chunks.ts';
 import { Seen } from './seen.ts';
 import type { Upkeep } from './upkeep.ts';
+import type { Watched } from '../../space/until.ts';
 
 /** Changes of status gather for this long before the screens hear of them: too short to be seen. */
 const statusSoonMs = 60;
@@ -181,6 +182,7 @@ export class LocalSession implements SpaceSession {
         const { replica: asker, keys } = this;
         return {
           replica: asker,
+          driver: this.#driver,
           keys,
           shelf: this.shelf,
           run: effects => asker === this.replica && this.#driver.run(effects),
@@ -296,6 +298,10 @@ export class LocalSession implements SpaceSession {
   /** A lock replaces it. */
   get replica(): Replica {
     return this.#driver.replica;
+  }
+  /** For waiting on the replica. */
+  get driver(): Watched {
+    return this.#driver;
   }
   /** A lock replaces them. */
   get keys(): SpaceKeys {

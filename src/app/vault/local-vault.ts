@@ -45,7 +45,7 @@ import { words } from './words.ts';
 const lookEveryMs = 2000;
 
 type Session = SpaceSession &
-  Pick<KeptSpace, 'replica' | 'keys'> & { readonly lazyLocks: { reread(): Promise<void> } };
+  Pick<KeptSpace, 'replica' | 'keys' | 'driver'> & { readonly lazyLocks: { reread(): Promise<void> } };
 
 const vaults = new WeakMap<SpaceSession, VaultSession>();
 
@@ -84,6 +84,7 @@ class LocalVault implements VaultSession {
       get replica() {
         return session.replica;
       },
+      driver: session.driver,
       device,
       notes: this.#notes,
       isKeyReplaced: async () => {

@@ -8,6 +8,7 @@ import { countAhead, covers, type ReadonlyVectorClock } from '../../clocks/vecto
 import { isSealedWith, openBackup, type BackupRefusal } from './sealed-backup.ts';
 import type { Backup } from '../../sync/backup.ts';
 import { decodeBatch, recordKinds } from '../../sync/batch.ts';
+import { until, type Watched } from '../until.ts';
 
 export type { Backup };
 
@@ -29,6 +30,7 @@ export interface Taking<Effects> {
     takeRecords(batches: readonly Uint8Array[]): Effects;
     take(batches: readonly Uint8Array[]): Effects;
   };
+  readonly driver: Watched;
   readonly run: (effects: Effects) => void;
   /** After this long without any progress, the rest will not be delivered. */
   readonly patienceMs: number;
@@ -52,7 +54,7 @@ export async function takeBackup<Effects>(
   crypto: Crypto,
   keys: SpaceKeys,
   bytes: Uint8Array<ArrayBuffer>,
-  { replica, run, patienceMs, opened: onOpened }: Taking<Effects>,
+  { replica, driver, run, patienceMs, opened: onOpened }: Taking<Effects>,
 ): Promise<Taken> {
   const older = replica.gate?.olderKeys().find(key => isSealedWith(crypto, key, bytes));
   const opened = await openBackup(crypto, older ?? keys.storage, bytes);
@@ -64,22 +66,18 @@ export async function takeBackup<Effects>(
   run(replica.takeRecords(batches));
   for (let at = 0; at < batches.length; at += batchesAtOnce) {
     run(replica.take(batches.slice(at, at + batchesAtOnce)));
-    while (replica.held.verifyingBytes >= verifyingBytesLow) await pause();
+    if (!(await until(driver, () => replica.held.verifyingBytes < verifyingBytesLow))) break;
   }
-  let reached = -1;
-  for (let sinceMs = performance.now(); performance.now() - sinceMs < patienceMs;) {
-    if (covers(replica.durableClock, clock)) break;
-    const now = countAhead(replica.durableClock, new Map());
-    if (now !== reached) [reached, sinceMs] = [now, performance.now()];
-    await pause();
+  const stored = (): number => countAhead(replica.durableClock, before);
+  while (!covers(replica.durableClock, clock)) {
+    const reached = stored();
+    if (!(await until(driver, () => stored() > reached, AbortSignal.timeout(patienceMs)))) break;
   }
-  const added = countAhead(replica.durableClock, before);
+  const added = stored();
   return covers(replica.durableClock, clock)
     ? { ok: true, added }
     : { ok: false, reason: 'incomplete', added };
 }
-
-const pause = () => new Promise(resolve => setTimeout(resolve, 10));
 
 /** The batches of a backup that are locks. */
 export function locksIn(crypto: Crypto, { batches }: Backup): Uint8Array[] {

@@ -1,6 +1,7 @@
 /**
  * Prepares a log for copying to a file: memory has dropped most of it, and the disk gives it back.
  */
+import { until, type Watched } from '../until.ts';
 
 /** The disk does not give it back. */
 export class UnreadableLog extends Error {
@@ -11,11 +12,11 @@ export class UnreadableLog extends Error {
  * Resolves once everything that there is can be copied. This does not include what is damaged on
  * the disk and nobody has sent again.
  */
-export async function readWholeLog(replica: {
-  past(): 'here' | 'reading' | 'damaged' | 'failed';
-}): Promise<void> {
-  for (let past = replica.past(); past !== 'here' && past !== 'damaged'; past = replica.past()) {
-    if (past === 'failed') throw new UnreadableLog('the disk does not give back what it holds');
-    await new Promise(resolve => setTimeout(resolve, 10));
-  }
+export async function readWholeLog(
+  driver: Watched,
+  replica: { past(): 'here' | 'reading' | 'damaged' | 'failed' },
+): Promise<void> {
+  const isRead = await until(driver, () => replica.past() !== 'reading');
+  if (!isRead || replica.past() === 'failed')
+    throw new UnreadableLog('the disk does not give back what it holds');
 }

@@ -156,7 +156,7 @@ test('[LOCK13] [LOCK15] [LOCK18] a space of the first release takes a first lock
   const [old, fresh] = [await offline('Ana', link), await offline('Fresh', newLink)];
   const catalogue = old.replica.document(catalogueIdOf(nobleCrypto, old.keys.spaceId));
   expect(catalogue.map('documents').map(lockNote).get('title')).toContain('Reload');
-  await exportTo(join(folder, 'new.peerloom'), old.keys, old.replica);
+  await exportTo(join(folder, 'new.peerloom'), old.keys, old.driver);
   for (const file of [join(folder, 'new.peerloom'), join(released, 'space.peerloom')])
     expect(await importFrom(file, fresh.keys, fresh.replica, fresh.driver)).toMatchObject({ ok: true });
   expect(fresh.replica.clock.size).toBe(old.replica.clock.size + 1);

@@ -180,7 +180,7 @@ export class SpaceLocks implements Locks {
 
   async candidates(): Promise<Candidate[]> {
     const { replica } = this.#host.driver;
-    await readWholeLog(replica);
+    await readWholeLog(this.#host.driver, replica);
     return candidatesIn(replica, this.#held.spaceId, this.state.links);
   }
 
@@ -188,7 +188,7 @@ export class SpaceLocks implements Locks {
     const { driver, device } = this.#host;
     const held = this.#held;
     const { replica } = driver;
-    const isRead = await readWholeLog(replica).then(
+    const isRead = await readWholeLog(driver, replica).then(
       () => true,
       () => false,
     );

@@ -20,6 +20,7 @@ import { fetchFiles, type Take } from './fetch.ts';
 import type { Network, Signer } from './room.ts';
 import { Visit, VisitFailed } from './visit.ts';
 import type { Gate } from '../../replica/locks/gate.ts';
+import { until, type Watched } from '../until.ts';
 
 /** How long the device's own disk may take for an entry. */
 const keptWithinMs = 30_000;
@@ -48,6 +49,7 @@ export interface KeptSpace {
     past(): 'here' | 'reading' | 'damaged' | 'failed';
     batchesBeyond(clock: ReadonlyVectorClock): Iterable<Uint8Array>;
   };
+  readonly driver: Watched;
   readonly take: Take;
   /** Whether another tab has given the device a new key since this one last looked (LOCK19). */
   readonly isKeyReplaced?: () => Promise<boolean>;
@@ -186,17 +188,12 @@ async function keepEntry(space: KeptSpace, entry: Entry): Promise<void> {
 }
 
 /** Resolves once the disk has everything that was written here until now. */
-async function kept({ replica }: KeptSpace): Promise<void> {
-  const untilMs = performance.now() + keptWithinMs;
-  const until = async (holds: () => boolean): Promise<void> => {
-    while (!holds()) {
-      if (performance.now() > untilMs) throw new KeeperStopped('not-kept');
-      await new Promise(resolve => setTimeout(resolve, 10));
-    }
-  };
-  await until(() => !replica.isBatching);
+async function kept({ driver, replica }: KeptSpace): Promise<void> {
+  const signal = AbortSignal.timeout(keptWithinMs);
+  const isBatched = await until(driver, () => !replica.isBatching, signal);
   const written = replica.clock.get(replica.replicaId) ?? 0;
-  await until(() => (replica.durableClock.get(replica.replicaId) ?? 0) >= written);
+  const isStored = (): boolean => (replica.durableClock.get(replica.replicaId) ?? 0) >= written;
+  if (!isBatched || !(await until(driver, isStored, signal))) throw new KeeperStopped('not-kept');
 }
 
 async function fill(space: KeptSpace, visit: Visit): Promise<Listing> {
@@ -265,7 +262,7 @@ async function batchesSince(space: KeptSpace, since: ReadonlyVectorClock) {
   const now = () => ({ own: holdingOf(space), batches: [...replica.batchesBeyond(since)] });
   const atHand = now();
   if (atHand.batches.length === countAhead(atHand.own.clock, since)) return atHand;
-  await readWholeLog(replica);
+  await readWholeLog(space.driver, replica);
   // A file with holes must not take the place of one without.
   if (replica.past() === 'damaged') throw new UnreadableLog('a part of the log is damaged');
   return now();

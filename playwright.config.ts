@@ -7,6 +7,9 @@ import { fileURLToPath } from 'node:url';
 import { defineConfig } from '@playwright/test';
 import { shellLaunch, wholeLaunch } from './scripts/chromium.mjs';
 
+// Without a UTF-8 locale, Chromium on Linux leaves out files whose names are not ASCII.
+if (process.platform === 'linux') process.env.LANG ??= 'C.UTF-8';
+
 const whole = { name: 'chromium', use: { launchOptions: wholeLaunch() } };
 const shell = shellLaunch();
 const tagged = /@slow|@alone/;

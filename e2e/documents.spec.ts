@@ -183,6 +183,7 @@ test('votes given apart are all counted, a changed mind once; what is counted on
   }
   await ana.page.getByRole('button', { name: 'Poll options' }).click();
   await ana.page.getByRole('menuitem', { name: 'Use counters' }).click();
+  await ana.page.getByRole('button', { name: 'Change them' }).click();
   await expect(bo.page.getByRole('button', { name: 'One more: North' })).toBeVisible();
   await bo.switchNetwork(false);
   for (const { page } of [ana, bo]) {

@@ -34,7 +34,8 @@ export class Keys {
         expect(await this.#seen(), `one sees that ${target.toString()} has the focus`).toBe(true);
         return;
       }
-      if (await this.page.locator('.cm-content:focus').isVisible()) await this.page.keyboard.press('Escape');
+      if (await this.page.locator('ws-page .cm-content:focus').isVisible())
+        await this.page.keyboard.press('Escape');
       await this.page.keyboard.press(back ? 'Shift+Tab' : 'Tab');
     }
     throw new Error(`${target.toString()} is not reached by Tab`);

@@ -56,6 +56,8 @@ export class WsNote extends LitElement {
       state: EditorState.create({ doc: page.text(), extensions: [extensions, boundTo(page), undoOf(page)] }),
       dispatchTransactions: reportTo(page),
     });
+    // Escape closes the dialog around a note, so it cannot also be the way out of the editor.
+    view.setTabFocusMode(true);
     let isEdited = false;
     let isDue = false;
     // Settling and mirroring may edit the text, which the editor does not allow during its update.

@@ -28,6 +28,8 @@ export class MergeWatch {
   readonly #replica: Pick<Replica, 'replicaId' | 'delivered' | 'past'>;
   #parted: { readonly fork: number; readonly wallMs: number } | undefined;
   #back: { readonly sinceMs: number; readonly wallMs: number } | undefined;
+  /** Since `#parted`, a peer has had exactly what this tab had. */
+  #wasLevel = false;
   #grown = { count: 0, atMs: 0 };
 
   constructor(replica: Pick<Replica, 'replicaId' | 'delivered' | 'past'>) {
@@ -36,14 +38,20 @@ export class MergeWatch {
 
   /** Call it whenever the status may have changed, and now and then. True: there is a new merge. */
   note({ pill, peers }: Pick<SyncStatus, 'pill' | 'peers'>, nowMs: number, wallMs: number): boolean {
-    const { delivered, replicaId } = this.#replica;
+    const { delivered } = this.#replica;
     if (pill.type === 'offline' || pill.type === 'alone') {
+      // A short meeting ends the stretch before it too, if it brought all and there was nothing to merge.
+      if (this.#wasLevel && this.#divergence() === undefined) this.#parted = undefined;
+      this.#wasLevel = false;
       this.#parted ??= { fork: delivered.length, wallMs };
       this.#back = undefined;
       return false;
     }
     if (pill.type !== 'together' || this.#parted === undefined) return false;
-    const { fork, wallMs: partedMs } = this.#parted;
+    const { wallMs: partedMs } = this.#parted;
+    this.#wasLevel ||= peers.some(
+      ({ state, ahead, behind }) => state === 'connected' && ahead + behind === 0,
+    );
     this.#back ??= { sinceMs: nowMs, wallMs };
     if (delivered.length !== this.#grown.count) this.#grown = { count: delivered.length, atMs: nowMs };
     const backMs = nowMs - this.#back.sinceMs;
@@ -54,12 +62,18 @@ export class MergeWatch {
     // The screens that hear of a merge compare the whole past.
     if (this.#replica.past() !== 'here') return false;
     const joinedMs = this.#back.wallMs;
-    this.#parted = undefined;
-    this.#back = undefined;
-    if (joinedMs - partedMs < apartMinMs) return false;
-    const lanes = divergenceSince(delivered, fork, batch => batch.replicaId === replicaId);
-    if (lanes.mine.length === 0 || lanes.theirs.length === 0) return false;
+    const lanes = this.#divergence();
+    this.#parted = this.#back = undefined;
+    this.#wasLevel = false;
+    if (joinedMs - partedMs < apartMinMs || lanes === undefined) return false;
     this.merge = { lanes, partedMs, joinedMs };
     return true;
+  }
+
+  /** Undefined unless both sides have written since they parted. */
+  #divergence(): Divergence | undefined {
+    const { delivered, replicaId } = this.#replica;
+    const lanes = divergenceSince(delivered, this.#parted?.fork ?? 0, batch => batch.replicaId === replicaId);
+    return lanes.mine.length === 0 || lanes.theirs.length === 0 ? undefined : lanes;
   }
 }

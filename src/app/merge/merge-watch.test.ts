@@ -1,0 +1,32 @@
+import { expect, test } from 'vitest';
+import { Line } from '../../replica/line.testing.ts';
+import { onlyHere, peer } from '../testing/plain-status.ts';
+import { MergeWatch } from './merge-watch.ts';
+
+test('a stretch apart that begins right after a first meeting is noticed', () => {
+  const line = new Line(5);
+  const [ana, bo] = line.ends;
+  const watch = new MergeWatch(ana.replica);
+  const alone = (atMs: number) => watch.note({ pill: onlyHere, peers: [] }, atMs, atMs);
+  const pill = { type: 'together', holding: 2, known: 2, keeping: false, signaling: 'connected' } as const;
+  const together = (atMs: number) =>
+    watch.note({ pill, peers: [{ ...peer(1), ahead: 0, behind: 0 }] }, atMs, atMs);
+  const meet = (length: number): void => {
+    line.connect();
+    line.roundTripsUntil(() => line.ends.every(end => end.text().length === length));
+    line.disconnect();
+  };
+  alone(0);
+  ana.type('a');
+  meet(1);
+  together(10_000);
+  alone(10_500);
+  ana.type('b');
+  bo.type('c');
+  meet(3);
+  expect([together(20_000), together(22_000)]).toEqual([false, true]);
+  expect(watch.merge).toMatchObject({
+    partedMs: 10_500,
+    lanes: { mine: { length: 1 }, theirs: { length: 1 } },
+  });
+});

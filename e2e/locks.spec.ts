@@ -204,11 +204,10 @@ test(
     const typing = bo.page.evaluate(async () => {
       const { session } = globalThis.peerloom ?? {};
       let typed = '';
-      for (
-        let after = 0;
-        session !== undefined && after < 10;
-        after += Number(session.lockState()?.lock !== undefined)
-      ) {
+      // A tab reconnects in a pause, and on a busy machine 50 ms are none.
+      const hasHeard = () =>
+        session?.lockState()?.isMoving === true || session?.lockState()?.lock !== undefined;
+      for (let after = 0; session !== undefined && after < 10; after += Number(hasHeard())) {
         const at = session.page.text().length;
         session.page.replace(at, at, 'b');
         typed += 'b';

@@ -28,7 +28,7 @@ const later = [
   [
     'what those screens share: fields, notes, undo, and who wrote what',
     /^(?:editing|edits|field|items|notes|open-entries|review|signatures|takes-lists|upkeep)-/,
-    21,
+    22,
   ],
   ['search, with its Worker, at the first one', /^(?:search\.worker|space-search)-/, 12],
   [

@@ -1,13 +1,14 @@
 import { expect, test } from 'vitest';
 import { Line } from '../../replica/line.testing.ts';
-import { onlyHere, peer } from '../testing/plain-status.ts';
+import { peer } from '../testing/plain-status.ts';
 import { MergeWatch } from './merge-watch.ts';
 
 test('a stretch apart that begins right after a first meeting is noticed', () => {
   const line = new Line(5);
   const [ana, bo] = line.ends;
   const watch = new MergeWatch(ana.replica);
-  const alone = (atMs: number) => watch.note({ pill: onlyHere, peers: [] }, atMs, atMs);
+  const alone = (atMs: number) =>
+    watch.note({ pill: { type: 'offline', changes: 0 }, peers: [] }, atMs, atMs);
   const pill = { type: 'together', holding: 2, known: 2, keeping: false, signaling: 'connected' } as const;
   const together = (atMs: number) =>
     watch.note({ pill, peers: [{ ...peer(1), ahead: 0, behind: 0 }] }, atMs, atMs);

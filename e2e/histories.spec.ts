@@ -7,6 +7,7 @@ import { casModel } from '../src/sim/histories/models/compare-and-set.ts';
 import { bookers, errorsOf, five, sidesOf, split } from './booking.ts';
 import { historyOf, stop, toldTo, work } from './recorded.ts';
 import { expect, test } from './test.ts';
+import type { ReplicaId } from '../src/base/ids.ts';
 
 test(
   'what five tabs booked and swapped, through a cut and the kill of the leader, can have happened one after the other; with one booking confirmed twice it cannot',
@@ -15,7 +16,16 @@ test(
     const all = await bookers(browser, server.url, five, { voters: 3 });
     const [[ana, bo], [cleo, dev, eli]] = await sidesOf(all);
     const working = [bo, cleo, dev, eli].map((one, n) => work(one, 'bcde'.charAt(n)));
-    await split([ana, bo], [cleo, dev, eli], true);
+    // At once, not switch by switch: in between, the leader would replace a voter that it has lost.
+    const others = await Promise.all([cleo, dev, eli].map(({ writer }) => writer.replicaId()));
+    await Promise.all(
+      [ana, bo].map(({ page }) =>
+        page.evaluate(
+          ids => ids.forEach(id => globalThis.peerloom?.session.setLink(id, false)),
+          others as ReplicaId[],
+        ),
+      ),
+    );
     await expect
       .poll(() => cleo.leads().then(async leads => leads || (await dev.leads()) || eli.leads()))
       .toBe(true);

@@ -99,6 +99,11 @@ async function runParts(names, options) {
 const startedMs = performance.now();
 try {
   const options = readOptions();
+  // `PEERLOOM_SEED=all npm test` is the older spelling of `npm run test:all`.
+  if (process.env.PEERLOOM_SEED === 'all') {
+    options.all = true;
+    delete process.env.PEERLOOM_SEED;
+  }
   if (options.all) process.env.PEERLOOM_FULL_RUN = 'yes';
   say(`Seed ${commitSeed()}`);
   await ensureInstalled();

@@ -297,9 +297,9 @@ module.exports = {
         src('base', 'clocks', 'crdt', 'membership', 'consensus', 'sync', 'net', 'storage', 'replica', 'sim'),
         // What the app does for bookings, and what it tells people: the Lab has no words of its own for that.
         src('experiment', 'bookings'),
-        '^src/ui/pill-words\\.ts$',
+        '^src/(ui/pill-words|loom/timeline)\\.ts$',
       ],
-      'The Lab plays the production code on the simulator, and adds no protocol of its own.',
+      'The Lab runs the production code on the simulator.',
       { pathNot: [TEST, '^src/lab/page/'] },
     ),
     mayImport(
@@ -310,7 +310,7 @@ module.exports = {
         src('base', 'ui', 'experiment', 'loom'),
         '^src/replica/documents/changes-between\\.ts$',
         LIT,
-        '^virtual:lab-(recordings|workers)$',
+        '^virtual:lab-(catalogue|workers)$',
       ],
       'The page reads recordings: what it knows of a world came out of the Worker.',
     ),

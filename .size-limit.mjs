@@ -79,6 +79,9 @@ const isWorld = name => /^lab-(?:worker|world)-/.test(name);
 const isPlanted = name => name.startsWith('lab-bug-');
 /** Further engines, loaded with the first experiment that names one. */
 const isGroup = name => name.startsWith('lab-group-worker-');
+/** A story is loaded when it is opened, and with it the Worker of its protocol. */
+const isStory = name => name.startsWith('lab-story-');
+const isProtocol = name => /^lab-(?:protocol|core)-/.test(name);
 const lab = scripts.filter(name => isOfLab(name) && !isPlanted(name));
 const first = chunks.filter(isFirst);
 const others = chunks.filter(name => !isFirst(name));
@@ -98,10 +101,12 @@ export default [
   ),
   budget(
     'the Lab, without its recordings',
-    lab.filter(name => !isWorld(name) && !isGroup(name)),
+    lab.filter(name => ![isWorld, isGroup, isStory, isProtocol].some(is => is(name))),
     100,
     ['dist/lab.html'],
   ),
   budget('its Worker, with the cores it plays', lab.filter(isWorld), 200),
+  budget('all its stories, each loaded when it is opened', lab.filter(isStory), 120),
+  budget('all its protocols, each loaded when it is run', lab.filter(isProtocol), 120),
   budget('groups of any engine, when an experiment names one', lab.filter(isGroup), 75),
 ];

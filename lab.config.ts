@@ -6,7 +6,8 @@ import { createHash } from 'node:crypto';
 import { readdirSync } from 'node:fs';
 import { build, type InlineConfig, type Plugin } from 'vite';
 import { VitePWA } from 'vite-plugin-pwa';
-import { browsers, placesIn, workers } from './scripts/lab/workers.ts';
+import { browsers, workers } from './scripts/lab/workers.ts';
+import type { Listing } from './src/lab/story.ts';
 import type { Recording } from './src/experiment/recording.ts';
 
 /** JSON knows no infinity, and a device that is gone for good has that phi. */
@@ -14,7 +15,7 @@ const asJson = (recording: Recording): string =>
   JSON.stringify(recording, (_key, value: unknown) => (value === Infinity ? Number.MAX_VALUE : value));
 
 interface World {
-  readonly recorded: () => readonly (readonly [id: string, recording: Recording])[];
+  readonly recorded: () => readonly (readonly [Listing, Recording])[];
 }
 
 /** As one script: to load its modules one by one takes longer than the plays. */
@@ -32,22 +33,26 @@ async function world(): Promise<World> {
   )) as World;
 }
 
-/** `virtual:lab-recordings`: where the recording of each tale lies, by its id. */
-const recordings: Plugin = {
-  name: 'peerloom-lab-recordings',
-  resolveId: { filter: { id: /^virtual:lab-recordings$/ }, handler: id => `\0${id}` },
+/** `virtual:lab-catalogue`: the listing of each story, where its recording lies, and how to load it. */
+const catalogue: Plugin = {
+  name: 'peerloom-lab-catalogue',
+  resolveId: { filter: { id: /^virtual:lab-catalogue$/ }, handler: id => `\0${id}` },
   load: {
-    filter: { id: /^\0virtual:lab-recordings$/ },
+    filter: { id: /^\0virtual:lab-catalogue$/ },
     async handler() {
       const { recorded } = await world();
-      const places = recorded().map(([id, recording]) => {
+      const entries = recorded().map(([listing, recording]) => {
         const source = asJson(recording);
         const hash = createHash('sha256').update(source).digest('base64url').slice(0, 8);
-        const fileName = `assets/lab-${id}-${hash}.json`;
+        const fileName = `assets/lab-${listing.id}-${hash}.json`;
         this.emitFile({ type: 'asset', fileName, source });
-        return [id, fileName] as const;
+        return `{
+          ...${JSON.stringify(listing)},
+          recording: import.meta.env.BASE_URL + '${fileName}',
+          load: () => import('/src/lab/experiments/${listing.id}.ts').then(module => module.story),
+        }`;
       });
-      return `export const recordings = ${placesIn(Object.fromEntries(places))};`;
+      return `export const catalogue = [${entries.join(',')}];`;
     },
   },
 };
@@ -97,7 +102,7 @@ const configOf = (outDir: string, isAlone: boolean, plugins: readonly Plugin[]):
   worker: { format: 'es', rolldownOptions: { output: { entryFileNames: 'assets/lab-[name]-[hash].js' } } },
   plugins: [
     ...plugins,
-    recordings,
+    catalogue,
     workers,
     pageBesideEntry,
     keptOffline(isAlone ? 'index.html' : 'lab.html'),
@@ -115,7 +120,10 @@ const configOf = (outDir: string, isAlone: boolean, plugins: readonly Plugin[]):
       input: 'lab.html',
       output: {
         entryFileNames: 'assets/lab-first-[hash].js',
-        chunkFileNames: ({ name }) => `assets/${name.startsWith('lab-') ? '' : 'lab-'}${name}-[hash].js`,
+        chunkFileNames: ({ name, facadeModuleId }) => {
+          const prefix = facadeModuleId?.includes('/lab/experiments/') === true ? 'lab-story-' : 'lab-';
+          return `assets/${prefix}${name.replace(/^lab-/, '')}-[hash].js`;
+        },
       },
     },
   },

@@ -16,13 +16,13 @@ test('one compares engines, opens the moment of a figure, and goes on from there
 
   await page.getByRole('button', { name: 'Compare engines' }).click();
   const row = page.getByRole('row', { name: /^Multi-Paxos/ });
-  await row.getByRole('button', { name: /longest silence/ }).click();
+  await row.getByRole('button', { name: /longest wait/ }).click();
   expect(engines()).not.toEqual([]);
   const [map, loom] = [page.locator('lab-map'), page.locator('lab-loom').getByRole('slider')];
   await expect(map).toContainText(/ballot \d+\.\w+/);
   await expect(loom).toHaveAttribute('aria-valuenow', '5.20');
 
   await map.getByRole('button', { name: /^Bo / }).click();
-  await page.getByRole('button', { name: 'Hold back what it says' }).click();
-  await expect(page.getByRole('button', { name: 'Let it speak' })).toBeVisible();
+  await page.getByRole('button', { name: 'Hold back its messages' }).click();
+  await expect(page.getByRole('button', { name: 'Release its messages' })).toBeVisible();
 });

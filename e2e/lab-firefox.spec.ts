@@ -1,5 +1,5 @@
 /** The built Lab on another engine. A link names the hash of its play, and the page compares it. */
-import { taleHashes, taleOf } from '../src/lab/experiments/tales.testing.ts';
+import { storyHashes, storyOf } from '../src/lab/experiments/stories.testing.ts';
 import { linkTo } from '../src/experiment/link.ts';
 import { startFirefox } from './puppets.ts';
 import { expect, needs, test } from './test.ts';
@@ -11,15 +11,15 @@ test('Firefox plays each experiment as Node and Chromium do', { tag: '@slow' }, 
   try {
     const page = await firefox.newPage();
     const noticeOf = async (id: string, hash: string): Promise<string | undefined> => {
-      const link = linkTo({ experiment: taleOf(id).experiment, atMs: 1000, hash });
+      const link = linkTo({ experiment: storyOf(id).experiment, atMs: 1000, hash });
       await page.goto('about:blank');
       await page.goto(`${server.url}/lab#${link}`);
       // The title comes last.
-      await expect.poll(() => page.title(), { timeout: 120_000 }).toContain(taleOf(id).title);
+      await expect.poll(() => page.title(), { timeout: 120_000 }).toContain(storyOf(id).title);
       return page.evaluate(() => document.querySelector<Element & { notice: string }>('lab-page')?.notice);
     };
-    expect(await noticeOf('one-sentence', '0123456789abcdef')).toContain('plays the experiment otherwise');
-    for (const [id, hash] of taleHashes) expect([id, await noticeOf(id, hash)]).toEqual([id, '']);
+    expect(await noticeOf('one-sentence', '0123456789abcdef')).toContain('the replay differs');
+    for (const [id, hash] of storyHashes) expect([id, await noticeOf(id, hash)]).toEqual([id, '']);
   } finally {
     await firefox.close();
   }

@@ -1,8 +1,10 @@
 /**
  * The Lab as a visitor has it: open, guess, split, book on both sides, read what each is told, drag
- * back, go on otherwise, and send the moment on.
+ * back, branch, and send the moment on.
  */
 import type { Locator, Page } from '@playwright/test';
+import { stories } from '../src/lab/experiments/stories.ts';
+import { scenesOf } from '../src/lab/story.ts';
 import { expect, test } from './test.ts';
 
 const moment = (page: Page): Locator => page.locator('lab-loom').getByRole('slider');
@@ -34,14 +36,14 @@ async function book(page: Page, name: string): Promise<void> {
 
 /** As fast as it goes, until a device is told this. */
 async function playUntil(page: Page, name: string, told: RegExp): Promise<void> {
-  await page.getByRole('combobox', { name: 'Pace' }).selectOption('Four times as fast');
+  await page.getByRole('combobox', { name: 'Speed' }).selectOption('4×');
   if (await page.getByRole('button', { name: 'Play', exact: true }).isVisible())
     await page.getByRole('button', { name: 'Play', exact: true }).click();
   await expect(onMap(page, name)).toContainText(told);
   await page.getByRole('button', { name: 'Pause' }).click();
 }
 
-test('one guesses, splits, books on both sides, goes back, on otherwise, and sends the moment on', async ({
+test('one guesses, splits, books on both sides, goes back, branches, and sends the moment on', async ({
   browser,
   server,
 }) => {
@@ -54,15 +56,16 @@ test('one guesses, splits, books on both sides, goes back, on otherwise, and sen
   page.on('pageerror', ({ message }) => errors.push(message));
   await page.goto(`${server.url}/lab`);
 
+  for (const _ of [1, 2]) await page.getByRole('button', { name: 'Next', exact: true }).click();
   await page.getByRole('button', { name: 'Ana. She was first.' }).click();
   await expect(page.getByText('Not quite.')).toBeVisible();
 
-  // Before the network of the tale breaks, without what the tale has planned.
+  // Before the network of the story breaks, without what the story has planned.
   await moment(page).press('Home');
   for (let press = 0; press < 2; press++) await moment(page).press('PageUp');
-  await page.getByRole('button', { name: 'Go on otherwise from here' }).click();
+  await page.getByRole('button', { name: 'Branch from here' }).click();
   await split(page);
-  await expect(page.locator('lab-map')).toContainText('cut at');
+  await expect(page.locator('lab-map')).toContainText('partition at');
   await book(page, 'Ana');
   await book(page, 'Cleo');
   await playUntil(page, 'Cleo', /Confirmed/);
@@ -89,9 +92,9 @@ test('one guesses, splits, books on both sides, goes back, on otherwise, and sen
   const draggedTo = await nowOf(page);
   expect(draggedTo).not.toBe(electedAt);
 
-  await page.getByRole('button', { name: 'Go on otherwise from here' }).click();
+  await page.getByRole('button', { name: 'Branch from here' }).click();
   await page.getByRole('button', { name: 'Heal all' }).click();
-  await expect(page.locator('lab-map')).not.toContainText('cut at');
+  await expect(page.locator('lab-map')).not.toContainText('partition at');
   await page.getByRole('button', { name: 'Pause' }).click();
   await page.getByRole('button', { name: 'Copy the link' }).click();
   await expect(page.getByRole('heading', { name: 'The link is copied' })).toBeVisible();
@@ -107,6 +110,56 @@ test('one guesses, splits, books on both sides, goes back, on otherwise, and sen
   expect(map).toContain('Cleo');
   await expect.poll(() => mapOf(other)).toBe(map);
   expect(errors).toEqual([]);
+});
+
+test('a search leads to an experiment, in which own steps survive a reload and can be undone', async ({
+  page,
+  server,
+}) => {
+  await page.setViewportSize({ width: 1366, height: 768 });
+  await page.goto(`${server.url}/lab`);
+  await page.getByRole('button', { name: 'Experiments' }).click();
+  await page.keyboard.type('or-set');
+  await page.keyboard.press('Enter');
+  await expect(page.getByRole('heading', { level: 1 })).toContainText('OR-Set');
+  await page.getByRole('button', { name: 'Next', exact: true }).click();
+  await expect(page).toHaveURL(/#\/sets\/2$/);
+  await page.reload();
+  await expect(page.getByText('Step 2 of')).toBeVisible();
+
+  await onMap(page, 'Bo').click();
+  await page.getByRole('button', { name: 'add tea', exact: true }).click();
+  await expect(onMap(page, 'Bo')).toContainText('OR-Set tea');
+  await page.reload();
+  await expect(page.getByRole('list', { name: 'Steps' })).toContainText('Bo: add tea added');
+  await expect(page.getByRole('alert')).toHaveCount(0);
+  await page.getByRole('button', { name: 'Undo' }).click();
+  await expect(page.getByText('Step 1 of')).toBeVisible();
+});
+
+/** Made by 5d9ce444: "A slow one is not dead", on whole replicas, with Bo crashed at 7 s and shown at 9 s. */
+const releasedLink =
+  'AZsxHiLrnin46PW_l_Er3FiKc_LLBUCEbmaxbl5-iW5KamIKw4I5jCzMjnmJTE75LM45qfnMLvllDAwv2JkZGJk4OtSD73Anf2E2fMEOYtzhBpFHhI0B';
+
+test('a link of a released version keeps its steps and its moment', async ({ page, server }) => {
+  await page.goto(`${server.url}/lab#${releasedLink}`);
+  await expect(page.getByRole('list', { name: 'Steps' })).toContainText(/Pause Dov.*Crash Bo/s);
+  await expect(moment(page)).toHaveAttribute('aria-valuenow', '9.00');
+  await expect(onMap(page, 'Bo')).toContainText('crashed');
+});
+
+test('on a laptop the picture of every experiment is in sight at its key step @slow', async ({
+  page,
+  server,
+}) => {
+  test.setTimeout(600_000);
+  await page.setViewportSize({ width: 1366, height: 768 });
+  for (const story of stories) {
+    await page.goto(`${server.url}/lab#/${story.id}/${scenesOf(story).findIndex(({ isKey }) => isKey) + 1}`);
+    await expect(page).toHaveTitle(`${story.title} · Peerloom Lab`);
+    await expect(page.locator('[aria-busy=true]:visible')).toHaveCount(0, { timeout: 120_000 });
+    await expect.soft(page.locator('lab-panel'), story.id).toBeInViewport({ ratio: 0.99 });
+  }
 });
 
 test('the machine finds a planted bug, and shows the schedule in the page', async ({ page, server }) => {
@@ -128,7 +181,7 @@ test('the machine finds a planted bug, and shows the schedule in the page', asyn
   await page.getByRole('switch', { name: 'Planted in all devices' }).click();
   await expect(verdict).not.toContainText('Two were told');
   await moment(page).press('End');
-  await expect(verdict).toContainText(/One owner at every moment|Nobody has been promised anything/);
+  await expect(verdict).toContainText(/One owner at every moment|No booking is confirmed yet/);
 });
 
 test('who has opened it has it without a network @slow', async ({ browser, server }) => {
@@ -152,7 +205,7 @@ test('who has opened it has it without a network @slow', async ({ browser, serve
 test('a damaged link is told as that, and the first experiment is there', async ({ page, server }) => {
   await page.goto(`${server.url}/lab#AQdamaged`);
   await expect(page.getByRole('alert')).toContainText('This link is damaged');
-  await expect(page.getByRole('heading', { name: 'Ten o’clock, twice' })).toBeVisible();
+  await expect(page.getByRole('heading', { name: /^Consensus/, level: 1 })).toBeVisible();
 });
 
 test('it loads nothing of a space, and a space nothing of it', async ({ page, server }) => {

@@ -11,7 +11,7 @@ import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
 import type { Browser, Page } from 'playwright';
 import type { Experiment } from '../../src/experiment/experiment.ts';
-import { tenOClock } from '../../src/lab/experiments/ten-o-clock.ts';
+import { story as tenOClock } from '../../src/lab/experiments/ten-o-clock.ts';
 import { bugs } from '../../src/lab/hunt/bugs.ts';
 import { linkTo } from '../../src/experiment/link.ts';
 import { prepare } from '../app/space.ts';
@@ -70,8 +70,8 @@ const measures = {
   picture: { measure: 'first visit until the picture', targetMs: 1000 },
   frame: { measure: 'frame, p95, eight devices', targetMs: frameMsMax },
   drag: { measure: 'dragged moment, p95', targetMs: 50 },
-  otherwise: { measure: 'go on otherwise, five devices', targetMs: 300 },
-  atOnce: { measure: 'go on otherwise twice at once', targetMs: undefined },
+  otherwise: { measure: 'branch from here, five devices', targetMs: 300 },
+  atOnce: { measure: 'branch twice at once', targetMs: undefined },
 } as const;
 type Measure = keyof typeof measures;
 
@@ -102,7 +102,7 @@ async function drag(page: Page): Promise<readonly number[]> {
 }
 
 async function visit(browser: Browser, url: string): Promise<Readonly<Record<Measure, number>>> {
-  const first = await open(browser, `${url}/lab#${tenOClock.id}`);
+  const first = await open(browser, `${url}/lab#/${tenOClock.id}`);
   const picture = await first.evaluate(() => globalThis.labRecorder.pictureMs() ?? NaN);
   const dragged = await drag(first);
   await sleep(readsMs);

@@ -1,20 +1,27 @@
-/** Each experiment of the Lab as it opens: light, dark, and on a phone. */
-import { tales } from '../../src/lab/experiments/tales.ts';
+/** Each experiment of the Lab at its key scene. `PEERLOOM_STORIES=gossip,sets` picks some. */
+import process from 'node:process';
+import { stories } from '../../src/lab/experiments/stories.ts';
+import { scenesOf } from '../../src/lab/story.ts';
 import { expect, test } from '../test.ts';
 
-const wide = { width: 1440, height: 900 };
+const laptop = { width: 1366, height: 768 };
 const looks = {
-  light: { viewport: wide },
-  dark: { viewport: wide, colorScheme: 'dark' },
+  light: { viewport: laptop },
+  dark: { viewport: laptop, colorScheme: 'dark' },
+  projector: { viewport: { width: 1280, height: 720 } },
   phone: { viewport: { width: 390, height: 800 }, isMobile: true, hasTouch: true },
 } as const;
+const picked = process.env.PEERLOOM_STORIES?.split(',');
 
 for (const [name, look] of Object.entries(looks))
   test(`the Lab, ${name}`, async ({ browser, server }) => {
+    test.setTimeout(900_000);
     const page = await browser.newPage(look);
-    for (const { id, title } of tales) {
-      await page.goto(`${server.url}/lab#/${id}`);
-      await expect(page).toHaveTitle(`${title} · Peerloom Lab`);
-      await page.screenshot({ path: `screenshots/lab-${id}-${name}.png` });
+    for (const story of stories.filter(({ id }) => picked?.includes(id) ?? true)) {
+      const scene = scenesOf(story).findIndex(({ isKey }) => isKey) + 1;
+      await page.goto(`${server.url}/lab#/${name === 'projector' ? 'wall/' : ''}${story.id}/${scene}`);
+      await expect(page).toHaveTitle(`${story.title} · Peerloom Lab`);
+      await expect(page.locator('[aria-busy=true]:visible')).toHaveCount(0, { timeout: 120_000 });
+      await page.screenshot({ path: `screenshots/lab-${story.id}-${name}.png`, fullPage: name === 'phone' });
     }
   });

@@ -2,6 +2,8 @@
  * Builds the Lab's Workers: the one that plays the code as it ships, and one for each bug that can be
  * planted in it.
  */
+import { readFileSync } from 'node:fs';
+import { resolve } from 'node:path';
 import { build, type Plugin } from 'vite';
 import { bugs } from '../../src/lab/hunt/bugs.ts';
 import { allPlants } from '../plants/by-scenario.mjs';
@@ -10,14 +12,34 @@ import { modulesOf, nameOf, planting } from './planting.ts';
 export const browsers = ['es2022', 'chrome120', 'firefox121', 'safari17'];
 
 /** Names of files as a module has them: addresses, wherever the Lab is served. */
-export const placesIn = (names: Readonly<Record<string, string>>): string =>
+const placesIn = (names: Readonly<Record<string, string>>): string =>
   `Object.fromEntries(Object.entries(${JSON.stringify(names)}).map(([id, name]) => [id, import.meta.env.BASE_URL + name]))`;
 
 const planted = 'src/lab/hunt/worker.ts';
+/** Read as text, so that the configuration does not load every core. */
+const protocolNames = [
+  ...readFileSync('src/lab/world/protocols.ts', 'utf8').matchAll(/protocols\/([\w-]+)\.ts'/g),
+].map(([, name = '']) => name);
+
+/** `protocol:NAME` is a Worker that runs that protocol alone. */
+const protocolWorkers: Plugin = {
+  name: 'peerloom-lab-protocol-workers',
+  resolveId: { filter: { id: /^protocol:/ }, handler: id => `\0${id}` },
+  load: {
+    filter: { id: /^\0protocol:/ },
+    handler: id => `
+      import { answerWith } from ${JSON.stringify(resolve('src/lab/answer.ts'))};
+      import { playProtocol } from ${JSON.stringify(resolve('src/lab/world/play-protocol.ts'))};
+      import { protocol } from ${JSON.stringify(resolve(`src/lab/protocols/${id.replace(/^.*:/, '')}.ts`))};
+      answerWith({ play: experiment => playProtocol(experiment, protocol) });`,
+  },
+};
+
 /** By their names: the first plays the code as it is, the others with a bug each. */
 const workerEntries = {
   worker: 'src/lab/worker.ts',
   'group-worker': 'src/lab/group-worker.ts',
+  ...Object.fromEntries(protocolNames.map(name => [`protocol-${name}`, `protocol:${name}`])),
   ...Object.fromEntries(bugs.map(({ name }) => [`bug-${name}`, `${planted}?plant=${name}`])),
 };
 
@@ -47,7 +69,7 @@ export const workers: Plugin = {
       const built = await build({
         configFile: false,
         logLevel: 'warn',
-        plugins: [planting(plants, planted)],
+        plugins: [protocolWorkers, planting(plants, planted)],
         build: {
           write: false,
           target: browsers,
@@ -57,7 +79,7 @@ export const workers: Plugin = {
             input: workerEntries,
             output: {
               entryFileNames: 'assets/lab-[name]-[hash].js',
-              chunkFileNames: 'assets/lab-[name]-[hash].js',
+              chunkFileNames: ({ name }) => `assets/lab-${name === 'world' ? '' : 'core-'}[name]-[hash].js`,
               codeSplitting: { groups: [{ name: 'world', test: sharing() }] },
             },
           },

@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { CauseFinder } from './causes.ts';
-import { playTale } from '../lab/experiments/tales.testing.ts';
+import { playStory } from '../lab/experiments/stories.testing.ts';
 import type { Knot, Message } from './recording.ts';
 
 const devices = ['Ana', 'Bo', 'Cleo', 'Dov'];
@@ -93,7 +93,7 @@ test('what an event led to was led to by that event', () => {
 });
 
 test('votes and the silence before them lead to a new leader, and nothing that is said later does', () => {
-  const recording = playTale('leader-goes-home');
+  const recording = playStory('leader-goes-home');
   const leads = recording.knots.findLast(({ kind }) => kind === 'leads')!;
   const { before } = new CauseFinder(recording, ({ kind }) => kind === 'vote').ofKnot(leads);
   expect([...before.messages].some(({ words }) => words === 'vote granted')).toBe(true);

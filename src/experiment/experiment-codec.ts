@@ -7,10 +7,17 @@
 import { assertNever } from '../base/assert.ts';
 import type { Reader, Writer } from '../base/codec.ts';
 import { readGroup, writeGroup } from './engine-rules.ts';
-import { devicesMax, forMsMax, stepsMax, textMax } from './read-experiment.ts';
-import { beliefs, type Action, type Experiment, type Rules, type Step } from './experiment.ts';
+import { devicesMax, forMsMax, settingsMax, stepsMax, textMax } from './read-experiment.ts';
+import {
+  beliefs,
+  type Action,
+  type Experiment,
+  type ProtocolRules,
+  type Rules,
+  type Step,
+} from './experiment.ts';
 
-/** The number of each is its place: new ones come at the end. */
+/** The index of each is its code. All sixteen are taken: a new kind of request goes inside `ask`. */
 const types = [
   'part',
   'link',
@@ -27,6 +34,7 @@ const types = [
   'cancel',
   'restore',
   'lie',
+  'ask',
 ] as const satisfies readonly Action['type'][];
 const linkStates = ['whole', 'slow', 'lossy', 'cut', 'held'] as const;
 /** Of a character in UTF-8. */
@@ -34,8 +42,8 @@ const bytesMax = 3 * textMax;
 const numberMax = 2 ** 48;
 
 export function writeExperiment(writer: Writer, experiment: Experiment): void {
-  const { seed, devices, rules, text, places, forMs, steps, tale = '' } = experiment;
-  writer.varString(seed).varString(tale).varString(text).varUint(forMs);
+  const { seed, devices, rules, text, places, forMs, steps, story = '' } = experiment;
+  writer.varString(seed).varString(story).varString(text).varUint(forMs);
   for (const names of [devices, places]) {
     writer.varUint(names.length);
     for (const name of names) writer.varString(name);
@@ -50,7 +58,7 @@ export function writeExperiment(writer: Writer, experiment: Experiment): void {
   }
 }
 export function readWritten(reader: Reader): unknown {
-  const [seed, tale, text] = [
+  const [seed, story, text] = [
     reader.varString(bytesMax),
     reader.varString(bytesMax),
     reader.varString(bytesMax),
@@ -65,23 +73,32 @@ export function readWritten(reader: Reader): unknown {
     atMs += reader.varUint(forMsMax);
     steps.push({ atMs, ...readAction(reader, places) });
   }
-  const told = tale === '' ? {} : { tale };
+  const told = story === '' ? {} : { story };
   return { version: 1, seed, devices, rules, text, places, forMs, steps, ...told };
 }
 
 /** What more is written, and what is there by being named. */
-const flags = { lastWriterWins: 1, plant: 2, group: 4, leaseMs: 16, withoutTokens: 32, belief: 64 };
+const flags = {
+  lastWriterWins: 1,
+  plant: 2,
+  group: 4,
+  leaseMs: 16,
+  withoutTokens: 32,
+  belief: 64,
+  protocol: 128,
+};
 
 function writeRules(writer: Writer, rules: Rules): void {
   const { voters = [], fixedTimeoutMs = 0, lastWriterWins, plant } = rules;
-  const { group, leaseMs, withoutTokens, belief } = rules;
+  const { group, leaseMs, withoutTokens, belief, protocol } = rules;
   writer.byte(
     (lastWriterWins === true ? flags.lastWriterWins : 0) +
       (plant === undefined ? 0 : flags.plant) +
       (group === undefined ? 0 : flags.group) +
       (leaseMs === undefined ? 0 : flags.leaseMs) +
       (withoutTokens === true ? flags.withoutTokens : 0) +
-      (belief === undefined ? 0 : flags.belief),
+      (belief === undefined ? 0 : flags.belief) +
+      (protocol === undefined ? 0 : flags.protocol),
   );
   writer.varUint(fixedTimeoutMs).varUint(voters.length);
   for (const voter of voters) writer.byte(voter);
@@ -89,6 +106,25 @@ function writeRules(writer: Writer, rules: Rules): void {
   if (group !== undefined) writeGroup(writer, group);
   if (leaseMs !== undefined) writer.varUint(leaseMs);
   if (belief !== undefined) writer.byte(beliefs.indexOf(belief));
+  if (protocol !== undefined) writeProtocol(writer, protocol);
+}
+/** Settings are sorted by name, so that equal rules have equal bytes. */
+function writeProtocol(writer: Writer, { name, settings }: ProtocolRules): void {
+  const entries = Object.entries(settings).sort(([a], [b]) => (a < b ? -1 : 1));
+  writer.varString(name).varUint(entries.length);
+  for (const [key, value] of entries) {
+    writer.varString(key);
+    if (typeof value === 'number') writer.byte(0).varInt(value);
+    else writer.byte(1).varString(value);
+  }
+}
+function readProtocol(reader: Reader): ProtocolRules {
+  const name = reader.varString(bytesMax);
+  const entries = Array.from({ length: reader.varUint(settingsMax) }, () => {
+    const key = reader.varString(bytesMax);
+    return [key, reader.byte() === 0 ? reader.varInt(numberMax) : reader.varString(bytesMax)] as const;
+  });
+  return { name, settings: Object.fromEntries(entries) };
 }
 function readRules(reader: Reader): Rules {
   const set = reader.byte();
@@ -105,6 +141,7 @@ function readRules(reader: Reader): Rules {
     ...((set & flags.belief) === 0
       ? {}
       : { belief: beliefs[reader.byte()] ?? reader.fail('no such belief') }),
+    ...((set & flags.protocol) === 0 ? {} : { protocol: readProtocol(reader) }),
   };
 }
 const readDevices = (reader: Reader): readonly number[] =>
@@ -140,6 +177,9 @@ function writeAction(writer: Writer, action: Action, places: readonly string[]):
     case 'book':
     case 'cancel':
       writer.varUint(places.indexOf(action.place));
+      return;
+    case 'ask':
+      writer.varString(action.request);
       return;
     case 'heal':
     case 'kill':
@@ -182,6 +222,8 @@ function readAction(reader: Reader, places: readonly string[]): Action {
     case 'book':
     case 'cancel':
       return { type, device, place: places[reader.varUint(devicesMax)] ?? reader.fail('unknown place') };
+    case 'ask':
+      return { type, device, request: reader.varString(bytesMax) };
     default:
       return { type, device };
   }

@@ -1,11 +1,10 @@
 /**
- * An experiment is data: who takes part, what happens to them and when, what a visitor is asked,
- * and what must have happened in the end. The same data is a link, a guided page and a test.
+ * An experiment is data: who takes part, by which rules, and what happens to them when. The same data
+ * is a link, the subject of a story, and a test.
  *
  * What a visitor does becomes a step, so a link has it too.
  */
 import type { GroupRules } from './engine-rules.ts';
-import type { Recording } from './recording.ts';
 
 /** A device by its place in `devices`. */
 export type DeviceIndex = number;
@@ -43,7 +42,9 @@ export type Action =
       readonly remove: number;
       readonly insert: string;
     }
-  | { readonly type: 'book' | 'cancel'; readonly device: DeviceIndex; readonly place: string };
+  | { readonly type: 'book' | 'cancel'; readonly device: DeviceIndex; readonly place: string }
+  /** A request in the syntax of the experiment's protocol, such as `write 2` or `add milk`. */
+  | { readonly type: 'ask'; readonly device: DeviceIndex; readonly request: string };
 
 /** Done between two events of the world, in the order of the list. */
 export type Step = Action & { readonly atMs: number };
@@ -60,6 +61,8 @@ export interface Rules {
   readonly plant?: string;
   /** A group alone, of this engine, in place of whole replicas. */
   readonly group?: GroupRules;
+  /** A protocol of `src/lab/protocols` in place of whole replicas. */
+  readonly protocol?: ProtocolRules;
   /**
    * What can be booked is a lock, lent for so long at a time. Only who has it writes on the page,
    * which the group then keeps as one text.
@@ -69,6 +72,13 @@ export interface Rules {
   readonly withoutTokens?: boolean;
   /** What somebody believed of networks, who is to learn how they really are. */
   readonly belief?: Belief;
+}
+
+/** A protocol's parameters, such as `{ n: 3, mode: 'chain' }`. Numbers are integers. */
+export type Settings = Readonly<Record<string, string | number>>;
+export interface ProtocolRules {
+  readonly name: string;
+  readonly settings: Settings;
 }
 
 /**
@@ -99,42 +109,9 @@ export interface Experiment {
   readonly places: readonly string[];
   readonly forMs: number;
   readonly steps: readonly Step[];
-  /** The shipped experiment whose tale is told beside it. */
-  readonly tale?: string;
+  /** The shipped experiment whose story is told beside it. */
+  readonly story?: string;
 }
 
 /** Words with `*emphasis*` and `**names**`, and nothing else. */
 export type Prose = string;
-
-/** What a play must show: the tale tells it, and a test holds the tale to it. */
-export interface Promised {
-  readonly words: string;
-  readonly isSo: (recording: Recording) => boolean;
-}
-
-/** For who teaches with it. */
-export interface Question {
-  readonly asks: Prose;
-  readonly answer: Prose;
-}
-
-/** The guided page of an experiment that ships. */
-export interface Tale {
-  readonly id: string;
-  readonly title: string;
-  /** In a list, what makes one want to try it. */
-  readonly invites: Prose;
-  readonly before: readonly Prose[];
-  readonly question: Prose;
-  readonly answers: readonly { readonly words: Prose; readonly isRight: boolean; readonly reply: Prose }[];
-  /** Shown once a visitor has answered. */
-  readonly after: readonly Prose[];
-  /** `atMs`: where to go for it; `rules`: it is played by these from the beginning. */
-  readonly tryNext: readonly { readonly words: Prose; readonly atMs?: number; readonly rules?: Rules }[];
-  readonly experiment: Experiment;
-  readonly mustHappen: readonly Promised[];
-  /** Where the story can be looked at: the map stands there when the page opens. */
-  readonly opensAtMs: number;
-  /** What more one can ask a class. */
-  readonly lesson?: readonly Question[];
-}

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { toBase64Url } from '../base/bytes.ts';
 import { experiments, groupExperiments } from './experiment.testing.ts';
 import type { Experiment, Step } from './experiment.ts';
-import { tales } from '../lab/experiments/tales.ts';
+import { stories } from '../lab/experiments/stories.ts';
 import { linkTo, openLink } from './link.ts';
 import { forMsMax } from './read-experiment.ts';
 
@@ -47,7 +47,7 @@ test('whatever stands in a fragment, opening it throws nothing', () => {
 });
 
 test('a link of a later version is told as newer, and a whole one that says nonsense as refused', () => {
-  const [{ experiment }] = tales as [(typeof tales)[0]];
+  const [{ experiment }] = stories as [(typeof stories)[0]];
   const link = linkTo({ experiment, atMs: 0, hash });
   expect(openLink(`Ag${link.slice(2)}`)).toEqual({ type: 'newer' });
   const nobody = { ...experiment, devices: [], steps: [] };
@@ -59,7 +59,7 @@ test('a link of a later version is told as newer, and a whole one that says nons
  * words.
  */
 function tenMinutes(): Experiment {
-  const [{ experiment }] = tales as [(typeof tales)[0]];
+  const [{ experiment }] = stories as [(typeof stories)[0]];
   const said = ['Who has the boat? ', 'I do', ' at ten', 'no, Cleo', ', see below', '\n- bread'];
   const [place] = experiment.places as [string];
   const steps = Array.from({ length: 150 }, (_, n): Step => {
@@ -79,7 +79,7 @@ function tenMinutes(): Experiment {
 }
 
 test('what ships fits into 300 characters, and what a person does in ten minutes into 2,000', () => {
-  for (const { experiment } of tales)
+  for (const { experiment } of stories)
     expect(linkTo({ experiment, atMs: 12_345, hash }).length).toBeLessThan(300);
   expect(linkTo({ experiment: tenMinutes(), atMs: 12_345, hash }).length).toBeLessThan(2000);
 });

@@ -3,6 +3,9 @@
  * the same and sees the same moment, or is told why not.
  *
  *     fragment = base64url( version (1)  checksum (4)  deflated: hash of the play (8)  moment (ms)  experiment )
+ *
+ * Version 2 adds protocols with their settings, and the step `ask`. A link that needs neither is
+ * written as version 1, which released Labs can open.
  */
 import { deflateSync, inflateSync } from 'fflate';
 import { concatBytes, fromBase64Url, toBase64Url } from '../base/bytes.ts';
@@ -13,7 +16,7 @@ import type { Experiment } from './experiment.ts';
 import { forMsMax, readExperiment } from './read-experiment.ts';
 import type { Recording } from './recording.ts';
 
-const version = 1;
+const versionMax = 2;
 const hashBytes = 8;
 /** In place of a hash: the experiment comes from a space, and nobody has played it yet. */
 export const notPlayed = '00'.repeat(hashBytes);
@@ -44,14 +47,16 @@ export function linkTo({ experiment, atMs, hash }: Linked): string {
   const deflated = deflateSync(writer.finish(), { level: 9 });
   const sum = new Uint8Array(4);
   new DataView(sum.buffer).setUint32(0, crc32c(deflated));
-  return toBase64Url(concatBytes(Uint8Array.of(version), sum, deflated));
+  const isFirst =
+    experiment.rules.protocol === undefined && experiment.steps.every(({ type }) => type !== 'ask');
+  return toBase64Url(concatBytes(Uint8Array.of(isFirst ? 1 : versionMax), sum, deflated));
 }
 
 export function openLink(fragment: string): OpenedLink {
   const bytes = fragment.length > fragmentMax ? undefined : fromBase64Url(fragment);
   const [first] = bytes ?? [];
   if (bytes === undefined || first === undefined || first === 0) return { type: 'damaged' };
-  if (first > version) return { type: 'newer' };
+  if (first > versionMax) return { type: 'newer' };
   const deflated = bytes.subarray(5);
   if (bytes.length < 5 || new DataView(bytes.buffer).getUint32(1) !== crc32c(deflated))
     return { type: 'damaged' };

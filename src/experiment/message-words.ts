@@ -47,7 +47,7 @@ function itemWords(item: MerkleItem): string {
     case 'children':
       return `${item.hashes.filter(hash => hash !== undefined).length} hashes`;
     case 'keys':
-      return `${item.keys.length} names`;
+      return `${item.keys.length} keys`;
     case 'surplus':
       return `${item.keys.length} that you lack`;
   }

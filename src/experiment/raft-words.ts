@@ -17,11 +17,11 @@ export function raftWords(message: Message): Said {
     case 'heartbeat-response':
       return { kind: 'heartbeat', words: `heard ${message.round}` };
     case 'pre-vote':
-      return { kind: 'vote', words: `would you vote in term ${term}?` };
+      return { kind: 'vote', words: `pre-vote for term ${term}` };
     case 'request-vote':
-      return { kind: 'vote', words: `vote for me in term ${term}`, candidateTerm: term };
+      return { kind: 'vote', words: `request vote, term ${term}`, candidateTerm: term };
     case 'pre-vote-response':
-      return { kind: 'vote', words: message.granted ? 'would vote' : 'would not vote' };
+      return { kind: 'vote', words: message.granted ? 'pre-vote granted' : 'pre-vote refused' };
     case 'request-vote-response':
       return { kind: 'vote', words: message.granted ? 'vote granted' : 'vote refused' };
     case 'append-entries': {

@@ -9,6 +9,7 @@ import {
   type Action,
   type DeviceIndex,
   type Experiment,
+  type ProtocolRules,
   type Rules,
   type Step,
 } from './experiment.ts';
@@ -18,6 +19,8 @@ export const devicesMax = 9;
 export const forMsMax = 120_000;
 export const stepsMax = 500;
 export const placesMax = 8;
+export const settingsMax = 16;
+const settingMax = 1_000_000;
 /** Of the shared page when it begins, and of one edit. */
 export const textMax = 2000;
 /** Of all that is written in it, so that a link can have it. */
@@ -97,12 +100,12 @@ function experimentIn(fields: Fields): Experiment {
     places,
     forMs,
     steps,
-    ...(fields.tale === undefined ? {} : { tale: textOf(fields.tale, idMax, 'The tale') }),
+    ...(fields.story === undefined ? {} : { story: textOf(fields.story, idMax, 'The story') }),
   };
 }
 
 function rulesIn(
-  { voters, fixedTimeoutMs, lastWriterWins, plant, group, leaseMs, withoutTokens, belief }: Fields,
+  { voters, fixedTimeoutMs, lastWriterWins, plant, group, leaseMs, withoutTokens, belief, protocol }: Fields,
   devices: number,
 ): Rules {
   const chosen = voters === undefined ? undefined : devicesIn(voters, devices);
@@ -118,6 +121,21 @@ function rulesIn(
     ...(leaseMs === undefined ? {} : { leaseMs: wholeOf(leaseMs, 500, forMsMax, 'A lease') }),
     ...(withoutTokens === true ? { withoutTokens } : {}),
     ...(belief === undefined ? {} : { belief: oneOf(belief, beliefs, 'What was believed') }),
+    ...(protocol === undefined ? {} : { protocol: protocolIn(fieldsOf(protocol, 'a protocol')) }),
+  };
+}
+function protocolIn({ name, settings }: Fields): ProtocolRules {
+  const entries = Object.entries(fieldsOf(settings, 'a list of settings'));
+  if (entries.length > settingsMax) return refuse(`There are more than ${settingsMax} settings.`);
+  const valueIn = (value: unknown): string | number =>
+    typeof value === 'number'
+      ? wholeOf(value, -settingMax, settingMax, 'A setting')
+      : textOf(value, idMax, 'A setting');
+  return {
+    name: textOf(name, idMax, 'The name of a protocol'),
+    settings: Object.fromEntries(
+      entries.map(([key, value]) => [textOf(key, idMax, 'The name of a setting'), valueIn(value)]),
+    ),
   };
 }
 function groupIn({ engine, twins, withoutChance }: Fields, devices: number): GroupRules {
@@ -139,7 +157,7 @@ function devicesIn(value: unknown, devices: number): readonly DeviceIndex[] {
 
 const stepTypes = [
   ...['part', 'link', 'heal', 'kill', 'start', 'freeze', 'thaw', 'wipe', 'clock', 'disk'],
-  ...['write', 'book', 'cancel', 'restore', 'lie'],
+  ...['write', 'book', 'cancel', 'restore', 'lie', 'ask'],
 ] as readonly Action['type'][];
 
 function stepIn(fields: Fields, devices: number, places: readonly string[]): Step {
@@ -180,6 +198,8 @@ function actionIn(fields: Fields, devices: number, places: readonly string[]): A
     case 'book':
     case 'cancel':
       return { type, device: device(), place: oneOf(fields.place, places, 'What is booked') };
+    case 'ask':
+      return { type, device: device(), request: textOf(fields.request, idMax, 'A request') };
     case 'kill':
     case 'start':
     case 'freeze':

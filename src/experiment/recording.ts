@@ -4,6 +4,7 @@
  * things happened; every time is in virtual milliseconds from the beginning.
  */
 import type { DeviceIndex, Experiment, LinkState } from './experiment.ts';
+import type { Badge, Frame } from './picture.ts';
 
 /** What a message is about: what one can hide on the Loom. */
 export type MessageKind = 'heartbeat' | 'vote' | 'log' | 'text' | 'members';
@@ -71,6 +72,10 @@ export interface Booking {
   readonly state: 'wished' | 'held' | 'confirmed' | 'refused' | 'cancelled';
   /** As the app says it. */
   readonly words: string;
+  /** On the Loom, in place of the place and the state. */
+  readonly label?: string;
+  /** The fencing token, where what is held is a lock. */
+  readonly token?: number;
   readonly fromMs: number;
   readonly untilMs: number;
 }
@@ -97,7 +102,7 @@ export interface Knowledge {
   readonly device: DeviceIndex;
   readonly atMs: number;
   readonly isUp: boolean;
-  readonly role: 'leader' | 'candidate' | 'follower' | 'learner' | 'none';
+  readonly role: 'leader' | 'pre-candidate' | 'candidate' | 'follower' | 'learner' | 'none';
   readonly leader: DeviceIndex | undefined;
   readonly term: number;
   readonly votedFor: DeviceIndex | undefined;
@@ -121,6 +126,10 @@ export interface Knowledge {
   readonly text: string;
   /** The text that the last writer's copy replaces, where the experiment has one. */
   readonly lastWritten: string | undefined;
+  /** By place, who has it in this device's state machine. */
+  readonly owners?: Readonly<Record<string, string>>;
+  /** Its Merkle tree, where a disk is restored: the root's hash, and those of its sixteen children. */
+  readonly merkle?: { readonly root: string; readonly children: readonly string[] };
   /** Of a group alone: in the words of its engine. */
   readonly own?: OwnWords;
 }
@@ -131,6 +140,12 @@ export interface OwnWords {
   readonly lines: readonly OwnLine[];
   /** What its log is, and how it is to be read. */
   readonly log: string;
+  /** What a protocol draws at this device. */
+  readonly badges?: readonly Badge[];
+  /** The requests that a visitor can make here. */
+  readonly offers?: readonly string[];
+  /** A Paxos acceptor's state for each place. */
+  readonly registers?: readonly Readonly<Record<'place' | 'promised' | 'accepted' | 'value', string>>[];
 }
 export interface OwnLine {
   readonly word: string;
@@ -189,6 +204,8 @@ export interface Recording {
   readonly verdicts: readonly Verdict[];
   /** Of a group alone. */
   readonly work?: Work;
+  /** What a protocol draws in the side panel. */
+  readonly frames?: readonly Frame[];
   /** The same wherever it is played by the same code. */
   readonly hash: string;
 }

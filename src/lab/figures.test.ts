@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { figuresOf } from './figures.ts';
 import type { Recording } from '../experiment/recording.ts';
-import { playTale } from './experiments/tales.testing.ts';
+import { playStory } from './experiments/stories.testing.ts';
 
 const asked = { words: 'takes the boat', isInDoubt: false };
 const message = {
@@ -15,6 +15,8 @@ const message = {
 const played = {
   ...{ beginsMs: 1000, endsMs: 9000 },
   experiment: { steps: [{ atMs: 2000, type: 'heal' }] },
+  bookings: [{ device: 0, place: 'boat', state: 'confirmed', fromMs: 2300 }],
+  faults: [{ groups: [[0], [1, 2]], fromMs: 3000, untilMs: 9000 }],
   messages: [
     { ...message, bytes: 100, sentMs: 1500 },
     { ...message, bytes: 100, sentMs: 3000 },
@@ -36,23 +38,25 @@ test('figures count from the first step on, and each has its moment', () => {
   expect(figures).toEqual([
     ['answered', 2, 2, 8000],
     ['in doubt', 2, 1, 4000],
-    ['longest silence', 5000, 1, 4000],
+    ['first confirmation', 300, 0, 2300],
+    ['answered during a partition', 1, 2, 8000],
+    ['longest wait', 5000, 1, 4000],
     ['messages', 3, 0, 5000],
     ['bytes', 120, 0, 3000],
-    ['writes', 1, 2, 2100],
+    ['disk writes', 1, 2, 2100],
   ]);
 });
 
 test('of a play in which nothing was asked there are no moments', () => {
-  const { work: _, ...silent } = { ...played, messages: [] };
+  const { work: _, ...silent } = { ...played, messages: [], bookings: [] };
   expect(figuresOf(silent).map(({ value, from }) => [value, from])).toEqual(
-    Array.from({ length: 6 }, () => [0, undefined]),
+    Array.from({ length: 8 }, () => [0, undefined]),
   );
 });
 
 test('without a leader nothing is sent while nobody asks, and Tendermint needs most', () => {
   const messagesOf = (engine: 'raft' | 'tendermint' | 'caspaxos') =>
-    figuresOf(playTale('no-leader', { rules: { group: { engine } } })).find(
+    figuresOf(playStory('no-leader', { rules: { group: { engine } } })).find(
       ({ name }) => name === 'messages',
     )!.value;
   expect(messagesOf('caspaxos')).toBeLessThan(messagesOf('raft'));

@@ -8,10 +8,12 @@ import type { Recording, Request } from '../experiment/recording.ts';
 export const figureNames = [
   'answered',
   'in doubt',
-  'longest silence',
+  'first confirmation',
+  'answered during a partition',
+  'longest wait',
   'messages',
   'bytes',
-  'writes',
+  'disk writes',
 ] as const;
 export type FigureName = (typeof figureNames)[number];
 
@@ -53,7 +55,15 @@ function sumOf(name: FigureName, all: readonly Weighed[]): Figure {
   return { name, value, from: at && { ...at, words: 'most of them in half a second' } };
 }
 
-export function figuresOf({ experiment, messages, beginsMs, endsMs, work }: Recording): readonly Figure[] {
+export function figuresOf({
+  experiment,
+  messages,
+  bookings,
+  faults,
+  beginsMs,
+  endsMs,
+  work,
+}: Recording): readonly Figure[] {
   const fromMs = experiment.steps[0]?.atMs ?? beginsMs;
   const { requests = [], writes = [] } = work ?? {};
   const waitOf = ({ askedMs, answeredMs = endsMs }: Request): number => answeredMs - askedMs;
@@ -61,6 +71,13 @@ export function figuresOf({ experiment, messages, beginsMs, endsMs, work }: Reco
   const inDoubt = requests.filter(({ answeredMs, isInDoubt }) => answeredMs === undefined || isInDoubt);
   const longest = requests.toSorted((a, b) => waitOf(b) - waitOf(a))[0];
   const last = answered.toSorted((a, b) => (b.answeredMs ?? 0) - (a.answeredMs ?? 0))[0];
+  const first = bookings.find(({ state }) => state === 'confirmed');
+  const apart = answered.filter(({ answeredMs = 0 }) =>
+    faults.some(
+      ({ groups, fromMs: since, untilMs }) =>
+        groups !== undefined && since <= answeredMs && answeredMs < untilMs,
+    ),
+  );
   const asked = (request: Request | undefined, atMs = request?.askedMs): Figure['from'] =>
     request && { atMs: atMs ?? 0, device: request.device, words: request.words };
   const since = <T extends { readonly atMs: number }>(all: readonly T[]): readonly T[] =>
@@ -69,7 +86,13 @@ export function figuresOf({ experiment, messages, beginsMs, endsMs, work }: Reco
   return [
     { name: 'answered', value: answered.length, from: asked(last, last?.answeredMs) },
     { name: 'in doubt', value: inDoubt.length, from: asked(inDoubt[0]) },
-    { name: 'longest silence', value: longest === undefined ? 0 : waitOf(longest), from: asked(longest) },
+    {
+      name: 'first confirmation',
+      value: (first?.fromMs ?? endsMs) - (requests[0]?.askedMs ?? endsMs),
+      from: first && { atMs: first.fromMs, device: first.device, words: `gets ${first.place}` },
+    },
+    { name: 'answered during a partition', value: apart.length, from: asked(apart[0], apart[0]?.answeredMs) },
+    { name: 'longest wait', value: longest === undefined ? 0 : waitOf(longest), from: asked(longest) },
     sumOf(
       'messages',
       sent.map(message => ({ ...message, weight: 1 })),
@@ -79,7 +102,7 @@ export function figuresOf({ experiment, messages, beginsMs, endsMs, work }: Reco
       sent.map(message => ({ ...message, weight: message.bytes })),
     ),
     sumOf(
-      'writes',
+      'disk writes',
       since(writes).map(write => ({ ...write, weight: 1 })),
     ),
   ];

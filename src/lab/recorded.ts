@@ -1,9 +1,11 @@
-/**
- * Every tale played once: the build keeps what came of it for the first picture (lab.config.ts).
- */
-import { tales } from './experiments/tales.ts';
+/** Runs every story once. The build lists them, and keeps each recording for the first picture (lab.config.ts). */
 import type { Recording } from '../experiment/recording.ts';
+import { stories } from './experiments/stories.ts';
+import type { Listing } from './story.ts';
 import { playAny } from './world/play-any.ts';
 
-export const recorded = (): readonly (readonly [id: string, recording: Recording])[] =>
-  tales.map(({ id, experiment }) => [id, playAny(experiment)]);
+export const recorded = (): readonly (readonly [Listing, Recording])[] =>
+  stories.map(({ id, title, subtitle, module, terms, experiment }) => [
+    { id, title, subtitle, module, terms },
+    playAny(experiment),
+  ]);

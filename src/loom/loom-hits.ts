@@ -2,7 +2,7 @@
  * What stands under the pointer on the Loom: knots first, then bars, then slants in the lens. Pure.
  */
 import { distance, distanceToLine } from './geometry.ts';
-import { rowOf, scaleOf, type LoomScene } from './loom-scene.ts';
+import { isKnotShown, rowOf, scaleOf, type LoomScene } from './loom-scene.ts';
 import { cameMsOf, countUntil, type Happening } from './timeline.ts';
 
 const knotReachPx = 9;
@@ -15,7 +15,7 @@ export function happeningAt(x: number, y: number, scene: LoomScene): Happening |
   const scale = scaleOf(scene);
   const point = { x, y };
   const nearest = recording.knots
-    .filter(({ atMs }) => atMs <= seenMs && atMs >= scale.beginsMs)
+    .filter(knot => knot.atMs <= seenMs && knot.atMs >= scale.beginsMs && isKnotShown(knot, scene))
     .map(knot => ({
       knot,
       away: distance(point, { x: scale.xOf(knot.atMs), y: rowOf(knot.device, scene) }),

@@ -3,10 +3,11 @@
  * elections and merges as knots.
  */
 import type { Booking, Fault, Knot } from '../experiment/recording.ts';
-import { axisPx, rowOf, scaleOf, type LoomScene } from './loom-scene.ts';
+import { axisPx, isKnotShown, rowOf, scaleOf, type LoomScene } from './loom-scene.ts';
 import type { LoomScale } from './loom-scale.ts';
 import { Slants } from './loom-slants.ts';
-import { deviceOf, wordsOf } from './words.ts';
+import { Labels } from './labels.ts';
+import { bookingWords, deviceOf, wordsOf } from './words.ts';
 
 const barPx = 17;
 export const smallDownPx = 13;
@@ -26,13 +27,15 @@ export class LoomPicture {
     context.clearRect(0, 0, width, height);
     context.textBaseline = 'middle';
     drawLens(context, scene, scale);
-    drawBands(context, scene, scale);
+    const labels = new Labels();
+    drawBands(context, scene, scale, labels);
     drawAxis(context, scene, scale);
     this.#slants.draw(context, scene, scale, ratio);
     drawThreads(context, scene, scale);
-    drawOther(context, scene, scale);
-    drawBookings(context, scene, scale);
-    drawKnots(context, scene, scale);
+    drawBookings(context, scene, scale, labels);
+    drawKnots(context, scene, scale, labels);
+    drawOther(context, scene, scale, labels);
+    drawPlanned(context, scene, scale);
     drawMoment(context, scene, scale);
     drawHovered(context, scene, scale);
   }
@@ -47,7 +50,12 @@ function drawLens(
   context.fillRect(lens.fromX, 0, lens.toX - lens.fromX, height - axisPx + 6);
 }
 
-function drawBands(context: CanvasRenderingContext2D, scene: LoomScene, scale: LoomScale): void {
+function drawBands(
+  context: CanvasRenderingContext2D,
+  scene: LoomScene,
+  scale: LoomScale,
+  labels: Labels,
+): void {
   const { timeline, seenMs, height, colours } = scene;
   context.font = `400 11.5px ${colours.ui}`;
   const faults = timeline.recording.faults.filter(({ fromMs }) => fromMs <= seenMs);
@@ -77,7 +85,9 @@ function drawBands(context: CanvasRenderingContext2D, scene: LoomScene, scale: L
     context.textAlign = 'left';
     const next = faults.find(other => isOfAll(other) && other.fromMs > fromMs);
     const until = next === undefined ? scale.right : scale.xOf(next.fromMs);
-    if (isWide) clippedText(context, words, from + 6, 11, until - from - 12);
+    const choices = fault.groups === undefined ? [words] : [`partition: ${words}`, 'partition'];
+    const label = isWide ? fitting(context, labels, choices, from + 8, 8, until - from - 12) : undefined;
+    if (label !== undefined) context.fillText(label, from + 8, 8);
   }
 }
 
@@ -95,6 +105,24 @@ function haloedText(
   context.strokeText(words, x, y);
   [context.strokeStyle, context.lineWidth] = [line, width];
   context.fillText(words, x, y);
+}
+
+const labelHalfPx = 6.5;
+
+/** The first of `choices` that has room from `x` on. It takes that room. */
+function fitting(
+  context: CanvasRenderingContext2D,
+  labels: Labels,
+  choices: readonly string[],
+  x: number,
+  y: number,
+  room: number,
+): string | undefined {
+  return choices.find(words => {
+    const { width } = context.measureText(words);
+    const box = { left: x - 2, right: x + width + 2, top: y - labelHalfPx, bottom: y + labelHalfPx };
+    return width <= room && labels.claim(box);
+  });
 }
 
 /** Cut off rather than squeezed. */
@@ -121,10 +149,15 @@ function drawAxis(context: CanvasRenderingContext2D, { height, colours }: LoomSc
   context.lineWidth = 1;
   context.textAlign = 'center';
   const y = height - 10;
+  const { lens } = scale;
+  const lensX = (lens.fromX + lens.toX) / 2;
+  const lensWordsPx = lens.toX - lens.fromX < 130 ? 0 : 68;
+  if (lensWordsPx > 0)
+    context.fillText(`${((lens.toMs - lens.fromMs) / 1000).toFixed(1)} s, enlarged`, lensX, y);
   let freeFrom = 0;
   for (let second = Math.ceil(scale.beginsMs / 1000); second * 1000 <= scale.endsMs; second++) {
     const x = scale.xOf(second * 1000);
-    if (x < freeFrom) continue;
+    if (x < freeFrom || Math.abs(x - lensX) < lensWordsPx) continue;
     context.fillText(String(second), x, y);
     freeFrom = x + 34;
   }
@@ -173,12 +206,17 @@ const barColours: Readonly<Record<Booking['state'], string>> = {
   cancelled: 'ink-3',
 };
 
-function drawBookings(context: CanvasRenderingContext2D, scene: LoomScene, scale: LoomScale): void {
+function drawBookings(
+  context: CanvasRenderingContext2D,
+  scene: LoomScene,
+  scale: LoomScale,
+  labels: Labels,
+): void {
   const { timeline, ms, seenMs, colours, lit } = scene;
   const verdict = timeline.verdict(ms);
   context.font = `400 11.5px ${colours.ui}`;
   context.textAlign = 'left';
-  for (const booking of timeline.bars) {
+  for (const [at, booking] of timeline.bars.entries()) {
     const { device, place, state, fromMs, untilMs } = booking;
     if (fromMs > seenMs || untilMs <= scale.beginsMs) continue;
     const y = rowOf(device, scene) - barPx / 2;
@@ -199,7 +237,15 @@ function drawBookings(context: CanvasRenderingContext2D, scene: LoomScene, scale
     context.fill();
     context.stroke();
     context.fillStyle = colours.of('ink-2');
-    clippedText(context, `${place} ${state}`, from + 6, y + barPx / 2 + 0.5, width - 9);
+    // A later bar of the same device is drawn over this one.
+    const next = timeline.bars.find((bar, n) => n > at && bar.device === device && bar.fromMs <= seenMs);
+    const room = Math.min(width, next === undefined ? Infinity : scale.xOf(next.fromMs) - from) - 9;
+    const choices =
+      booking.label === undefined
+        ? [`${place} ${bookingWords[state]}`, bookingWords[state]]
+        : [booking.label, place];
+    const label = fitting(context, labels, choices, from + 6, y + barPx / 2, room);
+    if (label !== undefined) context.fillText(label, from + 6, y + barPx / 2 + 0.5);
   }
   context.setLineDash([]);
   context.globalAlpha = 1;
@@ -207,18 +253,24 @@ function drawBookings(context: CanvasRenderingContext2D, scene: LoomScene, scale
 
 /** Those with a name beside them; others are small. */
 const named: Partial<Record<Knot['kind'], string>> = {
-  leads: 'leads',
-  'asks-for-votes': 'asks for votes',
+  leads: 'leader',
+  'asks-for-votes': 'candidate',
   refusal: 'refused',
+  stops: 'down',
+  freezes: 'paused',
 };
 
-function drawKnots(context: CanvasRenderingContext2D, scene: LoomScene, scale: LoomScale): void {
+function drawKnots(
+  context: CanvasRenderingContext2D,
+  scene: LoomScene,
+  scale: LoomScale,
+  labels: Labels,
+): void {
   const { timeline, ms, seenMs, colours, lit } = scene;
   context.font = `400 11.5px ${colours.ui}`;
-  context.textAlign = 'center';
-  const freeFrom = timeline.devices.map(() => 0);
+  context.textAlign = 'left';
   for (const knot of timeline.recording.knots) {
-    if (knot.atMs > seenMs || knot.atMs < scale.beginsMs) continue;
+    if (knot.atMs > seenMs || knot.atMs < scale.beginsMs || !isKnotShown(knot, scene)) continue;
     const word = knot.label ?? named[knot.kind];
     // The small ones stand under the thread, where no bar covers them.
     const y = rowOf(knot.device, scene) + (word === undefined ? smallDownPx : 0);
@@ -237,16 +289,22 @@ function drawKnots(context: CanvasRenderingContext2D, scene: LoomScene, scale: L
     context.arc(x, y, knot.kind === 'leads' ? 5.5 : word === undefined ? 2.6 : 4, 0, 2 * Math.PI);
     context.fill();
     context.stroke();
-    if (word === undefined || x < (freeFrom[knot.device] ?? 0)) continue;
+    if (word === undefined) continue;
+    const left = x - context.measureText(word).width / 2;
     context.fillStyle = colours.of('ink-2');
-    haloedText(context, word, x, y - 14, colours.of('shade'));
-    freeFrom[knot.device] = x + context.measureText(word).width + 6;
+    if (fitting(context, labels, [word], left, y - 14, scene.width - left) !== undefined)
+      haloedText(context, word, left, y - 14, colours.of('shade'));
   }
   context.globalAlpha = 1;
 }
 
 /** The other future, under the threads: who led, and what was told of bookings. */
-function drawOther(context: CanvasRenderingContext2D, scene: LoomScene, scale: LoomScale): void {
+function drawOther(
+  context: CanvasRenderingContext2D,
+  scene: LoomScene,
+  scale: LoomScale,
+  labels: Labels,
+): void {
   const { other, colours } = scene;
   if (other === undefined) return;
   const { bars, recording } = other.timeline;
@@ -266,8 +324,8 @@ function drawOther(context: CanvasRenderingContext2D, scene: LoomScene, scale: L
     context.moveTo(from, y - 5);
     context.lineTo(to, y - 5);
     context.stroke();
-    const words = `before: ${place} ${state}`;
-    if (context.measureText(words).width < to - from)
+    const words = `before: ${place} ${bookingWords[state]}`;
+    if (fitting(context, labels, [words], from + 4, y + 4, to - from) !== undefined)
       haloedText(context, words, from + 4, y + 4, colours.of('shade'));
   }
   context.setLineDash([]);
@@ -277,9 +335,24 @@ function drawOther(context: CanvasRenderingContext2D, scene: LoomScene, scale: L
     context.beginPath();
     context.arc(x, y, 3.5, 0, 2 * Math.PI);
     context.stroke();
-    haloedText(context, 'before: leads', x + 7, y + 1, colours.of('shade'));
+    if (fitting(context, labels, ['before: leader'], x + 7, y + 5, Infinity) !== undefined)
+      haloedText(context, 'before: leader', x + 7, y + 5, colours.of('shade'));
   }
   context.globalAlpha = 1;
+}
+
+/** The steps that are still to come, as small triangles above their device's thread. */
+function drawPlanned(context: CanvasRenderingContext2D, scene: LoomScene, scale: LoomScale): void {
+  context.fillStyle = scene.colours.of('ink-3');
+  context.beginPath();
+  for (const step of scene.timeline.recording.experiment.steps) {
+    if (step.atMs <= scene.seenMs) continue;
+    const [x, y] = [scale.xOf(step.atMs), 'device' in step ? rowOf(step.device, scene) - 2 : 12];
+    context.moveTo(x, y);
+    context.lineTo(x - 4, y - 7);
+    context.lineTo(x + 4, y - 7);
+  }
+  context.fill();
 }
 
 function drawMoment(

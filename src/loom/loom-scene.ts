@@ -1,6 +1,6 @@
 /** What the Loom shows, and where in its picture. Pure. */
 import type { DeviceIndex } from '../experiment/experiment.ts';
-import type { MessageKind } from '../experiment/recording.ts';
+import type { Knot, MessageKind } from '../experiment/recording.ts';
 import type { Colours } from './loom-colours.ts';
 import { LoomScale } from './loom-scale.ts';
 import type { PreviousRun } from './timeline.ts';
@@ -29,6 +29,18 @@ const topPx = 34;
 const lowestPx = 16;
 /** Under all: the seconds. */
 export const axisPx = 26;
+
+/** The kinds of messages with which an event is shown. Other events, and labelled ones, always are. */
+const shownWith: Partial<Record<Knot['kind'], readonly MessageKind[]>> = {
+  'asks-for-votes': ['vote'],
+  leads: ['vote', 'log'],
+  follows: ['heartbeat'],
+  suspects: ['heartbeat', 'members'],
+  trusts: ['heartbeat', 'members'],
+  merges: ['text'],
+};
+export const isKnotShown = ({ kind, label }: Knot, { kinds }: Pick<LoomScene, 'kinds'>): boolean =>
+  label !== undefined || (shownWith[kind]?.some(one => kinds.has(one)) ?? true);
 
 export function scaleOf({
   timeline,

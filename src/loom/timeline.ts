@@ -3,6 +3,7 @@
  * through from the beginning. Pure.
  */
 import type { DeviceIndex } from '../experiment/experiment.ts';
+import type { Block } from '../experiment/picture.ts';
 import type {
   Booking,
   Fault,
@@ -13,7 +14,6 @@ import type {
   MessageKind,
   Recording,
   Verdict,
-  Writing,
 } from '../experiment/recording.ts';
 
 /** A message under way, and how much of its way it has behind it, from 0 to 1. */
@@ -63,7 +63,8 @@ function joined(bookings: readonly Booking[]): readonly Booking[] {
     const { device, place, state, fromMs, untilMs } = booking;
     const at = bars.findLastIndex(bar => bar.device === device && bar.place === place);
     const last = bars[at];
-    if (last?.state === state && last.untilMs >= fromMs) bars[at] = { ...last, untilMs };
+    if (last?.state === state && last.label === booking.label && last.untilMs >= fromMs)
+      bars[at] = { ...last, untilMs };
     else bars.push(booking);
   }
   return bars;
@@ -75,6 +76,8 @@ export class Timeline {
   readonly bars: readonly Booking[];
   /** From the first to the last. */
   readonly messages: readonly Message[];
+  /** The kinds of messages that occur. */
+  readonly kinds: ReadonlySet<MessageKind>;
   readonly #longestMs: number;
   readonly #knowledge: readonly (readonly Knowledge[])[];
   readonly #links = new Map<string, LinkChange[]>();
@@ -85,6 +88,7 @@ export class Timeline {
   constructor(recording: Recording) {
     this.recording = recording;
     this.messages = recording.messages.toSorted((a, b) => a.sentMs - b.sentMs);
+    this.kinds = new Set(recording.messages.map(({ kind }) => kind));
     this.bars = joined(recording.bookings);
     this.#longestMs = this.messages.reduce(
       (longest, message) => Math.max(longest, cameMsOf(message) - message.sentMs),
@@ -112,13 +116,6 @@ export class Timeline {
   knowledge(device: DeviceIndex, ms: number): Knowledge | undefined {
     const own = this.#knowledge[device] ?? [];
     return own[countUntil(own, ms, atMsOf) - 1];
-  }
-
-  /** What has been written on the page, as far as this device has it. */
-  read(device: DeviceIndex, ms: number): readonly Writing[] {
-    const clock = this.knowledge(device, ms)?.clock ?? [];
-    const { writings = [] } = this.recording;
-    return writings.filter(({ device: author, edit, atMs }) => atMs <= ms && (clock[author] ?? 0) >= edit);
   }
 
   /** What has left this device since the beginning. */
@@ -180,6 +177,11 @@ export class Timeline {
   verdict(ms: number): Verdict | undefined {
     const { verdicts } = this.recording;
     return verdicts[countUntil(verdicts, ms, atMsOf) - 1];
+  }
+  /** What a protocol draws in the side panel. */
+  blocks(ms: number): readonly Block[] {
+    const { frames = [] } = this.recording;
+    return frames[countUntil(frames, ms, atMsOf) - 1]?.blocks ?? [];
   }
   leader(ms: number): DeviceIndex | undefined {
     const leaders = this.devices

@@ -4,7 +4,7 @@
  */
 import type { EngineName } from '../experiment/engine-rules.ts';
 import type { DeviceIndex, LinkState, Prose } from '../experiment/experiment.ts';
-import type { Knowledge } from '../experiment/recording.ts';
+import type { Booking, Knowledge } from '../experiment/recording.ts';
 import type { Happening, Timeline } from './timeline.ts';
 
 /** `12.4 s`; `12.43 s` where one steps through messages. */
@@ -27,18 +27,27 @@ export const engineWords: Readonly<Record<EngineName, string>> = {
   caspaxos: 'CASPaxos',
 };
 
+export const bookingWords: Readonly<Record<Booking['state'], string>> = {
+  wished: 'requested',
+  held: 'held',
+  confirmed: 'confirmed',
+  refused: 'refused',
+  cancelled: 'cancelled',
+};
+
 /** What a device is in its group, in a few words. */
 export function roleWords(
   known: Knowledge | undefined,
   nameOf: (device: DeviceIndex | undefined) => string,
 ): string {
-  if (known === undefined) return 'not opened yet';
-  if (!known.isUp) return 'closed';
+  if (known === undefined) return 'not started';
+  if (!known.isUp) return 'crashed';
   if (known.own !== undefined) return known.own.is;
   const { role, term, leader } = known;
-  if (role === 'leader') return `leads, term ${String(term)}`;
-  if (role === 'candidate') return `asks for votes, term ${String(term)}`;
-  return leader === undefined ? `hears nobody lead, term ${String(term)}` : `follows ${nameOf(leader)}`;
+  if (role === 'leader') return `leader, term ${String(term)}`;
+  if (role === 'pre-candidate') return `pre-vote, term ${String(term)}`;
+  if (role === 'candidate') return `candidate, term ${String(term)}`;
+  return leader === undefined ? `no leader, term ${String(term)}` : `follows ${nameOf(leader)}`;
 }
 
 /** A sentence for each word that the panel uses. */

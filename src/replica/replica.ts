@@ -9,6 +9,7 @@
  * way: it is closed (`own-log.ts`) or received (`inbox.ts`), delivered and applied (`delivery.ts`),
  * kept (`commits.ts`), told (`peer-network.ts`) and acknowledged (`devices.ts`).
  */
+import type { Subtree } from '../sync/merkle-nodes.ts';
 import { assertNever } from '../base/assert.ts';
 import type { BatchId, DeviceId, DocumentId, ReplicaId } from '../base/ids.ts';
 import type { Counters } from '../base/trace.ts';
@@ -190,7 +191,10 @@ export class Replica {
 
   /** The Merkle root over the ids of what the disk holds: equal roots, equal batches. */
   get durableRoot(): Uint8Array {
-    return this.#parts.writeQueue.held.root.hash();
+    return this.durableTree.hash();
+  }
+  get durableTree(): Subtree {
+    return this.#parts.writeQueue.held.root;
   }
 
   /**

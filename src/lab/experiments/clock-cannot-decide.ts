@@ -1,61 +1,123 @@
-import type { Tale } from '../../experiment/experiment.ts';
-import { endsReading } from './promised.ts';
+import type { Story } from '../story.ts';
+import { endsReading } from './expectations.ts';
+import { byAuthor, byDevice } from './views.ts';
 
 const [ana, bo, cleo] = [0, 1, 2];
 const question = 'Who brings bread? ';
 const answer = 'I do. ';
 const apart = 'I come later. ';
 
-/** The same three lines under four kinds of clocks. */
-export const clockCannotDecide: Tale = {
+/** The same three edits under four kinds of clocks. */
+export const story: Story = {
   id: 'clock-cannot-decide',
-  title: 'A clock cannot decide',
-  invites: 'An answer that is a minute older than its question, and four clocks that explain why.',
-  before: [
-    'Three friends plan a trip on one page. **Ana**’s phone is a minute fast. She has not noticed, and why should she?',
-    'At 5 seconds Ana asks: “Who brings bread?” **Bo** reads it and answers at 7 seconds: “I do.” **Cleo** is in a tunnel. She has read neither, and writes at 8 seconds: “I come later.”',
-    'Beside the shared page there is the *last writer’s copy*. It is kept whole: the latest text counts, and a text is as late as the clock of the phone it was written on.',
-  ],
-  question: 'Whose text does the last writer’s copy keep?',
-  answers: [
+  title: 'Lamport, vector and hybrid clocks',
+  subtitle: 'A clock cannot decide',
+  module: 'clocks',
+  terms: ['Lamport clock', 'Vector clock', 'Hybrid logical clock', 'Happened-before', 'Clock skew'],
+  goal: 'Tell which clocks respect happened-before, and which one detects concurrency.',
+  setup: [
     {
-      words: 'Cleo’s. She wrote last.',
-      isRight: false,
-      reply:
-        'She did, at 8 seconds. Ana’s phone says that she asked at 65 seconds. To the clocks, that is later.',
+      atMs: 5200,
+      text: 'Three friends share a page. **Ana**’s phone is a minute fast, which is called *clock skew*. She asks: “Who brings bread?”',
+      highlight: /^(push|batches)/,
+      sinceMs: 5000,
     },
     {
-      words: 'Bo’s. He had read Ana’s question, so his text is newer.',
+      atMs: 6990,
+      text: '**Bo** has read it, and is about to answer. **Cleo** is in a tunnel, and will write a second later. A last-writer-wins copy keeps the text with the latest timestamp.',
+    },
+  ],
+  question: 'Whose text does last-writer-wins keep?',
+  answers: [
+    {
+      words: 'Cleo’s. She writes last.',
       isRight: false,
-      reply:
-        'It is newer, and he could prove it: he answers her. But the clocks put his answer almost a minute before the question.',
+      reply: 'She does, at 8 s. But Ana’s phone has stamped her question 65 s.',
+    },
+    {
+      words: 'Bo’s. He has read Ana’s.',
+      isRight: false,
+      reply: 'His text is newer, but the wall clocks put it almost a minute before the question.',
     },
     {
       words: 'Ana’s. Her clock is ahead.',
       isRight: true,
-      reply:
-        'Yes. Her phone stamps the question with 65 seconds, and nobody writes anything later for a minute.',
+      reply: 'Her question is stamped 65 s, and nothing is later than that for a minute.',
     },
   ],
-  after: [
-    'Go to 12 seconds and look at *Who wrote first?* on the right. It has the same three lines in the order of four clocks. Press a clock’s name to read what it does.',
-    'The *wall clock* puts the answer before the question. *Lamport’s* clock counts, and who has read a 1 writes a 2: now the answer comes after the question. The *hybrid* clock does the same and still looks like a time. The app stamps with that one.',
-    'And Cleo? All three give her a place, and none of these places means anything: she had read nobody, and nobody had read her. Only the *vector* clock says so.',
-    'That is why no clock can decide who was first. Sometimes nobody was. Then one keeps both, as the shared page does, or asks a majority, as a booking does.',
-  ],
-  tryNext: [
+  explanation: [
     {
-      words:
-        'Go to 4.7 seconds, open Ana’s device, and under *Break it* set her clock a minute back. It is right now. Whose text counts?',
-      atMs: 4700,
+      atMs: 7200,
+      text: 'The *wall clock* puts the answer before the question. A *Lamport clock* is a counter: Bo has read a 1, so he writes a 2. That respects *happened-before*.',
+      highlight: /^(push|batches)/,
+      sinceMs: 7000,
     },
     {
-      words:
-        'Go to 10 seconds, when Cleo is out of the tunnel. Open her device and write something. Where does each clock put that?',
+      atMs: 7600,
+      text: 'A *hybrid logical clock* does the same and still reads like a time: Bo takes Ana’s 65.0 and adds a tick.',
+    },
+    {
+      atMs: 8300,
+      text: 'Cleo has read nobody, and nobody has read her. Three clocks give her edit a place that means nothing. Only the *vector clock* shows that it is concurrent.',
+      isKey: true,
+    },
+  ],
+  concept: {
+    called:
+      'These are **logical clocks**. They order events by what their authors had seen, not by the time of day.',
+    paper:
+      'Lamport, *Time, Clocks, and the Ordering of Events in a Distributed System*, 1978. Kulkarni et al., *Logical Physical Clocks*, 2014.',
+    usedIn: 'Sync compares vector clocks, and every batch has a hybrid timestamp.',
+    source: 'src/clocks/vector-clock.ts',
+  },
+  tries: [
+    {
+      title: 'Set Ana’s clock right',
+      text: 'Without the skew, whose text does last-writer-wins keep?',
+      atMs: 4600,
+      change: { drop: ({ type }) => type === 'clock' },
+      expect: {
+        words: 'Cleo’s text wins',
+        isSo: recording => endsReading(recording, 'lastWritten').every(copy => copy === apart),
+      },
+    },
+    {
+      title: 'Let Cleo write after the tunnel',
+      text: 'She has read both others by then. Where does each clock put her second edit?',
       atMs: 10_000,
+      change: { add: [{ atMs: 11_000, type: 'write', device: cleo, at: 0, remove: 0, insert: 'Me too. ' }] },
+      expect: {
+        words: 'its vector covers all other edits',
+        isSo: ({ writings = [] }) => writings.at(-1)?.vector.join() === '1,1,2',
+      },
     },
   ],
-  opensAtMs: 7500,
+  questions: [
+    {
+      asks: 'If a has a smaller Lamport time than b, did a happen before b?',
+      answer: 'Not necessarily: they may be concurrent. Only the converse holds.',
+    },
+    { asks: 'What does a vector clock cost?', answer: 'One counter for every writer, in every timestamp.' },
+  ],
+  view: {
+    kinds: ['text'],
+    hidesRoles: true,
+    badges: ({ recording: { writings = [] } }, ms, device) => {
+      const last = writings.findLast(writing => writing.device === device && writing.atMs <= ms);
+      return last === undefined
+        ? []
+        : [
+            { text: `“${last.words.trim()}”` },
+            { text: `Lamport ${last.lamport}, [${last.vector.join(' ')}]`, tone: 'lit' },
+          ];
+    },
+    panel: (timeline, ms) => [
+      { type: 'clocks' },
+      byDevice(timeline, ms, { title: 'Last-writer-wins, by the wall clock' }, known => [
+        byAuthor(timeline, known.lastWritten),
+      ]),
+    ],
+  },
   experiment: {
     version: 1,
     seed: 'clocks',
@@ -72,7 +134,7 @@ export const clockCannotDecide: Tale = {
       { atMs: 8000, type: 'write', device: cleo, at: 0, remove: 0, insert: apart },
       { atMs: 9000, type: 'heal' },
     ],
-    tale: 'clock-cannot-decide',
+    story: 'clock-cannot-decide',
   },
   mustHappen: [
     {
@@ -106,4 +168,5 @@ export const clockCannotDecide: Tale = {
         writings.find(({ device }) => device === bo)?.vector.join() === '1,1,0',
     },
   ],
+  hash: '496a57a402ec766e',
 };

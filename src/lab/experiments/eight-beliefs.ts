@@ -1,83 +1,159 @@
-import type { Belief, Rules, Tale } from '../../experiment/experiment.ts';
-import { endsReading, endsTold } from './promised.ts';
+import type { Belief, Rules } from '../../experiment/experiment.ts';
+import type { Change, Comparison, Story } from '../story.ts';
+import { endsReading, endsTold, endsWith } from './expectations.ts';
+import { byAuthor, byDevice } from './views.ts';
 
 const [ana, bo, cleo, dov, eli] = [0, 1, 2, 3, 4];
 const place = 'The boat';
 const words = 'Bring bread.';
 const by = (belief: Belief): Rules => ({ voters: [ana, bo, cleo, dov, eli], belief });
 
-/** The eight fallacies of distributed computing: each sets the network to what it really is. */
-export const eightBeliefs: Tale = {
-  id: 'eight-beliefs',
-  title: 'What eight people believed',
-  invites: 'Eight sentences about networks that everybody believes. Choose one, and see what it costs.',
-  before: [
-    'Eight people have written programs. Each believed one thing about networks, and nobody had told them otherwise. The sentences are thirty years old, and people still fall for them.',
-    'Here five friends do the same thing every time. At 6 seconds **Ana** writes “Bring bread.” At 8 seconds **Bo** and **Cleo** both book the boat. What you see first is the network that the eight had in mind.',
+const fallacies: readonly (readonly [Belief, title: string, truth: string])[] = [
+  ['the-network-is-reliable', 'The network is reliable', 'Two of Ana’s links are cut for ten seconds.'],
+  [
+    'latency-is-zero',
+    'Latency is zero',
+    'Each message takes 300 to 400 ms more. An edit travels once; a booking needs several round trips.',
   ],
-  question: 'Which of these will keep Ana’s words from the others for the longest time?',
+  [
+    'bandwidth-is-infinite',
+    'Bandwidth is infinite',
+    'A link carries one megabit a second, and Ana has just sent a photo.',
+  ],
+  [
+    'the-network-is-secure',
+    'The network is secure',
+    'A stranger with the invitation forges and replays messages. Signatures stop him from changing anyone’s edit.',
+  ],
+  [
+    'topology-does-not-change',
+    'Topology does not change',
+    'One device after the other changes networks, and is offline for a moment.',
+  ],
+  [
+    'there-is-one-administrator',
+    'There is one administrator',
+    'Cleo’s clock is an hour fast, and the leader’s disk is full.',
+  ],
+  [
+    'transport-cost-is-zero',
+    'Transport cost is zero',
+    'The network is perfect, but even an idle device sends megabytes an hour.',
+  ],
+  [
+    'the-network-is-homogeneous',
+    'The network is homogeneous',
+    'Dov, who leads, has an old phone on a slow link.',
+  ],
+];
+
+/** Behind a slow leader the booking needs more time. */
+const without = (belief: Belief): Change => ({
+  rules: by(belief),
+  ...(belief === 'the-network-is-homogeneous' ? { forMs: 26_000 } : {}),
+});
+
+const costs: Comparison = {
+  type: 'comparison',
+  title: 'What it costs when this is false',
+  columns: ['edit', 'booking', 'MB/h'],
+  variants: [['all-is-well', 'The perfect network'] as const, ...fallacies].map(([belief, name]) => ({
+    name,
+    change: without(belief),
+  })),
+  measure: ({ verdicts }) => {
+    const said = verdicts.map(verdict => verdict.words).join(' ');
+    return [/every page after ([\d.]+ s)/, /’s after ([\d.]+ s)/, /([\d.]+) MB/].map(
+      figure => figure.exec(said)?.[1] ?? 'never',
+    );
+  },
+};
+
+/** Each fallacy sets the network to what it really is. */
+export const story: Story = {
+  id: 'eight-beliefs',
+  title: 'The eight fallacies of distributed computing',
+  subtitle: 'What eight people believed',
+  module: 'fallacies',
+  terms: ['Eight fallacies', 'Latency'],
+  goal: 'List the eight fallacies, and estimate what each costs an edit and a booking.',
+  setup: [
+    {
+      atMs: 6030,
+      text: 'This is the network that programmers imagine. At 6 s **Ana** edits the page. At 8 s **Bo** and **Cleo** both book the boat.',
+      highlight: /^(push|batches)/,
+      sinceMs: 6000,
+    },
+  ],
+  question: 'What keeps Ana’s edit from the others longest?',
   answers: [
     {
-      words: 'Latency is not zero: each message takes a third of a second.',
+      words: 'Latency: each message takes 0.3 s more.',
       isRight: false,
-      reply: 'One notices it, but it is a third of a second, once.',
+      reply: 'That is a third of a second, once.',
     },
     {
-      words: 'The network is not reliable: two of her links are dead.',
+      words: 'Two of her links are dead.',
       isRight: false,
-      reply:
-        'Nearly. After a second and a half her words are everywhere: the others notice who lacks them, and pass them on.',
+      reply: 'Nearly. The others notice who lacks her edit, and pass it on.',
     },
     {
-      words: 'Bandwidth is not infinite: she has just sent a photo.',
+      words: 'Bandwidth: she has just sent a photo.',
       isRight: true,
-      reply:
-        'Yes. Her words wait in line behind her own photo. It takes two seconds on a link of one megabit.',
+      reply: 'Her edit waits behind the photo, for two seconds at one megabit.',
     },
   ],
-  after: [
-    'Now choose a sentence. Then go to 13 seconds and read the line below the Loom: it says how long Ana’s words and the booking took. Whatever the network is like, two things stay the same: in the end all read the same page, and one person has the boat. A program that keeps such promises believes none of the eight sentences.',
-  ],
-  tryNext: [
+  explanation: [
     {
-      words: '*The network is reliable.* Links fall silent for ten seconds, one of them in one direction.',
-      rules: by('the-network-is-reliable'),
+      atMs: 9000,
+      text: 'On the perfect network the edit needs one message, and the booking several round trips. The table runs the same steps, with the same first leader, without each assumption.',
+      isKey: true,
     },
     {
-      words:
-        '*Latency is zero.* Each message takes 300 to 400 ms more. Her words go once. How often does a booking go there and back?',
-      rules: by('latency-is-zero'),
+      atMs: 13_000,
+      text: 'With real *latency* the edit is a little late, and the booking much later: it pays for every round trip.',
+      change: { rules: by('latency-is-zero') },
     },
     {
-      words: '*Bandwidth is infinite.* A link carries one megabit a second, and Ana has just sent a photo.',
-      rules: by('bandwidth-is-infinite'),
+      atMs: 9600,
+      text: 'On an insecure network a stranger forges and replays messages. Every device checks signatures, and refuses them.',
+      change: { rules: by('the-network-is-secure') },
     },
     {
-      words:
-        '*The network is secure.* A stranger has found the invitation. He changes what he hears, signs with others’ names, and says old things again. He may paint umbrellas on the page, as any guest may. Can he change one word of Ana’s?',
-      rules: by('the-network-is-secure'),
-    },
-    {
-      words: '*Topology does not change.* Each device goes from one network to another every thirty seconds.',
-      rules: by('topology-does-not-change'),
-    },
-    {
-      words:
-        '*There is one administrator.* One has set Cleo’s clock an hour fast, another has let Dov’s disk fill up.',
-      rules: by('there-is-one-administrator'),
-    },
-    {
-      words:
-        '*Transport costs nothing.* At 5 seconds nobody has written a word. The line below says what that costs.',
-      atMs: 5000,
-      rules: by('transport-cost-is-zero'),
-    },
-    {
-      words: '*The network is the same everywhere.* Dov has an old phone on a slow road.',
-      rules: by('the-network-is-homogeneous'),
+      atMs: 15_000,
+      text: 'Choose any row to watch its run. In all of them the pages end up equal, and one person has the boat.',
     },
   ],
-  opensAtMs: 6030,
+  concept: {
+    called:
+      'These are the **eight fallacies** of distributed computing: assumptions about the network that every program must do without.',
+    paper: 'Deutsch and Gosling, *The Eight Fallacies of Distributed Computing*, 1994 to 1997.',
+    usedIn: 'The simulator has a scenario for each.',
+    source: 'src/sim/sync/scenarios.ts',
+  },
+  tries: [
+    ...fallacies.map(([belief, title, text]) => ({
+      title,
+      text,
+      atMs: 5500,
+      change: without(belief),
+      expect: endsWith(/on every page.*The boat was|The boat was.*on every page/),
+    })),
+  ],
+  questions: [
+    {
+      asks: 'Why does latency hurt the booking more than the edit?',
+      answer: 'An edit is sent once. A booking goes to the leader, to a majority and back, more than once.',
+    },
+  ],
+  view: {
+    kinds: ['log', 'text'],
+    panel: (timeline, ms) => [
+      ms < 8000
+        ? byDevice(timeline, ms, { title: 'Each device’s page' }, ({ text }) => [byAuthor(timeline, text)])
+        : costs,
+    ],
+  },
   experiment: {
     version: 1,
     seed: 'eight',
@@ -91,7 +167,7 @@ export const eightBeliefs: Tale = {
       { atMs: 8000, type: 'book', device: bo, place },
       { atMs: 8010, type: 'book', device: cleo, place },
     ],
-    tale: 'eight-beliefs',
+    story: 'eight-beliefs',
   },
   mustHappen: [
     {
@@ -106,4 +182,5 @@ export const eightBeliefs: Tale = {
     },
     { words: 'the verdict holds', isSo: ({ verdicts }) => verdicts.every(({ holds }) => holds) },
   ],
+  hash: 'd0d94a98ce5aa6ba',
 };

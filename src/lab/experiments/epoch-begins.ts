@@ -1,56 +1,97 @@
-import type { Tale } from '../../experiment/experiment.ts';
-import { endsTold, isEver } from './promised.ts';
+import type { Story } from '../story.ts';
+import { confirms, endsTold, isEver, neverTold } from './expectations.ts';
+import { logs } from './views.ts';
 
 const [ana, bo, cleo] = [0, 1, 2];
 const [first, second] = ['Court 1', 'Court 2'];
 const backMs = 12_000;
 
-/** Why a new leader first makes all logs one: a leader's log is the beginning of everybody's. */
-export const epochBegins: Tale = {
+/** Why a new leader first makes all logs equal to its own. */
+export const story: Story = {
   id: 'epoch-begins',
-  title: 'The epoch begins',
-  invites: 'Something stands in her list that nobody else has ever seen.',
-  before: [
-    'These three devices go by *Zab*, as ZooKeeper does. **Cleo**’s laptop leads. At 4 seconds she books the second court. That is entry *1.2* in everybody’s list: the second of the first *epoch*.',
-    'At 5 seconds her train enters a tunnel. In there she books the first court, too. Her laptop writes *1.3* into its list, and waits for the others. They hear nothing.',
-    'Outside **Ana** and **Bo** find another leader, who opens epoch 2. At 9 seconds Ana books the first court, and has it.',
-  ],
-  question: 'At 12 seconds Cleo is back. What becomes of *1.3* in her laptop’s list?',
-  answers: [
+  title: 'Zab: epochs and synchronization',
+  subtitle: 'The epoch begins',
+  module: 'consensus',
+  terms: ['Zab', 'ZooKeeper', 'Epoch', 'Atomic broadcast'],
+  goal: 'Say what becomes of an uncommitted entry when a new leader takes over.',
+  setup: [
     {
-      words: 'It is put behind all that the others have.',
-      isRight: false,
-      reply:
-        'Then a list would say things that no majority ever had, and each device would have to find out which of them count. It is simpler: the entry goes.',
+      atMs: 4500,
+      text: 'Three devices run *Zab*, the protocol of *ZooKeeper*. **Cleo** leads. An entry is numbered by *epoch* and counter: her booking is 1.2.',
     },
     {
-      words: 'It is struck out.',
+      atMs: 5600,
+      text: 'Cut off in a tunnel, she books the other court too. Entry 1.3 is in her log alone.',
+      highlight: /^proposal/,
+      sinceMs: 5000,
+    },
+    {
+      atMs: 10_000,
+      text: '**Bo** is elected and opens epoch 2. **Ana** books that same court, and gets it.',
+    },
+  ],
+  question: 'Cleo comes back. What becomes of her entry 1.3?',
+  answers: [
+    {
+      words: 'It moves to the end of the log.',
+      isRight: false,
+      reply: 'Its place was given by a leader that no majority followed any more.',
+    },
+    {
+      words: 'It is deleted.',
       isRight: true,
-      reply: 'Yes. Only one of three devices ever had it, so nobody was promised anything.',
+      reply: 'Only one of three devices had it, so nobody was promised anything.',
     },
     {
       words: 'It counts. It is older than Ana’s.',
       isRight: false,
-      reply:
-        'It is older, but it stands on one device of three. Cleo was never told that the court is hers. Ana was. So the entry goes.',
+      reply: 'It is older, but was never committed. Ana’s booking was.',
     },
   ],
-  after: [
-    'The new leader says: *forget what is after 1.2.* Then it sends what came since. Cleo’s laptop has the same list as the others before it hears of anything new.',
-    'That is how each epoch begins. Look at the time after 6 seconds. First the devices *look* for the one with the latest entry. That one asks which epochs the others know, and *opens* the next. Then it makes all lists one. It takes no booking before two of three have that list on their disks.',
-    'Cleo herself loses nothing but time: her device asks again, and reads that the court is Ana’s.',
-  ],
-  tryNext: [
+  explanation: [
     {
-      words: 'Go to 5.2 seconds and let Cleo out of the tunnel (*Heal all*). Who has the court now?',
-      atMs: 5200,
+      atMs: 12_490,
+      text: 'Cleo accepts epoch 2, and reports her last entry. Bo answers: truncate after 1.2, then take these.',
+      highlight: /^(forget|epoch 2 accepted)/,
+      sinceMs: 12_000,
+      isKey: true,
     },
     {
-      words: 'Go to 9.5 seconds and close Bo’s page. Does Ana’s device go on alone?',
-      atMs: 9500,
+      atMs: 12_900,
+      text: 'Her log now equals the leader’s. Only then does she take part again. Her device repeats the request, and reads that Ana has the court.',
     },
   ],
-  opensAtMs: 5600,
+  concept: {
+    called:
+      'This is Zab’s **synchronization** phase. Its **atomic broadcast** starts each epoch by making a majority’s logs equal to the leader’s.',
+    paper:
+      'Junqueira, Reed and Serafini, *Zab: High-performance Broadcast for Primary-backup Systems*, 2011.',
+    usedIn: 'In the library only. The app uses Raft.',
+    source: 'src/consensus/zab/leader.ts',
+  },
+  tries: [
+    {
+      title: 'Heal the partition at once',
+      text: 'Cleo is back after a fifth of a second. Who has the court now?',
+      atMs: 4900,
+      change: { add: [{ atMs: 5200, type: 'heal' }] },
+      expect: confirms(cleo),
+    },
+    {
+      title: 'Crash the new leader',
+      text: 'Bo crashes while Cleo is away. Can Ana book alone?',
+      atMs: 8000,
+      change: { drop: ({ type }) => type === 'heal', add: [{ atMs: 8500, type: 'kill', device: bo }] },
+      expect: { words: 'Ana is not confirmed', isSo: neverTold(ana, 'confirmed') },
+    },
+  ],
+  questions: [
+    {
+      asks: 'Why is it safe to delete 1.3?',
+      answer: 'It was never on a majority, so no client was told that it succeeded.',
+    },
+  ],
+  view: logs,
   experiment: {
     version: 1,
     seed: 'epoch 1',
@@ -66,7 +107,7 @@ export const epochBegins: Tale = {
       { atMs: 9000, type: 'book', device: ana, place: first },
       { atMs: backMs, type: 'heal' },
     ],
-    tale: 'epoch-begins',
+    story: 'epoch-begins',
   },
   mustHappen: [
     { words: 'Cleo leads first', isSo: isEver({ device: cleo, kind: 'leads', untilMs: 5000 }) },
@@ -93,4 +134,5 @@ export const epochBegins: Tale = {
     { words: 'Ana has the court', isSo: endsTold(ana, 'confirmed') },
     { words: 'Cleo is told that it is taken', isSo: endsTold(cleo, 'refused') },
   ],
+  hash: '20e8cebe2a2b0ffc',
 };

@@ -1,60 +1,106 @@
-import type { Tale } from '../../experiment/experiment.ts';
 import type { Recording } from '../../experiment/recording.ts';
+import type { Story } from '../story.ts';
+import { confirms, endsWith } from './expectations.ts';
+import { owners } from './views.ts';
 
 const [ana, bo, cleo, dov, eli] = [0, 1, 2, 3, 4];
 const [monday, tuesday, wednesday, thursday] = ['Monday', 'Tuesday', 'Wednesday', 'Thursday'];
 const lossy = [ana, cleo, dov, eli].map(to => ({ type: 'link', from: bo, to, bothWays: true }) as const);
 const liesMs = 18_000;
 
-/** The four ways to fail, from the kindest to the worst. */
-export const fourFailures: Tale = {
+/** The four ways to fail, from the mildest to the worst. */
+export const story: Story = {
   id: 'four-failures',
-  title: 'Crash, omission, split, lie',
-  invites: 'Four days, four ways to fail. A majority gets through three of them.',
-  before: [
-    'Five friends share the boat. A booking counts when three of five devices have written it down. On each of four days **Ana** and **Cleo** both want it, and each day something else goes wrong.',
-    '**Monday**, at 4 seconds, is a *crash*: Dov’s page dies, and says nothing any more. **Tuesday**, at 8 seconds, is an *omission*: two in five of Bo’s messages vanish. **Wednesday**, at 12 seconds, is a *split*: Ana and Bo are cut off from the rest.',
-    '**Thursday**, at 18 seconds, is a *lie*. Ana and Bo here, Cleo and Dov there; only **Eli** hears both sides. And Eli runs his device twice. Each side has one of the two, and each believes that it has the only one.',
+  title: 'Failure models: crash, omission, partition, Byzantine',
+  subtitle: 'Four days, four ways to fail',
+  module: 'failures',
+  terms: ['Crash', 'Omission', 'Idempotent requests', 'Network partition', 'Byzantine'],
+  goal: 'Name four failure models, and say which of them a majority survives.',
+  setup: [
+    {
+      atMs: 3800,
+      text: 'A booking counts when three of five devices have stored it. On four days **Ana** and **Cleo** both want the boat. Each day something else fails.',
+    },
   ],
-  question: 'On which day do two people have the boat?',
+  question: 'On which day do two people get the boat?',
   answers: [
     {
-      words: 'On Monday, the crash.',
+      words: 'Monday: a device crashes.',
       isRight: false,
-      reply: 'Four devices are left, and three are enough. Who is dead votes for nobody.',
+      reply: 'Four devices are left, and three are enough.',
     },
     {
-      words: 'On Tuesday, the omission.',
+      words: 'Tuesday: messages are lost.',
       isRight: false,
-      reply: 'What is lost is sent again. That takes time, and nothing else.',
+      reply: 'What is lost is sent again. That only takes time.',
     },
     {
-      words: 'On Wednesday, the split.',
+      words: 'Wednesday: a partition.',
       isRight: false,
-      reply: 'Only one side has three devices. The other one waits, and says so.',
+      reply: 'Only one side has three devices. The other waits.',
     },
     {
-      words: 'On Thursday, the lie.',
+      words: 'Thursday: a device lies.',
       isRight: true,
-      reply: 'Yes. Ana and Bo count Eli as their third device, and so do Cleo and Dov.',
+      reply: 'Both sides count the liar as their third device.',
     },
   ],
-  after: [
-    'Any three of five and any other three have a device in common, and it does not say yes twice. Everything rests on that. Eli says yes twice.',
-    'A device that crashes, forgets to answer or cannot be reached is only *silent*. Against silence it helps to be more than half. Against a liar it takes more: four devices for one liar, and votes with signatures, so that each can show the others what it was told. The group of the app does not do that for bookings: it trusts the devices that its members have let in.',
-  ],
-  tryNext: [
+  explanation: [
     {
-      words:
-        'Go to 23 seconds and press *Heal all*. Everybody hears everybody again. Do they ever agree whose boat it is? Compare the logs on the right.',
-      atMs: 23_000,
+      atMs: 5200,
+      text: 'Monday is a *crash*: **Dov** stops. Four devices remain, and one booking wins.',
+      highlight: /^append \d/,
+      sinceMs: 4200,
     },
     {
-      words: 'Go to 4.1 seconds and close Bo’s and Eli’s pages, too. How many silent ones are too many?',
-      atMs: 4100,
+      atMs: 10_600,
+      text: 'Tuesday is an *omission*: two in five of **Bo**’s messages vanish. They are sent again. That is safe with *idempotent requests*: a repeat is recognised, and applied once.',
+    },
+    {
+      atMs: 14_000,
+      text: 'Wednesday is a *network partition*. The side with three elects a leader and decides, while Ana waits.',
+    },
+    {
+      atMs: 20_200,
+      text: 'Thursday is a *Byzantine* failure. **Eli** runs twice, and votes on both sides of a partition. Each side counts three, and both get the boat.',
+      isKey: true,
     },
   ],
-  opensAtMs: 4500,
+  concept: {
+    called:
+      'These are **failure models**. A majority survives devices that fall silent. To survive one that lies takes four devices and signed votes.',
+    paper: 'Lamport, Shostak and Pease, *The Byzantine Generals Problem*, 1982.',
+    usedIn:
+      'Bookings survive the first three, and trust the devices that members have let in. Edits are signed.',
+    source: 'src/sim/sync/inflict.ts',
+  },
+  tries: [
+    {
+      title: 'Heal after the lie',
+      text: 'Everybody hears everybody again. Do they ever agree whose boat it is on Thursday?',
+      atMs: 22_500,
+      change: { forMs: 28_000, add: [{ atMs: 23_000, type: 'heal' }] },
+      expect: endsWith(/so they never agree/),
+    },
+    {
+      title: 'Crash three of five',
+      text: 'Bo and Eli crash along with Dov. Is anything confirmed?',
+      atMs: 3900,
+      change: {
+        forMs: 7000,
+        drop: ({ atMs }) => atMs >= 7000,
+        add: [bo, eli].map(device => ({ atMs: 4100, type: 'kill', device })),
+      },
+      expect: confirms(),
+    },
+  ],
+  questions: [
+    {
+      asks: 'Why does a majority fail against one liar?',
+      answer: 'Two majorities may share only one device. If that one says yes twice, both succeed.',
+    },
+  ],
+  view: { kinds: ['vote'], panel: (timeline, ms) => [owners(timeline, ms)] },
   experiment: {
     version: 1,
     seed: 'four 4',
@@ -95,25 +141,26 @@ export const fourFailures: Tale = {
       { atMs: 18_200, type: 'book', device: ana, place: thursday },
       { atMs: 18_300, type: 'book', device: cleo, place: thursday },
     ],
-    tale: 'four-failures',
+    story: 'four-failures',
   },
   mustHappen: [
     ...[monday, tuesday, wednesday].map(day => ({
       words: `on ${day} one has the boat, and the other is told so`,
-      isSo: (recording: Recording) => owners(recording, day).length === 1,
+      isSo: (recording: Recording) => confirmedOn(recording, day).length === 1,
     })),
-    { words: 'on Wednesday it is Cleo', isSo: recording => owners(recording, wednesday)[0] === cleo },
+    { words: 'on Wednesday it is Cleo', isSo: recording => confirmedOn(recording, wednesday)[0] === cleo },
     {
       words: 'on Thursday both have it, and the verdict says so',
       isSo: recording =>
-        owners(recording, thursday).length === 2 &&
+        confirmedOn(recording, thursday).length === 2 &&
         recording.verdicts.filter(({ holds }) => !holds).length === 1 &&
         (recording.verdicts.at(-1)?.atMs ?? 0) > liesMs,
     },
   ],
+  hash: 'd333633db736e289',
 };
 
-const owners = ({ bookings }: Recording, day: string): readonly number[] => [
+const confirmedOn = ({ bookings }: Recording, day: string): readonly number[] => [
   ...new Set(
     bookings.flatMap(({ device, place, state }) => (place === day && state === 'confirmed' ? [device] : [])),
   ),

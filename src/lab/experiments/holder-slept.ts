@@ -1,57 +1,132 @@
+import type { Cell } from '../../experiment/picture.ts';
 import type { Recording } from '../../experiment/recording.ts';
-import type { Tale } from '../../experiment/experiment.ts';
-import { endsReading, isEver } from './promised.ts';
+import type { Story } from '../story.ts';
+import { endsReading, endsWith, isEver } from './expectations.ts';
+import { alertOf, byAuthor, byDevice } from './views.ts';
 
 const [ana, bo, cleo] = [0, 1, 2];
 const pen = 'The pen';
 const rules = { voters: [ana, bo, cleo], leaseMs: 3000 };
 const wakesMs = 12_000;
 
-/** Leases and fencing tokens: a lock cannot stop who has looked at it already. */
-export const holderSlept: Tale = {
+/** A lock cannot stop a holder that has already checked it; the resource can. */
+export const story: Story = {
   id: 'holder-slept',
-  title: 'The holder who slept',
-  invites: 'One logbook, one pen. Its holder nods off in the middle of a sentence.',
-  before: [
-    'Three friends keep the logbook of their boat. Only who has *the pen* may write in it. The pen is lent for three seconds at a time, so that nobody can walk off with it.',
-    'At 5 seconds **Ana** takes it. At 6 seconds she writes. Her page looks whether the pen is hers: it is. In that very moment her phone falls asleep.',
-    'Her three seconds go by. **Bo** takes the pen and writes. At 12 seconds Ana’s phone wakes up. It goes on where it was, and sends her words.',
+  title: 'Leases and fencing tokens',
+  subtitle: 'The holder who slept',
+  module: 'leases',
+  terms: ['Lease', 'Lock service', 'Fencing token'],
+  goal: 'Explain why a lock with a lease needs fencing tokens.',
+  setup: [
+    {
+      atMs: 5600,
+      text: 'Only the holder of *the pen* may write the logbook. A *lock service* lends it as a *lease* of three seconds. **Ana** takes it.',
+    },
+    {
+      atMs: 6150,
+      text: 'Ana’s page checks that she holds the lock, and she does. Just before it sends her write, her phone is paused.',
+    },
+    {
+      atMs: 11_200,
+      text: 'Her lease expires. **Bo** takes the lock and writes. Both now believe that they hold it. At 12 s Ana resumes and sends her write.',
+    },
   ],
   question: 'What does the logbook say in the end?',
   answers: [
     {
-      words: 'What Ana wrote. Her words came last.',
+      words: 'Ana’s text. It came last.',
       isRight: false,
-      reply:
-        'They did. A simple disk would have taken them, and Bo’s words would be gone. This logbook looks at the number of the pen.',
+      reply: 'A plain disk would take it. This logbook checks a number.',
     },
     {
-      words: 'What Bo wrote. Ana’s page sees that her time is over.',
+      words: 'Bo’s. Ana sees that her lease is over.',
       isRight: false,
-      reply:
-        'It would, if it looked again. But it had looked already, and for a page that sleeps no time goes by. It is the logbook that refuses her words.',
+      reply: 'She had checked already, and no time passes for a paused process.',
     },
     {
-      words: 'What Bo wrote. The logbook refuses Ana’s words.',
+      words: 'Bo’s. The logbook refuses Ana’s.',
       isRight: true,
-      reply: 'Yes. Ana’s page cannot know better. The logbook can.',
+      reply: 'Ana cannot know better, but the logbook can.',
     },
   ],
-  after: [
-    'Each time the pen is lent, it gets a higher number. Words travel with the number of the pen that wrote them. The group knows which number is the latest, and takes no other. That number is called a *fencing token*.',
-    'Look at 10 seconds: Ana and Bo both read that the pen is theirs. No lock can prevent that, and no clock. What is lent for a time is a *lease*, and who sleeps does not see it end.',
-  ],
-  tryNext: [
+  explanation: [
     {
-      words: 'Play it without the numbers. What does the logbook say now?',
-      rules: { ...rules, withoutTokens: true },
+      atMs: 11_900,
+      text: 'Every grant of the lock comes with a higher number, its *fencing token*. A write carries the token under which it was made.',
     },
     {
-      words: 'Go to 7 seconds and wake Ana up, while the pen is still hers. Are her words refused?',
-      atMs: 7000,
+      atMs: 14_700,
+      text: 'Ana’s write arrives with the old token. The logbook knows a newer one, and refuses it.',
+      highlight: /^propose/,
+      sinceMs: 12_000,
+      isKey: true,
     },
   ],
-  opensAtMs: 6150,
+  concept: {
+    called:
+      'This is a **fencing token**. No lock and no clock can stop a paused holder, so the resource itself must reject stale writers.',
+    paper:
+      'Burrows, *The Chubby Lock Service*, 2006, where it is called a sequencer. Gray and Cheriton, *Leases*, 1989.',
+    usedIn: 'Locks in the group’s store, for programs that use the library.',
+    source: 'src/consensus/machine/leases.ts',
+  },
+  tries: [
+    {
+      title: 'Switch off the tokens',
+      text: 'The logbook takes every write. What does it say now?',
+      atMs: 11_000,
+      change: { rules: { ...rules, withoutTokens: true } },
+      expect: endsWith(/What Bo wrote is gone/),
+    },
+    {
+      title: 'Resume Ana in time',
+      text: 'She resumes at 7 s, while the lease is still hers. Is her write refused?',
+      atMs: 6200,
+      change: { drop: ({ type }) => type === 'thaw', add: [{ atMs: 7000, type: 'thaw', device: ana }] },
+      expect: {
+        words: 'her write is accepted',
+        isSo: ({ knots, knowledge }) =>
+          !knots.some(({ kind }) => kind === 'refusal') && knowledge.some(({ text }) => text === 'Calm sea.'),
+      },
+    },
+  ],
+  questions: [
+    {
+      asks: 'Would it help to check the lease again just before writing?',
+      answer: 'No. The pause can come after any check.',
+    },
+    {
+      asks: 'Why not hold the lock without a time limit?',
+      answer: 'A holder that crashes would keep it for ever.',
+    },
+  ],
+  view: {
+    kinds: ['log'],
+    hidesRoles: true,
+    badges: (timeline, ms, device) => alertOf(timeline, ms, device, /token/, 'Write refused: stale token'),
+    panel: (timeline, ms) => {
+      const { bookings, knots } = timeline.recording;
+      const grants = timeline.bars.filter(({ token, fromMs }) => token !== undefined && fromMs <= ms);
+      const latest =
+        bookings.findLast(({ token, fromMs }) => token !== undefined && fromMs <= ms)?.token ?? 0;
+      const rows = grants.map(({ device, token = 0 }) => {
+        const isRefused = knots.some(
+          knot => knot.device === device && knot.atMs <= ms && knot.words.includes('token'),
+        );
+        const state: Cell =
+          token === latest
+            ? { text: 'the latest', tone: 'safe' }
+            : isRefused
+              ? { text: `Refused: ${token} is older than ${latest}`, tone: 'broken' }
+              : { text: 'stale', tone: 'waiting' };
+        return { head: timeline.nameOf(device), cells: [String(token), state] };
+      });
+      return [
+        { type: 'table', title: 'Fencing tokens', columns: ['token', 'state'], rows },
+        byDevice(timeline, ms, { title: 'The logbook' }, ({ text }) => [byAuthor(timeline, text)]),
+      ];
+    },
+  },
   experiment: {
     version: 1,
     seed: 'pen 6',
@@ -68,7 +143,7 @@ export const holderSlept: Tale = {
       { atMs: 10_500, type: 'write', device: bo, at: 0, remove: 0, insert: 'Storm! Stay ashore.' },
       { atMs: wakesMs, type: 'thaw', device: ana },
     ],
-    tale: 'holder-slept',
+    story: 'holder-slept',
   },
   mustHappen: [
     { words: 'at 10 seconds Ana and Bo both read that the pen is theirs', isSo: bothHoldAt(10_000) },
@@ -82,6 +157,7 @@ export const holderSlept: Tale = {
     },
     { words: 'the verdict holds', isSo: ({ verdicts }) => verdicts.every(({ holds }) => holds) },
   ],
+  hash: '13f042bcaaaccd5f',
 };
 
 function bothHoldAt(ms: number): (recording: Recording) => boolean {

@@ -1,63 +1,137 @@
-import type { Tale } from '../../experiment/experiment.ts';
-import { endsTold, isEver } from './promised.ts';
+import type { Story } from '../story.ts';
+import { endsTold, isEver } from './expectations.ts';
+import { byDevice } from './views.ts';
 
 const [ana, bo, cleo] = [0, 1, 2];
 const place = 'Court 1';
 
-/** An election: silence, a term, votes. */
-export const leaderGoesHome: Tale = {
+/** An election: silence, a pre-vote, a new term, votes. */
+export const story: Story = {
   id: 'leader-goes-home',
-  title: 'The leader goes home',
-  invites: 'One device puts everything in order. Then its owner closes its lid.',
-  before: [
-    'Three friends book a tennis court. One device has to say which booking comes first, so the devices have chosen a leader: **Ana**’s laptop.',
-    'At 5 seconds Ana closes the lid. She tells nobody. A fifth of a second later **Cleo** books the court.',
+  title: 'Raft: leader election',
+  subtitle: 'The leader goes home',
+  module: 'leases',
+  terms: ['Raft', 'Leader election', 'Heartbeat', 'Pre-vote', 'Term', 'Total-order broadcast'],
+  goal: 'Trace a Raft election from the missing heartbeat to the first commit of the new leader.',
+  setup: [
+    {
+      atMs: 4900,
+      text: 'Three devices keep one log of bookings with *Raft*. **Ana**’s laptop is the leader, and says so with a *heartbeat* several times a second.',
+      highlight: /^leader’s heartbeat/,
+      sinceMs: 4500,
+    },
+    {
+      atMs: 5300,
+      text: 'Ana closes the lid without a word. A moment later **Cleo** books the court.',
+      highlight: /^propose/,
+      sinceMs: 5000,
+    },
   ],
   question: 'What becomes of Cleo’s booking?',
   answers: [
     {
-      words: 'It is lost. The leader never heard of it.',
+      words: 'It is lost.',
       isRight: false,
-      reply:
-        'Cleo’s own device keeps the booking, and asks again until a device answers. It does not matter to it who that is.',
+      reply: 'Cleo’s device keeps the request, and asks again until a leader answers.',
     },
     {
       words: 'It waits until Ana is back.',
       isRight: false,
-      reply:
-        'It would, if only Ana’s laptop could decide. But two of three devices are still there, and that is enough to choose another leader.',
+      reply: 'Two of three devices are still there, and that is enough to elect another leader.',
     },
     {
-      words: 'It waits for a moment. Then another device leads and decides it.',
+      words: 'It waits until another device leads.',
       isRight: true,
-      reply: 'Yes. Two of three devices are still there, and that is enough to choose another leader.',
+      reply: 'Two of three devices are enough to elect another leader.',
     },
   ],
-  after: [
-    'Watch the heartbeats. Ana’s laptop sent them all the time, and each said: I am here, do not look for another leader. Now they stop.',
-    'Bo’s and Cleo’s devices wait, each for a while of its own. The first to lose patience asks the other: may I lead? The *term* goes up by one, so that everyone can tell the new leader from the old one. Nobody votes twice in one term.',
-    'At 12 seconds Ana opens the lid again. Her laptop still has what it knew. It hears of a higher term, and follows.',
-  ],
-  tryNext: [
-    { words: 'Go to 5.1 seconds and close Bo’s page, too. Can Cleo’s device lead alone?', atMs: 5100 },
+  explanation: [
     {
-      words:
-        'Go to 4.5 seconds and freeze Ana’s page in place of closing it. Thaw it at 10 seconds. Who leads?',
-      atMs: 4500,
-    },
-  ],
-  lesson: [
-    {
-      asks: 'Who chooses the new leader?',
-      answer:
-        'Nobody from outside. One of those who are left asks, and more than half of all have to say yes.',
+      atMs: 6230,
+      text: 'Each follower waits for a random time. Cleo’s runs out first, and she asks whether Bo *would* vote for her. This *pre-vote* leaves the term at 1, so a device that is merely cut off cannot depose a working leader.',
+      highlight: /^pre-vote/,
     },
     {
-      asks: 'What happens to who books while nobody leads?',
-      answer: 'The booking waits as a wish on their device. It is not lost, and not promised either.',
+      atMs: 6310,
+      text: 'Bo would. Now the election begins: Cleo raises the *term* to 2, votes for herself and requests votes. A device votes once in a term.',
+      highlight: /^(request vote|vote granted)/,
+      isKey: true,
+    },
+    {
+      atMs: 6700,
+      text: 'With two of three votes Cleo is leader. She appends the booking to her log, Bo stores it, and it is committed.',
+      highlight: /^(append \d|stored)/,
+    },
+    {
+      atMs: 14_000,
+      text: 'Ana restarts with her old log. She hears of the higher term, follows Cleo and catches up.',
+      highlight: /^append \d/,
+      sinceMs: 12_000,
     },
   ],
-  opensAtMs: 5300,
+  concept: {
+    called:
+      'This is **leader election** in Raft. One leader in each term puts all requests in one order, which is **total-order broadcast**.',
+    paper:
+      'Ongaro and Ousterhout, *In Search of an Understandable Consensus Algorithm*, 2014. Pre-vote is in Ongaro’s thesis, section 9.6.',
+    usedIn: 'The group that confirms bookings.',
+    source: 'src/consensus/raft/election.ts',
+  },
+  tries: [
+    {
+      title: 'Crash Bo as well',
+      text: 'Cleo is alone until Ana returns at 12 s. Can she become leader by herself?',
+      atMs: 4900,
+      change: { add: [{ atMs: 5100, type: 'kill', device: bo }] },
+      expect: {
+        words: 'nobody is elected before Ana is back',
+        isSo: ({ knots }) =>
+          !knots.some(({ kind, atMs }) => kind === 'leads' && atMs > 5000 && atMs < 12_000),
+      },
+    },
+    {
+      title: 'Pause Ana instead of crashing her',
+      text: 'Ana is paused at 4.5 s and resumes at 10 s, still believing that she leads. Who leads then?',
+      atMs: 4400,
+      change: {
+        drop: ({ type }) => type === 'kill' || type === 'start',
+        add: [
+          { atMs: 4500, type: 'freeze', device: ana },
+          { atMs: 10_000, type: 'thaw', device: ana },
+        ],
+      },
+      expect: {
+        words: 'Ana follows after she resumes',
+        isSo: isEver({ device: ana, kind: 'follows', fromMs: 10_000 }),
+      },
+    },
+  ],
+  questions: [
+    {
+      asks: 'Why is the election timeout random?',
+      answer: 'With equal timeouts all would stand at once and split the vote, again and again.',
+    },
+    {
+      asks: 'What happens to a booking while nobody leads?',
+      answer: 'It waits on its device. It is neither lost nor confirmed.',
+    },
+  ],
+  view: {
+    kinds: ['vote', 'log'],
+    panel: (timeline, ms) => [
+      { type: 'logs' },
+      ...(timeline.recording.experiment.rules.group === undefined
+        ? [
+            byDevice(
+              timeline,
+              ms,
+              { title: 'The election', columns: ['term', 'voted for'] },
+              ({ term, votedFor }) => [String(term), { text: timeline.nameOf(votedFor), device: votedFor }],
+            ),
+          ]
+        : []),
+    ],
+  },
   experiment: {
     version: 1,
     seed: 'home 1',
@@ -71,7 +145,7 @@ export const leaderGoesHome: Tale = {
       { atMs: 5200, type: 'book', device: cleo, place },
       { atMs: 12_000, type: 'start', device: ana },
     ],
-    tale: 'leader-goes-home',
+    story: 'leader-goes-home',
   },
   mustHappen: [
     { words: 'Ana leads first', isSo: isEver({ device: ana, kind: 'leads', untilMs: 5000 }) },
@@ -88,4 +162,5 @@ export const leaderGoesHome: Tale = {
       isSo: isEver({ device: ana, kind: 'follows', fromMs: 12_000 }),
     },
   ],
+  hash: '1c364a8eb6d2ab75',
 };

@@ -1,6 +1,7 @@
-import type { Tale } from '../../experiment/experiment.ts';
 import type { Recording } from '../../experiment/recording.ts';
-import { endsTold } from './promised.ts';
+import type { Story } from '../story.ts';
+import { confirms, endsTold } from './expectations.ts';
+import { acceptors } from './views.ts';
 
 const [ana, bo, cleo] = [0, 1, 2];
 const [first, second] = ['Court 1', 'Court 2'];
@@ -19,49 +20,97 @@ const answeredWithin = (
       (request.answeredMs ?? Infinity) < fromMs + ms,
   ) === true;
 
-/** A register: the device that asks does the work, and a majority answers. */
-export const noLeader: Tale = {
+/** One register for each court, decided by Basic Paxos. */
+export const story: Story = {
   id: 'no-leader',
-  title: 'No leader at all',
-  invites: 'Nobody is in charge, and as long as nobody wants anything, nothing is sent.',
-  before: [
-    'Three friends share two tennis courts. Their devices have *no leader*. Nobody puts anything in order, and there is no list of what happened.',
-    'There is a *register* for each court, with one name in it or none. Each device keeps a copy.',
-    'At 5 seconds **Ana** closes her laptop. A fifth of a second later **Cleo** books the first court.',
+  title: 'Basic Paxos: proposer, acceptor, learner',
+  subtitle: 'No leader at all',
+  module: 'consensus',
+  terms: ['Basic Paxos', 'Proposer', 'Acceptor', 'Learner', 'CASPaxos'],
+  goal: 'Run the two phases of Paxos by hand, and say why a chosen value stays chosen.',
+  setup: [
+    {
+      atMs: 4500,
+      text: 'Three devices decide who gets a court with *Basic Paxos*. Each is an *acceptor*. There is no leader, so nothing is sent while nobody asks.',
+    },
+    {
+      atMs: 5202,
+      text: '**Ana** crashes. Then **Cleo** books the first court, which makes her device a *proposer*.',
+    },
   ],
-  question: 'How long does Cleo wait for an answer?',
+  question: 'How long does Cleo wait?',
   answers: [
     {
-      words: 'About two seconds. The others have to notice that Ana is gone, and to choose a leader.',
+      words: 'Until the others notice the crash.',
       isRight: false,
-      reply:
-        'So it would be if Ana’s laptop had led. Here it has one of three copies, and nobody has to notice that it is gone.',
+      reply: 'Nobody has to notice it. Ana is just one of three acceptors.',
     },
+    { words: 'Two round trips, as always.', isRight: true, reply: 'Two of three acceptors are enough.' },
     {
-      words: 'A fifth of a second, as at any other time.',
-      isRight: true,
-      reply: 'Yes. Cleo’s device asks the others itself. Bo’s answers, and two of three are enough.',
-    },
-    {
-      words: 'Until Ana is back. Her copy may say something else.',
+      words: 'Until Ana is back.',
       isRight: false,
-      reply:
-        'It might. But whatever counts is on two of three devices. So Bo’s copy and Cleo’s own are enough to know it.',
+      reply: 'Whatever was chosen is on two of three devices, so Bo or Cleo would know it.',
     },
   ],
-  after: [
-    'Look at the time before 5 seconds: nothing is on its way. A leader has to say all the time that it is there. Here nobody’s silence means anything.',
-    'Then Cleo’s device asks twice. First: *promise me this ballot, and tell me what you have.* A ballot is a number with a name. A device that promises it accepts nothing lower any more. Then: *accept my name.* As soon as two devices have written it down, the court is hers.',
-    'What does that cost? At 9 seconds **Bo** and Cleo both want the second court, at the same moment. Cleo’s ballot is the higher one. So nobody keeps to what they promised Bo, and his device has to ask again. With a leader the two would simply stand in line.',
-  ],
-  tryNext: [
+  explanation: [
     {
-      words: 'Play the same with a leader, by Raft. When is Cleo answered now?',
-      rules: { group: { engine: 'raft' } },
+      atMs: 5283,
+      text: 'Phase 1. Cleo picks a ballot and sends *prepare*. Bo *promises* to accept no lower ballot, and reports what he has accepted: nothing.',
+      highlight: /^(prepare|promise)/,
     },
-    { words: 'Go to 5.1 seconds and close Bo’s page, too. What does Cleo read?', atMs: 5100 },
+    {
+      atMs: 5365,
+      text: 'Phase 2. With promises from a majority she sends *accept*. Two acceptors have accepted, so the value is chosen. The replies make Cleo a *learner* of that.',
+      highlight: /^accept/,
+      isKey: true,
+    },
+    {
+      atMs: 9080,
+      text: 'Now **Bo** and Cleo both propose for the second court. Cleo’s ballot is higher, so Bo’s is refused.',
+      highlight: /^(prepare|nack|promise)/,
+      sinceMs: 9000,
+    },
+    {
+      atMs: 9310,
+      text: 'Bo retries with a higher ballot. The promises report Cleo’s value, and he must carry that on instead of his own. So a chosen value stays chosen.',
+      highlight: /^promise/,
+    },
   ],
-  opensAtMs: 5210,
+  concept: {
+    called:
+      'This is **Basic Paxos**, which chooses one value. Repeating it on one register, as here, is **CASPaxos**.',
+    paper: 'Lamport, *Paxos Made Simple*, 2001. Rystsov, *CASPaxos*, 2018.',
+    usedIn: 'In the library only. The app uses Raft.',
+    source: 'src/consensus/caspaxos/acceptor.ts',
+  },
+  tries: [
+    {
+      title: 'Run it with Raft',
+      text: 'Now there is a leader to lose. When is Cleo answered?',
+      atMs: 4900,
+      change: { rules: { group: { engine: 'raft' } } },
+      expect: {
+        words: 'she waits for an election',
+        isSo: recording =>
+          !answeredWithin(recording, cleo, { fromMs: asksMs, ms: 1000 }) &&
+          answeredWithin(recording, cleo, { fromMs: asksMs, ms: 6000 }),
+      },
+    },
+    {
+      title: 'Crash Bo as well',
+      text: 'One acceptor is no majority, and nobody restarts. What does Cleo read?',
+      atMs: 4900,
+      change: { drop: ({ atMs }) => atMs > asksMs, add: [{ atMs: 5100, type: 'kill', device: bo }] },
+      expect: confirms(),
+    },
+  ],
+  questions: [
+    {
+      asks: 'Why must a proposer adopt a value that a promise reports?',
+      answer: 'That value may already be chosen, and the proposer cannot tell.',
+    },
+  ],
+  view: acceptors,
   experiment: {
     version: 1,
     seed: 'registers 2',
@@ -77,7 +126,7 @@ export const noLeader: Tale = {
       { atMs: bothAskMs, type: 'book', device: bo, place: second },
       { atMs: bothAskMs, type: 'book', device: cleo, place: second },
     ],
-    tale: 'no-leader',
+    story: 'no-leader',
   },
   mustHappen: [
     {
@@ -101,4 +150,5 @@ export const noLeader: Tale = {
       isSo: ({ verdicts }) => verdicts.at(-1)?.words === 'One owner at every moment.',
     },
   ],
+  hash: '79728b416f91b000',
 };

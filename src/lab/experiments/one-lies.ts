@@ -1,54 +1,127 @@
-import type { Tale } from '../../experiment/experiment.ts';
-import { endsTold, neverTold } from './promised.ts';
+import type { Story } from '../story.ts';
+import { endsTold, endsWith, neverTold } from './expectations.ts';
+import { alertOf, owners } from './views.ts';
 
 const [ana, bo, cleo, dov, twin] = [0, 1, 2, 3, 4];
 const place = 'boat';
 const apart = (from: number, to: number) =>
   ({ atMs: 4000, type: 'link', from, to, state: 'cut', bothWays: true }) as const;
 
-/** Two thirds: any two such sets have an honest member in common. */
-export const oneLies: Tale = {
+/** Any two quorums of more than two thirds have an honest member in common. */
+export const story: Story = {
   id: 'one-lies',
-  title: 'One of four lies',
-  invites: 'Dov says yes to everybody. That would be kind, if there were two boats.',
-  before: [
-    'Four friends share a boat. **Dov** lies. His device runs *twice*, with one key: whatever either of the two says is signed by Dov. **Ana** and **Bo** hear the one, **Cleo** hears the other.',
-    'At 6 seconds Ana and Cleo both ask for the boat. It is Dov’s turn to propose something. To Ana and Bo he says: *boat for Ana*. To Cleo he says: *boat for Cleo*. Then he votes for both.',
+  title: 'Byzantine fault tolerance: Tendermint',
+  subtitle: 'One of four lies',
+  module: 'consensus',
+  terms: ['Byzantine', 'Tendermint', 'Equivocation'],
+  goal: 'Explain why tolerating one liar takes four members and a quorum of three.',
+  setup: [
+    {
+      atMs: 5000,
+      text: 'Four friends share a boat, and **Dov** is *Byzantine*: he runs twice with one key. **Ana** and **Bo** hear one half of him, **Cleo** the other.',
+    },
+    {
+      atMs: 6690,
+      text: 'Ana and Cleo both ask for the boat, and it is Dov’s turn to propose. He says “boat for Ana” to Ana and Bo, and will say “boat for Cleo” to Cleo.',
+      highlight: /boat for/,
+      sinceMs: 6600,
+    },
   ],
   question: 'Who is told that the boat is theirs?',
   answers: [
     {
-      words: 'Both. Each side has Dov’s word for it.',
+      words: 'Both. Each has Dov’s word.',
       isRight: false,
-      reply:
-        'By other rules that can happen, as you will see below. These four go by *Tendermint*: what counts needs three of their four votes, and Dov can lie for himself alone.',
+      reply: 'With Raft, yes. Here a decision needs three of four votes.',
     },
     {
       words: 'One of them, and Dov is caught.',
       isRight: true,
-      reply: 'Yes. These four go by *Tendermint*: what counts needs three of their four votes.',
+      reply: 'Tendermint needs three of four votes, and all are signed.',
     },
     {
-      words: 'Nobody. With a liar among them they decide nothing.',
+      words: 'Nobody. A liar blocks all.',
       isRight: false,
-      reply:
-        'Four can bear one who lies. What counts needs three of their four votes, and the honest ones are three.',
+      reply: 'The three honest members are a quorum by themselves.',
     },
   ],
-  after: [
-    'Count them. *Boat for Ana* has the votes of Ana, Bo and Dov. *Boat for Cleo* has those of Cleo and Dov. For three on both sides Dov would need a friend who lies, too.',
-    'Every vote is signed, and everybody passes on what they heard. So Cleo soon holds two votes of Dov’s for one thing. Nobody honest signs both, and anybody can check that. He is *caught*.',
-    'With three devices that would not work: two honest ones are not *more* than two thirds. To bear one liar takes four devices, to bear two takes seven.',
-  ],
-  tryNext: [
+  explanation: [
     {
-      words:
-        'Play it by Raft, among Ana, Cleo and Dov. Raft believes whatever a member says. What do Ana and Cleo read?',
-      rules: { voters: [ana, cleo, dov, twin], group: { engine: 'raft', twins: [dov, twin] } },
+      atMs: 6850,
+      text: 'In *Tendermint* a value needs three of four votes, twice: prevote and precommit. “Boat for Ana” has those of Ana, Bo and Dov.',
+      highlight: /^precommit/,
     },
-    { words: 'Go to 5 seconds and close Bo’s page. Can the others still decide?', atMs: 5000 },
+    {
+      atMs: 6960,
+      text: 'Dov’s other half proposes “boat for Cleo” for the same height, and votes for it. With Cleo that makes two votes at most.',
+      highlight: /boat for Cleo/,
+      sinceMs: 6900,
+    },
+    {
+      atMs: 7500,
+      text: 'Votes are signed and passed on. Cleo now holds two conflicting votes by Dov. That *equivocation* is proof that anybody can check.',
+      isKey: true,
+    },
   ],
-  opensAtMs: 6700,
+  concept: {
+    called:
+      'This is **Byzantine fault tolerance**. With 3f + 1 members, any two quorums of 2f + 1 share an honest one.',
+    paper: 'Buchman, Kwon and Milosevic, *The Latest Gossip on BFT Consensus*, 2018.',
+    usedIn: 'In the library only. The app’s group trusts its members.',
+    source: 'src/consensus/tendermint/height.ts',
+  },
+  tries: [
+    {
+      title: 'Run it with Raft',
+      text: 'Ana, Cleo and Dov vote, and Raft believes whatever a member says. What do Ana and Cleo read?',
+      atMs: 5500,
+      change: { rules: { voters: [ana, cleo, dov, twin], group: { engine: 'raft', twins: [dov, twin] } } },
+      expect: endsWith(/Two were told/),
+    },
+    {
+      title: 'Crash Bo',
+      text: 'One liar and one crash are two faults, and four members tolerate one. They may stall. Can the boat get two owners?',
+      atMs: 4900,
+      change: { add: [{ atMs: 5000, type: 'kill', device: bo }] },
+      expect: { words: 'never two owners', isSo: ({ verdicts }) => verdicts.every(({ holds }) => holds) },
+    },
+  ],
+  questions: [
+    {
+      asks: 'Why are three members not enough for one liar?',
+      answer: 'Two quorums of two may share only the liar, and a quorum of three lets him block everything.',
+    },
+  ],
+  view: {
+    kinds: ['vote', 'log'],
+    hidesRoles: true,
+    badges: (timeline, ms, device) =>
+      device === dov
+        ? [{ text: 'Byzantine: runs twice', tone: 'waiting' }]
+        : alertOf(timeline, ms, device, /conflicting/, 'Holds two votes signed by Dov'),
+    panel: (timeline, ms) => [
+      {
+        type: 'table',
+        title: 'What Dov has proposed',
+        note: 'A quorum is 3 of 4.',
+        rows: [dov, twin].map(half => ({
+          head: half === dov ? 'to Ana and Bo' : 'to Cleo',
+          cells: [
+            {
+              text:
+                timeline.messages
+                  .findLast(
+                    ({ from, sentMs, words }) => from === half && sentMs <= ms && words.includes('boat for'),
+                  )
+                  ?.words.replace(/.*: /, '') ?? 'nothing yet',
+              tone: 'broken',
+            },
+          ],
+        })),
+      },
+      owners(timeline, ms),
+    ],
+  },
   experiment: {
     version: 1,
     seed: 'lie 1',
@@ -64,7 +137,7 @@ export const oneLies: Tale = {
       { atMs: 6000, type: 'book', device: ana, place },
       { atMs: 6000, type: 'book', device: cleo, place },
     ],
-    tale: 'one-lies',
+    story: 'one-lies',
   },
   mustHappen: [
     {
@@ -84,4 +157,5 @@ export const oneLies: Tale = {
         knots.some(({ device, kind, about }) => device === cleo && kind === 'suspects' && about === dov),
     },
   ],
+  hash: '28acf7c59b8d6e9c',
 };

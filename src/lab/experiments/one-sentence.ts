@@ -1,66 +1,128 @@
-import type { Tale } from '../../experiment/experiment.ts';
-import { endsReading } from './promised.ts';
+import type { Story } from '../story.ts';
+import { endsReading, endsWith } from './expectations.ts';
+import { byAuthor, byDevice } from './views.ts';
 
 const [ana, bo] = [0, 1];
 const text = 'We meet at ten.';
 
-/** Two ways to bring two changes together: keep the last, or keep both. */
-export const oneSentence: Tale = {
+/** Two ways to merge concurrent edits: keep the last, or keep both. */
+export const story: Story = {
   id: 'one-sentence',
-  title: 'Two write one sentence',
-  invites: 'Two friends change the same sentence while they cannot hear each other.',
-  before: [
-    '**Ana** and **Bo** have a page together. It says: “We meet at ten.”',
-    'At 4 seconds Ana’s train enters a tunnel. Nothing passes between the two. At 5 seconds Ana adds a sentence: “Bring bread.” At 6 seconds Bo makes ten *half past ten*.',
-    'The page is kept in two ways, side by side. The *last writer’s copy* is kept whole: the text that was written last counts. The *shared page* keeps each change separately.',
+  title: 'CRDTs: RGA text against last-writer-wins',
+  subtitle: 'Two write one sentence',
+  module: 'crdts',
+  terms: ['CRDT', 'RGA', 'LWW-Register', 'Eventual consistency', 'Offline first'],
+  goal: 'Say what a last-writer-wins register loses, and how a text CRDT keeps both edits.',
+  setup: [
+    {
+      atMs: 3500,
+      text: '**Ana** and **Bo** share a sentence. It is stored in two ways: as an *LWW-Register*, where the last writer wins, and as a text *CRDT*.',
+    },
+    {
+      atMs: 5200,
+      text: 'Ana’s train enters a tunnel. The app is *offline first*, so she goes on writing and adds “Bring bread.”',
+      highlight: /^(push|batches)/,
+      sinceMs: 4900,
+    },
+    {
+      atMs: 7000,
+      text: 'Bo has not seen that, and changes ten to *half past ten*.',
+      highlight: /^(push|batches)/,
+    },
   ],
-  question: 'At 8 seconds the train leaves the tunnel. What does the last writer’s copy say?',
+  question: 'The tunnel ends. What does last-writer-wins keep?',
   answers: [
     {
       words: 'We meet at half past ten. Bring bread.',
       isRight: false,
-      reply:
-        'That is what the shared page says. The last writer’s copy knows only whole texts. It has two of them now, and keeps one.',
+      reply: 'A register knows only whole values. It has two now, and keeps one.',
     },
     {
       words: 'We meet at half past ten.',
       isRight: true,
-      reply: 'Yes. Bo wrote last, so his text counts, and he had never seen the bread. Nobody brings any.',
+      reply: 'Bo wrote last, and he had never seen the bread.',
     },
     {
       words: 'We meet at ten. Bring bread.',
       isRight: false,
-      reply:
-        'Ana’s text is the earlier one. Bo wrote last, so his text takes the place of hers, bread and all.',
+      reply: 'Ana’s text is the earlier one, so Bo’s replaces it.',
     },
   ],
-  after: [
-    'Neither of them made a mistake, and nobody was told that anything was lost. That is the trouble with the last writer: the rule is simple, every device ends with the same text, and a sentence is gone.',
-    'The shared page does not send texts. It sends changes: “after this letter, put these”. Every letter has a name that never changes, so a change finds its place whatever else was written meanwhile. This is called a CRDT.',
-  ],
-  tryNext: [
+  explanation: [
     {
-      words:
-        'How do two devices know who was last? By their clocks. Go to 4.5 seconds and set Ana’s clock one minute ahead. Whose words are lost now?',
-      atMs: 4500,
+      atMs: 9500,
+      text: 'The devices exchange what they missed. The register keeps Bo’s whole text: Ana’s sentence is gone, and nobody is told.',
+      highlight: /^batches/,
+      sinceMs: 8000,
+      isKey: true,
     },
     {
-      words: 'Go to 4.5 seconds and let both write at the very same place. What does the shared page do?',
-      atMs: 4500,
+      atMs: 10_500,
+      text: 'The CRDT sends operations: “insert this after that character”. Every character has an id that never changes, so both edits find their places, in either order.',
     },
   ],
-  lesson: [
+  concept: {
+    called:
+      'This is a **CRDT**, here of the **RGA** family. Both it and the register give **eventual consistency**; only the CRDT keeps every edit.',
+    paper:
+      'Roh, Jeon, Kim and Lee, *Replicated Abstract Data Types*, 2011. Weidner and Kleppmann, *The Art of the Fugue*, 2023.',
+    usedIn: 'Every page is a text CRDT. Single values, such as a card’s title, are LWW-Registers.',
+    source: 'src/crdt/text/text.ts',
+  },
+  tries: [
     {
-      asks: 'Where do you use software that keeps the last copy only?',
+      title: 'Set Ana’s clock a minute ahead',
+      text: '“Last” is decided by the writers’ own clocks. Whose words are lost now?',
+      atMs: 4400,
+      change: { add: [{ atMs: 4500, type: 'clock', device: ana, byMs: 60_000 }] },
+      expect: endsWith(/lost what Bo wrote/),
+    },
+    {
+      title: 'Let both write at the same place',
+      text: 'Bo adds a sentence at the end, as Ana does. Does the CRDT mix their letters?',
+      atMs: 4400,
+      change: {
+        drop: step => step.type === 'write' && step.device === bo,
+        add: [{ atMs: 6000, type: 'write', device: bo, at: text.length, remove: 0, insert: ' Bring tea.' }],
+      },
+      expect: {
+        words: 'both sentences are whole, in the same order everywhere',
+        isSo: recording => {
+          const [one = '', other] = endsReading(recording, 'text');
+          return one === other && one.includes(' Bring bread.') && one.includes(' Bring tea.');
+        },
+      },
+    },
+  ],
+  questions: [
+    {
+      asks: 'Where do you use software that keeps only the last copy?',
       answer: 'File sync, many phone apps, most web forms. People notice when a paragraph is gone.',
     },
     {
       asks: 'Whose clock says which copy is the last?',
-      answer:
-        'The clock of each writer’s own device. Set one a minute ahead, and its words win against later ones.',
+      answer: 'Each writer’s own. Set one a minute ahead, and its words win against later ones.',
     },
   ],
-  opensAtMs: 7000,
+  view: {
+    kinds: ['text'],
+    hidesRoles: true,
+    badges: (timeline, ms, device) => {
+      const known = timeline.knowledge(device, ms);
+      return [
+        { label: 'LWW', text: known?.lastWritten ?? '' },
+        { label: 'CRDT', text: known?.text ?? '', tone: 'lit' },
+      ];
+    },
+    panel: (timeline, ms) => [
+      byDevice(timeline, ms, { title: 'Last-writer-wins register' }, known => [
+        byAuthor(timeline, known.lastWritten),
+      ]),
+      byDevice(timeline, ms, { title: 'Text CRDT', note: 'Each edit has its author’s colour.' }, known => [
+        byAuthor(timeline, known.text),
+      ]),
+    ],
+  },
   experiment: {
     version: 1,
     seed: 'sentence',
@@ -75,7 +137,7 @@ export const oneSentence: Tale = {
       { atMs: 6000, type: 'write', device: bo, at: text.indexOf('ten'), remove: 0, insert: 'half past ' },
       { atMs: 8000, type: 'heal' },
     ],
-    tale: 'one-sentence',
+    story: 'one-sentence',
   },
   mustHappen: [
     {
@@ -93,4 +155,5 @@ export const oneSentence: Tale = {
       isSo: ({ verdicts }) => verdicts.at(-1)?.holds === false,
     },
   ],
+  hash: '6df5ccfe4b30ce22',
 };

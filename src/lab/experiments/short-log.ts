@@ -1,56 +1,101 @@
-import type { Tale } from '../../experiment/experiment.ts';
-import { endsTold, isEver } from './promised.ts';
+import type { Change, Story } from '../story.ts';
+import { endsTold, isEver } from './expectations.ts';
+import { logs } from './views.ts';
 
 const [ana, bo, cleo] = [0, 1, 2];
 const [first, second] = ['Court 1', 'Court 2'];
 const goneMs = 8000;
+const withRaft: Change = { rules: { group: { engine: 'raft' } } };
 
 /** Who may lead: only a device that has the log, or also one that fetches it first. */
-export const shortLog: Tale = {
+export const story: Story = {
   id: 'short-log',
-  title: 'A leader without a log',
-  invites: 'She missed everything, and now she is to put it in order.',
-  before: [
-    'Three devices keep one list of who has which court. **Ana**’s laptop leads. At 4 seconds **Cleo**’s train enters a tunnel.',
-    'Ana and **Bo** book both courts. Two of three devices have written it down, so it counts. Cleo’s device hears nothing of it.',
-    'At 8 seconds Cleo is back, and in that very moment Ana closes her laptop. Cleo’s device has waited for a leader for so long that it is the first to say: *I will do it.*',
+  title: 'Multi-Paxos, and Raft’s election restriction',
+  subtitle: 'A leader without a log',
+  module: 'consensus',
+  terms: ['Multi-Paxos', 'Election restriction', 'Raft'],
+  goal: 'Compare how Multi-Paxos and Raft keep committed entries across a change of leader.',
+  setup: [
+    {
+      atMs: 7000,
+      text: 'Three devices keep one log with *Multi-Paxos*. **Cleo** is cut off while **Ana** and **Bo** book both courts.',
+    },
+    { atMs: 8050, text: 'Cleo is back just as Ana, the leader, crashes. Cleo’s timer will run out first.' },
   ],
-  question: 'Most of the list is missing on Cleo’s device. May it lead?',
+  question: 'Most of the log is missing on Cleo’s device. May she lead?',
   answers: [
     {
-      words: 'No. It would give the courts away a second time.',
+      words: 'No. She would give the courts away again.',
       isRight: false,
-      reply:
-        'By *Raft* that is the rule: who has less than a voter has is not elected. These devices go by *Multi-Paxos*, which is older and has another answer.',
+      reply: 'That is Raft’s rule. Multi-Paxos has another answer.',
     },
     {
-      words: 'Yes, if it asks first what the others have.',
+      words: 'Yes, if she first asks what the others have.',
       isRight: true,
-      reply: 'Yes. These devices go by *Multi-Paxos*. There anybody may lead who listens first.',
+      reply: 'In Multi-Paxos anybody may lead who listens first.',
     },
     {
-      words: 'Yes. What it has not heard of does not count.',
+      words: 'Yes. What she has not seen does not count.',
       isRight: false,
-      reply:
-        'What two of three have written down counts for good, under any leader. So Cleo’s device has to find out about it first.',
+      reply: 'What a majority has accepted counts for good, under any leader.',
     },
   ],
-  after: [
-    'Cleo’s device asks: *promise me this ballot, from slot 2 on.* The promise comes with all that Bo’s device has accepted there. Cleo’s device puts that to the vote again, under its own ballot. Only then does it take anything new.',
-    'At 12 seconds Cleo asks for the first court. Her device reads *taken by Ana*, although it was in a tunnel when that was decided.',
-    'Both rules are safe, and for the same reason: any two of three devices have one in common. Raft uses that to choose a leader who knows everything. Multi-Paxos uses it to tell the leader.',
-  ],
-  tryNext: [
+  explanation: [
     {
-      words: 'Play the same by Raft. Cleo’s device stands first again. Who leads?',
-      rules: { group: { engine: 'raft' } },
+      atMs: 9430,
+      text: 'Cleo prepares one ballot for all slots that she lacks. Bo’s promise brings everything that he has accepted there.',
+      highlight: /promise/,
+      sinceMs: 9000,
+      isKey: true,
     },
     {
-      words: 'Go to 8.1 seconds and close Bo’s page for a moment. Can Cleo’s device lead alone?',
-      atMs: 8100,
+      atMs: 12_400,
+      text: 'She proposes those entries again under her own ballot, and only then new ones. Her own request for Court 1 is refused: Ana has it.',
+    },
+    {
+      atMs: 12_500,
+      text: 'The same run with *Raft*. Its *election restriction* lets Bo refuse his vote to a shorter log, so Bo leads instead.',
+      highlight: /refused/,
+      sinceMs: 8000,
+      change: withRaft,
     },
   ],
-  opensAtMs: 8050,
+  concept: {
+    called:
+      'This is **Multi-Paxos**: one phase 1 serves all later slots. Two majorities always overlap. Raft uses that to elect a leader who has the log, Multi-Paxos to hand it over.',
+    paper: 'Van Renesse and Altinbuken, *Paxos Made Moderately Complex*, 2015.',
+    usedIn: 'In the library only. The app uses Raft.',
+    source: 'src/consensus/multi-paxos/leader.ts',
+  },
+  tries: [
+    {
+      title: 'Run it with Raft',
+      text: 'Cleo stands first again. Who leads?',
+      atMs: 7900,
+      change: withRaft,
+      expect: {
+        words: 'Bo leads',
+        isSo: ({ knots }) => knots.findLast(({ kind }) => kind === 'leads')?.device === bo,
+      },
+    },
+    {
+      title: 'Crash Bo as well',
+      text: 'Can Cleo lead alone?',
+      atMs: 7900,
+      change: { add: [{ atMs: 8100, type: 'kill', device: bo }] },
+      expect: {
+        words: 'she never leads',
+        isSo: recording => !isEver({ device: cleo, kind: 'leads' })(recording),
+      },
+    },
+  ],
+  questions: [
+    {
+      asks: 'What does Raft gain by its restriction?',
+      answer: 'Entries flow one way only, from leader to follower, which makes it simpler.',
+    },
+  ],
+  view: logs,
   experiment: {
     version: 1,
     seed: 'slots 42',
@@ -67,7 +112,7 @@ export const shortLog: Tale = {
       { atMs: goneMs, type: 'kill', device: ana },
       { atMs: 12_000, type: 'book', device: cleo, place: first },
     ],
-    tale: 'short-log',
+    story: 'short-log',
   },
   mustHappen: [
     { words: 'Ana leads first', isSo: isEver({ device: ana, kind: 'leads', untilMs: 4000 }) },
@@ -94,4 +139,5 @@ export const shortLog: Tale = {
       isSo: ({ verdicts }) => verdicts.at(-1)?.words === 'One owner at every moment.',
     },
   ],
+  hash: 'ae3a88f37f760f59',
 };

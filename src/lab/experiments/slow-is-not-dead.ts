@@ -1,90 +1,105 @@
-import type { Tale } from '../../experiment/experiment.ts';
-import { isEver } from './promised.ts';
+import type { Story } from '../story.ts';
+import { endsWith } from './expectations.ts';
 
-const [ana, bo, cleo, dov] = [0, 1, 2, 3];
-const pauseMs = 1500;
-const pauses = [5000, 8000, 11_000];
-const killedMs = 15_000;
+const [bo, cleo] = [1, 2];
+const crashMs = 40_000;
 
-/** What a silence means: a fixed timeout, or how unusual it is. */
-export const slowIsNotDead: Tale = {
+/** A fixed timeout against phi accrual, on one steady and one jittery link. */
+export const story: Story = {
   id: 'slow-is-not-dead',
-  title: 'A slow one is not dead',
-  invites: 'An old phone falls asleep for a moment. The others draw conclusions.',
-  before: [
-    'Nobody can see whether another device is there. One can only hear it, or hear nothing.',
-    'These four have a simple rule: who says nothing for one second is gone.',
-    '**Dov** has an old phone. At 5 seconds it stops his page for a second and a half, then again at 8 and at 11 seconds. Each time the page goes on as if nothing had been.',
+  title: 'Failure detection: phi accrual against a timeout',
+  subtitle: 'A slow one is not dead',
+  module: 'cheat-sheet',
+  terms: ['Phi accrual', 'Heartbeat', 'Failure detector', 'Timeout'],
+  goal: 'Explain why no fixed timeout suits every link, and what phi measures.',
+  setup: [
+    {
+      atMs: 5000,
+      text: '**Bo** and **Cleo** each send **Ana** a *heartbeat* every second. Bo’s link is steady. Cleo’s mobile link delays heartbeats by up to 2.6 s.',
+      highlight: /heartbeat/,
+      sinceMs: 3500,
+    },
+    {
+      atMs: 6000,
+      text: 'Ana’s *failure detector* is a *timeout*: whoever is silent for two seconds is suspected. She wants no false alarms, and to notice a crash within three seconds.',
+    },
   ],
-  question: 'How often do the others take Dov for gone?',
+  question: 'Which fixed timeout gives her both?',
   answers: [
+    { words: 'Two seconds.', isRight: false, reply: 'Cleo’s gaps are often longer than that.' },
     {
-      words: 'Never. He comes back each time.',
+      words: 'Four seconds.',
       isRight: false,
-      reply:
-        'He does, but after a second of silence the others do not know that yet, and their rule does not wait.',
+      reply: 'No false alarms, but a crash of Bo’s takes more than three seconds to notice.',
     },
     {
-      words: 'Once. Then they know his phone.',
-      isRight: false,
-      reply: 'A fixed rule learns nothing. The third pause surprises it as much as the first.',
-    },
-    {
-      words: 'Three times.',
+      words: 'None.',
       isRight: true,
-      reply: 'Yes. Each time he was there. A fixed rule learns nothing.',
+      reply: 'A timeout that is quick for Bo’s link is too short for Cleo’s.',
     },
   ],
-  after: [
-    'One could wait longer: three seconds, or ten. Then nobody is given up too soon, and one who is really gone is missed late. There is no number that is right for every road.',
-    'The real app asks another question: *how unusual is this silence?* It remembers how regular a device was, and gives each silence a number, called **phi**. At 1, one silence in ten is as long by chance. At 8, one in a hundred million. Only then is anybody suspected.',
-    'At 15 seconds Dov’s phone really dies. See how long each rule takes to notice.',
-  ],
-  tryNext: [
-    { words: 'Let phi decide. Who is suspected now, and when?', rules: { voters: [ana, bo, cleo] } },
+  explanation: [
     {
-      words: 'Let them wait two seconds, not one. What does that cost at 15 seconds?',
-      rules: { voters: [ana, bo, cleo], fixedTimeoutMs: 2000 },
+      atMs: 39_000,
+      text: 'The timeout keeps suspecting Cleo, who is alive. *Phi accrual* learns each link’s intervals, and asks how unlikely a silence is: phi 8 means one in a hundred million.',
     },
-  ],
-  lesson: [
     {
-      asks: 'What does it cost to give a device up too soon, and what too late?',
-      answer:
-        'Too soon: an election for nothing, and a moment in which nobody decides. Too late: all wait for one who does not come back.',
+      atMs: 42_700,
+      text: 'At 40 s Bo crashes. On his steady link even a short silence is unlikely, so phi crosses its threshold soon.',
+      isKey: true,
+    },
+    {
+      atMs: 45_000,
+      text: 'A timeout of four seconds has no false alarms either, but is slower than phi. No number is as good as phi in both columns.',
+      change: { settings: { timeoutMs: 4000 } },
     },
   ],
-  opensAtMs: 5500,
+  concept: {
+    called:
+      'This is the **phi accrual failure detector**: a timeout that adapts to each link. It pays by being slower where a link is erratic.',
+    paper: 'Hayashibara, Défago, Yared and Katayama, *The φ Accrual Failure Detector*, 2004.',
+    usedIn: 'On every link, to show who is online.',
+    source: 'src/membership/phi-accrual.ts',
+  },
+  tries: [
+    {
+      title: 'Use a timeout of three seconds',
+      text: 'Is the middle way better than phi in either column?',
+      atMs: 38_000,
+      change: { settings: { timeoutMs: 3000 } },
+      expect: endsWith(/^Phi: 0 false alarms, crash noticed after 2\.\d s\. Timeout of 3\.0 s: [1-9]/),
+    },
+    {
+      title: 'Crash Cleo instead',
+      text: 'Phi has learned to be patient with her link. How long does it take now?',
+      atMs: 39_000,
+      change: {
+        drop: ({ type }) => type === 'kill',
+        add: [{ atMs: crashMs, type: 'kill', device: cleo }],
+        forMs: 52_000,
+      },
+      expect: endsWith(/^Phi: 0 false alarms, crash noticed after [4-9]/),
+    },
+  ],
+  questions: [
+    {
+      asks: 'What does it cost to suspect too soon, and too late?',
+      answer: 'Too soon: a needless election. Too late: everyone waits for a device that will not answer.',
+    },
+  ],
+  view: { kinds: ['heartbeat'] },
+  controls: [{ setting: 'timeoutMs', label: 'Timeout in ms', options: [1500, 2000, 2500, 3000, 3500, 4000] }],
   experiment: {
     version: 1,
-    seed: 'slow',
-    devices: ['Ana', 'Bo', 'Cleo', 'Dov'],
-    rules: { voters: [ana, bo, cleo], fixedTimeoutMs: 1000 },
+    seed: 'slow 3',
+    devices: ['Ana', 'Bo', 'Cleo'],
+    rules: { protocol: { name: 'detectors', settings: { timeoutMs: 2000, jitterMs: 2600 } } },
     text: '',
     places: [],
-    forMs: 20_000,
-    steps: [
-      ...pauses.flatMap(
-        atMs =>
-          [
-            { atMs, type: 'freeze', device: dov },
-            { atMs: atMs + pauseMs, type: 'thaw', device: dov },
-          ] as const,
-      ),
-      { atMs: killedMs, type: 'kill', device: dov },
-    ],
-    tale: 'slow-is-not-dead',
+    forMs: 46_000,
+    steps: [{ atMs: crashMs, type: 'kill', device: bo }],
+    story: 'slow-is-not-dead',
   },
-  mustHappen: [
-    ...pauses.map((fromMs, n) => ({
-      words: `Dov is taken for gone in pause ${n + 1}, and believed after it`,
-      isSo: (recording: Parameters<ReturnType<typeof isEver>>[0]) =>
-        isEver({ device: ana, kind: 'suspects', about: dov, fromMs, untilMs: fromMs + 2000 })(recording) &&
-        isEver({ device: ana, kind: 'trusts', about: dov, fromMs, untilMs: fromMs + 3000 })(recording),
-    })),
-    {
-      words: 'when he is gone they notice',
-      isSo: isEver({ device: ana, kind: 'suspects', about: dov, fromMs: killedMs }),
-    },
-  ],
+  mustHappen: [endsWith(/^Phi: 0 false alarms, crash noticed after 2\.\d s\. Timeout of 2\.0 s: [1-9]/)],
+  hash: '3b6961954bc2aa04',
 };

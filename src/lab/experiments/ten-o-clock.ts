@@ -1,80 +1,134 @@
-import type { Tale } from '../../experiment/experiment.ts';
-import { endsTold, isEver, neverTold } from './promised.ts';
+import type { Story } from '../story.ts';
+import { confirms, endsTold, isEver, neverTold } from './expectations.ts';
+import { majorities } from './views.ts';
 
 const [ana, bo, cleo, dov, eli] = [0, 1, 2, 3, 4];
 const place = '10 o’clock';
 
-/** A majority: the leader, and the device that asks first. */
-export const tenOClock: Tale = {
+/** A partition with a majority on one side. */
+export const story: Story = {
   id: 'ten-o-clock',
-  title: 'Ten o’clock, twice',
-  invites: 'One boat, two bookings, and a network that breaks in between.',
-  before: [
-    'Five friends share a boat. Each has a list of bookings on a device of their own. There is no server.',
-    'At 6 seconds the network breaks. **Ana** and **Bo** still hear each other. **Cleo**, **Dov** and **Eli** hear each other, too. Nothing passes between the two sides.',
-    'Right after that Ana books ten o’clock, and then Cleo does. Neither can know of the other.',
+  title: 'Consensus: a majority decides in a partition',
+  subtitle: 'Ten o’clock, twice',
+  module: 'consensus',
+  terms: ['Consensus', 'Quorum', 'Majority', 'Network partition', 'Linearizable', 'Raft', 'CAP'],
+  goal: 'Explain why only one side of a network partition can commit.',
+  setup: [
+    {
+      atMs: 5000,
+      text: 'Five friends share a boat, and there is no server. Their devices agree on each booking by *consensus*, using Raft. **Ana**’s device is the leader.',
+    },
+    {
+      atMs: 6100,
+      text: 'A *network partition* cuts **Ana** and **Bo** off from **Cleo**, **Dov** and **Eli**. Nothing passes between the two sides.',
+    },
+    {
+      atMs: 6700,
+      text: 'Ana books ten o’clock, and then Cleo does. Neither can know of the other.',
+      highlight: /^(append|propose)/,
+      sinceMs: 6300,
+    },
   ],
   question: 'Who gets the boat?',
   answers: [
     {
       words: 'Ana. She was first.',
       isRight: false,
-      reply:
-        'She was, and until the network broke her device even led the others. But a booking counts when three of the five devices have written it down. Ana’s side has two.',
+      reply: 'A booking counts when three of the five devices have stored it. Ana’s side has two.',
     },
     {
       words: 'Cleo. Her side has three devices.',
       isRight: true,
-      reply:
-        'Yes. A booking counts when three of the five devices have written it down. Cleo’s side has three. Ana’s side has two.',
+      reply: 'A booking counts when three of the five devices have stored it.',
     },
     {
-      words: 'Both, until the sides meet again.',
+      words: 'Both, until the sides meet.',
       isRight: false,
-      reply:
-        'Then two people would stand at one boat. A booking counts when three of the five devices have written it down, and only one side has three.',
+      reply: 'Then two people would stand at one boat. Only one side has three of the five devices.',
     },
     {
-      words: 'Nobody, until the sides meet again.',
+      words: 'Nobody, until the sides meet.',
       isRight: false,
-      reply:
-        'That would be safe. It would also keep the boat ashore for no reason: three of the five devices can decide, and Cleo’s side has three.',
+      reply: 'That would be safe, but needless: three of five devices can decide.',
     },
   ],
-  after: [
-    'Press play, under the map, and watch Cleo’s side. A second takes ten, so that you see the messages fly. Nobody there hears Ana’s device any more, and it led them. After a second one of the three asks the others for their votes. It gets them, and leads from then on. Now Cleo reads *confirmed*.',
-    'Ana’s device still asks. Then it notices that the others are out of reach, and she reads that her request is waiting for one of them. Her device can promise no more than that.',
-    'Why can there never be two winners? Take any three of five devices, and then any other three. At least one device is in both. It does not say yes twice.',
-    'At 14 seconds the network is whole again. A second later Ana reads who has the boat.',
+  explanation: [
+    {
+      atMs: 7450,
+      text: 'Cleo’s side no longer hears the leader, so **Eli** asks for votes. Three of five is a *majority*, and Eli becomes leader.',
+      highlight: /^(request vote|vote granted)/,
+    },
+    {
+      atMs: 8050,
+      text: 'Eli replicates Cleo’s booking. When a *quorum* of three has stored it, it is committed, and Cleo reads *Confirmed*.',
+      highlight: /^(append \d|stored)/,
+      sinceMs: 7900,
+      isKey: true,
+    },
+    {
+      atMs: 12_000,
+      text: 'Ana’s side can never gather three, so her request waits. Any two quorums share a device, which does not say yes twice. That is why there cannot be two winners.',
+    },
+    {
+      atMs: 15_300,
+      text: 'The partition heals. Ana’s device receives the log, and she reads who has the boat.',
+      highlight: /^append \d/,
+      sinceMs: 14_000,
+    },
   ],
-  tryNext: [
+  concept: {
+    called:
+      'This is **consensus by majority quorum**. Bookings are **linearizable**: they behave as if there were one copy. In the terms of **CAP**, the minority gives up availability.',
+    paper: 'Ongaro and Ousterhout, *In Search of an Understandable Consensus Algorithm*, 2014.',
+    usedIn: 'Booking sheets: a slot is confirmed only by the space’s Raft group.',
+    source: 'src/consensus/raft/raft.ts',
+  },
+  tries: [
     {
-      words:
-        'Cleo is on Ana’s side: go to 6.2 seconds, press *Part them*, and choose Ana, Bo and Cleo. Who has the boat now?',
-      atMs: 6200,
+      title: 'Put Cleo on Ana’s side',
+      text: 'Now Ana, Bo and Cleo are the majority, and Ana asked first. Who has the boat?',
+      atMs: 6100,
+      change: {
+        add: [
+          {
+            atMs: 6200,
+            type: 'part',
+            groups: [
+              [ana, bo, cleo],
+              [dov, eli],
+            ],
+          },
+        ],
+      },
+      expect: confirms(ana),
     },
     {
-      words:
-        'Eli goes home: go to 6.2 seconds, click Eli, and under *Break it* close his page. Now no side has three. What do Ana and Cleo read?',
-      atMs: 6200,
+      title: 'Crash Eli',
+      text: 'Now no side has three devices, and the partition never heals. What do Ana and Cleo read?',
+      atMs: 6100,
+      change: { drop: ({ type }) => type === 'heal', add: [{ atMs: 6200, type: 'kill', device: eli }] },
+      expect: confirms(),
     },
     {
-      words: 'Plant a bug: two copies are enough now. Who has the boat?',
-      rules: { voters: [ana, bo, cleo, dov, eli], plant: 'commits-by-one-too-few' },
+      title: 'Plant a bug: two copies are enough',
+      text: 'An entry now commits with one copy too few. Who has the boat?',
+      atMs: 6100,
+      change: { rules: { voters: [ana, bo, cleo, dov, eli], plant: 'commits-by-one-too-few' } },
+      expect: confirms(ana, cleo),
     },
   ],
-  lesson: [
+  questions: [
     {
-      asks: 'Could three devices on one side and two on the other ever both say yes?',
+      asks: 'Could the two sides ever both say yes?',
       answer: 'No. Both need three of the same five, so at least one device would have to say yes twice.',
     },
     {
       asks: 'Why five devices, and not four?',
       answer:
-        'With four, more than half is three. So one may be missing, as with three devices. The fourth brings work and no safety.',
+        'A majority of four is three, so only one may fail, as with three devices. The fourth adds work and no fault tolerance.',
     },
   ],
-  opensAtMs: 6700,
+  view: majorities,
   experiment: {
     version: 1,
     seed: 'ten 10',
@@ -96,7 +150,7 @@ export const tenOClock: Tale = {
       { atMs: 6600, type: 'book', device: cleo, place },
       { atMs: 14_000, type: 'heal' },
     ],
-    tale: 'ten-o-clock',
+    story: 'ten-o-clock',
   },
   mustHappen: [
     {
@@ -118,4 +172,5 @@ export const tenOClock: Tale = {
       isSo: ({ verdicts }) => verdicts.at(-1)?.words === 'One owner at every moment.',
     },
   ],
+  hash: '7ce1e8abeef7bc99',
 };

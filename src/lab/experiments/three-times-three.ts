@@ -1,64 +1,129 @@
 import type { Recording } from '../../experiment/recording.ts';
-import type { Tale } from '../../experiment/experiment.ts';
-import { endsTold, ownersBy } from './promised.ts';
+import type { Story } from '../story.ts';
+import { endsTold, ownersBy } from './expectations.ts';
+import { majorities } from './views.ts';
 
 const [ana, bo, cleo, dov, eli, fay, gus, hal, ida] = [0, 1, 2, 3, 4, 5, 6, 7, 8];
 const place = '10 o’clock';
 const meetMs = 12_000;
 
 /** No majority anywhere: what it costs never to have two owners. */
-export const threeTimesThree: Tale = {
+export const story: Story = {
   id: 'three-times-three',
-  title: 'Three times three',
-  invites:
-    'Nine friends, one boat, and a network in three pieces. Who decides where nobody has more than half?',
-  before: [
-    'The boat has become popular: **nine** friends share it now. A booking counts when more than half of their devices have written it down, so it takes five.',
-    'At 6 seconds the network falls into three pieces, with three devices in each. Then one person books ten o’clock on every piece: **Ana**, a moment later **Dov**, and then **Gus**.',
+  title: 'CAP: consistency costs availability',
+  subtitle: 'Three times three',
+  module: 'consistency',
+  terms: ['CAP', 'Network partition', 'Quorum', 'Availability'],
+  goal: 'State what a consistent system gives up during a partition.',
+  setup: [
+    {
+      atMs: 5500,
+      text: 'Nine friends share a boat. A booking counts when a *quorum* of five devices has stored it.',
+    },
+    {
+      atMs: 7050,
+      text: 'A *network partition* leaves three groups of three. **Ana**, **Dov** and **Gus** each book ten o’clock.',
+    },
   ],
   question: 'Who gets the boat?',
   answers: [
     {
       words: 'Ana. She asked first.',
       isRight: false,
-      reply:
-        'Nobody on the other two pieces knows that, and Ana does not know of them. Her piece has three devices, and it takes five.',
+      reply: 'The other groups cannot know that. Hers has three devices, and it takes five.',
     },
     {
-      words: 'The piece that has the leader.',
+      words: 'The group with the leader.',
       isRight: false,
-      reply:
-        'A leader puts bookings in order. It does not decide alone: five devices have to write a booking down, and the leader reaches three.',
+      reply: 'A leader only orders bookings. Five devices must store one, and it reaches three.',
     },
     {
-      words: 'Each of the three, on their own piece.',
+      words: 'Each, in their own group.',
       isRight: false,
-      reply: 'Then three people would stand at one boat. It takes five devices, and no piece has them.',
+      reply: 'Then three people would stand at one boat.',
     },
     {
       words: 'Nobody, for now.',
       isRight: true,
-      reply: 'Yes. It takes five devices, and no piece has more than three.',
+      reply: 'It takes five devices, and no group has more than three.',
     },
   ],
-  after: [
-    'So the boat stays ashore, although nothing is broken and everybody is awake. That is the price: who never wants two owners must at times accept that there is none.',
-    'Nothing is lost, either. Each of the three reads that the booking waits, and for whom. At 12 seconds two of the pieces find each other. Six devices are more than half. Watch how soon they choose a leader, and who gets the boat.',
-    'Nine is also where the app changes how words spread. Up to eight devices, each tells everybody else itself. From nine on that would be too much: a device tells some neighbours, and they pass it on. Who hears the same thing twice answers *prune*: tell me no more, others do.',
-  ],
-  tryNext: [
+  explanation: [
     {
-      words:
-        'Go to 6.2 seconds and part them again, five on one side and four on the other. Who decides now?',
-      atMs: 6200,
+      atMs: 11_000,
+      text: 'Every device runs, and still nobody gets an answer. To stay consistent, the system has given up *availability*.',
+      isKey: true,
     },
     {
-      words:
-        'How many of nine may fail? Go to 5 seconds and press *Go on otherwise from here*. Close four pages, one after the other, and book. Then close a fifth.',
-      atMs: 5000,
+      atMs: 12_650,
+      text: 'Two groups meet again. Six of nine are a quorum: they elect a leader and confirm one booking.',
+      highlight: /^stored/,
+      sinceMs: 12_500,
+    },
+    {
+      atMs: 16_500,
+      text: 'The third group returns, and Gus learns that the slot is taken. Nothing was lost, and there never were two owners.',
     },
   ],
-  opensAtMs: 7050,
+  concept: {
+    called:
+      'This is the **CAP** theorem: during a partition a system can be consistent or available, but not both.',
+    paper:
+      'Gilbert and Lynch, *Brewer’s Conjecture and the Feasibility of Consistent, Available, Partition-Tolerant Web Services*, 2002.',
+    usedIn: 'Both choices. Bookings stay consistent and wait. Pages stay available and merge later.',
+    source: 'src/replica/group/group.ts',
+  },
+  tries: [
+    {
+      title: 'Partition five against four',
+      text: 'Ana’s side has five devices now. Who decides?',
+      atMs: 6100,
+      change: {
+        forMs: 12_000,
+        drop: ({ atMs }) => atMs >= meetMs,
+        add: [
+          {
+            atMs: 6200,
+            type: 'part',
+            groups: [
+              [ana, bo, cleo, dov, eli],
+              [fay, gus, hal, ida],
+            ],
+          },
+        ],
+      },
+      expect: {
+        words: 'Ana or Dov has the boat',
+        isSo: recording => [ana, dov].includes(ownersBy(meetMs)(recording)[0] ?? gus),
+      },
+    },
+    {
+      title: 'Write on the page instead',
+      text: 'Pages are CRDTs and choose availability. Ana and Gus write during the partition. Open their devices: does either have to wait?',
+      atMs: 6100,
+      change: {
+        add: [
+          { atMs: 7000, type: 'write', device: ana, at: 0, remove: 0, insert: 'Oars. ' },
+          { atMs: 7000, type: 'write', device: gus, at: 0, remove: 0, insert: 'Sails. ' },
+        ],
+      },
+      expect: {
+        words: 'both see their edit at once',
+        isSo: ({ knowledge }) =>
+          [ana, gus].every(one =>
+            knowledge.some(({ device, atMs, text }) => device === one && atMs < 7500 && text !== ''),
+          ),
+      },
+    },
+  ],
+  questions: [
+    { asks: 'How many of nine devices may fail?', answer: 'Four. With five down, the rest is no majority.' },
+    {
+      asks: 'Which of your apps should wait in a partition, and which should go on?',
+      answer: 'What exists once, such as a seat or money, must wait. What can be merged can go on.',
+    },
+  ],
+  view: majorities,
   experiment: {
     version: 1,
     seed: 'three 3',
@@ -90,7 +155,7 @@ export const threeTimesThree: Tale = {
       },
       { atMs: 15_000, type: 'heal' },
     ],
-    tale: 'three-times-three',
+    story: 'three-times-three',
   },
   mustHappen: [
     { words: 'nobody has the boat while there are three pieces', isSo: hasNoOwnerBefore(meetMs) },
@@ -110,6 +175,7 @@ export const threeTimesThree: Tale = {
       isSo: ({ verdicts }) => verdicts.at(-1)?.words === 'One owner at every moment.',
     },
   ],
+  hash: 'd6ca95dc1e5d2101',
 };
 
 function hasNoOwnerBefore(ms: number): (recording: Recording) => boolean {

@@ -1,5 +1,7 @@
-import type { Step, Tale } from '../../experiment/experiment.ts';
-import { endsReading } from './promised.ts';
+import type { Step } from '../../experiment/experiment.ts';
+import type { Story } from '../story.ts';
+import { endsReading } from './expectations.ts';
+import { byDevice, merkleTrees } from './views.ts';
 
 const [ana, bo, cleo] = [0, 1, 2];
 const text = 'Gulls ';
@@ -10,50 +12,114 @@ const write = (atMs: number, insert: string): Step =>
   ({ atMs, type: 'write', device: ana, at: 0, remove: 0, insert });
 const wakeMs = 11_000;
 
-/** Counting finds most of what is missing; a tree of hashes finds what counting cannot see. */
-export const whoLacksWhat: Tale = {
+/** Version vectors find most of what is missing; a Merkle tree finds what they cannot see. */
+export const story: Story = {
   id: 'who-lacks-what',
-  title: 'Who lacks what',
-  invites: 'Two devices count their changes and get the same number. They do not have the same page.',
-  before: [
-    'Three friends watch birds from the boat. **Bo** makes a stroke on the shared page for each gull, twenty in all. **Ana** has seen a seal and a heron, and writes them down.',
-    'At 6 seconds Bo and Cleo close their pages and go to sleep. Then Ana’s laptop falls into the water. She has a copy of its disk from this morning, puts it into another laptop, and goes on alone.',
-    'At 9 seconds she sees a whale, and an owl. At 11 seconds Bo and Cleo are awake again.',
-    'Devices find out what they lack by *counting*. Each asks the other: how many changes of Ana’s have you got? How many of Bo’s? Of Ana’s, everybody has three: the title, and two animals.',
+  title: 'Anti-entropy: version vectors and Merkle trees',
+  subtitle: 'Who lacks what',
+  module: 'anti-entropy',
+  terms: ['Anti-entropy', 'Merkle tree', 'Version vector'],
+  goal: 'Explain how two replicas find their difference without sending all their data.',
+  setup: [
+    {
+      atMs: 5900,
+      text: '**Bo** logs twenty gulls on a shared page, and **Ana** a seal and a heron. Each device counts the edits that it has from each author: its *version vector*.',
+    },
+    {
+      atMs: 9600,
+      text: 'Bo and Cleo go offline. Ana’s laptop dies, and she restores this morning’s backup. Then she logs a whale and an owl, as her second and third edit once more.',
+    },
   ],
-  question: 'All three count the same. What happens?',
+  question: 'All three count three edits by Ana. What happens when they meet?',
   answers: [
     {
-      words: 'Nothing. All numbers agree, so all pages do.',
+      words: 'Nothing. The counts agree.',
       isRight: false,
-      reply:
-        'The numbers agree. But Ana’s last change is a heron on two devices and an owl on the third. The devices have to look more closely.',
+      reply: 'They do. But Ana’s third edit is a heron on two devices and an owl on the third.',
     },
     {
-      words: 'The seal and the heron are lost. Ana’s laptop is the one that knows.',
+      words: 'The seal and the heron are lost.',
       isRight: false,
-      reply:
-        'Nobody’s device knows better than another’s here. Bo and Cleo still have both, and everybody can have everything.',
+      reply: 'Bo and Cleo still have both, and no replica outranks another.',
     },
     {
-      words: 'They notice, and in the end all have all four.',
+      words: 'They notice, and all get all four.',
       isRight: true,
-      reply: 'Yes. Beside its numbers each device says one more thing: a hash of all that it has.',
+      reply: 'Besides its vector, each device sends a hash of everything that it has.',
     },
   ],
-  after: [
-    'Bo’s twenty gulls are found by counting. Ana’s device says that it has none of them, and gets them at once. The list of numbers is called a *version vector*. It is as short for a book as for a line.',
-    'Look at 11.6 seconds, and open one device after the other. Each has the same numbers behind *edits*: 3 of Ana’s, 20 of Bo’s. But Ana’s page has a whale and an owl, and the others have a seal and a heron.',
-    'A *Merkle tree* finds that. Its root is a hash of everything. The roots differ, so two devices compare sixteen branches, then only the branches that differ, and soon know the names of the four changes. Those they send. Step from message to message with the button beside *play*. Point at one to see its size. Below the Loom stands what it took in all.',
-  ],
-  tryNext: [
+  explanation: [
     {
-      words:
-        'Go to 5.9 seconds and press *Go on otherwise from here*. Part Ana from the others, write on both sides, and heal all. Nothing was put back this time. Is there a message called *merkle*?',
-      atMs: 5900,
+      atMs: 11_500,
+      text: 'The vectors show that Ana lacks Bo’s twenty edits. She asks for them by number, and gets them.',
+      highlight: /^(request|batches)/,
+      sinceMs: 11_000,
+    },
+    {
+      atMs: 12_130,
+      text: 'Now the vectors are equal, and the pages are not. But the roots of the *Merkle trees* differ, so the devices compare the sixteen branches below.',
+      highlight: /^merkle/,
+      sinceMs: 12_000,
+      isKey: true,
+    },
+    {
+      atMs: 12_255,
+      text: 'They descend only into the branches that differ, find the four edits, and send just those.',
+      highlight: /^(want|batches)/,
+    },
+    {
+      atMs: 13_500,
+      text: 'The roots are equal again, and so are the pages. The line below says what it cost.',
     },
   ],
-  opensAtMs: 9600,
+  concept: {
+    called:
+      'This is **anti-entropy**: replicas compare summaries and repair the difference. A Merkle tree makes the cost follow the difference, not the data.',
+    paper: 'DeCandia et al., *Dynamo: Amazon’s Highly Available Key-value Store*, 2007, section 4.7.',
+    usedIn: 'Every heartbeat carries the Merkle root.',
+    source: 'src/sync/merkle-walk.ts',
+  },
+  tries: [
+    {
+      title: 'Leave out the backup',
+      text: 'Ana keeps her laptop, so no log forks. The vectors find everything, and no tree is walked.',
+      atMs: 9000,
+      change: { drop: ({ type }) => type === 'restore' },
+      expect: {
+        words: 'all have everything without a Merkle walk',
+        isSo: recording =>
+          !recording.messages.some(({ words }) => words.startsWith('merkle')) &&
+          endsReading(recording, 'text').every(page => page.includes('Owl')),
+      },
+    },
+  ],
+  questions: [
+    {
+      asks: 'Why not send one hash of everything, and all data if it differs?',
+      answer:
+        'It shows that something differs, but not where. The tree narrows it down in a logarithmic number of steps.',
+    },
+  ],
+  view: {
+    kinds: ['text'],
+    hidesRoles: true,
+    badges: (timeline, ms, device) => {
+      const known = timeline.knowledge(device, ms);
+      return [
+        { label: 'Vector', text: `[${known?.clock.slice(0, 3).join(' ') ?? ''}]` },
+        { text: known?.text.replace(/Gulls.*/, '') ?? '', tone: 'lit' as const },
+      ].filter(badge => badge.text !== '');
+    },
+    panel: (timeline, ms) => [
+      ...(timeline.knowledge(ana, ms)?.merkle === undefined ? [] : [merkleTrees(timeline, ms, [ana, bo])]),
+      byDevice(
+        timeline,
+        ms,
+        { title: 'Version vectors', columns: timeline.devices.map(name => `by ${name}`) },
+        ({ clock }) => clock.slice(0, 3).map(String),
+      ),
+    ],
+  },
   experiment: {
     version: 1,
     seed: 'birds',
@@ -74,7 +140,7 @@ export const whoLacksWhat: Tale = {
       { atMs: wakeMs, type: 'start', device: bo },
       { atMs: wakeMs, type: 'start', device: cleo },
     ],
-    tale: 'who-lacks-what',
+    story: 'who-lacks-what',
   },
   mustHappen: [
     {
@@ -110,4 +176,5 @@ export const whoLacksWhat: Tale = {
       isSo: ({ verdicts }) => (verdicts.at(-1)?.words ?? '').includes('bytes'),
     },
   ],
+  hash: 'c77879f0aabdbe3c',
 };

@@ -1,8 +1,12 @@
-import type { DeviceIndex, Step, Tale } from '../../experiment/experiment.ts';
+import type { DeviceIndex, Step } from '../../experiment/experiment.ts';
+import type { Change, Story } from '../story.ts';
+import { ownersBy } from './expectations.ts';
+import { acceptors } from './views.ts';
 
 const [ana, bo, cleo] = [0, 1, 2];
 const place = 'boat';
 const healedMs = 13_200;
+const withChance: Change = { rules: { group: { engine: 'caspaxos' } } };
 
 /** At these moments one of the two is about to be through: she is held back, and the other let go. */
 const turns: readonly (readonly [atMs: number, held: DeviceIndex])[] = [
@@ -28,54 +32,99 @@ const says = (atMs: number, from: DeviceIndex, state: 'held' | 'whole'): readonl
     .filter(to => to !== from)
     .map(to => ({ atMs, type: 'link', from, to, state, bothWays: false }));
 
-/** Impossible for every rule: Fischer, Lynch and Paterson, 1985. */
-export const youAreTheNetwork: Tale = {
+/** Duelling proposers, kept apart by delays alone. */
+export const story: Story = {
   id: 'you-are-the-network',
-  title: 'You are the network',
-  invites: 'Lose nothing, change nothing, be late now and then. They will never agree.',
-  before: [
-    '**Ana** and **Cleo** both want the boat. Nobody leads. The boat is hers whose name two of three devices *accept*.',
-    'And you are the network. You deliver every message, as it is. You may only be late: you hold back what a device says, and let it go a little later.',
-    'Here the network has done that for eight seconds. Each time one of the two is about to get the boat, it holds her back and lets the other one speak.',
+  title: 'FLP: consensus may never end',
+  subtitle: 'You are the network',
+  module: 'failures',
+  terms: ['FLP', 'Livelock', 'Randomization', 'Timeouts'],
+  goal: 'State the FLP theorem with its conditions, and name the two ways around it.',
+  setup: [
+    {
+      atMs: 5080,
+      text: '**Ana** and **Cleo** both want the boat, and run Paxos. You are the network. You deliver every message unchanged, but you may be late.',
+      highlight: /^(prepare|promise)/,
+      sinceMs: 5000,
+    },
+    {
+      atMs: 6150,
+      text: 'Whenever one of them has her promises, you hold back her *accept*, and let the other prepare a higher ballot.',
+      highlight: /^(prepare|promise)/,
+      sinceMs: 6000,
+    },
+    { atMs: 13_000, text: 'Eight seconds and sixteen ballots later, nothing is chosen.' },
   ],
-  question: 'Could the network go on like that for ever?',
+  question: 'Could the network keep this up for ever?',
   answers: [
     {
-      words: 'No. One day it is too slow for one of them.',
+      words: 'No. One day it is too slow.',
       isRight: false,
-      reply:
-        'It does not have to be quick. A message takes as long as the network wants, so it always has the last word.',
+      reply: 'It need not be quick: a message takes as long as the network wants.',
     },
     {
-      words: 'No. With a better rule they would agree in the end.',
+      words: 'No, not with a better protocol.',
       isRight: false,
-      reply:
-        'People looked for that rule for years. Then Fischer, Lynch and Paterson proved in 1985 that there is none, as long as nothing is left to chance.',
+      reply: 'Every deterministic protocol that survives one crash has such a run.',
+    },
+    { words: 'Yes, as long as it likes.', isRight: true, reply: 'And not only for Paxos.' },
+  ],
+  explanation: [
+    {
+      atMs: 13_100,
+      text: '*FLP*: if delays have no bound, no deterministic protocol that tolerates one crash can guarantee a decision. “Bo decides” always ends, but not if Bo crashes.',
+      highlight: /^(prepare|promise|nack)/,
+      sinceMs: 12_400,
+      isKey: true,
     },
     {
-      words: 'Yes, for as long as it likes.',
-      isRight: true,
-      reply:
-        'Yes, and with every rule there can be, as long as nothing is left to chance. Fischer, Lynch and Paterson proved it in 1985.',
+      atMs: 13_400,
+      text: 'This *livelock* only prevents an answer, and never causes a wrong one. As soon as the network is fair, one value is chosen.',
+      highlight: /^accept/,
+    },
+    {
+      atMs: 8000,
+      text: 'There are two ways out. *Timeouts* assume that delays are bounded in the end. *Randomization*, shown here, makes retries unpredictable: the same delays no longer fit.',
+      change: withChance,
     },
   ],
-  after: [
-    'Look closely. Ana has her promises and says *accept*. Before that arrives, Cleo has asked for a higher ballot, and has got it. So Ana’s is refused. She asks for a higher one, and now Cleo is late.',
-    'There is one thing that the network cannot do: make both believe that the boat is theirs. It can prevent an answer. It cannot cause a wrong one.',
-    'What helps is *chance*. A device that is refused waits before it tries again. Here both wait equally long, so the network knows when to be late. If each draws by lot how long it waits, no plan fits for long.',
-  ],
-  tryNext: [
+  concept: {
+    called:
+      'This is the **FLP** impossibility result. Real protocols are always safe, and make progress when the network lets them.',
+    paper:
+      'Fischer, Lynch and Paterson, *Impossibility of Distributed Consensus with One Faulty Process*, 1985.',
+    usedIn: 'Raft’s election timeouts are random.',
+    source: 'src/consensus/caspaxos/registers.ts',
+  },
+  tries: [
     {
-      words: 'Switch on chance, and let the network do the very same. When do they agree?',
-      rules: { group: { engine: 'caspaxos' } },
+      title: 'Switch on random backoff',
+      text: 'The network does the very same. When do they agree?',
+      atMs: 4900,
+      change: withChance,
+      expect: {
+        words: 'they agree within three seconds',
+        isSo: recording => ownersBy(8000)(recording).length === 1,
+      },
     },
     {
-      words:
-        'Now you. Go to 12.7 seconds and choose *Go on otherwise from here*. Step from message to message. As soon as Bo has promised something to Ana or Cleo, open her device and hold back what it says. Then let the other one speak.',
+      title: 'Be the network yourself',
+      text: 'Pause, and step from message to message. When Bo has promised something to Ana or Cleo, click her and choose *Hold back its messages*. Then release the other’s.',
       atMs: 12_700,
+      change: { drop: ({ atMs }) => atMs > 12_700 },
+      expect: {
+        words: 'nothing is chosen yet when the visitor takes over',
+        isSo: recording => ownersBy(12_750)(recording).length === 0,
+      },
     },
   ],
-  opensAtMs: 13_000,
+  questions: [
+    {
+      asks: 'Does FLP say that consensus is impossible in practice?',
+      answer: 'No. It says that a run without a decision exists, not that it is likely.',
+    },
+  ],
+  view: acceptors,
   experiment: {
     version: 1,
     seed: 'flp e',
@@ -93,7 +142,7 @@ export const youAreTheNetwork: Tale = {
       ]),
       { atMs: healedMs, type: 'heal' },
     ],
-    tale: 'you-are-the-network',
+    story: 'you-are-the-network',
   },
   mustHappen: [
     {
@@ -112,4 +161,5 @@ export const youAreTheNetwork: Tale = {
       isSo: ({ verdicts }) => verdicts.at(-1)?.words === 'One owner at every moment.',
     },
   ],
+  hash: 'b8c9afa08675680e',
 };

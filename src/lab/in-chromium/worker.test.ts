@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { taleHashes, taleOf } from '../experiments/tales.testing.ts';
+import { storyHashes, storyOf } from '../experiments/stories.testing.ts';
 import type { PlayAnswer, PlayRequest, StandRequest } from '../../experiment/recording.ts';
 
 let worker: Worker;
@@ -18,8 +18,8 @@ const ask = (request: PlayRequest): Promise<PlayAnswer> =>
   });
 
 test('the Worker plays an experiment, and refuses with a reason what it would not end with', async () => {
-  const [[id, hash]] = taleHashes as [(typeof taleHashes)[0]];
-  const { experiment } = taleOf(id);
+  const [[id, hash]] = storyHashes as [(typeof storyHashes)[0]];
+  const { experiment } = storyOf(id);
   const played = await ask({ id: 1, experiment });
   expect(played.type === 'played' && [played.id, played.recording.hash]).toEqual([1, hash]);
 

@@ -1,22 +1,33 @@
 /**
- * What the Lab's address says behind its `#`, which no server is told: nothing for the first tale,
- * `/leader` for the tale of that name and `/wall/leader` for it on a projector, `/bugs` and
- * `/bugs/half` for what can be planted, `/lesson` for who teaches, and else the moment of an
- * experiment (link.ts).
+ * What the Lab's address says behind its `#`, which no server is told: nothing for the first story,
+ * `/NAME` for a story and `/NAME/3` for its third scene, the same behind `/wall` for a projector, `/bugs`
+ * and `/bugs/NAME` for what can be planted, `/lesson` for teachers, and else a moment of a run (link.ts).
  */
 export type Address =
-  /** `isOnWall`: for a projector. */
-  | { readonly type: 'tale'; readonly id: string | undefined; readonly isOnWall: boolean }
+  /** `scene` counts from 0. */
+  | {
+      readonly type: 'story';
+      readonly id: string | undefined;
+      readonly scene: number;
+      readonly isOnWall: boolean;
+    }
   | { readonly type: 'lesson' }
   | { readonly type: 'bugs'; readonly name: string | undefined }
-  | { readonly type: 'link'; readonly fragment: string };
+  | { readonly type: 'link'; readonly fragment: string; readonly isOnWall: boolean };
 
 export function addressIn(hash: string): Address {
   const fragment = hash.replace(/^#/, '');
-  if (fragment !== '' && !fragment.startsWith('/')) return { type: 'link', fragment };
+  if (fragment !== '' && !fragment.startsWith('/')) return { type: 'link', fragment, isOnWall: false };
+  const onWall = /^\/wall\/link\/(.+)$/.exec(fragment)?.[1];
+  if (onWall !== undefined) return { type: 'link', fragment: onWall, isOnWall: true };
   const bugs = /^\/bugs(?:\/(.+))?$/.exec(fragment);
   if (bugs !== null) return { type: 'bugs', name: bugs[1] };
   if (fragment === '/lesson') return { type: 'lesson' };
-  const [, wall, id] = /^\/(wall(?:\/|$))?(.*)$/.exec(fragment) ?? [];
-  return { type: 'tale', id: id === '' ? undefined : id, isOnWall: wall !== undefined };
+  const [, wall, id, scene = '1'] = /^\/(wall(?:\/|$))?(.*?)(?:\/(\d+))?$/.exec(fragment) ?? [];
+  return {
+    type: 'story',
+    id: id === '' ? undefined : id,
+    scene: Number(scene) - 1,
+    isOnWall: wall !== undefined,
+  };
 }

@@ -28,7 +28,7 @@ const answered: Recording = {
 
 async function open(ms: number) {
   const clocks = document.createElement('lab-clocks');
-  Object.assign(clocks, { timeline: new Timeline(answered), ms, device: 2 });
+  Object.assign(clocks, { timeline: new Timeline(answered), ms });
   root().append(clocks);
   await clocks.updateComplete;
   return clocks;

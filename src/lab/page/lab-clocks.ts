@@ -1,12 +1,12 @@
 /**
- * What this device has read, in the order that each kind of clock gives it. Each clock has a
+ * All edits so far, in the order that each kind of clock gives it. Each clock has a
  * sentence.
  */
 import { LitElement, css, html, nothing, type TemplateResult } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
 import { base, hues } from '../../ui/base.styles.ts';
 import { hueClass } from '../../ui/hues.ts';
-import type { DeviceIndex } from '../../experiment/experiment.ts';
+import type { Writing } from '../../experiment/recording.ts';
 import { clockNames, placedBy, type ClockName } from './clock-orders.ts';
 import type { Timeline } from '../../loom/timeline.ts';
 import { clockMeanings } from '../../loom/words.ts';
@@ -19,11 +19,10 @@ export class LabClocks extends LitElement {
     css`
       :host {
         display: block;
-        margin: 6px 0 14px;
       }
-      h3 {
+      h2 {
         margin-bottom: 2px;
-        font: 600 13.5px/20px var(--ui);
+        font: 600 14px/20px var(--ui);
       }
       dl {
         display: grid;
@@ -88,12 +87,14 @@ export class LabClocks extends LitElement {
 
   @property({ attribute: false }) timeline!: Timeline;
   @property({ type: Number }) ms = 0;
-  @property({ type: Number }) device: DeviceIndex = 0;
   @state() private asked: ClockName | undefined;
 
+  get #written(): readonly Writing[] {
+    return this.timeline.recording.writings?.filter(({ atMs }) => atMs <= this.ms) ?? [];
+  }
   #order(clock: ClockName): TemplateResult {
-    const { timeline, device, ms } = this;
-    const placed = placedBy(clock, timeline.read(device, ms));
+    const { timeline } = this;
+    const placed = placedBy(clock, this.#written);
     return html`${placed.map(
       ({ writing, stamp, isWrong, isAfter }, at) =>
         html`${at === 0 ? nothing : html`<span class="between">${isAfter ? '→' : '?'}</span>`}<span
@@ -108,9 +109,9 @@ export class LabClocks extends LitElement {
   }
 
   override render(): TemplateResult | typeof nothing {
-    const { timeline, device, ms, asked } = this;
-    if (timeline.read(device, ms).length < 2) return nothing;
-    return html`<h3>Who wrote first?</h3>
+    const { asked } = this;
+    if (this.#written.length < 2) return nothing;
+    return html`<h2>Who wrote first?</h2>
       <dl>
         ${clockNames.map(
           clock =>
@@ -128,7 +129,7 @@ export class LabClocks extends LitElement {
         )}
       </dl>
       <p class="legend">
-        → came before, by this clock. ? it does not say. Red: before something that its author had read.
+        → earlier by this clock. ? concurrent. Red: ordered before an edit that its author had read.
       </p>`;
   }
 }

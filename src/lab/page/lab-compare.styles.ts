@@ -1,6 +1,21 @@
 import { css } from 'lit';
 
 export const styles = css`
+  dl {
+    display: grid;
+    grid-template-columns: auto 1fr;
+    gap: 2px 14px;
+    margin: 14px 0 0;
+    font-size: 13.5px;
+    line-height: 19px;
+  }
+  dt {
+    font-weight: 600;
+  }
+  dd {
+    margin: 0;
+    color: var(--ink-2);
+  }
   :host {
     display: block;
   }

@@ -58,7 +58,7 @@ test('by keys alone one opens the table, and the moment of a figure', async () =
   (trigger().element() as HTMLElement).focus();
   await userEvent.keyboard('{Enter}');
   await whole();
-  const silence = page.getByRole('row', { name: /^Zab/ }).getByRole('button', { name: /longest silence/ });
+  const silence = page.getByRole('row', { name: /^Zab/ }).getByRole('button', { name: /longest wait/ });
   while (focused() !== silence.element()) await userEvent.keyboard('{Tab}');
   await userEvent.keyboard('{Enter}');
   const { recording, atMs } = await opened;

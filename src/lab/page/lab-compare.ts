@@ -26,10 +26,23 @@ const countWords = (count: number): string => count.toLocaleString('en');
 const valueWords: Readonly<Record<FigureName, (value: number) => string>> = {
   answered: String,
   'in doubt': String,
-  'longest silence': duration,
+  'first confirmation': duration,
+  'answered during a partition': String,
+  'longest wait': duration,
   messages: countWords,
   bytes: bytesOf,
-  writes: countWords,
+  'disk writes': countWords,
+};
+
+/** What explains each engine's row. */
+const reasons: Readonly<Record<EngineName, string>> = {
+  raft: 'Waits for an election timeout when the leader is lost. After that a write takes one round trip.',
+  'multi-paxos': 'Waits like Raft, and a new leader first collects what the others have accepted.',
+  zab: 'A new leader brings all followers up to date before it serves, which adds to the wait.',
+  tendermint:
+    'Everyone votes twice to everyone, so it sends most. It needs more than two thirds, and may stall where a majority decides.',
+  caspaxos:
+    'Has no leader to lose and sends nothing when idle, but each write takes two round trips, and rivals retry.',
 };
 
 /** A group is asked for something, and is all that the experiment is about. */
@@ -39,7 +52,13 @@ const isComparable = ({ rules, steps }: Experiment): boolean =>
   Object.keys(rules).every(rule => rule === 'voters' || rule === 'group');
 
 /** The less the better: bars show how much it is. */
-const sparing: ReadonlySet<FigureName> = new Set(['longest silence', 'messages', 'bytes', 'writes']);
+const sparing: ReadonlySet<FigureName> = new Set([
+  'first confirmation',
+  'longest wait',
+  'messages',
+  'bytes',
+  'disk writes',
+]);
 
 @customElement('lab-compare')
 export class LabCompare extends LitElement {
@@ -130,7 +149,7 @@ export class LabCompare extends LitElement {
       return html`<tr>
         <th scope="row">${name}</th>
         <td class="waits" colspan=${figureNames.length + 1}>
-          ${played === undefined ? 'is played …' : `could not be played: ${played.reason}`}
+          ${played === undefined ? 'running…' : `could not be run: ${played.reason}`}
         </td>
       </tr>`;
     const { recording, figures } = played;
@@ -138,7 +157,7 @@ export class LabCompare extends LitElement {
       <th scope="row">
         <button
           type="button"
-          title="Play it by ${name}"
+          title="Run it with ${name}"
           @click=${(event: Event) => this.#show(event, recording, recording.beginsMs)}
         >
           ${name}
@@ -158,14 +177,15 @@ export class LabCompare extends LitElement {
       </p>
       <dialog aria-labelledby="heading">
         <div class="head">
-          <h2 id="heading">One schedule, five engines</h2>
+          <h2 id="heading">One schedule, every engine</h2>
           <button type="button" class="close" aria-label="Close" @click=${() => this.dialog.close()}>
             ${icons.close}
           </button>
         </div>
         <p>
-          The same people ask the same, at the same moments, on the same network, and the same things break.
-          Only what decides is another. A figure opens the moment that it comes from.
+          Requests, network and faults are the same; only the consensus engine differs. A figure opens the
+          moment that it comes from. A request is <em>in doubt</em> if it timed out, so that its client could
+          not know whether it took effect. <em>Disk writes</em> are durable transactions on all devices.
         </p>
         <div class="scroll" tabindex="0" role="region" aria-labelledby="heading">
           <table aria-busy=${this.played.size < engineNames.length ? 'true' : 'false'}>
@@ -181,6 +201,13 @@ export class LabCompare extends LitElement {
             </tbody>
           </table>
         </div>
+        <dl>
+          ${engineNames.map(
+            engine =>
+              html`<dt>${engineWords[engine]}</dt>
+                <dd>${reasons[engine]}</dd>`,
+          )}
+        </dl>
       </dialog>`;
   }
 }

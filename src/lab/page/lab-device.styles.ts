@@ -139,6 +139,15 @@ export const styles = css`
   .links .none {
     border-bottom: 2px dotted var(--broken);
   }
+  .screen:not(:has(*)) {
+    display: none;
+  }
+  .offers {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 6px;
+    padding: 8px;
+  }
   .hold {
     min-height: 30px;
     margin-top: 10px;

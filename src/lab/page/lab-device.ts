@@ -78,19 +78,17 @@ export class LabDevice extends LitElement {
       ...more,
     });
     const items: MenuItem[] = [
-      isUp
-        ? item('Close its page', { type: 'kill', device })
-        : item('Open its page again', { type: 'start', device }),
+      isUp ? item('Crash', { type: 'kill', device }) : item('Restart', { type: 'start', device }),
       isFrozen
-        ? item('Wake it up', { type: 'thaw', device })
-        : item('Freeze it, as a phone in a pocket', { type: 'freeze', device }, { disabled: !isUp }),
+        ? item('Resume', { type: 'thaw', device })
+        : item('Pause', { type: 'freeze', device }, { disabled: !isUp }),
       item('Clock a minute ahead', { type: 'clock', device, byMs: clockStepMs }),
       item('Clock a minute back', { type: 'clock', device, byMs: -clockStepMs }),
       isFull
         ? item('Make room on its disk', { type: 'disk', device, full: false })
         : item('Fill its disk', { type: 'disk', device, full: true }),
-      item('Put back its disk as it was at first', { type: 'restore', device }),
-      item('Let it lie: two with one name', { type: 'lie', device }, { disabled: !isUp }),
+      item('Restore its disk from an old backup', { type: 'restore', device }),
+      item('Make it Byzantine: run it twice', { type: 'lie', device }, { disabled: !isUp }),
       item('Wipe its disk', { type: 'wipe', device }, { removes: true }),
     ];
     return html`<ws-menu label="Break it: what can happen to ${name}" .items=${items}
@@ -101,21 +99,22 @@ export class LabDevice extends LitElement {
   #place(place: string, booking: Booking | undefined): TemplateResult {
     const { device } = this;
     const stands = booking?.state;
+    const owner = this.timeline.knowledge(device, this.ms)?.owners?.[place];
     // What is lent for a moment is taken, not booked.
     const verb = this.timeline.recording.experiment.rules.leaseMs === undefined ? 'Book' : 'Take';
     const isOwn = stands === 'wished' || stands === 'held' || stands === 'confirmed';
     return html`<li class=${stands ?? 'free'}>
       <span class="place">${place}</span>
-      <span class="told">${booking?.words ?? ''}</span>
+      <span class="told">${booking?.words ?? (owner === undefined ? '' : `Taken by ${owner}`)}</span>
       ${
         isOwn
           ? html`<button
               type="button"
               class="button quiet"
-              aria-label="Let go: ${place}"
+              aria-label="Cancel: ${place}"
               @click=${() => this.#act({ type: 'cancel', device, place })}
             >
-              Let go
+              Cancel
             </button>`
           : html`<button
               type="button"
@@ -127,6 +126,14 @@ export class LabDevice extends LitElement {
             </button>`
       }
     </li>`;
+  }
+
+  #offers(requests: readonly string[]): TemplateResult | typeof nothing {
+    const { device } = this;
+    if (requests.length === 0) return nothing;
+    return html`<p class="offers">
+      ${requests.map(request => html`<button type="button" class="button" @click=${() => this.#act({ type: 'ask', device, request })}>${request}</button>`)}
+    </p>`;
   }
 
   #page(name: string, status: string): TemplateResult {
@@ -178,7 +185,7 @@ export class LabDevice extends LitElement {
         this.#act({ type: 'link', from: device, to, state: isHeld ? 'whole' : 'held', bothWays: false });
     };
     return html`<button type="button" class="button hold" @click=${hold}>
-      ${isHeld ? 'Let it speak' : 'Hold back what it says'}
+      ${isHeld ? 'Release its messages' : 'Hold back its messages'}
     </button>`;
   }
 
@@ -189,6 +196,7 @@ export class LabDevice extends LitElement {
     const isUp = known?.isUp === true;
     const bookings = timeline.bookings(device, ms);
     const { places, rules } = timeline.recording.experiment;
+    const isReplica = rules.group === undefined && rules.protocol === undefined;
     return html`<div class="head">
         <h2>${name}’s device</h2>
         ${this.#menu(name, isUp)}
@@ -196,12 +204,12 @@ export class LabDevice extends LitElement {
       <div class="screen">
         ${
           isUp
-            ? html`${rules.group === undefined ? this.#page(name, known.status) : nothing}
+            ? html`${isReplica ? this.#page(name, known.status) : this.#offers(known.own?.offers ?? [])}
               ${
                 known.lastWritten === undefined
                   ? nothing
                   : html`<p class="last-written">
-                      <span>The last writer’s copy</span><q>${known.lastWritten}</q>
+                      <span>Last-writer-wins copy</span><q>${known.lastWritten}</q>
                     </p>`
               }
               ${
@@ -216,10 +224,10 @@ export class LabDevice extends LitElement {
                       )}
                     </ul>`
               }`
-            : html`<p class="closed">Its page is closed. What it kept on its disk is there.</p>`
+            : html`<p class="closed">It has crashed. Its disk is intact.</p>`
         }
       </div>
-      ${this.#links()} ${rules.group === undefined ? nothing : this.#hold()}`;
+      ${this.#links()} ${isReplica ? nothing : this.#hold()}`;
   }
 }
 

@@ -1,4 +1,4 @@
-/** The page with a group alone: what one sees and does where there is no replica. */
+/** The page with an engine or a protocol: what one sees and does where there is no replica. */
 import { describe, expect, test } from 'vitest';
 import { page, userEvent } from 'vitest/browser';
 import '../../ui/fonts.css';
@@ -6,8 +6,8 @@ import '../../ui/tokens.css';
 import { accessibilityFaults } from '../../app/testing/axe.ts';
 import { screenForEach } from '../../app/testing/screen.ts';
 import type { Experiment } from '../../experiment/experiment.ts';
-import { taleOf } from '../experiments/tales.testing.ts';
-import { playGroup } from '../world/engines/play.ts';
+import { storyOf } from '../experiments/stories.testing.ts';
+import { playAny } from '../world/play-any.ts';
 import './lab-page.ts';
 
 const root = screenForEach();
@@ -15,15 +15,15 @@ let played: Experiment[] = [];
 
 async function open(id: string, atMs: number) {
   played = [];
-  const tale = taleOf(id);
+  const story = storyOf(id);
   const lab = document.createElement('lab-page');
-  Object.assign(lab, { tales: [tale], tale });
+  Object.assign(lab, { listings: [story] });
   lab.play = async asked => {
     played.push(asked);
-    return playGroup(asked);
+    return playAny(asked);
   };
   root().append(lab);
-  lab.show(playGroup(tale.experiment), atMs);
+  lab.show(playAny(story.experiment), atMs, story);
   await lab.updateComplete;
 }
 
@@ -31,25 +31,28 @@ describe.each([
   ['light', 1440, 900],
   ['dark', 390, 844],
 ])('%s, %d × %d', (scheme, width, height) => {
-  test.each(['one-lies', 'epoch-begins', 'no-leader'])('accessibility of %s', async id => {
-    document.documentElement.style.setProperty('color-scheme', scheme);
-    await page.viewport(width, height);
-    await open(id, taleOf(id).opensAtMs);
-    await expect.element(page.getByRole('button', { name: 'Play' })).toBeVisible();
-    expect(await accessibilityFaults()).toEqual([]);
-    expect(document.documentElement.scrollWidth).toBeLessThanOrEqual(width);
-  });
+  test.each(['one-lies', 'epoch-begins', 'no-leader', 'sets', 'gossip', 'slow-is-not-dead'])(
+    'accessibility of %s',
+    async id => {
+      document.documentElement.style.setProperty('color-scheme', scheme);
+      await page.viewport(width, height);
+      await open(id, storyOf(id).explanation[0]!.atMs);
+      await expect.element(page.getByRole('button', { name: 'Play' })).toBeVisible();
+      expect(await accessibilityFaults()).toEqual([]);
+      expect(document.documentElement.scrollWidth).toBeLessThanOrEqual(width);
+    },
+  );
 });
 
 test('one is the network: what a device says is held back, and let go', async () => {
   await open('you-are-the-network', 4000);
   await userEvent.click(page.getByRole('button', { name: /^Cleo / }));
-  await userEvent.click(page.getByRole('button', { name: 'Hold back what it says' }));
+  await userEvent.click(page.getByRole('button', { name: 'Hold back its messages' }));
   const steps = () => played.at(-1)?.steps.filter(({ atMs }) => atMs === 4000);
   const says = (state: string) =>
     [0, 1].map(to => ({ atMs: 4000, type: 'link', from: 2, to, state, bothWays: false }));
   await expect.poll(steps).toEqual(says('held'));
-  await expect.element(page.getByRole('button', { name: 'Let it speak' })).toBeVisible();
+  await expect.element(page.getByRole('button', { name: 'Release its messages' })).toBeVisible();
 });
 
 test('what one knows is said in the words of the engine, each with its meaning', async () => {
@@ -57,8 +60,19 @@ test('what one knows is said in the words of the engine, each with its meaning',
   await userEvent.click(page.getByRole('button', { name: /^Cleo makes its log that of Bo/ }));
   await userEvent.click(page.getByRole('button', { name: 'last entry' }));
   await expect.element(page.getByText('The epoch in which it was proposed')).toBeVisible();
-  const logs = page.getByRole('table', { name: /a colour an epoch/ });
+  const logs = page.getByRole('table', { name: /for each epoch/ });
   const cleo = logs.getByRole('row', { name: /^Cleo/ });
   await expect.element(cleo.getByRole('cell', { name: '1.3', exact: true })).toBeVisible();
   expect(page.getByRole('textbox', { name: /’s page/ }).query()).toBeNull();
+});
+
+test('a control changes a setting of the protocol, and a device offers its requests', async () => {
+  await open('gossip', 300);
+  await userEvent.selectOptions(page.getByRole('combobox', { name: 'Fan-out' }), '4');
+  await expect.poll(() => played.at(-1)?.rules.protocol?.settings).toEqual({ fanout: 4 });
+  await userEvent.click(page.getByRole('button', { name: /^Bo / }));
+  await userEvent.click(page.getByRole('button', { name: 'start a rumour', exact: true }));
+  await expect
+    .poll(() => played.at(-1)?.steps[0])
+    .toEqual({ atMs: 300, type: 'ask', device: 1, request: 'start a rumour' });
 });

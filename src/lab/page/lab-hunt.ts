@@ -10,9 +10,9 @@ import '../../ui/ws-switch.ts';
 import type { Experiment, Rules } from '../../experiment/experiment.ts';
 import { bugs, type Bug } from '../hunt/bugs.ts';
 import type { Found, Progress } from '../hunt/hunt.ts';
-import { styles as taleStyles } from './lab-tale.styles.ts';
+import { styles as storyStyles } from './lab-story.styles.ts';
 import { styles } from './lab-hunt.styles.ts';
-import { stepWords } from './lab-hunt-steps.ts';
+import { stepWords } from './step-words.ts';
 import type { StartHunt } from './lab-hunt-workers.ts';
 import { prose } from './prose.ts';
 import { secondsOf } from '../../loom/words.ts';
@@ -25,7 +25,7 @@ type Hunt =
 
 @customElement('lab-hunt')
 export class LabHunt extends LitElement {
-  static override styles = [base, taleStyles, styles];
+  static override styles = [base, storyStyles, styles];
 
   /** Undefined: one chooses. */
   @property({ attribute: false }) bug: Bug | undefined;
@@ -144,8 +144,8 @@ export class LabHunt extends LitElement {
         ></ws-switch>
       </p>
       <p>
-        Can you find a schedule that shows it? Part them, close pages, book and write. The sentence at the
-        bottom says when you have it.
+        Can you find a schedule that shows it? Partition, crash, book and write. The sentence at the bottom
+        says when you have it.
       </p>
       <details>
         <summary>A hint</summary>

@@ -1,14 +1,6 @@
-import { css, unsafeCSS } from 'lit';
-
-/** Terms follow each other: neighbours differ most in the order of the peers. */
-const terms = unsafeCSS(
-  [5, 3, 1, 4, 6, 2]
-    .map((peer, term) => `.term-${String(term)} { --t: var(--peer-${String(peer)}); }`)
-    .join('\n'),
-);
+import { css } from 'lit';
 
 export const styles = css`
-  ${terms}
   :host {
     display: block;
     font-size: 13.5px;
@@ -91,53 +83,5 @@ export const styles = css`
   .figure {
     font: 400 12px/19px var(--mono);
     text-align: right;
-  }
-  .logs {
-    width: 100%;
-    margin-top: 14px;
-    border-collapse: separate;
-    border-spacing: 2px 3px;
-    table-layout: fixed;
-  }
-  caption {
-    caption-side: bottom;
-    padding-top: 4px;
-    color: var(--ink-3);
-    font-size: 12px;
-    line-height: 16px;
-    text-align: left;
-  }
-  th {
-    width: 46px;
-    overflow: hidden;
-    color: var(--ink-2);
-    font-weight: 400;
-    text-align: left;
-    text-overflow: ellipsis;
-  }
-  .own th {
-    color: var(--ink);
-    font-weight: 600;
-  }
-  td {
-    height: 20px;
-    padding: 0;
-    border-radius: 3px;
-    background: color-mix(in oklab, var(--t) 34%, var(--paper));
-    color: var(--ink);
-    font: 400 11px/20px var(--mono);
-    text-align: center;
-  }
-  .none {
-    background: none;
-    box-shadow: inset 0 0 0 1px var(--line-soft);
-  }
-  .old {
-    background: var(--line-soft);
-    color: var(--ink-3);
-  }
-  .committed {
-    border-right: 2.5px solid var(--ink);
-    border-radius: 3px 0 0 3px;
   }
 `;

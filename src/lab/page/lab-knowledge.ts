@@ -8,7 +8,6 @@ import { base, hues } from '../../ui/base.styles.ts';
 import { hueClass } from '../../ui/hues.ts';
 import type { DeviceIndex } from '../../experiment/experiment.ts';
 import type { Knowledge, OwnWords } from '../../experiment/recording.ts';
-import './lab-clocks.ts';
 import { styles } from './lab-knowledge.styles.ts';
 import type { Timeline } from '../../loom/timeline.ts';
 import { bytesOf, meanings, roleWords, secondsOf, type Word } from '../../loom/words.ts';
@@ -17,8 +16,6 @@ import { bytesOf, meanings, roleWords, secondsOf, type Word } from '../../loom/w
 const accusedAtPhi = 8;
 /** Of a value that stands beside another. */
 const shortMax = 12;
-/** So many entries of a log fit side by side. */
-const columnsMax = 9;
 
 @customElement('lab-knowledge')
 export class LabKnowledge extends LitElement {
@@ -76,46 +73,6 @@ export class LabKnowledge extends LitElement {
     </ul>`;
   }
 
-  /** All logs side by side: where they differ is what an election is about. */
-  #logs(): TemplateResult | typeof nothing {
-    const { timeline, ms } = this;
-    const logs = timeline.devices.map((_, device) => timeline.knowledge(device, ms));
-    const last = Math.max(
-      ...logs.map(log => (log === undefined ? 0 : log.firstIndex + log.entries.length - 1)),
-    );
-    const first = Math.max(1, last - columnsMax + 1);
-    if (last < 1) return nothing;
-    const columns = Array.from({ length: Math.min(columnsMax, last) }, (_, at) => first + at);
-    return html`<table class="logs">
-      <caption>
-        ${logs.find(log => log?.own !== undefined)?.own?.log ?? 'The logs: a colour a term, a thick edge where it is committed'}
-      </caption>
-      <tbody>
-        ${logs.map(
-          (log, device) =>
-            html`<tr class=${device === this.device ? 'own' : ''}>
-              <th scope="row">${timeline.nameOf(device)}</th>
-              ${columns.map(index => {
-                const entry = log?.entries[index - log.firstIndex];
-                const isSnapshot = log !== undefined && index < log.firstIndex;
-                if (entry === undefined)
-                  return html`<td class=${isSnapshot ? 'old' : 'none'}>
-                    ${isSnapshot ? index : html`<span class="sr-only">not here</span>`}
-                  </td>`;
-                const edge = log?.committed === index ? 'committed' : '';
-                return html`<td
-                  class="term-${entry.term % 6} ${edge}"
-                  title=${log?.own === undefined ? `Term ${String(entry.term)}: ${entry.words}` : entry.words}
-                >
-                  ${entry.name ?? index}
-                </td>`;
-              })}
-            </tr>`,
-        )}
-      </tbody>
-    </table>`;
-  }
-
   override render(): TemplateResult {
     const { timeline, ms, device } = this;
     const known = timeline.knowledge(device, ms);
@@ -129,12 +86,6 @@ export class LabKnowledge extends LitElement {
             ? html`<p class="role">${roleWords(known, names)}</p>
                 ${this.#own(known.own)}`
             : html`<p class="role">${roleWords(known, names)}</p>
-                ${
-                  // Where a clock decides whose words count, one sees what others would say.
-                  timeline.recording.experiment.rules.lastWriterWins === true
-                    ? html`<lab-clocks .timeline=${timeline} .ms=${ms} .device=${device}></lab-clocks>`
-                    : nothing
-                }
                 <dl>
                   ${this.#line('term', known.term)} ${this.#line('voted for', names(known.votedFor))}
                   ${this.#line('hears', `${String(known.reachable)} of ${String(known.voters.length)}`)}
@@ -144,8 +95,7 @@ export class LabKnowledge extends LitElement {
                   ${this.#line('suspects', nothing, true)}
                 </dl>
                 ${this.#suspects(known)}`
-      }
-      ${this.#logs()}`;
+      }`;
   }
 }
 

@@ -1,9 +1,11 @@
-/** The experiments that ship, each with what makes one want to try it. */
-import { LitElement, css, html, type TemplateResult } from 'lit';
-import { customElement, property, query } from 'lit/decorators.js';
+/** All experiments by the handbook's modules, with a search over their terms. */
+import { LitElement, css, html, nothing, type TemplateResult } from 'lit';
+import { customElement, property, query, state } from 'lit/decorators.js';
 import { base } from '../../ui/base.styles.ts';
-import type { Tale } from '../../experiment/experiment.ts';
-import { prose } from './prose.ts';
+import { icons } from '../../ui/icons.ts';
+import { modules } from '../handbook.ts';
+import { search, termsWithout } from '../search.ts';
+import type { Listing } from '../story.ts';
 
 @customElement('lab-list')
 export class LabList extends LitElement {
@@ -16,6 +18,9 @@ export class LabList extends LitElement {
         min-width: 0;
       }
       .trigger {
+        display: flex;
+        gap: 6px;
+        align-items: center;
         min-height: 32px;
         padding: 0 8px;
         border-radius: var(--radius);
@@ -28,79 +33,129 @@ export class LabList extends LitElement {
       [popover] {
         position: fixed;
         inset: 52px auto auto 16px;
-        width: min(440px, calc(100vw - 32px));
+        width: min(1180px, calc(100vw - 32px));
         max-height: calc(100dvh - 68px);
         margin: 0;
-        padding: 6px;
+        padding: 14px;
         overflow: auto;
         border: 1px solid var(--line);
         border-radius: var(--radius-2);
         background: var(--sheet);
         color: var(--ink);
-        font: 400 14.5px/21px var(--ui);
+        font: 400 14.5px/20px var(--ui);
       }
-      /* All of them at one look. */
-      @media (min-width: 900px) {
-        [popover]:popover-open {
-          display: grid;
-          grid-template-columns: 1fr 1fr;
-          width: 800px;
-        }
-        .more:has(+ .more) {
-          grid-column: 1;
-        }
+      input {
+        width: 100%;
+        height: 40px;
+        margin-bottom: 10px;
+        padding: 0 12px;
+        border: 1px solid var(--line-control);
+        border-radius: var(--radius);
+        background: var(--paper);
+        color: var(--ink);
+        font: 400 16px/1 var(--ui);
+      }
+      .modules {
+        columns: 260px;
+        gap: 14px;
+      }
+      section {
+        padding-bottom: 10px;
+        break-inside: avoid;
+      }
+      h2,
+      .more,
+      [role='status'] {
+        padding: 4px 8px;
+        color: var(--ink-3);
+        font: 400 13px/18px var(--ui);
       }
       a {
         display: block;
-        padding: 10px 12px;
+        padding: 4px 8px;
         border-radius: var(--radius);
-        color: var(--ink-2);
+        color: var(--ink);
         text-decoration: none;
       }
       a:hover,
       [aria-current='page'] {
         background: var(--line-soft);
       }
-      .more {
-        color: var(--ink-3);
-      }
-      strong {
+      a span {
         display: block;
-        color: var(--ink);
-        font: 600 17px/24px var(--read);
+        color: var(--ink-2);
+        font-size: 13.5px;
+      }
+      .more a {
+        display: inline-block;
+        padding: 4px 16px 4px 0;
+        background: none;
+        color: var(--thread);
+        font-size: 14.5px;
+      }
+      @media (pointer: coarse) {
+        a {
+          padding-block: 11px;
+        }
       }
     `,
   ];
 
-  @property({ attribute: false }) tales: readonly Tale[] = [];
-  @property({ attribute: false }) tale: Tale | undefined;
+  @property({ attribute: false }) listings: readonly Listing[] = [];
+  /** The id of the one that is shown. */
+  @property() current = '';
+  @state() private text = '';
   @query('[popover]') private panel!: HTMLElement;
 
-  override render(): TemplateResult {
-    return html`<button
-        type="button"
-        class="trigger"
-        aria-haspopup="true"
-        @click=${() => this.panel.togglePopover()}
-      >
-        Experiments
-      </button>
-      <nav popover aria-label="Experiments">
-        ${this.tales.map(
-          tale =>
-            html`<a
-              href="#/${tale.id}"
-              aria-current=${tale.id === this.tale?.id ? 'page' : 'false'}
-              @click=${() => this.panel.hidePopover()}
-              ><strong>${tale.title}</strong>${prose(tale.invites)}</a
-            >`,
+  #link({ id, title, subtitle, terms }: Listing, isFound = false): TemplateResult {
+    return html`<a href="#/${id}" title=${subtitle} aria-current=${id === this.current ? 'page' : 'false'}
+      >${title}${isFound ? html`<span>${terms.join(' · ')}</span>` : nothing}</a
+    >`;
+  }
+  #all(): TemplateResult {
+    const missing = termsWithout(this.listings);
+    return html`<div class="modules">
+        ${modules.map(
+          ({ id, name }, at) =>
+            html`<section>
+              <h2>${at + 1}. ${name}</h2>
+              ${this.listings.filter(({ module }) => module === id).map(listing => this.#link(listing))}
+            </section>`,
         )}
-        <a class="more" href="#/bugs" @click=${() => this.panel.hidePopover()}
-          ><strong>Plant a bug</strong>A known mistake in the code. How long does it hide?</a
-        >
-        <a class="more" href="#/lesson" @click=${() => this.panel.hidePopover()}
-          ><strong>For teachers</strong>A lesson of ninety minutes, with the questions and their answers.</a
-        >
+      </div>
+      ${missing.length === 0 ? nothing : html`<p class="more">Without an experiment: ${missing.join(', ')}.</p>`}`;
+  }
+  #found(): TemplateResult {
+    const found = search(this.listings, this.text);
+    return html`<p role="status">
+        ${found.length === 0 ? `No experiment matches “${this.text}”.` : `${String(found.length)} found`}
+      </p>
+      ${found.map(listing => this.#link(listing, true))}`;
+  }
+
+  override render(): TemplateResult {
+    const close = (event: Event): void => {
+      if (event.target instanceof Element && event.target.closest('a') !== null) this.panel.hidePopover();
+    };
+    const open = (event: KeyboardEvent): void => {
+      if (event.key === 'Enter' && this.text.trim() !== '')
+        this.panel.querySelector<HTMLElement>(':scope > a')?.click();
+    };
+    return html`<button type="button" class="trigger" popovertarget="list" @click=${() => (this.text = '')}>
+        ${icons.search}Experiments
+      </button>
+      <nav id="list" popover aria-label="Experiments" @click=${close}>
+        <input
+          type="search"
+          autofocus
+          aria-label="Search experiments"
+          placeholder="Search for a term: Raft, quorum, CRDT, CAP…"
+          .value=${this.text}
+          @input=${(event: Event) => (this.text = (event.currentTarget as HTMLInputElement).value)}
+          @keydown=${open}
+        />
+        ${this.text.trim() === '' ? this.#all() : this.#found()}
+        <p class="more"><a href="#/bugs">Plant a bug</a><a href="#/lesson">For teachers</a></p>
       </nav>`;
   }
 }

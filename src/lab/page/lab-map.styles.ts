@@ -108,7 +108,7 @@ export const styles = css`
     position: absolute;
     display: flex;
     flex-direction: column;
-    width: 150px;
+    width: 160px;
     text-shadow:
       0 0 3px var(--paper),
       0 0 3px var(--paper),
@@ -160,6 +160,10 @@ export const styles = css`
       0 0 0 5px var(--paper),
       0 0 0 7px var(--thread);
   }
+  .pre-candidate .disc {
+    outline: 2px dashed var(--waiting);
+    outline-offset: 5px;
+  }
   .candidate .disc {
     box-shadow:
       0 0 0 5px var(--paper),
@@ -196,6 +200,7 @@ export const styles = css`
   .fault {
     color: var(--broken);
   }
+  .badge,
   .booking {
     display: -webkit-box;
     max-width: 100%;
@@ -210,6 +215,93 @@ export const styles = css`
     -webkit-box-orient: vertical;
     -webkit-line-clamp: 3;
   }
+  .badge {
+    border-color: var(--line-control);
+    color: var(--ink);
+    -webkit-line-clamp: 4;
+  }
+  .badge strong {
+    color: var(--ink-2);
+    font-weight: 600;
+  }
+  .badge.safe {
+    border-color: var(--safe);
+  }
+  .badge.waiting {
+    border: 1px dashed var(--waiting);
+  }
+  .badge.broken {
+    border-color: var(--broken);
+    background: var(--broken-soft);
+  }
+  .badge.lit {
+    border-color: var(--thread);
+    background: var(--thread-soft);
+  }
+  .badge.muted {
+    border-color: var(--line);
+    color: var(--ink-3);
+  }
+  .below .badge {
+    margin-top: 2px;
+    padding: 0 5px;
+    font-size: 12px;
+    line-height: 15px;
+  }
+  .highlights line.whole {
+    stroke: var(--line);
+  }
+  .arrow line,
+  .arrow path {
+    fill: none;
+    stroke: var(--c);
+    stroke-width: 2;
+    stroke-linejoin: round;
+  }
+  .arrow.lost line {
+    stroke-dasharray: 3 4;
+  }
+  .arrow.lost path {
+    stroke: var(--broken);
+  }
+  .arrow:not(.lost) text {
+    fill: var(--ink);
+  }
+  .halves .disc {
+    mask-image: linear-gradient(90deg, #000 46%, transparent 46% 54%, #000 54%);
+  }
+  .first-half {
+    clip-path: polygon(50% -300%, 50% 0, 50% 100%, 600% 100%, 600% 600%, -600% 600%, -600% -300%);
+  }
+  .first-half.right {
+    clip-path: polygon(
+      -20% -20%,
+      50% -20%,
+      50% 110%,
+      115% 110%,
+      115% -100%,
+      600% -100%,
+      600% 600%,
+      -20% 600%
+    );
+  }
+  .second-half {
+    clip-path: inset(-20% -20% -20% 50%);
+  }
+  .second-half .says {
+    opacity: 0;
+  }
+  .stranger {
+    position: absolute;
+    top: 50%;
+    left: 50%;
+    padding: 6px 10px;
+    border: 1.5px dashed var(--broken);
+    border-radius: 20px;
+    background: var(--broken-soft);
+    font-size: 12.5px;
+    translate: -50% -50%;
+  }
   .short,
   .below .told {
     display: none;
@@ -218,7 +310,8 @@ export const styles = css`
     display: inline;
   }
   /* Where there is room for one, what a user was told; the ring says who leads. */
-  .below .role:has(~ .booking) {
+  .below .role:has(~ .booking),
+  .below .badge:has(~ .booking) {
     display: none;
   }
   .below .booking {
@@ -241,7 +334,7 @@ export const styles = css`
     border-color: var(--line);
   }
   /* As wide as a phone: there, and enlarged on a projector. */
-  @container (max-width: 639px) {
+  @container (max-width: 579px) {
     .cut-word {
       display: none;
     }
@@ -257,8 +350,9 @@ export const styles = css`
       font-size: 14px;
     }
     .below .says {
-      top: 50px;
-      left: -34px;
+      top: 48px;
+      left: -47px;
+      width: 138px;
     }
     .crowd .disc {
       width: 34px;
@@ -277,6 +371,8 @@ export const styles = css`
       line-height: 15px;
     }
     .crowd .role,
+    .crowd .badge strong,
+    .crowd .arrow text,
     .crowd .booking strong,
     .crowd .flight text {
       display: none;

@@ -11,13 +11,16 @@ import { hueClass } from '../../ui/hues.ts';
 import { tell } from '../../ui/tell.ts';
 import { initialsOf } from '../../ui/names.ts';
 import type { Action, DeviceIndex } from '../../experiment/experiment.ts';
-import type { Booking, LinkChange, MessageKind } from '../../experiment/recording.ts';
+import type { Badge } from '../../experiment/picture.ts';
+import type { View } from '../story.ts';
+import { arrowsOf } from './map-arrows.ts';
+import type { Booking, LinkChange, Message, MessageKind } from '../../experiment/recording.ts';
 import { cutBetween, haveRoom, partedBy, placesOf, type PlacedDevice } from './map-layout.ts';
 import { between, distance, distanceToLine, type Point } from '../../loom/geometry.ts';
 import { styles } from './lab-map.styles.ts';
 import { SizeController } from '../../loom/size-controller.ts';
 import type { Flight, Timeline } from '../../loom/timeline.ts';
-import { linkWords, roleWords, secondsOf } from '../../loom/words.ts';
+import { bookingWords, linkWords, roleWords, secondsOf } from '../../loom/words.ts';
 
 /** Less is a click. */
 const strokeMinPx = 12;
@@ -29,6 +32,8 @@ const crowdMin = 6;
 const wordsAt: Point = { x: 9, y: -7 };
 /** Two directions that differ are drawn so far apart. */
 const lanePx = 3.5;
+/** The two halves of a liar that runs twice stand this far from their common place. */
+const halfPx = 3;
 
 @customElement('lab-map')
 export class LabMap extends LitElement {
@@ -38,6 +43,11 @@ export class LabMap extends LitElement {
   @property({ type: Number }) ms = 0;
   @property({ attribute: false }) kinds: ReadonlySet<MessageKind> = new Set();
   @property({ attribute: false }) opened: DeviceIndex | undefined;
+  @property({ attribute: false }) view: View = {};
+  /** Drawn as arrows, in place of what is under way. */
+  @property({ attribute: false }) highlighted: readonly Message[] = [];
+  /** No tools lie over it. */
+  @property({ type: Boolean }) bare = false;
   @state() private stroke: readonly Point[] = [];
   @query('.ground') private ground!: HTMLElement;
   #places: readonly PlacedDevice[] = [];
@@ -115,6 +125,7 @@ export class LabMap extends LitElement {
   }
 
   #flights(): readonly TemplateResult[] {
+    if (this.highlighted.length > 0) return arrowsOf(this.highlighted, this.#places, this.#sized.size);
     const flights = this.timeline.underWay(this.ms, this.kinds).map(flight => {
       const { from, to, kind, words } = flight.message;
       const isQuiet = kind === 'heartbeat' || kind === 'members';
@@ -140,20 +151,23 @@ export class LabMap extends LitElement {
     const split = this.timeline.split(this.ms);
     if (split?.groups === undefined) return nothing;
     return svg`${split.groups.slice(1).map((group, index) => {
-      const line = cutBetween(group, this.#places, this.#sized.size);
+      const line = cutBetween(group, this.#places, this.#sized.size, this.#liar);
       if (line === undefined) return nothing;
       const [{ x: x1, y: y1 }, { x: x2, y: y2 }] = line;
-      const [wx, wy] = [(y2 - y1) * 0.06, (x1 - x2) * 0.06];
+      const wave = this.#liar === undefined ? 0.06 : 0;
+      const [wx, wy] = [(y2 - y1) * wave, (x1 - x2) * wave];
       const bend = `C${String(x1 + (x2 - x1) / 3 + wx)} ${String(y1 + (y2 - y1) / 3 + wy)} ${String(x1 + ((x2 - x1) * 2) / 3 - wx)} ${String(y1 + ((y2 - y1) * 2) / 3 - wy)} ${String(x2)} ${String(y2)}`;
       return svg`<path class="cut-line" d="M${x1} ${y1}${bend}"/>
-        ${index === 0 ? svg`<text class="cut-word" x=${x1 + 10} y=${y1 + 6}>cut at ${secondsOf(split.fromMs)}</text>` : nothing}`;
+        ${index === 0 ? svg`<text class="cut-word" x=${x1 + 10} y=${y1 + 6}>partition at ${secondsOf(split.fromMs)}</text>` : nothing}`;
     })}`;
   }
 
   #device(name: string, device: DeviceIndex): TemplateResult {
     const { timeline, ms } = this;
     const known = timeline.knowledge(device, ms);
-    const role = roleWords(known, other => timeline.nameOf(other));
+    const hasRole = this.view.hidesRoles !== true || known?.isUp !== true;
+    const twins = timeline.recording.experiment.rules.group?.twins;
+    const badges = this.view.badges?.(timeline, ms, device) ?? known?.own?.badges ?? [];
     const own = timeline
       .faults(ms)
       .filter(({ groups, devices }) => groups === undefined && devices.length === 1);
@@ -162,7 +176,7 @@ export class LabMap extends LitElement {
     const isUp = known?.isUp === true;
     return html`<button
       type="button"
-      class="device ${hueClass(device + 1)} ${isUp ? '' : 'away'} ${known?.role ?? ''} ${side} ${height}"
+      class="device ${hueClass((twins?.[1] === device ? twins[0] : device) + 1)} ${isUp ? '' : 'away'} ${hasRole ? (known?.role ?? '') : ''} ${side} ${height} ${this.#half(device)}"
       aria-pressed=${this.opened === device ? 'true' : 'false'}
       .style=${`transform: translate(${x.toFixed(1)}px, ${y.toFixed(1)}px)`}
       @click=${() => tell(this, 'device-opened', device)}
@@ -170,17 +184,53 @@ export class LabMap extends LitElement {
       <span class="disc" aria-hidden="true">${initialsOf(name)}</span>
       <span class="says">
         <span class="name">${name}</span>
-        <span class="role">${role}</span>
-        ${isUp ? faults.map(fault => html`<span class="role fault">${fault.words}</span>`) : nothing}
+        ${hasRole ? html`<span class="role">${roleWords(known, other => timeline.nameOf(other))}</span>` : nothing}
+        ${isUp ? faults.map(fault => html`<span class="role fault">${fault.words.replace(`${name}’s `, '').replace(`${name} is `, '')}</span>`) : nothing}
+        ${isUp ? badges.map(badge => this.#badge(badge)) : nothing}
         ${this.#lastTold(device).map(
-          ({ place, words, state: stands }) =>
+          ({ place, words, label, state: stands }) =>
             html`<span class="booking ${stands}"
               ><strong>${place}</strong> <span class="told">${words}</span
-              ><span class="short" aria-hidden="true">${stands}</span></span
+              ><span class="short" aria-hidden="true"
+                >${label === undefined ? bookingWords[stands] : words}</span
+              ></span
             >`,
         )}</span
       >
     </button>`;
+  }
+
+  #badge({ label, text, tone }: Badge): TemplateResult {
+    return html`<span class="badge ${tone ?? ''}"
+      >${label === undefined ? nothing : html`<strong>${label}</strong> `}${text}</span
+    >`;
+  }
+
+  /** The device that has run twice since a step made it lie. */
+  get #liar(): DeviceIndex | undefined {
+    const lie = this.timeline.recording.experiment.steps.find(
+      ({ type, atMs }) => type === 'lie' && atMs <= this.ms,
+    );
+    return lie?.type === 'lie' ? lie.device : undefined;
+  }
+  /** A liar is drawn as two halves. */
+  #half(device: DeviceIndex): string {
+    const at = this.timeline.recording.experiment.rules.group?.twins?.indexOf(device) ?? -1;
+    return device === this.#liar ? 'halves' : (['first-half', 'second-half'][at] ?? '');
+  }
+  /** Twins share one place. */
+  #layout(): readonly PlacedDevice[] {
+    const { devices, rules } = this.timeline.recording.experiment;
+    const [one, other] = rules.group?.twins ?? [];
+    if (one === undefined || other === undefined)
+      return placesOf(devices.length, this.#sized.size, !this.bare);
+    const places = placesOf(devices.length - 1, this.#sized.size, !this.bare);
+    return devices.flatMap((_, device) => {
+      const at = device === other ? one : device;
+      const place = places[at > other ? at - 1 : at];
+      const shift = device === one ? -halfPx : device === other ? halfPx : 0;
+      return place === undefined ? [] : { ...place, x: place.x + shift };
+    });
   }
 
   /** Of many places the last ones: there is no room for more, and the device has all. */
@@ -189,7 +239,7 @@ export class LabMap extends LitElement {
     return this.timeline
       .bookings(device, this.ms)
       .toSorted((a, b) => places.indexOf(a.place) - places.indexOf(b.place))
-      .slice(this.#place(device).height === 'lower' ? -1 : -2);
+      .slice(this.#place(device).height === 'lower' || places.length > 2 ? -1 : -2);
   }
 
   /** The picture in a sentence. */
@@ -197,14 +247,15 @@ export class LabMap extends LitElement {
     const { timeline, ms } = this;
     const leader = timeline.leader(ms);
     const split = timeline.split(ms);
-    const leads = leader === undefined ? 'nobody leads' : `${timeline.nameOf(leader)} leads`;
-    return `${String(timeline.devices.length)} devices at ${secondsOf(ms)}: ${leads}${split === undefined ? '' : `; apart are ${split.words}`}`;
+    const leads =
+      leader === undefined || this.view.hidesRoles === true ? '' : `; ${timeline.nameOf(leader)} leads`;
+    return `${String(timeline.devices.length)} devices at ${secondsOf(ms)}${leads}${split === undefined ? '' : `; partition: ${split.words}`}`;
   }
 
   override render(): TemplateResult {
     const { timeline, ms, stroke } = this;
     const { size } = this.#sized;
-    this.#places = placesOf(timeline.devices.length, size);
+    this.#places = this.#layout();
     const groups = timeline.split(ms)?.groups;
     const groupOf = (device: DeviceIndex): number | undefined => {
       const at = groups?.findIndex(group => group.includes(device)) ?? -1;
@@ -215,7 +266,7 @@ export class LabMap extends LitElement {
       return one !== undefined && other !== undefined && one !== other;
     };
     return html`<div
-      class="ground ${timeline.devices.length > crowdMin ? 'crowd' : ''}"
+      class="ground ${timeline.devices.length > crowdMin ? 'crowd' : ''} ${this.highlighted.length > 0 ? 'highlights' : ''}"
       @pointerdown=${(event: PointerEvent) => this.#down(event)}
       @pointermove=${(event: PointerEvent) => this.#move(event)}
       @pointerup=${(event: PointerEvent) => this.#up(event)}
@@ -229,6 +280,7 @@ export class LabMap extends LitElement {
             : svg`<polyline class="stroke" points=${stroke.map(({ x, y }) => `${String(x)},${String(y)}`).join(' ')}/>`
         }
       </svg>
+      ${timeline.recording.experiment.rules.belief === 'the-network-is-secure' ? html`<span class="stranger">Stranger</span>` : nothing}
       ${timeline.devices.map((name, device) => this.#device(name, device))}
     </div>`;
   }

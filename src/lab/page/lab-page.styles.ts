@@ -41,12 +41,12 @@ export const styles = css`
   main {
     display: grid;
     grid-template:
-      'tale map aside' minmax(0, 1fr)
-      'tale loom loom' clamp(280px, 38%, 380px) / 336px minmax(0, 1fr) 300px;
+      'story map aside' minmax(0, 1fr)
+      'story loom loom' clamp(250px, 38%, 380px) / 336px minmax(0, 1fr) 340px;
     min-height: 0;
   }
-  .tale {
-    grid-area: tale;
+  .story {
+    grid-area: story;
     overflow: auto;
     border-right: 1px solid var(--line);
     background: var(--sheet);
@@ -83,19 +83,19 @@ export const styles = css`
     display: grid;
     gap: 18px;
     align-content: start;
-    padding: 10px 16px 20px;
+    padding: 12px 16px 8px;
     overflow: auto;
     border-left: 1px solid var(--line);
     scrollbar-color: var(--line) transparent;
   }
-  .tale:focus-visible,
+  .story:focus-visible,
   aside:focus-visible {
     outline-offset: -2px;
   }
   .loom {
     grid-area: loom;
     display: grid;
-    grid-template-rows: 46px minmax(0, 1fr) auto;
+    grid-template-rows: 44px minmax(0, 1fr) auto auto;
     min-width: 0;
     min-height: 0;
     border-top: 1px solid var(--line);
@@ -138,7 +138,7 @@ export const styles = css`
     margin-top: 1px;
     color: var(--broken);
   }
-  /* It is opened from the end of the tale, and seen there. */
+  /* It is opened from the end of the story, and seen there. */
   .other-play {
     position: sticky;
     z-index: 1;
@@ -161,11 +161,11 @@ export const styles = css`
   }
   @media (max-width: 1199px) {
     main {
-      grid-template-columns: 276px minmax(0, 1fr) 268px;
+      grid-template-columns: 276px minmax(0, 1fr) 300px;
     }
   }
 
-  /* A phone: the map stays, the tale goes by under it; turned, the Loom alone. */
+  /* A phone: the map stays, the story goes by under it; turned, the Loom alone. */
   @media (max-width: 699px) {
     :host {
       display: block;
@@ -193,21 +193,23 @@ export const styles = css`
       z-index: 2;
       top: 0;
       flex: none;
-      height: 44dvh;
-      min-height: 300px;
+      height: 40dvh;
+      min-height: 320px;
       background: var(--paper);
     }
     .tools p {
       visibility: hidden;
     }
-    .loom {
-      position: sticky;
-      z-index: 2;
-      top: max(44dvh, 300px);
-      display: block;
-      border-bottom: 1px solid var(--line);
+    /* What is scrolled to must not end up below the map. */
+    .story,
+    aside {
+      overflow: visible;
     }
-    .tale {
+    .loom {
+      display: block;
+      order: 3;
+    }
+    .story {
       order: 1;
       border: 0;
     }
@@ -217,6 +219,7 @@ export const styles = css`
       border-top: 1px solid var(--line);
     }
     lab-loom,
+    lab-legend,
     .as-table {
       display: none;
     }
@@ -228,7 +231,7 @@ export const styles = css`
       height: 100dvh;
     }
     header,
-    .tale,
+    .story,
     .map,
     aside,
     .as-table {

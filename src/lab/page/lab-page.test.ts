@@ -5,25 +5,44 @@ import '../../ui/tokens.css';
 import { accessibilityFaults } from '../../app/testing/axe.ts';
 import { focused } from '../../app/testing/focus.ts';
 import { screenForEach } from '../../app/testing/screen.ts';
-import type { Experiment, Tale } from '../../experiment/experiment.ts';
+import type { Experiment } from '../../experiment/experiment.ts';
+import type { Story } from '../story.ts';
 import './lab-page.ts';
 import { experiment, recording } from './recording.testing.ts';
 
-const tale: Tale = {
+const story: Story = {
   id: 'model',
-  title: 'Ten o’clock, twice',
-  invites: 'One boat, *two* bookings.',
-  before: ['**Ana** and **Bo** are cut off at 8 seconds, and heard again at 17 seconds.'],
+  title: 'Consensus in a partition',
+  subtitle: 'Ten o’clock, twice',
+  module: 'consensus',
+  terms: ['Quorum'],
+  goal: 'Explain it.',
+  setup: [
+    { atMs: 7000, text: 'Five friends share a boat.' },
+    { atMs: 8000, text: '**Ana** and **Bo** are cut off.' },
+  ],
   question: 'Who has the boat?',
   answers: [
     { words: 'The one who was first', isRight: false, reply: 'Nobody can say who that was.' },
     { words: 'The one who is among the three', isRight: true, reply: 'Three of five decide.' },
   ],
-  after: ['Any three have one in common with any other three.'],
-  tryNext: [{ words: 'Look at the election.', atMs: 9800 }],
+  explanation: [
+    { atMs: 9800, text: 'Any three have one in common with any other three.', highlight: /granted/ },
+  ],
+  concept: { called: 'This is a quorum.', paper: 'A paper.', usedIn: 'Bookings.', source: 'src/raft.ts' },
+  tries: [
+    {
+      title: 'Leave out the partition',
+      text: 'Who has it now?',
+      atMs: 7500,
+      change: { drop: ({ type }) => type === 'part' },
+      expect: { words: 'anything', isSo: () => true },
+    },
+  ],
+  questions: [],
   experiment,
   mustHappen: [],
-  opensAtMs: 12_000,
+  hash: '',
 };
 
 const root = screenForEach();
@@ -33,19 +52,19 @@ let played: Experiment[] = [];
 async function open(atMs = 12_000) {
   played = [];
   const lab = document.createElement('lab-page');
-  Object.assign(lab, { tales: [tale, { ...tale, id: 'other', title: 'The other' }], tale });
+  Object.assign(lab, { listings: [story, { ...story, id: 'other', title: 'The other', terms: ['Gossip'] }] });
   lab.play = async asked => {
     played.push(asked);
     return { ...recording, experiment: asked };
   };
   root().append(lab);
-  lab.show(recording, atMs);
+  lab.show(recording, atMs, story);
   await lab.updateComplete;
   return lab;
 }
 const moment = () => page.getByRole('slider', { name: 'The moment shown' }).first();
 const device = (name: string) =>
-  page.getByRole('button', { name: new RegExp(`^${name} (?:leads|follows|asks|hears)`) });
+  page.getByRole('button', { name: new RegExp(`^${name} (?:leader|follows|candidate|no leader)`) });
 const lastStep = () => played.at(-1)?.steps.find(step => !experiment.steps.includes(step));
 
 describe.each(['light', 'dark'])('accessibility, %s', scheme => {
@@ -79,7 +98,7 @@ describe('by keys alone', () => {
 
   test('one parts them by names, and cuts a link one way', async () => {
     await open();
-    await userEvent.click(page.getByRole('button', { name: 'Part them' }));
+    await userEvent.click(page.getByRole('button', { name: 'Partition' }));
     expect(focused()?.matches('input')).toBe(true);
     await userEvent.keyboard(' {Tab}{Tab} ');
     await userEvent.click(page.getByRole('button', { name: 'Cut', exact: true }));
@@ -92,6 +111,7 @@ describe('by keys alone', () => {
       ],
     });
 
+    await userEvent.click(page.getByText('More', { exact: true }));
     await userEvent.click(page.getByRole('button', { name: /^Dov:/ }));
     await userEvent.click(page.getByRole('button', { name: 'Dov → Cleo' }));
     await userEvent.click(page.getByRole('button', { name: 'cut', exact: true }));
@@ -101,27 +121,53 @@ describe('by keys alone', () => {
   });
 });
 
-test('a guess comes before the explanation', async () => {
-  await open();
-  const why = page.getByText('Any three have one in common');
-  await expect.element(page.getByRole('heading', { name: tale.title })).toBeVisible();
-  expect(why.query()).toBeNull();
-  await userEvent.click(page.getByRole('button', { name: 'The one who was first' }));
+const button = (name: string) => page.getByRole('button', { name, exact: true });
+
+test('each step of the story moves the time and highlights its messages, by button and by key', async () => {
+  const lab = await open(7000);
+  const arrows = () => lab.renderRoot.querySelector('lab-map')!.renderRoot.querySelectorAll('.arrow').length;
+  await userEvent.click(button('Next'));
+  await expect.element(moment()).toHaveAttribute('aria-valuenow', '8.00');
+  await userEvent.click(button('The one who was first'));
   await expect.element(page.getByText('Nobody can say who that was.')).toBeVisible();
-  await expect.element(why).toBeVisible();
-  await userEvent.click(page.getByRole('button', { name: 'Go to 9.8 s' }));
+  expect([page.getByText('Any three have one in common').query(), arrows()]).toEqual([null, 0]);
+
+  await userEvent.keyboard('{ArrowRight}');
+  await expect.element(page.getByText('Any three have one in common')).toBeVisible();
   await expect.element(moment()).toHaveAttribute('aria-valuenow', '9.80');
+  await expect.poll(arrows).toBe(2);
+  await userEvent.keyboard('{ArrowRight}');
+  await expect.element(page.getByText('src/raft.ts')).toBeVisible();
+  expect(await accessibilityFaults()).toEqual([]);
+  await userEvent.keyboard('{ArrowLeft}{ArrowLeft}');
+  await expect.element(moment()).toHaveAttribute('aria-valuenow', '8.00');
 });
 
-test('one goes to a moment that the tale names; what would answer the question waits for a guess', async () => {
+test('own steps replace the story, and can be undone and removed', async () => {
   await open();
-  const [cut, healed] = ['8 seconds', '17 seconds'].map(name => page.getByRole('button', { name }));
-  await userEvent.click(cut!);
-  await expect.element(moment()).toHaveAttribute('aria-valuenow', '8.00');
-  expect(healed!.query()).toBeNull();
-  await userEvent.click(page.getByRole('button', { name: 'The one who was first' }));
-  await userEvent.click(healed!);
-  await expect.element(moment()).toHaveAttribute('aria-valuenow', '17.00');
+  await userEvent.click(button('Heal all'));
+  const steps = page.getByRole('list', { name: 'Steps' });
+  await expect.element(steps).toHaveTextContent('Heal all added');
+  expect(page.getByText('Any three have one in common').query()).toBeNull();
+  expect(await accessibilityFaults()).toEqual([]);
+  await userEvent.keyboard('{ArrowRight}');
+  await userEvent.click(button('Remove: Ana books 10:00'));
+  await expect.poll(() => played.at(-1)?.steps.map(({ type }) => type)).toEqual(['part', 'book', 'heal']);
+  await userEvent.click(button('Undo'));
+  await userEvent.click(button('Undo'));
+  await expect.poll(() => played.at(-1)).toEqual(experiment);
+  await expect.element(page.getByText('Any three have one in common')).toBeVisible();
+});
+
+test('the list is grouped by module, and searched by term', async () => {
+  await open();
+  await userEvent.click(button('Experiments'));
+  await expect.element(page.getByRole('heading', { name: '3. Consensus' })).toBeVisible();
+  expect(await accessibilityFaults()).toEqual([]);
+  await userEvent.keyboard('goss');
+  const list = page.getByRole('navigation', { name: 'Experiments' });
+  await expect.element(list.getByRole('link', { name: /^The other/ })).toHaveAttribute('href', '#/other');
+  expect(list.getByRole('link', { name: /^Consensus/ }).query()).toBeNull();
 });
 
 test('a line drawn over the map parts who is on either side', async () => {
@@ -205,7 +251,7 @@ test('what is told at this moment stands on the map and in the verdict', async (
 test('from a play that the comparison opened, Back leads to the comparison, and Forward to the play', async () => {
   await open();
   const trigger = page.getByRole('button', { name: 'Compare engines' });
-  const table = page.getByRole('dialog', { name: 'One schedule, five engines' });
+  const table = page.getByRole('dialog', { name: 'One schedule, every engine' });
   const isZab = page.getByText('The same, decided by Zab.');
   await userEvent.click(trigger);
   await userEvent.click(page.getByRole('button', { name: 'Zab', exact: true }));
@@ -225,13 +271,13 @@ test('from a play that the comparison opened, Back leads to the comparison, and 
   await expect.element(table).toBeVisible();
 });
 
-test('what a tale invites to try begins with the tale, and not with what was done before', async () => {
-  const lab = await open();
-  await userEvent.click(page.getByRole('button', { name: tale.answers[0]!.words }));
-  await userEvent.click(page.getByRole('button', { name: 'Heal all' }));
-  await expect.poll(() => played.at(-1)?.steps.length).toBe(experiment.steps.length + 1);
-  await userEvent.click(page.getByRole('button', { name: 'Go to 9.8 s' }));
+test('a "Try it" runs from before its change, under its name', async () => {
+  await open();
+  await userEvent.click(button('Next'));
+  await userEvent.click(button('Leave out the partition'));
+  await expect.poll(() => played.at(-1)?.steps.map(({ type }) => type)).toEqual(['book', 'book']);
+  await expect.element(page.getByRole('heading', { name: 'Leave out the partition' })).toBeVisible();
+  await expect.element(button('Pause')).toBeVisible();
+  await userEvent.click(button('Back'));
   await expect.poll(() => played.at(-1)).toEqual(experiment);
-  await expect.element(moment()).toHaveAttribute('aria-valuenow', '9.80');
-  expect(lab.renderRoot.querySelector('lab-loom')!.other).toBeUndefined();
 });

@@ -1,29 +1,33 @@
 /**
- * The Lab: the tale on the left, the map, what one device shows and knows, and under them the Loom
+ * The Lab: the story on the left, the map, what one device shows and knows, and under them the Loom
  * with its moment and the verdict. All of it is one recording at one moment; the stage has both.
  */
 import { LitElement, html, nothing, type TemplateResult } from 'lit';
 import { customElement, property, query, state } from 'lit/decorators.js';
 import { base, brand, tones } from '../../ui/base.styles.ts';
 import { icons, mark, wordmark } from '../../ui/icons.ts';
-import type { Action, DeviceIndex, Rules, Tale } from '../../experiment/experiment.ts';
+import type { Action, DeviceIndex, Rules } from '../../experiment/experiment.ts';
+import type { Listing, Story, View } from '../story.ts';
+import { modules } from '../handbook.ts';
+import { Guide } from './guide.ts';
+import './lab-aside.ts';
+import type { LabAside } from './lab-aside.ts';
+import './lab-legend.ts';
 import type { Bug } from '../hunt/bugs.ts';
 import type { Linked } from '../../experiment/link.ts';
 import type { Recording } from '../../experiment/recording.ts';
 import './lab-compare.ts';
 import type { LabCompare } from './lab-compare.ts';
-import './lab-device.ts';
 import './lab-devices.ts';
 import '../../loom/lab-events.ts';
 import './lab-hunt.ts';
-import './lab-knowledge.ts';
 import './lab-link.ts';
 import './lab-list.ts';
 import '../../loom/lab-loom.ts';
 import './lab-map.ts';
 import './lab-part.ts';
 import './lab-share.ts';
-import './lab-tale.ts';
+import './lab-story.ts';
 import './lab-teach-wall.ts';
 import './lab-transport.ts';
 import type { StartHunt } from './lab-hunt-workers.ts';
@@ -35,14 +39,15 @@ import { prose } from './prose.ts';
 import { Related } from '../../loom/related.ts';
 import { Stage, type Play } from './stage.ts';
 import type { Stand } from './worlds.ts';
-import type { Happening } from '../../loom/timeline.ts';
+import type { Happening, Timeline } from '../../loom/timeline.ts';
 import { engineWords, wordsOf } from '../../loom/words.ts';
 
 /** Who asked for less motion sees the moments one by one. */
 const stillMs = 500;
 type Picture = 'map' | 'loom';
 /** As their files are called. */
-const pictureNames = { 'lab-map': 'Map', 'lab-loom': 'Loom', 'lab-knowledge': 'What one knows' };
+const pictureNames = { 'lab-map': 'Map', 'lab-loom': 'Loom', 'lab-panel': 'Panel' };
+const plainView: View = {};
 
 /** A visitor who looks away misses no more than this. */
 const frameMaxMs = 100;
@@ -52,9 +57,8 @@ const restMs = 200;
 export class LabPage extends LitElement {
   static override styles = [base, brand, tones, styles];
 
-  @property({ attribute: false }) tales: readonly Tale[] = [];
-  @property({ attribute: false }) tale: Tale | undefined;
-  /** In place of a tale: a bug that can be planted, or all of them. */
+  @property({ attribute: false }) listings: readonly Listing[] = [];
+  /** In place of a story: a bug that can be planted, or all of them. */
   @property({ attribute: false }) bug: Bug | 'all' | undefined;
   @property({ attribute: false }) startHunt: StartHunt = () => () => undefined;
   /** Plays an experiment, in the Worker. */
@@ -63,7 +67,10 @@ export class LabPage extends LitElement {
   @property({ attribute: false }) stand: Stand = () => undefined;
   /** The address that shows a moment. */
   @property({ attribute: false }) linkOf: (moment: Linked) => string = () => location.href;
-  /** For a projector: the question, the map and the verdict alone. */
+  /** Is told what the address should say, so that a reload shows the same: a scene of the story, or a link. */
+  @property({ attribute: false }) locate: (place: { story: Story; scene: number } | Linked) => void = () =>
+    undefined;
+  /** For a projector. */
   @property({ type: Boolean }) isOnWall = false;
   /** Why what was asked for is not shown. */
   @property() notice = '';
@@ -73,27 +80,49 @@ export class LabPage extends LitElement {
   @query('lab-link') private link!: LabLink;
   @query('lab-share') private share!: LabShare;
   @query('lab-compare') private compare!: LabCompare | null;
+  @query('lab-aside') private aside!: LabAside | null;
   #stage: Stage | undefined;
-  readonly #plays = new OpenedPlays(this, (stage, isBack) => void this.#return(stage, isBack));
-  #lit: { readonly of: Happening; readonly all: ReadonlySet<unknown> | undefined } | undefined;
+  #story: Story | undefined;
+  readonly #guides = new WeakMap<Stage, Guide>();
+  readonly plays = new OpenedPlays(this, (stage, isBack) => void this.#return(stage, isBack));
+  #lit: { readonly of: unknown; readonly all: ReadonlySet<unknown> | undefined } | undefined;
+  #located: Timeline | undefined;
   #frame = 0;
   #frameAt = 0;
   #resting: ReturnType<typeof setTimeout> | undefined;
   readonly #still = matchMedia('(prefers-reduced-motion: reduce)');
 
-  /** Shows a recording at a moment of it. */
-  show(recording: Recording, ms: number): void {
+  /** Shows a recording at a moment, with its story if it has one, and there the scene with this index. */
+  show(recording: Recording, ms: number, story?: Story, scene?: number): void {
+    this.#story = story;
     const stage = this.#stageOf(recording, ms);
-    this.#plays.begin(stage);
+    this.plays.begin(stage);
     this.#enter(stage);
+    if (scene !== undefined) this.#guide?.go(scene);
+    if (story === undefined) void this.updateComplete.then(() => this.aside?.reveal());
+  }
+  get #guide(): Guide | undefined {
+    return this.#stage && this.#guides.get(this.#stage);
+  }
+  /** A link of an earlier version may name a story that has since moved to another world. */
+  get #view(): View {
+    const [story, shown] = [this.#story, this.#stage?.timeline.recording.experiment];
+    const isAlike =
+      shown?.rules.protocol?.name === story?.experiment.rules.protocol?.name &&
+      shown?.devices.length === story?.experiment.devices.length;
+    return (isAlike ? story?.view : undefined) ?? plainView;
   }
   #stageOf(recording: Recording, ms: number): Stage {
-    return new Stage(
+    const stage = new Stage(
       recording,
       ms,
       experiment => this.play(experiment),
       () => this.#changed(),
     );
+    const story = this.#story;
+    if (story !== undefined) this.#guides.set(stage, new Guide(story, stage));
+    if (story?.view?.kinds !== undefined) stage.kinds = new Set(story.view.kinds);
+    return stage;
   }
   #enter(stage: Stage): void {
     this.#stage?.pause();
@@ -103,7 +132,7 @@ export class LabPage extends LitElement {
   }
   #open({ recording, atMs }: HTMLElementEventMap['play-opened']['detail']): void {
     const stage = this.#stageOf(recording, atMs);
-    this.#plays.open(stage);
+    this.plays.open(stage);
     this.#enter(stage);
   }
   async #return(stage: Stage, isBack: boolean): Promise<void> {
@@ -130,11 +159,28 @@ export class LabPage extends LitElement {
     clearTimeout(this.#resting);
     this.#resting = setTimeout(() => {
       this.#resting = undefined;
-      if (this.#stage?.isWaiting === false) this.stand(this.#stage.experiment, Math.floor(this.#stage.ms));
+      if (this.#stage?.isWaiting !== false) return;
+      this.stand(this.#stage.experiment, Math.floor(this.#stage.ms));
+      if (!this.#stage.isPlaying) this.#locate(this.#stage);
     }, restMs);
+  }
+  #locate({ experiment, ms, timeline }: Stage): void {
+    const guide = this.#guide;
+    this.#located = timeline;
+    if (guide !== undefined && !guide.isModified && guide.trying === undefined)
+      this.locate({ story: guide.story, scene: guide.at });
+    else if (
+      guide !== undefined ||
+      this.bug === undefined ||
+      this.#stage?.canUndo === true ||
+      experiment.steps.length > 0
+    )
+      this.locate({ experiment, atMs: ms, hash: timeline.recording.hash });
   }
   #changed(): void {
     this.requestUpdate();
+    // A new run is in the address at once. The moment follows when it rests: browsers limit these calls.
+    if (this.#stage?.isWaiting === false && this.#stage.timeline !== this.#located) this.#locate(this.#stage);
     this.#standSoon();
     if (this.#stage?.isPlaying !== true || this.#frame !== 0) return;
     this.#frameAt = performance.now();
@@ -154,15 +200,21 @@ export class LabPage extends LitElement {
   readonly #key = (event: KeyboardEvent): void => {
     const stage = this.#stage;
     const [target] = event.composedPath();
-    const isFree = !(
-      target instanceof Element && target.closest('button, input, textarea, select, a, [popover], dialog')
-    );
-    if (stage === undefined || !isFree || event.altKey || event.ctrlKey || event.metaKey) return;
-    const does: Readonly<Record<string, () => void>> = {
+    const isIn = (selector: string): boolean =>
+      target instanceof Element && target.closest(selector) !== null;
+    const isTaken = event.defaultPrevented || isIn('input, textarea, select, [popover], [role=menu], dialog');
+    if (stage === undefined || isTaken || event.altKey || event.ctrlKey || event.metaKey) return;
+    if (event.key === ' ' && isIn('button, a, summary')) return;
+    const [next, back] = [1 as const, -1 as const].map(direction => () => this.#guide?.move(direction));
+    const does: Readonly<Record<string, (() => void) | undefined>> = {
       ' ': () => (stage.isPlaying ? stage.pause() : stage.play()),
       '.': () => stage.step(1),
       ',': () => stage.step(-1),
       Escape: () => stage.choose(undefined),
+      ArrowRight: next,
+      ArrowLeft: back,
+      // What a presenter's remote sends.
+      ...(this.isOnWall ? { PageDown: next, PageUp: back } : {}),
     };
     const run = does[event.key];
     if (run === undefined) return;
@@ -170,17 +222,19 @@ export class LabPage extends LitElement {
     run();
   };
 
+  /** What led to the chosen event and from it, or else what the scene highlights. */
   #related({ chosen, timeline }: Stage): ReadonlySet<unknown> | undefined {
-    if (chosen === undefined) return undefined;
-    if (this.#lit?.of !== chosen) this.#lit = { of: chosen, all: new Related(timeline).of(chosen) };
+    const highlighted = this.#guide?.highlighted ?? [];
+    if (chosen === undefined && highlighted.length === 0) return undefined;
+    const of = chosen ?? highlighted;
+    if (this.#lit?.of !== of) {
+      const all =
+        chosen === undefined
+          ? new Set([...highlighted, ...timeline.recording.knots, ...timeline.bars])
+          : new Related(timeline).of(chosen);
+      this.#lit = { of, all };
+    }
     return this.#lit.all;
-  }
-
-  /** Each invitation of a tale is about the tale, and not about what the last one has led to. */
-  #try(stage: Stage, { atMs, rules }: HTMLElementEventMap['try-chosen']['detail']): void {
-    const experiment = this.tale?.experiment ?? stage.experiment;
-    if (rules !== undefined) stage.playBy(rules, experiment);
-    else if (atMs !== undefined) stage.beginAgain(experiment, atMs);
   }
 
   async #copy(stage: Stage): Promise<void> {
@@ -191,7 +245,10 @@ export class LabPage extends LitElement {
   }
   #pictures(): readonly ShownPicture[] {
     return Object.entries(pictureNames).flatMap(([tag, name]) => {
-      const part = this.renderRoot.querySelector<HTMLElement>(tag);
+      const part =
+        this.renderRoot.querySelector<HTMLElement>(tag) ??
+        this.aside?.renderRoot.querySelector<HTMLElement>(tag) ??
+        null;
       return part === null || part.offsetWidth === 0 ? [] : [{ name, part }];
     });
   }
@@ -202,9 +259,10 @@ export class LabPage extends LitElement {
     return html`<header>
       <a class="brand" href=${import.meta.env.BASE_URL} title="Peerloom">${mark}${wordmark}</a
       ><span class="lab">Lab</span>
-      <lab-list .tales=${this.tales} .tale=${this.tale}></lab-list>
+      <lab-list .listings=${this.listings} current=${this.#story?.id ?? ''}></lab-list>
       <a class="other" href="#/bugs">Plant a bug</a>
       <a class="other" href="#/lesson">For teachers</a>
+      ${this.#story === undefined ? nothing : html`<a class="other" href="#/wall/${this.#story.id}/${(this.#guide?.at ?? 0) + 1}">Projector</a>`}
       ${
         stage === undefined
           ? nothing
@@ -220,7 +278,7 @@ export class LabPage extends LitElement {
     const { failure } = stage;
     if (failure !== undefined)
       return html`<p class="verdict broken" role="status">
-        ${icons.warning}<span>This could not be played: ${failure}</span>
+        ${icons.warning}<span>This could not be run: ${failure}</span>
       </p>`;
     if (verdict === undefined) return html`<p class="verdict"></p>`;
     return html`<p class="verdict ${verdict.holds ? 'safe' : 'broken'}" role="status">
@@ -255,14 +313,15 @@ export class LabPage extends LitElement {
         this.asTables.has('loom')
           ? html`<lab-events .timeline=${timeline} .ms=${ms} .seenMs=${seenMs} .kinds=${kinds}></lab-events>`
           : html`<lab-loom
-              .timeline=${timeline}
-              .ms=${ms}
-              .seenMs=${seenMs}
-              .kinds=${kinds}
-              .lit=${this.#related(stage)}
-              .other=${other}
-              .reached=${stage.reached}
-            ></lab-loom>`
+                .timeline=${timeline}
+                .ms=${ms}
+                .seenMs=${seenMs}
+                .kinds=${kinds}
+                .lit=${this.#related(stage)}
+                .other=${other}
+                .reached=${stage.reached}
+              ></lab-loom
+              ><lab-legend></lab-legend>`
       }
       ${this.#verdict(stage)}
       <p class="sr-only" role="status">${stage.reached && wordsOf(stage.reached, timeline)}</p>
@@ -271,11 +330,10 @@ export class LabPage extends LitElement {
 
   #stageView(stage: Stage): TemplateResult {
     const { timeline, ms, kinds } = stage;
-    const firstUp = timeline.devices.findIndex((_, at) => timeline.knowledge(at, ms)?.isUp === true);
-    const device = this.opened ?? timeline.leader(ms) ?? Math.max(0, firstUp);
+    const view = this.#view;
     return html`<section class="map" aria-label="The map: who hears whom">
         <div class="tools">
-          <p>Draw a line to part them. Click a device to open it, a thread to slow it.</p>
+          <p>Draw a line to partition. Click a device or a link to break it.</p>
           ${this.#asTable('map')}
           <lab-part .devices=${timeline.devices}></lab-part>
           <button type="button" class="button" @click=${() => stage.act({ type: 'heal' })}>Heal all</button>
@@ -283,17 +341,24 @@ export class LabPage extends LitElement {
         ${
           this.asTables.has('map')
             ? html`<lab-devices .timeline=${timeline} .ms=${ms} .kinds=${kinds}></lab-devices>`
-            : html`<lab-map .timeline=${timeline} .ms=${ms} .kinds=${kinds} .opened=${this.opened}></lab-map>`
+            : html`<lab-map
+                .timeline=${timeline}
+                .ms=${ms}
+                .kinds=${kinds}
+                .opened=${this.opened}
+                .view=${view}
+                .highlighted=${this.#guide?.highlighted ?? []}
+              ></lab-map>`
         }
       </section>
-      <aside aria-label="One device" tabindex="0">
-        <lab-device
-          .timeline=${timeline}
-          .ms=${ms}
-          .device=${device}
-          .waiting=${stage.isWaiting}
-        ></lab-device>
-        <lab-knowledge .timeline=${timeline} .ms=${ms} .device=${device}></lab-knowledge>
+      <aside aria-label="The picture" tabindex="0">
+        <lab-aside
+          .stage=${stage}
+          .view=${view}
+          .controls=${stage.experiment.rules.protocol === undefined ? [] : (this.#story?.controls ?? [])}
+          .play=${this.play}
+          .opened=${this.opened}
+        ></lab-aside>
       </aside>
       ${this.#loom(stage)}
       <lab-link .timeline=${timeline} .ms=${ms}></lab-link>`;
@@ -301,33 +366,36 @@ export class LabPage extends LitElement {
 
   #wayBack({ experiment }: Stage): TemplateResult | typeof nothing {
     const { group } = experiment.rules;
-    if (!this.#plays.leadBack || group === undefined) return nothing;
+    if (!this.plays.leadBack || group === undefined) return nothing;
     return html`<p class="other-play">
       <span>The same, decided by <b>${engineWords[group.engine]}</b>.</span>
       <button type="button" class="button" @click=${() => history.back()}>Back to the comparison</button>
     </p>`;
   }
 
-  #wall(stage: Stage): TemplateResult {
-    return html`<lab-teach-wall
-      .tale=${this.tale}
-      .stage=${stage}
-      .ms=${stage.ms}
-      .playing=${stage.isPlaying}
-      @step-taken=${({ detail }: CustomEvent<Action>) => stage.act(detail)}
-    ></lab-teach-wall>`;
-  }
-
   override render(): TemplateResult {
     const stage = this.#stage;
-    if (this.isOnWall && stage !== undefined) return this.#wall(stage);
+    const guide = this.#guide;
+    if (this.isOnWall && guide !== undefined)
+      return html`<lab-teach-wall
+        .guide=${guide}
+        .view=${this.#view}
+        .play=${this.play}
+        @step-taken=${({ detail }: CustomEvent<Action>) => stage?.act(detail)}
+        @rules-chosen=${({ detail }: CustomEvent<Rules>) => stage?.playBy(detail)}
+      ></lab-teach-wall>`;
+    const inOrder = modules.flatMap(({ id }) => this.listings.filter(({ module }) => module === id));
+    const following = inOrder[inOrder.findIndex(({ id }) => id === guide?.story.id) + 1];
     return html`${this.#head(stage)}
       <main
+        aria-busy=${stage?.isWaiting === false ? 'false' : 'true'}
         @step-taken=${({ detail }: CustomEvent<Action>) => stage?.act(detail)}
-        @try-chosen=${({ detail }: HTMLElementEventMap['try-chosen']) => stage && this.#try(stage, detail)}
         @rules-chosen=${({ detail }: CustomEvent<Rules>) => stage?.playBy(detail)}
         @schedule-found=${({ detail: { recording, verdict } }: HTMLElementEventMap['schedule-found']) => this.show(recording, verdict.atMs)}
-        @device-opened=${({ detail }: CustomEvent<DeviceIndex>) => (this.opened = detail)}
+        @device-opened=${({ detail }: CustomEvent<DeviceIndex>) => {
+          this.opened = detail;
+          void this.aside?.reveal();
+        }}
         @moment-dragged=${({ detail }: CustomEvent<number>) => {
           stage?.pause();
           stage?.goTo(detail);
@@ -335,10 +403,10 @@ export class LabPage extends LitElement {
         @link-opened=${({ detail: { from, to, x, y } }: HTMLElementEventMap['link-opened']) =>
           void this.link.show(from, to, x, y)}
       >
-        <div class="tale" tabindex="0" role="region" aria-label="The tale">
+        <div class="story" tabindex="0" role="region" aria-label="The story">
           ${stage === undefined ? nothing : this.#wayBack(stage)}
           ${this.notice === '' ? nothing : html`<p class="notice" role="alert">${icons.warning}<span>${this.notice}</span></p>`}
-          ${this.tale === undefined ? nothing : html`<lab-tale .tale=${this.tale} .tales=${this.tales}></lab-tale>`}
+          ${guide === undefined ? nothing : html`<lab-story .guide=${guide} .following=${following}></lab-story>`}
           ${
             this.bug === undefined
               ? nothing
@@ -358,7 +426,7 @@ export class LabPage extends LitElement {
                 ></lab-compare>`
           }
         </div>
-        ${stage === undefined ? html`<p class="loading" role="status">The devices meet …</p>` : this.#stageView(stage)}
+        ${stage === undefined ? html`<p class="loading" role="status">Starting the devices…</p>` : this.#stageView(stage)}
       </main>
       <lab-share></lab-share>`;
   }

@@ -97,12 +97,12 @@ export class LabPart extends LitElement {
         aria-haspopup="dialog"
         @click=${() => this.panel.togglePopover()}
       >
-        Part them
+        Partition
       </button>
       <div
         popover
         role="dialog"
-        aria-label="Part them"
+        aria-label="Partition"
         @toggle=${(event: ToggleEvent) => this.#opened(event)}
       >
         <fieldset>

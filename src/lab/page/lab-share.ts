@@ -79,7 +79,7 @@ export class LabShare extends LitElement {
           ${icons.close}
         </button>
       </div>
-      <p>Who opens it sees this moment, with all that was done before it, and can go on from here.</p>
+      <p>It opens this moment, with all the steps, and anyone can continue from there.</p>
       <input readonly aria-label="Link" .value=${this.link} />
       <ws-qr .text=${this.link} label="The link as a QR code"></ws-qr>
       ${

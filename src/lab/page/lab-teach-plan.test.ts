@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { tales } from '../experiments/tales.ts';
+import { stories } from '../experiments/stories.ts';
 import { bugs } from '../hunt/bugs.ts';
 import { lessonMinutes, partsOf, plan } from './lab-teach-plan.ts';
 
-const parts = partsOf(tales);
+const parts = partsOf(stories);
 
 test('the parts of the lesson take ninety minutes, one after the other', () => {
   expect(lessonMinutes).toBe(90);
@@ -12,20 +12,12 @@ test('the parts of the lesson take ninety minutes, one after the other', () => {
     expect(parts[n + 1]?.fromMinute ?? lessonMinutes).toBe(fromMinute + minutes);
 });
 
-test('each experiment that ships has one place in the lesson', () => {
-  const placed = parts.flatMap(({ tale, instead }) => [
-    ...(tale === undefined ? [] : [tale]),
-    ...instead.map(other => other.tale),
-  ]);
-  expect(placed.map(({ id }) => id).toSorted()).toEqual(tales.map(({ id }) => id).toSorted());
-});
-
 test('each part has something to ask, with an answer, and what it names is there', () => {
-  for (const { questions, tale, href } of parts) {
+  for (const { questions, story, href } of parts) {
     expect(questions.length).toBeGreaterThan(0);
     for (const { asks, answer } of questions)
       expect([asks, answer].map(({ length }) => length > 0)).toEqual([true, true]);
-    if (tale !== undefined) expect(href).toBe(`#/${tale.id}`);
+    if (story !== undefined) expect(href).toBe(`#/${story.id}`);
   }
   for (const one of plan) if ('bug' in one) expect(bugs.map(({ name }) => name)).toContain(one.bug);
   expect(() => partsOf([])).toThrow('does not ship');

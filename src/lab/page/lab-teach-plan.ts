@@ -1,9 +1,9 @@
 /**
- * A lesson of ninety minutes, part by part. Each experiment that ships has its place: it is a part,
- * or it takes the place of one, in the same minutes. So whatever a teacher chooses, the sum is the
- * same. The questions and answers are the experiment's own. Pure.
+ * A lesson of ninety minutes, part by part. An alternative takes the same minutes as the part that it
+ * replaces. Goals, questions and answers are the experiments' own.
  */
-import type { Prose, Question, Tale } from '../../experiment/experiment.ts';
+import type { Prose } from '../../experiment/experiment.ts';
+import type { Question, Story } from '../story.ts';
 import { bugOf } from '../hunt/bugs.ts';
 
 interface Timed {
@@ -12,7 +12,7 @@ interface Timed {
   readonly instead?: readonly Instead[];
 }
 interface Instead {
-  readonly tale: string;
+  readonly story: string;
   /** What it brings to this part, or for whom it is. */
   readonly suits: Prose;
 }
@@ -23,9 +23,11 @@ interface Talk extends Timed {
   readonly questions: readonly Question[];
   /** A bug to be planted for it. */
   readonly bug?: string;
+  /** Or the story whose map it shows. */
+  readonly shows?: string;
 }
 interface Shown extends Timed {
-  readonly tale: string;
+  readonly story: string;
 }
 
 export interface Part {
@@ -36,17 +38,18 @@ export interface Part {
   readonly fromMinute: number;
   /** The address of what is shown. */
   readonly href: string | undefined;
-  readonly tale: Tale | undefined;
-  readonly instead: readonly { readonly tale: Tale; readonly suits: Prose }[];
+  readonly story: Story | undefined;
+  readonly instead: readonly { readonly story: Story; readonly suits: Prose }[];
 }
 
 export const lessonMinutes = 90;
 
 export const plan: readonly (Talk | Shown)[] = [
   {
-    title: 'Nobody is in charge',
+    title: 'What can go wrong?',
+    shows: 'ten-o-clock',
     minutes: 8,
-    does: 'Show the map while it plays: five devices, no server, a word that takes its time. Let the room say what could go wrong. Write the list on the board, and tick it off as the lesson goes on.',
+    does: 'Show the map while it plays: five devices, no server, and messages that take time. Let the room say what could go wrong. Write the list on the board, and tick it off as the lesson goes on.',
     questions: [
       {
         asks: 'Ana hears nothing from Bo. What does she know?',
@@ -56,72 +59,72 @@ export const plan: readonly (Talk | Shown)[] = [
     ],
     instead: [
       {
-        tale: 'eight-beliefs',
+        story: 'eight-beliefs',
         suits: 'Has a list already: eight sentences. Each row of the room takes one, and says what it cost.',
       },
     ],
   },
   {
-    tale: 'one-sentence',
+    story: 'one-sentence',
     minutes: 12,
     instead: [
       {
-        tale: 'clock-cannot-decide',
+        story: 'clock-cannot-decide',
         suits: 'Asks which of the two words was written first, and whether a clock can tell.',
       },
       {
-        tale: 'who-lacks-what',
+        story: 'who-lacks-what',
         suits:
           'Shows how two devices find what differs without sending everything. For a class that knows hashes.',
       },
     ],
   },
   {
-    tale: 'slow-is-not-dead',
+    story: 'slow-is-not-dead',
     minutes: 14,
     instead: [
       {
-        tale: 'you-are-the-network',
+        story: 'you-are-the-network',
         suits: 'Goes on to the theory: by being late alone, the class keeps two devices from ever agreeing.',
       },
       {
-        tale: 'holder-slept',
+        story: 'holder-slept',
         suits: 'Asks what a device breaks when it wakes up and goes on as if nothing had happened.',
       },
     ],
   },
   {
-    tale: 'ten-o-clock',
+    story: 'ten-o-clock',
     minutes: 18,
     instead: [
-      { tale: 'three-times-three', suits: 'Asks what people can still do when no side has a majority.' },
+      { story: 'three-times-three', suits: 'Asks what people can still do when no side has a majority.' },
       {
-        tale: 'four-failures',
+        story: 'four-failures',
         suits: 'Asks which failures a majority gets through. For a class that knows what a majority is.',
       },
       {
-        tale: 'one-lies',
+        story: 'one-lies',
         suits: 'Asks how many it takes against one who lies. For a class that has met signatures.',
       },
     ],
   },
   {
-    tale: 'leader-goes-home',
+    story: 'leader-goes-home',
     minutes: 14,
     instead: [
       {
-        tale: 'short-log',
+        story: 'short-log',
         suits: 'Lets a device lead that has missed everything. For a class that knows Raft.',
       },
-      { tale: 'epoch-begins', suits: 'Asks what becomes of an entry that only the old leader has.' },
-      { tale: 'no-leader', suits: 'Does the same without any leader, and asks what that costs.' },
+      { story: 'epoch-begins', suits: 'Asks what becomes of an entry that only the old leader has.' },
+      { story: 'no-leader', suits: 'Does the same without any leader, and asks what that costs.' },
     ],
   },
   {
     title: 'Find the bug',
     minutes: 18,
     bug: 'commits-by-one-too-few',
-    does: 'In twos, on their own laptops. The code now has a known mistake. Who first has two owners of one boat sends the link to the wall. After ten minutes let the machine hunt, and compare its schedule with theirs.',
+    does: 'In twos, on their own laptops. The code now has a known mistake. The first pair to get two owners for one boat shares its link. After ten minutes let the machine hunt, and compare its schedule with theirs.',
     questions: [
       {
         asks: 'Why does it take a cut at the right moment?',
@@ -149,32 +152,46 @@ export const plan: readonly (Talk | Shown)[] = [
   },
 ];
 
-function taleOf(id: string, tales: readonly Tale[]): Tale {
-  const tale = tales.find(one => one.id === id);
-  if (tale === undefined) throw new Error(`the plan has a tale that does not ship: ${id}`);
-  return tale;
+function storyOf(id: string, stories: readonly Story[]): Story {
+  const story = stories.find(one => one.id === id);
+  if (story === undefined) throw new Error(`the plan has a story that does not ship: ${id}`);
+  return story;
 }
 
-function shownIn(one: Talk | Shown, tales: readonly Tale[]) {
-  if (!('tale' in one)) {
+function shownIn(one: Talk | Shown, stories: readonly Story[]) {
+  if (!('story' in one)) {
     const { title, does, questions } = one;
     const bug = bugOf(one.bug);
-    return { title, does, questions, tale: undefined, href: bug && `#/bugs/${bug.name}` };
+    return {
+      title,
+      does,
+      questions,
+      story: undefined,
+      href: bug === undefined ? one.shows && `#/wall/${one.shows}` : `#/bugs/${bug.name}`,
+    };
   }
-  const tale = taleOf(one.tale, tales);
-  const { title, invites, question, lesson = [] } = tale;
-  const right = tale.answers.find(({ isRight }) => isRight);
-  const answer = right === undefined ? '' : `${right.words} ${right.reply.replace(/^Yes\. /, '')}`;
-  const questions = [{ asks: question, answer }, ...lesson];
-  return { title, does: invites, questions, tale, href: `#/${tale.id}` };
+  const story = storyOf(one.story, stories);
+  return {
+    title: story.title,
+    does: story.goal,
+    questions: questionsOf(story),
+    story,
+    href: `#/${story.id}`,
+  };
 }
 
-export function partsOf(tales: readonly Tale[], parts = plan): readonly Part[] {
+/** The story's own question with its right answer, and then those for a class. */
+export function questionsOf({ question, answers, questions }: Story): readonly Question[] {
+  const right = answers.filter(({ isRight }) => isRight).map(({ words, reply }) => `${words} ${reply}`);
+  return [{ asks: question, answer: right.join(' ') }, ...questions];
+}
+
+export function partsOf(stories: readonly Story[], parts = plan): readonly Part[] {
   let fromMinute = 0;
   return parts.map(one => {
     const { minutes, instead = [] } = one;
-    const others = instead.map(({ tale, suits }) => ({ tale: taleOf(tale, tales), suits }));
-    const part = { ...shownIn(one, tales), minutes, fromMinute, instead: others };
+    const others = instead.map(({ story, suits }) => ({ story: storyOf(story, stories), suits }));
+    const part = { ...shownIn(one, stories), minutes, fromMinute, instead: others };
     fromMinute += minutes;
     return part;
   });

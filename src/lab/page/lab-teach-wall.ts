@@ -1,176 +1,121 @@
-/**
- * The Lab on a projector: the question, the answers, the map and the verdict, in letters that are
- * read from the last row. All else is what the lecturer says.
- */
-import { LitElement, css, html, nothing, type PropertyValues, type TemplateResult } from 'lit';
-import { customElement, property, state } from 'lit/decorators.js';
+/** The Lab on a projector: one scene, its picture and the time, in letters that the last row can read. */
+import { LitElement, html, nothing, type TemplateResult } from 'lit';
+import { customElement, property } from 'lit/decorators.js';
 import { base, tones } from '../../ui/base.styles.ts';
 import { icons } from '../../ui/icons.ts';
-import type { Tale } from '../../experiment/experiment.ts';
-import './lab-map.ts';
-import { prose } from './prose.ts';
 import { SizeController } from '../../loom/size-controller.ts';
-import type { Stage } from './stage.ts';
 import { secondsOf } from '../../loom/words.ts';
+import type { View } from '../story.ts';
+import type { Guide } from './guide.ts';
+import './lab-map.ts';
+import './lab-panel.ts';
+import { styles } from './lab-teach-wall.styles.ts';
+import { prose } from './prose.ts';
+import { paces, type Play } from './stage.ts';
 
-/** The map is drawn as on a phone, where it has few words, and then enlarged. */
-const mapPx = { width: 350, height: 430 };
-/** The map's share of the width. */
-const mapShare = 0.56;
+/** The map and the panel are drawn for a screen of this height, and enlarged. */
+const drawnHeightPx = 550;
 
 @customElement('lab-teach-wall')
 export class LabTeachWall extends LitElement {
-  static override styles = [
-    base,
-    tones,
-    css`
-      :host {
-        --unit: min(1vw, 1.78vh);
-        position: fixed;
-        z-index: 3;
-        inset: 0;
-        display: grid;
-        grid-template-columns: 44% 56%;
-        background: var(--paper);
-        font: 400 calc(2.5 * var(--unit)) / 1.3 var(--ui);
-      }
-      .says {
-        display: flex;
-        flex-direction: column;
-        gap: calc(1.6 * var(--unit));
-        min-height: 0;
-        padding: calc(3 * var(--unit)) 0 calc(2 * var(--unit)) calc(3 * var(--unit));
-        overflow: auto;
-        scrollbar-width: none;
-      }
-      h1 {
-        font: 600 calc(3.9 * var(--unit)) / 1.18 var(--read);
-        letter-spacing: -0.012em;
-        text-wrap: balance;
-      }
-      ol {
-        display: grid;
-        gap: calc(0.9 * var(--unit));
-        margin: 0;
-        padding: 0;
-        counter-reset: answer;
-        list-style: none;
-      }
-      li button {
-        display: grid;
-        grid-template-columns: 1.5em 1fr;
-        text-align: left;
-      }
-      li button::before {
-        color: var(--ink-3);
-        content: counter(answer, upper-alpha);
-        counter-increment: answer;
-      }
-      .right,
-      .right button::before {
-        color: var(--safe);
-        font-weight: 600;
-      }
-      .other {
-        color: var(--ink-3);
-      }
-      .verdict {
-        display: grid;
-        grid-template-columns: auto 1fr;
-        gap: 0.5em;
-        margin-top: auto;
-        font-weight: 600;
-      }
-      .verdict .icon {
-        width: 1.2em;
-        height: 1.2em;
-        margin-top: 0.05em;
-      }
-      .time {
-        display: flex;
-        gap: 0.8em;
-        align-items: center;
-        font: 400 calc(2.5 * var(--unit)) / 1 var(--mono);
-      }
-      .time button {
-        padding: 0.35em 0.8em;
-        border: 1px solid var(--line);
-        border-radius: var(--radius-2);
-        background: var(--sheet);
-        font: 600 calc(1.9 * var(--unit)) / 1.2 var(--ui);
-      }
-      .time .leave {
-        margin-left: auto;
-        border-color: transparent;
-        background: none;
-        color: var(--ink-3);
-      }
-      .map {
-        position: relative;
-        overflow: hidden;
-      }
-      lab-map {
-        transform-origin: 0 0;
-      }
-    `,
-  ];
+  static override styles = [base, tones, styles];
 
-  @property({ attribute: false }) tale: Tale | undefined;
-  @property({ attribute: false }) stage!: Stage;
-  /** The stage is one and the same; what changes in it is told by its moment. */
-  @property({ type: Number }) ms = 0;
-  @property({ type: Boolean }) playing = false;
-  @state() private isAnswered = false;
+  /** It changes within, so this is drawn whenever the page is. */
+  @property({ attribute: false, hasChanged: () => true }) guide!: Guide;
+  @property({ attribute: false }) view: View = {};
+  @property({ attribute: false }) play: Play = () => Promise.reject(new Error('Nothing runs here.'));
   readonly #sized = new SizeController(this);
 
-  protected override willUpdate(changed: PropertyValues<this>): void {
-    if (changed.has('tale')) this.isAnswered = false;
+  #text(): TemplateResult {
+    const { guide } = this;
+    const { story, scene, trying, isAnswered } = guide;
+    if (guide.isModified)
+      return html`<p>
+        This run differs from the story.
+        <button type="button" class="link" @click=${() => guide.startOver()}>Start over</button>
+      </p>`;
+    if (trying !== undefined) return html`<p>${prose(trying.text)}</p>`;
+    if (scene === undefined)
+      return html`<p>${prose(story.concept.called)}</p>
+        <p class="tries">
+          Try it:
+          ${story.tries.map(one => html`<button type="button" class="link" @click=${() => guide.run(one)}>${one.title}</button>`)}
+        </p>`;
+    if (!guide.isAtQuestion) return html`<p>${prose(scene.text)}</p>`;
+    return html`<p>${prose(scene.text)}</p>
+      <h2>${prose(story.question)}</h2>
+      <ol>
+        ${story.answers.map(
+          ({ words, isRight }, at) =>
+            html`<li class=${isAnswered ? (isRight ? 'right' : 'other') : ''}>
+              <button type="button" @click=${() => guide.answer(at)}>${prose(words)}</button>
+            </li>`,
+        )}
+      </ol>`;
   }
 
-  #map(): TemplateResult {
-    const { timeline, ms, kinds } = this.stage;
-    const { width, height } = this.#sized.size;
-    const scale = Math.max(1, Math.min((mapShare * width) / mapPx.width, height / mapPx.height));
-    const [across, down] = [(mapShare * width) / scale, height / scale];
-    return html`<div class="map">
-      <lab-map
-        .timeline=${timeline}
-        .ms=${ms}
-        .kinds=${kinds}
-        .style=${`width: ${across.toFixed(1)}px; height: ${down.toFixed(1)}px; transform: scale(${scale.toFixed(3)})`}
-      ></lab-map>
-    </div>`;
+  #time(): TemplateResult {
+    const { guide } = this;
+    const { stage, story, at, scenes } = guide;
+    const { beginsMs, endsMs } = stage.timeline.recording;
+    return html`<nav aria-label="Story and time">
+      <button type="button" @click=${() => guide.move(-1)}>Back</button>
+      <span>${at + 1}/${scenes.length + 1}</span>
+      <button type="button" @click=${() => guide.move(1)}>Next</button>
+      <button type="button" @click=${() => (stage.isPlaying ? stage.pause() : stage.play())}>
+        ${stage.isPlaying ? 'Pause' : 'Play'}
+      </button>
+      <input
+        type="range"
+        aria-label="The moment shown"
+        min=${beginsMs}
+        max=${endsMs}
+        step="10"
+        .value=${String(Math.round(stage.ms))}
+        @input=${(event: Event) => stage.goTo((event.currentTarget as HTMLInputElement).valueAsNumber)}
+      />
+      <output>${secondsOf(stage.ms)}</output>
+      <select
+        aria-label="Speed"
+        @change=${(event: Event) => (stage.rate = paces[(event.currentTarget as HTMLSelectElement).selectedIndex]?.rate ?? stage.rate)}
+      >
+        ${paces.map(({ rate, words }) => html`<option .selected=${rate === stage.rate}>${words}</option>`)}
+      </select>
+      <a href="#/${story.id}/${at + 1}">Leave</a>
+    </nav>`;
   }
 
   override render(): TemplateResult {
-    const { tale, stage, isAnswered, playing } = this;
-    const verdict = stage.timeline.verdict(stage.ms);
-    return html`<section class="says" aria-label="The question">
-        ${tale === undefined ? nothing : html`<h1>${prose(tale.question)}</h1>`}
-        <ol>
-          ${tale?.answers.map(
-            ({ words, isRight }) =>
-              html`<li class=${isAnswered ? (isRight ? 'right' : 'other') : ''}>
-                <button type="button" @click=${() => (this.isAnswered = true)}>${prose(words)}</button>
-              </li>`,
-          )}
-        </ol>
-        ${
-          verdict === undefined
-            ? nothing
-            : html`<p class="verdict ${verdict.holds ? 'safe' : 'broken'}" role="status">
-                ${verdict.holds ? icons.check : icons.warning}<span>${prose(verdict.words)}</span>
-              </p>`
-        }
-        <div class="time">
-          <button type="button" @click=${() => (playing ? stage.pause() : stage.play())}>
-            ${playing ? 'Pause' : 'Play'}
-          </button>
-          <output>${secondsOf(stage.ms)}</output>
-          <a class="leave" href="#/${tale?.id ?? ''}">Leave</a>
-        </div>
+    const { guide, view } = this;
+    const { timeline, ms, kinds } = guide.stage;
+    // The verdict may give the answer away, so it waits until the class has voted.
+    const verdict = guide.isAnswered ? timeline.verdict(ms) : undefined;
+    const scale = Math.max(1, this.#sized.size.height / drawnHeightPx);
+    const enlarged = `width: ${(100 / scale).toFixed(2)}%; height: ${(100 / scale).toFixed(2)}%; transform: scale(${scale.toFixed(3)})`;
+    return html`<section class="says" aria-label="The story" aria-live="polite">
+        <h1>${guide.story.title}</h1>
+        ${this.#text()}
       </section>
-      ${this.#map()}`;
+      <div class="map">
+        <lab-map
+          bare
+          .timeline=${timeline}
+          .ms=${ms}
+          .kinds=${kinds}
+          .view=${view}
+          .highlighted=${guide.highlighted}
+          .style=${enlarged}
+        ></lab-map>
+      </div>
+      <div class="panel" aria-busy=${guide.stage.isWaiting ? 'true' : 'false'}>
+        <div .style=${enlarged} tabindex="0" role="region" aria-label="The picture">
+          <lab-panel .timeline=${timeline} .ms=${ms} .view=${view} .play=${this.play}></lab-panel>
+        </div>
+      </div>
+      <p class="verdict ${verdict?.holds === false ? 'broken' : 'safe'}" role="status">
+        ${verdict === undefined ? nothing : html`${verdict.holds ? icons.check : icons.warning}<span>${prose(verdict.words)}</span>`}
+      </p>
+      ${this.#time()}`;
   }
 }
 

@@ -42,6 +42,21 @@ export const styles = css`
   h2 {
     font: 600 21px/28px var(--read);
   }
+  h3 {
+    margin: 32px 0 0;
+    color: var(--ink-3);
+    font: 400 15px/22px var(--ui);
+  }
+  h4 {
+    font: 600 19px/27px var(--read);
+  }
+  .experiment {
+    margin: 10px 0 26px;
+    break-inside: avoid;
+  }
+  header {
+    font: 400 15px/24px var(--ui);
+  }
   main > h2 {
     margin: 52px 0 12px;
   }

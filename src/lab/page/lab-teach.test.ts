@@ -4,13 +4,13 @@ import '../../ui/fonts.css';
 import '../../ui/tokens.css';
 import { accessibilityFaults } from '../../app/testing/axe.ts';
 import { screenForEach } from '../../app/testing/screen.ts';
-import { tales } from '../experiments/tales.ts';
+import { stories } from '../experiments/stories.ts';
 import './lab-page.ts';
 import './lab-teach.ts';
 import { experiment, recording } from './recording.testing.ts';
 
 const root = screenForEach();
-const [tale] = tales;
+const [story] = stories;
 
 describe.each(['light', 'dark'])('accessibility, %s', scheme => {
   test.each([
@@ -20,9 +20,11 @@ describe.each(['light', 'dark'])('accessibility, %s', scheme => {
     document.documentElement.style.setProperty('color-scheme', scheme);
     await page.viewport(width, height);
     const lesson = document.createElement('lab-teach');
-    lesson.tales = tales;
+    lesson.stories = stories;
     root().append(lesson);
     await expect.element(page.getByRole('heading', { name: 'A lesson in 90 minutes' })).toBeVisible();
+    for (const { id } of stories)
+      expect(lesson.renderRoot.querySelector(`.experiment [href='#/wall/${id}']`)).not.toBeNull();
     expect(await accessibilityFaults()).toEqual([]);
     expect(document.documentElement.scrollWidth).toBeLessThanOrEqual(width);
   });
@@ -36,15 +38,15 @@ describe.each(['light', 'dark'])('accessibility, %s', scheme => {
 async function onWall(width = 1280, height = 720) {
   await page.viewport(width, height);
   const lab = document.createElement('lab-page');
-  Object.assign(lab, { tales, tale, isOnWall: true });
+  Object.assign(lab, { listings: stories, isOnWall: true });
   const played: unknown[] = [];
   lab.play = async asked => {
-    played.push(asked.steps.at(-1));
+    played.push(asked.steps.find(step => !story!.experiment.steps.includes(step)));
     return { ...recording, experiment: asked };
   };
   root().append(lab);
-  lab.show(recording, 12_000);
-  await expect.element(page.getByRole('heading', { name: tale!.question })).toBeVisible();
+  lab.show({ ...recording, experiment: story!.experiment }, 12_000, story, story!.setup.length - 1);
+  await expect.element(page.getByRole('heading', { name: story!.question })).toBeVisible();
   return { lab, played };
 }
 
@@ -59,7 +61,7 @@ test.each([
   const map = wall.renderRoot.querySelector('lab-map')!;
   await expect.poll(() => map.renderRoot.querySelectorAll('.name').length).toBe(experiment.devices.length);
   const heights = [
-    ...wall.renderRoot.querySelectorAll('h1, li button, .verdict span, output'),
+    ...wall.renderRoot.querySelectorAll('h1, h2, .says p, li button, output'),
     ...map.renderRoot.querySelectorAll('.name'),
   ].map(element => {
     const scale = element.getBoundingClientRect().width / (element as HTMLElement).offsetWidth;
@@ -71,10 +73,16 @@ test.each([
 
 test('on a projector one votes, then sees which answer is right, and parts them by a line', async () => {
   const { lab, played } = await onWall();
-  const right = tale!.answers.find(({ isRight }) => isRight)!;
-  await userEvent.click(page.getByRole('button', { name: tale!.answers[0]!.words }));
+  const right = story!.answers.find(({ isRight }) => isRight)!;
+  const verdict = page.getByText('Nobody has booked yet.');
+  expect(verdict.query()).toBeNull();
+  await userEvent.click(page.getByRole('button', { name: story!.answers[0]!.words }));
+  await expect.element(verdict).toBeVisible();
   const lit = lab.renderRoot.querySelector('lab-teach-wall')!.renderRoot.querySelector('.right')!;
   expect(lit.textContent.trim()).toBe(right.words);
+
+  await userEvent.keyboard('{PageDown}');
+  await expect.element(page.getByText('7.5 s', { exact: true })).toBeVisible();
 
   const map = lab.renderRoot.querySelector('lab-teach-wall')!.renderRoot.querySelector('lab-map')!;
   const ground = map.renderRoot.querySelector<HTMLElement>('.ground')!;

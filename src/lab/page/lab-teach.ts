@@ -3,8 +3,10 @@ import { LitElement, html, nothing, type TemplateResult } from 'lit';
 import { customElement, property } from 'lit/decorators.js';
 import { base, brand } from '../../ui/base.styles.ts';
 import { mark, wordmark } from '../../ui/icons.ts';
-import type { Tale } from '../../experiment/experiment.ts';
-import { lessonMinutes, partsOf, type Part } from './lab-teach-plan.ts';
+import { modules } from '../handbook.ts';
+import type { Question, Story } from '../story.ts';
+import './lab-list.ts';
+import { lessonMinutes, partsOf, questionsOf, type Part } from './lab-teach-plan.ts';
 import { styles } from './lab-teach.styles.ts';
 import { prose } from './prose.ts';
 
@@ -16,29 +18,42 @@ const clockOf = (minute: number): string =>
 export class LabTeach extends LitElement {
   static override styles = [base, brand, styles];
 
-  @property({ attribute: false }) tales: readonly Tale[] = [];
+  @property({ attribute: false }) stories: readonly Story[] = [];
 
-  #part({ title, minutes, fromMinute, does, questions, href, tale, instead }: Part): TemplateResult {
+  #questions(questions: readonly Question[]): TemplateResult {
+    return html`<dl>
+      ${questions.map(
+        ({ asks, answer }) =>
+          html`<dt>${prose(asks)}</dt>
+            <dd>${prose(answer)}</dd>`,
+      )}
+    </dl>`;
+  }
+
+  #experiment(story: Story): TemplateResult {
+    return html`<section class="experiment">
+      <h4><a href="#/${story.id}">${story.title}</a></h4>
+      <p><strong>Goal.</strong> ${prose(story.goal)}</p>
+      ${this.#questions(questionsOf(story))}
+      <a class="wall" href="#/wall/${story.id}">On the projector</a>
+    </section>`;
+  }
+
+  #part({ title, minutes, fromMinute, does, questions, href, story, instead }: Part): TemplateResult {
     return html`<li>
       <p class="when"><strong>${clockOf(fromMinute)}</strong><span>${minutes} min</span></p>
       <div>
         <h2>${href === undefined ? title : html`<a href=${href}>${title}</a>`}</h2>
         <p>${prose(does)}</p>
-        <dl>
-          ${questions.map(
-            ({ asks, answer }) =>
-              html`<dt>${prose(asks)}</dt>
-                <dd>${prose(answer)}</dd>`,
-          )}
-        </dl>
-        ${tale === undefined ? nothing : html`<a class="wall" href="#/wall/${tale.id}">On the projector</a>`}
+        ${this.#questions(questions)}
+        ${story === undefined ? nothing : html`<a class="wall" href="#/wall/${story.id}">On the projector</a>`}
         ${
           instead.length === 0
             ? nothing
             : html`<p class="instead">Or, in the same ${minutes} minutes:</p>
                 <ul>
                   ${instead.map(
-                    ({ tale: { id, title }, suits }) =>
+                    ({ story: { id, title }, suits }) =>
                       html`<li><a href="#/${id}">${title}</a>. ${prose(suits)}</li>`,
                   )}
                 </ul>`
@@ -50,19 +65,26 @@ export class LabTeach extends LitElement {
   override render(): TemplateResult {
     return html`<header>
         <a class="brand" href=${import.meta.env.BASE_URL} title="Peerloom">${mark}${wordmark}</a
-        ><a class="lab" href="#/">Lab</a>
+        ><a class="lab" href="#/">Lab</a> <lab-list .listings=${this.stories}></lab-list
+        ><a class="wall" href="#/bugs">Plant a bug</a>
       </header>
       <main>
         <h1>A lesson in ${lessonMinutes} minutes</h1>
         <p class="lead">
-          You need a projector and this page. What people see is no animation: five devices run the code of a
-          real app, and whatever you do to them happens. Each experiment asks before it answers. Let people
-          raise their hands for an answer before you let the time run. Each of the ${this.tales.length}
-          experiments has its place here: as a part, or instead of one.
+          You need a projector and this page. Nothing here is an animation: the devices run real code, and
+          whatever you do to them happens. Each experiment asks before it answers, so let the class vote
+          first. The arrow keys or a presenter’s remote move through the steps. All ${this.stories.length}
+          experiments are listed below the plan, with a learning goal and questions.
         </p>
         <ol class="plan">
-          ${partsOf(this.tales).map(part => this.#part(part))}
+          ${partsOf(this.stories).map(part => this.#part(part))}
         </ol>
+        <h2>All experiments</h2>
+        ${modules.map(
+          ({ id, name }, at) =>
+            html`<h3>${at + 1}. ${name}</h3>
+              ${this.stories.filter(({ module }) => module === id).map(story => this.#experiment(story))}`,
+        )}
         <h2>To take along</h2>
         <dl class="along">
           <dt>Without a network</dt>
@@ -77,11 +99,11 @@ export class LabTeach extends LitElement {
           </dd>
           <dt>On slides</dt>
           <dd>
-            <em>Copy the link</em> shows a QR code, and saves the map, the Loom and what one device knows as
-            SVG, at the moment shown.
+            <em>Copy the link</em> shows a QR code, and saves the map, the Loom and the side panel as SVG, at
+            the moment shown.
           </dd>
           <dt>On their laptops</dt>
-          <dd>A link has everything that was done. Who opens it can go on from there.</dd>
+          <dd>A link has everything that was done. Anyone who opens it can continue from there.</dd>
         </dl>
       </main>`;
   }

@@ -1,4 +1,4 @@
-/** What moves the time: play, step, pace; which messages are shown; and to go on otherwise. */
+/** What moves the time: play, step, pace; which messages are shown; and branching. */
 import { LitElement, html, nothing, svg, type TemplateResult } from 'lit';
 import { customElement, property } from 'lit/decorators.js';
 import { base } from '../../ui/base.styles.ts';
@@ -17,9 +17,9 @@ const icons = {
 
 /** A message's kind as one chooses it. */
 const kindNames: readonly (readonly [MessageKind, string])[] = [
-  ['log', 'Log'],
+  ['log', 'Requests'],
   ['vote', 'Votes'],
-  ['text', 'Text'],
+  ['text', 'Sync'],
   ['members', 'Members'],
   ['heartbeat', 'Heartbeats'],
 ];
@@ -77,12 +77,12 @@ export class LabTransport extends LitElement {
           @input=${(event: Event) => stage.goTo((event.currentTarget as HTMLInputElement).valueAsNumber)}
         />
         <select
-          aria-label="Pace"
+          aria-label="Speed"
           @change=${(event: Event) => {
             stage.rate = paces[(event.currentTarget as HTMLSelectElement).selectedIndex]?.rate ?? stage.rate;
           }}
         >
-          ${paces.map(({ rate, words }) => html`<option ?selected=${rate === stage.rate}>${words}</option>`)}
+          ${paces.map(({ rate, words }) => html`<option .selected=${rate === stage.rate}>${words}</option>`)}
         </select>
         ${
           stage.canGoOnLonger && ms >= endsMs
@@ -99,22 +99,24 @@ export class LabTransport extends LitElement {
             : nothing
         }
       </div>
-      <button type="button" class="which" popovertarget="kinds">Shown</button>
+      <button type="button" class="which" popovertarget="kinds">Messages</button>
       <div id="kinds" class="kinds" popover role="group" aria-label="Messages shown">
-        ${kindNames.map(([kind, name]) => {
-          const isShown = stage.kinds.has(kind);
-          return html`<button
-            type="button"
-            aria-pressed=${isShown ? 'true' : 'false'}
-            @click=${() => stage.show(kind, !isShown)}
-          >
-            ${name}
-          </button>`;
-        })}
+        ${kindNames
+          .filter(([kind]) => stage.timeline.kinds.has(kind))
+          .map(([kind, name]) => {
+            const isShown = stage.kinds.has(kind);
+            return html`<button
+              type="button"
+              aria-pressed=${isShown ? 'true' : 'false'}
+              @click=${() => stage.show(kind, !isShown)}
+            >
+              ${name}
+            </button>`;
+          })}
       </div>
       <slot></slot>
-      <button type="button" class="button otherwise" @click=${() => stage.goOtherwise()}>
-        Go on otherwise from here
+      <button type="button" class="button otherwise" @click=${() => stage.branch()}>
+        Branch from here
       </button>`;
   }
 }

@@ -5,18 +5,18 @@
 import '../../ui/fonts.css';
 import '../../ui/tokens.css';
 import '../../ui/theme.ts';
-import { recordings } from 'virtual:lab-recordings';
+import { catalogue } from 'virtual:lab-catalogue';
 import { addressIn } from './address.ts';
 
 async function main(): Promise<void> {
   const address = addressIn(location.hash);
-  const place =
-    address.type === 'tale' ? recordings[address.id ?? Object.keys(recordings)[0] ?? ''] : undefined;
-  const picture = place === undefined ? undefined : fetch(place);
-  // start.ts sees and says it.
+  const entry = address.type === 'story' ? catalogue.find(({ id }) => id === (address.id ?? id)) : undefined;
+  const picture = entry && fetch(entry.recording);
+  // start.ts sees a failure of either, and reports it.
   picture?.catch(() => undefined);
+  entry?.load().catch(() => undefined);
   const { start } = await import('./start.ts');
-  await start(document.body, recordings, picture);
+  await start(document.body, catalogue, picture);
 }
 
 main().catch((error: unknown) => {

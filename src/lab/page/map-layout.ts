@@ -4,6 +4,7 @@
  * and a split of such can be drawn as one line. Pure.
  */
 import type { DeviceIndex } from '../../experiment/experiment.ts';
+import { Labels, type Box } from '../../loom/labels.ts';
 import { between, distance, type Point, type Size } from '../../loom/geometry.ts';
 
 /** Where a device's words stand: outside of the ring, where no link runs, or below it. */
@@ -13,15 +14,18 @@ export interface PlacedDevice extends Point {
 }
 
 /** Room for a device and its words, and for what stands over the map, in pixels. */
-const wide = { x: 206, top: 92, bottom: 72 };
-const narrow = { x: 62, top: 84, bottom: 112 };
-const narrowBelowPx = 640;
+const wide = { x: 206, top: 92, bottom: 84 };
+const narrow = { x: 72, top: 78, bottom: 112 };
+const narrowBelowPx = 580;
+/** What the tools take of `top`. */
+const toolsPx = 48;
 const radiusMaxPx = 300;
 
 /** `count` places in a picture of this size. */
-export function placesOf(count: number, { width, height }: Size): readonly PlacedDevice[] {
+export function placesOf(count: number, { width, height }: Size, hasTools = true): readonly PlacedDevice[] {
   const isNarrow = width < narrowBelowPx;
-  const room = isNarrow ? narrow : wide;
+  const { top, ...sides } = isNarrow ? narrow : wide;
+  const room = { ...sides, top: hasTools ? top : top - toolsPx };
   const centre = { x: width / 2, y: (room.top + height - room.bottom) / 2 };
   const rx = count === 1 ? 0 : Math.min(radiusMaxPx, Math.max(60, width / 2 - room.x));
   const ry = count === 1 ? 0 : Math.max(60, (height - room.top - room.bottom) / 2);
@@ -38,15 +42,6 @@ export function placesOf(count: number, { width, height }: Size): readonly Place
     };
   });
 }
-
-interface Box {
-  readonly left: number;
-  readonly right: number;
-  readonly top: number;
-  readonly bottom: number;
-}
-const areApart = (a: Box, b: Box): boolean =>
-  a.right <= b.left || b.right <= a.left || a.bottom <= b.top || b.bottom <= a.top;
 
 /** So wide is a letter of what a message says, on average, and so high its line. */
 const letterPx = 6;
@@ -68,15 +63,15 @@ export function haveRoom(
   places: readonly PlacedDevice[],
   { width }: Size,
 ): readonly boolean[] {
-  const taken = places.map(({ x, y, side }): Box => {
-    const { left, right, top, bottom } = deviceBoxes[side];
-    return { left: x + left, right: x + right, top: y + top, bottom: y + bottom };
-  });
+  const labels = new Labels(
+    places.map(({ x, y, side }): Box => {
+      const { left, right, top, bottom } = deviceBoxes[side];
+      return { left: x + left, right: x + right, top: y + top, bottom: y + bottom };
+    }),
+  );
   return words.map(({ x, y, text }) => {
     const box = { left: x, right: x + letterPx * text.length, top: y - linePx, bottom: y };
-    if (box.right > width || !taken.every(other => areApart(box, other))) return false;
-    taken.push(box);
-    return true;
+    return box.right <= width && labels.claim(box);
   });
 }
 
@@ -129,17 +124,20 @@ export function partedBy(
 
 /**
  * A line between two groups of neighbours, from edge to edge of the picture. Undefined where they
- * do not stand together, so that no line could part them.
+ * do not stand together, so that no line could part them. It runs through the device `astride`, which
+ * is on both sides.
  */
 export function cutBetween(
   group: readonly DeviceIndex[],
   places: readonly Point[],
   { width, height }: Size,
+  astride?: DeviceIndex,
 ): readonly [Point, Point] | undefined {
   const isIn = places.map((_, device) => group.includes(device));
   const gaps = places.flatMap((place, device) => {
     const next = (device + 1) % places.length;
-    return isIn[device] === isIn[next] ? [] : [between(place, places[next] ?? place, 0.5)];
+    const share = device === astride ? 0 : next === astride ? 1 : 0.5;
+    return isIn[device] === isIn[next] ? [] : [between(place, places[next] ?? place, share)];
   });
   const [a, b] = gaps;
   if (a === undefined || b === undefined || gaps.length !== 2) return undefined;

@@ -7,7 +7,8 @@ import type { ReactiveController, ReactiveControllerHost } from 'lit';
 import type { Stage } from './stage.ts';
 
 interface Entry {
-  /** Which of the plays; none: the one that the address names. */
+  /** Tells these entries from those of another experiment, or of the page before a reload. */
+  readonly series?: number;
   readonly play?: number;
 }
 
@@ -15,7 +16,7 @@ export class OpenedPlays implements ReactiveController {
   readonly #show: (stage: Stage, isBack: boolean) => void;
   #stages: readonly Stage[] = [];
   #at = 0;
-  #address = '';
+  #series = 0;
 
   constructor(host: ReactiveControllerHost, show: (stage: Stage, isBack: boolean) => void) {
     this.#show = show;
@@ -32,13 +33,19 @@ export class OpenedPlays implements ReactiveController {
   begin(stage: Stage): void {
     this.#stages = [stage];
     this.#at = 0;
-    this.#address = location.href;
+    this.#series = Math.random();
+    const entry: Entry = { series: this.#series, play: 0 };
+    history.replaceState(entry, '');
   }
   open(stage: Stage): void {
     this.#stages = [...this.#stages.slice(0, this.#at + 1), stage];
     this.#at++;
-    const entry: Entry = { play: this.#at };
+    const entry: Entry = { series: this.#series, play: this.#at };
     history.pushState(entry, '');
+  }
+  /** Whether the current entry of the history is one of these, so that its address need not be read. */
+  get isCurrent(): boolean {
+    return (history.state as Entry | null)?.series === this.#series;
   }
   get leadBack(): boolean {
     return this.#at > 0;
@@ -48,7 +55,7 @@ export class OpenedPlays implements ReactiveController {
     const to = (state as Entry | null)?.play ?? 0;
     const stage = this.#stages[to];
     // Another address brings a stage of its own.
-    if (location.href !== this.#address || stage === undefined || to === this.#at) return;
+    if (!this.isCurrent || stage === undefined || to === this.#at) return;
     const isBack = to < this.#at;
     this.#at = to;
     this.#show(stage, isBack);

@@ -41,7 +41,7 @@ test('time waits for what comes of a step', async () => {
   played[0]?.answer({});
   await vi.waitFor(() => expect(stage.isWaiting).toBe(false));
   stage.tick(1000);
-  expect(stage.ms).toBe(9100);
+  expect(stage.ms).toBe(9300);
 });
 
 test('letters typed one after the other are one step, also where one is taken back', () => {
@@ -60,10 +60,10 @@ test('letters typed one after the other are one step, also where one is taken ba
   stage.pause();
 });
 
-test('going on otherwise drops what was planned, and keeps what came of it to compare with', async () => {
+test('branching drops what was planned, and keeps what came of it to compare with', async () => {
   const { stage, played } = staged(9500);
   const before = stage.timeline;
-  stage.goOtherwise();
+  stage.branch();
   expect(stage.experiment.steps.map(({ atMs }) => atMs)).toEqual([8000, 9200]);
   played[0]?.answer({ bookings: [] });
   await vi.waitFor(() => expect(stage.isWaiting).toBe(false));

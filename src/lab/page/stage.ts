@@ -6,19 +6,20 @@
 import type { Action, Experiment, Rules, Step } from '../../experiment/experiment.ts';
 import type { MessageKind, Recording } from '../../experiment/recording.ts';
 import { Timeline, type Happening, type PreviousRun } from '../../loom/timeline.ts';
+import { isSame } from '../story.ts';
 import { errorMessage } from '../../base/errors.ts';
 
 /** Virtual milliseconds in a real one, with how it is said. */
 export const paces = [
-  { rate: 1 / 60, words: 'A second takes a minute' },
-  { rate: 1 / 10, words: 'A second takes ten' },
-  { rate: 1 / 3, words: 'A second takes three' },
-  { rate: 1, words: 'As fast as life' },
-  { rate: 4, words: 'Four times as fast' },
+  { rate: 0.02, words: '0.02×' },
+  { rate: 0.1, words: '0.1×' },
+  { rate: 0.3, words: '0.3×' },
+  { rate: 1, words: '1×' },
+  { rate: 4, words: '4×' },
 ] as const;
 
-/** Talk about members is half of what is sent, and seldom the story. */
-const firstKinds: ReadonlySet<MessageKind> = new Set(['vote', 'log', 'text', 'heartbeat']);
+/** Heartbeats and membership are most of what is sent, and seldom the story. */
+const firstKinds: ReadonlySet<MessageKind> = new Set(['vote', 'log', 'text']);
 /** A visitor may add time, up to this. */
 const longestMs = 60_000;
 const moreMs = 10_000;
@@ -35,7 +36,7 @@ export class Stage {
   /** How far one has seen: what lies ahead of that is not told. */
   seenMs: number;
   isPlaying = false;
-  rate: number = paces[1].rate;
+  rate: number = paces[2].rate;
   kinds = firstKinds;
   /** What led to it, and what it led to, stays lit. */
   chosen: Happening | undefined;
@@ -47,6 +48,8 @@ export class Stage {
   isWaiting = false;
   readonly #play: Play;
   readonly #changed: () => void;
+  /** The experiment before each of the visitor's changes, the latest last. */
+  readonly #undone: Experiment[] = [];
   #asked = 0;
   #writing: ReturnType<typeof setTimeout> | undefined;
 
@@ -125,6 +128,7 @@ export class Stage {
     const joined = last === undefined ? undefined : joinedWriting(last, { ...action, atMs });
     if (joined === undefined) steps.splice(before + 1, 0, { ...action, atMs });
     else steps[before] = joined;
+    if (joined === undefined) this.#undone.push(this.experiment);
     if (action.type === 'write') this.#hold();
     else this.isPlaying = true;
     // Who does something at the end wants to see what comes of it.
@@ -138,7 +142,8 @@ export class Stage {
     this.#writing = setTimeout(() => this.play(), writtenAfterMs);
   }
   /** Drops what was planned after this moment; what came of it stays to compare with. */
-  goOtherwise(): void {
+  branch(): void {
+    this.#undone.push(this.experiment);
     const atMs = this.#wholeMs();
     this.other = { fromMs: atMs, timeline: this.timeline };
     this.isPlaying = false;
@@ -147,19 +152,35 @@ export class Stage {
   /**
    * The same, decided by other rules from the beginning; what came of these stays to compare with.
    */
-  playBy(rules: Rules, experiment = this.experiment): void {
+  playBy(rules: Rules): void {
+    this.#undone.push(this.experiment);
     this.other = { fromMs: this.timeline.recording.beginsMs, timeline: this.timeline };
-    this.#change({ ...experiment, rules });
+    this.#change({ ...this.experiment, rules });
+  }
+  remove(step: Step): void {
+    this.#undone.push(this.experiment);
+    this.#change({ ...this.experiment, steps: this.experiment.steps.filter(other => other !== step) });
+  }
+  get canUndo(): boolean {
+    return this.#undone.length > 0;
+  }
+  undo(): void {
+    const before = this.#undone.pop();
+    this.pause();
+    this.other = undefined;
+    if (before !== undefined) this.#change(before);
   }
   /** Begins with `experiment` again, at this moment: what was done before is no part of it. */
   beginAgain(experiment: Experiment, ms: number): void {
     this.pause();
-    if (JSON.stringify(experiment) !== JSON.stringify(this.experiment)) {
-      this.ms = this.#within(ms);
-      this.other = undefined;
+    this.#undone.length = 0;
+    this.other = this.chosen = this.reached = undefined;
+    if (isSame(experiment, this.experiment)) this.goTo(ms);
+    else {
+      // It may lie beyond the end of the recording that is about to be replaced.
+      this.ms = ms;
       this.#change(experiment);
     }
-    this.goTo(ms);
   }
   get canGoOnLonger(): boolean {
     return this.experiment.forMs < longestMs;
@@ -194,9 +215,13 @@ export class Stage {
   }
   #settle(failure: string | undefined): void {
     this.isWaiting = false;
+    this.ms = this.#within(this.ms);
     this.failure = failure;
     // What cannot be played is no experiment: what is shown is the last that could.
-    if (failure !== undefined) this.experiment = this.timeline.recording.experiment;
+    if (failure !== undefined) {
+      this.experiment = this.timeline.recording.experiment;
+      this.#undone.pop();
+    }
     this.#changed();
   }
 }

@@ -1,10 +1,10 @@
 /**
- * Shows what the address asks for: a tale, with the recording that the build made, or a link's
+ * Shows what the address asks for: a story, with the recording that the build made, or a link's
  * experiment.
  */
 import { bugOf } from '../hunt/bugs.ts';
 import { ground } from '../hunt/ground.ts';
-import { tales } from '../experiments/tales.ts';
+import type { Entry, Story } from '../story.ts';
 import { linkTo, notPlayed, openLink, type OpenedLink } from '../../experiment/link.ts';
 import type { Recording } from '../../experiment/recording.ts';
 import { addressIn } from './address.ts';
@@ -27,60 +27,76 @@ function refusalOf(link: Exclude<OpenedLink, { type: 'moment' }>): string {
     case 'newer':
       return 'This link was made by a newer version of the Lab. Reload the page to get it. Here is the first experiment.';
     case 'refused':
-      return `This link cannot be played. ${link.reason}`;
+      return `This link cannot be run. ${link.reason}`;
   }
 }
 
-/**
- * `places`: where the recordings lie, by the ids of their tales. `picture`: the one that the
- * address asks for, on its way.
- */
+/** `picture`: the recording that the address asks for, on its way. */
 export async function start(
   root: HTMLElement,
-  places: Readonly<Record<string, string>>,
+  catalogue: readonly Entry[],
   picture: Promise<Response> | undefined,
 ): Promise<void> {
   const worlds = new Worlds();
   const page = document.createElement('lab-page');
-  page.tales = tales;
+  page.listings = catalogue;
   page.play = experiment => worlds.play(experiment);
   page.stand = worlds.stand;
   page.startHunt = startHunt;
   page.linkOf = moment => new URL(`#${linkTo(moment)}`, location.href).href;
+  page.locate = place => {
+    // Another address may be loading.
+    if (!page.isConnected || !page.plays.isCurrent) return;
+    const wall = page.isOnWall ? '/wall' : '';
+    const fragment =
+      'scene' in place
+        ? `${wall}/${place.story.id}${place.scene === 0 ? '' : `/${String(place.scene + 1)}`}`
+        : `${wall && '/wall/link/'}${linkTo(place)}`;
+    if (location.hash !== `#${fragment}`) history.replaceState(history.state, '', `#${fragment}`);
+  };
   root.append(page);
 
-  const showTale = async (id: string | undefined, asked?: Promise<Response>): Promise<void> => {
-    const tale = tales.find(one => one.id === id) ?? tales[0];
-    if (tale === undefined) throw new Error('no tale ships');
-    if (id !== undefined && tale.id !== id)
+  /** Counts navigations: what an earlier one was still loading is dropped. */
+  let visit = 0;
+  const showStory = async (
+    id: string | undefined,
+    scene: number,
+    asked?: Promise<Response>,
+  ): Promise<Story> => {
+    const mine = visit;
+    const entry = catalogue.find(one => one.id === id) ?? catalogue[0];
+    if (entry === undefined) throw new Error('no experiment ships');
+    if (id !== undefined && entry.id !== id)
       page.notice = 'There is no experiment of this name. Here is the first.';
-    page.tale = tale;
-    // Without its recording it is played here.
-    const recording = await (asked ?? fetch(places[tale.id] ?? ''))
-      .then(recordingIn)
-      .catch(() => worlds.play(tale.experiment));
-    if (page.tale === tale) page.show(recording, tale.opensAtMs);
+    const fetched = (asked ?? fetch(entry.recording)).then(recordingIn).catch(() => undefined);
+    const story = await entry.load();
+    // Without its recording it is run here.
+    const recording = (await fetched) ?? (await worlds.play(story.experiment));
+    if (mine === visit) page.show(recording, story.setup[0]?.atMs ?? 0, story, scene);
+    return story;
   };
-  const showLink = async (fragment: string): Promise<void> => {
+  const showLink = async (fragment: string): Promise<Story | undefined> => {
+    const mine = visit;
     const opened = openLink(fragment);
     if (opened.type !== 'moment') {
       page.notice = refusalOf(opened);
-      await showTale(undefined);
-      return;
+      return showStory(undefined, 0);
     }
-    page.tale = tales.find(({ id }) => id === opened.experiment.tale);
-    if (page.tale === undefined) page.bug = bugOf(opened.experiment.rules.plant);
-    const recording = await worlds.play(opened.experiment);
+    const entry = catalogue.find(({ id }) => id === opened.experiment.story);
+    if (entry === undefined) page.bug = bugOf(opened.experiment.rules.plant);
+    const [story, recording] = await Promise.all([entry?.load(), worlds.play(opened.experiment)]);
+    if (mine !== visit) return story;
     if (opened.hash === notPlayed)
       page.notice =
         'This is your space’s last minute, played again: the same links at the same times, and other words. Devices that weren’t linked with you are linked with everyone here.';
     else if (recording.hash !== opened.hash)
-      page.notice = 'This version of the Lab plays the experiment otherwise than the one that made the link.';
-    page.show(recording, opened.atMs);
+      page.notice =
+        'This link was made by another version of the Lab. Its steps and its moment are kept, but the replay differs.';
+    page.show(recording, opened.atMs, story);
+    return story;
   };
   const showBugs = async (name: string | undefined): Promise<void> => {
     const bug = bugOf(name);
-    page.tale = undefined;
     page.bug = bug ?? 'all';
     if (name !== undefined && bug === undefined)
       page.notice = 'There is no bug of this name. Here are those that can be planted.';
@@ -91,30 +107,37 @@ export async function start(
   const showLesson = async (): Promise<void> => {
     await import('./lab-teach.ts');
     const lesson = document.createElement('lab-teach');
-    lesson.tales = tales;
+    lesson.stories = await Promise.all(catalogue.map(entry => entry.load()));
     root.replaceChildren(lesson);
   };
   const show = async (asked?: Promise<Response>): Promise<void> => {
+    visit++;
     page.notice = '';
     page.bug = undefined;
     const address = addressIn(location.hash);
-    page.isOnWall = address.type === 'tale' && address.isOnWall;
+    page.isOnWall = 'isOnWall' in address && address.isOnWall;
     if (address.type === 'lesson') {
       await showLesson();
       document.title = 'A lesson · Peerloom Lab';
       return;
     }
     if (!page.isConnected) root.replaceChildren(page);
-    if (address.type === 'tale') await showTale(address.id, asked);
-    else if (address.type === 'bugs') await showBugs(address.name);
-    else await showLink(address.fragment);
-    document.title = page.tale === undefined ? 'Peerloom Lab' : `${page.tale.title} · Peerloom Lab`;
+    if (address.type === 'bugs') await showBugs(address.name);
+    const story =
+      address.type === 'story'
+        ? await showStory(address.id, address.scene, asked)
+        : address.type === 'link'
+          ? await showLink(address.fragment)
+          : undefined;
+    document.title = story === undefined ? 'Peerloom Lab' : `${story.title} · Peerloom Lab`;
   };
   const failed = (error: unknown): void => {
     console.error(error);
     page.notice = `This could not be shown: ${errorMessage(error)}.`;
   };
-  addEventListener('hashchange', () => void show().catch(failed));
+  addEventListener('hashchange', () => {
+    if (!page.isConnected || !page.plays.isCurrent) void show().catch(failed);
+  });
   await show(picture).catch(failed);
   keepOffline();
 }

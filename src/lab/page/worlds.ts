@@ -12,14 +12,15 @@ interface Waiting {
   readonly reject: (error: Error) => void;
 }
 
-/** Whole replicas, a group alone, or the code with a bug planted in it. */
-const nameOf = ({ plant, group }: Rules): string => {
+/** Whole replicas, a consensus engine, a protocol, or the code with a bug planted in it. */
+const nameOf = ({ plant, group, protocol }: Rules): string => {
+  if (protocol !== undefined) return `protocol-${protocol.name}`;
   if (plant !== undefined) return `bug-${plant}`;
   return group === undefined ? 'worker' : 'group-worker';
 };
 function urlOf(rules: Rules): string {
   const url = workers[nameOf(rules)];
-  if (url === undefined) throw new Error('this version of the Lab has no such bug');
+  if (url === undefined) throw new Error('this version of the Lab has no such bug or protocol');
   return url;
 }
 /** Another one than those that play: who asks for it also ends it. */

@@ -19,9 +19,9 @@ export class Bookings {
       booking.untilMs = nowMs;
       shown.delete(wish);
     }
-    for (const [wish, { place, state, words }] of told) {
+    for (const [wish, now] of told) {
       if (shown.has(wish)) continue;
-      const booking: Open = { device, place, state, words, fromMs: nowMs, untilMs: Infinity };
+      const booking: Open = { device, ...now, fromMs: nowMs, untilMs: Infinity };
       shown.set(wish, booking);
       this.all.push(booking);
     }

@@ -46,7 +46,7 @@ const traits = {
   isMobile: false,
 };
 
-export type Told = Pick<Booking, 'place' | 'state' | 'words'>;
+export type Told = Pick<Booking, 'place' | 'state' | 'words' | 'label' | 'token'>;
 
 interface Beginning {
   readonly hasFixedVoters: boolean;
@@ -268,7 +268,17 @@ export class DeviceApp {
       }),
     );
   }
-  #whoHas({ resource, place, name }: Wish): string | undefined {
+  /** By place, who has it according to the entries that this device has applied. */
+  owners(): Readonly<Record<string, string>> {
+    const bookables = readBookables(this.process.replica.document(sheetId), sheetId);
+    return Object.fromEntries(
+      bookables.flatMap(({ resource, title }) => {
+        const owner = this.#whoHas({ resource, place: 1, name: '' });
+        return owner === undefined ? [] : [[title, owner]];
+      }),
+    );
+  }
+  #whoHas({ resource, place, name }: Pick<Wish, 'resource' | 'place' | 'name'>): string | undefined {
     const { replica } = this.process;
     const owner = replica.group?.machine?.owners(resource).get(place);
     if (owner === undefined || owner === name) return undefined;

@@ -41,10 +41,10 @@ export class Faults {
     this.#begin(key, `${this.#nameOf(from)} → ${this.#nameOf(to)} ${linkWords[state]}`, [from, to]);
   }
   page(device: DeviceIndex, isKilled: boolean): void {
-    this.#of(`page ${device}`, device, isKilled ? 'page is killed' : undefined);
+    this.#of(`page ${device}`, device, isKilled ? 'process has crashed' : undefined);
   }
   frozen(device: DeviceIndex, isFrozen: boolean): void {
-    this.#of(`frozen ${device}`, device, isFrozen ? 'page is frozen' : undefined);
+    this.#of(`frozen ${device}`, device, isFrozen ? 'process is paused' : undefined);
   }
   disk(device: DeviceIndex, isFull: boolean): void {
     this.#of(`disk ${device}`, device, isFull ? 'disk is full' : undefined);
@@ -58,7 +58,7 @@ export class Faults {
     this.#begin('network', words, []);
   }
   lies(device: DeviceIndex): void {
-    this.#begin(lieOf(device), `${this.#nameOf(device)} lies: two devices with one name`, [device]);
+    this.#begin(lieOf(device), `${this.#nameOf(device)} is Byzantine: it runs twice`, [device]);
   }
   isLying(device: DeviceIndex): boolean {
     return this.#open.has(lieOf(device));

@@ -16,7 +16,7 @@ const key = 'page';
 const writesForMs = 200;
 
 /** What its user is told of the lock. */
-type Told = Pick<Booking, 'place' | 'state' | 'words'>;
+type Told = Pick<Booking, 'place' | 'state' | 'words' | 'token'>;
 
 export interface Guard {
   readonly leaseMs: number;
@@ -48,8 +48,8 @@ export class GuardedPage {
   get told(): Told | undefined {
     return this.#told;
   }
-  #tell(place: string, state: Booking['state'], words: string): void {
-    this.#told = { place, state, words };
+  #tell(place: string, state: Booking['state'], words: string, token?: number): void {
+    this.#told = { place, state, words, ...(token === undefined ? {} : { token }) };
     this.#host.changed();
   }
   #over(): void {
@@ -67,11 +67,11 @@ export class GuardedPage {
     this.#tell(place, 'wished', 'Asking the group…');
     this.#client.lock(place, leaseMs, answer => {
       if (!answer.ok) this.#tell(place, 'refused', 'No answer. Ask again.');
-      else if (answer.value.type !== 'acquired') this.#tell(place, 'refused', 'Another has it now');
+      else if (answer.value.type !== 'acquired') this.#tell(place, 'refused', 'Held by another');
       else {
         const { lock } = answer.value;
         this.#lock = lock;
-        this.#tell(place, 'held', `Yours for ${String(leaseMs / 1000)} s, with number ${String(lock.token)}`);
+        this.#tell(place, 'held', `Held, token ${String(lock.token)}`, lock.token);
         this.#host.after(leaseMs, () => {
           if (this.#lock === lock && !lock.holds) this.#over();
         });
@@ -89,7 +89,7 @@ export class GuardedPage {
     if (lock?.holds !== true) return false;
     const written = (answer: Answer<Written>): void => {
       if (answer.ok && !answer.value.succeeded)
-        this.#host.refused(`is refused: number ${String(lock.token)} is not the latest`);
+        this.#host.refused(`is refused: token ${String(lock.token)} is stale`);
     };
     this.#host.after(writesForMs, () => {
       if (this.#guard.hasTokens) lock.put(key, utf8(text), written);

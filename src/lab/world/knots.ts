@@ -38,10 +38,10 @@ export class Knots implements SyncChecker {
   }
 
   opened({ node }: ReplicaProcess): void {
-    this.note(node.index, 'opens', node.session > 1 ? 'opens again' : 'opens');
+    this.note(node.index, 'opens', node.session > 1 ? 'restarts' : 'starts');
   }
   stopped({ node }: ReplicaProcess, ending: Ending): void {
-    this.note(node.index, 'stops', ending === 'close' ? 'closes' : 'is gone, without a word');
+    this.note(node.index, 'stops', ending === 'close' ? 'closes' : 'crashes');
     this.#led.delete(node.index);
     this.#doubts.delete(node.index);
   }
@@ -70,14 +70,14 @@ export class Knots implements SyncChecker {
   shown({ node }: ReplicaProcess, documentId: DocumentId, _: unknown, author: ReplicaId): void {
     const about = this.#cast.ofReplica(author);
     if (documentId !== this.#world.documents[0] || about === undefined) return;
-    this.note(node.index, 'merges', `takes in what ${this.#cast.nameOf(about)} wrote`, about);
+    this.note(node.index, 'merges', `merges ${this.#cast.nameOf(about)}’s edit`, about);
   }
 
   #refuses(device: DeviceIndex, { reason, from }: Extract<TraceEvent, { type: 'refused' }>): void {
     const key = `${device} ${reason}`;
     if (from === undefined || this.#cast.ofReplica(from) !== undefined || this.#refused.has(key)) return;
     this.#refused.add(key);
-    this.note(device, 'refusal', `refuses a stranger’s words: ${reason}`);
+    this.note(device, 'refusal', `refuses a stranger’s message: ${reason}`);
   }
 
   traced({ node }: ReplicaProcess, event: TraceEvent): void {
@@ -90,11 +90,11 @@ export class Knots implements SyncChecker {
     const name = this.#cast.nameOf(about);
     if (event.state === 'suspect') {
       doubts.add(about);
-      this.note(node.index, 'suspects', `suspects that ${name} is gone`, about);
+      this.note(node.index, 'suspects', `suspects ${name}`, about);
     } else if (event.state === 'dead') {
       doubts.add(about);
-      this.note(node.index, 'suspects', `takes ${name} for gone`, about);
+      this.note(node.index, 'suspects', `declares ${name} dead`, about);
     } else if (event.state === 'alive' && doubts.delete(about))
-      this.note(node.index, 'trusts', `knows that ${name} is there`, about);
+      this.note(node.index, 'trusts', `hears ${name} again`, about);
   }
 }

@@ -2,6 +2,8 @@
  * What each device knows, whenever that is something else, and four times a second for how sure it
  * is of the others.
  */
+import { toHex } from '../../base/bytes.ts';
+import { bucketKeysMax, type Subtree } from '../../sync/merkle-nodes.ts';
 import type { TraceEvent } from '../../base/trace.ts';
 import type { ReplicaProcess } from '../../sim/sync/replica-process.ts';
 import type { SyncChecker } from '../../sim/checker.ts';
@@ -33,6 +35,19 @@ interface Read {
   };
 }
 
+/** What is recorded only where an experiment shows it. */
+export interface Extras {
+  readonly hasRegister: boolean;
+  readonly hasTrees: boolean;
+}
+
+const shortHash = (tree: Subtree | undefined): string =>
+  tree === undefined ? '' : toHex(tree.hash().subarray(0, 2));
+const merkleOf = (tree: Subtree): NonNullable<Knowledge['merkle']> => ({
+  root: shortHash(tree),
+  children: tree.count > bucketKeysMax ? tree.children().map(shortHash) : [],
+});
+
 export class KnowledgeLog implements SyncChecker {
   readonly invariant = 'what devices know in an experiment';
   readonly all: Knowledge[] = [];
@@ -40,18 +55,20 @@ export class KnowledgeLog implements SyncChecker {
   readonly #cast: Cast;
   readonly #appOf: (device: DeviceIndex) => DeviceApp | undefined;
   readonly #hasRegister: boolean;
+  readonly #hasTrees: boolean;
   readonly #read: readonly Read[];
   readonly #shown = new WeakMap<LogEntry, Entry>();
 
   constructor(
     world: World,
     cast: Cast,
-    hasRegister: boolean,
+    { hasRegister, hasTrees }: Extras,
     appOf: (device: DeviceIndex) => DeviceApp | undefined,
   ) {
     this.#world = world;
     this.#cast = cast;
     this.#hasRegister = hasRegister;
+    this.#hasTrees = hasTrees;
     this.#appOf = appOf;
     this.#read = cast.names.map(() => ({
       isOutdated: true,
@@ -126,6 +143,8 @@ export class KnowledgeLog implements SyncChecker {
       // What the group keeps may change with any of its news.
       text: last === undefined || read.isTextOutdated || app.isGuarded ? app.text : last.text,
       lastWritten: this.#hasRegister ? app.lastWritten : undefined,
+      owners: app.owners(),
+      ...(this.#hasTrees ? { merkle: merkleOf(app.process.replica.durableTree) } : {}),
     };
   }
   #ofOthers(process: ReplicaProcess, read: Read): Pick<Knowledge, 'phi' | 'clock' | 'status'> {
@@ -183,7 +202,12 @@ export class KnowledgeLog implements SyncChecker {
     const { firstIndex, lastIndex, term, votedFor, leaderId, commitIndex, isVoter } = status;
     const entries = this.#entriesOf(member.logEntries(firstIndex, lastIndex + 1), firstIndex, read);
     return {
-      role: view.role === 'none' || isVoter ? view.role : 'learner',
+      role:
+        status.role === 'pre-candidate'
+          ? status.role
+          : view.role === 'none' || isVoter
+            ? view.role
+            : 'learner',
       leader: devices.get(leaderId),
       term,
       votedFor: devices.get(votedFor),

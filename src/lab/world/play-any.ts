@@ -2,7 +2,14 @@
 import type { Experiment } from '../../experiment/experiment.ts';
 import type { Recording } from '../../experiment/recording.ts';
 import { playGroup } from './engines/play.ts';
+import { playProtocol } from './play-protocol.ts';
 import { play } from './play.ts';
+import { protocols } from './protocols.ts';
 
-export const playAny = (experiment: Experiment): Recording =>
-  experiment.rules.group === undefined ? play(experiment) : playGroup(experiment);
+export function playAny(experiment: Experiment): Recording {
+  const { group, protocol } = experiment.rules;
+  if (protocol === undefined) return group === undefined ? play(experiment) : playGroup(experiment);
+  const found = protocols[protocol.name];
+  if (found === undefined) throw new Error(`there is no protocol "${protocol.name}"`);
+  return playProtocol(experiment, found);
+}

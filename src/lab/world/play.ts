@@ -18,7 +18,7 @@ import { Cast } from './cast.ts';
 import { DeviceApp } from './device-app.ts';
 import { FixedTimeout } from './fixed-timeout.ts';
 import { found } from './founding.ts';
-import { KnowledgeLog } from './knowledge.ts';
+import { KnowledgeLog, type Extras } from './knowledge.ts';
 import { Knots } from './knots.ts';
 import { Messages } from './messages.ts';
 import { Steps } from './steps.ts';
@@ -50,13 +50,13 @@ const planOf = ({ seed, devices, forMs }: Experiment, { strangers = [], faults =
 const watchersOf = (
   world: World,
   cast: Cast,
-  hasRegister: boolean,
+  extras: Extras,
   appOf: (device: DeviceIndex) => DeviceApp | undefined,
 ) => {
   const knots = new Knots(world, cast);
   return {
     knots,
-    knowledge: new KnowledgeLog(world, cast, hasRegister, appOf),
+    knowledge: new KnowledgeLog(world, cast, extras, appOf),
     messages: new Messages(world, cast, (from, said) => knots.said(from, said)),
     writings: new Writings(world, cast),
     wires: new Wires(world, cast),
@@ -94,7 +94,12 @@ export class Playing {
     this.#world = new World(
       planOf(experiment, this.#truth),
       of => {
-        watchers = watchersOf(of, this.#cast, hasRegister, appOf);
+        watchers = watchersOf(
+          of,
+          this.#cast,
+          { hasRegister, hasTrees: restoredIn(this.#due).length > 0 },
+          appOf,
+        );
         const { knots, messages, wires, knowledge, writings, pages } = watchers;
         return [this.#cast, this.#appsOf(of, watchers), knots, messages, wires, knowledge, writings, pages];
       },

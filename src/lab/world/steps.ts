@@ -96,7 +96,7 @@ export class Steps {
         return;
       case 'freeze':
         node.freezes = 1;
-        this.#stage.acted(device, 'freezes', 'freezes');
+        this.#stage.acted(device, 'freezes', 'is paused');
         this.#faults.frozen(device, true);
         return;
       case 'thaw':
@@ -120,6 +120,9 @@ export class Steps {
       case 'disk':
         node.device.disk.failure = action.full ? 'full' : undefined;
         this.#faults.disk(device, action.full);
+        return;
+      case 'ask':
+        // Only protocols take these.
         return;
       case 'write':
       case 'book':
@@ -176,14 +179,14 @@ export class Steps {
     if (action.type === 'write') {
       const { at, remove, insert } = action;
       if (!app.write(at, remove, insert)) {
-        this.#stage.acted(device, 'refusal', 'does not write: another may');
+        this.#stage.acted(device, 'refusal', 'cannot write without the lock');
         return;
       }
       if (hasRegister) app.overwrite(at, remove, insert);
       this.#stage.acted(
         device,
         'writes',
-        insert === '' ? `takes away ${remove} characters` : `writes “${insert.trim()}”`,
+        insert === '' ? `deletes ${remove} characters` : `writes “${insert.trim()}”`,
       );
     } else if (action.type === 'book') app.book(action.place);
     else app.cancel(action.place);

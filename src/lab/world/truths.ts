@@ -1,6 +1,6 @@
 /**
- * What each of the eight who believed something of networks had to learn: the network as it is, in
- * the simulator's own terms. Numbers are those of real ones.
+ * The network that disproves each of the eight fallacies, in the simulator's terms. No fault begins
+ * before a leader is elected, so that all runs have the same leader and their figures compare.
  */
 import type { Fault, Shape, StrangerKind } from '../../sim/sync/plan.ts';
 import type { Belief, DeviceIndex, Step } from '../../experiment/experiment.ts';
@@ -47,9 +47,9 @@ export const truths: Readonly<Record<Belief, Truth>> = {
     strangers: ['forger', 'replayer'],
   },
   'topology-does-not-change': {
-    words: 'Each device goes to another network every 30 s',
-    faults: [eli, ana, bo, cleo, dov].map((node, n) => ({
-      atMs: 500 + 6000 * n,
+    words: 'One device after the other changes networks',
+    faults: [ana, bo, cleo, dov, eli].map((node, n) => ({
+      atMs: 5800 + 2000 * n,
       forMs: 700,
       draw: n,
       harm: { type: 'offline', node },
@@ -64,8 +64,8 @@ export const truths: Readonly<Record<Belief, Truth>> = {
   },
   'transport-cost-is-zero': { words: 'Every byte is paid for' },
   'the-network-is-homogeneous': {
-    words: 'Dov has an old phone on a slow road',
-    faults: [{ atMs: 0, forMs: forGoodMs, draw: 1, harm: { type: 'throttle', node: dov, everyMs: 1000 } }],
+    words: 'Dov has an old phone on a slow link',
+    faults: [{ atMs: 4500, forMs: forGoodMs, draw: 1, harm: { type: 'throttle', node: dov, everyMs: 1000 } }],
     steps: [ana, bo, cleo, eli].map(to => ({
       atMs: 4500,
       type: 'link',

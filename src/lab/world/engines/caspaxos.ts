@@ -4,7 +4,7 @@
  */
 import { assertNever } from '../../../base/assert.ts';
 import { utf8 } from '../../../base/bytes.ts';
-import type { Ballot } from '../../../consensus/caspaxos/ballot.ts';
+import { compareBallots, type Ballot } from '../../../consensus/caspaxos/ballot.ts';
 import type { RegisterOutcome } from '../../../consensus/caspaxos/asking.ts';
 import { decodeMessage, type RegisterMessage } from '../../../consensus/caspaxos/messages.ts';
 import { decodeRegister } from '../../../consensus/caspaxos/register-state.ts';
@@ -170,7 +170,18 @@ class RegisterMember implements Member {
       voters: this.#voters,
       mark: undefined,
       own: {
-        is: this.#asked.size > 0 ? 'asks the others' : 'waits to be asked',
+        is:
+          this.#asked.size > 0
+            ? 'proposer and acceptor'
+            : this.#requests > 0
+              ? 'learner and acceptor'
+              : 'acceptor',
+        registers: registers.map(([place, { promised, accepted, value }]) => ({
+          place,
+          promised: ballotWords(compareBallots(accepted, promised) > 0 ? accepted : promised, this.#nameOf),
+          accepted: ballotWords(accepted, this.#nameOf),
+          value: ownerIn(value),
+        })),
         log: '',
         lines,
       },
@@ -184,7 +195,7 @@ function wordsOf({ key, body }: RegisterMessage, nameOf: NameOf): Said {
     case 'prepare':
       return {
         kind: 'vote',
-        words: `promise ${ballot} for ${key}`,
+        words: `prepare ${ballot}`,
         stands: {
           kind: 'asks-for-votes',
           words: `prepares ballot ${ballot} for ${key}`,
@@ -193,18 +204,18 @@ function wordsOf({ key, body }: RegisterMessage, nameOf: NameOf): Said {
       };
     case 'promise': {
       const before = body.value === undefined ? 'nothing' : ownerIn(body.value) || 'free';
-      return { kind: 'vote', words: `promised ${ballot}, accepted before: ${before}` };
+      return { kind: 'vote', words: `promise ${ballot}${before === 'nothing' ? '' : `, has ${before}`}` };
     }
     case 'accept': {
       const owner = ownerIn(body.value);
       return {
         kind: 'log',
-        words: `accept ${ballot}: ${key} ${owner === free ? 'is free' : `for ${owner}`}`,
+        words: `accept ${ballot}: ${owner === free ? 'free' : owner}`,
       };
     }
     case 'accepted':
       return { kind: 'log', words: `accepted ${ballot}` };
     case 'refused':
-      return { kind: 'vote', words: `refused: ${ballotWords(body.conflict, nameOf)} is known` };
+      return { kind: 'vote', words: `nack, seen ${ballotWords(body.conflict, nameOf)}` };
   }
 }

@@ -15,7 +15,7 @@ const latencyMs = [20, 60] as const;
 const diskMs = [3, 7] as const;
 const signMs = [1, 3] as const;
 /** A store that was lost makes another member: its numbers are so far apart. */
-const membersOfDevice = 1000;
+export const membersOfDevice = 1000;
 /** Below it chance draws a time, above it a name that must be nobody else's. */
 const timesBelow = 2 ** 20;
 
@@ -46,7 +46,7 @@ export interface GroupDevice {
   lostStores: number;
   isFrozen: boolean;
   isDiskFull: boolean;
-  /** How far the wall clock is off. Members go by another. */
+  /** How far its wall clock is off. */
   clockOffMs: number;
   /** What has come since it was frozen, and what waits for room on its disk. */
   readonly waiting: (() => void)[];
@@ -171,6 +171,7 @@ export class Group implements Schedule {
     this.hash.word(device.index);
     this.hash.time(this.nowMs);
     this.#watch.after(device);
+    this.#engine.changed?.();
     const { nextMs } = member;
     if (nextMs === device.dueMs || device.member !== member) return;
     device.dueMs = nextMs;
@@ -193,9 +194,12 @@ export class Group implements Schedule {
       get nowMs() {
         return now();
       },
-      send: (to, bytes) => {
+      get wallMs() {
+        return now() + device.clockOffMs;
+      },
+      send: (to, bytes, delayMs = 0) => {
         for (const other of this.devices)
-          if (other.id === to && other !== device) this.#send(device, other, bytes);
+          if (other.id === to && other !== device) this.#send(device, other, bytes, delayMs);
       },
       write: (change, done) => {
         const write = (): void => {
@@ -213,13 +217,18 @@ export class Group implements Schedule {
           this.input(device, run);
         });
       },
+      after: (ms, run) => {
+        this.later(device, ms, () => {
+          this.input(device, run);
+        });
+      },
       note: mark => {
         this.#watch.marked(device.index, mark);
       },
     };
   }
 
-  #send(from: GroupDevice, to: GroupDevice, bytes: Uint8Array): void {
+  #send(from: GroupDevice, to: GroupDevice, bytes: Uint8Array, extraMs: number): void {
     const { cut, loss, delayMs, jitterMs } = this.network.condition(from.index, to.index);
     const isLost = cut || (loss > 0 && this.#weather.fraction() < loss);
     this.hash.bytes(bytes);
@@ -227,7 +236,8 @@ export class Group implements Schedule {
     if (isLost) return;
     const way = this.network.way(from.index, to.index);
     const key = `${from.index} ${to.index}`;
-    const takesMs = way.latencyMs + delayMs + (jitterMs > 0 ? this.#weather.fraction() * jitterMs : 0);
+    const takesMs =
+      way.latencyMs + extraMs + delayMs + (jitterMs > 0 ? this.#weather.fraction() * jitterMs : 0);
     const atMs = Math.max(this.nowMs + takesMs, this.#arrivesMs.get(key) ?? 0);
     this.#arrivesMs.set(key, atMs);
     const arrive = (): void => {

@@ -13,7 +13,7 @@ export function ledBy(leader: MemberId, id: MemberId, era: string, nameOf: NameO
       isReady: false,
       leader,
       role: 'none',
-      is: `hears nobody lead, ${era}`,
+      is: `no leader, ${era}`,
       mark: undefined,
     };
   if (leader === id)
@@ -21,7 +21,7 @@ export function ledBy(leader: MemberId, id: MemberId, era: string, nameOf: NameO
       isReady: true,
       leader,
       role: 'leader',
-      is: `leads, ${era}`,
+      is: `leader, ${era}`,
       mark: { kind: 'leads', words: `leads, ${era}` },
     };
   return {

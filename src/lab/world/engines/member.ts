@@ -31,7 +31,7 @@ export type Mark = Pick<Knot, 'kind' | 'words' | 'label'> & { readonly whom?: Me
 /** What a member knows. Members are named by their numbers here. */
 export interface MemberState extends Pick<
   Knowledge,
-  'role' | 'term' | 'firstIndex' | 'entries' | 'committed'
+  'role' | 'term' | 'firstIndex' | 'entries' | 'committed' | 'owners'
 > {
   /** Could do what it is asked for, as far as it knows. */
   readonly isReady: boolean;
@@ -45,11 +45,16 @@ export interface MemberState extends Pick<
 /** What the world does for a member: virtual time, links and a disk. */
 export interface MemberHost {
   readonly nowMs: number;
-  send(to: MemberId, bytes: Uint8Array): void;
+  /** The device's wall clock, which a step can set wrong. */
+  readonly wallMs: number;
+  /** `delayMs`: on top of the link's own latency. */
+  send(to: MemberId, bytes: Uint8Array, delayMs?: number): void;
   /** One transaction, which takes its time. */
   write(change: () => void, done: () => void): void;
   /** In a moment, if this member still runs then. */
   soon(run: () => void): void;
+  /** A timer, which ends with this member and waits while it is paused. */
+  after(ms: number, run: () => void): void;
   note(mark: Mark): void;
 }
 
@@ -58,7 +63,8 @@ export interface Member {
   readonly nextMs: number;
   pass(): void;
   receive(from: MemberId, bytes: Uint8Array): void;
-  ask(ask: Ask, told: (answer: MemberReply) => void): void;
+  /** Only the consensus engines take bookings. */
+  ask?(ask: Ask, told: (answer: MemberReply) => void): void;
   see(): MemberState;
 }
 
@@ -71,4 +77,6 @@ export interface PlayedEngine {
   /** `voters`: the group's first. Undefined: only they can take part. */
   store(id: MemberId, voters: readonly MemberId[], nameOf: NameOf): Store | undefined;
   saidIn(bytes: Uint8Array, nameOf: NameOf): Said;
+  /** Called after every step, and after every input of a member. */
+  changed?(): void;
 }

@@ -54,7 +54,7 @@ export const multiPaxos: PlayedEngine = {
             voters: votersAt(members, decidedTo + 1),
             own: {
               is,
-              log: 'The slots: a colour a ballot, a thick edge up to where all is decided',
+              log: 'One colour for each ballot. All slots up to the thick edge are decided.',
               lines: [
                 {
                   word: 'ballot',

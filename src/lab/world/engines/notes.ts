@@ -87,7 +87,7 @@ export class Notes implements GroupWatch {
     this.#know(index, written, this.#knownIn(seen, before?.known.entries ?? []));
   }
   stopped({ index }: GroupDevice): void {
-    this.note(index, 'stops', 'is gone, without a word');
+    this.note(index, 'stops', 'crashes');
     this.#marks.delete(index);
     const before = this.#known.get(index);
     if (before !== undefined)
@@ -95,7 +95,7 @@ export class Notes implements GroupWatch {
   }
 
   #knownIn(
-    { leader, voters, role, term, firstIndex, entries, committed, own }: MemberState,
+    { leader, voters, role, term, firstIndex, entries, committed, own, owners }: MemberState,
     before: Knowledge['entries'],
   ): Known {
     const group = this.#groupOf();
@@ -111,6 +111,7 @@ export class Notes implements GroupWatch {
       committed,
       voters: voters.flatMap(voter => group.deviceOf(voter) ?? []),
       own,
+      ...(owners === undefined ? {} : { owners }),
     };
   }
   #know(device: DeviceIndex, seen: string, known: Known): void {

@@ -39,7 +39,7 @@ export function entryWords(data: Uint8Array): string {
   if (!decoded.ok) return 'unknown';
   const { value } = decoded;
   if (value.type === 'advance') return 'time has passed';
-  if (value.type === 'open-session') return 'a device begins to ask';
+  if (value.type === 'open-session') return 'open a session';
   if (value.command.type !== 'transaction') return value.command.type;
   const [operation] = value.command.operations;
   if (operation === undefined) return 'nothing';
@@ -107,7 +107,11 @@ class LogMember<Change, Disk, Driver extends AnyDriver<Change>> implements Membe
     this.#do(this.#driver.receive(from, bytes));
   }
   see(): MemberState {
-    return this.#engine.see(this.#driver, this.#disk);
+    const stored = this.#driver.machine.range({ from: '' });
+    const owners = (stored.ok ? stored.items : []).map(
+      ({ key, value }) => [key, decoder.decode(value)] as const,
+    );
+    return { ...this.#engine.see(this.#driver, this.#disk), owners: Object.fromEntries(owners) };
   }
   ask(ask: Ask, told: (answer: MemberReply) => void): void {
     const { request, effects } = this.#driver.request(commandOf(ask));

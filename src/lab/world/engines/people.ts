@@ -2,10 +2,11 @@
  * Who sits at each device: takes places, gives them back, and goes on asking until the group has
  * answered. What they want outlives their page.
  */
-import type { DeviceIndex } from '../../../experiment/experiment.ts';
+import type { Action, DeviceIndex } from '../../../experiment/experiment.ts';
 import type { Booking, Request } from '../../../experiment/recording.ts';
 import { Bookings } from '../bookings.ts';
 import type { Told } from '../device-app.ts';
+import type { Clients } from './run.ts';
 import type { Group, GroupDevice } from './group.ts';
 import type { MemberReply, Ask } from './member.ts';
 
@@ -19,7 +20,7 @@ interface Wish {
   told: Told;
 }
 
-export class People {
+export class People implements Clients {
   readonly requests: Open[] = [];
   readonly #group: Group;
   readonly #names: readonly string[];
@@ -33,7 +34,11 @@ export class People {
     this.#wishes = names.map(() => new Map());
   }
 
-  wants(device: GroupDevice, type: Ask['type'], place: string): void {
+  act(device: GroupDevice, action: Action): void {
+    if (action.type === 'book' || action.type === 'cancel')
+      this.#wants(device, action.type === 'book' ? 'take' : 'leave', action.place);
+  }
+  #wants(device: GroupDevice, type: Ask['type'], place: string): void {
     const who = this.#names[device.index] ?? '';
     const own = this.#wishes[device.index];
     const before = own?.get(place);
@@ -69,7 +74,7 @@ export class People {
   #ask(device: GroupDevice, wish: Wish): void {
     const { life } = device;
     this.#group.input(device, member => {
-      member.ask(wish.ask, answer => {
+      member.ask?.(wish.ask, answer => {
         if (device.life === life) this.#answered(device, wish, answer);
       });
     });

@@ -1,177 +1,37 @@
-/**
- * Plays an experiment with a group alone: a small member of its engine on each device, a person who
- * takes places and gives them back, and whatever the steps do to them. What comes of it is a
- * recording like any other.
- */
+/** Runs an experiment on a consensus engine: its users book places, and nobody may get one twice. */
 import { assert } from '../../../base/assert.ts';
-import type { Action, DeviceIndex, Experiment } from '../../../experiment/experiment.ts';
-import type { Recording } from '../../../experiment/recording.ts';
-import { Faults } from '../faults.ts';
+import type { DeviceIndex, Experiment } from '../../../experiment/experiment.ts';
+import type { Recording, Verdict } from '../../../experiment/recording.ts';
 import { judgeBookings } from '../verdicts/bookings.ts';
-import { waysOf, Wires } from '../wires.ts';
+import type { Played } from '../verdicts/verdicts.ts';
 import { engines } from './engines.ts';
-import { Group, type GroupDevice } from './group.ts';
-import { Notes } from './notes.ts';
 import { People } from './people.ts';
-
-/** By then each member could do what it is asked for, or none can. */
-const readyWithinMs = 10_000;
-const lookEveryMs = 50;
+import { runGroup } from './run.ts';
 
 export function playGroup(experiment: Experiment): Recording {
-  const { devices: names, rules, seed, steps, forMs } = experiment;
-  assert(rules.group !== undefined, 'the experiment is about a group alone');
-  const { engine, withoutChance = false } = rules.group;
+  const { devices, rules } = experiment;
+  assert(rules.group !== undefined, 'the experiment names a consensus engine');
   const twins: readonly DeviceIndex[] = rules.group.twins ?? [];
-  const voters = rules.voters ?? names.map((_, device) => device);
-  const notes = new Notes(engines[engine], () => group);
-  const group: Group = new Group(engines[engine], { seed, names, voters, twins, withoutChance }, notes);
-  const wires = new Wires(group, { names, atEnd: Number });
-  const stage = { group, notes, wires, people: new People(group, names), faults: new Faults(names, group) };
-  for (const device of group.devices) open(stage, device);
-
-  // Nobody speaks to a twin of theirs, who may wait for a leader for good.
-  const isReady = (): boolean =>
-    voters.every(device => device === twins[1] || group.devices[device]?.member?.see().isReady !== false);
-  while (!isReady() && group.nowMs < readyWithinMs) group.run(group.nowMs + lookEveryMs);
-  const beginsMs = group.nowMs;
-
-  for (const step of steps) {
-    group.run(Math.max(group.nowMs, step.atMs));
-    act(stage, step);
-  }
-  const endsMs = Math.max(group.nowMs, forMs);
-  group.run(endsMs);
-
-  const played = {
-    experiment,
-    beginsMs,
-    endsMs,
-    messages: notes.messages,
-    knots: notes.knots,
-    bookings: stage.people.bookings(endsMs),
-    faults: stage.faults.finish(endsMs),
-    links: wires.changes,
-    knowledge: notes.knowledge,
-    work: { requests: stage.people.requests, writes: notes.writes },
-    hash: group.hash.toString(),
-  };
-  // What a liar's people are told is worth nothing.
+  const played = runGroup(experiment, engines[rules.group.engine], group => new People(group, devices));
+  // What a liar's users are told is worth nothing.
   const honest = played.bookings.filter(({ device }) => !twins.includes(device));
-  return { ...played, verdicts: judgeBookings({ ...played, bookings: honest }) };
+  return { ...played, verdicts: withEvidence(judgeBookings({ ...played, bookings: honest }), played, twins) };
 }
 
-interface Stage {
-  readonly group: Group;
-  readonly notes: Notes;
-  readonly wires: Wires;
-  readonly people: People;
-  readonly faults: Faults;
-}
-
-function open(stage: Stage, device: GroupDevice): void {
-  const { index, store, member, life } = device;
-  if (member !== undefined || store === undefined) return;
-  stage.notes.note(index, 'opens', life > 0 ? 'opens again' : 'opens');
-  stage.group.start(device);
-  link(stage, device, 'link-up');
-  stage.people.opened(device);
-}
-function close(stage: Stage, device: GroupDevice): void {
-  if (device.member === undefined) return;
-  stage.group.kill(device);
-  stage.notes.stopped(device);
-  stage.people.stopped(device);
-  link(stage, device, 'link-down');
-}
-/** With all who are there, both ways. */
-function link({ group, wires }: Stage, { index }: GroupDevice, type: 'link-up' | 'link-down'): void {
-  for (const other of group.devices) {
-    if (other.member === undefined || other.index === index) continue;
-    for (const [from, to] of waysOf({ from: index, to: other.index, bothWays: true }))
-      wires.heard({ node: { index: from } }, { type, linkId: String(to), reason: '' });
-  }
-}
-
-function act(stage: Stage, action: Action): void {
-  const { group, wires, faults } = stage;
-  const device = 'device' in action ? group.devices[action.device] : undefined;
-  switch (action.type) {
-    case 'part':
-      wires.part(action.groups);
-      faults.part(action.groups);
-      return;
-    case 'link':
-      for (const [from, to] of waysOf(action)) {
-        wires.set(from, to, action.state);
-        faults.link(from, to, action.state);
-      }
-      return;
-    case 'heal':
-      wires.heal();
-      faults.heal();
-      for (const one of group.devices) {
-        one.clockOffMs = 0;
-        group.makeRoom(one);
-        group.wake(one);
-        open(stage, one);
-      }
-      return;
-    default:
-      if (device !== undefined) actAt(stage, device, action);
-  }
-}
-
-function actAt(
-  stage: Stage,
-  device: GroupDevice,
-  action: Exclude<Action, { type: 'part' | 'link' | 'heal' }>,
-): void {
-  const { group, notes, people, faults } = stage;
-  const { index } = device;
-  const isAwake = device.member !== undefined && !device.isFrozen;
-  switch (action.type) {
-    case 'kill':
-      if (device.member === undefined) return;
-      close(stage, device);
-      faults.page(index, true);
-      return;
-    case 'start':
-      faults.page(index, false);
-      open(stage, device);
-      return;
-    case 'freeze':
-      if (device.member === undefined) return;
-      device.isFrozen = true;
-      notes.note(index, 'freezes', 'freezes');
-      faults.frozen(index, true);
-      return;
-    case 'thaw':
-      faults.frozen(index, false);
-      group.wake(device);
-      return;
-    case 'wipe': {
-      const wasOpen = device.member !== undefined;
-      close(stage, device);
-      group.wipe(device);
-      stage.faults.expelled(index);
-      if (wasOpen) open(stage, device);
-      return;
-    }
-    case 'clock':
-      device.clockOffMs += action.byMs;
-      faults.clock(index, device.clockOffMs);
-      return;
-    case 'disk':
-      if (action.full) device.isDiskFull = true;
-      else group.makeRoom(device);
-      faults.disk(index, action.full);
-      return;
-    case 'book':
-    case 'cancel':
-      if (isAwake) people.wants(device, action.type === 'book' ? 'take' : 'leave', action.place);
-      return;
-    default:
-    // What only whole replicas have, as a page on which one writes.
-  }
+/** From the moment at which an honest member can prove the lie, the verdict says so. */
+function withEvidence(
+  verdicts: readonly Verdict[],
+  { knots, experiment: { devices } }: Played,
+  twins: readonly DeviceIndex[],
+): readonly Verdict[] {
+  const caught = knots.find(({ label, device }) => label === 'caught' && !twins.includes(device));
+  if (caught?.about === undefined) return verdicts;
+  const { device, about, atMs } = caught;
+  const evidence = `${devices[device] ?? ''} holds two conflicting votes signed by ${devices[about] ?? ''}.`;
+  const before = verdicts.filter(verdict => verdict.atMs <= atMs);
+  const since = [
+    ...before.slice(-1).map(verdict => ({ ...verdict, atMs })),
+    ...verdicts.slice(before.length),
+  ];
+  return [...before, ...since.map(verdict => ({ ...verdict, words: `${verdict.words} ${evidence}` }))];
 }

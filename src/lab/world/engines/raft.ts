@@ -19,7 +19,7 @@ export const raft: PlayedEngine = {
           const stands = role === 'candidate' || role === 'pre-candidate';
           return {
             ...led,
-            role: stands ? 'candidate' : led.role,
+            role: stands ? role : led.role,
             term,
             firstIndex,
             entries: driver.logEntries(firstIndex, lastIndex + 1).map(entry => ({
@@ -29,8 +29,8 @@ export const raft: PlayedEngine = {
             committed: commitIndex,
             voters: configuration.incoming,
             own: {
-              is: stands ? `asks for votes, term ${term}` : is,
-              log: 'The logs: a colour a term, a thick edge where it is committed',
+              is: stands ? `${role === 'candidate' ? 'candidate' : 'pre-vote'}, term ${term}` : is,
+              log: 'One colour for each term. A thick edge marks the commit index.',
               lines: [
                 {
                   word: 'term',

@@ -61,7 +61,7 @@ export const tendermint: PlayedEngine = {
                   },
             own: {
               is: `at height ${height}, round ${round}`,
-              log: 'What was decided, height by height: a colour a round',
+              log: 'One cell for each decided height, coloured by its round.',
               lines: [
                 {
                   word: 'height',
@@ -74,8 +74,8 @@ export const tendermint: PlayedEngine = {
                   meaning: 'An attempt at a height. Each has another proposer, and waits a little longer.',
                 },
                 {
-                  word: 'two thirds',
-                  value: `more than ${((2 * driver.voters.length) / 3).toFixed(1)} of ${driver.voters.length}`,
+                  word: 'quorum',
+                  value: `${Math.floor((2 * driver.voters.length) / 3) + 1} of ${driver.voters.length}`,
                   meaning:
                     'So many must vote for the same, twice. Any two such sets have an honest member in common.',
                 },
@@ -85,8 +85,8 @@ export const tendermint: PlayedEngine = {
         },
         sign: (effect, driver, host, does) => {
           if (effect.type === 'voted-twice') {
-            const words = `has caught ${nameOf(effect.by)}: two votes for one thing`;
-            host.note({ kind: 'suspects', words, whom: effect.by });
+            const words = `holds two conflicting votes signed by ${nameOf(effect.by)}`;
+            host.note({ kind: 'suspects', words, label: 'caught', whom: effect.by });
             return;
           }
           const { token } = effect;
@@ -119,7 +119,7 @@ export const tendermint: PlayedEngine = {
 function wordsOf(message: Message): Said {
   switch (message.type) {
     case 'pending':
-      return { kind: 'log', words: 'this waits' };
+      return { kind: 'log', words: 'pending request' };
     case 'proposal': {
       const { round, value } = message;
       const words = `${idWords(toHex(hash(value)))} in round ${round}: ${valueWords(value)}`;

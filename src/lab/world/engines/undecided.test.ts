@@ -39,7 +39,7 @@ function playUndecided(roundsMax: number) {
     const who = options.names[device]!;
     const ask = (): void =>
       group.input(group.devices[device]!, member => {
-        member.ask({ type: 'take', place: 'boat', who }, answer => {
+        member.ask!({ type: 'take', place: 'boat', who }, answer => {
           if (answer.ok) owners.push(answer.owner);
           else {
             doubts++;

@@ -50,7 +50,7 @@ export const zab: PlayedEngine = {
             voters: history.members.voters,
             own: {
               is: phases[phase],
-              log: 'The logs: a colour an epoch, a thick edge where it is committed',
+              log: 'One colour for each epoch. A thick edge marks the last committed entry.',
               lines: [
                 {
                   word: 'phase',

@@ -18,7 +18,7 @@ export function judgeBelief(played: Played): readonly Verdict[] {
   if (write?.type === 'write') {
     const atMs = everywhereMs(played, write.insert.trim());
     if (atMs !== undefined) {
-      const words = `${experiment.devices[write.device] ?? ''}’s words were on every page after ${secondsOf(atMs - write.atMs)}.`;
+      const words = `${experiment.devices[write.device] ?? ''}’s edit was on every page after ${secondsOf(atMs - write.atMs)}.`;
       found.push({ atMs, holds: true, words, shownBy: [] });
     }
   }
@@ -65,5 +65,5 @@ function silenceOf({
     .filter(({ sentMs }) => sentMs >= beginsMs && sentMs < untilMs)
     .reduce((sum, { bytes }) => sum + bytes, 0);
   const perHour = (sent / experiment.devices.length) * (hourMs / Math.max(1, untilMs - beginsMs));
-  return `Nobody writes, and each device sends ${(perHour / 1_000_000).toFixed(1)} MB an hour.`;
+  return `While idle, each device sends ${(perHour / 1_000_000).toFixed(1)} MB an hour.`;
 }

@@ -70,7 +70,7 @@ export function judgeBookings(played: Played): readonly Verdict[] {
   const owners = ownersOf(played.bookings);
   const [first] = owners;
   const verdicts: Verdict[] = [
-    { atMs: played.beginsMs, holds: true, words: 'Nobody has been promised anything.', shownBy: [] },
+    { atMs: played.beginsMs, holds: true, words: 'No booking is confirmed yet.', shownBy: [] },
   ];
   if (first !== undefined) {
     const shownBy = [{ device: first.device, atMs: first.fromMs }];

@@ -39,6 +39,6 @@ export function judgeCopies(played: Played): readonly Verdict[] {
       .filter(({ words }) => carries.test(words) === isCarrying)
       .reduce((sum, { bytes }) => sum + bytes, 0)
       .toLocaleString('en');
-  const words = `All have the same page. To find out what was missing took ${bytesOf(false)} bytes; what was missing, ${bytesOf(true)}.`;
+  const words = `All have the same page. Finding the difference took ${bytesOf(false)} bytes, and sending it ${bytesOf(true)}.`;
   return [...verdicts, { atMs: sameMs, holds: true, words, shownBy: [] }];
 }

@@ -7,7 +7,7 @@ import type { Played } from './verdicts.ts';
 export function judgePresence(played: Played): readonly Verdict[] {
   const { knots, beginsMs, experiment } = played;
   const verdicts: Verdict[] = [
-    { atMs: beginsMs, holds: true, words: 'Nobody was taken for gone who was there.', shownBy: [] },
+    { atMs: beginsMs, holds: true, words: 'No live device has been suspected.', shownBy: [] },
   ];
   const wronged = new Map<DeviceIndex, number>();
   for (const knot of knots) {
@@ -20,7 +20,7 @@ export function judgePresence(played: Played): readonly Verdict[] {
     wronged.set(about, times);
     const name = experiment.devices[about] ?? '';
     const often = times === 1 ? '' : `, for the ${ordinals[times - 2] ?? `${times}th`} time`;
-    const words = `${name} was taken for gone at ${secondsOf(atMs)}${often}, and was there.`;
+    const words = `False alarm: ${name} was suspected at ${secondsOf(atMs)}${often}.`;
     verdicts.push({ atMs, holds: false, words, shownBy: [{ device: about, atMs }] });
   }
   return verdicts;

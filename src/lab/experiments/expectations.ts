@@ -1,5 +1,6 @@
-/** What a tale can say must have happened. */
+/** What a story can expect of its run. */
 import type { DeviceIndex } from '../../experiment/experiment.ts';
+import type { Expectation } from '../story.ts';
 import type { Booking, Knot, KnotKind, Recording } from '../../experiment/recording.ts';
 
 interface Sought {
@@ -50,3 +51,17 @@ export function endsReading(recording: Recording, which: 'text' | 'lastWritten')
     (_, device) => recording.knowledge.findLast(known => known.device === device)?.[which] ?? '',
   );
 }
+
+/** The last verdict matches. */
+export const endsWith = (pattern: RegExp): Expectation => ({
+  words: `the last verdict matches ${String(pattern)}`,
+  isSo: ({ verdicts }) => pattern.test(verdicts.at(-1)?.words ?? ''),
+});
+
+export const confirms = (...devices: readonly DeviceIndex[]): Expectation => ({
+  words: `exactly the devices [${devices.join(', ')}] are ever told "confirmed"`,
+  isSo: recording =>
+    ownersBy(Infinity)(recording)
+      .toSorted((a, b) => a - b)
+      .join() === devices.join(),
+});

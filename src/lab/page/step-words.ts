@@ -6,7 +6,7 @@ export function stepWords(step: Step, devices: readonly string[]): string {
   const nameOf = (device: number): string => devices[device] ?? '';
   switch (step.type) {
     case 'part':
-      return `Part ${step.groups
+      return `Partition ${step.groups
         .filter(({ length }) => length > 0)
         .map(group => group.map(nameOf).join(', '))
         .join(' from ')}`;
@@ -15,30 +15,32 @@ export function stepWords(step: Step, devices: readonly string[]): string {
     case 'heal':
       return 'Heal all';
     case 'kill':
-      return `Close ${nameOf(step.device)}’s page`;
+      return `Crash ${nameOf(step.device)}`;
     case 'start':
-      return `Open ${nameOf(step.device)}’s page again`;
+      return `Restart ${nameOf(step.device)}`;
     case 'freeze':
-      return `Freeze ${nameOf(step.device)}’s page`;
+      return `Pause ${nameOf(step.device)}`;
     case 'thaw':
-      return `Let ${nameOf(step.device)}’s page go on`;
+      return `Resume ${nameOf(step.device)}`;
     case 'wipe':
-      return `Take ${nameOf(step.device)}’s disk away`;
+      return `Wipe ${nameOf(step.device)}’s disk`;
     case 'restore':
-      return `Put ${nameOf(step.device)}’s old disk back`;
+      return `Restore ${nameOf(step.device)}’s disk from a backup`;
     case 'lie':
-      return `Let ${nameOf(step.device)}’s device run twice`;
+      return `Make ${nameOf(step.device)} Byzantine`;
     case 'clock':
       return `Set ${nameOf(step.device)}’s clock by ${String(Math.round(step.byMs / 1000))} s`;
     case 'disk':
       return `${nameOf(step.device)}’s disk is ${step.full ? 'full' : 'free again'}`;
     case 'write':
       return step.insert === ''
-        ? `${nameOf(step.device)} takes away ${String(step.remove)} characters`
+        ? `${nameOf(step.device)} deletes ${String(step.remove)} characters`
         : `${nameOf(step.device)} writes “${step.insert.trim()}”`;
     case 'book':
       return `${nameOf(step.device)} books ${step.place}`;
     case 'cancel':
-      return `${nameOf(step.device)} gives up ${step.place}`;
+      return `${nameOf(step.device)} cancels ${step.place}`;
+    case 'ask':
+      return `${nameOf(step.device)}: ${step.request}`;
   }
 }

@@ -3,11 +3,11 @@ import { css } from 'lit';
 export const styles = css`
   :host {
     display: block;
-    font: 400 16.5px/26px var(--read);
+    font: 400 16.5px/25px var(--read);
     text-wrap: pretty;
   }
   article {
-    padding: 22px 24px 28px;
+    padding: 18px 22px 20px;
   }
   .place {
     color: var(--ink-3);
@@ -29,16 +29,47 @@ export const styles = css`
   strong {
     font-weight: 600;
   }
-  .moment {
-    display: inline;
-    color: inherit;
-    font: inherit;
-    text-decoration: underline dotted 1px var(--thread);
-    text-underline-offset: 4px;
-    white-space: nowrap;
+  header h1 {
+    margin: 2px 0;
+    font-size: 23px;
+    line-height: 28px;
   }
-  .moment:hover {
-    color: var(--thread);
+  header p {
+    margin: 0;
+  }
+  .subtitle,
+  .aside {
+    color: var(--ink-2);
+    font: 400 14.5px/21px var(--ui);
+  }
+  nav {
+    display: flex;
+    gap: 8px;
+    align-items: center;
+    justify-content: space-between;
+    margin: 14px 0;
+    color: var(--ink-3);
+    font: 400 13.5px/20px var(--ui);
+  }
+  nav .button:is([aria-disabled='true'], :disabled) {
+    border-color: var(--line-soft);
+    background: none;
+    color: var(--ink-3);
+    cursor: default;
+  }
+  dl {
+    font: 400 14px/20px var(--ui);
+  }
+  dt {
+    color: var(--ink-3);
+    font-size: 13px;
+  }
+  dd {
+    margin: 0 0 6px;
+  }
+  code {
+    font: 400 12.5px/20px var(--mono);
+    overflow-wrap: anywhere;
   }
   fieldset {
     display: grid;
@@ -114,6 +145,8 @@ export const styles = css`
   .reply {
     padding-left: 12px;
     border-left: 3px solid var(--safe);
+    font-size: 15.5px;
+    line-height: 23px;
   }
   .reply.wrong {
     border-color: var(--waiting);
@@ -125,12 +158,11 @@ export const styles = css`
     color: var(--ink-2);
   }
   .try li {
-    padding-left: 14px;
-    text-indent: -14px;
+    display: flex;
   }
   .try li::before {
-    display: inline-block;
-    width: 14px;
+    flex: none;
+    width: 18px;
     color: var(--thread);
     content: '→';
     text-indent: 0;
@@ -138,6 +170,7 @@ export const styles = css`
   .go {
     color: var(--thread);
     text-decoration: underline 1px;
+    text-align: left;
     text-indent: 0;
     text-underline-offset: 3px;
   }
@@ -159,11 +192,20 @@ export const styles = css`
     font-size: 13px;
     font-weight: 400;
   }
-  .next em {
-    color: var(--ink-2);
-    font-size: 14px;
-    font-style: normal;
-    font-weight: 400;
+  /* Below the map, the scene comes first and the title last. */
+  @media (max-width: 699px) {
+    article {
+      display: flex;
+      flex-direction: column;
+      padding: 0 16px 12px;
+    }
+    nav {
+      margin: 10px 0;
+    }
+    header {
+      order: 1;
+      margin-top: 8px;
+    }
   }
   @media (pointer: coarse), (max-width: 699px) {
     .guess button {

@@ -1,0 +1,199 @@
+import { existsSync } from 'node:fs';
+import { describe, expect, test } from 'vitest';
+import { isPlayedAlike, linkTo, openLink } from '../../experiment/link.ts';
+import { readExperiment } from '../../experiment/read-experiment.ts';
+import { Timeline } from '../../loom/timeline.ts';
+import { modules } from '../handbook.ts';
+import { highlightedIn } from '../page/guide.ts';
+import { search, termsWithout } from '../search.ts';
+import { changed, scenesOf } from '../story.ts';
+import { playAny } from '../world/play-any.ts';
+import { stories } from './stories.ts';
+import { playStory, storyOf } from './stories.testing.ts';
+
+const sceneWordsMax = 45;
+
+describe.each(stories.map(story => [story.id, story] as const))('%s', (id, story) => {
+  const { experiment } = story;
+  const scenes = scenesOf(story);
+
+  test('runs as it did, keeps what it promises, and each scene has its picture', () => {
+    const recording = playAny(experiment);
+    expect
+      .soft(
+        story.mustHappen.filter(({ isSo }) => !isSo(recording)).map(({ words }) => words),
+        recording.verdicts.at(-1)?.words,
+      )
+      .toEqual([]);
+    for (const [at, { atMs, highlight, change }] of scenes.entries()) {
+      const timeline = new Timeline(change === undefined ? recording : playAny(changed(experiment, change)));
+      expect.soft(atMs, `scene ${at + 1}`).toBeGreaterThanOrEqual(timeline.recording.beginsMs);
+      expect.soft(atMs, `scene ${at + 1}`).toBeLessThanOrEqual(timeline.recording.endsMs);
+      expect
+        .soft(story.view?.panel?.(timeline, atMs) ?? timeline.blocks(atMs), `the panel of scene ${at + 1}`)
+        .not.toEqual([]);
+      if (highlight !== undefined)
+        expect.soft(highlightedIn(story, at, timeline), `what scene ${at + 1} highlights`).not.toEqual([]);
+    }
+    expect(recording.hash).toBe(story.hash);
+  });
+
+  // A variant with a planted bug needs other code: scripts/plants/lab.test.mjs runs it.
+  test.each(story.tries.filter(({ change }) => change.rules?.plant === undefined))(
+    'Try it: $title',
+    ({ change, expect: { words, isSo } }) => {
+      const variant = changed(experiment, change);
+      expect(readExperiment(variant).ok).toBe(true);
+      const recording = playAny(variant);
+      expect(isSo(recording), `${words}; the last verdict is "${recording.verdicts.at(-1)?.words}"`).toBe(
+        true,
+      );
+    },
+  );
+
+  test('is complete, and fits into a link', async () => {
+    expect((await import(`./${id}.ts`)).story).toBe(story);
+    expect(experiment.story).toBe(id);
+    expect(story.answers.filter(({ isRight }) => isRight)).toHaveLength(1);
+    expect(scenes.filter(({ isKey }) => isKey)).toHaveLength(1);
+    expect(scenes.map(({ text }) => text).filter(text => text.split(' ').length > sceneWordsMax)).toEqual([]);
+    for (const list of [story.setup, story.explanation, story.tries, story.questions, story.mustHappen])
+      expect(list).not.toEqual([]);
+    expect(existsSync(story.concept.source), story.concept.source).toBe(true);
+    expect(openLink(linkTo({ experiment, atMs: 1, hash: '0'.repeat(16) }))).toMatchObject({ experiment });
+  });
+
+  test('names each of its terms', () => {
+    const told = [story.title, story.concept.called, ...scenes.map(({ text }) => text)]
+      .join(' ')
+      .replaceAll('*', '')
+      .toLowerCase();
+    expect(story.terms.filter(term => !told.includes(term.toLowerCase()))).toEqual([]);
+  });
+});
+
+/** The handbook's systems that have no experiment. The list in the Lab names them. */
+const absent = [
+  'PBFT',
+  'Leader lease',
+  'Dotted version vector',
+  'Interval tree clock',
+  'TrueTime',
+  'Commit wait',
+  'Asynchronous replication',
+  'Synchronous replication',
+  'R + W > N',
+  'Quorum per region',
+  'Chain replication',
+  'CRAQ',
+  'Strict serializable',
+  'Serializable',
+  'Two-phase locking',
+  'Serializable snapshot isolation',
+  'Snapshot isolation',
+  'Write skew',
+  'Sequential consistency',
+  'Causal consistency',
+  'Session guarantees',
+  'PACELC',
+  'Logoot',
+  'Tree CRDT',
+  'Two-phase commit',
+  'Three-phase commit',
+  'Saga',
+  'Try-confirm-cancel',
+  'Transactional outbox',
+  'Read repair',
+  'Hinted handoff',
+  'Gossip with suspicion',
+];
+
+test('a search for any term of the handbook finds an experiment on it first', () => {
+  expect(termsWithout(stories)).toEqual(absent);
+  for (const term of modules.flatMap(({ terms }) => terms).filter(one => !absent.includes(one)))
+    expect(search(stories, term)[0]?.terms, term).toContain(term);
+});
+
+test('the search ignores case and punctuation, and takes the beginning of a word', () => {
+  for (const text of ['2p set', '2P-SET', 'orset', 'tombst'])
+    expect(search(stories, text).map(({ id }) => id)).toContain('sets');
+  expect(search(stories, 'blockchain')).toEqual([]);
+});
+
+test('a visitor who opens a link is told where today’s code plays it otherwise', () => {
+  const { hash, experiment } = playStory('one-sentence');
+  const opened = openLink(linkTo({ experiment, atMs: 7000, hash }));
+  if (opened.type !== 'moment') throw new Error(opened.type);
+  expect(isPlayedAlike(opened, playAny(opened.experiment))).toBe(true);
+  expect(isPlayedAlike(opened, playAny({ ...opened.experiment, seed: 'another' }))).toBe(false);
+});
+
+test.each([1500, 2000, 2500, 3000, 3500, 4000])(
+  'a timeout of %d ms has false alarms, or is slower than phi',
+  timeoutMs => {
+    const { verdicts } = playAny(
+      changed(storyOf('slow-is-not-dead').experiment, { settings: { timeoutMs } }),
+    );
+    const [phi, fixed] = [
+      ...verdicts.at(-1)!.words.matchAll(/(\d+) false alarms?, crash noticed after ([\d.]+)/g),
+    ].map(([, alarms, seconds]) => [Number(alarms), Number(seconds)]);
+    expect(phi![0]).toBe(0);
+    expect(fixed![0]! > 0 || fixed![1]! > phi![1]!).toBe(true);
+  },
+);
+
+test(
+  'no fallacy’s network is faster than the perfect one, and all begin with the same leader',
+  { tags: 'slow' },
+  () => {
+    const { experiment, view } = storyOf('eight-beliefs');
+    const [table] = view!.panel!(new Timeline(playAny(experiment)), 9000);
+    if (table?.type !== 'comparison') throw new Error('there is no table');
+    const runs = table.variants.map(({ change }) => playAny(changed(experiment, change)));
+    expect(new Set(runs.map(({ knots }) => knots.find(({ kind }) => kind === 'leads')!.device)).size).toBe(1);
+    const [perfect, ...others] = runs.map(run =>
+      table.measure(run).map(cell => Number.parseFloat(cell as string)),
+    );
+    for (const column of [0, 1])
+      for (const other of others) expect(other[column]).toBeGreaterThanOrEqual(perfect![column]!);
+    // The story's question: the edit is slowest behind a photo.
+    expect(others[2]![0]).toBe(Math.max(...others.map(([edit]) => edit!)));
+  },
+);
+
+test('every device that has applied a booking shows its owner', () => {
+  for (const id of ['ten-o-clock', 'short-log']) {
+    const timeline = new Timeline(playStory(id));
+    const [place] = timeline.recording.experiment.places;
+    const owners = [1, 2].map(
+      device => timeline.knowledge(device, timeline.recording.endsMs)!.owners![place!],
+    );
+    expect(owners).toEqual(id === 'short-log' ? ['Ana', 'Ana'] : ['Cleo', 'Cleo']);
+  }
+});
+
+test('a pre-vote is shown as one, in the old term', () => {
+  const timeline = new Timeline(playStory('leader-goes-home'));
+  expect(timeline.knowledge(2, 6230)).toMatchObject({ role: 'pre-candidate', term: 1 });
+  expect(timeline.knowledge(2, 6310)).toMatchObject({ role: 'candidate', term: 2 });
+});
+
+test('the verdict names the refused token, and the liar that was caught', () => {
+  expect(playStory('holder-slept').verdicts.at(-1)!.words).toMatch(
+    /^Refused Ana’s write: token 9 is older than \d+/,
+  );
+  expect(new Timeline(playStory('one-lies')).verdict(7500)!.words).toContain(
+    'Cleo holds two conflicting votes signed by Dov',
+  );
+});
+
+test('a protocol names a setting that it cannot take, and refuses a request that it does not know', () => {
+  const { experiment } = storyOf('gossip');
+  expect(() => playAny(changed(experiment, { settings: { fanout: 'many' } }))).toThrow(
+    '"fanout" must be a number from 1 to 8',
+  );
+  const { bookings } = playAny(
+    changed(storyOf('sets').experiment, { add: [{ atMs: 8000, type: 'ask', device: 0, request: 'juggle' }] }),
+  );
+  expect(bookings.at(-1)).toMatchObject({ state: 'refused', words: 'unknown request' });
+});

@@ -1,0 +1,45 @@
+/** The experiments that ship. The Lab opens with the first. Within a module they are listed in this order. */
+import type { Story } from '../story.ts';
+import { story as clockCannotDecide } from './clock-cannot-decide.ts';
+import { story as counters } from './counters.ts';
+import { story as crashRecovery } from './crash-recovery.ts';
+import { story as eightBeliefs } from './eight-beliefs.ts';
+import { story as epochBegins } from './epoch-begins.ts';
+import { story as fourFailures } from './four-failures.ts';
+import { story as gossip } from './gossip.ts';
+import { story as holderSlept } from './holder-slept.ts';
+import { story as leaderGoesHome } from './leader-goes-home.ts';
+import { story as noLeader } from './no-leader.ts';
+import { story as oneLies } from './one-lies.ts';
+import { story as oneSentence } from './one-sentence.ts';
+import { story as sets } from './sets.ts';
+import { story as shortLog } from './short-log.ts';
+import { story as slowIsNotDead } from './slow-is-not-dead.ts';
+import { story as tenOClock } from './ten-o-clock.ts';
+import { story as threeTimesThree } from './three-times-three.ts';
+import { story as watchResumes } from './watch-resumes.ts';
+import { story as whoLacksWhat } from './who-lacks-what.ts';
+import { story as youAreTheNetwork } from './you-are-the-network.ts';
+
+export const stories: readonly Story[] = [
+  tenOClock,
+  eightBeliefs,
+  crashRecovery,
+  fourFailures,
+  youAreTheNetwork,
+  noLeader,
+  shortLog,
+  epochBegins,
+  oneLies,
+  leaderGoesHome,
+  holderSlept,
+  clockCannotDecide,
+  threeTimesThree,
+  counters,
+  sets,
+  oneSentence,
+  gossip,
+  whoLacksWhat,
+  slowIsNotDead,
+  watchResumes,
+];

@@ -1,0 +1,105 @@
+/** The handbook that Peerloom implements: its eleven modules, and the terms of each. */
+export const modules = [
+  { id: 'fallacies', name: 'Fallacies', terms: ['Eight fallacies'] },
+  {
+    id: 'failures',
+    name: 'Failure models',
+    terms: [
+      'Crash-stop',
+      'Crash-recovery',
+      'Omission',
+      'Idempotent requests',
+      'Network partition',
+      'Byzantine',
+      'FLP',
+    ],
+  },
+  {
+    id: 'consensus',
+    name: 'Consensus',
+    terms: ['Basic Paxos', 'Multi-Paxos', 'Raft', 'Election restriction', 'Zab', 'Tendermint', 'PBFT'],
+  },
+  {
+    id: 'leases',
+    name: 'Leader election and leases',
+    terms: ['Leader election', 'Leader lease', 'Lock service', 'Fencing token'],
+  },
+  {
+    id: 'clocks',
+    name: 'Logical clocks',
+    terms: [
+      'Lamport clock',
+      'Vector clock',
+      'Dotted version vector',
+      'Interval tree clock',
+      'Hybrid logical clock',
+      'TrueTime',
+      'Commit wait',
+    ],
+  },
+  {
+    id: 'replication',
+    name: 'Replication models',
+    terms: [
+      'Asynchronous replication',
+      'Synchronous replication',
+      'Quorum',
+      'R + W > N',
+      'Quorum per region',
+      'Chain replication',
+      'CRAQ',
+    ],
+  },
+  {
+    id: 'consistency',
+    name: 'Consistency models',
+    terms: [
+      'Strict serializable',
+      'Linearizable',
+      'Serializable',
+      'Two-phase locking',
+      'Serializable snapshot isolation',
+      'Snapshot isolation',
+      'Write skew',
+      'Sequential consistency',
+      'Total-order broadcast',
+      'Causal consistency',
+      'Session guarantees',
+      'Eventual consistency',
+      'CAP',
+      'PACELC',
+    ],
+  },
+  {
+    id: 'crdts',
+    name: 'CRDTs',
+    terms: [
+      'G-Counter',
+      'PN-Counter',
+      'G-Set',
+      '2P-Set',
+      'OR-Set',
+      'LWW-Register',
+      'RGA',
+      'Logoot',
+      'Tree CRDT',
+    ],
+  },
+  {
+    id: 'transactions',
+    name: 'Distributed transactions',
+    terms: ['Two-phase commit', 'Three-phase commit', 'Saga', 'Try-confirm-cancel', 'Transactional outbox'],
+  },
+  {
+    id: 'anti-entropy',
+    name: 'Anti-entropy and gossip',
+    terms: ['Gossip', 'Merkle tree', 'Read repair', 'Hinted handoff'],
+  },
+  {
+    id: 'cheat-sheet',
+    name: 'Cheat sheet: building blocks',
+    terms: ['Heartbeat', 'Phi accrual', 'Gossip with suspicion', 'Key-value watch'],
+  },
+] as const;
+
+export type ModuleId = (typeof modules)[number]['id'];

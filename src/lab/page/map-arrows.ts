@@ -1,0 +1,55 @@
+/** The messages that a scene highlights, as labelled arrows on the map. */
+import { nothing, svg, type TemplateResult } from 'lit';
+import type { Message } from '../../experiment/recording.ts';
+import { between, distance, type Point, type Size } from '../../loom/geometry.ts';
+import { hueClass } from '../../ui/hues.ts';
+import { haveRoom, type PlacedDevice } from './map-layout.ts';
+
+/** From a device's centre to where an arrow may touch it. */
+const discPx = 36;
+/** The two directions of a link are drawn this far from it, on either side. */
+const lanePx = 7;
+/** Where along its arrow a label may stand, the best place first. */
+const labelShares = [0.5, 0.3, 0.7];
+
+/** Of several messages from one device to another, the last is drawn. */
+export function arrowsOf(
+  messages: readonly Message[],
+  places: readonly PlacedDevice[],
+  size: Size,
+): readonly TemplateResult[] {
+  const last = new Map(messages.map(message => [`${String(message.from)} ${String(message.to)}`, message]));
+  const arrows = [...last.values()].flatMap(message => {
+    const [a, b] = [places[message.from], places[message.to]];
+    if (a === undefined || b === undefined || distance(a, b) < 2 * discPx) return [];
+    const length = distance(a, b);
+    const aside = { x: (b.y - a.y) / length, y: (a.x - b.x) / length };
+    const at = (share: number, awayPx = lanePx): Point => {
+      const { x, y } = between(a, b, share);
+      return { x: x + aside.x * awayPx, y: y + aside.y * awayPx };
+    };
+    const degrees = (Math.atan2(b.y - a.y, b.x - a.x) * 180) / Math.PI;
+    return {
+      message,
+      at,
+      aside,
+      degrees,
+      from: at(discPx / length),
+      to: at(message.isLost ? 0.5 : 1 - discPx / length),
+    };
+  });
+  const labels: (Point & { readonly text: string })[] = [];
+  return arrows.map(({ message: { from: device, isLost, words: text }, at, aside, degrees, from, to }) => {
+    const label = labelShares
+      .map(share => at(isLost ? 0.8 * share : share, lanePx + 9))
+      .map(({ x, y }) => ({ x: x - 3 * text.length * (1 - aside.x), y: y + 4, text }))
+      .find(one => haveRoom([...labels, one], places, size).at(-1) === true);
+    const isRepeat = isLost && labels.some(one => one.text === text);
+    if (label !== undefined && !isRepeat) labels.push(label);
+    return svg`<g class="arrow ${hueClass(device + 1)} ${isLost ? 'lost' : ''}">
+      <line x1=${from.x} y1=${from.y} x2=${to.x} y2=${to.y}/>
+      <path d=${isLost ? 'M-4 -4l8 8m0 -8l-8 8' : 'M-8 -4l8 4l-8 4'} transform="translate(${to.x} ${to.y}) rotate(${isLost ? 0 : degrees})"/>
+      ${label === undefined || isRepeat ? nothing : svg`<text x=${label.x} y=${label.y}>${text}</text>`}
+    </g>`;
+  });
+}

@@ -10,6 +10,33 @@ import { forMsMax } from './read-experiment.ts';
 const hash = '7ce1e8abeef7bc99';
 const moments = fc.tuple(fc.oneof(experiments(), groupExperiments()), fc.nat(forMsMax));
 
+test('only a link with a protocol has version 2, so that released Labs open all others', () => {
+  const plain = {
+    version: 1,
+    seed: 's',
+    devices: ['Ana'],
+    rules: {},
+    text: '',
+    places: [],
+    forMs: 10,
+    steps: [],
+  } as const;
+  const rules = { protocol: { name: 'gossip', settings: { fanout: -2, mode: 'push' } } };
+  const newer = {
+    ...plain,
+    rules,
+    steps: [{ atMs: 1, type: 'ask', device: 0, request: 'add tea' }],
+  } as const;
+  for (const [experiment, start] of [
+    [plain, /^A[Q-Za-f]/],
+    [newer, /^A[g-v]/],
+  ] as const) {
+    const link = linkTo({ experiment, atMs: 5, hash: '0'.repeat(16) });
+    expect(link).toMatch(start);
+    expect(openLink(link)).toMatchObject({ type: 'moment', experiment });
+  }
+});
+
 test('who opens a link has the same experiment, at the same moment', () => {
   fc.assert(
     fc.property(moments, ([experiment, atMs]) => {
@@ -49,7 +76,7 @@ test('whatever stands in a fragment, opening it throws nothing', () => {
 test('a link of a later version is told as newer, and a whole one that says nonsense as refused', () => {
   const [{ experiment }] = stories as [(typeof stories)[0]];
   const link = linkTo({ experiment, atMs: 0, hash });
-  expect(openLink(`Ag${link.slice(2)}`)).toEqual({ type: 'newer' });
+  expect(openLink(`Aw${link.slice(2)}`)).toEqual({ type: 'newer' });
   const nobody = { ...experiment, devices: [], steps: [] };
   expect(openLink(linkTo({ experiment: nobody, atMs: 0, hash }))).toMatchObject({ type: 'refused' });
 });

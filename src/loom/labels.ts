@@ -16,6 +16,9 @@ export class Labels {
   constructor(taken: readonly Box[] = []) {
     this.#taken = [...taken];
   }
+  reserve(box: Box): void {
+    this.#taken.push(box);
+  }
   /** Takes the room if it is free. */
   claim(box: Box): boolean {
     if (!this.#taken.every(other => areApart(box, other))) return false;

@@ -6,7 +6,7 @@ import type { Booking, Fault, Knot } from '../experiment/recording.ts';
 import { axisPx, isKnotShown, rowOf, scaleOf, type LoomScene } from './loom-scene.ts';
 import type { LoomScale } from './loom-scale.ts';
 import { Slants } from './loom-slants.ts';
-import { Labels } from './labels.ts';
+import { Labels, type Box } from './labels.ts';
 import { bookingWords, deviceOf, wordsOf } from './words.ts';
 
 const barPx = 17;
@@ -28,6 +28,9 @@ export class LoomPicture {
     context.textBaseline = 'middle';
     drawLens(context, scene, scale);
     const labels = new Labels();
+    const knots = shownKnots(scene, scale);
+    for (const { atMs, device } of knots.filter(knot => wordOf(knot) !== undefined))
+      labels.reserve(around(scale.xOf(atMs), rowOf(device, scene), 5));
     drawBands(context, scene, scale, labels);
     drawAxis(context, scene, scale);
     this.#slants.draw(context, scene, scale, ratio);
@@ -176,7 +179,7 @@ function drawThreads(context: CanvasRenderingContext2D, scene: LoomScene, scale:
   const { timeline, ms, colours } = scene;
   const x = scale.xOf(ms);
   context.textAlign = 'left';
-  context.font = `400 13px ${colours.ui}`;
+  context.font = `400 ${rowOf(1, scene) - rowOf(0, scene) < 15 ? 11 : 13}px ${colours.ui}`;
   timeline.devices.forEach((name, device) => {
     const y = rowOf(device, scene);
     context.fillStyle = colours.of('ink-2');
@@ -244,8 +247,13 @@ function drawBookings(
       booking.label === undefined
         ? [`${place} ${bookingWords[state]}`, bookingWords[state]]
         : [booking.label, place];
-    const label = fitting(context, labels, choices, from + 6, y + barPx / 2, room);
-    if (label !== undefined) context.fillText(label, from + 6, y + barPx / 2 + 0.5);
+    // It makes way for an event that lies on the bar.
+    for (let shift = 0; shift < room; shift += 12) {
+      const label = fitting(context, labels, choices, from + 6 + shift, y + barPx / 2, room - shift);
+      if (label === undefined) continue;
+      context.fillText(label, from + 6 + shift, y + barPx / 2 + 0.5);
+      break;
+    }
   }
   context.setLineDash([]);
   context.globalAlpha = 1;
@@ -260,18 +268,29 @@ const named: Partial<Record<Knot['kind'], string>> = {
   freezes: 'paused',
 };
 
+const wordOf = ({ label, kind }: Knot): string | undefined => label ?? named[kind];
+const around = (x: number, y: number, px: number): Box => ({
+  left: x - px,
+  right: x + px,
+  top: y - px,
+  bottom: y + px,
+});
+const shownKnots = (scene: LoomScene, { beginsMs }: LoomScale): readonly Knot[] =>
+  scene.timeline.recording.knots.filter(
+    knot => knot.atMs <= scene.seenMs && knot.atMs > beginsMs && isKnotShown(knot, scene),
+  );
+
 function drawKnots(
   context: CanvasRenderingContext2D,
   scene: LoomScene,
   scale: LoomScale,
   labels: Labels,
 ): void {
-  const { timeline, ms, seenMs, colours, lit } = scene;
+  const { ms, colours, lit } = scene;
   context.font = `400 11.5px ${colours.ui}`;
   context.textAlign = 'left';
-  for (const knot of timeline.recording.knots) {
-    if (knot.atMs > seenMs || knot.atMs < scale.beginsMs || !isKnotShown(knot, scene)) continue;
-    const word = knot.label ?? named[knot.kind];
+  for (const knot of shownKnots(scene, scale)) {
+    const word = wordOf(knot);
     // The small ones stand under the thread, where no bar covers them.
     const y = rowOf(knot.device, scene) + (word === undefined ? smallDownPx : 0);
     const x = scale.xOf(knot.atMs);
@@ -292,8 +311,8 @@ function drawKnots(
     if (word === undefined) continue;
     const left = x - context.measureText(word).width / 2;
     context.fillStyle = colours.of('ink-2');
-    if (fitting(context, labels, [word], left, y - 14, scene.width - left) !== undefined)
-      haloedText(context, word, left, y - 14, colours.of('shade'));
+    if (fitting(context, labels, [word], left, y - 16, scene.width - left) !== undefined)
+      haloedText(context, word, left, y - 16, colours.of('shade'));
   }
   context.globalAlpha = 1;
 }

@@ -63,7 +63,7 @@ function joined(bookings: readonly Booking[]): readonly Booking[] {
     const { device, place, state, fromMs, untilMs } = booking;
     const at = bars.findLastIndex(bar => bar.device === device && bar.place === place);
     const last = bars[at];
-    if (last?.state === state && last.label === booking.label && last.untilMs >= fromMs)
+    if (last?.state === state && booking.label === undefined && last.untilMs >= fromMs)
       bars[at] = { ...last, untilMs };
     else bars.push(booking);
   }

@@ -52,7 +52,7 @@ export const story: Story = {
     {
       atMs: 12_490,
       text: 'Cleo accepts epoch 2, and reports her last entry. Bo answers: truncate after 1.2, then take these.',
-      highlight: /^(forget|epoch 2 accepted)/,
+      highlight: /^(truncate|epoch 2 accepted)/,
       sinceMs: 12_000,
       isKey: true,
     },
@@ -121,7 +121,7 @@ export const story: Story = {
       isSo: ({ messages }) =>
         messages.some(
           ({ to, words, arrivedMs = 0 }) =>
-            to === cleo && words.startsWith('forget what is after 1.2') && arrivedMs > backMs,
+            to === cleo && words.startsWith('truncate after 1.2') && arrivedMs > backMs,
         ),
     },
     {

@@ -44,7 +44,7 @@ export const story: Story = {
     {
       atMs: 9430,
       text: 'Cleo prepares one ballot for all slots that she lacks. Bo’s promise brings everything that he has accepted there.',
-      highlight: /promise/,
+      highlight: /^(prepare|promise)/,
       sinceMs: 9000,
       isKey: true,
     },

@@ -71,7 +71,7 @@ export const majorities: View = {
       return {
         label,
         to,
-        text: to >= majority ? `${to}: decides` : `${to}: waits`,
+        text: `${to} of ${devices.length}`,
         tone: to >= majority ? ('safe' as const) : ('waiting' as const),
       };
     });
@@ -96,7 +96,7 @@ export const acceptors: View = {
     const asked = steps.findLast(({ type, atMs }) => type === 'book' && atMs <= ms);
     const place = asked?.type === 'book' ? asked.place : (places[0] ?? '');
     const note =
-      'A ballot is a round and its proposer. A value is chosen once a majority has accepted it in one ballot.';
+      'A ballot is a round and its proposer. A value is chosen once a majority has accepted it in one ballot. Accepting also promises that proposer’s next round.';
     return [
       byDevice(
         timeline,

@@ -2,9 +2,8 @@
 import { LitElement, css, html, nothing, type TemplateResult } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
 import { base } from '../../ui/base.styles.ts';
-import { tell } from '../../ui/tell.ts';
 import type { DeviceIndex } from '../../experiment/experiment.ts';
-import { changed, type Control, type View } from '../story.ts';
+import type { Control, View } from '../story.ts';
 import './lab-device.ts';
 import './lab-knowledge.ts';
 import './lab-panel.ts';
@@ -21,26 +20,6 @@ export class LabAside extends LitElement {
         gap: 14px;
         align-content: start;
         font-size: 14px;
-      }
-      .controls {
-        display: flex;
-        flex-wrap: wrap;
-        gap: 6px 14px;
-      }
-      label {
-        display: flex;
-        gap: 6px;
-        align-items: center;
-        color: var(--ink-2);
-      }
-      select {
-        min-height: 30px;
-        padding: 0 4px;
-        border: 1px solid var(--line-control);
-        border-radius: var(--radius);
-        background: var(--sheet);
-        color: var(--ink);
-        font: inherit;
       }
       details {
         border-top: 1px solid var(--line);
@@ -74,21 +53,6 @@ export class LabAside extends LitElement {
     this.renderRoot.querySelector('lab-device')?.scrollIntoView({ block: 'nearest' });
   }
 
-  #control({ setting, label, options }: Control): TemplateResult {
-    const { experiment } = this.stage;
-    const choose = (event: Event): void => {
-      const value = options[(event.currentTarget as HTMLSelectElement).selectedIndex];
-      if (value !== undefined)
-        tell(this, 'rules-chosen', changed(experiment, { settings: { [setting]: value } }).rules);
-    };
-    const current = experiment.rules.protocol?.settings[setting];
-    return html`<label
-      >${label}<select @change=${choose}>
-        ${options.map(option => html`<option .selected=${option === current}>${option}</option>`)}
-      </select></label
-    >`;
-  }
-
   #more(): TemplateResult {
     const { stage } = this;
     const { timeline, ms } = stage;
@@ -109,8 +73,13 @@ export class LabAside extends LitElement {
 
   override render(): TemplateResult {
     const { stage, controls, view, isMoreOpen } = this;
-    return html`${controls.length === 0 ? nothing : html`<div class="controls">${controls.map(control => this.#control(control))}</div>`}
-      <lab-panel .timeline=${stage.timeline} .ms=${stage.ms} .view=${view} .play=${this.play}></lab-panel>
+    return html`<lab-panel
+        .controls=${controls}
+        .timeline=${stage.timeline}
+        .ms=${stage.ms}
+        .view=${view}
+        .play=${this.play}
+      ></lab-panel>
       <details
         .open=${isMoreOpen}
         @toggle=${(event: ToggleEvent) => (this.isMoreOpen = event.newState === 'open')}

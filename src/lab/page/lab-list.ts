@@ -107,8 +107,14 @@ export class LabList extends LitElement {
   @state() private text = '';
   @query('[popover]') private panel!: HTMLElement;
 
+  readonly #close = (): void => this.panel.hidePopover();
+
   #link({ id, title, subtitle, terms }: Listing, isFound = false): TemplateResult {
-    return html`<a href="#/${id}" title=${subtitle} aria-current=${id === this.current ? 'page' : 'false'}
+    return html`<a
+      href="#/${id}"
+      @click=${this.#close}
+      title=${subtitle}
+      aria-current=${id === this.current ? 'page' : 'false'}
       >${title}${isFound ? html`<span>${terms.join(' · ')}</span>` : nothing}</a
     >`;
   }
@@ -134,9 +140,6 @@ export class LabList extends LitElement {
   }
 
   override render(): TemplateResult {
-    const close = (event: Event): void => {
-      if (event.target instanceof Element && event.target.closest('a') !== null) this.panel.hidePopover();
-    };
     const open = (event: KeyboardEvent): void => {
       if (event.key === 'Enter' && this.text.trim() !== '')
         this.panel.querySelector<HTMLElement>(':scope > a')?.click();
@@ -144,10 +147,14 @@ export class LabList extends LitElement {
     return html`<button type="button" class="trigger" popovertarget="list" @click=${() => (this.text = '')}>
         ${icons.search}Experiments
       </button>
-      <nav id="list" popover aria-label="Experiments" @click=${close}>
+      <nav
+        id="list"
+        popover
+        aria-label="Experiments"
+        @toggle=${() => this.panel.querySelector('input')?.focus()}
+      >
         <input
           type="search"
-          autofocus
           aria-label="Search experiments"
           placeholder="Search for a term: Raft, quorum, CRDT, CAP…"
           .value=${this.text}
@@ -155,7 +162,10 @@ export class LabList extends LitElement {
           @keydown=${open}
         />
         ${this.text.trim() === '' ? this.#all() : this.#found()}
-        <p class="more"><a href="#/bugs">Plant a bug</a><a href="#/lesson">For teachers</a></p>
+        <p class="more">
+          <a href="#/bugs" @click=${this.#close}>Plant a bug</a
+          ><a href="#/lesson" @click=${this.#close}>For teachers</a>
+        </p>
       </nav>`;
   }
 }

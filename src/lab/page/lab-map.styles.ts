@@ -248,6 +248,24 @@ export const styles = css`
     font-size: 12px;
     line-height: 15px;
   }
+  .highlights .state,
+  .crowd .told {
+    display: none;
+  }
+  .crowd .short {
+    display: inline;
+  }
+  .crowd .disc {
+    width: 46px;
+    height: 46px;
+    margin: 6px;
+  }
+  .crowd .left .says {
+    right: 62px;
+  }
+  .crowd .right .says {
+    left: 62px;
+  }
   .highlights line.whole {
     stroke: var(--line);
   }
@@ -311,7 +329,8 @@ export const styles = css`
   }
   /* Where there is room for one, what a user was told; the ring says who leads. */
   .below .role:has(~ .booking),
-  .below .badge:has(~ .booking) {
+  .below:not(.middle) .badge:has(~ .booking),
+  .below:not(.middle) .role:has(~ .badge ~ .badge) {
     display: none;
   }
   .below .booking {
@@ -365,6 +384,11 @@ export const styles = css`
       gap: 0 4px;
       justify-content: center;
       top: 46px;
+    }
+    .above .says,
+    .crowd .above .says {
+      top: auto;
+      bottom: 50px;
     }
     .crowd .name {
       font-size: 12px;

@@ -15,7 +15,7 @@ import type { Badge } from '../../experiment/picture.ts';
 import type { View } from '../story.ts';
 import { arrowsOf } from './map-arrows.ts';
 import type { Booking, LinkChange, Message, MessageKind } from '../../experiment/recording.ts';
-import { cutBetween, haveRoom, partedBy, placesOf, type PlacedDevice } from './map-layout.ts';
+import { crowdMin, cutBetween, haveRoom, partedBy, placesOf, type PlacedDevice } from './map-layout.ts';
 import { between, distance, distanceToLine, type Point } from '../../loom/geometry.ts';
 import { styles } from './lab-map.styles.ts';
 import { SizeController } from '../../loom/size-controller.ts';
@@ -26,8 +26,6 @@ import { bookingWords, linkWords, roleWords, secondsOf } from '../../loom/words.
 const strokeMinPx = 12;
 /** So near to a link is on it. */
 const linkReachPx = 12;
-/** With more devices than this a phone has room for little beside them. */
-const crowdMin = 6;
 /** What a message says, from its dot. */
 const wordsAt: Point = { x: 9, y: -7 };
 /** Two directions that differ are drawn so far apart. */
@@ -119,6 +117,9 @@ export class LabMap extends LitElement {
     const [from, to] = [this.#place(a), this.#place(b)];
     if (isParted) return svg`<line class="parted" x1=${from.x} y1=${from.y} x2=${to.x} y2=${to.y}/>`;
     const [there, back] = [this.timeline.link(a, b, this.ms), this.timeline.link(b, a, this.ms)];
+    // Each half of a liar is drawn with the links that it has.
+    const twins: readonly DeviceIndex[] = this.timeline.recording.experiment.rules.group?.twins ?? [];
+    if (there === 'cut' && (twins.includes(a) || twins.includes(b))) return svg``;
     return there === back
       ? this.#line(from, to, there, 0)
       : svg`${this.#line(from, to, there, lanePx)}${this.#line(to, from, back, lanePx)}`;
@@ -158,7 +159,7 @@ export class LabMap extends LitElement {
       const [wx, wy] = [(y2 - y1) * wave, (x1 - x2) * wave];
       const bend = `C${String(x1 + (x2 - x1) / 3 + wx)} ${String(y1 + (y2 - y1) / 3 + wy)} ${String(x1 + ((x2 - x1) * 2) / 3 - wx)} ${String(y1 + ((y2 - y1) * 2) / 3 - wy)} ${String(x2)} ${String(y2)}`;
       return svg`<path class="cut-line" d="M${x1} ${y1}${bend}"/>
-        ${index === 0 ? svg`<text class="cut-word" x=${x1 + 10} y=${y1 + 6}>partition at ${secondsOf(split.fromMs)}</text>` : nothing}`;
+        ${index === 0 && !this.bare ? svg`<text class="cut-word" x=${x1 + 10} y=${y1 + 6}>partition at ${secondsOf(split.fromMs)}</text>` : nothing}`;
     })}`;
   }
 
@@ -176,12 +177,14 @@ export class LabMap extends LitElement {
     const isUp = known?.isUp === true;
     return html`<button
       type="button"
-      class="device ${hueClass((twins?.[1] === device ? twins[0] : device) + 1)} ${isUp ? '' : 'away'} ${hasRole ? (known?.role ?? '') : ''} ${side} ${height} ${this.#half(device)}"
+      class="device ${hueClass((twins?.[1] === device ? twins[0] : device) + 1)} ${isUp ? '' : 'away'} ${hasRole ? (known?.role ?? '') : ''} ${side === 'above' ? 'below above' : side} ${height} ${this.#half(device)}"
       aria-pressed=${this.opened === device ? 'true' : 'false'}
       .style=${`transform: translate(${x.toFixed(1)}px, ${y.toFixed(1)}px)`}
       @click=${() => tell(this, 'device-opened', device)}
     >
-      <span class="disc" aria-hidden="true">${initialsOf(name)}</span>
+      <span class="disc" aria-hidden="true"
+        >${initialsOf(twins?.[1] === device ? timeline.nameOf(twins[0]) : name)}</span
+      >
       <span class="says">
         <span class="name">${name}</span>
         ${hasRole ? html`<span class="role">${roleWords(known, other => timeline.nameOf(other))}</span>` : nothing}

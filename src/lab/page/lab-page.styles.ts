@@ -194,11 +194,15 @@ export const styles = css`
       top: 0;
       flex: none;
       height: 40dvh;
-      min-height: 320px;
+      min-height: 330px;
       background: var(--paper);
     }
+    .tools {
+      position: static;
+      padding: 8px 16px;
+    }
     .tools p {
-      visibility: hidden;
+      display: none;
     }
     /* What is scrolled to must not end up below the map. */
     .story,

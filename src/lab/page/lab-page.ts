@@ -5,6 +5,7 @@
 import { LitElement, html, nothing, type TemplateResult } from 'lit';
 import { customElement, property, query, state } from 'lit/decorators.js';
 import { base, brand, tones } from '../../ui/base.styles.ts';
+import { MediaController } from '../../ui/media-controller.ts';
 import { icons, mark, wordmark } from '../../ui/icons.ts';
 import type { Action, DeviceIndex, Rules } from '../../experiment/experiment.ts';
 import type { Listing, Story, View } from '../story.ts';
@@ -90,6 +91,8 @@ export class LabPage extends LitElement {
   #frame = 0;
   #frameAt = 0;
   #resting: ReturnType<typeof setTimeout> | undefined;
+  /** There the map needs all its room, and its tools stand below the verdict. */
+  readonly #phone = new MediaController(this, '(max-width: 699px)');
   readonly #still = matchMedia('(prefers-reduced-motion: reduce)');
 
   /** Shows a recording at a moment, with its story if it has one, and there the scene with this index. */
@@ -323,25 +326,31 @@ export class LabPage extends LitElement {
               ></lab-loom
               ><lab-legend></lab-legend>`
       }
-      ${this.#verdict(stage)}
+      ${this.#verdict(stage)} ${this.#phone.matches ? this.#tools(stage) : nothing}
       <p class="sr-only" role="status">${stage.reached && wordsOf(stage.reached, timeline)}</p>
     </section>`;
+  }
+
+  #tools(stage: Stage): TemplateResult {
+    const { timeline } = stage;
+    return html`<div class="tools">
+      <p>Draw a line to partition. Click a device or a link to break it.</p>
+      ${this.#asTable('map')}
+      <lab-part .devices=${timeline.devices}></lab-part>
+      <button type="button" class="button" @click=${() => stage.act({ type: 'heal' })}>Heal all</button>
+    </div>`;
   }
 
   #stageView(stage: Stage): TemplateResult {
     const { timeline, ms, kinds } = stage;
     const view = this.#view;
     return html`<section class="map" aria-label="The map: who hears whom">
-        <div class="tools">
-          <p>Draw a line to partition. Click a device or a link to break it.</p>
-          ${this.#asTable('map')}
-          <lab-part .devices=${timeline.devices}></lab-part>
-          <button type="button" class="button" @click=${() => stage.act({ type: 'heal' })}>Heal all</button>
-        </div>
+        ${this.#phone.matches ? nothing : this.#tools(stage)}
         ${
           this.asTables.has('map')
             ? html`<lab-devices .timeline=${timeline} .ms=${ms} .kinds=${kinds}></lab-devices>`
             : html`<lab-map
+                ?bare=${this.#phone.matches}
                 .timeline=${timeline}
                 .ms=${ms}
                 .kinds=${kinds}
@@ -355,7 +364,7 @@ export class LabPage extends LitElement {
         <lab-aside
           .stage=${stage}
           .view=${view}
-          .controls=${stage.experiment.rules.protocol === undefined ? [] : (this.#story?.controls ?? [])}
+          .controls=${this.#story?.controls ?? []}
           .play=${this.play}
           .opened=${this.opened}
         ></lab-aside>

@@ -47,6 +47,34 @@ export const styles = css`
   .span.broken {
     font-weight: 600;
   }
+  .controls {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 6px 14px;
+    margin-bottom: -4px;
+  }
+  label {
+    display: flex;
+    gap: 6px;
+    align-items: center;
+    color: var(--ink-2);
+  }
+  select {
+    min-height: 28px;
+    padding: 0 4px;
+    border: 1px solid var(--line-control);
+    border-radius: var(--radius);
+    background: var(--sheet);
+    color: var(--ink);
+    font: inherit;
+  }
+  /* Tables of one column line up below each other. */
+  tbody th:nth-last-child(2) {
+    width: 1%;
+    min-width: 46px;
+    padding-right: 14px;
+    white-space: nowrap;
+  }
   .struck {
     text-decoration: line-through;
   }

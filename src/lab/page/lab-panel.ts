@@ -5,7 +5,7 @@ import type { Timeline } from '../../loom/timeline.ts';
 import { base, hues } from '../../ui/base.styles.ts';
 import { tell } from '../../ui/tell.ts';
 import type { Cell } from '../../experiment/picture.ts';
-import { changed, isSame, type Comparison, type PanelItem, type View } from '../story.ts';
+import { changed, isSame, type Comparison, type Control, type PanelItem, type View } from '../story.ts';
 import { bars, cell, chart, graph, table } from './blocks.ts';
 import './lab-clocks.ts';
 import './lab-logs.ts';
@@ -20,6 +20,7 @@ export class LabPanel extends LitElement {
   @property({ attribute: false }) timeline!: Timeline;
   @property({ type: Number }) ms = 0;
   @property({ attribute: false }) view: View = {};
+  @property({ attribute: false }) controls: readonly Control[] = [];
   @property({ attribute: false }) play: Play = () => Promise.reject(new Error('Nothing runs here.'));
   /** The rows of the comparison that were run so far, for these steps. */
   #compared:
@@ -73,6 +74,21 @@ export class LabPanel extends LitElement {
     </table>`;
   }
 
+  #control({ setting, label, options }: Control): TemplateResult {
+    const { experiment } = this.timeline.recording;
+    const choose = (event: Event): void => {
+      const value = options[(event.currentTarget as HTMLSelectElement).selectedIndex];
+      if (value !== undefined)
+        tell(this, 'rules-chosen', changed(experiment, { settings: { [setting]: value } }).rules);
+    };
+    const current = experiment.rules.protocol?.settings[setting];
+    return html`<label
+      >${label}<select @change=${choose}>
+        ${options.map(option => html`<option .selected=${option === current}>${option}</option>`)}
+      </select></label
+    >`;
+  }
+
   #item(item: PanelItem): TemplateResult {
     const { timeline, ms } = this;
     const titled = (
@@ -101,11 +117,13 @@ export class LabPanel extends LitElement {
     }
   }
 
-  override render(): readonly TemplateResult[] {
+  override render(): TemplateResult {
     const { timeline, ms, view } = this;
     const own: readonly PanelItem[] =
       timeline.recording.frames === undefined ? [{ type: 'logs' }] : timeline.blocks(ms);
-    return (view.panel?.(timeline, ms) ?? own).map(item => this.#item(item));
+    const controls = timeline.recording.frames === undefined ? [] : this.controls;
+    return html`${controls.length === 0 ? nothing : html`<div class="controls">${controls.map(control => this.#control(control))}</div>`}
+    ${(view.panel?.(timeline, ms) ?? own).map(item => this.#item(item))}`;
   }
 }
 

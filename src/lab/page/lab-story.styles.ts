@@ -192,19 +192,19 @@ export const styles = css`
     font-size: 13px;
     font-weight: 400;
   }
-  /* Below the map, the scene comes first and the title last. */
   @media (max-width: 699px) {
     article {
-      display: flex;
-      flex-direction: column;
-      padding: 0 16px 12px;
+      padding: 6px 16px 4px;
+    }
+    header h1 {
+      font-size: 18px;
+      line-height: 24px;
+    }
+    header p {
+      display: none;
     }
     nav {
-      margin: 10px 0;
-    }
-    header {
-      order: 1;
-      margin-top: 8px;
+      margin: 8px 0;
     }
   }
   @media (pointer: coarse), (max-width: 699px) {

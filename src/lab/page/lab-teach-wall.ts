@@ -109,7 +109,13 @@ export class LabTeachWall extends LitElement {
       </div>
       <div class="panel" aria-busy=${guide.stage.isWaiting ? 'true' : 'false'}>
         <div .style=${enlarged} tabindex="0" role="region" aria-label="The picture">
-          <lab-panel .timeline=${timeline} .ms=${ms} .view=${view} .play=${this.play}></lab-panel>
+          <lab-panel
+            .controls=${guide.story.controls ?? []}
+            .timeline=${timeline}
+            .ms=${ms}
+            .view=${view}
+            .play=${this.play}
+          ></lab-panel>
         </div>
       </div>
       <p class="verdict ${verdict?.holds === false ? 'broken' : 'safe'}" role="status">

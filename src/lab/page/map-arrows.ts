@@ -42,7 +42,11 @@ export function arrowsOf(
   return arrows.map(({ message: { from: device, isLost, words: text }, at, aside, degrees, from, to }) => {
     const label = labelShares
       .map(share => at(isLost ? 0.8 * share : share, lanePx + 9))
-      .map(({ x, y }) => ({ x: x - 3 * text.length * (1 - aside.x), y: y + 4, text }))
+      .map(({ x, y }) => ({
+        x: x - 3 * text.length * (1 - Math.max(-1, Math.min(1, 2.5 * aside.x))),
+        y: y + 4,
+        text,
+      }))
       .find(one => haveRoom([...labels, one], places, size).at(-1) === true);
     const isRepeat = isLost && labels.some(one => one.text === text);
     if (label !== undefined && !isRepeat) labels.push(label);

@@ -7,15 +7,18 @@ import type { DeviceIndex } from '../../experiment/experiment.ts';
 import { Labels, type Box } from '../../loom/labels.ts';
 import { between, distance, type Point, type Size } from '../../loom/geometry.ts';
 
-/** Where a device's words stand: outside of the ring, where no link runs, or below it. */
+/** Where a device's words stand: outside of the ring, where no link runs, or above or below it. */
 export interface PlacedDevice extends Point {
-  readonly side: 'left' | 'right' | 'below';
+  readonly side: 'left' | 'right' | 'above' | 'below';
   readonly height: 'upper' | 'middle' | 'lower';
 }
 
 /** Room for a device and its words, and for what stands over the map, in pixels. */
 const wide = { x: 206, top: 92, bottom: 84 };
-const narrow = { x: 72, top: 78, bottom: 112 };
+const narrow = { x: 72, top: 134, bottom: 88 };
+/** A crowd has short labels, and needs the room for its ring. */
+const crowdPx = 130;
+export const crowdMin = 6;
 const narrowBelowPx = 580;
 /** What the tools take of `top`. */
 const toolsPx = 48;
@@ -27,7 +30,10 @@ export function placesOf(count: number, { width, height }: Size, hasTools = true
   const { top, ...sides } = isNarrow ? narrow : wide;
   const room = { ...sides, top: hasTools ? top : top - toolsPx };
   const centre = { x: width / 2, y: (room.top + height - room.bottom) / 2 };
-  const rx = count === 1 ? 0 : Math.min(radiusMaxPx, Math.max(60, width / 2 - room.x));
+  const rx =
+    count === 1
+      ? 0
+      : Math.min(radiusMaxPx, Math.max(60, width / 2 - (count > crowdMin && !isNarrow ? crowdPx : room.x)));
   const ry = count === 1 ? 0 : Math.max(60, (height - room.top - room.bottom) / 2);
   // The first two of five stand on the left, one above the other; two stand side by side.
   const first = count === 2 ? Math.PI : Math.PI + Math.PI / count;
@@ -37,7 +43,7 @@ export function placesOf(count: number, { width, height }: Size, hasTools = true
     return {
       x: centre.x + rx * across,
       y: centre.y + ry * down,
-      side: isNarrow ? 'below' : across < -0.01 ? 'left' : 'right',
+      side: isNarrow ? (down < -0.3 ? 'above' : 'below') : across < -0.01 ? 'left' : 'right',
       height: down < -0.3 ? 'upper' : down > 0.3 ? 'lower' : 'middle',
     };
   });
@@ -51,6 +57,7 @@ const linePx = 14;
 const deviceBoxes: Readonly<Record<PlacedDevice['side'], Box>> = {
   left: { left: -130, right: 29, top: -29, bottom: 29 },
   right: { left: -29, right: 130, top: -29, bottom: 29 },
+  above: { left: -40, right: 40, top: -62, bottom: 22 },
   below: { left: -40, right: 40, top: -22, bottom: 62 },
 };
 

@@ -59,8 +59,10 @@ export const protocol: Protocol<readonly GSetOp[]> = setup => {
         host.after(roundMs - (host.nowMs % roundMs), round);
         return {
           ask: (request, reply) => {
-            if (request !== 'start a rumour' || firstRound !== undefined)
-              return reply('failed', 'there is one rumour');
+            if (request !== 'start a rumour' || firstRound !== undefined) {
+              reply('failed', 'there is one rumour');
+              return;
+            }
             ops = known.localAdd(rumour);
             firstRound = Math.floor(host.nowMs / roundMs);
             learned.set(device, 0);

@@ -65,7 +65,10 @@ export function withOperationLog<Op>(
       show: () => replica.show(),
       ask: (request, reply) => {
         const op = replica.local(request);
-        if (op === undefined) return reply('failed', 'unknown request');
+        if (op === undefined) {
+          reply('failed', 'unknown request');
+          return;
+        }
         log.push({ id: `${replicaId} ${String(log.length)}`, words: request, op });
         reply('ok', 'done');
         flush();

@@ -60,8 +60,10 @@ export const protocol: Protocol<Message> = ({ names }) => {
       ask: (request, reply) => {
         const [, key, value = ''] = /^put (\w+)=(\w+)$/.exec(request) ?? [];
         if (request === 'compact') store.compact(store.revision);
-        else if (key === undefined) return reply('failed', 'unknown request');
-        else {
+        else if (key === undefined) {
+          reply('failed', 'unknown request');
+          return;
+        } else {
           store.transact([{ type: 'put', key, value: utf8(value) }]);
           history.push({ revision: store.revision, words: `${key}=${value}` });
           for (const to of [watcher, listener]) send(to, store.revision);

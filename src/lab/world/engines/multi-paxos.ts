@@ -97,7 +97,7 @@ function wordsOf(message: Message, nameOf: NameOf): Said {
       const ballot = ballotWords(message.ballot, nameOf);
       return {
         kind: 'vote',
-        words: `promise ${ballot} from slot ${message.slot} on`,
+        words: `prepare ${ballot} from slot ${message.slot}`,
         stands: { kind: 'asks-for-votes', words: `prepares ballot ${ballot}`, label: `prepares ${ballot}` },
       };
     }
@@ -107,7 +107,7 @@ function wordsOf(message: Message, nameOf: NameOf): Said {
         first === undefined || last === undefined
           ? 'nothing accepted'
           : `accepted ${slotsWords(first.slot, last.slot)}`;
-      return { kind: 'vote', words: `promised ${ballotWords(message.ballot, nameOf)}, ${found}` };
+      return { kind: 'vote', words: `promise ${ballotWords(message.ballot, nameOf)}, ${found}` };
     }
     case 'accept': {
       const { slot, values } = message;

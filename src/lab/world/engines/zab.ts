@@ -131,7 +131,7 @@ function inChannel(message: ChannelMessage): Said {
     case 'diff':
       return { kind: 'log', words: `same up to ${zxidWords(message.zxid)}` };
     case 'trunc':
-      return { kind: 'log', words: `forget what is after ${zxidWords(message.zxid)}` };
+      return { kind: 'log', words: `truncate after ${zxidWords(message.zxid)}` };
     case 'new-leader':
       return { kind: 'log', words: `that is all before epoch ${message.epoch}` };
     case 'ack-new-leader':

@@ -23,11 +23,8 @@ async function picture({ page }: Writer, name: string): Promise<void> {
 
 test('the Lab, when both sides have booked', async ({ browser, server }) => {
   const page = await browser.newPage({ viewport: { width: 1440, height: 900 } });
-  await page.goto(`${server.url}/lab`);
-  await page.getByRole('button', { name: 'Cleo. Her side' }).click();
-  const slider = page.locator('lab-loom').getByRole('slider');
-  for (let press = 0; press < 3; press++) await slider.press('PageUp');
-  await slider.blur();
+  await page.goto(`${server.url}/lab#/ten-o-clock/5`);
+  await expect(page.locator('lab-map')).toContainText('Confirmed');
   await page.evaluate(atRest);
   await sharp(await page.screenshot())
     .webp({ quality: 75, effort: 6 })

@@ -1,5 +1,5 @@
 /** Finds experiments by any word of their title, subtitle, module or terms. */
-import { modules } from './handbook.ts';
+import { modules, terms as handbookTerms } from './handbook.ts';
 import type { Listing } from './story.ts';
 
 /** "2P-Set", "2p set" and "R+W>N" should all be found, so only letters and digits count. */
@@ -28,6 +28,4 @@ export function search<Found extends Listing>(listings: readonly Found[], text: 
 
 /** The handbook's terms that no experiment shows. */
 export const termsWithout = (listings: readonly Listing[]): readonly string[] =>
-  modules.flatMap(({ terms }) =>
-    terms.filter(term => !listings.some(listing => listing.terms.includes(term))),
-  );
+  handbookTerms.filter(term => !listings.some(listing => listing.terms.includes(term)));

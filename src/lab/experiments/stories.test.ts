@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { isPlayedAlike, linkTo, openLink } from '../../experiment/link.ts';
 import { readExperiment } from '../../experiment/read-experiment.ts';
 import { Timeline } from '../../loom/timeline.ts';
-import { modules } from '../handbook.ts';
+import { terms } from '../handbook.ts';
 import { highlightedIn } from '../page/guide.ts';
 import { search, termsWithout } from '../search.ts';
 import { changed, scenesOf } from '../story.ts';
@@ -97,7 +97,6 @@ const absent = [
   'Session guarantees',
   'PACELC',
   'Logoot',
-  'Tree CRDT',
   'Two-phase commit',
   'Three-phase commit',
   'Saga',
@@ -105,12 +104,11 @@ const absent = [
   'Transactional outbox',
   'Read repair',
   'Hinted handoff',
-  'Gossip with suspicion',
 ];
 
 test('a search for any term of the handbook finds an experiment on it first', () => {
   expect(termsWithout(stories)).toEqual(absent);
-  for (const term of modules.flatMap(({ terms }) => terms).filter(one => !absent.includes(one)))
+  for (const term of terms.filter(one => !absent.includes(one)))
     expect(search(stories, term)[0]?.terms, term).toContain(term);
 });
 
@@ -195,5 +193,5 @@ test('a protocol names a setting that it cannot take, and refuses a request that
   const { bookings } = playAny(
     changed(storyOf('sets').experiment, { add: [{ atMs: 8000, type: 'ask', device: 0, request: 'juggle' }] }),
   );
-  expect(bookings.at(-1)).toMatchObject({ state: 'refused', words: 'unknown request' });
+  expect(bookings.at(-1)).toMatchObject({ state: 'refused', words: 'not possible' });
 });

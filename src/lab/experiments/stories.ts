@@ -15,6 +15,8 @@ import { story as oneSentence } from './one-sentence.ts';
 import { story as sets } from './sets.ts';
 import { story as shortLog } from './short-log.ts';
 import { story as slowIsNotDead } from './slow-is-not-dead.ts';
+import { story as suspicion } from './suspicion.ts';
+import { story as treeMoves } from './tree-moves.ts';
 import { story as tenOClock } from './ten-o-clock.ts';
 import { story as threeTimesThree } from './three-times-three.ts';
 import { story as watchResumes } from './watch-resumes.ts';
@@ -38,8 +40,10 @@ export const stories: readonly Story[] = [
   counters,
   sets,
   oneSentence,
+  treeMoves,
   gossip,
   whoLacksWhat,
   slowIsNotDead,
+  suspicion,
   watchResumes,
 ];

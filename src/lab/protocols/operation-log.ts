@@ -18,7 +18,7 @@ export type LogMessage<Op> =
   | { readonly type: 'ack'; readonly upTo: number };
 
 export interface Replicated<Op> {
-  /** Applies a request here and returns its operation, or undefined if it is not understood. */
+  /** Applies a request here and returns its operation, or undefined if it is not understood or not possible. */
   local(request: string): Op | undefined;
   apply(op: Op): void;
   show(): Shown;
@@ -66,7 +66,7 @@ export function withOperationLog<Op>(
       ask: (request, reply) => {
         const op = replica.local(request);
         if (op === undefined) {
-          reply('failed', 'unknown request');
+          reply('failed', 'not possible');
           return;
         }
         log.push({ id: `${replicaId} ${String(log.length)}`, words: request, op });

@@ -3,6 +3,7 @@ import { protocol as counters } from '../protocols/counters.ts';
 import { protocol as detectors } from '../protocols/detectors.ts';
 import { protocol as gossip } from '../protocols/gossip.ts';
 import { protocol as sets } from '../protocols/sets.ts';
+import { protocol as tree } from '../protocols/tree.ts';
 import { protocol as watch } from '../protocols/watch.ts';
 import type { Protocol } from './protocol.ts';
 
@@ -11,5 +12,6 @@ export const protocols: Readonly<Record<string, Protocol>> = {
   detectors,
   gossip,
   sets,
+  tree,
   watch,
 };

@@ -1,4 +1,4 @@
-/** That nobody is taken for gone who is there and can be heard. */
+/** Checks that no device is suspected while it runs and can be heard. */
 import type { DeviceIndex } from '../../../experiment/experiment.ts';
 import type { Knot, Verdict } from '../../../experiment/recording.ts';
 import { secondsOf } from './seconds.ts';
@@ -12,13 +12,19 @@ export function judgePresence(played: Played): readonly Verdict[] {
   const wronged = new Map<DeviceIndex, number>();
   for (const knot of knots) {
     const { about, atMs } = knot;
-    if (knot.kind !== 'suspects' || about === undefined || !isThere(played, knot, about)) continue;
+    if (knot.kind !== 'suspects' || about === undefined) continue;
+    const name = experiment.devices[about] ?? '';
+    if (!isThere(played, knot, about)) {
+      const words = `${name} is declared dead, after a suspicion that nobody refuted.`;
+      if (knot.words.endsWith('dead') && verdicts.at(-1)?.words !== words)
+        verdicts.push({ atMs, holds: true, words, shownBy: [] });
+      continue;
+    }
     // Several notice the same silence, one after the other.
     const last = verdicts.at(-1);
     if (last?.shownBy[0]?.device === about && atMs - last.atMs < 1000) continue;
     const times = (wronged.get(about) ?? 0) + 1;
     wronged.set(about, times);
-    const name = experiment.devices[about] ?? '';
     const often = times === 1 ? '' : `, for the ${ordinals[times - 2] ?? `${times}th`} time`;
     const words = `False alarm: ${name} was suspected at ${secondsOf(atMs)}${often}.`;
     verdicts.push({ atMs, holds: false, words, shownBy: [{ device: about, atMs }] });

@@ -1,0 +1,154 @@
+/** The library's tree CRDT on three folders, beside a naive tree in which each folder only stores its parent. */
+import type { Context, OpId } from '../../crdt/context.ts';
+import type { Parent, TreeOp } from '../../crdt/tree/messages.ts';
+import { Tree } from '../../crdt/tree/tree.ts';
+import type { GraphBlock } from '../../experiment/picture.ts';
+import type { Protocol } from '../world/protocol.ts';
+import { contextOf, replicaIdOf, withOperationLog, type LogMessage } from './operation-log.ts';
+
+const folders = ['Trips', 'Photos', 'Maps'];
+const top = 'top';
+
+interface Op {
+  readonly ops: readonly TreeOp[];
+  readonly folder: string;
+  readonly into: string;
+  readonly wallMs: number;
+}
+interface Replica {
+  readonly tree: Tree;
+  /** By folder, the last move of it. */
+  readonly naive: Map<string, Op>;
+}
+
+export const protocol: Protocol<LogMessage<Op>> = setup => {
+  const stamped = (context: Context): Context => ({
+    ...context,
+    stamp: (before = { wallMs: 0, logical: 0 }) =>
+      before.wallMs < setup.nowMs
+        ? { wallMs: Math.ceil(setup.nowMs), logical: 0 }
+        : { ...before, logical: before.logical + 1 },
+  });
+  const origin = new Tree(stamped(contextOf(replicaIdOf(setup.names.length))));
+  const created = folders.map((_, index) => origin.localCreate({ parent: 'root', index }));
+  const ids = new Map<string, OpId>(created.map(([{ id }], at) => [folders[at] ?? '', id]));
+  const nameOf = (parent: Parent | undefined): string =>
+    [...ids].find(([, id]) => typeof parent === 'object' && id.counter === parent.counter)?.[0] ?? top;
+  const replicas: Replica[] = [];
+  let installs = 0;
+
+  const parentIn =
+    ({ tree }: Replica) =>
+    (folder: string): string => {
+      const id = ids.get(folder);
+      return nameOf(id && tree.spotOf(id)?.parent);
+    };
+  const naiveParentIn =
+    ({ naive }: Replica) =>
+    (folder: string): string =>
+      naive.get(folder)?.into ?? top;
+  /** Undefined for a folder that is in a cycle, or below one. */
+  const depthOf = (folder: string, parentOf: (folder: string) => string, depth = 0): number | undefined =>
+    folder === top
+      ? depth
+      : depth > folders.length
+        ? undefined
+        : depthOf(parentOf(folder), parentOf, depth + 1);
+  const lostIn = (replica: Replica): readonly string[] =>
+    folders.filter(folder => depthOf(folder, naiveParentIn(replica)) === undefined);
+  const pathsIn = (replica: Replica): string =>
+    folders
+      .flatMap(folder =>
+        parentIn(replica)(folder) === top ? [] : `${folder} in ${parentIn(replica)(folder)}`,
+      )
+      .join(', ') || 'all at the top';
+
+  const graphOf = (title: string, parentOf: (folder: string) => string): GraphBlock => ({
+    type: 'graph',
+    title,
+    height: 130,
+    hasArrows: true,
+    nodes: [
+      ...folders.map((text, at) => {
+        const depth = depthOf(text, parentOf);
+        return {
+          text,
+          x: 45 + 105 * at,
+          y: 12 + 35 * (depth ?? 3),
+          tone: depth === undefined ? ('broken' as const) : undefined,
+        };
+      }),
+      { text: top, x: 150, y: 12 },
+    ],
+    edges: folders.map((folder, from) => ({
+      from,
+      to: [...folders, top].indexOf(parentOf(folder)),
+      tone: depthOf(folder, parentOf) === undefined ? 'broken' : undefined,
+    })),
+  });
+
+  return {
+    install: device => {
+      const id = replicaIdOf(device, installs++);
+      const replica = (replicas[device] = {
+        tree: new Tree(stamped(contextOf(id))),
+        naive: new Map<string, Op>(),
+      });
+      const { tree, naive } = replica;
+      tree.apply(created.flat());
+      const moveNaively = (op: Op): Op => {
+        if (op.wallMs >= (naive.get(op.folder)?.wallMs ?? 0)) naive.set(op.folder, op);
+        return op;
+      };
+      return withOperationLog<Op>(setup, id, {
+        local: request => {
+          const [folder = '', into = ''] = request.split(' into ');
+          const [node, parent] = [ids.get(folder), into === top ? 'root' : ids.get(into)];
+          if (node === undefined || parent === undefined || !tree.canMove(node, parent)) return undefined;
+          return moveNaively({
+            ops: tree.localMove(node, { parent, index: 0 }),
+            folder,
+            into,
+            wallMs: setup.nowMs,
+          });
+        },
+        apply: op => tree.apply(moveNaively(op).ops),
+        show: () => ({
+          role: 'tree CRDT',
+          badges: [{ text: pathsIn(replica), tone: 'lit' }],
+          offers: folders.flatMap(folder =>
+            [...folders, top].flatMap(into => {
+              const [node, parent] = [ids.get(folder), ids.get(into) ?? 'root'];
+              return node !== undefined && parentIn(replica)(folder) !== into && tree.canMove(node, parent)
+                ? `${folder} into ${into}`
+                : [];
+            }),
+          ),
+        }),
+      });
+    },
+    panel: () =>
+      replicas
+        .slice(0, 1)
+        .flatMap(replica => [
+          graphOf(`Parent pointers, at ${setup.names[0] ?? ''}`, naiveParentIn(replica)),
+          {
+            ...graphOf(`Tree CRDT, at ${setup.names[0] ?? ''}`, parentIn(replica)),
+            note: 'An arrow points to the folder’s parent.',
+          },
+        ]),
+    verdict: () => {
+      const states = new Set(replicas.map(pathsIn));
+      const lost = replicas.map(lostIn).find(({ length }) => length > 0);
+      const crdt =
+        states.size > 1
+          ? 'The trees differ until they have merged.'
+          : `The CRDT agrees everywhere: ${[...states].join('')}.`;
+      return {
+        holds: true,
+        words:
+          lost === undefined ? crdt : `${crdt} Parent pointers have lost ${lost.join(' and ')} in a cycle.`,
+      };
+    },
+  };
+};

@@ -91,7 +91,7 @@ test('a hunt says how far it is, can be stopped, and shows the least schedule th
   hunts[1]!.listener.found(found);
   await expect
     .element(page.getByRole('listitem').first())
-    .toHaveTextContent(/8\.0 s\s*Part Ana, Bo from Cleo, Dov, Eli/);
+    .toHaveTextContent(/8\.0 s\s*Partition Ana, Bo from Cleo, Dov, Eli/);
   expect(shown).toEqual([found]);
   await userEvent.click(button('9.2 s'));
   expect(moments).toEqual([9200]);

@@ -24,7 +24,8 @@ async function shown(tag: string) {
     .poll(() => lab.renderRoot.querySelector('lab-map')?.renderRoot.querySelectorAll('line').length)
     .toBeGreaterThan(5);
   await document.fonts.ready;
-  return lab.renderRoot.querySelector<HTMLElement>(tag)!;
+  const within = tag === 'lab-panel' ? lab.renderRoot.querySelector('lab-aside')! : lab;
+  return within.renderRoot.querySelector<HTMLElement>(tag)!;
 }
 const loads = (svg: string) =>
   new Promise<{ width: number; height: number }>((resolve, reject) => {
@@ -35,9 +36,9 @@ const loads = (svg: string) =>
   });
 
 test.each([
-  ['lab-map', ['Ana', 'Cleo', 'confirmed', 'cut at 8.0 s']],
-  ['lab-loom', ['Ana', 'asks for votes', 'Ana, Bo | Cleo, Dov, Eli', '10:00 confirmed']],
-  ['lab-knowledge', ['term', 'suspects', 'Dov']],
+  ['lab-map', ['Ana', 'Cleo', 'confirmed', 'partition at 8.0 s']],
+  ['lab-loom', ['Ana', 'candidate', 'Ana, Bo | Cleo, Dov, Eli', '10:00 confirmed']],
+  ['lab-panel', ['Logs', 'commit index', 'Dov']],
 ])('%s is saved as an SVG that any program reads', async (tag, expected) => {
   const part = await shown(tag);
   const svg = pictureOf(part);

@@ -50,7 +50,11 @@ class Copy {
     const style = getComputedStyle(node);
     // What only screen readers are told has no size to speak of.
     const box = node.getBoundingClientRect();
-    const isHidden = style.display === 'none' || style.visibility === 'hidden' || style.clipPath !== 'none';
+    const isHidden =
+      style.display === 'none' ||
+      style.visibility === 'hidden' ||
+      style.opacity === '0' ||
+      style.clipPath === 'inset(50%)';
     if (isHidden) return;
     if (node instanceof SVGSVGElement) {
       this.#picture(node, box);

@@ -205,7 +205,8 @@ module.exports = {
       'space',
       [
         src('base', 'replica', 'crdt', 'sync/locks', 'net/webrtc', 'storage/indexeddb'),
-        '^src/(net/transport|storage/store|sync/crypto|vault/link)\\.ts$',
+        '^src/(net/transport|storage/store|sync/crypto|sync/session-token|vault/link)\\.ts$',
+        '^src/consensus/machine/(client-transaction|machine)\\.ts$',
       ],
       'What opens a space for the app and for other programs: it knows no screen of ours.',
       { pathNot: [TEST, '^src/space/(process/|vault/|backup/|codemirror|node\\.ts$)'] },
@@ -268,7 +269,7 @@ module.exports = {
           'crdt',
           'net/webrtc',
           'storage/indexeddb',
-          'space/(tab|locks|backup|codemirror)',
+          'space/(tab|group|locks|backup|codemirror)',
         ),
         src('ui', 'bookings'),
         '^src/space/(documents|new-secret|until)\\.ts$',

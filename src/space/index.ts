@@ -28,6 +28,7 @@ export { TransactionTooLarge } from '../replica/documents/documents.ts';
 export type { SpaceDocument } from './space-document.ts';
 export type { SpaceText } from './space-text.ts';
 export type { SpaceStatus } from './status.ts';
+export * from './store/exports.ts';
 export type { Presence, Present } from './presence.ts';
 
 export interface OpenOptions {
@@ -40,13 +41,15 @@ export interface OpenOptions {
    * met.
    */
   readonly signaling?: readonly string[];
+  /** Joins the space's Raft group, so that `space.store` can be used. */
+  readonly store?: boolean;
   /** Aborts the opening; `close` ends the space. */
   readonly signal?: AbortSignal;
 }
 
 /** Rejects with `OpenFailure`, or with the signal's reason. */
-export async function openSpace({ link, signaling = [], signal }: OpenOptions = {}): Promise<Space> {
+export async function openSpace({ link, signaling = [], store, signal }: OpenOptions = {}): Promise<Space> {
   signal?.throwIfAborted();
   const invitation = link === undefined ? undefined : invitationOf(link);
-  return Space.open(events => openTabMember({ invitation, signaling, signal }, events));
+  return Space.open(events => openTabMember({ invitation, signaling, signal }, events), store === true);
 }

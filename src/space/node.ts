@@ -5,7 +5,8 @@
 import { endNodeWebRtc } from '../net/node-webrtc/node-platform.ts';
 import { PeerNetwork } from '../replica/peers/peer-network.ts';
 import { StoreBusy } from './process/level-store.ts';
-import { NodeMember, openNodeParts } from './process/node-member.ts';
+import { FounderMark } from './process/founder-mark.ts';
+import { NodeMember, nodeRandom, onlySlot, openNodeParts } from './process/node-member.ts';
 import { invitationOf } from './link.ts';
 import { OpenFailure } from './open-failure.ts';
 import { Space, type Member, type MemberEvents } from './space.ts';
@@ -31,6 +32,7 @@ export { TransactionTooLarge } from '../replica/documents/documents.ts';
 export type { SpaceDocument } from './space-document.ts';
 export type { SpaceText } from './space-text.ts';
 export type { SpaceStatus } from './status.ts';
+export * from './store/exports.ts';
 export type { Presence, Present } from './presence.ts';
 
 export interface OpenOptions {
@@ -48,16 +50,18 @@ export interface OpenOptions {
    * met.
    */
   readonly signaling?: readonly string[];
+  /** Joins the space's Raft group, so that `space.store` can be used. */
+  readonly store?: boolean;
   /** Aborts the opening; `close` ends the space. */
   readonly signal?: AbortSignal;
 }
 
 /** Rejects with `OpenFailure`, or with the signal's reason. */
-export async function openSpace({ folder, link, signaling = [], signal }: OpenOptions): Promise<Space> {
+export async function openSpace({ folder, link, signaling = [], store, signal }: OpenOptions): Promise<Space> {
   signal?.throwIfAborted();
   const { secret, locked } = link === undefined ? {} : invitationOf(link);
   const place = { secret, locked, signalingUrls: signaling, dataDir: folder };
-  return Space.open(events => openMember(place, events, signal));
+  return Space.open(events => openMember(place, events, signal), store === true);
 }
 
 /** How many spaces are open in this process. */
@@ -68,12 +72,18 @@ async function openMember(
   events: MemberEvents,
   signal: AbortSignal | undefined,
 ): Promise<Member> {
-  const member = new NodeMember(
-    await openNodeParts(place, {}, events).catch((cause: unknown) => {
-      throw new OpenFailure(cause instanceof StoreBusy ? 'busy' : 'disk', cause);
-    }),
-  );
-  const { driver, keys, locks } = member;
+  const parts = await openNodeParts(place, {}, events).catch((cause: unknown) => {
+    throw new OpenFailure(cause instanceof StoreBusy ? 'busy' : 'disk', cause);
+  });
+  const member = new NodeMember(parts);
+  const { driver, keys, locks, stored, isCopy, isOriginal } = parts;
+  const mark = new FounderMark(place.dataDir, keys.spaceId);
+  if (isCopy) mark.clear();
+  if (place.secret === undefined)
+    await mark.set().catch(async (cause: unknown) => {
+      await member.close();
+      throw new OpenFailure('disk', cause);
+    });
   if (signal?.aborted === true) {
     await member.close();
     throw signal.reason;
@@ -86,6 +96,17 @@ async function openMember(
     driver,
     spaceId: keys.spaceId,
     locks,
+    group: {
+      place: {
+        stored: { agreement: stored.agreement, damaged: stored.damaged },
+        seat: onlySlot,
+        isFounder: mark.isSet,
+        isOriginal,
+        random: nodeRandom,
+      },
+      traits: () => traits,
+      founded: () => mark.clear(),
+    },
     begin: () => member.setOnline(true),
     close: async () => {
       clearInterval(ticking);
@@ -96,3 +117,4 @@ async function openMember(
   };
 }
 const tickEveryMs = 250;
+const traits = { isAlwaysOn: false, isVisible: true, isPersisted: true, isInstalled: false, isMobile: false };

@@ -5,14 +5,20 @@
 import { firstPageIdOf, type SpaceId } from '../base/ids.ts';
 import type { ReplicaDriver, Shown } from '../replica/replica-driver.ts';
 import { nobleCrypto } from '../sync/crypto.ts';
+import { afterRead, missingFrom, newSession } from '../sync/session-token.ts';
 import { SpaceDocuments } from './documents.ts';
-import { Edits, isolated } from './edits.ts';
+import { Edits, isolated, SpaceClosed } from './edits.ts';
+import type { GroupPlace, Joining } from './group/join.ts';
 import type { Locks } from './locks/locks.ts';
 import { namedDocumentIdOf, namedTextIdOf } from './names.ts';
 import { Presence, someone } from './presence.ts';
 import { SpaceDocument } from './space-document.ts';
 import { SpaceText } from './space-text.ts';
 import { spaceStatusOf, type SpaceStatus } from './status.ts';
+import { StoreConnection } from './store/connection.ts';
+import { Store, type WaitOptions } from './store/store.ts';
+import { decodeToken, encodeToken } from './store/token.ts';
+import { until } from './until.ts';
 
 /**
  * A running replica, with its disk and its links.
@@ -22,6 +28,12 @@ export interface Member {
   readonly spaceId: SpaceId;
   readonly driver: ReplicaDriver;
   readonly locks: Locks;
+  readonly group: {
+    readonly place: GroupPlace;
+    readonly traits: Joining['traits'];
+    /** A group is known, so this device must never found one by itself. */
+    founded(): void;
+  };
   /** Starts to meet others, once it is known who we are. */
   begin(): void;
   /** Says goodbye, and releases disk and links. */
@@ -55,12 +67,14 @@ export class Space {
   readonly #edits: Edits;
   readonly #named = new Map<string, SpaceDocument>();
   readonly #watchers = new Set<(status: SpaceStatus) => void>();
+  readonly #connection: StoreConnection | undefined;
+  readonly #store: Store | undefined;
   #told: string;
   #mustReopen = false;
   #isTelling = false;
   #closing: Promise<void> | undefined;
 
-  private constructor(member: Member) {
+  private constructor(member: Member, hasStore: boolean) {
     const { driver, spaceId } = member;
     this.locks = member.locks;
     this.#spaceId = spaceId;
@@ -71,11 +85,14 @@ export class Space {
     const own = someone();
     this.presence = new Presence(driver, own);
     driver.open(own);
+    // A device that has a member always joins: it may be the decider, for whom the others wait.
+    if (hasStore || member.group.place.stored.agreement.length > 0) this.#connection = new StoreConnection(member);
+    if (hasStore && this.#connection !== undefined) this.#store = new Store(this.#connection);
     this.#told = JSON.stringify(this.status);
   }
 
   /** @internal */
-  static async open(open: (events: MemberEvents) => Promise<Member>): Promise<Space> {
+  static async open(open: (events: MemberEvents) => Promise<Member>, hasStore: boolean): Promise<Space> {
     // Nothing is heard before there is a space, since the member has met nobody.
     const opened: { space?: Space } = {};
     const member = await open({
@@ -83,13 +100,15 @@ export class Space {
         if (opened.space !== undefined) opened.space.#shown(effect);
       },
       tick: () => {
-        if (opened.space !== undefined) opened.space.#documents.closeSeams();
+        if (opened.space === undefined) return;
+        opened.space.#documents.closeSeams();
+        opened.space.#connection?.session.poll();
       },
       reopen: () => {
         if (opened.space !== undefined) opened.space.#ended();
       },
     });
-    const space = new Space(member);
+    const space = new Space(member, hasStore);
     opened.space = space;
     member.begin();
     return space;
@@ -119,6 +138,34 @@ export class Space {
     return document;
   }
 
+  /** Transactions, locks and watches on the space's Raft group (docs/store.md). */
+  get store(): Store {
+    if (this.#store === undefined) throw new TypeError('space.store needs openSpace({ store: true })');
+    return this.#store;
+  }
+
+  /**
+   * A session token for all that was read and written here, in documents and in the store. Resolves
+   * once the disk has the edits, because no other copy can get them before.
+   */
+  async token({ signal }: WaitOptions = {}): Promise<string> {
+    await this.#until(() => this.status.kept, signal);
+    const documents = afterRead(newSession, this.#member.driver.replica.clock);
+    return encodeToken(this.#spaceId, { documents, store: this.#store && this.#connection?.session.position });
+  }
+  /** Resolves once this copy has all that the token's session had read and written. */
+  async reach(token: string, options: WaitOptions = {}): Promise<void> {
+    const { documents, store } = decodeToken(this.#spaceId, token);
+    const { driver } = this.#member;
+    await this.#until(() => missingFrom(documents, clock => driver.replica.lacks(clock)) === 0, options.signal);
+    if (store !== undefined && !driver.replica.isReader) await this.#store?.get('', { ...options, after: token });
+  }
+  async #until(condition: () => boolean, signal: AbortSignal | undefined): Promise<void> {
+    if (await until(this.#member.driver, condition, signal)) return;
+    signal?.throwIfAborted();
+    throw new SpaceClosed();
+  }
+
   get status(): SpaceStatus {
     return spaceStatusOf(this.#member.driver.replica.status(), this.#mustReopen);
   }
@@ -139,13 +186,17 @@ export class Space {
   }
   async #close(): Promise<void> {
     this.#edits.close();
+    const connection = this.#connection;
+    connection?.end('closed');
     // If called inside a transaction, that transaction ends first.
     await Promise.resolve();
     const untilMs = performance.now() + closeWithinMs;
     while (!this.status.kept && this.status.refused === undefined && performance.now() < untilMs)
       await new Promise(resolve => setTimeout(resolve, lookEveryMs));
     this.#watchers.clear();
+    await connection?.settle();
     await this.#member.close();
+    connection?.leaveSeat();
   }
 
   #shown(effect: Shown): void {
@@ -172,8 +223,11 @@ export class Space {
       case 'status-changed':
         this.#changed();
         break;
+      case 'group':
+        this.#connection?.told(effect.told);
+        break;
       default:
-      // Only the app uses looks, traces and the group.
+      // Only the app uses looks and traces.
     }
   }
 
@@ -184,6 +238,11 @@ export class Space {
 
   #ended(): void {
     this.#mustReopen = true;
+    // Not in the middle of a step of the replica.
+    queueMicrotask(() => {
+      this.#connection?.end('must-reopen');
+      if (this.#member.driver.isClosed) this.#connection?.leaveSeat();
+    });
     this.#changed();
   }
 

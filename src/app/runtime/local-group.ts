@@ -4,13 +4,13 @@
  */
 import { toHex } from '../../base/bytes.ts';
 import type { DeviceId, SpaceId } from '../../base/ids.ts';
-import type { Random } from '../../base/ports.ts';
 import type { GroupClient, WishState } from '../../replica/group/client.ts';
-import type { GroupConfig, GroupTold, GroupTuning } from '../../replica/group/config.ts';
+import type { GroupTold } from '../../replica/group/config.ts';
 import { personAndReleaseKeys } from '../../replica/group/person-keys.ts';
 import type { GroupView, RecoveryRefusal } from '../../replica/group/view.ts';
 import type { ReplicaDriver } from '../../replica/replica-driver.ts';
 import type { Replica } from '../../replica/replica.ts';
+import type { GroupPlace } from '../../space/group/join.ts';
 import { load } from '../chunks.ts';
 import type { PersonBook, Signer } from '../people/person-book.ts';
 import type { GroupSession } from '../session/space-session.ts';
@@ -19,18 +19,6 @@ import type { openDesk } from '../documents/bookings/open-desk.ts';
 import type { WishDesk } from '../../bookings/wish-desk.ts';
 import type { RecordedBookings } from './recorded-bookings.ts';
 
-export interface GroupPlace {
-  readonly stored: GroupConfig['stored'];
-  readonly seat: number;
-  readonly isFounder: boolean;
-  readonly random: Random;
-  /**
-   * The device's first seat, once the tab that had it is gone; rejects when `signal` aborts. Absent
-   * if this tab has that seat.
-   */
-  readonly firstSeat?: (signal: AbortSignal) => Promise<GroupPlace>;
-}
-
 interface Around {
   readonly session: Parameters<typeof openDesk>[0] & { readonly spaceId: SpaceId };
   changed(): void;
@@ -38,12 +26,6 @@ interface Around {
   readonly signer: Signer;
 }
 
-declare global {
-  /** Tests wait less long for voters (e2e/group-tuning.ts). */
-  var peerloomGroupTuning: ((tuning: GroupTuning) => GroupTuning) | undefined;
-}
-
-const clock = { monotonicMs: () => performance.now(), wallMs: () => Date.now() };
 /**
  * If a chunk did not load, the tab asks for it again after this long, as a page that was opened
  * without a network does.
@@ -130,39 +112,18 @@ export class LocalGroup implements GroupSession {
     return recorded;
   }
   #join(
-    { Group, GroupClient, groupTuningDefault, openDesk }: Awaited<ReturnType<typeof load.agreement>>,
+    { joinGroup, groupTuning, tabTraits, openDesk }: Awaited<ReturnType<typeof load.agreement>>,
     isPersisted: boolean,
   ): void {
     const { signal } = this.#closing;
     if (signal.aborted || this.#client !== undefined) return;
-    const traits = {
-      isAlwaysOn: false,
-      isVisible: !document.hidden,
-      isPersisted,
-      isInstalled: matchMedia('(display-mode: standalone)').matches,
-      isMobile: matchMedia('(pointer: coarse) and (max-width: 899px)').matches,
-    };
-    this.#client = new GroupClient(call => this.#driver.withGroup(call), clock);
-    const tuning = globalThis.peerloomGroupTuning?.(groupTuningDefault) ?? groupTuningDefault;
-    const sit = ({ stored, seat, isFounder, random }: GroupPlace): void => {
-      const place = { stored, seat, isFounder, random };
-      this.#seat = seat;
-      this.#driver.join(host => new Group(host, { ...place, traits, tuning }));
-      this.#driver.withGroup(group => document.hidden && group.setAway(true));
-    };
-    sit(this.#place);
-    // The member that votes for this device, perhaps the founder, is the one of its first tab. If
-    // that tab is closed, the member would be away while another tab is open.
-    this.#place.firstSeat?.(signal).then(
-      place => {
-        if (!signal.aborted) sit(place);
-      },
-      (error: unknown) => {
-        if (!signal.aborted) console.warn('The first seat of this device cannot be taken:', error);
-      },
-    );
+    this.#client = joinGroup(this.#driver, this.#place, {
+      traits: () => tabTraits(isPersisted),
+      seated: seat => (this.#seat = seat),
+      signal,
+    });
     for (const resolve of this.#awaitingClient.splice(0)) resolve(this.#client);
-    this.#desk = openDesk(this.#around.session, () => this.#client, tuning.holdMs, {
+    this.#desk = openDesk(this.#around.session, () => this.#client, groupTuning().holdMs, {
       placeBefore: wish => this.#recorded?.record.placeBefore(wish),
       removed: () => {
         const replica = this.#replica;

@@ -7,17 +7,15 @@ import type { SpaceKeys } from '../../base/space-keys.ts';
 import { signEd25519, verifyEd25519 } from '../../net/webrtc/ed25519.ts';
 import type { LinkIdentity } from '../../net/webrtc/proven-link.ts';
 import { sayingFirst } from '../../net/webrtc/saying-first.ts';
-import { IndexedDbStore } from '../../storage/indexeddb/indexeddb-store.ts';
 import { beginNewLog } from '../../storage/indexeddb/new-log.ts';
 import { browserRandom } from '../../space/tab/browser-random.ts';
 import { isEmpty, openOwnReplica, publicKeysOf } from '../../space/tab/own-replica.ts';
-import { waitForSlot } from '../../space/tab/slot.ts';
+import { tabGroupPlace } from '../../space/tab/group-place.ts';
 import { nobleCrypto } from '../../sync/crypto.ts';
 import { load } from '../chunks.ts';
 import { afterFrame } from '../../ui/after-frame.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import type { Gathered } from './gather.ts';
-import type { GroupPlace } from './local-group.ts';
 import { LocalSession } from './local-session.ts';
 import { documentHref } from '../session/route.ts';
 import { linkOf, pageServers } from '../session/page-servers.ts';
@@ -86,15 +84,6 @@ async function open(gathered: Gathered): Promise<SpaceSession> {
   await turn(isGuest);
   const sign = (message: Uint8Array) => signEd25519(keys.signing.privateKey, message);
   meeting.courier.open(spaceKeys.spaceId, keys.signing.privateKey);
-  const firstSeat = async (signal: AbortSignal): Promise<GroupPlace> => {
-    await waitForSlot(spaceKeys.spaceId, 0, signal);
-    const own = await IndexedDbStore.open(spaceKeys.spaceId);
-    const { agreement, damaged } = await own.resume();
-    own.close();
-    // The tab that had the seat may have left rows from under a later lock (LOCK19).
-    await session.lazyLocks.settled();
-    return { stored: { agreement, damaged }, seat: 0, isFounder, random: browserRandom };
-  };
   const reached = isGuest && isEmpty(stored) ? meeting.reached(reachedWithinMs) : undefined;
   const identityOf = ({ spaceId, topic, authentication }: SpaceKeys): LinkIdentity => ({
     crypto: nobleCrypto,
@@ -146,14 +135,7 @@ async function open(gathered: Gathered): Promise<SpaceSession> {
     isInvited: !isFounder && !wasCleared && stored.agreement.length + stored.damaged.length === 0,
     isEmpty: isEmpty(stored),
     company: meet => meeting.company(meet),
-    group: {
-      stored: { agreement: stored.agreement, damaged: stored.damaged },
-      seat: slot.number,
-      // Two tabs that found at the same time would found two groups.
-      isFounder: isFounder && slot.number === 0,
-      random: browserRandom,
-      ...(slot.number === 0 ? {} : { firstSeat }),
-    },
+    group: tabGroupPlace(spaceKeys.spaceId, { stored, seat: slot.number, isFounder }, () => session.lazyLocks.settled()),
     founded: () => void profiles.founded(spaceKeys.spaceId),
     deviceKey: device.deviceKey,
     sign,

@@ -65,6 +65,10 @@ export class Machine {
   get revision(): number {
     return this.#revisions.revision;
   }
+  /** The size of the store. */
+  get bytes(): Revisions['bytes'] {
+    return this.#revisions.bytes;
+  }
   /** Whether there is a lease or a reservation. If not, time need not be told so exactly. */
   get expiresSoon(): boolean {
     return !this.#leases.isEmpty || this.#bookings.mayExpire;

@@ -36,6 +36,7 @@ export class Revisions {
   /** Reads at this revision still work; earlier ones do not. */
   #compacted = 0;
   #bytes = 0;
+  #liveBytes = 0;
   /** All keys that have a version, ascending. */
   #keys: string[] = [];
   #versions = new Map<string, Version[]>();
@@ -47,6 +48,11 @@ export class Revisions {
   }
   get compactedRevision(): number {
     return this.#compacted;
+  }
+
+  /** `live`: the present values. `history`: what a compaction would free. Both count as its size. */
+  get bytes(): { readonly live: number; readonly history: number } {
+    return { live: this.#liveBytes, history: this.#bytes - this.#liveBytes };
   }
 
   /** The key as it was at `revision`, which must not be compacted. */
@@ -146,6 +152,7 @@ export class Revisions {
   #add(version: Version): void {
     const { key } = version;
     const versions = this.#versions.get(key);
+    this.#liveBytes += liveBytesOf(version) - liveBytesOf(versions?.at(-1));
     if (versions === undefined) {
       this.#versions.set(key, [version]);
       this.#keys.splice(
@@ -235,6 +242,8 @@ function bytesOf(version: Version | undefined): number {
     ? 0
     : versionOverheadBytes + 2 * version.key.length + (version.value?.length ?? 0);
 }
+
+const liveBytesOf = (version: Version | undefined): number => (version?.value ? bytesOf(version) : 0);
 
 /** The index of the first one for which `holds` is true; it must be true for all after it. */
 function firstWhere<T>(of: readonly T[], holds: (one: T) => boolean): number {

@@ -151,17 +151,18 @@ export class GroupClient {
 
   // ── The store ─────────────────────────────────────────────────────────────────────────────────────────────
 
-  /** As of now: after all that was agreed on before this was called. */
-  get(key: string, done: (answer: Answer<Version | undefined>) => void): void {
+  /** ReadIndex: answers once the state here has all that was agreed on before this was called. */
+  catchUp(done: (answer: Answer<undefined>) => void): void {
     const read = ++this.#lastNumber;
     // Where one member decides alone, this is answered before it returns.
-    this.#reading.set(read, ok => {
-      if (!ok) done({ ok: false, reason: 'in-doubt' });
-      else done({ ok: true, value: this.#within(group => group.machine?.get(key)) });
-    });
+    this.#reading.set(read, ok => done(ok ? { ok, value: undefined } : { ok, reason: 'in-doubt' }));
     if (this.#within(group => group.read(read)) === true) return;
     this.#reading.delete(read);
     done({ ok: false, reason: 'unavailable' });
+  }
+  /** A linearizable read. */
+  get(key: string, done: (answer: Answer<Version | undefined>) => void): void {
+    this.catchUp(answer => done(answer.ok ? { ok: true, value: this.peek(key) } : answer));
   }
   /** As it is known here, and perhaps not the latest. */
   peek(key: string): Version | undefined {

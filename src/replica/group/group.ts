@@ -52,7 +52,7 @@ import { nowhere, GroupSender } from './group-sender.ts';
 import { KnownMembers } from './known-members.ts';
 import { notCancelled, shownRole, viewOf, type GroupView, type RecoveryRefusal } from './view.ts';
 import { RowQueue } from './row-queue.ts';
-import { amongWriters, locksHashOf, mayWrite } from './writers.ts';
+import { amongWriters, locksHashOf, mayWrite, rankOf } from './writers.ts';
 
 export class Group {
   readonly #host: GroupHost;
@@ -129,6 +129,13 @@ export class Group {
   /** Of the epoch that we go by: for those who look on. */
   get charter(): Charter | undefined {
     return this.#seat?.charter;
+  }
+  get charterId(): string | undefined {
+    return this.#charterId;
+  }
+  /** Of our charter: `rankOf`. */
+  get rank(): string | undefined {
+    return this.#seat && rankOf(this.#host, this.#seat.charter);
   }
   /** What our member knows, and its log: for those who look on. */
   get member(): Pick<Driver, 'status' | 'logEntries'> | undefined {

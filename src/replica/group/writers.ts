@@ -5,7 +5,7 @@
  */
 import { fromHex, toHex } from '../../base/bytes.ts';
 import type { ReplicaId } from '../../base/ids.ts';
-import { locksHashBytes } from './charter.ts';
+import { locksHashBytes, type Charter } from './charter.ts';
 import type { GroupHost } from './config.ts';
 
 export function amongWriters(host: GroupHost): GroupHost {
@@ -30,3 +30,19 @@ export function locksHashOf({ crypto, gate }: Pick<GroupHost, 'crypto' | 'gate'>
   const ids = gate?.access.locks.map(({ batch }) => fromHex(batch.id));
   return ids && toHex(crypto.hashParts('peerloom/charter-locks', ids).subarray(0, locksHashBytes));
 }
+
+/**
+ * A string of fixed length that sorts as charters rank (LOCK12, `compareEpochs`). A charter names
+ * its locks only by a hash. So one from before the locks in force ranks just below those under
+ * them, and thus above anything that a removed device begins under the earlier locks.
+ */
+export function rankOf(host: Pick<GroupHost, 'crypto' | 'gate'>, { record, locksHash }: Charter): string {
+  const locks = host.gate?.access.locks ?? [];
+  // Each lock holds one key more than the one before it.
+  const generation = Math.max(0, ...locks.map(({ older }) => older?.length ?? 0));
+  const inForce = locksHash === locksHashOf(host) ? 1 + locks.length : 0;
+  const { epoch, signer, member } = record;
+  return [hex(generation, 3) + hex(inForce, 2), hex(epoch, 13), signer.slice(0, 16), hex(member, 13)].join('-');
+}
+
+const hex = (value: number, digits: number): string => value.toString(16).padStart(digits, '0');

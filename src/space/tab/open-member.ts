@@ -29,9 +29,11 @@ import { browserRandom } from './browser-random.ts';
 import { closedWell } from './closed-well.ts';
 import { Courier } from './courier.ts';
 import CourierWorker from './courier.worker.ts?worker&inline';
+import { tabGroupPlace } from './group-place.ts';
 import { isEmpty, openOwnReplica, publicKeysOf, type OwnReplica } from './own-replica.ts';
 import { claimSlot, type Slot } from './slot.ts';
 import { TabDriver } from './tab-driver.ts';
+import { tabTraits } from './traits.ts';
 import { whenIdle } from './when-idle.ts';
 
 export interface TabPlace {
@@ -78,8 +80,10 @@ export async function openTabMember(
     );
     if (own.uncleanStop && !isEmpty(disk.stored)) whenIdle(() => void beginNewLog().catch(() => undefined));
     const signals = await SealedSignals.create(keys.signaling, keys.topic);
+    // If the browser cannot say, it has promised nothing.
+    const isPersisted = await navigator.storage.persisted().catch(() => false);
     signal?.throwIfAborted();
-    return new TabMember({ keys, signaling, slot, disk, session, device, own, signals, events });
+    return new TabMember({ keys, signaling, slot, disk, session, device, own, signals, events, isPersisted });
   } catch (error) {
     slot.release();
     throw error;
@@ -119,12 +123,14 @@ interface Parts {
   readonly own: OwnReplica;
   readonly signals: SealedSignals;
   readonly events: MemberEvents;
+  readonly isPersisted: boolean;
 }
 
 class TabMember implements Member {
   readonly spaceId: SpaceId;
   readonly driver: TabDriver;
   readonly locks: SpaceLocks;
+  readonly group: Member['group'];
   readonly #parts: Parts;
   readonly #mesh: Mesh;
   readonly #courier: Courier;
@@ -201,6 +207,15 @@ class TabMember implements Member {
       void this.locks.reread();
     });
     watchAside(keys.spaceId, () => void this.locks.reread(), this.#unlisten.signal);
+    this.group = {
+      place: tabGroupPlace(
+        keys.spaceId,
+        { stored: disk.stored, seat: slot.number, isFounder: disk.record.founds === true },
+        () => this.locks.settled(),
+      ),
+      traits: () => tabTraits(parts.isPersisted),
+      founded: () => void disk.profiles.founded(keys.spaceId).catch(() => undefined),
+    };
     this.driver.meet(PeerNetwork);
   }
 
@@ -224,11 +239,8 @@ class TabMember implements Member {
       },
       { signal },
     );
-    // If the browser cannot say, it has promised nothing.
-    navigator.storage.persisted().then(
-      isPersisted => this.driver.setProtected(isPersisted),
-      () => undefined,
-    );
+    document.addEventListener('freeze', () => this.driver.withGroup(group => group.freezing()), { signal });
+    this.driver.setProtected(this.#parts.isPersisted);
     look();
     connect();
   }

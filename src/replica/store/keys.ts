@@ -1,0 +1,57 @@
+/** Where `space.store` lies in the group's store, and how its values are encoded: docs/protocols/agreement.md. */
+import { utf8 } from '../../base/bytes.ts';
+import { decode, Writer } from '../../base/codec.ts';
+import { prefixRange } from '../../consensus/machine/client-transaction.ts';
+import type { KeyRange } from '../../consensus/machine/commands.ts';
+import { toWellFormed } from '../../crdt/text/surrogates.ts';
+import { immutable, readValue, writeValue, type Value } from '../../crdt/value.ts';
+
+/** Of a program's keys and locks. The group's own keys begin with `peerloom/`. */
+export const appPrefix = 'app/';
+/** Every commit puts the head of its charter, so the heads also show what a takeover has kept. */
+export const headPrefix = 'store/head/';
+
+/** Leaves room for a prefix within `storeKeyBytesMax`. */
+const nameBytesMax = 900;
+const version = 1;
+
+/** Throws unless `name` can be stored as it is. `what` names it in the error. */
+export function checkedName(name: unknown, what: string): string {
+  if (typeof name !== 'string') throw new TypeError(`${what} must be a string; got ${typeof name}`);
+  if (toWellFormed(name) !== name) throw new TypeError(`${what} must not contain a lone surrogate`);
+  const bytes = utf8(name).length;
+  if (bytes > nameBytesMax) throw new RangeError(`${what} has at most ${nameBytesMax} bytes; got ${bytes}`);
+  return name;
+}
+export const appKey = (key: string): string => appPrefix + checkedName(key, 'a key');
+export const appRange = (prefix: string): KeyRange => prefixRange(appPrefix + checkedName(prefix, 'a prefix'));
+
+export function encodeStored(value: Value): Uint8Array {
+  const writer = new Writer().byte(version);
+  writeValue(writer, value);
+  return writer.finish();
+}
+
+const decoded = new WeakMap<Uint8Array, Value>();
+
+/** Bytes of a later version, or of a changed client, read as absent. */
+export function decodeStored(bytes: Uint8Array | undefined): Value | undefined {
+  if (bytes === undefined) return undefined;
+  if (!decoded.has(bytes)) {
+    const read = decode(bytes, reader =>
+      reader.byte() === version ? readValue(reader) : reader.fail('unknown version of a value'),
+    );
+    if (read.ok) decoded.set(bytes, read.value);
+  }
+  return immutable(decoded.get(bytes));
+}
+
+/** Stored entries below `appPrefix`, as a program sees them. */
+export function appEntries(entries: Iterable<readonly [string, Uint8Array | undefined]>): Map<string, Value> {
+  const found = new Map<string, Value>();
+  for (const [key, bytes] of entries) {
+    const value = decodeStored(bytes);
+    if (value !== undefined) found.set(key.slice(appPrefix.length), value);
+  }
+  return found;
+}

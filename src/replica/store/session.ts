@@ -1,0 +1,132 @@
+/**
+ * One client's session with the store: the state that it may read, and the calls that wait.
+ *
+ * A call is a step function. It runs whenever something may have changed, and checks its own
+ * conditions again. So a new leader, a snapshot or a takeover needs no handler in each call.
+ */
+import type { Clock } from '../../base/ports.ts';
+import { prefixRange } from '../../consensus/machine/client-transaction.ts';
+import type { StoreBackend, StoreState } from './backend.ts';
+import { headPrefix } from './keys.ts';
+import { failed, succeeded, type Cancel, type Done, type StoreOutcome } from './outcome.ts';
+
+/** The last commit that a session has seen: the store's part of a session token. */
+export interface StorePosition {
+  /** Of the charter under which it committed. */
+  readonly charterId: string;
+  readonly revision: number;
+  /** Of the charter under which it was seen. */
+  readonly rank: string;
+}
+
+export type ReadConsistency = 'linearizable' | 'sequential' | { readonly after: StorePosition | undefined };
+/** Whether a state is fresh enough to be read. */
+export type Freshness = (state: StoreState) => boolean | 'taken-over';
+
+export class StoreSession {
+  readonly backend: StoreBackend;
+  readonly clock: Clock;
+  readonly #steps = new Set<() => void>();
+  #isPolling = false;
+  #isDue = false;
+  #seen: { readonly state: StoreState; readonly index: number } | undefined;
+  /** Linearizable reads are numbered. One ReadIndex serves all that began before it. */
+  #reads = 0;
+  #confirmed = { charterId: '', read: 0 };
+  #isCatchingUp = false;
+
+  constructor(backend: StoreBackend, clock: Clock) {
+    this.backend = backend;
+    this.clock = clock;
+  }
+
+  /** Undefined while there is none, or it is behind what was read here: a tab may change its seat. */
+  get state(): StoreState | undefined {
+    const state = this.backend.state();
+    if (state === undefined) return undefined;
+    const { index } = state.machine;
+    if (state.charterId === this.#seen?.state.charterId && index < this.#seen.index) return undefined;
+    this.#seen = { state, index };
+    return state;
+  }
+  /** Undefined if no commit has been seen. */
+  get position(): StorePosition | undefined {
+    const state = this.state ?? this.#seen?.state;
+    const heads = state?.machine.range(prefixRange(headPrefix));
+    const last = heads?.ok === true ? heads.items.toSorted((a, b) => a.revision - b.revision).at(-1) : undefined;
+    if (state === undefined || last === undefined) return undefined;
+    return { charterId: last.key.slice(headPrefix.length), revision: last.revision, rank: state.rank };
+  }
+
+  /** Call it when the group has changed, and a few times a second. */
+  poll(): void {
+    this.#isDue = true;
+    if (this.#isPolling) return;
+    this.#isPolling = true;
+    try {
+      while (this.#isDue) {
+        this.#isDue = false;
+        for (const step of [...this.#steps]) if (this.#steps.has(step)) step();
+      }
+    } finally {
+      this.#isPolling = false;
+    }
+  }
+  /** Runs `step` at each poll, from the next on. Returns a function that stops this. */
+  onPoll(step: () => void): () => void {
+    this.#steps.add(step);
+    return () => void this.#steps.delete(step);
+  }
+  /** Runs `step` now and at each poll, until it returns an outcome. */
+  waitFor<T>(step: () => StoreOutcome<T> | undefined, done: Done<T>): Cancel {
+    const end = (outcome: StoreOutcome<T> | undefined): void => {
+      if (outcome !== undefined && this.#steps.delete(run)) done(outcome);
+    };
+    const run = (): void => end(step());
+    this.#steps.add(run);
+    run();
+    return () => end(failed('unavailable'));
+  }
+
+  read<T>(consistency: ReadConsistency, read: (state: StoreState) => T, done: Done<T>): Cancel {
+    const isFresh = this.freshness(consistency);
+    return this.waitFor(() => {
+      const { state } = this;
+      const fresh = state !== undefined && isFresh(state);
+      if (fresh === 'taken-over') return failed(fresh);
+      return fresh && state ? succeeded(read(state)) : undefined;
+    }, done);
+  }
+
+  /** For a read that begins now. */
+  freshness(consistency: ReadConsistency): Freshness {
+    if (consistency === 'sequential') return () => true;
+    if (consistency !== 'linearizable') return state => hasReached(state, consistency.after);
+    const read = ++this.#reads;
+    const isConfirmed = ({ charterId }: StoreState): boolean =>
+      this.#confirmed.charterId === charterId && this.#confirmed.read >= read;
+    return state => {
+      if (!isConfirmed(state)) this.#catchUp(state);
+      return isConfirmed(state);
+    };
+  }
+  #catchUp({ charterId, machine }: StoreState): void {
+    if (this.#isCatchingUp) return;
+    this.#isCatchingUp = true;
+    const read = this.#reads;
+    this.backend.catchUp(answer => {
+      this.#isCatchingUp = false;
+      if (!answer.ok) return;
+      // Another machine may belong to another member, for which nothing was confirmed.
+      if (this.state?.machine === machine) this.#confirmed = { charterId, read };
+      this.poll();
+    });
+  }
+}
+
+function hasReached({ machine, rank }: StoreState, position: StorePosition | undefined): boolean | 'taken-over' {
+  if (position === undefined) return true;
+  if ((machine.get(headPrefix + position.charterId)?.revision ?? 0) >= position.revision) return true;
+  // A later charter has all that it will ever have of an earlier one.
+  return rank > position.rank && 'taken-over';
+}

@@ -1,0 +1,20 @@
+import type { StoreFailureReason } from '../../replica/store/outcome.ts';
+
+const messages: Readonly<Record<StoreFailureReason, string>> = {
+  conflict: 'the transaction conflicted with others in every attempt; nothing was written',
+  unavailable: 'the call was given up while it waited; nothing was written',
+  'in-doubt': 'the commit was sent and not answered; it may have committed, or may commit later',
+  full: 'the store is full; nothing was written',
+  'lock-lost': 'the lock is no longer held; nothing was written',
+  'taken-over': 'a takeover has undone writes that the session token had seen',
+};
+
+/** A call of the store did not succeed. If a signal ended it, `cause` is the signal's reason. */
+export class StoreFailure extends Error {
+  override readonly name = 'StoreFailure';
+  readonly reason: StoreFailureReason;
+  constructor(reason: StoreFailureReason, cause?: unknown) {
+    super(messages[reason], { cause });
+    this.reason = reason;
+  }
+}

@@ -1,0 +1,186 @@
+/**
+ * `space.store`: a key-value store on the space's Raft group, with transactions, locks and watches
+ * (docs/store.md). This file checks a program's arguments; the logic is in src/replica/store.
+ */
+import { ttlMsMax } from '../../base/limits.ts';
+import { isolationLevels, type Isolation } from '../../consensus/machine/client-transaction.ts';
+import type { Machine } from '../../consensus/machine/machine.ts';
+import type { Value } from '../../crdt/value.ts';
+import { appEntries, appKey, appPrefix, appRange, checkedName, decodeStored } from '../../replica/store/keys.ts';
+import { acquireLock, type LockLease } from '../../replica/store/lock.ts';
+import type { StoreOutcome } from '../../replica/store/outcome.ts';
+import type { ReadConsistency, StorePosition } from '../../replica/store/session.ts';
+import type { StoreTransaction } from '../../replica/store/transaction.ts';
+import { storedIn, watchRange, type StoreWatcher } from '../../replica/store/watch.ts';
+import { newSession } from '../../sync/session-token.ts';
+import { isolated } from '../edits.ts';
+import { unwrap, type StoreConnection } from './connection.ts';
+import { StoreLock } from './lock.ts';
+import { storeStatusOf, type StoreStatus } from './status.ts';
+import { takeOver, type TakeOverResult } from './take-over.ts';
+import { decodeToken, encodeToken } from './token.ts';
+
+export interface WaitOptions {
+  /** Ends the wait. Without one, a call waits for the decider as long as the space is open. */
+  readonly signal?: AbortSignal;
+}
+export interface ReadOptions extends WaitOptions {
+  /**
+   * `linearizable` asks the decider, and is the default without `after`. `sequential` reads this
+   * copy: it may be stale, and never goes back.
+   */
+  readonly consistency?: 'linearizable' | 'sequential';
+  /** A session token. The read waits until this copy has what that session had seen. */
+  readonly after?: string;
+}
+export interface TransactOptions extends WaitOptions {
+  /** By default `serializable`, which is strict. */
+  readonly isolation?: Isolation;
+  /** How often the function may run before the outcome is `conflict`. By default 10. */
+  readonly attempts?: number;
+  /** A session token. The transaction begins once this copy has what that session had seen. */
+  readonly after?: string;
+  /** The transaction commits only while this lock is held. */
+  readonly lock?: StoreLock;
+}
+export interface LockOptions extends WaitOptions {
+  /** How long the lock outlives a holder that vanishes. By default 10,000; at least 2,000. */
+  readonly ttlMs?: number;
+}
+
+const ttlMsDefault = 10_000;
+/** Renewals follow the replica's tick, and a throttled tab may tick only once a second. */
+const ttlMsMin = 2000;
+
+export class Store {
+  readonly #connection: StoreConnection;
+  readonly #deciderNames = new Map<string, string>();
+
+  /** @internal */
+  constructor(connection: StoreConnection) {
+    this.#connection = connection;
+    // Learns the decider's name while it is there.
+    connection.session.onPoll(() => void this.status);
+  }
+
+  async get(key: string, options: ReadOptions = {}): Promise<Value | undefined> {
+    const stored = appKey(key);
+    return this.#read(options, machine => decodeStored(machine.get(stored)?.value));
+  }
+  /** The entries whose keys begin with `prefix`, at one instant, ascending by key. */
+  async list(prefix = '', options: ReadOptions = {}): Promise<Map<string, Value>> {
+    const range = appRange(prefix);
+    return this.#read(options, machine => appEntries(storedIn(machine, range)));
+  }
+  async #read<T>({ consistency, after, signal }: ReadOptions, read: (machine: Machine) => T): Promise<T> {
+    checkOneOf('consistency', consistency, ['linearizable', 'sequential']);
+    const { session } = this.#connection;
+    const readAt = (at: ReadConsistency): Promise<T> =>
+      this.#connection.valueOf(signal, done => session.read(at, ({ machine }) => read(machine), done));
+    if (after === undefined) return readAt(consistency ?? 'linearizable');
+    const value = await readAt({ after: this.#positionOf(after) });
+    return consistency === 'linearizable' ? readAt(consistency) : value;
+  }
+
+  /**
+   * Runs `run` and commits its writes, all or none. Resolves with what it returned. It must be
+   * synchronous and have no other effects, because it runs again after a conflict. Rejects with
+   * what it throws, or with a `StoreFailure`.
+   */
+  async transact<T>(run: (tx: StoreTransaction) => T, options: TransactOptions = {}): Promise<T> {
+    return unwrap(await this.tryTransact(run, options), options.signal);
+  }
+  /** Like `transact`, but a failure is a result. */
+  async tryTransact<T>(run: (tx: StoreTransaction) => T, options: TransactOptions = {}): Promise<StoreOutcome<T>> {
+    const { isolation, attempts, signal } = options;
+    checkFunction('transact()', run);
+    checkOneOf('isolation', isolation, isolationLevels);
+    checkWhole('attempts', attempts, 1, Number.MAX_SAFE_INTEGER);
+    const after = options.after === undefined ? undefined : this.#positionOf(options.after);
+    const lock = options.lock === undefined ? undefined : StoreLock.leaseOf(options.lock, this.#connection);
+    return this.#connection.outcomeOf(signal, (done, threw) =>
+      this.#connection.transactor.transact(run, { isolation, attempts, after, lock, threw }, done),
+    );
+  }
+
+  /**
+   * Calls `notify` with the entries below `prefix` once this copy has a state, and after each
+   * change. Returns a function that stops the watch.
+   */
+  watch(prefix: string, notify: StoreWatcher, { signal }: WaitOptions = {}): () => void {
+    const range = appRange(prefix);
+    checkFunction('watch()', notify);
+    const { session } = this.#connection;
+    const watcher: StoreWatcher = (entries, update) => isolated(() => notify(entries, update));
+    return this.#subscribe(() => watchRange(session, range, watcher), signal);
+  }
+
+  /** Waits until the lock `name` is free, and takes it. */
+  async lock(name: string, { ttlMs = ttlMsDefault, signal }: LockOptions = {}): Promise<StoreLock> {
+    const stored = appPrefix + checkedName(name, 'the name of a lock');
+    checkWhole('ttlMs', ttlMs, ttlMsMin, ttlMsMax);
+    const connection = this.#connection;
+    const lease = await connection.valueOf<LockLease>(signal, done =>
+      acquireLock(connection.session, stored, ttlMs, done),
+    );
+    return new StoreLock(connection, lease);
+  }
+
+  /** A session token for all that was read from the store and written to it here. */
+  get token(): string {
+    const { member, session } = this.#connection;
+    return encodeToken(member.spaceId, { documents: newSession, store: session.position });
+  }
+  #positionOf(token: string): StorePosition | undefined {
+    return decodeToken(this.#connection.member.spaceId, token).store;
+  }
+
+  get status(): StoreStatus {
+    const { member, hasEnded } = this.#connection;
+    return storeStatusOf(member.driver.replica, this.#deciderNames, hasEnded);
+  }
+  /** Calls `notify` soon, and each time that the status has changed. Returns a function that stops this. */
+  onStatus(notify: (status: StoreStatus) => void, { signal }: WaitOptions = {}): () => void {
+    checkFunction('onStatus()', notify);
+    let last = '';
+    const step = (): void => {
+      const { status } = this;
+      const text = JSON.stringify(status);
+      if (text === last) return;
+      last = text;
+      isolated(() => notify(status));
+    };
+    return this.#subscribe(() => this.#connection.session.onPoll(step), signal);
+  }
+
+  /**
+   * Continues on this device without a decider that is lost, or founds the group if none is known.
+   * Commits that this device has not received are undone, so let a person decide it.
+   */
+  takeOver({ signal }: WaitOptions = {}): Promise<TakeOverResult> {
+    return this.#connection.valueOf(signal, done => takeOver(this.#connection, done));
+  }
+
+  #subscribe(start: () => () => void, signal: AbortSignal | undefined): () => void {
+    this.#connection.check();
+    const stop = start();
+    const forget = this.#connection.onEnd(stop, signal);
+    queueMicrotask(() => this.#connection.session.poll());
+    return () => {
+      stop();
+      forget();
+    };
+  }
+}
+
+function checkFunction(call: string, value: unknown): void {
+  if (typeof value !== 'function') throw new TypeError(`${call} takes a function; got ${typeof value}`);
+}
+function checkOneOf(option: string, value: string | undefined, allowed: readonly string[]): void {
+  if (value !== undefined && !allowed.includes(value))
+    throw new TypeError(`${option} must be one of ${allowed.join(', ')}; got ${JSON.stringify(value)}`);
+}
+function checkWhole(option: string, value: number | undefined, least: number, most: number): void {
+  if (value !== undefined && !(Number.isInteger(value) && value >= least && value <= most))
+    throw new RangeError(`${option} must be a whole number from ${least} to ${most}; got ${String(value)}`);
+}

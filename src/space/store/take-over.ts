@@ -1,0 +1,51 @@
+/** Begins the next epoch of the group on this device (AGREE9, AGREE10). */
+import { DecisionRecord } from '../../replica/group/decision-record.ts';
+import type { RecoveryRefusal } from '../../replica/group/view.ts';
+import { failed, succeeded, type Cancel, type Done } from '../../replica/store/outcome.ts';
+import { nobleCrypto } from '../../sync/crypto.ts';
+import type { StoreConnection } from './connection.ts';
+
+export type TakeOverResult =
+  /** This device decides now. */
+  | { readonly ok: true }
+  /**
+   * `not-needed`: a majority is reachable. `behind`: a reachable device has a longer log, so call
+   * it there. `knows-nothing`: this device has no copy of the store yet. `outranked`: another
+   * device took over at the same time, and decides.
+   */
+  | { readonly ok: false; readonly reason: 'not-needed' | 'behind' | 'knows-nothing' | 'outranked' };
+
+/** A space that has just opened has met nobody yet. Charters are announced every 2 s. */
+const listenMs = 5000;
+
+/** @internal */
+export function takeOver(connection: StoreConnection, done: Done<TakeOverResult>): Cancel {
+  const { session, member, joinedAtMs } = connection;
+  const { driver, spaceId } = member;
+  let begunFrom: { readonly charterId: string | undefined } | undefined;
+  const step = (): TakeOverResult | undefined => {
+    const { group } = driver.replica;
+    if (group === undefined) return undefined;
+    const view = group.view();
+    if (begunFrom !== undefined) {
+      if (group.charterId === begunFrom.charterId || !view.decides) return undefined;
+      return view.leader?.isSelf === true ? { ok: true } : { ok: false, reason: 'outranked' };
+    }
+    if (view.decides) return { ok: false, reason: 'not-needed' };
+    if (performance.now() - joinedAtMs < listenMs) return undefined;
+    const { charterId } = group;
+    const refusal: RecoveryRefusal | undefined = driver.withGroup(() => {
+      if (view.state !== 'none') return group.recover();
+      // Bookings that the app has confirmed under a lost group stay confirmed.
+      const { decisions, epochBefore } = new DecisionRecord(nobleCrypto, spaceId, driver).inheritance();
+      return group.restore(decisions, epochBefore);
+    });
+    if (refusal === undefined) begunFrom = { charterId };
+    else if (refusal.reason !== 'under-way') return { ok: false, reason: refusal.reason };
+    return undefined;
+  };
+  return session.waitFor(() => {
+    const result = step();
+    return result && succeeded(result);
+  }, outcome => done(outcome.ok || begunFrom === undefined ? outcome : failed('in-doubt')));
+}

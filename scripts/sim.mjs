@@ -12,7 +12,7 @@ import process from 'node:process';
 import { parseArgs } from 'node:util';
 import { ensureInstalled } from './setup.mjs';
 import { bundleSim } from './sim/bundle.mjs';
-import { idleness, reportOf, sumUp, tell } from './sim/outcomes.mjs';
+import { idleness, reportOf, sumUp, tell, unexpected } from './sim/outcomes.mjs';
 import { findPlanted, foundShare, plantedMinutesOf, plantedSeeds } from './plants/find.mjs';
 import { allPlants } from './plants/by-scenario.mjs';
 import { playSeeds, runSim } from './sim/processes.mjs';
@@ -82,8 +82,8 @@ function readArgs() {
 }
 
 async function list(script) {
-  for (const { name, plays, invariant } of await runSim(script, ['list']))
-    say(`${name.padEnd(28)} ${plays}; "${invariant}"`);
+  for (const { name, plays, invariant, mustBreak } of await runSim(script, ['list']))
+    say(`${name.padEnd(28)} ${plays}; ${mustBreak ? 'must break ' : ''}"${invariant}"`);
   say('\nBugs to plant:');
   for (const { name, area, says } of allPlants) say(`${name.padEnd(34)} ${area}: ${says}`);
 }
@@ -127,6 +127,8 @@ async function exhaust(script) {
 
 async function playMany(script, args) {
   const { scenario, minutes, from, seeds, forS } = args;
+  const row = (await runSim(script, ['list'])).find(({ name }) => name === scenario);
+  if (row === undefined) throw new Error(`There is no scenario called "${scenario}"; --list names them.`);
   const record =
     args.record === undefined
       ? undefined
@@ -148,15 +150,16 @@ async function playMany(script, args) {
   });
   const all = [...before, ...outcomes];
   const sum = sumUp(all, args);
-  const idle = idleness(sum, scenario);
+  const idle = idleness(sum, row);
   if (args.json) say(JSON.stringify(reportOf(sum)));
   else tell(scenario, sum, (performance.now() - started) / 1000);
   if (idle !== undefined) note(idle);
+  else if (row.mustBreak) note(`"${row.invariant}" breaks, as this scenario expects`);
   const wanted = all.filter(({ seed }) => Number(seed) >= from && Number(seed) < from + seeds);
   const missing = seeds - wanted.length;
   if (missing > 0) note(`${missing} seeds are still to be played`);
   const short = missing > 0 && forS === Infinity;
-  process.exitCode = sum.violations.length > 0 || idle !== undefined || short ? 1 : 0;
+  process.exitCode = unexpected(sum, row).length > 0 || idle !== undefined || short ? 1 : 0;
 }
 
 async function main() {

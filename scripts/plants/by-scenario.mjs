@@ -14,16 +14,15 @@ import { registerPlants } from './caspaxos.mjs';
  */
 const coreAlone = new Set(['vote-not-synced']);
 
-/** Of scenarios that play groups which agree, one for each engine. */
-const ofGroups = {
+/** By the scenario's name in src/sim/scenarios.ts. All others look for the bugs of `sync`. */
+const ofOwnWorlds = {
   raft: [...raftPlants.filter(({ name }) => !coreAlone.has(name)), ...operationPlants],
   'multi-paxos': multiPaxosPlants,
   zab: zabPlants,
   tendermint: tendermintPlants,
+  caspaxos: registerPlants,
+  locks: lockPlants,
 };
-const ofOwnWorlds = { ...ofGroups, caspaxos: registerPlants, locks: lockPlants };
-/** @param {string} [scenario] */
-export const playsGroup = scenario => Object.hasOwn(ofGroups, scenario ?? '');
 /** @param {string} [scenario] */
 export const hasOwnWorld = scenario => Object.hasOwn(ofOwnWorlds, scenario ?? '');
 /** @param {string} [scenario] */

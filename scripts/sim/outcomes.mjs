@@ -1,7 +1,6 @@
 /** What the outcomes of many seeds come to, for a person and for a program. */
 import process from 'node:process';
 import { inSeconds } from '../run.mjs';
-import { playsGroup } from '../plants/by-scenario.mjs';
 
 const say = line => process.stdout.write(`${line}\n`);
 
@@ -31,24 +30,19 @@ export function sumUp(outcomes, { scenario, minutes, plant }) {
   return { seeds: outcomes.length, simulatedMs, cpuMs, speed: simulatedMs / cpuMs, counts, violations };
 }
 
-/** A run that did nothing shows nothing. */
-export function idleness({ seeds, counts }, scenario) {
-  const wanted = playsGroup(scenario)
-    ? ['messages', 'commits', 'elections', 'operations', 'wishes', 'snapshots']
-    : /^(raft|visits)-/.test(scenario)
-      ? ['messages', 'commits', 'elections', 'operations']
-      : scenario === 'caspaxos'
-        ? ['messages', 'writes', 'operations']
-        : ['edits', 'messages', 'merges', 'commits'];
-  if (playsGroup(scenario) && seeds >= 20) wanted.push('faults', 'crashes', 'changes', 'staleWritesRefused');
-  if (scenario === 'sync' && seeds >= 20) wanted.push('faults', 'crashes', 'restarts');
-  // Each situation that src/sim/locks counts comes about; that a device is stranded need not.
-  if (scenario === 'locks')
-    wanted.push(
-      ...(seeds >= 100 ? Object.keys(counts).filter(name => name !== 'stranded') : ['locks', 'stayers']),
-    );
-  const missing = wanted.filter(name => !(counts[name] > 0));
+/** A run that did nothing shows nothing. `scenario` is a row of src/sim/scenarios.ts. */
+export function idleness({ seeds, counts, violations }, { needs, mustBreak, invariant }) {
+  if (mustBreak) {
+    const isBroken = violations.some(violation => violation.invariant === invariant);
+    return isBroken ? undefined : `nothing was shown: no seed breaks "${invariant}"`;
+  }
+  const missing = Object.keys(needs).filter(name => seeds >= needs[name] && !(counts[name] > 0));
   return missing.length === 0 ? undefined : `nothing was shown: no ${missing.join(', no ')}`;
+}
+
+/** The violations that are not what the scenario is there to show. */
+export function unexpected({ violations }, { mustBreak, invariant }) {
+  return violations.filter(violation => !(mustBreak && violation.invariant === invariant));
 }
 
 /** What a person reads. */

@@ -3,21 +3,11 @@
  * seeds are tests of `src/sim`; `npm run sim` does longer searches.
  */
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { scenarios } from '../../src/sim/scenarios.ts';
 import { commitSeed, share } from '../commit.mjs';
 import { bundleSim } from './bundle.mjs';
-import { idleness, sumUp } from './outcomes.mjs';
+import { idleness, sumUp, unexpected } from './outcomes.mjs';
 import { playSeeds, runSim } from './processes.mjs';
-
-/** `minutes` is virtual time for each seed. The seeds of `locks` are among its first thousand. */
-const swarms = [
-  { scenario: 'sync', seeds: 20, minutes: 10 },
-  { scenario: 'locks', seeds: 16, minutes: 1, from: commitSeed() % 984 },
-  { scenario: 'raft', seeds: 30, minutes: 10 },
-  { scenario: 'multi-paxos', seeds: 16, minutes: 5 },
-  { scenario: 'zab', seeds: 16, minutes: 5 },
-  { scenario: 'tendermint', seeds: 16, minutes: 5 },
-  { scenario: 'caspaxos', seeds: 20, minutes: 2 },
-];
 
 let sim;
 beforeAll(async () => {
@@ -25,18 +15,27 @@ beforeAll(async () => {
 });
 afterAll(() => sim?.remove());
 
-test.each(swarms)('$scenario: no seed breaks an invariant', async swarm => {
-  const seeds = share(swarm.seeds);
-  const sum = sumUp(
-    await playSeeds(sim.script, { from: commitSeed(), ...swarm, seeds, processes: 1 }),
-    swarm,
-  );
-  expect(
-    sum.violations.map(({ invariant, message, command }) => `${invariant}: ${message}; ${command}`),
-  ).toEqual([]);
+const swarms = scenarios.filter(({ swarm }) => swarm !== undefined);
+const describe = ({ invariant, message, command }) => `${invariant}: ${message}; ${command}`;
+
+test.each(swarms.filter(({ mustBreak }) => !mustBreak))('$name: no seed breaks an invariant', async row => {
+  const { minutes, seedsBelow } = row.swarm;
+  const seeds = share(row.swarm.seeds);
+  const from = seedsBelow === undefined ? commitSeed() : commitSeed() % (seedsBelow - row.swarm.seeds);
+  const range = { scenario: row.name, minutes, from, seeds, processes: 1 };
+  const sum = sumUp(await playSeeds(sim.script, range), range);
+  expect(sum.violations.map(describe)).toEqual([]);
   expect(sum.seeds).toBe(seeds);
-  expect(idleness(sum, swarm.scenario)).toBeUndefined();
+  expect(idleness(sum, row)).toBeUndefined();
 });
+
+for (const row of swarms.filter(({ mustBreak }) => mustBreak))
+  test(`${row.name}: a seed breaks "${row.invariant}"`, async () => {
+    const range = { scenario: row.name, ...row.swarm, from: 0, processes: 1, stop: true };
+    const sum = sumUp(await playSeeds(sim.script, range), range);
+    expect(unexpected(sum, row).map(describe)).toEqual([]);
+    expect(idleness(sum, row)).toBeUndefined();
+  });
 
 test('small worlds, explored exhaustively, break no invariant', { tags: 'slow' }, async () => {
   const scopes = await runSim(sim.script, ['exhaust']);

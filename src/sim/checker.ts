@@ -65,3 +65,28 @@ export class Violation extends Error {
 export function must(holds: boolean, invariant: string, message: () => string): void {
   if (!holds) throw new Violation(invariant, message());
 }
+
+/** Runs `play`; what an assertion or a checker says of it, if anything. */
+export function violationOf(play: () => void): Violation | undefined {
+  try {
+    play();
+    return undefined;
+  } catch (error) {
+    if (error instanceof Violation) return error;
+    // An assertion of the cores, or an error nobody expected: nothing may throw, whatever comes.
+    if (!(error instanceof Error)) return new Violation('nothing throws', String(error));
+    const violation = new Violation('nothing throws', `${error.name}: ${error.message}`);
+    violation.stack = error.stack ?? '';
+    return violation;
+  }
+}
+
+/** The result of one seed. */
+export interface Outcome<Counts extends object = object> {
+  readonly seed: string;
+  readonly violation: Violation | undefined;
+  /** Virtual time at the end. */
+  readonly atMs: number;
+  readonly counts: Counts;
+  readonly hash: string;
+}

@@ -1,5 +1,5 @@
 /** Days and weeks without planned faults: that people come and go is all that happens. */
-import { violationOf } from '../sync/world.ts';
+import { violationOf } from '../checker.ts';
 import type { GroupPlan } from './plan.ts';
 import type { GroupOutcome } from './play.ts';
 import type { RaftWorld } from './raft-world.ts';

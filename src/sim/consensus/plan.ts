@@ -115,7 +115,7 @@ export function drawGroup(seed: string, minutes: number): GroupPlan {
   };
 }
 
-function drawFault(
+export function drawFault(
   random: SeededRandom,
   kinds: readonly (readonly [Kind, number])[],
   atMs: number,

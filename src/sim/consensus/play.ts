@@ -3,8 +3,7 @@
  * break. Liveness: nothing fails any more, and within ten election timeouts a leader is found and
  * every member's request answered; soon after, all have the same.
  */
-import { must, type Violation } from '../checker.ts';
-import { violationOf } from '../sync/world.ts';
+import { violationOf, must, type Violation } from '../checker.ts';
 import type { DayCounts } from './day.ts';
 import type { VisitCounts } from './visits.ts';
 import type { GroupCounts } from './counts.ts';

@@ -3,17 +3,17 @@
  * quarters and so on (ddmin, Zeller & Hildebrandt 2002), then what the network does by itself.
  * Every random stream belongs to one concern, so what stays happens much as before.
  */
-import type { GroupPlan } from './plan.ts';
+import type { Plan } from '../generic/plan.ts';
 
 const playsMax = 300;
 
-export function shrinkGroupPlan(
-  plan: GroupPlan,
-  breaks: (candidate: GroupPlan) => boolean,
-): { readonly plan: GroupPlan; readonly played: number } {
+export function shrinkGroupPlan<P extends Plan>(
+  plan: P,
+  breaks: (candidate: P) => boolean,
+): { readonly plan: P; readonly played: number } {
   let least = plan;
   let played = 0;
-  const take = (candidate: GroupPlan): boolean => {
+  const take = (candidate: P): boolean => {
     if (played >= playsMax) return false;
     played++;
     if (!breaks(candidate)) return false;

@@ -1,18 +1,23 @@
-/** What the people at one device do with the registers: read, write, and write if nothing changed. */
+/** The clients of the registers, one for each life of a device: read, write, and compare-and-set. */
 import { utf8 } from '../../base/bytes.ts';
 import type { SeededRandom } from '../../base/random.ts';
-import type { RegisterAsk, RegisterOutcome } from '../../consensus/caspaxos/asking.ts';
+import type { RegisterAsk } from '../../consensus/caspaxos/asking.ts';
+import type { Registers } from '../../consensus/caspaxos/registers.ts';
+import type { MemoryRegisters } from '../../consensus/caspaxos/storage.ts';
+import type { Device } from '../generic/device.ts';
+import type { World } from '../generic/world.ts';
 import type { CasInput, CasOutput } from '../histories/models/compare-and-set.ts';
-import type { HistoryRecorder } from '../histories/recorder.ts';
-import type { RegisterDevice } from './device.ts';
+import { HistoryRecorder } from '../histories/recorder.ts';
 
-export interface ClientWorld {
-  readonly history: HistoryRecorder<CasInput, CasOutput>;
-  readonly nowMs: number;
-  readonly thinkMs: number;
-  unique(): number;
-  later(device: RegisterDevice, ms: number, run: () => void): void;
-  ask(device: RegisterDevice, ask: RegisterAsk, done: (outcome: RegisterOutcome) => void): void;
+export type RegisterWorld = World<Registers, MemoryRegisters>;
+export type RegisterDevice = Device<Registers, MemoryRegisters>;
+
+interface Client {
+  readonly device: RegisterDevice;
+  readonly random: SeededRandom;
+  /** Its process in the history. What it has open when it crashes stays open. */
+  readonly lane: number;
+  readonly seen: Map<string, { readonly version: number; readonly value: number | null }>;
 }
 
 /** Keys change, so that the histories of each stay short. */
@@ -22,55 +27,53 @@ const decoder = new TextDecoder();
 const numberOf = (value: Uint8Array | undefined): number | null =>
   value === undefined ? null : Number(decoder.decode(value));
 
-export class RegisterClient {
-  readonly #world: ClientWorld;
-  readonly #device: RegisterDevice;
-  readonly #random: SeededRandom;
-  readonly #lane: number;
-  readonly #seen = new Map<string, { readonly version: number; readonly value: number | null }>();
+export class RegisterClients {
+  readonly history = new HistoryRecorder<CasInput, CasOutput>();
+  readonly #world: RegisterWorld;
+  #lanes = 0;
+  #values = 0;
 
-  constructor(world: ClientWorld, device: RegisterDevice, random: SeededRandom, lane: number) {
+  constructor(world: RegisterWorld) {
     this.#world = world;
-    this.#device = device;
-    this.#random = random;
-    this.#lane = lane;
-    this.#rest();
   }
-  stop(): void {
-    if (this.#world.history.openInput(this.#lane) !== undefined) this.#world.history.lost(this.#lane);
+  start(device: RegisterDevice): void {
+    const random = this.#world.random.split(`client ${device.index}/${device.life - 1}`);
+    this.#rest({ device, random, lane: ++this.#lanes, seen: new Map() });
   }
 
-  #rest(): void {
-    const ms = 1 + this.#random.below(2 * this.#world.thinkMs);
-    this.#world.later(this.#device, ms, () => {
-      this.#begin();
+  #rest(client: Client): void {
+    const ms = 1 + client.random.below(2 * this.#world.plan.thinkMs);
+    this.#world.later(client.device, ms, () => {
+      this.#begin(client);
     });
   }
-  #begin(): void {
-    const key = `k${Math.floor(this.#world.nowMs / keyEveryMs)}/${this.#random.below(keysAtOnce)}`;
-    const seen = this.#seen.get(key);
-    const drawn = this.#random.below(3);
-    const value = this.#world.unique();
-    if (drawn === 0) this.#ask({ type: 'read', key }, { type: 'read', key });
+  #begin(client: Client): void {
+    const key = `k${Math.floor(this.#world.nowMs / keyEveryMs)}/${client.random.below(keysAtOnce)}`;
+    const seen = client.seen.get(key);
+    const drawn = client.random.below(3);
+    const value = ++this.#values;
+    if (drawn === 0) this.#ask(client, { type: 'read', key }, { type: 'read', key });
     else if (drawn === 1 || seen === undefined)
-      this.#ask({ type: 'write', key, value: utf8(`${value}`) }, { type: 'write', key, value });
+      this.#ask(client, { type: 'write', key, value: utf8(`${value}`) }, { type: 'write', key, value });
     else
       this.#ask(
+        client,
         { type: 'write', key, value: utf8(`${value}`), ifVersion: seen.version },
         { type: 'cas', key, from: seen.value, to: value },
       );
   }
-  #ask(ask: RegisterAsk, input: CasInput): void {
-    const { history } = this.#world;
-    history.invoked(this.#lane, input, this.#world.nowMs);
-    this.#world.ask(this.#device, ask, outcome => {
+  #ask(client: Client, ask: RegisterAsk, input: CasInput): void {
+    const { history } = this;
+    const { device, lane, seen } = client;
+    history.invoked(lane, input, this.#world.nowMs);
+    this.#world.ask(device, ask, outcome => {
       if (outcome.ok) {
         const value = numberOf(outcome.value);
-        this.#seen.set(ask.key, { version: outcome.version, value });
-        history.answered(this.#lane, answerOf(input, outcome.written, value), this.#world.nowMs);
-      } else if (outcome.reason === 'in-doubt') history.lost(this.#lane);
-      else history.withdrawn(this.#lane);
-      this.#rest();
+        seen.set(ask.key, { version: outcome.version, value });
+        history.answered(lane, answerOf(input, outcome.written, value), this.#world.nowMs);
+      } else if (outcome.reason === 'in-doubt') history.lost(lane);
+      else history.withdrawn(lane);
+      this.#rest(client);
     });
   }
 }

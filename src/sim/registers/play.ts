@@ -1,47 +1,72 @@
 /**
- * Plays members that agree on registers: whatever goes wrong, the history of each is that of one
- * register; once all is healed, each member is answered soon.
+ * CASPaxos in the generic world: under any faults the history of each register is linearizable,
+ * and after healing every member is answered soon.
  */
 import { utf8 } from '../../base/bytes.ts';
 import type { ProposerMode } from '../../consensus/caspaxos/proposer.ts';
-import { must, type Violation } from '../checker.ts';
+import { Registers } from '../../consensus/caspaxos/registers.ts';
+import { MemoryRegisters } from '../../consensus/caspaxos/storage.ts';
+import { must } from '../checker.ts';
+import { drawGroup } from '../consensus/plan.ts';
+import type { Plan } from '../generic/plan.ts';
+import { World } from '../generic/world.ts';
 import { check } from '../histories/check.ts';
-import { casModel } from '../histories/models/compare-and-set.ts';
-import type { GroupPlan } from '../consensus/plan.ts';
-import { violationOf } from '../sync/world.ts';
-import { RegisterWorld } from './world.ts';
-
-export interface RegisterOutcomeOfSeed {
-  readonly seed: string;
-  readonly violation: Violation | undefined;
-  readonly atMs: number;
-  readonly counts: RegisterWorld['counts'];
-  readonly hash: string;
-}
+import { casModel, type CasInput, type CasOutput } from '../histories/models/compare-and-set.ts';
+import type { History } from '../histories/operation.ts';
+import { fromSeeds, planned, type Scenario } from '../scenario.ts';
+import { ChosenChecker } from './chosen.ts';
+import { RegisterClients, type RegisterWorld } from './client.ts';
+import { checkPromise } from './promise-checker.ts';
 
 const answeredWithinMs = 15_000;
 const budget = 1 << 20;
+const modes = ['leader', 'classic', 'fast'] as const;
 
-export function playRegisters(
-  plan: GroupPlan,
-  mode: ProposerMode,
-  trace?: (line: string) => void,
-): RegisterOutcomeOfSeed {
-  let world: RegisterWorld | undefined;
-  const violation = violationOf(() => {
-    world = new RegisterWorld(plan, mode, trace);
+export const caspaxosScenario: Scenario = {
+  name: 'caspaxos',
+  plays: 'members that agree on registers, without a leader',
+  invariant: 'histories are linearizable',
+  needs: fromSeeds(0, 'messages', 'writes', 'operations'),
+  swarm: { seeds: 20, minutes: 2 },
+  ...planned(drawGroup, (plan, trace) =>
+    playRegisters(plan, modes[Number(plan.seed) % modes.length] ?? 'leader', trace),
+  ),
+};
+
+export function playRegisters(plan: Plan, mode: ProposerMode, trace?: (line: string) => void) {
+  const counts = { inDoubt: 0, unanswered: 0, unjudged: 0 };
+  const chosen = new ChosenChecker(plan.devices);
+  const world: RegisterWorld = new World<Registers, MemoryRegisters>(
+    plan,
+    {
+      name: 'registers',
+      newDisk: () => new MemoryRegisters(),
+      start: ({ member, disk }, random) =>
+        new Registers({ id: member, members: world.members, random, mode }, disk),
+      write({ index, disk }, change) {
+        disk.change(change);
+        if (change.type === 'register') chosen.written(index, change.key, change.state);
+      },
+      started(device) {
+        clients.start(device);
+      },
+      effect(device, effect) {
+        if (effect.type === 'send') checkPromise(device, effect.bytes);
+        else if (effect.type === 'answered' && !effect.outcome.ok)
+          counts[effect.outcome.reason === 'in-doubt' ? 'inDoubt' : 'unanswered']++;
+      },
+    },
+    { trace },
+  );
+  const clients = new RegisterClients(world);
+  return world.outcomeOf(() => {
     world.run(plan.safetyMs);
-    live(world);
-    judge(world);
-  });
-  if (world === undefined) throw violation ?? new Error('a world that does not begin');
-  if (violation !== undefined)
-    world.say(undefined, () => `VIOLATION ${violation.invariant}: ${violation.message}`);
-  const { counts, nowMs, hash } = world;
-  return { seed: plan.seed, violation, atMs: nowMs, counts, hash: hash.toString() };
+    checkProgress(world);
+    counts.unjudged = checkLinearizable(clients.history.history());
+  }, counts);
 }
 
-function live(world: RegisterWorld): void {
+function checkProgress(world: RegisterWorld): void {
   world.heal();
   const answered = new Set<number>();
   const value = utf8('all is well');
@@ -57,12 +82,13 @@ function live(world: RegisterWorld): void {
   );
 }
 
-function judge({ history, counts }: RegisterWorld): void {
-  const verdict = check(casModel, history.history(), { budget });
-  if (verdict.type === 'unknown') counts.unjudged += verdict.objects.length;
+/** Returns the number of registers whose histories were too hard to judge. */
+export function checkLinearizable(history: History<CasInput, CasOutput>): number {
+  const verdict = check(casModel, history, { budget });
   must(verdict.type !== 'not-linearizable', 'histories are linearizable', () =>
     verdict.type === 'not-linearizable'
       ? `${verdict.object}: ${verdict.operations.length} operations, see operation ${verdict.blocked}`
       : '',
   );
+  return verdict.type === 'unknown' ? verdict.objects.length : 0;
 }

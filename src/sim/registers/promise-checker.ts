@@ -3,7 +3,7 @@ import { boundTo, nothingAccepted } from '../../consensus/caspaxos/acceptor.ts';
 import { compareBallots } from '../../consensus/caspaxos/ballot.ts';
 import { decodeMessage } from '../../consensus/caspaxos/messages.ts';
 import { must } from '../checker.ts';
-import type { RegisterDevice } from './device.ts';
+import type { RegisterDevice } from './client.ts';
 
 export function checkPromise({ member, disk }: RegisterDevice, bytes: Uint8Array): void {
   const message = decodeMessage(bytes);

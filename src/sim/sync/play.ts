@@ -7,14 +7,14 @@ import { fullMeshMax } from '../../base/limits.ts';
 import { equalBytes, toHex } from '../../base/bytes.ts';
 import type { ReplicaId } from '../../base/ids.ts';
 import { covers } from '../../clocks/vector-clock.ts';
-import { must, type Violation } from '../checker.ts';
+import { violationOf, must, type Violation } from '../checker.ts';
 import { nameOf } from './checkers/causality.ts';
 import { syncCheckers } from './checkers/sync-checkers.ts';
 import { heal, schedule } from './inflict.ts';
 import type { Node } from '../node.ts';
 import type { Harm, Plan } from './plan.ts';
 import { ReplicaProcess } from './replica-process.ts';
-import { violationOf, World, type Counts, type WorldOptions } from './world.ts';
+import { World, type Counts, type WorldOptions } from './world.ts';
 
 /** Virtual time that a healed core may take until all have the same, on their disks too. */
 export const convergeWithinMs = 60_000;

@@ -15,10 +15,9 @@ import { Documents } from '../../replica/documents/documents.ts';
 import { BatchLog } from '../../sync/batch-log.ts';
 import { nobleCrypto } from '../../sync/crypto.ts';
 import type { Batch } from '../../sync/batch.ts';
-import { must } from '../checker.ts';
+import { violationOf, must } from '../checker.ts';
 import { play } from './play.ts';
 import type { Plan } from './plan.ts';
-import { violationOf } from './world.ts';
 
 const space = '0'.repeat(32) as SpaceId;
 const page = 'd'.repeat(32) as DocumentId;

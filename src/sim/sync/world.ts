@@ -11,7 +11,7 @@ import { spaceKeysOf, type SpaceKeys } from '../../base/space-keys.ts';
 import type { MembershipConfig } from '../../membership/effects.ts';
 import type { LinkId } from '../../net/transport.ts';
 import { nobleCrypto } from '../../sync/crypto.ts';
-import { Violation, type Ending, type SyncChecker } from '../checker.ts';
+import type { Ending, SyncChecker } from '../checker.ts';
 import { epochMs } from '../device-clock.ts';
 import { EventHeap } from '../event-heap.ts';
 import { schedule } from './inflict.ts';
@@ -259,20 +259,5 @@ export class World implements Schedule {
     if (this.trace === undefined) return;
     const at = (this.nowMs / 1000).toFixed(4).padStart(10);
     this.trace(`${at}  n${String(node)}  ${line()}`);
-  }
-}
-
-/** Runs `play`; what an assertion or a checker says of it, if anything. */
-export function violationOf(play: () => void): Violation | undefined {
-  try {
-    play();
-    return undefined;
-  } catch (error) {
-    if (error instanceof Violation) return error;
-    // An assertion of the cores, or an error nobody expected: nothing may throw, whatever comes.
-    if (!(error instanceof Error)) return new Violation('nothing throws', String(error));
-    const violation = new Violation('nothing throws', `${error.name}: ${error.message}`);
-    violation.stack = error.stack ?? '';
-    return violation;
   }
 }

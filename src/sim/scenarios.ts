@@ -1,0 +1,86 @@
+/** Every scenario of `npm run sim`. main.ts, scripts/sim.mjs and the swarm test read this table. */
+import { days, playDay } from './consensus/day.ts';
+import { playedEngines } from './consensus/engines.ts';
+import { habits } from './consensus/habits.ts';
+import { drawGroup } from './consensus/plan.ts';
+import { playGroup } from './consensus/play.ts';
+import { playVisits } from './consensus/visits.ts';
+import { drawLocks } from './locks/plan.ts';
+import { playLocks } from './locks/play.ts';
+import { noSituations } from './locks/situations.ts';
+import { caspaxosScenario } from './registers/play.ts';
+import { fromSeeds, planned, shrinker, type Scenario } from './scenario.ts';
+import { play } from './sync/play.ts';
+import { scenarios as syncScenarios } from './sync/scenarios.ts';
+import { asTest, shrinkPlan } from './sync/shrink.ts';
+
+const syncCounts = fromSeeds(0, 'edits', 'messages', 'merges', 'commits');
+const logCounts = fromSeeds(0, 'messages', 'commits', 'elections', 'operations');
+
+const sync = syncScenarios.map((scenario): Scenario => {
+  const { name, plays, invariant } = scenario;
+  const isSwarm = name === 'sync';
+  return {
+    name,
+    plays,
+    invariant,
+    needs: { ...syncCounts, ...(isSwarm ? fromSeeds(20, 'faults', 'crashes', 'restarts') : {}) },
+    ...(isSwarm ? { swarm: { seeds: 20, minutes: 10 } } : {}),
+    run: (seed, minutes, trace) => play(scenario.plan(seed, minutes), trace === undefined ? {} : { trace }),
+    shrink: shrinker({
+      draw: (seed, minutes) => scenario.plan(seed, minutes),
+      run: plan => play(plan),
+      shrink: shrinkPlan,
+      nodes: plan => plan.nodes.length,
+      asTest: (plan, broken, seed) => asTest(plan, `${broken} (${name}, seed ${seed})`),
+    }),
+  };
+});
+
+const groups = playedEngines.map((engine): Scenario => ({
+  name: engine.name,
+  plays: engine.plays,
+  invariant: 'histories are linearizable',
+  needs: {
+    ...logCounts,
+    ...fromSeeds(0, 'wishes', 'snapshots'),
+    ...fromSeeds(20, 'faults', 'crashes', 'changes', 'staleWritesRefused'),
+  },
+  swarm: engine.name === 'raft' ? { seeds: 30, minutes: 10 } : { seeds: 16, minutes: 5 },
+  ...planned(drawGroup, (plan, trace) => playGroup(plan, trace, engine)),
+}));
+
+const locks: Scenario = {
+  name: 'locks',
+  plays: 'the swarm of sync with locks, links, readers and a removed device that fights back',
+  invariant: 'those who stay have the same',
+  needs: {
+    ...fromSeeds(100, ...Object.keys(noSituations()).filter(name => name !== 'stranded')),
+    ...fromSeeds(100, 'faults', 'crashes', 'restarts'),
+    ...fromSeeds(0, 'locks', 'stayers'),
+    ...syncCounts,
+  },
+  swarm: { seeds: 16, minutes: 1, seedsBelow: 1000 },
+  run: (seed, minutes, trace) => playLocks(drawLocks(seed, minutes), trace),
+};
+
+export const scenarios: readonly Scenario[] = [
+  ...sync,
+  ...groups,
+  caspaxosScenario,
+  locks,
+  ...days.map((day): Scenario => ({
+    name: day.name,
+    plays: day.plays,
+    invariant: 'locks can be had',
+    needs: logCounts,
+    run: (seed, minutes, trace) => playDay(seed, day, minutes, trace),
+  })),
+  ...habits.map((habit): Scenario => ({
+    name: habit.name,
+    plays: habit.plays,
+    invariant: 'it goes on when all meet',
+    needs: logCounts,
+    run: (seed, minutes, trace) => playVisits(seed, habit, minutes, trace),
+  })),
+];

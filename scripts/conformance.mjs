@@ -18,6 +18,11 @@ const SUITES = {
   'etcd-kv': { about: 'the replicated store and its watches, on the stories of etcd', script: 'etcd-kv.ts' },
   'etcd-raft': { about: 'Raft, on the scripts of etcd', script: 'etcd-raft.ts' },
   'spec-graphs': { about: 'every state that Paxos can be in', script: 'spec-graphs.ts' },
+  elle: { about: 'anomalies in histories of transactions', script: 'transactions.ts' },
+  ladder: { about: 'ten levels of consistency, on one history each', script: 'transactions.ts' },
+  workloads: { about: 'banks, counters, sets and long forks', script: 'transactions.ts' },
+  'isolation-schedules': { about: 'what each read of a schedule gives', script: 'transactions.ts' },
+  'postgres-isolation': { about: 'when serializable must refuse', script: 'transactions.ts' },
   histories: { about: 'the linearizability checker, on recorded histories', script: 'histories.ts' },
 };
 
@@ -33,15 +38,17 @@ function readArgs([suite, ...options]) {
   ].join('\n');
   if (suite === undefined) throw new Error(usage);
   if (!Object.hasOwn(SUITES, suite)) throw new Error(`There is no suite called "${suite}".\n\n${usage}`);
-  return { script: join(ROOT, 'scripts', 'conformance', SUITES[suite].script), options };
+  return { suite, script: join(ROOT, 'scripts', 'conformance', SUITES[suite].script), options };
 }
 
 try {
-  const { script, options } = readArgs(process.argv.slice(2));
+  const { suite, script, options } = readArgs(process.argv.slice(2));
   await ensureInstalled();
   // In this process: starting tsx as a command would take longer than many a suite does.
   const { register } = await import('tsx/esm/api');
   register();
+  // One script may serve several suites.
+  process.env.PEERLOOM_SUITE = suite;
   process.argv = [process.execPath, script, ...options];
   await import(pathToFileURL(script).href);
 } catch (error) {

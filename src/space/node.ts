@@ -57,7 +57,13 @@ export interface OpenOptions {
 }
 
 /** Rejects with `OpenFailure`, or with the signal's reason. */
-export async function openSpace({ folder, link, signaling = [], store, signal }: OpenOptions): Promise<Space> {
+export async function openSpace({
+  folder,
+  link,
+  signaling = [],
+  store,
+  signal,
+}: OpenOptions): Promise<Space> {
   signal?.throwIfAborted();
   const { secret, locked } = link === undefined ? {} : invitationOf(link);
   const place = { secret, locked, signalingUrls: signaling, dataDir: folder };

@@ -86,7 +86,8 @@ export class Space {
     this.presence = new Presence(driver, own);
     driver.open(own);
     // A device that has a member always joins: it may be the decider, for whom the others wait.
-    if (hasStore || member.group.place.stored.agreement.length > 0) this.#connection = new StoreConnection(member);
+    if (hasStore || member.group.place.stored.agreement.length > 0)
+      this.#connection = new StoreConnection(member);
     if (hasStore && this.#connection !== undefined) this.#store = new Store(this.#connection);
     this.#told = JSON.stringify(this.status);
   }
@@ -151,14 +152,21 @@ export class Space {
   async token({ signal }: WaitOptions = {}): Promise<string> {
     await this.#until(() => this.status.kept, signal);
     const documents = afterRead(newSession, this.#member.driver.replica.clock);
-    return encodeToken(this.#spaceId, { documents, store: this.#store && this.#connection?.session.position });
+    return encodeToken(this.#spaceId, {
+      documents,
+      store: this.#store && this.#connection?.session.position,
+    });
   }
   /** Resolves once this copy has all that the token's session had read and written. */
   async reach(token: string, options: WaitOptions = {}): Promise<void> {
     const { documents, store } = decodeToken(this.#spaceId, token);
     const { driver } = this.#member;
-    await this.#until(() => missingFrom(documents, clock => driver.replica.lacks(clock)) === 0, options.signal);
-    if (store !== undefined && !driver.replica.isReader) await this.#store?.get('', { ...options, after: token });
+    await this.#until(
+      () => missingFrom(documents, clock => driver.replica.lacks(clock)) === 0,
+      options.signal,
+    );
+    if (store !== undefined && !driver.replica.isReader)
+      await this.#store?.get('', { ...options, after: token });
   }
   async #until(condition: () => boolean, signal: AbortSignal | undefined): Promise<void> {
     if (await until(this.#member.driver, condition, signal)) return;

@@ -29,7 +29,12 @@ export function useSpaces() {
     folderOf: (device: string): string => join(folder, device),
     /** With a store, unless `options` say otherwise. */
     open: async (device: string, options: Partial<OpenOptions> = {}): Promise<Space> => {
-      const space = await openSpace({ folder: join(folder, device), signaling: signaling(), store: true, ...options });
+      const space = await openSpace({
+        folder: join(folder, device),
+        signaling: signaling(),
+        store: true,
+        ...options,
+      });
       spaces.push(space);
       return space;
     },

@@ -135,7 +135,9 @@ async function open(gathered: Gathered): Promise<SpaceSession> {
     isInvited: !isFounder && !wasCleared && stored.agreement.length + stored.damaged.length === 0,
     isEmpty: isEmpty(stored),
     company: meet => meeting.company(meet),
-    group: tabGroupPlace(spaceKeys.spaceId, { stored, seat: slot.number, isFounder }, () => session.lazyLocks.settled()),
+    group: tabGroupPlace(spaceKeys.spaceId, { stored, seat: slot.number, isFounder }, () =>
+      session.lazyLocks.settled(),
+    ),
     founded: () => void profiles.founded(spaceKeys.spaceId),
     deviceKey: device.deviceKey,
     sign,

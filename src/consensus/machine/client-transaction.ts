@@ -15,13 +15,7 @@
 import { utf8 } from '../../base/bytes.ts';
 import { assert } from '../../base/assert.ts';
 import { commandBytesMax, transactionOpsMax } from '../../base/limits.ts';
-import {
-  transaction,
-  type Comparison,
-  type KeyRange,
-  type Operation,
-  type Transaction,
-} from './commands.ts';
+import { transaction, type Comparison, type KeyRange, type Operation, type Transaction } from './commands.ts';
 import type { Machine } from './machine.ts';
 import { Watch } from './watch.ts';
 
@@ -107,9 +101,13 @@ export class ClientTransaction {
   commit(machine: Machine, head: string, also?: Comparison): Transaction | undefined {
     if (this.#hasConflict(machine)) return undefined;
     const compared = this.#needsHead() ? [[head, machine.get(head)?.revision ?? 0] as const] : this.#guarded;
-    const comparisons = [...compared].map(([key, revision]): Comparison => ({ type: 'revision', key, revision }));
-    const operations = [...this.#writes, [head, new Uint8Array(0)] as const].map(
-      ([key, value]): Operation => (value === undefined ? { type: 'delete', key } : { type: 'put', key, value }),
+    const comparisons = [...compared].map(([key, revision]): Comparison => ({
+      type: 'revision',
+      key,
+      revision,
+    }));
+    const operations = [...this.#writes, [head, new Uint8Array(0)] as const].map(([key, value]): Operation =>
+      value === undefined ? { type: 'delete', key } : { type: 'put', key, value },
     );
     return transaction(also === undefined ? comparisons : [...comparisons, also], operations);
   }
@@ -117,7 +115,9 @@ export class ClientTransaction {
     if (this.#guarded.size + this.#ranges.length === 0) return false;
     const since = machine.take(new Watch({ from: '' }, this.#revision + 1), Infinity);
     if (!since.ok) return true;
-    return since.changes.some(({ key }) => this.#guarded.has(key) || this.#ranges.some(range => isIn(range, key)));
+    return since.changes.some(
+      ({ key }) => this.#guarded.has(key) || this.#ranges.some(range => isIn(range, key)),
+    );
   }
   #needsHead(): boolean {
     if (this.#ranges.length > 0 || this.#guarded.size >= transactionOpsMax) return true;
@@ -140,4 +140,5 @@ export function prefixRange(prefix: string): KeyRange {
 
 const only = (key: string): KeyRange => ({ from: key, to: `${key}\0` });
 const isIn = ({ from, to }: KeyRange, key: string): boolean => key >= from && (to === undefined || key < to);
-const sizeOf = (key: string, value: Uint8Array | undefined): number => utf8(key).length + (value?.length ?? 0);
+const sizeOf = (key: string, value: Uint8Array | undefined): number =>
+  utf8(key).length + (value?.length ?? 0);

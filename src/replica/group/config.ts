@@ -72,7 +72,11 @@ export interface ReachedPeer extends LinkedPeer {
 /** What a group needs of `Access` (src/sync/locks/access.ts). Keys are in hex. */
 export interface GroupAccess {
   /** Those in force, by id. A newcomer has none at first, and then nobody may write. */
-  readonly locks: readonly { readonly signer: string; readonly batch: { readonly id: string }; readonly older?: readonly unknown[] }[];
+  readonly locks: readonly {
+    readonly signer: string;
+    readonly batch: { readonly id: string };
+    readonly older?: readonly unknown[];
+  }[];
   readonly writers: ReadonlySet<string>;
 }
 

@@ -42,7 +42,9 @@ export function rankOf(host: Pick<GroupHost, 'crypto' | 'gate'>, { record, locks
   const generation = Math.max(0, ...locks.map(({ older }) => older?.length ?? 0));
   const inForce = locksHash === locksHashOf(host) ? 1 + locks.length : 0;
   const { epoch, signer, member } = record;
-  return [hex(generation, 3) + hex(inForce, 2), hex(epoch, 13), signer.slice(0, 16), hex(member, 13)].join('-');
+  return [hex(generation, 3) + hex(inForce, 2), hex(epoch, 13), signer.slice(0, 16), hex(member, 13)].join(
+    '-',
+  );
 }
 
 const hex = (value: number, digits: number): string => value.toString(16).padStart(digits, '0');

@@ -24,7 +24,8 @@ export function checkedName(name: unknown, what: string): string {
   return name;
 }
 export const appKey = (key: string): string => appPrefix + checkedName(key, 'a key');
-export const appRange = (prefix: string): KeyRange => prefixRange(appPrefix + checkedName(prefix, 'a prefix'));
+export const appRange = (prefix: string): KeyRange =>
+  prefixRange(appPrefix + checkedName(prefix, 'a prefix'));
 
 export function encodeStored(value: Value): Uint8Array {
   const writer = new Writer().byte(version);

@@ -94,7 +94,12 @@ function revoke(session: StoreSession, { state, lease }: Grant, done: () => void
 }
 
 /** Waits until the lock `name` is free, and takes it. Waiters are served in no particular order. */
-export function acquireLock(session: StoreSession, name: string, ttlMs: number, done: Done<LockLease>): Cancel {
+export function acquireLock(
+  session: StoreSession,
+  name: string,
+  ttlMs: number,
+  done: Done<LockLease>,
+): Cancel {
   const { backend } = session;
   let [isAsking, hasEnded] = [false, false];
   const end: Done<LockLease> = outcome => {
@@ -117,7 +122,8 @@ export function acquireLock(session: StoreSession, name: string, ttlMs: number, 
   };
   const stop = session.onPoll(() => {
     const { state } = session;
-    if (isAsking || state === undefined || state.machine.holder(name) !== undefined || !backend.canDecide()) return;
+    if (isAsking || state === undefined || state.machine.holder(name) !== undefined || !backend.canDecide())
+      return;
     isAsking = true;
     const held = new HeldLease(session.clock, ttlMs);
     held.granted(held.ask());

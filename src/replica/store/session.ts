@@ -53,7 +53,8 @@ export class StoreSession {
   get position(): StorePosition | undefined {
     const state = this.state ?? this.#seen?.state;
     const heads = state?.machine.range(prefixRange(headPrefix));
-    const last = heads?.ok === true ? heads.items.toSorted((a, b) => a.revision - b.revision).at(-1) : undefined;
+    const last =
+      heads?.ok === true ? heads.items.toSorted((a, b) => a.revision - b.revision).at(-1) : undefined;
     if (state === undefined || last === undefined) return undefined;
     return { charterId: last.key.slice(headPrefix.length), revision: last.revision, rank: state.rank };
   }
@@ -92,9 +93,10 @@ export class StoreSession {
     const isFresh = this.freshness(consistency);
     return this.waitFor(() => {
       const { state } = this;
-      const fresh = state !== undefined && isFresh(state);
+      if (state === undefined) return undefined;
+      const fresh = isFresh(state);
       if (fresh === 'taken-over') return failed(fresh);
-      return fresh && state ? succeeded(read(state)) : undefined;
+      return fresh ? succeeded(read(state)) : undefined;
     }, done);
   }
 
@@ -124,7 +126,10 @@ export class StoreSession {
   }
 }
 
-function hasReached({ machine, rank }: StoreState, position: StorePosition | undefined): boolean | 'taken-over' {
+function hasReached(
+  { machine, rank }: StoreState,
+  position: StorePosition | undefined,
+): boolean | 'taken-over' {
   if (position === undefined) return true;
   if ((machine.get(headPrefix + position.charterId)?.revision ?? 0) >= position.revision) return true;
   // A later charter has all that it will ever have of an earlier one.

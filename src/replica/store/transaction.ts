@@ -14,7 +14,12 @@ export class StoreTransaction {
     const tx = new StoreTransaction(transaction);
     try {
       const value = run(tx);
-      if (typeof value === 'object' && value !== null && 'then' in value && typeof value.then === 'function') {
+      if (
+        typeof value === 'object' &&
+        value !== null &&
+        'then' in value &&
+        typeof value.then === 'function'
+      ) {
         // Its next use of `tx` throws, and the error below already reports the cause.
         (value as PromiseLike<unknown>).then(undefined, () => undefined);
         throw new TypeError('the function of a transaction must be synchronous; it returned a promise');
@@ -25,7 +30,8 @@ export class StoreTransaction {
     }
   }
   get #transaction(): ClientTransaction {
-    if (this.#open === undefined) throw new TypeError('the transaction is over; use it only inside its function');
+    if (this.#open === undefined)
+      throw new TypeError('the transaction is over; use it only inside its function');
     return this.#open;
   }
 

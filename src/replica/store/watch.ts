@@ -43,10 +43,12 @@ export function watchRange(session: StoreSession, range: KeyRange, notify: Store
     const before = stored;
     stored = storedIn(machine, range);
     last = { charterId, watch: new Watch(range, machine.revision + 1) };
-    const changes = (watched?.ok === true ? watched.changes : difference(before, stored)).map(({ key, value }) => ({
-      key: key.slice(appPrefix.length),
-      value: decodeStored(value),
-    }));
+    const changes = (watched?.ok === true ? watched.changes : difference(before, stored)).map(
+      ({ key, value }) => ({
+        key: key.slice(appPrefix.length),
+        value: decodeStored(value),
+      }),
+    );
     notify(appEntries(stored), { changes, isReset: watched?.ok !== true });
   });
 }

@@ -28,11 +28,20 @@ test('of two who claim at once one wins, both watch it, and it outlives a restar
     changes: [{ key: 'owner/milk', value }],
     isReset: false,
   });
-  await vi.waitFor(() => expect(bo.store.status.decider).toMatchObject({ name: 'Ana', isThisDevice: false }), soon);
+  await vi.waitFor(
+    () => expect(bo.store.status.decider).toMatchObject({ name: 'Ana', isThisDevice: false }),
+    soon,
+  );
 
   await ana.close();
-  await vi.waitFor(() => expect(bo.store.status).toMatchObject({ state: 'waiting', decider: { name: 'Ana' } }), soon);
-  expect(await bo.store.tryTransact(tx => tx.put('a', 1), briefly())).toEqual({ ok: false, reason: 'unavailable' });
+  await vi.waitFor(
+    () => expect(bo.store.status).toMatchObject({ state: 'waiting', decider: { name: 'Ana' } }),
+    soon,
+  );
+  expect(await bo.store.tryTransact(tx => tx.put('a', 1), briefly())).toEqual({
+    ok: false,
+    reason: 'unavailable',
+  });
   await expect(bo.store.get('a', briefly())).rejects.toMatchObject({
     reason: 'unavailable',
     cause: { name: 'TimeoutError' },
@@ -92,14 +101,20 @@ test('a lock passes on when its holder closes, and fences what the holder does l
 
 test('takeOver continues without a lost decider, and founds a group where there is none', async () => {
   const [ana, maker] = await Promise.all([open('ana'), open('maker', { store: false })]);
-  const [bo, guest] = await Promise.all([open('bo', { link: ana.link }), open('guest', { link: maker.link })]);
+  const [bo, guest] = await Promise.all([
+    open('bo', { link: ana.link }),
+    open('guest', { link: maker.link }),
+  ]);
   await bo.store.transact(tx => tx.put('kept', true));
   const before = await bo.store.lock('printer', { ttlMs: 2000 });
   expect(await bo.store.takeOver()).toEqual({ ok: false, reason: 'not-needed' });
   await ana.close();
   await vi.waitFor(() => expect(bo.store.status.state).toBe('waiting'), soon);
   expect(guest.store.status.state).toBe('none');
-  expect(await Promise.all([bo.store.takeOver(), guest.store.takeOver()])).toEqual([{ ok: true }, { ok: true }]);
+  expect(await Promise.all([bo.store.takeOver(), guest.store.takeOver()])).toEqual([
+    { ok: true },
+    { ok: true },
+  ]);
   expect(bo.store.status).toMatchObject({ state: 'ready', decider: { isThisDevice: true } });
   expect(await bo.store.get('kept')).toBe(true);
   expect((await bo.store.lock('printer')).fencingToken > before.fencingToken).toBe(true);
@@ -122,7 +137,10 @@ test('after the decider is removed the others go on, with greater tokens; a read
   await vi.waitFor(() => expect(bo.store.status.state).toBe('waiting'), soon);
   await bo.store.takeOver();
   ana = await open('ana', { link });
-  await vi.waitFor(() => expect(ana.store.status).toMatchObject({ state: 'ready', epoch: bo.store.status.epoch }), soon);
+  await vi.waitFor(
+    () => expect(ana.store.status).toMatchObject({ state: 'ready', epoch: bo.store.status.epoch }),
+    soon,
+  );
   const removed = await bo.store.lock('printer', { ttlMs: 2000 });
 
   await ana.locks.lock({ stay: [], name: 'Ana', keepsLink: false });

@@ -6,7 +6,14 @@ import { ttlMsMax } from '../../base/limits.ts';
 import { isolationLevels, type Isolation } from '../../consensus/machine/client-transaction.ts';
 import type { Machine } from '../../consensus/machine/machine.ts';
 import type { Value } from '../../crdt/value.ts';
-import { appEntries, appKey, appPrefix, appRange, checkedName, decodeStored } from '../../replica/store/keys.ts';
+import {
+  appEntries,
+  appKey,
+  appPrefix,
+  appRange,
+  checkedName,
+  decodeStored,
+} from '../../replica/store/keys.ts';
 import { acquireLock, type LockLease } from '../../replica/store/lock.ts';
 import type { StoreOutcome } from '../../replica/store/outcome.ts';
 import type { ReadConsistency, StorePosition } from '../../replica/store/session.ts';
@@ -60,7 +67,7 @@ export class Store {
   constructor(connection: StoreConnection) {
     this.#connection = connection;
     // Learns the decider's name while it is there.
-    connection.session.onPoll(() => void this.status);
+    connection.session.onPoll(() => this.status);
   }
 
   async get(key: string, options: ReadOptions = {}): Promise<Value | undefined> {
@@ -91,7 +98,10 @@ export class Store {
     return unwrap(await this.tryTransact(run, options), options.signal);
   }
   /** Like `transact`, but a failure is a result. */
-  async tryTransact<T>(run: (tx: StoreTransaction) => T, options: TransactOptions = {}): Promise<StoreOutcome<T>> {
+  async tryTransact<T>(
+    run: (tx: StoreTransaction) => T,
+    options: TransactOptions = {},
+  ): Promise<StoreOutcome<T>> {
     const { isolation, attempts, signal } = options;
     checkFunction('transact()', run);
     checkOneOf('isolation', isolation, isolationLevels);

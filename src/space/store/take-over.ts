@@ -44,8 +44,11 @@ export function takeOver(connection: StoreConnection, done: Done<TakeOverResult>
     else if (refusal.reason !== 'under-way') return { ok: false, reason: refusal.reason };
     return undefined;
   };
-  return session.waitFor(() => {
-    const result = step();
-    return result && succeeded(result);
-  }, outcome => done(outcome.ok || begunFrom === undefined ? outcome : failed('in-doubt')));
+  return session.waitFor(
+    () => {
+      const result = step();
+      return result && succeeded(result);
+    },
+    outcome => done(outcome.ok || begunFrom === undefined ? outcome : failed('in-doubt')),
+  );
 }

@@ -35,7 +35,11 @@ export function decodeToken(spaceId: SpaceId, text: unknown): SpaceToken {
     if (!documents.ok) return reader.fail(documents.reason);
     if (reader.left === 0) return { space, documents: documents.value, store: undefined };
     const [charterId, revision] = [reader.varString(nameBytesMax), reader.varUint(counterMax)];
-    return { space, documents: documents.value, store: { charterId, revision, rank: reader.varString(nameBytesMax) } };
+    return {
+      space,
+      documents: documents.value,
+      store: { charterId, revision, rank: reader.varString(nameBytesMax) },
+    };
   });
   if (!read.ok) throw new TypeError('this is not a session token; use space.token() or space.store.token');
   if (read.value.space !== spaceId) throw new TypeError('this session token belongs to another space');

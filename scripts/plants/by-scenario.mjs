@@ -5,6 +5,7 @@ import { plants as raftPlants } from './raft.mjs';
 import { tendermintPlants } from './tendermint.mjs';
 import { zabPlants } from './zab.mjs';
 import { lockPlants } from './locks.mjs';
+import { snapshotPlants, storePlants } from './store.mjs';
 import { plants } from './sync.mjs';
 import { registerPlants } from './caspaxos.mjs';
 
@@ -22,6 +23,8 @@ const ofOwnWorlds = {
   tendermint: tendermintPlants,
   caspaxos: registerPlants,
   locks: lockPlants,
+  store: storePlants,
+  'store-snapshot': snapshotPlants,
 };
 /** @param {string} [scenario] */
 export const hasOwnWorld = scenario => Object.hasOwn(ofOwnWorlds, scenario ?? '');

@@ -10,6 +10,7 @@ import { playLocks } from './locks/play.ts';
 import { noSituations } from './locks/situations.ts';
 import { caspaxosScenario } from './registers/play.ts';
 import { fromSeeds, planned, shrinker, type Scenario } from './scenario.ts';
+import { storeScenarios } from './store/scenarios.ts';
 import { play } from './sync/play.ts';
 import { scenarios as syncScenarios } from './sync/scenarios.ts';
 import { asTest, shrinkPlan } from './sync/shrink.ts';
@@ -69,6 +70,7 @@ export const scenarios: readonly Scenario[] = [
   ...groups,
   caspaxosScenario,
   locks,
+  ...storeScenarios,
   ...days.map((day): Scenario => ({
     name: day.name,
     plays: day.plays,

@@ -1,0 +1,13 @@
+const __vite__mapDeps=(i,m=__vite__mapDeps,d=(m.f||(m.f=["./shell-Dmrn0C1D.css"])))=>i.map(i=>d[i]);
+import{S as e}from"./first-CD2BkaTb.js";import{$n as t,Mn as n,rr as r}from"./shell-B5sT4Oke.js";import{t as i}from"./repeat-BWbP57ay.js";var a=50,o=({id:e})=>!(Math.imul(e.counter,2654435761)>>>27);function s(e){if(e.length<=a)return[{key:``,lines:e}];let t=[{key:``,lines:[]}];for(let n of e)o(n)&&t.push({key:n.key,lines:[]}),t.at(-1)?.lines.push(n);return t}function c(e,n,r){let a=e=>`content-visibility: auto; contain-intrinsic-height: auto ${String(n*e)}px; overflow-clip-margin: 12px`;return i(s(e),e=>e.key,e=>t`<ul .style=${a(e.lines.length)}>
+        ${i(e.lines,e=>e.key,r)}
+      </ul>`)}var l=()=>e(()=>import(`./pasted-list-DN7PFFLy.js`),__vite__mapDeps([0]),import.meta.url),u=e=>t=>{let r=(t instanceof DragEvent?t.dataTransfer:t.clipboardData)?.getData(`text/plain`)??``;if(!/[\t\r\n]/.test(r.trim()))return;t.preventDefault();let i=t.currentTarget;l().then(t=>e(t.listOfText(r).items,t)).catch(e=>{console.error(e),n(i,`remark-made`,`The list didn’t come in. Paste it again.`)})};function d(e,r,i){return t`<input
+    class="name"
+    aria-label=${r}
+    placeholder=${e.isReader?`Untitled`:i}
+    ?readonly=${e.isReader}
+    maxlength=${200}
+    .value=${e.name}
+    @change=${t=>n(e,`title-changed`,t.currentTarget.value)}
+    @keydown=${t=>{let n=e.shadowRoot?.querySelector(`input.add`);t.key===`Enter`&&!t.isComposing&&n&&(t.preventDefault(),n.focus())}}
+  />`}var f=r` :host { contain: layout style paint; display: block; height: 100%; overflow-y: auto; scrollbar-color: var(--line) transparent; } .sheet { box-sizing: border-box; width: 100%; max-width: calc(var(--measure) + 48px); margin: 0 auto; padding: 48px 24px 96px; } .name { display: block; width: 100%; padding: 0; border: 0; background: none; color: var(--ink); font: 600 32px/40px var(--read); letter-spacing: -0.012em; text-overflow: ellipsis; } .name::placeholder { color: var(--ink-3); opacity: 1; } .name:focus-visible { outline: none; box-shadow: 0 2px 0 var(--thread); } .promise { margin-top: 4px; color: var(--ink-3); font-size: 14px; line-height: 20px; text-wrap: pretty; } .add { width: 100%; min-height: 32px; padding: 0 8px; border: 1px solid transparent; border-radius: var(--radius); background: none; font-size: 14px; } .add::placeholder { color: var(--ink-3); opacity: 1; } .add:hover { border-color: var(--line); } .add:focus { border-color: var(--line-control); background: var(--sheet); } @media (pointer: coarse), (max-width: 699px) { .add { min-height: 44px; } } @media (max-width: 699px) { .sheet { padding-bottom: 64px; } .name { font-size: 27px; line-height: 34px; } } `;export{c as i,d as n,u as r,f as t};

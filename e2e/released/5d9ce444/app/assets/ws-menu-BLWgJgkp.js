@@ -1,0 +1,31 @@
+import{$n as e,Gn as t,Jn as n,Kn as r,Nn as i,Qn as a,Yn as o,bn as s,qn as c,rr as l}from"./shell-B5sT4Oke.js";import{c as u,s as d}from"./directive-helpers-CBeXl0UD.js";var f={},p=d(class extends u{constructor(){super(...arguments),this.ot=f}render(e,t){return t()}update(e,[t,n]){if(Array.isArray(t)){if(Array.isArray(this.ot)&&this.ot.length===t.length&&t.every((e,t)=>e===this.ot[t]))return a}else if(this.ot===t)return a;return this.ot=Array.isArray(t)?Array.from(t):t,this.render(t,n)}}),m=l` :host { display: inline-flex; } .trigger { display: inline-flex; align-items: center; justify-content: center; gap: 8px; min-width: 28px; min-height: 28px; border-radius: var(--radius); color: inherit; } .trigger:hover, .trigger[aria-expanded='true'] { background: var(--line-soft); color: var(--ink); } [popover] { position: fixed; inset: auto; min-width: 176px; margin: 0; padding: 4px; border: 1px solid var(--line); border-radius: var(--radius-2); background: var(--sheet); color: var(--ink); font: 400 14px/20px var(--ui); } [popover]:focus { outline: none; } [role='menuitem'] { display: flex; align-items: center; gap: 10px; width: 100%; min-height: 32px; padding: 4px 10px; border-radius: var(--radius); text-align: left; } [role='menuitem'] .icon { width: 16px; height: 16px; color: var(--ink-3); } [role='menuitem']:hover, [role='menuitem']:focus-visible { background: var(--line-soft); outline-offset: -2px; } [role='menuitem']:disabled { color: var(--ink-3); cursor: default; background: none; } .removes, .removes .icon { color: var(--broken) !important; } @media (pointer: coarse), (max-width: 699px) { .trigger { min-width: 44px; min-height: 44px; } [role='menuitem'] { min-height: 44px; } } `,h=4,g=class extends o{constructor(...e){super(...e),this.label=``,this.items=[],this.open=!1,this.#e=!1}static{this.styles=[i,m]}#e;focus(){this.trigger.focus()}#t(){let{left:e,right:t,top:n,bottom:r}=this.trigger.getBoundingClientRect(),{offsetWidth:i,offsetHeight:a}=this.menu,o=e+i+h>innerWidth?t-i:e,s=r+h+a>innerHeight?n-h-a:r+h;Object.assign(this.menu.style,{left:`${String(Math.max(h,o))}px`,top:`${String(Math.max(h,s))}px`})}get#n(){return[...this.menu.querySelectorAll(`button`)].filter(e=>!e.disabled)}#r(e){this.#e=e.newState===`closed`&&this.menu.matches(`:focus-within`),e.newState===`open`&&(this.open=!0)}#i(e){this.open=e.newState===`open`,this.#e&&this.trigger.focus(),this.#e=!1,this.open&&(this.#t(),this.#n[0]?.focus())}#a(e){let t=this.#n,n=t.findIndex(e=>e===this.renderRoot.querySelector(`:focus`)),r={ArrowDown:n+1,ArrowUp:n-1,Home:0,End:-1}[e.key];e.key===`Tab`&&this.menu.hidePopover(),r!==void 0&&(e.preventDefault(),t.at(r%t.length)?.focus())}#o(e){this.trigger.focus(),this.menu.hidePopover(),e.run()}render(){let{items:t}=this,n=this.open?typeof t==`function`?t():t:[];return e`<button
+        type="button"
+        class="trigger"
+        aria-label=${this.label}
+        aria-haspopup="menu"
+        aria-expanded=${this.open?`true`:`false`}
+        title=${this.label}
+        @click=${()=>this.menu.togglePopover()}
+      >
+        <slot></slot>
+      </button>
+      <div
+        popover
+        role="menu"
+        tabindex="-1"
+        aria-label=${this.label}
+        @beforetoggle=${e=>this.#r(e)}
+        @toggle=${e=>this.#i(e)}
+        @keydown=${e=>this.#a(e)}
+      >
+        ${n.map(t=>e`<button
+              type="button"
+              role="menuitem"
+              tabindex="-1"
+              class=${t.removes===!0?`removes`:``}
+              ?disabled=${t.disabled===!0}
+              @click=${()=>this.#o(t)}
+            >
+              ${t.icon}${t.label}
+            </button>`)}
+      </div>`}};s([c()],g.prototype,`label`,void 0),s([c({attribute:!1})],g.prototype,`items`,void 0),s([r()],g.prototype,`open`,void 0),s([t(`.trigger`)],g.prototype,`trigger`,void 0),s([t(`[popover]`)],g.prototype,`menu`,void 0),g=s([n(`ws-menu`)],g);export{p as t};

@@ -2,82 +2,50 @@
  * The examples as people find them, each in two browsers, and one page that the library and the app
  * both write.
  */
-import { mkdtemp, readFile, rm } from 'node:fs/promises';
-import { createServer, type Server } from 'node:http';
-import type { AddressInfo } from 'node:net';
-import { tmpdir } from 'node:os';
-import { extname, join, normalize } from 'node:path';
 import type { Browser, Page } from '@playwright/test';
-import { bundleLibraries } from '../scripts/build-package.mjs';
-import type { Space } from '../src/space/space.ts';
-import { freePort, type AppServer } from './server.ts';
+import { useLibrary } from './library.ts';
 import { expect, test } from './test.ts';
 import { Writer } from './writer.ts';
 
-interface Library {
-  openSpace(options: { readonly link?: string; readonly signaling: readonly string[] }): Promise<Space>;
-}
-
-declare global {
-  var space: Space | undefined;
-}
-
-const types: Readonly<Record<string, string>> = { '.html': 'text/html', '.js': 'text/javascript' };
-const library = '/node_modules/peerloom/dist-lib/';
-
-let built: string;
-let files: Server;
-let app: AppServer;
-
-/**
- * What somebody has who has installed the package: this folder, the package in its node_modules,
- * any server for files.
- */
-test.beforeAll(async () => {
-  built = await mkdtemp(join(tmpdir(), 'peerloom-library-'));
-  await bundleLibraries(built);
-  files = createServer((request, response) => {
-    const path = normalize(new URL(request.url ?? '/', 'http://localhost').pathname);
-    const file = path.startsWith(library) ? join(built, path.slice(library.length)) : join('.', path);
-    readFile(file).then(
-      bytes => response.setHeader('content-type', types[extname(file)] ?? 'text/plain').end(bytes),
-      () => response.writeHead(404).end(),
-    );
-  });
-  await new Promise<void>(resolve => files.listen(0, '127.0.0.1', resolve));
-});
-test.beforeEach(async ({ startServer }) => {
-  const port = await freePort();
-  // Once any origin is named, the app's own has to be named too.
-  app = await startServer(['--origin', origin(), '--origin', `http://localhost:${String(port)}`], port);
-});
-test.afterAll(async () => {
-  files.close();
-  files.closeAllConnections();
-  await rm(built, { recursive: true, force: true });
-});
-
-const origin = () => `http://localhost:${String((files.address() as AddressInfo).port)}`;
-const signaling = () => `ws://localhost:${String(app.port)}/signal`;
-
-const wrong: string[] = [];
-test.afterEach(() => {
-  expect(wrong.splice(0)).toEqual([]);
-});
-
-async function openPage(browser: Browser, url: string): Promise<Page> {
-  const page = await (await browser.newContext()).newPage();
-  page.on('pageerror', error => wrong.push(error.message));
-  await page.goto(url);
-  return page;
-}
+const library = useLibrary();
 
 /** The example in one browser, and what it has in its address in another. */
 async function two(browser: Browser, example: string): Promise<[Page, Page]> {
-  const ana = await openPage(browser, `${origin()}/examples/${example}.html?signaling=${signaling()}`);
+  const ana = await library.openPage(await browser.newContext(), library.exampleUrl(example));
   await ana.waitForURL(/#./);
-  return [ana, await openPage(browser, ana.url())];
+  return [ana, await library.openPage(await browser.newContext(), ana.url())];
 }
+
+test('of two who claim the same item at once, one gets it, and both see who', async ({ browser }) => {
+  const [ana, bo] = await two(browser, 'claim');
+  await ana.getByLabel('Your name').fill('Ana');
+  await bo.getByLabel('Your name').fill('Bo');
+  await expect(bo.getByRole('status')).toHaveText('Ana decides.');
+  // Both have the button before either clicks, since a claim removes it from the other page.
+  const buttons = await Promise.all(
+    [ana, bo].map(page =>
+      page.getByRole('button', { name: 'Claim milk' }).evaluateHandle(button => button as HTMLElement),
+    ),
+  );
+  await Promise.all(buttons.map(button => button.evaluate(element => element.click())));
+  const answers = () => Promise.all([ana, bo].map(page => page.getByRole('alert').innerText()));
+  await expect
+    .poll(async () => (await answers()).sort())
+    .toEqual(['Somebody else has the milk.', 'The milk is yours.']);
+  const owner = `${(await answers())[0] === 'The milk is yours.' ? 'Ana' : 'Bo'} brings the milk.`;
+  for (const page of [ana, bo]) await expect(page.getByRole('listitem').first()).toHaveText(owner);
+
+  const url = ana.url();
+  await ana.goto('about:blank');
+  await expect(bo.getByRole('status')).toHaveText('Ana decides, and is not here.');
+  await bo.reload();
+  await expect(bo.getByRole('listitem').first()).toHaveText(owner);
+  await bo.getByLabel('Your name').fill('Bo');
+  await ana.goto(url);
+  await expect(bo.getByRole('status')).toHaveText(/decides\.$/);
+  await bo.getByRole('button', { name: 'Claim cake' }).click();
+  await expect(ana.getByRole('listitem').last()).toHaveText('Bo brings the cake.');
+});
 
 test('a to-do list, an editor and a drawing: what one does, the other sees', async ({ browser }) => {
   const play = {
@@ -126,26 +94,16 @@ test('a to-do list, an editor and a drawing: what one does, the other sees', asy
 });
 
 test('the library and the app write one page, from a link of either', async ({ browser }) => {
-  const inLibrary = async (link: string | undefined): Promise<Page> => {
-    // Any page of theirs will do.
-    const page = await openPage(browser, `${origin()}/LICENSE`);
-    await page.evaluate(
-      async ([module, link, signaling]) => {
-        const { openSpace } = (await import(module)) as Library;
-        globalThis.space = await openSpace({ ...(link === '' ? {} : { link }), signaling: [signaling] });
-      },
-      [`${library}space/index.js`, link ?? '', signaling()] as const,
-    );
-    return page;
-  };
+  const inLibrary = async (link?: string): Promise<Page> =>
+    library.openSpace(await browser.newContext(), link === undefined ? {} : { link });
   const text = (page: Page) => page.evaluate(() => globalThis.space?.page.toString());
   const append = (page: Page, words: string) =>
     page.evaluate(words => globalThis.space?.page.insert(globalThis.space.page.length, words), words);
 
-  const first = await inLibrary(undefined);
+  const first = await inLibrary();
   await append(first, 'Begun in the library. ');
   const link = await first.evaluate(() => globalThis.space?.link ?? '');
-  expect(link.startsWith(`${app.url}/s#`)).toBe(true);
+  expect(link.startsWith(`${library.app().url}/s#`)).toBe(true);
   const ana = await Writer.open(await browser.newContext(), link, 'Ana');
   await expect.poll(() => ana.text()).toBe('Begun in the library. ');
   await ana.append('Gone on with in the app.');

@@ -38,14 +38,24 @@ const latencies = [
   { voters: 3, oneWayMs: 20, writeMs: 5 },
   { voters: 5, oneWayMs: 20, writeMs: 5 },
 ];
-/** Over real links, each with so much delay one way beside what the machine itself takes. */
-const meshes = [
-  { voters: 3, oneWayMs: 20 },
-  { voters: 3, oneWayMs: 0 },
-];
-const meshRequests = 100;
 /** What an answer may take beyond one round trip and one write. */
 const latencyShare = 1.15;
+const commits = { what: 'commit', who: '3 voters', voters: 3, roundTrips: 1, limit: latencyShare };
+/** Over real links, each with so much delay one way beside what the machine itself takes. */
+const meshes = [
+  { ...commits, oneWayMs: 20 },
+  { ...commits, oneWayMs: 0 },
+  // A ReadIndex, and then the commit.
+  {
+    what: 'transaction',
+    who: 'a member and one decider',
+    voters: 1,
+    roundTrips: 2,
+    limit: 1.25,
+    oneWayMs: 20,
+  },
+];
+const meshRequests = 100;
 
 async function main(): Promise<void> {
   warnWhenBusy();
@@ -107,17 +117,17 @@ async function main(): Promise<void> {
   }
   const meshWorker = await bundle('bench/raft/over-mesh.ts', 'raft-over-mesh');
   const meshTurns = new Turns(meshWorker, line => process.stderr.write(`${line}\n`));
-  for (const { voters, oneWayMs } of meshes) {
-    const subject = `${voters} voters over WebRTC, ${2 * oneWayMs} ms`;
+  for (const { what, who, voters, roundTrips, limit, oneWayMs } of meshes) {
+    const subject = `${who} over WebRTC, ${2 * oneWayMs} ms`;
     const cell = {
       library: 'peerloom',
-      measure: `commit latency, ${subject}`,
+      measure: `${what} latency, ${subject}`,
       args: [voters, oneWayMs, meshRequests].map(String),
     };
     const outcome = (await meshTurns.take([cell], runs, 120)).get('peerloom');
     const row = (measure: string): Row =>
       rowOf(
-        { subject, measure, library: 'peerloom', unit: 'ms' },
+        { subject, measure: measure === 'commit' ? what : measure, library: 'peerloom', unit: 'ms' },
         outcome?.figures.get(measure) ?? [],
         outcome?.failed?.reason,
         outcome?.failed?.wrong,
@@ -126,9 +136,9 @@ async function main(): Promise<void> {
     rows.push(commit, roundTrip, write);
     // Without a delay three replicas wait for one core and one disk more than for each other.
     if (oneWayMs === 0 || !('median' in commit && 'median' in roundTrip && 'median' in write)) continue;
-    const value = Math.round((100 * commit.median) / (roundTrip.median + write.median)) / 100;
-    const name = `commit latency ÷ (round trip + strict write), ${subject}`;
-    targets.push({ name, value, limit: latencyShare, holds: value <= latencyShare });
+    const value = Math.round((100 * commit.median) / (roundTrips * roundTrip.median + write.median)) / 100;
+    const name = `${what} latency ÷ (${roundTrips === 1 ? 'round trip' : `${roundTrips} round trips`} + strict write), ${subject}`;
+    targets.push({ name, value, limit, holds: value <= limit });
   }
   conclude({ suite: 'raft', rows, targets, ratios }, values.json);
 }

@@ -3,7 +3,8 @@
  * each with a LevelDB of its own that flushes. In the same moments: how long an echo on the same
  * links takes to the nearest majority, and how long the strict writes took that were made for the
  * request. Arguments: how many vote, and the delay of each link one way in milliseconds, beside
- * what the machine itself takes.
+ * what the machine itself takes. With one voter, a second member runs a serializable transaction of
+ * `space.store` in place of the request.
  */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -16,8 +17,13 @@ import { createSignalingServer } from '../../signaling-server/server.ts';
 import { SeededRandom } from '../../src/base/random.ts';
 import { put } from '../../src/consensus/machine/commands.ts';
 import type { LinkId } from '../../src/net/transport.ts';
-import { groupTuningDefault } from '../../src/replica/group/config.ts';
+import { GroupClient } from '../../src/replica/group/client.ts';
+import { groupTuningDefault, type GroupTold } from '../../src/replica/group/config.ts';
 import { Group } from '../../src/replica/group/group.ts';
+import { groupBackend } from '../../src/replica/store/backend.ts';
+import { StoreSession } from '../../src/replica/store/session.ts';
+import { Transactor } from '../../src/replica/store/transactor.ts';
+import { systemClock } from '../../src/space/group/join.ts';
 import type { Store } from '../../src/storage/store.ts';
 import { openMember, type OpenMember } from '../../headless/open-member.ts';
 import { errorMessage } from '../../src/base/errors.ts';
@@ -36,7 +42,7 @@ const medianOf = (figures: readonly number[]): number =>
 
 interface Voter extends OpenMember {
   readonly linkIds: readonly LinkId[];
-  answered: (() => void) | undefined;
+  told: ((told: GroupTold) => void) | undefined;
   echoed: (() => void) | undefined;
 }
 
@@ -67,11 +73,11 @@ async function openVoter(
     seed,
     store,
     shown: effect => {
-      if (effect.type === 'group' && effect.told.type === 'answered') voter.answered?.();
+      if (effect.type === 'group') voter.told?.(effect.told);
     },
     hears: event => event.type !== 'message' || (event.bytes[0] !== askCode && event.bytes[0] !== echoCode),
   });
-  const voter: Voter = { ...member, linkIds, answered: undefined, echoed: undefined };
+  const voter: Voter = { ...member, linkIds, told: undefined, echoed: undefined };
   const { mesh } = member;
   mesh.subscribe(event => {
     if (event.type === 'link-up') {
@@ -87,7 +93,7 @@ async function openVoter(
 /** Until as many others have answered as make a majority with ourselves. */
 function echo(voter: Voter): Promise<number> {
   const fromMs = performance.now();
-  let missing = Math.floor(voters / 2);
+  let missing = Math.max(1, Math.floor(voters / 2));
   return new Promise(resolve => {
     voter.echoed = () => {
       if (--missing === 0) resolve(performance.now() - fromMs);
@@ -98,9 +104,35 @@ function echo(voter: Voter): Promise<number> {
 function agree(voter: Voter, n: number): Promise<number> {
   const fromMs = performance.now();
   return new Promise(resolve => {
-    voter.answered = () => resolve(performance.now() - fromMs);
+    voter.told = ({ type }) => {
+      if (type === 'answered') resolve(performance.now() - fromMs);
+    };
     voter.driver.withGroup(group => group.request(put(`key ${n % 7}`, new Uint8Array(64)), n));
   });
+}
+
+/** Reads a key and writes it, wired as in src/space/store/connection.ts. */
+function transacting(member: Voter): typeof agree {
+  const client = new GroupClient(call => member.driver.withGroup(call), systemClock);
+  const session = new StoreSession(
+    groupBackend(client, () => member.replica.group),
+    systemClock,
+  );
+  const transactor = new Transactor(session);
+  member.told = told =>
+    queueMicrotask(() => {
+      client.told(told);
+      session.poll();
+    });
+  return (_, n) =>
+    new Promise((resolve, reject) => {
+      const [key, fromMs] = [`key ${n % 7}`, performance.now()];
+      transactor.transact(
+        tx => tx.put(key, Number(tx.get(key) ?? 0) + 1),
+        {},
+        outcome => (outcome.ok ? resolve(performance.now() - fromMs) : reject(new Error(outcome.reason))),
+      );
+    });
 }
 
 async function main(dir: string): Promise<Record<string, number>> {
@@ -109,7 +141,7 @@ async function main(dir: string): Promise<Record<string, number>> {
   const secret = crypto.getRandomValues(new Uint8Array(32));
   const written: Written[] = [];
   const all: Voter[] = [];
-  for (let n = 0; n < voters; n++) {
+  for (let n = 0; n < Math.max(2, voters); n++) {
     const store = timed(await LevelStore.open(join(dir, String(n))), written);
     all.push(await openVoter(secret, signalingUrl, n, store));
   }
@@ -131,13 +163,16 @@ async function main(dir: string): Promise<Record<string, number>> {
   }
   const leader = all.find(({ replica }) => replica.group?.view().role === 'leader');
   if (leader === undefined) throw new Error('nobody leads');
+  const asker = voters === 1 ? (all[1] as Voter) : leader;
+  const ask = voters === 1 ? transacting(asker) : agree;
+  while (asker.replica.group?.view().decides !== true) await wait(100);
   const commitsMs: number[] = [];
   const echoesMs: number[] = [];
   const writesMs: number[] = [];
   for (let n = -warmUp; n < count; n++) {
-    const echoMs = await echo(leader);
+    const echoMs = await echo(asker);
     const fromMs = performance.now();
-    const commitMs = await agree(leader, n);
+    const commitMs = await ask(asker, n);
     const toMs = fromMs + commitMs;
     // Not in step with heartbeats, and until all disks have answered.
     await wait(20 + ((7 * n) % 23));

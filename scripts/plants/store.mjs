@@ -46,12 +46,10 @@ export const storePlants = [
     'if (position === undefined) return true;',
     'if (position !== null) return true;',
   ]),
-  plant(
-    'lease-from-answer',
-    'a holder counts its lease from the answer, not the request',
-    'src/replica/store/lock.ts',
-    ['held.granted(asked);', 'held.granted(held.ask());'],
-  ),
+  plant('lease-not-counted', 'a holder that is cut off keeps its lock', 'src/replica/store/lock.ts', [
+    'return held.holds;',
+    'return now?.machine.holder(name) === this.#index;',
+  ]),
 ];
 
 export const snapshotPlants = [

@@ -1,0 +1,204 @@
+/** `space.store` in browsers: a bank whose leader is killed, a second tab, and a member of a released version. */
+import { join } from 'node:path';
+import type { Page } from '@playwright/test';
+import { createSignalingServer } from '../signaling-server/server.ts';
+import { Booker } from './booking.ts';
+import { soonStable } from './group-tuning.ts';
+import { useLibrary } from './library.ts';
+import { expect, test } from './test.ts';
+import { Writer } from './writer.ts';
+
+const library = useLibrary();
+
+interface Bank {
+  /** Every total that a watch or a read has shown. */
+  readonly totals: Set<number>;
+  committed: number;
+  inDoubt: number;
+  stop(): Promise<void>;
+}
+declare global {
+  var bank: Bank;
+}
+
+const linkOf = (page: Page) => page.evaluate(() => space!.link);
+const statusOf = (page: Page) => page.evaluate(() => space!.store.status);
+const listOf = (page: Page) =>
+  page.evaluate(async () => Object.fromEntries(await space!.store.list()) as object);
+const hasVoters = (page: Page, total: number) =>
+  expect.poll(() => statusOf(page)).toMatchObject({ state: 'ready', voters: { total, reachable: total } });
+
+const openAccounts = (page: Page) =>
+  page.evaluate(() => space!.store.transact(tx => [0, 1, 2, 3].forEach(n => tx.put(`account/${n}`, 25))));
+/** Moves money until it is stopped. Each transfer also counts itself under `count/NAME`. */
+const startTransfers = (page: Page, name: string) =>
+  page.evaluate(name => {
+    const { store } = space!;
+    const sum = (accounts: Map<string, unknown>) =>
+      [...accounts.values()].reduce<number>((a, b) => a + Number(b), 0);
+    const account = () => `account/${Math.floor(4 * Math.random())}`;
+    const stopped = new AbortController();
+    const transfer = async (): Promise<void> => {
+      while (!stopped.signal.aborted) {
+        const [from, to] = [account(), account()];
+        const outcome = await store.tryTransact(tx => {
+          const amount = Math.min(7, Number(tx.get(from)));
+          tx.put(from, Number(tx.get(from)) - amount);
+          tx.put(to, Number(tx.get(to)) + amount);
+          tx.put(`count/${name}`, Number(tx.get(`count/${name}`) ?? 0) + 1);
+        });
+        if (outcome.ok) bank.committed++;
+        else if (outcome.reason === 'in-doubt') bank.inDoubt++;
+        bank.totals.add(sum(await store.list('account/')));
+      }
+    };
+    const running = transfer();
+    globalThis.bank = { totals: new Set(), committed: 0, inDoubt: 0, stop: () => (stopped.abort(), running) };
+    store.watch('account/', accounts => accounts.size > 0 && bank.totals.add(sum(accounts)));
+  }, name);
+async function commitsMore(page: Page): Promise<void> {
+  const committed = () => page.evaluate(() => bank.committed);
+  const before = await committed();
+  await expect.poll(committed).toBeGreaterThan(before + 5);
+}
+/** The total never changed, and each transfer that was confirmed happened once. */
+async function stopAndAudit(page: Page, name: string): Promise<void> {
+  const { totals, committed, inDoubt, counted } = await page.evaluate(async name => {
+    await bank.stop();
+    const { committed, inDoubt } = bank;
+    return {
+      totals: [...bank.totals],
+      committed,
+      inDoubt,
+      counted: Number(await space!.store.get(`count/${name}`)),
+    };
+  }, name);
+  expect(totals).toEqual([100]);
+  expect(counted).toBeGreaterThanOrEqual(committed);
+  expect(counted).toBeLessThanOrEqual(committed + inDoubt);
+}
+async function kill(page: Page): Promise<void> {
+  const crashed = page.waitForEvent('crash');
+  page.goto('chrome://crash').catch(() => undefined);
+  await crashed;
+}
+
+test('three browsers move money while the leader is killed, and the total never changes', async ({
+  browser,
+}) => {
+  const open = async (link?: string) =>
+    library.openSpace(await soonStable(await browser.newContext()), { store: true, ...(link && { link }) });
+  const first = await open();
+  const link = await linkOf(first);
+  await openAccounts(first);
+  const pages = [first, ...(await Promise.all([open(link), open(link)]))];
+  for (const page of pages) await hasVoters(page, 3);
+  await Promise.all(pages.map((page, at) => startTransfers(page, String(at))));
+  await Promise.all(pages.map(commitsMore));
+
+  const statuses = await Promise.all(pages.map(statusOf));
+  const leader = pages[statuses.findIndex(({ decider }) => decider?.isThisDevice)]!;
+  expect(await leader.evaluate(() => [...bank.totals])).toEqual([100]);
+  await kill(leader);
+  const others = pages.filter(page => page !== leader);
+  await Promise.all(others.map(commitsMore));
+  const back = await library.openSpace(leader.context(), { link, store: true });
+  await startTransfers(back, 'back');
+  await commitsMore(back);
+
+  await Promise.all([
+    ...others.map(page => stopAndAudit(page, String(pages.indexOf(page)))),
+    stopAndAudit(back, 'back'),
+  ]);
+  for (const page of others) expect(await listOf(page)).toEqual(await listOf(back));
+});
+
+test('a second tab reads after a token, waits for a lock, and decides once the first tab is gone', async ({
+  browser,
+}) => {
+  const context = await browser.newContext();
+  const first = await library.openSpace(context, { store: true });
+  const link = await linkOf(first);
+  const [token, fencingToken] = await first.evaluate(async () => {
+    const lock = await space!.store.lock('printer', { ttlMs: 3000 });
+    await space!.store.transact(tx => tx.put('page', 1), { lock });
+    return [space!.store.token, lock.fencingToken] as const;
+  });
+  const second = await library.openSpace(context, { link, store: true });
+  expect(await second.evaluate(after => space!.store.get('page', { after }), token)).toBe(1);
+  // For longer than its lease: the holder renews it.
+  const refused = await second.evaluate(() =>
+    space!.store
+      .lock('printer', { signal: AbortSignal.timeout(4000) })
+      .catch((error: unknown) => String(error)),
+  );
+  expect(refused).toContain('StoreFailure');
+
+  await first.close();
+  const next = await second.evaluate(async () => {
+    const lock = await space!.store.lock('printer');
+    await space!.store.transact(tx => tx.put('page', Number(tx.get('page')) + 1), { lock });
+    return lock.fencingToken;
+  });
+  expect(next > fencingToken).toBe(true);
+  await second.close();
+  expect(await listOf(await library.openSpace(context, { link, store: true }))).toEqual({ page: 2 });
+});
+
+test('a tab of 5d9ce444 decides transactions, follows them as a voter, and still books', async ({
+  browser,
+}) => {
+  const port = library.sparePort();
+  const distDir = join(import.meta.dirname, 'released', '5d9ce444', 'app');
+  const released = await createSignalingServer({
+    distDir,
+    port,
+    also: [library.app().url.replace('http', 'ws')],
+  });
+  try {
+    const context = await soonStable(await browser.newContext({ serviceWorkers: 'block' }));
+    const old = new Booker(await Writer.open(context, `http://localhost:${String(port)}`, 'Old'), 'Old');
+    const link = await old.writer.shareLink();
+    const open = async () =>
+      library.openSpace(await soonStable(await browser.newContext()), { link, store: true });
+    const ana = await open();
+    await openAccounts(ana);
+    expect((await statusOf(ana)).decider).toMatchObject({ isThisDevice: false, name: 'Old' });
+    // Enough history for a compaction.
+    await ana.evaluate(async () => {
+      for (let n = 0; n < 40; n++)
+        await space!.store.transact(tx => tx.put('large', new Uint8Array(60_000).fill(n)));
+      await space!.store.transact(tx => tx.delete('large'));
+      await space!.store.lock('printer');
+    });
+    const bo = await open();
+    for (const page of [ana, bo]) await hasVoters(page, 3);
+    await Promise.all([startTransfers(ana, 'ana'), startTransfers(bo, 'bo')]);
+
+    // It is away for a while, and comes back as a follower.
+    const away = await old.crash();
+    await Promise.all([ana, bo].map(commitsMore));
+    await away.comeBack();
+    await old.makeSheet('Hall');
+    await old.offer('Friday');
+    await old.book('Friday');
+    await expect(old.wish('Friday')).toContainText('Confirmed');
+    await Promise.all([stopAndAudit(ana, 'ana'), stopAndAudit(bo, 'bo')]);
+
+    // Its own machine has come to the same: a whole number is a version, a tag and a varint.
+    const inOldTab = () =>
+      old.page.evaluate(() => {
+        const stored =
+          globalThis.peerloom?.session.group.client?.peekRange({ from: 'app/', to: 'app0' }, 100) ?? [];
+        const numberIn = (bytes?: Uint8Array) =>
+          bytes?.slice(2).reduceRight((n, byte) => 128 * n + (byte % 128), 0);
+        return Object.fromEntries(
+          stored.map(({ key, value }) => [key.slice('app/'.length), numberIn(value)]),
+        );
+      });
+    await expect.poll(inOldTab).toEqual(await listOf(ana));
+    expect(old.writer.errors).toEqual([]);
+  } finally {
+    await released.close();
+  }
+});

@@ -23,6 +23,7 @@ const SUITES = {
   workloads: { about: 'banks, counters, sets and long forks', script: 'transactions.ts' },
   'isolation-schedules': { about: 'what each read of a schedule gives', script: 'transactions.ts' },
   'postgres-isolation': { about: 'when serializable must refuse', script: 'transactions.ts' },
+  'commit-tables': { about: 'try-confirm-cancel and sagas, as tables of states', script: 'transactions.ts' },
   histories: { about: 'the linearizability checker, on recorded histories', script: 'histories.ts' },
 };
 

@@ -118,7 +118,7 @@ function transacting(member: Voter): typeof agree {
     groupBackend(client, () => member.replica.group),
     systemClock,
   );
-  const transactor = new Transactor(session);
+  const transactor = new Transactor(session, new SeededRandom('transactions'));
   member.told = told =>
     queueMicrotask(() => {
       client.told(told);

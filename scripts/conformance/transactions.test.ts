@@ -70,6 +70,18 @@ test.each([
     { data: {}, sessions: { s: { c: 'commit' } }, permutations: [{ order: 'c', mustAbort: true }] },
   ],
   ['ladder', 'cannot be judged', {}],
+  [
+    'commit-tables',
+    'Completing to FailedToComplete is not allowed',
+    {
+      ends: ['Compensated', 'Completed', 'FailedToCompensate', 'FailedToComplete'],
+      allowed: [
+        ...['Compensating', 'Completing'].map(next => ({ state: 'Active', event: null, next })),
+        ...['Compensated', 'FailedToCompensate'].map(next => ({ state: 'Compensating', event: null, next })),
+        { state: 'Completing', event: null, next: 'Completed' },
+      ],
+    },
+  ],
 ] as const)('%s reports "%s"', (suite, why, file) => {
   expect(wrongIn(suite, { 'a.json': JSON.stringify(file) })).toEqual([expect.stringContaining(why)]);
 });

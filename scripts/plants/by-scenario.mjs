@@ -5,7 +5,7 @@ import { plants as raftPlants } from './raft.mjs';
 import { tendermintPlants } from './tendermint.mjs';
 import { zabPlants } from './zab.mjs';
 import { lockPlants } from './locks.mjs';
-import { snapshotPlants, storePlants } from './store.mjs';
+import { outboxPlants, sagaPlants, snapshotPlants, storePlants, tccPlants } from './store.mjs';
 import { plants } from './sync.mjs';
 import { registerPlants } from './caspaxos.mjs';
 
@@ -25,6 +25,9 @@ const ofOwnWorlds = {
   locks: lockPlants,
   store: storePlants,
   'store-snapshot': snapshotPlants,
+  saga: sagaPlants,
+  tcc: tccPlants,
+  choreography: outboxPlants,
 };
 /** @param {string} [scenario] */
 export const hasOwnWorld = scenario => Object.hasOwn(ofOwnWorlds, scenario ?? '');

@@ -58,3 +58,78 @@ export const snapshotPlants = [
     "if (this.#isolation === 'read-committed') this.#guarded",
   ]),
 ];
+
+const STATE = 'src/replica/store/saga-state.ts';
+const OUTBOX = 'src/replica/store/outbox.ts';
+const PARTICIPANT = 'src/replica/store/participant.ts';
+
+export const sagaPlants = [
+  plant(
+    'new-keys-after-restart',
+    'an orchestrator that resumes a saga uses new keys',
+    'src/replica/store/saga.ts',
+    ['key: `${saga.key}/${saga.step}`', 'key: `${saga.key}/${saga.step}/${lock.fencingToken}`'],
+  ),
+  plant(
+    'undone-in-order',
+    'compensations run in the order of the steps',
+    STATE,
+    ["status: 'compensating', failures: 0 }", "status: 'compensating', failures: 0, step: 0 }"],
+    ['step: step - 1, status: step <= 0 ?', 'step: step + 1, status: step >= steps.length - 1 ?'],
+  ),
+  plant('step-in-doubt-not-undone', 'the step that failed is taken to have had no effect', STATE, [
+    "status: 'compensating', failures: 0 }",
+    "status: 'compensating', failures: 0, step: step - 1 }",
+  ]),
+  plant('undone-behind-pivot', 'a saga compensates after its mail has gone out', STATE, [
+    "if (status === 'running') return { ...tried,",
+    "if (status !== 'compensating') return { ...tried,",
+  ]),
+  plant('pivot-given-up', 'a pivot whose answer is lost counts as refused', STATE, [' || needsAnswer', '']),
+];
+
+export const tccPlants = [
+  plant(
+    'cancel-does-not-bar',
+    'a cancel that overtakes its try leaves no trace',
+    'src/replica/store/barrier.ts',
+    ["isAccepted: true, state: 'barred' }", 'isAccepted: true, state }'],
+  ),
+  plant('expired-confirmed', 'a confirm is accepted although its reservation has expired', PARTICIPANT, [
+    "settle('cancel') && phase === 'cancel'",
+    "settle('cancel')",
+  ]),
+  plant('expires-early', 'time from before the try counts against its reservation', PARTICIPANT, [
+    'tx.logTimeMs + advanceMsMax + ',
+    'tx.logTimeMs - advanceMsMax + ',
+  ]),
+  plant('never-expires', 'a reservation whose coordinator is gone stays for good', PARTICIPANT, [
+    'return expired !== undefined;',
+    'return false;',
+  ]),
+];
+
+export const outboxPlants = [
+  plant('deleted-undelivered', 'a message is removed although its delivery has failed', OUTBOX, [
+    'if (!isDelivered) done(false);',
+    'if (isDelivered === null) done(false);',
+  ]),
+  plant(
+    'ordered-before-commit',
+    'messages go out in the order of keys that were chosen before the commit',
+    OUTBOX,
+    ['b.revision - a.revision || b.index - a.index', '(a.key < b.key ? 1 : -1)'],
+  ),
+  plant(
+    'seen-not-marked',
+    'the mark of a message is not in the transaction of its effect',
+    'src/replica/store/transaction.ts',
+    ['this.putSystem(key, sequence);', ''],
+  ),
+  plant(
+    'one-number-a-commit',
+    'the messages of one transaction share a number',
+    'src/replica/store/message-id.ts',
+    [' + index}', '}'],
+  ),
+];

@@ -1,6 +1,7 @@
-import { snapshotPlants, storePlants } from './store.mjs';
+import { plantsOf } from './by-scenario.mjs';
 import { testFit, testScenario } from './suite.mjs';
 
-testFit([...storePlants, ...snapshotPlants]);
-testScenario('store', 1);
-testScenario('store-snapshot');
+for (const scenario of ['store', 'store-snapshot', 'saga', 'tcc', 'choreography']) {
+  testFit(plantsOf(scenario));
+  testScenario(scenario, Number(scenario === 'store'));
+}

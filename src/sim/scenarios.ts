@@ -10,6 +10,8 @@ import { playLocks } from './locks/play.ts';
 import { noSituations } from './locks/situations.ts';
 import { caspaxosScenario } from './registers/play.ts';
 import { fromSeeds, planned, shrinker, type Scenario } from './scenario.ts';
+import { sagaScenarios } from './store/sagas.ts';
+import { choreographyScenario } from './store/choreography.ts';
 import { storeScenarios } from './store/scenarios.ts';
 import { play } from './sync/play.ts';
 import { scenarios as syncScenarios } from './sync/scenarios.ts';
@@ -71,6 +73,8 @@ export const scenarios: readonly Scenario[] = [
   caspaxosScenario,
   locks,
   ...storeScenarios,
+  ...sagaScenarios,
+  choreographyScenario,
   ...days.map((day): Scenario => ({
     name: day.name,
     plays: day.plays,

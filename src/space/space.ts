@@ -15,8 +15,8 @@ import { Presence, someone } from './presence.ts';
 import { SpaceDocument } from './space-document.ts';
 import { SpaceText } from './space-text.ts';
 import { spaceStatusOf, type SpaceStatus } from './status.ts';
-import { StoreConnection } from './store/connection.ts';
-import { Store, type WaitOptions } from './store/store.ts';
+import { StoreConnection, type WaitOptions } from './store/connection.ts';
+import { Store } from './store/store.ts';
 import { decodeToken, encodeToken } from './store/token.ts';
 import { until } from './until.ts';
 

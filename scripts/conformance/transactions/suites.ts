@@ -1,3 +1,4 @@
+import { judgeCommitTable } from './commit-tables.ts';
 import { judgeElle } from './elle.ts';
 import type { JudgeFile } from './files.ts';
 import { judgeLadder } from './ladder.ts';
@@ -10,4 +11,5 @@ export const judges = {
   workloads: judgeWorkload,
   'isolation-schedules': judgeHermitage,
   'postgres-isolation': judgePostgres,
+  'commit-tables': judgeCommitTable,
 } satisfies Record<string, JudgeFile>;

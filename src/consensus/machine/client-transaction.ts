@@ -45,6 +45,13 @@ export class ClientTransaction {
     this.#revision = machine.revision;
   }
 
+  get isolation(): Isolation {
+    return this.#isolation;
+  }
+  /** The time that the log has told. */
+  get nowMs(): number {
+    return this.#machine.nowMs;
+  }
   get isReadOnly(): boolean {
     return this.#writes.size === 0;
   }

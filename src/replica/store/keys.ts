@@ -16,13 +16,18 @@ const nameBytesMax = 900;
 const version = 1;
 
 /** Throws unless `name` can be stored as it is. `what` names it in the error. */
-export function checkedName(name: unknown, what: string): string {
+export function checkedName(name: unknown, what: string, bytesMax = nameBytesMax): string {
   if (typeof name !== 'string') throw new TypeError(`${what} must be a string; got ${typeof name}`);
   if (toWellFormed(name) !== name) throw new TypeError(`${what} must not contain a lone surrogate`);
   const bytes = utf8(name).length;
-  if (bytes > nameBytesMax) throw new RangeError(`${what} has at most ${nameBytesMax} bytes; got ${bytes}`);
+  if (bytes > bytesMax) throw new RangeError(`${what} has at most ${bytesMax} bytes; got ${bytes}`);
   return name;
 }
+/** For names and ids of which one key may hold two. */
+export const checkedId = (id: unknown, what: string): string => checkedName(id, what, 256);
+/** Of the records of one outbox, saga or participant. With its length, no name is a prefix of another. */
+export const systemPrefix = (kind: 'outbox' | 'saga' | 'participant' | 'reservation', name: string): string =>
+  `store/${kind}/${name.length}:${name}/`;
 export const appKey = (key: string): string => appPrefix + checkedName(key, 'a key');
 export const appRange = (prefix: string): KeyRange =>
   prefixRange(appPrefix + checkedName(prefix, 'a prefix'));

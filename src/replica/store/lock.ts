@@ -29,7 +29,7 @@ export class LockLease {
   readonly #grant: Grant;
   readonly #index: number;
   readonly #stopPolling: () => void;
-  readonly #onEnd: (() => void)[] = [];
+  readonly #onEnd = new Set<() => void>();
   #isRenewing = false;
   #hasEnded = false;
 
@@ -48,10 +48,11 @@ export class LockLease {
     if (now && (now.charterId !== state.charterId || now.machine.holder(name) !== this.#index)) held.lose();
     return held.holds;
   }
-  /** Calls `ended` once the lock is lost or released. */
-  onEnd(ended: () => void): void {
+  /** Calls `ended` once the lock is lost or released. Returns a function that stops this. */
+  onEnd(ended: () => void): () => void {
     if (this.#hasEnded) ended();
-    else this.#onEnd.push(ended);
+    else this.#onEnd.add(ended);
+    return () => void this.#onEnd.delete(ended);
   }
   /** `done`: the group has answered, or cannot be asked now. In that case the lease expires. */
   release(done: () => void = () => undefined): void {
@@ -62,7 +63,7 @@ export class LockLease {
     this.#hasEnded = true;
     this.#grant.held.lose();
     this.#stopPolling();
-    for (const ended of this.#onEnd.splice(0)) ended();
+    for (const ended of this.#onEnd) ended();
     revoke(this.#session, this.#grant, done);
   }
 

@@ -1,5 +1,6 @@
 /** The store on real groups in virtual time: takeovers, removal, limits. src/sim/store has the seeded runs. */
 import { expect, test } from 'vitest';
+import { SeededRandom } from '../../base/random.ts';
 import { ClientTransaction, prefixRange } from '../../consensus/machine/client-transaction.ts';
 import { Machine } from '../../consensus/machine/machine.ts';
 import { Groups, stepMs, type Tab } from '../group/groups.testing.ts';
@@ -26,7 +27,7 @@ class Client {
       groupBackend(tab.client, () => tab.group),
       clock,
     );
-    this.transactor = new Transactor(this.session);
+    this.transactor = new Transactor(this.session, new SeededRandom(tab.index));
     const { group } = tab;
     const poll = (): void => {
       if (!tab.isUp || tab.group !== group) return;
@@ -246,7 +247,10 @@ test('[STORE1] the largest transactions fit one log entry, however much they rea
 
 test('[STORE6] half of the store is for programs, deleting makes room, and a snapshot keeps the count', () => {
   const node = new SingleNode();
-  const transactor = new Transactor(new StoreSession(node, { monotonicMs: () => 0, wallMs: () => 0 }));
+  const transactor = new Transactor(
+    new StoreSession(node, { monotonicMs: () => 0, wallMs: () => 0 }),
+    new SeededRandom(0),
+  );
   let last: StoreOutcome<unknown> = { ok: true, value: undefined };
   const run = (change: (tx: StoreTransaction) => void): boolean => {
     transactor.transact(change, {}, outcome => (last = outcome));

@@ -1,17 +1,46 @@
 /** What a program's function sees of a transaction. */
+import { assert } from '../../base/assert.ts';
+import type { Random } from '../../base/ports.ts';
 import type { ClientTransaction } from '../../consensus/machine/client-transaction.ts';
 import type { Value } from '../../crdt/value.ts';
-import { appEntries, appKey, appRange, decodeStored, encodeStored } from './keys.ts';
+import {
+  barrierPhases,
+  passBarrier,
+  type BarrierPhase,
+  type BarrierResult,
+  type BarrierState,
+} from './barrier.ts';
+import {
+  appEntries,
+  appKey,
+  appRange,
+  checkedId,
+  checkedName,
+  decodeStored,
+  encodeStored,
+  systemPrefix,
+} from './keys.ts';
+import { placeOf, type StoredMessage } from './message-id.ts';
+
+/** What publishing a message or starting a saga needs. */
+interface Origin {
+  readonly charterId: string;
+  readonly random: Random;
+}
 
 export class StoreTransaction {
+  readonly #origin: Origin | undefined;
   #open: ClientTransaction | undefined;
+  #writes = 0;
+  #published = 0;
 
-  private constructor(transaction: ClientTransaction) {
+  private constructor(transaction: ClientTransaction, origin: Origin | undefined) {
     this.#open = transaction;
+    this.#origin = origin;
   }
   /** @internal */
-  static run<T>(transaction: ClientTransaction, run: (tx: StoreTransaction) => T): T {
-    const tx = new StoreTransaction(transaction);
+  static run<T>(transaction: ClientTransaction, run: (tx: StoreTransaction) => T, origin?: Origin): T {
+    const tx = new StoreTransaction(transaction, origin);
     try {
       const value = run(tx);
       if (
@@ -43,9 +72,84 @@ export class StoreTransaction {
     return appEntries(this.#transaction.range(appRange(prefix)));
   }
   put(key: string, value: Value): void {
-    this.#transaction.write(appKey(key), encodeStored(value));
+    this.#write(appKey(key), encodeStored(value));
   }
   delete(key: string): void {
-    this.#transaction.write(appKey(key), undefined);
+    this.#write(appKey(key), undefined);
+  }
+  #write(key: string, bytes: Uint8Array | undefined): void {
+    this.#transaction.write(key, bytes);
+    this.#writes++;
+  }
+
+  /** Puts a message into the outbox of `topic`, if and only if the transaction commits. */
+  publish(topic: string, body: Value): void {
+    const key = systemPrefix('outbox', checkedId(topic, 'a topic')) + this.uniqueId();
+    const message: StoredMessage = {
+      charterId: String(this.#origin?.charterId),
+      index: this.#published,
+      body,
+    };
+    this.putSystem(key, message);
+    this.#published++;
+  }
+  /**
+   * True in the first committed transaction that asks with this id, and false ever after. The ids
+   * of an outbox's messages must come in their order, and then take no room one by one.
+   */
+  once(id: string): boolean {
+    const { stream, sequence } = placeOf(checkedName(id, 'an id'));
+    const key = `store/once/${stream}`;
+    if (Number(this.#getGuarded(key) ?? -1) >= sequence) return false;
+    this.putSystem(key, sequence);
+    return true;
+  }
+  /** Records a call of try-confirm-cancel, and says whether to carry it out. */
+  barrier(id: string, phase: BarrierPhase): BarrierResult {
+    if (!barrierPhases.includes(phase))
+      throw new TypeError(`a phase is one of ${barrierPhases.join(', ')}; got ${JSON.stringify(phase)}`);
+    return this.passBarrier(`store/barrier/${checkedName(id, 'an id')}`, phase);
+  }
+  /** @internal */
+  passBarrier(key: string, phase: BarrierPhase): BarrierResult {
+    const before = (this.#getGuarded(key) ?? 'unknown') as BarrierState;
+    const result = passBarrier(before, phase);
+    if (result.state !== before) this.putSystem(key, result.state);
+    return result;
+  }
+  #getGuarded(key: string): Value | undefined {
+    if (this.#transaction.isolation === 'read-committed')
+      throw new TypeError('once() and barrier() need serializable or snapshot isolation');
+    return this.getSystem(key);
+  }
+
+  /** @internal */
+  getSystem(key: string): Value | undefined {
+    return decodeStored(this.#transaction.get(key));
+  }
+  /** @internal */
+  putSystem(key: string, value: Value | undefined): void {
+    this.#write(key, value === undefined ? undefined : encodeStored(value));
+  }
+  /** @internal */
+  uniqueId(): string {
+    const { random } = this.#origin ?? {};
+    assert(random !== undefined, 'a transaction that needs ids has an origin');
+    return [0, 1, 2]
+      .map(() =>
+        random
+          .below(2 ** 32)
+          .toString(16)
+          .padStart(8, '0'),
+      )
+      .join('');
+  }
+  /** @internal */
+  get logTimeMs(): number {
+    return this.#transaction.nowMs;
+  }
+  /** @internal */
+  get writes(): number {
+    return this.#writes;
   }
 }

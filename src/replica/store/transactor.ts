@@ -4,6 +4,7 @@
  * could fill the store before anybody compacted it.
  */
 import { storeBytesMax } from '../../base/limits.ts';
+import type { Random } from '../../base/ports.ts';
 import { ClientTransaction, type Isolation } from '../../consensus/machine/client-transaction.ts';
 import type { Command, Result } from '../../consensus/machine/commands.ts';
 import type { StoreState } from './backend.ts';
@@ -47,13 +48,15 @@ interface Job extends TransactConfig {
 }
 
 export class Transactor {
-  readonly #session: StoreSession;
+  readonly session: StoreSession;
+  readonly #random: Random;
   readonly #jobs = new Set<Job>();
   /** The command that is under way, and whose commit it is. It outlives a job that is cancelled. */
   #asked: { readonly job: Job | undefined } | undefined;
 
-  constructor(session: StoreSession) {
-    this.#session = session;
+  constructor(session: StoreSession, random: Random) {
+    this.#random = random;
+    this.session = session;
     session.onPoll(() => {
       for (const job of this.#jobs) {
         while (this.#jobs.has(job) && this.#step(job));
@@ -64,17 +67,17 @@ export class Transactor {
 
   transact<T>(run: (tx: StoreTransaction) => T, config: TransactConfig, done: Done<T>): Cancel {
     const { isolation = 'serializable', attempts = attemptsDefault, after } = config;
-    const freshness = [this.#session.freshness({ after })];
-    if (isolation === 'serializable') freshness.push(this.#session.freshness('linearizable'));
+    const freshness = [this.session.freshness({ after })];
+    if (isolation === 'serializable') freshness.push(this.session.freshness('linearizable'));
     const job: Job = { ...config, run, done: done as Done<unknown>, freshness, attemptsLeft: attempts };
     this.#jobs.add(job);
-    this.#session.poll();
+    this.session.poll();
     return () => this.#end(job, failed(this.#asked?.job === job ? 'in-doubt' : 'unavailable'));
   }
 
   /** False if the job has to wait, or has ended. */
   #step(job: Job): boolean {
-    const { state } = this.#session;
+    const { state } = this.session;
     if (state === undefined || this.#asked?.job === job) return false;
     if (job.lock?.isHeld === false) return this.#end(job, failed('lock-lost'));
     for (const isFresh of job.freshness) {
@@ -85,7 +88,7 @@ export class Transactor {
     if (this.#asked !== undefined) return false;
     if (job.attempt?.charterId === state.charterId) return this.#commit(job, job.attempt, state);
     const { machine } = state;
-    if (machine.bytes.history > historyBytesMax && this.#session.backend.canDecide())
+    if (machine.bytes.history > historyBytesMax && this.session.backend.canDecide())
       return this.#ask({ type: 'compact', revision: machine.revision }, undefined, () => undefined);
     return this.#run(job, state);
   }
@@ -95,7 +98,7 @@ export class Transactor {
     const transaction = new ClientTransaction(machine, job.isolation ?? 'serializable');
     let value: unknown;
     try {
-      value = StoreTransaction.run(transaction, job.run);
+      value = StoreTransaction.run(transaction, job.run, { charterId, random: this.#random });
     } catch (error) {
       this.#jobs.delete(job);
       if (job.threw === undefined) throw error;
@@ -108,7 +111,7 @@ export class Transactor {
   }
 
   #commit(job: Job, attempt: Attempt, { machine, charterId }: StoreState): boolean {
-    if (!this.#session.backend.canDecide()) return false;
+    if (!this.session.backend.canDecide()) return false;
     const { transaction } = attempt;
     const command = transaction.commit(machine, headPrefix + charterId, job.lock?.comparison);
     if (command === undefined || attempt.submissions >= submissionsMax) {
@@ -128,12 +131,12 @@ export class Transactor {
 
   #ask(command: Command, job: Job | undefined, answered: (result: Result | 'in-doubt') => void): false {
     this.#asked = { job };
-    this.#session.backend.ask(command, answer => {
+    this.session.backend.ask(command, answer => {
       this.#asked = undefined;
       // The group did not take it. The next poll tries again.
       if (!answer.ok && answer.reason === 'unavailable') return;
       answered(answer.ok ? answer.value : 'in-doubt');
-      this.#session.poll();
+      this.session.poll();
     });
     return false;
   }

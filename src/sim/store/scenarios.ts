@@ -3,16 +3,13 @@
  * and partitions, and the checker judges their history at the level that they asked for.
  */
 import type { Isolation } from '../../consensus/machine/client-transaction.ts';
-import { raft } from '../../consensus/raft/driver.ts';
-import type { MemoryLogStorage } from '../../consensus/raft/log-storage.ts';
 import { must } from '../checker.ts';
 import { drawPlan, type Plan } from '../generic/plan.ts';
-import { World } from '../generic/world.ts';
 import { checkTransactions, describeAnomaly, violations } from '../histories/transactions/check.ts';
 import { fromSeeds, planned, type Scenario } from '../scenario.ts';
 import { ListAppendClients } from './list-append.ts';
 import { LockClients } from './lock-clients.ts';
-import { StoreProcess, type StoreWorld } from './process.ts';
+import { storeWorld } from './process.ts';
 
 const answeredWithinMs = 30_000;
 const levels = {
@@ -21,21 +18,10 @@ const levels = {
 } as const;
 
 function runStore(plan: Plan, isolation: Isolation & keyof typeof levels, trace?: (line: string) => void) {
-  const members = Array.from({ length: plan.devices }, (_, index) => index + 1);
-  const world: StoreWorld = new World<StoreProcess, MemoryLogStorage>(
-    plan,
-    {
-      name: 'store',
-      newDisk: () => raft.founded(members),
-      start: (device, random) => new StoreProcess(world, device, random),
-      write: ({ disk }, change) => raft.write(disk, change),
-      started(device) {
-        clients.start(device);
-        locks.start(device);
-      },
-    },
-    { trace },
-  );
+  const world = storeWorld(plan, 1, { trace }, device => {
+    clients.start(device);
+    locks.start(device);
+  });
   const clients = new ListAppendClients(world, isolation);
   const locks = new LockClients(world);
   const counts = Object.assign(clients.counts, { locks: 0, writeSkews: 0 });

@@ -4,6 +4,7 @@ import type { GroupTold } from '../../replica/group/config.ts';
 import { groupBackend } from '../../replica/store/backend.ts';
 import { failed, type Cancel, type Done, type StoreOutcome } from '../../replica/store/outcome.ts';
 import { StoreSession } from '../../replica/store/session.ts';
+import type { StoreTransaction } from '../../replica/store/transaction.ts';
 import { Transactor } from '../../replica/store/transactor.ts';
 import { SpaceClosed } from '../edits.ts';
 import { joinGroup, systemClock } from '../group/join.ts';
@@ -12,12 +13,18 @@ import type { Member } from '../space.ts';
 import { until } from '../until.ts';
 import { StoreFailure } from './failure.ts';
 
+export interface WaitOptions {
+  /** Ends the wait. Without one, a call waits for the decider as long as the space is open. */
+  readonly signal?: AbortSignal;
+}
+
 /** Begins a call of the core. `reject` ends it with a program's own error. */
 type Start<T> = (done: Done<T>, reject: (error: unknown) => void) => Cancel;
 
 /** How long closing waits for the decider's answers. */
 const settleMs = 1000;
 
+/** @internal */
 export class StoreConnection {
   readonly member: Member;
   readonly session: StoreSession;
@@ -43,7 +50,7 @@ export class StoreConnection {
       });
     };
     this.session = new StoreSession({ ...backend, ask }, systemClock);
-    this.transactor = new Transactor(this.session);
+    this.transactor = new Transactor(this.session, group.place.random);
   }
 
   get hasEnded(): boolean {
@@ -89,6 +96,21 @@ export class StoreConnection {
   /** Like `outcomeOf`, but a failure rejects. */
   async valueOf<T>(signal: AbortSignal | undefined, start: Start<T>): Promise<T> {
     return unwrap(await this.outcomeOf(signal, start), signal);
+  }
+  /** A serializable transaction of the library's own. */
+  transact<T>(run: (tx: StoreTransaction) => T, signal: AbortSignal | undefined): Promise<T> {
+    return this.valueOf(signal, (done, threw) => this.transactor.transact(run, { threw }, done));
+  }
+  /** Runs what `start` starts until the store ends, `signal` aborts, or the returned function is called. */
+  subscribe(start: () => () => void, signal?: AbortSignal): () => void {
+    this.check();
+    const stop = start();
+    const forget = this.onEnd(stop, signal);
+    queueMicrotask(() => this.session.poll());
+    return () => {
+      stop();
+      forget();
+    };
   }
   /** Calls `ended` when the store ends or `signal` aborts. Returns a function that stops this. */
   onEnd(ended: () => void, signal?: AbortSignal): () => void {

@@ -2,7 +2,6 @@
  * `space.store`: a key-value store on the space's Raft group, with transactions, locks and watches
  * (docs/store.md). This file checks a program's arguments; the logic is in src/replica/store.
  */
-import { ttlMsMax } from '../../base/limits.ts';
 import { isolationLevels, type Isolation } from '../../consensus/machine/client-transaction.ts';
 import type { Machine } from '../../consensus/machine/machine.ts';
 import type { Value } from '../../crdt/value.ts';
@@ -11,26 +10,29 @@ import {
   appKey,
   appPrefix,
   appRange,
+  checkedId,
   checkedName,
   decodeStored,
 } from '../../replica/store/keys.ts';
 import { acquireLock, type LockLease } from '../../replica/store/lock.ts';
+import { relay, type Deliver, type OutboxMessage } from '../../replica/store/outbox.ts';
+import type { Resource } from '../../replica/store/participant.ts';
 import type { StoreOutcome } from '../../replica/store/outcome.ts';
 import type { ReadConsistency, StorePosition } from '../../replica/store/session.ts';
 import type { StoreTransaction } from '../../replica/store/transaction.ts';
 import { storedIn, watchRange, type StoreWatcher } from '../../replica/store/watch.ts';
 import { newSession } from '../../sync/session-token.ts';
 import { isolated } from '../edits.ts';
-import { unwrap, type StoreConnection } from './connection.ts';
+import { checkFunction, checkOneOf, checkWhole, leaseMsOf } from './checks.ts';
+import { unwrap, type StoreConnection, type WaitOptions } from './connection.ts';
+import { withDeadline } from './deadline.ts';
 import { StoreLock } from './lock.ts';
+import { participantOf, type Participant } from './participant.ts';
+import { Saga, sagaStepsOf, tccStepsOf, type SagaOptions, type SagaStep } from './saga.ts';
 import { storeStatusOf, type StoreStatus } from './status.ts';
 import { takeOver, type TakeOverResult } from './take-over.ts';
 import { decodeToken, encodeToken } from './token.ts';
 
-export interface WaitOptions {
-  /** Ends the wait. Without one, a call waits for the decider as long as the space is open. */
-  readonly signal?: AbortSignal;
-}
 export interface ReadOptions extends WaitOptions {
   /**
    * `linearizable` asks the decider, and is the default without `after`. `sequential` reads this
@@ -55,9 +57,12 @@ export interface LockOptions extends WaitOptions {
   readonly ttlMs?: number;
 }
 
-const ttlMsDefault = 10_000;
-/** Renewals follow the replica's tick, and a throttled tab may tick only once a second. */
-const ttlMsMin = 2000;
+export interface RelayOptions extends LockOptions {
+  /** How long one delivery may take. By default 30,000. */
+  readonly timeoutMs?: number;
+  /** Receives the error of each delivery that has failed. */
+  readonly onError?: (error: unknown, message: OutboxMessage) => void;
+}
 
 export class Store {
   readonly #connection: StoreConnection;
@@ -103,9 +108,9 @@ export class Store {
     options: TransactOptions = {},
   ): Promise<StoreOutcome<T>> {
     const { isolation, attempts, signal } = options;
-    checkFunction('transact()', run);
+    checkFunction('a transaction', run);
     checkOneOf('isolation', isolation, isolationLevels);
-    checkWhole('attempts', attempts, 1, Number.MAX_SAFE_INTEGER);
+    checkWhole('attempts', attempts);
     const after = options.after === undefined ? undefined : this.#positionOf(options.after);
     const lock = options.lock === undefined ? undefined : StoreLock.leaseOf(options.lock, this.#connection);
     return this.#connection.outcomeOf(signal, (done, threw) =>
@@ -119,21 +124,68 @@ export class Store {
    */
   watch(prefix: string, notify: StoreWatcher, { signal }: WaitOptions = {}): () => void {
     const range = appRange(prefix);
-    checkFunction('watch()', notify);
+    checkFunction('a watcher', notify);
     const { session } = this.#connection;
     const watcher: StoreWatcher = (entries, update) => isolated(() => notify(entries, update));
-    return this.#subscribe(() => watchRange(session, range, watcher), signal);
+    return this.#connection.subscribe(() => watchRange(session, range, watcher), signal);
   }
 
   /** Waits until the lock `name` is free, and takes it. */
-  async lock(name: string, { ttlMs = ttlMsDefault, signal }: LockOptions = {}): Promise<StoreLock> {
+  async lock(name: string, { ttlMs, signal }: LockOptions = {}): Promise<StoreLock> {
     const stored = appPrefix + checkedName(name, 'the name of a lock');
-    checkWhole('ttlMs', ttlMs, ttlMsMin, ttlMsMax);
+    const leaseMs = leaseMsOf(ttlMs);
     const connection = this.#connection;
     const lease = await connection.valueOf<LockLease>(signal, done =>
-      acquireLock(connection.session, stored, ttlMs, done),
+      acquireLock(connection.session, stored, leaseMs, done),
     );
     return new StoreLock(connection, lease);
+  }
+
+  /**
+   * Delivers what `tx.publish` has put into the outbox of `topic`: in order, at least once, and on
+   * one device at a time. A delivery that throws is repeated. Returns a function that stops this.
+   */
+  relay(
+    topic: string,
+    deliver: (message: OutboxMessage, options: { readonly signal: AbortSignal }) => unknown,
+    { ttlMs, timeoutMs, onError, signal }: RelayOptions = {},
+  ): () => void {
+    checkedId(topic, 'a topic');
+    checkFunction('deliver', deliver);
+    checkWhole('timeoutMs', timeoutMs, 1, 2 ** 31 - 1);
+    const attempt: Deliver = (message, lock, done) => {
+      withDeadline(lock, timeoutMs, ended => deliver(message, { signal: ended })).then(
+        () => done(true),
+        (error: unknown) => {
+          isolated(() => onError?.(error, message));
+          done(false);
+        },
+      );
+    };
+    return this.#connection.subscribe(
+      () => relay(this.#connection.transactor, topic, leaseMsOf(ttlMs), attempt),
+      signal,
+    );
+  }
+  /** Defines a saga. From now on this device drives those of this name, whoever started them. */
+  saga<Input extends Value = Value>(
+    name: string,
+    steps: readonly SagaStep<Input>[],
+    options: SagaOptions = {},
+  ): Saga<Input> {
+    return new Saga(this.#connection, name, sagaStepsOf(steps as readonly SagaStep[], options), options);
+  }
+  /** Defines a saga that tries every participant, in the order of their names, and then confirms or cancels all. */
+  tcc<Input extends Value = Value>(
+    name: string,
+    participants: Readonly<Record<string, Participant<Input>>>,
+    options: SagaOptions = {},
+  ): Saga<Input> {
+    return new Saga(this.#connection, name, tccStepsOf(participants, options), options);
+  }
+  /** Makes a resource in this store a participant of try-confirm-cancel. */
+  participant<Input extends Value = Value>(name: string, resource: Resource<Input>): Participant<Input> {
+    return participantOf(this.#connection, name, resource);
   }
 
   /** A session token for all that was read from the store and written to it here. */
@@ -151,7 +203,7 @@ export class Store {
   }
   /** Calls `notify` soon, and each time that the status has changed. Returns a function that stops this. */
   onStatus(notify: (status: StoreStatus) => void, { signal }: WaitOptions = {}): () => void {
-    checkFunction('onStatus()', notify);
+    checkFunction('a watcher', notify);
     let last = '';
     const step = (): void => {
       const { status } = this;
@@ -160,7 +212,7 @@ export class Store {
       last = text;
       isolated(() => notify(status));
     };
-    return this.#subscribe(() => this.#connection.session.onPoll(step), signal);
+    return this.#connection.subscribe(() => this.#connection.session.onPoll(step), signal);
   }
 
   /**
@@ -170,27 +222,4 @@ export class Store {
   takeOver({ signal }: WaitOptions = {}): Promise<TakeOverResult> {
     return this.#connection.valueOf(signal, done => takeOver(this.#connection, done));
   }
-
-  #subscribe(start: () => () => void, signal: AbortSignal | undefined): () => void {
-    this.#connection.check();
-    const stop = start();
-    const forget = this.#connection.onEnd(stop, signal);
-    queueMicrotask(() => this.#connection.session.poll());
-    return () => {
-      stop();
-      forget();
-    };
-  }
-}
-
-function checkFunction(call: string, value: unknown): void {
-  if (typeof value !== 'function') throw new TypeError(`${call} takes a function; got ${typeof value}`);
-}
-function checkOneOf(option: string, value: string | undefined, allowed: readonly string[]): void {
-  if (value !== undefined && !allowed.includes(value))
-    throw new TypeError(`${option} must be one of ${allowed.join(', ')}; got ${JSON.stringify(value)}`);
-}
-function checkWhole(option: string, value: number | undefined, least: number, most: number): void {
-  if (value !== undefined && !(Number.isInteger(value) && value >= least && value <= most))
-    throw new RangeError(`${option} must be a whole number from ${least} to ${most}; got ${String(value)}`);
 }

@@ -1,0 +1,27 @@
+/**
+ * The id of an outbox message names its stream and its place there. A stream is delivered in order,
+ * so a receiver keeps one high-water mark for it. A takeover may use revisions again, so each
+ * charter has streams of its own; that also tells the spaces of different senders apart.
+ */
+import { transactionOpsMax } from '../../base/limits.ts';
+import type { Value } from '../../crdt/value.ts';
+
+export interface StoredMessage extends Readonly<Record<string, Value>> {
+  readonly charterId: string;
+  /** Among the messages of its transaction. */
+  readonly index: number;
+  readonly body: Value;
+}
+
+export function messageId(
+  topic: string,
+  { charterId, revision, index }: StoredMessage & { readonly revision: number },
+): string {
+  return `outbox:${charterId}/${encodeURIComponent(topic)}/${revision * transactionOpsMax + index}`;
+}
+
+/** Any other id is a stream of one message. */
+export function placeOf(id: string): { readonly stream: string; readonly sequence: number } {
+  const [, stream = id, sequence = 0] = /^(outbox:.+\/)(\d{1,15})$/.exec(id) ?? [];
+  return { stream, sequence: Number(sequence) };
+}

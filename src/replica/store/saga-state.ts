@@ -1,0 +1,125 @@
+/**
+ * A saga as a pure state machine (Garcia-Molina and Salem 1987): what comes next, and what an answer
+ * changes. The states are those of MicroProfile's long running actions.
+ *
+ *     running ──the pivot succeeds──▶ completing ──▶ completed
+ *        │                                └────────▶ failed
+ *        └─a step is refused──▶ compensating ──────▶ compensated
+ *                                         └────────▶ failed
+ */
+import type { Value } from '../../crdt/value.ts';
+
+export interface SagaShape {
+  readonly steps: readonly {
+    readonly name: string;
+    readonly undo?: unknown;
+    /** Once this step has succeeded, nothing is undone. By default it is the last. */
+    readonly pivot?: boolean | undefined;
+    /** The index of the step behind the pivot that makes this one final. By default the end of the saga does. */
+    readonly confirmedBy?: number;
+  }[];
+  /** How often a step or its undo is tried before the saga gives up on it. */
+  readonly attempts: number;
+}
+
+export type SagaStatus = 'running' | 'completing' | 'completed' | 'compensating' | 'compensated' | 'failed';
+
+export interface SagaRecord extends Readonly<Record<string, Value>> {
+  readonly status: SagaStatus;
+  /** Unique to this saga, and the same after every restart. */
+  readonly key: string;
+  readonly input: Value;
+  /** The step to run, or to undo. */
+  readonly step: number;
+  /** Failed attempts at it. */
+  readonly failures: number;
+  /** By the names of the steps that have succeeded. */
+  readonly results: Readonly<Record<string, Value>>;
+  /** Why it compensates, or the last error. */
+  readonly error: string | null;
+  readonly failedWhile: 'completing' | 'compensating' | null;
+}
+
+export type StepAnswer =
+  | { readonly type: 'done'; readonly result: Value }
+  /** A definite no. */
+  | { readonly type: 'refused'; readonly message: string }
+  /** Nobody knows whether it had its effect. */
+  | { readonly type: 'error'; readonly message: string };
+
+export const newSaga = (key: string, input: Value): SagaRecord => ({
+  status: 'running',
+  key,
+  input,
+  step: 0,
+  failures: 0,
+  results: {},
+  error: null,
+  failedWhile: null,
+});
+
+export const hasEnded = ({ status }: SagaRecord): boolean =>
+  status === 'completed' || status === 'compensated' || status === 'failed';
+
+/** `answer` is that of the step's `undo` while it compensates, and otherwise of its `run`. */
+export function advance({ steps, attempts }: SagaShape, saga: SagaRecord, answer: StepAnswer): SagaRecord {
+  const { status, step, results } = saga;
+  const current = steps[step];
+  const isPivot = current?.pivot === true || step === steps.length - 1;
+  if (answer.type === 'done') {
+    const moved = { ...saga, failures: 0 };
+    if (status === 'compensating')
+      return { ...moved, step: step - 1, status: step <= 0 ? 'compensated' : status };
+    if (current === undefined) return { ...moved, status: 'completed' };
+    const done = {
+      ...moved,
+      step: step + 1,
+      error: null,
+      results: { ...results, [current.name]: answer.result },
+    };
+    if (status === 'running') return isPivot ? { ...done, status: 'completing' } : done;
+    return step === steps.length - 1 ? { ...done, status: 'completed' } : done;
+  }
+  const tried = {
+    ...saga,
+    failures: saga.failures + 1,
+    error: `${String(current?.name)}: ${answer.message}`,
+  };
+  // Only the answer of a pivot that cannot be undone tells which way to go on.
+  const needsAnswer = status === 'running' && isPivot && current?.undo === undefined;
+  if (answer.type === 'error' && (tried.failures < attempts || needsAnswer))
+    return status === 'compensating' ? { ...tried, error: saga.error } : tried;
+  // This step is undone too: an attempt of it may have succeeded, or may still be on its way.
+  if (status === 'running') return { ...tried, status: 'compensating', failures: 0 };
+  return { ...tried, status: 'failed', failedWhile: status === 'completing' ? status : 'compensating' };
+}
+
+/** A person has removed the cause of a failure. */
+export const resumed = (saga: SagaRecord): SagaRecord =>
+  saga.failedWhile === null ? saga : { ...saga, status: saga.failedWhile, failedWhile: null, failures: 0 };
+
+export type ParticipantStatus =
+  | 'active'
+  | 'completing'
+  | 'completed'
+  | 'failed-to-complete'
+  | 'compensating'
+  | 'compensated'
+  | 'failed-to-compensate';
+
+/** Of each step up to the pivot that has begun, by name. After a failure this shows what is left over. */
+export function participantsOf({ steps }: SagaShape, saga: SagaRecord): Record<string, ParticipantStatus> {
+  const { status, step, results, failedWhile } = saga;
+  const statusOf = (at: number, confirmedBy = Infinity): ParticipantStatus => {
+    if (status === 'completed' || status === 'compensated') return status;
+    if ((failedWhile ?? status) === 'completing')
+      return step > confirmedBy ? 'completed' : status === 'failed' ? 'failed-to-complete' : 'completing';
+    if (status === 'running' || at < step) return 'active';
+    return at > step ? 'compensated' : status === 'failed' ? 'failed-to-compensate' : 'compensating';
+  };
+  const pivotAt = steps.findIndex(({ pivot }) => pivot === true);
+  const last = Math.min(Object.keys(results).length, pivotAt < 0 ? Infinity : pivotAt);
+  return Object.fromEntries(
+    steps.slice(0, last + 1).map(({ name, confirmedBy }, at) => [name, statusOf(at, confirmedBy)]),
+  );
+}

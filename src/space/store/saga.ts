@@ -1,0 +1,209 @@
+/** Sagas as a program uses them (docs/sagas.md). The orchestrator is src/replica/store/saga.ts. */
+import { errorMessage } from '../../base/errors.ts';
+import type { Machine } from '../../consensus/machine/machine.ts';
+import type { Value } from '../../crdt/value.ts';
+import { checkedId } from '../../replica/store/keys.ts';
+import { succeeded } from '../../replica/store/outcome.ts';
+import {
+  orchestrate,
+  sagaIn,
+  sagaKey,
+  sagasIn,
+  startSaga,
+  tccSteps,
+  type SagaPlan,
+  type StepAction,
+} from '../../replica/store/saga.ts';
+import {
+  hasEnded,
+  participantsOf,
+  resumed,
+  type ParticipantStatus,
+  type SagaRecord,
+  type SagaStatus,
+} from '../../replica/store/saga-state.ts';
+import { checkFunction, checkWhole, leaseMsOf } from './checks.ts';
+import type { StoreConnection, WaitOptions } from './connection.ts';
+import { withDeadline } from './deadline.ts';
+import type { Participant } from './participant.ts';
+
+/** A step throws this to say a definite no. Any other error leaves its outcome unknown, and it is retried. */
+export class StepRefused extends Error {
+  override readonly name = 'StepRefused';
+}
+
+export interface StepContext<Input extends Value = Value> {
+  readonly id: string;
+  readonly input: Input;
+  /** What the steps so far have returned, by their names. */
+  readonly results: Readonly<Record<string, Value>>;
+  /** The idempotency key: the same for every attempt of this step and of its undo, on every device. */
+  readonly key: string;
+  /** Aborts when the attempt has taken too long, or another device may have taken over. */
+  readonly signal: AbortSignal;
+}
+export interface SagaStep<Input extends Value = Value> {
+  readonly name: string;
+  /** May run more than once. What it returns is stored, and must be a value or undefined. */
+  readonly run: (context: StepContext<Input>) => unknown;
+  /** May run more than once, also if `run` had no effect or is still on its way. */
+  readonly undo?: (context: StepContext<Input>) => unknown;
+  /** Once this step has succeeded, nothing is undone. By default it is the last. */
+  readonly pivot?: boolean;
+}
+export interface SagaOptions {
+  /** How often a step or its undo is tried. By default 10, with pauses that double from 250 ms. */
+  readonly attempts?: number;
+  /** How long one attempt may take. By default 30,000. */
+  readonly timeoutMs?: number;
+  /** How soon another device resumes a saga whose orchestrator has vanished. By default 10,000. */
+  readonly ttlMs?: number;
+  /** Stops orchestrating on this device. */
+  readonly signal?: AbortSignal;
+}
+export interface SagaState<Input extends Value = Value> {
+  readonly status: SagaStatus;
+  readonly input: Input;
+  readonly results: Readonly<Record<string, Value>>;
+  /** What has become of each step up to the pivot, or of each participant. */
+  readonly participants: Readonly<Record<string, ParticipantStatus>>;
+  /** The step that is being run or undone, or that has failed. */
+  readonly step: string | undefined;
+  /** Why it compensates or has failed, or else the error of the last attempt. */
+  readonly error: string | undefined;
+}
+
+export class Saga<Input extends Value = Value> {
+  readonly #connection: StoreConnection;
+  readonly #plan: SagaPlan;
+
+  /** @internal */
+  constructor(connection: StoreConnection, name: string, steps: SagaPlan['steps'], options: SagaOptions) {
+    const { attempts = 10, ttlMs, signal } = options;
+    checkWhole('attempts', attempts);
+    this.#connection = connection;
+    this.#plan = { name: checkedId(name, 'the name of a saga'), steps, attempts, ttlMs: leaseMsOf(ttlMs) };
+    connection.subscribe(() => orchestrate(connection.transactor, this.#plan), signal);
+  }
+
+  /** Resolves once the saga is stored. Does nothing if one has this id, so it is safe to repeat. */
+  async start(id: string, input: Input, { signal }: WaitOptions = {}): Promise<void> {
+    checkedId(id, 'the id of a saga');
+    await this.#connection.transact(tx => startSaga(tx, this.#plan.name, id, input), signal);
+  }
+  /** Resolves once it is `completed`, `compensated` or `failed`; with undefined if no saga has this id. */
+  async result(id: string, { signal }: WaitOptions = {}): Promise<SagaState<Input> | undefined> {
+    checkedId(id, 'the id of a saga');
+    const { session } = this.#connection;
+    await this.#read(() => undefined, signal);
+    return this.#connection.valueOf(signal, done =>
+      session.waitFor(() => {
+        const { state } = session;
+        const saga = state && sagaIn(state.machine, this.#plan.name, id);
+        const isOver = state !== undefined && (saga === undefined || hasEnded(saga));
+        return isOver ? succeeded(saga && this.#stateOf(saga)) : undefined;
+      }, done),
+    );
+  }
+  /** Every saga of this name, by id. Show the `failed` ones to a person. */
+  list({ signal }: WaitOptions = {}): Promise<Map<string, SagaState<Input>>> {
+    return this.#read(
+      machine =>
+        new Map([...sagasIn(machine, this.#plan.name)].map(([id, saga]) => [id, this.#stateOf(saga)])),
+      signal,
+    );
+  }
+  /** Tries a failed saga's step again. Resolves with false if it has not failed. */
+  resume(id: string, { signal }: WaitOptions = {}): Promise<boolean> {
+    return this.#change(id, ({ status }) => status === 'failed', resumed, signal);
+  }
+  /** Deletes the record of a saga. Resolves with false if it has not ended. */
+  forget(id: string, { signal }: WaitOptions = {}): Promise<boolean> {
+    return this.#change(id, hasEnded, () => undefined, signal);
+  }
+
+  async #change(
+    id: string,
+    applies: (saga: SagaRecord) => boolean,
+    change: (saga: SagaRecord) => SagaRecord | undefined,
+    signal: AbortSignal | undefined,
+  ): Promise<boolean> {
+    const key = sagaKey(this.#plan.name, checkedId(id, 'the id of a saga'));
+    return this.#connection.transact(tx => {
+      const saga = tx.getSystem(key) as SagaRecord | undefined;
+      if (saga === undefined || !applies(saga)) return false;
+      tx.putSystem(key, change(saga));
+      return true;
+    }, signal);
+  }
+  #read<T>(read: (machine: Machine) => T, signal: AbortSignal | undefined): Promise<T> {
+    const { session } = this.#connection;
+    return this.#connection.valueOf(signal, done =>
+      session.read('linearizable', ({ machine }) => read(machine), done),
+    );
+  }
+  #stateOf(saga: SagaRecord): SagaState<Input> {
+    const { status, input, results, step, error } = saga;
+    return {
+      status,
+      input: input as Input,
+      results,
+      participants: participantsOf(this.#plan, saga),
+      step: this.#plan.steps[step]?.name,
+      error: error ?? undefined,
+    };
+  }
+}
+
+function actionOf(act: (context: StepContext) => unknown, { timeoutMs }: SagaOptions): StepAction {
+  checkWhole('timeoutMs', timeoutMs, 1, 2 ** 31 - 1);
+  return ({ id, saga: { input, results }, key, lock }, done) => {
+    withDeadline(lock, timeoutMs, signal => act({ id, input, results, key, signal })).then(
+      result => done({ type: 'done', result: (result ?? null) as Value }),
+      (error: unknown) =>
+        done({ type: error instanceof StepRefused ? 'refused' : 'error', message: errorMessage(error) }),
+    );
+  };
+}
+
+/** @internal */
+export function sagaStepsOf(steps: readonly SagaStep[], options: SagaOptions): SagaPlan['steps'] {
+  if (!Array.isArray(steps as unknown) || steps.length === 0)
+    throw new TypeError('a saga needs an array of one or more steps');
+  if (new Set(steps.map(({ name }) => checkedId(name, 'the name of a step'))).size < steps.length)
+    throw new TypeError('the steps of a saga must have different names');
+  const pivotAt = steps.findIndex(({ pivot }) => pivot === true);
+  return steps.map(({ name, run, undo, pivot }, at) => {
+    checkFunction(`run of the step ${name}`, run);
+    if (undo !== undefined) checkFunction(`undo of the step ${name}`, undo);
+    if (pivotAt >= 0 && at > pivotAt && (undo !== undefined || pivot === true))
+      throw new TypeError(`the step ${name} comes after the pivot, so it can have no undo and be no pivot`);
+    return { name, pivot, run: actionOf(run, options), undo: undo && actionOf(undo, options) };
+  });
+}
+
+/** @internal */
+export function tccStepsOf(
+  participants: Readonly<Record<string, Participant>>,
+  options: SagaOptions,
+): SagaPlan['steps'] {
+  // Every device must number the steps alike, however it wrote the object.
+  const names = Object.keys(participants).sort();
+  if (names.length === 0) throw new TypeError('try-confirm-cancel needs one or more participants');
+  for (const name of names)
+    for (const phase of ['try', 'confirm', 'cancel'])
+      checkFunction(
+        `${phase} of the participant ${name}`,
+        Reflect.get(Object(participants[name]) as object, phase),
+      );
+  checkWhole('timeoutMs', options.timeoutMs, 1, 2 ** 31 - 1);
+  return tccSteps(names, (name, phase, ...rest) => {
+    const participant = participants[name] as Participant;
+    actionOf(async ({ key, input, signal }) => {
+      const isAccepted = await (phase === 'try'
+        ? participant.try(key, input, { signal })
+        : participant[phase](key, { signal }));
+      if (!isAccepted) throw new StepRefused(phase === 'confirm' ? 'the reservation has expired' : 'refused');
+    }, options)(...rest);
+  });
+}

@@ -65,6 +65,12 @@ const PARTICIPANT = 'src/replica/store/participant.ts';
 
 export const sagaPlants = [
   plant(
+    'cancel-does-not-bar',
+    'a cancel that overtakes its try leaves no trace',
+    'src/replica/store/barrier.ts',
+    ["isAccepted: true, state: 'barred' }", 'isAccepted: true, state }'],
+  ),
+  plant(
     'new-keys-after-restart',
     'an orchestrator that resumes a saga uses new keys',
     'src/replica/store/saga.ts',
@@ -89,12 +95,6 @@ export const sagaPlants = [
 ];
 
 export const tccPlants = [
-  plant(
-    'cancel-does-not-bar',
-    'a cancel that overtakes its try leaves no trace',
-    'src/replica/store/barrier.ts',
-    ["isAccepted: true, state: 'barred' }", 'isAccepted: true, state }'],
-  ),
   plant('expired-confirmed', 'a confirm is accepted although its reservation has expired', PARTICIPANT, [
     "settle('cancel') && phase === 'cancel'",
     "settle('cancel')",

@@ -7,3 +7,9 @@ export interface Plant {
 }
 export function planted(code: string, file: string, plant: Plant): string;
 export function filesOf(plant: Plant): string[];
+export function bundle(
+  input: string,
+  cache: string,
+  plant?: Plant,
+  external?: readonly string[],
+): Promise<{ script: string; remove: () => void }>;

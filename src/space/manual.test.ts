@@ -2,15 +2,11 @@
  * docs/library.md shows two of the examples, and tests run what it shows: e2e/examples.spec.ts runs
  * the list, and this file the program.
  */
-import { execFile } from 'node:child_process';
-import { mkdtemp, readFile, rm } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
-import { promisify } from 'node:util';
 import { expect, test } from 'vitest';
+import { root, runExample } from './examples.testing.ts';
 
-const root = fileURLToPath(new URL('../..', import.meta.url));
 const textOf = (path: string) => readFile(join(root, path), 'utf8');
 
 test('the manual shows the examples as they are, and no other code', async () => {
@@ -22,15 +18,6 @@ test('the manual shows the examples as they are, and no other code', async () =>
 });
 
 test('the program runs as it stands, says what it says it says, and ends', async () => {
-  const cwd = await mkdtemp(join(tmpdir(), 'peerloom-manual-'));
-  try {
-    const tsx = import.meta.resolve('tsx');
-    const program = join(root, 'examples/program.ts');
-    const env = { ...process.env, TSX_TSCONFIG_PATH: join(root, 'tsconfig.node.json') };
-    const { stdout } = await promisify(execFile)(process.execPath, ['--import', tsx, program], { cwd, env });
-    const says = /console\.log\(.*\); \/\/ (.*)/.exec(await textOf('examples/program.ts'))?.[1];
-    expect(stdout).toBe(`${String(says)}\n`);
-  } finally {
-    await rm(cwd, { recursive: true, force: true });
-  }
+  const says = /console\.log\(.*\); \/\/ (.*)/.exec(await textOf('examples/program.ts'))?.[1];
+  expect(await runExample('program.ts')).toBe(`${String(says)}\n`);
 });

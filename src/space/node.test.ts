@@ -1,41 +1,14 @@
 /** The library as a program uses it: real folders, real links, and the real signaling server. */
-import { mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { writeFile } from 'node:fs/promises';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { afterAll, afterEach, beforeAll, beforeEach, expect, test, vi } from 'vitest';
-import { createSignalingServer, type SignalingServer } from '../../signaling-server/server.ts';
-import { OpenFailure, openSpace, TransactionTooLarge, type Space } from './node.ts';
+import { expect, test, vi } from 'vitest';
+import { OpenFailure, openSpace, TransactionTooLarge } from './node.ts';
+import { soon, useSpaces } from './spaces.testing.ts';
 
-let server: SignalingServer;
-let folder: string;
-let signaling: string[];
-const open: Space[] = [];
-
-beforeAll(async () => {
-  server = await createSignalingServer({ distDir: '/nowhere', host: '127.0.0.1', port: 0 });
-  signaling = [`ws://127.0.0.1:${String(server.port)}/signal`];
-});
-afterAll(() => server.close());
-beforeEach(async () => {
-  folder = await mkdtemp(join(tmpdir(), 'peerloom-space-'));
-});
-afterEach(async () => {
-  await Promise.all(open.splice(0).map(space => space.close()));
-  await rm(folder, { recursive: true, force: true });
-});
-
-async function opened(name: string, link?: string): Promise<Space> {
-  const space = await openSpace({
-    folder: join(folder, name),
-    signaling,
-    ...(link === undefined ? {} : { link }),
-  });
-  open.push(space);
-  return space;
-}
-const soon = { timeout: 60_000 };
+const { open, folderOf } = useSpaces();
+const opened = (name: string, link?: string) =>
+  open(name, { store: false, ...(link !== undefined && { link }) });
 
 test('what one writes the other has, by the same names, and both say so', async () => {
   const ana = await opened('ana');
@@ -127,10 +100,10 @@ test('what can be expected has a reason', async () => {
   const ana = await opened('ana');
   expect(await reasonOf(opened('bo', 'https://loom.example.org/'))).toBe('link');
   expect(await reasonOf(opened('ana', ana.link))).toBe('busy');
-  await writeFile(join(folder, 'file'), '');
+  await writeFile(folderOf('file'), '');
   expect(await reasonOf(opened('file'))).toBe('disk');
   const reason = new Error('no longer wanted');
-  const opening = openSpace({ folder: join(folder, 'bo'), signal: AbortSignal.abort(reason) });
+  const opening = openSpace({ folder: folderOf('bo'), signal: AbortSignal.abort(reason) });
   expect(await reasonOf(opening)).toBe(reason);
 });
 
@@ -138,11 +111,10 @@ test('without a signaling server a space is open, and says that it is not reache
   const other = createServer((_, response) => response.writeHead(404).end());
   await new Promise<void>(resolve => other.listen(0, '127.0.0.1', resolve));
   const { port } = other.address() as AddressInfo;
-  const alone = await openSpace({
-    folder: join(folder, 'ana'),
+  const alone = await open('ana', {
+    store: false,
     signaling: [`ws://127.0.0.1:${String(port)}/signal`],
   });
-  open.push(alone);
   alone.page.set('Written alone');
   await vi.waitFor(() => expect(alone.status).toMatchObject({ kept: true, signaling: 'unreachable' }), soon);
   await alone.close();

@@ -10,13 +10,14 @@ import { Machine, type Applied } from '../../consensus/machine/machine.ts';
 import type { StoreBackend, StoreState } from './backend.ts';
 import { headPrefix } from './keys.ts';
 
-const charterId = 'single';
-
 export class SingleNode implements StoreBackend {
   readonly machine = new Machine();
+  readonly #charterId: string;
   #sequence = 0;
 
-  constructor() {
+  /** Stores whose outboxes have a common receiver need different ids. */
+  constructor(charterId = 'single') {
+    this.#charterId = charterId;
     this.#apply({ type: 'open-session', member: 1, nonce: 0 });
   }
 
@@ -29,7 +30,7 @@ export class SingleNode implements StoreBackend {
   /** False if it conflicts. */
   commit(transaction: ClientTransaction): boolean {
     if (transaction.isReadOnly) return true;
-    const command = transaction.commit(this.machine, headPrefix + charterId);
+    const command = transaction.commit(this.machine, headPrefix + this.#charterId);
     const result = command && this.execute(command);
     return result?.type === 'transacted' && result.succeeded;
   }
@@ -42,7 +43,7 @@ export class SingleNode implements StoreBackend {
   }
 
   state(): StoreState {
-    return { machine: this.machine, charterId, rank: '0' };
+    return { machine: this.machine, charterId: this.#charterId, rank: '0' };
   }
   canDecide(): boolean {
     return true;

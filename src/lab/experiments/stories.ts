@@ -1,6 +1,7 @@
 /** The experiments that ship. The Lab opens with the first. Within a module they are listed in this order. */
 import type { Story } from '../story.ts';
 import { story as clockCannotDecide } from './clock-cannot-decide.ts';
+import { story as consistencyModels } from './consistency-models.ts';
 import { story as counters } from './counters.ts';
 import { story as crashRecovery } from './crash-recovery.ts';
 import { story as eightBeliefs } from './eight-beliefs.ts';
@@ -12,13 +13,17 @@ import { story as leaderGoesHome } from './leader-goes-home.ts';
 import { story as noLeader } from './no-leader.ts';
 import { story as oneLies } from './one-lies.ts';
 import { story as oneSentence } from './one-sentence.ts';
+import { story as outbox } from './outbox.ts';
+import { story as saga } from './saga.ts';
 import { story as sets } from './sets.ts';
 import { story as shortLog } from './short-log.ts';
 import { story as slowIsNotDead } from './slow-is-not-dead.ts';
 import { story as tenOClock } from './ten-o-clock.ts';
 import { story as threeTimesThree } from './three-times-three.ts';
+import { story as tryConfirmCancel } from './try-confirm-cancel.ts';
 import { story as watchResumes } from './watch-resumes.ts';
 import { story as whoLacksWhat } from './who-lacks-what.ts';
+import { story as writeSkew } from './write-skew.ts';
 import { story as youAreTheNetwork } from './you-are-the-network.ts';
 
 export const stories: readonly Story[] = [
@@ -35,9 +40,14 @@ export const stories: readonly Story[] = [
   holderSlept,
   clockCannotDecide,
   threeTimesThree,
+  consistencyModels,
+  writeSkew,
   counters,
   sets,
   oneSentence,
+  saga,
+  tryConfirmCancel,
+  outbox,
   gossip,
   whoLacksWhat,
   slowIsNotDead,

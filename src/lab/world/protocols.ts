@@ -2,7 +2,11 @@
 import { protocol as counters } from '../protocols/counters.ts';
 import { protocol as detectors } from '../protocols/detectors.ts';
 import { protocol as gossip } from '../protocols/gossip.ts';
+import { protocol as isolation } from '../protocols/isolation.ts';
+import { protocol as models } from '../protocols/models.ts';
+import { protocol as outbox } from '../protocols/outbox.ts';
 import { protocol as sets } from '../protocols/sets.ts';
+import { protocol as trip } from '../protocols/trip.ts';
 import { protocol as watch } from '../protocols/watch.ts';
 import type { Protocol } from './protocol.ts';
 
@@ -10,6 +14,10 @@ export const protocols: Readonly<Record<string, Protocol>> = {
   counters,
   detectors,
   gossip,
+  isolation,
+  models,
+  outbox,
   sets,
+  trip,
   watch,
 };

@@ -1,0 +1,125 @@
+import type { Step } from '../../experiment/experiment.ts';
+import type { Change, Expectation, Story } from '../story.ts';
+import { ask } from './ask.ts';
+import { separations, type Separation } from './model-map.ts';
+
+const devices = ['Store', 'Ana', 'Bo', 'Cleo'];
+
+function stepsOf({ history }: Separation): Step[] {
+  let atMs = 200;
+  return history.map(line => {
+    const [, together, name = '', request = ''] = /^(&?)(\w+) (.*)$/.exec(line) ?? [];
+    atMs += together === '' ? 800 : 80;
+    return ask(atMs, devices.indexOf(name), request);
+  });
+}
+const showing = (separation: Separation): Change => ({ drop: () => true, add: stepsOf(separation) });
+
+const separates = ({ edges }: Separation): Expectation => ({
+  words: edges.map(([stronger, weaker]) => `${stronger} forbids it and ${weaker} allows it`).join('; '),
+  isSo: ({ frames = [] }) => {
+    const [map] = frames.at(-1)?.blocks ?? [];
+    const toneOf = (model: string) =>
+      map?.type === 'graph' ? map.nodes.find(({ text }) => text === model)?.tone : undefined;
+    return edges.every(([stronger, weaker]) => toneOf(stronger) === 'broken' && toneOf(weaker) === 'safe');
+  },
+});
+
+/** The models as a partial order. Every verdict on the map is the checker's. */
+export const story: Story = {
+  id: 'consistency-models',
+  title: 'Consistency models: a map',
+  subtitle: 'From strict serializable to eventual',
+  module: 'consistency',
+  terms: [
+    'Strict serializable',
+    'Sequential consistency',
+    'Causal consistency',
+    'Session guarantees',
+    'Read committed',
+  ],
+  goal: 'Place a history on the map of models, and name a history that separates two of them.',
+  setup: [
+    {
+      atMs: 1600,
+      text: 'A model is the set of histories that it allows. *Strict serializable* allows the fewest. **Ana** writes version 1 of x, and her write returns.',
+      highlight: /^w/,
+      sinceMs: 1000,
+    },
+    {
+      atMs: 1900,
+      text: 'Afterwards **Bo** reads x. The store will give him version 0, from before her write.',
+      highlight: /^r/,
+    },
+  ],
+  question: 'Is that history serializable?',
+  answers: [
+    {
+      words: 'Yes.',
+      isRight: true,
+      reply: 'Put Bo first. Serializable does not ask that the order follows real time.',
+    },
+    {
+      words: 'No, the read is stale.',
+      isRight: false,
+      reply: 'That violates only the models that respect real time.',
+    },
+  ],
+  explanation: [
+    {
+      atMs: 2600,
+      text: 'Only strict serializable and linearizable forbid a stale read. *Sequential consistency* asks for one order that keeps each session’s own.',
+    },
+    {
+      atMs: 2600,
+      text: 'Here each sees their own write first. No single order explains both, but *causal consistency* allows it: neither write depends on the other.',
+      change: showing(separations.fork),
+      isKey: true,
+    },
+    {
+      atMs: 5000,
+      text: 'Cleo sees Bo’s answer, and then not Ana’s question. That is not causal. Each of the four *session guarantees* still holds alone: read your writes, monotonic reads, monotonic writes, writes follow reads.',
+      change: showing(separations.effect),
+    },
+    {
+      atMs: 2600,
+      text: 'The order is partial. Write skew is linearizable but not serializable; the stale read was the opposite. Under “Try it”, every arrow has a history that separates its ends, down to *read committed* and eventual.',
+      change: showing(separations.skew),
+    },
+  ],
+  concept: {
+    called:
+      '**Consistency models** form a partial order. Eventual consistency, at the bottom, promises only that reads agree once writes have stopped.',
+    paper: 'Biswas and Enea, *On the Complexity of Checking Transactional Consistency*, 2019.',
+    usedIn:
+      'Documents are causal. space.store is strict serializable, and its session tokens give the four guarantees.',
+    source: 'src/sim/histories/transactions/axioms.ts',
+  },
+  tries: Object.values<Separation>(separations).map(separation => ({
+    title: separation.title,
+    text: `${separation.text} It separates ${separation.edges.map(([stronger, weaker]) => `${stronger} from ${weaker}`).join(', ')}.`,
+    atMs: 900,
+    change: showing(separation),
+    expect: separates(separation),
+  })),
+  questions: [
+    {
+      asks: 'Which models on the map can a device keep while it is offline and still writes?',
+      answer:
+        'Causal and those below it, if the session stays on its device. The models above need one order, which needs coordination.',
+    },
+  ],
+  experiment: {
+    version: 1,
+    seed: 'consistency-models',
+    devices,
+    rules: { protocol: { name: 'models', settings: {} } },
+    text: '',
+    places: [],
+    forMs: 6000,
+    steps: stepsOf(separations.stale),
+    story: 'consistency-models',
+  },
+  mustHappen: [separates(separations.stale)],
+  hash: 'e46da9f484cfc602',
+};

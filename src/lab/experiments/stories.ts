@@ -18,6 +18,8 @@ import { story as saga } from './saga.ts';
 import { story as sets } from './sets.ts';
 import { story as shortLog } from './short-log.ts';
 import { story as slowIsNotDead } from './slow-is-not-dead.ts';
+import { story as suspicion } from './suspicion.ts';
+import { story as treeMoves } from './tree-moves.ts';
 import { story as tenOClock } from './ten-o-clock.ts';
 import { story as threeTimesThree } from './three-times-three.ts';
 import { story as tryConfirmCancel } from './try-confirm-cancel.ts';
@@ -45,11 +47,13 @@ export const stories: readonly Story[] = [
   counters,
   sets,
   oneSentence,
+  treeMoves,
   saga,
   tryConfirmCancel,
   outbox,
   gossip,
   whoLacksWhat,
   slowIsNotDead,
+  suspicion,
   watchResumes,
 ];

@@ -130,8 +130,14 @@ export const protocol: Protocol<Message> = setup => {
         else begin();
       },
       ask(request, reply) {
-        if (request !== 'leave' && request !== 'return') return reply('failed', 'unknown request');
-        if (open !== undefined) return reply('failed', 'busy');
+        if (request !== 'leave' && request !== 'return') {
+          reply('failed', 'unknown request');
+          return;
+        }
+        if (open !== undefined) {
+          reply('failed', 'busy');
+          return;
+        }
         const own = (open = { isLeaving: request === 'leave', reply });
         host.after(timeoutMs, () => open === own && end('unknown', 'no answer'));
         begin();

@@ -108,8 +108,14 @@ export const protocol: Protocol<Message> = setup => {
       receive: (_, { request, refusal }) =>
         end(request, refusal === undefined ? 'ok' : 'failed', refusal ?? 'ok'),
       ask(text, reply) {
-        if (parse(text) === undefined) return reply('failed', 'unknown request');
-        if (open !== undefined) return reply('failed', 'busy');
+        if (parse(text) === undefined) {
+          reply('failed', 'unknown request');
+          return;
+        }
+        if (open !== undefined) {
+          reply('failed', 'busy');
+          return;
+        }
         const request = invokedMs.size;
         invokedMs.set(request, host.nowMs);
         open = { request, reply };

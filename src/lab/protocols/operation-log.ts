@@ -18,7 +18,7 @@ export type LogMessage<Op> =
   | { readonly type: 'ack'; readonly upTo: number };
 
 export interface Replicated<Op> {
-  /** Applies a request here and returns its operation, or undefined if it is not understood. */
+  /** Applies a request here and returns its operation, or undefined if it is not understood or not possible. */
   local(request: string): Op | undefined;
   apply(op: Op): void;
   show(): Shown;
@@ -65,7 +65,10 @@ export function withOperationLog<Op>(
       show: () => replica.show(),
       ask: (request, reply) => {
         const op = replica.local(request);
-        if (op === undefined) return reply('failed', 'unknown request');
+        if (op === undefined) {
+          reply('failed', 'not possible');
+          return;
+        }
         log.push({ id: `${replicaId} ${String(log.length)}`, words: request, op });
         reply('ok', 'done');
         flush();

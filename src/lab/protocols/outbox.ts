@@ -40,7 +40,10 @@ export const protocol: Protocol<Call<Mail>> = ({ names }) => {
     return {
       receive: (from, message) => store.receive(from, message, () => undefined),
       ask(request, reply) {
-        if (request !== 'order') return reply('failed', 'unknown request');
+        if (request !== 'order') {
+          reply('failed', 'unknown request');
+          return;
+        }
         const order = count(host.device, 'orders') + 1;
         store.transact(
           tx => {

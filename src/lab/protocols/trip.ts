@@ -127,7 +127,10 @@ export const protocol: Protocol<Call<Body>> = setup => {
       }
     };
     const begin = (tx: StoreTransaction): void => {
-      if (form !== 'choreographed') return startSaga(tx, 'trip', 'trip', null);
+      if (form !== 'choreographed') {
+        startSaga(tx, 'trip', 'trip', null);
+        return;
+      }
       tx.put('status', 'running');
       tx.publish('1', 'trip wanted');
     };

@@ -7,6 +7,7 @@ import { protocol as models } from '../protocols/models.ts';
 import { protocol as outbox } from '../protocols/outbox.ts';
 import { protocol as sets } from '../protocols/sets.ts';
 import { protocol as trip } from '../protocols/trip.ts';
+import { protocol as tree } from '../protocols/tree.ts';
 import { protocol as watch } from '../protocols/watch.ts';
 import type { Protocol } from './protocol.ts';
 
@@ -19,5 +20,6 @@ export const protocols: Readonly<Record<string, Protocol>> = {
   outbox,
   sets,
   trip,
+  tree,
   watch,
 };

@@ -168,7 +168,8 @@ function actionOf(act: (context: StepContext) => unknown, { timeoutMs }: SagaOpt
 
 /** @internal */
 export function sagaStepsOf(steps: readonly SagaStep[], options: SagaOptions): SagaPlan['steps'] {
-  if (!Array.isArray(steps as unknown) || steps.length === 0)
+  const given: unknown = steps;
+  if (!Array.isArray(given) || steps.length === 0)
     throw new TypeError('a saga needs an array of one or more steps');
   if (new Set(steps.map(({ name }) => checkedId(name, 'the name of a step'))).size < steps.length)
     throw new TypeError('the steps of a saga must have different names');

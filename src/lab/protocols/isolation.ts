@@ -28,6 +28,7 @@ const slow = { delayMs: 250 };
 /** Between reading and committing. */
 const thinkMs = 1200;
 const timeoutMs = 8000;
+const rowOf = (name: string): string => `${name}’s row`;
 
 export const protocol: Protocol<Message> = setup => {
   const isolation = choiceSetting(setup, 'isolation', isolationLevels);
@@ -46,7 +47,7 @@ export const protocol: Protocol<Message> = setup => {
     const first = new ClientTransaction(node.machine, 'snapshot');
     StoreTransaction.run(first, tx => doctors.forEach(name => tx.put(name, 'on')));
     node.commit(first);
-    history = [{ id: 'T0', status: 'ok', ops: doctors.map(name => ['w', name, 'on']) }];
+    history = [{ id: 'T0', status: 'ok', ops: doctors.map(name => ['w', rowOf(name), 'on']) }];
     anomaly = undefined;
   }
   const serve = (host: Host<Message>): Process<Message> => ({
@@ -100,12 +101,13 @@ export const protocol: Protocol<Message> = setup => {
       const id = `T${++transactions}`;
       const ops = StoreTransaction.run(transaction, (tx): MicroOperation[] => {
         const reads = doctors.map(key => ['r', key, tx.get(key) as string] as const);
+        const recorded = reads.map(([type, key, value]) => [type, rowOf(key), value] as const);
         saw = reads.flatMap(([, key, value]) => (isOn(value) ? [key] : [])).join(', ') || 'nobody';
-        if (isLeaving && !reads.some(([, key, value]) => key !== name && isOn(value))) return reads;
+        if (isLeaving && !reads.some(([, key, value]) => key !== name && isOn(value))) return recorded;
         // The checker needs each value of a key to be unique.
         const value = `${isLeaving ? 'off' : 'on'}${transactions > doctors.length ? ` (${id})` : isLeaving ? '' : ' again'}`;
         tx.put(name, value);
-        return [...reads, ['w', name, value]];
+        return [...recorded, ['w', rowOf(name), value]];
       });
       const command = transaction.commit(machine, headPrefix + node.state().charterId);
       const recorded = { id: `${name}’s ${id}`, status: 'ok', ops } as const;

@@ -153,7 +153,7 @@ export const protocol: Protocol<Message> = setup => {
   });
   const sessions = (): Block => ({
     type: 'table',
-    title: 'The history',
+    title: 'The history (r x0: reads version 0 of x)',
     rows: setup.names.flatMap((text, device) => {
       const own = history
         .filter(({ process }) => process === device)

@@ -18,16 +18,15 @@ const [dual, outbox, mailer] = [0, 1, 2];
 /** From the decision to send until the message leaves. */
 const connectMs = 500;
 
-export const protocol: Protocol<Call<Mail>> = ({ names }) => {
-  const nodes = names.map(() => new SingleNode());
+export const protocol: Protocol<Call<Mail>> = setup => {
+  const nodes = setup.names.map(() => new SingleNode());
   /** Mails that the dual write is still sending. They exist only in its memory. */
   let inMemory = 0;
   const count = (device: number, key: string): number => Number(dataOf(nodes[device]).get(key) ?? 0);
   const waiting = (shop: number): number => {
+    if (shop === dual) return setup.isUp(dual) ? inMemory : 0;
     const machine = nodes[shop]?.machine;
-    return shop === dual || machine === undefined
-      ? inMemory
-      : storedIn(machine, prefixRange('store/outbox/')).size;
+    return machine === undefined ? 0 : storedIn(machine, prefixRange('store/outbox/')).size;
   };
   const lost = (shop: number): number =>
     Math.max(0, count(shop, 'orders') - count(mailer, `mails/${shop}`) - waiting(shop));

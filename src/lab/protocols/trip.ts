@@ -221,7 +221,10 @@ export const protocol: Protocol<Call<Body>> = setup => {
         compensated: 'All is undone.',
         failed: 'The trip has failed, and a person must look at it.',
       }[status];
-      return { holds: isWhole, words: `${words ?? `The trip is ${status}.`} ${holding}` };
+      return {
+        holds: isWhole,
+        words: `${words ?? `The trip is ${status === 'not begun' ? status : 'unfinished'}.`} ${holding}`,
+      };
     },
   };
 };

@@ -81,7 +81,7 @@ export const directAnomaly = (
 /** A value as a sentence shows it. */
 export function show(value: readonly Element[] | Element | null): string {
   if (value === null) return 'nothing';
-  if (typeof value !== 'object') return String(value);
+  if (typeof value !== 'object') return JSON.stringify(value);
   return value.length > 6 ? `[…, ${value.slice(-5).join(', ')}]` : `[${value.join(', ')}]`;
 }
 

@@ -35,8 +35,8 @@ export const storePlants = [
     "'unavailable'",
   ]),
   plant('no-read-index', 'a serializable transaction begins on a stale copy', TRANSACTOR, [
-    "this.#session.freshness('linearizable')",
-    "this.#session.freshness('sequential')",
+    "this.session.freshness('linearizable')",
+    "this.session.freshness('sequential')",
   ]),
   plant('read-index-reused', 'a read relies on a ReadIndex that began before it', SESSION, [
     'this.#confirmed = { charterId, read };',

@@ -3,5 +3,5 @@ import { testFit, testScenario } from './suite.mjs';
 
 for (const scenario of ['store', 'store-snapshot', 'saga', 'tcc', 'choreography']) {
   testFit(plantsOf(scenario));
-  testScenario(scenario, Number(scenario === 'store'));
+  testScenario(scenario);
 }

@@ -103,5 +103,5 @@ export const story: Story = {
     story: 'write-skew',
   },
   mustHappen: [endsWith(/^Nobody is on call\. The history is not serializable \(G2-item\)/)],
-  hash: '3b3453dff4a84338',
+  hash: '3c5882b7a8ce0848',
 };

@@ -59,7 +59,7 @@ test('of two who claim at once one wins, both watch it, and it outlives a restar
   ]);
 });
 
-test('overwriting a value of 32 KiB 2,000 times never fills the store', async () => {
+test('overwriting a value of 32 KiB 2,000 times never fills the store', { tags: 'slow' }, async () => {
   const { store } = await open('ana', { signaling: [] });
   const write = (n: number) => store.transact(tx => tx.put('big', new Uint8Array(32 * 1024).fill(n)));
   await Promise.all(Array.from({ length: 2000 }, (_, n) => write(n)));

@@ -5,6 +5,7 @@ import { plants as raftPlants } from './raft.mjs';
 import { tendermintPlants } from './tendermint.mjs';
 import { zabPlants } from './zab.mjs';
 import { lockPlants } from './locks.mjs';
+import { outboxPlants, sagaPlants, snapshotPlants, storePlants, tccPlants } from './store.mjs';
 import { plants } from './sync.mjs';
 import { registerPlants } from './caspaxos.mjs';
 
@@ -14,16 +15,20 @@ import { registerPlants } from './caspaxos.mjs';
  */
 const coreAlone = new Set(['vote-not-synced']);
 
-/** Of scenarios that play groups which agree, one for each engine. */
-const ofGroups = {
+/** By the scenario's name in src/sim/scenarios.ts. All others look for the bugs of `sync`. */
+const ofOwnWorlds = {
   raft: [...raftPlants.filter(({ name }) => !coreAlone.has(name)), ...operationPlants],
   'multi-paxos': multiPaxosPlants,
   zab: zabPlants,
   tendermint: tendermintPlants,
+  caspaxos: registerPlants,
+  locks: lockPlants,
+  store: storePlants,
+  'store-snapshot': snapshotPlants,
+  saga: sagaPlants,
+  tcc: tccPlants,
+  choreography: outboxPlants,
 };
-const ofOwnWorlds = { ...ofGroups, caspaxos: registerPlants, locks: lockPlants };
-/** @param {string} [scenario] */
-export const playsGroup = scenario => Object.hasOwn(ofGroups, scenario ?? '');
 /** @param {string} [scenario] */
 export const hasOwnWorld = scenario => Object.hasOwn(ofOwnWorlds, scenario ?? '');
 /** @param {string} [scenario] */

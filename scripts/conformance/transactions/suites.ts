@@ -1,0 +1,15 @@
+import { judgeCommitTable } from './commit-tables.ts';
+import { judgeElle } from './elle.ts';
+import type { JudgeFile } from './files.ts';
+import { judgeLadder } from './ladder.ts';
+import { judgeHermitage, judgePostgres } from './schedules.ts';
+import { judgeWorkload } from './workloads.ts';
+
+export const judges = {
+  elle: judgeElle,
+  ladder: judgeLadder,
+  workloads: judgeWorkload,
+  'isolation-schedules': judgeHermitage,
+  'postgres-isolation': judgePostgres,
+  'commit-tables': judgeCommitTable,
+} satisfies Record<string, JudgeFile>;

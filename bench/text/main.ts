@@ -15,7 +15,16 @@ import { Musts, tenTimesSuffix } from './targets.ts';
 import { nameOf, readTrace, repeated, traceFiles, type Trace } from './traces.ts';
 import { errorMessage } from '../../src/base/errors.ts';
 
-const libraries = ['gap-buffer', 'peerloom', 'json-joy', 'diamond-types', 'yjs', 'loro', 'automerge'];
+const libraries = [
+  'gap-buffer',
+  'peerloom',
+  'json-joy',
+  'diamond-types',
+  'yjs',
+  'loro',
+  'automerge',
+  'logoot',
+];
 const withoutReplicas = 'gap-buffer';
 
 const measures = [

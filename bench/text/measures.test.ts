@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { logoot } from './libraries/logoot.ts';
 import { peerloom } from './libraries/peerloom.ts';
 import { load, local, localWithUpdates, merged, prepareArtifacts, remote, session } from './measures.ts';
 import { prepare } from './traces.ts';
@@ -21,16 +22,19 @@ const concurrent = {
   ],
 };
 
-test('histories that begin with a text are replayed, told and read back, its pairs left whole', () => {
-  const library = peerloom();
-  for (const raw of [sequential, concurrent]) {
-    const trace = prepare('t', raw);
-    const artifacts = prepareArtifacts(library, trace);
-    for (const measure of [remote, merged, load]) measure(library, trace, artifacts);
-    if (trace.concurrent) session(library, trace);
-    else for (const measure of [local, localWithUpdates]) measure(library, trace);
-  }
-});
+test.each([peerloom, logoot])(
+  'histories that begin with a text are replayed, told and read back, its pairs left whole',
+  open => {
+    const library = open();
+    for (const raw of [sequential, concurrent]) {
+      const trace = prepare('t', raw);
+      const artifacts = prepareArtifacts(library, trace);
+      for (const measure of [remote, merged, load]) measure(library, trace, artifacts);
+      if (trace.concurrent) session(library, trace);
+      else for (const measure of [local, localWithUpdates]) measure(library, trace);
+    }
+  },
+);
 
 test('a text that does not end as it should is an error, whatever is measured', () => {
   const library = peerloom();

@@ -3,8 +3,8 @@ import type { Target, Row } from '../report.ts';
 import type { Trace } from './traces.ts';
 
 const own = 'peerloom';
-/** No peer: it is the limit, and knows no replicas. */
-const limitLibrary = 'gap-buffer';
+/** The gap buffer is the limit and knows no replicas; Logoot is ours too. */
+const notPeers = [own, 'gap-buffer', 'logoot'];
 /** From here on a trace is a large one. */
 const largePatches = 100_000;
 export const tenTimesSuffix = ' ×10';
@@ -92,7 +92,7 @@ export class Musts {
     let best: { readonly library: string; readonly median: number } | undefined;
     for (const row of this.#rows) {
       if (row.measure !== measure || row.subject !== subject || 'failed' in row) continue;
-      if (row.library === own || row.library === limitLibrary) continue;
+      if (notPeers.includes(row.library)) continue;
       if (best === undefined || row.median < best.median) best = row;
     }
     if (best !== undefined) {

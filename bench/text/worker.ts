@@ -14,6 +14,7 @@ import { automerge } from './libraries/automerge.ts';
 import { diamondTypes } from './libraries/diamond-types.ts';
 import { gapBuffer } from './libraries/gap-buffer.ts';
 import { jsonJoy } from './libraries/json-joy.ts';
+import { logoot } from './libraries/logoot.ts';
 import { loro } from './libraries/loro.ts';
 import { peerloom } from './libraries/peerloom.ts';
 import { yjs } from './libraries/yjs.ts';
@@ -24,6 +25,7 @@ import { errorMessage } from '../../src/base/errors.ts';
 
 const open: Readonly<Record<string, (require: Require) => Library>> = {
   peerloom,
+  logoot,
   yjs,
   'json-joy': jsonJoy,
   loro,
@@ -60,14 +62,14 @@ function run([name = '', measure = '', traceFile = '', artifactsFile = '']: read
     case 'size': {
       const made = measures.prepareArtifacts(library, readTrace());
       writeFileSync(artifactsFile, writeArtifacts(made));
-      return sizes(made);
+      return sizes(made, Array.from(readTrace().end).length);
     }
     default:
       throw new Error(`there is no measure called ${measure}`);
   }
 }
 
-function sizes({ updates, merged, state, history }: Artifacts): Result {
+function sizes({ updates, merged, state, history }: Artifacts, characters: number): Result {
   const result: Record<string, number> = {
     'update bytes': updates.reduce((sum, { length }) => sum + length, 0),
     'merged update bytes': merged.length,
@@ -78,6 +80,7 @@ function sizes({ updates, merged, state, history }: Artifacts): Result {
     result[`${what} bytes, gzip`] = gzipSync(bytes, { level: 9 }).length;
   };
   weigh('state', state);
+  if (state !== undefined && characters > 0) result['state bytes per character'] = state.length / characters;
   weigh('history', history);
   return result;
 }

@@ -134,6 +134,11 @@ export { decodeListOps, encodeListOps } from './list/codec.ts';
 export { decodeList, encodeList } from './list/state-codec.ts';
 export type { ListChange, ListOp } from './list/messages.ts';
 
+export { Logoot } from './logoot/logoot.ts';
+export type { LogootOp } from './logoot/logoot.ts';
+export type { Position as LogootPosition } from './logoot/position.ts';
+export { decodeLogoot, decodeLogootOps, encodeLogoot, encodeLogootOps } from './logoot/codec.ts';
+
 export { Tree } from './tree/tree.ts';
 export { decodeTreeOps, encodeTreeOps } from './tree/codec.ts';
 export { decodeTree, encodeTree } from './tree/state-codec.ts';
@@ -145,5 +150,8 @@ export { DottedVersionVectorSet, concurrent, descends } from '../clocks/dotted-v
 export type { Dot, DottedVersionVector, Sibling } from '../clocks/dotted-version-vector.ts';
 export { compareHybridTime, HybridLogicalClock } from '../clocks/hybrid-logical-clock.ts';
 export type { HybridTime } from '../clocks/hybrid-logical-clock.ts';
+export { IntervalTreeClock } from '../clocks/interval-tree-clock.ts';
+export type { EventTree, IdTree } from '../clocks/interval-tree-clock.ts';
+export { decodeIntervalTreeClock, encodeIntervalTreeClock } from '../clocks/interval-tree-codec.ts';
 export { countAhead, covers, mergeInto, readClock, writeClock } from '../clocks/vector-clock.ts';
 export type { ReadonlyVectorClock, VectorClock } from '../clocks/vector-clock.ts';

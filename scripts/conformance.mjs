@@ -17,7 +17,11 @@ const SUITES = {
   caspaxos: { about: 'registers without a leader, step by step', script: 'caspaxos.ts' },
   'etcd-kv': { about: 'the replicated store and its watches, on the stories of etcd', script: 'etcd-kv.ts' },
   'etcd-raft': { about: 'Raft, on the scripts of etcd', script: 'etcd-raft.ts' },
-  'spec-graphs': { about: 'every state that Paxos can be in', script: 'spec-graphs.ts' },
+  'spec-graphs': { about: 'every state of Paxos and of atomic commit', script: 'spec-graphs.ts' },
+  'interval-tree-clocks': {
+    about: 'fork, event and join, as other libraries answer them',
+    script: 'interval-tree-clocks.ts',
+  },
   histories: { about: 'the linearizability checker, on recorded histories', script: 'histories.ts' },
 };
 

@@ -5,6 +5,8 @@ import { gunzipSync } from 'node:zlib';
 import { expect, test } from 'vitest';
 import { play as playCasPaxos } from './caspaxos/play.ts';
 import { play as playLateJoiner } from './late-joiner/play.ts';
+import { play as playIntervalTreeClocks } from './interval-tree-clocks/play.ts';
+import { compareCommit } from './spec-graphs/commit.ts';
 import { compareWithSpec } from './spec-graphs/paxos.ts';
 import { play as playTendermint } from './tendermint/play.ts';
 import { play as playZab } from './zab/play.ts';
@@ -28,6 +30,16 @@ test('a story that goes otherwise is told, with its line', () => {
   expect(playLateJoiner(JSON.stringify({ trusted, trustingPeriod: 9, steps: [step] }))).toMatchObject({
     actual: '"SUCCESS"',
   });
+  const forks = [
+    ['seed', '>', 's'],
+    ['fork', 's', '>', 'a', 'b'],
+  ];
+  const overlap = (...pair: string[]) => JSON.stringify({ kind: 'story', steps: forks, joinFails: [pair] });
+  expect(playIntervalTreeClocks(overlap('s', 'a'))).toBeUndefined();
+  expect(playIntervalTreeClocks(overlap('a', 'b'))).toMatchObject({ expected: 'null' });
+  const table = (name: string) => JSON.stringify({ kind: 'function', function: name, cases: [[[1, 1], 1]] });
+  expect(playIntervalTreeClocks(table('normal-id'))).toBeUndefined();
+  expect(playIntervalTreeClocks(table('dance'))?.actual).toBe('there is no function called dance');
   const alone = { up: true, role: 'leading', phase: 'broadcast', log: ['1.1'], committed: 1, delivered: 1 };
   const begins = (state: object) =>
     JSON.stringify({
@@ -49,6 +61,7 @@ describeWithData('the stories of others', 'caspaxos', () => {
     tendermint: playTendermint,
     'late-joiner': playLateJoiner,
     zab: playZab,
+    'interval-tree-clocks': playIntervalTreeClocks,
   };
   const stories = Object.entries(suites).flatMap(([suite, play]) =>
     readdirSync(join(data, suite), { recursive: true, encoding: 'utf8' })
@@ -58,6 +71,16 @@ describeWithData('the stories of others', 'caspaxos', () => {
   test.each(stories)('$name goes as expected', ({ name, play }) => {
     expect(play(readFileSync(join(data, name), 'utf8'))).toBeUndefined();
   });
+
+  test.each(['two-phase-commit-3.json.gz', 'transaction-commit-3.json'])(
+    'atomic commit takes exactly the steps of %s',
+    name => {
+      const file = readFileSync(join(data, 'spec-graphs', name));
+      const graph = JSON.parse((name.endsWith('.gz') ? gunzipSync(file) : file).toString());
+      expect(compareCommit(graph)).toMatchObject({ differences: [], states: graph.states.length });
+      expect(compareCommit({ ...graph, edges: graph.edges.slice(1) }).differences).not.toEqual([]);
+    },
+  );
 
   test('every state and step of Paxos with three acceptors is that of its specification', () => {
     const file = readFileSync(join(data, 'spec-graphs', 'paxos-two-ballots-two-values.json.gz'));

@@ -1,19 +1,24 @@
 /**
- * `npm run conformance -- spec-graphs [DIR] [--json]`: walks every state that our acceptors and
- * proposers can be in, and compares the steps with those of the specification of Paxos. Graphs of
- * protocols that are not here are named and left out.
+ * `npm run conformance -- spec-graphs [DIR] [--json]`: walks our Paxos and our atomic commit through
+ * the state graphs of their specifications. Other files are reported as not applicable.
  */
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import process from 'node:process';
 import { parseArgs } from 'node:util';
 import { gunzipSync } from 'node:zlib';
-import { compareWithSpec, isPaxos, type SpecGraph } from './spec-graphs/paxos.ts';
+import { compareCommit, isCommit } from './spec-graphs/commit.ts';
+import { isGraph, type Comparison } from './spec-graphs/graph.ts';
+import { compareWithSpec, isPaxos } from './spec-graphs/paxos.ts';
 import { errorMessage } from '../../src/base/errors.ts';
 
-function read(path: string): Partial<SpecGraph> {
+/** Undefined: the file is no graph of a protocol that is here. */
+function compareFile(path: string): Comparison | undefined {
   const bytes = readFileSync(path);
-  return JSON.parse((path.endsWith('.gz') ? gunzipSync(bytes) : bytes).toString()) as Partial<SpecGraph>;
+  const graph: unknown = JSON.parse((path.endsWith('.gz') ? gunzipSync(bytes) : bytes).toString());
+  if (!isGraph(graph)) return undefined;
+  if (isPaxos(graph)) return compareWithSpec(graph);
+  return isCommit(graph) ? compareCommit(graph) : undefined;
 }
 
 function main(): void {
@@ -28,16 +33,18 @@ function main(): void {
     if (values.json !== true) process.stdout.write(`${line}\n`);
   };
   const failed = [];
+  const notApplicable = [];
   let cases = 0;
   for (const file of readdirSync(folder).sort()) {
     if (!/\.json(\.gz)?$/.test(file)) continue;
-    const graph = read(join(folder, file));
-    if (!isPaxos(graph)) {
-      say(`-     ${file} is of another protocol`);
+    const comparison = compareFile(join(folder, file));
+    if (comparison === undefined) {
+      notApplicable.push(file);
+      say(`-     ${file}: not applicable`);
       continue;
     }
     cases++;
-    const { differences, states, steps } = compareWithSpec(graph);
+    const { differences, states, steps } = comparison;
     const [first] = differences;
     if (first !== undefined)
       failed.push({ file, line: 1, expected: first.expected, actual: first.actual, all: differences.length });
@@ -47,10 +54,10 @@ function main(): void {
         : `WRONG ${file}: ${first.actual}, but expected ${first.expected} (${differences.length} such)`,
     );
   }
-  if (cases === 0) throw new Error(`There is no graph of Paxos in ${folder}.`);
+  if (cases === 0) throw new Error(`There is no graph of Paxos or atomic commit in ${folder}.`);
   if (values.json === true)
     process.stdout.write(
-      `${JSON.stringify({ suite: 'spec-graphs', cases, passed: cases - failed.length, failed })}\n`,
+      `${JSON.stringify({ suite: 'spec-graphs', cases, passed: cases - failed.length, failed, notApplicable })}\n`,
     );
   process.exitCode = failed.length === 0 ? 0 : 1;
 }

@@ -1,4 +1,5 @@
 /** The bugs that a scenario must find. */
+import { commitPlants } from './commit.mjs';
 import { multiPaxosPlants } from './multi-paxos.mjs';
 import { operationPlants } from './raft-operation.mjs';
 import { plants as raftPlants } from './raft.mjs';
@@ -21,6 +22,7 @@ const ofOwnWorlds = {
   zab: zabPlants,
   tendermint: tendermintPlants,
   caspaxos: registerPlants,
+  ...commitPlants,
   locks: lockPlants,
 };
 /** @param {string} [scenario] */

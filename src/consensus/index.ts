@@ -30,6 +30,15 @@ export type { Claim, SignedVote } from './tendermint/messages.ts';
 export { believe } from './tendermint/late-joiner.ts';
 export type { Belief, Certificate, Trusted } from './tendermint/late-joiner.ts';
 
+export { AtomicCommit } from './commit/atomic-commit.ts';
+export type { CommitStatus } from './commit/atomic-commit.ts';
+export type { CommitConfig } from './commit/config.ts';
+export { changeCommits } from './commit/journal.ts';
+export type { CommitChange, CommitEffect, CommitRecord } from './commit/journal.ts';
+export type { CommitOutcome, TransactionId } from './commit/messages.ts';
+export { IntervalClock } from '../clocks/interval-clock.ts';
+export type { IntervalClockConfig, TimeInterval } from '../clocks/interval-clock.ts';
+
 export { Machine } from './machine/machine.ts';
 export type { Applied } from './machine/machine.ts';
 export { Watch } from './machine/watch.ts';

@@ -1,4 +1,5 @@
 /** Every scenario of `npm run sim`. main.ts, scripts/sim.mjs and the swarm test read this table. */
+import { commitScenarios } from './commit/scenarios.ts';
 import { days, playDay } from './consensus/day.ts';
 import { playedEngines } from './consensus/engines.ts';
 import { habits } from './consensus/habits.ts';
@@ -68,6 +69,7 @@ export const scenarios: readonly Scenario[] = [
   ...sync,
   ...groups,
   caspaxosScenario,
+  ...commitScenarios,
   locks,
   ...days.map((day): Scenario => ({
     name: day.name,

@@ -12,6 +12,7 @@ import {
 } from '../../../src/consensus/caspaxos/acceptor.ts';
 import { classicQuorum, type Ballot } from '../../../src/consensus/caspaxos/ballot.ts';
 import { valueToGoOnFrom, type Promised } from '../../../src/consensus/caspaxos/choice.ts';
+import type { Comparison, Difference, SpecGraph } from './graph.ts';
 
 interface SpecState {
   readonly promised: readonly number[];
@@ -19,20 +20,11 @@ interface SpecState {
   readonly accepted: readonly (string | null)[];
   readonly messages: readonly string[];
 }
-export interface SpecGraph {
-  readonly about: string;
-  readonly states: readonly SpecState[];
-  readonly edges: readonly (readonly [from: number, label: string, to: number])[];
-}
-interface Difference {
-  readonly expected: string;
-  readonly actual: string;
-}
 
-export const isPaxos = (graph: Partial<SpecGraph>): graph is SpecGraph => {
-  const first = graph.states?.[0];
-  return graph.edges !== undefined && first !== undefined && 'promised' in first && 'acceptedIn' in first;
-};
+export function isPaxos(graph: SpecGraph<unknown>): graph is SpecGraph<SpecState> {
+  const fields = Object.keys(graph.states[0] ?? {});
+  return fields.includes('promised') && fields.includes('acceptedIn');
+}
 
 interface Promise {
   readonly by: number;
@@ -58,7 +50,7 @@ const decoder = new TextDecoder();
 const told = (value: Uint8Array | undefined): string | null =>
   value === undefined ? null : decoder.decode(value);
 
-export function compareWithSpec(graph: SpecGraph) {
+export function compareWithSpec(graph: SpecGraph<SpecState>): Comparison {
   const { ballots, values } = usedIn(graph);
   const differences: Difference[] = [];
   const wanted = new Map<string, Set<string>>();
@@ -100,7 +92,7 @@ export function compareWithSpec(graph: SpecGraph) {
   return { differences, states: seen.size, steps };
 }
 
-function usedIn({ edges }: SpecGraph) {
+function usedIn({ edges }: SpecGraph<SpecState>) {
   const ballots = new Set<number>();
   const values = new Set<string>();
   for (const [, label] of edges) {

@@ -24,8 +24,8 @@ const logs: readonly Contest[] = [
   { measure: 'batched', voters: 3, batch: 64, engines, share },
   { measure: 'pipelined', voters: 5, batch: 1, engines, share },
   // One of four may lie. Each vote is signed, and looked at by all.
-  { measure: 'pipelined', voters: 4, batch: 1, pace: 0.05, engines: ['Raft', 'Tendermint'] },
-  { measure: 'batched', voters: 4, batch: 64, pace: 0.25, engines: ['Raft', 'Tendermint'] },
+  { measure: 'pipelined', voters: 4, batch: 1, pace: 0.05, engines: ['Raft', 'Tendermint', 'PBFT'] },
+  { measure: 'batched', voters: 4, batch: 64, pace: 0.25, engines: ['Raft', 'Tendermint', 'PBFT'] },
 ];
 const registers: readonly Contest[] = [3, 5].map(voters => ({
   measure: 'writes to one register',

@@ -7,17 +7,23 @@
 import { createHash, generateKeyPairSync, sign, verify } from 'node:crypto';
 import process from 'node:process';
 import { SeededRandom } from '../../src/base/random.ts';
+import type { BftConfig, BftEngine } from '../../src/consensus/bft/engine.ts';
 import type { Engine, EngineHost, Write } from '../../src/consensus/engine.ts';
 import { foundingSlots } from '../../src/consensus/multi-paxos/driver.ts';
 import { MultiPaxosEngine } from '../../src/consensus/multi-paxos/engine.ts';
 import type { SlotChange } from '../../src/consensus/multi-paxos/slots.ts';
+import { foundingPbftLog } from '../../src/consensus/pbft/driver.ts';
+import { PbftEngine } from '../../src/consensus/pbft/engine.ts';
+import type { PbftChange } from '../../src/consensus/pbft/log.ts';
+import type { PbftVote } from '../../src/consensus/pbft/messages.ts';
 import { foundingLog } from '../../src/consensus/raft/driver.ts';
 import { RaftEngine } from '../../src/consensus/raft/engine.ts';
 import type { LogChange } from '../../src/consensus/raft/log-change.ts';
 import type { ChainChange } from '../../src/consensus/tendermint/chain.ts';
 import { foundingChain } from '../../src/consensus/tendermint/driver.ts';
 import { TendermintEngine } from '../../src/consensus/tendermint/engine.ts';
-import type { Signing } from '../../src/consensus/tendermint/outside.ts';
+import type { Signing } from '../../src/consensus/bft/outside.ts';
+import type { SignedVote } from '../../src/consensus/tendermint/messages.ts';
 import { foundingHistory } from '../../src/consensus/zab/driver.ts';
 import { ZabEngine } from '../../src/consensus/zab/engine.ts';
 import type { HistoryChange } from '../../src/consensus/zab/history.ts';
@@ -76,6 +82,8 @@ class Group<Change, Own = never, Kind extends Engine<Change> = Engine<Change>> {
         engine.work();
         for (const write of this.#writes[at]?.splice(0) ?? []) engine.written(write);
         for (const { by, what } of this.#asked.splice(0)) this.#answer(by, what);
+        // PBFT asks for its checkpoints; Tendermint, as set up here, never does.
+        if (engine.isLeader && engine.wantsSnapshot) engine.keep(this.decidedTo[at] ?? 0, nothing, 0);
       }
     }
     const arriving = this.#sent;
@@ -132,15 +140,16 @@ function measure<Change, Own, Kind extends Engine<Change>>(group: Group<Change, 
 
 const config = (id: number) => ({ id, random: new SeededRandom(id), electionTicks: 10 });
 
-/** Tendermint's group, each with a key of its own. */
-function signingGroup(): Group<ChainChange, Signing, TendermintEngine> {
+/** A group of a Byzantine engine, each member with a key of its own. */
+function signingGroup<Change, Vote, Kind extends Engine<Change> & Pick<BftEngine, 'signed' | 'verified'>>(
+  begin: (config: BftConfig, host: EngineHost<Change, Signing<Vote>>) => Kind,
+): Group<Change, Signing<Vote>, Kind> {
   const keys = ids.map(() => generateKeyPairSync('ed25519'));
   const hash = (bytes: Uint8Array): Uint8Array => createHash('sha256').update(bytes).digest();
   const own = { tickMs: 100, snapshotEveryEntries: Infinity, hash };
   const keyOf = (id: number): (typeof keys)[number] => keys[id - 1] ?? generateKeyPairSync('ed25519');
   return new Group(
-    (id, host) =>
-      new TendermintEngine({ ...config(id), ...own }, foundingChain(ids), host, nothing, () => false),
+    (id, host) => begin({ ...config(id), ...own }, host),
     (by, asked) => {
       if (asked.type === 'sign')
         by.signed(asked.token, sign(null, asked.bytes, keyOf(by.leaderId).privateKey));
@@ -167,7 +176,18 @@ const engines: Readonly<Record<string, () => number>> = {
     measure(
       new Group<HistoryChange>((id, host) => new ZabEngine(config(id), foundingHistory(ids), host, nothing)),
     ),
-  Tendermint: () => measure(signingGroup()),
+  Tendermint: () =>
+    measure(
+      signingGroup<ChainChange, SignedVote, TendermintEngine>(
+        (own, host) => new TendermintEngine(own, foundingChain(ids), host, nothing, () => false),
+      ),
+    ),
+  PBFT: () =>
+    measure(
+      signingGroup<PbftChange, PbftVote, PbftEngine>(
+        (own, host) => new PbftEngine(own, foundingPbftLog(ids), host, nothing, () => false),
+      ),
+    ),
 };
 
 try {

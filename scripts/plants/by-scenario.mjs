@@ -1,6 +1,7 @@
 /** The bugs that a scenario must find. */
 import { commitPlants } from './commit.mjs';
 import { multiPaxosPlants } from './multi-paxos.mjs';
+import { pbftPlants } from './pbft.mjs';
 import { operationPlants } from './raft-operation.mjs';
 import { plants as raftPlants } from './raft.mjs';
 import { tendermintPlants } from './tendermint.mjs';
@@ -21,6 +22,7 @@ const ofOwnWorlds = {
   'multi-paxos': multiPaxosPlants,
   zab: zabPlants,
   tendermint: tendermintPlants,
+  pbft: pbftPlants,
   caspaxos: registerPlants,
   ...commitPlants,
   locks: lockPlants,

@@ -13,12 +13,12 @@ export const tendermintPlants = [
     'this.#rounds.resume(round, stage, locked, valid);',
     'this.#rounds.resume(round, stage, undefined, valid);',
   ]),
-  plant('two-thirds-at-least', 'two thirds are enough, and need not be exceeded', 'tendermint/votes.ts', [
+  plant('two-thirds-at-least', 'two thirds are enough, and need not be exceeded', 'bft/quorum.ts', [
     '3 * part > 2 * all',
     '3 * part >= 2 * all',
   ]),
   // Istanbul BFT, as Celo had it (celo-org/celo-blockchain, issue 253): safe with 4 and 7 members.
-  plant('quorum-by-faults', 'a quorum is twice the liars and one, of however many', 'tendermint/votes.ts', [
+  plant('quorum-by-faults', 'a quorum is twice the liars and one, of however many', 'bft/quorum.ts', [
     '3 * part > 2 * all',
     'part >= 2 * Math.floor((all - 1) / 3) + 1',
   ]),
@@ -59,11 +59,11 @@ export const tendermintPlants = [
     'if (isProposer && this.#valid !== undefined) {',
     'if (isProposer && this.#valid?.round === round) {',
   ]),
-  plant('votes-before-disk', 'a vote leaves before the disk has it', 'tendermint/deciding.ts', [
+  plant('votes-before-disk', 'a vote leaves before the disk has it', 'bft/outside.ts', [
     'if (isStored && signature !== undefined)',
     'if (signature !== undefined)',
   ]),
-  plant('believes-any-time', 'what a proposer says of time is believed', 'tendermint/time.ts', [
+  plant('believes-any-time', 'what a proposer says of time is believed', 'bft/time.ts', [
     'return toldMs <= this.#passedMs;',
     'return toldMs >= 0;',
   ]),

@@ -25,10 +25,19 @@ export type { RegisterChange, StoredRegisters } from './caspaxos/storage.ts';
 export { foundingChain, joiningChain, TendermintDriver } from './tendermint/driver.ts';
 export type { TendermintDriverConfig, TendermintDriverEffect } from './tendermint/driver.ts';
 export { changeChain, MemoryChain } from './tendermint/chain.ts';
-export type { ChainChange, Decision, StoredChain } from './tendermint/chain.ts';
-export type { Claim, SignedVote } from './tendermint/messages.ts';
+export type { Decision } from './bft/decisions.ts';
+export type { ChainChange, StoredChain } from './tendermint/chain.ts';
+export type { Claim } from './bft/outside.ts';
+export type { SignedVote } from './tendermint/messages.ts';
 export { believe } from './tendermint/late-joiner.ts';
 export type { Belief, Certificate, Trusted } from './tendermint/late-joiner.ts';
+
+export { foundingPbftLog, pbft, PbftDriver } from './pbft/driver.ts';
+export type { PbftDriverEffect } from './pbft/driver.ts';
+export { changePbftLog, PbftLog } from './pbft/log.ts';
+export type { PbftChange, StoredPbftLog } from './pbft/log.ts';
+export type { PbftVote } from './pbft/messages.ts';
+export type { BftDriverConfig } from './bft/driver.ts';
 
 export { AtomicCommit } from './commit/atomic-commit.ts';
 export type { CommitStatus } from './commit/atomic-commit.ts';

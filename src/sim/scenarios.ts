@@ -45,9 +45,14 @@ const groups = playedEngines.map((engine): Scenario => ({
   needs: {
     ...logCounts,
     ...fromSeeds(0, 'wishes', 'snapshots'),
-    ...fromSeeds(20, 'faults', 'crashes', 'changes', 'staleWritesRefused'),
+    ...fromSeeds(20, 'faults', 'crashes', 'staleWritesRefused'),
+    // PBFT's voters never change.
+    ...(engine.name === 'pbft' ? {} : fromSeeds(20, 'changes')),
   },
-  swarm: engine.name === 'raft' ? { seeds: 30, minutes: 10 } : { seeds: 16, minutes: 5 },
+  swarm:
+    engine.name === 'raft'
+      ? { seeds: 30, minutes: 10 }
+      : { seeds: 16, minutes: engine.name === 'pbft' ? 2 : 5 },
   ...planned(drawGroup, (plan, trace) => playGroup(plan, trace, engine)),
 }));
 

@@ -1,6 +1,7 @@
 /** A story of one member of Tendermint, or of how votes are counted, told to ours. */
 import { Height, type Act, type Proposal } from '../../../src/consensus/tendermint/height.ts';
-import { Votes, type ValueId, type Vote, type VoteType } from '../../../src/consensus/tendermint/votes.ts';
+import type { ValueId } from '../../../src/consensus/bft/value.ts';
+import { Votes, type Vote, type VoteType } from '../../../src/consensus/tendermint/votes.ts';
 import { compare, type Difference } from '../stories.ts';
 
 type Told = Readonly<Record<string, unknown>>;

@@ -5,7 +5,7 @@ import { MemoryLogStorage, type StoredLog } from '../raft/log-storage.ts';
 import { raft, type Driver } from '../raft/driver.ts';
 import type { LogChange } from '../raft/log-change.ts';
 import type { Engine } from '../engine.ts';
-import type { Signing } from '../tendermint/outside.ts';
+import type { Signing } from '../bft/outside.ts';
 import type { EngineDriver, EngineKind } from './driver.ts';
 import type { EngineDriverEffect } from './effects.ts';
 

@@ -3,28 +3,16 @@
  * place of the older ones; and all that it has said at the height that is not decided yet, by which
  * it stands after a restart.
  */
-import { assert } from '../../base/assert.ts';
-import type { MemberId } from '../member.ts';
+import {
+  changeDecisions,
+  DecisionLog,
+  type DecisionChange,
+  type Signatures,
+  type StoredDecisions,
+} from '../bft/decisions.ts';
 import type { InRound, Proposal } from './height.ts';
-import type { ValueId, Vote } from './votes.ts';
-
-export type Signatures = readonly { readonly by: MemberId; readonly signature: Uint8Array }[];
-
-/** `signatures`: precommits of two thirds, in this round. */
-export interface Decision {
-  readonly height: number;
-  readonly round: number;
-  readonly value: Uint8Array;
-  readonly signatures: Signatures;
-}
-/** The state after a height, as the state machine wrote it. */
-export interface Snapshot {
-  readonly height: number;
-  readonly index: number;
-  /** Of the next height. */
-  readonly voters: readonly MemberId[];
-  readonly data: Uint8Array;
-}
+import type { ValueId } from '../bft/value.ts';
+import type { Vote } from './votes.ts';
 
 export type OwnVote = Omit<Vote, 'by'>;
 /** What would be proposed again, with the prevotes that show why. */
@@ -52,21 +40,12 @@ export interface Saying {
   readonly value?: readonly [ValueId, Uint8Array];
 }
 /** One step for the disk. */
-export interface ChainChange {
+export interface ChainChange extends DecisionChange {
   readonly said?: Saying;
-  readonly decided?: Decision;
-  /** Decisions up to `compactTo`, at most its height, are not needed any more. */
-  readonly kept?: { readonly snapshot: Snapshot; readonly compactTo: number };
 }
 
 /** What is on disk, as a member starts with it. */
-export interface StoredChain {
-  /** Whom it believes as long as it has no snapshot. */
-  readonly trusted: readonly MemberId[];
-  readonly snapshot: Snapshot | undefined;
-  /** After `compactedTo`, ascending. */
-  readonly decisions: readonly Decision[];
-  readonly compactedTo: number;
+export interface StoredChain extends StoredDecisions {
   readonly said: Said | undefined;
 }
 
@@ -85,35 +64,17 @@ export function sayAlso(said: Said, { vote, proposal, locked, valid, value }: Sa
   };
 }
 
-export class MemoryChain {
-  readonly trusted: readonly MemberId[];
-  snapshot: Snapshot | undefined = undefined;
-  compactedTo = -1;
+export class MemoryChain extends DecisionLog {
   said: Said | undefined = undefined;
-  readonly #decisions = new Map<number, Decision>();
 
-  constructor(trusted: readonly MemberId[]) {
-    this.trusted = trusted;
-  }
-  static restored({ trusted, snapshot, decisions, compactedTo, said }: StoredChain): MemoryChain {
-    const chain = new MemoryChain(trusted);
-    [chain.snapshot, chain.compactedTo, chain.said] = [snapshot, compactedTo, said];
-    for (const decision of decisions) chain.#decisions.set(decision.height, decision);
+  static restored(stored: StoredChain): MemoryChain {
+    const chain = new MemoryChain(stored.trusted);
+    chain.restore(stored);
+    chain.said = stored.said;
     return chain;
   }
-  stored(): StoredChain {
-    const { trusted, snapshot, compactedTo, said } = this;
-    return { trusted, snapshot, compactedTo, said, decisions: [...this.#decisions.values()] };
-  }
-
-  /** The height to be decided next. 0: not even the group's first state is here. */
-  get next(): number {
-    let next = (this.snapshot?.height ?? -1) + 1;
-    while (this.#decisions.has(next)) next++;
-    return next;
-  }
-  at(height: number): Decision | undefined {
-    return this.#decisions.get(height);
+  override stored(): StoredChain {
+    return { ...super.stored(), said: this.said };
   }
 
   say(saying: Saying): void {
@@ -121,21 +82,9 @@ export class MemoryChain {
     if ((this.said?.height ?? 0) > height) return;
     this.said = sayAlso(this.said?.height === height ? this.said : silent(height), saying);
   }
-  decide(decision: Decision): void {
-    if (decision.height > this.compactedTo) this.#decisions.set(decision.height, decision);
-  }
-  /** One that is no newer than what is here is passed over. */
-  keep(snapshot: Snapshot, compactTo: number): void {
-    assert(compactTo <= snapshot.height, 'decisions are forgotten only below a snapshot');
-    if (snapshot.height <= (this.snapshot?.height ?? -1)) return;
-    this.snapshot = snapshot;
-    for (const height of this.#decisions.keys()) if (height <= compactTo) this.#decisions.delete(height);
-    this.compactedTo = Math.max(this.compactedTo, compactTo);
-  }
 }
 
-export function changeChain(chain: MemoryChain, { said, decided, kept }: ChainChange): void {
-  if (said !== undefined) chain.say(said);
-  if (decided !== undefined) chain.decide(decided);
-  if (kept !== undefined) chain.keep(kept.snapshot, kept.compactTo);
+export function changeChain(chain: MemoryChain, change: ChainChange): void {
+  if (change.said !== undefined) chain.say(change.said);
+  changeDecisions(chain, change);
 }

@@ -10,12 +10,15 @@
  */
 import { assert, assertNever } from '../../base/assert.ts';
 import type { MemberId } from '../member.ts';
-import { sayAlso, type Decision, type OwnVote, type Said, type Saying, type Signatures } from './chain.ts';
+import type { Decision, Signatures } from '../bft/decisions.ts';
+import { sayAlso, type ChainChange, type OwnVote, type Said, type Saying } from './chain.ts';
 import { Height, type Act, type Proposal, type Stage, type TimedStage } from './height.ts';
 import { claimsOf, votedBytes, type Message, type SignedVote } from './messages.ts';
-import type { Outside } from './outside.ts';
-import { decodeValue, type Decided } from './value.ts';
-import type { ValueId, Vote, VoteType } from './votes.ts';
+import type { Outside } from '../bft/outside.ts';
+import { decodeValue, type Decided, type ValueId } from '../bft/value.ts';
+import type { Vote, VoteType } from './votes.ts';
+
+type TendermintOutside = Outside<ChainChange, Message, SignedVote>;
 
 /** What is to be decided, and what this member thinks of what others propose. */
 export interface Agenda {
@@ -44,7 +47,7 @@ export class Deciding {
   /** With what shows it. */
   decided: Decision | undefined = undefined;
   readonly #others: readonly MemberId[];
-  readonly #outside: Outside;
+  readonly #outside: TendermintOutside;
   readonly #agenda: Agenda;
   readonly #waitTicks: number;
   readonly #patience: number;
@@ -72,7 +75,7 @@ export class Deciding {
     { height, ...said }: Said,
     voters: readonly MemberId[],
     { waitTicks, patience }: { readonly waitTicks: number; readonly patience: number },
-    outside: Outside,
+    outside: TendermintOutside,
     agenda: Agenda,
   ) {
     this.height = height;
@@ -234,7 +237,7 @@ export class Deciding {
     const { counted, acts } = this.#rounds.voted(vote);
     if (counted === 'twice' && known !== undefined) {
       this.#caught.add(name);
-      this.#outside.caught([known, vote]);
+      this.#outside.caught(vote.by, [known, vote]);
     }
     this.#do(acts);
   }
@@ -244,7 +247,7 @@ export class Deciding {
   #do(acts: readonly Act[]): void {
     for (const act of acts) this.#act(act);
     // What it would propose again may change without a word.
-    if (this.#rounds.valid?.round !== this.#said.valid?.round) this.#say({});
+    if (this.#rounds.valid?.round !== this.#said.valid?.round) this.#outside.write(this.#say({}));
   }
   #act(act: Act): void {
     switch (act.type) {
@@ -300,7 +303,7 @@ export class Deciding {
     const send = (): void => {
       this.#sendProposal(this.#others, proposal);
     };
-    if (said === undefined) this.#say({ proposal }, send);
+    if (said === undefined) this.#outside.write(this.#say({ proposal }), send);
     else send();
     this.#take(proposal, value);
   }
@@ -314,18 +317,8 @@ export class Deciding {
   #vote(vote: OwnVote): void {
     const isSaid = this.#said.votes.some(({ type, round }) => type === vote.type && round === vote.round);
     assert(!isSaid, 'nobody votes twice for the same thing');
-    let signature: Uint8Array | undefined;
-    let isStored = false;
-    const cast = (): void => {
-      if (isStored && signature !== undefined) this.#cast(vote, signature);
-    };
-    this.#say({ vote }, () => {
-      isStored = true;
-      cast();
-    });
-    this.#sign(vote, signed => {
-      signature = signed;
-      cast();
+    this.#outside.writeAndSign(this.#say({ vote }), votedBytes(this.height, vote), signature => {
+      this.#cast(vote, signature);
     });
   }
   #sign(vote: OwnVote, then: (signature: Uint8Array) => void): void {
@@ -337,8 +330,8 @@ export class Deciding {
     this.#count(vote);
   }
 
-  /** To the disk, with what it is locked on by now. */
-  #say(news: Pick<Saying, 'vote' | 'proposal'>, then?: () => void): void {
+  /** For the disk, with what it is locked on by now. */
+  #say(news: Pick<Saying, 'vote' | 'proposal'>): ChainChange {
     const { height } = this;
     const { locked, valid } = this.#rounds;
     const isLocked = locked !== undefined && locked.round !== this.#said.locked?.round;
@@ -357,7 +350,7 @@ export class Deciding {
       ...(id === undefined || value === undefined ? {} : { value: [id, value] }),
     };
     this.#said = sayAlso(this.#said, said);
-    this.#outside.write({ said }, then);
+    return { said };
   }
 
   #decide({ round, value: id }: Proposal): void {

@@ -7,7 +7,7 @@ import { put } from '../machine/commands.ts';
 import { MemoryChain } from './chain.ts';
 import { decodeMessage, encodeMessage } from './codec.ts';
 import { hash, Members, signedVote } from './members.testing.ts';
-import { encodeItem, encodeValue } from './value.ts';
+import { encodeItem, encodeValue } from '../bft/value.ts';
 
 const four = [1, 2, 3, 4];
 /** All have a session, and nothing is on its way. */

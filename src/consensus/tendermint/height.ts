@@ -7,16 +7,9 @@
  *        ▲                                                                   │ timeout
  *        └───────────────────────── next round ◀─────────────────────────────┘
  */
-import {
-  isTwoThirds,
-  Votes,
-  weightOf,
-  type Counted,
-  type ValueId,
-  type Vote,
-  type VoteType,
-  type Weights,
-} from './votes.ts';
+import type { ValueId } from '../bft/value.ts';
+import { isTwoThirds } from '../bft/quorum.ts';
+import { Votes, weightOf, type Counted, type Vote, type VoteType, type Weights } from './votes.ts';
 import type { MemberId } from '../member.ts';
 
 export interface Proposal {

@@ -3,7 +3,8 @@
  * by certificates alone, and not by every one in between.
  */
 import type { MemberId } from '../member.ts';
-import { isThird, isTwoThirds, weightOf, type Weights } from './votes.ts';
+import { isThird, isTwoThirds } from '../bft/quorum.ts';
+import { weightOf, type Weights } from './votes.ts';
 
 /** A decision, with what shows it to those who were not there. */
 export interface Certificate {

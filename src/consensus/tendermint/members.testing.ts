@@ -10,7 +10,7 @@ import type { ChainChange, MemoryChain, OwnVote } from './chain.ts';
 import { decodeMessage, encodeMessage } from './codec.ts';
 import { tendermint, type TendermintDriver } from './driver.ts';
 import { votedBytes, type Message, type SignedVote } from './messages.ts';
-import type { Signing } from './outside.ts';
+import type { Signing } from '../bft/outside.ts';
 
 const noKey = new Uint8Array(0);
 export const hash = (bytes: Uint8Array): Uint8Array => signatureOf(noKey, bytes).subarray(0, 32);

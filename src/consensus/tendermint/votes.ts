@@ -2,25 +2,22 @@
  * Votes of one height, by weight. Of two different votes of one member for the same thing the first
  * counts, and both are evidence.
  */
+import { isThird, isTwoThirds } from '../bft/quorum.ts';
+import type { ValueId } from '../bft/value.ts';
 import type { MemberId } from '../member.ts';
 
-/** Stands for a proposal: its hash. Undefined is a vote for nothing. */
-export type ValueId = string;
 export type Weights = ReadonlyMap<MemberId, number>;
 export const weightOf = (weights: Weights): number => {
   let sum = 0;
   for (const weight of weights.values()) sum += weight;
   return sum;
 };
-/** As many as lie are fewer than a third: two such sets have an honest member in common. */
-export const isTwoThirds = (part: number, all: number): boolean => 3 * part > 2 * all;
-/** One of them at least is honest. */
-export const isThird = (part: number, all: number): boolean => 3 * part > all;
 
 export type VoteType = 'prevote' | 'precommit';
 export interface Vote {
   readonly type: VoteType;
   readonly round: number;
+  /** Undefined is a vote for nothing. */
   readonly value: ValueId | undefined;
   readonly by: MemberId;
 }

@@ -3,7 +3,7 @@ import type { SeededRandom } from '../../base/random.ts';
 import type { EngineDriver, EngineDriverConfig } from '../../consensus/driver/driver.ts';
 import type { Engine } from '../../consensus/engine.ts';
 import type { MemberId } from '../../consensus/member.ts';
-import type { Signing } from '../../consensus/tendermint/outside.ts';
+import type { Signing } from '../../consensus/bft/outside.ts';
 import type { GroupClock } from './clock.ts';
 import type { GroupPlan } from './plan.ts';
 

@@ -1,5 +1,6 @@
 /** The engines whose groups are played, each by a scenario of its name. */
 import { MultiPaxosWorld } from './multi-paxos-world.ts';
+import { PbftWorld } from './pbft-world.ts';
 import type { GroupPlan } from './plan.ts';
 import { RaftWorld } from './raft-world.ts';
 import { TendermintWorld } from './tendermint-world.ts';
@@ -34,5 +35,10 @@ export const playedEngines: readonly PlayedEngine[] = [
     name: 'tendermint',
     plays: 'the same with Tendermint, and a member that lies',
     begin: (plan, trace) => new TendermintWorld(plan, trace),
+  },
+  {
+    name: 'pbft',
+    plays: 'the same with PBFT, and a member that lies, also as primary',
+    begin: (plan, trace) => new PbftWorld(plan, trace),
   },
 ];

@@ -5,11 +5,11 @@
  */
 import { equalBytes } from '../../base/bytes.ts';
 import type { MemberId } from '../../consensus/member.ts';
-import type { ChainChange, Decision } from '../../consensus/tendermint/chain.ts';
+import type { Decision } from '../../consensus/bft/decisions.ts';
+import type { ChainChange } from '../../consensus/tendermint/chain.ts';
 import { decodeMessage } from '../../consensus/tendermint/codec.ts';
 import type { SignedVote } from '../../consensus/tendermint/messages.ts';
-import { decodeValue, type Item } from '../../consensus/tendermint/value.ts';
-import type { ValueId } from '../../consensus/tendermint/votes.ts';
+import { decodeValue, type Item, type ValueId } from '../../consensus/bft/value.ts';
 import { must } from '../checker.ts';
 import type { TendermintDevice } from './tendermint-world.ts';
 import type { EngineChecker } from './world.ts';

@@ -2,19 +2,25 @@
  * A member that lies, by twins (Bano and others, *Twins: BFT Systems Made Robust*, 2020): it runs
  * twice, with one key, and who hears which of the two changes all the time. Each is honest for
  * itself, so together they say whatever a liar might say, at the worst moments. Besides, it is
- * silent for a while, at times for good when all else is well; it says things late, tells the group
- * of more time than has passed, and proposes when it is not its turn.
+ * silent for a while, at times for good when all else is well; it says things late, and tampers
+ * with its messages in the ways that the engine's world knows.
  */
 import { utf8 } from '../../base/bytes.ts';
 import { SeededRandom } from '../../base/random.ts';
 import { encodeEntry } from '../../consensus/machine/entries-codec.ts';
-import { decodeMessage, encodeMessage } from '../../consensus/tendermint/codec.ts';
-import { decodeValue, encodeItem, encodeValue } from '../../consensus/tendermint/value.ts';
+import { decodeValue, encodeItem, encodeValue } from '../../consensus/bft/value.ts';
 
 /** So long everybody hears the same of the two. */
 const periodMs = 1500;
 const lateMs = 4000;
 const untrue = encodeItem({ type: 'command', data: encodeEntry({ type: 'advance', byMs: 10_000 }) });
+
+/** An engine's own lies: the frames to send in place of a message, or undefined to leave it alone. */
+export type Tamper = (
+  message: Uint8Array,
+  before: Uint8Array,
+  random: SeededRandom,
+) => readonly Uint8Array[] | undefined;
 
 export interface Said {
   readonly afterMs: number;
@@ -24,12 +30,14 @@ export interface Said {
 export class Liar {
   readonly #random: SeededRandom;
   readonly #seed: string;
+  readonly #tamper: Tamper;
   readonly #drawn = new Map<string, number>();
   readonly #goes: boolean;
   /** One message goes to all, and is changed for all alike. */
   #last: { readonly frame: Uint8Array; readonly said: readonly Uint8Array[] } | undefined = undefined;
 
-  constructor(seed: string) {
+  constructor(seed: string, tamper: Tamper) {
+    this.#tamper = tamper;
     this.#seed = seed;
     this.#random = new SeededRandom(`liar ${seed}`);
     this.#goes = this.#random.below(2) === 0;
@@ -55,24 +63,16 @@ export class Liar {
     });
   }
   #changed(frame: Uint8Array): readonly Uint8Array[] {
-    const random = this.#random;
-    const decoded = frame[1] === 0 ? decodeMessage(frame.subarray(2)) : undefined;
-    if (decoded?.ok !== true) return [frame];
-    const message = decoded.value;
-    const before = frame.subarray(0, 2);
-    if (message.type === 'proposal' && message.validRound < 0 && random.below(3) === 0) {
-      const items = decodeValue(message.value);
-      const value = encodeValue([untrue, ...(items.ok ? items.value.map(({ bytes }) => bytes) : [])]);
-      return [encodeMessage({ ...message, value }, before)];
-    }
-    if (message.type !== 'votes' || random.below(10) > 0) return [frame];
-    const { height, votes } = message;
-    const round = (votes[0]?.round ?? 0) + random.below(2);
-    const data = utf8(`not in turn ${random.below(1000)}`);
-    const value = encodeValue([encodeItem({ type: 'command', data })]);
-    return [
-      encodeMessage({ type: 'proposal', height, round, value, validRound: -1, proof: [] }, before),
-      frame,
-    ];
+    const changed =
+      frame[1] === 0 ? this.#tamper(frame.subarray(2), frame.subarray(0, 2), this.#random) : undefined;
+    return changed ?? [frame];
   }
 }
+
+export function withUntrueTime(value: Uint8Array): Uint8Array {
+  const items = decodeValue(value);
+  return encodeValue([untrue, ...(items.ok ? items.value.map(({ bytes }) => bytes) : [])]);
+}
+/** A value that nobody has asked for. */
+export const anotherValue = (random: SeededRandom): Uint8Array =>
+  encodeValue([encodeItem({ type: 'command', data: utf8(`not in turn ${random.below(1000)}`) })]);

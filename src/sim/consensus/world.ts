@@ -12,7 +12,7 @@ import type { EngineDriverConfig, EngineKind } from '../../consensus/driver/driv
 import type { EngineDriverEffect, Outcome } from '../../consensus/driver/effects.ts';
 import type { MemberId } from '../../consensus/member.ts';
 import type { Command } from '../../consensus/machine/commands.ts';
-import type { Signing } from '../../consensus/tendermint/outside.ts';
+import type { Signing } from '../../consensus/bft/outside.ts';
 import { must } from '../checker.ts';
 import { EventHeap } from '../event-heap.ts';
 import { TraceHash } from '../trace-hash.ts';

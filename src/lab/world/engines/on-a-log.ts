@@ -9,7 +9,7 @@ import type { EngineDriverEffect } from '../../../consensus/driver/effects.ts';
 import { transaction, type Command, type Result } from '../../../consensus/machine/commands.ts';
 import { decodeEntry } from '../../../consensus/machine/entries-codec.ts';
 import type { MemberId } from '../../../consensus/member.ts';
-import type { Signing } from '../../../consensus/tendermint/outside.ts';
+import type { Signing } from '../../../consensus/bft/outside.ts';
 import { groupTuningDefault } from '../../../replica/group/config.ts';
 import type { AnyDriver } from '../../../sim/consensus/device.ts';
 import type { MemberReply, Ask, Member, MemberHost, Said, MemberState, Store } from './member.ts';

@@ -8,11 +8,11 @@ test('[TEND17] a member’s next read takes the place of its last, and a decided
   pool.add(1, old, 1, true);
   pool.add(1, command, 1);
   pool.add(1, next, 1, true);
-  pool.add(2, old.slice(), 1);
-  expect(waiting()).toEqual(['2', '3', '1']);
+  pool.add(2, Uint8Array.of(4), 1);
+  expect(waiting()).toEqual(['2', '3', '4']);
   // The one that was replaced is decided after all: the next still waits.
   pool.decided(old, 1, 1);
-  expect(waiting()).toEqual(['2', '3', '1']);
+  expect(waiting()).toEqual(['2', '3', '4']);
   pool.decided(next, 2, 1);
-  expect(waiting()).toEqual(['3', '1']);
+  expect(waiting()).toEqual(['3', '4']);
 });

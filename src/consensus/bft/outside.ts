@@ -6,13 +6,19 @@ import { assert } from '../../base/assert.ts';
 import { toHex } from '../../base/bytes.ts';
 import type { EngineHost, Write } from '../engine.ts';
 import { nobody, type MemberId } from '../member.ts';
-import type { ChainChange } from './chain.ts';
-import { encodeMessage } from './codec.ts';
-import type { Claim, Message, SignedVote } from './messages.ts';
-import type { ValueId } from './votes.ts';
+import type { DecisionChange } from './decisions.ts';
+import type { LogMessage } from './messages.ts';
+import type { ValueId } from './value.ts';
 
-/** What Tendermint asks of the world besides. */
-export type Signing =
+/** Whose signature it is, and of what. */
+export interface Claim {
+  readonly by: MemberId;
+  readonly bytes: Uint8Array;
+  readonly signature: Uint8Array;
+}
+
+/** What a Byzantine engine asks of the world besides sending and writing. */
+export type Signing<Vote = unknown> =
   /** With this member's key; `signed(token, signature)` answers. */
   | { readonly type: 'sign'; readonly token: number; readonly bytes: Uint8Array }
   /** Whether all of these are genuine; `verified(token, areGenuine)` answers. */
@@ -21,58 +27,58 @@ export type Signing =
   | {
       readonly type: 'voted-twice';
       readonly by: MemberId;
-      readonly votes: readonly [SignedVote, SignedVote];
+      readonly votes: readonly [Vote, Vote];
     };
 
-interface ChainWrite extends Write<ChainChange> {
+interface PendingWrite<Change> extends Write<Change> {
   readonly then: (() => void) | undefined;
 }
 
-export class Outside {
+/** An engine's own `Change` and `Message` include the shared ones. */
+export class Outside<Change extends DecisionChange = DecisionChange, Message = LogMessage, Vote = never> {
   readonly id: MemberId;
   /** Who sent what is being looked at. */
   from: MemberId = nobody;
   readonly #hash: (bytes: Uint8Array) => Uint8Array;
-  readonly #host: EngineHost<ChainChange, Signing>;
-  /** Stands before each message. */
-  readonly #before: Uint8Array;
-  readonly #writes: ChainWrite[] = [];
+  readonly #host: EngineHost<Change, Signing<Vote>>;
+  readonly #encode: (message: Message | LogMessage) => Uint8Array;
+  readonly #writes: PendingWrite<Change>[] = [];
   readonly #signing = new Map<number, (signature: Uint8Array) => void>();
   readonly #verifying = new Map<number, { readonly from: MemberId; readonly then: () => void }>();
   #tokens = 0;
 
   constructor(
     { id, hash }: { readonly id: MemberId; readonly hash: (bytes: Uint8Array) => Uint8Array },
-    host: EngineHost<ChainChange, Signing>,
-    before: Uint8Array,
+    host: EngineHost<Change, Signing<Vote>>,
+    encode: (message: Message | LogMessage) => Uint8Array,
   ) {
     this.id = id;
     this.#hash = hash;
     this.#host = host;
-    this.#before = before;
+    this.#encode = encode;
   }
 
   hash(bytes: Uint8Array): ValueId {
     return toHex(this.#hash(bytes));
   }
   /** One message that goes to several is encoded once. */
-  send(to: readonly MemberId[], message: Message): void {
+  send(to: readonly MemberId[], message: Message | LogMessage): void {
     if (to.length === 0) return;
-    const bytes = encodeMessage(message, this.#before);
+    const bytes = this.#encode(message);
     for (const member of to) this.#host.send(member, bytes);
   }
   /** This member has signed two different votes for the same thing. */
-  caught(votes: readonly [SignedVote, SignedVote]): void {
-    this.#host.ask({ type: 'voted-twice', by: votes[0].by, votes });
+  caught(by: MemberId, votes: readonly [Vote, Vote]): void {
+    this.#host.ask({ type: 'voted-twice', by, votes });
   }
 
   /** `then`: it is on disk, and all that was written before. */
-  write(change: ChainChange, then?: () => void): void {
+  write(change: Change, then?: () => void): void {
     const write = { change, entries: change.decided === undefined ? 0 : 1, then };
     this.#writes.push(write);
     this.#host.write(write);
   }
-  written(write: Write<ChainChange>): void {
+  written(write: Write<Change>): void {
     const done = this.#writes.shift();
     assert(done === write, 'the disk writes in order');
     done.then?.();
@@ -86,6 +92,22 @@ export class Outside {
     const then = this.#signing.get(token);
     this.#signing.delete(token);
     then?.(signature);
+  }
+  /** Signs `bytes` while the disk writes `change`. `then`: both are done, so the vote may leave. */
+  writeAndSign(change: Change, bytes: Uint8Array, then: (signature: Uint8Array) => void): void {
+    let signature: Uint8Array | undefined;
+    let isStored = false;
+    const release = (): void => {
+      if (isStored && signature !== undefined) then(signature);
+    };
+    this.write(change, () => {
+      isStored = true;
+      release();
+    });
+    this.sign(bytes, signed => {
+      signature = signed;
+      release();
+    });
   }
   /** `then`: all are genuine. */
   verify(claims: readonly Claim[], then: () => void): void {

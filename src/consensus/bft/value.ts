@@ -9,6 +9,9 @@ import { commandBytesMax, messageBytesMax, raftContextBytesMax, raftEntriesMax }
 import type { MemberId } from '../member.ts';
 import { readMember, readMembers, writeMembers } from '../member-codec.ts';
 
+/** Stands for a value: its hash, in hex. */
+export type ValueId = string;
+
 export type Item =
   /** For the state machine. */
   | { readonly type: 'command'; readonly data: Uint8Array }

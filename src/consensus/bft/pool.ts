@@ -5,7 +5,7 @@
 import { equalBytes } from '../../base/bytes.ts';
 import { raftEntriesMax, raftUncommittedBytesMax } from '../../base/limits.ts';
 import type { MemberId } from '../member.ts';
-import type { ValueId } from './votes.ts';
+import type { ValueId } from './value.ts';
 
 /** Of keeping one, however short: a map's entry and two objects. */
 const overheadBytes = 128;
@@ -29,6 +29,8 @@ export function fitting(all: Iterable<Uint8Array>, bytesMax: number): readonly U
 interface Pending {
   readonly from: MemberId;
   readonly item: Uint8Array;
+  /** Order of arrival. A member's reads count as one, which arrives anew when any of them is decided. */
+  turn: number;
 }
 
 export class Pool {
@@ -38,12 +40,19 @@ export class Pool {
   readonly #bytes = new Map<MemberId, number>();
   /** What was decided, and at which height. */
   readonly #decided = new Map<ValueId, number>();
+  #turns = 0;
 
   constructor(hash: (bytes: Uint8Array) => ValueId) {
     this.#hash = hash;
   }
   get isEmpty(): boolean {
     return this.#pending.size === 0;
+  }
+  /** Changes when the item that has waited longest is decided. `Infinity` if none waits. */
+  get oldestTurn(): number {
+    let oldest = Infinity;
+    for (const { turn } of this.#pending.values()) oldest = Math.min(oldest, turn);
+    return oldest;
   }
   /**
    * `height`: the asker will yet see what was decided from there on. So what comes late is not
@@ -59,29 +68,32 @@ export class Pool {
       (this.#bytes.get(from) ?? 0) + sizeOf(item) - (before === undefined ? 0 : sizeOf(before.item));
     if (bytes > raftUncommittedBytesMax) return false;
     this.#bytes.set(from, bytes);
-    this.#pending.set(place, { from, item });
+    this.#pending.set(place, { from, item, turn: before?.turn ?? this.#turns++ });
     return true;
   }
   /** `reader`: whose read it was. */
   decided(item: Uint8Array, height: number, reader?: MemberId): void {
     const name = this.#hash(item);
     this.#decided.set(name, height);
-    const place = reader === undefined ? name : readOf(reader);
-    const pending = this.#pending.get(place);
-    if (pending === undefined || (reader !== undefined && !equalBytes(pending.item, item))) return;
-    this.#pending.delete(place);
-    const { from } = pending;
-    this.#bytes.set(from, (this.#bytes.get(from) ?? 0) - sizeOf(item));
+    // A read that another member has passed on waits under its name, like a command.
+    for (const place of reader === undefined ? [name] : [name, readOf(reader)]) {
+      const pending = this.#pending.get(place);
+      if (pending === undefined) continue;
+      pending.turn = this.#turns++;
+      if (!equalBytes(pending.item, item)) continue;
+      this.#pending.delete(place);
+      this.#bytes.set(pending.from, (this.#bytes.get(pending.from) ?? 0) - sizeOf(item));
+    }
   }
   /** Decisions up to there are not kept any more. */
   forget(height: number): void {
     for (const [name, at] of this.#decided) if (at <= height) this.#decided.delete(name);
   }
   /** The first that came, as many as fit. */
-  take(bytesMax: number): readonly Uint8Array[] {
-    return fitting(this.#items(), bytesMax);
+  take(bytesMax: number, except?: WeakSet<Uint8Array>): readonly Uint8Array[] {
+    return fitting(this.#items(except), bytesMax);
   }
-  *#items(): Iterable<Uint8Array> {
-    for (const { item } of this.#pending.values()) yield item;
+  *#items(except?: WeakSet<Uint8Array>): Iterable<Uint8Array> {
+    for (const { item } of this.#pending.values()) if (!except?.has(item)) yield item;
   }
 }

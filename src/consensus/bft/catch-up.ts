@@ -6,10 +6,11 @@
  */
 import { raftEntriesMax } from '../../base/limits.ts';
 import type { MemberId } from '../member.ts';
-import type { Decision, MemoryChain } from './chain.ts';
-import { claimsOf, type Message } from './messages.ts';
+import type { Decision, DecisionLog } from './decisions.ts';
+import type { LogMessage } from './messages.ts';
 import type { Outside } from './outside.ts';
-import { isThird, isTwoThirds, type ValueId } from './votes.ts';
+import { isThird, isTwoThirds } from './quorum.ts';
+import type { ValueId } from './value.ts';
 
 /** Where this member is. */
 export interface Progress {
@@ -19,12 +20,15 @@ export interface Progress {
   readonly voters: readonly MemberId[];
   /** Of the last snapshot. */
   readonly snapshotHash: ValueId | undefined;
+  /** What each signature of a decision signs. */
+  decidedBytes(height: number, round: number, value: ValueId): Uint8Array;
 }
-type CatchUpMessage = Extract<Message, { type: 'ask' | 'decisions' | 'vouch' }>;
+type CatchUpMessage = Extract<LogMessage, { type: 'ask' | 'decisions' | 'vouch' }>;
+type Port = Pick<Outside, 'id' | 'hash' | 'send' | 'verify'>;
 
 export class CatchUp {
-  readonly #chain: MemoryChain;
-  readonly #outside: Outside;
+  readonly #chain: DecisionLog;
+  readonly #outside: Port;
   readonly #progress: Progress;
   readonly #bytesMax: number;
   readonly #decide: (decision: Decision) => void;
@@ -40,10 +44,10 @@ export class CatchUp {
   readonly #vouched = new Map<MemberId, ValueId>();
 
   constructor(
-    chain: MemoryChain,
+    chain: DecisionLog,
     progress: Progress,
     bytesMax: number,
-    outside: Outside,
+    outside: Port,
     decide: (decision: Decision) => void,
   ) {
     this.#chain = chain;
@@ -127,14 +131,17 @@ export class CatchUp {
       return;
     }
     this.#verifying = next;
-    const vote = { type: 'precommit', round, value: this.#outside.hash(value) } as const;
-    this.#outside.verify(claimsOf(next, vote, signatures), () => {
-      this.#verifying = 0;
-      if (this.#progress.next === next) this.#decide(decision);
-    });
+    const bytes = this.#progress.decidedBytes(next, round, this.#outside.hash(value));
+    this.#outside.verify(
+      signatures.map(one => ({ ...one, bytes })),
+      () => {
+        this.#verifying = 0;
+        if (this.#progress.next === next) this.#decide(decision);
+      },
+    );
   }
 
-  #onVouch(from: MemberId, { height, hash }: Extract<Message, { type: 'vouch' }>): void {
+  #onVouch(from: MemberId, { height, hash }: Extract<LogMessage, { type: 'vouch' }>): void {
     const { next, voters } = this.#progress;
     if (height < next || !voters.includes(from)) return;
     this.#vouched.set(from, hash);

@@ -1,0 +1,315 @@
+/**
+ * What Tendermint and PBFT have in common below the port (`../engine.ts`): any member takes requests
+ * and tells all; a decision is a batch with the signatures of two thirds; a member that is behind
+ * catches up from anybody. A subclass adds how the batch for a height is agreed on.
+ */
+import { assert } from '../../base/assert.ts';
+import type { Decoded } from '../../base/codec.ts';
+import { messageBytesMax, snapshotBytesMax } from '../../base/limits.ts';
+import type { Engine, EngineHost, IsReadable, Write } from '../engine.ts';
+import { nobody, type MemberId } from '../member.ts';
+import type { ProposeResult } from '../results.ts';
+import { CatchUp, type Progress } from './catch-up.ts';
+import type { Decision, DecisionChange, DecisionLog, Snapshot } from './decisions.ts';
+import type { LogMessage } from './messages.ts';
+import { Outside, type Signing } from './outside.ts';
+import { fitting, Pool } from './pool.ts';
+import { toldBy, UntoldTime } from './time.ts';
+import { decodeItem, decodeValue, encodeItem, type ValueId } from './value.ts';
+
+export interface BftConfig {
+  readonly id: MemberId;
+  readonly tickMs: number;
+  readonly electionTicks: number;
+  /** The same for all: so their snapshots are of the same heights, and they vouch for each other's. */
+  readonly snapshotEveryEntries: number;
+  /** SHA-256, 32 bytes. */
+  readonly hash: (bytes: Uint8Array) => Uint8Array;
+  /** Of the commands in one value. */
+  readonly messageBytesMax?: number;
+}
+
+interface Codec<Message> {
+  encode(message: Message | LogMessage, before?: Uint8Array): Uint8Array;
+  decode(bytes: Uint8Array, bytesMax?: number): Decoded<Message>;
+}
+
+const nothing = new Uint8Array(0);
+
+export abstract class BftEngine<
+  Change extends DecisionChange = DecisionChange,
+  Message = unknown,
+  Vote = unknown,
+  Log extends DecisionLog = DecisionLog,
+>
+  implements Engine<Change>, Progress
+{
+  /** Any member that has a snapshot sends it. */
+  readonly sendsSnapshots = true;
+  /** Nobody's time to lead ends. */
+  readonly era = 0;
+  readonly chain: Log;
+  next: number;
+  voters: readonly MemberId[];
+  snapshotHash: ValueId | undefined = undefined;
+  readonly time: UntoldTime;
+  protected readonly config: BftConfig;
+  protected readonly valueBytesMax: number;
+  protected readonly host: EngineHost<Change, Signing<Vote>>;
+  /** Whether leases count on what it tells of time. */
+  protected readonly timeCounts: () => boolean;
+  protected readonly outside: Outside<Change, Message, Vote>;
+  protected readonly catchUp: CatchUp;
+  protected readonly pool: Pool;
+  /** For how many ticks time has waited to be told; -1 if it does not. */
+  protected timeTicks = -1;
+  /** An input has come since `work` last found nothing to do. */
+  protected isDirty = true;
+  readonly #codec: Codec<Message>;
+  #index: number;
+  /** Asked here, and not told to the others yet. */
+  #news: Uint8Array[] = [];
+  #ticks = 0;
+  readonly #sendingSnapshot = new Set<MemberId>();
+
+  constructor(
+    config: BftConfig,
+    chain: Log,
+    host: EngineHost<Change, Signing<Vote>>,
+    before: Uint8Array,
+    timeCounts: () => boolean,
+    codec: Codec<Message>,
+  ) {
+    this.config = config;
+    this.valueBytesMax = Math.min(config.messageBytesMax ?? messageBytesMax / 4, messageBytesMax / 4);
+    this.host = host;
+    this.timeCounts = timeCounts;
+    this.chain = chain;
+    this.#codec = codec;
+    const { snapshot } = chain;
+    this.next = (snapshot?.height ?? -1) + 1;
+    this.voters = snapshot?.voters ?? chain.trusted;
+    this.#index = snapshot?.index ?? 0;
+    this.time = new UntoldTime(config.tickMs);
+    this.outside = new Outside(config, host, message => codec.encode(message, before));
+    this.pool = new Pool(bytes => this.outside.hash(bytes));
+    this.catchUp = new CatchUp(chain, this, this.valueBytesMax, this.outside, decision => {
+      this.decide(decision);
+    });
+    this.#hashSnapshot();
+  }
+
+  /** Tendermint's round, or PBFT's view. */
+  abstract readonly round: number;
+  abstract decidedBytes(height: number, round: number, value: ValueId): Uint8Array;
+  /** Handles the engine's own messages, and passes the others to `stepLog`. */
+  protected abstract step(from: MemberId, message: Message): void;
+  /** Everything decided is applied: go on agreeing. */
+  protected abstract agree(): void;
+  /** A snapshot has taken the place of the heights that this member was working on. */
+  protected abstract onRestored(): void;
+
+  /** Whom to ask: itself, who tells all. */
+  get leaderId(): MemberId {
+    return this.isLeader ? this.config.id : nobody;
+  }
+  get isLeader(): boolean {
+    return this.chain.snapshot !== undefined;
+  }
+  get snapshot(): Snapshot | undefined {
+    return this.chain.snapshot;
+  }
+  /** At heights that are the same for all. */
+  get wantsSnapshot(): boolean {
+    const { snapshot } = this.chain;
+    return snapshot !== undefined && this.#index >= snapshot.index + this.config.snapshotEveryEntries;
+  }
+  protected get others(): readonly MemberId[] {
+    return this.voters.filter(voter => voter !== this.config.id);
+  }
+
+  // ── In ────────────────────────────────────────────────────────────────────────────────────────────────────
+
+  tick(): void {
+    this.isDirty = true;
+    this.catchUp.tick();
+    this.onTick();
+    if (this.timeTicks >= 0) this.timeTicks++;
+    if (++this.#ticks % this.config.electionTicks === 0) this.sendStatus();
+  }
+  protected abstract onTick(): void;
+  protected sendStatus(): void {
+    this.outside.send(this.others, { type: 'status', height: this.next, round: this.round });
+  }
+  propose(data: Uint8Array): ProposeResult {
+    this.isDirty = true;
+    if (toldBy(data) === 0) return this.#ask(encodeItem({ type: 'command', data }));
+    // The proposer says how much by then.
+    if (this.timeTicks < 0) this.timeTicks = 0;
+    return { ok: true };
+  }
+  read(context: Uint8Array): void {
+    this.isDirty = true;
+    this.#ask(encodeItem({ type: 'read', by: this.config.id, context }), true);
+  }
+  #ask(item: Uint8Array, isRead = false): ProposeResult {
+    if (!this.pool.add(this.config.id, item, this.next, isRead))
+      return { ok: false, reason: 'too-much-pending' };
+    this.#news.push(item);
+    return { ok: true };
+  }
+
+  receive(from: MemberId, bytes: Uint8Array): void {
+    const decoded = this.#codec.decode(bytes);
+    if (!decoded.ok) {
+      this.host.misread(from, 'malformed', decoded.reason);
+      return;
+    }
+    this.isDirty = true;
+    this.outside.from = from;
+    this.step(from, decoded.value);
+  }
+  /** `isForwarded`: a `pending` may hold reads of others. */
+  protected stepLog(from: MemberId, message: LogMessage, isForwarded = false): void {
+    switch (message.type) {
+      case 'pending':
+        for (const item of message.items) this.#onPending(from, item, message.height, isForwarded);
+        return;
+      case 'status':
+        this.catchUp.heard(from, message.height, message.round);
+        return;
+      case 'fetch':
+        this.#sendSnapshot(from, message.hash);
+        return;
+      case 'snapshot':
+        // It comes in pieces.
+        this.host.refused(from, 'acknowledges-unknown');
+        return;
+      default:
+        this.catchUp.step(from, message);
+    }
+  }
+  #onPending(from: MemberId, item: Uint8Array, height: number, isForwarded: boolean): void {
+    const decoded = decodeItem(item);
+    const reader = decoded.ok && decoded.value.type === 'read' ? decoded.value.by : undefined;
+    const isCommand = decoded.ok && decoded.value.type === 'command' && toldBy(decoded.value.data) === 0;
+    if (isCommand || reader === from || (isForwarded && reader !== undefined))
+      this.pool.add(from, item, height, reader === from);
+    else this.host.misread(from, 'malformed', decoded.ok ? 'not for it to ask' : decoded.reason);
+  }
+
+  signed(token: number, signature: Uint8Array): void {
+    this.isDirty = true;
+    this.outside.signed(token, signature);
+  }
+  verified(token: number, areGenuine: boolean): void {
+    this.isDirty = true;
+    this.outside.verified(token, areGenuine);
+  }
+
+  // ── Out ───────────────────────────────────────────────────────────────────────────────────────────────────
+
+  hasWork(): boolean {
+    // A snapshot is taken before anything else is applied.
+    return this.isDirty && !this.wantsSnapshot;
+  }
+  work(): void {
+    while (this.#news.length > 0) {
+      const items = fitting(this.#news, this.valueBytesMax);
+      this.#news = this.#news.slice(items.length);
+      this.outside.send(this.others, { type: 'pending', height: this.next, items });
+    }
+    const decision = this.chain.at(this.next);
+    if (decision !== undefined) {
+      this.apply(decision);
+      return;
+    }
+    this.isDirty = false;
+    if (this.isLeader) this.agree();
+  }
+  /** Returns false unless it is the next height's, and news. */
+  protected decide(decided: Decision): boolean {
+    if (decided.height !== this.next || this.chain.at(this.next) !== undefined) return false;
+    this.isDirty = true;
+    this.chain.decide(decided);
+    this.outside.write({ decided } as Change);
+    return true;
+  }
+  protected apply({ height, value }: Decision): void {
+    const decoded = decodeValue(value);
+    // Two thirds have looked at it.
+    assert(decoded.ok, 'what is decided can be read');
+    for (const { item, bytes } of decoded.value) {
+      this.#index++;
+      this.pool.decided(bytes, height, item.type === 'read' ? item.by : undefined);
+      const counted = this.timeCounts();
+      const data = item.type === 'command' ? item.data : nothing;
+      this.host.decided(this.#index, data);
+      if (item.type === 'read' && item.by === this.config.id) this.host.readable(item.context, this.#index);
+      if (item.type === 'members') this.voters = item.voters;
+      const isTold = toldBy(data) > 0;
+      if (isTold) this.timeTicks = -1;
+      if (isTold || (!counted && this.timeCounts())) this.time.restart();
+    }
+    this.next = height + 1;
+    this.catchUp.learn();
+  }
+
+  // ── The disk ──────────────────────────────────────────────────────────────────────────────────────────────
+
+  written(write: Write<Change>): void {
+    this.isDirty = true;
+    this.outside.written(write);
+  }
+  /** A snapshot is written behind all that led to it. */
+  hasStored(): boolean {
+    return true;
+  }
+  keep(index: number, data: Uint8Array): void {
+    assert(index === this.#index, 'a snapshot is of a whole height');
+    this.isDirty = true;
+    const snapshot = { height: this.next - 1, index, voters: this.voters, data };
+    // What came since the last one stays, for a member that is a little behind.
+    this.#keep(snapshot, this.chain.snapshot?.height ?? 0);
+  }
+  #keep(snapshot: Snapshot, compactTo: number): void {
+    this.chain.keep(snapshot, compactTo);
+    this.pool.forget(compactTo);
+    this.#hashSnapshot();
+    this.outside.write({ kept: { snapshot, compactTo } } as Change);
+  }
+  #hashSnapshot(): void {
+    const { snapshot } = this.chain;
+    if (snapshot === undefined) return;
+    this.snapshotHash = this.outside.hash(this.#codec.encode({ type: 'snapshot', snapshot }));
+  }
+
+  #sendSnapshot(to: MemberId, hash: ValueId): void {
+    const { snapshot } = this.chain;
+    if (snapshot === undefined || hash !== this.snapshotHash || this.#sendingSnapshot.has(to)) return;
+    this.#sendingSnapshot.add(to);
+    this.host.sendSnapshot(to, this.#codec.encode({ type: 'snapshot', snapshot }));
+  }
+  snapshotSent(to: MemberId): void {
+    this.#sendingSnapshot.delete(to);
+  }
+  receiveSnapshot(from: MemberId, bytes: Uint8Array, isReadable: IsReadable): void {
+    this.isDirty = true;
+    if (!this.catchUp.believes(this.outside.hash(bytes))) {
+      this.host.misread(from, 'misnamed', 'a snapshot that too few vouch for');
+      return;
+    }
+    const decoded = this.#codec.decode(bytes, snapshotBytesMax);
+    const message = decoded.ok ? (decoded.value as LogMessage) : undefined;
+    if (message?.type !== 'snapshot') return;
+    const { snapshot } = message;
+    const { height, index, voters, data } = snapshot;
+    if (height < this.next || !isReadable(index, data)) return;
+    this.#keep(snapshot, height);
+    [this.next, this.#index, this.voters] = [height + 1, index, voters];
+    this.time.restart();
+    this.catchUp.restored();
+    this.onRestored();
+    this.host.restore(index, data);
+  }
+}

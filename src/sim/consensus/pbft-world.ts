@@ -1,0 +1,97 @@
+/** A group that PBFT orders, always with a member that lies. In half of the seeds it is the first primary. */
+import { toHex } from '../../base/bytes.ts';
+import { SeededRandom } from '../../base/random.ts';
+import type { MemberId } from '../../consensus/member.ts';
+import { pbft, type PbftDriver } from '../../consensus/pbft/driver.ts';
+import type { PbftChange, PbftLog } from '../../consensus/pbft/log.ts';
+import {
+  decodePbftMessage,
+  encodePbftMessage,
+  viewChangeBytes,
+  voteBytes,
+  type NewView,
+  type PbftMessage,
+  type PrePrepare,
+} from '../../consensus/pbft/messages.ts';
+import { signatureOf } from '../signer.ts';
+import { ByzantineWorld, drawCast, hash, keyOf } from './byzantine-world.ts';
+import { Device, deviceOf, memberOf } from './device.ts';
+import { anotherValue, withUntrueTime, type Tamper } from './liar.ts';
+import { PbftChecker, type PbftDevice } from './pbft-checker.ts';
+import type { GroupFault, GroupPlan } from './plan.ts';
+
+export class PbftWorld extends ByzantineWorld<PbftChange, PbftLog, PbftDriver, PbftDevice> {
+  override readonly logs: PbftChecker;
+
+  constructor(drawn: GroupPlan, trace?: (line: string) => void) {
+    const random = new SeededRandom(`pbft ${drawn.seed}`);
+    const cast = drawCast(drawn, random, true, random.below(2) === 0);
+    const liar = memberOf(cast.twins[0] ?? 0, 0);
+    super(cast, pbft(hash, cast.voters), (...parts) => new Device(...parts), tamperAs(liar), trace);
+    this.logs = new PbftChecker(cast.voters, liar, (index, item) => {
+      this.decided(index, item);
+    });
+    this.begin();
+  }
+
+  /** Voters never change. In place of those faults the primary is cut off, so that all get their turn. */
+  override inflict(fault: GroupFault, { driver }: PbftDevice): void {
+    if (driver === undefined || (fault.type !== 'change' && fault.type !== 'hand-over')) return;
+    const primary = deviceOf(driver.primary);
+    const untilMs = this.nowMs + (2 + driver.timeoutTicks) * this.plan.tickMs + this.electionMs;
+    this.say(undefined, () => `cuts off the primary ${driver.primary}`);
+    for (const { index } of this.devices) {
+      this.cut(primary, index, untilMs);
+      this.cut(index, primary, untilMs);
+    }
+  }
+  /** A timeout that is running may have to end, and then that of a view whose primary is the liar. */
+  override graceMs(): number {
+    const members = this.devices.filter(device => this.isMember(device));
+    return 3 * Math.max(...members.map(({ driver }) => driver?.timeoutTicks ?? 0)) * this.plan.tickMs;
+  }
+  override mayLose({ member }: PbftDevice): boolean {
+    return !this.founders.includes(member);
+  }
+  override isMember({ index, member }: PbftDevice): boolean {
+    return !this.twins.includes(index) && this.founders.includes(member);
+  }
+  override describe({ height, view, isChangingView, watermarks, machine }: PbftDriver): string {
+    return `${height} in view ${view}${isChangingView ? '?' : ''} above ${watermarks.low}, ${machine.index}`;
+  }
+}
+
+/**
+ * As primary the liar also proposes untrue time, other batches than a view inherits, and sequence
+ * numbers far ahead. It hides prepared certificates, its own and those of others.
+ */
+function tamperAs(liar: MemberId): Tamper {
+  const sign = (bytes: Uint8Array): Uint8Array => signatureOf(keyOf(liar), bytes);
+  const resign = (message: PrePrepare): PrePrepare => ({
+    ...message,
+    signature: sign(voteBytes('prepare', { ...message, digest: toHex(hash(message.value)) })),
+  });
+  const hide = (change: NewView['changes'][number]) => {
+    const hidden = { ...change, prepared: [] };
+    return change.by === liar ? { ...hidden, signature: sign(viewChangeBytes(hidden)) } : hidden;
+  };
+  /** The last view whose new-view message it has forged. */
+  let forgedView = -1;
+  const change = (message: PbftMessage, random: SeededRandom): readonly PbftMessage[] => {
+    if (message.type === 'view-change' && random.below(2) === 0)
+      return [{ ...hide(message), type: 'view-change' }];
+    if (message.type === 'new-view' && random.below(2) === 0) {
+      forgedView = message.view;
+      return [{ ...message, changes: message.changes.map(hide) }];
+    }
+    if (message.type !== 'pre-prepare') return [message];
+    const drawn = random.below(message.view === forgedView ? 3 : 24);
+    if (drawn === 0) return [resign({ ...message, value: withUntrueTime(message.value) })];
+    if (drawn === 1) return [resign({ ...message, value: anotherValue(random) })];
+    return drawn === 2 ? [message, resign({ ...message, sequence: message.sequence + 300 })] : [message];
+  };
+  return (bytes, before, random) => {
+    const decoded = decodePbftMessage(bytes);
+    return decoded.ok ? change(decoded.value, random).map(one => encodePbftMessage(one, before)) : undefined;
+  };
+}

@@ -6,7 +6,8 @@ import { encodeEntry } from '../machine/entries-codec.ts';
 import { put } from '../machine/commands.ts';
 import { MemoryChain } from './chain.ts';
 import { decodeMessage, encodeMessage } from './codec.ts';
-import { hash, Members, signedVote } from './members.testing.ts';
+import { hash } from '../bft/members.testing.ts';
+import { Members, signedVote } from './members.testing.ts';
 import { encodeItem, encodeValue } from '../bft/value.ts';
 
 const four = [1, 2, 3, 4];

@@ -122,9 +122,11 @@ function run(plan: Plan, variant: Omit<Variant, 'needs'>, trace?: (line: string)
     bank.run(plan.safetyMs);
     bank.heal();
     if (phases === 2) {
-      for (const device of bank.devices.slice(0, coordinators)) bank.crash(device);
+      for (let device = 0; device < coordinators; device++)
+        bank.inflict({ type: 'die', device, atMs: bank.nowMs });
       bank.run(bank.nowMs + settleMs);
       audit.checkBlocked(bank);
+      for (const device of bank.devices) device.isDead = false;
       bank.heal();
     }
     bank.run(bank.nowMs + settleMs);

@@ -4,6 +4,7 @@ import { multiPaxosPlants } from './multi-paxos.mjs';
 import { pbftPlants } from './pbft.mjs';
 import { operationPlants } from './raft-operation.mjs';
 import { plants as raftPlants } from './raft.mjs';
+import { schedulerPlants } from './schedulers.mjs';
 import { tendermintPlants } from './tendermint.mjs';
 import { zabPlants } from './zab.mjs';
 import { lockPlants } from './locks.mjs';
@@ -25,6 +26,7 @@ const ofOwnWorlds = {
   pbft: pbftPlants,
   caspaxos: registerPlants,
   ...commitPlants,
+  ...schedulerPlants,
   locks: lockPlants,
 };
 /** @param {string} [scenario] */

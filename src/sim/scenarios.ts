@@ -11,6 +11,7 @@ import { playLocks } from './locks/play.ts';
 import { noSituations } from './locks/situations.ts';
 import { caspaxosScenario } from './registers/play.ts';
 import { fromSeeds, planned, shrinker, type Scenario } from './scenario.ts';
+import { schedulerScenarios } from './schedulers/scenarios.ts';
 import { play } from './sync/play.ts';
 import { scenarios as syncScenarios } from './sync/scenarios.ts';
 import { asTest, shrinkPlan } from './sync/shrink.ts';
@@ -75,6 +76,7 @@ export const scenarios: readonly Scenario[] = [
   ...groups,
   caspaxosScenario,
   ...commitScenarios,
+  ...schedulerScenarios,
   locks,
   ...days.map((day): Scenario => ({
     name: day.name,

@@ -175,7 +175,8 @@ function table({ suite, rows, targets, ratios = [] }: Report): string {
 
 function shown(value: number, unit: Subject['unit']): string {
   if (unit === 'ms') return `${value.toFixed(2)} ms`;
-  return unit === 'bytes' ? `${Math.round(value).toLocaleString('en')} B` : value.toFixed(1);
+  const maximumFractionDigits = value < 100 ? 1 : 0;
+  return unit === 'bytes' ? `${value.toLocaleString('en', { maximumFractionDigits })} B` : value.toFixed(1);
 }
 
 function machine(): { readonly cpu: string; readonly cores: number; readonly node: string } {

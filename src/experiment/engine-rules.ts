@@ -6,7 +6,7 @@ import type { Reader, Writer } from '../base/codec.ts';
 import type { DeviceIndex } from './experiment.ts';
 
 /** The number of each in a link is its place: new ones come at the end. */
-export const engineNames = ['raft', 'multi-paxos', 'zab', 'tendermint', 'caspaxos'] as const;
+export const engineNames = ['raft', 'multi-paxos', 'zab', 'tendermint', 'caspaxos', 'pbft'] as const;
 export type EngineName = (typeof engineNames)[number];
 
 export interface GroupRules {

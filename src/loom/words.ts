@@ -25,6 +25,7 @@ export const engineWords: Readonly<Record<EngineName, string>> = {
   zab: 'Zab',
   tendermint: 'Tendermint',
   caspaxos: 'CASPaxos',
+  pbft: 'PBFT',
 };
 
 export const bookingWords: Readonly<Record<Booking['state'], string>> = {

@@ -96,8 +96,9 @@ export class PbftEngine extends BftEngine<PbftChange, PbftMessage, PbftVote, Pbf
   protected step(from: MemberId, message: PbftMessage): void {
     if (!isOfAgreement(message)) {
       this.stepLog(from, message, true);
-      if (message.type === 'status' && message.round < this.round && this.voters.includes(from))
-        this.#viewChanges.showView([from]);
+      // A status from further ahead may be the answer to ours, which names no view.
+      const isBehind = message.type === 'status' && message.round < this.round && message.height <= this.next;
+      if (isBehind && this.voters.includes(from)) this.#viewChanges.showView([from]);
     } else if (!this.voters.includes(from) || (this.#isVoter && !this.#stepAgreement(from, message)))
       this.host.misread(from, 'misnamed', `a ${message.type} that this member may not send`);
   }
@@ -238,11 +239,9 @@ export class PbftEngine extends BftEngine<PbftChange, PbftMessage, PbftVote, Pbf
   }
   /** Time goes only into the next batch to be applied, so the pipeline drains when it is due. */
   #proposeNew(): void {
-    for (
-      let sequence = Math.max(this.next, this.#inherited.last + 1);
-      sequence < this.next + pipelineMax;
-      sequence++
-    ) {
+    // Inherited batches may hold requests that are still in the pool.
+    if (this.next <= this.#inherited.last) return;
+    for (let sequence = this.next; sequence < this.next + pipelineMax; sequence++) {
       if (this.#ordering.hasAccepted(sequence)) continue;
       const told = this.timeTicks >= 0 ? this.time.tell() : undefined;
       if (!this.replica.isInWindow(sequence) || (told !== undefined && sequence > this.next)) return;

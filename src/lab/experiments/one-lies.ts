@@ -79,6 +79,23 @@ export const story: Story = {
       expect: endsWith(/Two were told/),
     },
     {
+      title: 'Run it with PBFT',
+      text: 'Dov is the primary, and gives one sequence number to different requests. Which of them gets three votes?',
+      atMs: 5500,
+      change: {
+        rules: { voters: [dov, ana, bo, cleo, twin], group: { engine: 'pbft', twins: [dov, twin] } },
+      },
+      expect: {
+        words: 'both halves of Dov propose number 3; Ana has the boat, and Cleo is told so',
+        isSo: recording =>
+          [dov, twin].every(half =>
+            recording.messages.some(({ from, words }) => from === half && words.startsWith('pre-prepare #3')),
+          ) &&
+          endsTold(ana, 'confirmed')(recording) &&
+          endsTold(cleo, 'refused')(recording),
+      },
+    },
+    {
       title: 'Crash Bo',
       text: 'One liar and one crash are two faults, and four members tolerate one. They may stall. Can the boat get two owners?',
       atMs: 4900,

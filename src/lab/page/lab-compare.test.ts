@@ -73,7 +73,7 @@ test('each engine has a row, with what its people were answered', async () => {
   await whole();
   const rows = page.getByRole('row').elements().slice(1);
   expect(rows.map(row => row.querySelector('th')!.textContent.trim())).toEqual([
-    ...['Raft', 'Multi-Paxos', 'Zab', 'Tendermint', 'CASPaxos'],
+    ...['Raft', 'Multi-Paxos', 'Zab', 'Tendermint', 'CASPaxos', 'PBFT'],
   ]);
   for (const row of rows) expect(row.querySelector('td')!.textContent).toMatch(/^\s*2,/);
 });

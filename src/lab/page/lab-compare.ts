@@ -43,6 +43,7 @@ const reasons: Readonly<Record<EngineName, string>> = {
     'Everyone votes twice to everyone, so it sends most. It needs more than two thirds, and may stall where a majority decides.',
   caspaxos:
     'Has no leader to lose and sends nothing when idle, but each write takes two round trips, and rivals retry.',
+  pbft: 'Votes twice to everyone like Tendermint, but keeps its primary. Losing that costs a timeout and a view change.',
 };
 
 /** A group is asked for something, and is all that the experiment is about. */

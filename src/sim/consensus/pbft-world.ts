@@ -1,8 +1,10 @@
 /** A group that PBFT orders, always with a member that lies. In half of the seeds it is the first primary. */
 import { toHex } from '../../base/bytes.ts';
 import { SeededRandom } from '../../base/random.ts';
+import type { Decision } from '../../consensus/bft/decisions.ts';
+import type { EngineDriverConfig } from '../../consensus/driver/driver.ts';
 import type { MemberId } from '../../consensus/member.ts';
-import { pbft, type PbftDriver } from '../../consensus/pbft/driver.ts';
+import { pbft, PbftDriver } from '../../consensus/pbft/driver.ts';
 import type { PbftChange, PbftLog } from '../../consensus/pbft/log.ts';
 import {
   decodePbftMessage,
@@ -20,6 +22,24 @@ import { anotherValue, withUntrueTime, type Tamper } from './liar.ts';
 import { PbftChecker, type PbftDevice } from './pbft-checker.ts';
 import type { GroupFault, GroupPlan } from './plan.ts';
 
+/** One input can decide several batches and compact the first of them. The checker must still see it. */
+class WatchedDriver extends PbftDriver {
+  readonly #decided = new Map<number, Decision>();
+
+  constructor(config: EngineDriverConfig, disk: PbftLog, nowMs: number) {
+    super({ ...config, hash }, disk.stored(), nowMs);
+    const { chain } = this.engine;
+    const decide = chain.decide.bind(chain);
+    chain.decide = decision => {
+      this.#decided.set(decision.height, decision);
+      decide(decision);
+    };
+  }
+  override decision(height: number): Decision | undefined {
+    return super.decision(height) ?? this.#decided.get(height);
+  }
+}
+
 export class PbftWorld extends ByzantineWorld<PbftChange, PbftLog, PbftDriver, PbftDevice> {
   override readonly logs: PbftChecker;
 
@@ -34,6 +54,9 @@ export class PbftWorld extends ByzantineWorld<PbftChange, PbftLog, PbftDriver, P
     this.begin();
   }
 
+  protected override member({ disk, clock }: PbftDevice, config: EngineDriverConfig): PbftDriver {
+    return new WatchedDriver(config, disk, clock.monotonicMs());
+  }
   /** Voters never change. In place of those faults the primary is cut off, so that all get their turn. */
   override inflict(fault: GroupFault, { driver }: PbftDevice): void {
     if (driver === undefined || (fault.type !== 'change' && fault.type !== 'hand-over')) return;

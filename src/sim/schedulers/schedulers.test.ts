@@ -19,10 +19,8 @@ function run(scheduler: Scheduler, script: string) {
   const anomalies = violations(checkTransactions(session.history), 'serializable').map(({ type }) => type);
   return [...held, ...anomalies];
 }
-const [si, ssi] = [false, true].map(serializable => () => new SnapshotIsolation({ serializable })) as [
-  () => Scheduler,
-  () => Scheduler,
-];
+const si = () => new SnapshotIsolation({ serializable: false });
+const ssi = () => new SnapshotIsolation({ serializable: true });
 const readAll = '9rx 9ry 9c';
 
 test('[SCHED1] readers share a lock, and a writer waits until they commit', () => {

@@ -3,6 +3,7 @@ import type { EngineName } from '../../../experiment/engine-rules.ts';
 import { caspaxos } from './caspaxos.ts';
 import type { PlayedEngine } from './member.ts';
 import { multiPaxos } from './multi-paxos.ts';
+import { pbft } from './pbft.ts';
 import { raft } from './raft.ts';
 import { tendermint } from './tendermint.ts';
 import { zab } from './zab.ts';
@@ -13,4 +14,5 @@ export const engines: Readonly<Record<EngineName, PlayedEngine>> = {
   zab,
   tendermint,
   caspaxos,
+  pbft,
 };

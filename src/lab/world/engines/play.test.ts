@@ -44,26 +44,29 @@ test('whatever is done to a group, nobody is promised what another has, and it i
   );
 });
 
-test('Tendermint bears a member of four that runs twice, whatever else is done to the group', () => {
-  const devices = ['Ana', 'Bo', 'Cleo', 'Dov', 'Dov’s twin'];
-  const group = { engine: 'tendermint', twins: [3, 4] } as const;
-  fc.assert(
-    fc.property(groupExperiments({ forMs: 8000, steps: 16 }), experiment => {
-      const steps: readonly Step[] = [
-        ...experiment.steps,
-        { atMs: 8000, type: 'heal' },
-        { atMs: 8000, type: 'book', device: 0, place },
-        { atMs: 8000, type: 'book', device: 2, place },
-      ];
-      const { verdicts } = playGroup({
-        ...{ ...experiment, devices, places: ['10 o’clock', place, 'Court 1'], steps },
-        ...{ rules: { group }, forMs: 12_000 },
-      });
-      expect(verdicts.every(({ holds }) => holds)).toBe(true);
-    }),
-    { numRuns: share(20) },
-  );
-});
+test.each(['tendermint', 'pbft'] as const)(
+  '%s bears a member of four that runs twice, whatever else is done to the group',
+  engine => {
+    const devices = ['Ana', 'Bo', 'Cleo', 'Dov', 'Dov’s twin'];
+    const group = { engine, twins: [3, 4] } as const;
+    fc.assert(
+      fc.property(groupExperiments({ forMs: 8000, steps: 16 }), experiment => {
+        const steps: readonly Step[] = [
+          ...experiment.steps,
+          { atMs: 8000, type: 'heal' },
+          { atMs: 8000, type: 'book', device: 0, place },
+          { atMs: 8000, type: 'book', device: 2, place },
+        ];
+        const { verdicts } = playGroup({
+          ...{ ...experiment, devices, places: ['10 o’clock', place, 'Court 1'], steps },
+          ...{ rules: { group }, forMs: 12_000 },
+        });
+        expect(verdicts.every(({ holds }) => holds)).toBe(true);
+      }),
+      { numRuns: share(20) },
+    );
+  },
+);
 
 test.each(engineNames)('%s: of two who want one place one has it, and the other is told who', engine => {
   const recording = played(

@@ -1,0 +1,150 @@
+import type { Recording } from '../../experiment/recording.ts';
+import type { Story } from '../story.ts';
+import { endsTold, neverTold } from './expectations.ts';
+import { byDevice } from './views.ts';
+
+const [ana, bo, cleo, dov] = [0, 1, 2, 3];
+const decides =
+  (words: string) =>
+  ({ knots }: Recording) =>
+    knots.some(knot => knot.words === `decides ${words}`);
+
+/** The primary crashes halfway through a request, and the next view inherits it. */
+export const story: Story = {
+  id: 'view-change',
+  title: 'PBFT: view change',
+  subtitle: 'What the next primary owes',
+  module: 'consensus',
+  terms: ['PBFT', 'View change', 'Prepared certificate'],
+  goal: 'Name PBFT’s three phases, and explain how a view change keeps whatever may have been decided.',
+  setup: [
+    {
+      atMs: 2290,
+      text: 'In *PBFT* one member is primary: **Ana**. She gives a request a number (pre-prepare). Then all vote twice, prepare and commit, and each vote needs three of four.',
+      highlight: /^(pre-prepare|prepare|commit) #2/,
+      sinceMs: 2150,
+    },
+    {
+      atMs: 3055,
+      text: '**Cleo** asks for the cabin. Ana gives it number 3, but her message to **Dov** is lost, and she crashes.',
+      highlight: /^pre-prepare/,
+      sinceMs: 3000,
+    },
+    {
+      atMs: 3400,
+      text: '**Bo** and Cleo each hold three signatures for it, Ana’s and their own: a *prepared certificate*. But only they can commit, and two are not enough.',
+      highlight: /^commit/,
+    },
+  ],
+  question: 'Bo will be the next primary. What may he do with number 3?',
+  answers: [
+    {
+      words: 'Anything. It was never decided.',
+      isRight: false,
+      reply: 'He cannot know that. Ana may have received both commits, and decided.',
+    },
+    {
+      words: 'Only propose the cabin for Cleo again.',
+      isRight: true,
+      reply: 'The certificate binds him, and the others can check that.',
+    },
+    {
+      words: 'Skip it.',
+      isRight: false,
+      reply: 'A number stays empty only if nobody shows a certificate for it.',
+    },
+  ],
+  explanation: [
+    {
+      atMs: 4530,
+      text: 'The request has waited too long, so the backups start a *view change*. Each signs a message with all its prepared certificates.',
+      highlight: /^view-change/,
+    },
+    {
+      atMs: 4585,
+      text: 'Bo shows three of these messages as proof of the new view, and proposes number 3 again. A backup would refuse anything else there.',
+      highlight: /^(new-view|pre-prepare)/,
+      isKey: true,
+    },
+    {
+      atMs: 5000,
+      text: 'The cabin is decided in view 1. The view change has cost a timeout and two message delays. Bo stays primary for as long as he serves requests.',
+      highlight: /^commit/,
+    },
+  ],
+  concept: {
+    called:
+      'This is PBFT’s **view change**. Anything decided was prepared by three of four, so any three view-change messages include an honest one that shows it.',
+    paper: 'Castro and Liskov, *Practical Byzantine Fault Tolerance*, 1999.',
+    usedIn: 'In the library only. The app’s group trusts its members.',
+    source: 'src/consensus/pbft/view-changes.ts',
+  },
+  tries: [
+    {
+      title: 'Let Dov hear Ana',
+      text: 'All three backups have the request when she crashes. Do they need a new primary for it?',
+      atMs: 2700,
+      change: { drop: ({ type }) => type === 'link' },
+      expect: { words: 'the cabin is decided in view 0', isSo: decides('#3 in view 0: cabin for Cleo') },
+    },
+    {
+      title: 'Crash Bo too',
+      text: 'Two of four are left. Can they change the view?',
+      atMs: 3400,
+      change: { add: [{ atMs: 3500, type: 'kill', device: bo }] },
+      expect: {
+        words: 'no new view begins',
+        isSo: ({ messages }) => !messages.some(({ words }) => words.startsWith('new-view')),
+      },
+    },
+  ],
+  questions: [
+    {
+      asks: 'Tendermint has no view change. What does it do instead?',
+      answer:
+        'It changes the proposer in every round, and members carry their own locks from one round to the next.',
+    },
+  ],
+  view: {
+    kinds: ['vote', 'log'],
+    panel: (timeline, ms) => [
+      byDevice(timeline, ms, { title: 'Each replica’s state', columns: ['view', 'next number'] }, ({ own }) =>
+        ['view', 'next'].map(name => {
+          const text = own?.lines.find(({ word }) => word === name)?.value ?? '';
+          return { text, tone: text.includes(' prepared') ? 'lit' : undefined };
+        }),
+      ),
+      { type: 'logs' },
+    ],
+  },
+  experiment: {
+    version: 1,
+    seed: 'view-change',
+    devices: ['Ana', 'Bo', 'Cleo', 'Dov'],
+    rules: { group: { engine: 'pbft' } },
+    text: '',
+    places: ['boat', 'cabin'],
+    forMs: 6500,
+    steps: [
+      { atMs: 2000, type: 'book', device: cleo, place: 'boat' },
+      { atMs: 2800, type: 'link', from: ana, to: dov, state: 'cut', bothWays: false },
+      { atMs: 3000, type: 'book', device: cleo, place: 'cabin' },
+      { atMs: 3050, type: 'kill', device: ana },
+    ],
+    story: 'view-change',
+  },
+  mustHappen: [
+    { words: 'the boat is decided in view 0', isSo: decides('#2 in view 0: boat for Cleo') },
+    {
+      words: 'Bo commits number 3 before the view changes',
+      isSo: ({ messages }) =>
+        messages.some(({ from, words, sentMs }) => from === bo && words === 'commit #3' && sentMs < 3400),
+    },
+    { words: 'the cabin keeps its number in view 1', isSo: decides('#3 in view 1: cabin for Cleo') },
+    {
+      words: 'Cleo has both',
+      isSo: recording => endsTold(cleo, 'confirmed')(recording) && neverTold(cleo, 'refused')(recording),
+    },
+  ],
+  hash: 'b930a2292ee36ce0',
+};

@@ -269,8 +269,11 @@ export abstract class BftEngine<
     assert(index === this.#index, 'a snapshot is of a whole height');
     this.isDirty = true;
     const snapshot = { height: this.next - 1, index, voters: this.voters, data };
-    // What came since the last one stays, for a member that is a little behind.
-    this.#keep(snapshot, this.chain.snapshot?.height ?? 0);
+    this.#keep(snapshot, this.compactable);
+  }
+  /** What came since the last snapshot stays, for a member that is a little behind. */
+  protected get compactable(): number {
+    return this.chain.snapshot?.height ?? 0;
   }
   #keep(snapshot: Snapshot, compactTo: number): void {
     this.chain.keep(snapshot, compactTo);

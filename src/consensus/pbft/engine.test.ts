@@ -244,6 +244,18 @@ test('[PBFT11] a replica behind the stable checkpoint gets a snapshot, and so do
   expect(group.have('needed')).toEqual([1, 2, 4]);
 });
 
+test('[PBFT11] a replica that alone has decided keeps its decisions until a checkpoint is stable', () => {
+  const group = new Group({ snapshotEveryEntries: 4 });
+  for (let n = 0; n < 8; n++) {
+    group.ask(1, `key ${n}`);
+    group.deliver(sent => sent.to !== 1 && typeOf(sent) === 'commit');
+  }
+  expect(group.have('key 7')).toEqual([1]);
+  group.cut.add(4);
+  group.pass(1000);
+  expect(group.have('key 7')).toEqual([1, 2, 3]);
+});
+
 test('[PBFT13] a backup does not prepare more time than it has measured', () => {
   const group = new Group();
   group.say(

@@ -87,6 +87,10 @@ export class PbftEngine extends BftEngine<PbftChange, PbftMessage, PbftVote, Pbf
       (snapshot !== undefined && this.next > snapshot.height + this.replica.checkpointEvery)
     );
   }
+  /** Above the stable checkpoint too few may have a snapshot to vouch for, so others need the decisions. */
+  protected override get compactable(): number {
+    return this.#isVoter ? Math.min(super.compactable, this.chain.stable.sequence) : super.compactable;
+  }
   decidedBytes(sequence: number, view: number, digest: ValueId): Uint8Array {
     return voteBytes('commit', { view, sequence, digest });
   }

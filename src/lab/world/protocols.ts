@@ -9,6 +9,7 @@ import { protocol as leaderLease } from '../protocols/leader-lease.ts';
 import { protocol as logoot } from '../protocols/logoot.ts';
 import { protocol as schedulers } from '../protocols/schedulers.ts';
 import { protocol as sets } from '../protocols/sets.ts';
+import { protocol as tree } from '../protocols/tree.ts';
 import { protocol as watch } from '../protocols/watch.ts';
 import type { Protocol } from './protocol.ts';
 
@@ -23,5 +24,6 @@ export const protocols: Readonly<Record<string, Protocol>> = {
   logoot,
   schedulers,
   sets,
+  tree,
   watch,
 };

@@ -7,7 +7,7 @@ const [agent, boat, cabin, train] = [0, 1, 2, 3];
 /** The coordinator decides, and crashes before anybody hears of it. */
 export const story: Story = {
   id: 'two-phase-commit',
-  title: 'Two-phase commit: blocking',
+  title: 'Two-phase commit and why it blocks',
   subtitle: 'All or nothing',
   module: 'transactions',
   terms: ['Two-phase commit', 'Coordinator', 'Presumed abort'],

@@ -63,7 +63,7 @@ export const story: Story = {
     {
       atMs: 4585,
       text: 'Bo shows three of these messages as proof of the new view, and proposes number 3 again. A backup would refuse anything else there.',
-      highlight: /^(new-view|pre-prepare)/,
+      highlight: /^new-view/,
       isKey: true,
     },
     {

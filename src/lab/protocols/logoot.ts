@@ -72,10 +72,6 @@ export const protocol: Protocol<LogMessage<Op>> = setup => {
         },
         show: () => ({
           role: `${logoot.length} characters`,
-          badges: [
-            { label: 'Logoot', text: lineOf(replica).slice(-20), tone: 'lit' },
-            { label: 'RGA', text: text.toString().slice(-20) },
-          ],
           offers: ['type tea', 'type cake'],
         }),
       });

@@ -109,7 +109,10 @@ export const protocol: Protocol<Message> = setup => {
         else if (message.type === 'phone') commit(() => undefined);
       },
       ask: (request, reply) => {
-        if (request !== 'commit' || device === database) return reply('failed', 'unknown request');
+        if (request !== 'commit' || device === database) {
+          reply('failed', 'unknown request');
+          return;
+        }
         commit(isCommitted => (isCommitted ? reply('ok', 'done') : reply('failed', 'aborted')));
       },
       show: () => {

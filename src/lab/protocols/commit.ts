@@ -72,8 +72,10 @@ export const protocol: Protocol<Uint8Array> = setup => {
           pass: () => member.pass(),
           receive: (from, bytes) => member.receive(from, bytes),
           ask: (request, reply) => {
-            if (request !== 'book all' || device !== coordinator || participants.length === 0)
-              return reply('failed', 'unknown request');
+            if (request !== 'book all' || device !== coordinator || participants.length === 0) {
+              reply('failed', 'unknown request');
+              return;
+            }
             replies.set((id = member.begin(participants)), reply);
           },
           show: () => ({

@@ -95,7 +95,10 @@ export const protocol: Protocol<Message> = setup => {
         } else if (request === 'leave' && member !== undefined && device !== owner) {
           members[device] = undefined;
           send(owner, 'leave', member.stamp, member);
-        } else return reply('failed', 'not possible now');
+        } else {
+          reply('failed', 'not possible now');
+          return;
+        }
         reply('ok', 'done');
       },
       show: () => {

@@ -89,7 +89,10 @@ export const protocol: Protocol<Uint8Array> = setup => {
       },
       ask: (request, reply) => {
         const [, written] = /^write (\d)$/.exec(request) ?? [];
-        if (written === undefined && request !== 'read') return reply('failed', 'unknown request');
+        if (written === undefined && request !== 'read') {
+          reply('failed', 'unknown request');
+          return;
+        }
         const bytes = Uint8Array.of(
           Number(written ?? 0),
           device,

@@ -95,13 +95,19 @@ export const protocol: Protocol<Message> = setup => {
         if (message.type !== 'result' || message.id !== open?.id) return;
         const [{ result }, { left, reply }] = [message, open];
         if (result.type === 'done' && result.list?.length === 0) open.isCovered = true;
-        if (result.type === 'done' && left.shift() !== undefined) return host.after(thinkMs, next);
+        if (result.type === 'done' && left.shift() !== undefined) {
+          host.after(thinkMs, next);
+          return;
+        }
         if (result.type === 'abort') reply('failed', reasonOf(result));
         else reply('ok', open.isCovered ? 'done' : 'must stay');
         open = undefined;
       },
       ask: (request, reply) => {
-        if (request !== 'go off call' || open !== undefined) return reply('failed', 'not possible now');
+        if (request !== 'go off call' || open !== undefined) {
+          reply('failed', 'not possible now');
+          return;
+        }
         const reads = doctors.filter(other => other !== self).map((other): Operation => ['r', other]);
         open = {
           id: `${self} ${++transactions}`,

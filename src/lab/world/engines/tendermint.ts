@@ -9,7 +9,7 @@ import type { Message } from '../../../consensus/tendermint/messages.ts';
 import type { ValueId } from '../../../consensus/bft/value.ts';
 import { decisionsOf, hash, logWords, quorumLine, signingAs, valueWords } from './byzantine.ts';
 import type { PlayedEngine, Said } from './member.ts';
-import { entryWords, messageIn, snapshotWords, storeOnALog, unread } from './on-a-log.ts';
+import { messageIn, snapshotWords, storeOnALog, unread } from './on-a-log.ts';
 
 const idWords = (value: ValueId | undefined): string => (value === undefined ? 'nothing' : value.slice(0, 4));
 export const tendermint: PlayedEngine = {

@@ -1,7 +1,10 @@
 /** The bugs that a scenario must find. */
+import { commitPlants } from './commit.mjs';
 import { multiPaxosPlants } from './multi-paxos.mjs';
+import { pbftPlants } from './pbft.mjs';
 import { operationPlants } from './raft-operation.mjs';
 import { plants as raftPlants } from './raft.mjs';
+import { schedulerPlants } from './schedulers.mjs';
 import { tendermintPlants } from './tendermint.mjs';
 import { zabPlants } from './zab.mjs';
 import { lockPlants } from './locks.mjs';
@@ -21,7 +24,10 @@ const ofOwnWorlds = {
   'multi-paxos': multiPaxosPlants,
   zab: zabPlants,
   tendermint: tendermintPlants,
+  pbft: pbftPlants,
   caspaxos: registerPlants,
+  ...commitPlants,
+  ...schedulerPlants,
   locks: lockPlants,
   store: storePlants,
   'store-snapshot': snapshotPlants,

@@ -1,4 +1,5 @@
 /** Every scenario of `npm run sim`. main.ts, scripts/sim.mjs and the swarm test read this table. */
+import { commitScenarios } from './commit/scenarios.ts';
 import { days, playDay } from './consensus/day.ts';
 import { playedEngines } from './consensus/engines.ts';
 import { habits } from './consensus/habits.ts';
@@ -13,6 +14,7 @@ import { fromSeeds, planned, shrinker, type Scenario } from './scenario.ts';
 import { sagaScenarios } from './store/sagas.ts';
 import { choreographyScenario } from './store/choreography.ts';
 import { storeScenarios } from './store/scenarios.ts';
+import { schedulerScenarios } from './schedulers/scenarios.ts';
 import { play } from './sync/play.ts';
 import { scenarios as syncScenarios } from './sync/scenarios.ts';
 import { asTest, shrinkPlan } from './sync/shrink.ts';
@@ -47,9 +49,14 @@ const groups = playedEngines.map((engine): Scenario => ({
   needs: {
     ...logCounts,
     ...fromSeeds(0, 'wishes', 'snapshots'),
-    ...fromSeeds(20, 'faults', 'crashes', 'changes', 'staleWritesRefused'),
+    ...fromSeeds(20, 'faults', 'crashes', 'staleWritesRefused'),
+    // PBFT's voters never change.
+    ...(engine.name === 'pbft' ? {} : fromSeeds(20, 'changes')),
   },
-  swarm: engine.name === 'raft' ? { seeds: 30, minutes: 10 } : { seeds: 16, minutes: 5 },
+  swarm:
+    engine.name === 'raft'
+      ? { seeds: 30, minutes: 10 }
+      : { seeds: 16, minutes: engine.name === 'pbft' ? 2 : 5 },
   ...planned(drawGroup, (plan, trace) => playGroup(plan, trace, engine)),
 }));
 
@@ -71,6 +78,8 @@ export const scenarios: readonly Scenario[] = [
   ...sync,
   ...groups,
   caspaxosScenario,
+  ...commitScenarios,
+  ...schedulerScenarios,
   locks,
   ...storeScenarios,
   ...sagaScenarios,

@@ -74,12 +74,7 @@ describe.each(stories.map(story => [story.id, story] as const))('%s', (id, story
 
 /** The handbook's systems that have no experiment. The list in the Lab names them. */
 const absent = [
-  'PBFT',
-  'Leader lease',
   'Dotted version vector',
-  'Interval tree clock',
-  'TrueTime',
-  'Commit wait',
   'Asynchronous replication',
   'Synchronous replication',
   'R + W > N',
@@ -92,6 +87,17 @@ const absent = [
   'Logoot',
   'Two-phase commit',
   'Three-phase commit',
+  'Strict serializable',
+  'Serializable',
+  'Snapshot isolation',
+  'Write skew',
+  'Sequential consistency',
+  'Causal consistency',
+  'Session guarantees',
+  'PACELC',
+  'Saga',
+  'Try-confirm-cancel',
+  'Transactional outbox',
   'Read repair',
   'Hinted handoff',
 ];

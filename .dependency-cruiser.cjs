@@ -110,6 +110,15 @@ module.exports = {
       'Raft agrees on bytes: it may not know documents, batches or links.',
     ),
     mayImport(
+      'replication',
+      [
+        src('base', 'clocks'),
+        '^src/consensus/member(-codec)?\\.ts$',
+        '^src/sync/(merkle-[a-z]+|crypto)\\.ts$',
+      ],
+      'Replication copies bytes: it shares member ids with consensus, and the Merkle tree with sync.',
+    ),
+    mayImport(
       'sync',
       [src('base', 'clocks', 'crdt'), npm('@noble/(hashes|curves)')],
       'Sync carries batches: from crdt it needs the types of operations, and hashing behind the Crypto port.',
@@ -176,6 +185,7 @@ module.exports = {
           'crdt',
           'membership',
           'consensus',
+          'replication',
           'sync',
           'net',
           'storage',

@@ -17,7 +17,7 @@ import { ensureInstalled } from './setup.mjs';
 
 const COMMANDS = { peerloom: 'signaling-server/main.ts', 'peerloom-peer': 'headless/main.ts' };
 /** By the names of package.json's `exports`: what runs everywhere, and what in Node alone. */
-const LIBRARIES = ['crdt/index', 'consensus/index', 'space/index', 'space/codemirror'];
+const LIBRARIES = ['crdt/index', 'consensus/index', 'replication/index', 'space/index', 'space/codemirror'];
 const NODE_LIBRARIES = ['space/node'];
 
 /** Native, or the user's own: an editor that is there twice does not work. */

@@ -15,6 +15,8 @@ const SUITES = {
   'late-joiner': { about: 'whom to believe after a long absence', script: 'late-joiner.ts' },
   zab: { about: 'traces that ZooKeeper follows, and schedules that broke it', script: 'zab.ts' },
   caspaxos: { about: 'registers without a leader, step by step', script: 'caspaxos.ts' },
+  quorums: { about: 'read repair, when a read may answer, and staleness', script: 'quorums.ts' },
+  chains: { about: 'who serves in a chain, and how a replica catches up', script: 'chains.ts' },
   'etcd-kv': { about: 'the replicated store and its watches, on the stories of etcd', script: 'etcd-kv.ts' },
   'etcd-raft': { about: 'Raft, on the scripts of etcd', script: 'etcd-raft.ts' },
   'spec-graphs': { about: 'every state that Paxos can be in', script: 'spec-graphs.ts' },

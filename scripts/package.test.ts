@@ -234,7 +234,7 @@ function complaintsAbout(modules: readonly string[]): string[][] {
 }
 
 describe('its libraries', () => {
-  const pages = ['README.md', 'src/crdt/README.md', 'src/consensus/README.md'];
+  const pages = ['README.md', 'src/crdt/README.md', 'src/consensus/README.md', 'src/replication/README.md'];
   const examples = pages.flatMap(page =>
     examplesOf(page).map((code, at) => ({ name: `${page}, example ${String(at + 1)}`, code })),
   );

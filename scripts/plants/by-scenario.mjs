@@ -7,6 +7,7 @@ import { zabPlants } from './zab.mjs';
 import { lockPlants } from './locks.mjs';
 import { plants } from './sync.mjs';
 import { registerPlants } from './caspaxos.mjs';
+import { replicationPlants } from './replication.mjs';
 
 /**
  * Of the core alone: drivers wait for every write. The core's own worlds find it
@@ -22,6 +23,7 @@ const ofOwnWorlds = {
   tendermint: tendermintPlants,
   caspaxos: registerPlants,
   locks: lockPlants,
+  ...replicationPlants,
 };
 /** @param {string} [scenario] */
 export const hasOwnWorld = scenario => Object.hasOwn(ofOwnWorlds, scenario ?? '');

@@ -9,6 +9,7 @@ import { drawLocks } from './locks/plan.ts';
 import { playLocks } from './locks/play.ts';
 import { noSituations } from './locks/situations.ts';
 import { caspaxosScenario } from './registers/play.ts';
+import { replicationScenarios } from './replication/scenarios.ts';
 import { fromSeeds, planned, shrinker, type Scenario } from './scenario.ts';
 import { play } from './sync/play.ts';
 import { scenarios as syncScenarios } from './sync/scenarios.ts';
@@ -56,7 +57,17 @@ const locks: Scenario = {
   invariant: 'those who stay have the same',
   needs: {
     ...fromSeeds(100, ...Object.keys(noSituations()).filter(name => name !== 'stranded')),
-    ...fromSeeds(100, 'faults', 'crashes', 'restarts'),
+    ...fromSeeds(
+      100,
+      'faults',
+      'spared',
+      'crashes',
+      'restarts',
+      'snapshots',
+      'resumes',
+      'batchBytes',
+      'wireBytes',
+    ),
     ...fromSeeds(0, 'locks', 'stayers'),
     ...syncCounts,
   },
@@ -68,6 +79,7 @@ export const scenarios: readonly Scenario[] = [
   ...sync,
   ...groups,
   caspaxosScenario,
+  ...replicationScenarios,
   locks,
   ...days.map((day): Scenario => ({
     name: day.name,

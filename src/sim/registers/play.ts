@@ -10,16 +10,13 @@ import { must } from '../checker.ts';
 import { drawGroup } from '../consensus/plan.ts';
 import type { Plan } from '../generic/plan.ts';
 import { World } from '../generic/world.ts';
-import { check } from '../histories/check.ts';
-import { casModel, type CasInput, type CasOutput } from '../histories/models/compare-and-set.ts';
-import type { History } from '../histories/operation.ts';
 import { fromSeeds, planned, type Scenario } from '../scenario.ts';
 import { ChosenChecker } from './chosen.ts';
 import { RegisterClients, type RegisterWorld } from './client.ts';
+import { checkLinearizable } from './linearizable.ts';
 import { checkPromise } from './promise-checker.ts';
 
 const answeredWithinMs = 15_000;
-const budget = 1 << 20;
 const modes = ['leader', 'classic', 'fast'] as const;
 
 export const caspaxosScenario: Scenario = {
@@ -80,15 +77,4 @@ function checkProgress(world: RegisterWorld): void {
     'progress after healing',
     () => `${answered.size} of ${world.devices.length} are answered`,
   );
-}
-
-/** Returns the number of registers whose histories were too hard to judge. */
-export function checkLinearizable(history: History<CasInput, CasOutput>): number {
-  const verdict = check(casModel, history, { budget });
-  must(verdict.type !== 'not-linearizable', 'histories are linearizable', () =>
-    verdict.type === 'not-linearizable'
-      ? `${verdict.object}: ${verdict.operations.length} operations, see operation ${verdict.blocked}`
-      : '',
-  );
-  return verdict.type === 'unknown' ? verdict.objects.length : 0;
 }

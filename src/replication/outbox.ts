@@ -45,6 +45,10 @@ export class Outbox<Change, Message, Outcome> {
   writeLazily(change: Change): void {
     this.#changes.push(change);
   }
+  /** Writes the lazy changes now, if there are any. */
+  checkpoint(): void {
+    this.#mustWrite ||= this.#changes.length > 0;
+  }
   send(to: MemberId, message: Message): void {
     this.#held.push(() => {
       if (to === this.#id) this.#deliverToSelf(message);

@@ -112,7 +112,9 @@ export class PrimaryBackup {
   pass(): readonly ReplicaEffect[] {
     const { settings, state, lease, view, outbox } = this.#host;
     const nowMs = settings.clock.monotonicMs();
-    if (nowMs >= lease.dueMs)
+    if (nowMs >= lease.dueMs) {
+      // Entries that are not committed on disk would have to be fetched again after an absence.
+      outbox.checkpoint();
       outbox.send(settings.master, {
         type: 'heartbeat',
         view: view.number,
@@ -120,6 +122,7 @@ export class PrimaryBackup {
         beat: lease.nextBeat(),
         isCaughtUp: this.#catchUp?.isDone ?? false,
       });
+    }
     for (const link of this.#downstream) link.pass(nowMs);
     this.#catchUp?.pass(nowMs);
     this.#requests.pass(nowMs);
@@ -193,11 +196,11 @@ export class PrimaryBackup {
     const host = this.#host;
     // A view issued for an earlier process may have links whose state died with that process.
     if (incarnation !== host.state.incarnation || number < host.view.number) return;
-    const wasHeld = host.lease.isHeld;
+    const wasServing = isServing(host);
     const isNew = number > host.view.number;
     host.lease.renew(beat);
     if (isNew) this.#install({ number, chain });
-    if (isNew || (!wasHeld && host.lease.isHeld)) this.#requests.retryAll();
+    if (isNew || (!wasServing && isServing(host))) this.#requests.retryAll();
   }
   #install(view: View): void {
     const host = this.#host;

@@ -307,6 +307,7 @@ module.exports = {
         src('base', 'clocks', 'crdt', 'membership', 'consensus', 'sync', 'net', 'storage', 'replica', 'sim'),
         // What the app does for bookings, and what it tells people: the Lab has no words of its own for that.
         src('experiment', 'bookings'),
+        src('replication'),
         '^src/(ui/pill-words|loom/timeline)\\.ts$',
       ],
       'The Lab runs the production code on the simulator.',

@@ -76,16 +76,9 @@ describe.each(stories.map(story => [story.id, story] as const))('%s', (id, story
 const absent = [
   'PBFT',
   'Leader lease',
-  'Dotted version vector',
   'Interval tree clock',
   'TrueTime',
   'Commit wait',
-  'Asynchronous replication',
-  'Synchronous replication',
-  'R + W > N',
-  'Quorum per region',
-  'Chain replication',
-  'CRAQ',
   'Strict serializable',
   'Serializable',
   'Two-phase locking',
@@ -95,7 +88,6 @@ const absent = [
   'Sequential consistency',
   'Causal consistency',
   'Session guarantees',
-  'PACELC',
   'Logoot',
   'Tree CRDT',
   'Two-phase commit',
@@ -103,8 +95,6 @@ const absent = [
   'Saga',
   'Try-confirm-cancel',
   'Transactional outbox',
-  'Read repair',
-  'Hinted handoff',
   'Gossip with suspicion',
 ];
 

@@ -1,5 +1,7 @@
 /** The experiments that ship. The Lab opens with the first. Within a module they are listed in this order. */
 import type { Story } from '../story.ts';
+import { story as askTheTail } from './ask-the-tail.ts';
+import { story as capAndPacelc } from './cap-and-pacelc.ts';
 import { story as clockCannotDecide } from './clock-cannot-decide.ts';
 import { story as counters } from './counters.ts';
 import { story as crashRecovery } from './crash-recovery.ts';
@@ -7,11 +9,15 @@ import { story as eightBeliefs } from './eight-beliefs.ts';
 import { story as epochBegins } from './epoch-begins.ts';
 import { story as fourFailures } from './four-failures.ts';
 import { story as gossip } from './gossip.ts';
+import { story as hintedHandoff } from './hinted-handoff.ts';
 import { story as holderSlept } from './holder-slept.ts';
 import { story as leaderGoesHome } from './leader-goes-home.ts';
 import { story as noLeader } from './no-leader.ts';
 import { story as oneLies } from './one-lies.ts';
 import { story as oneSentence } from './one-sentence.ts';
+import { story as quorumOverlap } from './quorum-overlap.ts';
+import { story as readRepair } from './read-repair.ts';
+import { story as savedAndGone } from './saved-and-gone.ts';
 import { story as sets } from './sets.ts';
 import { story as shortLog } from './short-log.ts';
 import { story as slowIsNotDead } from './slow-is-not-dead.ts';
@@ -34,12 +40,18 @@ export const stories: readonly Story[] = [
   leaderGoesHome,
   holderSlept,
   clockCannotDecide,
+  savedAndGone,
+  quorumOverlap,
+  askTheTail,
   threeTimesThree,
+  capAndPacelc,
   counters,
   sets,
   oneSentence,
   gossip,
   whoLacksWhat,
+  readRepair,
+  hintedHandoff,
   slowIsNotDead,
   watchResumes,
 ];

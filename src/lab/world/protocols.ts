@@ -2,6 +2,7 @@
 import { protocol as counters } from '../protocols/counters.ts';
 import { protocol as detectors } from '../protocols/detectors.ts';
 import { protocol as gossip } from '../protocols/gossip.ts';
+import { protocol as replication } from '../protocols/replication.ts';
 import { protocol as sets } from '../protocols/sets.ts';
 import { protocol as watch } from '../protocols/watch.ts';
 import type { Protocol } from './protocol.ts';
@@ -10,6 +11,7 @@ export const protocols: Readonly<Record<string, Protocol>> = {
   counters,
   detectors,
   gossip,
+  replication,
   sets,
   watch,
 };

@@ -85,6 +85,11 @@ export class PrimaryBackup {
     return Math.min(...timers.map(timer => timer?.dueMs ?? Infinity));
   }
 
+  /** Whether this replica knows all its writes of the key to be committed. */
+  isClean(key: string): boolean {
+    return this.#host.state.isClean(key);
+  }
+
   /** Starts a request, at any replica. An `answered` effect with the same `request` ends it. */
   ask(request: number, ask: ReplicaAsk): readonly ReplicaEffect[] {
     assert(

@@ -91,11 +91,10 @@ export class Requests {
   }
   #read(operation: number, key: string): void {
     const { settings, state, role, view, outbox } = this.#host;
-    const latest = state.latest(key);
-    const isClean = (latest?.sequence ?? 0) <= state.committed;
+    const isClean = state.isClean(key);
     const isApportioned = settings.mode === 'craq' && isServing(this.#host);
     const isLocal = settings.mode === 'async' ? role.state === 'serving' : isApportioned && isClean;
-    if (isLocal) this.reply(operation, latest?.value);
+    if (isLocal) this.reply(operation, state.latest(key)?.value);
     else if (role.reader !== undefined)
       outbox.send(role.reader, { type: isApportioned ? 'query' : 'read', view: view.number, operation, key });
   }

@@ -57,6 +57,9 @@ export class MemoryReplicaStorage implements StoredReplica {
   latest(key: string): Entry | undefined {
     return this.pending.findLast(entry => entry.key === key) ?? this.records.get(key);
   }
+  isClean(key: string): boolean {
+    return !this.pending.some(entry => entry.key === key);
+  }
 
   change(change: ReplicaChange): void {
     switch (change.type) {

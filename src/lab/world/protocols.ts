@@ -4,6 +4,7 @@ import { protocol as detectors } from '../protocols/detectors.ts';
 import { protocol as gossip } from '../protocols/gossip.ts';
 import { protocol as replication } from '../protocols/replication.ts';
 import { protocol as sets } from '../protocols/sets.ts';
+import { protocol as tree } from '../protocols/tree.ts';
 import { protocol as watch } from '../protocols/watch.ts';
 import type { Protocol } from './protocol.ts';
 
@@ -13,5 +14,6 @@ export const protocols: Readonly<Record<string, Protocol>> = {
   gossip,
   replication,
   sets,
+  tree,
   watch,
 };

@@ -97,11 +97,13 @@ test('what is held is not exported, nor counted as booked', () => {
     wish: (name: string) => ({ type: states[name as keyof typeof states], place: 1 }),
   };
   const slots = { resource: 'r', kind: 'seats' } as const;
-  expect([...confirmedOf(group, slots, () => false)]).toEqual([[2, 'had']]);
+  expect([...confirmedOf(group, slots, () => undefined)]).toEqual([[2, 'had']]);
   // A ticket that nobody wishes is in the hand of a device.
   const tickets = { resource: 'r', kind: 'tickets' } as const;
-  expect([...confirmedOf(group, tickets, () => false)]).toEqual([]);
-  expect([...confirmedOf(group, tickets, name => name === 'had')]).toEqual([[2, 'had']]);
+  expect([...confirmedOf(group, tickets, () => undefined)]).toEqual([]);
+  expect([...confirmedOf(group, tickets, name => (name === 'had' ? { parts: [] } : undefined))]).toEqual([
+    [2, 'had'],
+  ]);
 });
 
 test('whatever others wrote as a wish is read safely or not at all', () => {
@@ -170,6 +172,7 @@ const wish = {
   isWithdrawn: false,
   release: undefined,
   isPutAway: false,
+  parts: [],
 };
 
 test('a wish says what is true of it: asked, confirmed by how many, taken by whom, certain when who comes', () => {

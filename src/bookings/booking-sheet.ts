@@ -56,6 +56,8 @@ export interface Wish {
   readonly release: Uint8Array | undefined;
   /** Of no interest to its author any more: it was taken by another, and that has been seen. */
   readonly isPutAway: boolean;
+  /** The names of all wishes that are booked together with it, its own included; else none (`together.ts`). */
+  readonly parts: readonly string[];
 }
 
 export interface DeletedBookable extends Bookable {
@@ -115,6 +117,7 @@ function readBookable(document: Document, documentId: DocumentId, id: OpId): Boo
 /** Also of things that were deleted since. */
 export function readWishes(document: Document, documentId: DocumentId): readonly Wish[] {
   const wishes = document.map('wishes');
+  const joint = new Map<string, string[]>();
   return wishes.keys().flatMap((name): Wish[] => {
     const deviceId = deviceOf(name);
     const entry = wishes.map(name);
@@ -123,6 +126,14 @@ export function readWishes(document: Document, documentId: DocumentId): readonly
     if (deviceId === undefined || typeof key !== 'string' || key.length > 100) return [];
     if (typeof place !== 'number' || !Number.isInteger(place) || place < 0 || place > placesMax) return [];
     const [who, colour] = profileOf(entry.get('who'));
+    const together = entry.get('together');
+    let parts: string[] = [];
+    // Only a device's own wishes, or anybody could cancel a booking by joining it.
+    if (typeof together === 'string' && deviceOf(together) === deviceId) {
+      parts = joint.get(together) ?? parts;
+      joint.set(together, parts);
+      parts.push(name);
+    }
     return [
       {
         name,
@@ -137,6 +148,7 @@ export function readWishes(document: Document, documentId: DocumentId): readonly
         isWithdrawn: entry.get('withdrawn') === true,
         release: releaseIn(entry.get('release')),
         isPutAway: entry.get('away') === true,
+        parts,
       },
     ];
   });
@@ -210,6 +222,14 @@ export function addWish(
   return name;
 }
 
+/** Makes new holds the parts of one booking. To be called in the transaction that adds them. */
+export function joinWishes(document: Document, names: readonly string[]): void {
+  for (const name of names)
+    document
+      .map('wishes')
+      .map(name)
+      .set('together', names[0] ?? name);
+}
 export function confirmWish(document: Document, name: string): void {
   document.map('wishes').map(name).set('wanted', true);
 }
@@ -225,19 +245,32 @@ export function putAwayWish(document: Document, name: string): void {
 
 /**
  * Which wish has which place for good: what is held is nobody's booking. Nor is a ticket that
- * nobody has wished yet: a device has it in hand. `isWished`: the sheet has a wish of that name.
+ * nobody has wished yet: a device has it in hand. `wishOf`: the sheet's wish of that name.
  */
 export function confirmedOf(
   group: Decisions | undefined,
   { resource, kind }: Pick<Bookable, 'resource' | 'kind'>,
-  isWished: (wish: string) => boolean,
+  wishOf: (name: string) => Pick<Wish, 'parts'> | undefined,
 ): ReadonlyMap<number, string> {
   const owners = [...(group?.owners(resource) ?? [])].sort(([a], [b]) => a - b);
   return new Map(
-    owners.filter(
-      ([, wish]) => group?.wish(wish)?.type === 'confirmed' && (kind !== 'tickets' || isWished(wish)),
-    ),
+    owners.filter(([, name]) => {
+      const wish = wishOf(name);
+      const state = shownState(group, { name, parts: wish?.parts ?? [] });
+      return state?.type === 'confirmed' && (kind !== 'tickets' || wish !== undefined);
+    }),
   );
+}
+
+/** What people are told. A part of a joint booking counts as held until all parts are confirmed. */
+export function shownState(
+  group: Decisions | undefined,
+  { name, parts }: Pick<Wish, 'name' | 'parts'>,
+): WishState | undefined {
+  const state = group?.wish(name);
+  const isPartial =
+    state?.type === 'confirmed' && parts.some(part => group?.wish(part)?.type !== 'confirmed');
+  return isPartial ? { type: 'reserved', place: state.place } : state;
 }
 
 /** What the group has decided, as far as this tab knows. */

@@ -19,9 +19,10 @@ import type { GroupClient, WishState } from '../replica/group/client.ts';
 import type { SyncStatus } from '../replica/status.ts';
 import { releaseKeyOf } from '../replica/group/person-keys.ts';
 import { answerIn, readAnswer, writeAnswer, type Answer } from './answers.ts';
-import { earlier, readBookables, readWishes, type Wish } from './booking-sheet.ts';
+import { confirmWish, earlier, readBookables, readWishes, withdrawWish, type Wish } from './booking-sheet.ts';
 import { noteConflicts, unnoted } from './conflicts.ts';
 import { PlacesAlike } from './places-alike.ts';
+import { jointBookings, nextStep } from './together.ts';
 import type { GroupView } from '../replica/group/view.ts';
 
 interface Values {
@@ -74,6 +75,8 @@ interface Sheet {
   readonly values: Values;
   /** The earliest first, without those about which nothing is to be done; undefined: to be read. */
   wishes: readonly Wish[] | undefined;
+  /** The joint bookings that have not ended. Read with `wishes`. */
+  joint: readonly (readonly Wish[])[];
   readonly end: () => void;
 }
 
@@ -140,7 +143,7 @@ export class WishDesk {
       this.look();
     });
     this.#alike.read(documentId, values.document);
-    const sheet: Sheet = { values, wishes: undefined, end };
+    const sheet: Sheet = { values, wishes: undefined, joint: [], end };
     this.#following.set(documentId, sheet);
     return sheet;
   }
@@ -157,6 +160,10 @@ export class WishDesk {
     /** Places for which an earlier wish is to be decided first. */
     const before = new Set<string>();
     const wishes = sheet.wishes ?? readWishes(document, documentId).toSorted(earlier);
+    if (sheet.wishes === undefined) sheet.joint = jointBookings(wishes);
+    const isBookable = ({ place, resource }: Wish): boolean =>
+      place <= placesOf(resource) && client.hasRoom(resource);
+    const { notYet, marks } = this.#coordinate(client, sheet, isBookable, nowMs);
     const placeBefore = ({ name, isWithdrawn }: Wish): number | undefined => {
       const had = isWithdrawn ? undefined : this.#asker.placeBefore?.(name);
       return had === undefined || client.wish(name) !== undefined ? undefined : had;
@@ -178,8 +185,8 @@ export class WishDesk {
       if (isOthers && wish.isHeld && !wish.isWanted && !wish.isWithdrawn) return false;
       const isWished = state === undefined;
       // Of what was deleted nothing more is asked, nor where it would be refused for good.
-      if (isWished && (wish.isWithdrawn || place > placesOf(resource) || !client.hasRoom(resource)))
-        return true;
+      if (isWished && (wish.isWithdrawn || !isBookable(wish))) return true;
+      if (notYet.has(name)) return true;
       const busyMs = this.#busy.get(name) ?? 0;
       if (busyMs > nowMs && busyMs < Infinity) return true;
       const wanted = `${resource} ${String(place)}`;
@@ -191,6 +198,28 @@ export class WishDesk {
       return true;
     };
     sheet.wishes = wishes.filter(isOpen);
+    if (marks.length > 0) sheet.values.transact(edited => marks.forEach(mark => mark(edited)));
+  }
+  /** Moves each joint booking on: returns the parts not to be asked for now, and the changes to the sheet. */
+  #coordinate(client: GroupClient, sheet: Sheet, isBookable: (wish: Wish) => boolean, nowMs: number) {
+    const notYet = new Set<string>();
+    const marks: ((document: Document) => void)[] = [];
+    sheet.joint = sheet.joint.filter(parts => {
+      const step = nextStep(parts, name => client.wish(name), isBookable);
+      if (step.type === 'hold') for (const { name } of parts) if (name !== step.next.name) notYet.add(name);
+      if (!('parts' in step)) return step.type !== 'ended';
+      const isOwn = parts.every(({ deviceId }) => deviceId === this.#asker.deviceId);
+      // Only its author commits to it. Anybody frees the places of one that has failed.
+      const mayMark =
+        isOwn || (step.type === 'withdraw' && !this.#isLeftToThem(step.parts[0] as Wish, nowMs));
+      for (const { name } of step.parts) {
+        notYet.add(name);
+        if (mayMark)
+          marks.push(document => (step.type === 'want' ? confirmWish : withdrawWish)(document, name));
+      }
+      return true;
+    });
+    return { notYet, marks };
   }
   #isLeftToThem({ name, isWanted, isWithdrawn }: Wish, nowMs: number): boolean {
     const wanted = [name, isWanted, isWithdrawn].join();

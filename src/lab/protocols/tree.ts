@@ -128,15 +128,13 @@ export const protocol: Protocol<LogMessage<Op>> = setup => {
       });
     },
     panel: () =>
-      replicas
-        .slice(0, 1)
-        .flatMap(replica => [
-          graphOf(`Parent pointers, at ${setup.names[0] ?? ''}`, naiveParentIn(replica)),
-          {
-            ...graphOf(`Tree CRDT, at ${setup.names[0] ?? ''}`, parentIn(replica)),
-            note: 'An arrow points to the folder’s parent.',
-          },
-        ]),
+      replicas.slice(0, 1).flatMap(replica => [
+        graphOf(`Parent pointers, at ${setup.names[0] ?? ''}`, naiveParentIn(replica)),
+        {
+          ...graphOf(`Tree CRDT, at ${setup.names[0] ?? ''}`, parentIn(replica)),
+          note: 'An arrow points to the folder’s parent.',
+        },
+      ]),
     verdict: () => {
       const states = new Set(replicas.map(pathsIn));
       const lost = replicas.map(lostIn).find(({ length }) => length > 0);

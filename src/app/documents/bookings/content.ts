@@ -7,6 +7,7 @@ import type { Table } from '../tables.ts';
 import {
   addBookable,
   confirmedOf,
+  shownState,
   type Bookable,
   type BookingSheet,
 } from '../../../bookings/booking-sheet.ts';
@@ -32,9 +33,9 @@ export function asMarkdown(session: SpaceSession, documentId: DocumentId, title:
     );
     return `${[`# ${literal(title)}`, '', ...lines].join('\n')}\n`;
   }
-  const wished = new Set(sheet.wishes.map(({ name }) => name));
+  const wished = new Map(sheet.wishes.map(wish => [wish.name, wish]));
   return bookingsAsMarkdown(title, sheet, bookable =>
-    confirmedOf(session.group, bookable, name => wished.has(name)),
+    confirmedOf(session.group, bookable, name => wished.get(name)),
   );
 }
 /** `ownersOf`: who has which place for good, in order. */
@@ -71,13 +72,14 @@ interface Taking {
 function takingsOf(session: SpaceSession, { wishes }: BookingSheet, bookable: Bookable): Taking[] {
   const { title, kind, resource } = bookable;
   const byName = new Map(wishes.map(wish => [wish.name, wish]));
-  const confirmed = confirmedOf(session.group, bookable, name => byName.has(name));
+  const confirmed = confirmedOf(session.group, bookable, name => byName.get(name));
   const owners = [...session.group.owners(resource)].sort(([a], [b]) => a - b);
   return owners.flatMap(([place, name]): Taking[] => {
     const wish = byName.get(name);
     const isConfirmed = confirmed.has(place);
     // A ticket that a device has in hand is nobody's yet.
-    if (!isConfirmed && (wish === undefined || session.group.wish(name)?.type !== 'reserved')) return [];
+    if (!isConfirmed && (wish === undefined || shownState(session.group, wish)?.type !== 'reserved'))
+      return [];
     return [
       {
         title,

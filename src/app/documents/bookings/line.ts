@@ -7,11 +7,13 @@ import {
   confirmedOf,
   deviceOf,
   earlier,
+  shownState,
   type Bookable,
   type BookingSheet,
   type Wish,
 } from '../../../bookings/booking-sheet.ts';
 import { whenOf } from '../../../ui/when.ts';
+import { labelOf } from './selection.ts';
 
 /** Whose a place is. */
 export interface Owner {
@@ -29,6 +31,8 @@ export interface Owner {
 export interface OwnWish extends WishWords {
   readonly name: string;
   readonly place: number;
+  /** The other places of its joint booking, as people call them. */
+  readonly together: readonly string[];
 }
 export interface Line {
   readonly bookable: Bookable;
@@ -59,8 +63,10 @@ export class Wishes {
   readonly #named = new Map<string, Wish>();
   /** By what they are for, the earliest first. */
   readonly #of = new Map<string, Wish[]>();
+  readonly #bookables: ReadonlyMap<string, Bookable>;
 
-  constructor({ wishes }: BookingSheet, ours: readonly DeviceId[] = []) {
+  constructor({ wishes, bookables, deleted }: BookingSheet, ours: readonly DeviceId[] = []) {
+    this.#bookables = new Map([...bookables, ...deleted].map(one => [one.resource, one]));
     this.#ours = ours;
     for (const wish of wishes.toSorted(earlier)) {
       this.#named.set(wish.name, wish);
@@ -90,7 +96,7 @@ export class Wishes {
 
   /** Which of them have which place for good. */
   confirmedOf(bookable: Bookable, group: GroupSession | undefined): ReadonlyMap<number, string> {
-    return confirmedOf(group, bookable, name => this.#named.has(name));
+    return confirmedOf(group, bookable, name => this.#named.get(name));
   }
 
   /** Since when someone waits for an answer. */
@@ -116,7 +122,7 @@ export class Wishes {
         if (view?.state === 'member' && deviceOf(name) !== this.#ours[0]) kept++;
         return [];
       }
-      const decided = group?.wish(name);
+      const decided = shownState(group, wish ?? { name, parts: [] });
       const isMine = this.#isOurs(wish?.deviceId);
       // Ours when this disk has it, and no longer than a hold lasts, though nobody is there to end
       // it.
@@ -174,20 +180,27 @@ export class Wishes {
     next: string,
   ): OwnWish[] {
     const { name, place, resource } = wish;
-    const decided = group?.wish(name);
+    const decided = shownState(group, wish);
     const has = decided?.type === 'confirmed' || decided?.type === 'reserved';
     if ((wish.isPutAway || wish.isWithdrawn) && !has) return [];
     const owner = this.#named.get(group?.owners(resource).get(place) ?? '');
     const heldUntilMs = group?.heldUntilMs(name);
     const isGone = !wish.isWanted && isOver(name, group, view);
-    const words = wishWords(wish, isGone ? { type: 'expired' } : decided, view, {
+    const together = wish.parts.flatMap(part => {
+      const other = part === name ? undefined : this.#named.get(part);
+      const bookable = this.#bookables.get(other?.resource ?? '');
+      return other && bookable ? [labelOf({ bookable, place: other.place })] : [];
+    });
+    // Nobody confirms the hold of a part by hand.
+    const asked = wish.parts.length > 0 ? { ...wish, isWanted: true } : wish;
+    const words = wishWords(asked, isGone ? { type: 'expired' } : decided, view, {
       next,
       agreed: group?.agreed(name) ?? 0,
       owner: owner === undefined || owner.name === name ? undefined : owner.who,
       hasRoom: group?.hasRoom(resource) ?? true,
       heldUntil: heldUntilMs === undefined ? '' : timeOf(heldUntilMs),
     });
-    return [{ name, place, ...words }];
+    return [{ name, place, together, ...words }];
   }
 }
 

@@ -2,6 +2,7 @@
 import {
   confirmedOf,
   earlier,
+  shownState,
   type Bookable,
   type BookingSheet,
   type Decisions,
@@ -21,17 +22,17 @@ export function requestsOf(
   { bookables, wishes }: BookingSheet,
   group: Decisions | undefined,
 ): readonly Requests[] {
-  const names = new Map(wishes.map(({ name, who }) => [name, who]));
+  const named = new Map(wishes.map(wish => [wish.name, wish]));
   const open = new Map(bookables.map(({ resource }): [string, Wish[]] => [resource, []]));
   for (const wish of wishes.toSorted(earlier)) {
-    const { type = 'reserved' } = group?.wish(wish.name) ?? {};
+    const { type = 'reserved' } = shownState(group, wish) ?? {};
     if (!wish.isWithdrawn && !wish.isPutAway && type === 'reserved') open.get(wish.resource)?.push(wish);
   }
   return bookables.map(bookable => ({
     bookable,
-    owners: [...confirmedOf(group, bookable, name => names.has(name))].map(([place, name]) => ({
+    owners: [...confirmedOf(group, bookable, name => named.get(name))].map(([place, name]) => ({
       place,
-      who: names.get(name) ?? words.someone,
+      who: named.get(name)?.who ?? words.someone,
     })),
     wishes: open.get(bookable.resource) ?? [],
   }));

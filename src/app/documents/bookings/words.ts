@@ -42,10 +42,25 @@ export const words = {
   book: 'Book',
   bookOne: (title: string): string => `Book ${title}`,
 
+  together: {
+    begin: 'Choose several…',
+    stop: 'Stop choosing',
+    selectShort: 'Select',
+    select: (title: string): string => `Select ${title}`,
+    tooFew: 'Select two or more. You get all of them, or none.',
+    tooMany: (most: number): string => `You can book up to ${String(most)} together.`,
+    allOrNone: (all: string): string => `${all}. You get all of them, or none.`,
+    book: 'Book together',
+    with: (others: string): string => `Together with ${others}`,
+    neither: (others: string): string => `Not booked either: ${others}`,
+    cancel: 'Cancel all',
+  },
+
   seats: (title: string): string => `Seats of ${title}`,
   seat: (place: number): string => `Seat ${String(place)}`,
   seatIs: {
     free: 'free',
+    chosen: 'selected',
     asked: 'requested, still free',
     mine: 'yours',
     gone: (who: string): string => `${who}’s`,

@@ -103,14 +103,58 @@ export const styles = css`
     background: var(--thread);
     color: var(--on-thread);
   }
+  .seat.chosen {
+    border: 2px solid var(--thread);
+    background: var(--thread-soft);
+  }
   .seat.gone {
     border-color: var(--line);
     background: var(--shade);
     color: var(--ink-3);
     text-decoration: line-through;
   }
-  .seat:not(.free) {
+  .seat:not(.free, .chosen) {
     cursor: default;
+  }
+  .choose,
+  .together {
+    display: flex;
+    align-items: center;
+    gap: 8px;
+    min-height: 36px;
+    color: var(--ink-2);
+    font-size: 14px;
+    line-height: 20px;
+  }
+  .choose input {
+    width: 20px;
+    height: 20px;
+    accent-color: var(--thread);
+  }
+  .together {
+    flex-wrap: wrap;
+    justify-content: end;
+    margin-bottom: 8px;
+  }
+  .together.choosing {
+    position: sticky;
+    bottom: 8px;
+    padding: 8px 14px;
+    border: 1px solid var(--thread);
+    border-radius: var(--radius);
+    background: var(--sheet);
+  }
+  .together.choosing span {
+    flex: 1 1 200px;
+  }
+  .together span,
+  .with {
+    min-width: 0;
+    overflow-wrap: anywhere;
+  }
+  .with {
+    flex: 1;
+    text-align: right;
   }
   .wish {
     display: flex;
@@ -265,6 +309,7 @@ export const styles = css`
       min-width: 44px;
       height: 44px;
     }
+    .choose,
     .wish .button,
     .new select,
     .new .places,

@@ -311,3 +311,41 @@ test('a space that keeps no more things says so, and takes no wish that nobody c
   expect(readBookings(session.valuesOf(sheetId).document, sheetId).wishes).toHaveLength(1);
   expect(await accessibilityFaults()).toEqual([]);
 });
+
+test('by keyboard: a slot and a seat are booked together, confirmed only as a whole, and cancelled together', async () => {
+  open();
+  const press = async (role: 'button' | 'checkbox', name: string): Promise<void> => {
+    const control = page.getByRole(role, { name });
+    await expect.element(control).toBeEnabled();
+    (control.element() as HTMLElement).focus();
+    await userEvent.keyboard(' ');
+  };
+  const wishes = () => readBookings(session.valuesOf(sheetId).document, sheetId).wishes;
+  await press('button', 'Choose several…');
+  await press('checkbox', 'Select Saturday 10:00');
+  await expect.element(page.getByRole('button', { name: 'Book together' })).toBeDisabled();
+  await press('button', 'Seat 3, free');
+  await expect.element(page.getByText('Saturday 10:00 and Supper (Seat 3). You get all')).toBeVisible();
+  expect([wishes(), await accessibilityFaults()]).toEqual([[], []]);
+  await press('button', 'Book together');
+  await expect.element(page.getByText('Together with Supper (Seat 3)')).toBeVisible();
+  expect(wishes().map(({ isHeld, parts }) => [isHeld, parts.length])).toEqual([
+    [true, 2],
+    [true, 2],
+  ]);
+
+  const confirm = (place: number): void => {
+    session.group.wishes.set(wishes().find(wish => wish.place === place)!.name, { type: 'confirmed', place });
+  };
+  confirm(1);
+  session.group.show(view(1));
+  await expect.element(page.getByText(/^Requested\. Waiting for /)).toBeVisible();
+  confirm(3);
+  session.group.show(view(3));
+  await expect.element(page.getByText('Confirmed', { exact: true })).toBeVisible();
+  await page.viewport(390, 780);
+  expect(await accessibilityFaults()).toEqual([]);
+  expect(document.documentElement.scrollWidth).toBeLessThanOrEqual(390);
+  await press('button', 'Cancel all: Saturday 10:00');
+  expect(wishes().map(({ isWithdrawn }) => isWithdrawn)).toEqual([true, true]);
+});

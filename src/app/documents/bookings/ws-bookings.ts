@@ -13,6 +13,7 @@ import { addForm } from './add-form.ts';
 import { awaySinceMs, takeOverFrom, conflictsOf, quietSinceMs } from './take-over.ts';
 import {
   decidingWords,
+  listed,
   nextWords,
   noRoomWords,
   wouldCopyHelp,
@@ -25,15 +26,17 @@ import {
   addPlaces,
   addWish,
   confirmWish,
+  joinWishes,
   placesMax,
   putAwayWish,
-  readWishes,
+  readBookings,
   withdrawWish,
   type Bookable,
   type BookableKind,
   type BookingSheet,
 } from '../../../bookings/booking-sheet.ts';
 import { readersSheet } from './readers-sheet.ts';
+import { Selection, type Chosen } from './selection.ts';
 import { deletedOf } from './deleting.ts';
 import { Wishes, type Line, type OwnWish } from './line.ts';
 import type { Releasable } from '../../people/person-questions.ts';
@@ -77,6 +80,7 @@ export class WsBookings extends DocumentScreen {
   #ours: readonly DeviceId[] | undefined;
   #wishes = new Wishes(this.#sheet);
   readonly #deciding = new GroupController(this);
+  readonly #selection = new Selection(this);
 
   private get group(): GroupSession {
     return this.session.group;
@@ -93,6 +97,7 @@ export class WsBookings extends DocumentScreen {
 
   protected override willUpdate(changed: PropertyValues<this>): void {
     super.willUpdate(changed);
+    if (changed.has('documentId')) this.#selection.end();
     const { group } = this;
     const { directory } = this.viewer;
     this.#deciding.follow(group);
@@ -109,34 +114,42 @@ export class WsBookings extends DocumentScreen {
     this.editing.values.transact(edits);
   }
   #wish(bookable: Bookable, place: number, isHeld = false, name?: string): void {
-    this.editing.apply(this.#asking(bookable, place, isHeld, name));
+    this.editing.apply(this.#asking([{ bookable, place }], isHeld, name));
   }
-  /** Undoing a request cancels it. Undoing that asks again, and someone else may have been quicker. */
-  #asking(bookable: Bookable, place: number, isHeld: boolean, name?: string): Edit {
+  /**
+   * Several places are one joint booking. Undoing a request cancels it. Undoing that asks again, and
+   * someone else may have been quicker.
+   */
+  #asking(chosen: readonly Chosen[], isHeld = false, name?: string): Edit {
     return document => {
-      const random = name ?? crypto.getRandomValues(new Uint8Array(8));
       const { deviceId, name: who, colour } = selfOf(this.session);
-      const wish = addWish(document, {
-        deviceId,
-        who,
-        colour,
-        bookable,
-        place,
-        isHeld,
-        random,
-        wallMs: Date.now(),
+      const isJoint = chosen.length > 1;
+      const wishes = chosen.map(({ bookable, place }) => {
+        const random = name ?? crypto.getRandomValues(new Uint8Array(8));
+        const own = { deviceId, who, colour, random, wallMs: Date.now() };
+        const wish = addWish(document, { ...own, bookable, place, isHeld: isHeld || isJoint });
+        recordAgreed(document, bookable.id, wish, this.editing.title(bookable.id).read());
+        recordAgreed(document, undefined, wish, this.editing.title().read());
+        return wish;
       });
-      recordAgreed(document, bookable.id, wish, this.editing.title(bookable.id).read());
-      recordAgreed(document, undefined, wish, this.editing.title().read());
-      return this.#cancelling(bookable, wish);
+      if (isJoint) joinWishes(document, wishes);
+      return this.#cancelling(wishes[0] ?? '');
     };
   }
-  #cancelling(bookable: Bookable, name: string): Edit {
+  /** With all that is booked together with it. */
+  #cancelling(name: string): Edit {
     return document => {
-      const wish = readWishes(document, this.documentId).find(one => one.name === name);
+      const { bookables, deleted, wishes } = readBookings(document, this.documentId);
+      const wish = wishes.find(one => one.name === name);
       if (wish === undefined || wish.isWithdrawn) return undefined;
-      withdrawWish(document, name);
-      return this.#asking(bookable, wish.place, wish.isHeld && !wish.isWanted);
+      const all = wishes.filter(one => one === wish || wish.parts.includes(one.name));
+      for (const one of all) withdrawWish(document, one.name);
+      const chosen = all.flatMap(({ resource, place }) =>
+        [...bookables, ...deleted]
+          .filter(one => one.resource === resource)
+          .map(bookable => ({ bookable, place })),
+      );
+      return this.#asking(chosen, wish.isHeld && !wish.isWanted);
     };
   }
 
@@ -186,6 +199,9 @@ export class WsBookings extends DocumentScreen {
   }
 
   #slot({ bookable, owners: [owner], asked, hasRoom }: Line): TemplateResult | typeof nothing {
+    const chosen = this.#selection.placesOf(bookable);
+    const isFree = owner === undefined && asked.length === 0 && hasRoom;
+    if (chosen !== undefined && (isFree || chosen.length > 0)) return this.#selection.checkbox(bookable);
     if (owner !== undefined) {
       const { who = words.someone, colour, isMine, isHeld } = owner;
       return html`<span class="owner"
@@ -209,21 +225,24 @@ export class WsBookings extends DocumentScreen {
   #seats({ bookable, owners, asked, hasRoom }: Line): TemplateResult {
     const ownerAt = new Map(owners.map(owner => [owner.place, owner]));
     const wished = new Set(asked);
+    const chosen = this.#selection.placesOf(bookable);
     return html`<div class="seats" role="group" aria-label=${words.seats(bookable.title)}>
       ${Array.from({ length: bookable.places }, (_, n) => {
         const place = n + 1;
         const by = ownerAt.get(place);
-        const stands =
-          by === undefined ? (wished.has(place) ? 'asked' : 'free') : by.isMine ? 'mine' : 'gone';
+        const now = by === undefined ? (wished.has(place) ? 'asked' : 'free') : by.isMine ? 'mine' : 'gone';
+        const stands = chosen?.includes(place) === true ? 'chosen' : now;
+        const isEnabled = stands === 'chosen' || (stands === 'free' && hasRoom);
         const said = stands === 'gone' ? words.seatIs.gone(by?.who ?? words.someone) : words.seatIs[stands];
         return html`<button
           type="button"
           class="seat ${stands}"
           aria-label="${words.seat(place)}, ${said}"
           title=${stands === 'gone' ? (by?.who ?? nothing) : nothing}
-          aria-disabled=${stands === 'free' && hasRoom ? 'false' : 'true'}
+          aria-disabled=${isEnabled ? 'false' : 'true'}
           @click=${() => {
-            if (stands === 'free' && hasRoom) this.#wish(bookable, place);
+            if (isEnabled && chosen === undefined) this.#wish(bookable, place);
+            else if (isEnabled) this.#selection.toggle(bookable, place);
           }}
         >
           ${place}
@@ -246,22 +265,27 @@ export class WsBookings extends DocumentScreen {
       </button>`;
   }
 
-  #own(bookable: Bookable, { name, place, tone, words: said, more, actions }: OwnWish): TemplateResult {
+  #own(
+    bookable: Bookable,
+    { name, place, tone, words: said, more, actions, together }: OwnWish,
+  ): TemplateResult {
     const { title, kind } = bookable;
     const isSeat = kind === 'seats' && place > 0;
     return html`<p class="wish ${tone}">
       <span class="dot" aria-hidden="true"></span
       ><span class="words" title=${more ?? nothing}>${isSeat ? `${words.seat(place)}: ` : ''}${said}</span>
+      ${together.length === 0 ? nothing : html`<span class="with">${words.together[tone === 'broken' ? 'neither' : 'with'](listed(together))}</span>`}
       ${actions.map(action => {
-        const [label, does] = [words.acts[action], acts[action]];
+        const does = acts[action];
+        const label =
+          together.length > 0 && does === withdrawWish ? words.together.cancel : words.acts[action];
         return html`<button
           type="button"
           class="button ${action === 'confirm' ? 'primary' : 'quiet'}"
           aria-label="${label}: ${title}${isSeat ? `, ${words.seat(place)}` : ''}"
           @click=${() => {
             if (does !== withdrawWish) this.#edit(document => does(document, name));
-            else if (name.startsWith(this.session.deviceId))
-              this.editing.apply(this.#cancelling(bookable, name));
+            else if (name.startsWith(this.session.deviceId)) this.editing.apply(this.#cancelling(name));
             else this.#release(bookable, [{ name }]);
           }}
         >
@@ -333,11 +357,12 @@ export class WsBookings extends DocumentScreen {
           const line = this.#wishes.lineOf(bookable, this.group, view, next);
           const [isRenamed, traces] = [this.isRenaming(bookable.key), this.#traces(bookable)];
           // Of two thousand lines a click changes one.
-          return guard([JSON.stringify([line, traces]), isRenamed], () =>
+          return guard([JSON.stringify([line, traces, this.#selection.placesOf(bookable)]), isRenamed], () =>
             this.#line(line, isRenamed, traces),
           );
         })}
       </div>
+      ${this.#selection.bar(this.#sheet.bookables, chosen => this.editing.apply(this.#asking(chosen)))}
       ${addForm(this.editing, this.kind, kind => (this.kind = kind))}
       ${deletedOf(this.#sheet, this.#wishes, this.group, this.editing)}
       ${conflictsOf(conflicts, this.#sheet.bookables, name => this.#wishes.whoOf(name))} ${this.#foot(view)}

@@ -1,0 +1,85 @@
+/** Choosing the places of a joint booking: the selection, its checkboxes and its bar. */
+import { html, nothing, type ReactiveControllerHost, type TemplateResult } from 'lit';
+import type { Bookable } from '../../../bookings/booking-sheet.ts';
+import { listed } from '../../../bookings/booking-words.ts';
+import { partsMax } from '../../../bookings/together.ts';
+import { words } from './words.ts';
+
+export interface Chosen {
+  readonly bookable: Bookable;
+  readonly place: number;
+}
+
+export const labelOf = ({ bookable: { title, kind }, place }: Chosen): string =>
+  `${title || words.untitled}${kind === 'seats' ? ` (${words.seat(place)})` : ''}`;
+
+export class Selection {
+  readonly #host: ReactiveControllerHost;
+  /** In the order of the clicks; undefined while nobody is choosing. */
+  #chosen: readonly { readonly key: string; readonly place: number }[] | undefined;
+
+  constructor(host: ReactiveControllerHost) {
+    this.#host = host;
+  }
+
+  /** The chosen places of one bookable; undefined while nobody is choosing. */
+  placesOf({ key }: Bookable): readonly number[] | undefined {
+    return this.#chosen?.filter(one => one.key === key).map(({ place }) => place);
+  }
+  toggle({ key }: Bookable, place: number): void {
+    const before = this.#chosen ?? [];
+    const others = before.filter(one => one.key !== key || one.place !== place);
+    this.#set(others.length < before.length ? others : [...others, { key, place }]);
+  }
+  end(): void {
+    this.#set(undefined);
+  }
+  #set(chosen: readonly { readonly key: string; readonly place: number }[] | undefined): void {
+    this.#chosen = chosen;
+    this.#host.requestUpdate();
+  }
+
+  checkbox(bookable: Bookable): TemplateResult {
+    return html`<label class="choose"
+      ><input
+        type="checkbox"
+        aria-label=${words.together.select(bookable.title)}
+        .checked=${this.placesOf(bookable)?.includes(1) === true}
+        @change=${() => this.toggle(bookable, 1)}
+      />${words.together.selectShort}</label
+    >`;
+  }
+
+  /** One button begins and ends the choice, so the focus has a place to return to. */
+  bar(
+    bookables: readonly Bookable[],
+    book: (chosen: readonly Chosen[]) => void,
+  ): TemplateResult | typeof nothing {
+    const isChoosing = this.#chosen !== undefined;
+    const places = bookables.reduce(
+      (sum, { kind, places: count }) => sum + (kind === 'tickets' ? 0 : count),
+      0,
+    );
+    if (places < 2 && !isChoosing) return nothing;
+    const chosen = (this.#chosen ?? []).flatMap(({ key, place }) =>
+      bookables.filter(bookable => bookable.key === key).map(bookable => ({ bookable, place })),
+    );
+    const isReady = chosen.length >= 2 && chosen.length <= partsMax;
+    const { together } = words;
+    const hint = chosen.length < 2 ? together.tooFew : together.tooMany(partsMax);
+    const submit = ({ currentTarget }: Event): void => {
+      ((currentTarget as HTMLElement).nextElementSibling as HTMLElement).focus();
+      this.end();
+      book(chosen);
+    };
+    return html`<div class="together ${isChoosing ? 'choosing' : ''}">
+      <span aria-live="polite"
+        >${isChoosing ? (isReady ? together.allOrNone(listed(chosen.map(labelOf))) : hint) : nothing}</span
+      >
+      ${isChoosing ? html`<button type="button" class="button primary" ?disabled=${!isReady} @click=${submit}>${together.book}</button>` : nothing}
+      <button type="button" class="button quiet" @click=${() => this.#set(isChoosing ? undefined : [])}>
+        ${isChoosing ? together.stop : together.begin}
+      </button>
+    </div>`;
+  }
+}

@@ -1,0 +1,64 @@
+/**
+ * Booking several places together, all or none: try-confirm-cancel (Pardon and Pautasso 2014) on
+ * holds. The sheet is the coordinator's log, so any tab can go on after a crash.
+ *
+ * 1. *Try.* The author's device holds the parts one after the other, in an order that is the same
+ *    for everybody. Two rivals then meet at their first common place, and one of them gets all.
+ * 2. *Confirm.* When all are held, one transaction marks all as wanted. From then on any device
+ *    can confirm them.
+ * 3. *Cancel.* If a part is taken, runs out or is withdrawn, the others are withdrawn, even those
+ *    that are confirmed already.
+ */
+import type { WishState } from '../replica/group/client.ts';
+import type { Wish } from './booking-sheet.ts';
+
+/** Each part costs a round trip, and all must be held before the first hold runs out. */
+export const partsMax = 20;
+
+type StateOf = (wish: string) => WishState | undefined;
+
+/** The joint bookings among `wishes`, each with its parts in the order in which they are held. */
+export function jointBookings(wishes: readonly Wish[]): (readonly Wish[])[] {
+  const byFirst = new Map<string, Wish[]>();
+  for (const wish of wishes) {
+    const [first] = wish.parts;
+    if (first !== undefined) byFirst.set(first, [...(byFirst.get(first) ?? []), wish]);
+  }
+  const byPlace = (a: Wish, b: Wish): number =>
+    a.resource === b.resource ? a.place - b.place : a.resource < b.resource ? -1 : 1;
+  return [...byFirst.values()].map(parts => parts.sort(byPlace));
+}
+
+export type JointStep =
+  /** `next` may be held now; the parts after it wait. */
+  | { readonly type: 'hold'; readonly next: Wish }
+  /** Mark these parts in the sheet. */
+  | { readonly type: 'want' | 'withdraw'; readonly parts: readonly Wish[] }
+  | { readonly type: 'confirming' | 'ended' };
+
+/** `isBookable`: the place still exists, and the group has room for it. */
+export function nextStep(
+  parts: readonly Wish[],
+  stateOf: StateOf,
+  isBookable: (wish: Wish) => boolean,
+): JointStep {
+  const typeOf = ({ name }: Wish) => stateOf(name)?.type;
+  const hasFailed = (part: Wish): boolean => {
+    const type = typeOf(part);
+    // A wanted part has been held, so a device that knows nothing of it is only behind.
+    return type === undefined
+      ? !part.isWanted && !isBookable(part)
+      : type !== 'reserved' && type !== 'confirmed';
+  };
+  const isGivenUp = ({ isWithdrawn, isPutAway, isWanted }: Wish): boolean =>
+    isWithdrawn || (isPutAway && !isWanted);
+  if (parts.some(part => hasFailed(part) || isGivenUp(part))) {
+    // The part that failed stays on the sheet, to tell its author why.
+    const standing = parts.filter(part => !part.isWithdrawn && !hasFailed(part));
+    return standing.length > 0 ? { type: 'withdraw', parts: standing } : { type: 'ended' };
+  }
+  if (parts.every(part => typeOf(part) === 'confirmed')) return { type: 'ended' };
+  if (parts.every(({ isWanted }) => isWanted)) return { type: 'confirming' };
+  const next = parts.find(part => typeOf(part) === undefined);
+  return next === undefined ? { type: 'want', parts } : { type: 'hold', next };
+}

@@ -39,7 +39,9 @@ const partitioned: Comparison = {
   variants: Object.entries(modes).map(([name, settings]) => ({ name, change: { settings } })),
   measure: recording => [
     ...['Cleo writes', 'Cleo reads'].map((row): Span =>
-      isAnswered(recording, row) ? { text: 'answered', tone: 'safe' } : { text: 'none', tone: 'waiting' },
+      isAnswered(recording, row)
+        ? { text: 'answered', tone: 'safe' }
+        : { text: 'no answer', tone: 'waiting' },
     ),
     staleOf(recording),
   ],

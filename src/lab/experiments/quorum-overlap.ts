@@ -5,6 +5,8 @@ import { finalRows, library, replicated } from './replicated.ts';
 
 const [writer, reader] = [5, 6];
 const forMs = 15_000;
+/** Just after a stale read. */
+const staleMs = 8930;
 const sizes = [1, 2, 3, 4, 5];
 const neverStale = endsWith(/Stale reads: 0 of \d\d/);
 const someStale = endsWith(/Stale reads: [1-9]/);
@@ -58,8 +60,10 @@ export const story: Story = {
   ],
   explanation: [
     {
-      atMs: 9000,
+      atMs: staleMs,
       text: 'With R = W = 1 the two quorums can miss each other. The result is a *stale read*: older than a write that was already acknowledged.',
+      highlight: /^got/,
+      sinceMs: staleMs - 100,
       isKey: true,
     },
     {
@@ -129,7 +133,8 @@ export const story: Story = {
     someStale,
     {
       words: 'the key scene shows a stale read',
-      isSo: ({ frames }) => JSON.stringify(frames?.findLast(({ atMs }) => atMs <= 9000)).includes(': stale'),
+      isSo: ({ frames }) =>
+        JSON.stringify(frames?.findLast(({ atMs }) => atMs <= staleMs)).includes(': stale'),
     },
   ],
   hash: '35909f251461cb5b',

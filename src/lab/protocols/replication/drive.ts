@@ -116,7 +116,7 @@ export function drive<Change, Outcome>(
       else if (request === 'keep reading') repeat('reading', reply);
       else if (request === 'stop') {
         repeating.clear();
-        reply('ok', 'stopped');
+        reply('ok', 'done');
       } else reply('failed', 'unknown request');
     },
     show: () => ({ ...wiring.show(), offers: client === undefined ? [] : ['write', 'read'] }),

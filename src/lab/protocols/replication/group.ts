@@ -74,7 +74,7 @@ export function groupRun(setup: Setup, ledger: Ledger, mode: Mode): Run<Uint8Arr
         return {
           role: hasExpired ? `${role}, no lease` : role,
           isLeader: core.isServing && core.view.chain[0]?.id === id,
-          badges: [{ label: 'Disk', text: shown(valuesAt(id)) }, ...(mode === 'craq' ? [state] : [])],
+          badges: [{ label: `${key} =`, text: shown(valuesAt(id)) }, ...(mode === 'craq' ? [state] : [])],
         };
       },
       client: {

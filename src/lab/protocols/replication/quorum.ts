@@ -60,7 +60,7 @@ export function quorumRun(setup: Setup, ledger: Ledger, sloppy: boolean): Run<Ui
       show() {
         const values = valuesOf(disk.records.get(key));
         const own: Badge = {
-          label: 'Disk',
+          label: `${key} =`,
           text: shown(values),
           tone: ledger.missed(values) ? 'waiting' : undefined,
         };

@@ -23,7 +23,7 @@ const later = [
   [
     'screens of boards, polls, bookings and home, at their first use',
     /^(?:screen|places|values-controller)-/,
-    22,
+    23,
   ],
   [
     'what those screens share: fields, notes, undo, and who wrote what',

@@ -158,7 +158,7 @@ export const story: Story = {
   ],
   view: {
     panel: (timeline, ms) => {
-      const isSlow = timeline.recording.experiment.rules.protocol?.settings['latency'] !== 0;
+      const isSlow = timeline.recording.experiment.rules.protocol?.settings.latency !== 0;
       return ms < stopMs ? timeline.blocks(ms) : [isSlow ? distant : partitioned];
     },
   },

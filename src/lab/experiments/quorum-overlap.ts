@@ -117,7 +117,7 @@ export const story: Story = {
   controls: ['n', 'r', 'w'].map(setting => ({ setting, label: setting.toUpperCase(), options: sizes })),
   view: {
     panel: (timeline, ms) => {
-      const isRow = timeline.recording.experiment.rules.protocol?.settings['picture'] === 'requests';
+      const isRow = timeline.recording.experiment.rules.protocol?.settings.picture === 'requests';
       const { n, r, w } = timeline.recording.experiment.rules.protocol?.settings ?? {};
       return isRow || (ms >= forMs && [n, r, w].join() === '3,1,1') ? [shares] : timeline.blocks(ms);
     },

@@ -15,5 +15,5 @@ export const protocol: Protocol<Uint8Array> = setup => {
     mode === 'strict' || mode === 'sloppy'
       ? quorumRun(setup, ledger, mode === 'sloppy')
       : groupRun(setup, ledger, mode);
-  return setup.settings['picture'] === 'requests' ? { ...run, panel: () => [ledger.table()] } : run;
+  return setup.settings.picture === 'requests' ? { ...run, panel: () => [ledger.table()] } : run;
 };

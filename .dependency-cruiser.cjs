@@ -110,6 +110,15 @@ module.exports = {
       'Raft agrees on bytes: it may not know documents, batches or links.',
     ),
     mayImport(
+      'replication',
+      [
+        src('base', 'clocks'),
+        '^src/consensus/member(-codec)?\\.ts$',
+        '^src/sync/(merkle-[a-z]+|crypto)\\.ts$',
+      ],
+      'Replication copies bytes: it shares member ids with consensus, and the Merkle tree with sync.',
+    ),
+    mayImport(
       'sync',
       [src('base', 'clocks', 'crdt'), npm('@noble/(hashes|curves)')],
       'Sync carries batches: from crdt it needs the types of operations, and hashing behind the Crypto port.',
@@ -176,6 +185,7 @@ module.exports = {
           'crdt',
           'membership',
           'consensus',
+          'replication',
           'sync',
           'net',
           'storage',
@@ -298,6 +308,7 @@ module.exports = {
         src('base', 'clocks', 'crdt', 'membership', 'consensus', 'sync', 'net', 'storage', 'replica', 'sim'),
         // What the app does for bookings, and what it tells people: the Lab has no words of its own for that.
         src('experiment', 'bookings'),
+        src('replication'),
         '^src/(ui/pill-words|loom/timeline)\\.ts$',
       ],
       'The Lab runs the production code on the simulator.',

@@ -239,6 +239,7 @@ describe('its libraries', () => {
     'src/crdt/README.md',
     'src/consensus/README.md',
     'src/consensus/commit/README.md',
+    'src/replication/README.md',
   ];
   const examples = pages.flatMap(page =>
     examplesOf(page).map((code, at) => ({ name: `${page}, example ${String(at + 1)}`, code })),

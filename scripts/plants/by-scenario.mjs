@@ -11,6 +11,7 @@ import { lockPlants } from './locks.mjs';
 import { outboxPlants, sagaPlants, snapshotPlants, storePlants, tccPlants } from './store.mjs';
 import { plants } from './sync.mjs';
 import { registerPlants } from './caspaxos.mjs';
+import { replicationPlants } from './replication.mjs';
 
 /**
  * Of the core alone: drivers wait for every write. The core's own worlds find it
@@ -34,6 +35,7 @@ const ofOwnWorlds = {
   saga: sagaPlants,
   tcc: tccPlants,
   choreography: outboxPlants,
+  ...replicationPlants,
 };
 /** @param {string} [scenario] */
 export const hasOwnWorld = scenario => Object.hasOwn(ofOwnWorlds, scenario ?? '');

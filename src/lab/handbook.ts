@@ -190,5 +190,3 @@ export const systems: Readonly<Record<ModuleId, readonly System[]>> = {
       'consensus/machine/watch.ts', 'consensus/machine/watch.test.ts', 'peerloom/consensus Watch'],
   ],
 };
-
-export const terms: readonly string[] = modules.flatMap(({ id }) => systems[id].map(([term]) => term));

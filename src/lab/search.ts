@@ -1,5 +1,5 @@
 /** Finds experiments by any word of their title, subtitle, module or terms. */
-import { modules, terms as handbookTerms } from './handbook.ts';
+import { modules } from './handbook.ts';
 import type { Listing } from './story.ts';
 
 /** "2P-Set", "2p set" and "R+W>N" should all be found, so only letters and digits count. */
@@ -25,7 +25,3 @@ export function search<Found extends Listing>(listings: readonly Found[], text: 
     .sort((a, b) => b.score - a.score)
     .map(({ listing }) => listing);
 }
-
-/** The handbook's terms that no experiment shows. */
-export const termsWithout = (listings: readonly Listing[]): readonly string[] =>
-  handbookTerms.filter(term => !listings.some(listing => listing.terms.includes(term)));

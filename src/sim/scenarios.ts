@@ -10,6 +10,7 @@ import { drawLocks } from './locks/plan.ts';
 import { playLocks } from './locks/play.ts';
 import { noSituations } from './locks/situations.ts';
 import { caspaxosScenario } from './registers/play.ts';
+import { replicationScenarios } from './replication/scenarios.ts';
 import { fromSeeds, planned, shrinker, type Scenario } from './scenario.ts';
 import { sagaScenarios } from './store/sagas.ts';
 import { choreographyScenario } from './store/choreography.ts';
@@ -66,7 +67,17 @@ const locks: Scenario = {
   invariant: 'those who stay have the same',
   needs: {
     ...fromSeeds(100, ...Object.keys(noSituations()).filter(name => name !== 'stranded')),
-    ...fromSeeds(100, 'faults', 'crashes', 'restarts'),
+    ...fromSeeds(
+      100,
+      'faults',
+      'spared',
+      'crashes',
+      'restarts',
+      'snapshots',
+      'resumes',
+      'batchBytes',
+      'wireBytes',
+    ),
     ...fromSeeds(0, 'locks', 'stayers'),
     ...syncCounts,
   },
@@ -80,6 +91,7 @@ export const scenarios: readonly Scenario[] = [
   caspaxosScenario,
   ...commitScenarios,
   ...schedulerScenarios,
+  ...replicationScenarios,
   locks,
   ...storeScenarios,
   ...sagaScenarios,

@@ -3,9 +3,8 @@ import { describe, expect, test } from 'vitest';
 import { isPlayedAlike, linkTo, openLink } from '../../experiment/link.ts';
 import { readExperiment } from '../../experiment/read-experiment.ts';
 import { Timeline } from '../../loom/timeline.ts';
-import { terms } from '../handbook.ts';
 import { highlightedIn } from '../page/guide.ts';
-import { search, termsWithout } from '../search.ts';
+import { search } from '../search.ts';
 import { changed, scenesOf } from '../story.ts';
 import { playAny } from '../world/play-any.ts';
 import { stories } from './stories.ts';
@@ -70,42 +69,6 @@ describe.each(stories.map(story => [story.id, story] as const))('%s', (id, story
       .toLowerCase();
     expect(story.terms.filter(term => !told.includes(term.toLowerCase()))).toEqual([]);
   });
-});
-
-/** The handbook's systems that have no experiment. The list in the Lab names them. */
-const absent = [
-  'Dotted version vector',
-  'Asynchronous replication',
-  'Synchronous replication',
-  'R + W > N',
-  'Quorum per region',
-  'Chain replication',
-  'CRAQ',
-  'Two-phase locking',
-  'Serializable snapshot isolation',
-  'PACELC',
-  'Logoot',
-  'Two-phase commit',
-  'Three-phase commit',
-  'Strict serializable',
-  'Serializable',
-  'Snapshot isolation',
-  'Write skew',
-  'Sequential consistency',
-  'Causal consistency',
-  'Session guarantees',
-  'PACELC',
-  'Saga',
-  'Try-confirm-cancel',
-  'Transactional outbox',
-  'Read repair',
-  'Hinted handoff',
-];
-
-test('a search for any term of the handbook finds an experiment on it first', () => {
-  expect(termsWithout(stories)).toEqual(absent);
-  for (const term of terms.filter(one => !absent.includes(one)))
-    expect(search(stories, term)[0]?.terms, term).toContain(term);
 });
 
 test('the search ignores case and punctuation, and takes the beginning of a word', () => {

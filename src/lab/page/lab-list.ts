@@ -4,7 +4,7 @@ import { customElement, property, query, state } from 'lit/decorators.js';
 import { base } from '../../ui/base.styles.ts';
 import { icons } from '../../ui/icons.ts';
 import { modules } from '../handbook.ts';
-import { search, termsWithout } from '../search.ts';
+import { search } from '../search.ts';
 import type { Listing } from '../story.ts';
 
 @customElement('lab-list')
@@ -119,17 +119,15 @@ export class LabList extends LitElement {
     >`;
   }
   #all(): TemplateResult {
-    const missing = termsWithout(this.listings);
     return html`<div class="modules">
-        ${modules.map(
-          ({ id, name }, at) =>
-            html`<section>
-              <h2>${at + 1}. ${name}</h2>
-              ${this.listings.filter(({ module }) => module === id).map(listing => this.#link(listing))}
-            </section>`,
-        )}
-      </div>
-      ${missing.length === 0 ? nothing : html`<p class="more">Without an experiment: ${missing.join(', ')}.</p>`}`;
+      ${modules.map(
+        ({ id, name }, at) =>
+          html`<section>
+            <h2>${at + 1}. ${name}</h2>
+            ${this.listings.filter(({ module }) => module === id).map(listing => this.#link(listing))}
+          </section>`,
+      )}
+    </div>`;
   }
   #found(): TemplateResult {
     const found = search(this.listings, this.text);

@@ -19,7 +19,7 @@ const later = [
   ['locks and their curves, with the first one', /^(?:space-locks|reconnect|unshared-words|edits-in)-/, 28],
   ['the relay, with its Worker, at the first link that needs it', /^relay(?:\.worker)?-/, 10],
   ['what stands beside the page', /^(?:beside|ws-menu|qr)-/, 22],
-  ['what decides bookings, once the page can be written on', /^agreement-/, 40],
+  ['what decides bookings, once the page can be written on', /^agreement-/, 41],
   [
     'screens of boards, polls, bookings and home, at their first use',
     /^(?:screen|places|values-controller)-/,

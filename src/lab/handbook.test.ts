@@ -13,7 +13,7 @@ test.each(rows)(
     expect([guarantee, inApp]).not.toContain('');
     expect([source, tested].filter(path => !existsSync(`src/${path}`))).toEqual([]);
     expect(tested).toMatch(/\.test\.ts$/);
-    expect(search(stories, term)[0]?.terms).toContain(term);
+    expect(search(stories, term!)[0]?.terms).toContain(term);
     if (exported === undefined) return;
     const [entry, name] = exported.replace('peerloom/', '').split(' ');
     const indexes = [`src/${entry}/index.ts`, ...(entry === 'space' ? ['src/space/store/exports.ts'] : [])];
@@ -23,7 +23,7 @@ test.each(rows)(
   },
 );
 
-test('docs/handbook.md has these rows; `npx vitest run handbook --update` writes them', async () => {
+test('docs/handbook.md has these rows; `npx vitest run handbook -u` writes them', async () => {
   const link = (path: string) => `[${path.split('/').at(-1)}](../src/${path})`;
   const tables = modules.map(({ id, name }, at) => {
     const lines = systems[id].map(([term, guarantee, inApp, source, tested, exported]) => {

@@ -164,7 +164,7 @@ export const systems: Readonly<Record<ModuleId, readonly System[]>> = {
       'consensus/commit/in-doubt.ts', 'consensus/commit/atomic-commit.test.ts', 'peerloom/consensus AtomicCommit'],
     ['Saga', 'All steps are done, or compensated, or the saga visibly fails.', 'Library only.',
       'replica/store/saga.ts', 'space/store/saga.test.ts', 'peerloom/space StepRefused'],
-    ['Try-confirm-cancel', 'Reservations are all confirmed or all released.', 'Holds on a booking sheet.',
+    ['Try-confirm-cancel', 'Reservations are all confirmed or all released.', '“Book together” on a booking sheet.',
       'replica/store/barrier.ts', 'space/store/saga.test.ts', 'peerloom/space openSpace'],
     ['Transactional outbox', 'A message is sent if and only if its transaction commits.', 'A space’s own batches.',
       'replica/store/outbox.ts', 'space/store/saga.test.ts', 'peerloom/space openSpace'],

@@ -154,5 +154,5 @@ export const story: Story = {
         deathsIn(recording).every(atMs => atMs > crashMs && atMs < 26_000),
     },
   ],
-  hash: '',
+  hash: '9d0d09ce75927715',
 };

@@ -98,5 +98,5 @@ export const story: Story = {
     story: 'tree-moves',
   },
   mustHappen: [endsWith(/everywhere: Trips in Photos\. Parent pointers have lost Trips and Photos/)],
-  hash: '',
+  hash: '2fa87ca6d165924b',
 };

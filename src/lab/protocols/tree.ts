@@ -103,7 +103,7 @@ export const protocol: Protocol<LogMessage<Op>> = setup => {
       return withOperationLog<Op>(setup, id, {
         local: request => {
           const [folder = '', into = ''] = request.split(' into ');
-          const [node, parent] = [ids.get(folder), into === top ? 'root' : ids.get(into)];
+          const [node, parent] = [ids.get(folder), into === top ? ('root' as const) : ids.get(into)];
           if (node === undefined || parent === undefined || !tree.canMove(node, parent)) return undefined;
           return moveNaively({
             ops: tree.localMove(node, { parent, index: 0 }),
@@ -118,7 +118,7 @@ export const protocol: Protocol<LogMessage<Op>> = setup => {
           badges: [{ text: pathsIn(replica), tone: 'lit' }],
           offers: folders.flatMap(folder =>
             [...folders, top].flatMap(into => {
-              const [node, parent] = [ids.get(folder), ids.get(into) ?? 'root'];
+              const [node, parent] = [ids.get(folder), ids.get(into) ?? ('root' as const)];
               return node !== undefined && parentIn(replica)(folder) !== into && tree.canMove(node, parent)
                 ? `${folder} into ${into}`
                 : [];

@@ -164,6 +164,6 @@ test('healed, all hear each other again and read the same', () => {
     });
   expect(recording.faults.map(({ words, untilMs }) => [words, untilMs])).toEqual([
     ['Ana | Bo | Cleo', 7000],
-    ['Bo’s page is killed', 7000],
+    ['Bo’s process has crashed', 7000],
   ]);
 });

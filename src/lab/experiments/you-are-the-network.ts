@@ -73,7 +73,7 @@ export const story: Story = {
     {
       atMs: 13_100,
       text: '*FLP*: if delays have no bound, no deterministic protocol that tolerates one crash can guarantee a decision. “Bo decides” always ends, but not if Bo crashes.',
-      highlight: /^(prepare|promise|nack)/,
+      highlight: /^prepare/,
       sinceMs: 12_400,
       isKey: true,
     },

@@ -120,4 +120,14 @@ export const styles = css`
     padding: 0 9px;
     color: var(--ink-3);
   }
+  /* On a phone the picture comes right below the story. */
+  @media (max-width: 699px) {
+    .invites {
+      padding-block: 0 10px;
+      border: 0;
+    }
+    .invites span {
+      display: none;
+    }
+  }
 `;

@@ -171,7 +171,7 @@ export class LabCompare extends LitElement {
   override render(): TemplateResult | typeof nothing {
     if (!isComparable(this.experiment)) return nothing;
     return html`<p class="invites">
-        How would other engines have done, with the same people and the same faults?<br />
+        <span>How would other engines have done, with the same people and the same faults?<br /></span>
         <button type="button" class="button trigger" aria-haspopup="dialog" @click=${() => void this.open()}>
           Compare engines
         </button>

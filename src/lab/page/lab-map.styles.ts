@@ -262,9 +262,11 @@ export const styles = css`
   }
   .crowd .left .says {
     right: 62px;
+    width: 104px;
   }
   .crowd .right .says {
     left: 62px;
+    width: 104px;
   }
   .highlights line.whole {
     stroke: var(--line);
@@ -282,26 +284,14 @@ export const styles = css`
   .arrow.lost path {
     stroke: var(--broken);
   }
-  .arrow:not(.lost) text {
+  .said:not(.lost) text {
     fill: var(--ink);
   }
   .halves .disc {
     mask-image: linear-gradient(90deg, #000 46%, transparent 46% 54%, #000 54%);
   }
-  .first-half {
-    clip-path: polygon(50% -300%, 50% 0, 50% 100%, 600% 100%, 600% 600%, -600% 600%, -600% -300%);
-  }
-  .first-half.right {
-    clip-path: polygon(
-      -20% -20%,
-      50% -20%,
-      50% 110%,
-      115% 110%,
-      115% -100%,
-      600% -100%,
-      600% 600%,
-      -20% 600%
-    );
+  .first-half .disc {
+    clip-path: inset(-20% 50% -20% -20%);
   }
   .second-half {
     clip-path: inset(-20% -20% -20% 50%);
@@ -396,7 +386,7 @@ export const styles = css`
     }
     .crowd .role,
     .crowd .badge strong,
-    .crowd .arrow text,
+    .crowd .said text,
     .crowd .booking strong,
     .crowd .flight text {
       display: none;

@@ -1,5 +1,5 @@
 /** The messages that a scene highlights, as labelled arrows on the map. */
-import { nothing, svg, type TemplateResult } from 'lit';
+import { svg, type TemplateResult } from 'lit';
 import type { Message } from '../../experiment/recording.ts';
 import { between, distance, type Point, type Size } from '../../loom/geometry.ts';
 import { hueClass } from '../../ui/hues.ts';
@@ -39,21 +39,30 @@ export function arrowsOf(
     };
   });
   const labels: (Point & { readonly text: string })[] = [];
-  return arrows.map(({ message: { from: device, isLost, words: text }, at, aside, degrees, from, to }) => {
-    const label = labelShares
-      .map(share => at(isLost ? 0.8 * share : share, lanePx + 9))
-      .map(({ x, y }) => ({
-        x: x - 3 * text.length * (1 - Math.max(-1, Math.min(1, 2.5 * aside.x))),
-        y: y + 4,
-        text,
-      }))
-      .find(one => haveRoom([...labels, one], places, size).at(-1) === true);
-    const isRepeat = isLost && labels.some(one => one.text === text);
-    if (label !== undefined && !isRepeat) labels.push(label);
-    return svg`<g class="arrow ${hueClass(device + 1)} ${isLost ? 'lost' : ''}">
+  const texts: TemplateResult[] = [];
+  const lines = arrows.map(
+    ({ message: { from: device, isLost, words: text }, at, aside, degrees, from, to }) => {
+      const label = labelShares
+        .map(share => at(isLost ? 0.8 * share : share, lanePx + 9))
+        .map(({ x, y }) => ({
+          x: x - 3 * text.length * (1 - Math.max(-1, Math.min(1, 2.5 * aside.x))),
+          y: y + 4,
+          text,
+        }))
+        .find(one => haveRoom([...labels, one], places, size).at(-1) === true);
+      const isRepeat = isLost && labels.some(one => one.text === text);
+      if (label !== undefined && !isRepeat) {
+        labels.push(label);
+        texts.push(
+          svg`<g class="said ${isLost ? 'lost' : ''}"><text x=${label.x} y=${label.y}>${text}</text></g>`,
+        );
+      }
+      return svg`<g class="arrow ${hueClass(device + 1)} ${isLost ? 'lost' : ''}">
       <line x1=${from.x} y1=${from.y} x2=${to.x} y2=${to.y}/>
       <path d=${isLost ? 'M-4 -4l8 8m0 -8l-8 8' : 'M-8 -4l8 4l-8 4'} transform="translate(${to.x} ${to.y}) rotate(${isLost ? 0 : degrees})"/>
-      ${label === undefined || isRepeat ? nothing : svg`<text x=${label.x} y=${label.y}>${text}</text>`}
     </g>`;
-  });
+    },
+  );
+  // No arrow crosses a label.
+  return [...lines, ...texts];
 }

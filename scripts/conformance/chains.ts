@@ -1,5 +1,6 @@
 /** `npm run conformance -- chains [DIR] [--json]`: who serves in a chain, and how a replica catches up. */
-import { runCases } from './cases.ts';
+import { byCase } from './cases.ts';
 import { judgeChains } from './chains/judge.ts';
+import { runSuite } from './transactions/files.ts';
 
-runCases('chains', judgeChains);
+runSuite('chains', byCase(judgeChains));

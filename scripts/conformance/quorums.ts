@@ -1,5 +1,6 @@
 /** `npm run conformance -- quorums [DIR] [--json]`: read repair, quorum rules and staleness of src/replication. */
-import { runCases } from './cases.ts';
+import { byCase } from './cases.ts';
 import { judgeQuorums } from './quorums/judge.ts';
+import { runSuite } from './transactions/files.ts';
 
-runCases('quorums', judgeQuorums);
+runSuite('quorums', byCase(judgeQuorums));

@@ -1,8 +1,9 @@
 import { expect, test } from 'vitest';
-import { judgeFolder } from './cases.ts';
+import { byCase } from './cases.ts';
 import { judgeChains } from './chains/judge.ts';
 import { describeWithData } from './data.ts';
 import { judgeQuorums } from './quorums/judge.ts';
+import { judgeFolder } from './transactions/files.ts';
 
 const wrongIn = (results: readonly unknown[]): boolean[] => results.map(result => result !== undefined);
 
@@ -53,6 +54,6 @@ test('the readers of chains tell a right case from a wrong one', () => {
 for (const [suite, judge] of Object.entries({ quorums: judgeQuorums, chains: judgeChains }))
   describeWithData(`the published cases of ${suite}`, suite, folder => {
     test('all pass', () => {
-      expect(judgeFolder(folder, judge).flatMap(({ failed }) => failed)).toEqual([]);
+      expect(judgeFolder(suite, folder, byCase(judge)).failed).toEqual([]);
     });
   });

@@ -24,18 +24,14 @@ function findStories(folder: string): readonly { readonly file: string; readonly
     .map(path => ({ file: relative(folder, path), text: readFileSync(path, 'utf8') }));
 }
 
-/** The folder named on the command line, or else the suite's usual one. */
-export function conformanceFolder(suite: string, positionals: readonly string[]): string {
-  if (positionals.length > 1) throw new Error('One folder at a time.');
-  return positionals[0] ?? join(process.env.PEERLOOM_CONFORMANCE ?? '../shared/conformance', suite);
-}
-
 function playAll(suite: string, play: PlayStory): void {
   const { values, positionals } = parseArgs({
     allowPositionals: true,
     options: { json: { type: 'boolean' } },
   });
-  const folder = conformanceFolder(suite, positionals);
+  if (positionals.length > 1) throw new Error('One folder at a time.');
+  const data = process.env.PEERLOOM_CONFORMANCE ?? '../shared/conformance';
+  const folder = positionals[0] ?? join(data, suite);
   const stories = findStories(folder);
   if (stories.length === 0) throw new Error(`There is no story (*.json) in ${folder}.`);
   const failed = [];

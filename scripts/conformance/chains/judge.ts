@@ -6,7 +6,7 @@ import {
   type Health,
   type ReplicaState,
 } from '../../../src/replication/primary-backup/view.ts';
-import type { JudgeFile } from '../cases.ts';
+import type { JudgeCases } from '../cases.ts';
 import { compare, type Difference } from '../stories.ts';
 
 const healths: readonly Health[] = ['offline', 'online', 'up-to-date'];
@@ -27,8 +27,8 @@ type Row =
   | { readonly state: string; readonly says: string; readonly mayBecome: readonly string[] }
   | { readonly here?: Piece | null; readonly there?: Piece | null };
 
-export const judgeChains: JudgeFile = (file, text) => {
-  if (file.includes('.jsonl'))
+export const judgeChains: JudgeCases = (file, text) => {
+  if (/\.jsonl(\.gz)?$/.test(file))
     return text.split('\n').flatMap((line, at) => {
       if (line.trim() === '') return [];
       const difference = judgeRow(line, JSON.parse(line) as Row);

@@ -6,7 +6,7 @@ import type { Quorum } from '../../../src/replication/quorum/config.ts';
 import { readRepairs } from '../../../src/replication/quorum/read-repair.ts';
 import { estimateStaleness, type Staleness } from '../../../src/replication/quorum/staleness.ts';
 import { isEnough, verdictOf, type Tally } from '../../../src/replication/quorum/tally.ts';
-import type { JudgeFile } from '../cases.ts';
+import type { JudgeCases } from '../cases.ts';
 import { compare, type Difference } from '../stories.ts';
 
 type VersionVector = Readonly<Record<string, number>>;
@@ -33,7 +33,7 @@ interface Model extends Quorum, Record<'write' | 'acknowledge' | 'ask' | 'answer
   readonly published: Staleness;
 }
 
-export const judgeQuorums: JudgeFile = (_file, text) => {
+export const judgeQuorums: JudgeCases = (_file, text) => {
   const data = JSON.parse(text) as Repairs | Model | { readonly cases: readonly ReadCase[] };
   if ('have' in data) return [judgeRepairs(text, data)];
   if ('published' in data) return [judgeStaleness(data)];

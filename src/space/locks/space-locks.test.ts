@@ -182,8 +182,11 @@ test('the candidates say by which link each came and what it last wrote, and one
   expect(bo.space.locks.state.hasEditLink).toBe(true);
   cy.write('Cy.');
   await ana.reads('Cy.');
-  const [bos, cys] = await ana.space.locks.candidates();
-  expect([bos?.wasKept, cys?.wasKept, cys?.link?.deviceId]).toEqual([true, false, bos?.deviceId]);
+  // Cy's entry record is a batch of its own, which need not be delivered with the text.
+  await vi.waitFor(async () => {
+    const [bos, cys] = await ana.space.locks.candidates();
+    expect([bos?.wasKept, cys?.wasKept, cys?.link?.deviceId]).toEqual([true, false, bos?.deviceId]);
+  }, soon);
 });
 
 test('a device that has missed more locks than there are open rooms needs no new link; a removed one remembers', async () => {

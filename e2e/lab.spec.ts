@@ -65,7 +65,7 @@ test('one guesses, splits, books on both sides, goes back, branches, and sends t
   for (let press = 0; press < 2; press++) await moment(page).press('PageUp');
   await page.getByRole('button', { name: 'Branch from here' }).click();
   await split(page);
-  await expect(page.locator('lab-map')).toContainText('partition at');
+  await expect(page.locator('lab-map')).toContainText('cut at');
   await book(page, 'Ana');
   await book(page, 'Cleo');
   await playUntil(page, 'Cleo', /Confirmed/);
@@ -94,7 +94,7 @@ test('one guesses, splits, books on both sides, goes back, branches, and sends t
 
   await page.getByRole('button', { name: 'Branch from here' }).click();
   await page.getByRole('button', { name: 'Heal all' }).click();
-  await expect(page.locator('lab-map')).not.toContainText('partition at');
+  await expect(page.locator('lab-map')).not.toContainText('cut at');
   await page.getByRole('button', { name: 'Pause' }).click();
   await page.getByRole('button', { name: 'Copy the link' }).click();
   await expect(page.getByRole('heading', { name: 'The link is copied' })).toBeVisible();

@@ -159,7 +159,7 @@ export class LabMap extends LitElement {
       const [wx, wy] = [(y2 - y1) * wave, (x1 - x2) * wave];
       const bend = `C${String(x1 + (x2 - x1) / 3 + wx)} ${String(y1 + (y2 - y1) / 3 + wy)} ${String(x1 + ((x2 - x1) * 2) / 3 - wx)} ${String(y1 + ((y2 - y1) * 2) / 3 - wy)} ${String(x2)} ${String(y2)}`;
       return svg`<path class="cut-line" d="M${x1} ${y1}${bend}"/>
-        ${index === 0 && !this.bare ? svg`<text class="cut-word" x=${x1 + 10} y=${y1 + 6}>partition at ${secondsOf(split.fromMs)}</text>` : nothing}`;
+        ${index === 0 && !this.bare ? svg`<text class="cut-word" x=${x1 + 10} y=${y1 + 6}>cut at ${secondsOf(split.fromMs)}</text>` : nothing}`;
     })}`;
   }
 

@@ -36,7 +36,7 @@ const loads = (svg: string) =>
   });
 
 test.each([
-  ['lab-map', ['Ana', 'Cleo', 'confirmed', 'partition at 8.0 s']],
+  ['lab-map', ['Ana', 'Cleo', 'confirmed', 'cut at 8.0 s']],
   ['lab-loom', ['Ana', 'candidate', 'Ana, Bo | Cleo, Dov, Eli', '10:00 confirmed']],
   ['lab-panel', ['Logs', 'commit index', 'Dov']],
 ])('%s is saved as an SVG that any program reads', async (tag, expected) => {

@@ -66,6 +66,8 @@ export const styles = css`
     border: 0;
     color: var(--ink-3);
     font-weight: 400;
+    vertical-align: bottom;
+    white-space: normal;
   }
   th:first-child {
     padding-left: 0;

@@ -490,3 +490,27 @@ test('[DOC14] what everybody has may be forgotten; what is left can still be han
   const next = made(a.text('t').insert(0, 'x'));
   expect(a.batchesSince(new Map([[replicaIdOf('a'), 8]]))).toEqual([next]);
 });
+
+test.each(['', 'a', 'ab🟢c'])('a position that is no whole number is refused or cut off, in %j', words => {
+  const text = documentOf('a').map('meta').text('title');
+  text.insert(0, words);
+  text.mark(0, text.length, 'bold', true);
+  const undoable = text.undoable();
+  for (const at of [0.5, 1.5, -0.5, NaN, Infinity]) {
+    for (const edit of [
+      () => text.insert(at, 'x'),
+      () => text.delete(at, 1),
+      () => text.delete(0, at),
+      () => text.mark(0, at, 'bold', null),
+      () => text.insertMarked(at, [{ text: 'x', marks: {} }]),
+      () => undoable.insert(at, 'x', 0),
+      () => undoable.delete(at, 1, 0),
+      () => undoable.delete(0, at, 0),
+      () => text.relativePosition(at, 1),
+    ])
+      expect(edit).toThrow();
+    expect([text.slice(at), text.slice(0, at)]).toEqual([words.slice(at), words.slice(0, at)]);
+    expect(text.spans(0, at).at(-1)?.to ?? 0).toBe(words.slice(0, at).length);
+  }
+  expect(text.toString()).toBe(words);
+});

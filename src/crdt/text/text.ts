@@ -94,8 +94,12 @@ export class Text {
     return this.tree.text();
   }
 
+  /** Ends outside the text are moved to its edges, and fractions are cut off. */
   slice(from: number, to: number = this.length): string {
-    return this.tree.slice(Math.max(0, from), Math.min(to, this.length));
+    return this.tree.slice(this.#clamped(from), this.#clamped(to));
+  }
+  #clamped(position: number): number {
+    return Math.min(Math.max(0, Math.trunc(position) || 0), this.length);
   }
 
   /**
@@ -255,9 +259,9 @@ export class Text {
 
   /** All of `[from, to)`, split wherever the marks change. */
   spans(from = 0, to: number = this.length): readonly MarkSpan[] {
-    if (this.#extras !== undefined)
-      return this.#extras.marks.spans(Math.max(0, from), Math.min(to, this.length));
-    return from < to ? [{ from, to, marks: noMarks }] : [];
+    const [start, end] = [this.#clamped(from), this.#clamped(to)];
+    if (this.#extras !== undefined) return this.#extras.marks.spans(start, end);
+    return start < end ? [{ from: start, to: end, marks: noMarks }] : [];
   }
 
   /** The marks that text typed at `0 <= position <= length` would have. */

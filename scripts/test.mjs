@@ -19,12 +19,12 @@ import { listedAsSlow, playwright, vitest } from './test/runners.mjs';
 const PARTS = {
   checks: () => runChecks(),
   build: async () => [await build(), await tool('size', 'size-limit', [])],
-  unit: options => inVitest(['--project=core', '--project=costs'], 20, options),
-  simulation: options => inVitest(['--project=simulation'], 10, options),
-  plants: options => inVitest(['--project=plants'], 6, options),
+  unit: options => inVitest(['--project=core', '--project=costs'], 25, options),
+  simulation: options => inVitest(['--project=simulation'], 14, options),
+  plants: options => inVitest(['--project=plants'], 12, options),
   browser: options => inVitest(['--project=browser'], 30, options),
   // One worker for each core: a test's pages and server fill one.
-  e2e: options => endToEnd('^(?!.*@alone)', ['--workers=100%'], 26, options),
+  e2e: options => endToEnd('^(?!.*@alone)', ['--workers=100%'], 32, options),
   'e2e-alone': options => endToEnd('^(?=.*@alone)', ['--output=test-results/alone'], 12, options),
 };
 
@@ -41,13 +41,23 @@ async function tool(name, command, args) {
 let building;
 const build = () => (building ??= tool('build', 'vite', ['build', '--logLevel', 'warn']));
 
-function inVitest(args, minutes, options) {
-  const filter = options.all ? [] : ['--tagsFilter=!slow'];
-  return vitest([...args, ...filter, ...shardArgs(options)], limitOf(minutes, options));
-}
-
-/** End-to-end tests that passed only when they were run again, with their first error. */
+/** Tests that passed only when they were run again, with their first error. */
 const flaky = [];
+
+/** With `CI` set, files that hung run once more, and the second result counts. */
+async function inVitest(args, minutes, options) {
+  const filter = options.all ? [] : ['--tagsFilter=!slow'];
+  const first = await vitest([...args, ...filter, ...shardArgs(options)], limitOf(minutes, options));
+  const hung = first.filter(({ isHung }) => isHung);
+  if (process.env.CI === undefined || hung.length === 0) return first;
+  say(`\nAgain, since they hung: ${hung.length}`);
+  const again = await vitest(
+    [...args, ...filter, ...hung.map(({ name }) => name)],
+    limitOf(minutes, options),
+  );
+  if (again.every(({ state }) => state !== 'failed')) flaky.push(...hung);
+  return [...first.filter(({ isHung }) => !isHung), ...again];
+}
 
 /** With `CI` set, failed tests run once more, one at a time, and the second result counts. */
 async function endToEnd(grep, more, minutes, options) {

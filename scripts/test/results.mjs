@@ -1,7 +1,8 @@
 /**
  * Counts and prints test results.
- * @typedef {{ name: string, state: 'passed' | 'failed' | 'skipped', detail?: string }} Result
- *   `detail` is the error of a failed test, or the reason for a skipped one.
+ * @typedef {{ name: string, state: 'passed' | 'failed' | 'skipped', detail?: string, isHung?: boolean }} Result
+ *   `detail` is the error of a failed test, or the reason for a skipped one. A hung result stands
+ *   for a whole file.
  */
 import { stripVTControlCharacters } from 'node:util';
 

@@ -1,5 +1,6 @@
 /** Writes Vitest's results for scripts/test.mjs. Vitest's own JSON omits why a test was skipped. */
 import { writeFileSync } from 'node:fs';
+import { relative } from 'node:path';
 import process from 'node:process';
 
 const messageOf = errors => errors.map(({ message, stack }) => stack ?? message).join('\n');
@@ -20,8 +21,46 @@ function resultsOf(module) {
   return [...broken, ...tests];
 }
 
+/**
+ * A test that blocks its thread cannot time out, and Vitest would wait for it for ever. So when no
+ * test has ended for longer than any may take, the unfinished files are reported as hung.
+ */
+const silenceMsMax =
+  Number(process.env.PEERLOOM_SILENCE_MS) ||
+  (process.env.PEERLOOM_FULL_RUN === undefined ? 330_000 : 1_830_000);
+
+const write = results => writeFileSync(process.env.PEERLOOM_REPORT, JSON.stringify(results));
+
 export default class Reporter {
+  #finished = [];
+  #unfinished = new Set();
+  #timer;
+
+  onTestRunStart(specifications) {
+    this.#unfinished = new Set(specifications.map(({ moduleId }) => moduleId));
+  }
+  onTestModuleQueued() {
+    this.#watch();
+  }
+  onTestCaseResult() {
+    this.#watch();
+  }
+  onTestModuleEnd(module) {
+    this.#unfinished.delete(module.moduleId);
+    this.#finished.push(...resultsOf(module));
+  }
   onTestRunEnd(modules) {
-    writeFileSync(process.env.PEERLOOM_REPORT, JSON.stringify(modules.flatMap(resultsOf)));
+    clearTimeout(this.#timer);
+    write(modules.flatMap(resultsOf));
+  }
+
+  #watch() {
+    clearTimeout(this.#timer);
+    this.#timer = setTimeout(() => {
+      const detail = `It hung: no test ended for ${silenceMsMax / 1000} s.`;
+      const hung = [...this.#unfinished].map(path => relative(process.cwd(), path));
+      write([...this.#finished, ...hung.map(name => ({ name, state: 'failed', detail, isHung: true }))]);
+      process.exit(1);
+    }, silenceMsMax).unref();
   }
 }

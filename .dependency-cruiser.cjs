@@ -40,6 +40,7 @@ const APP_ORDER = [
   'people',
   'status',
   'images',
+  'attachments',
   'documents',
   'comments',
   'search',
@@ -159,6 +160,11 @@ module.exports = {
       'A replica joins the pure cores and presence; storage, network and time come in through ports.',
     ),
     mayImport(
+      'blobs',
+      [src('base'), '^src/(net/transport|storage/file-store)\\.ts$'],
+      'Files are placed and moved beside the replica: their rules know no batch and no document.',
+    ),
+    mayImport(
       'vault',
       [src('base', 'clocks')],
       'A vault keeps files that it cannot read: its rules know no batch, no document and no space.',
@@ -186,6 +192,7 @@ module.exports = {
           'membership',
           'consensus',
           'replication',
+          'blobs',
           'sync',
           'net',
           'storage',
@@ -214,8 +221,8 @@ module.exports = {
     mayImport(
       'space',
       [
-        src('base', 'replica', 'crdt', 'sync/locks', 'net/webrtc', 'storage/indexeddb'),
-        '^src/(net/transport|storage/store|sync/crypto|sync/session-token|vault/link)\\.ts$',
+        src('base', 'blobs', 'replica', 'crdt', 'sync/locks', 'net/webrtc', 'storage/indexeddb'),
+        '^src/(net/transport|storage/(file-)?store|sync/crypto|sync/session-token|vault/link)\\.ts$',
         '^src/consensus/machine/(client-transaction|machine)\\.ts$',
       ],
       'What opens a space for the app and for other programs: it knows no screen of ours.',
@@ -225,7 +232,7 @@ module.exports = {
       'space/process',
       [
         src('base', 'replica', 'net/webrtc', 'net/node-webrtc', 'space/locks'),
-        '^src/space/(link|new-secret)\\.ts$',
+        '^src/(space/(link|new-secret|files/file-driver)|blobs/layout)\\.ts$',
         '^src/storage/[^/]+\\.ts$',
         '^src/(net/transport|sync/crypto|clocks/vector-clock)\\.ts$',
         npm('classic-level'),
@@ -279,7 +286,7 @@ module.exports = {
           'crdt',
           'net/webrtc',
           'storage/indexeddb',
-          'space/(tab|group|locks|backup|codemirror)',
+          'space/(tab|group|locks|backup|codemirror|files)',
         ),
         src('ui', 'bookings'),
         '^src/space/(documents|new-secret|until)\\.ts$',
@@ -329,7 +336,8 @@ module.exports = {
     mayImport(
       'headless',
       [
-        src('base', 'replica', 'net/webrtc', 'net/node-webrtc', 'space/process', 'space/backup'),
+        src('base', 'replica', 'net/webrtc', 'net/node-webrtc', 'space/(process|backup|files)'),
+        '^src/space/documents\\.ts$',
         '^src/(net|storage)/[^/]+\\.ts$',
         '^src/(sync/crypto|sync/backup|clocks/vector-clock)\\.ts$',
         '^src/(vault/|space/vault/room\\.ts$)',

@@ -12,6 +12,9 @@ import type { ReplicaId } from '../base/ids.ts';
 export type LinkId = string;
 export type Lane = 'control' | 'data';
 
+/** Messages that begin with e0 to ef are about files (src/blobs), and not for the replica. */
+export const isFileMessage = (bytes: Uint8Array): boolean => (bytes[0] ?? 0) >> 4 === 0xe;
+
 export type TransportEvent =
   /**
    * `replicaId`: who the other end has proven to be, if links prove that. A peer that then gives

@@ -1,5 +1,6 @@
 /** The bugs that a scenario must find. */
 import { commitPlants } from './commit.mjs';
+import { filePlants } from './files.mjs';
 import { multiPaxosPlants } from './multi-paxos.mjs';
 import { pbftPlants } from './pbft.mjs';
 import { operationPlants } from './raft-operation.mjs';
@@ -29,6 +30,7 @@ const ofOwnWorlds = {
   caspaxos: registerPlants,
   ...commitPlants,
   ...schedulerPlants,
+  files: filePlants,
   locks: lockPlants,
   store: storePlants,
   'store-snapshot': snapshotPlants,

@@ -6,6 +6,7 @@ import { habits } from './consensus/habits.ts';
 import { drawGroup } from './consensus/plan.ts';
 import { playGroup } from './consensus/play.ts';
 import { playVisits } from './consensus/visits.ts';
+import { filesScenario } from './files/scenario.ts';
 import { drawLocks } from './locks/plan.ts';
 import { playLocks } from './locks/play.ts';
 import { noSituations } from './locks/situations.ts';
@@ -92,6 +93,7 @@ export const scenarios: readonly Scenario[] = [
   ...commitScenarios,
   ...schedulerScenarios,
   ...replicationScenarios,
+  filesScenario,
   locks,
   ...storeScenarios,
   ...sagaScenarios,

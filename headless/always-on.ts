@@ -11,6 +11,9 @@ import type { Traits } from '../src/replica/group/messages.ts';
 import { PeerNetwork } from '../src/replica/peers/peer-network.ts';
 import { cleanName } from '../src/replica/peers/profile.ts';
 import { DeviceNames } from '../src/replica/peers/device-names.ts';
+import { SpaceDocuments } from '../src/space/documents.ts';
+import { Files } from '../src/space/files/files.ts';
+import { fileListIdOf } from '../src/space/files/list-id.ts';
 import {
   NodeMember,
   nodeRandom,
@@ -24,10 +27,13 @@ import { nobleCrypto } from '../src/sync/crypto.ts';
 export interface AlwaysOnOptions extends NodePlace {
   /** The name that people see. */
   readonly name: string;
+  /** The most that the space's files may take here. */
+  readonly filesBytesMax?: number | undefined;
   /** The tuning of the group that decides; tests wait less long. */
   readonly tuning?: GroupTuning;
 }
 
+const filesBytesMaxDefault = 10e9;
 /** One of the twelve peer hues. */
 const colour = 7;
 const alwaysOn: Traits = {
@@ -46,6 +52,8 @@ export class AlwaysOn extends NodeMember {
   isNamedAnew = false;
   /** It has followed a lock. When it is opened again it works under the new key. */
   hasNewLock = false;
+  /** Undefined while it is offline. */
+  files: Files | undefined;
 
   /**
    * Rejects with `StoreBusy` if another process has the folder, and with the system's error if the
@@ -55,13 +63,17 @@ export class AlwaysOn extends NodeMember {
     name,
     tuning = groupTuningDefault,
     offline = false,
+    filesBytesMax = filesBytesMaxDefault,
     ...place
   }: AlwaysOnOptions): Promise<AlwaysOn> {
     // Nobody waits for a caret here. And what it gives to others must be the log, from the first
     // moment.
     const config = { role: 'always-on', snapshots: false } as const;
     const parts = await openNodeParts({ ...place, offline }, config, {
-      shown: ({ type }) => {
+      shown: effect => {
+        const { type } = effect;
+        if (type === 'document-changed')
+          documents.valuesChanged(effect.documentId, effect.changes, undefined);
         if (type === 'group' || type === 'document-changed') queueMicrotask(writeRecord);
         // Not within the step that reports it.
         if (type === 'status-changed') queueMicrotask(writeName);
@@ -71,6 +83,10 @@ export class AlwaysOn extends NodeMember {
     });
     const { driver, stored, isOriginal } = parts;
     const peer = new AlwaysOn(parts);
+    const documents = new SpaceDocuments(driver);
+    const list = documents.valuesOf(fileListIdOf(parts.keys.spaceId));
+    if (!offline)
+      peer.files = new Files({ ...parts.files, driver, list, isAlwaysOn: true, bytesMax: filesBytesMax });
     const record = new DecisionRecord(nobleCrypto, parts.keys.spaceId, driver);
     // It mostly leads. What it leaves to another leader, it looks at again with the next change.
     const writeRecord = (): void => {
@@ -119,6 +135,6 @@ export class AlwaysOn extends NodeMember {
   override async close(): Promise<void> {
     // So its successor need not find out from its silence.
     this.driver.withGroup(group => group.freezing());
-    await super.close();
+    await Promise.all([this.files?.close(), super.close()]);
   }
 }

@@ -11,11 +11,14 @@ import { networkInterfaces } from 'node:os';
 import { keepCopy, type Log } from './keeping.ts';
 import { readLink } from './options.ts';
 import type { Service } from './service.ts';
+import { filesMaxHint, readFilesMax } from './size.ts';
 import { endNodeWebRtc } from '../src/net/node-webrtc/node-platform.ts';
 
 export interface HouseholdOptions {
   readonly links: readonly string[];
   readonly dataDir: string;
+  /** As given on the command line. */
+  readonly filesMax?: string | undefined;
   /** The server in this process. */
   readonly server: { readonly port: number; openInside(): Promise<string> };
   readonly log: Log;
@@ -29,7 +32,9 @@ export class Household {
   }
 
   /** Rejects with a sentence if one of the copies cannot be kept; then none is open. */
-  static async open({ links, dataDir, server, log }: HouseholdOptions): Promise<Household> {
+  static async open({ links, dataDir, filesMax, server, log }: HouseholdOptions): Promise<Household> {
+    const filesBytesMax = filesMax === undefined ? undefined : readFilesMax(filesMax);
+    if (filesMax !== undefined && filesBytesMax === undefined) throw new Error(filesMaxHint);
     const copies: Service[] = [];
     const household = new Household(copies);
     try {
@@ -45,6 +50,7 @@ export class Household {
           signalingUrls: [...signalingUrls],
           dataDir,
           name: 'Always on',
+          filesBytesMax,
         };
         copies.push(await keepCopy(options, log, () => undefined));
       }

@@ -118,6 +118,11 @@ function tell(news: News, { dataDir, signalingUrls }: AlwaysOnOptions, { say, wa
         `New changes can’t be saved in ${dataDir}: ${reasons[news.reason] ?? news.reason}. Others still have them.`,
       );
       break;
+    case 'no-room-for-files':
+      warn(
+        `Some attached files don’t fit in ${dataDir}, so other devices keep them. Raise --files-max, or free space on the disk.`,
+      );
+      break;
     case 'kept-again':
       say('New changes are saved again.');
       break;

@@ -4,6 +4,7 @@ import { decodeLinkFragment, type LockedLink, type SpaceLink } from '../src/base
 import { signalingPath } from '../src/net/signaling.ts';
 import { serversOfLink } from '../src/net/webrtc/server-addresses.ts';
 import { decodeKeepFragment } from '../src/vault/link.ts';
+import { filesMaxHint, readFilesMax } from './size.ts';
 
 export const usage = `peerloom-peer --link URL --data DIR [options]
 
@@ -18,8 +19,9 @@ changes from it. Anyone who can read the link can read the space, so keep the li
                     more
   --moved           use it once, after you moved the folder here from another computer for good: the copy still
                     helps to confirm bookings. Without it, a copied folder keeps everything but that
+  --files-max SIZE  keep at most this much of the space's files, such as 500MB; 10GB by default
   --vitals PORT     answer /healthz and /metrics on this port of 127.0.0.1
-  --export FILE     write the copy to a file, sealed with the space's key, and stop
+  --export FILE     write the copy to a file, sealed with the space's key, and stop. Attached files are not in it
   --import FILE     add what's missing from such a file to the copy, and stop. Nothing is overwritten
   --version         print the version
 
@@ -43,6 +45,7 @@ export interface PeerOptions {
   readonly dataDir: string;
   readonly name: string;
   readonly moved?: true;
+  readonly filesBytesMax?: number;
   readonly vitalsPort: number | undefined;
   readonly file: { readonly to: 'export' | 'import'; readonly path: string } | undefined;
 }
@@ -84,6 +87,7 @@ export function readOptions(
   let [link, dataDir, name, vitals] = [env.PEERLOOM_LINK ?? '', env.PEERLOOM_DATA ?? '', 'Always on', ''];
   let file: PeerOptions['file'];
   let moved = false;
+  let filesBytesMax: number | undefined;
   const left = [...args];
   for (let flag = left.shift(); flag !== undefined; flag = left.shift()) {
     if (flag === '--help' || flag === '-h') return { ok: 'help' };
@@ -101,7 +105,10 @@ export function readOptions(
     else if (flag === '--export' || flag === '--import')
       file = { to: flag === '--export' ? 'export' : 'import', path: value };
     else if (flag === '--signaling') signalingUrls.push(value);
-    else return refuse(`"${flag}" is not an option. Usage:\n\n${usage}`);
+    else if (flag === '--files-max') {
+      filesBytesMax = readFilesMax(value);
+      if (filesBytesMax === undefined) return refuse(filesMaxHint);
+    } else return refuse(`"${flag}" is not an option. Usage:\n\n${usage}`);
   }
   if (link === '' || dataDir === '') return refuse(`Give a link and a folder. Usage:\n\n${usage}`);
   const space = readLink(link);
@@ -121,6 +128,7 @@ export function readOptions(
       dataDir,
       name,
       ...(moved ? { moved } : {}),
+      ...(filesBytesMax === undefined ? {} : { filesBytesMax }),
       file,
       vitalsPort: vitals === '' ? undefined : Number(vitals),
     },

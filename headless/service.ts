@@ -28,6 +28,8 @@ export type News =
   /** The disk refuses new words, or accepts them again. */
   | { readonly type: 'not-kept'; readonly reason: string }
   | { readonly type: 'kept-again' }
+  /** Some attached files do not fit. */
+  | { readonly type: 'no-room-for-files' }
   /** It could not start again. */
   | { readonly type: 'failed'; readonly error: unknown };
 
@@ -40,6 +42,7 @@ export class Service {
   #beginning: Promise<void> | undefined;
   #looksUnreached = 0;
   #notKept = '';
+  #lacksRoom = false;
   /** The last news of a lock that it has reported. */
   #toldLock = '';
 
@@ -105,6 +108,9 @@ export class Service {
     if (notKept !== this.#notKept)
       this.#tell(notKept === '' ? { type: 'kept-again' } : { type: 'not-kept', reason: notKept });
     this.#notKept = notKept;
+    const lacksRoom = this.#peer.files?.lacksRoom === true;
+    if (lacksRoom && !this.#lacksRoom) this.#tell({ type: 'no-room-for-files' });
+    this.#lacksRoom = lacksRoom;
   }
 
   #lookAtLocks(): void {

@@ -2,9 +2,9 @@
 import { decodeLinkFragment } from '../src/base/space-keys.ts';
 import { signalingPath } from '../src/net/signaling.ts';
 import { decodeKeepFragment, type KeepLink } from '../src/vault/link.ts';
+import { readSize } from './size.ts';
 
 const bytesMaxDefault = 2e9;
-const units: Readonly<Record<string, number>> = { k: 1e3, m: 1e6, g: 1e9, t: 1e12 };
 
 export interface VaultOptions {
   /** A keep link. A folder that has run before needs none. */
@@ -77,10 +77,4 @@ function whyNoKeepLink(link: string): string {
   return decodeLinkFragment(link.slice(link.indexOf('#') + 1)).ok
     ? 'This is the link of a space: anyone who has it can read the space, and a vault must not. Nothing was stored. Ask for the keep link from Settings, Vault.'
     : 'This isn’t a whole keep link. Copy it from Settings, Vault.';
-}
-
-function readSize(text: string): number | undefined {
-  const [, count, unit = ''] = /^(\d{1,6}(?:\.\d{1,3})?) ?([kmgt])b?$/.exec(text.toLowerCase()) ?? [];
-  const bytes = Math.round(Number(count) * (units[unit] ?? NaN));
-  return bytes > 0 && Number.isSafeInteger(bytes) ? bytes : undefined;
 }

@@ -32,6 +32,7 @@ function contentSecurityPolicy(host: string | undefined, tls: boolean, also: rea
     "script-src 'self'",
     "style-src 'self'",
     "img-src 'self' blob: data:",
+    'media-src blob:',
     "font-src 'self'",
     "frame-src 'self'",
     [`connect-src 'self'${sockets}`, ...also].join(' '),

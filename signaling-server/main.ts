@@ -114,14 +114,14 @@ async function writeApp(folder: string, { also }: ServerOptions): Promise<void> 
 }
 
 /** What `--keep` asks for. Most servers keep nothing, and load none of this code. */
-async function keepSpaces(server: SignalingServer, { keep: links, dataDir }: ServerOptions) {
+async function keepSpaces(server: SignalingServer, { keep: links, dataDir, filesMax }: ServerOptions) {
   if (links.length === 0) return undefined;
   try {
     const { missingNative } = await import('../headless/natives.ts');
     const missing = await missingNative();
     if (missing !== undefined) throw new Error(missing);
     const { Household } = await import('../headless/household.ts');
-    return await Household.open({ links, dataDir, server, log: { say, warn } });
+    return await Household.open({ links, dataDir, filesMax, server, log: { say, warn } });
   } catch (error) {
     fail(errorMessage(error));
     return undefined;

@@ -23,6 +23,8 @@ export interface ServerOptions {
   /** Links of spaces to keep a copy of. */
   readonly keep: readonly string[];
   readonly dataDir: string;
+  /** A size such as `500MB`, which the always-on copy checks. */
+  readonly filesMax?: string;
   readonly help?: true;
   readonly version?: true;
 }

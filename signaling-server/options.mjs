@@ -26,6 +26,7 @@ Serves the Peerloom app, and helps browsers find each other.
   --keep LINK             keep a copy of this space here, so that people get changes while nobody else is
                           online; repeat it for more spaces. Anyone who can read the link can read the space
   --data DIR              the folder for these copies; .peerloom in your home folder by default
+  --files-max SIZE        keep at most this much of each space's attached files; 10GB by default
   --origin ORIGIN         let pages of this origin use the server, such as https://loom.example.org;
                           repeat it for more. By default only pages of the server's own host may
   --trusted-hops N        there are N proxies of yours in front, which append to X-Forwarded-For
@@ -55,6 +56,7 @@ can read a command line, but not its environment.`;
 const inEnvironment = {
   host: 'value',
   data: 'value',
+  'files-max': 'value',
   static: 'value',
   'trusted-hops': 'value',
   'no-stun': 'flag',
@@ -136,6 +138,8 @@ export function readOptions(args, env) {
       const dataDir = left.shift() ?? '';
       if (dataDir === '' || dataDir.startsWith('--')) return refuse('--data needs a folder.');
       value.dataDir = dataDir;
+    } else if (flag === '--files-max') {
+      value.filesMax = left.shift() ?? '';
     } else if (flag === '--static') {
       const folder = left.shift() ?? '';
       if (folder === '' || folder.startsWith('--')) return refuse('--static needs a folder.');

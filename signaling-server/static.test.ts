@@ -160,7 +160,7 @@ describe('static files', () => {
     for (const path of ['/', '/assets/main-abc123.js', '/nothing', '/%']) {
       const { headers } = await ask(server, path, { headers: { host } });
       expect(headers['content-security-policy']).toBe(
-        "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' blob: data:; font-src 'self'; " +
+        "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' blob: data:; media-src blob:; font-src 'self'; " +
           `frame-src 'self'; connect-src 'self' ws://${host} wss://${host}; worker-src 'self'; ` +
           "manifest-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'self'; " +
           "require-trusted-types-for 'script'; trusted-types lit-html dompurify peerloom",

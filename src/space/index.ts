@@ -28,6 +28,7 @@ export { TransactionTooLarge } from '../replica/documents/documents.ts';
 export type { SpaceDocument } from './space-document.ts';
 export type { SpaceText } from './space-text.ts';
 export type { SpaceStatus } from './status.ts';
+export * from './files/exports.ts';
 export * from './store/exports.ts';
 export type { Presence, Present } from './presence.ts';
 

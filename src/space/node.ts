@@ -32,6 +32,7 @@ export { TransactionTooLarge } from '../replica/documents/documents.ts';
 export type { SpaceDocument } from './space-document.ts';
 export type { SpaceText } from './space-text.ts';
 export type { SpaceStatus } from './status.ts';
+export * from './files/exports.ts';
 export * from './store/exports.ts';
 export type { Presence, Present } from './presence.ts';
 
@@ -102,6 +103,7 @@ async function openMember(
     driver,
     spaceId: keys.spaceId,
     locks,
+    files: parts.files,
     group: {
       place: {
         stored: { agreement: stored.agreement, damaged: stored.damaged },

@@ -8,6 +8,9 @@ import { nobleCrypto } from '../sync/crypto.ts';
 import { afterRead, missingFrom, newSession } from '../sync/session-token.ts';
 import { SpaceDocuments } from './documents.ts';
 import { Edits, isolated, SpaceClosed } from './edits.ts';
+import type { FileHost } from './files/file-driver.ts';
+import { Files } from './files/files.ts';
+import { fileListIdOf } from './files/list-id.ts';
 import type { GroupPlace, Joining } from './group/join.ts';
 import type { Locks } from './locks/locks.ts';
 import { namedDocumentIdOf, namedTextIdOf } from './names.ts';
@@ -28,6 +31,7 @@ export interface Member {
   readonly spaceId: SpaceId;
   readonly driver: ReplicaDriver;
   readonly locks: Locks;
+  readonly files: Pick<FileHost, 'mesh' | 'openStore' | 'isProtected'>;
   readonly group: {
     readonly place: GroupPlace;
     readonly traits: Joining['traits'];
@@ -59,6 +63,8 @@ export class Space {
   /** Who may read and write, links of each kind, and new locks. */
   readonly locks: Locks;
   readonly presence: Presence;
+  /** Files of any kind, kept on several devices (docs/files.md). */
+  readonly files: Files;
   /** The page that the app shows first. */
   readonly page: SpaceText;
   readonly #spaceId: SpaceId;
@@ -82,6 +88,8 @@ export class Space {
     this.#documents = new SpaceDocuments(driver);
     this.#edits = new Edits(this.#documents);
     this.page = new SpaceText(this.#edits, firstPageIdOf(nobleCrypto, spaceId));
+    const list = this.#documents.valuesOf(fileListIdOf(spaceId));
+    this.files = new Files({ ...member.files, driver, list });
     const own = someone();
     this.presence = new Presence(driver, own);
     driver.open(own);
@@ -194,6 +202,7 @@ export class Space {
   }
   async #close(): Promise<void> {
     this.#edits.close();
+    const files = this.files.close();
     const connection = this.#connection;
     connection?.end('closed');
     // If called inside a transaction, that transaction ends first.
@@ -202,6 +211,7 @@ export class Space {
     while (!this.status.kept && this.status.refused === undefined && performance.now() < untilMs)
       await new Promise(resolve => setTimeout(resolve, lookEveryMs));
     this.#watchers.clear();
+    await files;
     await connection?.settle();
     await this.#member.close();
     connection?.leaveSeat();

@@ -22,6 +22,8 @@ import { cleanName, type Profile } from './profile.ts';
 export interface Member {
   readonly replicaId: ReplicaId;
   readonly deviceId: DeviceId;
+  /** The name under which it can be dialled. */
+  readonly session: string;
   readonly state: MemberState;
   /** When it entered this state, in monotonic milliseconds. */
   readonly sinceMs: number;
@@ -95,6 +97,7 @@ export class Members {
       yield {
         replicaId,
         deviceId: this.#deviceOf(record),
+        session: record.session,
         state,
         sinceMs,
         name: cleanName(record.name),

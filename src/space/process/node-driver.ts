@@ -4,7 +4,7 @@
  * nothing is drawn.
  */
 import { Ed25519Verifier, signEd25519 } from '../../net/webrtc/ed25519.ts';
-import type { Lane, LinkId, TransportEvent } from '../../net/transport.ts';
+import { isFileMessage, type Lane, type LinkId, type TransportEvent } from '../../net/transport.ts';
 import {
   ReplicaDriver,
   fillIn,
@@ -90,6 +90,7 @@ export class NodeDriver extends ReplicaDriver {
     this.#ports = ports;
     this.#reach = ports.reach ?? nobodyThere;
     this.#unsubscribe = links.subscribe(event => {
+      if (event.type === 'message' && isFileMessage(event.bytes)) return;
       if (event.type !== 'drained') this.step(event);
     });
     this.#ticking = setInterval(() => {

@@ -19,11 +19,13 @@ import type { Replica } from '../../replica/replica.ts';
 import type { Shown } from '../../replica/replica-driver.ts';
 import type { StoredSpace } from '../../storage/store.ts';
 import { nobleCrypto } from '../../sync/crypto.ts';
+import type { FileHost } from '../files/file-driver.ts';
 import { linkOf } from '../link.ts';
 import { gateOf, keyringWith, keysOf, spaceIdOf } from '../locks/opening.ts';
 import { SpaceLocks } from '../locks/space-locks.ts';
 import { newSecret } from '../new-secret.ts';
 import { openDevice } from './device.ts';
+import { FolderFileStore } from './folder-file-store.ts';
 import { KeyringFile } from './keyring-file.ts';
 import { LevelStore } from './level-store.ts';
 import { NodeDriver } from './node-driver.ts';
@@ -64,6 +66,7 @@ export interface NodeParts {
   readonly driver: NodeDriver;
   readonly locks: SpaceLocks;
   readonly keyring: KeyringFile;
+  readonly files: Pick<FileHost, 'mesh' | 'openStore' | 'isProtected'>;
   /** What the folder had. */
   readonly stored: StoredSpace;
   /** The folder was copied or restored since it last ran. */
@@ -159,7 +162,9 @@ export async function openNodeParts(
     reopen: () => events.reopen(),
     trustsLinks: true,
   });
-  return { keys, replica, mesh, store, driver, locks, keyring, stored, isCopy, isOriginal };
+  const openStore = () => FolderFileStore.open(join(dataDir, 'attachments', spaceId));
+  const files = { mesh, openStore, isProtected: () => true };
+  return { keys, replica, mesh, store, driver, locks, keyring, files, stored, isCopy, isOriginal };
 }
 
 async function openKeyring(

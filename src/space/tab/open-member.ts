@@ -12,6 +12,7 @@ import { SealedSignals } from '../../net/webrtc/sealed-signals.ts';
 import { documentEngine } from '../../replica/documents/document-engine.ts';
 import { PeerNetwork } from '../../replica/peers/peer-network.ts';
 import type { DeviceKeys } from '../../storage/indexeddb/device-keys.ts';
+import { IndexedDbFileStore } from '../../storage/indexeddb/file-store.ts';
 import { IndexedDbStore } from '../../storage/indexeddb/indexeddb-store.ts';
 import { MissingInBrowser } from '../../storage/indexeddb/missing-in-browser.ts';
 import { beginNewLog } from '../../storage/indexeddb/new-log.ts';
@@ -131,6 +132,7 @@ class TabMember implements Member {
   readonly driver: TabDriver;
   readonly locks: SpaceLocks;
   readonly group: Member['group'];
+  readonly files: Member['files'];
   readonly #parts: Parts;
   readonly #mesh: Mesh;
   readonly #courier: Courier;
@@ -207,6 +209,11 @@ class TabMember implements Member {
       void this.locks.reread();
     });
     watchAside(keys.spaceId, () => void this.locks.reread(), this.#unlisten.signal);
+    this.files = {
+      mesh: this.#mesh,
+      openStore: () => IndexedDbFileStore.open(keys.spaceId),
+      isProtected: () => parts.isPersisted,
+    };
     this.group = {
       place: tabGroupPlace(
         keys.spaceId,

@@ -4,6 +4,7 @@
  */
 import { ReplicaDriver, type Shown } from '../../replica/replica-driver.ts';
 import type { Replica } from '../../replica/replica.ts';
+import { isFileMessage } from '../../net/transport.ts';
 import type { Mesh } from '../../net/webrtc/mesh.ts';
 import type { Courier } from './courier.ts';
 import { Verifying } from './verifying.ts';
@@ -87,7 +88,7 @@ export class TabDriver extends ReplicaDriver {
     });
     this.#mesh = mesh;
     mesh.subscribe(event => {
-      if (event.type === 'drained') return;
+      if (event.type === 'drained' || (event.type === 'message' && isFileMessage(event.bytes))) return;
       // Heartbeats must not wait: late ones look like a slow line.
       if (event.type === 'message' && event.lane === 'data') turns.soon(() => this.step(event));
       else {

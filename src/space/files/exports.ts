@@ -1,0 +1,7 @@
+/** What the library exports about files, in a browser and in Node. */
+export type { FilePolicy } from '../../blobs/placement.ts';
+export type { ReleaseOutcome } from '../../blobs/releases.ts';
+export { FileFailure } from './failure.ts';
+export type { FileFailureReason } from './failure.ts';
+export type { AddOptions, Files } from './files.ts';
+export type { FileStatus, SpaceFile } from './space-file.ts';

@@ -1,0 +1,249 @@
+/**
+ * Runs a `FileNode` beside a replica, in a tab or a process: its ports are the space's links,
+ * WebCrypto, a `FileStore`, and the list of files in the log. Nothing is opened, written or sent
+ * until the space has a file.
+ */
+import { toHex } from '../../base/bytes.ts';
+import type { DeviceId, ReplicaId } from '../../base/ids.ts';
+import { FileNode, tickEveryMs } from '../../blobs/file-node.ts';
+import { standardLayout } from '../../blobs/layout.ts';
+import { dayMs } from '../../blobs/placement.ts';
+import type { FilePeer, FilePorts } from '../../blobs/ports.ts';
+import type { Document } from '../../crdt/document/document.ts';
+import { isFileMessage, type LinkId, type Transport } from '../../net/transport.ts';
+import type { ReplicaDriver } from '../../replica/replica-driver.ts';
+import type { FileStore } from '../../storage/file-store.ts';
+import { isolated, SpaceClosed } from '../edits.ts';
+import { FileFailure } from './failure.ts';
+import { readFileList, writeClaims, writeDevice, type NamedFileList } from './file-list.ts';
+import { sha256 } from './hashing.ts';
+import { hasFiles } from './list-id.ts';
+
+/** @internal */
+export interface FileHost {
+  readonly driver: ReplicaDriver;
+  readonly mesh: Pick<Transport, 'send' | 'dial' | 'subscribe'> & {
+    routeOf(link: LinkId): string | undefined;
+  };
+  /** The document with the id `fileListIdOf(spaceId)`. */
+  readonly list: {
+    readonly document: Document;
+    transact(edits: (document: Document) => void): void;
+    subscribe(notify: () => void): () => void;
+  };
+  readonly openStore: () => Promise<FileStore<Blob>>;
+  readonly isProtected: () => boolean;
+  readonly isAlwaysOn?: boolean;
+  readonly bytesMax?: number;
+}
+
+/** @internal */
+export interface Running {
+  readonly node: FileNode;
+  readonly store: FileStore<Blob>;
+}
+
+const measureEveryMs = 5000;
+
+/** @internal */
+export class FileDriver {
+  readonly host: FileHost;
+  running: Running | undefined;
+  readonly #subscribers = new Set<() => void>();
+  readonly #ends: (() => void)[] = [];
+  #starting: Promise<Running> | undefined;
+  #list: NamedFileList | undefined;
+  /** The list that the node has. */
+  #given: NamedFileList | undefined;
+  #writers = '';
+  #freeBytes = 0;
+  #measuredMs = -Infinity;
+  #announcedDay = 0;
+  #isChanged = false;
+  #isClosed = false;
+
+  constructor(host: FileHost) {
+    this.host = host;
+    const timer = setInterval(() => this.#tick(), tickEveryMs);
+    this.#ends.push(
+      () => clearInterval(timer),
+      host.list.subscribe(() => {
+        this.#list = undefined;
+        this.#isChanged = true;
+      }),
+      host.mesh.subscribe(event => {
+        if (event.type === 'message' && isFileMessage(event.bytes))
+          this.running?.node.receive(event.linkId, event.bytes);
+      }),
+    );
+  }
+
+  get isClosed(): boolean {
+    return this.#isClosed || this.host.driver.isClosed;
+  }
+  /** Undefined on a reader. */
+  get device(): DeviceId | undefined {
+    const { replica } = this.host.driver;
+    return replica.isReader ? undefined : replica.deviceId;
+  }
+  get list(): NamedFileList {
+    const { removedDevices } = this.host.driver.replica;
+    return (this.#list ??= readFileList(this.host.list.document, device => !removedDevices.includes(device)));
+  }
+
+  /** Changes are gathered, and reported at most four times a second. */
+  subscribe(notify: () => void): () => void {
+    this.#subscribers.add(notify);
+    return () => this.#subscribers.delete(notify);
+  }
+  changed(): void {
+    this.#isChanged = true;
+  }
+  /** Resolves with the first result that is not undefined. */
+  async until<Value>(look: () => Value | undefined, signal: AbortSignal | undefined): Promise<Value> {
+    for (;;) {
+      signal?.throwIfAborted();
+      if (this.isClosed) throw new SpaceClosed();
+      const value = look();
+      if (value !== undefined) return value;
+      await new Promise<void>(resolve => {
+        const wake = (): void => {
+          unsubscribe();
+          signal?.removeEventListener('abort', wake);
+          resolve();
+        };
+        const unsubscribe = this.subscribe(wake);
+        signal?.addEventListener('abort', wake);
+      });
+    }
+  }
+
+  start(): Promise<Running> {
+    if (this.isClosed) return Promise.reject(new SpaceClosed());
+    return (this.#starting ??= this.#start().catch((cause: unknown) => {
+      this.#starting = undefined;
+      throw new FileFailure('disk', { cause });
+    }));
+  }
+  async #start(): Promise<Running> {
+    const store = await this.host.openStore();
+    const [records] = await Promise.all([store.load(), this.measure(store)]);
+    const config = { layout: standardLayout, device: this.device, bytesMax: this.host.bytesMax ?? Infinity };
+    const node = new FileNode(config, this.#portsOf(store), records);
+    store.watch({ changed: id => node.refresh(id), elected: () => node.elect() });
+    this.running = { node, store };
+    this.#isChanged = true;
+    this.#tick();
+    return this.running;
+  }
+  async measure(store: FileStore): Promise<void> {
+    this.#measuredMs = performance.now();
+    this.#freeBytes = await store.freeBytes().catch(() => Infinity);
+  }
+
+  #portsOf(store: FileStore): FilePorts {
+    const { mesh, list, driver, isProtected } = this.host;
+    return {
+      clock: { monotonicMs: () => performance.now(), wallMs: () => Date.now() },
+      random: { below: below => (crypto.getRandomValues(new Uint32Array(1))[0] ?? 0) % below },
+      send: (link, bytes) => void mesh.send(link, 'data', bytes),
+      dial: devices => {
+        for (const { deviceId, state, session } of driver.replica.members())
+          if (state === 'alive' && devices.includes(deviceId)) mesh.dial(session);
+      },
+      hash: (bytes, answer) => void sha256(bytes).then(hash => answer(toHex(hash))),
+      read: (id, index, answer) =>
+        void store.read(id, index).then(
+          piece => answer(piece ?? 'missing'),
+          () => answer('failed'),
+        ),
+      update: (id, change, answer) =>
+        void store.update(id, change).then(result => {
+          if (change.type === 'piece') this.#freeBytes -= change.bytes.length;
+          else if (change.type !== 'read') this.#measuredMs = -Infinity;
+          answer(result);
+        }),
+      publish: claims => {
+        const { device } = this;
+        if (device !== undefined && !this.isClosed)
+          list.transact(document => writeClaims(document, device, claims));
+      },
+      freeBytes: () => this.#freeBytes,
+      isProtected,
+      changed: () => this.changed(),
+    };
+  }
+
+  #tick(): void {
+    if (this.isClosed) {
+      void this.close();
+      return;
+    }
+    const { removedDevices, isReader } = this.host.driver.replica;
+    const writers = `${String(isReader)} ${removedDevices.join()}`;
+    if (writers !== this.#writers) [this.#writers, this.#list, this.#isChanged] = [writers, undefined, true];
+    if (this.running !== undefined) this.#drive(this.running);
+    else if (hasFiles(this.host.list.document) && performance.now() - this.#measuredMs > measureEveryMs) {
+      this.#measuredMs = performance.now();
+      // Whoever asks for a file hears of the failure.
+      this.start().catch(() => undefined);
+    }
+    if (!this.#isChanged) return;
+    this.#isChanged = false;
+    for (const notify of [...this.#subscribers]) isolated(notify);
+  }
+  #drive({ node, store }: Running): void {
+    if (performance.now() - this.#measuredMs > measureEveryMs) void this.measure(store);
+    const links = this.#links();
+    // Only in company, so that it never shows as a change that is still to be sent.
+    if (links.length > 0 && this.list.files.size > 0) this.announce();
+    node.setDevice(this.device);
+    if (this.#given !== this.list) node.setList((this.#given = this.list));
+    const distant = this.host.driver.replica
+      .status()
+      .peers.flatMap(({ state, deviceId }) =>
+        state === 'through' && deviceId !== undefined && this.list.devices.has(deviceId) ? [deviceId] : [],
+      );
+    node.setLinks(links, distant);
+    node.tick();
+  }
+
+  /** Lists this device as one that keeps files, once a day. */
+  announce(): void {
+    const { device } = this;
+    const seenDay = Math.floor(Date.now() / dayMs);
+    if (device === undefined || seenDay === this.#announcedDay) return;
+    this.#announcedDay = seenDay;
+    const isAlwaysOn = this.host.isAlwaysOn === true;
+    const listed = this.list.devices.get(device);
+    if (listed?.seenDay !== seenDay || listed.isAlwaysOn !== isAlwaysOn)
+      this.host.list.transact(document => writeDevice(document, device, { seenDay, isAlwaysOn }));
+  }
+
+  #links(): FilePeer[] {
+    const { driver, mesh } = this.host;
+    return driver.replica.status().peers.flatMap(({ replicaId, state }) => {
+      const link = state === 'connected' || state === 'silent' ? driver.replica.linkOf(replicaId) : undefined;
+      const route = link === undefined ? undefined : mesh.routeOf(link);
+      if (link === undefined || route === undefined) return [];
+      return [{ link, device: this.#writerOf(replicaId), isRelayed: route !== 'direct' }];
+    });
+  }
+  /** The handshake has proven the replica, and its certificate names the device. */
+  #writerOf(replicaId: ReplicaId): DeviceId | undefined {
+    const { replica } = this.host.driver;
+    const key = replica.keyOf(replicaId);
+    return key === undefined || replica.gate?.mayWrite(key) === false
+      ? undefined
+      : replica.deviceOf(replicaId);
+  }
+
+  async close(): Promise<void> {
+    this.#isClosed = true;
+    for (const end of this.#ends.splice(0)) end();
+    for (const notify of [...this.#subscribers]) isolated(notify);
+    this.#subscribers.clear();
+    const running = await this.#starting?.catch(() => undefined);
+    await running?.store.close();
+  }
+}

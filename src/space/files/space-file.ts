@@ -1,0 +1,247 @@
+/** One file of a space: where its copies are, and what can be done with it. */
+import type { DeviceId } from '../../base/ids.ts';
+import { relayedBytesPerS } from '../../blobs/downloads.ts';
+import { standardLayout } from '../../blobs/layout.ts';
+import { activeDevices, copiesForSafety, copiesWanted } from '../../blobs/placement.ts';
+import { deletedKeptMs } from '../../blobs/planner.ts';
+import type { ReleaseOutcome } from '../../blobs/releases.ts';
+import type { Document } from '../../crdt/document/document.ts';
+import { isWhole, type CopyRecord, type UpdateResult } from '../../storage/file-store.ts';
+import { SpaceClosed } from '../edits.ts';
+import { ReadOnly } from '../read-only.ts';
+import { fileAddressOf } from './address.ts';
+import { FileFailure } from './failure.ts';
+import type { FileDriver, Running } from './file-driver.ts';
+import { writeDeleted, type FileEntry } from './file-list.ts';
+
+export interface FileStatus {
+  /**
+   * On this device. `waiting`: it is wanted, and no source is in reach or others go first.
+   * `no-room`: it is wanted, and does not fit.
+   */
+  readonly local: 'here' | 'fetching' | 'waiting' | 'no-room' | 'absent';
+  readonly receivedBytes: number;
+  /** While fetching, once the rate is known. */
+  readonly secondsLeft: number | undefined;
+  /** It is being fetched through the server. */
+  readonly isRelayed: boolean;
+  /** A piece of the local copy failed its hash, and is being fetched again. */
+  readonly isRepairing: boolean;
+  /** The devices that have promised to keep it. Readers never count. */
+  readonly holders: readonly {
+    readonly deviceId: string;
+    readonly isSelf: boolean;
+    readonly isReachable: boolean;
+  }[];
+  /** If the local copy is a stand-in's: the absent device that it is kept for. */
+  readonly keptFor: string | undefined;
+  /** How many copies the space aims at, and how many make the file safe. */
+  readonly wanted: number;
+  readonly needed: number;
+  readonly isSafe: boolean;
+}
+
+export interface FileOptions {
+  readonly signal?: AbortSignal | undefined;
+}
+
+/** The rate of a transfer is that of about the last ten seconds. */
+const rateSpanMs = 10_000;
+
+/** @internal */
+export function edit(driver: FileDriver, edits: (document: Document) => void): void {
+  if (driver.isClosed) throw new SpaceClosed();
+  if (driver.device === undefined) throw new ReadOnly();
+  driver.host.list.transact(edits);
+}
+
+/** @internal */
+export async function checkRoom(
+  driver: FileDriver,
+  { node, store }: Running,
+  neededBytes: number,
+): Promise<void> {
+  await driver.measure(store);
+  const freeBytes = node.roomBytes();
+  if (neededBytes > freeBytes) throw new FileFailure('no-room', { neededBytes, freeBytes });
+}
+
+/** @internal */
+export async function updated(call: (answer: (result: UpdateResult) => void) => void): Promise<void> {
+  const { type } = await new Promise(call);
+  if (type === 'full' || type === 'failed') throw new FileFailure(type === 'full' ? 'no-room' : 'disk');
+}
+
+export class SpaceFile {
+  /** SHA-256 over the size and the hashes of the pieces: the same content has the same id. */
+  readonly id: string;
+  readonly #driver: FileDriver;
+  #known: FileEntry;
+  #samples: { readonly atMs: number; readonly bytes: number }[] = [];
+
+  /** @internal */
+  constructor(driver: FileDriver, entry: FileEntry) {
+    this.id = entry.id;
+    this.#driver = driver;
+    this.#known = entry;
+  }
+
+  get #entry(): FileEntry {
+    return (this.#known = this.#driver.list.files.get(this.id) ?? this.#known);
+  }
+  get #record(): CopyRecord | undefined {
+    return this.#driver.running?.node.copies.records.get(this.id);
+  }
+
+  get name(): string {
+    return this.#entry.name;
+  }
+  /** The media type that its author gave. Never trust it for an object URL. */
+  get type(): string {
+    return this.#entry.type;
+  }
+  get size(): number {
+    return this.#entry.size;
+  }
+  get addedMs(): number {
+    return this.#entry.addedMs;
+  }
+  /** For a Markdown link that the app shows as this file. */
+  get address(): string {
+    return fileAddressOf(this.id);
+  }
+  get isDeleted(): boolean {
+    return this.#entry.deletedMs !== undefined;
+  }
+  /** Until when a deleted file can be restored, in milliseconds since 1970. */
+  get restorableUntilMs(): number | undefined {
+    const { deletedMs } = this.#entry;
+    const { stamp, seenMs } = this.#record?.deletion ?? {};
+    const sinceMs = stamp === deletedMs ? seenMs : deletedMs;
+    return sinceMs === undefined ? undefined : sinceMs + deletedKeptMs;
+  }
+
+  get status(): FileStatus {
+    const { list, device, running } = this.#driver;
+    const { claims, size } = this.#entry;
+    const record = this.#record;
+    const isHere = isWhole(record);
+    const reachable = running?.node.reachable ?? new Set([device]);
+    const others = [...claims].flatMap(([one, claim]) => (claim === 'held' && one !== device ? [one] : []));
+    const hasOwn = running === undefined && device !== undefined ? claims.get(device) === 'held' : isHere;
+    const holders: DeviceId[] = hasOwn && device !== undefined ? [device, ...others] : others;
+    const devices = activeDevices(list, Date.now()).length;
+    const needed = copiesForSafety(list.policy, devices);
+    const receivedBytes = Math.min(size, Math.max(0, (record?.stored ?? 0) - 1) * standardLayout.pieceBytes);
+    const source = isHere ? undefined : running?.node.downloadOf(this.id)?.source;
+    // Another tab of this device may be the one that fetches.
+    const rate =
+      this.#rate(isHere ? 0 : receivedBytes) ?? (source?.isRelayed === true ? relayedBytesPerS : undefined);
+    const local = isHere ? 'here' : this.#progress(source !== undefined || rate !== undefined);
+    return {
+      local,
+      receivedBytes,
+      secondsLeft: local === 'fetching' && rate !== undefined ? (size - receivedBytes) / rate : undefined,
+      isRelayed: source?.isRelayed === true,
+      isRepairing: record?.state === 'damaged',
+      holders: holders.map(deviceId => ({
+        deviceId,
+        isSelf: deviceId === device,
+        isReachable: reachable.has(deviceId),
+      })),
+      keptFor:
+        record?.hintFor !== undefined && claims.get(record.hintFor) !== 'held' ? record.hintFor : undefined,
+      wanted: copiesWanted(list.policy, devices),
+      needed,
+      isSafe: holders.length >= needed,
+    };
+  }
+  #progress(isMoving: boolean): FileStatus['local'] {
+    const node = this.#driver.running?.node;
+    const record = this.#record;
+    if (record?.state === 'declined' || this.isDeleted) return 'absent';
+    if (node?.tooLarge.has(this.id) === true) return 'no-room';
+    if (isMoving) return 'fetching';
+    return record?.isPinned === true || record?.state === 'damaged' || node?.downloadOf(this.id) !== undefined
+      ? 'waiting'
+      : 'absent';
+  }
+  /** In bytes per second; undefined unless pieces have come lately. */
+  #rate(bytes: number): number | undefined {
+    const atMs = performance.now();
+    if (bytes !== this.#samples.at(-1)?.bytes) this.#samples.push({ atMs, bytes });
+    this.#samples = this.#samples.filter(one => atMs - one.atMs < rateSpanMs && one.bytes <= bytes);
+    const [first] = this.#samples;
+    return first === undefined || first.bytes === bytes
+      ? undefined
+      : (1000 * (bytes - first.bytes)) / Math.max(1, atMs - first.atMs);
+  }
+
+  /**
+   * The content, read from disk on demand. Fetches the file if it is not here, verifies every
+   * piece, and repairs what is damaged; it waits for as long as that takes. From then on the copy
+   * stays until `freeUpSpace()`. Aborting stops the wait, and `cancel()` the transfer.
+   */
+  async blob({ signal }: FileOptions = {}): Promise<Blob> {
+    const driver = this.#driver;
+    const running = await driver.start();
+    const { node, store } = running;
+    for (;;) {
+      signal?.throwIfAborted();
+      const wasHere = isWhole(this.#record);
+      if (!wasHere && this.isDeleted) throw new FileFailure('deleted');
+      if ((this.#record?.stored ?? 0) === 0) await checkRoom(driver, running, this.size);
+      // A full disk must not keep anybody from reading what is on it.
+      await updated(answer => node.fetch(this.id, this.size, answer)).catch((error: unknown) => {
+        if (!wasHere) throw error;
+      });
+      await driver.until(() => {
+        if (isWhole(this.#record)) return true;
+        if (this.isDeleted) throw new FileFailure('deleted');
+        if (this.#record?.state === 'declined') throw new FileFailure('cancelled');
+        if (this.#record === undefined) throw new FileFailure('no-room');
+        return undefined;
+      }, signal);
+      if (await new Promise<boolean>(answer => node.copies.verify(this.id, answer)))
+        return store.blob(this.id);
+      if (isWhole(this.#record)) throw driver.isClosed ? new SpaceClosed() : new FileFailure('disk');
+    }
+  }
+
+  /** Resolves once `copies` devices have promised to keep the file; by default, once it is safe. */
+  async kept(copies?: number, { signal }: FileOptions = {}): Promise<void> {
+    if (copies !== undefined && !(Number.isInteger(copies) && copies >= 1))
+      throw new RangeError(`kept() takes a whole number of copies from 1 on; got ${String(copies)}`);
+    await this.#driver.until(() => {
+      const { holders, needed } = this.status;
+      if (holders.length >= (copies ?? needed)) return true;
+      if (this.isDeleted) throw new FileFailure('deleted');
+      return undefined;
+    }, signal);
+  }
+
+  /** Stops the transfer to this device. The file is not fetched again until `blob()` asks for it. */
+  async cancel(): Promise<void> {
+    const { node } = await this.#driver.start();
+    await updated(answer => node.cancel(this.id, this.size, answer));
+  }
+
+  /** Drops the local copy, if enough other devices confirm theirs now. */
+  async freeUpSpace(): Promise<ReleaseOutcome> {
+    const { node } = await this.#driver.start();
+    let outcome: ReleaseOutcome | undefined;
+    node.release(this.id, result => {
+      outcome = result;
+      this.#driver.changed();
+    });
+    return this.#driver.until(() => outcome, undefined);
+  }
+
+  /** For everybody. Each device erases its copy 30 days after it learns of this. */
+  delete(): void {
+    if (!this.isDeleted) edit(this.#driver, document => writeDeleted(document, this.id, Date.now()));
+  }
+  restore(): void {
+    edit(this.#driver, document => writeDeleted(document, this.id, undefined));
+  }
+}

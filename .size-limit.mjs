@@ -18,7 +18,7 @@ const later = [
   ['what is said on links, beside them', /^peer-network-/, 26],
   ['locks and their curves, with the first one', /^(?:space-locks|reconnect|unshared-words|edits-in)-/, 28],
   ['the relay, with its Worker, at the first link that needs it', /^relay(?:\.worker)?-/, 10],
-  ['what stands beside the page', /^(?:beside|ws-menu|qr)-/, 22],
+  ['what stands beside the page', /^(?:beside|ws-menu|qr)-/, 23],
   ['what decides bookings, once the page can be written on', /^agreement-/, 41],
   [
     'screens of boards, polls, bookings and home, at their first use',
@@ -55,13 +55,14 @@ const later = [
   ['the Loom of the last minute, with the network view', /^(?:ws-loom|browser|messages)-/, 32],
   ['why a server takes no socket, with the doctor or when a guest reaches none', /^server-checks-/, 3],
   ['a lecture, with the first one', /^(?:ws-hall|hall-word)-/, 7],
-  ['editor, with its preview of Markdown', /^editor-/, 126],
+  ['editor, with its preview of Markdown', /^editor-/, 127],
   [
     'help for writing, once the page can be written on, and the page to read',
     /^(?:writing-aids|ws-reading|page-notes)-/,
     12,
   ],
   ['the vault, with the settings or if the space has one', /^vault-/, 12],
+  ['attached files, in a space that has one', /^attachments-/, 22],
   ['find and replace, at the first search', /^find-/, 15],
 ];
 const rest = ['network view, panels and files, at their first use', 52];

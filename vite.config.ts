@@ -51,6 +51,7 @@ const policy = [
   "script-src 'self'",
   "style-src 'self'",
   "img-src 'self' blob: data:",
+  'media-src blob:',
   "font-src 'self'",
   "frame-src 'self'",
   "connect-src 'self' ws: wss:",

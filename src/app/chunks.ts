@@ -47,6 +47,8 @@ export const load = {
   paper: () => import('./files/print.ts'),
 
   // On first use.
+  /** In a space that has files, or gets one. */
+  attachments: () => import('./attachments/attachments.ts'),
   author: () => Promise.all([import('./history/ws-author.ts'), loadTimeline()]),
   comments: () => import('./comments/ws-comments.ts'),
   doctor: () => import('./network/ws-doctor.ts'),

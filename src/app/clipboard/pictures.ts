@@ -1,6 +1,7 @@
 /** Picture files that somebody pastes, drops or chooses for a page. */
 import { Facet, type Extension } from '@codemirror/state';
 import { EditorView } from '@codemirror/view';
+import { attachFiles } from '../editor/attaching.ts';
 import { chooseImage } from '../editor/choose-image.ts';
 import { linesOf, shelved, wordsOf, type PictureTaker } from '../images/shelved.ts';
 import { picturesOf } from './clip.ts';
@@ -16,11 +17,13 @@ export async function insertPictures(view: EditorView, files: readonly File[]): 
   const taker = view.state.facet(pictureTaker);
   if (taker === undefined || files.length === 0) return;
   const place = openPlace(view);
+  // One that cannot be made small enough becomes a file.
+  const attach = view.state.facet(attachFiles);
   const lines: string[] = [];
   try {
     for (const [n, file] of files.entries()) {
       place.say(words.picture(n + 1, files.length));
-      const addresses = await shelved(file, file.name, taker);
+      const addresses = await shelved(file, file.name, taker, attach && (() => attach(view, [file])));
       if (addresses !== undefined) lines.push(linesOf(wordsOf(file.name), addresses));
     }
   } catch (error) {

@@ -10,6 +10,8 @@ export interface PictureInText {
   readonly words: string;
   /** What stands there if nobody can read the picture. */
   readonly instead: string;
+  /** It is no picture, and is attached as a file. */
+  readonly isFile?: true;
 }
 export type Piece = string | PictureInText;
 
@@ -96,6 +98,7 @@ export type Reason =
   | 'huge-archive'
   | 'nested-archive'
   | 'unreadable'
+  | 'no-room'
   | 'encoding-unknown';
 
 export interface LeftOut {

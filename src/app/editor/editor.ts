@@ -12,6 +12,7 @@ import { titleOf } from '../documents/titles.ts';
 import type { PageSession, ValuesSession } from '../session/space-session.ts';
 import { wordsFrom } from './block-marks.ts';
 import { boundTo, reportTo, showFrom, showHeld } from '../../space/codemirror/binding.ts';
+import { attaching } from './attaching.ts';
 import { caretPlace } from './caret-place.ts';
 import { commentMarks, reading, type Commenting } from './comment-marks.ts';
 import { freshText } from './fresh-text.ts';
@@ -138,6 +139,7 @@ export function openEditor(options: PageEditorOptions): PageEditor {
         caretPlace(page),
         boundTo(page),
         undoOf(page),
+        attaching(page),
         commentMarks(page, values, onComment),
         EditorView.updateListener.of(update => {
           if (!update.docChanged) return;

@@ -1,6 +1,7 @@
 /** What `/` at the beginning of a line offers: the blocks of Markdown, by name. */
 import type { EditorState, Extension } from '@codemirror/state';
 import type { EditorView } from '@codemirror/view';
+import { attachFiles, chooseAttachments } from './attaching.ts';
 import { menuSource, type Choice } from './caret-menu.ts';
 import { chooseImage } from './choose-image.ts';
 
@@ -21,6 +22,12 @@ const blocks: readonly Block[] = [
   { label: 'Code', hint: '```', insert: '```\n\n```', back: 4 },
   { label: 'Line', hint: '---', insert: '---\n' },
   { label: 'Picture', hint: '![ ]', insert: '', runIn: state => state.facet(chooseImage) },
+  {
+    label: 'File',
+    hint: '[ ]( )',
+    insert: '',
+    runIn: state => state.facet(attachFiles) && chooseAttachments,
+  },
 ];
 
 function choices(state: EditorState, typed: string): Choice[] {

@@ -9,7 +9,9 @@ import { customElement, property } from 'lit/decorators.js';
 import { boundTo, reportTo, showFrom } from '../../space/codemirror/binding.ts';
 import { remoteCursors } from '../../space/codemirror/remote-cursors.ts';
 import { undoOf } from '../../space/codemirror/undo.ts';
+import type { Attaching } from '../attachments/entrance.ts';
 import type { Note } from '../documents/notes.ts';
+import { attachIn, attaching } from './attaching.ts';
 import { freshText } from './fresh-text.ts';
 import { markdown } from './markdown.ts';
 import { preview } from './preview/preview.ts';
@@ -25,7 +27,7 @@ const small = Prec.high(
 
 /** An element shows one note for life. */
 @customElement('ws-note')
-export class WsNote extends LitElement {
+export class WsNote extends LitElement implements Attaching {
   static override styles = css`
     :host {
       --measure: 100%;
@@ -37,10 +39,15 @@ export class WsNote extends LitElement {
   @property({ attribute: false }) note!: Note;
   @property() label = '';
   #close: (() => void) | undefined;
+  #view: EditorView | undefined;
 
   constructor() {
     super();
     this.addController({ hostDisconnected: () => this.#close?.() });
+  }
+
+  attach(files: readonly File[]): void {
+    if (this.#view !== undefined) attachIn(this.#view, files, Infinity);
   }
 
   protected override firstUpdated(): void {
@@ -53,9 +60,13 @@ export class WsNote extends LitElement {
     const view = new EditorView({
       root,
       parent: root,
-      state: EditorState.create({ doc: page.text(), extensions: [extensions, boundTo(page), undoOf(page)] }),
+      state: EditorState.create({
+        doc: page.text(),
+        extensions: [extensions, boundTo(page), undoOf(page), attaching(page, () => note.mirror())],
+      }),
       dispatchTransactions: reportTo(page),
     });
+    this.#view = view;
     // Escape closes the dialog around a note, so it cannot also be the way out of the editor.
     view.setTabFocusMode(true);
     let isEdited = false;

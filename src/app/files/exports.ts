@@ -212,7 +212,7 @@ export async function exportSpace(
  * Two documents may have the same name, and some disks do not tell `A` from `a`. `taken`: the names
  * in use, each with the last number added to it.
  */
-function freeName(title: string, end: string, taken: Map<string, number>): string {
+export function freeName(title: string, end: string, taken: Map<string, number>): string {
   const plain = fileNameOf(title, end);
   const stem = plain.slice(0, -end.length - 1);
   for (let n = (taken.get(plain.toLowerCase()) ?? 0) + 1; ; n++) {

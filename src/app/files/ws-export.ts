@@ -26,11 +26,13 @@ export class WsExport extends LitElement {
   @property({ attribute: false }) view: DocumentsView | undefined;
   @state() private whole = false;
   @state() private format: Format = 'markdown';
-  @state() private saving: 'no' | 'yes' | 'failed' = 'no';
+  /** Set while a file is being made. */
+  @state() private saving: AbortController | undefined;
+  @state() private said = '';
   @query('dialog') private dialog!: HTMLDialogElement;
 
   show(): void {
-    this.saving = 'no';
+    this.said = '';
     this.whole = this.#document === undefined;
     showModal(this.dialog);
     void this.updateComplete.then(() => this.renderRoot.querySelector<HTMLElement>('input:checked')?.focus());
@@ -57,22 +59,27 @@ export class WsExport extends LitElement {
     const { session, view } = this;
     const format = this.#format;
     const document = this.#document;
-    if (session === undefined || view === undefined || this.saving === 'yes') return;
-    this.saving = 'yes';
+    if (session === undefined || view === undefined || this.saving !== undefined) return;
+    const { signal } = (this.saving = new AbortController());
+    this.said = words.saving;
     try {
-      const { exportDocument, exportSpace } = await load.files();
+      const { attachedTo, exportDocument, exportSpace, withAttachments } = await load.files();
       const name = view.name || (view.documents[0]?.shown ?? 'space');
       const file =
         this.whole || document === undefined
           ? await exportSpace(session, name, view.documents, format)
           : await exportDocument(session, document, format);
-      if (file !== undefined) saveFile(file.name, file.blob);
-      this.saving = 'no';
-      this.dialog.close();
+      const attached = await attachedTo(session, this.whole ? undefined : document, format);
+      const progress = (done: number): void => void (this.said = words.adding(done, attached.length));
+      const saved = file && (await withAttachments(file, attached, signal, progress));
+      if (saved !== undefined) saveFile(saved.name, saved.blob);
+      if (saved !== undefined && saved.missing.length > 0) this.said = words.missing(saved.missing);
+      else this.dialog.close();
     } catch (error) {
-      console.error(error);
-      this.saving = 'failed';
+      if (!signal.aborted) console.error(error);
+      this.said = signal.aborted ? '' : words.failed;
     }
+    this.saving = undefined;
   }
 
   override render(): TemplateResult | typeof nothing {
@@ -88,7 +95,7 @@ export class WsExport extends LitElement {
         />
         <span>${label}<small>${about}</small></span>
       </label>`;
-    return html`<dialog closedby="any" aria-labelledby="title">
+    return html`<dialog closedby="any" aria-labelledby="title" @close=${() => this.saving?.abort()}>
       <div class="head">
         <h2 id="title">${words.title}</h2>
         <button type="button" class="close" @click=${() => this.dialog.close()}>
@@ -118,9 +125,7 @@ export class WsExport extends LitElement {
       </fieldset>
       <p class="quiet">${words.about}</p>
       <div class="actions">
-        <p role="status">
-          ${this.saving === 'yes' ? words.saving : this.saving === 'failed' ? words.failed : ''}
-        </p>
+        <p role="status">${this.said}</p>
         <button type="button" class="button primary" @click=${() => void this.#save()}>
           ${icons.download}${words.save}
         </button>

@@ -14,8 +14,13 @@ export async function shelved(
   file: Blob,
   name: string,
   { shelf, say }: PictureTaker,
+  tooLarge?: () => void,
 ): Promise<readonly string[] | undefined> {
   const shrunk = await shrink(file);
+  if (!shrunk.ok && shrunk.reason === 'too-large' && tooLarge !== undefined) {
+    tooLarge();
+    return undefined;
+  }
   const problem = problemOf(name, file.type, shrunk);
   if (problem !== undefined) say(problem);
   return shrunk.ok ? shrunk.parts.map(part => shelf.put(part)) : undefined;

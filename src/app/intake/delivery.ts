@@ -11,11 +11,12 @@ import { titleOf } from '../documents/titles.ts';
 import { ImageShelf } from '../images/image-shelf.ts';
 import { linesOf } from '../images/shelved.ts';
 import { shrink } from '../images/shrink.ts';
+import { FileFailure } from '../../space/files/failure.ts';
 import { scriptUrl } from '../../ui/trusted.ts';
 import type { SpaceSession, TakenFile } from '../session/space-session.ts';
 import { addItems, pause, writeContent, writePage } from '../documents/document-writer.ts';
 import { extensionOf } from '../documents/file-names.ts';
-import type { Brought, Flaw, IncomingDocument, LeftOut } from '../documents/incoming.ts';
+import type { Brought, Flaw, IncomingDocument, LeftOut, Reason } from '../documents/incoming.ts';
 import workerUrl from './intake.worker.ts?worker&url';
 import type { FromWorker, ToWorker } from './messages.ts';
 import { pageTitle } from './page-title.ts';
@@ -41,6 +42,8 @@ export interface ImportedDocument {
 export interface Outcome {
   readonly became: readonly ImportedDocument[];
   readonly leftOut: readonly LeftOut[];
+  /** Files that became no document, and were attached as they are. */
+  readonly attached?: readonly LeftOut[];
   /** What became of backups. */
   readonly restored: readonly TakenFile[];
   /** `stopped`: by the person. `failed`: the files could not be read to the end. */
@@ -52,7 +55,7 @@ export interface Outcome {
 export type Stage =
   | { readonly type: 'reading'; readonly done: number; readonly all: number }
   | { readonly type: 'asking'; readonly path: string; readonly readings: readonly Reading[] }
-  | { readonly type: 'writing'; readonly done: number; readonly all: number };
+  | { readonly type: 'writing' | 'attaching'; readonly done: number; readonly all: number };
 
 export interface DeliveryOptions {
   readonly session: SpaceSession;
@@ -69,6 +72,9 @@ class Stopped extends Error {
 /** New documents are listed together, since each change of the list is drawn and sent. */
 const listedTogetherMs = 400;
 
+/** Files that are left out for these reasons are not attached either. */
+const unwanted = new Set<Reason>(['hidden', 'too-many', 'twin-table', 'newer-version', 'unreadable']);
+
 type Answer = Exclude<FromWorker, { readonly type: 'read' | 'unsure' | 'html' }>;
 
 export class Delivery {
@@ -79,6 +85,9 @@ export class Delivery {
   readonly #stored = new Map<string, readonly string[]>();
   readonly #became: ImportedDocument[] = [];
   readonly #unlisted: ImportedDocument[] = [];
+  /** By path: the address of each attached file, or why it is not attached. */
+  readonly #attached = new Map<string, { readonly address: string } | { readonly reason: Reason }>();
+  readonly #stopped = new AbortController();
   #listedMs = performance.now();
   #settle:
     | { readonly resolve: (answer: Answer) => void; readonly reject: (error: Error) => void }
@@ -118,6 +127,7 @@ export class Delivery {
   #end(error: Error): void {
     this.#ended ??= error;
     this.#worker.terminate();
+    this.#stopped.abort(this.#ended);
     this.#settle?.reject(this.#ended);
   }
   #ask(message: ToWorker): Promise<Answer> {
@@ -147,7 +157,12 @@ export class Delivery {
       for (const { file } of this.#options.files.filter(isBackup))
         if (file !== undefined) restored.push(await session.storage.take(file));
       const files = this.#options.files.filter(one => !isBackup(one));
-      const opened = await this.#ask({ type: 'open', files, asList: into !== undefined });
+      const opened = await this.#ask({
+        type: 'open',
+        files,
+        asList: into !== undefined,
+        attaches: session.files !== undefined,
+      });
       all = opened.type === 'opened' ? opened.count : 0;
       for (let done = 0; ; done++) {
         this.#options.onStage({ type: 'writing', done, all });
@@ -159,6 +174,12 @@ export class Delivery {
         await this.#write(next.document);
         if (performance.now() - this.#listedMs > listedTogetherMs) this.#list();
       }
+      this.#list();
+      const wanted = session.files === undefined ? [] : leftOut.filter(({ reason }) => !unwanted.has(reason));
+      for (const [done, { path }] of wanted.entries()) {
+        this.#options.onStage({ type: 'attaching', done, all: wanted.length });
+        await this.#attach(path);
+      }
     } catch (error) {
       if (!(error instanceof Stopped)) console.error(error);
       this.#end(error instanceof Error ? error : new Error(String(error)));
@@ -168,7 +189,19 @@ export class Delivery {
     this.#shelf.close();
     const missing = Math.max(0, all - this.#became.length);
     const end = this.#ended === undefined ? 'whole' : this.#ended instanceof Stopped ? 'stopped' : 'failed';
-    return { became: this.#became, leftOut, restored, end, missing };
+    const isAttached = ({ path }: LeftOut): boolean => 'address' in (this.#attached.get(path) ?? {});
+    const attached = leftOut.filter(isAttached);
+    leftOut = leftOut
+      .filter(one => !isAttached(one))
+      .map(one => ({ ...one, ...this.#attached.get(one.path) }));
+    return {
+      became: this.#became,
+      leftOut,
+      ...(attached.length > 0 && { attached }),
+      restored,
+      end,
+      missing,
+    };
   }
 
   /** A document is listed once it is written, so that nobody opens half a page. */
@@ -200,6 +233,11 @@ export class Delivery {
         parts.push(piece);
         continue;
       }
+      if (piece.isFile === true) {
+        const address = await this.#attach(piece.source);
+        parts.push(address === undefined ? piece.instead : `[${piece.words || 'File'}](${address})`);
+        continue;
+      }
       const addresses = await this.#picture(piece);
       if (addresses.length === 0) unreadable++;
       parts.push(addresses.length === 0 ? piece.instead : linesOf(piece.words, addresses));
@@ -216,6 +254,30 @@ export class Delivery {
   #came(became: ImportedDocument, shown: string): void {
     this.#unlisted.push(became);
     this.#became.push({ ...became, title: shown });
+  }
+
+  /** Returns the file's address, unless it cannot be attached. */
+  async #attach(path: string): Promise<string | undefined> {
+    const result = this.#attached.get(path) ?? (await this.#add(path));
+    this.#attached.set(path, result);
+    return 'address' in result ? result.address : undefined;
+  }
+  async #add(path: string): Promise<{ readonly address: string } | { readonly reason: Reason }> {
+    const answer = await this.#ask({ type: 'file', source: path });
+    const files = await this.#options.session.files?.();
+    if (answer.type !== 'file' || answer.file === undefined || files === undefined)
+      return { reason: 'unreadable' };
+    const { signal } = this.#stopped;
+    try {
+      const { address } = await files.add(answer.file, {
+        name: path.slice(path.lastIndexOf('/') + 1),
+        signal,
+      });
+      return { address };
+    } catch (error) {
+      if (!(error instanceof FileFailure)) throw error;
+      return { reason: error.reason === 'unreadable' ? 'unreadable' : 'no-room' };
+    }
   }
 
   async #picture({ source }: PictureInText): Promise<readonly string[]> {

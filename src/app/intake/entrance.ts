@@ -2,11 +2,15 @@
  * The ways in for files: dropped anywhere in the window, pasted, or chosen. Without this, a browser
  * leaves the page for a file that is dropped beside the text.
  *
- * Pictures that land in a page's text are the editor's: it puts them where they were dropped.
+ * Pictures that land in a page's text are the editor's: it puts them where they were dropped. So are
+ * files that cannot be imported, which are attached there. A card attaches every file.
  */
 import type { ReactiveController, ReactiveControllerHost } from 'lit';
 import { preload } from '../chunks.ts';
 import { documentKinds } from '../documents/by-kind.ts';
+import { extensionOf } from '../documents/file-names.ts';
+import type { SpaceSession } from '../session/space-session.ts';
+import { kindOfFile } from './file-kinds.ts';
 import { tell } from '../../ui/tell.ts';
 import type { Dropped } from './folders.ts';
 
@@ -42,13 +46,16 @@ function droppedIn(data: DataTransfer): readonly Dropped[] {
   });
 }
 
-const isIn = (event: Event, selector: string): boolean =>
-  event.composedPath().some(one => one instanceof Element && one.matches(selector));
+const around = (event: Event, selector: string): EventTarget | undefined =>
+  event.composedPath().find(one => one instanceof Element && one.matches(selector));
+const isIn = (event: Event, selector: string): boolean => around(event, selector) !== undefined;
+
+type Host = ReactiveControllerHost & HTMLElement & { readonly session?: SpaceSession | undefined };
 
 export class EntranceController implements ReactiveController {
-  readonly #host: HTMLElement;
+  readonly #host: Host;
 
-  constructor(host: ReactiveControllerHost & HTMLElement) {
+  constructor(host: Host) {
     this.#host = host;
     host.addController(this);
   }
@@ -74,6 +81,7 @@ export class EntranceController implements ReactiveController {
     const data = event instanceof DragEvent ? event.dataTransfer : event.clipboardData;
     const dropped = data === null ? [] : droppedIn(data);
     if (dropped.length === 0) return;
+    if (this.#attach(event, dropped)) return;
     if (dropped.every(isPicture)) {
       // Programs put a picture of the copied words beside them.
       if (!(event instanceof DragEvent) || isIn(event, '.cm-content')) return;
@@ -90,6 +98,29 @@ export class EntranceController implements ReactiveController {
     event.stopPropagation();
     this.bring(dropped, isIn(event, listed));
   };
+
+  /** True if the files are attached to what they were dropped or pasted on. */
+  #attach(event: DragEvent | ClipboardEvent, dropped: readonly Dropped[]): boolean {
+    const files = dropped.filter(one => one instanceof File);
+    if (files.length < dropped.length || this.#host.session?.isReader !== false) return false;
+    const isDrop = event instanceof DragEvent;
+    // Programs put a picture of the copied words beside them.
+    if (!isDrop && files.every(isPicture) && event.clipboardData?.types.includes('text/plain') === true)
+      return false;
+    const isForPage =
+      !files.every(isPicture) &&
+      files.every(
+        one => isPicture(one) || (kindOfFile(one.name) === undefined && extensionOf(one.name) !== 'peerloom'),
+      );
+    const page = isForPage && isIn(event, 'ws-page') ? document.querySelector('ws-page .cm-content') : null;
+    const target = around(event, '[data-attaches]') ?? page;
+    if (target === null) return false;
+    event.preventDefault();
+    event.stopPropagation();
+    const point = isDrop ? { x: event.clientX, y: event.clientY } : undefined;
+    tell(target as HTMLElement, 'files-to-attach', { files, point });
+    return true;
+  }
 
   bring(dropped: readonly Dropped[], isOnDocument = false): void {
     if (dropped.length > 0) tell(this.#host, 'files-brought', { dropped, isOnDocument });

@@ -20,6 +20,7 @@ async function hear(message: ToWorker): Promise<void> {
     case 'open':
       parcel = new Parcel({
         asList: message.asList,
+        attaches: message.attaches,
         progress: (done, all) => say({ type: 'read', done, all }),
         ask: (path, readings) => {
           say({ type: 'unsure', path, readings });
@@ -48,6 +49,9 @@ async function hear(message: ToWorker): Promise<void> {
     }
     case 'picture':
       say({ type: 'picture', picture: await parcel?.picture(message.source) });
+      return;
+    case 'file':
+      say({ type: 'file', file: await parcel?.file(message.source) });
       return;
     default:
       assertNever(message);

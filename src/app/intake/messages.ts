@@ -4,11 +4,16 @@ import type { Brought, IncomingDocument, LeftOut } from '../documents/incoming.t
 import type { Reading } from '../documents/incoming.ts';
 
 export type ToWorker =
-  | { readonly type: 'open'; readonly files: readonly Brought[]; readonly asList: boolean }
+  | {
+      readonly type: 'open';
+      readonly files: readonly Brought[];
+      readonly asList: boolean;
+      readonly attaches: boolean;
+    }
   | { readonly type: 'encoding'; readonly encoding: string | undefined }
   | { readonly type: 'markdown'; readonly page: FromFile | undefined }
   | { readonly type: 'next' }
-  | { readonly type: 'picture'; readonly source: string };
+  | { readonly type: 'picture' | 'file'; readonly source: string };
 
 export type FromWorker =
   | { readonly type: 'read'; readonly done: number; readonly all: number }
@@ -19,4 +24,5 @@ export type FromWorker =
   | { readonly type: 'opened'; readonly count: number }
   | { readonly type: 'document'; readonly document: IncomingDocument }
   | { readonly type: 'picture'; readonly picture: Blob | undefined }
+  | { readonly type: 'file'; readonly file: Blob | undefined }
   | { readonly type: 'end'; readonly leftOut: readonly LeftOut[] };

@@ -28,6 +28,8 @@ const depthMax = 3;
 interface Member {
   readonly path: string;
   readonly size: number;
+  /** Reading it unpacks it into memory. */
+  readonly isPacked?: true;
   readonly read: () => Promise<Blob | undefined>;
 }
 interface ReadText {
@@ -43,6 +45,8 @@ export interface ParcelOptions {
   readonly progress: (done: number, all: number) => void;
   /** All of it is added to a board, a poll or a sheet: each line of a text is an item. */
   readonly asList?: boolean;
+  /** Files that cannot be read as documents will be attached, so pages may link to them. */
+  readonly attaches?: boolean;
   readonly random?: () => Uint8Array;
 }
 
@@ -52,6 +56,9 @@ export class Parcel {
   readonly leftOut: LeftOut[] = [];
   readonly #options: ParcelOptions;
   readonly #members = new Map<string, Member>();
+  /** Files that are not read as documents, by the paths that `leftOut` gives. */
+  readonly #others = new Map<string, Member>();
+  #unpackedBytes = 0;
   readonly #texts: ReadText[] = [];
   readonly #exported: { readonly path: string; readonly one: ExportedDocument; readonly id: DocumentId }[] =
     [];
@@ -88,50 +95,54 @@ export class Parcel {
       const twin = reason === 'twin-table' ? this.#ids.get(twinOf(path)) : undefined;
       if (twin !== undefined) this.#ids.set(path, twin);
     }
-    this.#names = new FileNames([...this.#ids.keys(), ...pictures]);
+    this.#names = new FileNames([
+      ...this.#ids.keys(),
+      ...pictures,
+      ...(this.#options.attaches === true ? this.#others.keys() : []),
+    ]);
   }
 
   async #add(member: Member, archive: string, depth: number): Promise<void> {
     const reason = refusalOf(member.path);
-    if (reason !== undefined) this.#leave(member.path, reason);
+    if (reason === 'hidden') this.#leave(member.path, reason);
+    else if (reason !== undefined) this.#setAside(member, archive, reason);
     else if (this.#members.size >= filesMax) this.#leave(member.path, 'too-many');
-    else if (kindOfFile(member.path) === 'archive') await this.#unpack(member, depth);
-    else {
+    else if (kindOfFile(member.path) === 'archive') {
+      const failure = await this.#unpack(member, depth);
+      if (failure !== undefined) this.#setAside(member, archive, failure);
+    } else {
       const path = this.#members.has(member.path) ? this.#freePath(member.path, archive) : member.path;
       this.#members.set(path, { ...member, path });
     }
+  }
+  #setAside(member: Member, archive: string, reason: Reason): void {
+    const path = this.#others.has(member.path) ? this.#freePath(member.path, archive) : member.path;
+    this.#others.set(path, member);
+    this.#leave(path, reason);
   }
   /** Two archives may have a file of the same name. */
   #freePath(path: string, archive: string): string {
     for (let n = 1; ; n++) {
       const free = cleanPath(`${titleOfFile(archive)}${n === 1 ? '' : ` ${String(n)}`}/${path}`);
-      if (!this.#members.has(free)) return free;
+      if (!this.#members.has(free) && !this.#others.has(free)) return free;
     }
   }
 
-  async #unpack({ path, size, read }: Member, depth: number): Promise<void> {
-    if (depth >= depthMax) {
-      this.#leave(path, 'nested-archive');
-      return;
-    }
+  async #unpack({ path, size, read }: Member, depth: number): Promise<Reason | undefined> {
+    if (depth >= depthMax) return 'nested-archive';
     const file = size > archiveBytesMax ? undefined : await bytesOf(read);
-    if (file === undefined) {
-      this.#leave(path, size > archiveBytesMax ? 'huge-archive' : 'unreadable');
-      return;
-    }
+    if (file === undefined) return size > archiveBytesMax ? 'huge-archive' : 'unreadable';
     const isKept = (name: string): boolean =>
       refusalOf(cleanPath(name)) === undefined && kindOfFile(name) !== 'picture';
     const opened = openArchive(file, isKept);
-    if (!opened.ok) {
-      this.#leave(path, opened.reason);
-      return;
-    }
+    if (!opened.ok) return opened.reason;
     const folder = path.slice(0, path.lastIndexOf('/') + 1);
     for (const packed of opened.files)
       await this.#add(
         {
           path: cleanPath(folder + packed.path),
           size: packed.size,
+          isPacked: true,
           read: () => {
             const bytes = packed.read();
             return Promise.resolve(bytes && new Blob([bytes]));
@@ -140,6 +151,7 @@ export class Parcel {
         path,
         depth + 1,
       );
+    return undefined;
   }
 
   async #readTexts(): Promise<void> {
@@ -277,6 +289,7 @@ export class Parcel {
     if (path === undefined) return undefined;
     const documentId = this.#ids.get(path);
     if (documentId !== undefined) return { documentId };
+    if (this.#others.has(path)) return { file: path };
     this.#shown.add(path);
     return { picture: path };
   }
@@ -292,6 +305,17 @@ export class Parcel {
       this.#exported.find(({ one }) => one.id === '' && one.title !== '' && one.title === name);
     return found && { documentId: found.id };
   };
+
+  /** A file as it came, to be attached. Undefined: it is gone or damaged, or unpacks to too much. */
+  async file(path: string): Promise<Blob | undefined> {
+    const member = this.#others.get(path) ?? this.#members.get(path);
+    if (
+      member?.isPacked === true &&
+      (member.size > allBytesMax || (this.#unpackedBytes += member.size) > 2 * archiveBytesMax)
+    )
+      return undefined;
+    return member?.read().catch(() => undefined);
+  }
 
   /** `source`: as a page names it. Undefined: the file is gone, damaged or far too large. */
   async picture(source: string): Promise<Blob | undefined> {

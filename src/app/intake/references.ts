@@ -21,7 +21,10 @@ export interface Referred {
 }
 
 /** What a reference leads to; undefined: nothing that came along. */
-export type Target = { readonly picture: string } | { readonly documentId: DocumentId };
+export type Target =
+  | { readonly picture: string }
+  | { readonly file: string }
+  | { readonly documentId: DocumentId };
 export interface Targets {
   /** By an address, as in `[words](address)`. */
   linked(address: string, words: string): Target | undefined;
@@ -168,7 +171,7 @@ class References {
     const label = node.getChild('LinkLabel');
     const address = this.#at(node.getChild('URL'));
     const target = this.#linked(address, '');
-    if (target === undefined) return;
+    if (target === undefined || 'file' in target) return;
     if ('documentId' in target) {
       this.#replaceAddress(node, target.documentId);
       return;
@@ -200,6 +203,7 @@ class References {
       return false;
     }
     if ('documentId' in target) this.#replaceAddress(node, target.documentId);
+    else if ('file' in target) this.#attach(node, target.file, words);
     else this.#show(node, target.picture, words);
     return true;
   }
@@ -207,6 +211,14 @@ class References {
   #show({ from, to }: Pick<SyntaxNode, 'from' | 'to'>, source: string, words: string): void {
     const instead = source.startsWith('data:') ? words : this.#text.slice(from, to);
     this.#edits.push({ from, to, insert: { source, words, instead } });
+  }
+
+  #attach({ from, to }: SyntaxNode, source: string, words: string): void {
+    this.#edits.push({
+      from,
+      to,
+      insert: { source, words, instead: this.#text.slice(from, to), isFile: true },
+    });
   }
 
   #link(node: SyntaxNode): void {
@@ -217,6 +229,7 @@ class References {
     const target = this.#linked(address, words);
     if (target === undefined) this.#lost += isBeside(address) ? 1 : 0;
     else if ('documentId' in target) this.#replaceAddress(node, target.documentId);
+    else if ('file' in target) this.#attach(node, target.file, words);
   }
   #replaceAddress(node: SyntaxNode, documentId: DocumentId): void {
     const url = node.getChild('URL');
@@ -236,6 +249,10 @@ class References {
       return;
     }
     const said = words?.trim() ?? '';
+    if ('file' in target) {
+      this.#attach(node, target.file, escaped(said || file.trim()));
+      return;
+    }
     if ('picture' in target) {
       // Behind the line may be its width.
       const shown = said === '' || /^\d+(?:x\d+)?$/.test(said) ? file.replace(/^.*\/|\.\w+$/g, '') : said;

@@ -14,6 +14,7 @@ export const words = {
   looking: 'Looking at the files…',
   reading: (done: number, all: number): string => `Reading file ${String(done)} of ${String(all)}…`,
   writing: (done: number, all: number): string => `Adding document ${String(done)} of ${String(all)}…`,
+  attaching: (done: number, all: number): string => `Attaching file ${String(done)} of ${String(all)}…`,
   goOn: 'You can go on writing.',
   stop: 'Stop',
   close: 'Close',
@@ -28,17 +29,20 @@ export const words = {
 
   from: (path: string): string => `from ${path}`,
   more: (count: number): string => `and ${String(count)} more`,
+  attached: 'Now in Files, as they are',
+  toImport: (hint: string): string => `To edit it here: ${hint}`,
   leftOut: (count: number): string => `${filesOf(count)} left out`,
 } as const;
 
 /** What came of it, in one sentence. */
-export function outcomeSentence({ became, leftOut, restored, end, missing }: Outcome): string {
+export function outcomeSentence({ became, leftOut, attached = [], restored, end, missing }: Outcome): string {
   const added = became.filter(one => one.added !== undefined);
   const made = became.length - added.length;
   const [only] = became;
   const said = added.map(({ added: count = 0, kind }) => `${countOf(count, kinds[kind].item)} added.`);
   if (made === 1 && only !== undefined && added.length === 0) said.push(`“${only.title}” is here.`);
   else if (made > 0) said.push(`${documentsOf(made)} added.`);
+  if (attached.length > 0) said.push(`${filesOf(attached.length)} attached.`);
   if (end === 'stopped') said.push(`Stopped. ${missingSentence(missing)}`);
   if (end === 'failed')
     said.push(
@@ -97,5 +101,6 @@ export const reasons: Readonly<Record<Reason, string>> = {
   'huge-archive': 'Unpacked it is too large for a browser. Unpack it, and add its folders one by one.',
   'nested-archive': 'It lies in too many other zip files. Unpack them, and add the folder.',
   unreadable: 'The browser couldn’t open it. It may be locked, moved or damaged.',
+  'no-room': 'This device has no room for it. Settings says how much is left.',
   'encoding-unknown': 'Its letters read right in no way we know. Save it as UTF-8, and add it again.',
 };

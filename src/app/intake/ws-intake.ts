@@ -135,7 +135,10 @@ export class WsIntake extends LitElement {
     const [only] = became;
     const isOne = became.length === 1 && only !== undefined;
     const isWell =
-      end === 'whole' && restored.length === 0 && leftOut.every(({ reason }) => reason === 'hidden');
+      end === 'whole' &&
+      outcome.attached === undefined &&
+      restored.length === 0 &&
+      leftOut.every(({ reason }) => reason === 'hidden');
     if (isOne && only.added === undefined && !this.#hasTyped) {
       tell(this, 'rail-left');
       location.hash = documentHref(session.spaceId, only.documentId);
@@ -193,7 +196,7 @@ export class WsIntake extends LitElement {
     </li>`;
   }
 
-  #leftOut(leftOut: readonly LeftOut[]): unknown {
+  #leftOut(leftOut: readonly LeftOut[], hintFor = (reason: Reason) => reasons[reason]): unknown {
     const byReason = new Map<Reason, string[]>();
     for (const { path, reason } of leftOut) byReason.set(reason, [...(byReason.get(reason) ?? []), path]);
     return [...byReason].map(
@@ -204,13 +207,15 @@ export class WsIntake extends LitElement {
               paths.length > pathsMax ? ` ${words.more(paths.length - pathsMax)}` : ''
             }</span
           >
-          <small>${reasons[reason]}</small>
+          <small>${hintFor(reason)}</small>
         </li>`,
     );
   }
 
   #summary(session: SpaceSession, outcome: Outcome): TemplateResult {
-    const { became, leftOut, restored } = outcome;
+    const { became, leftOut, attached, restored } = outcome;
+    const hintFor = (reason: Reason): string =>
+      reason === 'word-processor' || reason === 'spreadsheet' ? words.toImport(reasons[reason]) : '';
     const made = became.filter(({ added }) => added === undefined);
     // What needs a look comes first.
     const sorted = [...made].sort((a, b) => b.flaws.length - a.flaws.length);
@@ -222,6 +227,13 @@ export class WsIntake extends LitElement {
           ${sorted.slice(0, linesMax).map(one => this.#line(session, one))}
           ${sorted.length > linesMax ? html`<li>${words.more(sorted.length - linesMax)}</li>` : nothing}
         </ul>
+        ${
+          attached &&
+          html`<h2>${words.attached}</h2>
+            <ul>
+              ${this.#leftOut(attached, hintFor)}
+            </ul>`
+        }
         ${
           leftOut.length === 0
             ? nothing
@@ -268,6 +280,8 @@ export class WsIntake extends LitElement {
         return shown.done < shown.all
           ? this.#working(words.writing(shown.done + 1, shown.all), shown.done, shown.all)
           : this.#working(words.looking);
+      case 'attaching':
+        return this.#working(words.attaching(shown.done + 1, shown.all), shown.done, shown.all);
       case 'asking':
         return this.#question(shown);
       case 'done':

@@ -13,6 +13,8 @@ import { base } from '../../ui/base.styles.ts';
 import { dialogStyles } from '../../ui/dialog.styles.ts';
 import { Following } from '../../ui/following.ts';
 import { tell } from '../../ui/tell.ts';
+import { filesIfAny } from '../attachments/entrance.ts';
+import { load } from '../chunks.ts';
 import { knownName } from './names.ts';
 import { factsOf, listedOf } from './device-facts.ts';
 import { makeLock } from './new-lock.ts';
@@ -57,6 +59,8 @@ export class WsNewLock extends LitElement {
   /** What the person has said, over what is proposed. */
   @state() private chosen: ReadonlyMap<DeviceId, boolean> = new Map();
   @state() private failure = '';
+  /** Names the files that only these devices have. */
+  @state() private warningFor: (leaving: readonly DeviceId[]) => string = () => '';
   @query('dialog') private dialog!: HTMLDialogElement;
 
   /** While the list is shown. */
@@ -100,7 +104,11 @@ export class WsNewLock extends LitElement {
 
   async #read(asked: Asked): Promise<void> {
     try {
-      const candidates = await asked.locks.candidates();
+      const [candidates, files] = await Promise.all([asked.locks.candidates(), filesIfAny(asked.session)]);
+      if (files !== undefined) {
+        const { onlyCopiesWarning } = await load.attachments();
+        this.warningFor = leaving => onlyCopiesWarning(files, leaving);
+      }
       if (asked !== this.#following.target || this.step !== 'choosing') return;
       const before = this.rows;
       const shown = (deviceId: DeviceId) => before?.find(row => row.deviceId === deviceId);
@@ -215,6 +223,7 @@ export class WsNewLock extends LitElement {
     const count =
       rows === undefined ? words.reads : words.count(staying.length + 1, rows.length + 1, open.length);
     const hasCopy = rows?.some(row => row.isAlwaysOn && staying.includes(row.deviceId)) === true;
+    const warning = this.warningFor(this.#those(false));
     const keepOpen = (): void => {
       this.chosen = new Map([...this.chosen, ...open.map(deviceId => [deviceId, true] as const)]);
       this.dialog.focus();
@@ -240,6 +249,7 @@ export class WsNewLock extends LitElement {
         ${open.length < 2 ? nothing : html`<button type="button" class="button quiet" @click=${keepOpen}>${words.keepOpen(open.length)}</button>`}
       </fieldset>
       ${question.type === 'reading' ? nothing : html`<p class="quiet">${words.secondBrowser(removed?.name)}</p>`}
+      ${warning === '' ? nothing : html`<p class="failure" role="alert">${warning}</p>`}
       <p class="failure" role="alert">${this.failure}</p>
       <div class="choices">
         <p class="count" role="status">${isLocking ? words.busy : count}</p>

@@ -9,6 +9,7 @@
 import { LitElement, html, nothing, type PropertyValues, type TemplateResult } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
 import { repeat } from 'lit/directives/repeat.js';
+import { fileElement } from '../attachments/entrance.ts';
 import { ImageShelf } from '../images/image-shelf.ts';
 import { base } from '../../ui/base.styles.ts';
 import { tell } from '../../ui/tell.ts';
@@ -129,7 +130,7 @@ export class WsReading extends LitElement {
     this.#waitsSinceMs = undefined;
     const { page, session } = this;
     if (page === undefined || session === undefined) return;
-    const source = { text: page.text(), picture: this.#picture, hrefOf: hrefIn(session) };
+    const source = { text: page.text(), picture: this.#picture, file: fileElement, hrefOf: hrefIn(session) };
     // A picture that was missing may have come.
     const whole = this.blocks.filter(({ element }) => element.querySelector('.missing') === null);
     this.blocks = blocksOf(source, whole);

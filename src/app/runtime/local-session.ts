@@ -591,6 +591,10 @@ export class LocalSession implements SpaceSession {
     return (await load.unsharedWords()).unsharedWords(this, this.#driver, this.#place.replicaConfig);
   }
 
+  async files() {
+    return (await load.attachments()).filesOf(this, this.#driver, this.mesh);
+  }
+
   async vault() {
     return (await load.vault()).vaultOf(this, this.#place);
   }

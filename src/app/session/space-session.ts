@@ -16,6 +16,7 @@ import type { GroupView, RecoveryRefusal } from '../../replica/group/view.ts';
 import type { Copies } from '../../replica/peers/devices.ts';
 import type { HallWord } from '../../replica/peers/hall-word.ts';
 import type { DeviceNames } from '../../replica/peers/device-names.ts';
+import type { Files } from '../../space/files/files.ts';
 import type { LockState, Locks } from '../../space/locks/locks.ts';
 import type { SyncStatus } from '../../replica/status.ts';
 import type { ApartStretch } from '../../replica/documents/text-timeline.ts';
@@ -499,5 +500,7 @@ export interface SpaceSession {
   readonly storage: StorageSession;
   /** Loads its code. Absent where there is no network to find a vault on. */
   vault?(): Promise<VaultSession>;
+  /** Loads their code. Absent where there is no disk and no network. */
+  files?(): Promise<Files>;
   close(): void;
 }

@@ -7,7 +7,7 @@
  * 130 bytes, so with the limits below all of it stays under 4 MB (Node 20 on 2 cores).
  */
 import type { ReplicaId } from '../../base/ids.ts';
-import type { LinkId, TransportEvent } from '../../net/transport.ts';
+import { isFileMessage, type LinkId, type TransportEvent } from '../../net/transport.ts';
 
 export type Taped =
   | {
@@ -44,6 +44,8 @@ export class Tape {
   #bytes = 0;
 
   note(entry: Taped): void {
+    // A transfer would push everything else out.
+    if ('bytes' in entry && isFileMessage(entry.bytes)) return;
     this.#entries.push(entry);
     this.#bytes += lengthOf(entry);
     for (;;) {

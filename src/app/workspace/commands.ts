@@ -42,6 +42,7 @@ const table = [
     keys: '$mod+Shift+F',
     also: 'find',
   },
+  { id: 'files', label: 'Files', section: 'Go to', icon: 'disk', also: 'attachments attach upload copies' },
   {
     id: 'home',
     label: 'Spaces',

@@ -33,6 +33,8 @@ export const words = {
     folder: 'Folder to add',
     create: 'New document',
     more: (title: string): string => `${title}: more`,
+    attached: 'Files',
+    unsafe: (count: number): string => `${String(count)} not safe yet`,
     spaces: 'Spaces',
     settings: 'Settings',
     deleted: 'Deleted',

@@ -17,6 +17,7 @@ import { tell } from '../../ui/tell.ts';
 import { words } from './words.ts';
 import { styles } from './ws-rail.styles.ts';
 import '../../ui/ws-menu.ts';
+import './ws-files-item.ts';
 import './ws-search.ts';
 import type { MenuItem } from '../../ui/ws-menu.ts';
 import type { WsSearch } from './ws-search.ts';
@@ -306,6 +307,7 @@ export class WsRail extends LitElement {
         ${removed.length === 0 || this.searching ? nothing : this.#removed(removed)}
       </nav>
       <div class="foot">
+        <ws-files-item .session=${this.session}></ws-files-item>
         ${this.#link(homeHref, icons.home, words.rail.spaces, view.atHome)}
         ${this.#link(settingsHref, icons.settings, words.rail.settings, view.atSettings)}
       </div>`;

@@ -5,6 +5,7 @@
 import { LitElement, html, type PropertyValues, type TemplateResult } from 'lit';
 import { customElement, property, query } from 'lit/decorators.js';
 import { tinykeys } from 'tinykeys';
+import { load } from '../chunks.ts';
 import { commands, type Command, type CommandActions, type CommandId } from './commands.ts';
 import type { DocumentsView } from '../documents/documents-controller.ts';
 import { isFormer } from '../../ui/keys.ts';
@@ -100,6 +101,7 @@ export class WsTools extends LitElement {
       palette: () => this.palette.show(this.#all()),
       shortcuts: () => this.shortcuts.show(),
       export: () => this.exporter.show(),
+      files: () => void load.attachments().then(({ showFiles }) => this.session && showFiles(this.session)),
       print: this.#printing(),
       light: () => chooseTheme('light'),
       dark: () => chooseTheme('dark'),

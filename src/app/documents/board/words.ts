@@ -45,6 +45,7 @@ export const words = {
     column: 'Column',
     note: 'Note',
     tags: 'Tags',
+    attach: 'Attach a file…',
     tagsLike: 'house, food',
     people: 'People',
     me: 'Me',

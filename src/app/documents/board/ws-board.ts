@@ -24,6 +24,7 @@ import { keyOf } from '../../../ui/values.ts';
 import type { Directory } from '../../people/directory.ts';
 import type { SpaceSession } from '../../session/space-session.ts';
 import { DocumentScreen } from '../document-screen.ts';
+import { fileLinks } from '../../../space/files/address.ts';
 import { isNoteOf } from '../note-ids.ts';
 import { takesLists } from '../takes-lists.ts';
 import {
@@ -56,6 +57,7 @@ const withoutMarks = (note: string): string =>
   note
     .replace(/^ *[-*+] \[([ xX])\] /gm, (_, box) => (box === ' ' ? '☐ ' : '☑ '))
     .replace(/^#{1,6} /gm, '')
+    .replace(fileLinks, (_, name: string) => name.replace(/\\(.)/g, '$1'))
     .replace(/\*\*([^*\n]+)\*\*/g, '$1');
 
 @customElement('ws-board')

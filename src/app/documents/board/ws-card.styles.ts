@@ -122,8 +122,8 @@ export const styles = css`
   }
   .foot {
     display: flex;
-    justify-content: flex-end;
-    margin: 16px -14px -8px 0;
+    justify-content: space-between;
+    margin: 16px -14px -8px;
   }
   .button.removes {
     color: var(--broken);

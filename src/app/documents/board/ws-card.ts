@@ -1,15 +1,18 @@
 /** One card, opened. */
 import { LitElement, html, nothing, type TemplateResult } from 'lit';
 import { customElement, property, query, state } from 'lit/decorators.js';
+import { guard } from 'lit/directives/guard.js';
 import { keyed } from 'lit/directives/keyed.js';
 import { live } from 'lit/directives/live.js';
 import type { OpId } from '../../../crdt/context.ts';
+import { fileLinks } from '../../../space/files/address.ts';
 import { icons } from '../../../ui/all-icons.ts';
 import { base } from '../../../ui/base.styles.ts';
 import { dialogStyles } from '../../../ui/dialog.styles.ts';
 import { field, type StoredText } from '../../../ui/field.ts';
 import { tell } from '../../../ui/tell.ts';
 import { keyOf } from '../../../ui/values.ts';
+import { chooseFiles, fileElement, type Attaching } from '../../attachments/entrance.ts';
 import { Directory, selfOf, type StoredPerson } from '../../people/directory.ts';
 import { isDrawnName } from '../../people/first-profile.ts';
 import { nameField } from '../../people/name-field.ts';
@@ -75,9 +78,18 @@ export class WsCard extends LitElement {
 
   override render(): TemplateResult {
     const place = this.#place;
-    return html`<dialog aria-label=${words.label} @close=${() => this.#closed()}>
+    return html`<dialog
+      aria-label=${words.label}
+      data-attaches
+      @files-to-attach=${({ detail }: HTMLElementEventMap['files-to-attach']) => this.#attach(detail.files)}
+      @close=${() => this.#closed()}
+    >
       ${place === undefined ? this.#gone() : this.#fields(place.card, place.column)}
     </dialog>`;
+  }
+
+  #attach(files: readonly File[]): void {
+    this.renderRoot.querySelector<HTMLElement & Attaching>('ws-note')?.attach(files);
   }
 
   /** Someone deleted the card, or its column, while it was open. */
@@ -142,7 +154,10 @@ export class WsCard extends LitElement {
         <span>${words.note}</span>
         ${
           isReader
-            ? html`<div class="note"><p>${card.note}</p></div>`
+            ? html`<div class="note">
+                <p>${card.note.replace(fileLinks, '').trim()}</p>
+                ${guard([card.note], () => [...card.note.matchAll(fileLinks)].map(([, name = '', file = '']) => fileElement(file, name)))}
+              </div>`
             : keyed(
                 note.id,
                 html`<ws-note class="note" label=${words.note} .note=${note}><p>${card.note}</p></ws-note>`,
@@ -162,7 +177,11 @@ export class WsCard extends LitElement {
           ? html`<label class="row"><span>${all.workAs}</span>${nameField(editing.session, '')}</label>`
           : nothing
       }
+      <ws-adding .session=${editing.session}></ws-adding>
       <div class="foot" ?hidden=${isReader}>
+        <button type="button" class="button quiet" @click=${() => chooseFiles(files => this.#attach(files))}>
+          ${words.attach}
+        </button>
         <button
           type="button"
           class="button quiet removes"

@@ -6,6 +6,7 @@
 import type { SyntaxNode } from '@lezer/common';
 import type { DocumentId } from '../../../base/ids.ts';
 import { imageIdOf } from '../../images/image-shelf.ts';
+import { fileIdIn } from '../../../space/files/address.ts';
 import type { Stretch } from '../../../space/codemirror/composition.ts';
 import { safeHref } from '../../documents/safe-href.ts';
 import { letterOf } from '../syntax/entities.ts';
@@ -35,6 +36,8 @@ export interface Source {
   readonly text: string;
   /** A picture of this space; undefined: it is not here. */
   readonly picture?: (id: DocumentId, words: string) => Node | undefined;
+  /** An attached file; without this it is a link to its address, which an export replaces. */
+  readonly file?: (id: string, words: string) => Node;
   /** Where a document of this space is; undefined: nowhere that the reader could go. */
   readonly hrefOf?: (id: DocumentId) => string | undefined;
   /** What the page defines for all of its text. */
@@ -137,6 +140,15 @@ function appendLink(parent: HTMLElement, node: SyntaxNode, source: Source, depth
       to.append(plainWords(node, source, words) || (id === undefined ? (address ?? '') : ''));
     else appendInline(to, node, { ...source, isInLink: true }, depth + 1, words);
   };
+  const fileId = fileIdIn(address ?? '');
+  if (fileId !== undefined) {
+    const name = plainWords(node, source, words);
+    parent.append(
+      source.file?.(fileId, name) ??
+        Object.assign(document.createElement('a'), { href: address, textContent: name }),
+    );
+    return;
+  }
   if (isPicture && id !== undefined) {
     const shown = picture?.(id, plainWords(node, source, words));
     if (shown === undefined) append(parent);

@@ -23,8 +23,10 @@ import { letterOf } from '../syntax/entities.ts';
 import { footnoteName } from '../syntax/footnotes.ts';
 import { definitionsOf, targetOf, type Definitions } from '../syntax/link-targets.ts';
 import { imageIdOf } from '../../images/image-shelf.ts';
+import { fileIdIn } from '../../../space/files/address.ts';
 import type { Stretch } from '../../../space/codemirror/composition.ts';
 import { Bullet, ListCount, bulletOf } from './bullets.ts';
+import { FileWidget } from './files.ts';
 import { imageArrived, imageOf } from './images.ts';
 import { touchedRanges } from './touch.ts';
 
@@ -206,9 +208,11 @@ function enter(node: SyntaxNodeRef, context: Context): boolean {
       return true;
     case 'Link':
     case 'Autolink':
+      if (file(node.node, context)) return false;
       link(node.node, context, isTouched(from, to));
       return true;
     case 'Image':
+      if (file(node.node, context)) return false;
       image(node.node, context, isTouched(from, to));
       return true;
     default:
@@ -293,6 +297,16 @@ function footnote({ name, from, to }: SyntaxNodeRef, { state, hide, mark, isTouc
   hide(from + end, to);
 }
 
+/** True if it links to a file. Its address never shows: it says nothing to anybody. */
+function file(node: SyntaxNode, { state, hide }: Context): boolean {
+  const id = fileIdIn(addressIn(state, node));
+  const [first, second] = node.getChildren('LinkMark');
+  if (id === undefined || first === undefined || second === undefined) return false;
+  if (state.doc.lineAt(node.from).to < node.to) return false;
+  hide(node.from, node.to, new FileWidget(id, state.sliceDoc(first.to, second.from)));
+  return true;
+}
+
 /** The words of a link. An address that is not allowed stays visible, and is no link. */
 function link(node: SyntaxNode, { state, hide, mark }: Context, active: boolean): void {
   const address = addressIn(state, node);
@@ -374,15 +388,18 @@ class HiddenMarks extends InSight {
   }
 }
 
-const isBullet = ({ spec }: Decoration): boolean => (spec as { widget?: unknown }).widget instanceof Bullet;
+function isAtomic({ spec }: Decoration): boolean {
+  const { widget } = spec as { widget?: unknown };
+  return widget instanceof Bullet || widget instanceof FileWidget;
+}
 
 export const hiddenMarks = ViewPlugin.fromClass(HiddenMarks, {
   decorations: drawn => drawn.decorations,
-  // Backspace deletes a bullet as a whole.
+  // Backspace deletes a bullet or a file as a whole.
   provide: plugin =>
     EditorView.atomicRanges.of(
       view =>
-        view.plugin(plugin)?.decorations.update({ filter: (_from, _to, one) => isBullet(one) }) ??
+        view.plugin(plugin)?.decorations.update({ filter: (_from, _to, one) => isAtomic(one) }) ??
         Decoration.none,
     ),
 });

@@ -1,0 +1,339 @@
+/** Files of any kind: attached in one browser, kept by several. */
+import { join } from 'node:path';
+import type { Browser, BrowserContext } from '@playwright/test';
+import { strToU8, unzipSync, zipSync } from 'fflate';
+import { createSignalingServer } from '../signaling-server/server.ts';
+import { askToRemove } from './access-screens.ts';
+import {
+  attach,
+  boxOf,
+  bring,
+  choose,
+  downloads,
+  fromMenu,
+  has,
+  hashOf,
+  openFiles,
+  sample,
+  saved,
+  slowDown,
+  sound,
+  statusOf,
+} from './attached.ts';
+import { linkOf, lockWithout, worksUnder } from './locked.ts';
+import { freePort } from './server.ts';
+import { expect, test } from './test.ts';
+import { withoutWebRtc } from './without-webrtc.ts';
+import { allEqual, Writer } from './writer.ts';
+
+const MB = 1e6;
+const open = async (browser: Browser, url: string, name: string): Promise<Writer> =>
+  Writer.open(await browser.newContext(), url, name);
+const errorsOf = (...all: Writer[]): string[] => all.flatMap(({ errors }) => errors);
+
+/** A browser that has promised not to evict its storage. */
+async function protectedContext(browser: Browser): Promise<BrowserContext> {
+  const context = await browser.newContext();
+  await context.addInitScript(() => (navigator.storage.persisted = () => Promise.resolve(true)));
+  return context;
+}
+
+const asksBeforeClosing = ({ page }: Writer): Promise<boolean> =>
+  page.evaluate(() => !dispatchEvent(new Event('beforeunload', { cancelable: true })));
+
+test('a file outlives its sender: a third device gets it from the second, beside a tab of the first release', async ({
+  browser,
+  startServer,
+}) => {
+  const [todays, port] = [await freePort(), await freePort()];
+  const origins = [todays, port].flatMap(one => ['--origin', `http://localhost:${String(one)}`]);
+  const server = await startServer(origins, todays);
+  const distDir = join(import.meta.dirname, 'released', '5d9ce444', 'app');
+  const released = await createSignalingServer({ distDir, port, also: [server.url.replace('http', 'ws')] });
+  try {
+    const old = await open(browser, `http://localhost:${String(port)}`, 'Old');
+    await old.type('Trip');
+    const link = `${server.url}/s${new URL(await old.shareLink()).hash}`;
+    const ana = await open(browser, link, 'Ana');
+    await ana.shows('Trip');
+    const tickets = sample('Tickets.pdf', 3 * MB);
+    await attach(ana, tickets);
+    await expect(boxOf(ana, tickets.name)).toContainText('Not safe yet: only on this device');
+    await expect(ana.page.getByRole('button', { name: 'Files 1 not safe yet' })).toBeVisible();
+    expect(await asksBeforeClosing(ana)).toBe(true);
+    await old.countBeats();
+    const refusedBefore = await old.refused('replica');
+
+    const bo = await open(browser, link, 'Bo');
+    await expect(boxOf(ana, tickets.name)).toContainText('Safe: on this device and Bo');
+    expect(await asksBeforeClosing(ana)).toBe(false);
+    expect(errorsOf(ana)).toEqual([]);
+    await ana.page.context().close();
+
+    const cleo = await open(browser, link, 'Cleo');
+    await old.append('From the old tab.');
+    await downloads(cleo, tickets);
+    await cleo.append(' And back.');
+    await allEqual(
+      [old, bo, cleo],
+      text => text.includes('[Tickets.pdf](peerloom:file/') && text.endsWith('old tab. And back.'),
+    );
+    expect(await old.refused('replica')).toBe(refusedBefore);
+    expect(errorsOf(old, bo, cleo)).toEqual([]);
+  } finally {
+    await released.close();
+  }
+});
+
+test('a transfer shows its progress, can be cancelled, and resumes after its tab is killed', async ({
+  browser,
+  server,
+}) => {
+  const ana = await open(browser, server.url, 'Ana');
+  const link = await ana.shareLink();
+  const context = await browser.newContext();
+  const bo = await Writer.open(context, link, 'Bo');
+  await ana.connectedTo(1);
+  await slowDown(ana, 400_000);
+  const film = sample('Film.bin', 12 * MB);
+  await attach(ana, film);
+  await expect(boxOf(bo, film.name)).toContainText(/of 12 MB, about \d+ s left/);
+  await boxOf(bo, film.name).getByRole('button', { name: 'Cancel' }).click();
+  await expect.poll(() => statusOf(bo, film.name)).toMatchObject({ local: 'absent', receivedBytes: 0 });
+  await fromMenu(bo, film.name, 'Keep on this device');
+  const received = async (): Promise<number> => (await statusOf(bo, film.name))?.receivedBytes ?? 0;
+  await expect.poll(received).toBeGreaterThan(1.5 * MB);
+  await ana.append('Typed meanwhile.');
+  await allEqual([ana, bo], text => text.endsWith('Typed meanwhile.'));
+  const before = await received();
+  expect(before).toBeLessThan(film.buffer.length);
+  const crashed = bo.page.waitForEvent('crash');
+  void (await context.newCDPSession(bo.page)).send('Page.crash').catch(() => undefined);
+  await crashed;
+
+  const again = await Writer.open(context, link);
+  await has(again, film.name);
+  const inBytes = await again.page.evaluate(() =>
+    [...(globalThis.peerloom?.session.network.read().links.values() ?? [])].reduce(
+      (sum, one) => sum + one.inBytes,
+      0,
+    ),
+  );
+  expect(inBytes).toBeLessThan(film.buffer.length - before + 0.3 * MB);
+  await downloads(again, film);
+  expect(errorsOf(ana, again)).toEqual([]);
+});
+
+test('a file crosses a relayed link', async ({ browser, server }) => {
+  const ana = await open(browser, server.url, 'Ana');
+  const bo = await Writer.open(await withoutWebRtc(browser, 'forbidden'), await ana.shareLink(), 'Bo');
+  const map = sample('Map.pdf', 0.6 * MB);
+  await attach(ana, map);
+  await expect(boxOf(bo, map.name)).toContainText('it goes through the server');
+  await downloads(bo, map);
+  await expect(boxOf(ana, map.name)).toContainText('Safe: on this device and Bo');
+});
+
+test('freeing space needs two confirmed copies, also from a second tab, and a damaged piece is fetched again', async ({
+  browser,
+  server,
+}) => {
+  const ana = await Writer.open(await protectedContext(browser), server.url, 'Ana');
+  const link = await ana.shareLink();
+  const bo = await Writer.open(await protectedContext(browser), link, 'Bo');
+  const second = await Writer.open(bo.page.context(), link);
+  const plan = sample('Plan.xlsx', MB);
+  await attach(second, plan);
+  await has(ana, plan.name);
+  await has(bo, plan.name);
+  // Two tabs are one copy.
+  await fromMenu(ana, plan.name, 'Free up space');
+  await expect(boxOf(ana, plan.name)).toContainText(
+    '2 other devices must confirm their copies now, and only 1 did',
+  );
+
+  const cleo = await open(browser, link, 'Cleo');
+  await has(cleo, plan.name);
+  await cleo.page.evaluate(async () => {
+    const request = indexedDB.open(`peerloom-files-${globalThis.peerloom?.session.spaceId ?? ''}`);
+    await new Promise(resolve => (request.onsuccess = resolve));
+    const id = (await globalThis.peerloom?.session.files?.())?.list()[0]?.id ?? '';
+    const transaction = request.result.transaction('pieces', 'readwrite');
+    transaction.objectStore('pieces').put(new Blob([new Uint8Array(256 * 1024)]), [id, 2]);
+    await new Promise(resolve => (transaction.oncomplete = resolve));
+  });
+  await downloads(cleo, plan);
+  await expect(boxOf(second, plan.name)).toContainText(
+    /Safe: on this device, (Ana and Cleo|Cleo and Ana)$/m,
+    { useInnerText: true },
+  );
+  await fromMenu(second, plan.name, 'Free up space');
+  await expect(boxOf(second, plan.name)).toContainText('Removed from this device');
+  await expect.poll(async () => (await statusOf(bo, plan.name))?.local).toBe('absent');
+
+  await ana.switchNetwork(false);
+  await downloads(ana, plan);
+  await downloads(second, plan);
+  expect(errorsOf(ana, bo, second, cleo)).toEqual([]);
+});
+
+test('files are dropped and pasted; sound plays in place, HTML and SVG only download, and what does not fit is refused', async ({
+  browser,
+  server,
+}) => {
+  const ana = await open(browser, server.url, 'Ana');
+  const { page } = ana;
+  await ana.type('Kit');
+  await attach(ana, sound('Song.wav'));
+  await expect
+    .poll(() =>
+      boxOf(ana, 'Song.wav')
+        .locator('audio')
+        .evaluate((audio: HTMLAudioElement) => audio.duration),
+    )
+    .toBe(1);
+  await bring(ana.editor, 'drop', 'Dropped.pdf', 'one');
+  const name = '<img src=x onerror=alert(1)> [a](b) *c*.docx';
+  await bring(ana.editor, 'paste', name, 'two');
+  for (const one of ['Dropped.pdf', name]) await expect(boxOf(ana, one).locator('.name')).toHaveText(one);
+
+  await page.evaluate(() => {
+    const create = URL.createObjectURL.bind(URL);
+    URL.createObjectURL = blob => {
+      document.body.dataset.types = `${document.body.dataset.types ?? ''}${(blob as Blob).type};`;
+      return create(blob);
+    };
+  });
+  const script = '<svg xmlns="http://www.w3.org/2000/svg"><script>alert(1)</script></svg>';
+  const files = await openFiles(ana);
+  for (const [one, type] of [
+    ['Logo.svg', 'image/svg+xml'],
+    ['Page.html', 'text/html'],
+  ] as const) {
+    await bring(files, 'drop', one, script + one, type);
+    await expect(boxOf(ana, one).getByRole('button', { name: 'Show' })).toHaveCount(0);
+    await downloads(ana, { name: one, mimeType: type, buffer: Buffer.from(script + one) });
+  }
+  await expect(page.locator('body')).toHaveAttribute('data-types', 'application/octet-stream;'.repeat(2));
+
+  await fromMenu(ana, 'Logo.svg', 'Delete for everyone');
+  await files.getByText('Deleted (1)').click();
+  await expect(boxOf(ana, 'Logo.svg')).toContainText('It can be restored for 30 more days');
+  await files.getByRole('button', { name: 'Restore Logo.svg' }).click();
+  await files.getByLabel('A file is safe once').selectOption('This device');
+  await expect(boxOf(ana, 'Logo.svg')).toContainText('Safe: on this device');
+  expect(await asksBeforeClosing(ana)).toBe(false);
+
+  await page.evaluate(
+    () => (navigator.storage.estimate = () => Promise.resolve({ quota: 200 * 2 ** 20 + 1e6, usage: 0 })),
+  );
+  await choose(ana, () => files.getByRole('button', { name: 'Add files…' }).click(), [
+    sample('Big.iso', 2 * MB),
+  ]);
+  await expect(files.getByRole('alert')).toHaveText(
+    'Big.iso has 2.0 MB, and this device has room for 1.0 MB.',
+  );
+
+  await ana.kept();
+  await page.reload();
+  await ana.ready();
+  await downloads(ana, { name: 'Dropped.pdf', mimeType: '', buffer: Buffer.from('one') });
+  expect(errorsOf(ana)).toEqual([]);
+});
+
+test('a card takes a file, and a reader fetches it but never counts; removing a device warns of its files', async ({
+  browser,
+  server,
+}) => {
+  const ana = await open(browser, server.url, 'Ana');
+  await ana.type('Club');
+  const bo = await open(browser, await ana.shareLink(), 'Bo');
+  const minutes = sample('Minutes.pdf', 50_000);
+  await attach(bo, minutes);
+  await has(ana, minutes.name);
+  await slowDown(bo, 20_000);
+  await attach(bo, sample('Only.bin', 5 * MB));
+  await expect(boxOf(ana, 'Only.bin')).toContainText('only on Bo');
+  await askToRemove(ana, 'Bo');
+  await expect(ana.page.getByRole('dialog')).toContainText(
+    'Only devices that you leave out have “Only.bin”.',
+  );
+  await ana.page.keyboard.press('Escape');
+  await worksUnder(ana, await lockWithout(ana, [bo]));
+  await expect(boxOf(ana, minutes.name)).toContainText('Not safe yet: only on this device');
+  await expect(boxOf(ana, 'Only.bin')).toContainText('No device of this space is known to have it');
+
+  const reader = await open(browser, await linkOf(ana, 'read'), 'Rae');
+  await downloads(reader, minutes);
+  await expect(boxOf(reader, minutes.name)).toContainText('Not safe yet: only on Ana');
+
+  await ana.page.getByRole('button', { name: 'New document' }).click();
+  await ana.page.getByRole('menuitem', { name: 'Board' }).click();
+  const adding = ana.page.getByRole('textbox', { name: 'Add a card to To do' });
+  await adding.fill('Pay');
+  await adding.press('Enter');
+  await ana.page.getByRole('button', { name: /^Pay/ }).first().click();
+  const bill = sample('Bill.csv', 2000);
+  await choose(ana, () => ana.page.getByRole('button', { name: 'Attach a file…' }).click(), [bill]);
+  await downloads(ana, bill);
+  await reader.page.getByRole('link', { name: /board/i }).click();
+  await reader.page.getByRole('button', { name: /^Pay/ }).first().click();
+  await downloads(reader, bill);
+  expect(errorsOf(ana, reader)).toEqual([]);
+});
+
+test('Import attaches what it cannot read, Export includes it, and a backup holds only the list', async ({
+  browser,
+  server,
+}) => {
+  const ana = await open(browser, server.url, 'Ana');
+  await ana.loaded();
+  const [lease, budget] = [sample('The lease.pdf', 300_000), sample('Budget.xlsx', 1000)];
+  const packed = zipSync({
+    'Flat.md': strToU8('# Flat\n\n[Lease](docs/The%20lease.pdf)\n'),
+    'docs/The lease.pdf': lease.buffer,
+    'Budget.xlsx': budget.buffer,
+  });
+  await ana.page
+    .getByLabel('Files to add')
+    .setInputFiles({ name: 'flat.zip', mimeType: '', buffer: Buffer.from(packed) });
+  await expect(ana.page.getByText('“Flat” is here. 2 files attached.')).toBeVisible();
+  await ana.page.getByRole('button', { name: 'Close', exact: true }).click();
+  await downloads(ana, lease);
+
+  const exportAll = async (writer: Writer) => {
+    await writer.page.keyboard.press('ControlOrMeta+K');
+    await writer.page.getByRole('option', { name: /^Export/ }).click();
+    await writer.page.getByRole('radio', { name: 'The whole space' }).check();
+    return unzipSync(await saved(writer, writer.page.getByRole('button', { name: 'Save', exact: true })));
+  };
+  const exported = await exportAll(ana);
+  for (const { name, buffer } of [lease, budget])
+    expect(hashOf(exported[`files/${name}`] ?? new Uint8Array())).toBe(hashOf(buffer));
+  expect(Buffer.from(exported['Flat.md'] ?? []).toString()).toContain('[Lease](files/The%20lease.pdf)');
+
+  const link = await ana.shareLink();
+  await ana.page.getByRole('link', { name: 'Settings' }).click();
+  await expect(ana.page.getByText('but not its attached files')).toBeVisible();
+  const backup = await saved(ana, ana.page.getByRole('button', { name: 'Back up this space' }));
+  expect(backup.length).toBeLessThan(lease.buffer.length);
+  expect(errorsOf(ana)).toEqual([]);
+  await ana.page.context().close();
+
+  const bo = await open(browser, link, 'Bo');
+  await bo.page.evaluate(
+    bytes => globalThis.peerloom?.session.storage.take(new Blob([new Uint8Array(bytes)])),
+    [...backup],
+  );
+  await bo.loaded();
+  const files = await openFiles(bo);
+  await expect(boxOf(bo, lease.name)).toContainText('(away)');
+  // The same content has the same id, so adding it again heals the old link.
+  await choose(bo, () => files.getByRole('button', { name: 'Add files…' }).click(), [lease]);
+  await has(bo, lease.name);
+  await bo.page.keyboard.press('Escape');
+  expect(Object.keys(await exportAll(bo)).filter(path => path.startsWith('files/'))).toEqual([
+    'files/The lease.pdf',
+  ]);
+  await expect(bo.page.getByText('Saved without Budget.xlsx')).toBeVisible();
+});

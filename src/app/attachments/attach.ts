@@ -1,0 +1,34 @@
+/** Adds files to the space, and links to them from a text. */
+import { fileLinkOf } from '../../space/files/address.ts';
+import type { PageSession } from '../session/space-session.ts';
+import { additionsOf } from './additions.ts';
+import { sessionAround } from './open-files.ts';
+
+export interface AttachPlace {
+  /** Any element of the screen that asks. */
+  readonly from: Element;
+  readonly page: PageSession;
+  /** Undefined: the beginning of the text. Others may edit while the files are read. */
+  readonly after: ReturnType<PageSession['anchorOf']> | undefined;
+}
+
+/** The links are written even if the editor has been closed meanwhile. Each has a line of its own. */
+export async function attach({ from, page, after }: AttachPlace, chosen: readonly File[]): Promise<void> {
+  const session = sessionAround(from);
+  if (session === undefined) return;
+  if (document.querySelector('ws-adding') === null)
+    document.body.append(
+      Object.assign(document.createElement('ws-adding'), { session, className: 'floating' }),
+    );
+  let anchor = after;
+  for (const added of chosen.map(content => additionsOf(session).add(content))) {
+    const file = await added;
+    if (file === undefined) continue;
+    const text = page.text();
+    const at = anchor === undefined ? 0 : (page.placeOf(anchor)?.to ?? text.length);
+    const before = at === 0 || text[at - 1] === '\n' ? '' : '\n';
+    const link = before + fileLinkOf(file.name, file.id);
+    page.replace(at, at, text[at] === '\n' ? link : `${link}\n`);
+    anchor = page.anchorOf(at, at + link.length);
+  }
+}

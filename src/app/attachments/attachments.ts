@@ -1,0 +1,8 @@
+/** Files of any kind in the app. A separate chunk, loaded in a space that has a file or gets one. */
+import './ws-adding.ts';
+import './ws-file.ts';
+
+export { attach } from './attach.ts';
+export { filesOf } from './open-files.ts';
+export { onlyCopiesWarning } from './words.ts';
+export { showFiles } from './ws-files.ts';

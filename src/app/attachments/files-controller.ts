@@ -1,0 +1,33 @@
+/** Gives an element the files of the space that it is in, and updates it when they change. */
+import type { ReactiveControllerHost } from 'lit';
+import type { Files } from '../../space/files/files.ts';
+import { keysFirst } from '../../ui/keys-first.ts';
+import type { SpaceSession } from '../session/space-session.ts';
+import { sessionAround } from './open-files.ts';
+
+export class FilesController {
+  session: SpaceSession | undefined;
+  files: Files | undefined;
+  readonly #host: ReactiveControllerHost & HTMLElement;
+  #unsubscribe: (() => void) | undefined;
+
+  constructor(host: ReactiveControllerHost & HTMLElement) {
+    this.#host = host;
+    host.addController(this);
+  }
+
+  hostConnected(): void {
+    const host = this.#host;
+    this.session = sessionAround(host);
+    this.session?.files?.().then(files => {
+      if (!host.isConnected) return;
+      this.#unsubscribe?.();
+      this.#unsubscribe = files.subscribe(() => keysFirst(() => host.requestUpdate()));
+      this.files = files;
+      host.requestUpdate();
+    }, console.error);
+  }
+  hostDisconnected(): void {
+    this.#unsubscribe?.();
+  }
+}

@@ -1,0 +1,115 @@
+/** Puts the attached files of a space into an export, under `files/`. */
+import { unzipSync, Zip, ZipDeflate, ZipPassThrough } from 'fflate';
+import { fileAddresses } from '../../space/files/address.ts';
+import type { SpaceFile } from '../../space/files/space-file.ts';
+import { filesIfAny } from '../attachments/entrance.ts';
+import { contentOf } from '../documents/by-kind.ts';
+import type { ListedDocument } from '../documents/documents-controller.ts';
+import type { SpaceSession } from '../session/space-session.ts';
+import { fileNameOf } from '../documents/markdown-files.ts';
+import { freeName, type ExportedFile, type Format } from './exports.ts';
+
+/** A zip file without the 64-bit extension ends at 4 GiB. */
+const zipBytesMax = 4e9;
+/** Chunks are handed to the browser as a Blob this often, so that they leave the heap. */
+const partBytes = 8 * 1024 * 1024;
+
+export interface WithAttachments extends ExportedFile {
+  /** Names of the files that are not in it: no device in reach has them, or they do not fit. */
+  readonly missing: readonly string[];
+}
+
+/** The files that a document links to; without one, all. A spreadsheet of one document has none. */
+export async function attachedTo(
+  session: SpaceSession,
+  document: ListedDocument | undefined,
+  format: Format,
+): Promise<SpaceFile[]> {
+  const files = await filesIfAny(session);
+  await files?.ready();
+  const all = files?.list() ?? [];
+  if (document === undefined || all.length === 0) return all;
+  if (format === 'xlsx' || format === 'csv') return [];
+  const text = (await contentOf(document.kind))?.asMarkdown(session, document.documentId, '') ?? '';
+  return all.filter(({ address }) => text.includes(address));
+}
+
+/** Undefined once no device in reach has the file. */
+async function blobOf(file: SpaceFile, signal: AbortSignal): Promise<Blob | undefined> {
+  const gone = new AbortController();
+  const look = (): void => {
+    const { local, holders } = file.status;
+    if (local !== 'here' && local !== 'fetching' && !holders.some(({ isReachable }) => isReachable))
+      gone.abort();
+  };
+  look();
+  const looking = setInterval(look, 1000);
+  const blob = await file.blob({ signal: AbortSignal.any([signal, gone.signal]) }).catch(() => undefined);
+  clearInterval(looking);
+  signal.throwIfAborted();
+  return blob;
+}
+
+function pathOf({ name }: SpaceFile, taken: Map<string, number>): string {
+  const [, stem = name, extension = ''] = /^(.+)\.([\p{L}\p{N}]{1,16})$/u.exec(name) ?? [];
+  return `files/${freeName(stem, extension, taken).replace(/\.$/, '')}`;
+}
+
+export async function withAttachments(
+  exported: ExportedFile,
+  files: readonly SpaceFile[],
+  signal: AbortSignal,
+  progress: (done: number) => void,
+): Promise<WithAttachments> {
+  if (files.length === 0) return { ...exported, missing: [] };
+  const parts: Blob[] = [];
+  let chunks: Uint8Array<ArrayBuffer>[] = [];
+  let [bytes, handedBytes] = [0, 0];
+  const zip = new Zip((error, chunk, isLast) => {
+    if (error !== null) throw error;
+    chunks.push(chunk);
+    bytes += chunk.length;
+    if (!isLast && bytes - handedBytes < partBytes) return;
+    parts.push(new Blob(chunks));
+    [chunks, handedBytes] = [[], bytes];
+  });
+  const [paths, taken, missing] = [new Map<string, string>(), new Map<string, number>(), [] as string[]];
+  for (const [done, file] of files.entries()) {
+    progress(done);
+    const blob =
+      bytes + exported.blob.size + file.size > zipBytesMax ? undefined : await blobOf(file, signal);
+    if (blob === undefined) {
+      missing.push(file.name);
+      continue;
+    }
+    const entry = new ZipPassThrough(pathOf(file, taken));
+    paths.set(file.id, entry.filename);
+    zip.add(entry);
+    for (let at = 0; at < blob.size; at += partBytes / 8) {
+      signal.throwIfAborted();
+      entry.push(new Uint8Array(await blob.slice(at, at + partBytes / 8).arrayBuffer()));
+    }
+    entry.push(new Uint8Array(), true);
+  }
+  const own = new Uint8Array(await exported.blob.arrayBuffer());
+  const documents = exported.name.endsWith('.zip') ? unzipSync(own) : { [exported.name]: own };
+  const linked = (text: string): string =>
+    text.replace(
+      fileAddresses,
+      (address, id: string) =>
+        paths.get(id)?.replace(/[ ()%#]/g, letter => `%${letter.charCodeAt(0).toString(16)}`) ?? address,
+    );
+  for (const [name, content] of Object.entries(documents)) {
+    const entry = new ZipDeflate(name);
+    zip.add(entry);
+    entry.push(
+      /\.(?:md|html)$/.test(name)
+        ? new TextEncoder().encode(linked(new TextDecoder().decode(content)))
+        : content,
+      true,
+    );
+  }
+  zip.end();
+  const name = fileNameOf(exported.name.replace(/\.\w+$/, ''), 'zip');
+  return { name, blob: new Blob(parts, { type: 'application/zip' }), missing };
+}

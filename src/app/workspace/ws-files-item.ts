@@ -1,0 +1,68 @@
+/** The rail's way to the list of files. It says how many are not safe yet. */
+import { LitElement, css, html, nothing, type TemplateResult } from 'lit';
+import { customElement, property, state } from 'lit/decorators.js';
+import { icons } from '../../ui/all-icons.ts';
+import { base } from '../../ui/base.styles.ts';
+import { Following } from '../../ui/following.ts';
+import { watchFiles } from '../attachments/entrance.ts';
+import { load } from '../chunks.ts';
+import type { SpaceSession } from '../session/space-session.ts';
+import { words } from './words.ts';
+import { styles } from './ws-rail.styles.ts';
+
+@customElement('ws-files-item')
+export class WsFilesItem extends LitElement {
+  static override styles = [
+    base,
+    styles,
+    css`
+      :host {
+        all: unset;
+        display: block;
+      }
+      button {
+        width: 100%;
+      }
+      small {
+        margin-inline-start: auto;
+        color: var(--waiting);
+        font-size: 13px;
+        white-space: nowrap;
+      }
+    `,
+  ];
+
+  @property({ attribute: false }) session: SpaceSession | undefined;
+  @state() private unsafe = 0;
+  readonly #following = new Following<SpaceSession>(this, session => {
+    let stop = watchFiles(session, files => {
+      const count = (): void => {
+        this.unsafe = files.list().filter(({ status }) => !status.isSafe).length;
+      };
+      stop = files.subscribe(count);
+      count();
+    });
+    return () => stop();
+  });
+
+  protected override willUpdate(): void {
+    if (this.session !== undefined) this.#following.follow(this.session);
+  }
+
+  override render(): TemplateResult | typeof nothing {
+    const { session, unsafe } = this;
+    if (session?.files === undefined) return nothing;
+    const open = (): void =>
+      void load.attachments().then(({ showFiles }) => showFiles(session), console.error);
+    return html`<button type="button" class="item home" aria-haspopup="dialog" @click=${open}>
+      ${icons.disk}<span class="title">${words.rail.attached}</span>
+      ${unsafe === 0 ? nothing : html`<small>${words.rail.unsafe(unsafe)}</small>`}
+    </button>`;
+  }
+}
+
+declare global {
+  interface HTMLElementTagNameMap {
+    'ws-files-item': WsFilesItem;
+  }
+}

@@ -5,7 +5,7 @@
 import { existsSync, statfsSync } from 'node:fs';
 import { setTimeout as wait } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
-import { chromium, type Browser } from 'playwright';
+import { chromium, type Browser, type BrowserContext, type LaunchOptions } from 'playwright';
 import { findChromium, launchArgs } from '../scripts/chromium.mjs';
 import { patienceMs } from './server.ts';
 
@@ -22,14 +22,20 @@ function sharedMemoryHasRoom(): boolean {
   return bavail * bsize > 2 ** 30;
 }
 
-export function launchBrowser(): Promise<Browser> {
+function launchOptions(): LaunchOptions {
   const executablePath = findChromium();
-  return chromium.launch({
+  return {
     args: launchArgs(),
     ignoreDefaultArgs: sharedMemoryHasRoom() ? ['--disable-dev-shm-usage'] : [],
     ...(executablePath === undefined ? {} : { executablePath }),
-  });
+  };
 }
+
+export const launchBrowser = (): Promise<Browser> => chromium.launch(launchOptions());
+
+/** A browser whose storage is on disk. That of an ordinary context is in memory. */
+export const launchProfile = (folder: string): Promise<BrowserContext> =>
+  chromium.launchPersistentContext(folder, launchOptions());
 
 /** Before and after a measurement only: nothing is asked of a page while it is measured. */
 export async function until(what: string, holds: () => Promise<boolean>): Promise<void> {

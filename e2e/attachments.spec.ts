@@ -192,6 +192,8 @@ test('files are dropped and pasted; sound plays in place, HTML and SVG only down
         .evaluate((audio: HTMLAudioElement) => audio.duration),
     )
     .toBe(1);
+  await ana.type('Below');
+  expect(await ana.text()).toMatch(/^Kit\n\[Song\.wav\]\(.*\)\nBelow$/);
   await bring(ana.editor, 'drop', 'Dropped.pdf', 'one');
   const name = '<img src=x onerror=alert(1)> [a](b) *c*.docx';
   await bring(ana.editor, 'paste', name, 'two');

@@ -6,6 +6,7 @@ import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import type { Page } from '@playwright/test';
 import { atRest } from '../src/app/testing/at-rest.ts';
+import { boxOf, choose, sound } from './attached.ts';
 import { expect, test } from './test.ts';
 import { Writer } from './writer.ts';
 
@@ -150,7 +151,16 @@ for (const { colorScheme, width } of ways) {
         .click();
       await page.getByRole('button', { name: 'One', exact: true }).click();
       await expect(page.getByRole('dialog', { name: 'Card' })).toBeVisible();
+      await choose(ana, () => page.getByRole('button', { name: 'Attach a file…' }).click(), [
+        sound('Song.wav'),
+      ]);
+      await expect(boxOf(ana, 'Song.wav').locator('audio')).toBeVisible();
       await look('card');
+      await page.keyboard.press('Escape');
+      await page.keyboard.press('ControlOrMeta+K');
+      await page.getByRole('option', { name: /^Files/ }).click();
+      await expect(page.getByRole('dialog', { name: 'Files' })).toContainText('Song.wav');
+      await look('files');
       await page.keyboard.press('Escape');
       await rail();
       await page.getByRole('button', { name: 'New document' }).click();

@@ -10,7 +10,7 @@
 import { slicesMax } from './messages.ts';
 
 /** How long a queue may form on the line. */
-const targetMs = 50;
+const targetMs = 30;
 /** One slice is sent while the request for the next is on its way. */
 const slicesMin = 2;
 /** The highest rate is remembered for one or two such spans. A longer pause resets both filters. */
@@ -28,7 +28,7 @@ export class AskWindow {
   slices(nowMs: number): number {
     if (this.#isRested(nowMs)) return slicesMin;
     const rate = Math.max(this.#rates.current, this.#rates.previous);
-    return Math.min(slicesMax, Math.max(slicesMin, Math.round(rate * (this.#baseDelayMs + targetMs))));
+    return Math.min(slicesMax, Math.max(slicesMin, Math.ceil(rate * (this.#baseDelayMs + targetMs))));
   }
   #isRested(nowMs: number): boolean {
     return nowMs - (this.#arrivalsMs.at(-1) ?? -Infinity) > 2 * spanMs;

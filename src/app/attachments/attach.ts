@@ -12,10 +12,14 @@ export interface AttachPlace {
   readonly after: ReturnType<PageSession['anchorOf']> | undefined;
 }
 
-/** The links are written even if the editor has been closed meanwhile. Each has a line of its own. */
-export async function attach({ from, page, after }: AttachPlace, chosen: readonly File[]): Promise<void> {
+/** The links are written even if the editor has been closed meanwhile. Each has a line of its own.
+ * Resolves with where the last one ends. */
+export async function attach(
+  { from, page, after }: AttachPlace,
+  chosen: readonly File[],
+): Promise<number | undefined> {
   const session = sessionAround(from);
-  if (session === undefined) return;
+  if (session === undefined) return undefined;
   if (document.querySelector('ws-adding') === null)
     document.body.append(
       Object.assign(document.createElement('ws-adding'), { session, className: 'floating' }),
@@ -31,4 +35,5 @@ export async function attach({ from, page, after }: AttachPlace, chosen: readonl
     page.replace(at, at, text[at] === '\n' ? link : `${link}\n`);
     anchor = page.anchorOf(at, at + link.length);
   }
+  return anchor === after ? undefined : anchor && page.placeOf(anchor)?.to;
 }

@@ -27,7 +27,13 @@ export function attaching(page: PageSession, attached?: () => void): Extension {
     load
       .attachments()
       .then(chunk => chunk.attach(place, files))
-      .then(attached)
+      .then(end => {
+        attached?.();
+        // A caret that has not moved goes on below the files.
+        const { selection, doc } = view.state;
+        if (end !== undefined && selection.main.empty && selection.main.head === to)
+          view.dispatch({ selection: { anchor: Math.min(end + 1, doc.length) } });
+      })
       .catch(console.error);
   };
   const handlers = EditorView.domEventHandlers({

@@ -85,7 +85,7 @@ const appOrder = [
     comment: 'Every feature may import chunks.ts, so it may name features only in import().',
     severity: 'error',
     from: { path: '^src/app/chunks\\.ts$' },
-    to: { pathNot: ['^src/app/session/'], dependencyTypesNot: ['dynamic-import'] },
+    to: { pathNot: ['^src/app/session/', '^src/ui/'], dependencyTypesNot: ['dynamic-import'] },
   },
 ];
 const LIT = npm('(lit|lit-html|lit-element|@lit)');

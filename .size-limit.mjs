@@ -1,7 +1,6 @@
 /**
  * What the app may weigh, in gzip. The first budget is the product's: everything that index.html
- * names, and the Worker that keeps what is written. All else comes beside or after the first page,
- * by name; a chunk that no budget covers fails the check.
+ * names. All else comes beside or after the first page, by name; a chunk that no budget covers fails the check.
  */
 import { readFileSync, readdirSync } from 'node:fs';
 
@@ -10,9 +9,10 @@ const scripts = readdirSync('dist/assets').filter(name => /\.(?:js|css)$/.test(n
 const isOfLab = name => name.startsWith('lab-');
 const chunks = scripts.filter(name => !isOfLab(name));
 const page = readFileSync('dist/index.html', 'utf8');
-const isFirst = name => page.includes(`/assets/${name}`) || name.startsWith('courier.worker-');
+const isFirst = name => page.includes(`/assets/${name}`);
 
 const later = [
+  ['the Worker that stores and sends, once the page can be written on', /^courier\.worker-/, 8],
   ['engine of boards and polls, beside the editor', /^document-engine-/, 45],
   ['links, beside the editor', /^links-/, 45],
   ['what is said on links, beside them', /^peer-network-/, 26],

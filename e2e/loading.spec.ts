@@ -30,13 +30,12 @@ test('a cold load asks no other origin, and the shell stays within its size befo
     expect(found.length).toBeGreaterThan(0);
     return found.reduce((sum, { bytes }) => sum + bytes, 0);
   };
-  // What the page itself names, and the Worker that keeps what is written; all else comes beside
-  // the editor or later.
+  // What the page itself names; all else comes beside the editor or later (idle.spec.ts).
   const named: readonly string[] =
     (await (await ana.page.request.get(server.url)).text()).match(/\/assets\/[\w.-]+/g) ?? [];
   const isFirst = (name: string): boolean => {
     const { pathname } = new URL(name);
-    return pathname === '/' || named.includes(pathname) || pathname.includes('/courier.worker-');
+    return pathname === '/' || named.includes(pathname);
   };
   expect(bytesOf(isFirst)).toBeLessThan(120_000);
   // The faces of the interface and of figures; the reading face is the editor's.

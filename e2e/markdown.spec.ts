@@ -24,36 +24,6 @@ test('a cold load is an editable page with a caret in it, and no dialog', async 
   expect(dialogs).toEqual([]);
 });
 
-test(
-  'the largest thing on a first screen is painted within 1.5 s',
-  { tag: '@alone' },
-  async ({ browser, server }) => {
-    const paintsMs: number[] = [];
-    // The best of three: a busy machine is no fault of the app's.
-    for (let visit = 0; visit < 3; visit++) {
-      const context = await browser.newContext();
-      const page = await context.newPage();
-      await page.goto(server.url);
-      await expect(page.getByRole('textbox', { name: 'Page' })).toBeFocused();
-      await page.waitForLoadState('networkidle');
-      paintsMs.push(
-        await page.evaluate(
-          () =>
-            new Promise<number>(resolve => {
-              new PerformanceObserver(list => resolve(list.getEntries().at(-1)?.startTime ?? NaN)).observe({
-                type: 'largest-contentful-paint',
-                buffered: true,
-              });
-            }),
-        ),
-      );
-      await context.close();
-    }
-    test.info().annotations.push({ type: 'largest paint, ms', description: paintsMs.join(', ') });
-    expect(Math.min(...paintsMs)).toBeLessThan(1500);
-  },
-);
-
 test('undo takes back what one wrote oneself, after others have written around it, and redo brings it back @slow', async ({
   browser,
   server,

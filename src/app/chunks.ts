@@ -3,6 +3,7 @@
  * first few are enough to show a page and write on it. The browser forgets a failed attempt, so the
  * next use requests the chunk again.
  */
+import { afterFirstPicture } from '../ui/after-frame.ts';
 import { loadTimeline } from './session/timeline-engine.ts';
 
 /**
@@ -98,4 +99,20 @@ export const load = {
  */
 export function preload(chunk: keyof typeof load): void {
   load[chunk]().catch(() => undefined);
+}
+
+/** On a very slow line nothing waits for the editor longer than this. */
+const editorWithinMs = 2000;
+let editorWait: Promise<unknown> | undefined;
+
+/** Resolves when the editor has loaded, has failed to, or takes too long. */
+export const editorSettled = (): Promise<unknown> =>
+  (editorWait ??= new Promise(resolve => {
+    setTimeout(resolve, editorWithinMs);
+    load.editor().then(resolve, resolve);
+  }));
+
+/** Runs `run` once the page can be typed in. Whatever loads before that shares the line with the editor. */
+export function afterOpening(run: () => void): void {
+  void editorSettled().then(() => afterFirstPicture(run));
 }

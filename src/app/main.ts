@@ -16,12 +16,12 @@ async function main(): Promise<void> {
     location.replace(`${appRoot}lab.html#${lab[1] ?? ''}`);
     return;
   }
+  askForCompiledScripts();
   const arrival = arrive();
   // In the order in which they are needed. A guest sees nothing before somebody is reached, so
   // everything else comes after the way there. The editor is the exception: the browser takes
   // longest to compile it, and does so beside the page's thread.
   if (arrival.type === 'opening') {
-    askForCompiledScripts();
     const engine = load.documentEngine().catch(() => undefined);
     if (arrival.isGuest) {
       const links = load.links().catch(() => undefined);

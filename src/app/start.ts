@@ -1,9 +1,8 @@
 /** Opens the space that arrival.ts has begun with, and shows it, or the reason why it cannot. */
 import { MissingInBrowser } from '../storage/indexeddb/missing-in-browser.ts';
 import { keptAside } from '../storage/indexeddb/spaces-aside.ts';
-import { afterFirstPicture } from '../ui/after-frame.ts';
 import type { Arrival } from './runtime/arrival.ts';
-import { load } from './chunks.ts';
+import { afterOpening, editorSettled, load } from './chunks.ts';
 import { invitationHere, stayHere } from './sharing/invitation.ts';
 import { isRouteOf, parseRoute, type Route } from './session/route.ts';
 import { appRoot } from './session/app-root.ts';
@@ -35,7 +34,8 @@ function loadFaces(): void {
 }
 
 export function start(root: HTMLElement, arrival: Arrival): void {
-  loadFaces();
+  // On a first visit the fonts would share the line with the editor.
+  if (arrival.type === 'opening') void editorSettled().then(loadFaces);
   show(root, arrival).catch((error: unknown) => {
     console.error(error);
     shell.showFailed(root, failureOf(error, arrival));
@@ -85,8 +85,13 @@ async function show(root: HTMLElement, arrival: Arrival): Promise<void> {
   Object.assign(globalThis, { peerloom: { session } });
   // A guest who reloads while nothing has arrived is still on the way in.
   const isBlank = session.lastDocument === undefined || session.page.text() === '';
+  // Laying out the frame would request the fonts. A guest's first words are shown without the editor.
+  if (!isGuest) await editorSettled();
   shell.showSpace(root, session, { joining: isGuest && isBlank });
-  afterFirstPicture(() => gathered.meeting.courier.begin());
+  afterOpening(() => {
+    gathered.meeting.begin();
+    session.group.begin();
+  });
 }
 
 /** Why this address opens nothing, or nothing in this browser. */

@@ -33,7 +33,7 @@ export interface EngineHost<Change, Own = never> {
    * Sends a message of the engine's. It begins with the bytes that the engine was told to put
    * before each.
    */
-  send(to: MemberId, bytes: Uint8Array): void;
+  send(to: MemberId, bytes: Uint8Array, isRoutine?: boolean): void;
   /**
    * Sends it in pieces, since a machine's state may be megabytes. `snapshotSent` says whether it
    * got through.

@@ -3,6 +3,7 @@ import { decodeMessage } from '../consensus/raft/codec.ts';
 import { decodeGossip, isGossip } from '../membership/codec.ts';
 import { decodeGroupMessage, type GroupMessage } from '../replica/group/messages.ts';
 import { isOfGroup } from '../replica/joined-group.ts';
+import { unbundled } from '../sync/bundle.ts';
 import type { MerkleItem } from '../sync/merkle-messages.ts';
 import { decodeSyncMessage, type SyncMessage } from '../sync/messages.ts';
 import { raftWords, type Said } from './raft-words.ts';
@@ -10,6 +11,12 @@ import { raftWords, type Said } from './raft-words.ts';
 const unread: Said = { kind: 'members', words: 'unknown' };
 
 export function saidIn(bytes: Uint8Array): Said {
+  const parts = unbundled(bytes);
+  if (parts[0] !== bytes) {
+    // What the others waited for comes last.
+    const said = parts.map(saidIn).reverse();
+    return { kind: said[0]?.kind ?? 'members', words: said.map(({ words }) => words).join(' + ') };
+  }
   if (isOfGroup(bytes)) {
     const decoded = decodeGroupMessage(bytes);
     return decoded.ok ? ofGroup(decoded.value) : unread;

@@ -50,6 +50,11 @@ export interface ReplicaConfig {
   readonly takenBack?: number;
   /** As `MembershipConfig` has it. */
   readonly detectorFrom?: MembershipConfig['detectorFrom'];
+  /**
+   * Trades a little delay of bookkeeping for fewer messages, transactions and timers (SYNC130, SYNC131).
+   * Tabs and Node members do; the Lab does not, so that it shows each message by itself.
+   */
+  readonly coalesces?: boolean;
   /** Trace events are built only if somebody listens. */
   readonly traced?: boolean;
 }

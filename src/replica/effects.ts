@@ -106,7 +106,14 @@ export type Effect =
   /** What the space's group writes, beside what `commit` does. The answer is `rows-kept`. */
   | { readonly type: 'keep-rows'; readonly token: Token; readonly transaction: StoreTransaction }
   | { readonly type: 'group'; readonly told: GroupTold }
-  | { readonly type: 'send'; readonly linkId: LinkId; readonly lane: Lane; readonly bytes: Uint8Array }
+  | {
+      readonly type: 'send';
+      readonly linkId: LinkId;
+      readonly lane: Lane;
+      readonly bytes: Uint8Array;
+      /** The kind of a control message that may wait for the next heartbeat: `peers/bundler.ts`. */
+      readonly routine?: string | undefined;
+    }
   | { readonly type: 'drop-link'; readonly linkId: LinkId; readonly reason: string }
   /** Asks for a link to this session. */
   | { readonly type: 'dial'; readonly session: LinkId }

@@ -14,7 +14,7 @@ import type { BatchLog } from '../sync/batch-log.ts';
 import type { Copies } from './peers/devices.ts';
 
 /**
- * An acknowledgement waits for a disk, for half a second at most. It reaches those who wrote
+ * An acknowledgement waits for a disk, for about a second at most. It reaches those who wrote
  * nothing within another second.
  */
 export const freshMs = 3000;

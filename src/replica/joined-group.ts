@@ -43,6 +43,7 @@ export class JoinedGroup {
       deviceKey: config.device.deviceKey,
       deviceId: devices.ownId,
       gate: config.gate,
+      coalesces: config.coalesces,
       deviceOf: peer => devices.owners.get(peer),
       keyOf: peer => devices.keyOf(peer),
       reached: () => (this.#isOnline() ? (this.#parts.peerNetwork?.reached() ?? []) : []),

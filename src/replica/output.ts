@@ -21,7 +21,8 @@ export interface Output {
   readonly take: () => readonly Effect[];
 }
 
-export function outputOf(traced: boolean): Output {
+/** `pack` has the last word on the effects of each step. */
+export function outputOf(traced: boolean, pack: (effects: readonly Effect[]) => readonly Effect[]): Output {
   const refusals = new Counters();
   /** For each text, the last of these effects that tells of it. */
   const told = new Map<DocumentId, { readonly author: ReplicaId; readonly changes: TextChange[] }>();
@@ -56,7 +57,7 @@ export function outputOf(traced: boolean): Output {
       const taken = effects;
       effects = [];
       told.clear();
-      return taken;
+      return pack(taken);
     },
   };
 }

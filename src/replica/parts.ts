@@ -59,7 +59,10 @@ export class Parts {
   constructor(config: ReplicaConfig, stored: StoredSpace, from: ResumedSpace | undefined) {
     const { replicaId, crypto, device, clock, gate } = config;
     this.config = config;
-    this.output = outputOf(config.traced === true);
+    this.output = outputOf(
+      config.traced === true,
+      effects => this.#peerNetwork?.exchange.bundler.pack(effects) ?? effects,
+    );
     const held = new MerkleTree(crypto);
     this.log = new BatchLog(
       crypto,
@@ -81,6 +84,7 @@ export class Parts {
       isOwn: batch => this.own.has(batch),
       nameOf: batch => this.log.nameOf(batch),
       regain: id => this.log.delivered.regain(id),
+      coalesces: config.coalesces,
     });
     this.carets = new Carets(documentId => this.delivery.documents.text(documentId));
     const { output, log, devices, writeQueue, carets } = this;

@@ -301,6 +301,14 @@ export class Replica {
     return deriveStatus(statusFactsOf(this.#parts, { online, signaling, forked, verification, isBatching }));
   }
 
+  /** False if two ticks a second will do: no peer is overdue, and no election waits for our vote. */
+  get needsQuickTicks(): boolean {
+    return (
+      this.#parts.peerNetwork?.exchange.linkTable.isAnyOverdue === true ||
+      this.group?.votesWithOthers === true
+    );
+  }
+
   /** When it next needs a `tick`, in monotonic milliseconds. */
   nextDueMs(): number | undefined {
     const dueMs = Math.min(

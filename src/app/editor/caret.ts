@@ -3,10 +3,11 @@
  * animation runs, the browser draws sixty times a second, and each key waits for the next of those
  * frames. On a page at rest a key is drawn at once.
  */
-import type { Extension } from '@codemirror/state';
-import { ViewPlugin, drawSelection, type EditorView, type ViewUpdate } from '@codemirror/view';
+import { Facet, type Extension } from '@codemirror/state';
+import { ViewPlugin, drawSelection, EditorView, type ViewUpdate } from '@codemirror/view';
 
 const halfBlinkMs = 600;
+const blinksForMs = Facet.define<number, number>({ combine: limits => Math.min(...limits) });
 
 class Blink {
   readonly #view: EditorView;
@@ -30,8 +31,11 @@ class Blink {
     window.clearInterval(this.#timer);
     this.#show(true);
     if (this.#still.matches) return;
+    let leftMs = this.#view.state.facet(blinksForMs);
     this.#timer = window.setInterval(() => {
-      this.#show(!this.#shown);
+      leftMs -= halfBlinkMs;
+      if (leftMs <= 0 || document.hidden) this.destroy();
+      else this.#show(!this.#shown);
     }, halfBlinkMs);
   }
   #show(shown: boolean): void {
@@ -48,3 +52,12 @@ class Blink {
 }
 
 export const caret: Extension = [drawSelection({ cursorBlinkRate: 0 }), ViewPlugin.fromClass(Blink)];
+
+/**
+ * An idle tab draws no frames. The caret stops blinking after ten seconds, as in GTK. The browser's
+ * own caret, which CodeMirror makes transparent, does not blink at all: that drew frames too.
+ */
+export const restingCaret: Extension = [
+  blinksForMs.of(10_000),
+  EditorView.theme({ '.cm-content': { caretAnimation: 'manual' } }),
+];

@@ -12,6 +12,7 @@ import { titleOf } from '../documents/titles.ts';
 import type { PageSession, ValuesSession } from '../session/space-session.ts';
 import { wordsFrom } from './block-marks.ts';
 import { boundTo, reportTo, showFrom, showHeld } from '../../space/codemirror/binding.ts';
+import { restingCaret } from './caret.ts';
 import { caretPlace } from './caret-place.ts';
 import { commentMarks, reading, type Commenting } from './comment-marks.ts';
 import { freshText } from './fresh-text.ts';
@@ -131,6 +132,7 @@ export function openEditor(options: PageEditorOptions): PageEditor {
       extensions: [
         later,
         editorExtensions(look.language),
+        restingCaret,
         extensions,
         look.preview,
         remoteCursors,

@@ -13,6 +13,7 @@ import type { Note } from '../documents/notes.ts';
 import { freshText } from './fresh-text.ts';
 import { markdown } from './markdown.ts';
 import { preview } from './preview/preview.ts';
+import { restingCaret } from './caret.ts';
 import { editorExtensions } from './setup.ts';
 
 const small = Prec.high(
@@ -48,7 +49,14 @@ export class WsNote extends LitElement {
     const { note } = this;
     const { page } = note;
     note.settle();
-    const extensions = [editorExtensions(markdown, this.label), small, preview, remoteCursors, freshText];
+    const extensions = [
+      editorExtensions(markdown, this.label),
+      restingCaret,
+      small,
+      preview,
+      remoteCursors,
+      freshText,
+    ];
     const root = this.renderRoot as ShadowRoot;
     const view = new EditorView({
       root,

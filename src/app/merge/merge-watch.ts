@@ -36,7 +36,12 @@ export class MergeWatch {
     this.#replica = replica;
   }
 
-  /** Call it whenever the status may have changed, and now and then. True: there is a new merge. */
+  /** The tab is back, and time alone may complete the merge. */
+  get isSettling(): boolean {
+    return this.#back !== undefined;
+  }
+
+  /** Call it whenever the status may have changed, and often while `isSettling`. True: there is a new merge. */
   note({ pill, peers }: Pick<SyncStatus, 'pill' | 'peers'>, nowMs: number, wallMs: number): boolean {
     const { delivered } = this.#replica;
     if (pill.type === 'offline' || pill.type === 'alone') {

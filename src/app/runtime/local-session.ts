@@ -54,7 +54,9 @@ import type { Watched } from '../../space/until.ts';
 /** Changes of status gather for this long before the screens hear of them: too short to be seen. */
 const statusSoonMs = 60;
 /** The screens hear of them no more often than this: nobody reads words that change faster. */
-const statusEveryMs = 250;
+const statusEveryMs = 500;
+/** … or than this, while nobody looks. */
+const hiddenStatusEveryMs = 2000;
 
 /**
  * After a reload people should see what they saw before. It arrives with the first links, or not
@@ -103,6 +105,8 @@ export interface SessionContext {
   readonly isEmpty: boolean;
   /** Calls back before anything is heard from others. */
   readonly company: (meet: (Others: typeof PeerNetwork) => void) => void;
+  /** Starts the Worker and the links now, and not after the first picture. */
+  readonly hurry: () => void;
   readonly group: GroupPlace;
   readonly founded: () => void;
   readonly deviceKey: Uint8Array;
@@ -164,7 +168,9 @@ export class LocalSession implements SpaceSession {
   #profile: Profile;
   #colourIsDrawn: boolean;
   #switchedOn = true;
-  #notifying = false;
+  #notifying: number | undefined;
+  /** Something has changed since the merge watch last looked. */
+  #isMergeStale = true;
   #renamedMs = -Infinity;
   #notifiedMs = -Infinity;
   readonly #openedMs = performance.now();
@@ -251,7 +257,10 @@ export class LocalSession implements SpaceSession {
     this.#documents = new LocalDocuments(
       place.spaceId,
       this.#driver,
-      () => this.storage.edited(),
+      () => {
+        place.hurry();
+        this.storage.edited();
+      },
       replicaId => this.writerOf(replicaId),
     );
     this.group = new LocalGroup(this.#driver, place.group, {
@@ -286,6 +295,7 @@ export class LocalSession implements SpaceSession {
       'visibilitychange',
       () => {
         this.#driver.setAway(document.hidden);
+        if (!document.hidden && this.#notifying !== undefined) this.#notify();
       },
       { signal },
     );
@@ -433,6 +443,7 @@ export class LocalSession implements SpaceSession {
     return this.#watch.merge === undefined ? [] : mergedPages(this.#watch.merge.lanes, this.#documents);
   }
   #noteMerge(): void {
+    this.#isMergeStale = false;
     if (!this.#watch.note(this.status(), performance.now(), Date.now())) return;
     this.#merge = this.#watch.merge && mergeOf(this.#watch.merge, replicaId => this.writerOf(replicaId));
     this.#changed();
@@ -461,9 +472,7 @@ export class LocalSession implements SpaceSession {
   async settled(): Promise<void> {
     const waits = (): boolean =>
       this.replica.isAsking || (this.#seen.missing > 0 && performance.now() - this.#openedMs < seenWithinMs);
-    // A newcomer's Worker starts after the first picture. A tab that waits for others before that
-    // needs the Worker's heartbeat: without it, they would think that the tab is gone.
-    if (waits()) this.#courier.begin();
+    if (waits()) this.#place.hurry();
     while (waits() && !this.#unlisten.signal.aborted) await new Promise(resolve => setTimeout(resolve, 50));
   }
 
@@ -510,20 +519,23 @@ export class LocalSession implements SpaceSession {
 
   #changed(): void {
     this.#names.read();
+    this.#isMergeStale = true;
     // Changes are gathered, and told outside the path of a keystroke: what the screens say about
     // state may follow a moment later.
-    if (this.#notifying) return;
-    this.#notifying = true;
-    const nowMs = performance.now();
-    this.#notifiedMs = Math.max(nowMs + statusSoonMs, this.#notifiedMs + statusEveryMs);
-    setTimeout(() => {
-      this.#notifying = false;
-      this.#seen.keep();
-      this.#notePlace();
-      this.#book.note(this.status(), Date.now());
-      this.#tellApart();
-      keysFirst(() => this.#tell());
-    }, this.#notifiedMs - nowMs);
+    if (this.#notifying !== undefined) return;
+    const everyMs = document.hidden ? hiddenStatusEveryMs : statusEveryMs;
+    const inMs = Math.max(statusSoonMs, this.#notifiedMs + everyMs - performance.now());
+    this.#notifying = window.setTimeout(() => this.#notify(), inMs);
+  }
+  #notify(): void {
+    clearTimeout(this.#notifying);
+    this.#notifying = undefined;
+    this.#notifiedMs = performance.now();
+    this.#seen.keep();
+    this.#notePlace();
+    this.#book.note(this.status(), Date.now());
+    this.#tellApart();
+    keysFirst(() => this.#tell());
   }
   #tell(): void {
     for (const subscriber of this.#subscribers) subscriber();
@@ -601,7 +613,7 @@ export class LocalSession implements SpaceSession {
       this.#names.publish({ name: this.#profile.name, isAlwaysOn: false });
     this.#driver.tick();
     this.#documents.closeSeams();
-    this.#noteMerge();
+    if (this.#isMergeStale || this.#watch.isSettling) this.#noteMerge();
     this.#keepUp(performance.now());
   }
 

@@ -38,6 +38,7 @@ export class Meeting {
   /** Called four times a second, in a hidden tab too. */
   tick: () => void;
   #isAhead = false;
+  #begin: (() => void) | undefined;
   #PeerNetwork: typeof PeerNetwork | undefined;
   #meet: ((Others: typeof PeerNetwork) => void) | undefined;
 
@@ -71,10 +72,9 @@ export class Meeting {
       },
       () => new Worker(scriptUrl(workerUrl), { type: 'module' }),
     );
-    // To start a Worker takes as much of the machine as half the way to others. For a guest it
-    // starts after the first words.
-    if (!isHurried) this.courier.begin();
+    const begun = new Promise<void>(resolve => (this.#begin = resolve));
     this.#loadMesh = async ({ topic, signaling }, identity) => {
+      if (!this.#isAhead) await begun;
       const loading = Promise.all([load.links(), this.#isAhead || this.#others()]);
       // Otherwise the room would hold somebody who answers nobody.
       loading.catch(() => {
@@ -102,6 +102,15 @@ export class Meeting {
     this.tick = () => {
       this.mesh.tick();
     };
+  }
+
+  /**
+   * Starts the Worker, and the links unless they went ahead. Both would take the machine from the
+   * page while it opens.
+   */
+  begin(): void {
+    this.courier.begin();
+    this.#begin?.();
   }
 
   /** Meets the others in the room of another key from now on. */

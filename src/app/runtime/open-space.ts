@@ -14,7 +14,6 @@ import { tabGroupPlace } from '../../space/tab/group-place.ts';
 import { nobleCrypto } from '../../sync/crypto.ts';
 import { load } from '../chunks.ts';
 import { afterFrame } from '../../ui/after-frame.ts';
-import type { SpaceSession } from '../session/space-session.ts';
 import type { Gathered } from './gather.ts';
 import { LocalSession } from './local-session.ts';
 import { documentHref } from '../session/route.ts';
@@ -44,7 +43,7 @@ async function turn(isGuest: boolean): Promise<void> {
  * Nobody is to wait for somebody who never comes: if a space cannot be opened, this tab leaves the
  * others.
  */
-export async function openSpace(gathered: Gathered): Promise<SpaceSession> {
+export async function openSpace(gathered: Gathered): Promise<LocalSession> {
   try {
     return await open(gathered);
   } catch (error) {
@@ -53,7 +52,7 @@ export async function openSpace(gathered: Gathered): Promise<SpaceSession> {
   }
 }
 
-async function open(gathered: Gathered): Promise<SpaceSession> {
+async function open(gathered: Gathered): Promise<LocalSession> {
   const { held, locks, spaceKeys, isGuest, meeting, slot, store, stored, meetings } = gathered;
   const { keys, profile, profiles, place, named, isFounder } = gathered;
   // Another tab has followed a lock since this one chose its keys, or the copy aside had no keyring.
@@ -135,6 +134,7 @@ async function open(gathered: Gathered): Promise<SpaceSession> {
     isInvited: !isFounder && !wasCleared && stored.agreement.length + stored.damaged.length === 0,
     isEmpty: isEmpty(stored),
     company: meet => meeting.company(meet),
+    hurry: () => meeting.begin(),
     group: tabGroupPlace(spaceKeys.spaceId, { stored, seat: slot.number, isFounder }, () =>
       session.lazyLocks.settled(),
     ),
@@ -161,7 +161,6 @@ async function open(gathered: Gathered): Promise<SpaceSession> {
   });
   if (await reached) await firstWords(session);
   await session.settled();
-  session.group.begin();
   return session;
 }
 

@@ -95,14 +95,15 @@ export class Upkeep {
 
   #keepPersons(): void {
     const { replica, group } = this.#session;
-    const view = group.view();
-    const inputs = `${String(replica.delivered.length)} ${String(view?.applied)}`;
+    const inputs = `${String(replica.delivered.length)} ${String(replica.group?.machine?.index)}`;
     if (inputs === this.#personsInputs) return;
     this.#personsInputs = inputs;
     this.persons.copy(group.client?.peekRange(personKeys, personRecordsMax) ?? []);
     const access = replica.gate?.access;
-    void this.persons.read(view?.founderKey ?? access?.locks[0]?.signer, access?.writers).then(isChanged => {
-      if (isChanged) this.#changed();
-    });
+    void this.persons
+      .read(group.view()?.founderKey ?? access?.locks[0]?.signer, access?.writers)
+      .then(isChanged => {
+        if (isChanged) this.#changed();
+      });
   }
 }

@@ -1,7 +1,7 @@
 /**
  * Lets a component follow a space. It keeps one reading of the space's status, people and profile.
- * It renews the reading whenever the session reports a change, and once a second, so that "heard
- * 0.4 s ago" stays true.
+ * It renews the reading whenever the session reports a change, and now and then, so that
+ * "last seen" and the count of copies stay true.
  */
 import type { ReactiveControllerHost } from 'lit';
 import type { ReplicaId } from '../../base/ids.ts';
@@ -31,6 +31,8 @@ declare global {
 }
 
 const tickMs = 1000;
+/** While every device is there and has everything, time alone changes little. */
+const settledTicks = 15;
 /** An announcement can be read for this long. */
 const announcedMs = 6000;
 
@@ -103,8 +105,10 @@ export class SessionController {
     host.addEventListener('arrears-dismissed', () => this.#session?.goOn());
     this.#following = new Following(host, session => {
       const unsubscribe = session.subscribe(() => this.#read());
+      let ticks = 0;
       const tick = window.setInterval(() => {
-        if (!document.hidden) keysFirst(() => this.#read());
+        if (!document.hidden && (++ticks % settledTicks === 0 || !this.#isSettled))
+          keysFirst(() => this.#read());
       }, tickMs);
       return () => {
         unsubscribe();
@@ -116,6 +120,15 @@ export class SessionController {
   }
   get #session(): SpaceSession | undefined {
     return this.#following.target;
+  }
+
+  get #isSettled(): boolean {
+    const status = this.view?.status;
+    return (
+      status?.keeping.type === 'kept' &&
+      status.devices.every(({ isCatchingUp }) => !isCatchingUp) &&
+      status.peers.every(({ state, ahead, behind }) => state === 'connected' && ahead + behind === 0)
+    );
   }
 
   follow(session: SpaceSession): void {

@@ -1,4 +1,4 @@
-import { load } from '../chunks.ts';
+import { afterOpening, load } from '../chunks.ts';
 import { isLetter } from '../../ui/letter-key.ts';
 
 /** A page that never rests gets its keys after this long. */
@@ -21,6 +21,8 @@ export function loadToolsSoon(host: Element, palette: () => void): void {
       () => removeEventListener('keydown', early),
       (error: unknown) => console.error(error),
     );
-  if ('requestIdleCallback' in window) window.requestIdleCallback(begin, { timeout: restMs });
-  else setTimeout(begin, restMs);
+  afterOpening(() => {
+    if ('requestIdleCallback' in window) window.requestIdleCallback(begin, { timeout: restMs });
+    else setTimeout(begin, restMs);
+  });
 }

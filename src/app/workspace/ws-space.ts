@@ -8,7 +8,7 @@ import { customElement, property, query, state } from 'lit/decorators.js';
 import { keyed } from 'lit/directives/keyed.js';
 import { assertNever } from '../../base/assert.ts';
 import type { DocumentId } from '../../base/ids.ts';
-import { load, preload } from '../chunks.ts';
+import { afterOpening, load, preload } from '../chunks.ts';
 import { CommentingController } from './commenting-controller.ts';
 import { isReadable, removedLine } from '../documents/absence.ts';
 import type { DocumentElement } from '../documents/kind.ts';
@@ -26,7 +26,6 @@ import type { WsShare } from '../sharing/ws-share.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { notices } from '../status/notices.ts';
 import { RemarkController } from '../status/remark-controller.ts';
-import { afterFirstPicture } from '../../ui/after-frame.ts';
 import { base } from '../../ui/base.styles.ts';
 import { LoadingController } from '../../ui/loading-controller.ts';
 import type { CommandActions, CommandId } from './commands.ts';
@@ -109,7 +108,7 @@ export class WsSpace extends LitElement {
    * Someone who wants the palette earlier gets it as soon as it has loaded.
    */
   protected override firstUpdated(): void {
-    afterFirstPicture(() => this.#loadBeside());
+    afterOpening(() => this.#loadBeside());
     loadToolsSoon(this, () => void this.#runCommand('palette'));
   }
   #loadBeside(): void {

@@ -46,6 +46,11 @@ export interface EngineDriverConfig {
   readonly epoch?: number;
   /** The member takes a snapshot after it has applied this many entries since the last. */
   readonly snapshotEveryEntries: number;
+  /**
+   * Whether anything but leases, reservations and sessions reads the machine's time; by default
+   * something may. If not, an idle leader writes an entry every two minutes instead of every ten seconds.
+   */
+  readonly readsTime?: (machine: Machine) => boolean;
   /** Of the entries in one message. */
   readonly messageBytesMax?: number;
 }
@@ -76,6 +81,8 @@ const pauseShare = 2;
  */
 const advanceEveryMs = 250;
 const advanceSlowlyEveryMs = advanceMsMax;
+/** Sessions then outlast their day, and their number is bounded anyway. */
+const advanceIdlyEveryMs = 120_000;
 /**
  * How many entries stay behind a snapshot, as a share of `snapshotEveryEntries`. A follower that is
  * a little behind then needs no snapshot.
@@ -231,9 +238,9 @@ export class EngineDriver<Change, E extends Engine<Change>, Own = never> {
 
   #host(): EngineHost<Change, Own> {
     return {
-      send: (to, bytes) => {
+      send: (to, bytes, isRoutine = false) => {
         this.#metrics.count('sent');
-        this.#effects.push({ type: 'send', to, bytes });
+        this.#effects.push(isRoutine ? { type: 'send', to, bytes, isRoutine } : { type: 'send', to, bytes });
       },
       sendSnapshot: (to, bytes) => {
         this.#metrics.count('snapshotsSent');
@@ -362,7 +369,10 @@ export class EngineDriver<Change, E extends Engine<Change>, Own = never> {
     const { isLeader, era } = this.engine;
     if (!isLeader || this.#ledEra !== era) return;
     const passedMs = Math.floor(this.#nowMs - this.#toldMs);
-    if (passedMs < (this.#machine.expiresSoon ? advanceEveryMs : advanceSlowlyEveryMs)) return;
+    const { expiresSoon } = this.#machine;
+    if (passedMs < (expiresSoon ? advanceEveryMs : advanceSlowlyEveryMs)) return;
+    if (!expiresSoon && passedMs < advanceIdlyEveryMs && this.#config.readsTime?.(this.#machine) === false)
+      return;
     const byMs = Math.min(passedMs, advanceMsMax);
     const told = this.engine.propose(encodeEntry({ type: 'advance', byMs }));
     // An entry can tell only so much time. The rest is left out: leases then last longer, which

@@ -17,7 +17,8 @@ export type EngineDriverEffect<Change, Own = never> =
    * One at a time.
    */
   | { readonly type: 'persist'; readonly token: number; readonly changes: readonly Change[] }
-  | { readonly type: 'send'; readonly to: MemberId; readonly bytes: Uint8Array }
+  /** `isRoutine`: no quorum needs it, so it may be delayed, or replaced by the next routine one. */
+  | { readonly type: 'send'; readonly to: MemberId; readonly bytes: Uint8Array; readonly isRoutine?: true }
   | ReplyEffect
   /** This member sent something that no honest member sends. It changed nothing. */
   | { readonly type: 'refused'; readonly from: MemberId; readonly reason: string }

@@ -41,6 +41,9 @@ export class RaftEngine implements Engine<LogChange> {
   /** The configuration as of the last applied entry. */
   #configuration: Configuration;
   #applied: number;
+  #ticksSinceHeartbeat = 0;
+  /** How many ticks lay between the leader's last two heartbeats. */
+  #heartbeatGapTicks = 0;
 
   constructor(config: RaftEngineConfig, stored: StoredLog, host: EngineHost<LogChange>, before: Uint8Array) {
     const { id, random, electionTicks, priority, messageBytesMax, inflightBytesMax } = config;
@@ -101,6 +104,7 @@ export class RaftEngine implements Engine<LogChange> {
   // ── In ────────────────────────────────────────────────────────────────────────────────────────────────────
 
   tick(): void {
+    this.#ticksSinceHeartbeat++;
     this.raft.tick();
   }
   propose(data: Uint8Array): ProposeResult {
@@ -131,6 +135,8 @@ export class RaftEngine implements Engine<LogChange> {
       this.#host.misread(from, 'misnamed', 'not its name');
       return;
     }
+    if (message.type === 'heartbeat')
+      [this.#heartbeatGapTicks, this.#ticksSinceHeartbeat] = [this.#ticksSinceHeartbeat, 0];
     const result = this.raft.step(message);
     if (!result.ok) this.#host.refused(from, result.reason);
   }
@@ -191,6 +197,18 @@ export class RaftEngine implements Engine<LogChange> {
   #send(message: Message): void {
     if (message.to === this.#id) this.#step(this.#id, message);
     else if (message.type === 'install-snapshot') this.#host.sendSnapshot(message.to, encodeMessage(message));
-    else this.#host.send(message.to, encodeMessage(message, this.#before));
+    else this.#host.send(message.to, encodeMessage(message, this.#before), this.#isRoutine(message));
+  }
+  /**
+   * Heartbeats between a leader and a learner that has everything. A learner cannot know that it has
+   * everything, but it sees that the leader's heartbeats are being delayed, and delays its answers too.
+   */
+  #isRoutine({ type, to }: Message): boolean {
+    if (type === 'heartbeat') return this.raft.isIdleLearner(to);
+    return (
+      type === 'heartbeat-response' &&
+      this.#heartbeatGapTicks > 2 &&
+      this.#configuration.learners.includes(this.#id)
+    );
   }
 }

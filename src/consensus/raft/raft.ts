@@ -59,6 +59,15 @@ export class Raft {
   get wantsSnapshot(): boolean {
     return this.#state.snapshotWanted;
   }
+  /** For a leader: whether this member is a learner that is known to have the whole log. */
+  isIdleLearner(id: MemberId): boolean {
+    const progress = this.#state.tracker.progress.get(id);
+    return (
+      progress?.isLearner === true &&
+      progress.state === 'replicate' &&
+      progress.matchIndex === this.#state.log.lastIndex
+    );
+  }
   status(): Status {
     return statusOf(this.#state);
   }

@@ -502,7 +502,7 @@ test.each(['', 'a', 'ab🟢c'])('a position that is no whole number is refused o
       () => text.delete(at, 1),
       () => text.delete(0, at),
       () => text.mark(0, at, 'bold', null),
-      () => text.insertMarked(at, [{ text: 'x', marks: {} }]),
+      () => text.insertMarked(at, [{ text: 'x', marks: [] }]),
       () => undoable.insert(at, 'x', 0),
       () => undoable.delete(at, 1, 0),
       () => undoable.delete(0, at, 0),

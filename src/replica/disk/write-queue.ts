@@ -22,6 +22,10 @@ import type { Known } from '../../sync/shelved.ts';
  * after.
  */
 export const gatherMs = 500;
+/** If we coalesce, others' batches wait until none has come for this long, … */
+const pauseMs = 250;
+/** … but no longer than this. While somebody types, that is one transaction a second. */
+export const coalescedMsMax = 1000;
 /**
  * Outbox rows that another device has made needless go with the next transaction, or alone after
  * this time.
@@ -37,6 +41,7 @@ export interface WriteQueueContext {
   readonly nameOf: (batch: Batch) => ReplicaId;
   /** The disk holds it again. */
   readonly regain: (id: BatchId) => void;
+  readonly coalesces?: boolean | undefined;
 }
 
 export class WriteQueue {
@@ -73,6 +78,8 @@ export class WriteQueue {
       }
     | undefined;
   #dueMs: number | undefined;
+  /** When the first and the last of the others' batches came that wait for a pause. */
+  #burst: { readonly firstMs: number; readonly lastMs: number } | undefined;
   #failure: StoreFailure | undefined;
 
   /** `held`: given empty, and kept up to date here. */
@@ -102,7 +109,10 @@ export class WriteQueue {
 
   add(batch: Batch, nowMs: number): void {
     this.#unkept.push(batch);
-    this.#schedule(this.#log.isOwn(batch) && this.#failure === undefined ? nowMs : nowMs + this.#gatherMs);
+    if (this.#log.isOwn(batch)) this.#schedule(nowMs);
+    else if (this.#log.coalesces === true)
+      this.#burst = { firstMs: this.#burst?.firstMs ?? nowMs, lastMs: nowMs };
+    else this.#schedule(nowMs + this.#gatherMs);
   }
   settle(row: OutboxRow, nowMs: number): void {
     this.#unsettled = this.#unsettled.filter(again => !isSame(row, again));
@@ -162,13 +172,16 @@ export class WriteQueue {
   }
 
   nextDueMs(): number | undefined {
-    return this.#inFlight === undefined ? this.#dueMs : undefined;
+    if (this.#inFlight !== undefined) return undefined;
+    if (this.#burst === undefined || this.#failure !== undefined) return this.#dueMs;
+    const { firstMs, lastMs } = this.#burst;
+    return Math.min(this.#dueMs ?? Infinity, lastMs + pauseMs, firstMs + coalescedMsMax);
   }
 
   /** The transaction to commit now, if it is time for one. */
   take(nowMs: number): StoreTransaction | undefined {
-    if (this.#inFlight !== undefined || this.#dueMs === undefined || this.#dueMs > nowMs) return undefined;
-    this.#dueMs = undefined;
+    if ((this.nextDueMs() ?? Infinity) > nowMs) return undefined;
+    this.#dueMs = this.#burst = undefined;
     if (this.#isIdle) return undefined;
     const [batches, settled, unsettled, rewrites, headRewrite, snapshot] = [
       this.#unkept,
@@ -247,7 +260,7 @@ export class WriteQueue {
     this.#failure = undefined;
     for (const batch of batches) this.holds(batch);
     if (this.#unkept.some(batch => this.#log.isOwn(batch))) this.#schedule(nowMs);
-    else if (this.#unkept.length > 0) this.#schedule(nowMs + this.#gatherMs);
+    else if (this.#unkept.length > 0 && this.#burst === undefined) this.#schedule(nowMs + this.#gatherMs);
     else if (this.#rewrites.size > 0 || this.#headRewrite !== undefined || this.#snapshot !== undefined)
       this.#schedule(nowMs + this.#gatherMs);
     else if (this.#unsettled.length > 0) this.#schedule(nowMs + this.#gatherMs);

@@ -88,6 +88,8 @@ export interface GroupHost {
   readonly replicaId: ReplicaId;
   readonly deviceKey: Uint8Array;
   readonly deviceId: DeviceId;
+  /** As in `ReplicaConfig`. */
+  readonly coalesces?: boolean | undefined;
   /** Undefined in a space without a lock. */
   readonly gate?: { readonly access: GroupAccess } | undefined;
   deviceOf(peer: ReplicaId): DeviceId | undefined;

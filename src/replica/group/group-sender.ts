@@ -46,12 +46,13 @@ export class GroupSender {
     const nowMs = this.#host.clock.monotonicMs();
     const bytes = encodeStanding(standing);
     // How far it has come its frames tell those who need to know.
-    const lasting = encodeStanding({ ...standing, ...nowhere });
+    let lasting: Uint8Array | undefined;
     const links = new Set<LinkId>();
     const apart = new Set<ReplicaId>();
     for (const { replicaId, linkId, isConnected, through } of this.#host.reached()) {
       if (through !== undefined) {
         apart.add(replicaId);
+        lasting ??= encodeStanding({ ...standing, ...nowhere });
         if (!isConnected || !isDue(this.#relayed.get(replicaId), lasting, nowMs, relayedStandingEveryMs))
           continue;
         this.#relayed.set(replicaId, { bytes: lasting, atMs: nowMs });
@@ -63,7 +64,9 @@ export class GroupSender {
       if (!isDue(said, bytes, nowMs, standingEveryMs)) continue;
       this.#said.set(linkId, { bytes, atMs: nowMs });
       // When a link begins its control lane may open a moment later, and lose what comes before.
-      this.#host.emit({ type: 'send', linkId, lane: said === undefined ? 'data' : 'control', bytes });
+      const lane = said === undefined ? 'data' : 'control';
+      const routine = said !== undefined && equalBytes(said.bytes, bytes) ? 'standing' : undefined;
+      this.#host.emit({ type: 'send', linkId, lane, bytes, routine });
       if (said === undefined && charter !== undefined) this.charter(charter, linkId);
     }
     for (const linkId of this.#said.keys()) if (!links.has(linkId)) this.#said.delete(linkId);
@@ -94,13 +97,20 @@ export class GroupSender {
     }
   }
 
-  frame(to: MemberId, frame: Uint8Array, charterId: string | undefined): void {
+  frame(to: MemberId, frame: Uint8Array, charterId: string | undefined, isRoutine = false): void {
     for (const { known, peer } of this.#knownMembers.here(charterId)) {
       if (known.member !== to) continue;
       const { replicaId, linkId, through } = peer;
       const bytes = encodeFrame(frame);
       if (through !== undefined) this.#relay.send(replicaId, bytes);
-      else this.#host.emit({ type: 'send', linkId, lane: laneOf(bytes), bytes });
+      else
+        this.#host.emit({
+          type: 'send',
+          linkId,
+          lane: laneOf(bytes),
+          bytes,
+          routine: isRoutine ? 'frame' : undefined,
+        });
       return;
     }
   }

@@ -368,7 +368,8 @@ export class Group {
     this.#seat = seat;
     this.#charterId = charterIdOf(this.#host.crypto, seat.charter);
     const config = { id, random, tickMs, electionTicks, snapshotEveryEntries, epoch };
-    this.#driver = new Driver({ ...config, priority: this.#priority }, seat.log, this.#nowMs);
+    const idle = this.#host.coalesces === true && { readsTime: hasStoreReservations };
+    this.#driver = new Driver({ ...config, ...idle, priority: this.#priority }, seat.log, this.#nowMs);
     this.#changed();
   }
   /** What this store promised is lost: another member begins, that has promised nothing. */
@@ -475,6 +476,10 @@ export class Group {
   }
 
   #do(effects: readonly DriverEffect[]): void {
+    this.#carryOut(effects);
+    this.#changed();
+  }
+  #carryOut(effects: readonly DriverEffect[]): void {
     for (const effect of effects) {
       switch (effect.type) {
         case 'persist': {
@@ -485,7 +490,7 @@ export class Group {
           break;
         }
         case 'send':
-          this.#sender.frame(effect.to, effect.bytes, this.#charterId);
+          this.#sender.frame(effect.to, effect.bytes, this.#charterId, effect.isRoutine);
           break;
         case 'answered':
           this.#questions.answered(effect.request, effect.outcome);
@@ -501,7 +506,6 @@ export class Group {
           break;
       }
     }
-    this.#changed();
   }
   #tell(told: GroupTold): void {
     this.#host.emit({ type: 'group', told });
@@ -538,7 +542,16 @@ export class Group {
     return this.#host.clock.monotonicMs();
   }
   nextDueMs(): number {
-    return Math.min((this.#isPaused ? undefined : this.#driver?.nextTickMs) ?? Infinity, this.#writing.dueMs);
+    const tickMs = (this.#isPaused ? undefined : this.#driver?.nextTickMs) ?? Infinity;
+    // The replica's own ticks come as often as Raft's, so a timer is needed only if one stays out.
+    const slackMs = this.#host.coalesces === true ? this.#tuning.tickMs : 0;
+    return Math.min(tickMs + slackMs, this.#writing.dueMs);
+  }
+  /** Whether others wait for this member's votes and heartbeats. */
+  get votesWithOthers(): boolean {
+    const { incoming = [], outgoing = [] } = this.#driver?.configuration ?? {};
+    const voters = new Set([...incoming, ...outgoing]);
+    return voters.size > 1 && voters.has(this.#driver?.id ?? 0);
   }
   tick(): void {
     const nowMs = this.#nowMs;
@@ -547,10 +560,10 @@ export class Group {
     if (this.#isPaused) return;
     if (this.#doubles.isThere) this.copied();
     this.#driver?.setPriority(this.#priority);
-    this.#do(this.#driver?.pass(nowMs) ?? []);
+    this.#carryOut(this.#driver?.pass(nowMs) ?? []);
     this.#renew(nowMs);
     if (this.#driver?.isLeader === true && !this.#driver.isFrozen) this.#lead(nowMs, this.#driver);
-    if (this.#driver !== undefined) this.#do(this.#firstSeat?.pass(nowMs, this.#driver) ?? []);
+    if (this.#driver !== undefined) this.#carryOut(this.#firstSeat?.pass(nowMs, this.#driver) ?? []);
     this.#sayStanding();
     const charter = this.#charterToSay;
     if (charter !== undefined) this.#sender.charterAgain(charter, this.#charterId);
@@ -570,7 +583,7 @@ export class Group {
       isVisible: !isLongHidden,
       thereMinutes: thereMinutesOf(driver.machine, this.#host.deviceId),
     };
-    this.#do(
+    this.#carryOut(
       this.#leadership.lead(nowMs, driver, {
         own,
         charterId: this.#charterId,
@@ -597,6 +610,12 @@ export class Group {
   get #priority(): number {
     return this.#attention.priority(this.#nowMs, this.#driver, this.#charterId);
   }
+}
+
+/** Reservations of `space.store` end by the machine's time (`store/participant.ts`). */
+function hasStoreReservations(machine: Machine): boolean {
+  const read = machine.range({ from: 'store/reservation/', to: 'store/reservation0' }, { limit: 1 });
+  return !read.ok || read.items.length > 0;
 }
 
 function termOf({ compacted, entries }: StoredLog): number {

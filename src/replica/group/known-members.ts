@@ -1,6 +1,7 @@
 /**
  * What each peer has said of itself as a member of the group, and which of them is which member.
  */
+import { equalBytes } from '../../base/bytes.ts';
 import type { DeviceId, ReplicaId } from '../../base/ids.ts';
 import type { MemberId } from '../../consensus/member.ts';
 import { memberIdOf } from './charter.ts';
@@ -32,7 +33,9 @@ export class KnownMembers {
     const deviceKey = this.#host.keyOf(replicaId);
     const deviceId = this.#host.deviceOf(replicaId);
     if (deviceKey === undefined || deviceId === undefined) return false;
-    const member = memberIdOf(this.#host.crypto, deviceKey, standing.nonce);
+    const before = this.#known.get(replicaId);
+    const isSame = before?.deviceId === deviceId && equalBytes(before.nonce, standing.nonce);
+    const member = isSame ? before.member : memberIdOf(this.#host.crypto, deviceKey, standing.nonce);
     // Last, since a member may come to speak through another tab of its device.
     this.#known.delete(replicaId);
     this.#known.set(replicaId, { ...standing, replicaId, member, deviceId });

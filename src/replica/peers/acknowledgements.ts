@@ -20,6 +20,8 @@ import type { Batch } from '../../sync/batch.ts';
 import { missingBelow } from '../../sync/below.ts';
 import type { SyncMessage } from '../../sync/messages.ts';
 import type { MerkleTree } from '../../sync/merkle-tree.ts';
+import { coalescedMsMax } from '../disk/write-queue.ts';
+import type { Presence } from './presence.ts';
 import type { Requests } from './requests.ts';
 import type { Comparison } from './comparison.ts';
 import { AcknowledgementsDue } from './due-messages.ts';
@@ -56,7 +58,9 @@ export interface AcknowledgementsContext {
   readonly requests: Requests;
   readonly comparison: Comparison;
   readonly nowMs: () => number;
-  readonly send: (link: Link, lane: Lane, message: SyncMessage) => void;
+  readonly send: (link: Link, lane: Lane, message: SyncMessage, routine?: string) => void;
+  readonly coalesces: boolean;
+  readonly presence: Pick<Presence, 'takesBundles'>;
   readonly trace: (event: TraceEvent) => void;
   readonly acknowledged: (peer: ReplicaId, clock: ReadonlyVectorClock) => void;
 }
@@ -80,10 +84,11 @@ export class Acknowledgements {
     const { upByPeer } = this.#context;
     for (const author of this.#due.takeForAuthors(nowMs)) {
       const link = upByPeer.get(author);
-      if (link !== undefined) this.#sayEntries(link, [author]);
+      if (link !== undefined && !this.#piggybacks(author)) this.#sayEntries(link, [author]);
     }
     const logs = this.#due.takeForAll(nowMs);
-    if (logs.length > 0) for (const link of upByPeer.values()) this.#sayEntries(link, logs);
+    if (logs.length === 0) return;
+    for (const [peer, link] of upByPeer) if (!this.#piggybacks(peer)) this.#sayEntries(link, logs);
   }
 
   /**
@@ -98,17 +103,24 @@ export class Acknowledgements {
   keptOthers(batches: readonly Batch[]): void {
     const nowMs = this.#context.nowMs();
     this.#durableChangedMs = nowMs;
-    this.#due.add(
-      batches.map(batch => this.#context.log.nameOf(batch)),
-      nowMs,
-    );
+    const logs = new Set(batches.map(batch => this.#context.log.nameOf(batch)));
+    for (const [peer, link] of this.#context.upByPeer) {
+      // An author hears at once, and everyone else with the next heartbeat.
+      if (this.#piggybacks(peer)) this.#sayEntries(link, logs, !logs.has(peer));
+    }
+    const peers = [...this.#context.upByPeer.keys()];
+    if (!this.#context.coalesces || !peers.every(peer => this.#piggybacks(peer))) this.#due.add(logs, nowMs);
+  }
+  #piggybacks(peer: ReplicaId): boolean {
+    return this.#context.coalesces && this.#context.presence.takesBundles(peer);
   }
 
   /** Our durable clock and the root over what it covers, in eight bytes, for a heartbeat. */
   hash(): Uint8Array {
     const { crypto, durable, held } = this.#context;
     const root = held.root.hash();
-    if (this.#hash?.root !== root) this.#hash = { root, bytes: stateHash(crypto, durable, root) };
+    if (this.#hash === undefined || !equalBytes(this.#hash.root, root))
+      this.#hash = { root, bytes: stateHash(crypto, durable, root) };
     return this.#hash.bytes;
   }
 
@@ -127,11 +139,12 @@ export class Acknowledgements {
     send(link, lane, { type: 'heads', asks, count: held.size, yours, root, heads: told });
   }
 
-  #sayEntries(link: Link, names: Iterable<ReplicaId>): void {
+  #sayEntries(link: Link, names: Iterable<ReplicaId>, isRoutine = false): void {
     const { durable, send } = this.#context;
     let clock: VectorClock = new Map();
     const say = (): void => {
-      send(link, 'control', { type: 'clock', partial: true, asks: false, clock, root: undefined });
+      const routine = isRoutine ? [...clock.keys()].join() : undefined;
+      send(link, 'control', { type: 'clock', partial: true, asks: false, clock, root: undefined }, routine);
       clock = new Map();
     };
     for (const name of names) {
@@ -238,7 +251,8 @@ export class Acknowledgements {
   }
 
   #disagrees(link: Link): void {
-    const writing = this.#context.nowMs() - this.#durableChangedMs < heartbeatEveryMs;
+    const writtenWithinMs = heartbeatEveryMs + (this.#context.coalesces ? coalescedMsMax / 2 : 0);
+    const writing = this.#context.nowMs() - this.#durableChangedMs < writtenWithinMs;
     if (writing && ++link.disagreements <= disagreementsMax) return;
     link.disagreements = 0;
     this.sayClock(link, true, 'control');

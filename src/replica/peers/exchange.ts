@@ -19,6 +19,7 @@ import type { Lane, LinkId } from '../../net/transport.ts';
 import type { DamagedRecord } from '../../storage/store.ts';
 import type { BatchLog, Split } from '../../sync/batch-log.ts';
 import type { Batch } from '../../sync/batch.ts';
+import { decodeBundle, isBundle } from '../../sync/bundle.ts';
 import { HeldClock } from '../../sync/held-clock.ts';
 import type { MerkleTree } from '../../sync/merkle-tree.ts';
 import { decodeSyncMessage, encodeSyncMessage, type SyncMessage } from '../../sync/messages.ts';
@@ -35,6 +36,7 @@ import { Notices } from './notices.ts';
 import type { Link } from './peers.ts';
 import type { Presence } from './presence.ts';
 import { Broadcast } from './broadcast.ts';
+import { Bundler } from './bundler.ts';
 
 export interface ExchangeContext {
   readonly replicaId: ReplicaId;
@@ -48,6 +50,8 @@ export interface ExchangeContext {
   /** Of those, the ones that no other builds on. */
   readonly heads: ReadonlySet<BatchId>;
   readonly presence: Presence;
+  /** As in `ReplicaConfig`. */
+  readonly coalesces: boolean;
   nowMs(): number;
   wallMs(): number;
   newToken(): Token;
@@ -87,6 +91,7 @@ export class Exchange {
   readonly linkTable: LinkTable;
   readonly looking: PreviewExchange;
   readonly answers: Answers;
+  readonly bundler: Bundler;
   readonly #requests: Requests;
   readonly #acknowledgements: Acknowledgements;
   readonly #comparison: Comparison;
@@ -111,10 +116,18 @@ export class Exchange {
       peerDown: peer => this.#notices.linkDown(peer),
       linkDown: link => {
         this.looking.linkDown(link);
+        this.bundler.forget(link.linkId);
         this.#requests.linkDown(link.linkId);
       },
     });
     const { links, peers, upByPeer } = this.linkTable;
+    this.bundler = new Bundler(
+      linkId => {
+        const peer = context.coalesces ? links.get(linkId)?.peer : undefined;
+        return peer !== undefined && context.presence.takesBundles(peer);
+      },
+      () => context.nowMs(),
+    );
     const parts = { ...context, links, peers, upByPeer };
     const sendData = (link: Link, message: SyncMessage) => this.#send(link, 'data', message);
     this.looking = new PreviewExchange({
@@ -182,7 +195,7 @@ export class Exchange {
       ...parts,
       requests: this.#requests,
       comparison: this.#comparison,
-      send: (link, lane, message) => this.#send(link, lane, message),
+      send: (link, lane, message, routine) => this.#send(link, lane, message, routine),
     });
   }
 
@@ -236,6 +249,12 @@ export class Exchange {
   message(linkId: LinkId, bytes: Uint8Array): void {
     const link = this.linkTable.links.get(linkId);
     if (link === undefined) return;
+    if (isBundle(bytes)) {
+      const bundle = decodeBundle(bytes);
+      if (bundle.ok) for (const message of bundle.value) this.message(linkId, message);
+      else this.#context.refuse(`bundle: ${bundle.reason}`, link.peer);
+      return;
+    }
     if (link.peer !== undefined && this.#context.agreed(link.peer, bytes)) {
       this.linkTable.touch(link);
       return;
@@ -444,6 +463,7 @@ export class Exchange {
    * A log parts. What peers said they have of it may be of either branch, until they say it again.
    */
   split({ log, at }: Split): void {
+    this.bundler.forget();
     for (const { clock } of this.linkTable.links.values()) clock.cut(log, at);
     for (const { acknowledged } of this.linkTable.peers.values()) acknowledged.cut(log, at);
     for (const link of this.linkTable.upByPeer.values()) this.#acknowledgements.sayClock(link, true);
@@ -466,7 +486,13 @@ export class Exchange {
     this.#requests.verifiedSome();
   }
 
-  #send(link: Link, lane: Lane, message: SyncMessage): void {
-    this.#context.emit({ type: 'send', linkId: link.linkId, lane, bytes: encodeSyncMessage(message) });
+  #send(link: Link, lane: Lane, message: SyncMessage, routine?: string): void {
+    this.#context.emit({
+      type: 'send',
+      linkId: link.linkId,
+      lane,
+      bytes: encodeSyncMessage(message),
+      routine,
+    });
   }
 }

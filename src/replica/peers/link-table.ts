@@ -5,7 +5,7 @@
  */
 import type { ReplicaId } from '../../base/ids.ts';
 import type { TraceEvent } from '../../base/trace.ts';
-import { wakeAfterMs } from '../../membership/config.ts';
+import { heartbeatEveryMs, wakeAfterMs } from '../../membership/config.ts';
 import type { LinkId } from '../../net/transport.ts';
 import type { BatchLog } from '../../sync/batch-log.ts';
 import { HeldClock } from '../../sync/held-clock.ts';
@@ -14,6 +14,8 @@ import type { LinkedPeer } from '../group/config.ts';
 import type { Effect } from '../effects.ts';
 import { dropAfterMs, helloEveryMs, openLink, silentAfterMs, type Link, type PeerRecord } from './peers.ts';
 import type { Presence } from './presence.ts';
+
+const overdueMs = 1.25 * heartbeatEveryMs;
 
 export interface LinkTableContext {
   readonly replicaId: ReplicaId;
@@ -59,6 +61,13 @@ export class LinkTable {
 
   isSwitchedOff(peer: ReplicaId): boolean {
     return this.#switchedOff.has(peer);
+  }
+
+  /** Whether a heartbeat is overdue on some link, so that membership may soon have to probe. */
+  get isAnyOverdue(): boolean {
+    const sinceMs = this.#context.nowMs() - overdueMs;
+    for (const { heardMs } of this.links.values()) if (heardMs < sinceMs) return true;
+    return false;
   }
 
   /** The links on which a peer has said hello, and whether they carry anything now. */

@@ -46,7 +46,7 @@ export class PeerNetwork {
     const { config, log, writeQueue, emit } = host;
     const { replicaId, session, crypto, clock } = config;
     this.#replicaId = replicaId;
-    this.presence = new Presence(replicaId);
+    this.presence = new Presence(replicaId, config.coalesces);
     this.members = new Members({
       ...host,
       stateHash: () => this.exchange.stateHash(),
@@ -71,6 +71,7 @@ export class PeerNetwork {
       durable: writeQueue.durable,
       held: writeQueue.held,
       heads: writeQueue.heads,
+      coalesces: config.coalesces === true,
       nowMs: () => clock.monotonicMs(),
       wallMs: () => clock.wallMs(),
     });

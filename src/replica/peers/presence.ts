@@ -41,13 +41,16 @@ function clientIdOf(replicaId: ReplicaId): number {
 export class Presence {
   readonly #ownId: ReplicaId;
   readonly #awareness: Awareness;
+  readonly #announced: { readonly bundles?: true };
   /** What peers said of themselves, parsed at most once per peer. */
   readonly #parsed = new Map<
     ReplicaId,
     { readonly state: unknown; readonly presence: PresenceState | undefined }
   >();
 
-  constructor(ownId: ReplicaId) {
+  /** `bundles`: we announce that we take bundles (`bundler.ts`). */
+  constructor(ownId: ReplicaId, bundles = false) {
+    this.#announced = bundles ? { bundles } : {};
     this.#ownId = ownId;
     const document = { clientID: clientIdOf(ownId), on: () => undefined, off: () => undefined };
     this.#awareness = new Awareness(document as unknown as ConstructorParameters<typeof Awareness>[0]);
@@ -57,7 +60,7 @@ export class Presence {
   }
 
   set(state: PresenceState): void {
-    this.#awareness.setLocalState({ ...state });
+    this.#awareness.setLocalState({ ...state, ...this.#announced });
   }
 
   /**
@@ -119,6 +122,10 @@ export class Presence {
     removeAwarenessStates(this.#awareness, [clientIdOf(peer)], 'gone');
     this.#awareness.meta.delete(clientIdOf(peer));
     this.#parsed.delete(peer);
+  }
+
+  takesBundles(peer: ReplicaId): boolean {
+    return this.#awareness.getStates().get(clientIdOf(peer))?.bundles === true;
   }
 
   of(peer: ReplicaId): PresenceState | undefined {

@@ -89,6 +89,7 @@ export class ReplicaProcess implements Process {
       random: node.random.split(`membership ${String(node.session)}`),
       session: name,
       traced: true,
+      coalesces: world.coalesces && node.index % 3 !== 2,
       detectorFrom: world.detectorFrom,
       // Every other one soon has to ask its disk for what it heard a moment ago.
       recentBatches: node.index % 2 === 1 ? recentBatches : undefined,

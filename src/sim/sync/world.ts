@@ -9,6 +9,7 @@ import type { Crypto } from '../../base/ports.ts';
 import { SeededRandom } from '../../base/random.ts';
 import { spaceKeysOf, type SpaceKeys } from '../../base/space-keys.ts';
 import type { MembershipConfig } from '../../membership/effects.ts';
+import { unbundled } from '../../sync/bundle.ts';
 import type { LinkId } from '../../net/transport.ts';
 import { nobleCrypto } from '../../sync/crypto.ts';
 import type { Ending, SyncChecker } from '../checker.ts';
@@ -56,6 +57,8 @@ export interface WorldOptions {
   readonly trace?: ((line: string) => void) | undefined;
   /** Called when the safety phase is over. */
   readonly healing?: () => void;
+  /** Unless false, two replicas in three coalesce, and the third behaves as released ones do. */
+  readonly coalesces?: boolean;
   /** What judges silences in the place of phi accrual. */
   readonly detectorFrom?: MembershipConfig['detectorFrom'];
   /**
@@ -104,6 +107,7 @@ export class World implements Schedule {
   readonly watch: Watch;
   readonly trace: ((line: string) => void) | undefined;
   readonly detectorFrom: WorldOptions['detectorFrom'];
+  readonly coalesces: boolean;
   readonly #crashAt: WorldOptions['crashAtEvent'];
   readonly #heap = new EventHeap();
   #untilCheckpoint = checkpointEvery;
@@ -113,6 +117,7 @@ export class World implements Schedule {
     this.forked = plan.strangers.includes('equivocator');
     this.trace = options.trace;
     this.detectorFrom = options.detectorFrom;
+    this.coalesces = options.coalesces ?? true;
     this.#crashAt = options.crashAtEvent;
     this.random = new SeededRandom(plan.seed);
     this.crypto = sharedHashing(nobleCrypto);
@@ -252,7 +257,7 @@ export class World implements Schedule {
   sending(process: ReplicaProcess, bytes: Uint8Array, linkId: LinkId): void {
     this.counts.messages++;
     this.hash.bytes(bytes);
-    this.watch.sending(process, bytes, linkId);
+    for (const message of unbundled(bytes)) this.watch.sending(process, message, linkId);
   }
 
   say(node: number, line: () => string): void {

@@ -113,6 +113,7 @@ export async function openNodeParts(
       clock: { monotonicMs: () => performance.now(), wallMs: () => Date.now() },
       random: nodeRandom,
       session,
+      coalesces: true,
     },
     stored,
     store.putAside,

@@ -34,10 +34,11 @@ export type ToCourier =
   | { readonly type: 'divert'; readonly linkId: LinkId; readonly port: MessagePort | undefined }
   /** These links were switched off: do not send them what still waits for the disk. */
   | { readonly type: 'recall'; readonly linkIds: readonly LinkId[] }
+  | { readonly type: 'pace'; readonly isSlow: boolean }
   | { readonly type: 'close' };
 
 export type FromCourier =
-  /** Sent four times a second, even while the tab is hidden. */
+  /** Sent four times a second, or twice at the slow pace, even while the tab is hidden. */
   | { readonly type: 'tick' }
   /** Another tab has replaced that key. It comes before the answer to the commit that found out. */
   | { readonly type: 'key-replaced' }

@@ -21,6 +21,7 @@ export class Courier implements OutboxCarrier {
   #lastNumber = 0;
   #broken = false;
   #commits = 0;
+  #isSlow = false;
   #keyReplaced: (() => void) | undefined;
 
   /**
@@ -69,6 +70,12 @@ export class Courier implements OutboxCarrier {
   worksUnder(secret: string | undefined, replaced: () => void): void {
     this.#keyReplaced = replaced;
     this.#tell({ type: 'key', secret });
+  }
+
+  /** A slow beat comes twice a second. */
+  setSlow(isSlow: boolean): void {
+    if (isSlow !== this.#isSlow) this.#tell({ type: 'pace', isSlow });
+    this.#isSlow = isSlow;
   }
 
   /** How many commits there have been; undefined while one is under way. */

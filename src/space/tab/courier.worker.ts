@@ -32,6 +32,9 @@ const say = (message: FromCourier): void => {
   self.postMessage(message);
 };
 
+const beatEvery = (ms: number) => setInterval(() => say({ type: 'tick' }), ms);
+let beat = beatEvery(tickEveryMs);
+
 async function commit({ number, commit }: Extract<ToCourier, { type: 'commit' }>): Promise<void> {
   const linkIds = new Set(commit.linkIds);
   going.add(linkIds);
@@ -114,6 +117,10 @@ self.onmessage = ({ data: message }: MessageEvent<ToCourier>) => {
     case 'recall':
       for (const linkIds of going) for (const linkId of message.linkIds) linkIds.delete(linkId);
       break;
+    case 'pace':
+      clearInterval(beat);
+      beat = beatEvery(message.isSlow ? 2 * tickEveryMs : tickEveryMs);
+      break;
     case 'close':
       void opening.then(store => {
         store?.close();
@@ -124,7 +131,3 @@ self.onmessage = ({ data: message }: MessageEvent<ToCourier>) => {
       assertNever(message);
   }
 };
-
-setInterval(() => {
-  say({ type: 'tick' });
-}, tickEveryMs);

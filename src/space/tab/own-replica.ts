@@ -55,7 +55,7 @@ export type TabConfig = Pick<
   ReplicaConfig,
   'keys' | 'gate' | 'slot' | 'device' | 'documents' | 'session' | 'traced'
 >;
-const ports = { crypto: nobleCrypto, clock: browserClock, random: browserRandom };
+const ports = { crypto: nobleCrypto, clock: browserClock, random: browserRandom, coalesces: true };
 
 /** Opens the replica that this tab has just stopped in order. `stored`: the whole store. */
 export function reopenOwnReplica(given: TabConfig, stored: StoredSpace, incarnation: number): Replica {

@@ -29,10 +29,21 @@ export interface BrowserPorts {
   readonly turns?: Turns;
 }
 
+/** A deadline that is farther away than this is left to the next beat, and costs no task of its own. */
+const nearMs = 200;
+/** Without a beat for this long, the Worker is not running. */
+const beatLateMs = 1000;
+/** After this long without any change, the beat slows down. */
+const idleAfterMs = 3000;
+
 /** All promises of a running space live here. */
 export class TabDriver extends ReplicaDriver {
   readonly #mesh: Links;
+  readonly #courier: Courier;
   #timer: number | undefined;
+  #wakeAtMs = Infinity;
+  #beatMs = -Infinity;
+  #changedMs = performance.now();
 
   constructor(replica: Replica, { mesh, courier, sign, shown, turns = atOnce }: BrowserPorts) {
     const verifying = new Verifying(courier);
@@ -76,16 +87,18 @@ export class TabDriver extends ReplicaDriver {
       },
       wakeAt: monotonicMs => {
         clearTimeout(this.#timer);
-        this.#timer = window.setTimeout(
-          () => {
-            this.wake();
-          },
-          Math.ceil(monotonicMs - performance.now()),
-        );
+        this.#wakeAtMs = monotonicMs;
+        const inMs = Math.ceil(monotonicMs - performance.now());
+        if (inMs <= nearMs || performance.now() - this.#beatMs > beatLateMs)
+          this.#timer = window.setTimeout(() => this.wake(), inMs);
       },
-      shown,
+      shown: effect => {
+        if (effect.type !== 'trace') this.#changedMs = performance.now();
+        shown(effect);
+      },
     });
     this.#mesh = mesh;
+    this.#courier = courier;
     mesh.subscribe(event => {
       if (event.type === 'drained') return;
       // Heartbeats must not wait: late ones look like a slow line.
@@ -100,7 +113,17 @@ export class TabDriver extends ReplicaDriver {
 
   tick(): void {
     this.#mesh.tick();
-    this.step({ type: 'tick' });
+    this.#beatMs = performance.now();
+    if (this.#beatMs >= this.#wakeAtMs) this.wake();
+    else this.step({ type: 'tick' });
+    const isIdle = document.hidden || this.#beatMs - this.#changedMs > idleAfterMs;
+    this.#courier.setSlow(isIdle && !this.replica.needsQuickTicks);
+  }
+
+  override wake(): void {
+    clearTimeout(this.#timer);
+    this.#wakeAtMs = Infinity;
+    super.wake();
   }
 
   override close(): void {

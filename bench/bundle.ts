@@ -7,6 +7,10 @@ import { join } from 'node:path';
 import { build, type Rolldown } from 'vite';
 import { ROOT } from './report.ts';
 
+export async function buildApp(): Promise<void> {
+  await build({ root: ROOT, logLevel: 'error' });
+}
+
 /**
  * The file to run: `entry`, a path from the root, with all of Peerloom that it imports. `name`: a
  * folder of its own.

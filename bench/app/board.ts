@@ -1,12 +1,8 @@
-/**
- * A board of many cards on the real screen: cards move while the frames of the page are counted;
- * and a first visit, until its largest paint.
- */
-import { join } from 'node:path';
+/** A board of many cards on the real screen: cards move while the page's frames are timed. */
 import type { Browser, Page } from 'playwright';
 import type { SpaceSession } from '../../src/app/session/space-session.ts';
-import { editorFinder, launchBrowser, until } from '../browser.ts';
-import { freePort, patienceMs, startServer, type RunningServer } from '../server.ts';
+import { until } from '../browser.ts';
+import { patienceMs } from '../server.ts';
 
 /** Ten a second: two people who drag, and what comes from others. */
 const moveEveryMs = 100;
@@ -16,74 +12,30 @@ interface InPage {
   readonly peerloom?: { readonly session: SpaceSession };
 }
 
-export class BoardPage {
-  readonly #server: RunningServer;
-  readonly #browser: Browser;
-  readonly #url: string;
-
-  private constructor(server: RunningServer, browser: Browser, url: string) {
-    this.#server = server;
-    this.#browser = browser;
-    this.#url = url;
-  }
-
-  static async open(): Promise<BoardPage> {
-    const port = await freePort();
-    const server = await startServer(['--import', 'tsx', join('signaling-server', 'main.ts')], port);
-    return new BoardPage(server, await launchBrowser(), `http://localhost:${port}/`);
-  }
-
-  /** In a profile of its own, nothing in any cache: until the largest of its paints, in ms. */
-  async firstVisit(): Promise<number> {
-    const context = await this.#browser.newContext({ viewport: { width: 1280, height: 800 } });
-    try {
-      const page = await context.newPage();
-      await page.goto(this.#url);
-      await page.locator('.cm-content').waitFor();
-      return await page.evaluate(
-        () =>
-          new Promise<number>(resolve => {
-            let lastMs = NaN;
-            new PerformanceObserver(list => {
-              lastMs = list.getEntries().at(-1)?.startTime ?? lastMs;
-            }).observe({ type: 'largest-contentful-paint', buffered: true });
-            setTimeout(() => resolve(lastMs), 2000);
-          }),
-      );
-    } finally {
-      await context.close();
-    }
-  }
-
-  /**
-   * A board of `cards`; then `seconds` of moves from column to column. Returns the lengths of the
-   * frames, in ms.
-   */
-  async moveCards(cards: number, seconds: number): Promise<readonly number[]> {
-    const context = await this.#browser.newContext({ viewport: { width: 1280, height: 800 } });
-    await context.addInitScript({ path: editorFinder });
-    try {
-      const page = await context.newPage();
-      page.setDefaultTimeout(patienceMs);
-      await page.goto(this.#url);
-      await page.locator('.cm-content').waitFor();
-      await page.getByRole('button', { name: 'New document' }).click();
-      await page.getByRole('menuitem', { name: 'Board' }).click();
-      await page.getByRole('textbox', { name: 'Name of the board' }).waitFor();
-      await fill(page, cards);
-      const shown = page.locator('ws-board .card');
-      await until('the cards are there', async () => (await shown.count()) === cards);
-      const frames = await move(page, seconds);
-      if ((await shown.count()) !== cards) throw new Error(`${cards} cards were there, and are not any more`);
-      return frames;
-    } finally {
-      await context.close();
-    }
-  }
-
-  async close(): Promise<void> {
-    await this.#browser.close();
-    await this.#server.close();
+/** A board of `cards`; then `seconds` of moves from column to column. Returns the frames' lengths, in ms. */
+export async function moveCards(
+  browser: Browser,
+  url: string,
+  cards: number,
+  seconds: number,
+): Promise<readonly number[]> {
+  const context = await browser.newContext({ viewport: { width: 1280, height: 800 } });
+  try {
+    const page = await context.newPage();
+    page.setDefaultTimeout(patienceMs);
+    await page.goto(url);
+    await page.locator('.cm-content').waitFor();
+    await page.getByRole('button', { name: 'New document' }).click();
+    await page.getByRole('menuitem', { name: 'Board' }).click();
+    await page.getByRole('textbox', { name: 'Name of the board' }).waitFor();
+    await fill(page, cards);
+    const shown = page.locator('ws-board .card');
+    await until('the cards are there', async () => (await shown.count()) === cards);
+    const frames = await move(page, seconds);
+    if ((await shown.count()) !== cards) throw new Error(`${cards} cards were there, and are not any more`);
+    return frames;
+  } finally {
+    await context.close();
   }
 }
 

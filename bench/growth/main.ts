@@ -6,7 +6,7 @@
  */
 import { parseArgs } from 'node:util';
 import { conclude, targetOf, warnWhenBusy, type Target, type Row } from '../report.ts';
-import { prepare } from '../app/space.ts';
+import { buildApp } from '../bundle.ts';
 import { day } from './day.ts';
 import { documents } from './documents.ts';
 import { intake, intakeMeasures } from './intake.ts';
@@ -54,7 +54,7 @@ async function main(): Promise<void> {
   if (unknown.length > 0)
     throw new Error(`There is no part ${unknown.join(', ')}; there are ${Object.keys(parts).join(', ')}.`);
   warnWhenBusy();
-  await prepare();
+  await buildApp();
   const rows: Row[] = [];
   for (const name of asked) rows.push(...((await parts[name]?.()) ?? []));
   conclude({ suite: 'growth', rows, targets: targetsOf(rows) }, values.json);

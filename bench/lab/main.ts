@@ -14,7 +14,7 @@ import type { Experiment } from '../../src/experiment/experiment.ts';
 import { story as tenOClock } from '../../src/lab/experiments/ten-o-clock.ts';
 import { bugs } from '../../src/lab/hunt/bugs.ts';
 import { linkTo } from '../../src/experiment/link.ts';
-import { prepare } from '../app/space.ts';
+import { buildApp } from '../bundle.ts';
 import { launchBrowser, until } from '../browser.ts';
 import { conclude, quantile, rowOf, warnWhenBusy, wholeOption, type Target, type Row } from '../report.ts';
 import { freePort, startServer } from '../server.ts';
@@ -133,7 +133,7 @@ async function hunt(browser: Browser, url: string, bug: string): Promise<number>
 
 async function main(): Promise<void> {
   warnWhenBusy();
-  await prepare();
+  await buildApp();
   const port = await freePort();
   const server = await startServer(['--import', 'tsx', join('signaling-server', 'main.ts')], port);
   const browser = await launchBrowser();

@@ -43,7 +43,7 @@ await contestant.prepare();
 const results: Record<'direct' | 'relayed', number[]>[] = [];
 for (let run = 1; run <= runs; run++) {
   const typing = { peers: 3, document: prose(200), keys: keystrokes(warmUp + keys), warmUp };
-  const times = await runOnce(contestant, typing);
+  const { latencies: times } = await runOnce(contestant, { ...typing, idleMs: 1 });
   const [direct, relayed] = [times.slice(0, keys), times.slice(keys)];
   results.push({ direct, relayed });
   const medians = [direct, relayed].map(one => median(one).toFixed(2));

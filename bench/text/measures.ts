@@ -167,17 +167,27 @@ export function load(library: Replicating, trace: Trace, { state, history }: Art
   return { 'load to text': read - began, 'first edit after load': edited - read };
 }
 
-/** Bytes of memory that a loaded text keeps, WebAssembly's included. */
-export function heap(library: Replicating, trace: Trace, { state, history }: Artifacts): Result {
-  const stored = state ?? history;
+/** Copies over which `heap` averages, so that a short text stands out from the heap's own noise. */
+const heapCopies = 3;
+
+/** Bytes of memory that a loaded text keeps, array buffers and WebAssembly's included. */
+export function heap(library: Replicating, trace: Trace, artifacts: Artifacts): Result {
+  const stored = artifacts.state ?? artifacts.history;
+  // Nothing may be collected between the two counts: inputs that die would count against the text.
+  const alive: unknown[] = [trace, artifacts];
+  const load = (): void => {
+    const replica = stored && library.load?.(stored, readerOf(trace));
+    if (replica !== undefined) check(replica.text(), trace.end);
+    alive.push(replica);
+  };
   if (stored === undefined || library.load === undefined) return {};
+  // The first copy pays for compiling the library.
+  load();
   const before = memoryHeld();
-  const replica = library.load(stored, readerOf(trace));
-  check(replica.text(), trace.end);
+  for (let copy = 0; copy < heapCopies; copy++) load();
   const held = memoryHeld() - before;
-  // The text must still be alive when the memory is counted.
-  if (replica.text().length !== trace.end.length) throw new Error('the text is gone');
-  return { heap: held };
+  if (alive.includes(undefined)) throw new Error('a text did not load');
+  return { heap: held / heapCopies };
 }
 
 /**
@@ -297,9 +307,9 @@ export function watchWasmMemory(): void {
   });
 }
 
+/** Array buffers are freed after a collection, on another thread; the next collection waits for that. */
 function memoryHeld(): number {
-  globalThis.gc?.();
-  globalThis.gc?.();
-  const { heapUsed, external } = process.memoryUsage();
-  return heapUsed + external + wasmMemories.reduce((sum, { buffer }) => sum + buffer.byteLength, 0);
+  for (let collections = 0; collections < 4; collections++) globalThis.gc?.();
+  const { heapUsed, arrayBuffers } = process.memoryUsage();
+  return heapUsed + arrayBuffers + wasmMemories.reduce((sum, { buffer }) => sum + buffer.byteLength, 0);
 }

@@ -1,122 +1,171 @@
 /**
- * `npm run bench -- typing`: how long a keystroke takes to reach the others' editors. See
- * bench/README.md.
+ * `npm run bench -- typing`: how long a keystroke takes to reach the others' editors, what it costs,
+ * and what an idle tab costs. See bench/README.md.
  */
 import process from 'node:process';
 import { parseArgs } from 'node:util';
-import { conclude, median, targetOf, quantile, rowOf, warnWhenBusy, type Row } from '../report.ts';
+import { errorMessage } from '../../src/base/errors.ts';
+import { confineTo } from '../processor.ts';
+import {
+  conclude,
+  median,
+  quantile,
+  rowOf,
+  targetOf,
+  warnWhenBusy,
+  wholeOption,
+  type Row,
+  type Target,
+} from '../report.ts';
 import type { Contestant } from './contestant.ts';
 import { Peerloom } from './peerloom.ts';
 import { keystrokes, prose } from './prose.ts';
-import { runOnce, type Typing } from './run.ts';
+import { runOnce, type Figures } from './run.ts';
 import { YWebrtc } from './y-webrtc.ts';
-import { errorMessage } from '../../src/base/errors.ts';
 
 const warmUp = 10;
 const documentLines = 200;
-const contestants: readonly Contestant[] = [new Peerloom(), new YWebrtc()];
+/** One period of awareness renewal, the slowest thing that an idle tab of either side does. */
+const idleMs = 15_000;
+const contestants: readonly Contestant[] = [new Peerloom(), new YWebrtc(), new YWebrtc({ stores: true })];
 
-interface Options {
-  readonly json: boolean;
-  readonly peers: number;
-  readonly runs: number;
-  readonly keys: number;
-  readonly only: string | undefined;
+const total = (times: ReadonlyMap<string, number>): number =>
+  [...times.values()].reduce((sum, ms) => sum + ms, 0);
+
+interface Measure {
+  readonly name: string;
+  readonly unit: Row['unit'];
+  readonly of: (figures: Figures) => number;
+  /** The most that Peerloom's figure may be of y-webrtc's, by the number of peers. */
+  readonly ratioMax?: Readonly<Record<number, number>>;
+  /** The most that it may be by itself. */
+  readonly valueMax?: Readonly<Record<number, number>>;
 }
 
-function readOptions(): Options {
+const measures: readonly Measure[] = [
+  {
+    name: 'latency median',
+    unit: 'ms',
+    of: ({ latencies }) => median(latencies),
+    ratioMax: { 3: 1.25, 8: 1.15 },
+  },
+  {
+    name: 'latency p95',
+    unit: 'ms',
+    of: ({ latencies }) => quantile(latencies, 0.95),
+    ratioMax: { 8: 1.25 },
+  },
+  {
+    name: 'CPU per keystroke and tab',
+    unit: 'ms',
+    of: ({ keystrokeCpu }) => total(keystrokeCpu),
+    ratioMax: { 3: 1.15 },
+  },
+  {
+    name: 'idle CPU per second and tab',
+    unit: 'ms',
+    of: ({ idleCpu }) => total(idleCpu),
+    ratioMax: { 8: 1.5 },
+  },
+  { name: 'idle messages per tab', unit: '1/s', of: ({ idleMessages }) => idleMessages, valueMax: { 8: 9 } },
+];
+
+function readOptions() {
   const { values } = parseArgs({
     options: {
       json: { type: 'boolean', default: false },
-      peers: { type: 'string', default: '8' },
+      threads: { type: 'boolean', default: false },
+      peers: { type: 'string', default: '3,8' },
       runs: { type: 'string', default: '5' },
       keys: { type: 'string', default: '60' },
+      cpus: { type: 'string' },
       only: { type: 'string' },
     },
   });
-  const count = (name: 'peers' | 'runs' | 'keys', least: number): number => {
-    const value = Number(values[name]);
-    if (!Number.isSafeInteger(value) || value < least)
-      throw new Error(`--${name} must be a whole number from ${least} on.`);
-    return value;
-  };
-  if (values.only !== undefined && !contestants.some(({ library }) => library === values.only))
-    throw new Error(`--only takes ${contestants.map(({ library }) => library).join(' or ')}.`);
+  const libraries = contestants.map(({ library }) => library);
+  const only = values.only?.split(',') ?? libraries;
+  if (!only.every(library => libraries.includes(library)))
+    throw new Error(`--only takes some of ${libraries.join(', ')}; got "${values.only}".`);
   return {
-    json: values.json,
-    peers: count('peers', 2),
-    runs: count('runs', 1),
-    keys: count('keys', 1),
-    only: values.only,
+    ...values,
+    taking: contestants.filter(({ library }) => only.includes(library)),
+    peers: values.peers.split(',').map(count => wholeOption('peers', count, 2)),
+    runs: wholeOption('runs', values.runs),
+    keys: wholeOption('keys', values.keys),
   };
 }
+type Options = ReturnType<typeof readOptions>;
 
-/** What the right runs of one library gave, and what went wrong with another one. */
-class Result {
-  readonly medians: number[] = [];
-  readonly p95s: number[] = [];
-  failed: string | undefined;
+const say = (line: string): void => void process.stderr.write(`${line}\n`);
+
+function sayThreads(heading: string, times: ReadonlyMap<string, number>): void {
+  const largest = [...times].filter(([, ms]) => ms >= total(times) / 100).toSorted(([, a], [, b]) => b - a);
+  say(`  ${heading}: ${largest.map(([thread, ms]) => `${thread} ${ms.toFixed(2)}`).join(', ')}`);
 }
 
-const say = (line: string): void => {
-  process.stderr.write(`${line}\n`);
-};
-
-/** A failed library stays out of the turns that are left; the others go on. */
-async function takeTurns({ peers, runs, keys, only }: Options): Promise<Map<string, Result>> {
-  const taking = contestants.filter(({ library }) => only === undefined || library === only);
-  const results = new Map(taking.map(({ library }) => [library, new Result()]));
-  const typing: Typing = { peers, document: prose(documentLines), keys: keystrokes(warmUp + keys), warmUp };
-  const attempt = async (contestant: Contestant, work: (result: Result) => Promise<void>): Promise<void> => {
-    const result = results.get(contestant.library);
-    if (result === undefined || result.failed !== undefined) return;
-    try {
-      await work(result);
-    } catch (error) {
-      result.failed = errorMessage(error);
-      say(`${contestant.library} failed: ${result.failed}`);
-    }
-  };
-  try {
-    for (const contestant of taking) await attempt(contestant, () => contestant.prepare());
-    for (let run = 1; run <= runs; run++) {
-      for (const contestant of taking) {
-        await attempt(contestant, async ({ medians, p95s }) => {
-          const times = await runOnce(contestant, typing);
-          const [middle, p95] = [median(times), quantile(times, 0.95)];
-          medians.push(middle);
-          p95s.push(p95);
-          say(
-            `run ${run} of ${runs}, ${contestant.library}: median ${middle.toFixed(2)} ms, p95 ${p95.toFixed(2)} ms (${times.length} times)`,
-          );
-        });
+/** A library that fails stays out of the remaining turns; the others go on. */
+async function takeTurns(peers: number, { taking, runs, keys, threads }: Options): Promise<Row[]> {
+  const typing = { peers, document: prose(documentLines), keys: keystrokes(warmUp + keys), warmUp, idleMs };
+  const results = taking.map(contestant => ({
+    contestant,
+    done: [] as Figures[],
+    failed: undefined as string | undefined,
+  }));
+  for (let run = 1; run <= runs; run++) {
+    for (const result of results.filter(({ failed }) => failed === undefined)) {
+      const { library } = result.contestant;
+      try {
+        const figures = await runOnce(result.contestant, typing);
+        result.done.push(figures);
+        const said = measures.map(({ name, of }) => `${name} ${of(figures).toFixed(1)}`);
+        say(`${peers} peers, run ${run} of ${runs}, ${library}: ${said.join(', ')}`);
+        if (threads) sayThreads('keystroke', figures.keystrokeCpu);
+        if (threads) sayThreads('idle second', figures.idleCpu);
+      } catch (error) {
+        result.failed = errorMessage(error);
+        say(`${library} failed: ${result.failed}`);
       }
     }
-  } finally {
-    for (const contestant of taking) await contestant.close();
   }
-  return results;
+  return measures.flatMap(({ name, unit, of }) =>
+    results.map(({ contestant: { library }, done, failed }) =>
+      rowOf({ subject: `typing, ${peers} peers`, measure: name, library, unit }, done.map(of), failed),
+    ),
+  );
+}
+
+function targetsOf(peers: number, rows: readonly Row[]): Target[] {
+  return measures.flatMap(({ name, ratioMax, valueMax }) => {
+    const [ours, plain, storing] = contestants.map(({ library }) =>
+      rows.find(row => row.measure === name && row.library === library),
+    );
+    const [ratio, limit, subject] = [ratioMax?.[peers], valueMax?.[peers], `${peers} peers, ${name}`];
+    if (limit !== undefined && ours !== undefined && !('failed' in ours))
+      return [{ name: subject, value: ours.median, limit, holds: ours.median <= limit }];
+    if (ratio === undefined) return [];
+    return [
+      targetOf(`${subject} ÷ y-webrtc`, ours, plain, ratio),
+      targetOf(`${subject} ÷ y-webrtc with y-indexeddb`, ours, storing, 1),
+    ].filter(target => target !== undefined);
+  });
 }
 
 async function main(): Promise<void> {
   const options = readOptions();
   warnWhenBusy();
-  const results = await takeTurns(options);
-  const subject = `typing, ${options.peers} peers`;
-  const rowsOf = (measure: string, values: (result: Result) => readonly number[]): Map<string, Row> =>
-    new Map(
-      [...results].map(([library, result]) => [
-        library,
-        rowOf({ subject, measure, library, unit: 'ms' }, values(result), result.failed),
-      ]),
-    );
-  const medians = rowsOf('latency median', ({ medians }) => medians);
-  const p95s = rowsOf('latency p95', ({ p95s }) => p95s);
-  const targets = [
-    targetOf('p95 ÷ y-webrtc', p95s.get('peerloom'), p95s.get('y-webrtc'), 1.0),
-    targetOf('median ÷ y-webrtc', medians.get('peerloom'), medians.get('y-webrtc'), 1.25),
-  ].filter(must => must !== undefined);
-  conclude({ suite: 'typing', rows: [...medians.values(), ...p95s.values()], targets }, options.json);
+  const [rows, targets]: [Row[], Target[]] = [[], []];
+  try {
+    for (const contestant of options.taking) await contestant.prepare();
+    confineTo(options.cpus);
+    for (const peers of options.peers) {
+      const own = await takeTurns(peers, options);
+      rows.push(...own);
+      targets.push(...targetsOf(peers, own));
+    }
+  } finally {
+    for (const contestant of options.taking) await contestant.close();
+  }
+  conclude({ suite: 'typing', rows, targets }, options.json);
 }
 
 try {

@@ -1,8 +1,7 @@
 /** Peerloom as people get it: the built app, from the real server, joined through an invitation. */
 import { join } from 'node:path';
 import type { Page } from 'playwright';
-import { build } from 'vite';
-import { ROOT } from '../report.ts';
+import { buildApp } from '../bundle.ts';
 import { freePort, startServer } from '../server.ts';
 import type { Contestant, Space } from './contestant.ts';
 
@@ -18,7 +17,7 @@ export class Peerloom implements Contestant {
   readonly library = 'peerloom';
 
   async prepare(): Promise<void> {
-    await build({ root: ROOT, logLevel: 'error' });
+    await buildApp();
   }
 
   async open(): Promise<Space> {

@@ -8,8 +8,9 @@
  */
 import { fileURLToPath } from 'node:url';
 import { setTimeout as wait } from 'node:timers/promises';
-import type { Page } from 'playwright';
+import type { Browser, Page } from 'playwright';
 import { editorFinder, launchBrowser, until } from '../browser.ts';
+import { processorTimeDuring } from '../processor.ts';
 import { patienceMs } from '../server.ts';
 import type { Contestant, Space } from './contestant.ts';
 
@@ -21,7 +22,9 @@ const keyIntervalMs = 120;
  * Connecting, compiling, first layouts and the installation of a service worker in each context are
  * over by then.
  */
-const settleMs = 6000;
+const settleMs = 10_000;
+/** Work that a keystroke only schedules, such as storing and acknowledging, counts too. */
+const trailingMs = 1000;
 
 export interface Typing {
   readonly peers: number;
@@ -29,6 +32,18 @@ export interface Typing {
   /** One key a character; the first `warmUp` of them are typed and checked, but not counted. */
   readonly keys: string;
   readonly warmUp: number;
+  /** How long the pages are watched while nobody types, before the first key. */
+  readonly idleMs: number;
+}
+
+export interface Figures {
+  /** Every counted keystroke in every other page, page by page, in ms. */
+  readonly latencies: readonly number[];
+  /** Processor time in ms for each tab, by thread: for a keystroke, and for an idle second. */
+  readonly keystrokeCpu: ReadonlyMap<string, number>;
+  readonly idleCpu: ReadonlyMap<string, number>;
+  /** What an idle tab sends to its peers in a second. */
+  readonly idleMessages: number;
 }
 
 /** pages/recorder.js, in the page. */
@@ -38,6 +53,7 @@ interface Recorder {
   paste(text: string): void;
   lookAtEnd(): void;
   start(): void;
+  messagesSent(): Promise<number>;
   result(): {
     readonly keys: readonly number[];
     readonly sights: readonly (readonly [time: number, text: string])[];
@@ -47,11 +63,8 @@ interface Recording {
   readonly typingRecorder: Recorder;
 }
 
-/**
- * Every counted keystroke in every other page, page by page, in ms. Throws when anything about the
- * run was wrong.
- */
-export async function runOnce(contestant: Contestant, typing: Typing): Promise<number[]> {
+/** Throws when anything about the run was wrong. */
+export async function runOnce(contestant: Contestant, typing: Typing): Promise<Figures> {
   const browser = await launchBrowser();
   try {
     const space = await contestant.open(typing.peers);
@@ -67,7 +80,7 @@ export async function runOnce(contestant: Contestant, typing: Typing): Promise<n
         await page.locator('.cm-content').waitFor();
         return page;
       };
-      return await measure(space, typing, open);
+      return await measure(browser, space, typing, open);
     } finally {
       await space.close();
     }
@@ -77,11 +90,12 @@ export async function runOnce(contestant: Contestant, typing: Typing): Promise<n
 }
 
 async function measure(
+  browser: Browser,
   space: Space,
   typing: Typing,
   open: (url: string, script?: string) => Promise<Page>,
-): Promise<number[]> {
-  const { peers, document, keys, warmUp } = typing;
+): Promise<Figures> {
+  const { peers, document, keys, warmUp, idleMs } = typing;
   const typist = await open(space.firstUrl);
   await typist.locator('.cm-content').focus();
   await typist.keyboard.press('ControlOrMeta+a');
@@ -108,14 +122,25 @@ async function measure(
     ),
   );
   await wait(settleMs);
+  const [sentBefore, idleFromMs] = [await messagesSentBy(pages), performance.now()];
+  const idleCpu = await processorTimeDuring(browser, () => wait(idleMs));
+  const idleSeconds = (performance.now() - idleFromMs) / 1000;
+  const idleMessages = ((await messagesSentBy(pages)) - sentBefore) / peers / idleSeconds;
   for (const page of pages)
     await page.evaluate(() => (globalThis as unknown as Recording).typingRecorder.start());
 
-  const startedAt = performance.now();
-  for (const [index, key] of keys.split('').entries()) {
-    await wait(Math.max(0, startedAt + index * keyIntervalMs - performance.now()));
-    await typist.keyboard.press(key === ' ' ? 'Space' : key);
-  }
+  const type = async (text: string): Promise<void> => {
+    const startedAt = performance.now();
+    for (const [index, key] of text.split('').entries()) {
+      await typist.keyboard.press(key === ' ' ? 'Space' : key);
+      await wait(Math.max(0, startedAt + (index + 1) * keyIntervalMs - performance.now()));
+    }
+  };
+  await type(keys.slice(0, warmUp));
+  const keystrokeCpu = await processorTimeDuring(browser, async () => {
+    await type(keys.slice(warmUp));
+    await wait(trailingMs);
+  });
   await until('every page has what was typed', () =>
     all(pages, async page => (await textOf(page)) === document + keys),
   );
@@ -135,7 +160,24 @@ async function measure(
       times.push(ms);
     }
   }
-  return times;
+  return {
+    latencies: times,
+    keystrokeCpu: dividedBy(peers * (keys.length - warmUp), keystrokeCpu),
+    idleCpu: dividedBy((peers * idleMs) / 1000, idleCpu),
+    idleMessages,
+  };
+}
+
+const dividedBy = (count: number, times: ReadonlyMap<string, number>): ReadonlyMap<string, number> =>
+  new Map([...times].map(([thread, ms]) => [thread, ms / count]));
+
+async function messagesSentBy(pages: readonly Page[]): Promise<number> {
+  const counts = await Promise.all(
+    pages.map(page =>
+      page.evaluate(() => (globalThis as unknown as Recording).typingRecorder.messagesSent()),
+    ),
+  );
+  return counts.reduce((sum, count) => sum + count, 0);
 }
 
 const textOf = (page: Page): Promise<string | undefined> =>

@@ -10,9 +10,16 @@ const configFile = join(ROOT, 'bench', 'vite.config.ts');
 const signalingServer = join('bench', 'node_modules', 'y-webrtc', 'bin', 'server.js');
 
 export class YWebrtc implements Contestant {
-  readonly library = 'y-webrtc';
+  readonly library: string;
+  readonly #stores: boolean;
   #pages: PreviewServer | undefined;
   #url = '';
+
+  /** `stores`: with y-indexeddb, which stores every change as Peerloom does. */
+  constructor({ stores = false } = {}) {
+    this.library = stores ? 'y-indexeddb' : 'y-webrtc';
+    this.#stores = stores;
+  }
 
   async prepare(): Promise<void> {
     await build({ configFile, logLevel: 'error' });
@@ -32,6 +39,7 @@ export class YWebrtc implements Contestant {
     const urlOf = (number: number): string => {
       const signaling = `ws://127.0.0.1:${port}`;
       const query = new URLSearchParams({ signaling, room, peers: String(peers), number: String(number) });
+      if (this.#stores) query.set('stores', '');
       return `${this.#url}?${query.toString()}`;
     };
     return {

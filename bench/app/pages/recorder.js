@@ -3,7 +3,8 @@
  * keystroke was on the screen: in a message after the frame that draws it.
  */
 globalThis.appRecorder = (() => {
-  let caretMs;
+  const caretMs = {};
+  let isDrawing = false;
   let looking = true;
   const pressed = [];
   const painted = new MessageChannel();
@@ -12,15 +13,19 @@ globalThis.appRecorder = (() => {
 
   function look() {
     if (!looking) return;
-    // A page that is still empty has a caret and nothing to show.
-    if (view()?.hasFocus && view().state.doc.length > 0) stop(performance.now());
+    if (view()?.hasFocus) caretMs.any ??= performance.now();
+    if (view()?.hasFocus && view().state.doc.length > 0) caretMs.inText = performance.now();
     else requestAnimationFrame(look);
   }
   requestAnimationFrame(look);
-  // A recorder that looks in every frame has each key wait for the next one.
-  function stop(atMs) {
-    looking = false;
-    caretMs ??= atMs;
+
+  function noteKey({ isTrusted, key, timeStamp }) {
+    if (!isTrusted || key.length !== 1) return;
+    waiting.push(timeStamp);
+    requestAnimationFrame(() => painted.port2.postMessage(null));
+  }
+  function draw() {
+    if (isDrawing) requestAnimationFrame(draw);
   }
 
   // A message posted in a frame is delivered once the frame was drawn.
@@ -38,20 +43,14 @@ globalThis.appRecorder = (() => {
       view().dispatch({ selection: { anchor: position }, scrollIntoView: true });
     },
     start() {
-      stop();
-      globalThis.addEventListener(
-        'keydown',
-        ({ isTrusted, key, timeStamp }) => {
-          if (!isTrusted || key.length !== 1) return;
-          waiting.push(timeStamp);
-          requestAnimationFrame(() => painted.port2.postMessage(null));
-        },
-        { capture: true },
-      );
+      // A recorder that looks in every frame has each key wait for the next one.
+      looking = false;
+      globalThis.addEventListener('keydown', noteKey, { capture: true });
     },
-    /** From now on a frame is always under way. */
-    keepDrawing: function draw() {
-      requestAnimationFrame(draw);
+    /** While this is on, a frame is always under way. */
+    keepDrawing(isOn) {
+      isDrawing = isOn;
+      draw();
     },
     take: () => pressed.splice(0),
   };

@@ -8,6 +8,13 @@ globalThis.typingRecorder = (() => {
   const now = () => performance.timeOrigin + performance.now();
   const keys = [];
   const sights = [];
+  const connections = [];
+  globalThis.RTCPeerConnection = class extends RTCPeerConnection {
+    constructor(...args) {
+      super(...args);
+      connections.push(this);
+    }
+  };
 
   /** What is written in the last line: without others' carets and the like, which are no text. */
   function lastLine() {
@@ -58,6 +65,14 @@ globalThis.typingRecorder = (() => {
         before = text;
         sights.push([time, text]);
       }).observe(findEditor(), { childList: true, characterData: true, subtree: true });
+    },
+    /** Messages sent on all data channels so far, by the browser's count, which includes a Worker's. */
+    async messagesSent() {
+      let sent = 0;
+      for (const connection of connections.filter(({ connectionState }) => connectionState !== 'closed'))
+        for (const stats of (await connection.getStats()).values())
+          if (stats.type === 'data-channel') sent += stats.messagesSent;
+      return sent;
     },
     result: () => ({ keys, sights }),
   };

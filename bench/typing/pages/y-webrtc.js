@@ -9,6 +9,7 @@ import { history, historyKeymap } from '@codemirror/commands';
 import { EditorState } from '@codemirror/state';
 import { EditorView, keymap } from '@codemirror/view';
 import { yCollab } from 'y-codemirror.next';
+import { IndexeddbPersistence } from 'y-indexeddb';
 import { WebrtcProvider } from 'y-webrtc';
 import * as Y from 'yjs';
 import { editorExtensions } from '../../../src/app/editor/setup.ts';
@@ -20,6 +21,7 @@ const peers = Number(query.get('peers'));
 
 const doc = new Y.Doc();
 const text = doc.getText('page');
+if (query.has('stores')) await new IndexeddbPersistence(query.get('room'), doc).whenSynced;
 const provider = new WebrtcProvider(query.get('room'), doc, {
   signaling: [query.get('signaling')],
   // Its default is 20 to 34, so that the mesh is full up to 20 peers; so it is here, for more of them too.

@@ -99,6 +99,8 @@ export class Exchange {
   readonly #notices: Notices;
   readonly #presenceDue = new PresenceDue();
   readonly #wallClocks: WallClocks;
+  /** Our presence, with the time of day, goes with the next heartbeat. */
+  #isClockDue = false;
 
   constructor(context: ExchangeContext) {
     this.#context = context;
@@ -189,7 +191,10 @@ export class Exchange {
     this.#wallClocks = new WallClocks({
       ...parts,
       sendData,
-      sayClock: () => this.#presenceDue.changed('moved', context.nowMs()),
+      sayClock: isRoutine => {
+        if (isRoutine === true && context.coalesces) this.#isClockDue = true;
+        else this.#presenceDue.changed('moved', context.nowMs());
+      },
     });
     this.#acknowledgements = new Acknowledgements({
       ...parts,
@@ -223,6 +228,12 @@ export class Exchange {
     this.#notices.tick(nowMs);
     if (this.#presenceDue.take(nowMs))
       for (const link of this.linkTable.upByPeer.values()) this.#sendPresence(link, 'control');
+  }
+
+  /** Heartbeats leave in this step. */
+  beat(): void {
+    if (this.#isClockDue) for (const link of this.linkTable.upByPeer.values()) this.#sendPresence(link, 'control');
+    this.#isClockDue = false;
   }
 
   /** Our durable clock and the root over it, in eight bytes. */

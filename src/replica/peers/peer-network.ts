@@ -49,7 +49,11 @@ export class PeerNetwork {
     this.presence = new Presence(replicaId, config.coalesces);
     this.members = new Members({
       ...host,
-      stateHash: () => this.exchange.stateHash(),
+      // Membership asks once for each round of heartbeats.
+      stateHash: () => {
+        this.exchange.beat();
+        return this.exchange.stateHash();
+      },
       send: (peer, lane, bytes) => this.exchange.sendTo(peer, lane, bytes),
       drop: (peer, reason) => this.exchange.dropPeer(peer, reason),
       stateHashCame: (peer, hash) => this.exchange.stateHashCame(peer, hash),

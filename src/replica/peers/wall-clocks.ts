@@ -15,7 +15,7 @@ export interface WallClocksContext {
   nowMs(): number;
   wallMs(): number;
   /** Tells everyone soon, with our presence. */
-  sayClock(): void;
+  sayClock(isRoutine?: boolean): void;
   sendData(link: Link, message: SyncMessage): void;
   emit(effect: Effect): void;
 }
@@ -40,7 +40,7 @@ export class WallClocks {
     const hasJumped = Math.abs(differenceMs - before) > clockDriftMaxMs / 2;
     if (!hasJumped && nowMs - this.#saidMs < sayClockEveryMs) return;
     this.#saidMs = nowMs;
-    this.#context.sayClock();
+    this.#context.sayClock(!hasJumped);
     if (!hasJumped) return;
     // Earlier comparisons with our clock are no longer valid.
     this.#differenceMs = differenceMs;

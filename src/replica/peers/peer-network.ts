@@ -46,10 +46,14 @@ export class PeerNetwork {
     const { config, log, writeQueue, emit } = host;
     const { replicaId, session, crypto, clock } = config;
     this.#replicaId = replicaId;
-    this.presence = new Presence(replicaId);
+    this.presence = new Presence(replicaId, config.coalesces);
     this.members = new Members({
       ...host,
-      stateHash: () => this.exchange.stateHash(),
+      // Membership asks once for each round of heartbeats.
+      stateHash: () => {
+        this.exchange.beat();
+        return this.exchange.stateHash();
+      },
       send: (peer, lane, bytes) => this.exchange.sendTo(peer, lane, bytes),
       drop: (peer, reason) => this.exchange.dropPeer(peer, reason),
       stateHashCame: (peer, hash) => this.exchange.stateHashCame(peer, hash),
@@ -71,6 +75,7 @@ export class PeerNetwork {
       durable: writeQueue.durable,
       held: writeQueue.held,
       heads: writeQueue.heads,
+      coalesces: config.coalesces === true,
       nowMs: () => clock.monotonicMs(),
       wallMs: () => clock.wallMs(),
     });

@@ -151,15 +151,13 @@ for (const { colorScheme, width } of ways) {
         .click();
       await page.getByRole('button', { name: 'One', exact: true }).click();
       await expect(page.getByRole('dialog', { name: 'Card' })).toBeVisible();
-      await choose(ana, () => page.getByRole('button', { name: 'Attach a file…' }).click(), [
-        sound('Song.wav'),
-      ]);
-      await expect(boxOf(ana, 'Song.wav').locator('audio')).toBeVisible();
       await look('card');
       await page.keyboard.press('Escape');
       await page.keyboard.press('ControlOrMeta+K');
       await page.getByRole('option', { name: /^Files/ }).click();
-      await expect(page.getByRole('dialog', { name: 'Files' })).toContainText('Song.wav');
+      await choose(ana, () => page.getByRole('button', { name: 'Add files…' }).click(), [sound('Song.wav')]);
+      await page.getByRole('button', { name: 'Play Song.wav' }).click();
+      await expect(boxOf(ana, 'Song.wav').locator('audio')).toBeVisible();
       await look('files');
       await page.keyboard.press('Escape');
       await rail();

@@ -12,6 +12,7 @@ import type { FilePeer, FilePorts } from '../../blobs/ports.ts';
 import type { Document } from '../../crdt/document/document.ts';
 import { isFileMessage, type LinkId, type Transport } from '../../net/transport.ts';
 import type { ReplicaDriver } from '../../replica/replica-driver.ts';
+import type { PeerStatus } from '../../replica/status.ts';
 import type { FileStore } from '../../storage/file-store.ts';
 import { isolated, SpaceClosed } from '../edits.ts';
 import { FileFailure } from './failure.ts';
@@ -194,16 +195,15 @@ export class FileDriver {
   }
   #drive({ node, store }: Running): void {
     if (performance.now() - this.#measuredMs > measureEveryMs) void this.measure(store);
-    const links = this.#links();
+    const { peers } = this.host.driver.replica.status();
+    const links = this.#links(peers);
     // Only in company, so that it never shows as a change that is still to be sent.
     if (links.length > 0 && this.list.files.size > 0) this.announce();
     node.setDevice(this.device);
     if (this.#given !== this.list) node.setList((this.#given = this.list));
-    const distant = this.host.driver.replica
-      .status()
-      .peers.flatMap(({ state, deviceId }) =>
-        state === 'through' && deviceId !== undefined && this.list.devices.has(deviceId) ? [deviceId] : [],
-      );
+    const distant = peers.flatMap(({ state, deviceId }) =>
+      state === 'through' && deviceId !== undefined && this.list.devices.has(deviceId) ? [deviceId] : [],
+    );
     node.setLinks(links, distant);
     node.tick();
   }
@@ -220,9 +220,9 @@ export class FileDriver {
       this.host.list.transact(document => writeDevice(document, device, { seenDay, isAlwaysOn }));
   }
 
-  #links(): FilePeer[] {
+  #links(peers: readonly PeerStatus[]): FilePeer[] {
     const { driver, mesh } = this.host;
-    return driver.replica.status().peers.flatMap(({ replicaId, state }) => {
+    return peers.flatMap(({ replicaId, state }) => {
       const link = state === 'connected' || state === 'silent' ? driver.replica.linkOf(replicaId) : undefined;
       const route = link === undefined ? undefined : mesh.routeOf(link);
       if (link === undefined || route === undefined) return [];

@@ -1,6 +1,7 @@
 /** The page itself: what it loads, and where it cannot work. */
 import { chromium } from '@playwright/test';
 import { findChromium, launchArgs } from '../scripts/chromium.mjs';
+import { defaultLimits } from '../signaling-server/limits.mjs';
 import { expect, test } from './test.ts';
 import { Writer } from './writer.ts';
 
@@ -64,6 +65,21 @@ test('a visitor who comes back asks for the scripts that the browser has compile
   await ana.ready();
   expect(await askedBy()).toEqual(Array.from({ length: count }, () => 'link'));
   await context.close();
+});
+
+test('a hundred first visits from one address fit into its limit of requests', async ({
+  context,
+  page,
+  server,
+}) => {
+  let requests = 0;
+  context.on('request', request => (requests += Number(request.serviceWorker() === null)));
+  await page.goto(server.url);
+  await page.evaluate(() => navigator.serviceWorker.ready);
+  const precached = (await (await page.request.get(new URL('sw.js', server.url).href)).text()).match(
+    /url:"/g,
+  )!.length;
+  expect(100 * (requests + precached)).toBeLessThanOrEqual(defaultLimits.requestsBurst);
 });
 
 test('the strict policy is in force and the page runs under it without a complaint', async ({

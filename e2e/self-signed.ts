@@ -3,9 +3,12 @@ import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
 
 /** The two files, in `folder`; undefined where there is no openssl. */
-export function selfSigned(folder: string): { readonly cert: string; readonly key: string } | undefined {
+export function selfSigned(
+  folder: string,
+  names = 'DNS:localhost,IP:127.0.0.1',
+): { readonly cert: string; readonly key: string } | undefined {
   const [cert, key] = [join(folder, 'cert.pem'), join(folder, 'key.pem')];
-  const subject = ['-subj', '/CN=localhost', '-addext', 'subjectAltName=DNS:localhost,IP:127.0.0.1'];
+  const subject = ['-subj', '/CN=localhost', '-addext', `subjectAltName=${names}`];
   const kind = ['-newkey', 'ec', '-pkeyopt', 'ec_paramgen_curve:prime256v1'];
   const args = ['req', '-x509', ...kind, '-nodes', '-days', '1', '-keyout', key, '-out', cert, ...subject];
   try {

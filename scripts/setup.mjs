@@ -11,15 +11,13 @@ import { dirname, join } from 'node:path';
 import process from 'node:process';
 import { ROOT } from './run.mjs';
 
-const NODE_LEAST = [20, 19];
-
-/** A sentence when this Node is too old, or undefined. */
+/** A sentence if the bundler has no build for this Node, or undefined. `engines` has the same range. */
 export function nodeTooOld(version = process.versions.node) {
   const [major = 0, minor = 0] = version.split('.').map(Number);
-  const enough = major > NODE_LEAST[0] || (major === NODE_LEAST[0] && minor >= NODE_LEAST[1]);
+  const enough = (major === 20 && minor >= 19) || (major === 22 && minor >= 12) || major > 22;
   return enough
     ? undefined
-    : `Peerloom needs Node ${NODE_LEAST.join('.')} or newer; this is ${version}. Get one at https://nodejs.org`;
+    : `Peerloom needs Node 20.19 or a later 20, or 22.12 or newer; this is ${version}. Get one at https://nodejs.org`;
 }
 
 /**

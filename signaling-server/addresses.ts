@@ -15,12 +15,15 @@ export function callerOf(request: IncomingMessage, trustedHops: number): string 
   return addressKey(forwardedAddress(request, trustedHops) ?? request.socket.remoteAddress ?? '');
 }
 
-function forwardedAddress(request: IncomingMessage, trustedHops: number): string | undefined {
+/** Undefined if no proxy is trusted, or the header has no address where the outermost one writes it. */
+export function forwardedAddress(request: IncomingMessage, trustedHops: number): string | undefined {
   if (trustedHops === 0) return undefined;
   const header = request.headers['x-forwarded-for'];
   // If there are several such headers, Node joins them with commas, in order.
   const entries = (Array.isArray(header) ? header.join(',') : (header ?? '')).split(',');
-  const address = entries.at(-trustedHops)?.trim() ?? '';
+  const entry = entries.at(-trustedHops)?.trim() ?? '';
+  // Some gateways write `192.0.2.1:51234` or `[2001:db8::1]:51234`.
+  const address = entry.replace(/^\[(.+)\](?::\d+)?$|^([\d.]+):\d+$/, '$1$2');
   return isIP(address) === 0 ? undefined : address;
 }
 

@@ -42,6 +42,15 @@ test('a page whose host is not the request’s is told so when it asks, and the 
   expect(await faultAt(server, `http://127.0.0.1:${String(server.port)}`)).toBe('upgrade');
 });
 
+test('a forwarded header that is too short for the trusted proxies is logged once', async () => {
+  const server = await harness.started({ trustedHops: 2 });
+  await ask(server, '/', { headers: { 'x-forwarded-for': '192.0.2.1:51234, 10.0.0.1' } });
+  await ask(server, '/healthz');
+  expect(lines).toEqual([]);
+  for (let n = 0; n < 2; n++) await ask(server, '/', { headers: { 'x-forwarded-for': '192.0.2.1' } });
+  expect(lines).toEqual([expect.stringMatching(/X-Forwarded-For.*--trusted-hops 2.*trusted_proxies/)]);
+});
+
 test('an origin that is not listed is named, unless it is not fit for a terminal', async () => {
   for (const origin of ['https://other.example', 'https://\u009b31m']) {
     const server = await harness.started({ origins: ['https://example.org'] });

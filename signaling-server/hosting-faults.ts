@@ -9,10 +9,11 @@
 import { X509Certificate } from 'node:crypto';
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { signalingPath } from '../src/net/signaling.ts';
+import { forwardedAddress } from './addresses.ts';
 import type { Admission } from './admission.ts';
 import { answer } from './static.ts';
 
-type Kind = 'host' | 'origin' | 'upgrade' | 'path' | 'certificate';
+type Kind = 'host' | 'origin' | 'upgrade' | 'path' | 'certificate' | 'forwarded';
 
 const sayAgainAfterMs = 10 * 60_000;
 /** Node's codes for a client that has seen the certificate, and will not go on. */
@@ -25,6 +26,7 @@ export interface HostingFaultsOptions {
   readonly admission: Pick<Admission, 'isWelcome' | 'sockets'>;
   /** Whether the operator has named origins. */
   readonly hasOrigins: boolean;
+  readonly trustedHops?: number;
   /** PEM, if the server speaks TLS. */
   readonly cert: string | Buffer | undefined;
   readonly warn: (line: string) => void;
@@ -46,6 +48,17 @@ export class HostingFaults {
   request(request: IncomingMessage, response: ServerResponse, address: string): boolean {
     const [path = '', query] = (request.url ?? '').split('?', 2);
     const { headers } = request;
+    const { trustedHops = 0 } = this.#options;
+    // Health checks and metrics are asked for directly, past the proxies.
+    if (
+      trustedHops > 0 &&
+      !/^\/(?:healthz|readyz|metrics)$/.test(path) &&
+      forwardedAddress(request, trustedHops) === undefined
+    )
+      this.#say(
+        'forwarded',
+        `A request’s X-Forwarded-For has no address for --trusted-hops ${trustedHops}, so its callers share the proxy’s address and its limits. Each proxy has to append to that header. Behind another proxy, Caddy needs trusted_proxies.`,
+      );
     if (path !== signalingPath) {
       if (/^\/(?!(?:s|lab)\/$)[^/].*\/$/.test(path) && headers['sec-fetch-mode'] === 'navigate')
         this.#say(

@@ -42,10 +42,10 @@ export const defaultLimits = Object.freeze({
   upgradesBurst: 256,
   upgradesPerSecond: 16,
   /**
-   * Requests per address: the app has some 20 files, so a hundred people may open it at the same
-   * time.
+   * Requests per address: a first visit makes up to 250, most of them for the offline copy, and a
+   * hundred people may come at the same time.
    */
-  requestsBurst: 2000,
+  requestsBurst: 25_000,
   requestsPerSecond: 100,
   /**
    * Bytes of messages per socket, where each message counts as 1 KiB at least. A newcomer to a full

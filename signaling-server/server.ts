@@ -121,6 +121,7 @@ export async function createSignalingServer(options: SignalingServerOptions): Pr
   const parts = { rooms, topics, frames, metrics, limits, nowMs };
   const cluster = options.createCluster?.(parts);
   const faults = new HostingFaults({
+    trustedHops,
     admission,
     hasOrigins: (options.origins ?? []).length > 0,
     cert: options.tls?.cert,

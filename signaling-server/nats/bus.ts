@@ -8,9 +8,10 @@
  * is always due here, which also says how many bytes NATS has taken.
  */
 import { setTimeout as wait } from 'node:timers/promises';
-import { connect, type ConnectionOptions, type NatsConnection } from '@nats-io/transport-node';
+import type { NatsConnection } from '@nats-io/transport-node';
 import type { Metrics } from '../metrics.ts';
 import type { ServerLimits } from '../limits.mjs';
+import { connectTo } from './connect.ts';
 import { errorMessage } from '../../src/base/errors.ts';
 
 const retryMs = 500;
@@ -107,7 +108,7 @@ export class Bus {
       const url = new URL(urls[attempt % urls.length] ?? '');
       let reason: string;
       try {
-        const connection = await connect({ ...optionsOf(url), timeout: limits.busSilenceMs });
+        const connection = await connectTo(url, limits.busSilenceMs);
         if (this.#isClosed()) {
           await connection.close();
           return;
@@ -212,18 +213,4 @@ async function confirm(session: Session): Promise<boolean> {
   session.isHeard = true;
   session.confirmedBytes = upTo;
   return true;
-}
-
-/** A user without a password is a token, as in NATS's own tools. */
-function optionsOf({ protocol, host, username, password }: URL): ConnectionOptions {
-  const [user, pass] = [decodeURIComponent(username), decodeURIComponent(password)];
-  return {
-    servers: host,
-    name: 'peerloom',
-    noEcho: true,
-    reconnect: false,
-    ignoreClusterUpdates: true,
-    ...(protocol === 'tls:' ? { tls: {} } : {}),
-    ...(user === '' ? {} : pass === '' ? { token: user } : { user, pass }),
-  };
 }

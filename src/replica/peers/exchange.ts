@@ -232,7 +232,8 @@ export class Exchange {
 
   /** Heartbeats leave in this step. */
   beat(): void {
-    if (this.#isClockDue) for (const link of this.linkTable.upByPeer.values()) this.#sendPresence(link, 'control');
+    if (this.#isClockDue)
+      for (const link of this.linkTable.upByPeer.values()) this.#sendPresence(link, 'control');
     this.#isClockDue = false;
   }
 

@@ -41,6 +41,9 @@ export class Downloads {
     this.#diskFull = diskFull;
   }
 
+  get isActive(): boolean {
+    return this.#active.length > 0;
+  }
   get(id: FileId): Download | undefined {
     return this.#all.get(id);
   }

@@ -198,6 +198,10 @@ export class FileNode {
     this.#releases.begin(id, Math.max(2, safe), true, done);
   }
 
+  /** A transfer or a release is under way. Otherwise ticks may be rare until the next input. */
+  get isBusy(): boolean {
+    return this.#downloads.isActive || this.#releases.size > 0;
+  }
   get reachable(): ReadonlySet<DeviceId | undefined> {
     return reachableFrom(this.#context);
   }

@@ -45,6 +45,10 @@ export interface Running {
 }
 
 const measureEveryMs = 5000;
+/** After the last event, ticks go on at full rate for this long: new links and stand-ins take a moment. */
+const awakeMs = 6000;
+/** Then only retries and expiry are left, which are in no hurry. */
+const idleTickMs = 10_000;
 
 /** @internal */
 export class FileDriver {
@@ -60,19 +64,24 @@ export class FileDriver {
   #freeBytes = 0;
   #measuredMs = -Infinity;
   #announcedDay = 0;
+  #timer: ReturnType<typeof setTimeout> | undefined;
+  #tickDueMs = Infinity;
+  #wokenMs = -Infinity;
   #isChanged = false;
   #isClosed = false;
 
   constructor(host: FileHost) {
     this.host = host;
-    const timer = setInterval(() => this.#tick(), tickEveryMs);
+    this.#wake();
     this.#ends.push(
-      () => clearInterval(timer),
+      () => clearTimeout(this.#timer),
       host.list.subscribe(() => {
         this.#list = undefined;
-        this.#isChanged = true;
+        this.changed();
       }),
       host.mesh.subscribe(event => {
+        if (this.running !== undefined && (event.type === 'link-up' || event.type === 'link-down'))
+          this.#wake();
         if (event.type === 'message' && isFileMessage(event.bytes))
           this.running?.node.receive(event.linkId, event.bytes);
       }),
@@ -99,6 +108,20 @@ export class FileDriver {
   }
   changed(): void {
     this.#isChanged = true;
+    this.#wake();
+  }
+  #wake(): void {
+    this.#wokenMs = performance.now();
+    this.#tickIn(tickEveryMs);
+  }
+  #tickIn(ms: number): void {
+    if (this.#isClosed || performance.now() + ms >= this.#tickDueMs) return;
+    clearTimeout(this.#timer);
+    this.#tickDueMs = performance.now() + ms;
+    this.#timer = setTimeout(() => {
+      this.#tickDueMs = Infinity;
+      this.#tick();
+    }, ms);
   }
   /** Resolves with the first result that is not undefined. */
   async until<Value>(look: () => Value | undefined, signal: AbortSignal | undefined): Promise<Value> {
@@ -133,7 +156,7 @@ export class FileDriver {
     const node = new FileNode(config, this.#portsOf(store), records);
     store.watch({ changed: id => node.refresh(id), elected: () => node.elect() });
     this.running = { node, store };
-    this.#isChanged = true;
+    this.changed();
     this.#tick();
     return this.running;
   }
@@ -189,6 +212,10 @@ export class FileDriver {
       // Whoever asks for a file hears of the failure.
       this.start().catch(() => undefined);
     }
+    // A space without files has no timer.
+    if (this.running?.node.isBusy === true) this.#tickIn(tickEveryMs);
+    else if (hasFiles(this.host.list.document))
+      this.#tickIn(performance.now() - this.#wokenMs < awakeMs ? tickEveryMs : idleTickMs);
     if (!this.#isChanged) return;
     this.#isChanged = false;
     for (const notify of [...this.#subscribers]) isolated(notify);

@@ -183,3 +183,12 @@ for (const [how, moves] of [
     },
   );
 }
+
+test('a browser with WebRTC switched off founds a space, and joins one', async ({ browser, server }) => {
+  const ana = await Writer.open(await withoutWebRtc(browser, 'absent'), server.url, 'Ana');
+  await ana.type('Club notes.');
+  const bo = await Writer.open(await withoutWebRtc(browser, 'absent'), await ana.shareLink(), 'Bo');
+  await expect(bo.editor).toContainText('Club notes.');
+  await bo.append(' Read.');
+  await allEqual([ana, bo], text => text === 'Club notes. Read.');
+});

@@ -1,10 +1,13 @@
 /** A browser on a network where WebRTC does not get through. */
 import type { Browser, BrowserContext } from '@playwright/test';
 
-/** `no way`: connections may use TURN only, and there is none. `forbidden`: none can be made. */
+/**
+ * `no way`: connections may use TURN only, and there is none. `forbidden`: none can be made.
+ * `absent`: the interfaces are not there, as when it is switched off in Firefox.
+ */
 export async function withoutWebRtc(
   browser: Browser,
-  how: 'no way' | 'forbidden' = 'no way',
+  how: 'no way' | 'forbidden' | 'absent' = 'no way',
 ): Promise<BrowserContext> {
   const context = await browser.newContext();
   await context.addInitScript(how => {
@@ -15,6 +18,9 @@ export async function withoutWebRtc(
         super({ ...configuration, iceTransportPolicy: 'relay' });
       }
     };
+    if (how === 'absent')
+      for (const name of Object.getOwnPropertyNames(globalThis))
+        if (/^(?:webkit)?RTC/.test(name)) Reflect.deleteProperty(globalThis, name);
   }, how);
   return context;
 }

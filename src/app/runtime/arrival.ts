@@ -79,12 +79,11 @@ function arrivalOf(route: Route | undefined, invitation: string | undefined): Ar
 
 /**
  * What can be checked at once. Whether the browser can hold the device's keys shows when they are
- * made.
+ * made. WebRTC is not needed: without it, links go through the server.
  */
 function missingHere(): string[] {
   const needed = {
     IndexedDB: 'indexedDB',
-    WebRTC: 'RTCPeerConnection',
     WebSocket: 'WebSocket',
     Workers: 'Worker',
   };

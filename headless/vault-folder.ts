@@ -10,6 +10,7 @@ import { join } from 'node:path';
 import { vaultFileBytesMax, vaultFilesMax, vaultPieceBytesMax } from '../src/base/limits.ts';
 import type { Upload } from '../src/vault/admission.ts';
 import type { ListedFile, VaultFile } from '../src/vault/messages.ts';
+import { syncFolder, unlessMissing, writeDurably } from '../src/space/process/durable-files.ts';
 
 /** Every wait on the way to the disk, so that a test can stop the vault there or fill its disk. */
 export const vaultPoints = [
@@ -67,17 +68,10 @@ export class VaultFolder {
   async keepState(state: VaultState): Promise<void> {
     const file = join(this.#folder, 'vault.json');
     await mkdir(this.#files, { recursive: true, mode: 0o700 });
-    const handle = await open(`${file}.new`, 'w', 0o600);
-    try {
-      await handle.writeFile(`${JSON.stringify(state, undefined, 2)}\n`);
-      await this.#reach('link.written');
-      await handle.sync();
-    } finally {
-      await handle.close();
-    }
-    await rename(`${file}.new`, file);
-    await this.#reach('link.renamed');
-    await syncFolder(this.#folder);
+    const text = `${JSON.stringify(state, undefined, 2)}\n`;
+    await writeDurably(file, `${file}.new`, text, async point => {
+      if (point === 'written' || point === 'renamed') await this.#reach(`link.${point}`);
+    });
   }
 
   /** As of the last `scan`. */
@@ -196,11 +190,6 @@ export class VaultFolder {
   }
 }
 
-function unlessMissing(error: unknown): undefined {
-  if (error instanceof Error && 'code' in error && error.code === 'ENOENT') return undefined;
-  throw error;
-}
-
 /** Undefined if the disk does not give the file back. */
 async function hashOf(path: string): Promise<string | undefined> {
   const hash = createHash('sha256');
@@ -210,13 +199,4 @@ async function hashOf(path: string): Promise<string | undefined> {
     return undefined;
   }
   return hash.digest('hex');
-}
-
-async function syncFolder(folder: string): Promise<void> {
-  const handle = await open(folder, 'r');
-  try {
-    await handle.sync();
-  } finally {
-    await handle.close();
-  }
 }

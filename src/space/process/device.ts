@@ -3,10 +3,11 @@
  * only by its user. The file is written whole or not at all: beside its place, synced, then
  * renamed. A device that loses its key is a stranger in its own spaces.
  */
-import { mkdir, open, readFile, rename } from 'node:fs/promises';
-import { dirname, join } from 'node:path';
+import { mkdir, readFile } from 'node:fs/promises';
+import { join } from 'node:path';
 import { fromBase64Url, toBase64Url } from '../../base/bytes.ts';
 import { nobodyThere, type Reach } from '../../storage/failpoints.ts';
+import { unlessMissing, writeDurably } from './durable-files.ts';
 
 export interface Device {
   readonly deviceKey: Uint8Array;
@@ -37,10 +38,7 @@ export async function openDevice(folder: string, reach: Reach = nobodyThere): Pr
   await mkdir(folder, { recursive: true, mode: 0o700 });
   const file = join(folder, 'device.json');
   await reach('device.read');
-  const kept = await readFile(file, 'utf8').catch((error: unknown) => {
-    if (error instanceof Error && 'code' in error && error.code === 'ENOENT') return undefined;
-    throw error;
-  });
+  const kept = await readFile(file, 'utf8').catch(unlessMissing);
   if (kept !== undefined) return deviceOf(kept, file);
   const text = JSON.stringify(await newDevice());
   await reach('device.made');
@@ -49,27 +47,8 @@ export async function openDevice(folder: string, reach: Reach = nobodyThere): Pr
 }
 
 /** Whole or not at all. */
-export async function keepFile(file: string, text: string, reach: Reach = nobodyThere): Promise<void> {
-  const beside = `${file}.new`;
-  const written = await open(beside, 'w', 0o600);
-  try {
-    await written.writeFile(text);
-    await reach('device.written');
-    await written.sync();
-  } finally {
-    await written.close();
-  }
-  await reach('device.synced');
-  await rename(beside, file);
-  await reach('device.renamed');
-  // The file's name is in the folder, which must be synced separately.
-  const directory = await open(dirname(file), 'r');
-  try {
-    await directory.sync();
-  } finally {
-    await directory.close();
-  }
-  await reach('device.kept');
+export function keepFile(file: string, text: string, reach: Reach = nobodyThere): Promise<void> {
+  return writeDurably(file, `${file}.new`, text, point => reach(`device.${point}`));
 }
 
 async function newDevice(): Promise<DeviceFile> {

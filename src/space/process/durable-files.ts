@@ -1,0 +1,41 @@
+/** Stores a file so that after a crash it is there whole or not at all: for devices, vaults and mailboxes. */
+import { open, rename } from 'node:fs/promises';
+import { dirname } from 'node:path';
+
+/** Writes `beside`, syncs it, renames it to `file`, and syncs the folder. `reach`: for tests. */
+export async function writeDurably(
+  file: string,
+  beside: string,
+  content: string | Uint8Array,
+  reach?: (point: 'written' | 'synced' | 'renamed' | 'kept') => Promise<void>,
+): Promise<void> {
+  const handle = await open(beside, 'w', 0o600);
+  try {
+    await handle.writeFile(content);
+    await reach?.('written');
+    await handle.sync();
+  } finally {
+    await handle.close();
+  }
+  await reach?.('synced');
+  await rename(beside, file);
+  await reach?.('renamed');
+  // The file's name is in the folder, which must be synced separately.
+  await syncFolder(dirname(file));
+  await reach?.('kept');
+}
+
+export async function syncFolder(folder: string): Promise<void> {
+  const handle = await open(folder, 'r');
+  try {
+    await handle.sync();
+  } finally {
+    await handle.close();
+  }
+}
+
+/** For `catch`: undefined if the file does not exist. */
+export function unlessMissing(error: unknown): undefined {
+  if (error instanceof Error && 'code' in error && error.code === 'ENOENT') return undefined;
+  throw error;
+}

@@ -38,5 +38,13 @@ export interface ServerLimits {
   readonly rosterEveryMs: number;
   readonly busSilenceMs: number;
   readonly busBufferedBytes: number;
+  readonly mailboxMegabytes: number;
+  readonly mailboxMegabytesPerAddress: number;
+  readonly mailboxMegabytesInAll: number;
+  readonly mailboxBytesBurst: number;
+  readonly mailboxBytesPerSecond: number;
+  readonly mailboxBufferedBytes: number;
+  readonly mailboxDays: number;
+  readonly mailboxSweepMs: number;
 }
 export const defaultLimits: ServerLimits;

@@ -95,7 +95,7 @@ export const defaultLimits = Object.freeze({
    * these seconds.
    */
   headersMs: 5_000,
-  /** To the end of the body, which no honest request has. */
+  /** To the end of the body, which only a request to a mailbox has. */
   requestMs: 10_000,
   /** A connection that moves no byte: somebody was reading a file, and has stopped. */
   idleMs: 30_000,
@@ -116,4 +116,23 @@ export const defaultLimits = Object.freeze({
   busSilenceMs: 5_000,
   /** What may wait for the bus: eight seconds of all relayed frames. */
   busBufferedBytes: 32 * 1024 * 1024,
+
+  /** One mailbox: half a million keystrokes, or some hundred pictures. */
+  mailboxMegabytes: 128,
+  /** What one address has uploaded, over all mailboxes: mailboxes cost nothing to make. */
+  mailboxMegabytesPerAddress: 512,
+  /** What the operator's disk has to hold at most. */
+  mailboxMegabytesInAll: 8192,
+  /**
+   * Bytes to and from mailboxes per address, where each request counts as 16 KiB at least: two full
+   * mailboxes at once.
+   */
+  mailboxBytesBurst: 256 * 1024 * 1024,
+  mailboxBytesPerSecond: 1024 * 1024,
+  /** Requests and answers in memory at the same time. */
+  mailboxBufferedBytes: 64 * 1024 * 1024,
+  /** A mailbox is deleted after this long without a visit: a club's summer break is shorter. */
+  mailboxDays: 60,
+  /** How often expired mailboxes are deleted, and what other processes have stored is counted. */
+  mailboxSweepMs: 600_000,
 });

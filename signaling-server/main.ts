@@ -66,11 +66,12 @@ async function main(): Promise<void> {
       warn,
       limits,
       ...(await clusterOf(read.value)),
+      ...mailboxesOf(read.value),
       ...(host ? { host } : {}),
       ...(tls ? { tls } : {}),
     });
   } catch (error) {
-    fail(listenFailure(error, read.value));
+    fail(error instanceof MailboxesUnusable ? error.message : listenFailure(error, read.value));
     return;
   }
   for (const line of greeting(server, read.value)) say(line);
@@ -98,6 +99,24 @@ async function clusterOf({ nats }: ServerOptions): Promise<Pick<SignalingServerO
   if (nats === undefined) return {};
   const { natsCluster } = await import('./nats/cluster.ts');
   return { createCluster: parts => natsCluster(nats, parts, say) };
+}
+
+class MailboxesUnusable extends Error {
+  override readonly name = 'MailboxesUnusable';
+}
+
+/** What `--mailboxes` asks for. Most servers keep none, and load none of this code. */
+function mailboxesOf({ mailboxDir }: ServerOptions): Pick<SignalingServerOptions, 'openMailboxes'> {
+  if (mailboxDir === undefined) return {};
+  return {
+    openMailboxes: async parts => {
+      const { Mailboxes } = await import('./mailboxes/mailboxes.ts');
+      return Mailboxes.open(mailboxDir, parts).catch((cause: unknown) => {
+        const message = `--mailboxes: can’t keep mailboxes in ${mailboxDir}: ${errorMessage(cause)}`;
+        throw new MailboxesUnusable(message, { cause });
+      });
+    },
+  };
 }
 
 /** What `--static` asks for. */
@@ -128,7 +147,7 @@ async function keepSpaces(server: SignalingServer, { keep: links, dataDir }: Ser
   }
 }
 
-function greeting(server: SignalingServer, { host }: ServerOptions): string[] {
+function greeting(server: SignalingServer, { host, mailboxDir }: ServerOptions): string[] {
   const scheme = server.tls ? 'https' : 'http';
   const at = (address: string): string =>
     `${scheme}://${address.includes(':') ? `[${address}]` : address}:${String(server.port)}`;
@@ -141,6 +160,7 @@ function greeting(server: SignalingServer, { host }: ServerOptions): string[] {
       'Other devices need https. Without it, browsers allow no encryption and no storage:',
       `  ${command} --tls CERT KEY`,
     );
+  if (mailboxDir !== undefined) lines.push('', `Mailboxes are kept in ${mailboxDir}.`);
   if (server.stunFailure !== undefined)
     lines.push('', `STUN is off: UDP port ${server.port} isn’t available (${server.stunFailure}).`);
   return [...lines, '', 'Stop it with Ctrl+C.'];

@@ -19,6 +19,8 @@ export interface ServerOptions {
   readonly nats?: readonly string[];
   /** Write the app into this folder, and serve nothing. */
   readonly staticDir?: string;
+  /** Keep mailboxes in this folder. */
+  readonly mailboxDir?: string;
   readonly limits: Partial<ServerLimits>;
   /** Links of spaces to keep a copy of. */
   readonly keep: readonly string[];

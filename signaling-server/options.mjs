@@ -23,6 +23,8 @@ Serves the Peerloom app, and helps browsers find each other.
   --port PORT             use another port than 8080 (or set PORT=9000)
   --host ADDRESS          listen on this address only; 127.0.0.1 means this computer alone
   --tls CERT KEY          serve https with these two PEM files; other devices need it
+  --mailboxes DIR         offer mailboxes, in this folder: encrypted changes wait there for people who aren't
+                          online together. You can't read them. Each space switches its own on, in Share
   --keep LINK             keep a copy of this space here, so that people get changes while nobody else is
                           online; repeat it for more spaces. Anyone who can read the link can read the space
   --data DIR              the folder for these copies; .peerloom in your home folder by default
@@ -56,6 +58,7 @@ const inEnvironment = {
   host: 'value',
   data: 'value',
   static: 'value',
+  mailboxes: 'value',
   'trusted-hops': 'value',
   'no-stun': 'flag',
   'no-y-webrtc': 'flag',
@@ -136,6 +139,10 @@ export function readOptions(args, env) {
       const dataDir = left.shift() ?? '';
       if (dataDir === '' || dataDir.startsWith('--')) return refuse('--data needs a folder.');
       value.dataDir = dataDir;
+    } else if (flag === '--mailboxes') {
+      const folder = left.shift() ?? '';
+      if (folder === '' || folder.startsWith('--')) return refuse('--mailboxes needs a folder.');
+      value.mailboxDir = folder;
     } else if (flag === '--static') {
       const folder = left.shift() ?? '';
       if (folder === '' || folder.startsWith('--')) return refuse('--static needs a folder.');

@@ -1,10 +1,12 @@
 /**
  * The one server that Peerloom needs: it hands out the built app and lets peers find each other.
- * One port, one process, no state on disk. Once pages are connected, they do not need the server,
+ * One port, one process, and without mailboxes no state on disk.
+ * Once pages are connected, they do not need the server,
  * nor it them, and it can be restarted at any time.
  *
  *     GET /healthz, /readyz, /metrics     how it is doing (endpoints.ts)
  *     GET /signal                         WebSocket upgrade: the relay (relay.ts, rooms.ts)
+ *     POST /mailbox                       sealed parts, if the host offers that (mailboxes/)
  *     GET any other path, as WebSocket    y-webrtc's protocol (y-webrtc/)
  *     GET anything                        the app (static.ts)
  *     UDP, the same port                  STUN (stun.ts)
@@ -67,6 +69,8 @@ export interface SignalingServerOptions {
   readonly also?: readonly string[];
   /** Shares rooms and topics with other processes (nats/cluster.ts). */
   readonly createCluster?: (parts: ClusterParts) => Cluster;
+  /** Keeps mailboxes (mailboxes/mailboxes.ts). */
+  readonly openMailboxes?: (parts: MailboxParts) => Promise<MailboxHost>;
   /** Hears what is wrong in front of the server, as sentences for its operator. */
   readonly warn?: (line: string) => void;
   /** Changes to the table of limits. */
@@ -83,6 +87,14 @@ export interface Cluster {
   open(): void;
   isConnected(): boolean;
   close(): Promise<void>;
+}
+
+export type MailboxParts = Pick<RelaySettings, 'metrics' | 'limits' | 'nowMs'>;
+
+export interface MailboxHost {
+  /** Never rejects. */
+  serve(request: IncomingMessage, response: ServerResponse, address: string): Promise<void>;
+  close(): void;
 }
 
 export interface SignalingServer {
@@ -120,6 +132,7 @@ export async function createSignalingServer(options: SignalingServerOptions): Pr
   const frames = options.withoutRelay === true ? undefined : new FrameBuckets(limits);
   const parts = { rooms, topics, frames, metrics, limits, nowMs };
   const cluster = options.createCluster?.(parts);
+  const mailboxes = await options.openMailboxes?.(parts);
   const faults = new HostingFaults({
     admission,
     hasOrigins: (options.origins ?? []).length > 0,
@@ -149,12 +162,23 @@ export async function createSignalingServer(options: SignalingServerOptions): Pr
       answer(response, status, 'Not now.', { ...headers, 'retry-after': '5', connection: 'close' });
       return;
     }
+    if (request.method === 'POST' && request.url === '/mailbox') {
+      onMailbox(request, response, address);
+      return;
+    }
     if (faults.request(request, response, address)) return;
     files.serve(request, response).catch(() => {
       metrics.add('failures', 'static');
       if (response.headersSent) response.destroy();
       else answer(response, 500, 'Something went wrong here.', headers);
     });
+  };
+  /** Every page asks once, so a server without mailboxes says so without an error. */
+  const onMailbox = (request: IncomingMessage, response: ServerResponse, address: string): void => {
+    const isWelcome = admission.isWelcome(request.headers.origin, request.headers.host);
+    response.setHeader('access-control-allow-origin', '*').setHeader('cache-control', 'no-store');
+    if (mailboxes !== undefined && isWelcome) void mailboxes.serve(request, response, address);
+    else response.writeHead(204).end();
   };
   const timeouts = {
     // Checked once a second; with Node's own half a minute, a half-open socket would live that
@@ -263,6 +287,7 @@ export async function createSignalingServer(options: SignalingServerOptions): Pr
     await relays.letGo();
     await cluster?.close();
     clearInterval(pinging);
+    mailboxes?.close();
     inside.close();
     if (stun !== undefined) await new Promise<void>(resolve => stun.close(resolve));
     await new Promise<void>(resolve => {

@@ -35,6 +35,14 @@ export const vaultFilesMax = 256;
 export const vaultPieceBytesMax = 128 * 1024;
 /** Keys under which a vault may still wait: one for each lock that it has not heard of. */
 export const vaultFormerKeysMax = 8;
+/** One part in a mailbox: the largest batch fits, and a request stays below nginx's default of 1 MiB. */
+export const mailboxPartBytesMax = 768 * 1024;
+/** Parts in one mailbox. Every fetch lists them all, at some 50 bytes each. */
+export const mailboxPartsMax = 4096;
+/** The room that a mailbox reserves for each uploader's lock part: the longest lock fits. */
+export const mailboxLockBytesMax = 48 * 1024;
+/** Bytes of parts in one answer. The server holds an answer in memory while it sends it. */
+export const mailboxPageBytesMax = 2 * 1024 * 1024;
 /**
  * How many bytes may wait for one link, in our own queue and the channel's together, before `send`
  * says `full`.

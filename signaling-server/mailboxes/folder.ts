@@ -1,0 +1,111 @@
+/**
+ * The mailboxes on the disk: a folder each, and a file for each part. As in a vault, files never change
+ * and their names are the only index. So the server holds nothing in memory for a mailbox, and several
+ * processes can share the folder.
+ */
+import { createHash, randomBytes } from 'node:crypto';
+import { link, mkdir, opendir, readdir, readFile, rm, rmdir, stat, utimes } from 'node:fs/promises';
+import { join } from 'node:path';
+import { syncFolder, unlessMissing, writeDurably } from '../../src/space/process/durable-files.ts';
+import { partIdOf, type Part } from '../../src/mailbox/messages.ts';
+
+export const hashing = { sha256: (bytes: Uint8Array) => createHash('sha256').update(bytes).digest() };
+
+export interface StoredPart extends Part {
+  /** Its place in the order of arrival. */
+  readonly number: number;
+  /** A keyed hash of the address that it came from, for that address's quota. */
+  readonly payer: string;
+}
+
+const MAILBOX = /^[0-9a-f]{64}$/;
+const PART = /^(\d{1,15})-([0-9a-f]{32})-([0-9a-f]{64})-([0-9a-f]{12})-(\d{1,7})\.(part|lock)$/;
+/** Older files in `incoming` are from a process that was killed. */
+const abandonedMs = 3_600_000;
+
+const fileOf = ({ number, id, owner, payer, size, isLock }: StoredPart): string =>
+  `${[number, id, owner, payer, size].join('-')}.${isLock ? 'lock' : 'part'}`;
+
+export class MailboxFolder {
+  readonly #root: string;
+  /** Random, and the same for all processes. */
+  readonly salt: Uint8Array;
+
+  private constructor(root: string, salt: Uint8Array) {
+    this.#root = root;
+    this.salt = salt;
+  }
+
+  /** Rejects with the system's error if the folder cannot be written. */
+  static async open(root: string): Promise<MailboxFolder> {
+    await mkdir(join(root, 'incoming'), { recursive: true, mode: 0o700 });
+    const [drawn, salt] = [incoming(root), join(root, 'salt')];
+    await writeDurably(drawn, incoming(root), randomBytes(32));
+    // This fails if another process was first, and then its salt counts.
+    await link(drawn, salt).catch(() => undefined);
+    await rm(drawn);
+    return new MailboxFolder(root, await readFile(salt));
+  }
+
+  /** Oldest first. */
+  async list(name: string): Promise<StoredPart[]> {
+    const files = (await readdir(join(this.#root, name)).catch(unlessMissing)) ?? [];
+    const parts = files.flatMap(file => {
+      const [, number, id = '', owner = '', payer = '', size, kind] = PART.exec(file) ?? [];
+      if (kind === undefined) return [];
+      return { number: Number(number), id, owner, payer, size: Number(size), isLock: kind === 'lock' };
+    });
+    return parts.sort((a, b) => a.number - b.number);
+  }
+
+  /** Undefined if it is gone. A damaged part is deleted, so that devices put its batches back. */
+  async read(name: string, part: StoredPart): Promise<Uint8Array | undefined> {
+    const bytes = await readFile(join(this.#root, name, fileOf(part))).catch(unlessMissing);
+    if (bytes === undefined || partIdOf(hashing, part.owner, bytes) === part.id) return bytes;
+    await this.drop(name, [part]);
+    return undefined;
+  }
+
+  /** Resolves once the part would survive a power cut. */
+  async add(name: string, part: StoredPart, bytes: Uint8Array): Promise<void> {
+    const beside = incoming(this.#root);
+    try {
+      await mkdir(join(this.#root, name), { recursive: true, mode: 0o700 });
+      await writeDurably(join(this.#root, name, fileOf(part)), beside, bytes);
+      await syncFolder(this.#root);
+    } catch (error) {
+      await rm(beside, { force: true });
+      throw error;
+    }
+  }
+
+  async drop(name: string, parts: readonly StoredPart[]): Promise<void> {
+    for (const part of parts) await rm(join(this.#root, name, fileOf(part)), { force: true });
+  }
+
+  /** A folder's modification time is its last visit. */
+  async visit(name: string, wallMs: number): Promise<void> {
+    await utimes(join(this.#root, name), wallMs / 1000, wallMs / 1000).catch(unlessMissing);
+  }
+
+  /** Deletes the mailboxes that were last visited before `expiredMs`, and lists the parts of each other. */
+  async *sweep(expiredMs: number): AsyncIterable<StoredPart[]> {
+    const isBefore = async (path: string, wallMs: number): Promise<boolean> =>
+      ((await stat(path).catch(unlessMissing))?.mtimeMs ?? Infinity) < wallMs;
+    for (const file of await readdir(join(this.#root, 'incoming'))) {
+      const path = join(this.#root, 'incoming', file);
+      if (await isBefore(path, Date.now() - abandonedMs)) await rm(path, { force: true });
+    }
+    for await (const { name } of await opendir(this.#root)) {
+      if (!MAILBOX.test(name)) continue;
+      const parts = await this.list(name);
+      if (await isBefore(join(this.#root, name), expiredMs)) {
+        await this.drop(name, parts);
+        // It stays if a part has arrived meanwhile.
+        await rmdir(join(this.#root, name)).catch(() => undefined);
+      } else yield parts;
+    }
+  }
+}
+
+const incoming = (root: string): string => join(root, 'incoming', randomBytes(16).toString('hex'));

@@ -1,0 +1,207 @@
+/**
+ * `--mailboxes DIR`: keeps sealed parts for spaces whose members are not online together. The rules
+ * are in src/mailbox/admission.ts; this file adds HTTP, signatures and the host's limits.
+ */
+import { createHmac, createPublicKey, verify } from 'node:crypto';
+import type { IncomingMessage, ServerResponse } from 'node:http';
+import { fromHex } from '../../src/base/bytes.ts';
+import { isWeakKey } from '../../src/base/weak-keys.ts';
+import { admit, chargesOf, pageOf } from '../../src/mailbox/admission.ts';
+import { mailboxNameOf } from '../../src/mailbox/keys.ts';
+import {
+  decodeRequest,
+  encodeAnswer,
+  partIdOf,
+  requestBytesMax,
+  signedPut,
+  type Answer,
+  type Fetch,
+  type Put,
+  type Refusal,
+} from '../../src/mailbox/messages.ts';
+import type { MailboxHost, MailboxParts } from '../server.ts';
+import { TokenBuckets } from '../token-buckets.ts';
+import { hashing, MailboxFolder } from './folder.ts';
+
+const megabyte = 1024 * 1024;
+const dayMs = 24 * 3_600_000;
+/** What a request costs of an address's rate at least: a listing or a sync is dearer than its bytes. */
+const requestCostMin = 16 * 1024;
+
+const statuses: Readonly<Record<Refusal, number>> = {
+  malformed: 400,
+  signature: 403,
+  'not-owner': 403,
+  'unseen-lock': 409,
+  'too-large': 413,
+  rate: 429,
+  disk: 500,
+  'mailbox-full': 507,
+  'address-full': 507,
+  'host-full': 507,
+};
+const refused = (reason: Refusal): Answer => ({ type: 'refused', reason });
+
+/** Reserves bytes of memory and of the caller's rate for the rest of the request. False: over a limit. */
+type Spend = (bytes: number) => boolean;
+
+export class Mailboxes implements MailboxHost {
+  readonly #folder: MailboxFolder;
+  readonly #parts: MailboxParts;
+  readonly #rate: TokenBuckets;
+  /** The last put under way in each mailbox. */
+  readonly #putting = new Map<string, Promise<unknown>>();
+  /** Stored bytes, as of the last sweep and this process's puts since. */
+  #used = { all: 0, byPayer: new Map<string, number>() };
+  #bufferedBytes = 0;
+  #sweeping: NodeJS.Timeout | undefined;
+
+  private constructor(folder: MailboxFolder, parts: MailboxParts) {
+    const { mailboxBytesBurst: burst, mailboxBytesPerSecond: perSecond, addresses } = parts.limits;
+    this.#folder = folder;
+    this.#parts = parts;
+    this.#rate = new TokenBuckets({ burst, perSecond }, addresses);
+  }
+
+  static async open(root: string, parts: MailboxParts): Promise<Mailboxes> {
+    const mailboxes = new Mailboxes(await MailboxFolder.open(root), parts);
+    await mailboxes.#sweep();
+    mailboxes.#sweeping = setInterval(() => {
+      mailboxes.#sweep().catch(() => parts.metrics.add('failures', 'mailboxes'));
+    }, parts.limits.mailboxSweepMs).unref();
+    return mailboxes;
+  }
+
+  close(): void {
+    clearInterval(this.#sweeping);
+  }
+
+  async serve(request: IncomingMessage, response: ServerResponse, address: string): Promise<void> {
+    const { limits, metrics, nowMs } = this.#parts;
+    let spent = 0;
+    const closed = new Promise(resolve => response.once('close', resolve));
+    const spend: Spend = bytes => {
+      if (this.#bufferedBytes + bytes > limits.mailboxBufferedBytes) return false;
+      if (this.#rate.take(address, bytes, nowMs()) > 0) return false;
+      this.#bufferedBytes += bytes;
+      spent += bytes;
+      return true;
+    };
+    const answer = await this.#answer(request, address, spend).catch(() => refused('disk'));
+    const body = encodeAnswer(answer);
+    if (answer.type === 'refused') metrics.add('requestsRefused', `mailbox: ${answer.reason}`);
+    response.writeHead(answer.type === 'refused' ? statuses[answer.reason] : 200, {
+      'content-type': 'application/octet-stream',
+      'content-length': body.length,
+    });
+    response.end(body);
+    await closed;
+    this.#bufferedBytes -= spent;
+  }
+
+  async #answer(message: IncomingMessage, address: string, spend: Spend): Promise<Answer> {
+    const length = Number(message.headers['content-length'] ?? requestBytesMax);
+    if (length > requestBytesMax) return refused('too-large');
+    if (!spend(Math.max(length, requestCostMin))) return refused('rate');
+    const request = decodeRequest(await bodyOf(message, length));
+    if (!request.ok) return refused('malformed');
+    const { value } = request;
+    const name = mailboxNameOf(hashing, value.token);
+    if (value.type === 'fetch') return this.#fetch(name, value, spend);
+    const id = partIdOf(hashing, value.owner, value.bytes);
+    if (!isSigned(value, id)) return refused('signature');
+    return this.#inTurn(name, () => this.#put(name, value, id, address));
+  }
+
+  async #fetch(name: string, fetch: Fetch, spend: Spend): Promise<Answer> {
+    const listed = await this.#folder.list(name);
+    const page = new Set(pageOf(listed, fetch));
+    if (!spend([...page].reduce((sum, { size }) => sum + size, 0))) return refused('rate');
+    const parts = [];
+    for (const part of listed) {
+      const bytes = page.has(part) ? await this.#folder.read(name, part) : undefined;
+      if (bytes !== undefined) parts.push({ ...part, bytes });
+      else if (!page.has(part)) parts.push(part);
+    }
+    if (fetch.isVisit && listed.length > 0) await this.#folder.visit(name, Date.now());
+    return { type: 'parts', parts };
+  }
+
+  async #put(name: string, put: Put, id: string, address: string): Promise<Answer> {
+    const { limits } = this.#parts;
+    const payer = createHmac('sha256', this.#folder.salt).update(address).digest('hex').slice(0, 12);
+    const parts = await this.#folder.list(name);
+    const admitted = admit(parts, put, id, {
+      mailboxBytesMax: limits.mailboxMegabytes * megabyte,
+      address: limits.mailboxMegabytesPerAddress * megabyte - (this.#used.byPayer.get(payer) ?? 0),
+      host: limits.mailboxMegabytesInAll * megabyte - this.#used.all,
+    });
+    if (!admitted.ok) return refused(admitted.reason);
+    const { owner, isLock, bytes } = put;
+    const number = (parts.at(-1)?.number ?? 0) + 1;
+    // A repeated put is written again: the first may be from a process that died before it synced.
+    const known = parts.find(part => part.id === id);
+    const part = known ?? { number, id, owner, payer, isLock, size: bytes.length };
+    const after = [...parts.filter(one => !admitted.drops.includes(one)), ...(known ? [] : [part])];
+    // Counted before the disk is asked, so that puts into other mailboxes see it.
+    const count = (sign: number): void => {
+      for (const [one, charge] of chargesOf(parts)) addTo(this.#used, one.payer, -sign * charge);
+      for (const [one, charge] of chargesOf(after)) addTo(this.#used, one.payer, sign * charge);
+    };
+    count(1);
+    try {
+      await this.#folder.add(name, part, bytes);
+    } catch (error) {
+      count(-1);
+      throw error;
+    }
+    await this.#folder.drop(name, admitted.drops);
+    return { type: 'stored' };
+  }
+
+  async #inTurn(name: string, put: () => Promise<Answer>): Promise<Answer> {
+    const turn = (this.#putting.get(name) ?? Promise.resolve()).then(put, put);
+    this.#putting.set(name, turn);
+    try {
+      return await turn;
+    } finally {
+      if (this.#putting.get(name) === turn) this.#putting.delete(name);
+    }
+  }
+
+  /** Deletes what has expired, and counts the rest, with what other processes have stored. */
+  async #sweep(): Promise<void> {
+    const used = { all: 0, byPayer: new Map<string, number>() };
+    for await (const parts of this.#folder.sweep(Date.now() - this.#parts.limits.mailboxDays * dayMs))
+      for (const [{ payer }, charge] of chargesOf(parts)) addTo(used, payer, charge);
+    this.#used = used;
+  }
+}
+
+function addTo(used: { all: number; byPayer: Map<string, number> }, payer: string, bytes: number): void {
+  used.all += bytes;
+  used.byPayer.set(payer, (used.byPayer.get(payer) ?? 0) + bytes);
+}
+
+/** Empty if the body is longer than `bytesMax`, or breaks off. */
+async function bodyOf(message: IncomingMessage, bytesMax: number): Promise<Uint8Array> {
+  const chunks: Buffer[] = [];
+  let length = 0;
+  try {
+    for await (const chunk of message as AsyncIterable<Buffer>) {
+      length += chunk.length;
+      if (length > bytesMax) return new Uint8Array();
+      chunks.push(chunk);
+    }
+  } catch {
+    return new Uint8Array();
+  }
+  return Buffer.concat(chunks);
+}
+
+function isSigned(put: Put, id: string): boolean {
+  const owner = fromHex(put.owner);
+  if (isWeakKey(owner)) return false;
+  const jwk = { kty: 'OKP', crv: 'Ed25519', x: Buffer.from(owner).toString('base64url') };
+  return verify(null, signedPut(put, id), createPublicKey({ key: jwk, format: 'jwk' }), put.signature);
+}

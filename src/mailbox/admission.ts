@@ -1,0 +1,70 @@
+/** What a host does with a request, as a function of a mailbox's list of parts (MAIL2 to MAIL5 in SPEC.md). */
+import { mailboxLockBytesMax, mailboxPageBytesMax, mailboxPartsMax } from '../base/limits.ts';
+import type { Fetch, Part, Put, Refusal } from './messages.ts';
+
+/** A file takes a block of the disk, however short it is. */
+const blockBytes = 4096;
+
+/**
+ * What each part counts towards the limits. An owner's first part also pays for the room of its lock
+ * part, which is then free: so nobody can crowd out the lock of a device that has uploaded before.
+ */
+export function* chargesOf<P extends Part>(parts: readonly P[]): Iterable<readonly [P, number]> {
+  const owners = new Set<string>();
+  for (const part of parts) {
+    const reserved = owners.has(part.owner) ? 0 : mailboxLockBytesMax;
+    owners.add(part.owner);
+    yield [part, reserved + (part.isLock ? 0 : Math.max(blockBytes, part.size))];
+  }
+}
+
+function chargeOf(parts: readonly Part[]): number {
+  let sum = 0;
+  for (const [, charge] of chargesOf(parts)) sum += charge;
+  return sum;
+}
+
+/** Bytes that may still be added under each limit. */
+export interface Room {
+  /** The limit itself: what the mailbox holds is taken from its list. */
+  readonly mailboxBytesMax: number;
+  readonly address: number;
+  readonly host: number;
+}
+
+export type Admitted<P> =
+  | { readonly ok: true; readonly drops: readonly P[] }
+  | { readonly ok: false; readonly reason: Refusal };
+
+/** `put`: its signature holds, and `id` is its part's. */
+export function admit<P extends Part>(parts: readonly P[], put: Put, id: string, room: Room): Admitted<P> {
+  const { owner, isLock } = put;
+  const [replaced, seen] = [new Set(put.replaces), new Set(put.seenLocks)];
+  if (parts.some(part => replaced.has(part.id) && part.owner !== owner))
+    return { ok: false, reason: 'not-owner' };
+  if (!isLock && parts.some(part => part.isLock && !seen.has(part.id)))
+    return { ok: false, reason: 'unseen-lock' };
+  const goes = (part: Part): boolean =>
+    part.id !== id && part.owner === owner && (replaced.has(part.id) || (isLock && part.isLock));
+  const after: Part[] = parts.filter(part => !goes(part));
+  if (!parts.some(part => part.id === id)) after.push({ id, owner, isLock, size: put.bytes.length });
+  const charge = chargeOf(after);
+  const growth = charge - chargeOf(parts);
+  const isReserved = isLock && parts.some(part => part.owner === owner);
+  if (!isReserved && after.length > Math.max(parts.length, mailboxPartsMax))
+    return { ok: false, reason: 'mailbox-full' };
+  if (growth > 0) {
+    if (charge > room.mailboxBytesMax) return { ok: false, reason: 'mailbox-full' };
+    if (growth > room.address) return { ok: false, reason: 'address-full' };
+    if (growth > room.host) return { ok: false, reason: 'host-full' };
+  }
+  return { ok: true, drops: parts.filter(goes) };
+}
+
+/** The parts whose bytes go into the answer: locks first, then the oldest, while there is room. */
+export function pageOf<P extends Part>(parts: readonly P[], { known, wantsBytes }: Fetch): P[] {
+  const has = new Set(known);
+  const wanted = wantsBytes ? parts.filter(({ id }) => !has.has(id)) : [];
+  let left = mailboxPageBytesMax;
+  return wanted.sort((a, b) => Number(b.isLock) - Number(a.isLock)).filter(({ size }) => (left -= size) >= 0);
+}

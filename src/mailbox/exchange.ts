@@ -1,0 +1,262 @@
+/**
+ * One replica's exchange with one mailbox: it fetches the parts that it has not read, and uploads the
+ * batches that no part holds (MAIL6 to MAIL9 in SPEC.md).
+ *
+ * The obvious way is to remember a clock of what was uploaded. But the host may lose any part, and
+ * anybody with the link may upload a part that claims anything. So the device works out what the
+ * mailbox holds from the host's latest list and from batches that it has verified itself.
+ */
+import { equalBytes, fromHex, toHex } from '../base/bytes.ts';
+import type { BatchId } from '../base/ids.ts';
+import { mailboxPartsMax } from '../base/limits.ts';
+import { decodeBatch, signedMessage, type Batch } from '../sync/batch.ts';
+import {
+  coverageByChain,
+  coverageByNumber,
+  inCausalOrder,
+  runsOf,
+  type Coverage,
+  type Run,
+} from './coverage.ts';
+import type { MailboxKeys } from './keys.ts';
+import { partIdOf, type Part } from './messages.ts';
+import { failureOf, openPart, putPart } from './parts.ts';
+import { wait, type Log, type MailboxFailure, type MailboxPorts, type Steps } from './ports.ts';
+
+/** The verified batches of a part, and the device that vouches for it. */
+export interface Summary {
+  readonly device: string;
+  readonly runs: readonly Run[];
+}
+
+/** A part of which some batches are not in the log. */
+interface Unsettled {
+  readonly batches: readonly Batch[];
+  /** How often the replica has refused all that it could have taken. */
+  refusals: number;
+}
+
+/** A slow line uploads this much within the server's time for a request. */
+const partBytesTarget = 256 * 1024;
+/** A device merges its small parts when it has this many. */
+export const compactAtParts = 16;
+const refusalsMax = 3;
+
+export class Exchange {
+  readonly #ports: MailboxPorts;
+  readonly #log: Log;
+  readonly #keys: MailboxKeys;
+  readonly #device: string;
+  #parts: readonly Part[] = [];
+  readonly #summaries: Map<string, Summary>;
+  readonly #unsettled = new Map<string, Unsettled>();
+  #covered = 0;
+
+  /** `noted`: the `summaries` of an earlier exchange. The log must have been read from its disk. */
+  constructor(ports: MailboxPorts, log: Log, keys: MailboxKeys, noted: Iterable<[string, Summary]> = []) {
+    this.#ports = ports;
+    this.#log = log;
+    this.#keys = keys;
+    this.#device = toHex(ports.deviceKey);
+    // The disk may have lost what was taken, or another tab took it.
+    this.#summaries = new Map([...noted].filter(([, { runs }]) => runs.every(({ last }) => log.has(last))));
+  }
+
+  /** As the host last listed them, with our uploads since. */
+  get parts(): readonly Part[] {
+    return this.#parts;
+  }
+  /** How many of the log's batches the mailbox holds. */
+  get covered(): number {
+    return this.#covered;
+  }
+  /** The parts that need not be fetched again. Locks are read anew each time. */
+  get summaries(): [string, Summary][] {
+    return this.#parts.flatMap(({ id, isLock }): [string, Summary][] => {
+      const summary = this.#summaries.get(id);
+      return summary === undefined || isLock || this.#unsettled.has(id) ? [] : [[id, summary]];
+    });
+  }
+
+  // ── Fetching ──────────────────────────────────────────────────────────────────────────────────────────────
+
+  *fetch(isVisit: boolean): Steps<MailboxFailure | undefined> {
+    const { token } = this.#keys;
+    /** Their bytes did not match their ids. The next fetch asks for them again. */
+    const damaged = new Set<string>();
+    for (let page = 0; page < mailboxPartsMax; page++) {
+      const known = [...this.#summaries.keys(), ...damaged];
+      const reply = yield* wait(
+        this.#ports.request({ type: 'fetch', token, isVisit, wantsBytes: true, known }),
+      );
+      if (reply.type !== 'parts') return failureOf(reply);
+      this.#listed(reply.parts.map(({ bytes: _, ...part }) => part));
+      const isUnread = ({ id }: Part): boolean => !this.#summaries.has(id) && !damaged.has(id);
+      let isProgress = false;
+      for (const { bytes, ...part } of reply.parts) {
+        if (bytes === undefined || !isUnread(part)) continue;
+        isProgress = true;
+        if (partIdOf(this.#ports.crypto, part.owner, bytes) === part.id) yield* this.#read(part, bytes);
+        else damaged.add(part.id);
+      }
+      const hasLocks = this.#parts.some(({ isLock }) => isLock);
+      if (hasLocks && !(yield* wait(this.#ports.isKeyCurrent()))) return 'locked';
+      yield* this.#settle();
+      if (!isProgress || !this.#parts.some(isUnread)) break;
+    }
+    this.#count();
+    return undefined;
+  }
+
+  #listed(parts: readonly Part[]): void {
+    this.#parts = parts;
+    const listed = new Set(parts.map(({ id }) => id));
+    for (const byId of [this.#summaries, this.#unsettled])
+      for (const id of byId.keys()) if (!listed.has(id)) byId.delete(id);
+    this.#count();
+  }
+
+  *#read({ id, owner, isLock }: Part, bytes: Uint8Array): Steps<void> {
+    const { device, batches } = yield* openPart(this.#ports, this.#keys, owner, bytes);
+    if (isLock) yield* wait(this.#ports.hearLocks(batches));
+    else {
+      const decoded = batches.map(batch => decodeBatch(this.#ports.crypto, batch));
+      this.#unsettled.set(id, { batches: decoded.flatMap(one => (one.ok ? one.value : [])), refusals: 0 });
+    }
+    this.#summaries.set(id, { device, runs: [] });
+  }
+
+  /** Hands the replica what it lacks, and notes of each part what has proved genuine. */
+  *#settle(): Steps<void> {
+    const log = this.#log;
+    const open = [...this.#unsettled].filter(([, { refusals }]) => refusals < refusalsMax);
+    if (open.length === 0) return;
+    const lacking = open.flatMap(([, { batches }]) => batches.filter(({ id }) => !log.has(id)));
+    const offered = new Set(inCausalOrder(lacking, id => log.has(id)));
+    if (offered.size > 0) yield* wait(this.#ports.take([...offered].map(({ bytes }) => bytes)));
+    const ours = this.#inMemory();
+    for (const [id, part] of open) {
+      const genuine: Batch[] = [];
+      for (const batch of part.batches) if (yield* this.#isGenuine(batch, ours)) genuine.push(batch);
+      this.#summaries.set(id, { device: this.#summaries.get(id)?.device ?? '', runs: runsOf(genuine) });
+      const isOffered = (batch: Batch): boolean => offered.has(batch);
+      if (part.batches.every(batch => log.has(batch.id))) this.#unsettled.delete(id);
+      else if (part.batches.some(isOffered) && !genuine.some(isOffered)) part.refusals++;
+    }
+  }
+
+  /** An id does not cover the signature, so a copy of a batch that we have may still be useless to others. */
+  *#isGenuine({ id, replicaId, signature }: Batch, ours: ReadonlyMap<BatchId, Batch>): Steps<boolean> {
+    const own = ours.get(id);
+    if (own !== undefined && equalBytes(own.signature, signature)) return true;
+    const key = this.#log.has(id) ? this.#log.keyOf(replicaId) : undefined;
+    return key !== undefined && (yield* wait(this.#ports.verify(key, signedMessage(id), signature)));
+  }
+
+  // ── Uploading ─────────────────────────────────────────────────────────────────────────────────────────────
+
+  /** Uploads what the disk has and the mailbox lacked at the last fetch. */
+  *upload(): Steps<MailboxFailure | undefined> {
+    const { owner } = yield* wait(this.#ports.uploadKey(this.#keys.name));
+    const parts = inParts(yield* this.#select(this.#reliableRuns(), false));
+    // A first part reserves the room for a lock.
+    if (parts.length === 0 && !this.#parts.some(part => part.owner === owner)) parts.push([]);
+    for (const batches of parts) {
+      const failure = yield* this.#put(batches, []);
+      if (failure !== undefined) return failure;
+    }
+    return undefined;
+  }
+
+  /**
+   * Merges this device's small parts. It keeps batches that other parts hold too: otherwise two devices
+   * could each drop a batch because the other has it.
+   */
+  *compact(): Steps<MailboxFailure | undefined> {
+    const { owner } = yield* wait(this.#ports.uploadKey(this.#keys.name));
+    const summaries = new Map(this.summaries);
+    const small = this.#parts
+      .filter(part => part.owner === owner && part.size < partBytesTarget / 2 && summaries.has(part.id))
+      .sort((a, b) => a.size - b.size);
+    if (small.length < compactAtParts) return undefined;
+    let left = partBytesTarget;
+    const merged = small.filter(({ size }) => (left -= size) >= 0).map(({ id }) => id);
+    const runs = merged.flatMap(id => summaries.get(id)?.runs ?? []);
+    const batches = yield* this.#select(runs, true);
+    const ids = new Set(batches.map(({ id }) => id));
+    const isWhole =
+      batches.length === this.#coverageOf(runs).count && runs.every(({ last }) => ids.has(last));
+    return isWhole ? yield* this.#put(batches, merged) : undefined;
+  }
+
+  /** The batches are chosen before the key is checked, so none is from after a lock. */
+  *#put(batches: readonly Batch[], replaces: readonly string[]): Steps<MailboxFailure | undefined> {
+    if (!(yield* wait(this.#ports.isKeyCurrent()))) return 'locked';
+    const seenLocks = this.#parts.flatMap(({ id, isLock }) => (isLock && this.#summaries.has(id) ? id : []));
+    const part = yield* putPart(this.#ports, this.#keys, batches, { isLock: false, replaces, seenLocks });
+    if (typeof part === 'string') return part;
+    this.#summaries.set(part.id, { device: this.#device, runs: runsOf(batches) });
+    this.#listed([...this.#parts.filter(({ id }) => !replaces.includes(id)), part]);
+    return undefined;
+  }
+
+  /** The batches on the disk that are in `runs`, or those that are not, in the order of delivery. */
+  *#select(runs: readonly Run[], isIn: boolean): Steps<Batch[]> {
+    const { delivered } = this.#log;
+    const find = (): { batches: Batch[]; isAll: boolean } => {
+      const coverage = this.#coverageOf(runs);
+      const batches = [...this.#inMemory().values()].filter(batch => coverage.has(batch) === isIn);
+      return {
+        batches,
+        isAll: batches.length === (isIn ? coverage.count : delivered.length - coverage.count),
+      };
+    };
+    let found = find();
+    if (!found.isAll) {
+      yield* wait(this.#ports.readLog());
+      found = find();
+    }
+    const durable = new Set(this.#log.batchesBeyond(new Map()));
+    return found.batches.filter(({ bytes }) => durable.has(bytes));
+  }
+
+  // ── What the mailbox holds ────────────────────────────────────────────────────────────────────────────────
+
+  /** An owner can withdraw its parts, so only those of writers are relied on. */
+  #reliableRuns(): Run[] {
+    const { gate } = this.#log;
+    const isWriter = (device: string): boolean =>
+      device === this.#device || (device !== '' && gate?.mayWrite(fromHex(device)) !== false);
+    return this.#parts.flatMap(({ id }) => {
+      const summary = this.#summaries.get(id);
+      return summary !== undefined && isWriter(summary.device) ? summary.runs : [];
+    });
+  }
+  #count(): void {
+    this.#covered = this.#coverageOf(this.#reliableRuns()).count;
+  }
+  #coverageOf(runs: readonly Run[]): Coverage {
+    return this.#log.forkedDevices.size === 0
+      ? coverageByNumber(runs)
+      : coverageByChain(runs, this.#inMemory());
+  }
+  #inMemory(): Map<BatchId, Batch> {
+    const batches = new Map<BatchId, Batch>();
+    for (const batch of this.#log.delivered) if (batch !== undefined) batches.set(batch.id, batch);
+    return batches;
+  }
+}
+
+function inParts(batches: readonly Batch[]): Batch[][] {
+  const parts: Batch[][] = [];
+  let left = 0;
+  for (const batch of batches) {
+    if (batch.bytes.length > left) {
+      parts.push([]);
+      left = partBytesTarget;
+    }
+    parts.at(-1)?.push(batch);
+    left -= batch.bytes.length;
+  }
+  return parts;
+}

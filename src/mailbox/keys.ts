@@ -1,0 +1,46 @@
+/**
+ * A mailbox's keys, which derive from the space's current storage key, and the voucher that tells
+ * members which device an upload key belongs to.
+ */
+import { concatBytes, fromHex, toHex, utf8 } from '../base/bytes.ts';
+import type { Crypto } from '../base/ports.ts';
+
+export interface MailboxKeys {
+  /** Sent with every request. It allows fetching and adding, and opens nothing. */
+  readonly token: Uint8Array;
+  /** What the host calls the mailbox on its disk. */
+  readonly name: string;
+  /** Seals the parts, as the storage key seals a backup. */
+  readonly sealing: Uint8Array;
+}
+
+export function mailboxKeysOf(crypto: Crypto, storageKey: Uint8Array): MailboxKeys {
+  const token = crypto.hmacSha256(storageKey, utf8('peerloom/mailbox-token/v1'));
+  const sealing = crypto.hmacSha256(storageKey, utf8('peerloom/mailbox-seal/v1'));
+  return { token, name: mailboxNameOf(crypto, token), sealing };
+}
+
+export function mailboxNameOf(crypto: Pick<Crypto, 'sha256'>, token: Uint8Array): string {
+  return toHex(crypto.sha256(token));
+}
+
+/**
+ * A part begins with a voucher: the device's key, masked, and its signature over the upload key.
+ * Without it a reader could upload a writer's batches first, let the writer rely on that, and then
+ * withdraw them.
+ */
+export const voucherBytes = 32 + 64;
+
+/** The host does not know this value, so it cannot test the signature against a device's key. */
+export function vouchedMessage(crypto: Crypto, keys: MailboxKeys, owner: string): Uint8Array {
+  return concatBytes(utf8('peerloom/mailbox-voucher/v1'), derived(crypto, keys, 'vouched', owner));
+}
+
+/** Its own inverse. An upload key has one device, so each mask is used for one value. */
+export function maskDeviceKey(crypto: Crypto, keys: MailboxKeys, owner: string, key: Uint8Array): Uint8Array {
+  return derived(crypto, keys, 'mask', owner).map((byte, at) => byte ^ (key[at] ?? 0));
+}
+
+function derived(crypto: Crypto, { sealing }: MailboxKeys, label: string, owner: string): Uint8Array {
+  return crypto.hmacSha256(sealing, concatBytes(utf8(`peerloom/mailbox-${label}/v1`), fromHex(owner)));
+}

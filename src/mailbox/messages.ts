@@ -1,0 +1,179 @@
+/**
+ * What a device asks of a mailbox, and what the host answers. Each is the body of one HTTP POST, so
+ * the token never appears in an access log. Bytes: docs/protocols/mailbox.md.
+ */
+import { assertNever } from '../base/assert.ts';
+import { toHex } from '../base/bytes.ts';
+import { decode, Writer, type Decoded, type Reader } from '../base/codec.ts';
+import {
+  mailboxLockBytesMax,
+  mailboxPageBytesMax,
+  mailboxPartBytesMax,
+  mailboxPartsMax,
+} from '../base/limits.ts';
+import type { Crypto } from '../base/ports.ts';
+
+const version = 1;
+const keyBytes = 32;
+const partIdBytes = 16;
+const signatureBytes = 64;
+/** Each uploader may have a lock part beside the others. */
+const listedMax = 2 * mailboxPartsMax;
+
+export const requestBytesMax = mailboxPartBytesMax + listedMax * partIdBytes + 256;
+export const answerBytesMax = mailboxPageBytesMax + listedMax * 64;
+
+/** A part as the host lists it. */
+export interface Part {
+  /** `partIdOf`, in hex. */
+  readonly id: string;
+  /** The upload key that signed it, in hex. No other key can replace it. */
+  readonly owner: string;
+  /** It lies in its owner's reserved room, and every other uploader must have seen it. */
+  readonly isLock: boolean;
+  readonly size: number;
+}
+
+export interface Fetch {
+  readonly type: 'fetch';
+  readonly token: Uint8Array;
+  /** False: only a look, which does not postpone the mailbox's expiry. */
+  readonly isVisit: boolean;
+  /** False: list the parts, and send none. */
+  readonly wantsBytes: boolean;
+  /** Parts that need not be sent. */
+  readonly known: readonly string[];
+}
+
+export interface Put {
+  readonly type: 'put';
+  readonly token: Uint8Array;
+  readonly owner: string;
+  readonly isLock: boolean;
+  /** Parts of the same owner that go once this one is stored. */
+  readonly replaces: readonly string[];
+  /** The lock parts that the device has read. */
+  readonly seenLocks: readonly string[];
+  readonly bytes: Uint8Array;
+  /** By `owner`, over `signedPut`. */
+  readonly signature: Uint8Array;
+}
+
+export type Request = Fetch | Put;
+
+/** The position of each is its code on the wire. */
+const refusals = [
+  'malformed',
+  'signature',
+  'not-owner',
+  'unseen-lock',
+  'too-large',
+  'mailbox-full',
+  'address-full',
+  'host-full',
+  'rate',
+  'disk',
+] as const;
+export type Refusal = (typeof refusals)[number];
+
+export type Answer =
+  /** Every part, oldest first; some with their bytes. A mailbox that does not exist has none. */
+  | { readonly type: 'parts'; readonly parts: readonly (Part & { readonly bytes?: Uint8Array })[] }
+  /** The part is on the host's disk. */
+  | { readonly type: 'stored' }
+  | { readonly type: 'refused'; readonly reason: Refusal };
+
+type Hashing = Pick<Crypto, 'sha256'>;
+
+/** It covers the owner, so a copy of a part under another key is another part. */
+export function partIdOf(crypto: Hashing, owner: string, bytes: Uint8Array): string {
+  const named = new Writer().ascii('peerloom/mailbox-part/v1').id(owner).bytes(crypto.sha256(bytes));
+  return toHex(crypto.sha256(named.finish()).subarray(0, partIdBytes));
+}
+
+/** What an upload key signs. `id`: of the part. */
+export function signedPut(put: Pick<Put, 'token' | 'isLock' | 'replaces'>, id: string): Uint8Array {
+  const writer = new Writer().ascii('peerloom/mailbox-put/v1').bytes(put.token).id(id);
+  return writeIds(writer.byte(Number(put.isLock)), put.replaces).finish();
+}
+
+function writeIds(writer: Writer, ids: readonly string[]): Writer {
+  writer.varUint(ids.length);
+  for (const id of ids) writer.id(id);
+  return writer;
+}
+const readIds = (reader: Reader): string[] =>
+  Array.from({ length: reader.varUint(listedMax) }, () => reader.id(partIdBytes));
+const readFlag = (reader: Reader): boolean => reader.varUint(1) === 1;
+
+export function encodeRequest(request: Request): Uint8Array<ArrayBuffer> {
+  const writer = new Writer().byte(version);
+  if (request.type === 'fetch') {
+    writer.byte(0).bytes(request.token).byte(Number(request.isVisit)).byte(Number(request.wantsBytes));
+    return writeIds(writer, request.known).finish();
+  }
+  writer.byte(1).bytes(request.token).id(request.owner).byte(Number(request.isLock));
+  writeIds(writeIds(writer, request.replaces), request.seenLocks);
+  return writer.varBytes(request.bytes).bytes(request.signature).finish();
+}
+
+export function decodeRequest(bytes: Uint8Array): Decoded<Request> {
+  return decode(bytes, (reader: Reader): Request => {
+    if (reader.byte() !== version) reader.fail('another version');
+    const isPut = readFlag(reader);
+    const token = reader.bytes(keyBytes);
+    if (!isPut) {
+      const [isVisit, wantsBytes] = [readFlag(reader), readFlag(reader)];
+      return { type: 'fetch', token, isVisit, wantsBytes, known: readIds(reader) };
+    }
+    const [owner, isLock] = [reader.id(keyBytes), readFlag(reader)];
+    return {
+      type: 'put',
+      token,
+      owner,
+      isLock,
+      replaces: readIds(reader),
+      seenLocks: readIds(reader),
+      bytes: reader.varBytes(isLock ? mailboxLockBytesMax : mailboxPartBytesMax),
+      signature: reader.bytes(signatureBytes),
+    };
+  });
+}
+
+export function encodeAnswer(answer: Answer): Uint8Array<ArrayBuffer> {
+  const writer = new Writer().byte(version);
+  switch (answer.type) {
+    case 'parts':
+      writer.byte(0).varUint(answer.parts.length);
+      for (const { id, owner, isLock, size, bytes } of answer.parts) {
+        writer.id(id).id(owner).byte(Number(isLock)).varUint(size);
+        writer.byte(Number(bytes !== undefined));
+        if (bytes !== undefined) writer.varBytes(bytes);
+      }
+      return writer.finish();
+    case 'stored':
+      return writer.byte(1).finish();
+    case 'refused':
+      return writer.byte(2).byte(refusals.indexOf(answer.reason)).finish();
+    default:
+      return assertNever(answer);
+  }
+}
+
+/** The parts are views into `bytes`. */
+export function decodeAnswer(bytes: Uint8Array): Decoded<Answer> {
+  return decode(bytes, (reader: Reader): Answer => {
+    if (reader.byte() !== version) reader.fail('another version');
+    const type = reader.varUint(2);
+    if (type === 1) return { type: 'stored' };
+    if (type === 2) return { type: 'refused', reason: refusals[reader.byte()] ?? 'malformed' };
+    const parts = Array.from({ length: reader.varUint(listedMax) }, () => ({
+      id: reader.id(partIdBytes),
+      owner: reader.id(keyBytes),
+      isLock: readFlag(reader),
+      size: reader.varUint(mailboxPartBytesMax),
+      ...(readFlag(reader) && { bytes: reader.varBytes(mailboxPartBytesMax) }),
+    }));
+    return { type: 'parts', parts };
+  });
+}

@@ -55,6 +55,7 @@ const APP_ORDER = [
   'sharing',
   'locks',
   'vault',
+  'mailbox',
   // What composes them: the session on a real replica, and the frame around the screens.
   'runtime',
   'workspace',
@@ -164,6 +165,19 @@ module.exports = {
       'A vault keeps files that it cannot read: its rules know no batch, no document and no space.',
     ),
     mayImport(
+      'mailbox',
+      [src('base', 'clocks'), '^src/sync/(backup|batch|delivery-order)\\.ts$'],
+      'The rules of a mailbox, for its host and for devices: they know batches, and no document or link.',
+    ),
+    mayImport(
+      'space/mailbox',
+      [
+        src('base', 'mailbox', 'replica', 'space/backup'),
+        '^src/(net/webrtc/ed25519|sync/crypto|sync/batch|space/until)\\.ts$',
+      ],
+      'How a device uses its mailbox, in a tab and in Node: src/mailbox on fetch and WebCrypto.',
+    ),
+    mayImport(
       'space/vault',
       [
         src('base', 'vault', 'net/webrtc', 'space/backup'),
@@ -190,6 +204,7 @@ module.exports = {
           'net',
           'storage',
           'replica',
+          'mailbox',
           'bookings',
         ),
       ],
@@ -215,11 +230,11 @@ module.exports = {
       'space',
       [
         src('base', 'replica', 'crdt', 'sync/locks', 'net/webrtc', 'storage/indexeddb'),
-        '^src/(net/transport|storage/store|sync/crypto|sync/session-token|vault/link)\\.ts$',
+        '^src/(net/transport|storage/store|sync/batch|sync/crypto|sync/session-token|vault/link)\\.ts$',
         '^src/consensus/machine/(client-transaction|machine)\\.ts$',
       ],
       'What opens a space for the app and for other programs: it knows no screen of ours.',
-      { pathNot: [TEST, '^src/space/(process/|vault/|backup/|codemirror|node\\.ts$)'] },
+      { pathNot: [TEST, '^src/space/(process/|vault/|mailbox/|backup/|codemirror|node\\.ts$)'] },
     ),
     mayImport(
       'space/process',
@@ -285,7 +300,7 @@ module.exports = {
         '^src/space/(documents|new-secret|until)\\.ts$',
         // main.ts hands these to the replica or reads them from it; they are ports and forms, never protocols.
         '^src/(net/transport|net/condition|net/framed-links|net/ice|net/join|net/pasted|net/signaling|storage/store|sync/crypto|sync/session-token|clocks/vector-clock)\\.ts$',
-        src('vault', 'space/vault'),
+        src('vault', 'space/vault', 'mailbox', 'space/mailbox'),
         // For spreadsheets.
         npm('(@types/)?papaparse'),
         '^write-excel-file/sync$',
@@ -348,6 +363,8 @@ module.exports = {
         npm('(@types/)?ws'),
         // Asked for by `--nats` alone.
         npm('@nats-io/transport-node'),
+        // Asked for by `--mailboxes` alone.
+        '^src/(mailbox/(admission|keys|messages)|space/process/durable-files)\\.ts$',
         // Asked for by `--keep` alone.
         '^headless/(household|natives)\\.ts$',
         // The command ends with npm, and in a clone runs from its sources.
@@ -393,6 +410,13 @@ module.exports = {
       severity: 'error',
       from: { path: '^(src|signaling-server|headless)/' },
       to: { path: ['(^|/)node_modules/y-protocols/(dist/)?(sync|auth)\\.', npm('yjs')] },
+    },
+    {
+      name: 'mailboxes-on-request',
+      comment: 'A server without `--mailboxes` loads nothing of them.',
+      severity: 'error',
+      from: { path: '^signaling-server/', pathNot: ['^signaling-server/mailboxes/'] },
+      to: { path: ['^signaling-server/mailboxes/', '^src/mailbox/'], dependencyTypesNot: ['dynamic-import'] },
     },
     {
       name: 'nats-on-request',

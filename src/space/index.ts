@@ -19,6 +19,7 @@ export type {
   Offer,
   Signed,
 } from './locks/locks.ts';
+export type { Mailbox, MailboxFailure, MailboxStatus } from './mailbox/mailbox.ts';
 export { ReadOnly } from './read-only.ts';
 export { OpenFailure } from './open-failure.ts';
 export type { OpenFailureReason } from './open-failure.ts';
@@ -43,13 +44,24 @@ export interface OpenOptions {
   readonly signaling?: readonly string[];
   /** Joins the space's Raft group, so that `space.store` can be used. */
   readonly store?: boolean;
+  /** Uses a mailbox on one of those servers, and switches it on unless a member has switched it off. */
+  readonly mailbox?: boolean;
   /** Aborts the opening; `close` ends the space. */
   readonly signal?: AbortSignal;
 }
 
 /** Rejects with `OpenFailure`, or with the signal's reason. */
-export async function openSpace({ link, signaling = [], store, signal }: OpenOptions = {}): Promise<Space> {
+export async function openSpace({
+  link,
+  signaling = [],
+  store,
+  mailbox,
+  signal,
+}: OpenOptions = {}): Promise<Space> {
   signal?.throwIfAborted();
   const invitation = link === undefined ? undefined : invitationOf(link);
-  return Space.open(events => openTabMember({ invitation, signaling, signal }, events), store === true);
+  return Space.open(
+    events => openTabMember({ invitation, signaling, mailbox, signal }, events),
+    store === true,
+  );
 }

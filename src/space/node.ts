@@ -8,6 +8,8 @@ import { StoreBusy } from './process/level-store.ts';
 import { FounderMark } from './process/founder-mark.ts';
 import { NodeMember, nodeRandom, onlySlot, openNodeParts } from './process/node-member.ts';
 import { invitationOf } from './link.ts';
+import { SpaceMailbox } from './mailbox/space-mailbox.ts';
+import { mailboxNotesIn } from './process/mailbox-notes.ts';
 import { OpenFailure } from './open-failure.ts';
 import { Space, type Member, type MemberEvents } from './space.ts';
 
@@ -23,6 +25,7 @@ export type {
   Offer,
   Signed,
 } from './locks/locks.ts';
+export type { Mailbox, MailboxFailure, MailboxStatus } from './mailbox/mailbox.ts';
 export { ReadOnly } from './read-only.ts';
 export { OpenFailure } from './open-failure.ts';
 export type { OpenFailureReason } from './open-failure.ts';
@@ -52,6 +55,8 @@ export interface OpenOptions {
   readonly signaling?: readonly string[];
   /** Joins the space's Raft group, so that `space.store` can be used. */
   readonly store?: boolean;
+  /** Uses a mailbox on one of those servers, and switches it on unless a member has switched it off. */
+  readonly mailbox?: boolean;
   /** Aborts the opening; `close` ends the space. */
   readonly signal?: AbortSignal;
 }
@@ -62,12 +67,13 @@ export async function openSpace({
   link,
   signaling = [],
   store,
+  mailbox,
   signal,
 }: OpenOptions): Promise<Space> {
   signal?.throwIfAborted();
   const { secret, locked } = link === undefined ? {} : invitationOf(link);
   const place = { secret, locked, signalingUrls: signaling, dataDir: folder };
-  return Space.open(events => openMember(place, events, signal), store === true);
+  return Space.open(events => openMember(place, events, signal, mailbox === true), store === true);
 }
 
 /** How many spaces are open in this process. */
@@ -77,8 +83,10 @@ async function openMember(
   place: Parameters<typeof openNodeParts>[0],
   events: MemberEvents,
   signal: AbortSignal | undefined,
+  hasMailbox: boolean,
 ): Promise<Member> {
-  const parts = await openNodeParts(place, {}, events).catch((cause: unknown) => {
+  const catchUp = (): Promise<void> | undefined => mailbox?.catchUp();
+  const parts = await openNodeParts(place, {}, { ...events, catchUp }).catch((cause: unknown) => {
     throw new OpenFailure(cause instanceof StoreBusy ? 'busy' : 'disk', cause);
   });
   const member = new NodeMember(parts);
@@ -98,8 +106,19 @@ async function openMember(
   driver.meet(PeerNetwork);
   driver.setProtected(true);
   const ticking = setInterval(() => events.tick(), tickEveryMs);
+  const mailbox = hasMailbox
+    ? new SpaceMailbox({
+        driver,
+        keys: () => keys,
+        ...parts.signer,
+        servers: place.signalingUrls,
+        notes: mailboxNotesIn(place.dataDir, keys.spaceId),
+        locks: () => Promise.resolve(locks),
+      })
+    : undefined;
   return {
     driver,
+    mailbox,
     spaceId: keys.spaceId,
     locks,
     group: {

@@ -10,6 +10,8 @@ import { SpaceDocuments } from './documents.ts';
 import { Edits, isolated, SpaceClosed } from './edits.ts';
 import type { GroupPlace, Joining } from './group/join.ts';
 import type { Locks } from './locks/locks.ts';
+import type { Mailbox } from './mailbox/mailbox.ts';
+import type { SpaceMailbox } from './mailbox/space-mailbox.ts';
 import { namedDocumentIdOf, namedTextIdOf } from './names.ts';
 import { Presence, someone } from './presence.ts';
 import { SpaceDocument } from './space-document.ts';
@@ -28,6 +30,8 @@ export interface Member {
   readonly spaceId: SpaceId;
   readonly driver: ReplicaDriver;
   readonly locks: Locks;
+  /** Absent unless the program has asked for it. */
+  readonly mailbox?: SpaceMailbox | undefined;
   readonly group: {
     readonly place: GroupPlace;
     readonly traits: Joining['traits'];
@@ -112,6 +116,7 @@ export class Space {
     const space = new Space(member, hasStore);
     opened.space = space;
     member.begin();
+    member.mailbox?.setOnByDefault();
     return space;
   }
 
@@ -143,6 +148,13 @@ export class Space {
   get store(): Store {
     if (this.#store === undefined) throw new TypeError('space.store needs openSpace({ store: true })');
     return this.#store;
+  }
+
+  /** Where changes wait for devices that are not online (docs/mailbox.md). */
+  get mailbox(): Mailbox {
+    const { mailbox } = this.#member;
+    if (mailbox === undefined) throw new TypeError('space.mailbox needs openSpace({ mailbox: true })');
+    return mailbox;
   }
 
   /**
@@ -203,6 +215,7 @@ export class Space {
       await new Promise(resolve => setTimeout(resolve, lookEveryMs));
     this.#watchers.clear();
     await connection?.settle();
+    await this.#member.mailbox?.finish();
     await this.#member.close();
     connection?.leaveSeat();
   }

@@ -12,8 +12,8 @@ import { until, type Watched } from '../until.ts';
 
 export type { Backup };
 
-/** How many batches the replica gets at once, each of at most 512 KiB. */
-const batchesAtOnce = 8;
+/** How many bytes of batches the replica gets at once, or one batch if that is longer. */
+const bytesAtOnce = 128 * 1024;
 /**
  * What waits for its signatures stays below this: at four times as much the replica refuses more.
  */
@@ -24,7 +24,7 @@ export interface Taking<Effects> {
   readonly replica: {
     readonly clock: ReadonlyVectorClock;
     readonly durableClock: ReadonlyVectorClock;
-    readonly held: { readonly verifyingBytes: number };
+    readonly held: { readonly verifyingBytes: number; readonly uncertifiedBytes: number };
     /** Under a lock. */
     readonly gate?: { olderKeys(): readonly Uint8Array[] } | undefined;
     takeRecords(batches: readonly Uint8Array[]): Effects;
@@ -63,11 +63,7 @@ export async function takeBackup<Effects>(
   if (spaceId !== keys.spaceId) return { ok: false, reason: 'another-space', added: 0 };
   onOpened?.(opened.backup);
   const before = new Map(replica.clock);
-  run(replica.takeRecords(batches));
-  for (let at = 0; at < batches.length; at += batchesAtOnce) {
-    run(replica.take(batches.slice(at, at + batchesAtOnce)));
-    if (!(await until(driver, () => replica.held.verifyingBytes < verifyingBytesLow))) break;
-  }
+  await feedBatches({ replica, driver, run }, batches);
   const stored = (): number => countAhead(replica.durableClock, before);
   while (!covers(replica.durableClock, clock)) {
     const reached = stored();
@@ -77,6 +73,24 @@ export async function takeBackup<Effects>(
   return covers(replica.durableClock, clock)
     ? { ok: true, added }
     : { ok: false, reason: 'incomplete', added };
+}
+
+/** Hands the replica batches as fast as it checks them. Resolves when it has been given the last. */
+export async function feedBatches<Effects>(
+  { replica, driver, run }: Pick<Taking<Effects>, 'replica' | 'driver' | 'run'>,
+  batches: readonly Uint8Array[],
+): Promise<void> {
+  // A log's batches wait apart while its certificate is being checked.
+  const hasRoom = (): boolean => {
+    const { verifyingBytes, uncertifiedBytes } = replica.held;
+    return verifyingBytes === 0 || verifyingBytes + uncertifiedBytes < verifyingBytesLow;
+  };
+  run(replica.takeRecords(batches));
+  for (let from = 0, to = 0; from < batches.length; from = to) {
+    for (let bytes = 0; to < batches.length && bytes < bytesAtOnce; to++) bytes += batches[to]?.length ?? 0;
+    run(replica.take(batches.slice(from, to)));
+    if (!(await until(driver, hasRoom)) || driver.isClosed) return;
+  }
 }
 
 /** The batches of a backup that are locks. */

@@ -33,6 +33,11 @@ export interface OldRoomsContext {
   readonly send: (to: string, text: string) => void;
 }
 
+/** The rooms in which an old link is still told what has happened. */
+export function recentRooms({ rooms }: Keyring, keepsLink: boolean): Keyring['rooms'] {
+  return rooms.filter(({ leftMs }) => keepsLink || Date.now() - leftMs < sitsForMs).slice(-roomsMax);
+}
+
 export class OldRooms {
   readonly #context: OldRoomsContext;
   readonly #rooms = new Map<string, OldRoom>();
@@ -52,9 +57,7 @@ export class OldRooms {
    */
   sit(keyring: Keyring, keepsLink: boolean, isAnyMissing: boolean): void {
     const { rooms, invited } = keyring;
-    const recent = rooms
-      .filter(({ leftMs }) => keepsLink || Date.now() - leftMs < sitsForMs)
-      .slice(-roomsMax);
+    const recent = recentRooms(keyring, keepsLink);
     const older = isAnyMissing ? rooms.filter(room => !recent.includes(room)).reverse() : [];
     const turn = Math.floor(performance.now() / visitMs);
     const visited = older[turn % older.length];

@@ -6,11 +6,12 @@
 import { toBase64Url, toHex } from '../../base/bytes.ts';
 import { isReplaced, type Keyring } from '../../base/keyring.ts';
 import { lockDevicesMax } from '../../base/limits.ts';
-import { encodeLinkFragment } from '../../base/space-keys.ts';
+import { encodeLinkFragment, spaceKeysOf } from '../../base/space-keys.ts';
 import type { Servers } from '../../net/webrtc/old-room.ts';
 import { readWholeLog } from '../backup/whole-log.ts';
 import { newLock, writersIn } from '../../replica/locks/new-lock.ts';
 import type { ReplicaDriver, Shown } from '../../replica/replica-driver.ts';
+import type { Batch } from '../../sync/batch.ts';
 import { nobleCrypto } from '../../sync/crypto.ts';
 import { idsOf, rootOf } from '../../sync/locks/access.ts';
 import { HeardRecords, newsOf } from '../../sync/locks/heard.ts';
@@ -25,7 +26,7 @@ import {
   withoutInvitation,
   withRecords,
 } from '../../sync/locks/keyring.ts';
-import { linkKeyOf, lockChanceBytes } from '../../sync/locks/lock-keys.ts';
+import { isKeyOf, linkKeyOf, lockChanceBytes } from '../../sync/locks/lock-keys.ts';
 import { encodeRecord, lockKeyBytes, type Receipt } from '../../sync/locks/records.ts';
 import {
   acceptancesOf,
@@ -43,7 +44,7 @@ import { candidatesIn } from './candidates.ts';
 import { deviceOf, lockStateOf } from './lock-state.ts';
 import type { Candidate, Locks, LockState, NewLock } from './locks.ts';
 import { tellOlderTabs } from './older-tabs.ts';
-import { OldRooms } from './old-rooms.ts';
+import { OldRooms, recentRooms } from './old-rooms.ts';
 import { ciphers, keysOf, type SpaceCredentials } from './opening.ts';
 
 export { gateOf, keyringWith, keysOf } from './opening.ts';
@@ -64,6 +65,8 @@ export interface LocksHost {
   readonly linkOf: (fragment: string) => string;
   /** The device has a new key, the links have ended and every edit is stored. */
   readonly reopen: () => void;
+  /** Fetches what waits in the space's mailbox. */
+  readonly catchUp?: () => Promise<unknown> | undefined;
   /** Nobody can be asked: a link that the device was given is followed to any root. */
   readonly trustsLinks?: boolean;
 }
@@ -100,7 +103,7 @@ export class SpaceLocks implements Locks {
       line: () => this.#next.line,
       acceptances: () => this.#acceptances,
       isHeard: id => this.#heard.has(id),
-      heard: locks => this.#locksCame(locks),
+      heard: locks => this.hear(locks),
       send: (to, text) => host.mesh.sendNote(to, text),
     });
     this.resume(host.held);
@@ -179,6 +182,7 @@ export class SpaceLocks implements Locks {
   }
 
   async candidates(): Promise<Candidate[]> {
+    await this.#host.catchUp?.();
     const { replica } = this.#host.driver;
     await readWholeLog(this.#host.driver, replica);
     return candidatesIn(replica, this.#held.spaceId, this.state.links);
@@ -188,6 +192,7 @@ export class SpaceLocks implements Locks {
     const { driver, device } = this.#host;
     const held = this.#held;
     const { replica } = driver;
+    await this.#host.catchUp?.();
     const isRead = await readWholeLog(driver, replica).then(
       () => true,
       () => false,
@@ -239,14 +244,14 @@ export class SpaceLocks implements Locks {
   // ── What the space hands in ───────────────────────────────────────────────────────────────────────────────
 
   /** Bytes from anybody. */
-  #locksCame(locks: readonly Uint8Array[]): void {
+  hear(locks: readonly Uint8Array[]): void {
     const isKnown = (signer: string): boolean =>
       this.#host.driver.replica.status().devices.some(({ deviceId }) => deviceId === deviceOf(signer));
     if (this.#heard.hear(locks, isKnown)) this.#decide();
   }
   /** Takes the effects that concern locks, and passes over the others. */
   shown(effect: Shown): void {
-    if (effect.type === 'lock-came') this.#locksCame([effect.bytes]);
+    if (effect.type === 'lock-came') this.hear([effect.bytes]);
     else if (effect.type === 'access-changed') this.#accessChanged();
   }
   #accessChanged(): void {
@@ -285,9 +290,24 @@ export class SpaceLocks implements Locks {
       this.#decide();
     }
     const known = new Set(records);
-    this.#locksCame(
-      [...stored.records, ...(stored.news ?? [])].filter(text => !known.has(text)).map(bytesIn),
-    );
+    this.hear([...stored.records, ...(stored.news ?? [])].filter(text => !known.has(text)).map(bytesIn));
+  }
+  /** False once any tab of the device has a lock that replaces this key, or that leaves the device out. */
+  async isKeyCurrent(): Promise<boolean> {
+    await this.reread();
+    return !this.#isMoving && this.#next.leftOut === undefined;
+  }
+  /** The keys that the device has left lately, each with the records that those who still use it need. */
+  handover(): { readonly storageKey: Uint8Array; readonly records: readonly Batch[] }[] {
+    const { line } = this.#next;
+    if (line.length === 0) return [];
+    return recentRooms(this.#keyring, this.state.lock?.keepsLink === true).map(({ secret }) => {
+      // The later locks come first, in case not all fit.
+      const next = line.findIndex(lock => isKeyOf(nobleCrypto, lock, bytesIn(secret))) + 1;
+      const records = [...line.slice(next), ...line.slice(0, next), ...this.#acceptances];
+      const storageKey = spaceKeysOf(nobleCrypto, bytesIn(secret)).storage;
+      return { storageKey, records: records.map(({ batch }) => batch) };
+    });
   }
   answerPasted(offer: string): Promise<string | undefined> {
     return this.#rooms.answerPasted(offer);

@@ -64,6 +64,7 @@ export interface NodeParts {
   readonly driver: NodeDriver;
   readonly locks: SpaceLocks;
   readonly keyring: KeyringFile;
+  readonly signer: { readonly deviceKey: Uint8Array; sign(message: Uint8Array): Promise<Uint8Array> };
   /** What the folder had. */
   readonly stored: StoredSpace;
   /** The folder was copied or restored since it last ran. */
@@ -83,6 +84,8 @@ export async function openNodeParts(
     shown(effect: Shown): void;
     /** It has followed a lock, and everything is kept. */
     reopen(): void;
+    /** As in `LocksHost`. */
+    catchUp?(): Promise<void> | undefined;
   },
 ): Promise<NodeParts> {
   const { deviceKey, sealingKey, signingKey, unsealingKey } = await openDevice(dataDir);
@@ -157,9 +160,11 @@ export async function openNodeParts(
     mesh,
     linkOf: fragment => linkOf(fragment, signalingUrls),
     reopen: () => events.reopen(),
+    catchUp: () => events.catchUp?.(),
     trustsLinks: true,
   });
-  return { keys, replica, mesh, store, driver, locks, keyring, stored, isCopy, isOriginal };
+  const signer = { deviceKey, sign: (message: Uint8Array) => signEd25519(signingKey, message) };
+  return { signer, keys, replica, mesh, store, driver, locks, keyring, stored, isCopy, isOriginal };
 }
 
 async function openKeyring(

@@ -33,6 +33,7 @@ import { tabGroupPlace } from './group-place.ts';
 import { isEmpty, openOwnReplica, publicKeysOf, type OwnReplica } from './own-replica.ts';
 import { claimSlot, type Slot } from './slot.ts';
 import { TabDriver } from './tab-driver.ts';
+import type { TabMailbox } from './tab-mailbox.ts';
 import { tabTraits } from './traits.ts';
 import { whenIdle } from './when-idle.ts';
 
@@ -40,6 +41,7 @@ export interface TabPlace {
   /** Without one a new space begins. */
   readonly invitation: SpaceLink | undefined;
   readonly signaling: readonly string[];
+  readonly mailbox?: boolean | undefined;
   readonly signal: AbortSignal | undefined;
 }
 
@@ -53,7 +55,7 @@ interface Disk {
 }
 
 export async function openTabMember(
-  { invitation, signaling, signal }: TabPlace,
+  { invitation, signaling, mailbox, signal }: TabPlace,
   events: MemberEvents,
 ): Promise<Member> {
   const disk = await openDisk(invitation, signal);
@@ -82,8 +84,21 @@ export async function openTabMember(
     const signals = await SealedSignals.create(keys.signaling, keys.topic);
     // If the browser cannot say, it has promised nothing.
     const isPersisted = await navigator.storage.persisted().catch(() => false);
+    const Mailbox = mailbox === true ? (await import('./tab-mailbox.ts')).TabMailbox : undefined;
     signal?.throwIfAborted();
-    return new TabMember({ keys, signaling, slot, disk, session, device, own, signals, events, isPersisted });
+    return new TabMember({
+      Mailbox,
+      keys,
+      signaling,
+      slot,
+      disk,
+      session,
+      device,
+      own,
+      signals,
+      events,
+      isPersisted,
+    });
   } catch (error) {
     slot.release();
     throw error;
@@ -114,6 +129,7 @@ async function openDisk(invitation: SpaceLink | undefined, signal: AbortSignal |
 }
 
 interface Parts {
+  readonly Mailbox: typeof TabMailbox | undefined;
   readonly keys: SpaceKeys;
   readonly signaling: readonly string[];
   readonly slot: Slot;
@@ -130,6 +146,7 @@ class TabMember implements Member {
   readonly spaceId: SpaceId;
   readonly driver: TabDriver;
   readonly locks: SpaceLocks;
+  readonly mailbox: TabMailbox | undefined;
   readonly group: Member['group'];
   readonly #parts: Parts;
   readonly #mesh: Mesh;
@@ -201,7 +218,18 @@ class TabMember implements Member {
       mesh: this.#mesh,
       linkOf: fragment => linkOf(fragment, signaling),
       reopen: () => events.reopen(),
+      catchUp: () => this.mailbox?.catchUp(),
     });
+    this.mailbox =
+      parts.Mailbox &&
+      new parts.Mailbox({
+        driver: this.driver,
+        keys: () => keys,
+        deviceKey: device.deviceKey,
+        sign,
+        servers: signaling,
+        locks: () => Promise.resolve(this.locks),
+      });
     this.#courier.worksUnder(disk.record.keyring?.key?.secret, () => {
       this.#mesh.close();
       void this.locks.reread();

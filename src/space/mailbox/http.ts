@@ -1,0 +1,52 @@
+/** One request to a server's mailboxes, by `fetch`. Never rejects. */
+import { concatBytes } from '../../base/bytes.ts';
+import { answerBytesMax, decodeAnswer, encodeRequest, type Request } from '../../mailbox/messages.ts';
+import type { MailboxFailure, Reply } from '../../mailbox/ports.ts';
+
+/** For a whole page of parts on a slow line. */
+const requestMs = 60_000;
+/** A browser lets a request outlive its page only if it is shorter than 64 KiB. */
+const keepaliveBytesMax = 60_000;
+
+/** What a proxy, or a server of an older version, may say instead of an answer. */
+function failureOf({ status }: Response): MailboxFailure {
+  if (status === 413) return 'too-large';
+  if (status === 429) return 'rate';
+  return status === 200 || status >= 500 || status === 408 ? 'unreachable' : 'not-offered';
+}
+
+/** `server`: the address of its signaling socket. */
+export async function requestOf(server: string, request: Request, closing: AbortSignal): Promise<Reply> {
+  const body = encodeRequest(request);
+  const keepalive = request.type === 'put' && body.length < keepaliveBytesMax;
+  const stop = new AbortController();
+  const abort = (): void => stop.abort();
+  const timer = setTimeout(abort, requestMs);
+  if (!keepalive) closing.addEventListener('abort', abort);
+  try {
+    const url = new URL('mailbox', server.replace(/^ws/, 'http'));
+    const { signal } = stop;
+    const response = await fetch(url, { method: 'POST', body, keepalive, redirect: 'error', signal });
+    const answer = decodeAnswer(await bodyOf(response));
+    return answer.ok ? answer.value : { type: 'refused', reason: failureOf(response) };
+  } catch {
+    return { type: 'refused', reason: 'unreachable' };
+  } finally {
+    clearTimeout(timer);
+    closing.removeEventListener('abort', abort);
+  }
+}
+
+/** Empty if it is longer than any answer. */
+async function bodyOf({ body }: Response): Promise<Uint8Array> {
+  const reader = body?.getReader();
+  const chunks: Uint8Array[] = [];
+  for (let length = 0; length <= answerBytesMax;) {
+    const chunk = (await reader?.read())?.value;
+    if (chunk === undefined) return concatBytes(...chunks);
+    chunks.push(chunk);
+    length += chunk.length;
+  }
+  await reader?.cancel();
+  return new Uint8Array();
+}

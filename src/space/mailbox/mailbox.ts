@@ -1,0 +1,29 @@
+/** A space's mailbox, as screens and programs see it. The manual is docs/mailbox.md. */
+import type { MailboxFailure } from '../../mailbox/ports.ts';
+
+export type { MailboxFailure };
+
+export interface MailboxStatus {
+  /** The space uses a mailbox. Any writer can switch that, for all members. */
+  readonly isOn: boolean;
+  /** One of the space's servers keeps mailboxes; undefined until one has answered. */
+  readonly isOffered: boolean | undefined;
+  /** The mailbox has acknowledged everything that is here. */
+  readonly isCurrent: boolean;
+  /** The first look into the mailbox has ended, well or not. */
+  readonly hasLooked: boolean;
+  /** Why the last exchange did not finish. It is tried again. */
+  readonly failure: MailboxFailure | undefined;
+  /** The mailbox of an earlier key has refused the lock that replaced it. */
+  readonly isLockRefused: boolean;
+}
+
+export interface Mailbox {
+  /** The same object until something in it changes. */
+  readonly status: MailboxStatus;
+  subscribe(notify: () => void): () => void;
+  /** Does nothing on a device that came by a reading link. */
+  setOn(isOn: boolean): void;
+  /** Fetches and uploads now. Resolves with the status after that, and never rejects. */
+  sync(): Promise<MailboxStatus>;
+}

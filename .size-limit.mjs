@@ -62,6 +62,11 @@ const later = [
     12,
   ],
   ['the vault, with the settings or if the space has one', /^vault-/, 12],
+  [
+    'the mailbox, once the page is shown, and for other spaces',
+    /^(?:local-mailbox|tab-mailbox|other-spaces|space-news|sealed-backup|take-backup)-/,
+    16,
+  ],
   ['find and replace, at the first search', /^find-/, 15],
 ];
 const rest = ['network view, panels and files, at their first use', 52];

@@ -37,6 +37,7 @@ export const load = {
   agreement: () => import('./runtime/agreement.ts'),
   /** Once the log has a second author. */
   upkeep: () => import('./runtime/upkeep.ts'),
+  mailbox: () => import('./mailbox/local-mailbox.ts'),
   tools: () => import('./workspace/tools.ts'),
   clipboard: () => import('./clipboard/clipboard.ts'),
   writingAids: () => import('./page/writing-aids.ts'),

@@ -49,7 +49,10 @@ export function wishWords(
     return {
       tone: 'safe',
       words: `${which}Confirmed`,
-      more: `${String(agreed)} of ${countOf(group?.voters.length ?? agreed, 'device')} agreed`,
+      // A device that knows it only from the decider's record has no count.
+      ...(agreed > 0 && {
+        more: `${String(agreed)} of ${countOf(group?.voters.length ?? agreed, 'device')} agreed`,
+      }),
       actions: ['cancel'],
     };
   }

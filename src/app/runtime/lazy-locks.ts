@@ -39,10 +39,14 @@ export class LazyLocks {
   tell(news: (locks: SpaceLocks) => void): void {
     this.#told = this.load().then(news, () => undefined);
   }
-  /** As `SpaceLocks.settled`. */
-  async settled(): Promise<void> {
+  /** Once it resolves, `loaded` knows every lock that this tab was told of or another has stored. */
+  async current(): Promise<void> {
     await this.#told;
     await this.reread();
+  }
+  /** As `SpaceLocks.settled`. */
+  async settled(): Promise<void> {
+    await this.current();
     await this.loaded?.settled();
   }
   /** As `SpaceLocks.reread`. Another tab may have stored the first keyring. */

@@ -267,6 +267,9 @@ export class LocalGroup implements GroupSession {
     return this.#persons?.tracesOf(wishes) ?? [];
   }
 
+  get decidedMs(): number | undefined {
+    return this.#recorded?.record.lastDecidedMs(Date.now());
+  }
   quietDays(): number | undefined {
     return this.#client?.quietDays();
   }

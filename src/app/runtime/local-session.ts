@@ -33,6 +33,7 @@ import type {
   UnsharedWords,
   ValuesSession,
 } from '../session/space-session.ts';
+import type { MailboxSession } from '../session/mailbox-session.ts';
 import type { Profile } from '../../replica/peers/profile.ts';
 import { keysFirst, letIn } from '../../ui/keys-first.ts';
 import type { LazyMesh } from './lazy-mesh.ts';
@@ -142,6 +143,7 @@ export class LocalSession implements SpaceSession {
   readonly group: LocalGroup;
   readonly lazyLocks: LazyLocks;
   readonly mesh: LazyMesh;
+  mailbox: MailboxSession | undefined;
   /** The last events of the cores: for the console, later for the Lab. */
   readonly trace = new TraceRing();
   readonly #driver: TabDriver;
@@ -243,7 +245,12 @@ export class LocalSession implements SpaceSession {
     this.#names = new DeviceNames(this.#driver);
     const room = { sendNote: (to: string, text: string) => mesh.sendNote(to, text), close: () => mesh.end() };
     this.lazyLocks = new LazyLocks(
-      { ...place.locksHost, driver: this.#driver, mesh: room },
+      {
+        ...place.locksHost,
+        driver: this.#driver,
+        mesh: room,
+        catchUp: () => this.loadMailbox().then(() => this.mailbox?.catchUp()),
+      },
       place.locksChunk,
       () => this.#changed(),
     );
@@ -595,10 +602,15 @@ export class LocalSession implements SpaceSession {
     return (await load.vault()).vaultOf(this, this.#place);
   }
 
+  async loadMailbox(): Promise<void> {
+    const chunk = await load.mailbox().catch(() => undefined);
+    this.mailbox ??= chunk && new chunk.LocalMailbox(this, this.#driver, this.#place, () => this.#changed());
+  }
+
   tick(): void {
     this.#names.read();
     if (performance.now() - this.#renamedMs >= renamedAfterMs)
-      this.#names.publish({ name: this.#profile.name, isAlwaysOn: false });
+      this.#names.publish({ name: this.#profile.name, isAlwaysOn: false }, this.mailbox?.status.isOn);
     this.#driver.tick();
     this.#documents.closeSeams();
     this.#noteMerge();

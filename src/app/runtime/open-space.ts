@@ -27,7 +27,7 @@ import { shelfOf } from './shelf.ts';
  * the page waits for them instead.
  */
 const reachedWithinMs = 700;
-/** Once somebody is reached, the page waits this long for the first words: there may be none. */
+/** Once somebody is reached or the mailbox is asked, the page waits this long for the first words: there may be none. */
 const wordsWithinMs = 200;
 /** How often a tab that is about to reload checks whether everything is kept. */
 const keptEveryMs = 100;
@@ -159,7 +159,9 @@ async function open(gathered: Gathered): Promise<SpaceSession> {
     if (event.type === 'copy' && event.isThere)
       void profiles.countCopy(spaceKeys.spaceId).then(() => reopen(session));
   });
-  if (await reached) await firstWords(session);
+  // A guest who meets nobody looks into the mailbox at once; all others after the page is shown.
+  if ((await reached) === false) void session.loadMailbox();
+  if (reached) await firstWords(session);
   await session.settled();
   session.group.begin();
   return session;

@@ -34,7 +34,7 @@ export class RecordedBookings {
     clearTimeout(this.#writing);
     if (this.#driver.isClosed) return;
     if (this.#hasState && isRestored(this.#spaceId)) setRestored(this.#spaceId, false);
-    const againMs = this.record.write(performance.now());
+    const againMs = this.record.write(performance.now(), Date.now());
     if (againMs !== undefined) this.#writing = setTimeout(() => this.write(), againMs);
   }
 

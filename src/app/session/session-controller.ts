@@ -7,6 +7,7 @@ import type { ReactiveControllerHost } from 'lit';
 import type { ReplicaId } from '../../base/ids.ts';
 import type { SyncStatus } from '../../replica/status.ts';
 import type { LockState } from '../../space/locks/locks.ts';
+import type { MailboxView } from './mailbox-session.ts';
 import type { Merge, Person, SpaceSession } from './space-session.ts';
 import type { Profile } from '../../replica/peers/profile.ts';
 import { announcement, presenceOf, type Presence } from './announcements.ts';
@@ -58,6 +59,7 @@ export interface SessionView {
   readonly merge: Merge | undefined;
   readonly isReader: boolean;
   readonly lock: LockState | undefined;
+  readonly mailbox?: MailboxView | undefined;
 }
 
 /** Equal for views that look equal. For a peer, it uses the peer's line in People. */
@@ -164,6 +166,7 @@ export class SessionController {
       merge: session.merge(),
       isReader: session.isReader,
       lock: session.lockState(),
+      mailbox: session.mailbox?.view,
       announcement: said ?? (left ? '' : (before?.announcement ?? '')),
     };
     // While others type, the status is renewed many times a second and says the same. The screens

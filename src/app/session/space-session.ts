@@ -20,6 +20,7 @@ import type { LockState, Locks } from '../../space/locks/locks.ts';
 import type { SyncStatus } from '../../replica/status.ts';
 import type { ApartStretch } from '../../replica/documents/text-timeline.ts';
 import type { Taped } from './tape.ts';
+import type { MailboxSession } from './mailbox-session.ts';
 import type { VaultSession } from './vault-session.ts';
 import type { Profile } from '../../replica/peers/profile.ts';
 import type { BoundText } from '../../space/codemirror/bound-text.ts';
@@ -364,6 +365,8 @@ export interface GroupSession extends Decisions {
    * has.
    */
   quietDays(): number | undefined;
+  /** When the decider last recorded a decision, in milliseconds since 1970 by its clock. */
+  readonly decidedMs?: number | undefined;
   /** This device got the space from a backup or a vault, and has not been in its group since. */
   readonly isRestored: boolean;
   /** Why no new epoch could begin here now; undefined: one could. */
@@ -499,5 +502,9 @@ export interface SpaceSession {
   readonly storage: StorageSession;
   /** Loads its code. Absent where there is no network to find a vault on. */
   vault?(): Promise<VaultSession>;
+  /** Undefined until `loadMailbox` has succeeded. `subscribe` tells of changes. */
+  readonly mailbox?: MailboxSession | undefined;
+  /** Loads its code, and looks into it. Never rejects. */
+  loadMailbox?(): Promise<void>;
   close(): void;
 }

@@ -78,6 +78,17 @@ export function joiningSteps(
   ];
 }
 
+/** For a guest who has met nobody, and gets the space from its mailbox. */
+export function mailboxSteps(have: number, isDone: boolean): readonly JoiningStep[] {
+  return [
+    { key: 'server', state: 'done', title: 'Reached the server' },
+    { key: 'reached', state: 'done', title: 'Opened the space’s mailbox' },
+    isDone
+      ? { key: 'changes', state: 'done', title: `Received and verified ${changesOf(have)}` }
+      : { key: 'changes', state: 'now', title: `Receiving: ${changesOf(have)} here` },
+  ];
+}
+
 export const words = {
   joining: 'Joining',
   done: ': done',

@@ -3,7 +3,7 @@
  */
 import { LitElement, html, nothing, type TemplateResult } from 'lit';
 import { customElement, property } from 'lit/decorators.js';
-import { joiningSteps, words, type JoiningStep } from './joining.ts';
+import { joiningSteps, mailboxSteps, words, type JoiningStep } from './joining.ts';
 import { load } from '../chunks.ts';
 import type { ServerChecks } from '../network/server-checks.ts';
 import { connectionHref } from '../session/route.ts';
@@ -47,6 +47,10 @@ export class WsJoining extends LitElement {
 
   #steps(view: SessionView, network: NetworkSession): readonly JoiningStep[] {
     const have = [...network.read().clock.values()].reduce((sum, count) => sum + count, 0);
+    const { mailbox, status } = view;
+    const isAlone = !status.peers.some(({ state }) => state === 'connected');
+    if (mailbox?.isOffered === true && isAlone && status.devices.length > 0 && this.#arrived === undefined)
+      return mailboxSteps(have, mailbox.hasLooked);
     return joiningSteps(
       view.status,
       id => view.people.find(({ replicaId }) => replicaId === id)?.profile.name,

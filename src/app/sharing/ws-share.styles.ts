@@ -42,7 +42,8 @@ export const styles = css`
     min-width: 100px;
     min-height: 36px;
   }
-  p + p {
+  p + p,
+  ws-delivery + p {
     margin-top: 12px;
   }
   p.sr-only {

@@ -54,6 +54,7 @@ export class WsShare extends LitElement {
     Promise.all([load.withoutServer(), load.locks()]).catch((error: unknown) => {
       console.error(error);
     });
+    void this.session?.loadMailbox?.().then(() => this.requestUpdate());
     await this.updateComplete;
     showModal(this.dialog);
     this.input?.focus();
@@ -164,6 +165,11 @@ export class WsShare extends LitElement {
       </p>
       ${copied === 'refused' ? html`<p class="note">${words.refusedHelp}</p>` : nothing}
       <p><b>${strong}</b>${rest}</p>
+      <ws-delivery
+        .mailbox=${this.session?.mailbox}
+        .view=${this.view}
+        .occasion=${`${String(this.opened)} ${invitation}`}
+      ></ws-delivery>
       ${
         isLocalOnly(invitation)
           ? html`<p class="note"><span>${icons.warning}</span><span>${words.localOnly}</span></p>`

@@ -11,7 +11,7 @@ import { changesOf } from '../../ui/quantities.ts';
 
 /** One line of evidence behind the pill. */
 export interface Evidence {
-  readonly key: 'copies' | 'disk' | 'proof' | 'damage' | 'network' | 'server';
+  readonly key: 'copies' | 'mailbox' | 'disk' | 'proof' | 'damage' | 'network' | 'server';
   readonly icon: IconName;
   readonly tone: Tone;
   readonly label: string;
@@ -19,12 +19,15 @@ export interface Evidence {
 }
 
 type Seen = Pick<SessionView, 'calm' | 'networkSwitch' | 'devices' | 'isProtected' | 'missing'> &
-  Partial<Pick<SessionView, 'isReader'>>;
+  Partial<Pick<SessionView, 'isReader' | 'mailbox'>>;
 
 export function evidence(view: Seen): readonly Evidence[] {
-  const { calm, isReader = false } = view;
+  const { calm, isReader = false, mailbox } = view;
   return [
     copiesEvidence(view),
+    ...(mailbox?.isOn === true
+      ? [{ key: 'mailbox', icon: 'signaling', label: 'Mailbox', ...mailbox.evidence } as const]
+      : []),
     diskEvidence(calm.keeping, view.isProtected, isReader),
     ...verificationEvidence(calm.verification),
     ...(calm.lost > 0 ? [damageEvidence(calm.lost)] : []),

@@ -41,7 +41,8 @@ export class WsPill extends LitElement {
   override render(): TemplateResult | typeof nothing {
     const { view } = this;
     if (view === undefined) return nothing;
-    const { icon, tone, word, detail } = pillWords(view.calm, this.joining, view);
+    const said = pillWords(view.calm, this.joining, view);
+    const { icon, tone, word, detail } = view.mailbox?.pill(said, view.calm) ?? said;
     return html`<button type="button" class="pill ${tone}" popovertarget="why">
         ${icons[icon]}
         <span class="words"

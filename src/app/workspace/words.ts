@@ -54,6 +54,7 @@ export const words = {
   home: {
     title: 'Spaces',
     promise: 'Stored on your devices and on those of the people you share with.',
+    news: 'New changes',
     openHere: 'open here',
     opened: (day: string): string => `opened ${day}`,
     documents: (count: number): string => countOf(count, 'document'),

@@ -102,6 +102,11 @@ export const styles = css`
     font: 600 17px/24px var(--read);
     overflow-wrap: anywhere;
   }
+  .news {
+    color: var(--thread);
+    font-size: 14px;
+    font-weight: 600;
+  }
   .line {
     color: var(--ink-3);
     font-size: 14px;

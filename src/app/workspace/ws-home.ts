@@ -5,6 +5,7 @@ import { templates, type Template } from '../documents/templates.ts';
 import { iconOf } from '../documents/by-kind.ts';
 import { icons } from '../../ui/all-icons.ts';
 import type { ListedSpace, SpaceShelf } from '../session/space-session.ts';
+import { hasNews, watchNews } from '../session/space-news.ts';
 import { base } from '../../ui/base.styles.ts';
 import { tell } from '../../ui/tell.ts';
 import { dayOf } from '../../ui/when.ts';
@@ -24,6 +25,15 @@ export class WsHome extends LitElement {
   @property({ attribute: false }) isReader = false;
   @state() private spaces: readonly ListedSpace[] = [];
 
+  constructor() {
+    super();
+    let stop: (() => void) | undefined;
+    this.addController({
+      hostConnected: () => (stop = watchNews(() => this.requestUpdate())),
+      hostDisconnected: () => stop?.(),
+    });
+  }
+
   protected override firstUpdated(): void {
     void this.#read();
   }
@@ -37,6 +47,7 @@ export class WsHome extends LitElement {
     return html`<li>
       <a href=${href} data-space=${spaceId}>
         <span class="name">${name || words.untitled}</span>
+        ${!isOpen && hasNews(spaceId) ? html`<span class="news">${words.home.news}</span>` : nothing}
         <span class="line">
           ${documents === 0 ? nothing : `${words.home.documents(documents)}, `}${
             isOpen ? words.home.openHere : words.home.opened(dayOf(openedMs))

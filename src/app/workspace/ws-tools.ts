@@ -58,6 +58,7 @@ export class WsTools extends LitElement {
   /** A backup that this tab has brought here from another space. */
   protected override updated(changed: PropertyValues<this>): void {
     if (!changed.has('session')) return;
+    void this.session?.loadMailbox?.();
     if (this.session !== undefined) watchVault(this.session, words => tell(this, 'remark-made', words));
     this.session?.storage.takeCarried()?.then(
       taken => tell(this, 'remark-made', takenSentence(taken)),

@@ -150,3 +150,19 @@ test('the stored form of an entry is read, and anything else is passed over', ()
   expect(owners('monday')).toEqual({ 1: 'good' });
   expect(record.inheritance().decisions.map(({ wish }) => wish)).toEqual(['good']);
 });
+
+test('[AGREE31] a reader sees when the leader last decided, unless that clock was far ahead', async () => {
+  const { ana, anas } = await two();
+  const [reader, dayMs] = [copyOf(), 24 * 3_600_000];
+  expect(reader.record.lastDecidedMs(0)).toBeUndefined();
+  for (const [wish, day] of [
+    ['first', 10],
+    ['second', 30],
+    ['ahead', 900],
+  ] as const) {
+    book(ana, wish, wish);
+    anas.record.write(0, day * dayMs);
+  }
+  sync(anas, reader);
+  expect(reader.record.lastDecidedMs(31 * dayMs)).toBe(30 * dayMs);
+});

@@ -28,7 +28,10 @@ interface Position {
   readonly member: number;
   readonly index: number;
 }
-interface Entry extends Decision, Position {}
+interface Entry extends Decision, Position {
+  /** When the leader recorded it, by its clock. Absent if another member did, or an older version. */
+  readonly wallMs?: number | undefined;
+}
 /** The entries of one resource that are later than a member's state. */
 interface Later {
   readonly wishes: ReadonlySet<string>;
@@ -54,6 +57,7 @@ const entriesAtOnce = 200;
  * this long, so that not all of them write at once.
  */
 const leftToLeaderMs = 5000;
+const aheadMsMax = 24 * 3_600_000;
 
 export class DecisionRecord {
   readonly documentId: DocumentId;
@@ -124,6 +128,16 @@ export class DecisionRecord {
     return entry?.state.type === 'confirmed' && !this.#isLater(entry) ? entry.state.place : undefined;
   }
 
+  /** When a leader last recorded a decision. That shows it alive to those who never meet it. */
+  lastDecidedMs(nowWallMs: number): number | undefined {
+    this.#read();
+    let lastMs: number | undefined;
+    // A clock that was far ahead must not count as presence for years.
+    for (const { wallMs } of this.#entries.values())
+      if (wallMs !== undefined && wallMs <= nowWallMs + aheadMsMax) lastMs = Math.max(lastMs ?? 0, wallMs);
+    return lastMs;
+  }
+
   /** What a group that starts from the record begins with: its decisions, the latest first. */
   inheritance(): { readonly decisions: readonly Decision[]; readonly epochBefore: number } {
     this.#read();
@@ -137,7 +151,7 @@ export class DecisionRecord {
    * Records what this member knows and the record lacks. Call it when either has changed, and again
    * after the number of milliseconds that it returns.
    */
-  write(nowMs: number): number | undefined {
+  write(nowMs: number, nowWallMs?: number): number | undefined {
     this.#read();
     const { group } = this.#host.replica;
     const [machine, own] = [group?.machine, this.#position];
@@ -154,10 +168,11 @@ export class DecisionRecord {
       const waitMs = this.#missingSinceMs + leftToLeaderMs + (id % leftToLeaderMs) - nowMs;
       if (role !== 'leader' && waitMs > 0) return waitMs;
     }
+    const wallMs = group.member?.status().role === 'leader' ? nowWallMs : undefined;
     for (let at = 0; at < missing.length; at += entriesAtOnce)
       this.#host.transact(this.documentId, document => {
         for (const decision of missing.slice(at, at + entriesAtOnce))
-          document.root.mvRegister(decision.wish).set(encodeEntry({ ...decision, ...own }));
+          document.root.mvRegister(decision.wish).set(encodeEntry({ ...decision, ...own, wallMs }));
       });
     this.#read();
     this.#missingSinceMs = undefined;
@@ -230,17 +245,27 @@ const isSame = (a: WishState, b: WishState): boolean => a.type === b.type && pla
 
 const version = 1;
 
-function encodeEntry({ state, resource, locksHash, epoch, signer, member, index }: Entry): Value {
-  return [version, state.type, resource, placeIn(state), locksHash, epoch, signer, member, index];
+function encodeEntry({ state, resource, locksHash, epoch, signer, member, index, wallMs }: Entry): Value {
+  const entry = [version, state.type, resource, placeIn(state), locksHash, epoch, signer, member, index];
+  return wallMs === undefined ? entry : [...entry, wallMs];
 }
 
 /** Any writer can put anything there. */
 function decodeEntry(wish: string, value: Value): Entry | undefined {
   if (!Array.isArray(value) || value[0] !== version || !isName(wish)) return undefined;
-  const [, type, resource, place, locksHash, epoch, signer, member, index] = value as readonly unknown[];
+  const [, type, resource, place, locksHash, epoch, signer, member, index, at] = value as readonly unknown[];
   if (!isName(resource) || !isName(locksHash) || !isName(signer)) return undefined;
   if (!isCount(place) || !isCount(epoch) || !isCount(member) || !isCount(index)) return undefined;
-  const entry = { wish, resource, locksHash, epoch, signer, member, index };
+  const entry = {
+    wish,
+    resource,
+    locksHash,
+    epoch,
+    signer,
+    member,
+    index,
+    wallMs: isCount(at) ? at : undefined,
+  };
   if (type === 'taken' || type === 'cancelled' || type === 'expired') return { ...entry, state: { type } };
   const isPlace = place >= 1 && place <= placesMax;
   return type === 'confirmed' && isPlace ? { ...entry, state: { type, place } } : undefined;

@@ -59,15 +59,15 @@ export class DeviceNames {
   }
 
   /**
-   * Writes this device's name unless the log has it. It waits until another device is connected, so
-   * that it never shows as a change that is still to be sent.
+   * Writes this device's name unless the log has it. Without a mailbox it waits until another device is
+   * connected, so that it never shows as a change that is still to be sent.
    */
-  publish({ name, isAlwaysOn }: DeviceName): void {
+  publish({ name, isAlwaysOn }: DeviceName, hasMailbox = false): void {
     const { replica } = this.#driver;
     if (name === this.#written || replica.isReader || replica.isAsking) return;
     const { peers, verification } = replica.status();
     const hasCompany = peers.some(({ state, sameDevice }) => state === 'connected' && !sameDevice);
-    if (!hasCompany || verification.type !== 'verified') return;
+    if (!(hasCompany || hasMailbox) || verification.type !== 'verified') return;
     this.read();
     this.#written = name;
     const clean = cleanName(name);

@@ -39,10 +39,12 @@ export function quietSinceMs(ownMs: number | undefined, days: number | undefined
 export function takeOverFrom(
   group: GroupSession | undefined,
   view: GroupView | undefined,
-  sinceMs: number | undefined,
+  awayMs: number | undefined,
   answered: () => void,
 ): TemplateResult | typeof nothing {
   if (group === undefined || view === undefined) return nothing;
+  // A decision that came through the mailbox or another member is as good as having met them.
+  const sinceMs = awayMs === undefined ? undefined : Math.max(awayMs, group.decidedMs ?? 0);
   const refusal = group.recoverable();
   if (refusal?.reason === 'not-needed' || refusal?.reason === 'under-way') return nothing;
   const { isRestored } = group;

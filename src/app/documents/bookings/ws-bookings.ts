@@ -35,6 +35,7 @@ import {
   type BookableKind,
   type BookingSheet,
 } from '../../../bookings/booking-sheet.ts';
+import { throughMailbox } from './through-mailbox.ts';
 import { readersSheet } from './readers-sheet.ts';
 import { Selection, type Chosen } from './selection.ts';
 import { deletedOf } from './deleting.ts';
@@ -350,7 +351,7 @@ export class WsBookings extends DocumentScreen {
     return html`<div class="sheet">
       ${title}
       <p class="promise deciding ${tone}" role="status"><strong>${sentence}</strong> ${detail}</p>
-      ${this.namePrompt(words.bookAs, this.#sheet.bookables.length > 0)}
+      ${throughMailbox(this.session, view)} ${this.namePrompt(words.bookAs, this.#sheet.bookables.length > 0)}
       ${this.group.hasRoom('') ? nothing : html`<p class="full">${noRoomWords}</p>`}
       <div class="bookables">
         ${bundled(this.#sheet.bookables, 58, bookable => {

@@ -1,0 +1,372 @@
+/** Mailboxes: people who are never online together. Each visit closes its tab before the next begins. */
+import { mkdtemp, readFile, rm } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import type { BrowserContext } from '@playwright/test';
+import { createSignalingServer } from '../signaling-server/server.ts';
+import { askToRemove, button, come, pressAndFollow, takeLink } from './access-screens.ts';
+import { Booker } from './booking.ts';
+import { lockStateOf, lockWithout } from './locked.ts';
+import { freePort } from './server.ts';
+import { expect, test as base } from './test.ts';
+import { Writer } from './writer.ts';
+
+const test = base.extend<{ folder: string }>({
+  folder: async ({}, use) => {
+    const folder = await mkdtemp(join(tmpdir(), 'peerloom-mailboxes-'));
+    await use(folder);
+    await rm(folder, { recursive: true, force: true });
+  },
+});
+
+const delivery = ({ page }: Writer) => page.locator('ws-delivery');
+const rail = ({ page }: Writer) => page.getByRole('navigation', { name: 'Documents' });
+
+/** Through Share. Returns the link once the dialog says that the device can be closed. */
+async function shareWithMailbox(writer: Writer): Promise<string> {
+  const { page } = writer;
+  await page.getByRole('button', { name: 'Share' }).click();
+  await expect(delivery(writer)).toContainText('only while you or another member has this space open');
+  await page.getByRole('switch', { name: 'Use a mailbox' }).click();
+  await expect(delivery(writer)).toContainText('You can close this device');
+  const link = await page.getByRole('textbox', { name: 'Invitation link' }).inputValue();
+  await page.keyboard.press('Escape');
+  return link;
+}
+
+/** Closes the tab once the mailbox has all that it has, with the name in its log. */
+async function leave(writer: Writer): Promise<void> {
+  const isSent = () =>
+    writer.page.evaluate(async () => {
+      const session = globalThis.peerloom?.session;
+      const isNamed =
+        session?.isReader === true ||
+        session?.named().names.get(session.deviceId)?.name === session?.profile().name;
+      return isNamed && (await session?.mailbox?.sync())?.isCurrent;
+    });
+  await expect.poll(isSent).toBe(true);
+  await expect(writer.pill).toContainText('and in the mailbox');
+  expect(writer.errors).toEqual([]);
+  await writer.page.close();
+}
+
+test('with no two browsers open at once, a guest reads, votes and books, and later sees the confirmation', async ({
+  browser,
+  startServer,
+  folder,
+}) => {
+  const server = await startServer(['--mailboxes', folder]);
+  const [anas, bos, cleos] = [
+    await browser.newContext(),
+    await browser.newContext(),
+    await browser.newContext(),
+  ];
+  const visit = async (context: BrowserContext, url = server.url, name?: string) =>
+    new Booker(await Writer.open(context, url, name), name ?? '');
+
+  let ana = await visit(anas, server.url, 'Ana');
+  await ana.writer.append('Summer party');
+  await rail(ana.writer).getByRole('button', { name: 'New document' }).click();
+  await ana.page.getByRole('menuitem', { name: 'Poll' }).click();
+  await ana.page.getByRole('textbox', { name: 'Name of the poll' }).fill('Which day?');
+  await ana.page.getByRole('textbox', { name: 'Add an answer' }).fill('Saturday');
+  await ana.page.keyboard.press('Enter');
+  await ana.makeSheet('Hall');
+  for (const slot of ['Boat', 'Cabin']) await ana.offer(slot);
+  await ana.book('Cabin');
+  await expect(ana.wish('Cabin')).toHaveText('Confirmed');
+  const link = await shareWithMailbox(ana.writer);
+  await leave(ana.writer);
+  // What was acknowledged survives kill -9.
+  await server.stop();
+  await server.start();
+
+  let bo = await visit(bos, link, 'Bo');
+  await bo.writer.shows('Summer party');
+  await expect(bo.page.getByRole('region', { name: 'Joining' })).toContainText('Opened the space’s mailbox');
+  await bo.writer.append(', and I bring cake');
+  await bo.go('Which day?');
+  await bo.page.locator('ws-poll .ballot').filter({ hasText: 'Saturday' }).click();
+  await bo.go('Hall');
+  await expect(bo.bookable('Cabin').locator('.owner')).toHaveText(/Ana\s*$/);
+  await bo.book('Boat');
+  await expect(bo.wish('Boat')).toHaveText(/^Requested\. Waiting for/);
+  await expect(bo.page.getByText('Requests and answers wait in the mailbox')).toBeVisible();
+  await leave(bo.writer);
+
+  ana = await visit(anas);
+  await expect(ana.bookable('Boat').locator('.owner')).toHaveText(/Bo\s*$/);
+  await ana.page.getByRole('button', { name: 'Cancel: Cabin' }).click();
+  await expect(ana.page.getByRole('button', { name: 'Book Cabin' })).toBeVisible();
+  await ana.go('Which day?');
+  await expect(ana.page.getByRole('button', { name: 'Saturday, 1 vote: Bo' })).toBeVisible();
+  expect(await ana.writer.text()).toBe('Summer party, and I bring cake');
+  // Nobody asks for this upload.
+  await expect(ana.writer.pill).toContainText('on 1 of 2 devices, and in the mailbox');
+  await leave(ana.writer);
+
+  bo = await visit(bos);
+  await expect(bo.wish('Boat')).toHaveText('Confirmed');
+  await expect(bo.page.getByRole('button', { name: 'Book Cabin' })).toBeVisible();
+  expect(await bo.page.evaluate(() => globalThis.peerloom?.session.group.decidedMs)).toBeGreaterThan(0);
+  await leave(bo.writer);
+
+  const cleo = await visit(cleos, link, 'Cleo');
+  await cleo.go('Hall');
+  await expect(cleo.bookable('Boat').locator('.owner')).toHaveText(/Bo\s*$/);
+  await expect(cleo.page.getByRole('button', { name: 'Book Cabin' })).toBeVisible();
+});
+
+test('without a mailbox, Share says that somebody must be online, and who has a copy', async ({
+  browser,
+  server,
+}) => {
+  const ana = await come(browser, server.url, 'Ana');
+  await ana.type('Hello');
+  await button(ana, 'Share').click();
+  await expect(delivery(ana)).toContainText('only while you or another member has this space open');
+  await expect(delivery(ana)).toContainText('Nobody else has a copy yet.');
+  await come(browser, await ana.page.getByRole('textbox', { name: 'Invitation link' }).inputValue(), 'Bo');
+  await expect(delivery(ana)).toContainText('Bo has a copy.');
+  await expect(ana.page.getByRole('switch', { name: 'Use a mailbox' })).toBeHidden();
+});
+
+test('reading links, the kept link and a removal all work through the mailbox @slow', async ({
+  browser,
+  startServer,
+  folder,
+}) => {
+  const { url } = await startServer(['--mailboxes', folder]);
+  const back = (writer: Writer) => Writer.open(writer.page.context(), url);
+  let ana = await come(browser, url, 'Ana');
+  await ana.type('Before. ');
+  const first = await shareWithMailbox(ana);
+  await button(ana, 'Share').click();
+  await ana.page.getByRole('radio', { name: 'Can read' }).check();
+  await pressAndFollow(ana, 'Turn on reading links');
+  await expect(delivery(ana)).toContainText('You can close this device');
+  const reading = await takeLink(ana);
+  await leave(ana);
+
+  const rae = await come(browser, reading, 'Rae');
+  await expect(rae.page.getByRole('article')).toContainText('Before.');
+  await leave(rae);
+  // The link from before the lock leads to the first mailbox, where the lock waits.
+  let bo = await come(browser, first, 'Bo');
+  await bo.shows('Before. ');
+  await bo.append('Bo. ');
+  await leave(bo);
+  let eli = await come(browser, first, 'Eli');
+  await eli.shows('Before. Bo. ');
+  await eli.append('Eli. ');
+  await leave(eli);
+
+  ana = await back(ana);
+  await ana.shows('Before. Bo. Eli. ');
+  await askToRemove(ana, 'Eli');
+  await expect(ana.page.getByRole('checkbox', { name: /^Bo / })).toBeChecked();
+  await pressAndFollow(ana, 'Remove Eli');
+  await ana.page.keyboard.press('Escape');
+  await ana.append('After. ');
+  const second = await ana.shareLink();
+  await leave(ana);
+
+  bo = await back(bo);
+  await bo.shows('Before. Bo. Eli. After. ');
+  await bo.append('Bo again. ');
+  await leave(bo);
+  eli = await back(eli);
+  await expect(eli.pill).toContainText('No access');
+  expect(await eli.text()).toBe('Before. Bo. Eli. ');
+  await eli.page.close();
+  const late = await come(browser, reading, 'Late');
+  await expect(late.page.locator('ws-old-link')).toContainText('Ana');
+  expect(await late.text()).toBe('');
+  await late.page.close();
+
+  const dev = await come(browser, second, 'Dev');
+  await dev.shows('Before. Bo. Eli. After. Bo again. ');
+  await expect.poll(async () => (await lockStateOf(dev))?.role).toBe('writer');
+  await dev.append('Dev.');
+  await leave(dev);
+  await (await back(ana)).shows('Before. Bo. Eli. After. Bo again. Dev.');
+});
+
+test('another space of the device gets its news and sends its changes, also across a lock', async ({
+  browser,
+  startServer,
+  folder,
+}) => {
+  const { url } = await startServer(['--mailboxes', folder]);
+  let ana = await come(browser, url, 'Ana');
+  await ana.type('One. ');
+  const link = await shareWithMailbox(ana);
+  await leave(ana);
+  let bo = await come(browser, link, 'Bo');
+  await bo.shows('One. ');
+  await expect(bo.pill).toContainText('and in the mailbox');
+  await bo.switchNetwork(false);
+  await bo.append('Offline. ');
+  await bo.kept();
+  await bo.page.evaluate(() => globalThis.peerloom?.session.shelf.create());
+  await expect.poll(() => bo.text().catch(() => 'reloading')).toBe('');
+  await bo.page.close();
+
+  ana = await Writer.open(ana.page.context(), url);
+  await lockWithout(ana, []);
+  await ana.page.evaluate(() =>
+    globalThis.peerloom?.session.page.edit([{ from: 0, to: 0, insert: 'Two. ' }]),
+  );
+  await leave(ana);
+
+  bo = await Writer.open(bo.page.context(), url);
+  await bo.page.evaluate(() => (location.hash = '#/home'));
+  await expect(bo.page.getByRole('link', { name: /New changes/ })).toHaveCount(1);
+  const isVisiting = () =>
+    navigator.locks
+      .query()
+      .then(({ held = [] }) => held.some(({ name }) => name === 'peerloom other spaces'));
+  await expect.poll(() => bo.page.evaluate(isVisiting)).toBe(false);
+  expect(bo.errors).toEqual([]);
+  await bo.page.close();
+
+  ana = await Writer.open(ana.page.context(), url);
+  await ana.shows('Two. One. Offline. ');
+  await leave(ana);
+  bo = await Writer.open(bo.page.context(), url);
+  await bo.page.evaluate(() => (location.hash = '#/home'));
+  await bo.page.getByRole('link', { name: /New changes/ }).click();
+  await expect.poll(() => bo.text().catch(() => 'reloading')).toBe('Two. One. Offline. ');
+});
+
+test('a second tab, a reload, a host that is away or loses everything, and a full mailbox @slow', async ({
+  browser,
+  startServer,
+  folder,
+}) => {
+  const server = await startServer(['--mailboxes', folder, '--limit', 'mailboxMegabytes=1']);
+  const ana = await come(browser, server.url, 'Ana');
+  await ana.type('One. ');
+  const link = await shareWithMailbox(ana);
+  const second = await Writer.open(ana.page.context(), server.url);
+  await second.append('Two. ');
+  await ana.shows('One. Two. ');
+  await leave(second);
+  // The upload is cut off by the reload.
+  await ana.page.route('**/mailbox', () => undefined);
+  await ana.append('Three. ');
+  await expect(ana.pill).toContainText('not yet in the mailbox');
+  await ana.kept();
+  await ana.page.reload();
+  await ana.page.unrouteAll({ behavior: 'ignoreErrors' });
+  await ana.page.reload();
+  await ana.ready();
+  await expect(ana.pill).toContainText('and in the mailbox');
+
+  await server.stop();
+  await rm(folder, { recursive: true });
+  await ana.append('Four.');
+  await expect(ana.pill).toContainText('the mailbox doesn’t answer');
+  await server.start();
+  await leave(ana);
+  const bo = await come(browser, link, 'Bo');
+  await bo.shows('One. Two. Three. Four.');
+
+  await bo.page.evaluate(() => {
+    const insert = Array.from({ length: 120_000 }, () => Math.random().toString(36).slice(2)).join(' ');
+    globalThis.peerloom?.session.page.edit([{ from: 0, to: 0, insert }]);
+  });
+  await expect(bo.pill).toContainText('the mailbox is full');
+  await button(bo, 'Share').click();
+  await expect(delivery(bo)).toContainText('This space’s mailbox is full.');
+  await expect(delivery(bo)).not.toContainText('You can close');
+});
+
+test('what is typed just before the page is hidden is uploaded at once @slow', async ({
+  browser,
+  startServer,
+  folder,
+}) => {
+  const { url } = await startServer(['--mailboxes', folder]);
+  const ana = await come(browser, url, 'Ana');
+  await ana.type('One. ');
+  const link = await shareWithMailbox(ana);
+  await ana.append('Two.');
+  await ana.kept();
+  // No timer of seconds fires from here on, so only the hiding can start an upload.
+  await ana.page.evaluate(() => {
+    for (let id = window.setTimeout(() => undefined); id > 0; id--) clearTimeout(id);
+    Object.defineProperty(document, 'hidden', { value: true });
+    document.dispatchEvent(new Event('visibilitychange'));
+  });
+  await expect
+    .poll(() => ana.page.evaluate(() => globalThis.peerloom?.session.mailbox?.status.isCurrent))
+    .toBe(true);
+  await ana.page.close();
+  await (await come(browser, link, 'Bo')).shows('One. Two.');
+});
+
+test('a device restored from an older backup gets the rest from the mailbox @slow', async ({
+  browser,
+  startServer,
+  folder,
+}) => {
+  const { url } = await startServer(['--mailboxes', folder]);
+  const ana = await come(browser, url, 'Ana');
+  await ana.type('Saved. ');
+  await shareWithMailbox(ana);
+  await ana.page.evaluate(() => (location.hash = '#/settings'));
+  const files = [];
+  for (const label of ['Back up this space', 'Save the link, too']) {
+    const [download] = await Promise.all([ana.page.waitForEvent('download'), button(ana, label).click()]);
+    const buffer = await readFile(await download.path());
+    files.push({ name: download.suggestedFilename(), mimeType: 'application/octet-stream', buffer });
+  }
+  await ana.page.evaluate(() =>
+    globalThis.peerloom?.session.page.edit([{ from: 7, to: 7, insert: 'Later.' }]),
+  );
+  await leave(ana);
+
+  const fresh = await come(browser, url, 'Ana');
+  await fresh.page.evaluate(() => (location.hash = '#/settings'));
+  await fresh.page.getByLabel('Restore from a file').setInputFiles(files);
+  await expect.poll(() => fresh.text().catch(() => 'reloading')).toBe('Saved. Later.');
+  await leave(fresh);
+});
+
+test('a tab of 5d9ce444 works beside a mailbox, and a newer tab carries its changes there @slow', async ({
+  browser,
+  startServer,
+  folder,
+}) => {
+  const [todays, port] = [await freePort(), await freePort()];
+  const origins = [todays, port].flatMap(one => ['--origin', `http://localhost:${String(one)}`]);
+  const server = await startServer([...origins, '--mailboxes', folder], todays);
+  const distDir = join(import.meta.dirname, 'released', '5d9ce444', 'app');
+  const released = await createSignalingServer({ distDir, port, also: [server.url.replace('http', 'ws')] });
+  try {
+    const ana = new Booker(await come(browser, server.url, 'Ana'), 'Ana');
+    await ana.writer.type('New. ');
+    const link = await shareWithMailbox(ana.writer);
+    await ana.makeSheet('Hall');
+    await ana.offer('Boat');
+    await ana.book('Boat');
+    const context = await browser.newContext({ serviceWorkers: 'block' });
+    const old = new Booker(
+      await Writer.open(context, `http://localhost:${String(port)}/s${new URL(link).hash}`, 'Old'),
+      'Old',
+    );
+    await old.writer.shows('New. ');
+    await old.writer.append('Old.');
+    await old.go('Hall');
+    await expect(old.bookable('Boat').locator('.owner')).toHaveText(/Ana\s*$/);
+    await expect.poll(() => ana.writer.text()).toBe('New. Old.');
+    await expect(ana.writer.pill).toContainText('on 2 of 2 devices, and in the mailbox');
+    expect(old.writer.errors).toEqual([]);
+    await context.close();
+    await leave(ana.writer);
+    await (await come(browser, link, 'Bo')).shows('New. Old.');
+  } finally {
+    await released.close();
+  }
+});

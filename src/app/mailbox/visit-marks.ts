@@ -1,0 +1,24 @@
+/**
+ * For each space with a mailbox, how things stood after its last visit in the background; empty while
+ * one is due. In `localStorage`, where all tabs see it.
+ */
+import type { SpaceId } from '../../base/ids.ts';
+
+const keyOf = (spaceId: SpaceId): string => `peerloom mailbox ${spaceId}`;
+
+/** Undefined if the space is not known to have a mailbox. */
+export function visitMarkOf(spaceId: SpaceId): string | undefined {
+  try {
+    return localStorage.getItem(keyOf(spaceId)) ?? undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+export function setVisitMark(spaceId: SpaceId, mark: string): void {
+  try {
+    localStorage.setItem(keyOf(spaceId), mark);
+  } catch {
+    // Then the space is visited each time.
+  }
+}

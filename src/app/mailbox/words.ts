@@ -1,0 +1,87 @@
+/** What the app says of a space's mailbox. Pure. */
+import type { SyncStatus } from '../../replica/status.ts';
+import type { MailboxFailure, MailboxStatus } from '../../space/mailbox/mailbox.ts';
+import { onDevices, type PillWords, type Tone } from '../../ui/pill-words.ts';
+
+export const words = {
+  label: 'Use a mailbox',
+  host: 'The server keeps your changes, encrypted, until the others pick them up. Its host sees addresses, times and sizes, but no words or names.',
+  onlyWhileOpen: 'They can open it only while you or another member has this space open.',
+  noFiles: 'Attached files aren’t in the mailbox.',
+  lockRefused:
+    'The earlier mailbox had no room for the new key. Members who are away get it once they’re online with one of you.',
+  hasCopy: (who: string, count: number): string => `${who} ${count === 1 ? 'has' : 'have'} a copy.`,
+  gettingCopy: (who: string, count: number): string => `${who} ${count === 1 ? 'is' : 'are'} getting a copy…`,
+  noCopy: 'Nobody else has a copy yet.',
+} as const;
+
+/** For the pill, and as a sentence. */
+const failures: Readonly<Record<MailboxFailure, readonly [short: string, sentence: string]>> = {
+  'mailbox-full': ['the mailbox is full', 'This space’s mailbox is full. Its host can raise the limit.'],
+  'address-full': [
+    'mailbox limit reached',
+    'Your network address has used up its share of the host’s room for mailboxes.',
+  ],
+  'host-full': ['the mailbox’s host is full', 'The host’s room for all mailboxes is used up.'],
+  rate: ['the mailbox is busy', 'The host limits how fast mailboxes are used. Trying again.'],
+  'too-large': [
+    'too large for the mailbox',
+    'The server, or a proxy in front of it, refuses an upload this large.',
+  ],
+  disk: ['the mailbox can’t save', 'The host’s disk refuses to save. Trying again.'],
+  unreachable: ['the mailbox doesn’t answer', 'The mailbox doesn’t answer. Trying again.'],
+  'not-offered': ['the mailbox is gone', 'This server no longer offers mailboxes.'],
+  locked: ['not in the mailbox', 'This device doesn’t have the key of the new mailbox.'],
+  'unseen-lock': ['not in the mailbox', 'Access to this space is changing. Trying again.'],
+  malformed: ['the mailbox refuses', 'The server doesn’t understand this version’s uploads.'],
+  signature: ['the mailbox refuses', 'The server doesn’t accept this device’s signature.'],
+  'not-owner': ['the mailbox refuses', 'The server doesn’t accept this device’s signature.'],
+};
+
+export interface MailboxWords {
+  readonly tone: Tone;
+  readonly strong: string;
+  readonly rest: string;
+}
+
+/** Of a mailbox that is on. */
+export function mailboxWords({ isCurrent, failure }: MailboxStatus, isReader: boolean): MailboxWords {
+  const trouble = failure === undefined ? '' : failures[failure][1];
+  if (isCurrent)
+    return {
+      tone: 'safe',
+      strong: 'Everything is in the mailbox.',
+      rest: trouble || 'You can close this device: the others get it even while nobody is online.',
+    };
+  if (failure !== undefined)
+    return {
+      tone: 'waiting',
+      strong: 'Not everything is in the mailbox.',
+      rest: `${trouble} Until then, others get the rest only while a member has this space open.`,
+    };
+  return isReader
+    ? {
+        tone: 'calm',
+        strong: 'The newest changes aren’t in the mailbox yet.',
+        rest: 'Those who can edit put them there.',
+      }
+    : { tone: 'calm', strong: 'Sending to the mailbox…', rest: 'Keep this tab open for a moment.' };
+}
+
+/** The pill's words, with what the mailbox adds. It is no device, so the count of devices stays. */
+export function withMailbox(
+  said: PillWords,
+  { pill, copies }: SyncStatus,
+  { isOn, isCurrent, failure }: MailboxStatus,
+): PillWords {
+  const isAtRest = ['kept', 'single'].includes(said.icon) || said.word === 'Nobody else online';
+  if (!isOn || !isAtRest) return said;
+  const devices = pill.type === 'only-here' ? 'on this device' : onDevices(copies);
+  if (isCurrent)
+    return { icon: 'kept', tone: 'safe', word: 'Saved', detail: `${devices}, and in the mailbox` };
+  if (failure !== undefined)
+    return { icon: 'warning', tone: 'waiting', word: 'Saved', detail: `${devices}; ${failures[failure][0]}` };
+  return pill.type === 'together'
+    ? said
+    : { icon: 'single', tone: 'calm', word: 'Saved', detail: `${devices}, not yet in the mailbox` };
+}

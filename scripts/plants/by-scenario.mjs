@@ -8,6 +8,7 @@ import { schedulerPlants } from './schedulers.mjs';
 import { tendermintPlants } from './tendermint.mjs';
 import { zabPlants } from './zab.mjs';
 import { lockPlants } from './locks.mjs';
+import { mailboxPlants } from './mailbox.mjs';
 import { outboxPlants, sagaPlants, snapshotPlants, storePlants, tccPlants } from './store.mjs';
 import { plants } from './sync.mjs';
 import { registerPlants } from './caspaxos.mjs';
@@ -30,6 +31,7 @@ const ofOwnWorlds = {
   ...commitPlants,
   ...schedulerPlants,
   locks: lockPlants,
+  mailbox: mailboxPlants,
   store: storePlants,
   'store-snapshot': snapshotPlants,
   saga: sagaPlants,

@@ -9,6 +9,7 @@ import { playVisits } from './consensus/visits.ts';
 import { drawLocks } from './locks/plan.ts';
 import { playLocks } from './locks/play.ts';
 import { noSituations } from './locks/situations.ts';
+import { mailboxScenario } from './mailbox/scenario.ts';
 import { caspaxosScenario } from './registers/play.ts';
 import { replicationScenarios } from './replication/scenarios.ts';
 import { fromSeeds, planned, shrinker, type Scenario } from './scenario.ts';
@@ -93,6 +94,7 @@ export const scenarios: readonly Scenario[] = [
   ...schedulerScenarios,
   ...replicationScenarios,
   locks,
+  mailboxScenario,
   ...storeScenarios,
   ...sagaScenarios,
   choreographyScenario,

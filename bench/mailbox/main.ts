@@ -1,0 +1,109 @@
+/**
+ * `npm run bench -- mailbox`: how long a guest waits for verified, editable text from a mailbox and from
+ * a live peer, and what a thousand mailboxes cost the server in memory. See bench/README.md.
+ */
+import { execFileSync } from 'node:child_process';
+import { randomBytes } from 'node:crypto';
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import process from 'node:process';
+import { parseArgs } from 'node:util';
+import { build } from 'vite';
+import { buildCommands } from '../../scripts/build-package.mjs';
+import { Uploader } from '../../signaling-server/mailboxes/uploader.testing.ts';
+import {
+  conclude,
+  ROOT,
+  rowOf,
+  targetOf,
+  warnWhenBusy,
+  wholeOption,
+  type Row,
+  type Target,
+} from '../report.ts';
+import { freePort, startServer } from '../server.ts';
+import { timeGuests } from './guests.ts';
+
+const { values } = parseArgs({
+  options: { json: { type: 'boolean', default: false }, runs: { type: 'string', default: '7' } },
+});
+const runs = wholeOption('runs', values.runs);
+const histories = [100, 3000];
+const mailboxes = 1000;
+const residentBytesMax = 50_000_000;
+
+const residentBytes = (pid: number): number =>
+  1024 * Number(execFileSync('ps', ['-o', 'rss=', '-p', String(pid)], { encoding: 'utf8' }));
+
+/** The packaged server, on a new folder. All clients have one address, so its limits are lifted. */
+async function withServer<T>(use: (port: number, pid: number) => Promise<T>): Promise<T> {
+  const [folder, port] = [mkdtempSync(join(tmpdir(), 'peerloom-bench-')), await freePort()];
+  const limits = ['requestsBurst', 'mailboxBytesBurst'].flatMap(name => ['--limit', `${name}=999999999`]);
+  const server = await startServer(
+    [join('dist-node', 'peerloom.js'), '--mailboxes', folder, ...limits],
+    port,
+  );
+  try {
+    return await use(port, server.pid);
+  } finally {
+    await server.close();
+    rmSync(folder, { recursive: true, force: true });
+  }
+}
+
+/** The most that the server's memory grows while eight clients at a time fill the mailboxes and read them. */
+async function memoryGrowth(port: number, pid: number): Promise<number> {
+  const before = residentBytes(pid);
+  let [most, next] = [before, 0];
+  const client = async (): Promise<void> => {
+    for (let number = next++; number < mailboxes; number = next++) {
+      const uploader = new Uploader(port);
+      for (const kB of [64, 4, 4]) {
+        const answer = await uploader.put(randomBytes(1024 * kB));
+        if (answer !== 'stored') throw new Error(`an upload was refused: ${answer}`);
+      }
+      if ((await uploader.fetch()).length !== 3) throw new Error('a mailbox has lost a part');
+      if (number % 20 === 19) most = Math.max(most, residentBytes(pid));
+    }
+  };
+  await Promise.all(Array.from({ length: 8 }, client));
+  return most - before;
+}
+
+warnWhenBusy();
+await build({ root: ROOT, logLevel: 'error' });
+await buildCommands();
+const rows: Row[] = [];
+const targets: Target[] = [];
+for (const batches of histories) {
+  const times = await withServer(port => timeGuests(`http://localhost:${String(port)}/`, batches, runs));
+  const subject = `a page of ${String(batches)} batches`;
+  const [mailbox, peer] = (['mailbox', 'live peer'] as const).map(library =>
+    rowOf(
+      { subject, measure: 'until verified and editable', library, unit: 'ms' },
+      times[library],
+      undefined,
+    ),
+  ) as [Row, Row];
+  rows.push(mailbox, peer);
+  const target = targetOf(`${subject}: mailbox ÷ live peer`, mailbox, peer, 1.5);
+  if (target !== undefined) targets.push(target);
+}
+const growth = await withServer(memoryGrowth);
+const subject = `${String(mailboxes)} mailboxes`;
+rows.push(
+  rowOf(
+    { subject, measure: 'growth of resident memory', library: 'mailbox', unit: 'bytes' },
+    [growth],
+    undefined,
+  ),
+);
+targets.push({
+  name: `${subject}, bytes`,
+  value: growth,
+  limit: residentBytesMax,
+  holds: growth < residentBytesMax,
+});
+conclude({ suite: 'mailbox', rows, targets }, values.json);
+process.exit();

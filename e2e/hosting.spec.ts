@@ -75,12 +75,15 @@ async function staticFiles(server: string, port: number): Promise<Proxy> {
   return host;
 }
 
-/** Ana writes and comes back, Bo is invited, and nothing is asked for outside of `root`. */
-async function firstTest(root: string, serviceWorkers?: 'allow') {
+/** Ana writes and comes back, Bo is invited, and nothing is asked for outside of `root` but `mailbox`. */
+async function firstTest(root: string, serviceWorkers?: 'allow', mailbox?: string) {
   const [anas, bos] = [await device(serviceWorkers), await device()];
   const asked: string[] = [];
   for (const context of [anas, bos]) {
-    context.on('request', request => request.url().startsWith(root) || asked.push(request.url()));
+    context.on('request', request => {
+      const url = request.url();
+      if (!url.startsWith(root) && url !== mailbox) asked.push(url);
+    });
     context.on('response', answer => answer.status() < 400 || asked.push(answer.url()));
   }
   const ana = await Writer.open(anas, root, 'Ana');
@@ -114,13 +117,23 @@ test('under a path behind nginx, as in the example', async ({ startServer }) => 
   expect(server.warned).toBe('');
 });
 
-test('as plain files under a path, with the server elsewhere', async ({ startServer }) => {
+test('as plain files under a path, with the server and its mailboxes elsewhere', async ({ startServer }) => {
   const port = await freePort();
-  const server = await startServer([...behindProxy, '--origin', `https://localhost:${String(port)}`]);
+  const offers = ['--origin', `https://localhost:${String(port)}`, '--mailboxes', await newFolder()];
+  const server = await startServer([...behindProxy, ...offers]);
   const address = `${(await before('nginx', server)).url.replace('http', 'ws')}/loom`;
   const { url } = await staticFiles(address, port);
-  const { link } = await firstTest(`${url}/a/b/`);
+  const { ana, bo, link } = await firstTest(
+    `${url}/a/b/`,
+    undefined,
+    `${address.replace('ws', 'http')}/mailbox`,
+  );
   expect(link.split('#')[0]).toBe(`${url}/a/b/?via=${address}/signal`);
+  await ana.page.getByRole('button', { name: 'Share' }).click();
+  await ana.page.getByRole('switch', { name: 'Use a mailbox' }).click();
+  await expect(ana.page.getByText('You can close this device')).toBeVisible();
+  for (const { page } of [ana, bo]) await page.close();
+  await (await Writer.open(await device(), link)).shows('The north pier. At nine.');
 });
 
 test(

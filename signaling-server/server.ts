@@ -134,6 +134,7 @@ export async function createSignalingServer(options: SignalingServerOptions): Pr
   const cluster = options.createCluster?.(parts);
   const mailboxes = await options.openMailboxes?.(parts);
   const faults = new HostingFaults({
+    trustedHops,
     admission,
     hasOrigins: (options.origins ?? []).length > 0,
     cert: options.tls?.cert,

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { mailboxScenario } from './scenario.ts';
 
 test('[MAIL6] a mailbox that loses and corrupts parts forges nothing, and a seed repeats exactly', () => {
-  const [first, again] = [mailboxScenario.run('12', 3), mailboxScenario.run('12', 3)];
+  const [first, again] = [mailboxScenario.run('9', 3), mailboxScenario.run('9', 3)];
   expect(first.violation).toBeUndefined();
   for (const name of ['drops', 'corruptions', 'forgeries']) expect(first.counts).not.toHaveProperty(name, 0);
   expect(again).toEqual(first);

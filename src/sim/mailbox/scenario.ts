@@ -154,7 +154,8 @@ class World {
       if (failure !== 'crashed') member.notes = exchange.summaries;
       if (failure === undefined && faults === this.#faults) this.#checkAcknowledged(visit);
     }
-    if (stepsLeft <= 0) {
+    // A power cut after the exchange leaves notes of batches that the disk has lost.
+    if (stepsLeft <= 0 || (isRough && random.below(4) === 0)) {
       this.counts.crashes++;
       disk.losePower(() => false);
     } else disk.sync();

@@ -63,6 +63,11 @@ const later = [
   ],
   ['the vault, with the settings or if the space has one', /^vault-/, 12],
   ['attached files, in a space that has one', /^attachments-/, 22],
+  [
+    'the mailbox, once the page is shown, and for other spaces',
+    /^(?:local-mailbox|tab-mailbox|other-spaces|space-news|sealed-backup|take-backup)-/,
+    16,
+  ],
   ['find and replace, at the first search', /^find-/, 15],
 ];
 const rest = ['network view, panels and files, at their first use', 52];

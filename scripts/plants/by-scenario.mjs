@@ -9,6 +9,7 @@ import { schedulerPlants } from './schedulers.mjs';
 import { tendermintPlants } from './tendermint.mjs';
 import { zabPlants } from './zab.mjs';
 import { lockPlants } from './locks.mjs';
+import { mailboxPlants } from './mailbox.mjs';
 import { outboxPlants, sagaPlants, snapshotPlants, storePlants, tccPlants } from './store.mjs';
 import { plants } from './sync.mjs';
 import { registerPlants } from './caspaxos.mjs';
@@ -32,6 +33,7 @@ const ofOwnWorlds = {
   ...schedulerPlants,
   files: filePlants,
   locks: lockPlants,
+  mailbox: mailboxPlants,
   store: storePlants,
   'store-snapshot': snapshotPlants,
   saga: sagaPlants,

@@ -10,6 +10,7 @@ import { filesScenario } from './files/scenario.ts';
 import { drawLocks } from './locks/plan.ts';
 import { playLocks } from './locks/play.ts';
 import { noSituations } from './locks/situations.ts';
+import { mailboxScenario } from './mailbox/scenario.ts';
 import { caspaxosScenario } from './registers/play.ts';
 import { replicationScenarios } from './replication/scenarios.ts';
 import { fromSeeds, planned, shrinker, type Scenario } from './scenario.ts';
@@ -95,6 +96,7 @@ export const scenarios: readonly Scenario[] = [
   ...replicationScenarios,
   filesScenario,
   locks,
+  mailboxScenario,
   ...storeScenarios,
   ...sagaScenarios,
   choreographyScenario,

@@ -13,6 +13,8 @@ import { Files } from './files/files.ts';
 import { fileListIdOf } from './files/list-id.ts';
 import type { GroupPlace, Joining } from './group/join.ts';
 import type { Locks } from './locks/locks.ts';
+import type { Mailbox } from './mailbox/mailbox.ts';
+import type { SpaceMailbox } from './mailbox/space-mailbox.ts';
 import { namedDocumentIdOf, namedTextIdOf } from './names.ts';
 import { Presence, someone } from './presence.ts';
 import { SpaceDocument } from './space-document.ts';
@@ -32,6 +34,8 @@ export interface Member {
   readonly driver: ReplicaDriver;
   readonly locks: Locks;
   readonly files: Pick<FileHost, 'mesh' | 'openStore' | 'isProtected'>;
+  /** Absent unless the program has asked for it. */
+  readonly mailbox?: SpaceMailbox | undefined;
   readonly group: {
     readonly place: GroupPlace;
     readonly traits: Joining['traits'];
@@ -120,6 +124,7 @@ export class Space {
     const space = new Space(member, hasStore);
     opened.space = space;
     member.begin();
+    member.mailbox?.setOnByDefault();
     return space;
   }
 
@@ -151,6 +156,13 @@ export class Space {
   get store(): Store {
     if (this.#store === undefined) throw new TypeError('space.store needs openSpace({ store: true })');
     return this.#store;
+  }
+
+  /** Where changes wait for devices that are not online (docs/mailbox.md). */
+  get mailbox(): Mailbox {
+    const { mailbox } = this.#member;
+    if (mailbox === undefined) throw new TypeError('space.mailbox needs openSpace({ mailbox: true })');
+    return mailbox;
   }
 
   /**
@@ -213,6 +225,7 @@ export class Space {
     this.#watchers.clear();
     await files;
     await connection?.settle();
+    await this.#member.mailbox?.finish();
     await this.#member.close();
     connection?.leaveSeat();
   }

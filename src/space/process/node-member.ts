@@ -67,6 +67,7 @@ export interface NodeParts {
   readonly locks: SpaceLocks;
   readonly keyring: KeyringFile;
   readonly files: Pick<FileHost, 'mesh' | 'openStore' | 'isProtected'>;
+  readonly signer: { readonly deviceKey: Uint8Array; sign(message: Uint8Array): Promise<Uint8Array> };
   /** What the folder had. */
   readonly stored: StoredSpace;
   /** The folder was copied or restored since it last ran. */
@@ -86,6 +87,8 @@ export async function openNodeParts(
     shown(effect: Shown): void;
     /** It has followed a lock, and everything is kept. */
     reopen(): void;
+    /** As in `LocksHost`. */
+    catchUp?(): Promise<void> | undefined;
   },
 ): Promise<NodeParts> {
   const { deviceKey, sealingKey, signingKey, unsealingKey } = await openDevice(dataDir);
@@ -161,11 +164,13 @@ export async function openNodeParts(
     mesh,
     linkOf: fragment => linkOf(fragment, signalingUrls),
     reopen: () => events.reopen(),
+    catchUp: () => events.catchUp?.(),
     trustsLinks: true,
   });
   const openStore = () => FolderFileStore.open(join(dataDir, 'attachments', spaceId));
   const files = { mesh, openStore, isProtected: () => true };
-  return { keys, replica, mesh, store, driver, locks, keyring, files, stored, isCopy, isOriginal };
+  const signer = { deviceKey, sign: (message: Uint8Array) => signEd25519(signingKey, message) };
+  return { signer, keys, replica, mesh, store, driver, locks, keyring, files, stored, isCopy, isOriginal };
 }
 
 async function openKeyring(

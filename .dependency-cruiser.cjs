@@ -42,6 +42,7 @@ const APP_ORDER = [
   'images',
   'documents',
   'comments',
+  'news',
   'search',
   'editor',
   'page',
@@ -289,6 +290,7 @@ module.exports = {
         // For spreadsheets.
         npm('(@types/)?papaparse'),
         '^write-excel-file/sync$',
+        npm('(temporal-polyfill|ical.js)'),
         npm('(lit|lit-html|lit-element|@lit|@lit-labs|@codemirror|@lezer|@fontsource-variable|qr)'),
         npm('(minisearch|tinykeys|micromark[-a-z]*|dompurify|fflate|(@types/)?papaparse|yaml)'),
         npm('(hast-util-(from-dom|to-mdast)|mdast-util-(gfm|to-markdown))'),

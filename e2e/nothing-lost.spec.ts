@@ -70,8 +70,8 @@ class Session {
     }
     await item.click();
     // The title is first, and Enter in it closes the dialog.
-    for (const field of (await dialog(page).getByRole('textbox').all()).reverse())
-      await this.type(writer, field);
+    const fields = dialog(page).getByRole('textbox').and(page.locator(':not([type=date])'));
+    for (const field of (await fields.all()).reverse()) await this.type(writer, field);
     await expect(dialog(page)).toBeHidden();
   }
 
@@ -125,6 +125,13 @@ async function readable(page: Page): Promise<string> {
   const read = async () =>
     `${await page.getByRole('main').ariaSnapshot()} ${(await openable(page).or(main(page).getByRole('textbox')).allTextContents()).join(' ')}`;
   let text = await read();
+  // Comments are only in the opened item.
+  for (const item of await openable(page).all()) {
+    await item.press('Enter');
+    text += await dialog(page).ariaSnapshot();
+    await page.keyboard.press('Escape');
+    await expect(dialog(page)).toBeHidden();
+  }
   const review = main(page).getByRole('button', { name: 'Review', exact: true });
   if (await review.isVisible()) {
     await review.click();

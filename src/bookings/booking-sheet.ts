@@ -15,6 +15,7 @@ import type { OpId } from '../crdt/context.ts';
 import type { Document } from '../crdt/document/document.ts';
 import type { Value } from '../crdt/value.ts';
 import type { WishState } from '../replica/group/client.ts';
+import { byTime, decodeSpan, encodeSpan, type Dated } from '../ui/time-span.ts';
 import { cleanTitle, keyOf } from '../ui/values.ts';
 
 /** Places of one thing: a hall's seats. What is drawn as a button each must stay drawable. */
@@ -31,8 +32,12 @@ export interface Bookable {
   readonly kind: BookableKind;
   /** 1 of a slot. */
   readonly places: number;
-  /** What the group calls it. */
+  /** What the group calls it, unless it is pooled. */
   readonly resource: string;
+  /** Undefined: it is only text. */
+  readonly when?: Dated | undefined;
+  /** Of a slot that the group knows as one seat of another bookable (`dated-slots.ts`). */
+  readonly pool?: { readonly key: string; readonly resource: string; readonly place: number } | undefined;
 }
 
 export interface Wish {
@@ -74,20 +79,43 @@ export interface BookingSheet {
 
 export const sheetTree = 'bookables';
 const nodes = (document: Document) => document.tree(sheetTree);
-const resourceOf = (documentId: DocumentId, key: string): string => `${documentId}/${key}`;
+export const resourceOf = (documentId: DocumentId, key: string): string => `${documentId}/${key}`;
 
 function placesOf(value: Value | undefined): number {
   return typeof value === 'number' && value >= 1 ? Math.min(placesMax, Math.floor(value)) : 1;
 }
 
+/** The sheet as people see it: in the order of time, and with each pooled slot as a slot of its own. */
 export function readBookings(document: Document, documentId: DocumentId): BookingSheet {
-  return {
-    bookables: readBookables(document, documentId),
-    deleted: readDeleted(document, documentId),
-    wishes: readWishes(document, documentId),
-  };
+  const tree = nodes(document);
+  const bookables = tree
+    .children()
+    .flatMap(id => (tree.get(id, 'isPool') === true ? tree.children(id) : [id]))
+    .map(id => readBookable(document, documentId, id));
+  const deleted = readDeleted(document, documentId);
+  const seatOf = ({ resource, place }: Pick<Wish, 'resource' | 'place'>) => `${resource} ${String(place)}`;
+  const pooled = new Map(
+    [...bookables, ...deleted].flatMap(({ pool, resource }) => (pool ? [[seatOf(pool), resource]] : [])),
+  );
+  const wishes = readWishes(document, documentId).map(wish => {
+    const resource = pooled.get(seatOf(wish));
+    return resource === undefined ? wish : { ...wish, resource, place: 1 };
+  });
+  return { bookables: withoutTwins(bookables, wishes).sort(byTime), deleted, wishes };
 }
 
+/** Two people may add the same date while apart. One of the two shows, or each that someone has asked for. */
+function withoutTwins(bookables: readonly Bookable[], wishes: readonly Wish[]): Bookable[] {
+  const wished = new Set(wishes.map(({ resource }) => resource));
+  const sameOf = ({ title, kind, when }: Bookable): string => `${kind} ${String(when?.startMs)} ${title}`;
+  const shown = new Set(bookables.filter(one => one.when && wished.has(one.resource)).map(sameOf));
+  return bookables.filter(one => {
+    if (one.when === undefined || wished.has(one.resource)) return true;
+    return !shown.has(sameOf(one)) && shown.add(sameOf(one));
+  });
+}
+
+/** The resources of the sheet, as the group and older versions know them. */
 export function readBookables(document: Document, documentId: DocumentId): readonly Bookable[] {
   return nodes(document)
     .children()
@@ -104,10 +132,17 @@ function readBookable(document: Document, documentId: DocumentId, id: OpId): Boo
   const tree = nodes(document);
   const key = keyOf(id);
   const kind = bookableKinds.find(one => one === tree.get(id, 'kind')) ?? 'slot';
+  const title = cleanTitle(tree.get(id, 'title'));
+  const when = decodeSpan(tree.get(id, 'when'), title);
+  const [pool, place] = [tree.get(id, 'pool'), tree.get(id, 'seat')];
   return {
+    ...(when && { when }),
+    ...(typeof pool === 'string' && {
+      pool: { key: pool, resource: resourceOf(documentId, pool), place: placesOf(place) },
+    }),
     id,
     key,
-    title: cleanTitle(tree.get(id, 'title')),
+    title,
     kind,
     places: kind === 'slot' ? 1 : placesOf(tree.get(id, 'places')),
     resource: resourceOf(documentId, key),
@@ -164,7 +199,7 @@ const releaseIn = (value: Value | undefined): Uint8Array | undefined =>
   value instanceof Uint8Array && value.length <= releaseBytesMax ? value : undefined;
 
 const wallMsMax = 8.64e15;
-function wallMsOf(value: Value | undefined): number | undefined {
+export function wallMsOf(value: Value | undefined): number | undefined {
   return typeof value === 'number' && value > 0 && value <= wallMsMax ? value : undefined;
 }
 
@@ -174,7 +209,7 @@ export function deviceOf(name: string): DeviceId | undefined {
   return isId(device) && /^[0-9a-f]{16}$/.test(rest) ? (device as DeviceId) : undefined;
 }
 
-function profileOf(value: Value | undefined): readonly [who: string, colour: number] {
+export function profileOf(value: Value | undefined): readonly [who: string, colour: number] {
   const [name, colour] = Array.isArray(value) ? (value as readonly Value[]) : [];
   const hue = typeof colour === 'number' && colour >= 1 && colour <= 12 ? Math.floor(colour) : 1;
   return [cleanTitle(name) || 'Someone', hue];
@@ -182,12 +217,12 @@ function profileOf(value: Value | undefined): readonly [who: string, colour: num
 
 export function addBookable(
   document: Document,
-  { title, kind, places }: { readonly title: string; readonly kind: BookableKind; readonly places: number },
+  { title, kind, places, when }: Pick<Bookable, 'title' | 'kind' | 'places' | 'when'>,
 ): OpId {
   const tree = nodes(document);
   return tree.create(
     { parent: 'root', index: tree.countIn('root') },
-    { title: cleanTitle(title), kind, places: placesOf(places) },
+    { title: cleanTitle(title), kind, places: placesOf(places), ...(when && { when: encodeSpan(when) }) },
   );
 }
 
@@ -214,8 +249,9 @@ export function addWish(
   const { random } = wish;
   const name = typeof random === 'string' ? random : `${wish.deviceId}.${toHex(random.subarray(0, 8))}`;
   const entry = document.map('wishes').map(name);
-  entry.set('for', wish.bookable.key);
-  entry.set('place', wish.place);
+  const { key, pool } = wish.bookable;
+  entry.set('for', pool?.key ?? key);
+  entry.set('place', pool?.place ?? wish.place);
   entry.set('who', [wish.who, wish.colour]);
   if (wish.wallMs !== undefined) entry.set('at', wish.wallMs);
   if (wish.isHeld === true) entry.set('held', true);
@@ -243,21 +279,31 @@ export function putAwayWish(document: Document, name: string): void {
   document.map('wishes').map(name).set('away', true);
 }
 
+/** Which wish has which place, confirmed or held. */
+export function ownersOf(
+  group: Pick<Decisions, 'owners'> | undefined,
+  { resource, pool }: Pick<Bookable, 'resource' | 'pool'>,
+): ReadonlyMap<number, string> {
+  if (pool === undefined) return group?.owners(resource) ?? new Map();
+  const owner = group?.owners(pool.resource).get(pool.place);
+  return new Map(owner === undefined ? [] : [[1, owner]]);
+}
+
 /**
  * Which wish has which place for good: what is held is nobody's booking. Nor is a ticket that
  * nobody has wished yet: a device has it in hand. `wishOf`: the sheet's wish of that name.
  */
 export function confirmedOf(
   group: Decisions | undefined,
-  { resource, kind }: Pick<Bookable, 'resource' | 'kind'>,
+  bookable: Pick<Bookable, 'resource' | 'kind' | 'pool'>,
   wishOf: (name: string) => Pick<Wish, 'parts'> | undefined,
 ): ReadonlyMap<number, string> {
-  const owners = [...(group?.owners(resource) ?? [])].sort(([a], [b]) => a - b);
+  const owners = [...ownersOf(group, bookable)].sort(([a], [b]) => a - b);
   return new Map(
     owners.filter(([, name]) => {
       const wish = wishOf(name);
       const state = shownState(group, { name, parts: wish?.parts ?? [] });
-      return state?.type === 'confirmed' && (kind !== 'tickets' || wish !== undefined);
+      return state?.type === 'confirmed' && (bookable.kind !== 'tickets' || wish !== undefined);
     }),
   );
 }

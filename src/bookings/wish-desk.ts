@@ -23,6 +23,7 @@ import { confirmWish, earlier, readBookables, readWishes, withdrawWish, type Wis
 import { noteConflicts, unnoted } from './conflicts.ts';
 import { PlacesAlike } from './places-alike.ts';
 import { jointBookings, nextStep } from './together.ts';
+import { moveUp } from './waiting-list.ts';
 import type { GroupView } from '../replica/group/view.ts';
 
 interface Values {
@@ -57,6 +58,8 @@ export interface Asker {
   placeBefore?(wish: string): number | undefined;
   /** The devices that a lock has removed, once all that they wrote before it is here. */
   removed?(): readonly DeviceId[];
+  /** Milliseconds since 1970. Nobody moves up from the waiting list of a slot that is over. */
+  wallMs?(): number;
   /** A sheet has changed, and no group is known. */
   withoutGroup?(): void;
 }
@@ -126,6 +129,9 @@ export class WishDesk {
       if (isNew) sheet.wishes = undefined;
       if (client !== undefined && view?.state === 'member')
         this.#submit(client, documentId, sheet, view.leader?.isReachable === true);
+      if (client !== undefined && view?.decides === true)
+        for (const step of moveUp(sheet.values.document, documentId, client, this.#asker.wallMs?.() ?? 0))
+          sheet.values.transact(step);
       const conflicts = unnoted(sheet.values.document, view?.conflicts ?? []);
       if (conflicts.length > 0) sheet.values.transact(document => noteConflicts(document, conflicts));
     }

@@ -1,9 +1,10 @@
-/** A modal question with two answers. */
+/** A modal question with two answers, and perhaps some fields to fill in. */
 import { LitElement, css, html, type TemplateResult } from 'lit';
 import { customElement, property } from 'lit/decorators.js';
 import { showModal } from './back.ts';
 import { base } from './base.styles.ts';
 import { dialogStyles } from './dialog.styles.ts';
+import { formStyles } from './form.styles.ts';
 
 export interface Question {
   readonly title: string;
@@ -18,6 +19,7 @@ class WsQuestion extends LitElement {
   static override styles = [
     base,
     dialogStyles,
+    formStyles,
     css`
       dialog {
         overflow-wrap: anywhere;
@@ -26,7 +28,8 @@ class WsQuestion extends LitElement {
   ];
 
   @property({ attribute: false }) question: Question | undefined;
-  answered: (isYes: boolean) => void = () => undefined;
+  @property({ attribute: false }) fields: TemplateResult | undefined;
+  answered: (form: FormData | undefined) => void = () => undefined;
 
   protected override firstUpdated(): void {
     showModal(this.renderRoot.querySelector('dialog'));
@@ -37,14 +40,26 @@ class WsQuestion extends LitElement {
     return html`<dialog
       aria-labelledby="title"
       aria-describedby="text"
-      @close=${({ currentTarget }: Event) =>
-        this.answered((currentTarget as HTMLDialogElement).returnValue === 'yes')}
+      @close=${({ currentTarget }: Event) => {
+        const dialog = currentTarget as HTMLDialogElement;
+        const form = dialog.querySelector('form') ?? undefined;
+        this.answered(dialog.returnValue === 'yes' ? new FormData(form) : undefined);
+      }}
     >
       <h2 id="title">${title}</h2>
       <p id="text">${text}</p>
-      <form method="dialog" class="choices">
-        <button class="button" value="no">${no}</button>
-        <button class="button primary" value="yes">${yes}</button>
+      <form method="dialog">
+        ${this.fields && html`<div class="fields">${this.fields}</div>`}
+        <div class="choices">
+          <button
+            type="button"
+            class="button"
+            @click=${() => this.renderRoot.querySelector('dialog')?.close()}
+          >
+            ${no}
+          </button>
+          <button class="button primary" value="yes">${yes}</button>
+        </div>
       </form>
     </dialog>`;
   }
@@ -54,15 +69,20 @@ class WsQuestion extends LitElement {
  * Resolves to whether the person agreed; without a question, to true. The dialog is a child of the
  * body, so it outlives the screen that asked.
  */
-export function ask(question: Question | undefined): Promise<boolean> {
-  if (question === undefined) return Promise.resolve(true);
+export async function ask(question: Question | undefined): Promise<boolean> {
+  return question === undefined || (await askFor(question)) !== undefined;
+}
+
+/** `fields`: labels around named controls. Resolves to their values, or undefined if the person declined. */
+export function askFor(question: Question, fields?: TemplateResult): Promise<FormData | undefined> {
   const element = new WsQuestion();
   element.question = question;
+  element.fields = fields;
   document.body.append(element);
   return new Promise(resolve => {
-    element.answered = isYes => {
+    element.answered = form => {
       element.remove();
-      resolve(isYes);
+      resolve(form);
     };
   });
 }

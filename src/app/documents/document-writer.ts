@@ -8,6 +8,7 @@ import type { OpId } from '../../crdt/context.ts';
 import type { Document } from '../../crdt/document/document.ts';
 import { whenIdle } from '../../space/tab/when-idle.ts';
 import { addCard, addColumn, beginBoard, fillCard, readBoard } from './board/board.ts';
+import { addComment } from './board/card-comments.ts';
 import { words as boardWords } from './board/words.ts';
 import { addBookable, placesMax } from '../../bookings/booking-sheet.ts';
 import type { DocumentKind } from './by-kind.ts';
@@ -71,7 +72,10 @@ async function addAll<T>(
 function addIncomingCard(document: Document, column: OpId, card: IncomingCard): void {
   const id = addCard(document, column, card.title);
   const people = card.people.map(name => ({ name, colour: 1 }));
-  if (id !== undefined) fillCard(document, id, { ...card, people });
+  if (id === undefined) return;
+  fillCard(document, id, { ...card, people });
+  for (const { name, wallMs, text } of card.comments ?? [])
+    addComment(id, { by: { name, colour: 1 }, wallMs, text })(document);
 }
 
 const cardOf = (item: ListItem): IncomingCard => ({
@@ -147,8 +151,8 @@ export async function writeContent(
         beginPoll(document, content.by, []);
         if (content.several) setSeveral(document, true);
       });
-      await addAll(values, content.answers, (document, { title, count }) => {
-        const answer = addAnswer(document, title);
+      await addAll(values, content.answers, (document, { title, count, when }) => {
+        const answer = addAnswer(document, title, when);
         const counter = document.map('counts').counter(keyOf(answer));
         const room = count > 0 ? counter.room.increments : counter.room.decrements;
         const kept = Math.sign(count) * Math.min(Math.abs(count), room);

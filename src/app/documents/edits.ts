@@ -90,13 +90,15 @@ export function deleterOf(tree: DocumentTree, node: OpId, directory: Directory):
 export function restoreNode(tree: DocumentTree, node: OpId, isNested: boolean): boolean {
   if (tree.spotOf(node)?.parent !== 'trash') return false;
   const [from, was] = [tree.get(node, 'from'), tree.get(node, 'was')];
-  let parent: Parent = 'root';
+  const former = nodeOf(from);
+  let parent: Parent = former !== undefined && tree.spotOf(former) !== undefined ? former : 'root';
   // Older versions did not record the parent. Then only a node with children is taken for top-level.
   if (isNested && (from === undefined ? tree.countIn(node) === 0 : from !== 'root')) {
-    const former = nodeOf(from);
     if (former !== undefined && tree.countIn('root') === 0) restoreNode(tree, former, false);
     parent = former !== undefined && isLive(tree, former) ? former : (tree.children()[0] ?? 'root');
   }
+  // A card that went to another board is now wanted here as well (board/moves.ts).
+  if (tree.get(node, 'movedTo') !== undefined) tree.set(node, 'movedTo');
   const count = tree.countIn(parent);
   tree.move(node, {
     parent,

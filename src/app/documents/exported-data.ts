@@ -5,6 +5,7 @@
  * Votes and bookings belong to devices, and nobody can cast them again for others. They come back as
  * text, on a page beside the poll or the sheet. Tallies belong to nobody, and go on counting.
  */
+import { spanInJson } from './dates/json.ts';
 import { literal } from './literal.ts';
 import type { Content, Flaw, IncomingCard, Seat } from './incoming.ts';
 
@@ -82,7 +83,11 @@ function readDocument(values: Values): readonly ExportedDocument[] {
         kind: 'poll',
         by,
         several: values.several === true,
-        answers: answers.map(answer => ({ title: textOf(answer.title), count: countIn(answer.count) })),
+        answers: answers.map(answer => ({
+          title: textOf(answer.title),
+          count: countIn(answer.count),
+          ...spanInJson(answer),
+        })),
       } as const;
       return withPage({ ...named, content, flaws: [] }, 'votes', votes);
     }
@@ -115,14 +120,23 @@ function boardIn(values: Values): ExportedDocument['content'] {
           note: textOf(card.note),
           tags: textsOf(card.tags),
           people: textsOf(card.people),
+          ...(typeof card.due === 'string' && { due: card.due }),
+          ...(card.archived === true && { isArchived: true }),
+          ...(Array.isArray(card.comments) && {
+            comments: card.comments.map(valuesOf).map(({ name, at, text }) => ({
+              name: textOf(name),
+              wallMs: Date.parse(textOf(at)) || 0,
+              text: textOf(text),
+            })),
+          }),
         })),
     }));
   return { kind: 'board', columns };
 }
 
-function seatIn({ title, kind, places }: Values): Seat {
+function seatIn({ title, kind, places, ...rest }: Values): Seat {
   const known = kind === 'seats' || kind === 'tickets' ? kind : 'slot';
-  return { title: textOf(title), kind: known, places: Math.max(1, countIn(places)) };
+  return { title: textOf(title), kind: known, places: Math.max(1, countIn(places)), ...spanInJson(rest) };
 }
 
 type Names = readonly (readonly [title: string, names: readonly string[]])[];

@@ -1,5 +1,6 @@
 /** What files become: documents as they are to be written, and what is to be said of the rest. */
 import type { DocumentId } from '../../base/ids.ts';
+import type { Dated } from '../../ui/time-span.ts';
 import type { ListItem } from './list.ts';
 
 /** A picture in the text, which gets its address once it is stored. */
@@ -32,6 +33,7 @@ export interface Seat {
   readonly title: string;
   readonly kind: 'slot' | 'seats' | 'tickets';
   readonly places: number;
+  readonly when?: Dated;
 }
 
 export type Content =
@@ -46,7 +48,7 @@ export type Content =
       readonly kind: 'poll';
       readonly by: 'votes' | 'tally';
       readonly several: boolean;
-      readonly answers: readonly { readonly title: string; readonly count: number }[];
+      readonly answers: readonly { readonly title: string; readonly count: number; readonly when?: Dated }[];
     }
   | { readonly kind: 'bookings'; readonly bookables: readonly Seat[] };
 
@@ -55,6 +57,9 @@ export interface IncomingCard {
   readonly note: string;
   readonly tags: readonly string[];
   readonly people: readonly string[];
+  readonly due?: string;
+  readonly isArchived?: boolean;
+  readonly comments?: readonly { readonly name: string; readonly wallMs: number; readonly text: string }[];
 }
 
 /** What is worth knowing of a file that came in. */

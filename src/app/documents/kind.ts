@@ -78,6 +78,6 @@ export interface Shown {
 /** One element, usually a `DocumentScreen`. */
 export type Screen = (shown: Shown) => TemplateResult;
 export interface DocumentElement extends LitElement {
-  /** Scrolls to a search result, by the key that `partsOf` gave it. */
-  reveal?(key: string): void;
+  /** Scrolls to a search result, by the key that `partsOf` gave it. `opens`: also opens it, if it can be. */
+  reveal?(key: string, opens?: boolean): void;
 }

@@ -42,7 +42,7 @@ export const templates: readonly Template[] = [
     begin: page(
       now => `# Meeting, ${longDay(now)}
 
-**Here:** 
+**Attendees:** 
 
 ## Topics
 

@@ -31,6 +31,8 @@ export const words = {
       `${name} wrote this in the note of “${title}” while someone else changed it too.`,
     deleted: (name: string, title: string): string =>
       `${name} worked on ${title === '' ? 'this' : `“${title}”`} while someone else deleted it.`,
+    moved: (title: string): string =>
+      `“${title}” was edited while someone else moved it to another board. The moved card lacks those edits.`,
     restore: 'Restore',
     discard: 'Discard',
     leaveDeleted: 'Leave it deleted',

@@ -29,6 +29,13 @@ export function entriesFor(session: SpaceSession): readonly ReviewEntry[] {
   return openEntries(session, entries);
 }
 
+const isMoved = (session: SpaceSession, { documentId, node }: ReviewEntry['target']): boolean =>
+  typeof (
+    documentId &&
+    node &&
+    session.valuesOf(documentId).document.tree(node.tree).get(node.id, 'movedTo')
+  ) === 'string';
+
 /** What happened, in one sentence. */
 export function sentenceOf(session: SpaceSession, { type, target, text, author }: ReviewEntry): string {
   const isOwn = author !== undefined && session.devicesOfPerson(session.deviceId).includes(author);
@@ -41,7 +48,7 @@ export function sentenceOf(session: SpaceSession, { type, target, text, author }
     case 'note':
       return words.note(name, title);
     case 'deletion':
-      return words.deleted(name, title);
+      return isMoved(session, target) ? words.moved(title) : words.deleted(name, title);
     case 'notice':
       return `${name} ${text}`;
     default:

@@ -38,6 +38,7 @@ export const words = {
   limits: [
     'If every device of a space is lost, the space is lost. Keep a backup, a vault or an always-on copy.',
     'Two people who are never online together need a third device, or a file, to exchange changes.',
+    'Bookings wait while the devices that confirm them are offline. To have them confirmed at any time, run an always-on copy: peerloom --keep LINK, with the link from Share.',
     'People you remove keep the copy they have. Only the device that started a space can remove them without asking the others.',
     'Nothing is ever thrown away. Deleted text stays in the history of every copy.',
     'Up to 64 browsers can be online in one space. A page can take in up to 4 million characters.',

@@ -15,6 +15,7 @@ import { cleanTitle, keyOf, textValue } from '../../../ui/values.ts';
 import { Directory, encodePerson, personIn, type StoredPerson } from '../../people/directory.ts';
 import { isLive, moveNode, setMember, together, type Edit } from '../edits.ts';
 import { noteLengthMax } from '../notes.ts';
+import { cardCommentsMap } from './card-comments.ts';
 
 export const boardTree = 'board';
 
@@ -26,6 +27,11 @@ export interface Card {
   readonly note: string;
   readonly tags: readonly string[];
   readonly people: readonly StoredPerson[];
+  /** A day, such as `2027-01-02`: the same in every time zone. */
+  readonly due?: string | undefined;
+  /** Hidden from its column. Older versions still show it there. */
+  readonly isArchived?: boolean | undefined;
+  readonly commentCount?: number;
 }
 
 export interface Column {
@@ -45,6 +51,9 @@ export interface BoardContext {
   readonly noteOf: (card: OpId) => string;
 }
 
+const isDay = (value: Value | undefined): value is string =>
+  typeof value === 'string' && /^\d{4}-\d\d-\d\d$/.test(value) && !Number.isNaN(Date.parse(value));
+
 const nodes = (document: Document) => document.tree(boardTree);
 
 /** Without a context, notes and names are as the document stores them. */
@@ -52,10 +61,14 @@ export function cardReader(document: Document, context?: BoardContext): (id: OpI
   const tree = nodes(document);
   const [tagsOf, peopleOf] = [setsIn(document, 'tags'), setsIn(document, 'people')];
   const withText = new Set(document.map('notes').keys());
+  const withComments = new Set(document.map(cardCommentsMap).keys());
   const directory = context?.directory ?? new Directory();
   return id => {
-    const key = keyOf(id);
+    const [key, due] = [keyOf(id), tree.get(id, 'due')];
     return {
+      ...(isDay(due) && { due }),
+      ...(tree.get(id, 'archived') === true && { isArchived: true }),
+      ...(withComments.has(key) && { commentCount: document.map(cardCommentsMap).list(key).length }),
       id,
       key,
       title: cleanTitle(tree.get(id, 'title')),
@@ -107,7 +120,8 @@ function setsIn(document: Document, name: 'tags' | 'people'): (card: string) => 
 }
 
 function saysSame(a: Card, b: Card): boolean {
-  if (a.title !== b.title || a.note !== b.note) return false;
+  if (a.title !== b.title || a.note !== b.note || a.due !== b.due) return false;
+  if (a.isArchived !== b.isArchived || a.commentCount !== b.commentCount) return false;
   const plain = a.tags.length + b.tags.length + a.people.length + b.people.length === 0;
   return plain || JSON.stringify([a.tags, a.people]) === JSON.stringify([b.tags, b.people]);
 }
@@ -135,12 +149,24 @@ export const moveCard = (card: OpId, column: OpId, index: number): Edit =>
 export const moveColumn = (column: OpId, index: number): Edit =>
   moveNode(boardTree, column, { parent: 'root', index });
 
-/** Gives a new card its note, tags and people. The note becomes a text when someone opens it. */
+/** Null clears it. `expected`: changes it only if it still is that. */
+export const setCardValue =
+  (card: OpId, key: 'due' | 'archived', value: Value, expected?: Value): Edit =>
+  document => {
+    const before = nodes(document).get(card, key) ?? null;
+    if (before === value || (expected !== undefined && before !== expected)) return undefined;
+    nodes(document).set(card, key, value);
+    return setCardValue(card, key, before, value);
+  };
+
+/** Gives a new card all but its title and comments. The note becomes a text when someone opens it. */
 export function fillCard(
   document: Document,
   id: OpId,
-  { note, tags, people }: Pick<Card, 'note' | 'tags' | 'people'>,
+  { note, tags, people, due, isArchived }: Pick<Card, 'note' | 'tags' | 'people' | 'due' | 'isArchived'>,
 ): void {
+  if (isDay(due)) nodes(document).set(id, 'due', due);
+  if (isArchived === true) nodes(document).set(id, 'archived', true);
   if (note !== '') nodes(document).set(id, 'note', note.slice(0, noteLengthMax));
   changeTags(id, [], tags)(document);
   for (const person of people) document.map('people').orSet(keyOf(id)).add(encodePerson(person));

@@ -3,7 +3,9 @@ import type { Part } from '../search-parts.ts';
 import type { SpaceSession, ValuesSession } from '../../session/space-session.ts';
 import { literal, literalLines } from '../literal.ts';
 import type { Table } from '../tables.ts';
-import { addCard, addColumn, beginBoard, fillCard, readBoard, type Board } from './board.ts';
+import { addCard, addColumn, beginBoard, fillCard, readBoard, type Board, type Card } from './board.ts';
+import { directoryOf } from '../../people/directory.ts';
+import { readComments } from './card-comments.ts';
 import { contextOf } from './items.ts';
 import { words } from './words.ts';
 
@@ -11,6 +13,12 @@ export { items } from './items.ts';
 
 const boardOf = (session: SpaceSession, documentId: DocumentId): Board =>
   readBoard(session.valuesOf(documentId).document, undefined, contextOf(session, documentId));
+
+function commentReader(session: SpaceSession, documentId: DocumentId) {
+  const directory = directoryOf(session);
+  return ({ id, commentCount }: Card) =>
+    commentCount === undefined ? [] : readComments(session.valuesOf(documentId).document, id, directory);
+}
 
 export function begin(values: ValuesSession): void {
   values.transact(document => beginBoard(document, words.columns));
@@ -37,7 +45,11 @@ export function boardAsMarkdown(name: string, { columns }: Board): string {
     lines.push('', `## ${literal(title) || words.untitledColumn}`, '');
     for (const card of cards) {
       const people = card.people.map(person => literal(person.name));
-      const about = [...card.tags.map(literal), ...people].join(', ');
+      const state = [
+        ...(card.due === undefined ? [] : [`due ${card.due}`]),
+        ...(card.isArchived ? ['archived'] : []),
+      ];
+      const about = [...card.tags.map(literal), ...people, ...state].join(', ');
       lines.push(`- ${literal(card.title) || words.untitled}${about === '' ? '' : ` (${about})`}`);
       if (card.note.trim() === '') continue;
       lines.push('');
@@ -62,25 +74,42 @@ export function asTables(session: SpaceSession, documentId: DocumentId): readonl
 }
 
 export function asJson(session: SpaceSession, documentId: DocumentId): Readonly<Record<string, unknown>> {
+  const commentsOf = commentReader(session, documentId);
   const columns = boardOf(session, documentId).columns.map(column => ({
     title: column.title,
-    cards: column.cards.map(({ title, note, tags, people }) => ({
-      title,
-      note,
-      tags,
-      people: people.map(({ name }) => name),
+    cards: column.cards.map(card => ({
+      title: card.title,
+      note: card.note,
+      tags: card.tags,
+      people: card.people.map(({ name }) => name),
+      ...(card.due !== undefined && { due: card.due }),
+      ...(card.isArchived === true && { archived: true }),
+      ...(card.commentCount !== undefined && {
+        comments: commentsOf(card).map(({ by, wallMs, text }) => ({
+          name: by.name,
+          at: new Date(wallMs).toISOString(),
+          text,
+        })),
+      }),
     })),
   }));
   return { columns };
 }
 
 export function partsOf(session: SpaceSession, documentId: DocumentId): Part[] {
+  const commentsOf = commentReader(session, documentId);
   return boardOf(session, documentId).columns.flatMap(({ key, title, cards }) => [
     { key, from: 0, text: title },
     ...cards.map(card => ({
       key: card.key,
       from: 0,
-      text: [card.title, ...card.tags, ...card.people.map(({ name }) => name), card.note]
+      text: [
+        card.title,
+        ...card.tags,
+        ...card.people.map(({ name }) => name),
+        card.note,
+        ...commentsOf(card).map(({ text }) => text),
+      ]
         .filter(part => part !== '')
         .join(' · '),
     })),

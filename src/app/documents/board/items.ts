@@ -1,4 +1,4 @@
-import type { DocumentId } from '../../../base/ids.ts';
+import { isId, type DocumentId } from '../../../base/ids.ts';
 import type { OpId } from '../../../crdt/context.ts';
 import { draftOf } from '../../../ui/drafts.ts';
 import { keyOf } from '../../../ui/values.ts';
@@ -6,6 +6,8 @@ import { directoryOf } from '../../people/directory.ts';
 import type { SpaceSession } from '../../session/space-session.ts';
 import type { Items } from '../kind.ts';
 import { Note } from '../notes.ts';
+import { storedTitle } from '../review.ts';
+import { readComments } from './card-comments.ts';
 import { boardTree, cardReader, type BoardContext, type Card } from './board.ts';
 import { words } from './words.ts';
 
@@ -18,11 +20,6 @@ export const contextOf = (
 export const cardDraftId = (documentId: DocumentId, column: OpId): string =>
   `${documentId}/${keyOf(column)}/new`;
 
-const detailsOf = ({ tags, people, note }: Card): string[] => [
-  ...tags,
-  ...people.map(({ name }) => name),
-  note,
-];
 const joined = (parts: readonly string[]): string => parts.filter(part => part !== '').join(' · ');
 
 export const items: Items = {
@@ -30,10 +27,23 @@ export const items: Items = {
   isNested: true,
   contents(session, documentId, node) {
     const { document } = session.valuesOf(documentId);
-    const cardOf = cardReader(document, contextOf(session, documentId));
+    const context = contextOf(session, documentId);
+    const cardOf = cardReader(document, context);
     const inside = [...document.tree(boardTree).walk(node)].map(({ id }) => cardOf(id));
     const draft = draftOf(cardDraftId(documentId, node));
+    const movedTo = document.tree(boardTree).get(node, 'movedTo');
+    const detailsOf = ({ id, key, tags, people, note, due = '' }: Card): string[] => [
+      ...tags,
+      ...people.map(({ name }) => name),
+      due,
+      note,
+      ...readComments(document, id, context.directory).map(({ text }) => text),
+      draftOf(`${documentId}/${key}/comment`),
+    ];
     return [
+      typeof movedTo === 'string' && isId(movedTo)
+        ? words.movedTo(storedTitle(session, { documentId: movedTo as DocumentId }).read())
+        : '',
       joined(detailsOf(cardOf(node))),
       ...inside.map(card => joined([card.title, ...detailsOf(card)])),
       draft === '' ? '' : words.draft(draft),

@@ -26,6 +26,18 @@ export const words = {
   draft: (text: string): string => `Your unsent card: ${text}`,
   movedBy: (name: string): string => `${name} moved this`,
 
+  due: (day: string, isOver: boolean): string => `${isOver ? 'Was due' : 'Due'} ${day}`,
+  comments: (count: number): string => countOf(count, 'comment'),
+  archived: (count: number): string => `Archived (${String(count)})`,
+  movedTo: (board: string): string => `Moved to ${board === '' ? 'another board' : `“${board}”`}`,
+  filter: {
+    label: 'Filter cards',
+    short: 'Filter',
+    person: (name: string): string => `Person: ${name}`,
+    tag: (tag: string): string => `Tag: ${tag}`,
+    remove: (filter: string): string => `Remove filter ${filter}`,
+  },
+
   carrying: {
     pickedUp: (title: string): string =>
       `Picked up ${title}. Arrow keys move it, Space drops it, Escape puts it back.`,
@@ -50,5 +62,23 @@ export const words = {
     me: 'Me',
     assign: (name: string | undefined): string => `Assign to ${name ?? 'me'}`,
     delete: 'Delete card',
+    moved: 'Someone moved this card to another board.',
+    due: 'Due',
+    comments: 'Comments',
+    comment: 'Comment',
+    commentLike: 'Write a comment; @name tells someone',
+    send: 'Send',
+    remove: 'Remove',
+    removeComment: (start: string): string => `Remove comment: ${start}`,
+    archive: 'Archive',
+    unarchive: 'Put back on the board',
+    move: 'Move to…',
+    board: 'Board',
+    moveQuestion: {
+      title: 'Move to another board',
+      text: 'The card keeps its note, tags, people, due date and comments.',
+      no: 'Cancel',
+      yes: 'Move',
+    },
   },
 } as const;

@@ -1,6 +1,32 @@
 import { css } from 'lit';
 
 export const styles = css`
+  .filter {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: 8px;
+    margin: 4px 0 0 -8px;
+    color: var(--ink-2);
+    font-size: 14px;
+  }
+  .filter span {
+    padding: 0 8px;
+  }
+  .fact {
+    color: var(--ink-3);
+    font-size: 12px;
+    white-space: nowrap;
+  }
+  .fact.pressing {
+    color: var(--waiting);
+    font-weight: 600;
+  }
+  .archive button {
+    flex: 1;
+    min-height: 28px;
+    text-align: left;
+  }
   :host {
     display: flex;
     flex-direction: column;

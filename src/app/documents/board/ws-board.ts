@@ -38,6 +38,8 @@ import {
 } from './board.ts';
 import { Carrying } from './carrying.ts';
 import { dropIndex } from './drop-index.ts';
+import { CardFilter, indexAmongAll } from './filter.ts';
+import { archivedOf, factsOf, withoutMarks } from './card-face.ts';
 import { cardDraftId, contextOf, items } from './items.ts';
 import { words } from './words.ts';
 import { styles } from './ws-board.styles.ts';
@@ -51,13 +53,6 @@ const notesEveryMs = 250;
 /** How long a card shows that someone else moved it. */
 const movedMs = 2500;
 
-/** The face of a card shows its note as plain text. */
-const withoutMarks = (note: string): string =>
-  note
-    .replace(/^ *[-*+] \[([ xX])\] /gm, (_, box) => (box === ' ' ? '☐ ' : '☑ '))
-    .replace(/^#{1,6} /gm, '')
-    .replace(/\*\*([^*\n]+)\*\*/g, '$1');
-
 @customElement('ws-board')
 export class WsBoard extends DocumentScreen {
   static override styles = [base, hues, documentStyles, styles];
@@ -68,8 +63,11 @@ export class WsBoard extends DocumentScreen {
   /** Where a dragged card would go. */
   @state() private drop: { readonly column: string; readonly index: number } | undefined;
   @query('ws-card') private cardDialog!: WsCard;
-  #board: Board = { columns: [] };
-  /** The document has changed since `#board` was read. */
+  #all: Board = { columns: [] };
+  /** The cards that are shown. */
+  #board = this.#all;
+  readonly #filter = new CardFilter(this);
+  /** The document has changed since `#all` was read. */
   #stale = true;
   #directory: Directory | undefined;
   #dragged: Card | undefined;
@@ -103,8 +101,12 @@ export class WsBoard extends DocumentScreen {
     if (author !== undefined) this.#noteMovers(changes, author);
   }
 
-  /** Scrolls to a card or a column, by its key. */
-  reveal(key: string): void {
+  /** Scrolls to a card or a column, by its key. An archived card is opened instead. */
+  reveal(key: string, opens = false): void {
+    this.#filter.set();
+    this.performUpdate();
+    const card = this.#all.columns.flatMap(({ cards }) => cards).find(one => one.key === key);
+    if (card !== undefined && (opens || card.isArchived === true)) void this.#openCard(card);
     const found = this.#find(key);
     found?.scrollIntoView({ block: 'nearest', inline: 'nearest' });
     found?.focus();
@@ -115,9 +117,13 @@ export class WsBoard extends DocumentScreen {
     this.#notes.follow(this.session);
     const { directory } = this.viewer;
     // Dragging one card over another must not read a thousand cards again.
-    if (!this.#stale && directory === this.#directory) return;
-    const context = contextOf(this.session, this.documentId, directory);
-    this.#board = readBoard(this.editing.values.document, this.#board, context);
+    if (this.#stale || directory !== this.#directory)
+      this.#all = readBoard(
+        this.editing.values.document,
+        this.#all,
+        contextOf(this.session, this.documentId, directory),
+      );
+    this.#board = this.#filter.apply(this.#all, directory);
     this.#directory = directory;
     this.#stale = false;
   }
@@ -134,7 +140,7 @@ export class WsBoard extends DocumentScreen {
   }
 
   #move(card: OpId, column: OpId, index: number): void {
-    this.editing.apply(moveCard(card, column, index));
+    this.editing.apply(moveCard(card, column, indexAmongAll(this.#all, this.#board, card, column, index)));
   }
 
   // ── By keys ────────────────────────────────────────────────────────────────────────────────────
@@ -207,7 +213,7 @@ export class WsBoard extends DocumentScreen {
       { label: words.moveLeft, disabled: at === 0, run: move(at - 1) },
       { label: words.moveRight, disabled: at === this.#board.columns.length - 1, run: move(at + 1) },
       {
-        label: words.deleteColumn(column.cards.length),
+        label: words.deleteColumn(this.#all.columns[at]?.cards.length ?? 0),
         removes: true,
         run: () => void this.editing.delete(column.id),
       },
@@ -225,9 +231,11 @@ export class WsBoard extends DocumentScreen {
   }
 
   #card(card: Card, mover: Profile | undefined, isHeld: boolean, dropHere: boolean): TemplateResult {
+    const facts = factsOf(card);
     const about = [
       card.title || words.untitled,
       ...card.tags,
+      ...facts.map(({ said }) => said),
       ...card.people.map(person => person.name),
     ].join(', ');
     return html`<li class="${dropHere ? 'drop' : ''} ${mover ? 'moved' : ''}">
@@ -262,13 +270,14 @@ export class WsBoard extends DocumentScreen {
         </p>
         ${card.note === '' ? nothing : html`<p class="note">${withoutMarks(card.note)}</p>`}
         ${
-          card.tags.length + card.people.length === 0
+          card.tags.length + card.people.length + facts.length === 0
             ? nothing
             : html`<p class="foot">
                 ${card.people.map(
                   ({ name, colour }) => html`<ws-avatar name=${name} colour=${colour}></ws-avatar>`,
                 )}
-                ${card.tags.map(tag => html`<span class="tag">${tag}</span>`)}
+                ${card.tags.map(tag => html`<span class="tag">${tag} </span>`)}
+                ${facts.map(({ said, tone }) => html`<span class="fact ${tone}">${said} </span>`)}
               </p>`
         }
       </div>
@@ -335,6 +344,7 @@ export class WsBoard extends DocumentScreen {
               },
               title => {
                 this.editing.add(document => addCard(document, column.id, title));
+                this.#filter.set();
                 this.hasAdded = true;
               },
             )
@@ -344,7 +354,9 @@ export class WsBoard extends DocumentScreen {
 
   override render(): TemplateResult {
     const { columns } = this.#board;
-    return html`<div class="sheet">${this.titleField(words.boardName, words.placeholder)}</div>
+    return html`<div class="sheet">
+        ${this.titleField(words.boardName, words.placeholder)}${this.#filter.bar(this.#all, this.viewer.directory)}
+      </div>
       <div class="columns">
         ${repeat(
           columns,
@@ -359,12 +371,15 @@ export class WsBoard extends DocumentScreen {
           )}
         </div>
       </div>
-      <div class="sheet below">${this.namePrompt(words.workAs, this.hasAdded)} ${this.deletedItems()}</div>
+      <div class="sheet below">
+        ${this.namePrompt(words.workAs, this.hasAdded)}
+        ${archivedOf(this.#all, card => void this.#openCard(card))} ${this.deletedItems()}
+      </div>
       <p id="keys" hidden>${words.keys}</p>
       <p class="sr-only" role="status">${this.#carrying.said}</p>
       <ws-card
         .editing=${this.editing}
-        .board=${this.#board}
+        .board=${this.#all}
         .directory=${this.viewer.directory}
         .isReader=${this.isReader}
         @card-closed=${(event: CustomEvent<string>) => void this.#focusCard(event.detail)}

@@ -29,7 +29,8 @@ export const styles = css`
   .row > span {
     color: var(--ink-3);
   }
-  .row > :is(select, textarea, .note) {
+  .row > :is(select, textarea, input, .note),
+  .comments textarea {
     width: 100%;
     min-height: 36px;
     padding: 6px 10px;
@@ -120,8 +121,40 @@ export const styles = css`
     outline: 2px solid var(--thread);
     outline-offset: 1px;
   }
+  .row > input {
+    width: 180px;
+  }
+  .comments {
+    margin-top: 16px;
+    padding-top: 12px;
+    border-top: 1px solid var(--line-soft);
+    font-size: 14px;
+    line-height: 20px;
+    overflow-wrap: anywhere;
+  }
+  .comments li {
+    margin-bottom: 10px;
+  }
+  .comments form,
+  .by {
+    display: flex;
+    align-items: center;
+    gap: 8px;
+  }
+  .by {
+    color: var(--ink-3);
+    font-size: 13px;
+  }
+  .by strong {
+    color: var(--ink-2);
+  }
+  .by button {
+    min-height: 24px;
+    margin-left: auto;
+  }
   .foot {
     display: flex;
+    flex-wrap: wrap;
     justify-content: flex-end;
     margin: 16px -14px -8px 0;
   }
@@ -132,7 +165,9 @@ export const styles = css`
     margin: 8px 0 16px;
   }
   @media (pointer: coarse), (max-width: 699px) {
-    .row > :is(select, textarea, .note),
+    .row > :is(select, textarea, input, .note),
+    .comments textarea,
+    .by button,
     .face {
       min-height: 44px;
     }

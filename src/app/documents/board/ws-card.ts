@@ -23,10 +23,12 @@ import {
   changeTags,
   isSamePerson,
   moveCard,
+  setCardValue,
   type Board,
   type Card,
   type Column,
 } from './board.ts';
+import { askToMove, commentsOf, otherBoards } from './card-extras.ts';
 import { words as all } from './words.ts';
 import { styles } from './ws-card.styles.ts';
 import { showModal } from '../../../ui/back.ts';
@@ -54,6 +56,7 @@ export class WsCard extends LitElement {
     await this.updateComplete;
     showModal(this.dialog);
     this.titleField?.focus();
+    tell(this, 'card-opened', key);
   }
 
   get #place(): { card: Card; column: Column } | undefined {
@@ -88,10 +91,12 @@ export class WsCard extends LitElement {
       const parent = this.editing.values.document.tree(boardTree).spotOf(card)?.parent;
       this.editing.restore(typeof parent === 'object' ? parent : card);
     };
-    return html`<p class="gone">${words.gone}</p>
+    const tree = this.editing.values.document.tree(boardTree);
+    const isMoved = tree.spotOf(card) !== undefined && typeof tree.get(card, 'movedTo') === 'string';
+    return html`<p class="gone">${isMoved ? words.moved : words.gone}</p>
       <div class="choices">
         <button type="button" class="button" @click=${() => this.dialog.close()}>${words.close}</button>
-        <button type="button" class="button primary" ?hidden=${this.isReader} @click=${restore}>
+        <button type="button" class="button primary" ?hidden=${this.isReader || isMoved} @click=${restore}>
           ${words.restore}
         </button>
       </div>`;
@@ -162,7 +167,43 @@ export class WsCard extends LitElement {
           ? html`<label class="row"><span>${all.workAs}</span>${nameField(editing.session, '')}</label>`
           : nothing
       }
+      <label class="row" ?hidden=${isReader && card.due === undefined}>
+        <span>${words.due}</span>
+        <input
+          type="date"
+          max="9999-12-31"
+          ?readonly=${isReader}
+          .value=${card.due ?? ''}
+          @change=${(event: Event) => {
+            const { value, validity } = event.currentTarget as HTMLInputElement;
+            // Half a date is not a wish to clear it.
+            if (validity.valid) editing.apply(setCardValue(id, 'due', value || null));
+          }}
+        />
+      </label>
+      ${commentsOf(editing, id, this.directory, isReader)}
       <div class="foot" ?hidden=${isReader}>
+        <button
+          type="button"
+          class="button quiet"
+          @click=${() => {
+            this.dialog.close();
+            editing.apply(setCardValue(id, 'archived', card.isArchived !== true));
+          }}
+        >
+          ${card.isArchived === true ? words.unarchive : words.archive}
+        </button>
+        <button
+          type="button"
+          class="button quiet"
+          ?hidden=${otherBoards(editing).length === 0}
+          @click=${() => {
+            this.dialog.close();
+            void askToMove(editing, id);
+          }}
+        >
+          ${words.move}
+        </button>
         <button
           type="button"
           class="button quiet removes"
@@ -211,6 +252,7 @@ declare global {
   }
   interface HTMLElementEventMap {
     /** The key of the card. */
+    'card-opened': CustomEvent<string>;
     'card-closed': CustomEvent<string>;
   }
 }

@@ -1,5 +1,8 @@
 /** The line in which one writes what else can be booked, and how. */
-import { html, nothing, type TemplateResult } from 'lit';
+import { html, nothing, type LitElement, type TemplateResult } from 'lit';
+import { storeDraft } from '../../../ui/drafts.ts';
+import { mayBeDates } from '../dates/dates.ts';
+import { askSlots } from './add-slots.ts';
 import { takesLists } from '../takes-lists.ts';
 import { draftField, submitDraft } from '../../../ui/field.ts';
 import type { Editing } from '../editing.ts';
@@ -9,14 +12,19 @@ import { addBookable, bookableKinds, placesMax, type BookableKind } from '../../
 const placesOffered = 12;
 
 export function addForm(
+  host: LitElement,
   editing: Editing,
   kind: BookableKind,
   choose: (kind: BookableKind) => void,
 ): TemplateResult {
-  const pasted = takesLists((items, { lineOf }) =>
-    editing.addAll(() => {
+  const usual = kind === 'slot' ? 1 : placesOffered;
+  const pasted = takesLists(async (items, { lineOf }) => {
+    const lines = items.map(lineOf);
+    const isPlain = kind !== 'seats' && items.every(({ places }) => places === undefined);
+    if (isPlain && mayBeDates(lines) && (await askSlots(host, editing, usual, lines)) !== 'text') return;
+    await editing.addAll(() => {
       for (const item of items) {
-        const places = item.places ?? (kind === 'slot' ? 1 : placesOffered);
+        const places = item.places ?? usual;
         const bookable = {
           title: lineOf(item),
           kind: kind === 'slot' && places > 1 ? 'tickets' : kind,
@@ -24,20 +32,31 @@ export function addForm(
         };
         editing.values.transact(document => void addBookable(document, bookable));
       }
-    }),
-  );
+    });
+  });
+  const draftId = `${editing.documentId}/new`;
+  const add = (title: string, places: number) =>
+    editing.add(document => addBookable(document, { title, kind, places }));
+  /** The sentence stays a draft until it has become something. */
+  const addSentence = async (sentence: string, places: number): Promise<void> => {
+    const outcome = await askSlots(host, editing, places, [sentence]);
+    if (outcome === 'text') add(sentence, places);
+    if (outcome !== undefined) storeDraft(draftId, '');
+    host.requestUpdate();
+  };
   return html`<form
     class="new"
     @submit=${(event: SubmitEvent) => {
       event.preventDefault();
       const form = event.currentTarget as HTMLFormElement;
       const places = kind === 'slot' ? 1 : Number(new FormData(form).get('places') ?? 1);
-      submitDraft(form.querySelector('textarea'), title =>
-        editing.add(document => addBookable(document, { title, kind, places })),
-      );
+      const field = form.querySelector('textarea');
+      const text = field?.value.trim() ?? '';
+      if (kind !== 'seats' && mayBeDates([text])) void addSentence(text, places);
+      else submitDraft(field, title => add(title, places));
     }}
   >
-    ${draftField(`${editing.documentId}/new`, {
+    ${draftField(draftId, {
       label: words.add.title,
       className: 'add',
       placeholder: words.add.placeholder,
@@ -63,5 +82,8 @@ export function addForm(
           />`
     }
     <button type="submit" class="button">${words.add.add}</button>
+    <button type="button" class="button" @click=${() => void askSlots(host, editing, usual)}>
+      ${words.add.dates}
+    </button>
   </form>`;
 }

@@ -7,10 +7,13 @@ import type { Table } from '../tables.ts';
 import {
   addBookable,
   confirmedOf,
+  ownersOf,
   shownState,
   type Bookable,
   type BookingSheet,
 } from '../../../bookings/booking-sheet.ts';
+import { slotEdits } from '../../../bookings/dated-slots.ts';
+import { spanAsJson } from '../dates/json.ts';
 import { askedWords, requestsOf, seatOf } from './requests.ts';
 import { sheetOf } from './items.ts';
 
@@ -22,7 +25,11 @@ export function begin(): void {
 
 export function copy(session: SpaceSession, from: DocumentId, to: DocumentId): void {
   const { bookables } = sheetOf(session, from);
-  session.valuesOf(to).transact(document => bookables.forEach(one => void addBookable(document, one)));
+  const values = session.valuesOf(to);
+  const pooled = bookables.flatMap(({ pool, when }) => (pool && when) ?? []);
+  for (const one of bookables)
+    if (!one.pool || !one.when) values.transact(document => void addBookable(document, one));
+  for (const edit of slotEdits(pooled, 1, true)) values.transact(edit);
 }
 
 export function asMarkdown(session: SpaceSession, documentId: DocumentId, title: string): string {
@@ -38,16 +45,16 @@ export function asMarkdown(session: SpaceSession, documentId: DocumentId, title:
     confirmedOf(session.group, bookable, name => wished.get(name)),
   );
 }
-/** `ownersOf`: who has which place for good, in order. */
+/** `confirmed`: who has which place for good, in order. */
 export function bookingsAsMarkdown(
   name: string,
   { bookables, wishes }: Pick<BookingSheet, 'bookables' | 'wishes'>,
-  ownersOf: (bookable: Bookable) => ReadonlyMap<number, string>,
+  confirmed: (bookable: Bookable) => ReadonlyMap<number, string>,
 ): string {
   const who = new Map(wishes.map(wish => [wish.name, literal(wish.who)]));
   const lines = bookables.map(bookable => {
     const { title, kind, places } = bookable;
-    const owners = [...ownersOf(bookable)];
+    const owners = [...confirmed(bookable)];
     const said = owners.map(([place, wish]) => {
       const owner = who.get(wish) ?? words.someone;
       return kind === 'slot' ? owner : `${String(place)} ${owner}`;
@@ -70,10 +77,10 @@ interface Taking {
 
 /** What is confirmed, and what is only held for a while. */
 function takingsOf(session: SpaceSession, { wishes }: BookingSheet, bookable: Bookable): Taking[] {
-  const { title, kind, resource } = bookable;
+  const { title, kind } = bookable;
   const byName = new Map(wishes.map(wish => [wish.name, wish]));
   const confirmed = confirmedOf(session.group, bookable, name => byName.get(name));
-  const owners = [...session.group.owners(resource)].sort(([a], [b]) => a - b);
+  const owners = [...ownersOf(session.group, bookable)].sort(([a], [b]) => a - b);
   return owners.flatMap(([place, name]): Taking[] => {
     const wish = byName.get(name);
     const isConfirmed = confirmed.has(place);
@@ -144,7 +151,7 @@ export function asJson(session: SpaceSession, documentId: DocumentId): Readonly<
     const requests = wishes.map(wish => ({ place: seatOf(bookable, wish), name: wish.who }));
     // A reader does not learn what is held: those are among the requests.
     const open = session.isReader ? { requests } : { held: those('held') };
-    return { title, kind, places, confirmed: those('confirmed'), ...open };
+    return { title, kind, places, ...spanAsJson(bookable.when), confirmed: those('confirmed'), ...open };
   });
   return { bookings };
 }

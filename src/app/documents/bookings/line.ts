@@ -7,9 +7,11 @@ import {
   confirmedOf,
   deviceOf,
   earlier,
+  ownersOf,
   shownState,
   type Bookable,
   type BookingSheet,
+  type Decisions,
   type Wish,
 } from '../../../bookings/booking-sheet.ts';
 import { whenOf } from '../../../ui/when.ts';
@@ -115,7 +117,7 @@ export class Wishes {
     next: string,
   ): Line {
     let kept = 0;
-    const owners = [...(group?.owners(bookable.resource) ?? [])].flatMap(([place, name]): Owner[] => {
+    const owners = [...ownersOf(group, bookable)].flatMap(([place, name]): Owner[] => {
       const wish = this.#named.get(name);
       if (wish === undefined && bookable.kind === 'tickets') {
         // The record also lists tickets in the hands of devices that may be lost.
@@ -131,9 +133,11 @@ export class Wishes {
       const isReleasable = group?.canRelease(wish?.deviceId) === true;
       return [{ name, place, who: wish?.who, colour: wish?.colour ?? 1, isMine, isHeld, isReleasable }];
     });
-    const all = this.for(bookable);
+    // An older version may have asked for any seat of a pool, and got this one.
+    const strays = bookable.pool ? owners.flatMap(({ name }) => this.#named.get(name) ?? []) : [];
+    const all = [...new Set([...this.for(bookable), ...strays])];
     const own = all.filter(({ deviceId }) => this.#isOurs(deviceId));
-    const hasRoom = group?.hasRoom(bookable.resource) ?? true;
+    const hasRoom = group?.hasRoom((bookable.pool ?? bookable).resource) ?? true;
     return {
       bookable,
       hasRoom,
@@ -183,7 +187,8 @@ export class Wishes {
     const decided = shownState(group, wish);
     const has = decided?.type === 'confirmed' || decided?.type === 'reserved';
     if ((wish.isPutAway || wish.isWithdrawn) && !has) return [];
-    const owner = this.#named.get(group?.owners(resource).get(place) ?? '');
+    const wished: Pick<Bookable, 'resource' | 'pool'> = this.#bookables.get(resource) ?? { resource };
+    const owner = this.#named.get(ownersOf(group, wished).get(place) ?? '');
     const heldUntilMs = group?.heldUntilMs(name);
     const isGone = !wish.isWanted && isOver(name, group, view);
     const together = wish.parts.flatMap(part => {
@@ -197,7 +202,7 @@ export class Wishes {
       next,
       agreed: group?.agreed(name) ?? 0,
       owner: owner === undefined || owner.name === name ? undefined : owner.who,
-      hasRoom: group?.hasRoom(resource) ?? true,
+      hasRoom: group?.hasRoom((wished.pool ?? wished).resource) ?? true,
       heldUntil: heldUntilMs === undefined ? '' : timeOf(heldUntilMs),
     });
     return [{ name, place, together, ...words }];
@@ -214,7 +219,7 @@ function isOver(name: string, group: GroupSession | undefined, view: GroupView |
 }
 
 /** It may yet be had, or is. */
-function isOpen({ name, isWithdrawn, isPutAway }: Wish, group: GroupSession | undefined): boolean {
+export function isOpen({ name, isWithdrawn, isPutAway }: Wish, group: Decisions | undefined): boolean {
   const type = group?.wish(name)?.type;
   return !isWithdrawn && !isPutAway && (type === undefined || type === 'reserved' || type === 'confirmed');
 }

@@ -23,10 +23,15 @@ export function openDesk(
 ): WishDesk {
   const { deviceId, group } = session;
   const isHere = (device: DeviceId): boolean => isAmong(session.status().peers, device);
-  return new WishDesk(sheetsOf(session), { deviceId, group, holdMs, isHere, ...more }, client, {
-    nowMs: () => performance.now(),
-    after: (ms, run) => void setTimeout(run, ms),
-  });
+  return new WishDesk(
+    sheetsOf(session),
+    { deviceId, group, holdMs, isHere, wallMs: Date.now, ...more },
+    client,
+    {
+      nowMs: () => performance.now(),
+      after: (ms, run) => void setTimeout(run, ms),
+    },
+  );
 }
 
 function sheetsOf(session: Session): Sheets {

@@ -1,7 +1,7 @@
 /** A booking sheet for a reader, who is not in the group and goes by the decider's record. */
 import { html, nothing, type TemplateResult } from 'lit';
-import { bundled } from '../../../ui/bundles.ts';
-import type { BookingSheet, Decisions } from '../../../bookings/booking-sheet.ts';
+import type { Bookable, BookingSheet, Decisions } from '../../../bookings/booking-sheet.ts';
+import { titleOf, type Agenda } from './agenda.ts';
 import { askedWords, requestsOf, type Requests } from './requests.ts';
 import { words } from './words.ts';
 
@@ -9,21 +9,38 @@ export function readersSheet(
   title: TemplateResult,
   sheet: BookingSheet,
   group: Decisions | undefined,
+  agenda: Agenda,
 ): TemplateResult {
   const [strong, rest] = words.reader.about;
-  const lines = requestsOf(sheet, group).map(one => ({ ...one.bookable, ...one }));
+  const all = new Map(requestsOf(sheet, group).map(one => [one.bookable, one]));
+  const requestsFor = (bookable: Bookable): Requests =>
+    all.get(bookable) ?? { bookable, owners: [], wishes: [] };
   return html`<div class="sheet">
     ${title}
     <p class="promise deciding"><strong>${strong}</strong> ${rest}</p>
-    <div class="bookables">${bundled(lines, 58, line)}</div>
+    ${agenda.render(sheet.bookables, {
+      line: bookable => line(requestsFor(bookable)),
+      brief: bookable => briefOf(bookable, requestsFor(bookable).owners),
+    })}
   </div>`;
 }
 
+/** What a cell of the week says. */
+export function briefOf(
+  { kind, places }: Bookable,
+  owners: readonly { readonly who: string | undefined; readonly isMine?: boolean }[],
+): { readonly said: string; readonly state: 'free' | 'mine' | 'gone' } {
+  const left = Math.max(0, places - owners.length);
+  if (owners.some(({ isMine }) => isMine)) return { said: words.yours, state: 'mine' };
+  const said = kind !== 'slot' ? words.free(left, places) : left > 0 ? words.agenda.free : owners[0]?.who;
+  return { said: said ?? words.someone, state: left > 0 ? 'free' : 'gone' };
+}
+
 function line(requests: Requests): TemplateResult {
-  const { key, title, kind, places } = requests.bookable;
+  const { key, kind, places } = requests.bookable;
   return html`<li class="bookable" data-key=${key} tabindex="-1">
     <div class="line">
-      <span class="title">${title || words.untitled}</span>
+      ${titleOf(requests.bookable)}
       ${kind === 'slot' ? nothing : html`<span class="left">${words.free(Math.max(0, places - requests.owners.length), places)}</span>`}
     </div>
     <p class="others">${askedWords(requests)}</p>

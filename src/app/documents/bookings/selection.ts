@@ -50,9 +50,10 @@ export class Selection {
     >`;
   }
 
-  /** One button begins and ends the choice, so the focus has a place to return to. */
+  /** One button begins and ends the choice, so the focus has a place to return to. `allowed`: by the limit per person. */
   bar(
     bookables: readonly Bookable[],
+    allowed: number,
     book: (chosen: readonly Chosen[]) => void,
   ): TemplateResult | typeof nothing {
     const isChoosing = this.#chosen !== undefined;
@@ -60,13 +61,14 @@ export class Selection {
       (sum, { kind, places: count }) => sum + (kind === 'tickets' ? 0 : count),
       0,
     );
-    if (places < 2 && !isChoosing) return nothing;
+    const most = Math.min(partsMax, allowed);
+    if (Math.min(places, most) < 2 && !isChoosing) return nothing;
     const chosen = (this.#chosen ?? []).flatMap(({ key, place }) =>
       bookables.filter(bookable => bookable.key === key).map(bookable => ({ bookable, place })),
     );
-    const isReady = chosen.length >= 2 && chosen.length <= partsMax;
+    const isReady = chosen.length >= 2 && chosen.length <= most;
     const { together } = words;
-    const hint = chosen.length < 2 ? together.tooFew : together.tooMany(partsMax);
+    const hint = chosen.length < 2 ? together.tooFew : together.tooMany(most);
     const submit = ({ currentTarget }: Event): void => {
       ((currentTarget as HTMLElement).nextElementSibling as HTMLElement).focus();
       this.end();

@@ -22,6 +22,49 @@ export const words = {
     kinds: { slot: 'One booking', seats: 'Numbered seats', tickets: 'Tickets' },
     howMany: 'How many',
     add: 'Add',
+    dates: 'Dates…',
+  },
+  room: {
+    pooled: (most: number): string =>
+      `This space is nearing its limit of ${most.toLocaleString('en')} different things to book, so these slots will count as one for every 400. Older versions of Peerloom show them as numbered seats.`,
+    over: (most: number, left: number): string =>
+      `A space can book ${most.toLocaleString('en')} different things in its life, and this one has room for ${String(left)} more. Past that, slots can’t be booked. Add fewer, or start another space.`,
+  },
+  agenda: {
+    list: 'List',
+    week: 'Week',
+    before: 'Previous week',
+    after: 'Next week',
+    free: 'Free',
+    past: (count: number): string => `Past (${String(count)})`,
+    ownTime: (zone: string): string => `Times are in your zone, ${zone.replaceAll('_', ' ')}.`,
+  },
+  calendar: { mine: 'Download my bookings (.ics)', all: 'Download all dates (.ics)', untitled: 'Bookings' },
+  holders: {
+    label: 'Who has one',
+    one: (place: number, who: string, isHeld: boolean): string =>
+      `${String(place)} ${who}${isHeld ? ' (held)' : ''}`,
+    all: (count: number): string => `Who has one (${String(count)})`,
+  },
+  waiting: {
+    join: 'Join waiting list',
+    leave: 'Leave waiting list',
+    you: 'you',
+    list: (names: readonly string[]): string =>
+      `Waiting list: ${names.map((name, at) => `${String(at + 1)}. ${name}`).join(', ')}`,
+  },
+  limit: {
+    menu: 'Limit per person…',
+    field: 'Bookings per person',
+    question: {
+      title: 'Limit per person',
+      text: 'Upcoming bookings and places on waiting lists count. Leave it empty for no limit. The app keeps this limit; an older version can get past it.',
+      no: 'Cancel',
+      yes: 'Save',
+    },
+    line: (limit: number, left: number): string =>
+      `Up to ${countOf(limit, 'booking')} per person.${left === 0 ? ' You’ve reached that limit.' : ''}`,
+    over: (who: string, count: number): string => `${who} has ${String(count)}, which is over the limit.`,
   },
 
   more: (title: string): string => `${title}: more`,
@@ -89,11 +132,16 @@ export const words = {
   },
 
   booked: (places: number): string => countOf(places, 'booking'),
-  /** Before and after the command. */
-  alwaysOn: [
-    'Want bookings confirmed at any time? Run a copy that’s always on: ',
-    ', with the link from Share.',
-  ],
+  options: 'Sheet options',
+  how: 'How bookings work',
+  enforced:
+    'These devices guarantee that no place is given out twice. A limit per person and the order of a waiting list are kept only by the app: an older version, or a device that books while offline, can get past them.',
+  alwaysOn: 'To have bookings confirmed at any time, run an always-on copy: see',
+  settings: 'Settings',
+  offline: {
+    sentence: 'You’re offline.',
+    detail: 'Your request is sent when you reconnect; someone else may get it first.',
+  },
   lost: 'Is a device lost?',
   howToRelease:
     'To free what it has booked, choose Release… beside the booking, on another device of the same person. If there is none, ask the person who started this space to do it.',

@@ -40,6 +40,8 @@ export const styles = css`
   }
   .line {
     display: flex;
+    flex-wrap: wrap;
+    justify-content: end;
     align-items: center;
     gap: 8px;
     min-height: 36px;
@@ -50,7 +52,7 @@ export const styles = css`
     color: var(--ink-3);
   }
   .title {
-    flex: 1;
+    flex: 1 1 96px;
     min-width: 0;
     overflow-wrap: anywhere;
     font-size: 15px;
@@ -288,8 +290,25 @@ export const styles = css`
     font-size: 14px;
     line-height: 20px;
   }
-  code {
-    white-space: nowrap;
+  .sum {
+    display: flex;
+    align-items: center;
+    justify-content: space-between;
+  }
+  .how p + p {
+    margin-top: 8px;
+  }
+  .how a {
+    color: var(--thread);
+  }
+  .bookable .holders {
+    flex-flow: row wrap;
+    gap: 0 16px;
+    padding: 0 0 6px;
+    color: var(--ink-2);
+    font-size: 14px;
+    line-height: 20px;
+    overflow-wrap: anywhere;
   }
   summary {
     width: max-content;

@@ -245,7 +245,7 @@ test('beside another’s booking it says how that is freed, and offers no hold',
   session.group.wishes.set(hers, { type: 'confirmed', place: 1 });
   owns(0, 1, hers);
   open();
-  await page.getByText('Is a device lost?').click();
+  await page.getByText('How bookings work').click();
   await expect.element(page.getByText(/ask the person who started this space/)).toBeVisible();
   await page.getByRole('button', { name: 'Saturday 10:00: more' }).click();
   await expect.element(page.getByRole('menuitem', { name: 'Hold it for now' })).toBeDisabled();

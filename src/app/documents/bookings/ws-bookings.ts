@@ -1,26 +1,22 @@
 /**
  * A booking sheet: what there is, whose it is, and what became of each wish of this device. It says
- * *confirmed* when the group has said so and never before, and it says whose devices confirm, since
- * with few devices that is what everything hangs on.
+ * *confirmed* when the group has said so and never before. If the devices that confirm
+ * are out of reach, it says so above the lines.
  */
 import { html, nothing, type PropertyValues, type TemplateResult } from 'lit';
 import { customElement, state } from 'lit/decorators.js';
 import { guard } from 'lit/directives/guard.js';
 import type { DeviceId } from '../../../base/ids.ts';
 import type { Document } from '../../../crdt/document/document.ts';
-import type { GroupView } from '../../../replica/group/view.ts';
 import { addForm } from './add-form.ts';
-import { awaySinceMs, takeOverFrom, conflictsOf, quietSinceMs } from './take-over.ts';
-import {
-  decidingWords,
-  listed,
-  nextWords,
-  noRoomWords,
-  wouldCopyHelp,
-  type WishWords,
-} from '../../../bookings/booking-words.ts';
+import { Agenda, isPast, titleOf } from './agenda.ts';
+import { agendaStyles } from './agenda.styles.ts';
+import { allowanceOf } from './allowance.ts';
+import { decidingLine, decidingOf, footOf, optionsOf } from './foot.ts';
+import { holdersOf, joinButton, waitersOf, type Standing } from './people-of-line.ts';
+import { conflictsOf } from './take-over.ts';
+import { listed, nextWords, noRoomWords, type WishWords } from '../../../bookings/booking-words.ts';
 import { conflictsIn } from '../../../bookings/conflicts.ts';
-import { bundled } from '../../../ui/bundles.ts';
 import { GroupController } from './group-controller.ts';
 import {
   addPlaces,
@@ -29,13 +25,14 @@ import {
   joinWishes,
   placesMax,
   putAwayWish,
+  readBookables,
   readBookings,
   withdrawWish,
   type Bookable,
   type BookableKind,
   type BookingSheet,
 } from '../../../bookings/booking-sheet.ts';
-import { readersSheet } from './readers-sheet.ts';
+import { briefOf, readersSheet } from './readers-sheet.ts';
 import { Selection, type Chosen } from './selection.ts';
 import { deletedOf } from './deleting.ts';
 import { Wishes, type Line, type OwnWish } from './line.ts';
@@ -49,7 +46,6 @@ import { documentStyles } from '../../../ui/document.styles.ts';
 import { words } from './words.ts';
 import { styles } from './ws-bookings.styles.ts';
 import { selfOf, type Directory } from '../../people/directory.ts';
-import { needsLink } from '../../session/devices.ts';
 import { nameOfDevice } from '../../people/device-name.ts';
 import { recordAgreed, tracesOf } from '../agreed.ts';
 import { DocumentScreen } from '../document-screen.ts';
@@ -68,7 +64,7 @@ const acts: Readonly<Record<WishWords['actions'][number], (document: Document, w
 
 @customElement('ws-bookings')
 export class WsBookings extends DocumentScreen {
-  static override styles = [base, hues, documentStyles, dialogStyles, styles];
+  static override styles = [base, hues, documentStyles, dialogStyles, styles, agendaStyles];
 
   protected readonly items = items;
   @state() private kind: BookableKind = 'slot';
@@ -81,6 +77,8 @@ export class WsBookings extends DocumentScreen {
   #wishes = new Wishes(this.#sheet);
   readonly #deciding = new GroupController(this);
   readonly #selection = new Selection(this);
+  readonly #agenda = new Agenda(this);
+  readonly #options = () => optionsOf(this, this.editing, this.#sheet, this.#wishes);
 
   private get group(): GroupSession {
     return this.session.group;
@@ -90,6 +88,10 @@ export class WsBookings extends DocumentScreen {
   }
 
   reveal(key: string): void {
+    const bookable = this.#sheet.bookables.find(one => one.key === key);
+    if (bookable === undefined) return;
+    this.#agenda.include(bookable);
+    this.performUpdate();
     const found = this.renderRoot.querySelector<HTMLElement>(`[data-key="${key}"]`);
     found?.scrollIntoView({ block: 'nearest' });
     found?.focus();
@@ -198,7 +200,10 @@ export class WsBookings extends DocumentScreen {
     return html`<ws-menu label=${words.more(bookable.title)} .items=${entries}>${icons.more}</ws-menu>`;
   }
 
-  #slot({ bookable, owners: [owner], asked, hasRoom }: Line): TemplateResult | typeof nothing {
+  #slot(
+    { bookable, owners: [owner], asked, hasRoom }: Line,
+    isAwaited: boolean,
+  ): TemplateResult | typeof nothing {
     const chosen = this.#selection.placesOf(bookable);
     const isFree = owner === undefined && asked.length === 0 && hasRoom;
     if (chosen !== undefined && (isFree || chosen.length > 0)) return this.#selection.checkbox(bookable);
@@ -210,7 +215,7 @@ export class WsBookings extends DocumentScreen {
       >`;
     }
     // The line below says what became of it.
-    if (asked.length > 0) return nothing;
+    if (asked.length > 0 || isAwaited || isPast(bookable)) return nothing;
     return html`<button
       type="button"
       class="button primary"
@@ -295,25 +300,32 @@ export class WsBookings extends DocumentScreen {
     </p>`;
   }
 
-  #line(line: Line, isRenamed: boolean, traces: readonly string[]): TemplateResult {
+  #line(line: Line, standing: Standing, isRenamed: boolean, traces: readonly string[]): TemplateResult {
     const { bookable, owners, wishes } = line;
-    const { kind, title, places } = bookable;
+    const { kind, places } = bookable;
+    // Free places go to the waiting list first.
+    const isAwaited = standing.waiters.length > 0 && owners.length + standing.waiters.length >= places;
+    const offered = { ...line, hasRoom: line.hasRoom && standing.mayAsk && !isAwaited };
     return html`<li class="bookable" data-key=${bookable.key} tabindex="-1">
       <div class="line">
-        ${isRenamed ? this.renameField(bookable.id, words.bookable) : html`<span class="title">${title || words.untitled}</span>`}
+        ${isRenamed ? this.renameField(bookable.id, words.bookable) : titleOf(bookable)}
         ${line.hasRoom ? nothing : html`<span class="left">${words.full}</span>`}
-        ${kind === 'slot' ? this.#slot(line) : nothing} ${kind === 'tickets' ? this.#tickets(line) : nothing}
+        ${joinButton(this.editing, line, standing)}
+        ${kind === 'slot' ? this.#slot(offered, isAwaited) : nothing}
+        ${kind === 'tickets' ? this.#tickets(offered) : nothing}
         ${
           kind === 'seats'
             ? html`<span class="left">${words.free(Math.max(0, places - owners.length), places)}</span>`
             : nothing
         }
-        ${this.#menu(line)}
+        ${this.#menu(offered)}
       </div>
-      ${kind === 'seats' ? this.#seats(line) : nothing}
+      ${kind === 'seats' ? this.#seats(offered) : nothing} ${holdersOf(line)}
       ${traces.map(trace => html`<p class="trace">${trace}</p>`)}
       ${line.others.map(said => html`<p class="others">${said}</p>`)}
-      <div aria-live="polite">${wishes.map(wish => this.#own(bookable, wish))}</div>
+      <div aria-live="polite">
+        ${wishes.map(wish => this.#own(bookable, wish))}${waitersOf(this.editing, bookable, standing)}
+      </div>
     </li>`;
   }
 
@@ -333,71 +345,46 @@ export class WsBookings extends DocumentScreen {
   override render(): TemplateResult {
     const title = html`${this.titleField(words.sheetName, words.placeholder)}
     ${this.#traces().map(trace => html`<p class="trace">${trace}</p>`)}`;
-    if (this.isReader) return readersSheet(title, this.#sheet, this.group);
-    const nameOf = (deviceId: DeviceId): string | undefined => nameOfDevice(this.session, deviceId);
+    if (this.isReader) return readersSheet(title, this.#sheet, this.group, this.#agenda);
+    const { editing, group, documentId } = this;
+    const { document } = editing.values;
+    const { bookables } = this.#sheet;
     const { view } = this.#deciding;
-    const { tone, sentence, detail } =
-      this.group.isRestored && view?.state === 'none'
-        ? { tone: 'calm', ...words.restored }
-        : decidingWords(view, nameOf, deviceId => needsLink(this.session, deviceId));
-    const conflicts = conflictsIn(
-      this.editing.values.document,
-      this.documentId,
-      view?.conflicts ?? [],
-      resource => this.group.owners(resource),
+    const deciding = decidingOf(this.session);
+    const conflicts = conflictsIn(document, documentId, view?.conflicts ?? [], resource =>
+      group.owners(resource),
     );
-    const next = nextWords(view, nameOf);
+    const next = nextWords(view, deviceId => nameOfDevice(this.session, deviceId));
+    const { limit, left, over, waiting } = allowanceOf(document, documentId, this.#sheet, group, this.viewer);
+    const lineOf = (bookable: Bookable): Line => this.#wishes.lineOf(bookable, group, view, next);
     return html`<div class="sheet">
       ${title}
-      <p class="promise deciding ${tone}" role="status"><strong>${sentence}</strong> ${detail}</p>
-      ${this.namePrompt(words.bookAs, this.#sheet.bookables.length > 0)}
-      ${this.group.hasRoom('') ? nothing : html`<p class="full">${noRoomWords}</p>`}
-      <div class="bookables">
-        ${bundled(this.#sheet.bookables, 58, bookable => {
-          const line = this.#wishes.lineOf(bookable, this.group, view, next);
-          const [isRenamed, traces] = [this.isRenaming(bookable.key), this.#traces(bookable)];
+      <div role="status">${deciding.isUrgent ? decidingLine(deciding) : nothing}</div>
+      ${limit === 0 ? nothing : html`<p class="promise">${words.limit.line(limit, left)}</p>`}
+      ${over.map(({ who, count }) => html`<p class="trace">${words.limit.over(who, count)}</p>`)}
+      ${this.namePrompt(words.bookAs, bookables.length > 0)}
+      ${group.hasRoom('') ? nothing : html`<p class="full">${noRoomWords}</p>`}
+      ${this.#agenda.render(bookables, {
+        brief: bookable => briefOf(bookable, lineOf(bookable).owners),
+        line: bookable => {
+          const [line, traces] = [lineOf(bookable), this.#traces(bookable)];
+          const standing = {
+            waiters: waiting.get(bookable.resource) ?? [],
+            mayAsk: left > 0 && !isPast(bookable),
+          };
+          const isRenamed = this.isRenaming(bookable.key);
           // Of two thousand lines a click changes one.
-          return guard([JSON.stringify([line, traces, this.#selection.placesOf(bookable)]), isRenamed], () =>
-            this.#line(line, isRenamed, traces),
+          return guard(
+            [JSON.stringify([line, standing, traces, this.#selection.placesOf(bookable)]), isRenamed],
+            () => this.#line(line, standing, isRenamed, traces),
           );
-        })}
-      </div>
-      ${this.#selection.bar(this.#sheet.bookables, chosen => this.editing.apply(this.#asking(chosen)))}
-      ${addForm(this.editing, this.kind, kind => (this.kind = kind))}
-      ${deletedOf(this.#sheet, this.#wishes, this.group, this.editing)}
-      ${conflictsOf(conflicts, this.#sheet.bookables, name => this.#wishes.whoOf(name))} ${this.#foot(view)}
-      ${this.deletedItems()}
-    </div>`;
-  }
-
-  #foot(view: GroupView | undefined): TemplateResult {
-    const { group } = this;
-    const booked = this.#sheet.bookables.reduce(
-      (sum, bookable) => sum + this.#wishes.confirmedOf(bookable, group).size,
-      0,
-    );
-    const sinceMs =
-      view === undefined || view.reachable >= view.majority
-        ? undefined
-        : quietSinceMs(
-            // Who never met them knows how long a wish has been waiting.
-            awaySinceMs(view, deviceId => this.session.met().get(deviceId)?.metMs) ??
-              this.#wishes.waitingSinceMs(group),
-            group.quietDays(),
-          );
-    const [before, after] = words.alwaysOn;
-    const takeOver = takeOverFrom(group, view, sinceMs, () => this.requestUpdate());
-    return html`<div class="foot">
-      <span>${words.booked(booked)}</span>
-      ${wouldCopyHelp(view) ? html`<p>${before}<code>peerloom --keep LINK</code>${after}</p>` : nothing}
-      ${
-        takeOver === nothing && booked === 0
-          ? nothing
-          : html`<details>
-              <summary>${words.lost}</summary>
-              ${booked === 0 ? nothing : html`<p>${words.howToRelease}</p>`} ${takeOver}
-            </details>`
-      }
+        },
+      })}
+      ${this.#selection.bar(bookables, left, chosen => editing.apply(this.#asking(chosen)))}
+      ${addForm(this, editing, this.kind, kind => (this.kind = kind))}
+      ${deletedOf(this.#sheet, this.#wishes, group, editing)}
+      ${conflictsOf(conflicts, conflicts.length === 0 ? [] : readBookables(document, documentId), name => this.#wishes.whoOf(name))}
+      ${footOf(this, editing, this.#sheet, this.#wishes, deciding, this.#options)} ${this.deletedItems()}
     </div>`;
   }
 }

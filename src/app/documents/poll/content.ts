@@ -4,7 +4,9 @@ import type { SpaceSession, ValuesSession } from '../../session/space-session.ts
 import { directoryOf } from '../../people/directory.ts';
 import { literal } from '../literal.ts';
 import type { Table } from '../tables.ts';
-import { beginPoll, readPoll, setSeveral, type Poll } from './poll.ts';
+import { addAnswer, beginPoll, readPoll, setSeveral, type Poll } from './poll.ts';
+import { spanAsJson } from '../dates/json.ts';
+import { readRespondents } from './date-poll.ts';
 import { words } from './words.ts';
 
 export { items } from './items.ts';
@@ -19,11 +21,8 @@ export function begin(values: ValuesSession): void {
 export function copy(session: SpaceSession, from: DocumentId, to: DocumentId): void {
   const { by, several, answers } = pollOf(session, from);
   session.valuesOf(to).transact(document => {
-    beginPoll(
-      document,
-      by,
-      answers.map(({ title }) => title),
-    );
+    beginPoll(document, by, []);
+    for (const { title, when } of answers) addAnswer(document, title, when);
     if (several) setSeveral(document, true);
   });
 }
@@ -60,12 +59,18 @@ export function asTables(session: SpaceSession, documentId: DocumentId): readonl
 
 export function asJson(session: SpaceSession, documentId: DocumentId): Readonly<Record<string, unknown>> {
   const { by, several, answers } = pollOf(session, documentId);
+  const people = readRespondents(session.valuesOf(documentId).document, directoryOf(session));
+  const those = (key: string, reply: string) =>
+    people.filter(one => one.replies.get(key) === reply).map(({ name }) => name);
   return {
     by,
     several,
-    answers: answers.map(({ title, voters, count }) =>
-      by === 'tally' ? { title, count } : { title, votes: voters.map(({ name }) => name) },
-    ),
+    answers: answers.map(({ key, title, when, voters, count }) => ({
+      title,
+      ...spanAsJson(when),
+      ...(by === 'tally' ? { count } : { votes: voters.map(({ name }) => name) }),
+      ...(when && { ifNeedBe: those(key, 'maybe'), no: those(key, 'no') }),
+    })),
   };
 }
 

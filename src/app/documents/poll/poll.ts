@@ -12,6 +12,7 @@ import { isId, type DeviceId } from '../../../base/ids.ts';
 import type { OpId } from '../../../crdt/context.ts';
 import type { Document } from '../../../crdt/document/document.ts';
 import type { Value } from '../../../crdt/value.ts';
+import { byTime, decodeSpan, encodeSpan, type Dated, type TimeSpan } from '../../../ui/time-span.ts';
 import { cleanTitle, keyOf } from '../../../ui/values.ts';
 import { decodePerson, Directory, encodePerson, personIn, type PersonRef } from '../../people/directory.ts';
 import { setMember, together, type Edit } from '../edits.ts';
@@ -22,6 +23,8 @@ export interface Answer {
   readonly id: OpId;
   readonly key: string;
   readonly title: string;
+  /** Undefined: it is only text. */
+  readonly when?: Dated | undefined;
   /** Those whose vote counts. */
   readonly voters: readonly PersonRef[];
   /** The count of the tally. */
@@ -47,7 +50,7 @@ export interface Ballot {
 }
 
 const nodes = (document: Document) => document.tree(pollTree);
-const ballotOf = (deviceId: string) => (document: Document) => document.map('ballots').orSet(deviceId);
+export const ballotOf = (deviceId: string) => (document: Document) => document.map('ballots').orSet(deviceId);
 const chosenBy = (document: Document, deviceId: string): string[] =>
   ballotOf(deviceId)(document)
     .values()
@@ -81,16 +84,19 @@ export function readPoll(document: Document, directory = new Directory()): Poll 
   const counted = new Set(counts.keys());
   const answers = ids.map((id): Answer => {
     const key = keyOf(id);
+    const title = cleanTitle(tree.get(id, 'title'));
+    const when = decodeSpan(tree.get(id, 'when'), title);
     return {
       id,
       key,
-      title: cleanTitle(tree.get(id, 'title')),
+      title,
+      ...(when && { when }),
       voters: voters.get(key) ?? [],
       count: counted.has(key) ? counts.counter(key).value : 0,
     };
   });
   const by = document.root.get('by') === 'tally' ? 'tally' : 'votes';
-  return { by, several, answers, voted: byPerson.size - undecided.length, undecided };
+  return { by, several, answers: answers.sort(byTime), voted: byPerson.size - undecided.length, undecided };
 }
 
 export function beginPoll(document: Document, by: Poll['by'], answers: readonly string[]): void {
@@ -102,9 +108,12 @@ export function setSeveral(document: Document, several: boolean): void {
   document.root.set('several', several);
 }
 
-export function addAnswer(document: Document, title: string): OpId {
+export function addAnswer(document: Document, title: string, when?: TimeSpan): OpId {
   const tree = nodes(document);
-  return tree.create({ parent: 'root', index: tree.countIn('root') }, { title: cleanTitle(title) });
+  return tree.create(
+    { parent: 'root', index: tree.countIn('root') },
+    { title: cleanTitle(title), ...(when && { when: encodeSpan(when) }) },
+  );
 }
 
 /** Each change of the rules, and the one that takes it back. */

@@ -1,6 +1,6 @@
 /**
  * A poll: its answers, each with its ballots. In a tally, where every touch counts, each answer has
- * a counter instead.
+ * a counter instead. Once it has dates it is a grid of names (`date-grid.ts`).
  */
 import { html, nothing, type TemplateResult } from 'lit';
 import { customElement, state } from 'lit/decorators.js';
@@ -18,6 +18,13 @@ import { recordAgreed, tracesOf } from '../agreed.ts';
 import { DocumentScreen } from '../document-screen.ts';
 import type { Step } from '../editing.ts';
 import { takesLists } from '../takes-lists.ts';
+import type { Edit } from '../edits.ts';
+import { datedTitle } from '../../../ui/time-span.ts';
+import { chooseDates, mayBeDates } from '../dates/dates.ts';
+import { dateGrid } from './date-grid.ts';
+import { gridStyles } from './date-grid.styles.ts';
+import { bestOf, readClosing, readRespondents, reply, setClosed, type Respondent } from './date-poll.ts';
+import { closedPanel, dateItems, missingLine } from './outcome.ts';
 import { items, partiesOf } from './items.ts';
 import {
   addAnswer,
@@ -27,6 +34,7 @@ import {
   readPoll,
   readRuleChanges,
   ruleChanges,
+  setSeveral,
   vote,
   type Answer,
   type Ballot,
@@ -41,13 +49,19 @@ import '../../people/ws-avatar.ts';
 const ruleChangesShown = 3;
 /** More faces would push the count away, so the rest are shown as a number. */
 const facesMax = 6;
+const datesAdvised = 50;
+
+const isDatePoll = ({ by, several, answers }: Poll): boolean =>
+  by === 'votes' && several && answers.some(({ when }) => when !== undefined);
 
 @customElement('ws-poll')
 export class WsPoll extends DocumentScreen {
-  static override styles = [base, hues, documentStyles, styles];
+  static override styles = [base, hues, documentStyles, styles, gridStyles];
 
   protected readonly items = items;
   @state() private hasVoted = false;
+  /** As of the last update. */
+  #isClosed = false;
 
   protected changed(): void {
     // Each update reads the whole poll.
@@ -60,19 +74,41 @@ export class WsPoll extends DocumentScreen {
     found?.focus();
   }
 
-  readonly #takesAnswers = takesLists((list, { addItems }) =>
-    this.editing.addAll(() => addItems(this.editing.values, 'poll', list)),
-  );
+  readonly #takesAnswers = takesLists(async (list, { addItems, lineOf }) => {
+    const lines = list.map(lineOf);
+    if (mayBeDates(lines) && (await this.#addDates(lines)) !== 'text') return;
+    await this.editing.addAll(() => addItems(this.editing.values, 'poll', list));
+  });
 
-  #vote({ id, key, title }: Answer): void {
-    if (this.isReader) return;
+  /** Dates make it a poll with several choices. */
+  async #addDates(lines?: readonly string[]): Promise<'text' | undefined> {
+    const warning = (dates: number) => (dates > datesAdvised ? words.dates.tooMany(datesAdvised) : undefined);
+    const answer = await chooseDates(this, { lines, warning });
+    if (typeof answer !== 'object') return answer;
+    const { editing } = this;
+    const { answers, several, voted } = readPoll(editing.values.document);
+    const known = new Set(answers.map(({ title }) => title));
+    if (!several && voted > 0) this.#changing('several')();
+    else if (!several) editing.values.transact(document => setSeveral(document, true));
+    await editing.addAll(() => {
+      for (const when of answer.dates.filter(one => !known.has(datedTitle(one))))
+        editing.values.transact(document => void addAnswer(document, datedTitle(when), when));
+    });
+    return undefined;
+  }
+
+  #vote({ id, title }: Answer, edit: (voter: PersonRef) => Edit): void {
+    if (this.#isFixed) return;
     const voter = selfOf(this.session);
     this.editing.apply(document => {
       recordAgreed(document, id, voter.deviceId, title);
       recordAgreed(document, undefined, voter.deviceId, this.editing.title().read());
-      return vote(voter, key, this.viewer.directory)(document);
+      return edit(voter)(document);
     });
     this.hasVoted = true;
+  }
+  get #isFixed(): boolean {
+    return this.isReader || this.#isClosed;
   }
 
   async #changeRules(change: RuleChange, { by, answers }: Poll): Promise<void> {
@@ -94,7 +130,8 @@ export class WsPoll extends DocumentScreen {
   // ── What is shown ──────────────────────────────────────────────────────────────────────────────
 
   #menu(answer: Answer): TemplateResult {
-    const entries = [
+    const entries = () => [
+      ...dateItems(this, this.editing, answer),
       { label: words.rename, run: () => void this.rename(answer.id) },
       { label: words.delete, removes: true, run: () => void this.editing.delete(answer.id) },
     ];
@@ -126,9 +163,9 @@ export class WsPoll extends DocumentScreen {
       type="button"
       class="ballot ${poll.several ? 'several' : ''}"
       aria-pressed=${mine ? 'true' : 'false'}
-      aria-disabled=${this.isReader ? 'true' : nothing}
+      aria-disabled=${this.#isFixed ? 'true' : nothing}
       aria-label=${words.answerWith(answer.title, voters.length, names)}
-      @click=${() => this.#vote(answer)}
+      @click=${() => this.#vote(answer, voter => vote(voter, answer.key, this.viewer.directory))}
     >
       <svg class="bar" aria-hidden="true" focusable="false" preserveAspectRatio="none" viewBox="0 0 1 1">
         <rect width=${share} height="1" />
@@ -145,7 +182,7 @@ export class WsPoll extends DocumentScreen {
     const { by, several, voted } = poll;
     const isRenamed = this.isRenaming(answer.key);
     const traces = this.#traces(answer, ballots, answer.key);
-    const said = JSON.stringify([answer, by, several, voted, isRenamed, traces, this.isReader]);
+    const said = JSON.stringify([answer, by, several, voted, isRenamed, traces, this.#isFixed]);
     return guard(
       [said, this.viewer.directory],
       () =>
@@ -177,7 +214,7 @@ export class WsPoll extends DocumentScreen {
       <button
         type="button"
         class="step"
-        ?hidden=${this.isReader}
+        ?hidden=${this.#isFixed}
         aria-label=${words.less(answer.title)}
         @click=${change(-1)}
       >
@@ -187,7 +224,7 @@ export class WsPoll extends DocumentScreen {
       <button
         type="button"
         class="step"
-        ?hidden=${this.isReader}
+        ?hidden=${this.#isFixed}
         aria-label=${words.oneMore(answer.title)}
         @click=${change(1)}
       >
@@ -200,33 +237,66 @@ export class WsPoll extends DocumentScreen {
     const { document } = this.editing.values;
     const { directory } = this.viewer;
     const [poll, ballots] = [readPoll(document, directory), readBallots(document, directory)];
+    const live = new Set(poll.answers.map(({ key }) => key));
+    const all = readRespondents(document, directory);
+    const people = all.filter(({ replies }) => [...replies.keys()].some(key => live.has(key)));
+    const closing = readClosing(document, all, directory);
+    this.#isClosed = closing !== undefined;
+    const hasDates = isDatePoll(poll);
+    const promise = poll.by === 'tally' ? words.byTally : poll.several ? words.byVotesSeveral : words.byVotes;
     return html`<div class="sheet">
       ${this.titleField(words.pollName, words.placeholder)}
-      <p class="promise" ?hidden=${this.isReader}>
-        ${poll.by === 'tally' ? words.byTally : poll.several ? words.byVotesSeveral : words.byVotes}
-      </p>
+      <p class="promise" ?hidden=${this.#isFixed}>${hasDates ? words.dates.promise : promise}</p>
       ${this.#traces({ title: this.name }, ballots).map(trace => html`<p class="trace">${trace}</p>`)}
-      <div class="answers">${bundled(poll.answers, 56, answer => this.#guarded(answer, poll, ballots))}</div>
+      ${closing && closedPanel(this, this.editing, closing, hasDates ? bestOf(poll.answers, people) : [])}
       ${
-        this.isReader
-          ? nothing
-          : draftField(
-              `${this.documentId}/new`,
-              {
-                label: words.addAnswer,
-                className: 'add',
-                placeholder: poll.answers.length === 0 ? words.addFirst : words.addAnswer,
-                pasted: this.#takesAnswers,
-              },
-              title => this.editing.add(values => addAnswer(values, title)),
-            )
+        hasDates
+          ? this.#grid(poll, people, ballots)
+          : html`<div class="answers">
+              ${bundled(poll.answers, 56, answer => this.#guarded(answer, poll, ballots))}
+            </div>`
       }
+      ${this.#isFixed ? nothing : this.#adding(poll)}
+      ${poll.by === 'votes' ? missingLine(this.session, people, directory) : nothing}
       ${this.namePrompt(words.voteAs, this.hasVoted)}
       ${this.#uncounted(poll).map(said => html`<p class="undecided">${said}</p>`)}
       ${readRuleChanges(document, directory)
         .slice(-ruleChangesShown)
         .map(({ change, name }) => html`<p class="trace">${nameOf(name)} ${words.rules[change].did}</p>`)}
-      ${this.#foot(poll)} ${this.deletedItems()}
+      ${this.#foot(poll, people.length)} ${this.deletedItems()}
+    </div>`;
+  }
+
+  #grid({ answers }: Poll, people: readonly Respondent[], ballots: readonly Ballot[]): TemplateResult {
+    return dateGrid({
+      answers,
+      people,
+      own: people.find(person => this.#isOwn(person)),
+      reply: this.#isFixed
+        ? undefined
+        : (answer, given) =>
+            this.#vote(answer, voter => reply(voter, answer.key, given, this.viewer.directory)),
+      renamed: ({ id, key }) => (this.isRenaming(key) ? this.renameField(id, words.answer) : undefined),
+      menu: answer => this.#menu(answer),
+      traces: answer => this.#traces(answer, ballots, answer.key),
+    });
+  }
+
+  #adding({ by, answers }: Poll): TemplateResult {
+    return html`<div class="new">
+      ${draftField(
+        `${this.documentId}/new`,
+        {
+          label: words.addAnswer,
+          className: 'add',
+          placeholder: answers.length === 0 ? words.addFirst : words.addAnswer,
+          pasted: this.#takesAnswers,
+        },
+        title => this.editing.add(values => addAnswer(values, title)),
+      )}
+      <button type="button" class="button" ?hidden=${by === 'tally'} @click=${() => void this.#addDates()}>
+        ${words.dates.add}
+      </button>
     </div>`;
   }
 
@@ -245,10 +315,13 @@ export class WsPoll extends DocumentScreen {
     ];
   }
 
-  #foot(poll: Poll): TemplateResult {
+  #foot(poll: Poll, answered: number): TemplateResult {
     const { by, several, voted } = poll;
+    const votes = several ? words.people(voted) : words.votes(voted);
     return html`<div class="foot">
-      <span role="status">${by === 'votes' ? (several ? words.people(voted) : words.votes(voted)) : ''}</span>
+      <span role="status"
+        >${isDatePoll(poll) ? words.dates.answered(answered) : by === 'votes' ? votes : ''}</span
+      >
       <ws-menu ?hidden=${this.isReader} label=${words.options} .items=${this.#options(poll)}
         >${icons.settings}</ws-menu
       >
@@ -263,6 +336,11 @@ export class WsPoll extends DocumentScreen {
     return [
       { ...item(poll.several ? 'single' : 'several'), disabled: poll.by === 'tally' },
       item(ruleChanges[poll.by]),
+      {
+        label: this.#isClosed ? words.closing.reopen : words.closing.close,
+        run: () =>
+          this.editing.apply(setClosed(selfOf(this.session), !this.#isClosed, this.viewer.directory)),
+      },
     ];
   }
 }

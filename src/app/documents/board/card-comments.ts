@@ -1,0 +1,58 @@
+/** The comments of a card: a list under the card's key, so comments written apart are all kept. */
+import type { OpId } from '../../../crdt/context.ts';
+import type { Document } from '../../../crdt/document/document.ts';
+import type { Value } from '../../../crdt/value.ts';
+import { keyOf, textValue } from '../../../ui/values.ts';
+import { encodePerson, personIn, type Directory, type StoredPerson } from '../../people/directory.ts';
+import type { Edit } from '../edits.ts';
+
+/** In UTF-16 units. */
+export const cardCommentLengthMax = 4000;
+export const cardCommentsMap = 'card-comments';
+
+export interface CardComment {
+  readonly by: StoredPerson;
+  /** By its author's clock, in milliseconds since 1970. */
+  readonly wallMs: number;
+  readonly text: string;
+}
+
+const listOf = (document: Document, card: OpId) => document.map(cardCommentsMap).list(keyOf(card));
+
+export function decodeCardComment(value: Value, directory: Directory): CardComment {
+  const [by, wallMs, text] = Array.isArray(value) ? (value as readonly Value[]) : [];
+  return {
+    by: personIn(by, directory),
+    wallMs: typeof wallMs === 'number' && Math.abs(wallMs) <= 8.64e15 ? wallMs : 0,
+    text: textValue(text, cardCommentLengthMax),
+  };
+}
+
+export function readComments(
+  document: Document,
+  card: OpId,
+  directory: Directory,
+): (CardComment & { readonly id: OpId })[] {
+  if (!document.map(cardCommentsMap).has(keyOf(card))) return [];
+  const list = listOf(document, card);
+  return list.toArray().map((value, at) => ({ ...decodeCardComment(value, directory), id: list.idAt(at) }));
+}
+
+/** `index`: by default the end. */
+export const addComment =
+  (card: OpId, comment: CardComment, index = Infinity): Edit =>
+  document => {
+    const list = listOf(document, card);
+    const at = Math.min(index, list.length);
+    list.insert(at, [encodePerson(comment.by), comment.wallMs, comment.text.slice(0, cardCommentLengthMax)]);
+    return deleteComment(card, list.idAt(at), comment);
+  };
+
+export const deleteComment =
+  (card: OpId, id: OpId, comment: CardComment): Edit =>
+  document => {
+    const at = listOf(document, card).indexOf(id);
+    if (at === undefined) return undefined;
+    listOf(document, card).delete(at);
+    return addComment(card, comment, at);
+  };

@@ -1,0 +1,90 @@
+/** The parts of an opened card below its fields: its comments, and moving it to another board. */
+import { html, nothing, type TemplateResult } from 'lit';
+import type { DocumentId } from '../../../base/ids.ts';
+import type { OpId } from '../../../crdt/context.ts';
+import { askFor } from '../../../ui/ask.ts';
+import { draftField, submitDraft } from '../../../ui/field.ts';
+import { withMentions } from '../../../ui/mentions.ts';
+import { keyOf } from '../../../ui/values.ts';
+import { whenOf } from '../../../ui/when.ts';
+import { selfOf, type Directory } from '../../people/directory.ts';
+import { kinds } from '../by-kind.ts';
+import { readCatalogue, type CatalogueEntry } from '../catalogue.ts';
+import type { Editing, Step } from '../editing.ts';
+import { isSamePerson } from './board.ts';
+import { addComment, cardCommentLengthMax, deleteComment, readComments } from './card-comments.ts';
+import { moveToBoard, type CardRef } from './moves.ts';
+import { words as all } from './words.ts';
+
+const words = all.opened;
+
+export function commentsOf(
+  editing: Editing,
+  card: OpId,
+  directory: Directory,
+  isReader: boolean,
+): TemplateResult | typeof nothing {
+  const comments = readComments(editing.values.document, card, directory);
+  if (isReader && comments.length === 0) return nothing;
+  const self = selfOf(editing.session);
+  const submit = (event: SubmitEvent): void => {
+    event.preventDefault();
+    submitDraft((event.currentTarget as HTMLElement).querySelector('textarea'), text =>
+      editing.apply(addComment(card, { by: self, wallMs: Date.now(), text })),
+    );
+  };
+  return html`<section class="comments" aria-label=${words.comments}>
+    <ul aria-live="polite">
+      ${comments.map(
+        comment =>
+          html`<li>
+            <p class="by">
+              <strong>${comment.by.name}</strong> ${whenOf(comment.wallMs, Date.now())}
+              <button
+                type="button"
+                ?hidden=${isReader || !isSamePerson(comment.by, self, directory)}
+                aria-label=${words.removeComment(comment.text.slice(0, 40))}
+                @click=${() => editing.apply(deleteComment(card, comment.id, comment))}
+              >
+                ${words.remove}
+              </button>
+            </p>
+            <p dir="auto">${withMentions(comment.text)}</p>
+          </li>`,
+      )}
+    </ul>
+    <form ?hidden=${isReader} @submit=${submit}>
+      ${draftField(`${editing.documentId}/${keyOf(card)}/comment`, {
+        label: words.comment,
+        placeholder: words.commentLike,
+        lengthMax: cardCommentLengthMax,
+      })}
+      <button class="button">${words.send}</button>
+    </form>
+  </section>`;
+}
+
+export const otherBoards = ({ session, documentId }: Editing): readonly CatalogueEntry[] =>
+  readCatalogue(session.catalogue.document, session.firstPage).documents.filter(
+    entry => entry.kind === 'board' && entry.documentId !== documentId,
+  );
+
+export async function askToMove(editing: Editing, id: OpId): Promise<void> {
+  const { session, documentId } = editing;
+  const form = await askFor(
+    words.moveQuestion,
+    html`<label
+      >${words.board}<select name="board">
+        ${otherBoards(editing).map(one => html`<option value=${one.documentId}>${one.title || kinds.board.untitled}</option>`)}
+      </select></label
+    >`,
+  );
+  // Undoing a move is another move, so the same repair covers it.
+  const moving =
+    (card: CardRef, to: DocumentId): Step =>
+    () => {
+      const copy = moveToBoard(session, card, to);
+      return copy && moving(copy, card.documentId);
+    };
+  if (form !== undefined) editing.record(moving({ documentId, id }, form.get('board') as DocumentId)());
+}

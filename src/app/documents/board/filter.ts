@@ -1,0 +1,81 @@
+/** Which cards of a board are shown: not the archived ones, and only those of a chosen person and tag. */
+import { html, nothing, type ReactiveControllerHost, type TemplateResult } from 'lit';
+import type { OpId } from '../../../crdt/context.ts';
+import { keyOf } from '../../../ui/values.ts';
+import type { Directory, StoredPerson } from '../../people/directory.ts';
+import { isSamePerson, type Board, type Card, type Column } from './board.ts';
+import { words } from './words.ts';
+
+/** The choice is this tab's own, and is not stored. */
+export class CardFilter {
+  readonly #host: ReactiveControllerHost;
+  #person: StoredPerson | undefined;
+  #tag: string | undefined;
+  /** So that a column which has not changed stays the same object. */
+  #columns = new WeakMap<Column, Column>();
+
+  constructor(host: ReactiveControllerHost) {
+    this.#host = host;
+  }
+
+  set(person?: StoredPerson, tag?: string): void {
+    if (person === this.#person && tag === this.#tag) return;
+    [this.#person, this.#tag, this.#columns] = [person, tag, new WeakMap()];
+    this.#host.requestUpdate();
+  }
+
+  apply({ columns }: Board, directory: Directory): Board {
+    const [person, tag] = [this.#person, this.#tag];
+    const isShown = ({ isArchived, tags, people }: Card): boolean =>
+      isArchived !== true &&
+      (tag === undefined || tags.includes(tag)) &&
+      (person === undefined || people.some(one => isSamePerson(one, person, directory)));
+    return {
+      columns: columns.map(column => {
+        const shown = this.#columns.get(column) ?? { ...column, cards: column.cards.filter(isShown) };
+        this.#columns.set(column, shown);
+        return shown;
+      }),
+    };
+  }
+
+  /** Nothing until a card has a person or a tag. */
+  bar({ columns }: Board, directory: Directory): TemplateResult | typeof nothing {
+    const cards = columns.flatMap(column =>
+      column.cards.filter(card => card.people.length + card.tags.length > 0),
+    );
+    const [person, tag] = [this.#person, this.#tag];
+    if (cards.length === 0 && person === undefined && tag === undefined) return nothing;
+    const items = () => {
+      const idOf = ({ deviceId, name }: StoredPerson) => (deviceId ? directory.personOf(deviceId) : name);
+      const people = new Map(cards.flatMap(card => card.people.map(one => [idOf(one), one] as const)));
+      const tags = [...new Set(cards.flatMap(card => card.tags))].sort((a, b) => a.localeCompare(b));
+      return [
+        ...[...people.values()].map(one => ({
+          label: words.filter.person(one.name),
+          run: () => this.set(one, tag),
+        })),
+        ...tags.map(one => ({ label: words.filter.tag(one), run: () => this.set(person, one) })),
+      ];
+    };
+    const chip = (said: string, remove: () => void) =>
+      html`<button type="button" class="button" aria-label=${words.filter.remove(said)} @click=${remove}>
+        ${said} ×
+      </button>`;
+    return html`<div class="filter">
+      <ws-menu label=${words.filter.label} .items=${items}><span>${words.filter.short}</span></ws-menu>
+      ${person && chip(words.filter.person(person.name), () => this.set(undefined, tag))}
+      ${tag === undefined ? nothing : chip(words.filter.tag(tag), () => this.set(person))}
+    </div>`;
+  }
+}
+
+/** Turns a place among the shown cards of a column into one among all. Neither counts `card` itself. */
+export function indexAmongAll(all: Board, shown: Board, card: OpId, column: OpId, index: number): number {
+  const keysIn = ({ columns }: Board): string[] =>
+    (columns.find(({ key }) => key === keyOf(column))?.cards ?? [])
+      .map(({ key }) => key)
+      .filter(key => key !== keyOf(card));
+  const before = keysIn(shown)[Math.max(0, index)];
+  return before === undefined ? keysIn(all).length : keysIn(all).indexOf(before);
+}

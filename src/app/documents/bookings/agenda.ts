@@ -1,0 +1,195 @@
+/**
+ * The lines of a sheet in the order of time: text first, then a heading for each of the viewer's
+ * days, with the past folded away. Or one week as a grid, with the chosen slot's line below it.
+ */
+import { html, nothing, type LitElement, type TemplateResult } from 'lit';
+import { repeat } from 'lit/directives/repeat.js';
+import type { Bookable } from '../../../bookings/booking-sheet.ts';
+import { bundled } from '../../../ui/bundles.ts';
+import { showSpan, viewerZone, wallTime, type ShownSpan, type TimeSpan } from '../../../ui/time-span.ts';
+import { reportUnloaded } from '../dates/dates.ts';
+import type { weekOf } from '../dates/series.ts';
+import { words } from './words.ts';
+
+const zone = viewerZone();
+
+/** Formatting is slow, and the sheet is read anew after each change. */
+const shownSpans = new Map<string, ShownSpan>();
+function shownOf(when: TimeSpan): ShownSpan {
+  const key = [when.startMs, when.endMs, when.zone, when.isAllDay].join();
+  const shown = shownSpans.get(key) ?? showSpan(when, zone);
+  shownSpans.set(key, shown);
+  return shown;
+}
+
+export const isPast = ({ when }: Bookable, nowMs = Date.now()): boolean =>
+  when !== undefined && when.endMs <= nowMs;
+
+/** The title of a line. The day is in the heading above it. */
+export function titleOf({ title, when }: Bookable): TemplateResult {
+  if (when === undefined) return html`<span class="title">${title || words.untitled}</span>`;
+  const { hours, elsewhere } = shownOf(when);
+  return html`<span class="title"
+    ><span class="hours">${hours}</span> ${when.label} ${elsewhere && html`<small>${elsewhere}</small>`}</span
+  >`;
+}
+
+interface Day {
+  readonly date: string;
+  readonly name: string;
+  readonly lines: Bookable[];
+}
+function daysOf(bookables: readonly Bookable[]): Map<string, Day> {
+  const days = new Map<string, Day>();
+  for (const bookable of bookables) {
+    if (bookable.when === undefined) continue;
+    const { date, day: name } = shownOf(bookable.when);
+    const day = days.get(date) ?? { date, name, lines: [] };
+    days.set(date, day);
+    day.lines.push(bookable);
+  }
+  // A whole day keeps its date in every zone, so the order of instants is not always that of days.
+  return new Map([...days].sort(([a], [b]) => (a < b ? -1 : 1)));
+}
+
+export interface AgendaView {
+  readonly line: (bookable: Bookable) => unknown;
+  /** One word or two for a cell of the week. */
+  readonly brief: (bookable: Bookable) => { readonly said: string; readonly state: 'free' | 'mine' | 'gone' };
+}
+
+export class Agenda {
+  readonly #host: LitElement;
+  #showsPast = false;
+  /** Undefined: the list is shown. */
+  #week: { readonly days: readonly string[]; readonly weekOf: typeof weekOf } | undefined;
+  #chosen: string | undefined;
+
+  constructor(host: LitElement) {
+    this.#host = host;
+  }
+
+  /** Makes sure that the next update draws this line. */
+  include(bookable: Bookable): void {
+    this.#week = undefined;
+    this.#showsPast ||= isPast(bookable);
+    this.#host.requestUpdate();
+  }
+
+  async #showWeek(date: string, weeks = 0): Promise<void> {
+    try {
+      const { weekOf: daysOfWeek } = this.#week ?? (await import('../dates/series.ts'));
+      this.#week = { days: daysOfWeek(date, weeks), weekOf: daysOfWeek };
+      this.#host.requestUpdate();
+    } catch (error) {
+      reportUnloaded(this.#host, error);
+    }
+  }
+
+  render(bookables: readonly Bookable[], view: AgendaView): TemplateResult {
+    const nowMs = Date.now();
+    const dated = bookables.filter(({ when }) => when !== undefined);
+    const texts = bundled(
+      bookables.filter(({ when }) => when === undefined),
+      58,
+      view.line,
+    );
+    if (dated.length === 0) return html`<div class="bookables">${texts}</div>`;
+    const coming = dated.filter(one => !isPast(one, nowMs));
+    const past = dated.filter(one => isPast(one, nowMs));
+    const next = coming[0]?.when;
+    const toList = (): void => {
+      this.#week = undefined;
+      this.#host.requestUpdate();
+    };
+    const toWeek = () => void this.#showWeek((next ? shownOf(next) : wallTime(nowMs, zone)).date);
+    const isWeek = this.#week !== undefined;
+    return html`<div class="bookables">
+      ${texts}
+      <div class="views">
+        <span
+          >${dated.some(({ when }) => when && shownOf(when).elsewhere !== '') ? words.agenda.ownTime(zone) : nothing}</span
+        >
+        <button type="button" class="button quiet" aria-pressed=${isWeek ? 'false' : 'true'} @click=${toList}>
+          ${words.agenda.list}
+        </button>
+        <button type="button" class="button quiet" aria-pressed=${isWeek ? 'true' : 'false'} @click=${toWeek}>
+          ${words.agenda.week}
+        </button>
+      </div>
+      ${this.#week ? this.#grid(this.#week.days, dated, view) : html`${this.#past(past, view)}${list(coming, view)}`}
+    </div>`;
+  }
+
+  #past(past: readonly Bookable[], view: AgendaView): TemplateResult | typeof nothing {
+    if (past.length === 0) return nothing;
+    const toggled = ({ currentTarget }: Event): void => {
+      this.#showsPast = (currentTarget as HTMLDetailsElement).open;
+      this.#host.requestUpdate();
+    };
+    return html`<details class="past" .open=${this.#showsPast} @toggle=${toggled}>
+      <summary>${words.agenda.past(past.length)}</summary>
+      ${this.#showsPast ? list(past, view) : nothing}
+    </details>`;
+  }
+
+  #grid(week: readonly string[], dated: readonly Bookable[], view: AgendaView): TemplateResult {
+    const days = daysOf(dated);
+    const [monday = '', sunday = ''] = [week[0], week.at(-1)];
+    const nameOf = (date: string): string => wallTime(Date.parse(date), 'UTC').day;
+    const chosen = week.flatMap(date => days.get(date)?.lines ?? []).find(({ key }) => key === this.#chosen);
+    const turn = (weeks: number, label: string, sign: string) =>
+      html`<button
+        type="button"
+        class="button quiet"
+        aria-label=${label}
+        @click=${() => void this.#showWeek(monday, weeks)}
+      >
+        ${sign}
+      </button>`;
+    const cell = (bookable: Bookable): TemplateResult => {
+      const { said, state } = view.brief(bookable);
+      const choose = async (): Promise<void> => {
+        this.#chosen = bookable.key;
+        this.#host.requestUpdate();
+        await this.#host.updateComplete;
+        this.#host.renderRoot.querySelector<HTMLElement>(`[data-key="${bookable.key}"]`)?.focus();
+      };
+      return html`<button
+        type="button"
+        class="cell ${state}"
+        aria-pressed=${bookable === chosen ? 'true' : 'false'}
+        @click=${() => void choose()}
+      >
+        <b>${bookable.when && shownOf(bookable.when).hours.split('–')[0]}</b> ${bookable.when?.label}
+        <span>${said}</span>
+      </button>`;
+    };
+    return html`<div class="turn">
+        ${turn(-1, words.agenda.before, '‹')}
+        <h2 aria-live="polite">${nameOf(monday).slice(4)} – ${nameOf(sunday).slice(4)}</h2>
+        ${turn(1, words.agenda.after, '›')}
+      </div>
+      <div class="week">
+        ${week.map(
+          date =>
+            html`<div role="group" aria-label=${nameOf(date)}>
+              <h3>${nameOf(date).split(' ', 2).join(' ')}</h3>
+              ${days.get(date)?.lines.map(cell)}
+            </div>`,
+        )}
+      </div>
+      ${chosen && list([chosen], view)}`;
+  }
+}
+
+const list = (bookables: readonly Bookable[], { line }: AgendaView): unknown =>
+  repeat(
+    daysOf(bookables).values(),
+    ({ date }) => date,
+    ({ name, lines }) =>
+      html`<div class="day" .style=${`contain-intrinsic-height: auto ${String(40 + 58 * lines.length)}px`}>
+        <h2>${name}</h2>
+        ${bundled(lines, 58, line)}
+      </div>`,
+  );

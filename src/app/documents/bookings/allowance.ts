@@ -1,0 +1,66 @@
+/**
+ * Who has and who waits for what, and the limit per person. The group enforces only that a place has
+ * one owner. The limit and the order of a waiting list are kept by the app, so an older version, or
+ * two devices that book while apart, can get past them. The sheet then names who is over the limit.
+ */
+import type { DeviceId, DocumentId } from '../../../base/ids.ts';
+import type { BookingSheet, Decisions } from '../../../bookings/booking-sheet.ts';
+import { isWaiting, readWaiters, type Waiter } from '../../../bookings/waiting-list.ts';
+import type { Document } from '../../../crdt/document/document.ts';
+import type { Directory } from '../../people/directory.ts';
+import type { Edit } from '../edits.ts';
+import { isPast } from './agenda.ts';
+import { isOpen } from './line.ts';
+
+/** Bookings per person on this sheet; 0: no limit. */
+export function limitOf(document: Document): number {
+  const limit = document.root.get('limit');
+  return typeof limit === 'number' && Number.isInteger(limit) && limit > 0 ? limit : 0;
+}
+export const setLimit =
+  (limit: number): Edit =>
+  document => {
+    const before = limitOf(document);
+    if (before === limit) return undefined;
+    document.root.set('limit', limit);
+    return setLimit(before);
+  };
+
+export interface Allowance {
+  readonly limit: number;
+  /** How many more this person may ask for. */
+  readonly left: number;
+  readonly over: readonly { readonly who: string; readonly count: number }[];
+  /** By resource, the first in line first. */
+  readonly waiting: ReadonlyMap<string, readonly (Waiter & { readonly isMine: boolean })[]>;
+}
+
+/** Requests and places on waiting lists count, and slots that are over do not. */
+export function allowanceOf(
+  document: Document,
+  documentId: DocumentId,
+  { bookables, wishes }: BookingSheet,
+  group: Decisions,
+  { deviceId: self, directory }: { readonly deviceId: DeviceId; readonly directory: Directory },
+): Allowance {
+  const waiters = readWaiters(document, documentId)
+    .filter(waiter => isWaiting(document, waiter, group))
+    .map(waiter => ({
+      ...waiter,
+      who: directory.resolve({ ...waiter, name: waiter.who }).name,
+      isMine: directory.isSame(waiter.deviceId, self),
+    }));
+  const waiting = new Map<string, typeof waiters>();
+  for (const waiter of waiters)
+    waiting.set(waiter.resource, [...(waiting.get(waiter.resource) ?? []), waiter]);
+  const limit = limitOf(document);
+  if (limit === 0) return { limit, left: Infinity, over: [], waiting };
+  const coming = new Set(bookables.filter(one => !isPast(one)).map(({ resource }) => resource));
+  const counts = new Map<DeviceId, { who: string; count: number }>();
+  for (const { deviceId, who, resource } of [...wishes.filter(wish => isOpen(wish, group)), ...waiters]) {
+    const person = directory.personOf(deviceId);
+    if (coming.has(resource)) counts.set(person, { who, count: (counts.get(person)?.count ?? 0) + 1 });
+  }
+  const left = Math.max(0, limit - (counts.get(directory.personOf(self))?.count ?? 0));
+  return { limit, left, over: [...counts.values()].filter(({ count }) => count > limit), waiting };
+}

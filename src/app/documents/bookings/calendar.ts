@@ -1,0 +1,41 @@
+/** A sheet, or this person's bookings in it, as a calendar file. */
+import type { BookingSheet } from '../../../bookings/booking-sheet.ts';
+import type { MenuItem } from '../../../ui/ws-menu.ts';
+import type { SpaceSession } from '../../session/space-session.ts';
+import { downloadCalendar } from '../dates/dates.ts';
+import type { Wishes } from './line.ts';
+import { words } from './words.ts';
+
+/** None if the sheet has no dates. */
+export function calendarItems(
+  host: HTMLElement,
+  { group }: SpaceSession,
+  title: string,
+  { bookables }: BookingSheet,
+  wishes: Wishes,
+): MenuItem[] {
+  const name = title || words.calendar.untitled;
+  const events = bookables.flatMap(bookable => {
+    const { when, key } = bookable;
+    if (when === undefined) return [];
+    const owners = [...wishes.confirmedOf(bookable, group).values()];
+    return {
+      ...when,
+      uid: key,
+      summary: when.label === '' ? name : `${name}: ${when.label}`,
+      description:
+        owners.length === 0 ? '' : words.bookedBy(owners.map(one => wishes.whoOf(one) ?? words.someone)),
+      isMine: owners.some(one => wishes.isMine(one)),
+    };
+  });
+  if (events.length === 0) return [];
+  const mine = events.filter(({ isMine }) => isMine);
+  return [
+    {
+      label: words.calendar.mine,
+      disabled: mine.length === 0,
+      run: () => downloadCalendar(host, name, mine),
+    },
+    { label: words.calendar.all, run: () => downloadCalendar(host, name, events) },
+  ];
+}

@@ -1,0 +1,98 @@
+/** The foot of a sheet: its count, its options, and, folded away, how bookings are confirmed. */
+import { html, nothing, type LitElement, type TemplateResult } from 'lit';
+import type { DeviceId } from '../../../base/ids.ts';
+import { placesMax, type BookingSheet } from '../../../bookings/booking-sheet.ts';
+import { decidingWords, wouldCopyHelp, type DecidingWords } from '../../../bookings/booking-words.ts';
+import { icons } from '../../../ui/all-icons.ts';
+import { askFor } from '../../../ui/ask.ts';
+import type { MenuItem } from '../../../ui/ws-menu.ts';
+import { nameOfDevice } from '../../people/device-name.ts';
+import { needsLink } from '../../session/devices.ts';
+import { settingsHref } from '../../session/route.ts';
+import type { SpaceSession } from '../../session/space-session.ts';
+import type { Editing } from '../editing.ts';
+import { limitOf, setLimit } from './allowance.ts';
+import { calendarItems } from './calendar.ts';
+import type { Wishes } from './line.ts';
+import { awaySinceMs, quietSinceMs, takeOverFrom } from './take-over.ts';
+import { words } from './words.ts';
+
+/** `isUrgent`: it changes what a click does, so it stands above the sheet. */
+export function decidingOf(session: SpaceSession): DecidingWords & { readonly isUrgent: boolean } {
+  const { group } = session;
+  const view = group.view();
+  if (group.isRestored && view?.state === 'none') return { tone: 'calm', ...words.restored, isUrgent: true };
+  const nameOf = (deviceId: DeviceId) => nameOfDevice(session, deviceId);
+  const said = decidingWords(view, nameOf, deviceId => needsLink(session, deviceId));
+  const isUrgent = said.tone === 'waiting';
+  const isOffline = isUrgent && view?.isPaused !== true && session.status().pill.type === 'offline';
+  return { ...said, ...(isOffline && words.offline), isUrgent };
+}
+
+export const decidingLine = ({ tone, sentence, detail }: DecidingWords): TemplateResult =>
+  html`<p class="promise deciding ${tone}"><strong>${sentence}</strong> ${detail}</p>`;
+
+async function askLimit(editing: Editing): Promise<void> {
+  const limit = limitOf(editing.values.document) || '';
+  const form = await askFor(
+    words.limit.question,
+    html`<label
+      >${words.limit.field}<input name="limit" type="number" min="1" max=${placesMax} value=${limit}
+    /></label>`,
+  );
+  if (form !== undefined) editing.apply(setLimit(Number(form.get('limit'))));
+}
+
+export const optionsOf = (
+  host: HTMLElement,
+  editing: Editing,
+  sheet: BookingSheet,
+  wishes: Wishes,
+): MenuItem[] => [
+  { label: words.limit.menu, run: () => void askLimit(editing) },
+  ...calendarItems(host, editing.session, editing.title().read(), sheet, wishes),
+];
+
+export function footOf(
+  host: LitElement,
+  editing: Editing,
+  sheet: BookingSheet,
+  wishes: Wishes,
+  deciding: ReturnType<typeof decidingOf>,
+  options: () => MenuItem[],
+): TemplateResult {
+  const { session } = editing;
+  const { group } = session;
+  const view = group.view();
+  const booked = sheet.bookables.reduce((sum, bookable) => sum + wishes.confirmedOf(bookable, group).size, 0);
+  const sinceMs =
+    view === undefined || view.reachable >= view.majority
+      ? undefined
+      : quietSinceMs(
+          // Who never met them knows how long a wish has been waiting.
+          awaySinceMs(view, deviceId => session.met().get(deviceId)?.metMs) ?? wishes.waitingSinceMs(group),
+          group.quietDays(),
+        );
+  const takeOver = takeOverFrom(group, view, sinceMs, () => host.requestUpdate());
+  return html`<div class="foot">
+    <div class="sum">
+      <span>${words.booked(booked)}</span>
+      <ws-menu label=${words.options} .items=${options}>${icons.settings}</ws-menu>
+    </div>
+    <details class="how">
+      <summary>${words.how}</summary>
+      ${deciding.isUrgent ? nothing : decidingLine(deciding)}
+      <p>${words.enforced}</p>
+      ${wouldCopyHelp(view) ? html`<p>${words.alwaysOn} <a href=${settingsHref}>${words.settings}</a>.</p>` : nothing}
+      ${booked === 0 ? nothing : html`<p>${words.howToRelease}</p>`}
+    </details>
+    ${
+      takeOver === nothing
+        ? nothing
+        : html`<details>
+            <summary>${words.lost}</summary>
+            ${takeOver}
+          </details>`
+    }
+  </div>`;
+}

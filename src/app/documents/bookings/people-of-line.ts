@@ -1,0 +1,96 @@
+/** Below a line: who has its tickets or seats, and its waiting list. */
+import { html, nothing, type TemplateResult } from 'lit';
+import type { Bookable } from '../../../bookings/booking-sheet.ts';
+import { joinWaitingList, leaveWaitingList } from '../../../bookings/waiting-list.ts';
+import { selfOf } from '../../people/directory.ts';
+import type { Editing } from '../editing.ts';
+import type { Edit } from '../edits.ts';
+import type { Allowance } from './allowance.ts';
+import type { Line } from './line.ts';
+import { words } from './words.ts';
+
+/** What a line needs of the sheet's `Allowance`. */
+export interface Standing {
+  readonly waiters: NonNullable<ReturnType<Allowance['waiting']['get']>>;
+  /** It is not over, and this person is below the limit. */
+  readonly mayAsk: boolean;
+}
+
+/** More names are folded away. */
+const namesShown = 8;
+
+export function holdersOf({ bookable: { kind }, owners }: Line): TemplateResult | typeof nothing {
+  if (kind === 'slot' || owners.length === 0) return nothing;
+  const names = html`<ul class="holders" aria-label=${words.holders.label}>
+    ${owners
+      .toSorted((a, b) => a.place - b.place)
+      .map(
+        ({ place, who = words.someone, isHeld }) => html`<li>${words.holders.one(place, who, isHeld)}</li>`,
+      )}
+  </ul>`;
+  if (owners.length <= namesShown) return names;
+  return html`<details class="others">
+    <summary>${words.holders.all(owners.length)}</summary>
+    ${names}
+  </details>`;
+}
+
+/** Undoing it leaves the list; redoing it joins at the end. */
+const joining =
+  (editing: Editing, bookable: Bookable): Edit =>
+  document => {
+    const { deviceId, name: who, colour } = selfOf(editing.session);
+    const random = crypto.getRandomValues(new Uint8Array(7));
+    const name = joinWaitingList(document, bookable, { deviceId, who, colour, wallMs: Date.now() }, random);
+    return leaving(editing, bookable, [name]);
+  };
+const leaving =
+  (editing: Editing, bookable: Bookable, names: readonly string[]): Edit =>
+  document => {
+    for (const name of names) leaveWaitingList(document, name);
+    return joining(editing, bookable);
+  };
+
+export function joinButton(
+  editing: Editing,
+  { bookable, owners, asked }: Line,
+  { waiters, mayAsk }: Standing,
+): TemplateResult | typeof nothing {
+  const isFull = owners.length + waiters.length >= bookable.places;
+  const hasIt = bookable.kind === 'slot' && (asked.length > 0 || owners.some(({ isMine }) => isMine));
+  if (!isFull || hasIt || !mayAsk || waiters.some(({ isMine }) => isMine)) return nothing;
+  return html`<button
+    type="button"
+    class="button quiet"
+    aria-label="${words.waiting.join}: ${bookable.title}"
+    @click=${() => editing.apply(joining(editing, bookable))}
+  >
+    ${words.waiting.join}
+  </button>`;
+}
+
+export function waitersOf(
+  editing: Editing,
+  bookable: Bookable,
+  { waiters }: Standing,
+): TemplateResult | typeof nothing {
+  if (waiters.length === 0) return nothing;
+  const own = waiters.filter(({ isMine }) => isMine).map(({ name }) => name);
+  return html`<p class="wish waiters">
+    <span class="words"
+      >${words.waiting.list(waiters.map(({ who, isMine }) => (isMine ? words.waiting.you : who)))}</span
+    >
+    ${
+      own.length === 0
+        ? nothing
+        : html`<button
+            type="button"
+            class="button quiet"
+            aria-label="${words.waiting.leave}: ${bookable.title}"
+            @click=${() => editing.apply(leaving(editing, bookable, own))}
+          >
+            ${words.waiting.leave}
+          </button>`
+    }
+  </p>`;
+}

@@ -1,0 +1,129 @@
+/**
+ * What a poll needs to find a date: the replies *if need be* and *no*, closing, and who is missing.
+ *
+ * A date poll is a poll with several choices whose answers have a time. *Yes* is an ordinary vote, so
+ * older versions count it and can cast it. The other two replies are stored beside the ballots, and
+ * a vote outranks them.
+ */
+import { utf8 } from '../../../base/bytes.ts';
+import { isId, type DeviceId } from '../../../base/ids.ts';
+import type { Document } from '../../../crdt/document/document.ts';
+import type { Value } from '../../../crdt/value.ts';
+import {
+  decodePerson,
+  encodePerson,
+  personIn,
+  type Directory,
+  type PersonRef,
+} from '../../people/directory.ts';
+import { setMember, together, type Edit } from '../edits.ts';
+import { ballotOf, readBallots, type Answer } from './poll.ts';
+
+export const replies = ['yes', 'maybe', 'no'] as const;
+export type Reply = (typeof replies)[number];
+
+/** One person's column of the grid. */
+export interface Respondent extends PersonRef {
+  /** By the key of an answer. */
+  readonly replies: ReadonlyMap<string, Reply>;
+}
+
+const repliesOf = (document: Document, deviceId: string) => document.map('replies').map(deviceId);
+
+/** If a person's devices disagree, the more willing reply counts. */
+export function readRespondents(document: Document, directory: Directory): readonly Respondent[] {
+  const people = new Map<DeviceId, PersonRef & { replies: Map<string, Reply> }>();
+  const note = (voter: PersonRef, key: string, reply: Reply): void => {
+    const id = directory.personOf(voter.deviceId);
+    const person = people.get(id) ?? { ...voter, replies: new Map<string, Reply>() };
+    people.set(id, person);
+    if (replies.indexOf(reply) <= replies.indexOf(person.replies.get(key) ?? 'no'))
+      person.replies.set(key, reply);
+  };
+  for (const { voter, chosen } of readBallots(document, directory))
+    for (const key of chosen) note(voter, key, 'yes');
+  for (const deviceId of document.map('replies').keys().filter(isId) as DeviceId[]) {
+    const { name, colour } = decodePerson(document.map('names').get(deviceId));
+    const voter = directory.resolve({ deviceId, name: name || 'Someone', colour });
+    for (const key of repliesOf(document, deviceId).keys()) {
+      const reply = repliesOf(document, deviceId).get(key);
+      if (reply === 'maybe' || reply === 'no') note(voter, key, reply);
+    }
+  }
+  return [...people.values()].sort((a, b) => a.name.localeCompare(b.name));
+}
+
+const setReply =
+  (deviceId: DeviceId, answer: string, reply: Value): Edit =>
+  document => {
+    const before = repliesOf(document, deviceId).get(answer) ?? null;
+    if (before === reply) return undefined;
+    repliesOf(document, deviceId).set(answer, reply);
+    return setReply(deviceId, answer, before);
+  };
+
+/** Replaces what any of the person's devices has replied. Undefined takes the reply back. */
+export const reply =
+  (voter: PersonRef, answer: string, given: Reply | undefined, directory: Directory): Edit =>
+  document => {
+    document.map('names').set(voter.deviceId, [voter.name, voter.colour]);
+    return together(
+      directory.devicesOf(voter.deviceId).flatMap(device => {
+        const own = device === voter.deviceId ? given : undefined;
+        return [
+          setMember(ballotOf(device), answer, own === 'yes'),
+          setReply(device, answer, own === 'yes' ? null : (own ?? null)),
+        ];
+      }),
+    )(document);
+  };
+
+export const countOfReply = (people: readonly Respondent[], { key }: Answer, wanted: Reply): number =>
+  people.filter(person => person.replies.get(key) === wanted).length;
+
+/** The dates that most people can make, and of those the ones with most *yes*. None if nobody can. */
+export function bestOf(answers: readonly Answer[], people: readonly Respondent[]): readonly Answer[] {
+  const scores = answers.map(answer => {
+    const yes = countOfReply(people, answer, 'yes');
+    return (yes + countOfReply(people, answer, 'maybe')) * (people.length + 1) + yes;
+  });
+  const top = Math.max(1, ...scores);
+  return answers.filter((_, at) => scores[at] === top);
+}
+
+/** Changes whenever one of the person's replies does. */
+const signatureOf = ({ replies: given }: Respondent): string =>
+  String(utf8([...given].sort().join()).reduce((hash, byte) => (Math.imul(hash, 31) + byte) | 0, 0));
+
+/**
+ * Closing is a note in the document, not a lock: a device that is apart, or an older version, can
+ * still vote. Such a vote counts, and the poll says that it came late.
+ */
+export const setClosed =
+  (by: PersonRef, isClosed: boolean, directory: Directory): Edit =>
+  document => {
+    if (Array.isArray(document.root.get('closed')) === isClosed) return undefined;
+    const seen = readRespondents(document, directory).map(one => `${one.deviceId} ${signatureOf(one)}`);
+    document.root.set('closed', isClosed ? [encodePerson(by), ...seen] : null);
+    return setClosed(by, !isClosed, directory);
+  };
+
+export interface Closing {
+  readonly by: string;
+  /** The names of those whose replies the person who closed it had not seen. */
+  readonly late: readonly string[];
+}
+
+export function readClosing(
+  document: Document,
+  people: readonly Respondent[],
+  directory: Directory,
+): Closing | undefined {
+  const closed = document.root.get('closed');
+  if (!Array.isArray(closed)) return undefined;
+  const [by, ...seen] = closed as readonly Value[];
+  const late = people.filter(
+    one => !directory.devicesOf(one.deviceId).some(device => seen.includes(`${device} ${signatureOf(one)}`)),
+  );
+  return { by: personIn(by, directory).name, late: late.map(({ name }) => name) };
+}

@@ -1,0 +1,71 @@
+/** Around a poll's answers: who has not answered, that it is closed, and what to do with a date. */
+import { html, nothing, type TemplateResult } from 'lit';
+import type { MenuItem } from '../../../ui/ws-menu.ts';
+import type { Directory } from '../../people/directory.ts';
+import type { SpaceSession } from '../../session/space-session.ts';
+import { downloadCalendar, reportUnloaded } from '../dates/dates.ts';
+import type { Editing } from '../editing.ts';
+import { dateOf } from './date-grid.ts';
+import type { Closing, Respondent } from './date-poll.ts';
+import type { Answer } from './poll.ts';
+import { words } from './words.ts';
+
+/** None for an answer that is only text. */
+export function dateItems(host: HTMLElement, editing: Editing, { when, key }: Answer): MenuItem[] {
+  if (when === undefined) return [];
+  const name = editing.title().read() || words.untitled;
+  const summary = when.label === '' ? name : `${name}: ${when.label}`;
+  const download = {
+    label: words.dates.calendar,
+    run: () => downloadCalendar(host, name, [{ ...when, uid: key, summary }]),
+  };
+  const toSlot = (): void => {
+    import('./to-slot.ts')
+      .then(({ makeSlot }) => makeSlot(editing, when))
+      .catch((error: unknown) => reportUnloaded(host, error));
+  };
+  return editing.session.isReader ? [download] : [download, { label: words.dates.toSlot, run: toSlot }];
+}
+
+/** A tie shows this many of the best dates. */
+const bestShown = 3;
+
+export function closedPanel(
+  host: HTMLElement,
+  editing: Editing,
+  { by, late }: Closing,
+  best: readonly Answer[],
+): TemplateResult {
+  return html`<section class="closed" aria-label=${words.closing.result}>
+    <p>${words.closing.closedBy(by)} ${late.length === 0 ? nothing : words.closing.late(late)}</p>
+    ${best.slice(0, bestShown).map(
+      answer =>
+        html`<div>
+          <strong>${dateOf(answer)}</strong>
+          ${dateItems(host, editing, answer).map(
+            ({ label, run }) => html`<button type="button" class="button" @click=${run}>${label}</button>`,
+          )}
+        </div>`,
+    )}
+  </section>`;
+}
+
+/** Said once somebody has answered. Always-on copies and removed devices are nobody. */
+export function missingLine(
+  session: SpaceSession,
+  people: readonly Respondent[],
+  directory: Directory,
+): TemplateResult | typeof nothing {
+  const copies = session.group
+    .view()
+    ?.voters.flatMap(({ isAlwaysOn, deviceId }) => (isAlwaysOn && deviceId ? [deviceId] : []));
+  const excused = [...people.map(({ deviceId }) => deviceId), ...(copies ?? [])];
+  const writers = new Set(session.status().devices.map(({ deviceId }) => deviceId)).add(session.deviceId);
+  for (const device of session.lockState()?.removed ?? []) writers.delete(device);
+  const missing = directory
+    .everyone()
+    .filter(({ deviceId }) => directory.devicesOf(deviceId).some(device => writers.has(device)))
+    .filter(({ deviceId }) => !excused.some(other => directory.isSame(other, deviceId)));
+  if (people.length === 0 || missing.length === 0 || session.isReader) return nothing;
+  return html`<p class="missing">${words.missing(missing.map(({ name }) => name))}</p>`;
+}

@@ -1,0 +1,47 @@
+/** Turns a date of a poll into a slot of a booking sheet. */
+import { html } from 'lit';
+import { toHex, utf8 } from '../../../base/bytes.ts';
+import type { DocumentId } from '../../../base/ids.ts';
+import { placesMax } from '../../../bookings/booking-sheet.ts';
+import { nobleCrypto } from '../../../sync/crypto.ts';
+import { askFor } from '../../../ui/ask.ts';
+import { spanText, type Dated } from '../../../ui/time-span.ts';
+import { documentHref } from '../../session/route.ts';
+import { addSlots } from '../bookings/add-slots.ts';
+import { items } from '../bookings/items.ts';
+import { kinds } from '../by-kind.ts';
+import { addDocument, readCatalogue, restoreDocument } from '../catalogue.ts';
+import { editingOf, type Editing } from '../editing.ts';
+import { words } from './words.ts';
+
+export async function makeSlot(poll: Editing, when: Dated): Promise<void> {
+  const { session } = poll;
+  const { documents, removed } = readCatalogue(session.catalogue.document, session.firstPage);
+  const sheets = documents.filter(({ kind }) => kind === 'bookings');
+  // Derived, so that two people who do this while apart make one sheet.
+  const newId = toHex(nobleCrypto.sha256(utf8(`sheet of ${poll.documentId}`)).subarray(0, 16)) as DocumentId;
+  const isListed = (list: typeof documents): boolean => list.some(({ documentId }) => documentId === newId);
+  const form = await askFor(
+    { ...words.toSlot.question, text: spanText(when) },
+    html`<label
+        >${words.toSlot.sheet}<select name="sheet">
+          ${sheets.map(({ documentId, title }) => html`<option value=${documentId}>${title || kinds.bookings.untitled}</option>`)}
+          ${isListed(sheets) ? '' : html`<option value=${newId}>${words.toSlot.newSheet}</option>`}
+        </select></label
+      ><label
+        >${words.toSlot.places}<input name="places" type="number" required min="1" max=${placesMax} value="1"
+      /></label>`,
+  );
+  if (form === undefined) return;
+  const sheetId = form.get('sheet') as DocumentId;
+  const title = poll.title().read();
+  if (sheetId === newId && !isListed(sheets))
+    session.catalogue.transact(catalogue =>
+      isListed(removed)
+        ? restoreDocument(catalogue, newId)
+        : addDocument(catalogue, newId, 'bookings', title),
+    );
+  const label = when.label || (sheetId === newId ? '' : title);
+  await addSlots(editingOf(session, sheetId, items), [{ ...when, label }], Number(form.get('places')));
+  location.hash = documentHref(session.spaceId, sheetId);
+}

@@ -1,0 +1,142 @@
+/**
+ * Waiting lists. The group knows nothing of them: an entry is a value in the sheet, outside `wishes`,
+ * which every version submits at once. When a place is free, any tab turns the first entry into a wish.
+ *
+ * The name of that wish is derived from the entry, and the group decides a name once. So two tabs
+ * that promote one entry make one booking. If someone else was quicker, the wish is *taken* for
+ * good; the entry keeps its place, and its next **attempt** has the next name.
+ */
+import { toHex } from '../base/bytes.ts';
+import type { DeviceId, DocumentId } from '../base/ids.ts';
+import type { Document } from '../crdt/document/document.ts';
+import {
+  addWish,
+  deviceOf,
+  ownersOf,
+  profileOf,
+  putAwayWish,
+  readBookings,
+  resourceOf,
+  wallMsOf,
+  withdrawWish,
+  type Bookable,
+  type Decisions,
+} from './booking-sheet.ts';
+
+export interface Waiter {
+  /** The name of its first attempt. */
+  readonly name: string;
+  readonly deviceId: DeviceId;
+  readonly resource: string;
+  readonly who: string;
+  readonly colour: number;
+  readonly wallMs: number;
+  readonly hasLeft: boolean;
+}
+
+/** The last two digits of a name count the attempts. */
+const attemptsMax = 256;
+const attemptName = (name: string, attempt: number): string =>
+  name.slice(0, -2) + attempt.toString(16).padStart(2, '0');
+
+const entries = (document: Document) => document.map('waiting');
+
+/** `random`: 7 bytes. Returns the entry's name. */
+export function joinWaitingList(
+  document: Document,
+  { key }: Bookable,
+  { deviceId, who, colour, wallMs }: Pick<Waiter, 'deviceId' | 'who' | 'colour' | 'wallMs'>,
+  random: Uint8Array,
+): string {
+  const name = `${deviceId}.${toHex(random.subarray(0, 7))}00`;
+  // Behind everyone who is known to wait, even if this clock is slow.
+  const last = entries(document)
+    .keys()
+    .reduce((most, other) => Math.max(most, wallMsOf(entries(document).map(other).get('at')) ?? 0), 0);
+  const entry = entries(document).map(name);
+  entry.set('for', key);
+  entry.set('who', [who, colour]);
+  entry.set('at', Math.max(wallMs, last + 1));
+  return name;
+}
+
+export function leaveWaitingList(document: Document, name: string): void {
+  entries(document).map(name).set('left', true);
+}
+
+/** Every entry there ever was, the earliest first. */
+export function readWaiters(document: Document, documentId: DocumentId): readonly Waiter[] {
+  return entries(document)
+    .keys()
+    .flatMap((name): Waiter[] => {
+      const entry = entries(document).map(name);
+      const [deviceId, key] = [deviceOf(name), entry.get('for')];
+      if (deviceId === undefined || typeof key !== 'string' || !name.endsWith('00')) return [];
+      const [who, colour] = profileOf(entry.get('who'));
+      const [wallMs = 0, hasLeft] = [wallMsOf(entry.get('at')), entry.get('left') === true];
+      return [{ name, deviceId, resource: resourceOf(documentId, key), who, colour, wallMs, hasLeft }];
+    })
+    .sort((a, b) => a.wallMs - b.wallMs || (a.name < b.name ? -1 : 1));
+}
+
+/** The first attempt that was not taken. Undefined: all were. */
+function attemptOf({ name }: Waiter, group: Decisions): string | undefined {
+  for (let attempt = 0; attempt < attemptsMax; attempt++)
+    if (group.wish(attemptName(name, attempt))?.type !== 'taken') return attemptName(name, attempt);
+  return undefined;
+}
+
+/** Whether the entry is still in line: it has not left, and no attempt of it is under way or has won. */
+export function isWaiting(document: Document, waiter: Waiter, group: Decisions): boolean {
+  const attempt = attemptOf(waiter, group);
+  if (waiter.hasLeft || attempt === undefined) return false;
+  return group.wish(attempt) === undefined && !document.map('wishes').has(attempt);
+}
+
+/** Whether this wish came from a waiting list. */
+export const isPromoted = (document: Document, wish: string): boolean =>
+  entries(document).has(attemptName(wish, 0));
+
+/** The transactions that move the lists of a sheet up. None once they have been applied. */
+export function moveUp(
+  document: Document,
+  documentId: DocumentId,
+  group: Decisions,
+  wallMs: number,
+): ((document: Document) => void)[] {
+  const waiters = readWaiters(document, documentId);
+  const steps: ((document: Document) => void)[] = [];
+  const wishes = document.map('wishes');
+  const lacks = (name: string, flag: string): boolean =>
+    wishes.has(name) && wishes.map(name).get(flag) !== true;
+  for (const waiter of waiters) {
+    const current = attemptOf(waiter, group);
+    // It left while another tab promoted it.
+    if (waiter.hasLeft && current !== undefined && lacks(current, 'withdrawn'))
+      steps.push(edited => withdrawWish(edited, current));
+    for (let attempt = 0; attempt < attemptsMax && attemptName(waiter.name, attempt) !== current; attempt++) {
+      const lost = attemptName(waiter.name, attempt);
+      if (lacks(lost, 'away')) steps.push(edited => putAwayWish(edited, lost));
+    }
+  }
+  const waiting = waiters.filter(waiter => isWaiting(document, waiter, group));
+  if (waiting.length === 0) return steps;
+  const sheet = readBookings(document, documentId);
+  const awaited = new Set(waiting.map(({ resource }) => resource));
+  for (const bookable of sheet.bookables) {
+    const { resource, places, kind, when } = bookable;
+    if (!awaited.has(resource) || (when?.endMs ?? Infinity) < wallMs) continue;
+    const underWay = sheet.wishes.filter(
+      ({ name, resource: wished, isWithdrawn }) =>
+        wished === resource && !isWithdrawn && isPromoted(document, name) && group.wish(name) === undefined,
+    );
+    const free = Math.max(0, places - ownersOf(group, bookable).size - underWay.length);
+    for (const waiter of waiting.filter(one => one.resource === resource).slice(0, free)) {
+      const random = attemptOf(waiter, group) ?? waiter.name;
+      steps.push(
+        edited => void addWish(edited, { ...waiter, bookable, random, place: kind === 'slot' ? 1 : 0 }),
+      );
+    }
+  }
+  return steps;
+}

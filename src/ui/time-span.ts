@@ -1,0 +1,132 @@
+/**
+ * The time of a slot or of a poll's answer: two instants and the zone they were planned in. This
+ * module stores and formats them with `Intl` alone, so a sheet is shown without loading Temporal.
+ *
+ * A dated item also has its time in its title, which is all that older versions show.
+ */
+import type { Value } from '../crdt/value.ts';
+import { cleanTitle, titleLengthMax } from './values.ts';
+
+export interface TimeSpan {
+  /** Milliseconds since 1970. The end is exclusive. */
+  readonly startMs: number;
+  readonly endMs: number;
+  /** An IANA name, such as `Europe/Berlin`. */
+  readonly zone: string;
+  /** Whole days in `zone`. They are the same dates for every viewer. */
+  readonly isAllDay: boolean;
+}
+export interface Dated extends TimeSpan {
+  /** The title without the time; often empty. */
+  readonly label: string;
+}
+
+/** The end of the year 9998: iCalendar has four digits for a year. */
+const instantMsMax = 253_370_764_800_000;
+
+export const viewerZone = (): string => new Intl.DateTimeFormat().resolvedOptions().timeZone;
+
+const formats = new Map<string, Intl.DateTimeFormat>();
+function formatIn(timeZone: string): Intl.DateTimeFormat {
+  let format = formats.get(timeZone);
+  try {
+    format ??= new Intl.DateTimeFormat('en-GB', {
+      timeZone,
+      weekday: 'short',
+      day: 'numeric',
+      month: 'numeric',
+      year: 'numeric',
+      hour: '2-digit',
+      minute: '2-digit',
+      hourCycle: 'h23',
+    });
+  } catch {
+    // A zone that this browser does not know. The instants are still right.
+    return formatIn('UTC');
+  }
+  formats.set(timeZone, format);
+  return format;
+}
+
+export const monthNames =
+  'January February March April May June July August September October November December'.split(' ');
+
+export interface WallTime {
+  /** `2027-01-02` */
+  readonly date: string;
+  /** `Sat 2 Jan 2027` */
+  readonly day: string;
+  /** `09:00` */
+  readonly time: string;
+}
+
+export function wallTime(atMs: number, zone: string): WallTime {
+  const parts = formatIn(zone).formatToParts(atMs);
+  const part = (name: string): string => parts.find(({ type }) => type === name)?.value ?? '';
+  const [year, month, day] = [part('year'), Number(part('month')), Number(part('day'))];
+  return {
+    date: [year, ...[month, day].map(n => String(n).padStart(2, '0'))].join('-'),
+    day: `${part('weekday')} ${String(day)} ${monthNames[month - 1]?.slice(0, 3) ?? ''} ${year}`,
+    time: `${part('hour')}:${part('minute')}`,
+  };
+}
+
+const cityOf = (zone: string): string => zone.slice(zone.lastIndexOf('/') + 1).replaceAll('_', ' ');
+
+export interface ShownSpan extends Pick<WallTime, 'date' | 'day'> {
+  /** `09:00–10:00`, `All day`. */
+  readonly hours: string;
+  /** `15:00 in Berlin`, if the clocks there show another time; otherwise empty. */
+  readonly elsewhere: string;
+}
+
+/** The span as someone in `viewer`'s zone reads it. */
+export function showSpan({ startMs, endMs, zone, isAllDay }: TimeSpan, viewer: string): ShownSpan {
+  const where = isAllDay ? zone : viewer;
+  const { date, day, time } = wallTime(startMs, where);
+  const last = wallTime(Math.max(startMs, endMs - 1), where);
+  if (isAllDay)
+    return { date, day, hours: last.date === date ? 'All day' : `Until ${last.day}`, elsewhere: '' };
+  const end = wallTime(endMs, where);
+  const hours = last.date === date ? `${time}–${end.time}` : `${time} to ${end.day}, ${end.time}`;
+  const there = zone === viewer ? undefined : wallTime(startMs, zone);
+  if (there === undefined || (there.date === date && there.time === time))
+    return { date, day, hours, elsewhere: '' };
+  const weekday = there.date === date ? '' : `${there.day.slice(0, 3)} `;
+  return { date, day, hours, elsewhere: `${weekday}${there.time} in ${cityOf(zone)}` };
+}
+
+/** `Sat 2 Jan 2027, 09:00–10:00 (Berlin)` */
+export function spanText(span: TimeSpan): string {
+  const { day, hours } = showSpan(span, span.zone);
+  if (!span.isAllDay) return `${day}, ${hours} (${cityOf(span.zone)})`;
+  return hours.replace('All day', day).replace('Until', `${day} to`);
+}
+
+export function datedTitle(dated: Dated): string {
+  const text = spanText(dated);
+  const label = cleanTitle(dated.label.slice(0, titleLengthMax - text.length - 2));
+  return label === '' ? text : `${label}, ${text}`;
+}
+
+/** The value `when` of a node. Its last element is the part of the title that says the same. */
+export const encodeSpan = (span: TimeSpan): Value => [
+  span.startMs,
+  span.endMs,
+  span.zone,
+  span.isAllDay,
+  spanText(span),
+];
+
+export function decodeSpan(value: Value | undefined, title: string): Dated | undefined {
+  const [startMs, endMs, zone, isAllDay, text] = Array.isArray(value) ? (value as readonly Value[]) : [];
+  if (typeof startMs !== 'number' || typeof endMs !== 'number' || typeof zone !== 'string') return undefined;
+  if (!Number.isInteger(startMs) || !Number.isInteger(endMs) || zone.length > 64) return undefined;
+  if (startMs < 0 || endMs < startMs || endMs > instantMsMax) return undefined;
+  const label = title.replace(cleanTitle(text), '').replace(/^[ ,]+|[ ,]+$/g, '');
+  return { startMs, endMs, zone, isAllDay: isAllDay === true, label };
+}
+
+/** Sorts items without a time first, in their order, and the others by time. */
+export const byTime = (a: { readonly when?: TimeSpan | undefined }, b: typeof a): number =>
+  (a.when?.startMs ?? -1) - (b.when?.startMs ?? -1);

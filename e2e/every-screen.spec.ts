@@ -2,36 +2,9 @@
  * Each screen, in one of both themes, wide or on a phone: axe finds nothing serious or critical,
  * and nothing is wider than the window.
  */
-import { readFileSync } from 'node:fs';
-import { createRequire } from 'node:module';
-import type { Page } from '@playwright/test';
-import { atRest } from '../src/app/testing/at-rest.ts';
+import { axeSource, faultsOf } from './axe.ts';
 import { expect, test } from './test.ts';
 import { Writer } from './writer.ts';
-
-const axeSource = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
-
-interface Violation {
-  readonly id: string;
-  readonly impact: string;
-  readonly nodes: readonly { readonly html: string }[];
-}
-
-/** Injected past the page's own policy, as a browser extension is. */
-async function faultsOf(page: Page, screen: string): Promise<string[]> {
-  await page.evaluate(atRest);
-  const found = await page.evaluate(async () => {
-    const { axe } = globalThis as unknown as { axe: { run(): Promise<{ violations: Violation[] }> } };
-    return (await axe.run()).violations;
-  });
-  const wide = await page.evaluate(() => document.documentElement.scrollWidth - innerWidth);
-  return [
-    ...found
-      .filter(({ impact }) => impact === 'serious' || impact === 'critical')
-      .map(({ id, nodes }) => `${screen}: ${id}: ${nodes.map(({ html }) => html.slice(0, 200)).join(' | ')}`),
-    ...(wide > 0 ? [`${screen}: ${String(wide)} px wider than the window`] : []),
-  ];
-}
 
 const ways = [
   { colorScheme: 'light', width: 1280 },

@@ -57,7 +57,7 @@ test('a new link ends the old one, whose guest is told whom to ask; members go o
   await bo.switchNetwork(false);
 
   await button(ana, 'Share').click();
-  await ana.page.getByText('Links that work').click();
+  await ana.page.getByText('Manage links').click();
   await button(ana, 'Make a new link…').click();
   await ana.page.getByRole('radiogroup', { name: 'Bo' }).getByRole('radio', { name: 'Stays' }).check();
   await pressAndFollow(ana, 'Make a new link');

@@ -13,7 +13,7 @@ import { countBeats, tabOf } from './tab.ts';
  */
 interface OpenedSession extends SpaceSession {
   readonly group: SpaceSession['group'] & { readonly client: GroupClient | undefined };
-  readonly replica: {
+  readonly replica: NonNullable<SpaceSession['replica']> & {
     readonly replicaId: string;
     readonly clock: ReadonlyMap<string, number>;
     readonly durableClock: ReadonlyMap<string, number>;
@@ -204,7 +204,8 @@ export class Writer {
     await this.page.keyboard.press('Escape');
     await expect(this.page.getByRole('dialog')).toBeHidden();
     await this.editor.focus();
-    return link;
+    // The link of the space, without the document that is shown.
+    return link.replace(/\/\w{32}$/, '');
   }
 
   /** Shows what the pill rests on. Escape closes it. */

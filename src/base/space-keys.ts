@@ -100,7 +100,9 @@ export type LinkFragment =
   | ({ readonly ok: true } & SpaceLink)
   | { readonly ok: false; readonly reason: 'malformed' | 'newer-version' | 'unknown-kind' };
 
-export function decodeLinkFragment(fragment: string): LinkFragment {
+export function decodeLinkFragment(text: string): LinkFragment {
+  // A link may go on to name a document.
+  const fragment = text.replace(/\/\w{32}$/, '');
   const bytes = fragment.length > 100 ? undefined : fromBase64Url(fragment);
   const [version, kind] = bytes ?? [];
   if (bytes === undefined || kind === undefined) return { ok: false, reason: 'malformed' };

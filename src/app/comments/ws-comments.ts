@@ -28,6 +28,7 @@ import { nameOf } from '../../ui/names.ts';
 import { panelStyles } from '../../ui/panel.styles.ts';
 import { whenOf } from '../../ui/when.ts';
 import { keyNames } from '../../ui/keys.ts';
+import { withMentions } from '../../ui/mentions.ts';
 import { words } from './words.ts';
 import { styles } from './ws-comments.styles.ts';
 import { contextOf, placeOfThread } from './thread-place.ts';
@@ -213,7 +214,7 @@ export class WsComments extends LitElement {
             </button>`
           : nothing
       }
-      <p class="words">${comment.text}</p>
+      <p class="words">${withMentions(comment.text)}</p>
     </li>`;
   }
 

@@ -14,7 +14,7 @@ import { wordsFrom } from './block-marks.ts';
 import { boundTo, reportTo, showFrom, showHeld } from '../../space/codemirror/binding.ts';
 import { caretPlace } from './caret-place.ts';
 import { commentMarks, reading, type Commenting } from './comment-marks.ts';
-import { freshText } from './fresh-text.ts';
+import { freshText, markedPage } from './fresh-text.ts';
 import { heldOf, pagePlace, shownPlace } from '../../space/codemirror/held-changes.ts';
 import { markdownKeys } from './markdown-keys.ts';
 import { markdown } from './markdown.ts';
@@ -135,6 +135,7 @@ export function openEditor(options: PageEditorOptions): PageEditor {
         look.preview,
         remoteCursors,
         freshText,
+        markedPage.of(page),
         caretPlace(page),
         boundTo(page),
         undoOf(page),

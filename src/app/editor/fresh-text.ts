@@ -3,7 +3,7 @@
  * what is new without being told. The marks move with the text, and one timer, set for the oldest
  * mark, removes them.
  */
-import { StateEffect, StateField, type Extension, type Range } from '@codemirror/state';
+import { Facet, StateEffect, StateField, type Extension, type Range } from '@codemirror/state';
 import { Decoration, EditorView, ViewPlugin, type DecorationSet, type ViewUpdate } from '@codemirror/view';
 import { hueClass } from '../../ui/hues.ts';
 import { keysFirst } from '../../ui/keys-first.ts';
@@ -48,12 +48,16 @@ function withFresh(marks: DecorationSet, { changes, colour, now }: Fresh): Decor
   return marks.update({ filter: (from, _to, before) => !isJoined(from, before), add, sort: true });
 }
 
+/** The page whose changes are marked. */
+export const markedPage = Facet.define<{ readonly isFirstCopy?: boolean }>();
+
 const freshField = StateField.define<DecorationSet>({
   create: () => Decoration.none,
   update(marks, transaction) {
     let next = marks.map(transaction.changes);
     for (const effect of transaction.effects) {
-      if (effect.is(markFresh)) next = withFresh(next, effect.value);
+      if (effect.is(markFresh) && !transaction.startState.facet(markedPage).some(page => page.isFirstCopy))
+        next = withFresh(next, effect.value);
       else if (effect.is(fade))
         next = next.update({ filter: (_from, _to, mark) => untilOf(mark) > effect.value });
     }

@@ -105,7 +105,7 @@ test('Share gives the reading link alone', async () => {
     .element(page.getByRole('textbox', { name: 'Invitation link' }))
     .toHaveValue(session.plainLocks.readingLink);
   await expect.element(page.getByRole('radio')).not.toBeInTheDocument();
-  await expect.element(page.getByText('Links that work')).not.toBeInTheDocument();
+  await expect.element(page.getByText('Manage links')).not.toBeInTheDocument();
 });
 
 test('a card opens, and cannot be changed or moved', async () => {

@@ -46,7 +46,7 @@ export const words = {
   },
 
   links: {
-    title: 'Links that work',
+    title: 'Manage links',
     first: 'The first link of this space',
     madeBy: (name: string, wallMs: number): string => `Made by ${name}, ${dayOf(wallMs)}`,
     unused: 'Can edit · nobody has used it',

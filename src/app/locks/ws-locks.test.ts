@@ -88,7 +88,7 @@ describe.each(['light', 'dark'])('accessibility, %s', scheme => {
     expect(await accessibilityFaults()).toEqual([]);
     await button('Cancel').click();
     await shareReading();
-    await page.getByText('Links that work').click();
+    await page.getByText('Manage links').click();
     expect(await accessibilityFaults()).toEqual([]);
   });
 });
@@ -287,7 +287,7 @@ describe('Share', () => {
     locks.show({ lock: lockOf([0, 1, 2, 3]), links });
     open();
     await button('Share').click();
-    await page.getByText('Links that work').click();
+    await page.getByText('Manage links').click();
     await expect.element(page.getByText('used by Bo and a device you haven’t met')).toBeVisible();
     await button('Make a new link…').click();
     await expect.element(box(/^A device you haven’t met/)).not.toBeChecked();

@@ -21,6 +21,9 @@ export const words = {
   invite: 'Invite someone',
   beside: 'Beside the page',
   tabs: { people: 'People', comments: 'Comments', history: 'History' },
+  unread: (count: number): string => `${String(count)} unread`,
+  /** Of the others, while this device is offline. */
+  unreachable: 'Unknown while you’re offline',
   close: 'Close',
   standing: {
     remove: 'Remove…',

@@ -92,10 +92,15 @@ export class WsPeople extends LitElement {
               <p class="name">${name}</p>`
       }
       <p class="line ${best?.state ?? 'gone'}">
-        ${reads(device, this.view?.lock) ? words.standing.reads(isGone(device)) : deviceLine(device, Date.now())}
+        ${reads(device, this.view?.lock) ? words.standing.reads(isGone(device)) : this.#line(device)}
       </p>
       <div class="acts">${this.#follow(device, name)} ${this.#menu(device, name)}</div>
     </li>`;
+  }
+
+  #line(device: DeviceView): string {
+    const isCutOff = this.view?.status.pill.type === 'offline' && device.best?.state === 'gone';
+    return isCutOff ? words.unreachable : deviceLine(device, Date.now());
   }
 
   #follow({ best, tabs }: DeviceView, name: string): TemplateResult | typeof nothing {

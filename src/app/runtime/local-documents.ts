@@ -168,6 +168,10 @@ export class LocalDocuments {
       get isPreview() {
         return shown() !== undefined;
       },
+      get isFirstCopy() {
+        const { delivered } = driver.replica;
+        return isNewcomer && (delivered.at(delivered.length - 1)?.stamp.wallMs ?? 0) < performance.timeOrigin;
+      },
       get isNewHere() {
         const beginnings = beginningsOf(driver.replica.text(documentId));
         return isNewcomer && beginnings.every(({ author }) => author !== driver.replica.replicaId);

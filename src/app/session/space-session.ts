@@ -17,6 +17,7 @@ import type { Copies } from '../../replica/peers/devices.ts';
 import type { HallWord } from '../../replica/peers/hall-word.ts';
 import type { DeviceNames } from '../../replica/peers/device-names.ts';
 import type { LockState, Locks } from '../../space/locks/locks.ts';
+import type { Replica } from '../../replica/replica.ts';
 import type { SyncStatus } from '../../replica/status.ts';
 import type { ApartStretch } from '../../replica/documents/text-timeline.ts';
 import type { Taped } from './tape.ts';
@@ -138,6 +139,8 @@ export interface PageSession extends BoundText {
    * nobody here has a place in it yet.
    */
   readonly isNewHere?: boolean;
+  /** What arrives now was written before this newcomer came, so it is not marked as just written. */
+  readonly isFirstCopy?: boolean;
   /** Its first `length` units. */
   start(length: number): string;
   /** An edit that the editor does not show yet, but will. */
@@ -418,6 +421,8 @@ export interface UnsharedWords {
 export interface SpaceSession {
   readonly group: GroupSession;
   readonly hall: HallSession;
+  /** The log, for what is new. Absent in a session that has none. */
+  readonly replica?: Pick<Replica, 'clock' | 'delivered' | 'deviceOf' | 'past'>;
   readonly spaceId: SpaceId;
   readonly deviceId: DeviceId;
   readonly firstPage: DocumentId;

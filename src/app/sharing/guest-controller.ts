@@ -11,6 +11,7 @@ import type { RemarkController } from '../status/remark-controller.ts';
 import { afterFirstPicture } from '../../ui/after-frame.ts';
 import type { DocumentsController } from '../documents/documents-controller.ts';
 import { nobodyAfterMs } from './guest-patience.ts';
+import { documentInvitedTo } from './invitation.ts';
 
 /** For how long the screen says that everything is here. */
 const guestMs = 5000;
@@ -29,6 +30,9 @@ export class GuestController {
   #waits = false;
   #isReached = false;
   #arrived: number | undefined;
+  /** The document that the invitation leads to, until it has arrived. */
+  #wanted = documentInvitedTo();
+  readonly #invitedTo = this.#wanted;
 
   constructor(space: Host, documents: DocumentsController, remarks: RemarkController) {
     this.#space = space;
@@ -56,6 +60,11 @@ export class GuestController {
     if (status.pill.type === 'together' || status.devices.length > 0) space.joining = false;
     const waited = this.#waits;
     this.#note(status, space.joining);
+    const wanted = this.#documents.view?.documents.find(({ documentId }) => documentId === this.#wanted);
+    if (wanted !== undefined) {
+      this.#wanted = undefined;
+      location.replace(wanted.href);
+    }
     // Nobody will come by a link that has ended.
     this.#waits ||= session.lockState()?.leftOut !== undefined && this.#isBlank(session);
     if (waited && !this.#waits) this.#welcome();
@@ -117,6 +126,7 @@ export class GuestController {
     const { session } = this.#space;
     if (session === undefined) return;
     this.#documents.read();
+    if (this.#documents.view?.documents.some(({ documentId }) => documentId === this.#invitedTo)) return;
     const { page, view } = this.#documents;
     const other = view?.documents.find(({ documentId }) => documentId !== page);
     if (page === session.firstPage && other !== undefined && session.page.text() === '')

@@ -15,6 +15,8 @@ import { appRoot, pathInApp } from '../session/app-root.ts';
 interface EntryState {
   /** The fragment of its link. */
   readonly invitation?: string;
+  /** The id of the document that its link leads to. */
+  readonly document?: string | undefined;
   /** The query of its link, if that names servers. */
   readonly query?: string;
   /** The person has seen that this is another program's browser, and goes on in it. */
@@ -48,11 +50,15 @@ export function serversInvitedTo(): string[] {
   return serversInQuery(location.search || (typeof query === 'string' ? query : ''));
 }
 
+/** The document that this tab's invitation names behind its secret, where older versions do not look. */
+export const documentInvitedTo = (): string | undefined =>
+  /^#[\w-]+\/(\w{32})/.exec(location.hash)?.[1] ?? entryState().document;
+
 /** Takes the invitation out of the address. */
 export function hideInvitation(invitation: string | undefined, stays = staysHere()): void {
   const query = queryOf(serversInvitedTo());
   const state: EntryState = {
-    ...(invitation === undefined ? {} : { invitation }),
+    ...(invitation === undefined ? {} : { invitation, document: documentInvitedTo() }),
     ...(query === '' ? {} : { query }),
     ...(stays ? { stays } : {}),
   };

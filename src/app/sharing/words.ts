@@ -21,6 +21,8 @@ export const words = {
   ],
   qr: 'Invitation link, as a QR code',
   scan: 'Scan it with a phone’s camera.',
+  leadsTo: (title: string): string =>
+    `Open “${title}” first. The link still gives access to the whole space.`,
   localOnly:
     'This link only works on this computer, because Peerloom runs here as “localhost”. To invite other devices, open Peerloom at an address they can reach and share from there.',
   yourName: 'What should others call you?',

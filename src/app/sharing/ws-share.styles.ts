@@ -1,6 +1,9 @@
 import { css } from 'lit';
 
 export const styles = css`
+  .tick {
+    margin-bottom: 12px;
+  }
   h2 {
     font: 600 20px/32px var(--read);
   }

@@ -9,6 +9,8 @@ import type { SpaceSession } from '../session/space-session.ts';
 import type { SessionView } from '../session/session-controller.ts';
 import { dialogStyles } from '../../ui/dialog.styles.ts';
 import { base } from '../../ui/base.styles.ts';
+import { formStyles } from '../../ui/form.styles.ts';
+import type { DocumentsView, ListedDocument } from '../documents/documents-controller.ts';
 import { words } from './words.ts';
 import { styles } from './ws-share.styles.ts';
 import { showModal } from '../../ui/back.ts';
@@ -28,11 +30,14 @@ export function isLocalOnly(link: string): boolean {
 
 @customElement('ws-share')
 export class WsShare extends LitElement {
-  static override styles = [base, dialogStyles, styles];
+  static override styles = [base, dialogStyles, formStyles, styles];
 
   @property() invitation = '';
   @property({ attribute: false }) session: SpaceSession | undefined;
   @property({ attribute: false }) view: SessionView | undefined;
+  @property({ attribute: false }) documents: DocumentsView | undefined;
+  /** The link leads to the document that is shown. */
+  @state() private leads = true;
   /** Counts the openings: each begins with the link that this device came by. */
   @state() private opened = 0;
   /** What the link gives. The first words are strong. */
@@ -48,6 +53,7 @@ export class WsShare extends LitElement {
     this.invitation = invitation;
     this.copied = 'not-yet';
     this.opened++;
+    this.leads = true;
     this.meaning = this.session?.isReader === true ? [] : words.meaning;
     this.isUnnamed = this.view !== undefined && isDrawnName(this.view.profile.name);
     // Most people want only the link; if the rest does not load, they still have that.
@@ -59,15 +65,25 @@ export class WsShare extends LitElement {
     this.input?.focus();
   }
 
+  /** Undefined where a guest would land anyway. */
+  get #document(): ListedDocument | undefined {
+    const { current, documents, absence, atHome, atSettings } = this.documents ?? {};
+    const isFirst = current?.documentId === documents?.[0]?.documentId;
+    return isFirst || absence !== undefined || atHome === true || atSettings === true ? undefined : current;
+  }
+  get #href(): string {
+    return this.leads && this.#document ? `${this.invitation}/${this.#document.documentId}` : this.invitation;
+  }
+
   /** Selects the whole link from its end to its beginning, so that the beginning is in view. */
   #select(input: HTMLInputElement): void {
-    input.setSelectionRange(0, this.invitation.length, 'backward');
+    input.setSelectionRange(0, input.value.length, 'backward');
     input.scrollLeft = 0;
   }
 
   async #copy(): Promise<void> {
     try {
-      await navigator.clipboard.writeText(this.invitation);
+      await navigator.clipboard.writeText(this.#href);
       this.copied = 'copied';
     } catch {
       this.copied = 'refused';
@@ -98,7 +114,7 @@ export class WsShare extends LitElement {
   }
   #send(): void {
     // Rejected if the person thinks better of it.
-    navigator.share({ url: this.invitation }).catch(() => undefined);
+    navigator.share({ url: this.#href }).catch(() => undefined);
   }
 
   #body(): TemplateResult {
@@ -133,7 +149,7 @@ export class WsShare extends LitElement {
   }
 
   #link(): TemplateResult {
-    const { copied, invitation } = this;
+    const [copied, invitation, document] = [this.copied, this.#href, this.#document];
     const [strong, rest] = this.meaning;
     return html`<div class="row">
         <input
@@ -163,6 +179,16 @@ export class WsShare extends LitElement {
         ${copied === 'copied' ? words.linkCopied : copied === 'refused' ? words.refused : ''}
       </p>
       ${copied === 'refused' ? html`<p class="note">${words.refusedHelp}</p>` : nothing}
+      ${
+        document &&
+        html`<label class="tick"
+          ><input
+            type="checkbox"
+            .checked=${this.leads}
+            @change=${() => (this.leads = !this.leads)}
+          />${words.leadsTo(document.shown)}</label
+        >`
+      }
       <p><b>${strong}</b>${rest}</p>
       ${
         isLocalOnly(invitation)

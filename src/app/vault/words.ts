@@ -67,7 +67,7 @@ Anyone who has the first link can get into the space. Don’t give it to the per
   stop: 'Stop using it',
   stopSure: 'Stop for everyone? The files stay there until the person who runs it deletes its folder.',
   stopYes: 'Yes, stop',
-  fetchFrom: 'Fetch from a vault…',
+  fetchFrom: 'Lost your own copy? Fetch from a vault…',
   keepLink: 'Keep link of the vault',
   fetchNow: 'Fetch',
   opened: {

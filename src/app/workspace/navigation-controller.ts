@@ -77,7 +77,7 @@ export class NavigationController {
     this.#wanted = undefined;
     void there.updateComplete.then(() => {
       if (wanted.key === '') page?.reveal(wanted.from, wanted.to);
-      else if (page === null) screen?.reveal?.(wanted.key);
+      else if (page === null) screen?.reveal?.(wanted.key, wanted.opens);
       else {
         tell(this.#space, 'comment-opened', { type: 'open', thread: wanted.key, keyed: false });
         tell(this.#space, 'thread-chosen', wanted.key);

@@ -17,6 +17,9 @@ export const words = {
     meeting: 'Meeting notes',
     packing: 'Packing list',
     board: 'Board',
+    poll: 'Poll',
+    bookings: 'Bookings',
+    lab: 'See how it works, in the Lab',
   },
 
   newerKind: {
@@ -25,6 +28,7 @@ export const words = {
   },
 
   rail: {
+    unseen: (count: number): string => (count === 0 ? 'Changed' : `${String(count)} new`),
     documents: 'Documents',
     spaceName: 'Name of the space',
     nameSpace: 'Name this space',

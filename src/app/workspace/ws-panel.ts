@@ -14,6 +14,7 @@ import type { DocumentId } from '../../base/ids.ts';
 import type { Draft } from '../comments/comment-drafts.ts';
 import type { WsComments } from '../comments/ws-comments.ts';
 import type { Past } from '../history/named-versions.ts';
+import { badge, badgeStyles, NewsController } from '../news/news-controller.ts';
 import '../people/ws-people.ts';
 
 const { tabs } = words;
@@ -22,7 +23,7 @@ const tabNames = Object.keys(tabs) as PanelTab[];
 
 @customElement('ws-panel')
 export class WsPanel extends LitElement {
-  static override styles = [base, styles];
+  static override styles = [base, styles, badgeStyles];
 
   @property({ attribute: false }) view: SessionView | undefined;
   @property({ attribute: false }) session: SpaceSession | undefined;
@@ -42,6 +43,8 @@ export class WsPanel extends LitElement {
   @state() private loaded: Partial<Record<PanelTab, 'loading' | 'ready' | 'failed'>> = {};
   @query('[aria-selected=true]') private selected!: HTMLElement;
   @query('.close') private closeButton!: HTMLElement;
+
+  readonly #news = new NewsController(this);
 
   /** For when it opens over the page. */
   focusFirst(): void {
@@ -79,7 +82,16 @@ export class WsPanel extends LitElement {
     return this.page === undefined ? ['people'] : tabNames;
   }
 
+  get #unread(): number {
+    return (this.documentId && this.#news.news?.commentsIn(this.documentId)) ?? 0;
+  }
+  protected override updated(): void {
+    const isRead = this.tab === 'comments' && !this.hidden && !document.hidden;
+    if (isRead && this.documentId && this.#unread > 0) this.#news.news?.readIn(this.documentId);
+  }
+
   protected override willUpdate(): void {
+    this.#news.follow(this.session);
     if (!this.#tabs.includes(this.tab)) this.show('people');
     if (this.loaded[this.tab] === undefined || this.loaded[this.tab] === 'failed') void this.#load(this.tab);
   }
@@ -142,10 +154,11 @@ export class WsPanel extends LitElement {
                 id=${name}
                 aria-selected=${name === this.tab ? 'true' : 'false'}
                 aria-controls="contents"
+                title=${name === 'comments' && this.#unread > 0 ? words.unread(this.#unread) : nothing}
                 tabindex=${name === this.tab ? 0 : -1}
                 @click=${() => this.show(name)}
               >
-                ${tabs[name]}
+                ${tabs[name]} ${name === 'comments' && this.#unread > 0 ? badge(this.#unread) : nothing}
               </button>`,
           )}
         </div>

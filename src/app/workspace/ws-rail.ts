@@ -11,6 +11,7 @@ import { contentOf, iconOf } from '../documents/by-kind.ts';
 import { icons } from '../../ui/all-icons.ts';
 import { homeHref, settingsHref } from '../session/route.ts';
 import { EntranceController } from '../intake/entrance.ts';
+import { badge, badgeStyles, NewsController } from '../news/news-controller.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { base } from '../../ui/base.styles.ts';
 import { tell } from '../../ui/tell.ts';
@@ -31,7 +32,7 @@ const dragType = 'application/x-peerloom-document';
 /** The browser follows the links; everything else that people do here is a command. */
 @customElement('ws-rail')
 export class WsRail extends LitElement {
-  static override styles = [base, styles];
+  static override styles = [base, styles, badgeStyles];
 
   @property({ attribute: false }) session: SpaceSession | undefined;
   @property({ attribute: false }) view: DocumentsView | undefined;
@@ -63,6 +64,7 @@ export class WsRail extends LitElement {
   @state() private showsRemoved = false;
   /** The title of the document in `renaming`. */
   #title: StoredText | undefined;
+  readonly #news = new NewsController(this);
   readonly #entrance = new EntranceController(this);
   readonly #chosen = ({ currentTarget }: Event): void => {
     const input = currentTarget as HTMLInputElement;
@@ -216,17 +218,25 @@ export class WsRail extends LitElement {
         const document = documents[row];
         if (document === undefined) return nothing;
         const is = [shown, this.renaming, this.dropBefore].map(id => id === document.documentId);
-        return guard([document, row, documents.length, ...is], () =>
+        return guard([document, row, documents.length, this.#newIn(document), ...is], () =>
           this.#item(document, row, documents.length, is[0] === true),
         );
       },
     );
   }
 
+  /** How many entries of What's new are in it; 0: it has only changed. Undefined: nothing is new. */
+  #newIn({ documentId }: ListedDocument): number | undefined {
+    const { news } = this.#news;
+    const count = news?.countIn(documentId) ?? 0;
+    return count > 0 || news?.isChanged(documentId) === true ? count : undefined;
+  }
+
   #item(document: ListedDocument, row: number, count: number, current: boolean): TemplateResult {
     const { documentId, kind, shown, href } = document;
     if (this.renaming === documentId)
       return html`<li aria-posinset=${row + 1} aria-setsize=${count}>${this.#renameField(document)}</li>`;
+    const unseen = this.#newIn(document);
     const before = this.dropBefore === documentId ? 'drop' : '';
     return html`<li
       class=${before}
@@ -240,12 +250,14 @@ export class WsRail extends LitElement {
         title=${shown}
         draggable=${this.#isReader ? 'false' : 'true'}
         aria-current=${current ? 'page' : nothing}
+        aria-description=${unseen === undefined ? nothing : words.rail.unseen(unseen)}
         aria-keyshortcuts=${this.#isReader ? nothing : 'F2 Alt+ArrowUp Alt+ArrowDown Delete'}
         @click=${() => tell(this, 'rail-left')}
         @keydown=${(event: KeyboardEvent) => this.#key(event, document)}
         @dragstart=${(event: DragEvent) => this.#dragStart(event, document)}
         @dragend=${() => this.#dragEnd()}
-        >${icons[iconOf(kind)]}<span class="title">${shown}</span></a
+        >${icons[iconOf(kind)]}<span class="title">${shown}</span
+        >${unseen === undefined ? nothing : badge(unseen)}</a
       >
       <ws-menu label=${words.rail.more(shown)} .items=${() => this.#menu(document)}>${icons.more}</ws-menu>
     </li>`;
@@ -254,6 +266,7 @@ export class WsRail extends LitElement {
   override render(): TemplateResult | typeof nothing {
     const { view } = this;
     if (view === undefined) return nothing;
+    this.#news.follow(this.session);
     const { removed, documents } = view;
     const [first] = documents;
     return html`<nav aria-label=${words.rail.documents}>
@@ -289,6 +302,7 @@ export class WsRail extends LitElement {
           .view=${view}
           @search-typed=${(event: CustomEvent<boolean>) => (this.searching = event.detail)}
         ></ws-search>
+        ${this.#news.news && html`<ws-news .session=${this.session} .view=${view}></ws-news>`}
         <div class="head" ?hidden=${this.searching}>
           <h2>${words.rail.documents}</h2>
           <ws-menu class="new" ?hidden=${this.#isReader} label=${words.rail.create} .items=${this.#newItems}

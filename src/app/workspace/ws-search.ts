@@ -24,6 +24,8 @@ export interface SearchLocation {
   /** The place in the text of a page. */
   readonly from: number;
   readonly to: number;
+  /** A card is opened, not only shown. */
+  readonly opens?: boolean;
 }
 
 /** While results are shown, the search finds what others write this much later. */

@@ -154,7 +154,10 @@ export class WsSpace extends LitElement {
     // Each begins at its top.
     if (place !== this.#place) this.titled = false;
     this.#place = place;
+    // A board needs the width for its columns.
+    const isCramped = current?.kind === 'board' && innerWidth < 1200;
     if (documentId !== this.shown) {
+      if (isCramped) this.#panels.people = false;
       this.shown = documentId;
       this.#past.leave();
       this.#commenting.enter(documentId);
@@ -163,7 +166,7 @@ export class WsSpace extends LitElement {
     if (!session.isReader && current?.kind !== 'page') preload('editor');
     if (session.isReader || session.lockState() !== undefined) preload('locks');
     this.#guest.look(session, changed);
-    if (this.joining || hasCompany(this.#status.view)) this.#panels.greet();
+    if (!isCramped && (this.joining || hasCompany(this.#status.view))) this.#panels.greet();
   }
 
   /** The bar names the document once its own title has been scrolled away. */
@@ -359,7 +362,7 @@ export class WsSpace extends LitElement {
       <ws-person .session=${session}></ws-person>
       <ws-intake .session=${session} .view=${documents}></ws-intake>
       ${lectureIn(session, view.people)}
-      <ws-share .session=${session} .view=${view}></ws-share>
+      <ws-share .session=${session} .view=${view} .documents=${documents}></ws-share>
     `;
   }
 }

@@ -164,6 +164,15 @@ export const styles = css`
       margin-left: -12px;
       border-radius: var(--radius);
     }
+    /* Set by ws-news.ts. */
+    .menu::after {
+      content: var(--news, none);
+      position: absolute;
+      padding: 4px;
+      border-radius: 50%;
+      background: var(--thread);
+      translate: 12px -9px;
+    }
     /* Looks no larger than it is important; reaches as far as a thumb needs. */
     .button {
       position: relative;

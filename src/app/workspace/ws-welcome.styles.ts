@@ -38,6 +38,14 @@ export const styles = css`
     font-weight: 600;
     pointer-events: auto;
   }
+  a {
+    display: inline-flex;
+    align-items: center;
+    min-height: 44px;
+    color: var(--ink-3);
+    text-underline-offset: 3px;
+    pointer-events: auto;
+  }
   button:hover {
     text-decoration: underline;
     text-underline-offset: 3px;

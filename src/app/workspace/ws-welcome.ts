@@ -39,7 +39,7 @@ export class WsWelcome extends LitElement {
 
   override render(): TemplateResult | typeof nothing {
     if (this.session?.page.text() !== '') return nothing;
-    const { lead, about, begin, meeting, packing, board } = words.welcome;
+    const { lead, about, begin, meeting, packing, board, poll, bookings, lab } = words.welcome;
     return html`<section aria-label=${words.welcome.label}>
       <p><b>${lead}</b> ${about}</p>
       <p class="ways">
@@ -47,7 +47,10 @@ export class WsWelcome extends LitElement {
         <button type="button" @click=${() => void this.#begin('meeting')}>${meeting}</button>
         <button type="button" @click=${() => void this.#begin('packing')}>${packing}</button>
         <button type="button" @click=${() => this.actions()['new-board']?.()}>${board}</button>
+        <button type="button" @click=${() => this.actions()['new-poll']?.()}>${poll}</button>
+        <button type="button" @click=${() => this.actions()['new-bookings']?.()}>${bookings}</button>
       </p>
+      <a href="lab.html" target="_blank">${lab}</a>
     </section>`;
   }
 }

@@ -1,0 +1,160 @@
+/** Finds what concerns one person: in other people's batches, in texts, and in the group's answers. */
+import { isId, type DeviceId, type DocumentId } from '../../base/ids.ts';
+import { readBookings } from '../../bookings/booking-sheet.ts';
+import { isPromoted } from '../../bookings/waiting-list.ts';
+import { pathOf, type EditEntry } from '../../crdt/document/messages.ts';
+import type { Value } from '../../crdt/value.ts';
+import { mentionsOf } from '../../ui/mentions.ts';
+import { keyOf } from '../../ui/values.ts';
+import { readThreads } from '../comments/comments.ts';
+import { boardTree, cardReader } from '../documents/board/board.ts';
+import { cardCommentsMap, decodeCardComment, readComments } from '../documents/board/card-comments.ts';
+import type { CatalogueEntry } from '../documents/catalogue.ts';
+import { nodeOf } from '../documents/edits.ts';
+import { isNoteOf } from '../documents/note-ids.ts';
+import { noteIdOf } from '../documents/notes.ts';
+import { decodePerson, type Directory } from '../people/directory.ts';
+import type { SpaceSession } from '../session/space-session.ts';
+
+export interface NewsEntry {
+  /** The same whenever the same thing is found. */
+  readonly id: string;
+  readonly type: 'assigned' | 'mention' | 'reply' | 'comment' | 'poll' | 'confirmed' | 'moved-up' | 'refused';
+  readonly documentId: DocumentId;
+  /** Of a card, a thread or a slot; empty for the document itself. */
+  readonly key: string;
+  /** Where a mention is in a page's text. */
+  readonly at?: number;
+  readonly by?: DeviceId | undefined;
+  /** The comment, or the title of the card or slot. */
+  readonly text: string;
+  readonly wallMs: number;
+}
+
+const excerptLength = 160;
+const excerpt = (text: string): string => text.slice(0, excerptLength).replace(/[\ud800-\udbff]$/, '');
+
+/** Who wrote a batch, and when. */
+export interface Writing {
+  readonly by: DeviceId | undefined;
+  readonly wallMs: number;
+}
+
+export class Finder {
+  readonly #session: SpaceSession;
+  readonly #directory: Directory;
+
+  constructor(session: SpaceSession, directory: Directory) {
+    this.#session = session;
+    this.#directory = directory;
+  }
+
+  isOwn(device: DeviceId | undefined): boolean {
+    return device !== undefined && this.#directory.isSame(device, this.#session.deviceId);
+  }
+  #mentions(text: string): number[] {
+    return mentionsOf(this.#session.profile().name, text);
+  }
+
+  /** One container's operations in another person's batch. */
+  inEdit(documentId: DocumentId, { container, ops }: EditEntry, writing: Writing): NewsEntry[] {
+    const [map, key = '', last] = pathOf(container);
+    const found = { documentId, key, ...writing };
+    return ops.flatMap((op): NewsEntry[] => {
+      if (map === 'documents' && last === 'kind' && isId(key)) {
+        const isPoll = this.#session.catalogue.document.map(map).map(key).get(last) === 'poll';
+        return isPoll
+          ? [{ ...writing, id: key, type: 'poll', documentId: key as DocumentId, key: '', text: '' }]
+          : [];
+      }
+      if (
+        map === 'people' &&
+        op.type === 'add' &&
+        'value' in op &&
+        this.isOwn(decodePerson(op.value).deviceId)
+      ) {
+        const card = this.#card(documentId, key);
+        return card?.isMine ? [{ ...found, id: keyOf(op.id), type: 'assigned', text: card.title }] : [];
+      }
+      if (op.type !== 'insert' || !('values' in op) || !Array.isArray(op.values)) return [];
+      const values = op.values as readonly Value[];
+      if (map === cardCommentsMap) return values.flatMap(value => this.#cardComment(value, found));
+      if (map !== 'comments' || last !== 'words') return [];
+      const { comments = [] } =
+        readThreads(this.#session.valuesOf(documentId).document).find(({ id }) => id === key) ?? {};
+      const comment = comments.find(one => one.key === keyOf(op.id));
+      const isInvolved = comments.some(({ author }) => this.isOwn(this.#session.replica?.deviceOf(author)));
+      return comment ? [{ ...found, id: comment.key, ...this.#said(comment.text, isInvolved) }] : [];
+    });
+  }
+
+  #said(text: string, isInvolved: boolean): Pick<NewsEntry, 'type' | 'text'> {
+    return {
+      type: this.#mentions(text).length > 0 ? 'mention' : isInvolved ? 'reply' : 'comment',
+      text: excerpt(text),
+    };
+  }
+
+  #card(documentId: DocumentId, key: string) {
+    const { document } = this.#session.valuesOf(documentId);
+    const id = nodeOf(key);
+    if (id === undefined || document.tree(boardTree).spotOf(id) === undefined) return undefined;
+    const { title, people } = cardReader(document)(id);
+    const comments = readComments(document, id, this.#directory);
+    return { title, comments, isMine: people.some(({ deviceId }) => this.isOwn(deviceId)) };
+  }
+
+  #cardComment(value: Value, found: Omit<NewsEntry, 'id' | 'type' | 'text'>): NewsEntry[] {
+    const { by, wallMs, text } = decodeCardComment(value, this.#directory);
+    const card = this.#card(found.documentId, found.key);
+    // A card that moves to another board brings copies of old comments.
+    if (card === undefined || by.deviceId !== found.by || !card.comments.some(one => one.wallMs === wallMs))
+      return [];
+    const isInvolved = card.isMine || card.comments.some(one => this.isOwn(one.by.deviceId));
+    return [{ ...found, id: `${String(by.deviceId)} ${String(wallMs)}`, ...this.#said(text, isInvolved) }];
+  }
+
+  /** A page or a card's note. A mention is known by the id of its `@`, so edits around it do not repeat it. */
+  inText(textId: DocumentId, wallMs: number, documents: readonly CatalogueEntry[]): NewsEntry[] {
+    const page = this.#session.pageOf(textId);
+    const text = page.text();
+    return this.#mentions(text).flatMap((at): NewsEntry[] => {
+      const { id } = page.anchorOf(at, at + 1).start;
+      const by = id === null ? undefined : this.#session.replica?.deviceOf(id.replicaId);
+      if (id === null || this.isOwn(by)) return [];
+      const [line = ''] = excerpt(text.slice(Math.max(text.lastIndexOf('\n', at) + 1, at - 60))).split('\n');
+      const mention = { id: keyOf(id), type: 'mention', by, wallMs, text: line } as const;
+      const board = documents.find(({ documentId }) => isNoteOf(textId, documentId))?.documentId;
+      if (board === undefined) return [{ ...mention, documentId: textId, key: '', at }];
+      const cards = [...this.#session.valuesOf(board).document.tree(boardTree).walk()];
+      const card = cards.find(one => noteIdOf(board, one.id) === textId);
+      return card ? [{ ...mention, documentId: board, key: keyOf(card.id) }] : [];
+    });
+  }
+
+  /** The group's answers to this device's requests. `askedMs`: when each was made. */
+  inSheet(
+    documentId: DocumentId,
+    isKnown: (id: string) => boolean,
+  ): (NewsEntry & { readonly askedMs: number })[] {
+    const { group, deviceId } = this.#session;
+    const { document } = this.#session.valuesOf(documentId);
+    const answered = document
+      .map('wishes')
+      .keys()
+      .filter(name => name.startsWith(deviceId) && !isKnown(name))
+      .filter(name => ['confirmed', 'taken', 'expired'].includes(group.wish(name)?.type ?? ''));
+    if (answered.length === 0) return [];
+    const { bookables, deleted, wishes } = readBookings(document, documentId);
+    return wishes.flatMap(({ name, resource, wallMs = 0, isWithdrawn, parts }) => {
+      if (!answered.includes(name) || isWithdrawn) return [];
+      const [isConfirmed, isFromList] = [group.wish(name)?.type === 'confirmed', isPromoted(document, name)];
+      // A lost attempt leaves the person on the waiting list, and half a joint booking is no answer yet.
+      if (isConfirmed ? parts.some(part => group.wish(part)?.type !== 'confirmed') : isFromList) return [];
+      const { key = '', title = '' } =
+        [...bookables, ...deleted].find(one => one.resource === resource) ?? {};
+      const type = isFromList ? 'moved-up' : isConfirmed ? 'confirmed' : 'refused';
+      return [{ id: name, type, documentId, key, text: title, wallMs: Date.now(), askedMs: wallMs } as const];
+    });
+  }
+}

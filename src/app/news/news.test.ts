@@ -1,0 +1,122 @@
+import { afterEach, expect, test, vi } from 'vitest';
+import type { DocumentId } from '../../base/ids.ts';
+import { addBookable, addWish, readBookings } from '../../bookings/booking-sheet.ts';
+import { mentionsOf } from '../../ui/mentions.ts';
+import { beginThread, reply } from '../comments/comments.ts';
+import { addCard, addColumn, assign, boardTree, readBoard } from '../documents/board/board.ts';
+import { addComment } from '../documents/board/card-comments.ts';
+import { addDocument } from '../documents/catalogue.ts';
+import { Note } from '../documents/notes.ts';
+import { Directory, selfOf } from '../people/directory.ts';
+import type { PlainSession } from '../testing/plain-session.ts';
+import { twoDevices } from '../testing/two-devices.ts';
+import { News } from './news.ts';
+
+const [boardId, pageId, pollId, sheetId] = ['a', 'b', 'd', 'e'].map(digit => digit.repeat(32)) as [
+  DocumentId,
+  DocumentId,
+  DocumentId,
+  DocumentId,
+];
+const thread = '7'.repeat(32);
+
+afterEach(() => void vi.restoreAllMocks());
+
+/** Bo's news. The replicas' clocks are virtual, so `cameMs` says whether what Ana writes is before or after he came. */
+function club(cameMs = 0) {
+  const { ana, bo, meet } = twoDevices();
+  vi.spyOn(Date, 'now').mockReturnValue(cameMs);
+  const news = new News(bo);
+  vi.restoreAllMocks();
+  ana.catalogue.transact(catalogue => {
+    addDocument(catalogue, boardId, 'board', 'Jobs');
+    addDocument(catalogue, pageId, 'page', 'Plan');
+  });
+  ana.valuesOf(boardId).transact(document => void addCard(document, addColumn(document, 'To do'), 'Oars'));
+  const card = readBoard(ana.valuesOf(boardId).document).columns[0]!.cards[0]!;
+  const found = (reader = news) => {
+    meet();
+    reader.scan();
+    return reader.entries.map(({ type, text }) => `${type} ${text}`);
+  };
+  return { ana, bo, news, card, found };
+}
+
+test('assignments, mentions, replies and polls are found once, and outlast a reload', () => {
+  const { ana, bo, news, card, found } = club();
+  ana.pageOf(pageId).replace(0, 0, 'Plan\nAsk @bo, not bo@bo.org or @Bob');
+  expect(found()).toEqual(['mention Ask @bo, not bo@bo.org or @Bob']);
+  const said = (session: typeof ana, text: string) => ({ ...session.profile(), wallMs: 1, text });
+  bo.valuesOf(pageId).transact(document =>
+    beginThread(
+      document,
+      thread,
+      { anchor: bo.pageOf(pageId).anchorOf(0, 4), quote: 'Plan' },
+      said(bo, 'When?'),
+    ),
+  );
+  news.dismissAll();
+  expect(found()).toEqual([]);
+  ana.pageOf(pageId).replace(0, 0, 'Our ');
+  ana.valuesOf(pageId).transact(document => reply(document, thread, said(ana, 'Soon')));
+  ana.valuesOf(boardId).transact(document => {
+    assign(card.id, selfOf(bo), true, new Directory())(document);
+    addComment(card.id, { by: selfOf(ana), wallMs: 1, text: 'Two' })(document);
+  });
+  new Note(ana, boardId, boardTree, card.id).page.replace(0, 0, 'From @Bo');
+  ana.catalogue.transact(catalogue => addDocument(catalogue, pollId, 'poll', 'When?'));
+  const all = ['assigned Oars', 'mention From @Bo', 'poll ', 'reply Soon', 'reply Two'];
+  expect(found().sort()).toEqual(all);
+  expect(found(new News(bo)).sort()).toEqual(all);
+  news.readIn(boardId, card.key);
+  news.show(pollId);
+  expect([found(), news.commentsIn(pageId)]).toEqual([['reply Soon'], 1]);
+});
+
+test('a document is marked by what others change in it, until it is shown', () => {
+  const { bo, news, found } = club();
+  bo.pageOf(pageId).replace(0, 0, '@Bo');
+  expect([found(), news.isChanged(boardId), news.isChanged(pageId)]).toEqual([[], true, false]);
+  news.show(boardId);
+  expect(news.isChanged(boardId)).toBe(false);
+});
+
+test('nothing in a first copy is news', () => {
+  const { ana, news, found } = club(8e15);
+  ana.pageOf(pageId).replace(0, 0, '@Bo');
+  expect([found(), news.isChanged(boardId)]).toEqual([[], false]);
+});
+
+test('the answer to a booking is news, unless the person watched it come', () => {
+  const { bo, news, found } = club();
+  bo.catalogue.transact(catalogue => addDocument(catalogue, sheetId, 'bookings', 'Boats'));
+  const ask = (title: string, type: 'confirmed' | 'taken') =>
+    bo.valuesOf(sheetId).transact(document => {
+      addBookable(document, { title, kind: 'slot', places: 1 });
+      const bookable = readBookings(document, sheetId).bookables.at(-1)!;
+      const random = crypto.getRandomValues(new Uint8Array(8));
+      const name = addWish(document, {
+        deviceId: bo.deviceId,
+        who: 'Bo',
+        colour: 1,
+        bookable,
+        place: 1,
+        wallMs: 5,
+        random,
+      });
+      (bo as PlainSession).group.wishes.set(name, { type, place: 1 });
+    });
+  news.show(sheetId);
+  ask('Kayak', 'confirmed');
+  news.show(undefined);
+  ask('Canoe', 'taken');
+  expect(found()).toEqual(['refused Canoe']);
+});
+
+test('a name is matched as text, in any script', () => {
+  expect([
+    mentionsOf('C++ (Bo)', 'hi @c++!'),
+    mentionsOf('Ирина К', '@ирина @Иринаа'),
+    mentionsOf('', '@'),
+  ]).toEqual([[3], [0], []]);
+});

@@ -1,0 +1,252 @@
+/**
+ * What is new for this person: the batches of others beyond the vector clock that this device has
+ * already looked through. Timestamps cannot say that, since an old edit may arrive today.
+ *
+ * The clock and what was found are in local storage, so all tabs of a device share them and nobody
+ * else learns what was read. What was written before the device first came is not news (ADR 59).
+ */
+import type { DocumentId, ReplicaId } from '../../base/ids.ts';
+import { loggedEditsOf } from '../../replica/documents/concurrent-edits.ts';
+import { keepChoice, keptChoice } from '../../ui/kept-choice.ts';
+import { readCatalogue, type CatalogueEntry } from '../documents/catalogue.ts';
+import { noteIdPrefix } from '../documents/note-ids.ts';
+import { directoryOf } from '../people/directory.ts';
+import type { SpaceSession } from '../session/space-session.ts';
+import { Finder, type NewsEntry } from './findings.ts';
+
+type Batch = Parameters<typeof loggedEditsOf>[0][number];
+
+interface Stored {
+  readonly sinceMs: number;
+  readonly clock: readonly (readonly [ReplicaId, number])[];
+  /** Documents with unseen changes, by the start of their id, which their notes share. */
+  readonly changed: readonly string[];
+  /** The latest last. */
+  readonly entries: readonly NewsEntry[];
+  /** The ids of all entries there were. */
+  readonly known: readonly string[];
+}
+
+const entriesMax = 200;
+const knownMax = 5000;
+/** While others type, the log is looked through this often. */
+const scanEveryMs = 1000;
+
+const all = new WeakMap<SpaceSession, News>();
+export function newsOf(session: SpaceSession): News {
+  const news = all.get(session) ?? new News(session);
+  all.set(session, news);
+  return news;
+}
+
+const isComment = ({ type, key }: NewsEntry): boolean =>
+  key !== '' && ['comment', 'reply', 'mention'].includes(type);
+
+export class News {
+  readonly #session: SpaceSession;
+  readonly #key: string;
+  readonly #openedMs = Date.now();
+  readonly #subscribers = new Set<(fresh: readonly NewsEntry[]) => void>();
+  #state: Stored;
+  #json = '';
+  #shown: DocumentId | undefined;
+  #timer: number | undefined;
+  #stop: (() => void) | undefined;
+
+  constructor(session: SpaceSession) {
+    this.#session = session;
+    this.#key = `peerloom/news/${session.spaceId}`;
+    this.#state = {
+      sinceMs: this.#openedMs,
+      clock: [...(session.replica?.clock ?? [])],
+      changed: [],
+      entries: [],
+      known: [],
+    };
+    this.#load();
+    this.#change({});
+  }
+
+  get entries(): readonly NewsEntry[] {
+    return this.#state.entries;
+  }
+  isChanged(documentId: DocumentId): boolean {
+    return this.#state.changed.includes(noteIdPrefix(documentId));
+  }
+  countIn(documentId: DocumentId): number {
+    return this.entries.filter(entry => entry.documentId === documentId).length;
+  }
+  commentsIn(documentId: DocumentId): number {
+    return this.entries.filter(entry => entry.documentId === documentId && isComment(entry)).length;
+  }
+
+  /** `fresh`: the entries that this tab has just found. The log is followed while anybody subscribes. */
+  subscribe(notify: (fresh: readonly NewsEntry[]) => void): () => void {
+    this.#subscribers.add(notify);
+    this.#stop ??= this.#follow();
+    return () => {
+      this.#subscribers.delete(notify);
+      if (this.#subscribers.size > 0) return;
+      this.#stop?.();
+      this.#stop = undefined;
+    };
+  }
+  #follow(): () => void {
+    const soon = (): void => this.#scanSoon();
+    const ended = new AbortController();
+    const ends = [this.#session.subscribeDocuments(soon), this.#session.group.subscribe(soon)];
+    document.addEventListener('visibilitychange', soon, ended);
+    addEventListener('storage', ({ key }) => key === this.#key && this.#load() && this.#notify([]), ended);
+    soon();
+    return () => {
+      ended.abort();
+      for (const end of ends) end();
+      clearTimeout(this.#timer);
+      this.#timer = undefined;
+    };
+  }
+  #scanSoon(): void {
+    this.#timer ??= window.setTimeout(() => {
+      this.#timer = undefined;
+      this.scan();
+    }, scanEveryMs);
+  }
+
+  /** This document is on the screen now; undefined: none is. */
+  show(documentId: DocumentId | undefined): void {
+    if (documentId === this.#shown) return;
+    // What has come so far was seen in the document that is being left.
+    if (this.#shown !== undefined) this.scan();
+    this.#shown = documentId;
+    this.scan();
+  }
+  /** The comments of a page, or everything about one card. */
+  readIn(documentId: DocumentId, key?: string): void {
+    this.dismiss(
+      entry => entry.documentId === documentId && (key === undefined ? isComment(entry) : entry.key === key),
+    );
+  }
+  dismiss(isSeen: (entry: NewsEntry) => boolean): void {
+    this.#load();
+    this.#change({ entries: this.entries.filter(entry => !isSeen(entry)) });
+  }
+  dismissAll(): void {
+    this.#load();
+    this.#change({ entries: [], changed: [] });
+  }
+
+  scan(): void {
+    const session = this.#session;
+    const isLoaded = this.#load();
+    const finder = new Finder(session, directoryOf(session));
+    const { sinceMs } = this.#state;
+    const unseen = this.#unseenBatches(finder);
+    if (unseen === undefined) return;
+    const { documents } = readCatalogue(session.catalogue.document, session.firstPage);
+    const changed = new Set(this.#state.changed);
+    const known = new Set(this.#state.known);
+    const watched = document.hidden ? undefined : this.#shown;
+    const found = this.#findIn(
+      unseen.batches.filter(({ stamp }) => stamp.wallMs >= sinceMs),
+      finder,
+      documents,
+      changed,
+    );
+    for (const { documentId } of documents.filter(({ kind }) => kind === 'bookings'))
+      for (const { askedMs, ...entry } of finder.inSheet(documentId, id => known.has(id))) {
+        const wasWatched = documentId === watched && askedMs >= this.#openedMs && entry.type !== 'moved-up';
+        if (wasWatched || askedMs < sinceMs) known.add(entry.id);
+        else found.push(entry);
+      }
+    if (watched !== undefined) changed.delete(noteIdPrefix(watched));
+    const fresh = found.filter(({ id }) => !known.has(id) && known.add(id));
+    const entries = [...this.entries, ...fresh].filter(
+      ({ type, documentId }) => type !== 'poll' || documentId !== watched,
+    );
+    this.#change(
+      {
+        clock: unseen.clock,
+        changed: [...changed],
+        entries: entries.slice(-entriesMax),
+        known: [...known].slice(-knownMax),
+      },
+      fresh,
+      isLoaded,
+    );
+  }
+
+  #findIn(
+    batches: readonly Batch[],
+    finder: Finder,
+    documents: readonly CatalogueEntry[],
+    changed: Set<string>,
+  ): NewsEntry[] {
+    const texts = new Map<DocumentId, number>();
+    const found = batches.flatMap(batch => {
+      const writing = { by: this.#session.replica?.deviceOf(batch.replicaId), wallMs: batch.stamp.wallMs };
+      return loggedEditsOf([batch]).flatMap(({ documentId, entries }) => {
+        changed.add(noteIdPrefix(documentId));
+        if (entries.length === 0) texts.set(documentId, writing.wallMs);
+        return entries.flatMap(entry => finder.inEdit(documentId, entry, writing));
+      });
+    });
+    return [...found, ...[...texts].flatMap(([textId, wallMs]) => finder.inText(textId, wallMs, documents))];
+  }
+
+  /** Other people's, in the order of delivery, and the clock with them. Undefined: the disk is being read. */
+  #unseenBatches(finder: Finder): { batches: Batch[]; clock: Stored['clock'] } | undefined {
+    const { replica } = this.#session;
+    const seen = new Map(this.#state.clock);
+    const clock = new Map(seen);
+    const batches: Batch[] = [];
+    if (replica === undefined) return { batches, clock: [...clock] };
+    let missing = 0;
+    for (const [id, length] of replica.clock) {
+      if (length <= (seen.get(id) ?? 0) || finder.isOwn(replica.deviceOf(id))) continue;
+      missing += length - (seen.get(id) ?? 0);
+      clock.set(id, length);
+    }
+    for (let place = replica.delivered.length - 1; place >= 0 && batches.length < missing; place--) {
+      const batch = replica.delivered.at(place);
+      // A newcomer need not read the whole history to learn that it is old.
+      if (batch === undefined && (batches.at(-1)?.stamp.wallMs ?? Infinity) < this.#state.sinceMs) break;
+      if (batch === undefined) {
+        replica.past();
+        this.#scanSoon();
+        return undefined;
+      }
+      const { replicaId, sequence } = batch;
+      if (sequence >= (seen.get(replicaId) ?? 0) && sequence < (clock.get(replicaId) ?? 0))
+        batches.push(batch);
+    }
+    return { batches: batches.reverse(), clock: [...clock] };
+  }
+
+  /** Takes over what another tab has stored. False: nothing. */
+  #load(): boolean {
+    const json = keptChoice(this.#key) ?? this.#json;
+    if (json === this.#json) return false;
+    this.#json = json;
+    try {
+      const stored = JSON.parse(json) as Stored;
+      if ([stored.clock, stored.changed, stored.entries, stored.known].every(Array.isArray))
+        this.#state = stored;
+    } catch {
+      // Damaged: this tab's state replaces it.
+    }
+    return true;
+  }
+  #change(change: Partial<Stored>, fresh: readonly NewsEntry[] = [], isLoaded = false): void {
+    const before = this.#state;
+    this.#state = { ...before, ...change };
+    const json = JSON.stringify(this.#state);
+    if (json !== this.#json) keepChoice(this.#key, json);
+    this.#json = keptChoice(this.#key) ?? json;
+    const shownOf = ({ changed, entries }: Stored): string =>
+      [...changed, ...entries.map(({ id }) => id)].join();
+    if (isLoaded || shownOf(before) !== shownOf(this.#state)) this.#notify(fresh);
+  }
+  #notify(fresh: readonly NewsEntry[]): void {
+    for (const notify of this.#subscribers) notify(fresh);
+  }
+}

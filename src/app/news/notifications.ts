@@ -1,0 +1,29 @@
+/** Browser notifications, for those who ask for them. There is no push: a tab has to be open. */
+import { keepChoice, keptChoice } from '../../ui/kept-choice.ts';
+
+const choiceKey = 'peerloom-notifications';
+
+export const canNotify = (): boolean => 'Notification' in globalThis;
+export const notifies = (): boolean =>
+  canNotify() && Notification.permission === 'granted' && keptChoice(choiceKey) === 'on';
+
+export async function setNotifying(isOn: boolean): Promise<void> {
+  keepChoice(choiceKey, isOn ? 'on' : 'off');
+  if (isOn) await Notification.requestPermission();
+}
+
+/** `tag`: two tabs that find the same thing show one notification. */
+export function notify(title: string, options: { body: string; tag: string }, clicked: () => void): void {
+  if (!notifies() || document.hasFocus()) return;
+  try {
+    new Notification(title, options).addEventListener('click', () => {
+      focus();
+      clicked();
+    });
+  } catch {
+    // On Android only a service worker may show one.
+    navigator.serviceWorker.ready
+      .then(worker => worker.showNotification(title, options))
+      .catch((error: unknown) => console.warn('A notification could not be shown:', error));
+  }
+}

@@ -1,0 +1,23 @@
+/** What the list of news says. */
+import type { NewsEntry } from './findings.ts';
+
+export const words = {
+  title: 'What’s new',
+  close: 'Close',
+  nothing: 'Nothing new.',
+  changed: 'Changed since you looked',
+  allSeen: 'Mark all as seen',
+  notify: 'Notify me of mentions and booking answers while a tab is open',
+  blocked: 'This browser blocks notifications from Peerloom. Allow them in its settings for this site.',
+  sentence: (type: NewsEntry['type'], name: string): string =>
+    ({
+      assigned: `${name} assigned you a card`,
+      mention: `${name} mentioned you`,
+      reply: `${name} replied`,
+      comment: `${name} commented`,
+      poll: `${name} started a poll`,
+      confirmed: 'Your booking is confirmed',
+      'moved-up': 'You moved up from the waiting list, and your booking is confirmed',
+      refused: 'You didn’t get this booking',
+    })[type],
+} as const;

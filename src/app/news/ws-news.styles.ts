@@ -1,0 +1,60 @@
+import { css } from 'lit';
+
+export const styles = css`
+  .open {
+    display: flex;
+    align-items: center;
+    justify-content: space-between;
+    width: 100%;
+    min-height: 32px;
+    margin-top: 8px;
+    padding: 0 8px;
+    border-radius: var(--radius);
+    color: var(--thread);
+    font-weight: 600;
+  }
+  .open:hover,
+  li button:hover {
+    background: var(--line-soft);
+  }
+  h2 {
+    font-size: 18px;
+  }
+  h3 {
+    margin-top: 12px;
+    color: var(--ink-3);
+    font-size: 13px;
+    font-weight: 400;
+  }
+  ul {
+    margin: 0 -8px;
+  }
+  li button {
+    display: block;
+    width: 100%;
+    min-height: 44px;
+    padding: 6px 8px;
+    border-radius: var(--radius);
+    text-align: left;
+    overflow-wrap: anywhere;
+  }
+  li button > * {
+    display: block;
+  }
+  li strong {
+    font-weight: 600;
+  }
+  small {
+    color: var(--ink-3);
+    font-size: 13px;
+  }
+  .tick {
+    margin-top: 16px;
+    color: var(--ink-2);
+  }
+  @media (pointer: coarse), (max-width: 699px) {
+    .open {
+      min-height: 44px;
+    }
+  }
+`;

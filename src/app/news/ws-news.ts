@@ -1,0 +1,159 @@
+/** "What's new": a line in the rail while there is something, and the list that it opens. */
+import { LitElement, html, nothing, type TemplateResult } from 'lit';
+import { customElement, property, query, state } from 'lit/decorators.js';
+import { live } from 'lit/directives/live.js';
+import { icons } from '../../ui/all-icons.ts';
+import { showModal } from '../../ui/back.ts';
+import { base } from '../../ui/base.styles.ts';
+import { dialogStyles } from '../../ui/dialog.styles.ts';
+import { Following } from '../../ui/following.ts';
+import { formStyles } from '../../ui/form.styles.ts';
+import { nameOf } from '../../ui/names.ts';
+import { tell } from '../../ui/tell.ts';
+import { whenOf } from '../../ui/when.ts';
+import type { DocumentsView, ListedDocument } from '../documents/documents-controller.ts';
+import { nameOfDevice } from '../people/device-name.ts';
+import type { SpaceSession } from '../session/space-session.ts';
+import type { NewsEntry } from './findings.ts';
+import { newsOf, type News } from './news.ts';
+import { canNotify, notifies, notify, setNotifying } from './notifications.ts';
+import { words } from './words.ts';
+import { styles } from './ws-news.styles.ts';
+
+export { newsOf };
+
+const urgent: readonly NewsEntry['type'][] = ['mention', 'confirmed', 'moved-up', 'refused'];
+
+@customElement('ws-news')
+export class WsNews extends LitElement {
+  static override styles = [base, dialogStyles, formStyles, styles];
+
+  @property({ attribute: false }) session!: SpaceSession;
+  @property({ attribute: false }) view!: DocumentsView;
+  @state() private isOpen = false;
+  @state() private isBlocked = false;
+  @query('dialog') private dialog!: HTMLDialogElement;
+  readonly #following = new Following<News>(this, news => {
+    const ended = new AbortController();
+    document.body.addEventListener(
+      'card-opened',
+      ({ detail }) => news.readIn(this.view.current.documentId, detail),
+      ended,
+    );
+    const unsubscribe = news.subscribe(fresh => {
+      this.requestUpdate();
+      for (const entry of fresh.filter(({ type }) => urgent.includes(type)))
+        notify(this.#sentence(entry), { body: entry.text, tag: entry.id }, () => this.#goTo(entry));
+    });
+    return () => {
+      ended.abort();
+      unsubscribe();
+    };
+  });
+
+  get #news(): News {
+    return newsOf(this.session);
+  }
+
+  protected override willUpdate(): void {
+    const { current, atHome, atSettings } = this.view;
+    this.#following.follow(this.#news);
+    this.#news.show(atHome || atSettings ? undefined : current.documentId);
+  }
+
+  #sentence({ type, by }: NewsEntry): string {
+    return words.sentence(type, nameOf((by && nameOfDevice(this.session, by)) ?? ''));
+  }
+  #documentOf({ documentId }: NewsEntry): ListedDocument | undefined {
+    return this.view.documents.find(one => one.documentId === documentId);
+  }
+
+  #goTo(entry: NewsEntry): void {
+    const document = this.#documentOf(entry);
+    this.#news.dismiss(({ id }) => id === entry.id);
+    if (document !== undefined) this.#leave(document, entry.key, entry.at);
+  }
+  #leave(document: ListedDocument, key = '', at = 0): void {
+    const from =
+      document.kind === 'page' ? Math.min(at, this.session.pageOf(document.documentId).text().length) : 0;
+    this.dialog.close();
+    tell(this, 'place-chosen', { document, key, from, to: from, opens: true });
+  }
+
+  async #open(): Promise<void> {
+    this.isOpen = true;
+    await this.updateComplete;
+    showModal(this.dialog);
+  }
+  async #setNotifying(isOn: boolean): Promise<void> {
+    await setNotifying(isOn);
+    this.isBlocked = isOn && !notifies();
+    this.requestUpdate();
+  }
+
+  override render(): TemplateResult {
+    const entries = this.#news.entries.filter(entry => this.#documentOf(entry) !== undefined).toReversed();
+    const changed = this.view.documents.filter(({ documentId }) => this.#news.isChanged(documentId));
+    const hasNews = entries.length + changed.length > 0;
+    // On a phone the rail is out of sight, so its button shows a dot (ws-topbar.styles.ts).
+    document.documentElement.style.setProperty('--news', entries.length > 0 ? "''" : null);
+    return html`<button
+        type="button"
+        class="open"
+        ?hidden=${!hasNews && !this.isOpen}
+        @click=${() => void this.#open()}
+      >
+        ${words.title} <span>${entries.length || nothing}</span>
+      </button>
+      <dialog aria-label=${words.title} @close=${() => (this.isOpen = this.dialog.open)}>
+        ${this.isOpen ? this.#list(entries, changed) : nothing}
+      </dialog>`;
+  }
+
+  #list(entries: readonly NewsEntry[], changed: readonly ListedDocument[]): TemplateResult {
+    const others = changed.filter(({ documentId }) => this.#news.countIn(documentId) === 0);
+    const allSeen = (): void => {
+      this.#news.dismissAll();
+      this.dialog.close();
+    };
+    return html`<div class="head">
+        <h2>${words.title}</h2>
+        <button type="button" class="close" aria-label=${words.close} @click=${() => this.dialog.close()}>
+          ${icons.close}
+        </button>
+      </div>
+      ${entries.length + others.length === 0 ? html`<p>${words.nothing}</p>` : nothing}
+      <ul>
+        ${entries.map(
+          entry =>
+            html`<li>
+              <button type="button" @click=${() => this.#goTo(entry)}>
+                <strong>${this.#sentence(entry)}</strong> <span dir="auto">${entry.text}</span>
+                <small>${this.#documentOf(entry)?.shown} · ${whenOf(entry.wallMs, Date.now())}</small>
+              </button>
+            </li>`,
+        )}
+      </ul>
+      ${others.length === 0 ? nothing : html`<h3>${words.changed}</h3>`}
+      <ul>
+        ${others.map(one => html`<li><button type="button" @click=${() => this.#leave(one)}>${one.shown}</button></li>`)}
+      </ul>
+      <label class="tick" ?hidden=${!canNotify()}
+        ><input
+          type="checkbox"
+          .checked=${live(notifies())}
+          @change=${({ currentTarget }: Event) => void this.#setNotifying((currentTarget as HTMLInputElement).checked)}
+        />${words.notify}</label
+      >
+      <p role="status">${this.isBlocked ? words.blocked : nothing}</p>
+      <div class="choices">
+        <button type="button" class="button" @click=${allSeen}>${words.allSeen}</button>
+      </div>`;
+  }
+}
+
+declare global {
+  interface HTMLElementTagNameMap {
+    'ws-news': WsNews;
+  }
+}

@@ -7,6 +7,7 @@ import { PlainPage } from '../../testing/plain-page.ts';
 import { PlainSession, PlainValues } from '../../testing/plain-session.ts';
 import { openEditor } from '../editor.ts';
 import { ImageShelf, preview, intake } from './preview.ts';
+import { accessibilityFaults } from '../../testing/axe.ts';
 import { eventually } from '../../testing/eventually.ts';
 
 let close = (): void => undefined;
@@ -247,7 +248,7 @@ const table = `before
 
 after`;
 
-test('a table is shown as a table until somebody writes in it, by keys or by a click in a cell', async () => {
+test('a table is shown as a table until the caret comes into it', async () => {
   const { root, view, lines } = open(table);
   const cells = () => [...root.querySelectorAll('th, td')].map(cell => cell.textContent);
   expect(cells()).toEqual([
@@ -265,11 +266,45 @@ test('a table is shown as a table until somebody writes in it, by keys or by a c
   expect(lines()).toContain('| Fri | 11:42 | [Mika](https://example.org) |');
   view.dispatch({ selection: { anchor: 0 } });
   await eventually(() => expect(root.querySelector('table')).not.toBeNull());
-  await userEvent.click(root.querySelectorAll('td')[1]!);
-  await eventually(() => expect(root.querySelector('table')).toBeNull());
-  expect(view.state.selection.main.head).toBe(table.indexOf('11:42'));
-  await userEvent.keyboard('about ');
-  expect(view.state.doc.toString()).toContain('| Fri | about 11:42 |');
+});
+
+async function openCell(text: string, at: number) {
+  const opened = open(text);
+  await import('./cell-editor.ts');
+  await userEvent.click(opened.root.querySelectorAll('td')[at]!);
+  const cells = () =>
+    [...opened.root.querySelectorAll('td')].map(
+      cell => cell.querySelector('input')?.value ?? cell.textContent,
+    );
+  return { ...opened, cells };
+}
+
+test('a click edits a cell in place; Tab goes on, adds a row at the end, and Escape leaves', async () => {
+  const { root, page, view, cells } = await openCell(
+    'before\n\n| A | B |\n| - | - |\n|  | **b** |\nshort\n\nafter',
+    0,
+  );
+  expect(cells()).toEqual(['', 'b', 'short', '']);
+  expect(await accessibilityFaults(root.querySelector('.md-table-box')!)).toEqual([]);
+  await userEvent.keyboard('x | y{Tab}!{Tab}{Tab}two{Tab}new{Escape}');
+  expect(page.text()).toBe(
+    'before\n\n| A | B |\n| - | - |\n| x \\| y | **b**! |\n| short | two |\n| new |  |\n\nafter',
+  );
+  await eventually(() => expect(root.querySelector('input')).toBeNull());
+  expect([cells(), view.hasFocus]).toEqual([['x | y', 'b!', 'short', 'two', 'new', ''], true]);
+});
+
+test('typing in a cell goes on while others write in it, above the table, and in a new row', async () => {
+  const { page, cells } = await openCell(table, 1);
+  await userEvent.keyboard(' or ');
+  const insert = (before: string, text: string) =>
+    page.replace(page.text().indexOf(before), page.text().indexOf(before), text);
+  insert('before', 'Long ');
+  insert('| Fri', '| Thu | 1 | |\n');
+  insert('11:42', 'ca. ');
+  await userEvent.keyboard('so');
+  expect(page.text()).toContain('| Thu | 1 | |\n| Fri | ca. 11:42 or so |');
+  expect(cells().slice(0, 5)).toEqual(['Thu', '1', '', 'Fri', 'ca. 11:42 or so']);
 });
 
 async function drawn(width: number, height: number, type = 'image/png'): Promise<File> {

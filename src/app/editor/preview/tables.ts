@@ -1,6 +1,7 @@
 /**
  * Shows tables as tables while nobody writes in them, and what is no part of the page's words as a
- * small sign. When the caret comes to one, its text appears. CodeMirror must know a change of the
+ * small sign. A click edits a cell in place (`cell-editor.ts`); the caret brings up the text.
+ * CodeMirror must know a change of the
  * page's height before it draws. So these decorations are a field of the state, and do not depend on
  * what is visible.
  */
@@ -19,6 +20,7 @@ import { language } from '../markdown.ts';
 import { replaceLines } from '../replacements.ts';
 import { definitionsOf } from '../syntax/link-targets.ts';
 import { asideOf } from './asides.ts';
+import type { CellEditor } from './cell-editor.ts';
 import { appendInline, type Source } from './inline.ts';
 import { touchedRanges } from './touch.ts';
 
@@ -30,7 +32,8 @@ const unitsMax = 20_000;
 const cellsInEditorMax = 1000;
 
 interface Cell {
-  readonly node: SyntaxNode;
+  /** Undefined: it is empty. */
+  readonly node: SyntaxNode | undefined;
   readonly align: string;
 }
 
@@ -43,9 +46,15 @@ function rowsOf(table: SyntaxNode, text: string, cellsMax: number): readonly (re
     .map(one => (/^\s*:?-*:\s*$/.test(one) ? (one.trim().startsWith(':') ? 'center' : 'right') : 'left'));
   const nodes = [...table.getChildren('TableHeader'), ...table.getChildren('TableRow')];
   if (nodes.length * aligns.length > cellsMax) return undefined;
-  return nodes.map(row =>
-    row.getChildren('TableCell').map((node, n) => ({ node, align: aligns[n] ?? 'left' })),
-  );
+  return nodes.map(row => {
+    // An empty cell has no node, so the pipes say which column a cell is in.
+    const cells: SyntaxNode[] = [];
+    let column = row.firstChild?.name === 'TableDelimiter' ? -1 : 0;
+    for (let child = row.firstChild; child !== null; child = child.nextSibling)
+      if (child.name === 'TableCell') cells[column] = child;
+      else column++;
+    return aligns.map((align, n) => ({ node: cells[n], align }));
+  });
 }
 
 /** Each cell says in `data-at` where its text begins. */
@@ -58,7 +67,7 @@ function tableOf([head = [], ...body]: readonly (readonly Cell[])[], source: Sou
       const known = cells[n];
       cell.dir = 'auto';
       cell.className = `md-${(known ?? head[n])?.align ?? 'left'}`;
-      if (known !== undefined) {
+      if (known?.node !== undefined) {
         cell.dataset.at = String(known.node.from);
         appendInline(cell, known.node, source);
       }
@@ -93,6 +102,20 @@ function reachable(box: HTMLElement, label: string): void {
     else box.removeAttribute(name);
 }
 
+/** Loaded once a table is drawn: a phone shows its keyboard only for a field focused during the tap. */
+let Editor: typeof CellEditor | undefined;
+const loadEditor = () => import('./cell-editor.ts').then(loaded => (Editor = loaded.CellEditor));
+const editors = new WeakMap<HTMLElement, CellEditor>();
+
+/** Undefined if the text is no table, or too large a one. */
+function draw(box: HTMLElement, text: string, { state }: EditorView): HTMLTableElement | undefined {
+  const node = language.parser.parse(text).topNode.getChild('Table');
+  const definitions = () => definitionsOf(syntaxTree(state), (from, to) => state.sliceDoc(from, to));
+  const table = node === null ? undefined : tableElement(node, { text, definitions }, cellsInEditorMax);
+  box.replaceChildren(table ?? text);
+  return table;
+}
+
 class Table extends WidgetType {
   readonly #text: string;
   constructor(text: string) {
@@ -108,16 +131,9 @@ class Table extends WidgetType {
   override toDOM(view: EditorView): HTMLElement {
     const box = document.createElement('div');
     box.className = 'md-table-box';
-    const text = this.#text;
-    const node = language.parser.parse(text).topNode.getChild('Table');
-    const { state } = view;
-    const definitions = () => definitionsOf(syntaxTree(state), (from, to) => state.sliceDoc(from, to));
-    const table = node === null ? undefined : tableElement(node, { text, definitions }, cellsInEditorMax);
-    if (table === undefined) {
-      box.textContent = text;
-      return box;
-    }
-    box.append(table);
+    const table = draw(box, this.#text, view);
+    if (table === undefined) return box;
+    loadEditor().catch(() => undefined);
     box.addEventListener('mousedown', event => this.#point(event, view, box));
     const columns = [...table.querySelectorAll('th')].map(cell => cell.textContent).join(', ');
     new ResizeObserver(() => reachable(box, `Table: ${columns.slice(0, 100)}`)).observe(box);
@@ -127,12 +143,23 @@ class Table extends WidgetType {
     return true;
   }
 
-  /** A click in a cell puts the caret into its text; a click on a link follows the link. */
+  override updateDOM(box: HTMLElement): boolean {
+    return editors.get(box)?.changed(this.#text) === true;
+  }
+
+  /** A click edits the cell, or follows a link. Without the cell editor it puts the caret into the text. */
   #point(event: MouseEvent, view: EditorView, box: HTMLElement): void {
-    if (!(event.target instanceof Element) || event.button !== 0 || event.target.closest('a') !== null)
+    if (!(event.target instanceof Element) || event.button !== 0 || event.target.closest('a, input') !== null)
       return;
     event.preventDefault();
-    const cell = event.target.closest<HTMLElement>('[data-at]');
+    const cell = event.target.closest<HTMLTableCellElement>('th, td');
+    if (cell !== null && Editor !== undefined && !view.state.readOnly) {
+      const editor =
+        editors.get(box) ?? new Editor(view, box, this.#text, text => void draw(box, text, view));
+      editors.set(box, editor);
+      editor.open((cell.parentElement as HTMLTableRowElement).rowIndex, cell.cellIndex);
+      return;
+    }
     const anchor = view.posAtDOM(box) + Number(cell?.dataset.at ?? 0);
     view.dispatch({ selection: { anchor: Math.min(anchor, view.state.doc.length) } });
     view.focus();

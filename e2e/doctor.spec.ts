@@ -17,7 +17,7 @@ test('each step is said to work or not as it does, with what helps', async ({ br
   await expect(step('Bo is connected: works')).toContainText('Directly and securely');
   await expect(step('The server can relay: works')).toContainText('It can’t read them');
   // The browser was really asked: every device has an address of its own at least.
-  await expect(step(/Your address is seen from outside|No address from outside/)).toBeVisible();
+  await expect(step(/The server tells this browser its address|No address from outside/)).toBeVisible();
 
   await ana.switchLinks(['Bo'], false);
   await expect(step('The link to Bo is off: does not work')).toContainText('Switch it on beside Bo');

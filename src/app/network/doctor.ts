@@ -66,8 +66,8 @@ export function stunStep({ stun, relay }: Asked): Step {
     return {
       key,
       state: 'ok',
-      title: 'Your address is seen from outside',
-      detail: `STUN answered in ${duration(stun.tookMs)}; people in other networks can reach you directly.`,
+      title: 'The server tells this browser its address',
+      detail: `STUN answered in ${duration(stun.tookMs)}.`,
     };
   if (!stun.asked)
     return {

@@ -103,7 +103,7 @@ function draw(watched: Watched): TemplateResult {
         <td class="strip">Silence, last minute</td>
         <th scope="col" class="figure">Round trip</th>
         <th scope="col" class="phi">Signal</th>
-        <th scope="col" class="figure">Data</th>
+        <th scope="col" class="figure passed">Data</th>
         <th scope="col">Delay</th>
         <th scope="col" class="switch">Link</th>
       </tr>
@@ -187,6 +187,15 @@ const styles = css`
   @media (pointer: coarse), (max-width: 899px) {
     select {
       height: 44px;
+    }
+  }
+  /* Three columns with little room: the names matter more than the bytes. */
+  @container (min-width: 880px) and (max-width: 1099px) {
+    .links .passed {
+      display: none;
+    }
+    .links tbody th {
+      min-width: 120px;
     }
   }
   @container (max-width: 559px) {

@@ -29,7 +29,9 @@ function nodesOf({ session, view, sample }: Watched): MeshNode[] {
     const { state, words } = linkWords(peer, view.status.online);
     const reading = sample.reading.links.get(peer.replicaId);
     const profile = profileOf(view, peer.replicaId);
-    const roundTrip = peer.roundTripMs === undefined ? '' : roundTripOf(peer.roundTripMs);
+    // From the same sample as the table of links.
+    const { roundTripMs } = sample.status.peers.find(one => one.replicaId === peer.replicaId) ?? peer;
+    const roundTrip = roundTripMs === undefined ? '' : roundTripOf(roundTripMs);
     const away = reading?.relayed === undefined ? roundTrip : 'relayed';
     return {
       id: peer.replicaId,

@@ -18,7 +18,7 @@ const later = [
   ['what is said on links, beside them', /^peer-network-/, 26],
   ['locks and their curves, with the first one', /^(?:space-locks|reconnect|unshared-words|edits-in)-/, 28],
   ['the relay, with its Worker, at the first link that needs it', /^relay(?:\.worker)?-/, 10],
-  ['what stands beside the page', /^(?:beside|ws-menu|qr)-/, 23],
+  ['what stands beside the page', /^(?:beside|ws-menu|qr|folders|folder-dialogs|remove-space)-/, 27],
   ['what decides bookings, once the page can be written on', /^agreement-/, 43],
   [
     'screens of boards, polls, bookings and home, at their first use',
@@ -58,10 +58,10 @@ const later = [
   ['the Loom of the last minute, with the network view', /^(?:ws-loom|browser|messages)-/, 32],
   ['why a server takes no socket, with the doctor or when a guest reaches none', /^server-checks-/, 3],
   ['a lecture, with the first one', /^(?:ws-hall|hall-word)-/, 7],
-  ['editor, with its preview of Markdown', /^editor-/, 126],
+  ['editor, with its preview of Markdown', /^editor-/, 127],
   [
     'help for writing, once the page can be written on, and the page to read',
-    /^(?:writing-aids|ws-reading|page-notes)-/,
+    /^(?:writing-aids|ws-reading|page-notes|cell-editor)-/,
     12,
   ],
   ['the vault, with the settings or if the space has one', /^vault-/, 12],

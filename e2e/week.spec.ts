@@ -290,6 +290,78 @@ test('a comment is counted until it is read, a mention notifies, and a first cop
   await expect.poll(() => bo.page.evaluate('shown')).toEqual(['Ana mentioned you']);
 });
 
+test('folders by keyboard and by drag, a table cell, the trash, and removing the space from a device', async ({
+  browser,
+  server,
+}) => {
+  const ana = await Writer.open(await browser.newContext({ reducedMotion: 'reduce' }), server.url, 'Ana');
+  const { page } = ana;
+  const remove = 'Remove this space from this device…';
+  await ana.editor.focus();
+  await page.keyboard.insertText('# Plan\n\n| Who | What |\n| --- | --- |\n| Ana |  |\n\nEnd');
+  await page.getByRole('link', { name: 'Settings' }).click();
+  await button(page, remove).click();
+  await expect(page.getByText('This is the last copy')).toBeVisible();
+  await look(page, 'remove');
+  await button(page, 'Keep it').click();
+  await go(page, 'Plan');
+  const link = await ana.shareLink();
+  const bo = await Writer.open(await browser.newContext(), link, 'Bo');
+  await ana.editor.press('ControlOrMeta+End');
+  await page.locator('.md-table-box td').last().click();
+  await page.keyboard.type('Oars');
+  await expect(bo.page.locator('.md-table-box td').last()).toHaveText('Oars');
+  await look(page, 'table');
+
+  for (const name of ['Boats', 'Club']) {
+    await choose(page, 'New document', 'New folder…');
+    await enter(page, 'Name of the folder', name);
+  }
+  for (const name of ['Jobs', 'Old']) {
+    await choose(page, 'New document', 'Board');
+    await expect(box(page, 'Name of the board')).toHaveValue('');
+    await enter(page, 'Name of the board', name);
+  }
+  await button(page, 'Jobs: more').press('Enter');
+  await page.getByRole('menuitem', { name: 'Move to folder…' }).press('Enter');
+  await page.getByRole('combobox', { name: 'Folder' }).press('ArrowDown');
+  await button(page, 'Move').press('Enter');
+  await button(page, 'Boats').dragTo(button(page, 'Club'));
+  await rail(page).getByRole('link', { name: 'Plan' }).dragTo(button(page, 'Club'));
+  await choose(page, 'Old: more', 'Delete');
+  const rows = (one: Page) => rail(one).locator('.documents .title');
+  await expect(rows(bo.page)).toHaveText(['Club', 'Boats', 'Jobs', 'Plan']);
+  await rail(page).getByText('Deleted').click();
+  await look(page, 'folders');
+  await button(page, 'Empty the trash…').click();
+  await expect(page.getByText('the history on every member’s device')).toBeVisible();
+  await button(page, 'Empty the trash').click();
+  await expect(rail(bo.page).getByText('Deleted')).toBeHidden();
+  await button(page, 'Boats').press('ArrowLeft');
+  await expect(rows(page)).toHaveText(['Club', 'Boats', 'Plan']);
+
+  const stored = (spaceId: string) =>
+    bo.page.evaluate(async id => {
+      const names = [
+        ...(await indexedDB.databases()).map(({ name = '' }) => name),
+        ...Object.keys(localStorage),
+      ];
+      return names.filter(name => name.includes(id));
+    }, spaceId);
+  const spaceId = await page.evaluate(() => String(globalThis.peerloom?.session.spaceId));
+  const before = await bo.replicaId();
+  await bo.page.getByRole('link', { name: 'Settings' }).click();
+  await button(bo.page, remove).click();
+  await expect(bo.page.getByText('The others keep their copies')).toBeVisible();
+  await button(bo.page, 'Remove it').click();
+  await expect(bo.page.getByRole('region', { name: 'Getting started' })).toBeVisible();
+  expect(await stored(spaceId)).toEqual([`peerloom/removed/${spaceId}`]);
+  await bo.page.goto(link);
+  await expect(rows(bo.page)).toHaveText(['Club', 'Boats', 'Jobs', 'Plan']);
+  expect(await bo.replicaId()).not.toBe(before);
+  expect(ana.errors).toEqual([]);
+});
+
 test('a tab of 5d9ce444 reads dated slots, shares pooled ones, and books nothing from a waiting list @slow', async ({
   browser,
   startServer,

@@ -139,6 +139,12 @@ class Edits {
   }
 
   #readCatalogue({ container, ops }: EditEntry, origin: Origin): void {
+    // The names of folders. Deleting a folder hides nothing.
+    for (const op of container.kind === treeKind.code ? (ops as readonly TreeOp[]) : []) {
+      if (op.type !== 'set') continue;
+      const target = { documentId: this.#catalogueId, node: { tree: container.key, id: op.node } };
+      this.#write(target, 'title', origin, op, op.value);
+    }
     if (container.kind !== registerKind.code) return;
     const [first, documentId, key] = pathOf(container) as [string, DocumentId?, string?];
     const target = first === 'documents' && documentId !== undefined ? { documentId } : undefined;
@@ -151,7 +157,8 @@ class Edits {
       if (key === 'title') {
         this.#write(target, 'title', origin, op, value);
         this.workOn(target.documentId).push({ ...origin, ...target, keys: new Set() });
-      } else if (key === 'removed' && value === true) this.deletions.push({ ...origin, id, target });
+      } else if (key === 'purged' || (key === 'removed' && value === true))
+        this.deletions.push({ ...origin, id, target });
     }
   }
 

@@ -25,6 +25,7 @@ export const words = {
   noteIn: (title: string): string => `A note in ${title}`,
   entries: {
     space: 'The name of the space',
+    folder: 'The name of a folder',
     overwritten: (name: string, now: string): string =>
       `${name} wrote this while someone else changed it too. It now reads “${now}”.`,
     note: (name: string, title: string): string =>

@@ -10,6 +10,7 @@ import { tell } from '../../ui/tell.ts';
 import { contentOf } from '../documents/by-kind.ts';
 import { kindOf, restoreDocument } from '../documents/catalogue.ts';
 import { editingOf, type Editing } from '../documents/editing.ts';
+import { foldersTree } from '../documents/folders.ts';
 import { closeEntry, readReview, storedTitle, type ReviewEntry } from '../documents/review.ts';
 import { nameOfDevice } from '../people/device-name.ts';
 import type { SpaceSession } from '../session/space-session.ts';
@@ -125,7 +126,9 @@ export class WsReviewList extends LitElement {
 
   #entry(entry: ReviewEntry): TemplateResult {
     const { type, target, text } = entry;
-    const place = target.documentId === undefined ? words.space : this.titleOf(target.documentId);
+    const unlisted = target.node?.tree === foldersTree ? words.folder : undefined;
+    const place =
+      target.documentId === undefined ? words.space : (unlisted ?? this.titleOf(target.documentId));
     const subject =
       type === 'deletion' ? storedTitle(this.session, target).read() || place : text.slice(0, 80);
     return html`<li>

@@ -7,8 +7,8 @@ export const styles = css`
     justify-content: space-between;
     width: 100%;
     min-height: 32px;
-    margin-top: 8px;
     padding: 0 8px;
+    font-size: 14px;
     border-radius: var(--radius);
     color: var(--thread);
     font-weight: 600;

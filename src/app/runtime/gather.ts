@@ -13,7 +13,7 @@ import {
   type SpacePlaceRecord,
   type SpaceRecord,
 } from '../../storage/indexeddb/profile-store.ts';
-import { keptAside } from '../../storage/indexeddb/spaces-aside.ts';
+import { keptAside, removedKeyOf } from '../../storage/indexeddb/spaces-aside.ts';
 import type { StoredSpace } from '../../storage/store.ts';
 import { newSecret } from '../../space/new-secret.ts';
 import { browserRandom } from '../../space/tab/browser-random.ts';
@@ -27,6 +27,7 @@ import type { Meetings } from './local-session.ts';
 import type { LocksChunk } from './lazy-locks.ts';
 import { Meeting } from './meeting.ts';
 import { pageServers } from '../session/page-servers.ts';
+import { keptChoice } from '../../ui/kept-choice.ts';
 import { spaceKeysSoon } from './space-keys-soon.ts';
 
 /**
@@ -190,7 +191,7 @@ async function ownSide(
     profileOf(profiles),
     profiles.keepSpace(space),
   ]);
-  const { place, losses = 0, founds, named = [] } = held;
+  const { place, losses = Number(keptChoice(removedKeyOf(space.spaceId)) ?? 0), founds, named = [] } = held;
   return { keys, ...profile, profiles, held, place, named, losses, isFounder: founds === true };
 }
 async function profileOf(profiles: ProfileStore): Promise<Pick<OwnSide, 'profile' | 'isNewProfile'>> {

@@ -60,6 +60,7 @@ export const storageWords = {
   ask: 'Ask the browser to keep it',
   granted: 'The browser will keep it.',
   refused: 'The browser didn’t agree. It does so sooner for apps you install or use often.',
+  remove: 'Remove this space from this device…',
   backUp: 'Back up this space',
   restore: 'Restore from a file',
   savedAs: (name: string, bytes: number): string => `Saved as ${name}, ${bytesOf(bytes)}.`,

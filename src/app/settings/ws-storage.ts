@@ -204,7 +204,20 @@ export class WsStorage extends LitElement {
       <p class="said" role="status">${this.said}</p>
       ${this.#linkOf(session)}
       <p class="quiet">${words.aboutBackup}</p>
-      ${this.#carried(session)}`;
+      ${this.#carried(session)}
+      <div class="actions">
+        <button type="button" class="button" @click=${() => void this.#remove(session)}>
+          ${words.remove}
+        </button>
+      </div>`;
+  }
+
+  async #remove(session: SpaceSession): Promise<void> {
+    try {
+      this.said = await (await import('./remove-space.ts')).removeSpace(session);
+    } catch (error) {
+      this.said = words.failed(errorMessage(error));
+    }
   }
 
   /** Where a backup needs a link: to be kept, or to be opened. */

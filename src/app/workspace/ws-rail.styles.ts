@@ -123,6 +123,9 @@ export const styles = css`
   li:has([aria-current]) ws-menu {
     opacity: 1;
   }
+  .drop-in {
+    box-shadow: inset 0 0 0 2px var(--thread);
+  }
   .drop::before,
   .drop-end::after {
     content: '';

@@ -6,6 +6,8 @@ import { repeat } from 'lit/directives/repeat.js';
 import type { DocumentId } from '../../base/ids.ts';
 import { commands, type CommandActions, type CommandId } from './commands.ts';
 import type { DocumentsView, ListedDocument } from '../documents/documents-controller.ts';
+import { RailTrash } from './rail-trash.ts';
+import { FoldersController, indentOf, type RailRow } from './folders-controller.ts';
 import { RowsController } from './rows-controller.ts';
 import { contentOf, iconOf } from '../documents/by-kind.ts';
 import { icons } from '../../ui/all-icons.ts';
@@ -39,7 +41,7 @@ export class WsRail extends LitElement {
   /** What the commands do to a document, or without one. */
   @property({ attribute: false }) actions: (document?: ListedDocument) => CommandActions = () => ({});
   @state() private renaming: DocumentId | undefined;
-  @state() private dropBefore: DocumentId | 'end' | undefined;
+  @state() private dropAt: RailRow | 'end' | undefined;
   @query('.rename') private renameInput!: HTMLInputElement | null;
   /** Search results are shown in place of the documents. */
   @state() private searching = false;
@@ -56,15 +58,13 @@ export class WsRail extends LitElement {
     () => this.renderRoot.querySelector('.documents'),
     () => this.renderRoot.querySelector('nav'),
   );
-  readonly #removedRows: RowsController = new RowsController(
-    this,
-    () => this.renderRoot.querySelector('.removed'),
-    () => this.renderRoot.querySelector('nav'),
-  );
-  @state() private showsRemoved = false;
+  readonly #folders = new FoldersController(this);
+  readonly #trash = new RailTrash(this, this.#folders);
   /** The title of the document in `renaming`. */
   #title: StoredText | undefined;
   readonly #news = new NewsController(this);
+  /** As of the last update. */
+  #shown: readonly RailRow[] = [];
   readonly #entrance = new EntranceController(this);
   readonly #chosen = ({ currentTarget }: Event): void => {
     const input = currentTarget as HTMLInputElement;
@@ -138,8 +138,20 @@ export class WsRail extends LitElement {
 
   /** A document that was moved keeps the focus. */
   #run(id: CommandId, document: ListedDocument): void {
-    this.actions(document)[id]?.();
-    if (id === 'move-up' || id === 'move-down') void this.#focusOn(document);
+    const step = id === 'move-up' ? -1 : id === 'move-down' ? 1 : 0;
+    if (step !== 0 && this.#folders.hasFolders) this.#moveInFolder(document, step);
+    else this.actions(document)[id]?.();
+    if (step !== 0) void this.#focusOn(document);
+  }
+  /** Its neighbours in the list are not those in the order of all documents. */
+  #moveInFolder({ documentId }: ListedDocument, step: number): void {
+    const { parent } = this.#folders.rowOf(documentId) ?? {};
+    const ids = this.#shown.flatMap(row =>
+      row.document && row.parent === parent ? row.document.documentId : [],
+    );
+    const to = ids.indexOf(documentId) + step;
+    if (to in ids && !this.#isReader)
+      tell(this, 'document-moved', { documentId, before: ids[step < 0 ? to : to + 1] });
   }
 
   #key(event: KeyboardEvent, document: ListedDocument): void {
@@ -153,7 +165,7 @@ export class WsRail extends LitElement {
     event.preventDefault();
   }
   #focusBeside(event: KeyboardEvent, step: -1 | 1): void {
-    const links = [...this.renderRoot.querySelectorAll<HTMLElement>('a.item')];
+    const links = [...this.renderRoot.querySelectorAll<HTMLElement>('.item:not(.gone)')];
     links[links.indexOf(event.currentTarget as HTMLElement) + step]?.focus();
   }
 
@@ -175,7 +187,24 @@ export class WsRail extends LitElement {
   get #isReader(): boolean {
     return this.session?.isReader === true;
   }
-  readonly #newItems = (): readonly MenuItem[] => this.#menu();
+  readonly #newItems = (): readonly MenuItem[] => [
+    ...this.#menu(),
+    {
+      label: words.rail.newFolder,
+      icon: icons.plus,
+      run: () => this.#folders.ask(({ askNewFolder }, catalogue) => askNewFolder(catalogue)),
+    },
+  ];
+  #documentItems(document: ListedDocument): readonly MenuItem[] {
+    const { documentId, shown } = document;
+    const items = this.#menu(document);
+    if (this.#isReader || !this.#folders.hasFolders) return items;
+    return items.toSpliced(
+      -1,
+      0,
+      this.#folders.moveItem(documentId, shown, this.#folders.rowOf(documentId)?.parent),
+    );
+  }
 
   // ── Dragging ───────────────────────────────────────────────────────────────────────────────────
 
@@ -184,42 +213,65 @@ export class WsRail extends LitElement {
     event.dataTransfer?.setData(dragType, documentId);
     event.dataTransfer?.setData('text/plain', shown);
   }
+  /** Over a folder it goes into that one; otherwise before the nearest document, in that one's folder. */
   #dragOver(event: DragEvent): void {
-    if (this.#dragged === undefined) return;
+    if (this.#dragged === undefined && this.#folders.dragged === undefined) return;
     event.preventDefault();
-    const { documents = [] } = this.view ?? {};
-    this.dropBefore = documents[this.#rows.at(event.clientY, documents.length)]?.documentId ?? 'end';
+    const key = (event.target as HTMLElement).closest<HTMLElement>('[data-folder]')?.dataset.folder;
+    const rows = this.#shown;
+    const over = key === undefined ? undefined : rows.find(({ folder }) => folder?.key === key);
+    this.dropAt = over ?? rows[this.#rows.at(event.clientY, rows.length)] ?? 'end';
   }
   #drop(event: DragEvent): void {
-    const documentId = this.#dragged;
-    const { dropBefore } = this;
+    const [documentId, folder, { dropAt }] = [this.#dragged, this.#folders.dragged, this];
+    const what = documentId ?? folder?.id;
     this.#dragEnd();
-    if (documentId === undefined || dropBefore === undefined) return;
+    if (what === undefined || dropAt === undefined) return;
     event.preventDefault();
-    const before = dropBefore === 'end' ? undefined : dropBefore;
-    if (before !== documentId) tell(this, 'document-moved', { documentId, before });
+    const row = dropAt === 'end' ? undefined : dropAt;
+    this.#folders.move(what, row?.folder ?? row?.parent);
+    const before = row?.document?.documentId;
+    if (documentId !== undefined && before !== documentId)
+      tell(this, 'document-moved', { documentId, before });
   }
   #dragEnd(): void {
-    this.#dragged = undefined;
-    this.dropBefore = undefined;
+    this.#dragged = this.#folders.dragged = this.dropAt = undefined;
   }
 
   // ── What is shown ──────────────────────────────────────────────────────────────────────────────
 
   /** Draws the visible rows, the shown document, and those that someone is busy with. */
-  #items({ documents, current, atHome, atSettings }: DocumentsView): unknown {
+  #items({ current, atHome, atSettings }: DocumentsView): unknown {
+    const rows = this.#shown;
     const busy = [current.documentId, this.reached, this.renaming, this.#dragged];
-    const kept = documents.flatMap(({ documentId }, row) => (busy.includes(documentId) ? [row] : []));
+    const kept = rows.flatMap(({ document }, at) =>
+      document && busy.includes(document.documentId) ? [at] : [],
+    );
     const shown = atHome || atSettings ? undefined : current.documentId;
     return repeat(
-      this.#rows.drawn(documents.length, kept),
-      row => documents[row]?.documentId,
-      row => {
-        const document = documents[row];
-        if (document === undefined) return nothing;
-        const is = [shown, this.renaming, this.dropBefore].map(id => id === document.documentId);
-        return guard([document, row, documents.length, this.#newIn(document), ...is], () =>
-          this.#item(document, row, documents.length, is[0] === true),
+      this.#rows.drawn(rows.length, kept),
+      at => rows[at]?.document?.documentId ?? rows[at]?.folder?.key,
+      at => {
+        const row = rows[at];
+        if (row === undefined) return nothing;
+        const { document, folder, depth } = row;
+        if (folder !== undefined)
+          return html`<li
+            class=${row === this.dropAt ? 'drop-in' : ''}
+            data-folder=${folder.key}
+            aria-level=${depth + 1}
+            aria-posinset=${at + 1}
+            aria-setsize=${rows.length}
+          >
+            ${this.#folders.render(row, folder)}
+          </li>`;
+        const is = [
+          shown === document.documentId,
+          this.renaming === document.documentId,
+          row === this.dropAt,
+        ];
+        return guard([document, at, depth, rows.length, this.#newIn(document), ...is], () =>
+          this.#item(row, document, at, is[0] === true),
         );
       },
     );
@@ -232,20 +284,23 @@ export class WsRail extends LitElement {
     return count > 0 || news?.isChanged(documentId) === true ? count : undefined;
   }
 
-  #item(document: ListedDocument, row: number, count: number, current: boolean): TemplateResult {
+  #item(place: RailRow, document: ListedDocument, row: number, current: boolean): TemplateResult {
+    const count = this.#shown.length;
     const { documentId, kind, shown, href } = document;
     if (this.renaming === documentId)
       return html`<li aria-posinset=${row + 1} aria-setsize=${count}>${this.#renameField(document)}</li>`;
     const unseen = this.#newIn(document);
-    const before = this.dropBefore === documentId ? 'drop' : '';
+    const before = this.dropAt === place ? 'drop' : '';
     return html`<li
       class=${before}
+      aria-level=${place.depth + 1}
       aria-posinset=${row + 1}
       aria-setsize=${count}
       @focusin=${() => (this.reached = documentId)}
     >
       <a
         class="item"
+        .style=${indentOf(place)}
         href=${href}
         title=${shown}
         draggable=${this.#isReader ? 'false' : 'true'}
@@ -255,25 +310,27 @@ export class WsRail extends LitElement {
         @click=${() => tell(this, 'rail-left')}
         @keydown=${(event: KeyboardEvent) => this.#key(event, document)}
         @dragstart=${(event: DragEvent) => this.#dragStart(event, document)}
-        @dragend=${() => this.#dragEnd()}
         >${icons[iconOf(kind)]}<span class="title">${shown}</span
         >${unseen === undefined ? nothing : badge(unseen)}</a
       >
-      <ws-menu label=${words.rail.more(shown)} .items=${() => this.#menu(document)}>${icons.more}</ws-menu>
+      <ws-menu label=${words.rail.more(shown)} .items=${() => this.#documentItems(document)}
+        >${icons.more}</ws-menu
+      >
     </li>`;
   }
 
   override render(): TemplateResult | typeof nothing {
-    const { view } = this;
-    if (view === undefined) return nothing;
+    const { view, session } = this;
+    if (view === undefined || session === undefined) return nothing;
     this.#news.follow(this.session);
-    const { removed, documents } = view;
+    const { documents } = view;
+    this.#shown = this.#folders.rows(session, documents);
     const [first] = documents;
     return html`<nav aria-label=${words.rail.documents}>
         ${
-          this.session === undefined || (this.#isReader && view.name === '')
+          this.#isReader && view.name === ''
             ? nothing
-            : field(storedTitle(this.session, {}), {
+            : field(storedTitle(session, {}), {
                 label: words.rail.spaceName,
                 className: 'space',
                 placeholder:
@@ -302,7 +359,6 @@ export class WsRail extends LitElement {
           .view=${view}
           @search-typed=${(event: CustomEvent<boolean>) => (this.searching = event.detail)}
         ></ws-search>
-        ${this.#news.news && html`<ws-news .session=${this.session} .view=${view}></ws-news>`}
         <div class="head" ?hidden=${this.searching}>
           <h2>${words.rail.documents}</h2>
           <ws-menu class="new" ?hidden=${this.#isReader} label=${words.rail.create} .items=${this.#newItems}
@@ -310,16 +366,18 @@ export class WsRail extends LitElement {
           >
         </div>
         <ul
-          class="documents ${this.dropBefore === 'end' ? 'drop-end' : ''}"
+          class="documents ${this.dropAt === 'end' ? 'drop-end' : ''}"
           ?hidden=${this.searching}
           @dragover=${(event: DragEvent) => this.#dragOver(event)}
           @drop=${(event: DragEvent) => this.#drop(event)}
+          @dragend=${() => this.#dragEnd()}
         >
           ${this.#items(view)}
         </ul>
-        ${removed.length === 0 || this.searching ? nothing : this.#removed(removed)}
+        ${this.searching ? nothing : this.#trash.render(session, view.removed)}
       </nav>
       <div class="foot">
+        ${this.#news.news && html`<ws-news .session=${this.session} .view=${view}></ws-news>`}
         ${this.#link(homeHref, icons.home, words.rail.spaces, view.atHome)}
         ${this.#link(settingsHref, icons.settings, words.rail.settings, view.atSettings)}
       </div>`;
@@ -333,38 +391,6 @@ export class WsRail extends LitElement {
       @click=${() => tell(this, 'rail-left')}
       >${icon}<span class="title">${title}</span></a
     >`;
-  }
-
-  #removed(removed: readonly ListedDocument[]): TemplateResult {
-    const rows = this.showsRemoved ? this.#removedRows.drawn(removed.length) : [];
-    return html`<details
-      @toggle=${(event: Event) => (this.showsRemoved = (event.currentTarget as HTMLDetailsElement).open)}
-    >
-      <summary>${words.rail.deleted} <span class="count">${removed.length}</span></summary>
-      <ul class="removed">
-        ${repeat(
-          rows,
-          row => removed[row]?.documentId,
-          row => this.#removedItem(removed, row),
-        )}
-      </ul>
-    </details>`;
-  }
-  #removedItem(removed: readonly ListedDocument[], row: number): TemplateResult | typeof nothing {
-    const one = removed[row];
-    if (one === undefined) return nothing;
-    return html`<li aria-posinset=${row + 1} aria-setsize=${removed.length}>
-      <span class="item gone">${icons[iconOf(one.kind)]}<span class="title">${one.shown}</span></span>
-      <button
-        type="button"
-        class="restore"
-        ?hidden=${this.#isReader}
-        aria-label=${words.rail.restoreOne(one.shown)}
-        @click=${() => tell(this, 'document-restored', one.documentId)}
-      >
-        ${words.rail.restore}
-      </button>
-    </li>`;
   }
 }
 

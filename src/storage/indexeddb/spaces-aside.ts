@@ -11,6 +11,9 @@ import type { SpaceRecord } from './profile-store.ts';
 
 const prefix = 'peerloom/space/';
 
+/** Set when a person has removed the space from this device (forget-space.ts). */
+export const removedKeyOf = (spaceId: SpaceId): string => `peerloom/removed/${spaceId}`;
+
 /**
  * A copy must not say whether this device may found the group: the device would then found it
  * twice.

@@ -1,0 +1,90 @@
+/**
+ * Folders of the list of documents, and emptying its trash.
+ *
+ * Folders are nodes of a tree in the catalogue, so concurrent moves make no cycle. A document is not
+ * a node: two devices would each create one for it. It names its folder in a register, so it is in
+ * exactly one place, and at the top if that folder is gone. Older versions show the flat list.
+ */
+import type { DocumentId } from '../../base/ids.ts';
+import type { OpId } from '../../crdt/context.ts';
+import type { Document } from '../../crdt/document/document.ts';
+import type { Value } from '../../crdt/value.ts';
+import { cleanTitle, keyOf } from '../../ui/values.ts';
+import type { CatalogueEntry } from './catalogue.ts';
+
+export const foldersTree = 'folders';
+
+export interface Folder {
+  readonly id: OpId;
+  readonly key: string;
+  readonly title: string;
+}
+/** A line of the list. `parent`: undefined at the top. */
+export type Row<T> = { readonly depth: number; readonly parent: Folder | undefined } & (
+  | { readonly folder: Folder; readonly document?: undefined }
+  | { readonly folder?: undefined; readonly document: T }
+);
+
+const entryOf = (catalogue: Document, documentId: DocumentId) => catalogue.map('documents').map(documentId);
+
+/** At each level the folders by name, then the documents in their order. */
+export function rowsOf<T extends CatalogueEntry>(catalogue: Document, documents: readonly T[]): Row<T>[] {
+  const tree = catalogue.tree(foldersTree);
+  const live = new Set<Value | undefined>([...tree.walk()].map(({ id }) => keyOf(id)));
+  const inFolder = new Map<Value | undefined, T[]>();
+  for (const document of documents) {
+    const named = live.size === 0 ? undefined : entryOf(catalogue, document.documentId).get('folder');
+    const key = live.has(named) ? named : undefined;
+    const those = inFolder.get(key) ?? [];
+    inFolder.set(key, those);
+    those.push(document);
+  }
+  const rowsIn = (parent: Folder | undefined, depth: number): Row<T>[] => [
+    ...tree
+      .children(parent?.id)
+      .map(id => ({ id, key: keyOf(id), title: cleanTitle(tree.get(id, 'title')) }))
+      .sort((a, b) => a.title.localeCompare(b.title))
+      .flatMap(folder => [{ folder, parent, depth }, ...rowsIn(folder, depth + 1)]),
+    ...(inFolder.get(parent?.key) ?? []).map(document => ({ document, parent, depth })),
+  ];
+  return rowsIn(undefined, 0);
+}
+
+export function addFolder(catalogue: Document, title: string, parent?: OpId): OpId {
+  return catalogue
+    .tree(foldersTree)
+    .create({ parent: parent ?? 'root', index: 0 }, { title: cleanTitle(title) });
+}
+
+/** `folder`: undefined is the top. A folder does not move into itself. */
+export function moveInto(catalogue: Document, what: DocumentId | OpId, folder: OpId | undefined): void {
+  const tree = catalogue.tree(foldersTree);
+  if (typeof what === 'string') {
+    const key = folder === undefined ? null : keyOf(folder);
+    if ((entryOf(catalogue, what).get('folder') ?? null) !== key) entryOf(catalogue, what).set('folder', key);
+  } else if (tree.canMove(what, folder ?? 'root')) tree.move(what, { parent: folder ?? 'root', index: 0 });
+}
+
+/** What is in it moves up one level. */
+export function deleteFolder(
+  catalogue: Document,
+  folder: Folder,
+  rows: readonly Row<CatalogueEntry>[],
+): void {
+  const above = rows.find(row => row.folder?.key === folder.key)?.parent?.id;
+  for (const row of rows)
+    if (row.parent?.key === folder.key)
+      moveInto(catalogue, row.folder ? row.folder.id : row.document.documentId, above);
+  catalogue.tree(foldersTree).delete(folder.id);
+}
+
+/** Names one deletion, so a document that is restored and deleted again is in the trash again. */
+const deletionOf = (catalogue: Document, documentId: DocumentId): string =>
+  JSON.stringify(entryOf(catalogue, documentId).get('remover') ?? null);
+
+/** Takes a deleted document off the list for everyone. The log keeps it. */
+export function purge(catalogue: Document, documentId: DocumentId): void {
+  entryOf(catalogue, documentId).set('purged', deletionOf(catalogue, documentId));
+}
+export const isPurged = (catalogue: Document, documentId: DocumentId): boolean =>
+  entryOf(catalogue, documentId).get('purged') === deletionOf(catalogue, documentId);

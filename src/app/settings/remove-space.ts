@@ -1,0 +1,49 @@
+/** Removes the open space from this device, after saying what would be lost with it. */
+import { forgetSpace } from '../../storage/indexeddb/forget-space.ts';
+import { ask } from '../../ui/ask.ts';
+import { changesOf } from '../../ui/quantities.ts';
+import { appRoot } from '../session/app-root.ts';
+import type { SpaceSession } from '../session/space-session.ts';
+import { readCatalogue } from '../documents/catalogue.ts';
+
+const words = {
+  title: 'Remove this space from this device?',
+  last: 'This is the last copy that this device knows of: no other device has had this space. Without a backup or a vault, everything in it is gone for good.',
+  unsent: (changes: number): string =>
+    `${changesOf(changes)} made here reached no other device, and will be lost.`,
+  unsure: 'No other device is online, so this may be the last copy.',
+  others: 'The others keep their copies. To come back, you need the link from one of them.',
+  decides: 'This device confirms bookings. Without it, new ones may have to wait until another takes over.',
+  otherTabs: 'This space is open in another tab. Close that tab first.',
+  no: 'Keep it',
+} as const;
+
+function warningsOf(session: SpaceSession): string[] {
+  const { pill, devices } = session.status();
+  if (devices.length === 0) return [words.last];
+  const changes = 'changes' in pill ? pill.changes : 0;
+  return [
+    ...(changes > 0 ? [words.unsent(changes)] : []),
+    ...(pill.type === 'together' ? [] : [words.unsure]),
+    words.others,
+    ...(session.group.view()?.voters.some(({ isSelf }) => isSelf) === true ? [words.decides] : []),
+  ];
+}
+
+/** Resolves to why it was not removed, or to nothing if the person kept it. Otherwise the page leaves. */
+export async function removeSpace(session: SpaceSession): Promise<string> {
+  const { spaceId } = session;
+  const text = warningsOf(session).join(' ');
+  if (!(await ask({ title: words.title, text, no: words.no, yes: 'Remove it' }))) return '';
+  const { held = [] } = await navigator.locks.query();
+  const tabs = held.filter(({ name = '' }) => new RegExp(`^peerloom/${spaceId}/\\d+$`).test(name));
+  if (new Set(tabs.map(({ clientId }) => clientId)).size > 1) return words.otherTabs;
+  const { documents, removed } = readCatalogue(session.catalogue.document, session.firstPage);
+  session.close();
+  await forgetSpace(
+    spaceId,
+    [...documents, ...removed].map(({ documentId }) => documentId),
+  );
+  location.replace(appRoot);
+  return '';
+}

@@ -1,0 +1,65 @@
+/** The questions that the rail asks about folders and the trash. Loaded with the first. */
+import { html } from 'lit';
+import type { DocumentId } from '../../base/ids.ts';
+import type { OpId } from '../../crdt/context.ts';
+import { ask, askFor } from '../../ui/ask.ts';
+import { countOf } from '../../ui/quantities.ts';
+import { titleLengthMax } from '../../ui/values.ts';
+import { addFolder, foldersTree, moveInto, purge, rowsOf } from '../documents/folders.ts';
+import type { ValuesSession } from '../session/space-session.ts';
+
+const words = {
+  create: { title: 'New folder', text: 'Everyone in this space sees it.', no: 'Cancel', yes: 'Create' },
+  move: (title: string) => ({ title: 'Move to folder', text: title, no: 'Cancel', yes: 'Move' }),
+  name: 'Name of the folder',
+  folder: 'Folder',
+  top: 'No folder',
+  empty: (count: number) => ({
+    title: 'Empty the trash?',
+    text: `${countOf(count, 'document')} will leave the list for everyone. Nothing is erased: the history on every member’s device, and backups, still have all of it.`,
+    no: 'Cancel',
+    yes: 'Empty the trash',
+  }),
+} as const;
+
+export async function askNewFolder(catalogue: ValuesSession): Promise<void> {
+  const form = await askFor(
+    words.create,
+    html`<label
+      >${words.name}<input name="name" required pattern=".*\\S.*" maxlength=${titleLengthMax}
+    /></label>`,
+  );
+  if (form !== undefined)
+    catalogue.transact(document => void addFolder(document, form.get('name') as string));
+}
+
+/** `current`: the key of the folder that it is in. */
+export async function askToMove(
+  catalogue: ValuesSession,
+  what: DocumentId | OpId,
+  title: string,
+  current?: string,
+): Promise<void> {
+  const tree = catalogue.document.tree(foldersTree);
+  const choices = rowsOf(catalogue.document, []).flatMap(({ folder, depth }) =>
+    folder && (typeof what === 'string' || tree.canMove(what, folder.id)) ? [{ ...folder, depth }] : [],
+  );
+  const form = await askFor(
+    words.move(title),
+    html`<label
+      >${words.folder}<select name="folder">
+        <option value="">${words.top}</option>
+        ${choices.map(one => html`<option value=${one.key} ?selected=${one.key === current}>${'\u2003'.repeat(one.depth)}${one.title}</option>`)}
+      </select></label
+    >`,
+  );
+  if (form === undefined) return;
+  catalogue.transact(document =>
+    moveInto(document, what, choices.find(({ key }) => key === form.get('folder'))?.id),
+  );
+}
+
+export async function askToEmpty(catalogue: ValuesSession, removed: readonly DocumentId[]): Promise<void> {
+  if (!(await ask(words.empty(removed.length)))) return;
+  for (const documentId of removed) catalogue.transact(document => purge(document, documentId));
+}

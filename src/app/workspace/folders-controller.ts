@@ -1,0 +1,166 @@
+/** The rows of the rail with its folders, and a folder's own row. Which are closed is this device's choice. */
+import { html, nothing, type LitElement, type TemplateResult } from 'lit';
+import type { DocumentId } from '../../base/ids.ts';
+import type { OpId } from '../../crdt/context.ts';
+import { icons } from '../../ui/all-icons.ts';
+import { field } from '../../ui/field.ts';
+import { Following } from '../../ui/following.ts';
+import { keepChoice, keptChoice } from '../../ui/kept-choice.ts';
+import { cleanTitle } from '../../ui/values.ts';
+import type { MenuItem } from '../../ui/ws-menu.ts';
+import type { ListedDocument } from '../documents/documents-controller.ts';
+import { deleteFolder, foldersTree, moveInto, rowsOf, type Folder, type Row } from '../documents/folders.ts';
+import type { SpaceSession } from '../session/space-session.ts';
+import { words } from './words.ts';
+
+export type RailRow = Row<ListedDocument>;
+
+/** Deeper folders are not indented further. */
+export const indentOf = ({ depth }: RailRow): string =>
+  `padding-left: ${String(8 + 14 * Math.min(depth, 5))}px`;
+
+export class FoldersController {
+  /** The folder that is being dragged. */
+  dragged: Folder | undefined;
+  readonly #host: LitElement;
+  readonly #following: Following<SpaceSession>;
+  #documents: readonly ListedDocument[] | undefined;
+  #all: readonly RailRow[] = [];
+  #shown: readonly RailRow[] = [];
+  #renaming: string | undefined;
+
+  constructor(host: LitElement) {
+    this.#host = host;
+    this.#following = new Following(host, session => {
+      const { catalogue } = session;
+      // A newcomer gets thousands of documents one by one, and those come with the view.
+      const isOurs = ({ path }: { path: readonly string[] }) =>
+        path[0] === foldersTree || /^(?:folder|purged)$/.test(path[2] ?? '');
+      return catalogue.subscribe(
+        changes => (changes.length === 0 || changes.some(isOurs)) && this.#changed(),
+      );
+    });
+  }
+  #changed(): void {
+    this.#documents = undefined;
+    this.#host.requestUpdate();
+  }
+
+  get #closedKey(): string {
+    return `peerloom/folders/${this.#following.target?.spaceId ?? ''}`;
+  }
+  get #closed(): string[] {
+    return keptChoice(this.#closedKey)?.split(' ') ?? [];
+  }
+  #setOpen({ key }: Folder, isOpen: boolean): void {
+    keepChoice(
+      this.#closedKey,
+      [...this.#closed.filter(one => one !== key), ...(isOpen ? [] : [key])].join(' '),
+    );
+    this.#changed();
+  }
+
+  /** Without what is inside closed folders. */
+  rows(session: SpaceSession, documents: readonly ListedDocument[]): readonly RailRow[] {
+    if (!this.#following.follow(session) && documents === this.#documents) return this.#shown;
+    this.#documents = documents;
+    this.#all = rowsOf(session.catalogue.document, documents);
+    const hiding = new Set(this.#closed);
+    this.#shown = this.#all.filter(({ folder, parent }) => {
+      const isHidden = parent !== undefined && hiding.has(parent.key);
+      if (isHidden && folder) hiding.add(folder.key);
+      return !isHidden;
+    });
+    return this.#shown;
+  }
+  get hasFolders(): boolean {
+    return this.#all[0]?.folder !== undefined;
+  }
+  /** Also if its folder is closed. */
+  rowOf(documentId: DocumentId): RailRow | undefined {
+    return this.#all.find(({ document }) => document?.documentId === documentId);
+  }
+
+  move(what: DocumentId | OpId, folder: Folder | undefined): void {
+    this.#following.target?.catalogue.transact(catalogue => moveInto(catalogue, what, folder?.id));
+  }
+
+  /** Runs one of the dialogs. */
+  ask(
+    run: (
+      dialogs: typeof import('./folder-dialogs.ts'),
+      catalogue: SpaceSession['catalogue'],
+    ) => Promise<void>,
+  ): void {
+    const catalogue = this.#following.target?.catalogue;
+    import('./folder-dialogs.ts')
+      .then(dialogs => catalogue && run(dialogs, catalogue))
+      .catch((error: unknown) => console.error(error));
+  }
+  moveItem(what: DocumentId | OpId, title: string, parent: Folder | undefined): MenuItem {
+    return {
+      label: words.rail.moveToFolder,
+      run: () => this.ask(({ askToMove }, catalogue) => askToMove(catalogue, what, title, parent?.key)),
+    };
+  }
+
+  async #rename(key: string | undefined, focused = '.rename'): Promise<void> {
+    this.#renaming = key;
+    this.#host.requestUpdate();
+    await this.#host.updateComplete;
+    const element = this.#host.renderRoot.querySelector<HTMLElement>(focused);
+    if (key !== undefined || document.activeElement === document.body) element?.focus();
+    if (element instanceof HTMLTextAreaElement) element.select();
+  }
+
+  /** What is inside the folder's `li`. */
+  render(row: RailRow, folder: Folder): TemplateResult | typeof nothing {
+    const session = this.#following.target;
+    if (session === undefined) return nothing;
+    const { catalogue, isReader } = session;
+    const { id, key, title } = folder;
+    const tree = catalogue.document.tree(foldersTree);
+    if (this.#renaming === key) {
+      const stored = {
+        id: key,
+        read: () => cleanTitle(tree.get(id, 'title')),
+        write: (text: string) => catalogue.transact(() => void tree.set(id, 'title', cleanTitle(text))),
+      };
+      const left = () => void this.#rename(undefined, `[data-folder="${key}"] .item`);
+      return html`${field(stored, { label: words.rail.folderName, className: 'rename', isRequired: true, isCancellable: true, left })}`;
+    }
+    const isOpen = !this.#closed.includes(key);
+    const items = (): MenuItem[] => [
+      { label: words.rail.renameFolder, run: () => void this.#rename(key) },
+      this.moveItem(id, title, row.parent),
+      {
+        label: words.rail.deleteFolder,
+        removes: true,
+        run: () => catalogue.transact(document => deleteFolder(document, folder, this.#all)),
+      },
+    ];
+    return html`<button
+        type="button"
+        class="item"
+        .style=${indentOf(row)}
+        draggable=${isReader ? 'false' : 'true'}
+        aria-expanded=${isOpen ? 'true' : 'false'}
+        @click=${() => this.#setOpen(folder, !isOpen)}
+        @keydown=${({ key: pressed }: KeyboardEvent) => {
+          if (pressed === 'F2' && !isReader) void this.#rename(key);
+          else if (pressed === 'ArrowLeft' || pressed === 'ArrowRight')
+            this.#setOpen(folder, pressed === 'ArrowRight');
+        }}
+        @dragstart=${({ dataTransfer }: DragEvent) => {
+          this.dragged = folder;
+          dataTransfer?.setData('text/plain', title);
+        }}
+      >
+        <svg class="icon" viewBox="0 0 24 24" aria-hidden="true">
+          <path d=${isOpen ? 'm6 9 6 6 6-6' : 'm9 6 6 6-6 6'} />
+        </svg>
+        <span class="title">${title}</span>
+      </button>
+      <ws-menu ?hidden=${isReader} label=${words.rail.more(title)} .items=${items}>${icons.more}</ws-menu>`;
+  }
+}

@@ -1,0 +1,81 @@
+/** The deleted documents at the end of the rail. */
+import { html, nothing, type LitElement, type TemplateResult } from 'lit';
+import { repeat } from 'lit/directives/repeat.js';
+import { icons } from '../../ui/all-icons.ts';
+import { tell } from '../../ui/tell.ts';
+import { iconOf } from '../documents/by-kind.ts';
+import type { ListedDocument } from '../documents/documents-controller.ts';
+import { isPurged } from '../documents/folders.ts';
+import type { SpaceSession } from '../session/space-session.ts';
+import type { FoldersController } from './folders-controller.ts';
+import { RowsController } from './rows-controller.ts';
+import { words } from './words.ts';
+
+export class RailTrash {
+  readonly #host: LitElement;
+  readonly #folders: FoldersController;
+  readonly #rows: RowsController;
+  #isOpen = false;
+
+  constructor(host: LitElement, folders: FoldersController) {
+    this.#host = host;
+    this.#folders = folders;
+    const find = (selector: string) => () => host.renderRoot.querySelector<HTMLElement>(selector);
+    this.#rows = new RowsController(host, find('.removed'), find('nav'));
+  }
+
+  render(
+    { catalogue, isReader }: SpaceSession,
+    all: readonly ListedDocument[],
+  ): TemplateResult | typeof nothing {
+    const removed = all.filter(({ documentId }) => !isPurged(catalogue.document, documentId));
+    if (removed.length === 0) return nothing;
+    const rows = this.#isOpen ? this.#rows.drawn(removed.length) : [];
+    return html`<details
+      .open=${this.#isOpen}
+      @toggle=${(event: Event) => {
+        this.#isOpen = (event.currentTarget as HTMLDetailsElement).open;
+        this.#host.requestUpdate();
+      }}
+    >
+      <summary>${words.rail.deleted} <span class="count">${removed.length}</span></summary>
+      <ul class="removed">
+        ${repeat(
+          rows,
+          row => removed[row]?.documentId,
+          row => this.#item(removed, row, isReader),
+        )}
+      </ul>
+      <button
+        type="button"
+        class="restore"
+        ?hidden=${isReader}
+        @click=${() =>
+          this.#folders.ask(({ askToEmpty }) =>
+            askToEmpty(
+              catalogue,
+              removed.map(one => one.documentId),
+            ),
+          )}
+      >
+        ${words.rail.empty}
+      </button>
+    </details>`;
+  }
+  #item(removed: readonly ListedDocument[], row: number, isReader: boolean): TemplateResult | typeof nothing {
+    const one = removed[row];
+    if (one === undefined) return nothing;
+    return html`<li aria-posinset=${row + 1} aria-setsize=${removed.length}>
+      <span class="item gone">${icons[iconOf(one.kind)]}<span class="title">${one.shown}</span></span>
+      <button
+        type="button"
+        class="restore"
+        ?hidden=${isReader}
+        aria-label=${words.rail.restoreOne(one.shown)}
+        @click=${() => tell(this.#host, 'document-restored', one.documentId)}
+      >
+        ${words.rail.restore}
+      </button>
+    </li>`;
+  }
+}

@@ -18,9 +18,10 @@ const edit = (session: SpaceSession, change: (catalogue: Document) => unknown) =
 
 function space() {
   const devices = twoDevices();
-  edit(devices.ana, catalogue =>
-    ids.map(id => [addDocument(catalogue, id, 'page', id), addFolder(catalogue, id)]),
-  );
+  for (const id of ids) {
+    edit(devices.ana, catalogue => addDocument(catalogue, id, 'page', id));
+    edit(devices.ana, catalogue => addFolder(catalogue, id));
+  }
   devices.meet();
   return devices;
 }
@@ -74,9 +75,7 @@ test('an edit that races with emptying the trash reaches Review, and a later del
   meet();
   expect(isPurged(bo.catalogue.document, first)).toBe(true);
   expect(entriesFor(bo)).toMatchObject([{ type: 'deletion', target: { documentId: first } }]);
-  edit(bo, catalogue => [
-    restoreDocument(catalogue, first),
-    removeDocument(catalogue, first, { name: 'Bo', wallMs: 2 }),
-  ]);
+  edit(bo, catalogue => restoreDocument(catalogue, first));
+  edit(bo, catalogue => removeDocument(catalogue, first, { name: 'Bo', wallMs: 2 }));
   expect(isPurged(bo.catalogue.document, first)).toBe(false);
 });

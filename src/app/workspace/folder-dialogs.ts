@@ -22,7 +22,7 @@ const words = {
   }),
 } as const;
 
-export async function askNewFolder(catalogue: ValuesSession): Promise<void> {
+async function askNewFolder(catalogue: ValuesSession): Promise<void> {
   const form = await askFor(
     words.create,
     html`<label
@@ -34,7 +34,7 @@ export async function askNewFolder(catalogue: ValuesSession): Promise<void> {
 }
 
 /** `current`: the key of the folder that it is in. */
-export async function askToMove(
+async function askToMove(
   catalogue: ValuesSession,
   what: DocumentId | OpId,
   title: string,
@@ -59,7 +59,9 @@ export async function askToMove(
   );
 }
 
-export async function askToEmpty(catalogue: ValuesSession, removed: readonly DocumentId[]): Promise<void> {
+async function askToEmpty(catalogue: ValuesSession, removed: readonly DocumentId[]): Promise<void> {
   if (!(await ask(words.empty(removed.length)))) return;
   for (const documentId of removed) catalogue.transact(document => purge(document, documentId));
 }
+
+export const folderDialogs = { askNewFolder, askToMove, askToEmpty };

@@ -11,6 +11,7 @@ import type { MenuItem } from '../../ui/ws-menu.ts';
 import type { ListedDocument } from '../documents/documents-controller.ts';
 import { deleteFolder, foldersTree, moveInto, rowsOf, type Folder, type Row } from '../documents/folders.ts';
 import type { SpaceSession } from '../session/space-session.ts';
+import type { folderDialogs } from './folder-dialogs.ts';
 import { words } from './words.ts';
 
 export type RailRow = Row<ListedDocument>;
@@ -86,15 +87,10 @@ export class FoldersController {
   }
 
   /** Runs one of the dialogs. */
-  ask(
-    run: (
-      dialogs: typeof import('./folder-dialogs.ts'),
-      catalogue: SpaceSession['catalogue'],
-    ) => Promise<void>,
-  ): void {
+  ask(run: (dialogs: typeof folderDialogs, catalogue: SpaceSession['catalogue']) => Promise<void>): void {
     const catalogue = this.#following.target?.catalogue;
     import('./folder-dialogs.ts')
-      .then(dialogs => catalogue && run(dialogs, catalogue))
+      .then(({ folderDialogs: dialogs }) => catalogue && run(dialogs, catalogue))
       .catch((error: unknown) => console.error(error));
   }
   moveItem(what: DocumentId | OpId, title: string, parent: Folder | undefined): MenuItem {

@@ -113,7 +113,7 @@ describe('keyboard', () => {
     await userEvent.keyboard('{Enter}');
     await expectFocus(page.getByRole('menuitem', { name: 'Page' }));
     await userEvent.keyboard('{ArrowUp}');
-    await expectFocus(page.getByRole('menuitem', { name: 'From a folder…' }));
+    await expectFocus(page.getByRole('menuitem', { name: 'New folder…' }));
     await userEvent.keyboard('{Escape}');
     await expectFocus(button);
   });

@@ -231,7 +231,7 @@ export class WsRail extends LitElement {
     const row = dropAt === 'end' ? undefined : dropAt;
     this.#folders.move(what, row?.folder ?? row?.parent);
     const before = row?.document?.documentId;
-    if (documentId !== undefined && before !== documentId)
+    if (documentId !== undefined && row?.folder === undefined && before !== documentId)
       tell(this, 'document-moved', { documentId, before });
   }
   #dragEnd(): void {

@@ -43,7 +43,7 @@ export const words = {
   holders: {
     label: 'Who has one',
     one: (place: number, who: string, isHeld: boolean): string =>
-      `${String(place)} ${who}${isHeld ? ' (held)' : ''}`,
+      `${who} (no. ${String(place)}${isHeld ? ', held' : ''})`,
     all: (count: number): string => `Who has one (${String(count)})`,
   },
   waiting: {

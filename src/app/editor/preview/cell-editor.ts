@@ -43,7 +43,7 @@ export class CellEditor {
     input.dir = 'auto';
     input.enterKeyHint = 'next';
     input.style.cssText =
-      'width:0;min-width:100%;padding:0;border:0;outline:0;background:none;color:inherit;font:inherit;text-align:inherit';
+      'field-sizing:content;min-width:100%;max-width:60vw;padding:0;border:0;outline:0;background:none;color:inherit;font:inherit;text-align:inherit';
     input.addEventListener('input', () => this.#write());
     input.addEventListener('keydown', event => this.#key(event));
     // The field stays the active element if only the window has lost the focus.

@@ -25,12 +25,15 @@ export const words = {
   noteIn: (title: string): string => `A note in ${title}`,
   entries: {
     space: 'The name of the space',
+    folder: 'The name of a folder',
     overwritten: (name: string, now: string): string =>
       `${name} wrote this while someone else changed it too. It now reads “${now}”.`,
     note: (name: string, title: string): string =>
       `${name} wrote this in the note of “${title}” while someone else changed it too.`,
     deleted: (name: string, title: string): string =>
       `${name} worked on ${title === '' ? 'this' : `“${title}”`} while someone else deleted it.`,
+    moved: (title: string): string =>
+      `“${title}” was edited while someone else moved it to another board. The moved card lacks those edits.`,
     restore: 'Restore',
     discard: 'Discard',
     leaveDeleted: 'Leave it deleted',

@@ -18,6 +18,7 @@ import type { HallWord } from '../../replica/peers/hall-word.ts';
 import type { DeviceNames } from '../../replica/peers/device-names.ts';
 import type { Files } from '../../space/files/files.ts';
 import type { LockState, Locks } from '../../space/locks/locks.ts';
+import type { Replica } from '../../replica/replica.ts';
 import type { SyncStatus } from '../../replica/status.ts';
 import type { ApartStretch } from '../../replica/documents/text-timeline.ts';
 import type { Taped } from './tape.ts';
@@ -140,6 +141,8 @@ export interface PageSession extends BoundText {
    * nobody here has a place in it yet.
    */
   readonly isNewHere?: boolean;
+  /** What arrives now was written before this newcomer came, so it is not marked as just written. */
+  readonly isFirstCopy?: boolean;
   /** Its first `length` units. */
   start(length: number): string;
   /** An edit that the editor does not show yet, but will. */
@@ -422,6 +425,8 @@ export interface UnsharedWords {
 export interface SpaceSession {
   readonly group: GroupSession;
   readonly hall: HallSession;
+  /** The log, for what is new. Absent in a session that has none. */
+  readonly replica?: Pick<Replica, 'clock' | 'delivered' | 'deviceOf' | 'past'>;
   readonly spaceId: SpaceId;
   readonly deviceId: DeviceId;
   readonly firstPage: DocumentId;

@@ -17,6 +17,9 @@ export const words = {
     meeting: 'Meeting notes',
     packing: 'Packing list',
     board: 'Board',
+    poll: 'Poll',
+    bookings: 'Bookings',
+    lab: 'See how it works, in the Lab',
   },
 
   newerKind: {
@@ -25,6 +28,7 @@ export const words = {
   },
 
   rail: {
+    unseen: (count: number): string => (count === 0 ? 'Changed' : `${String(count)} new`),
     documents: 'Documents',
     spaceName: 'Name of the space',
     nameSpace: 'Name this space',
@@ -37,6 +41,12 @@ export const words = {
     unsafe: (count: number): string => `${String(count)} not safe yet`,
     spaces: 'Spaces',
     settings: 'Settings',
+    newFolder: 'New folder…',
+    folderName: 'Name of the folder',
+    moveToFolder: 'Move to folder…',
+    renameFolder: 'Rename',
+    deleteFolder: 'Delete folder, keep its documents',
+    empty: 'Empty the trash…',
     deleted: 'Deleted',
     restore: 'Restore',
     restoreOne: (title: string): string => `Restore ${title}`,

@@ -42,7 +42,7 @@ const later = [
   [
     'files and paper: what is printed, and the first export',
     /^(?:files|print|as-html|page-elements|content|literal)-/,
-    10,
+    11,
   ],
   ['spreadsheets, at the first one', /^spreadsheets-/, 22],
   [
@@ -58,7 +58,7 @@ const later = [
   ['the Loom of the last minute, with the network view', /^(?:ws-loom|browser|messages)-/, 32],
   ['why a server takes no socket, with the doctor or when a guest reaches none', /^server-checks-/, 3],
   ['a lecture, with the first one', /^(?:ws-hall|hall-word)-/, 7],
-  ['editor, with its preview of Markdown', /^editor-/, 127],
+  ['editor, with its preview of Markdown', /^editor-/, 128],
   [
     'help for writing, once the page can be written on, and the page to read',
     /^(?:writing-aids|ws-reading|page-notes|cell-editor)-/,

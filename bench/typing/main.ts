@@ -25,8 +25,6 @@ import { YWebrtc } from './y-webrtc.ts';
 
 const warmUp = 10;
 const documentLines = 200;
-/** One period of awareness renewal, the slowest thing that an idle tab of either side does. */
-const idleMs = 15_000;
 const contestants: readonly Contestant[] = [new Peerloom(), new YWebrtc(), new YWebrtc({ stores: true })];
 
 const total = (times: ReadonlyMap<string, number>): number =>
@@ -78,6 +76,8 @@ function readOptions() {
       peers: { type: 'string', default: '3,8' },
       runs: { type: 'string', default: '5' },
       keys: { type: 'string', default: '60' },
+      // One period of y-webrtc's awareness renewal, which is all that it sends when idle.
+      idle: { type: 'string', default: '15' },
       cpus: { type: 'string' },
       only: { type: 'string' },
     },
@@ -92,6 +92,7 @@ function readOptions() {
     peers: values.peers.split(',').map(count => wholeOption('peers', count, 2)),
     runs: wholeOption('runs', values.runs),
     keys: wholeOption('keys', values.keys),
+    idleMs: 1000 * wholeOption('idle', values.idle),
   };
 }
 type Options = ReturnType<typeof readOptions>;
@@ -104,7 +105,7 @@ function sayThreads(heading: string, times: ReadonlyMap<string, number>): void {
 }
 
 /** A library that fails stays out of the remaining turns; the others go on. */
-async function takeTurns(peers: number, { taking, runs, keys, threads }: Options): Promise<Row[]> {
+async function takeTurns(peers: number, { taking, runs, keys, idleMs, threads }: Options): Promise<Row[]> {
   const typing = { peers, document: prose(documentLines), keys: keystrokes(warmUp + keys), warmUp, idleMs };
   const results = taking.map(contestant => ({
     contestant,

@@ -1,6 +1,7 @@
 /** Stores a file so that after a crash it is there whole or not at all: for devices, vaults and mailboxes. */
 import { open, rename } from 'node:fs/promises';
 import { dirname } from 'node:path';
+import process from 'node:process';
 
 /** Writes `beside`, syncs it, renames it to `file`, and syncs the folder. `reach`: for tests. */
 export async function writeDurably(
@@ -25,7 +26,9 @@ export async function writeDurably(
   await reach?.('kept');
 }
 
+/** Windows cannot sync a folder (EPERM), and NTFS journals its names itself. */
 export async function syncFolder(folder: string): Promise<void> {
+  if (process.platform === 'win32') return;
   const handle = await open(folder, 'r');
   try {
     await handle.sync();

@@ -1,6 +1,7 @@
 /** Deletes all that this browser stores of one space. */
 import { deleteDB, openDB } from 'idb';
 import type { SpaceId } from '../../base/ids.ts';
+import { forgetMailboxNotes } from './mailbox-notes.ts';
 import { removedKeyOf } from './spaces-aside.ts';
 
 /**
@@ -17,6 +18,7 @@ export async function forgetSpace(spaceId: SpaceId, documents: readonly string[]
   const known =
     'databases' in indexedDB ? await indexedDB.databases() : [{ name: `peerloom-space-${spaceId}` }];
   for (const { name = '' } of known) if (name.includes(spaceId)) await deleteDB(name);
+  if ('databases' in indexedDB) await forgetMailboxNotes(spaceId);
   const isOurs = (key: string): boolean => [spaceId, ...documents].some(id => key.includes(id));
   for (const storage of [localStorage, sessionStorage])
     for (const key of Object.keys(storage))

@@ -175,8 +175,7 @@ test(
     await expect(view).toHaveCount(0);
     await expect(ana.editor).toBeFocused();
     await allEqual([ana, bo], text => text === 'holds the round table. Supper at eight.');
-    await keys.use(ana.page.getByRole('button', { name: 'Dismiss' }));
-    await expect(ana.editor).toBeFocused();
+    await expect(ana.page.getByText('Back online.')).toHaveCount(0);
     expect([...ana.errors, ...bo.errors]).toEqual([]);
   },
 );

@@ -49,7 +49,7 @@ test('back from offline it is said what was merged; one side’s words can go an
   await expect(view.getByRole('heading', { name: /^Back together at/ })).toBeFocused();
   const places = view.getByRole('listitem');
   await expect(places).toHaveCount(2);
-  await expect(view).toContainText('Nothing was lost.');
+  await expect(view).toContainText('You made 1 change, others made 1. Nothing was lost.');
   const both = await ana.text();
   await places.first().getByRole('button', { name: 'Keep only mine' }).click();
   await expect(places.first()).toContainText('Bo’s words removed.');
@@ -71,6 +71,7 @@ test('back from offline it is said what was merged; one side’s words can go an
   const whole = await ana.text();
   await ana.page.keyboard.press('Escape');
   await expect(view).toHaveCount(0);
+  await expect(line).toHaveCount(0);
   await ana.shows(whole);
   await bo.shows(whole);
   await expect(ana.page.locator('.cm-both')).toHaveCount(0);

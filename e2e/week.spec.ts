@@ -7,6 +7,7 @@ import { join } from 'node:path';
 import type { BrowserContextOptions, Page } from '@playwright/test';
 import ical from 'node-ical';
 import { createSignalingServer } from '../signaling-server/server.ts';
+import { attach, sample } from './attached.ts';
 import { axeSource, faultsOf } from './axe.ts';
 import { Booker, errorsOf } from './booking.ts';
 import { freePort } from './server.ts';
@@ -412,4 +413,20 @@ test('a tab of 5d9ce444 reads dated slots, shares pooled ones, and books nothing
   } finally {
     await released.close();
   }
+});
+
+test('removing a space names the files that only this device has, and deletes them', async ({
+  browser,
+  server,
+}) => {
+  const ana = await Writer.open(await browser.newContext(), server.url, 'Ana');
+  const { page } = ana;
+  await attach(ana, sample('plan.pdf', 5000));
+  const spaceId = await page.evaluate(() => String(globalThis.peerloom?.session.spaceId));
+  await page.getByRole('link', { name: 'Settings' }).click();
+  await button(page, 'Remove this space from this device…').click();
+  await expect(page.getByText('No other device has “plan.pdf”')).toBeVisible();
+  await button(page, 'Remove it').click();
+  await expect(page.getByRole('region', { name: 'Getting started' })).toBeVisible();
+  expect(JSON.stringify(await page.evaluate(() => indexedDB.databases()))).not.toContain(spaceId);
 });

@@ -121,7 +121,7 @@ for (const way of ['the switch', 'DevTools offline'] as const) {
     if (way === 'the switch') await ana.switchNetwork(false);
     else await contexts[0].setOffline(true);
     await ana.append(' Written offline.');
-    await expect(ana.pill).toContainText(/Offline · \d+ changes? saved here/);
+    await expect(ana.pill).toContainText('Offline · 1 change saved here');
     await bo.append(' Written meanwhile.');
     await Promise.all([ana.kept(), bo.kept()]);
     await Promise.all([ana.connectedTo(0), bo.connectedTo(0)]);

@@ -6,11 +6,54 @@
 import type { DocumentId, ReplicaId } from '../../base/ids.ts';
 import { textsIn } from '../../replica/log/divergence.ts';
 import type { Replica } from '../../replica/replica.ts';
+import type { SyncStatus } from '../../replica/status.ts';
 import type { Written } from '../session/space-session.ts';
 import type { AuthorOf } from './local-history.ts';
 
 /** A new stretch begins after a pause this long, or when someone else writes. */
 export const pauseMs = 60_000;
+
+interface Moment {
+  readonly replicaId: ReplicaId;
+  readonly wallMs: number;
+}
+const beginsChange = (before: Moment | undefined, { replicaId, wallMs }: Moment): boolean =>
+  before?.replicaId !== replicaId || Math.abs(wallMs - before.wallMs) >= pauseMs;
+
+/** How many changes these batches are, as History counts: a typed word is one, not one for each letter. */
+export const changesIn = (batches: readonly Moment[]): number =>
+  batches.filter((batch, at) => beginsChange(batches[at - 1], batch)).length;
+
+/**
+ * The status with its numbers of batches turned into changes. What a device lacks is taken to be the
+ * end of the log; of that, batches that memory has dropped are not counted.
+ */
+export function countedInChanges(
+  status: SyncStatus,
+  replica: Pick<Replica, 'delivered' | 'deviceOf' | 'deviceId'>,
+): SyncStatus {
+  const { delivered } = replica;
+  const latest = (count: number, isOwn = false): number => {
+    const batches: Moment[] = [];
+    for (let at = delivered.length - 1; at >= 0 && batches.length < count; at--) {
+      const batch = delivered.at(at);
+      if (batch === undefined) break;
+      if (!isOwn || replica.deviceOf(batch.replicaId) === replica.deviceId)
+        batches.push({ replicaId: batch.replicaId, wallMs: batch.stamp.wallMs });
+    }
+    return Math.max(Math.min(count, 1), changesIn(batches));
+  };
+  const { pill, peers, devices } = status;
+  return {
+    ...status,
+    pill:
+      pill.type === 'offline' || pill.type === 'alone'
+        ? { ...pill, changes: latest(pill.changes, true) }
+        : pill,
+    peers: peers.map(peer => ({ ...peer, behind: latest(peer.behind) })),
+    devices: devices.map(device => ({ ...device, lacks: device.lacks && latest(device.lacks) })),
+  };
+}
 
 export class WrittenCount {
   readonly replica: Replica;
@@ -19,7 +62,7 @@ export class WrittenCount {
   /** How much of the log has been counted. */
   #read = 0;
   #changes = 0;
-  #last: { readonly replicaId: ReplicaId; readonly wallMs: number } | undefined;
+  #last: Moment | undefined;
 
   constructor(replica: Replica, documentId: DocumentId, authorOf: AuthorOf) {
     this.replica = replica;
@@ -47,7 +90,7 @@ export class WrittenCount {
       if (!textsIn(body).includes(this.#documentId)) continue;
       const last = this.#last;
       this.#last = { replicaId, wallMs: stamp.wallMs };
-      if (last?.replicaId !== replicaId || Math.abs(stamp.wallMs - last.wallMs) >= pauseMs) this.#changes++;
+      if (beginsChange(last, this.#last)) this.#changes++;
     }
   }
 }

@@ -76,6 +76,8 @@ export class WsMerged extends LitElement {
   #entries: readonly ReviewEntry[] = [];
   /** The entries that were open when the line was dismissed. A reload shows them again. */
   #dismissedEntries = new Set<string>();
+  /** Its line has done its work. Marks in the text stay until they are decided. */
+  #reviewed: Merge | undefined;
   #timer: number | undefined;
   #end: (() => void) | undefined;
 
@@ -176,6 +178,7 @@ export class WsMerged extends LitElement {
 
   async #show(open: boolean, key?: string): Promise<void> {
     this.open = open;
+    if (open) this.#reviewed = this.merge;
     tell(this, 'merge-shown', open);
     if (open)
       closeOnBack({ isOpen: () => this.isConnected && this.open, close: () => void this.#show(false) });
@@ -238,7 +241,8 @@ export class WsMerged extends LitElement {
   #line(): string {
     const { merge, session } = this;
     const [first, second] = this.#entries;
-    const back = merge === undefined || merge === this.dismissed ? '' : words.back(this.#others(merge));
+    const isTold = merge === this.dismissed || merge === this.#reviewed;
+    const back = merge === undefined || isTold ? '' : words.back(this.#others(merge));
     if (session === undefined || this.#entries.every(({ key }) => this.#dismissedEntries.has(key)))
       return back;
     const isOneNotice = first?.type === 'notice' && second === undefined;
@@ -378,7 +382,8 @@ export class WsMerged extends LitElement {
     const { merge, session } = this;
     switch (type) {
       case 'kept':
-        return text;
+        // Marks of quotes are not words.
+        return text.replace(/^(?:> ?)+/gm, '');
       case 'removed':
         return html`<del>${text}</del>`;
       case 'mine':

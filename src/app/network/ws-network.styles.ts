@@ -126,6 +126,21 @@ export const styles = css`
     text-align: center;
     text-wrap: balance;
   }
+  .grip {
+    position: absolute;
+    inset: 0 48px auto 0;
+    height: 6px;
+    cursor: ns-resize;
+    touch-action: none;
+  }
+  .grip:hover {
+    background: var(--line);
+  }
+  @media (max-width: 899px) {
+    .grip {
+      display: none;
+    }
+  }
   @media (pointer: coarse), (max-width: 899px) {
     .close {
       width: 44px;

@@ -118,3 +118,16 @@ describe('behaviour', () => {
     await expect.element(view().getByRole('img', { name: /This tab is off/ })).toBeVisible();
   });
 });
+
+test('its upper edge makes it taller, by keyboard and by drag', async () => {
+  await page.viewport(1024, 700);
+  await open();
+  const grip = page.getByRole('separator', { name: 'Height of the network view' });
+  const height = () => view().element().getBoundingClientRect().height;
+  const first = height();
+  (grip.element() as HTMLElement).focus();
+  await userEvent.keyboard('{ArrowUp}');
+  await expect.poll(height).toBeGreaterThan(first + 40);
+  await userEvent.dragAndDrop(grip, pill());
+  await expect.element(grip).toHaveAttribute('aria-valuenow', '80');
+});

@@ -6,7 +6,7 @@
  * chunk.
  */
 import { LitElement, html, nothing, type PropertyValues, type TemplateResult } from 'lit';
-import { customElement, property, query } from 'lit/decorators.js';
+import { customElement, property, query, state } from 'lit/decorators.js';
 import type { SpaceSession } from '../session/space-session.ts';
 import { icons } from '../../ui/all-icons.ts';
 import { base, hues } from '../../ui/base.styles.ts';
@@ -21,6 +21,9 @@ const panes: readonly (readonly [string, Pane])[] = Object.entries<Pane>(all).so
   ([, a], [, b]) => a.place - b.place,
 );
 
+/** In percent of the window. */
+const [heightMin, heightMax] = [20, 80];
+
 @customElement('ws-network')
 export class WsNetwork extends LitElement {
   static override styles = [base, hues, styles, ...panes.map(([, pane]) => pane.styles)];
@@ -28,6 +31,7 @@ export class WsNetwork extends LitElement {
   @property({ attribute: false }) view: SessionView | undefined;
   @property({ attribute: false }) session: SpaceSession | undefined;
   @query('.close') private closeButton!: HTMLElement | null;
+  @state() private heightPercent = 34;
   readonly #network = new NetworkController(this);
 
   /** For when it opens over the page. */
@@ -37,6 +41,31 @@ export class WsNetwork extends LitElement {
 
   protected override willUpdate(changed: PropertyValues<this>): void {
     if (changed.has('session') && this.session !== undefined) this.#network.follow(this.session);
+  }
+
+  #resize(pixels: number): void {
+    this.heightPercent = Math.round(Math.min(heightMax, Math.max(heightMin, (100 * pixels) / innerHeight)));
+    this.style.setProperty('--dock-height', `${String(this.heightPercent)}vh`);
+  }
+  /** The upper edge, which is dragged, or moved with the arrow keys. */
+  #grip(): TemplateResult {
+    return html`<div
+      class="grip"
+      role="separator"
+      tabindex="0"
+      aria-label="Height of the network view"
+      aria-valuemin=${heightMin}
+      aria-valuemax=${heightMax}
+      aria-valuenow=${this.heightPercent}
+      @pointerdown=${({ target, pointerId }: PointerEvent) => (target as Element).setPointerCapture(pointerId)}
+      @pointermove=${({ target, pointerId, clientY }: PointerEvent) => {
+        if ((target as Element).hasPointerCapture(pointerId)) this.#resize(innerHeight - clientY);
+      }}
+      @keydown=${({ key }: KeyboardEvent) => {
+        if (key === 'ArrowUp' || key === 'ArrowDown')
+          this.#resize(this.offsetHeight + (key === 'ArrowUp' ? 48 : -48));
+      }}
+    ></div>`;
   }
 
   #column(column: Pane['column'], watched: Watched): TemplateResult {
@@ -69,7 +98,7 @@ export class WsNetwork extends LitElement {
       <button type="button" class="close" @click=${() => tell(this, 'network-view-closed')}>
         ${icons.close}<span class="sr-only">Close the network view</span>
       </button>
-      ${this.#column(0, watched)} ${this.#column(1, watched)} ${this.#column(2, watched)}
+      ${this.#column(0, watched)} ${this.#column(1, watched)} ${this.#column(2, watched)} ${this.#grip()}
     </section>`;
   }
 }

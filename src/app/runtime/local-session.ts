@@ -43,6 +43,7 @@ import { LocalDocuments } from './local-documents.ts';
 import type { GroupPlace } from '../../space/group/join.ts';
 import { LocalGroup } from './local-group.ts';
 import { LocalStorage } from '../settings/local-storage.ts';
+import { countedInChanges } from '../history/written.ts';
 import { MergeWatch } from '../merge/merge-watch.ts';
 import { mergeOf, mergedPages } from './merged.ts';
 import { MetBook } from '../people/met-book.ts';
@@ -459,6 +460,9 @@ export class LocalSession implements SpaceSession {
   status(): ReturnType<Replica['status']> {
     const status = this.replica.status();
     return this.#wentOn ? { ...status, takenBack: 0 } : status;
+  }
+  shownStatus(): ReturnType<Replica['status']> {
+    return countedInChanges(this.status(), this.replica);
   }
   missing(): number {
     return this.#seen.missing;

@@ -4,13 +4,14 @@ import type { Divergence } from '../../replica/log/divergence.ts';
 import type { Merge, MergedPage } from '../session/space-session.ts';
 import type { LocalDocuments } from './local-documents.ts';
 import type { AuthorOf } from '../history/local-history.ts';
+import { changesIn } from '../history/written.ts';
 import type { WatchedMerge } from '../merge/merge-watch.ts';
 
 export function mergeOf({ lanes, partedMs, joinedMs }: WatchedMerge, writerOf: AuthorOf): Merge {
   const all = [...lanes.mine, ...lanes.theirs];
-  const others = all.filter(({ texts }) => texts.length === 0).length;
+  const others = changesIn(all.filter(({ texts }) => texts.length === 0));
   const beads = all.map(({ replicaId, wallMs }) => ({ ...writerOf(replicaId), wallMs }));
-  return { mine: lanes.mine.length, theirs: lanes.theirs.length, others, partedMs, joinedMs, beads };
+  return { mine: changesIn(lanes.mine), theirs: changesIn(lanes.theirs), others, partedMs, joinedMs, beads };
 }
 
 /** The past's chunk must have loaded. */

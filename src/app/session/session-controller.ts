@@ -149,7 +149,7 @@ export class SessionController {
   #read(): void {
     const session = this.#session;
     if (session === undefined) return;
-    const status = session.status();
+    const status = session.shownStatus?.() ?? session.status();
     const people = session.people();
     const presence = presenceOf(status, people);
     const was = this.#presence;
@@ -202,7 +202,11 @@ export class SessionController {
       keysFirst(() => {
         this.#endDip();
         // Takes the status as it is by now: what came since is no news of its own.
-        if (this.view !== undefined) this.view = { ...this.view, calm: this.#session?.status() ?? status };
+        if (this.view !== undefined)
+          this.view = {
+            ...this.view,
+            calm: this.#session?.shownStatus?.() ?? this.#session?.status() ?? status,
+          };
         this.#read();
       });
     }, dipMs);

@@ -508,6 +508,8 @@ export interface SpaceSession {
   readonly storage: StorageSession;
   /** Loads its code. Absent where there is no network to find a vault on. */
   vault?(): Promise<VaultSession>;
+  /** `status`, with changes counted as History counts them, and not in batches. */
+  shownStatus?(): SyncStatus;
   /** Loads their code. Absent where there is no disk and no network. */
   files?(): Promise<Files>;
   /** Undefined until `loadMailbox` has succeeded. `subscribe` tells of changes. */

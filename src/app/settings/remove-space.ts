@@ -1,7 +1,8 @@
 /** Removes the open space from this device, after saying what would be lost with it. */
 import { forgetSpace } from '../../storage/indexeddb/forget-space.ts';
 import { ask } from '../../ui/ask.ts';
-import { changesOf } from '../../ui/quantities.ts';
+import { changesOf, listOf } from '../../ui/quantities.ts';
+import { filesIfAny } from '../attachments/entrance.ts';
 import { appRoot } from '../session/app-root.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { readCatalogue } from '../documents/catalogue.ts';
@@ -11,6 +12,7 @@ const words = {
   last: 'This is the last copy that this device knows of: no other device has had this space. Without a backup or a vault, everything in it is gone for good.',
   unsent: (changes: number): string =>
     `${changesOf(changes)} made here reached no other device, and will be lost.`,
+  files: (names: readonly string[]): string => `No other device has ${listOf(names)}, which will be lost.`,
   unsure: 'No other device is online, so this may be the last copy.',
   others: 'The others keep their copies. To come back, you need the link from one of them.',
   decides: 'This device confirms bookings. Without it, new ones may have to wait until another takes over.',
@@ -19,7 +21,7 @@ const words = {
 } as const;
 
 function warningsOf(session: SpaceSession): string[] {
-  const { pill, devices } = session.status();
+  const { pill, devices } = session.shownStatus?.() ?? session.status();
   if (devices.length === 0) return [words.last];
   const changes = 'changes' in pill ? pill.changes : 0;
   return [
@@ -33,7 +35,12 @@ function warningsOf(session: SpaceSession): string[] {
 /** Resolves to why it was not removed, or to nothing if the person kept it. Otherwise the page leaves. */
 export async function removeSpace(session: SpaceSession): Promise<string> {
   const { spaceId } = session;
-  const text = warningsOf(session).join(' ');
+  const files = (await filesIfAny(session))?.list() ?? [];
+  const onlyHere = files.filter(
+    ({ status: { holders } }) => holders.length === 1 && holders[0]?.deviceId === session.deviceId,
+  );
+  const lost = onlyHere.length === 0 ? [] : [words.files(onlyHere.map(({ name }) => `“${name}”`))];
+  const text = [...lost, ...warningsOf(session)].join(' ');
   if (!(await ask({ title: words.title, text, no: words.no, yes: 'Remove it' }))) return '';
   const { held = [] } = await navigator.locks.query();
   const tabs = held.filter(({ name = '' }) => new RegExp(`^peerloom/${spaceId}/\\d+$`).test(name));

@@ -68,7 +68,7 @@ export const styles = css`
     border-top: 1px solid var(--line);
   }
   ws-network {
-    height: clamp(200px, 34vh, 300px);
+    height: var(--dock-height, clamp(200px, 34vh, 300px));
   }
   .failed {
     display: flex;

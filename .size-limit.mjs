@@ -73,7 +73,7 @@ const later = [
   ],
   ['find and replace, at the first search', /^find-/, 15],
 ];
-const rest = ['network view, panels and files, at their first use', 52];
+const rest = ['network view, panels and files, at their first use', 53];
 
 const pathOf = name => `dist/assets/${name}`;
 const budget = (name, names, kB, more = []) => ({

@@ -196,3 +196,39 @@ for (const kind of documentKinds)
       expect(writer.errors).toEqual([]);
     }
   });
+
+test('no word typed into one table cell, or one folder’s name, on two devices apart is lost', async ({
+  browser,
+  server,
+}) => {
+  const ana = await Writer.open(await browser.newContext(), server.url, 'Ana');
+  await ana.editor.focus();
+  await ana.page.keyboard.insertText('# Plan\n\n| Who | What |\n| --- | --- |\n| Ana | Oars |\n\nEnd');
+  const nameFolder = async (page: Page, menu: string, item: RegExp, name: string): Promise<void> => {
+    await page.getByRole('button', { name: menu }).press('Enter');
+    await page.getByRole('menuitem', { name: item }).press('Enter');
+    await page.getByRole('textbox', { name: 'Name of the folder' }).fill(name);
+    await page.keyboard.press('Enter');
+  };
+  await nameFolder(ana.page, 'New document', /^New folder/, 'Club');
+  const writers = [ana, await Writer.open(await browser.newContext(), await ana.shareLink(), 'Bo')];
+  await merged(writers);
+  for (const writer of writers) await writer.switchNetwork(false);
+  for (const [at, { page }] of writers.entries()) {
+    await page.locator('.md-table-box td').last().click();
+    await page.keyboard.press('End');
+    await page.keyboard.type(` cell${String(at)}x`);
+    await nameFolder(page, 'Club: more', /^Rename/, `folder${String(at)}x`);
+  }
+  for (const writer of writers) await writer.switchNetwork(true);
+  await merged(writers);
+  for (const writer of writers) {
+    await reload(writer);
+    const missing = async () => {
+      const text =
+        (await writer.page.getByRole('navigation').first().ariaSnapshot()) + (await readable(writer.page));
+      return ['cell0x', 'cell1x', 'folder0x', 'folder1x'].filter(word => !text.includes(word));
+    };
+    await expect.poll(missing).toEqual([]);
+  }
+});

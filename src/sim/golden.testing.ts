@@ -7,12 +7,12 @@ import { play } from './sync/play.ts';
 import { scenarioOf } from './sync/scenarios.ts';
 
 export const goldenRuns: readonly (readonly [scenario: string, seed: string, hash: string])[] = [
-  ['sync', '1', 'f4d239551b9e169c'],
-  ['sync', '4', '05d71dbdf8232e24'],
-  ['sync', '9', '0b724a67aa051a8d'],
-  ['the-network-is-reliable', '0', '844984daf0e91148'],
-  ['crash-recovery', '0', '96b002f9f9fe3c11'],
-  ['byzantine-oversized', '0', 'aebe1ab34ea5358b'],
+  ['sync', '1', '2db8cae62e64fdb0'],
+  ['sync', '4', '496aa1b837aa26c8'],
+  ['sync', '9', 'e0b3a95d679bb9f3'],
+  ['the-network-is-reliable', '0', 'ce786768f71e54f9'],
+  ['crash-recovery', '0', '66769c57935787f5'],
+  ['byzantine-oversized', '0', '27858fa45c1cf8e0'],
 ];
 const minutes = 0.5;
 

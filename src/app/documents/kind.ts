@@ -26,6 +26,8 @@ export interface Kind {
   readonly item: string;
   /** A spreadsheet can show it: `asTables` of its content. */
   readonly hasRows: boolean;
+  /** It needs the width: in a narrow window People closes for it. */
+  readonly isWide?: boolean;
   readonly content: () => Promise<Content>;
   /** Undefined: the editor shows it, which is already loaded. */
   readonly screen: (() => Promise<{ readonly screen: Screen }>) | undefined;

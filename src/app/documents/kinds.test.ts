@@ -8,11 +8,13 @@ const sources = import.meta.glob<string>(['../**/*.ts', '!./**', '!../testing/**
 });
 /** The code that decides bookings is loaded for as long as the space is open, whatever is shown. */
 const decides = ['../runtime/agreement.ts', '../runtime/local-group.ts'];
+/** What's new is a list of named events, such as an assigned card. A kind without any needs no line there. */
+const news = ['../news/findings.ts', '../news/news.ts'];
 
 test('a kind of document is a folder and a line: nothing outside of documents/ names one, but the page', () => {
   const names = documentKinds.filter(kind => kind !== 'page').join('|');
   const named = new RegExp(`'(?:${names})'|\\bws-(?:${names})\\b|documents/(?:${names})/`);
-  const files = Object.entries(sources).filter(([path]) => !decides.includes(path));
+  const files = Object.entries(sources).filter(([path]) => ![...decides, ...news].includes(path));
   expect(files.length).toBeGreaterThan(100);
   expect(files.filter(([, source]) => named.test(source)).map(([path]) => path)).toEqual([]);
 });

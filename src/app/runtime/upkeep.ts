@@ -8,7 +8,7 @@ import { personRecordsMax } from '../../replica/group/persons.ts';
 import { loggedEditsOf } from '../../replica/documents/concurrent-edits.ts';
 import { windowOf, type Checkpoint } from '../../replica/log/concurrent-batches.ts';
 import { keepChoice, keptChoice } from '../../ui/kept-choice.ts';
-import { repairMoves } from '../documents/board/moves.ts';
+import { repairAfterMerge } from '../documents/repairs.ts';
 import { addToReview, closeEntry, readReview } from '../documents/review.ts';
 import { lossesIn } from '../merge/losses.ts';
 import { openEntries } from '../merge/open-entries.ts';
@@ -82,7 +82,7 @@ export class Upkeep {
       document: documentId => replica.document(documentId),
       deviceOf: replicaId => replica.deviceOf(replicaId),
     });
-    repairMoves(session);
+    repairAfterMerge(session);
     for (const entry of openEntries(session, found))
       catalogue.transact(document => addToReview(document, entry));
     // An entry that is void now must not come back after the next rename.

@@ -153,8 +153,8 @@ export class WsSpace extends LitElement {
     // Each begins at its top.
     if (place !== this.#place) this.titled = false;
     this.#place = place;
-    // A board needs the width for its columns.
-    const isCramped = current?.kind === 'board' && innerWidth < 1200;
+    const kind = current?.kind ?? 'unknown';
+    const isCramped = kind !== 'unknown' && kinds[kind].isWide === true && innerWidth < 1200;
     if (documentId !== this.shown) {
       if (isCramped) this.#panels.people = false;
       this.shown = documentId;

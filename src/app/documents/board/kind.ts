@@ -9,6 +9,7 @@ export const board = {
   untitled: 'Untitled board',
   item: 'card',
   hasRows: true,
+  isWide: true,
   content: () => import('./content.ts'),
   screen: () => import('./screen.ts'),
 } as const satisfies Kind;

@@ -75,12 +75,24 @@ test('with no two browsers open at once, a guest reads, votes and books, and lat
   for (const slot of ['Boat', 'Cabin']) await ana.offer(slot);
   await ana.book('Cabin');
   await expect(ana.wish('Cabin')).toHaveText('Confirmed');
+  // A link opens the document that it was copied from.
+  await ana.go('Summer party');
   const link = await shareWithMailbox(ana.writer);
+  await ana.go('Hall');
   await leave(ana.writer);
   // What was acknowledged survives kill -9.
   await server.stop();
   await server.start();
 
+  // If the mailbox answers before the page is drawn, there are no steps to show.
+  await bos.route(
+    '**/mailbox',
+    async route => {
+      await route.request().frame().getByRole('region', { name: 'Joining' }).waitFor();
+      await route.continue();
+    },
+    { times: 1 },
+  );
   let bo = await visit(bos, link, 'Bo');
   await bo.writer.shows('Summer party');
   await expect(bo.page.getByRole('region', { name: 'Joining' })).toContainText('Opened the space’s mailbox');
@@ -89,6 +101,9 @@ test('with no two browsers open at once, a guest reads, votes and books, and lat
   await bo.page.locator('ws-poll .ballot').filter({ hasText: 'Saturday' }).click();
   await bo.go('Hall');
   await expect(bo.bookable('Cabin').locator('.owner')).toHaveText(/Ana\s*$/);
+  await bo.page.getByRole('button', { name: 'Cabin: more' }).click();
+  await expect(bo.page.getByRole('menuitem', { name: 'Join waiting list' })).toBeVisible();
+  await bo.page.keyboard.press('Escape');
   await bo.book('Boat');
   await expect(bo.wish('Boat')).toHaveText(/^Requested\. Waiting for/);
   await expect(bo.page.getByText('Requests and answers wait in the mailbox')).toBeVisible();

@@ -2,6 +2,7 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import type { Bookable } from '../../../bookings/booking-sheet.ts';
 import { joinWaitingList, leaveWaitingList } from '../../../bookings/waiting-list.ts';
+import type { MenuItem } from '../../../ui/ws-menu.ts';
 import { selfOf } from '../../people/directory.ts';
 import type { Editing } from '../editing.ts';
 import type { Edit } from '../edits.ts';
@@ -51,14 +52,28 @@ const leaving =
     return joining(editing, bookable);
   };
 
-export function joinButton(
-  editing: Editing,
-  { bookable, owners, asked }: Line,
-  { waiters, mayAsk }: Standing,
-): TemplateResult | typeof nothing {
+function mayJoin({ bookable, owners, asked }: Line, { waiters, mayAsk }: Standing): boolean {
   const isFull = owners.length + waiters.length >= bookable.places;
   const hasIt = bookable.kind === 'slot' && (asked.length > 0 || owners.some(({ isMine }) => isMine));
-  if (!isFull || hasIt || !mayAsk || waiters.some(({ isMine }) => isMine)) return nothing;
+  return isFull && !hasIt && mayAsk && !waiters.some(({ isMine }) => isMine);
+}
+/** A slot that is only text keeps its plain line until somebody waits for it. */
+const isPlain = ({ kind, when }: Bookable, { waiters }: Standing): boolean =>
+  kind === 'slot' && when === undefined && waiters.length === 0;
+
+/** For a line's menu, where the line has no button. */
+export function joinItems(editing: Editing, line: Line, standing: Standing): MenuItem[] {
+  if (!mayJoin(line, standing) || !isPlain(line.bookable, standing)) return [];
+  return [{ label: words.waiting.join, run: () => editing.apply(joining(editing, line.bookable)) }];
+}
+
+export function joinButton(
+  editing: Editing,
+  line: Line,
+  standing: Standing,
+): TemplateResult | typeof nothing {
+  const { bookable } = line;
+  if (!mayJoin(line, standing) || isPlain(bookable, standing)) return nothing;
   return html`<button
     type="button"
     class="button quiet"

@@ -13,7 +13,7 @@ import { Agenda, isPast, titleOf } from './agenda.ts';
 import { agendaStyles } from './agenda.styles.ts';
 import { allowanceOf } from './allowance.ts';
 import { decidingLine, decidingOf, footOf, optionsOf } from './foot.ts';
-import { holdersOf, joinButton, waitersOf, type Standing } from './people-of-line.ts';
+import { holdersOf, joinButton, joinItems, waitersOf, type Standing } from './people-of-line.ts';
 import { conflictsOf } from './take-over.ts';
 import { listed, nextWords, noRoomWords, type WishWords } from '../../../bookings/booking-words.ts';
 import { conflictsIn } from '../../../bookings/conflicts.ts';
@@ -170,7 +170,8 @@ export class WsBookings extends DocumentScreen {
 
   // ── What is shown ──────────────────────────────────────────────────────────────────────────────
 
-  #menu({ bookable, owners, hasRoom }: Line): TemplateResult {
+  #menu(line: Line, standing: Standing): TemplateResult {
+    const { bookable, owners, hasRoom } = line;
     const { kind, places } = bookable;
     const releasable = owners.filter(({ isReleasable }) => isReleasable);
     const entries = [
@@ -180,6 +181,7 @@ export class WsBookings extends DocumentScreen {
         disabled: !hasRoom || owners.length >= places,
         run: () => this.#wish(bookable, kind === 'slot' ? 1 : 0, true),
       },
+      ...joinItems(this.editing, line, standing),
       { label: words.rename, run: () => void this.rename(bookable.id) },
       ...(kind === 'slot' || places >= placesMax
         ? []
@@ -319,7 +321,7 @@ export class WsBookings extends DocumentScreen {
             ? html`<span class="left">${words.free(Math.max(0, places - owners.length), places)}</span>`
             : nothing
         }
-        ${this.#menu(offered)}
+        ${this.#menu(offered, standing)}
       </div>
       ${kind === 'seats' ? this.#seats(offered) : nothing} ${holdersOf(line)}
       ${traces.map(trace => html`<p class="trace">${trace}</p>`)}

@@ -50,6 +50,11 @@ const later = [
     /^(?:ws-intake|intake\.worker|document-writer|pasted-list)-/,
     90,
   ],
+  [
+    'readers of Word, Excel, Evernote and Joplin, each at its first file',
+    /^(?:word|excel|office|notebooks)-/,
+    175,
+  ],
   ['whose devices are whose, with the first who says so', /^(?:person-book|ws-person)-/, 5],
   ['screens of locks, in a space that has one and with Share', /^lock-screens-/, 13],
   ['the clipboard, once the page can be written on', /^clipboard-/, 9],

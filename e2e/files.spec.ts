@@ -58,7 +58,7 @@ test('a document and a space are exported as Markdown, HTML and JSON, and a Mark
   const zip = await exported(page, 'The whole space', 'Markdown');
   expect(zip.suggestedFilename()).toBe('Ferry notes.zip');
   const files = unzipSync(await bytesOf(zip));
-  expect(Object.keys(files).sort()).toEqual(['Ferry notes.md', 'Sprint.md']);
+  expect(Object.keys(files).sort()).toEqual(['.peerloom.json', 'Ferry notes.md', 'Sprint.md']);
   expect(strFromU8(files['Ferry notes.md'] ?? new Uint8Array())).toBe(page1);
 
   const json = await exported(page, 'The whole space', 'JSON');

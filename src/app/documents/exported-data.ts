@@ -6,6 +6,7 @@
  * text, on a page beside the poll or the sheet. Tallies belong to nobody, and go on counting.
  */
 import { spanInJson } from './dates/json.ts';
+import { listOf, textOf, textsOf, valuesOf, type Values } from './json-values.ts';
 import { literal } from './literal.ts';
 import type { Content, Flaw, IncomingCard, Seat } from './incoming.ts';
 
@@ -16,6 +17,8 @@ export interface ExportedDocument {
   /** Its id in the space that it was exported from; empty if the file does not say. */
   readonly id: string;
   readonly title: string;
+  /** The path of one of the export's folders; empty at the top. */
+  readonly folder: string;
   /** For a page its Markdown, with the addresses of that space. */
   readonly content: string | Exclude<Content, { readonly kind: 'page' | 'list' }>;
   readonly flaws: readonly Flaw[];
@@ -32,22 +35,10 @@ export type Exported =
     }
   | { readonly ok: false; readonly reason: 'foreign-data' | 'newer-version' };
 
-type Values = Readonly<Record<string, unknown>>;
-const valuesOf = (value: unknown): Values =>
-  typeof value === 'object' && value !== null && !Array.isArray(value) ? (value as Values) : {};
-const listOf = (value: unknown): readonly unknown[] => (Array.isArray(value) ? value : []);
-const textOf = (value: unknown): string => (typeof value === 'string' ? value : '');
-const textsOf = (value: unknown): readonly string[] => listOf(value).map(textOf).filter(Boolean);
 const countIn = (value: unknown): number =>
   typeof value === 'number' && Number.isSafeInteger(value) ? value : 0;
 
-export function readExported(json: string): Exported {
-  let all: Values;
-  try {
-    all = valuesOf(JSON.parse(json));
-  } catch {
-    return { ok: false, reason: 'foreign-data' };
-  }
+export function readExported(all: Values): Exported {
   const { peerloom, version, pictures } = all;
   if (peerloom !== 'document' && peerloom !== 'space') return { ok: false, reason: 'foreign-data' };
   if (typeof version !== 'number' || version > versionMax) return { ok: false, reason: 'newer-version' };
@@ -69,7 +60,7 @@ export function readExported(json: string): Exported {
 /** A poll that was voted on, and a sheet with bookings, come with a page. */
 function readDocument(values: Values): readonly ExportedDocument[] {
   const title = textOf(values.title);
-  const named = { id: textOf(values.id), title };
+  const named = { id: textOf(values.id), title, folder: textOf(values.folder) };
   switch (values.kind) {
     case 'page':
       return [{ ...named, content: textOf(values.text), flaws: [] }];
@@ -148,6 +139,6 @@ function withPage(one: ExportedDocument, what: 'votes' | 'bookings', names: Name
   const lines = said.map(([thing, who]) => `- ${literal(thing)}: ${who.map(literal).join(', ')}`);
   return [
     { ...one, flaws: [{ type: 'as-text', what }] },
-    { id: '', title, content: `# ${literal(title)}\n\n${lines.join('\n')}\n`, flaws: [] },
+    { id: '', title, folder: one.folder, content: `# ${literal(title)}\n\n${lines.join('\n')}\n`, flaws: [] },
   ];
 }

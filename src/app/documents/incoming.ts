@@ -38,14 +38,19 @@ export interface Seat {
   readonly when?: Dated;
 }
 
+export interface BoardContent {
+  readonly kind: 'board';
+  readonly columns: readonly { readonly title: string; readonly cards: readonly IncomingCard[] }[];
+}
+
+/** The folders above a document, from the top. Equal keys name the same folder. */
+export type IncomingFolder = readonly { readonly key: string; readonly title: string }[];
+
 export type Content =
   /** `start`: where its own text begins, behind its front matter. */
   | { readonly kind: 'page'; readonly pieces: readonly Piece[]; readonly start: number }
   | { readonly kind: 'list'; readonly items: readonly ListItem[] }
-  | {
-      readonly kind: 'board';
-      readonly columns: readonly { readonly title: string; readonly cards: readonly IncomingCard[] }[];
-    }
+  | BoardContent
   | {
       readonly kind: 'poll';
       readonly by: 'votes' | 'tally';
@@ -73,6 +78,9 @@ export type Flaw =
   | { readonly type: 'pictures-elsewhere'; readonly count: number }
   /** Pictures of a web page that only the program that wrote it could show. */
   | { readonly type: 'pictures-missing'; readonly count: number }
+  /** A part of the file that has no counterpart here, such as "equations". */
+  | { readonly type: 'skipped'; readonly what: string }
+  | { readonly type: 'remark'; readonly text: string }
   /** Who voted, or who had booked, is on a page of its own. */
   | { readonly type: 'as-text'; readonly what: 'votes' | 'bookings' };
 
@@ -81,6 +89,7 @@ export interface IncomingDocument {
   /** Empty: a page that does not say. */
   readonly title: string;
   readonly path: string;
+  readonly folder: IncomingFolder;
   readonly content: Content;
   readonly flaws: readonly Flaw[];
 }
@@ -103,6 +112,15 @@ export type Reason =
   | 'huge-archive'
   | 'nested-archive'
   | 'unreadable'
+  | 'damaged'
+  | 'locked'
+  | 'locked-or-old'
+  | 'unknown-compression'
+  | 'too-large'
+  | 'too-many-rows'
+  | 'empty'
+  | 'attachment'
+  | 'not-loaded'
   | 'no-room'
   | 'encoding-unknown';
 

@@ -9,6 +9,9 @@
 import Papa from 'papaparse';
 import { cleanText } from './markdown-files.ts';
 
+/** A longer table in a file is refused. */
+export const rowsMax = 10_000;
+
 export interface ListItem {
   readonly title: string;
   /** The name of a board's column; empty: the first one. */

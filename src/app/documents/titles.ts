@@ -8,9 +8,21 @@ function wordsOf(line: string): string | undefined {
   // A line may be as long as a book, and these rules go over it several times.
   const plain = line
     .slice(0, 400)
-    .replace(/^\s*(?:#{1,6}\s+|>\s*|[-*+]\s+(?:\[[ xX]\]\s+)?|\d+[.)]\s+)*/u, '')
+    // A number in a heading is part of it, as in "4. März".
+    .replace(/^\s*(?:>\s*|[-*+]\s+(?:\[[ xX]\]\s+)?|\d+[.)]\s+)*(?:#{1,6}\s+)?/u, '')
+    .replace(/\[\[(?:[^[\]|]*\|)?([^[\]]*)\]\](?!\()/g, '$1')
+    // Pictures first: one may be the words of a link.
+    .replace(/!\[([^[\]]*)\]\([^)]*\)?/g, (all, words: string, at: number, text: string) =>
+      all === text ? words : '',
+    )
+    .replace(
+      /\[((?:\\.|[^[\]\\])*)\](?:\((?:[^()]|\([^()]*\))*\)?|\[[^[\]]*\])|<\/?(?:a|b|i|em|img|span|strong)\b[^>]*>/g,
+      '$1',
+    )
     .replace(/\s+#+\s*$/u, '')
-    .replace(/[*_`~]{1,3}(\S(?:.*?\S)?)[*_`~]{1,3}/gu, '$1')
+    .replace(/(?<!\\)([*`~]{1,3}|(?<![\p{L}\p{N}])_{1,3})(\S(?:.*?\S)??)\1/gu, '$2')
+    .replace(/(?<![\\\p{L}\p{N}])([*_`~]{1,3})(\S(?:.*?\S)??)\1/gu, '$2')
+    .replace(/\\([!-/:-@[-`{-~])/g, '$1')
     .trim();
   return /[\p{L}\p{N}]/u.test(plain) ? plain : undefined;
 }

@@ -8,10 +8,12 @@ import type { ListedDocument } from '../documents/documents-controller.ts';
 import { contentOf } from '../documents/by-kind.ts';
 import type { Content } from '../documents/kind.ts';
 import type { Table } from '../documents/tables.ts';
+import { manifestName, manifestOf } from '../documents/manifest.ts';
 import { fileNameOf } from '../documents/markdown-files.ts';
 import { ImageShelf, type ShelvedImage } from '../images/image-shelf.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { dataUrlOf, htmlFile } from '../page/as-html.ts';
+import { pathsOf, relativePath, type ExportPaths } from './export-paths.ts';
 
 const jsonVersion = 1;
 
@@ -51,18 +53,19 @@ function picturesOf(text: string, shelf: ImageShelf): Map<string, ShelvedImage> 
 
 /**
  * Markdown whose pictures lie beside it, in `pictures/`, and the documents that it links to, under
- * their names in `files`.
+ * their paths in `files`. `from`: its own path.
  */
 function besidePictures(
   text: string,
   pictures: ReadonlyMap<string, ShelvedImage>,
   files: ReadonlyMap<string, string> = new Map(),
+  from = '',
 ): string {
   return text.replace(pictureNames, (name, id: string) => {
     const [image, file] = [pictures.get(id), files.get(id)];
-    if (image !== undefined) return `pictures/${id}.${extension(image)}`;
+    if (image !== undefined) return relativePath(from, `pictures/${id}.${extension(image)}`);
     // A name may have spaces.
-    return file === undefined ? name : `<${file}>`;
+    return file === undefined ? name : `<${relativePath(from, file)}>`;
   });
 }
 
@@ -70,6 +73,16 @@ const bytesOf = (text: string): Uint8Array => new TextEncoder().encode(text);
 
 function zipped(files: Zippable): Blob {
   return new Blob([zipSync(files)], { type: 'application/zip' });
+}
+
+/** Lists the names that the paths of `files` stand for. */
+function addManifest(files: Zippable, { folders, documents }: ExportPaths): void {
+  files[manifestName] = bytesOf(
+    manifestOf(
+      folders,
+      [...documents.values()].filter(({ path }) => path in files),
+    ),
+  );
 }
 
 function addPictures(files: Zippable, pictures: ReadonlyMap<string, ShelvedImage>): void {
@@ -145,7 +158,7 @@ async function spaceAsRows(
   const { csvOf, workbookOf } = await import('./spreadsheets.ts');
   const sheets: Table[] = [];
   const files: Zippable = {};
-  const names = new Map<string, number>();
+  const paths = pathsOf(session, documents, 'csv');
   for (const { kind, documentId, shown } of documents) {
     const tables = (await contentOf(kind))?.asTables?.(session, documentId) ?? [];
     // Most of a long title does not fit into the name of a sheet.
@@ -154,8 +167,10 @@ async function spaceAsRows(
       sheets.push({ ...table, name: shown.slice(0, 31 - own.length) + own });
     }
     const details = tables.at(-1);
-    if (details !== undefined) files[freeName(shown, 'csv', names)] = bytesOf(csvOf(details));
+    const path = paths.documents.get(documentId)?.path;
+    if (details !== undefined && path !== undefined) files[path] = bytesOf(csvOf(details));
   }
+  addManifest(files, paths);
   return format === 'xlsx'
     ? { name: fileNameOf(name, 'xlsx'), blob: await workbookOf(sheets) }
     : { name: fileNameOf(name, 'zip'), blob: zipped(files) };
@@ -172,15 +187,15 @@ export async function exportSpace(
   const shelf = new ImageShelf(session);
   const files: Zippable = {};
   const pictures = new Map<string, ShelvedImage>();
-  const names = new Map<string, number>();
   const written: Readonly<Record<string, unknown>>[] = [];
-  const fileOf = new Map<string, string>();
-  for (const { kind, documentId, shown } of documents)
-    if (kind !== 'unknown') fileOf.set(documentId, freeName(shown, ends[format], names));
-  const hrefOf = (id: DocumentId): string | undefined => {
-    const file = fileOf.get(id);
-    return file && encodeURIComponent(file);
-  };
+  const paths = pathsOf(session, documents, ends[format]);
+  const fileOf = new Map([...paths.documents].map(([id, { path }]) => [id, path]));
+  const hrefFrom =
+    (from: string) =>
+    (id: DocumentId): string | undefined => {
+      const file = fileOf.get(id);
+      return file && encodeURI(relativePath(from, file));
+    };
   for (const document of documents) {
     const { kind, documentId, shown: title } = document;
     const content = await contentOf(kind);
@@ -189,36 +204,30 @@ export async function exportSpace(
     const markdown = content.asMarkdown(session, documentId, title);
     const own = picturesOf(markdown, shelf);
     for (const [id, image] of own) pictures.set(id, image);
+    const folder = file.slice(0, Math.max(0, file.lastIndexOf('/')));
     if (format === 'json')
-      written.push({ id: documentId, kind, title, ...content.asJson(session, documentId) });
-    if (format === 'markdown') files[file] = bytesOf(besidePictures(markdown, own, fileOf));
-    else if (format === 'html') files[file] = bytesOf(htmlFile(title, markdown, shelf, hrefOf));
+      written.push({
+        id: documentId,
+        kind,
+        title,
+        ...(folder !== '' && { folder }),
+        ...content.asJson(session, documentId),
+      });
+    if (format === 'markdown') files[file] = bytesOf(besidePictures(markdown, own, fileOf, file));
+    else if (format === 'html') files[file] = bytesOf(htmlFile(title, markdown, shelf, hrefFrom(file)));
   }
   if (format === 'json') {
     const space = {
       peerloom: 'space',
       version: jsonVersion,
       name,
+      ...(paths.folders.length > 0 && { folders: paths.folders }),
       documents: written,
       pictures: dataUrls(pictures),
     };
     return { name: fileNameOf(name, 'json'), blob: new Blob([json(space)], { type: types.json }) };
   }
   if (format === 'markdown') addPictures(files, pictures);
+  addManifest(files, paths);
   return { name: fileNameOf(name, 'zip'), blob: zipped(files) };
-}
-
-/**
- * Two documents may have the same name, and some disks do not tell `A` from `a`. `taken`: the names
- * in use, each with the last number added to it.
- */
-export function freeName(title: string, end: string, taken: Map<string, number>): string {
-  const plain = fileNameOf(title, end);
-  const stem = plain.slice(0, -end.length - 1);
-  for (let n = (taken.get(plain.toLowerCase()) ?? 0) + 1; ; n++) {
-    const name = n === 1 ? plain : `${stem} ${String(n)}.${end}`;
-    if (taken.has(name.toLowerCase())) continue;
-    taken.set(name.toLowerCase(), 1).set(plain.toLowerCase(), n);
-    return name;
-  }
 }

@@ -81,7 +81,7 @@ describe('a space as files', () => {
     const files = unzipSync(new Uint8Array(await blob.arrayBuffer()));
     const [file] = Object.keys(files).filter(one => one.startsWith('pictures/'));
     expect(Object.keys(files).sort()).toEqual(
-      ['Plan.md', file, 'plan 2.md', 'Which pier.md', 'Who drives.md'].sort(),
+      ['.peerloom.json', 'Plan.md', file, 'plan 2.md', 'Which pier.md', 'Who drives.md'].sort(),
     );
     expect(files[file!]).toEqual(await picture());
     expect(strFromU8(files['Plan.md']!)).toContain(`![the *pier*](${file!})`);
@@ -116,7 +116,9 @@ describe('a space as files', () => {
     const title = 'Minutes '.repeat(15).trim();
     const documents = Array.from({ length: 300 }, (_, n) => listed(id(n + 1), 'page', title));
     const { blob } = await exportSpace(session, 'Harbour', documents, 'markdown');
-    const names = Object.keys(unzipSync(new Uint8Array(await blob.arrayBuffer())));
+    const names = Object.keys(unzipSync(new Uint8Array(await blob.arrayBuffer()))).filter(name =>
+      name.endsWith('.md'),
+    );
     expect(names).toHaveLength(300);
     expect(names.at(-1)).toMatch(/^(Minutes )+300\.md$/);
   });

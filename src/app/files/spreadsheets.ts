@@ -16,9 +16,12 @@ const formula = /^[=+\-@\t\r\n\uff0b\uff0d\uff1d\uff20]/;
 const forPrograms = (cell: Cell): string | number =>
   cell instanceof Date ? cell.toISOString() : (cell ?? '');
 
+/** Where spreadsheets split at `;` or a tab, `a;=1+1` without quotes would become a formula. */
+const needsQuotes = (cell: unknown): boolean => typeof cell === 'string' && /[;\t]/.test(cell);
+
 export function csvOf({ head, rows }: Table): string {
   const data = [head, ...rows].map(row => row.map(forPrograms));
-  return `${papaparse.unparse(data, { escapeFormulae: formula })}\r\n`;
+  return `${papaparse.unparse(data, { escapeFormulae: formula, quotes: needsQuotes })}\r\n`;
 }
 
 /** So many letters of a sheet's name. */

@@ -6,8 +6,9 @@ import { filesIfAny } from '../attachments/entrance.ts';
 import { contentOf } from '../documents/by-kind.ts';
 import type { ListedDocument } from '../documents/documents-controller.ts';
 import type { SpaceSession } from '../session/space-session.ts';
-import { fileNameOf } from '../documents/markdown-files.ts';
-import { freeName, type ExportedFile, type Format } from './exports.ts';
+import { fileNameOf, freeName } from '../documents/markdown-files.ts';
+import { relativePath } from './export-paths.ts';
+import type { ExportedFile, Format } from './exports.ts';
 
 /** A zip file without the 64-bit extension ends at 4 GiB. */
 const zipBytesMax = 4e9;
@@ -52,7 +53,7 @@ async function blobOf(file: SpaceFile, signal: AbortSignal): Promise<Blob | unde
 
 function pathOf({ name }: SpaceFile, taken: Map<string, number>): string {
   const [, stem = name, extension = ''] = /^(.+)\.([\p{L}\p{N}]{1,16})$/u.exec(name) ?? [];
-  return `files/${freeName(stem, extension, taken).replace(/\.$/, '')}`;
+  return `files/${freeName(stem, extension, taken)}`;
 }
 
 export async function withAttachments(
@@ -93,18 +94,18 @@ export async function withAttachments(
   }
   const own = new Uint8Array(await exported.blob.arrayBuffer());
   const documents = exported.name.endsWith('.zip') ? unzipSync(own) : { [exported.name]: own };
-  const linked = (text: string): string =>
-    text.replace(
-      fileAddresses,
-      (address, id: string) =>
-        paths.get(id)?.replace(/[ ()%#]/g, letter => `%${letter.charCodeAt(0).toString(16)}`) ?? address,
-    );
+  const linked = (text: string, from: string): string =>
+    text.replace(fileAddresses, (address, id: string) => {
+      const path = paths.get(id);
+      if (path === undefined) return address;
+      return relativePath(from, path).replace(/[ ()%#]/g, letter => `%${letter.charCodeAt(0).toString(16)}`);
+    });
   for (const [name, content] of Object.entries(documents)) {
     const entry = new ZipDeflate(name);
     zip.add(entry);
     entry.push(
       /\.(?:md|html)$/.test(name)
-        ? new TextEncoder().encode(linked(new TextDecoder().decode(content)))
+        ? new TextEncoder().encode(linked(new TextDecoder().decode(content), name))
         : content,
       true,
     );

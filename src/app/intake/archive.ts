@@ -1,126 +1,80 @@
 /**
- * Zip files, unpacked one file at a time. A zip file of 42 kB can hold four petabytes, so what it
- * says of itself is checked before anything is unpacked, and nothing gets more room than it asked
- * for.
+ * Zip files, unpacked one entry at a time by zip.js, which checks each against its CRC and stops at
+ * its declared size. A zip file of 42 kB can hold four petabytes, so callers add up the declared
+ * sizes before they read.
  */
-import { unzipSync, type UnzipFileInfo } from 'fflate';
+import {
+  BlobReader,
+  Uint8ArrayReader,
+  ZipReader,
+  type FileEntry,
+} from '@zip.js/zip.js/lib/zip-core-custom.js';
+import type { AskEncoding } from '../documents/incoming.ts';
+import { Refusal, bytesOf, type Member } from './member.ts';
+import { readingsOf } from './text-decoding.ts';
 
-/** Larger ones do not fit into the memory of a phone. */
-export const archiveBytesMax = 1024 * 1024 * 1024;
 /** More than a vault of ten years has. */
 export const filesMax = 20_000;
-/** What is read of one archive at a time. */
-const unpackedBytesMax = 512 * 1024 * 1024;
+/** A smaller archive is read in one piece, which is much faster than a slice for each entry. */
+const inMemoryBytesMax = 64 * 1024 * 1024;
 
-export interface PackedFile {
-  readonly path: string;
-  /** As the archive says. */
-  readonly size: number;
-  /** Undefined: it is damaged, or locked with a password. */
-  readonly read: () => Uint8Array<ArrayBuffer> | undefined;
-}
-
-export type Archive =
-  | { readonly ok: true; readonly files: readonly PackedFile[] }
-  | { readonly ok: false; readonly reason: 'broken-archive' | 'huge-archive' };
-
-class HugeArchive extends Error {}
-
-/** `isWanted`: whether anybody will read this file. */
-export function openArchive(bytes: Uint8Array, isWanted: (path: string) => boolean): Archive {
-  const found: UnzipFileInfo[] = [];
-  let unpacked = 0;
+/** `ask`: called if the names are in an encoding that the archive does not state. */
+export async function openArchive(
+  file: Blob,
+  ask?: (readings: Parameters<AskEncoding>[1]) => ReturnType<AskEncoding>,
+): Promise<Member[]> {
+  const source =
+    file.size > inMemoryBytesMax
+      ? new BlobReader(file)
+      : new Uint8ArrayReader(await bytesOf({ read: () => Promise.resolve(file) }));
+  // Names are never used on a disk, and `cleanPath` removes `..`.
+  const reader = new ZipReader(source, {
+    useWebWorkers: false,
+    checkCrc32: true,
+    filenameValidation: 'tolerant',
+  });
+  const entries: FileEntry[] = [];
   try {
-    unzipSync(bytes, {
-      filter: file => {
-        if (isWanted(file.name)) unpacked += file.originalSize;
-        if (found.push(file) > filesMax || unpacked > unpackedBytesMax) throw new HugeArchive();
-        return false;
-      },
-    });
+    for await (const entry of reader.getEntriesGenerator())
+      if (!entry.directory && !entry.filename.endsWith('\\') && entries.push(entry) > filesMax) break;
   } catch (error) {
-    return { ok: false, reason: error instanceof HugeArchive ? 'huge-archive' : 'broken-archive' };
+    throw new Refusal('broken-archive', error);
   }
-  const reader = new ArchiveReader(bytes, found);
-  return {
-    ok: true,
-    files: found.flatMap(({ name, originalSize }, at) =>
-      /[/\\]$/.test(name)
-        ? []
-        : [{ path: readableName(name), size: originalSize, read: () => reader.read(at) }],
-    ),
-  };
+  if (entries.length > filesMax) throw new Refusal('huge-archive');
+  if (entries.length > 0 && entries.every(({ encrypted }) => encrypted)) throw new Refusal('locked');
+  const legacy = new Set(entries.filter(hasLegacyName));
+  const isUnsure = [...legacy].some(({ filename }) => unlikelyInDos.test(filename));
+  const names = isUnsure ? [...legacy].flatMap(({ rawFilename }) => [...rawFilename, 10]) : [];
+  const encoding = isUnsure ? await ask?.(readingsOf(Uint8Array.from(names), ['ibm866'])) : undefined;
+  return entries.map(entry => ({
+    path:
+      encoding !== undefined && legacy.has(entry)
+        ? new TextDecoder(encoding).decode(entry.rawFilename)
+        : entry.filename,
+    size: entry.uncompressedSize,
+    isPacked: true,
+    read: () => unpack(entry),
+  }));
 }
 
-/** To find one file, all names are read. So a file brings those after it, as far as they are small. */
-const aheadBytesMax = 4 * 1024 * 1024;
+/** Windows writes names in its local code page, and the format says to read them as code page 437. */
+const hasLegacyName = ({ filename, filenameUTF8, rawFilename }: FileEntry): boolean =>
+  !filenameUTF8 && filename !== new TextDecoder().decode(rawFilename);
+/** Symbols, Greek or a run of accented letters: what other scripts look like in code page 437. */
+const unlikelyInDos = /[^\0-\x7f\p{Script=Latin}]|ƒ|[^\0-\x7f]{3}/u;
 
-class ArchiveReader {
-  readonly #bytes: Uint8Array;
-  readonly #files: readonly UnzipFileInfo[];
-  #ahead = new Map<number, Uint8Array<ArrayBuffer>>();
-
-  constructor(bytes: Uint8Array, files: readonly UnzipFileInfo[]) {
-    this.#bytes = bytes;
-    this.#files = files;
-  }
-
-  read(at: number): Uint8Array<ArrayBuffer> | undefined {
-    if (!this.#ahead.has(at)) {
-      this.#ahead = new Map();
-      const last = this.#lastAhead(at);
-      // One damaged file must not take those behind it along.
-      if (!this.#unpack(at, last) && last > at) this.#unpack(at, at);
-    }
-    const file = this.#ahead.get(at);
-    this.#ahead.delete(at);
-    return file;
-  }
-
-  #lastAhead(first: number): number {
-    let last = first;
-    let bytes = this.#files[first]?.originalSize ?? 0;
-    while (last + 1 < this.#files.length) {
-      bytes += this.#files[last + 1]?.originalSize ?? 0;
-      if (bytes > aheadBytesMax) break;
-      last++;
-    }
-    return last;
-  }
-
-  #unpack(first: number, last: number): boolean {
-    let at = -1;
-    const names: [string, number][] = [];
-    try {
-      const files = unzipSync(this.#bytes, {
-        filter: ({ name }) => {
-          if (++at < first || at > last) return false;
-          names.push([name, at]);
-          return true;
-        },
-      });
-      for (const [name, index] of names) {
-        const file = Object.hasOwn(files, name) ? files[name] : undefined;
-        if (file !== undefined) this.#ahead.set(index, file);
-      }
-      return true;
-    } catch {
-      return false;
-    }
-  }
-}
-
-/** The upper half of code page 437, which names have that do not say that they are UTF-8. */
-const dosLetters =
-  'ÇüéâäàåçêëèïîìÄÅÉæÆôöòûùÿÖÜ¢£¥₧ƒáíóúñÑªº¿⌐¬½¼¡«»░▒▓│┤╡╢╖╕╣║╗╝╜╛┐└┴┬├─┼╞╟╚╔╩╦╠═╬╧╨╤╥╙╘╒╓╫╪┘┌█▄▌▐▀αßΓπΣσµτΦΘΩδ∞φε∩≡±≥≤⌠⌡÷≈°∙·√ⁿ²■\u00a0';
-
-/** macOS writes UTF-8 and does not say so; older Windows writes what DOS wrote. */
-function readableName(name: string): string {
-  if (!/[\x80-\xff]/.test(name) || /[^\0-\xff]/.test(name)) return name;
-  const bytes = Uint8Array.from(name, letter => letter.charCodeAt(0));
+async function unpack(entry: FileEntry): Promise<Blob> {
+  if (entry.encrypted) throw new Refusal('locked');
+  // Stored or deflated: browsers decompress nothing else.
+  if (entry.compressionMethod !== 0 && entry.compressionMethod !== 8)
+    throw new Refusal('unknown-compression');
+  const parts: Uint8Array<ArrayBuffer>[] = [];
   try {
-    return new TextDecoder('utf-8', { fatal: true }).decode(bytes);
-  } catch {
-    return name.replace(/[\x80-\xff]/g, letter => dosLetters[letter.charCodeAt(0) - 128] ?? letter);
+    await entry.getData(
+      new WritableStream({ write: (part: Uint8Array<ArrayBuffer>) => void parts.push(part) }),
+    );
+  } catch (error) {
+    throw new Refusal('damaged', error);
   }
+  return new Blob(parts);
 }

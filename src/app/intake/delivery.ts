@@ -7,6 +7,9 @@ import type { DocumentId } from '../../base/ids.ts';
 import type { FromFile } from '../clipboard/formatted.ts';
 import { addDocument, removeDocument } from '../documents/catalogue.ts';
 import type { DocumentKind } from '../documents/by-kind.ts';
+import type { OpId } from '../../crdt/context.ts';
+import type { Document } from '../../crdt/document/document.ts';
+import { addFolder, moveInto } from '../documents/folders.ts';
 import { titleOf } from '../documents/titles.ts';
 import { ImageShelf } from '../images/image-shelf.ts';
 import { linesOf } from '../images/shelved.ts';
@@ -16,7 +19,14 @@ import { scriptUrl } from '../../ui/trusted.ts';
 import type { SpaceSession, TakenFile } from '../session/space-session.ts';
 import { addItems, pause, writeContent, writePage } from '../documents/document-writer.ts';
 import { extensionOf } from '../documents/file-names.ts';
-import type { Brought, Flaw, IncomingDocument, LeftOut, Reason } from '../documents/incoming.ts';
+import type {
+  Brought,
+  Flaw,
+  IncomingDocument,
+  IncomingFolder,
+  LeftOut,
+  Reason,
+} from '../documents/incoming.ts';
 import workerUrl from './intake.worker.ts?worker&url';
 import type { FromWorker, ToWorker } from './messages.ts';
 import { pageTitle } from './page-title.ts';
@@ -34,6 +44,7 @@ export interface ImportedDocument {
   readonly kind: DocumentKind;
   readonly title: string;
   readonly path: string;
+  readonly folder?: IncomingFolder;
   readonly flaws: readonly Flaw[];
   /** It was added to a document that was there before: this many items. */
   readonly added: number | undefined;
@@ -73,7 +84,14 @@ class Stopped extends Error {
 const listedTogetherMs = 400;
 
 /** Files that are left out for these reasons are not attached either. */
-const unwanted = new Set<Reason>(['hidden', 'too-many', 'twin-table', 'newer-version', 'unreadable']);
+const unwanted = new Set<Reason>([
+  'hidden',
+  'too-many',
+  'twin-table',
+  'newer-version',
+  'unreadable',
+  'not-loaded',
+]);
 
 type Answer = Exclude<FromWorker, { readonly type: 'read' | 'unsure' | 'html' }>;
 
@@ -87,6 +105,8 @@ export class Delivery {
   readonly #unlisted: ImportedDocument[] = [];
   /** By path: the address of each attached file, or why it is not attached. */
   readonly #attached = new Map<string, { readonly address: string } | { readonly reason: Reason }>();
+  /** The folders that were created, by their keys. */
+  readonly #folders = new Map<string, OpId>();
   readonly #stopped = new AbortController();
   #listedMs = performance.now();
   #settle:
@@ -164,6 +184,8 @@ export class Delivery {
         attaches: session.files !== undefined,
       });
       all = opened.type === 'opened' ? opened.count : 0;
+      for (const folder of opened.type === 'opened' ? opened.folders : [])
+        session.catalogue.transact(catalogue => void this.#folder(catalogue, folder));
       for (let done = 0; ; done++) {
         this.#options.onStage({ type: 'writing', done, all });
         const next = await this.#ask({ type: 'next' });
@@ -210,11 +232,23 @@ export class Delivery {
     this.#listedMs = performance.now();
     if (listed.length === 0) return;
     this.#options.session.catalogue.transact(catalogue => {
-      for (const { documentId, kind, title } of listed) addDocument(catalogue, documentId, kind, title);
+      for (const { documentId, kind, title, folder = [] } of listed) {
+        addDocument(catalogue, documentId, kind, title);
+        moveInto(catalogue, documentId, this.#folder(catalogue, folder));
+      }
     });
   }
+  /** Creates those of the folders that are new, and returns the innermost. */
+  #folder(catalogue: Document, folder: IncomingFolder): OpId | undefined {
+    let parent: OpId | undefined;
+    for (const { key, title } of folder) {
+      parent = this.#folders.get(key) ?? addFolder(catalogue, title, parent);
+      this.#folders.set(key, parent);
+    }
+    return parent;
+  }
 
-  async #write({ documentId, title, path, content, flaws }: IncomingDocument): Promise<void> {
+  async #write({ documentId, title, path, folder, content, flaws }: IncomingDocument): Promise<void> {
     const { session, into } = this.#options;
     if (into !== undefined && content.kind === 'list') {
       await addItems(session.valuesOf(into.documentId), into.kind, content.items);
@@ -223,7 +257,7 @@ export class Delivery {
     }
     if (content.kind !== 'page') {
       const kind = await writeContent(session, documentId, content);
-      this.#came({ documentId, kind, title, path, flaws, added: undefined }, title);
+      this.#came({ documentId, kind, title, path, folder, flaws, added: undefined }, title);
       return;
     }
     const parts: string[] = [];
@@ -248,7 +282,7 @@ export class Delivery {
     const all: readonly Flaw[] =
       unreadable === 0 ? flaws : [...flaws, { type: 'pictures-unreadable', count: unreadable }];
     const shown = name || titleOf(text.slice(0, 4000).split('\n'));
-    this.#came({ documentId, kind: 'page', title: name, path, flaws: all, added: undefined }, shown);
+    this.#came({ documentId, kind: 'page', title: name, path, folder, flaws: all, added: undefined }, shown);
   }
   /** `shown`: what the list calls it. */
   #came(became: ImportedDocument, shown: string): void {
@@ -267,6 +301,7 @@ export class Delivery {
     const files = await this.#options.session.files?.();
     if (answer.type !== 'file' || answer.file === undefined || files === undefined)
       return { reason: 'unreadable' };
+    if (typeof answer.file === 'string') return { reason: answer.file };
     const { signal } = this.#stopped;
     try {
       const { address } = await files.add(answer.file, {

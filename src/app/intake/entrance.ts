@@ -3,7 +3,7 @@
  * leaves the page for a file that is dropped beside the text.
  *
  * Pictures that land in a page's text are the editor's: it puts them where they were dropped. So are
- * files that cannot be imported, which are attached there. A card attaches every file.
+ * Office files and files that cannot be imported, which are attached there. A card attaches every file.
  */
 import type { ReactiveController, ReactiveControllerHost } from 'lit';
 import { preload } from '../chunks.ts';
@@ -110,7 +110,10 @@ export class EntranceController implements ReactiveController {
     const isForPage =
       !files.every(isPicture) &&
       files.every(
-        one => isPicture(one) || (kindOfFile(one.name) === undefined && extensionOf(one.name) !== 'peerloom'),
+        one =>
+          isPicture(one) ||
+          (/^(?:word|excel|undefined)$/.test(String(kindOfFile(one.name))) &&
+            extensionOf(one.name) !== 'peerloom'),
       );
     const page = isForPage && isIn(event, 'ws-page') ? document.querySelector('ws-page .cm-content') : null;
     const target = around(event, '[data-attaches]') ?? page;

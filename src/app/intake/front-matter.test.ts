@@ -22,7 +22,7 @@ test.each([
   ['no end', '---\ntitle: Garden\nDig'],
   ['words before it', 'Dig\n---\ntitle: Garden\n---\n'],
 ])('%s is text', (_name, text) => {
-  expect(frontMatterOf(text)).toEqual({ end: 0, title: '' });
+  expect(frontMatterOf(text)).toEqual({ end: 0, title: '', aliases: [] });
 });
 
 test('names that repeat themselves without end are not followed', () => {

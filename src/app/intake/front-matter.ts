@@ -4,6 +4,7 @@
  */
 import { parse } from 'yaml';
 import { frontMatterEnd } from '../documents/front-matter.ts';
+import { textsOf, valuesOf } from '../documents/json-values.ts';
 
 /** Longer than any list of names and tags. */
 const unitsMax = 64 * 1024;
@@ -13,26 +14,50 @@ export interface FrontMatter {
   readonly end: number;
   /** Empty if it has none. */
   readonly title: string;
+  /** Other names by which links find the page. */
+  readonly aliases: readonly string[];
 }
 
 export function frontMatterOf(text: string): FrontMatter {
   const end = frontMatterEnd(text);
-  if (end === 0) return { end, title: '' };
+  if (end === 0) return logseqProperties(text);
   const source = text.slice(text.indexOf('\n') + 1, text.lastIndexOf('\n', end - 1)).slice(0, unitsMax);
-  return { end: end + 1, title: (text.startsWith('+') ? tomlTitle : yamlTitle)(source).trim() };
+  const { title, aliases } = (text.startsWith('+') ? tomlNames : yamlNames)(source);
+  return { end: end + 1, title: title.trim(), aliases };
 }
 
-function yamlTitle(source: string): string {
+const namesIn = (list: string): string[] =>
+  list
+    .split(',')
+    .map(name => name.replace(/^[\s["']+|[\s\]"']+$/g, ''))
+    .filter(Boolean);
+
+function yamlNames(source: string): Omit<FrontMatter, 'end'> {
   // Titles with a colon are common, and no YAML.
   const plain = /^title:[ \t]*(.*)$/m.exec(source)?.[1] ?? '';
   try {
     // Here all values are text: a title may look like a date or a number.
-    const values: unknown = parse(source, { schema: 'failsafe', logLevel: 'silent' });
-    const { title } = values as { readonly title?: unknown };
-    return typeof title === 'string' ? title : plain;
+    const { title, aliases, alias } = valuesOf(parse(source, { schema: 'failsafe', logLevel: 'silent' }));
+    return {
+      title: typeof title === 'string' ? title : plain,
+      aliases: [aliases, alias].flatMap(names =>
+        typeof names === 'string' ? namesIn(names) : textsOf(names),
+      ),
+    };
   } catch {
-    return plain;
+    return { title: plain, aliases: namesIn(/^alias(?:es)?:(.*)$/m.exec(source)?.[1] ?? '') };
   }
 }
 
-const tomlTitle = (source: string): string => /^title\s*=\s*(["'])(.*)\1\s*$/m.exec(source)?.[2] ?? '';
+const tomlNames = (source: string): Omit<FrontMatter, 'end'> => ({
+  title: /^title\s*=\s*(["'])(.*)\1\s*$/m.exec(source)?.[2] ?? '',
+  aliases: namesIn(/^aliases\s*=(.*)$/m.exec(source)?.[1] ?? ''),
+});
+
+/** Logseq writes `key:: value` in the first lines, which pages show. */
+function logseqProperties(text: string): FrontMatter {
+  const [lines = ''] = /^(?:(?:- | {2})?[\w-]+:: .*(?:\n|$))+/.exec(text.slice(0, unitsMax)) ?? [];
+  const valueOf = (key: string): string =>
+    new RegExp(`^[- ]*${key}:: (.*)$`, 'mi').exec(lines)?.[1]?.trim() ?? '';
+  return { end: 0, title: valueOf('title'), aliases: namesIn(valueOf('alias')) };
+}

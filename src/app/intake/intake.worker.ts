@@ -6,6 +6,7 @@ import { assertNever } from '../../base/assert.ts';
 import type { FromFile } from '../clipboard/formatted.ts';
 import type { IncomingDocument } from '../documents/incoming.ts';
 import type { FromWorker, ToWorker } from './messages.ts';
+import { reasonOf } from './member.ts';
 import { Parcel } from './parcel.ts';
 
 const say = (message: FromWorker): void => postMessage(message);
@@ -33,7 +34,7 @@ async function hear(message: ToWorker): Promise<void> {
       });
       await parcel.open(message.files);
       documents = parcel.documents();
-      say({ type: 'opened', count: parcel.count });
+      say({ type: 'opened', count: parcel.count, folders: parcel.folders });
       return;
     case 'encoding':
       answered(message.encoding);
@@ -51,7 +52,7 @@ async function hear(message: ToWorker): Promise<void> {
       say({ type: 'picture', picture: await parcel?.picture(message.source) });
       return;
     case 'file':
-      say({ type: 'file', file: await parcel?.file(message.source) });
+      say({ type: 'file', file: await parcel?.file(message.source).catch(reasonOf) });
       return;
     default:
       assertNever(message);

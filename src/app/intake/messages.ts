@@ -1,6 +1,6 @@
 /** What the page and the Worker that reads the files say to each other. */
 import type { FromFile } from '../clipboard/formatted.ts';
-import type { Brought, IncomingDocument, LeftOut } from '../documents/incoming.ts';
+import type { Brought, IncomingDocument, IncomingFolder, LeftOut, Reason } from '../documents/incoming.ts';
 import type { Reading } from '../documents/incoming.ts';
 
 export type ToWorker =
@@ -21,8 +21,8 @@ export type FromWorker =
   /** Only the page can parse it. */
   | { readonly type: 'html'; readonly html: string }
   /** All files are read; `count` documents will come of them. */
-  | { readonly type: 'opened'; readonly count: number }
+  | { readonly type: 'opened'; readonly count: number; readonly folders: readonly IncomingFolder[] }
   | { readonly type: 'document'; readonly document: IncomingDocument }
   | { readonly type: 'picture'; readonly picture: Blob | undefined }
-  | { readonly type: 'file'; readonly file: Blob | undefined }
+  | { readonly type: 'file'; readonly file: Blob | Reason | undefined }
   | { readonly type: 'end'; readonly leftOut: readonly LeftOut[] };

@@ -142,17 +142,17 @@ describe('hostile files', () => {
     ]);
     expect(documents.map(({ path }) => path)).toEqual(['good.md']);
     expect(left).toEqual({
-      'picture.md': 'binary',
+      'picture.md': 'unused-picture',
       'cut.zip': 'broken-archive',
-      'a.md': 'unreadable',
+      'a.md': 'damaged',
       'in.zip': 'nested-archive',
       'no.zip': 'broken-archive',
       'long.txt': 'too-long',
       'page.html': 'web-page',
-      'letter.docx': 'word-processor',
-      'sums.xlsx': 'spreadsheet',
+      'letter.docx': 'damaged',
+      'sums.xlsx': 'damaged',
       'other.json': 'foreign-data',
-      'broken.json': 'foreign-data',
+      'broken.json': 'damaged',
       'newer.json': 'newer-version',
       'film.mp4': 'other-program',
       'gone.md': 'unreadable',

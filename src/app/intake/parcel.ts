@@ -3,260 +3,124 @@
  * before the first page is written, because a page may link to one that comes after it.
  */
 import { newDocumentId, type DocumentId } from '../../base/ids.ts';
-import { pictureAddress } from '../clipboard/clip.ts';
-import { pageLengthMax } from '../documents/markdown-files.ts';
+import { cleanPath, isBeside, titleOfFile } from '../documents/file-names.ts';
+import type {
+  Brought,
+  Content,
+  IncomingDocument,
+  IncomingFolder,
+  LeftOut,
+  Piece,
+} from '../documents/incoming.ts';
 import { pictureInUrl } from '../images/data-url.ts';
-import { archiveBytesMax, filesMax, openArchive } from './archive.ts';
-import { readExported, type ExportedDocument } from '../documents/exported-data.ts';
-import { kindOfFile, pictureTypeOf, refusalOf } from './file-kinds.ts';
-import { FileNames, cleanPath, isBeside, titleOfFile } from '../documents/file-names.ts';
-import type { AskEncoding, Brought, Flaw, IncomingDocument, LeftOut, Reason } from '../documents/incoming.ts';
-import { listOfTable, listOfText } from '../documents/list.ts';
+import { Contents, memoryBytesMax } from './contents.ts';
+import { FileNames } from './file-names.ts';
 import { frontMatterOf } from './front-matter.ts';
-import { refer, type Target } from './references.ts';
-import { decodeText } from './text-decoding.ts';
-import { namedEncoding, readWebPage, type ReadHtml } from './web-page.ts';
+import { Refusal, bytesOf, reasonOf } from './member.ts';
+import { namesOfPage } from './page-title.ts';
+import { Reader, type Read, type ReaderOptions } from './reader.ts';
+import { refer, type Target, type Targets } from './references.ts';
+import { pictureTypeOf, signatureBytes } from './signatures.ts';
 
-/** Text with pictures in it may be this large; without them it has to fit on a page. */
-const textBytesMax = 64 * 1024 * 1024;
-/** All texts of a parcel are in memory at once. */
-const allBytesMax = 512 * 1024 * 1024;
 const pictureBytesMax = 128 * 1024 * 1024;
-/** Notion packs its archive into another one. */
-const depthMax = 3;
 
-interface Member {
-  readonly path: string;
-  readonly size: number;
-  /** Reading it unpacks it into memory. */
-  readonly isPacked?: true;
-  readonly read: () => Promise<Blob | undefined>;
-}
-interface ReadText {
-  readonly path: string;
-  readonly text: string;
-  readonly flaws: readonly Flaw[];
-}
-
-export interface ParcelOptions {
-  readonly ask: AskEncoding;
-  readonly readHtml: ReadHtml;
+export interface ParcelOptions extends ReaderOptions {
   /** `done` of `all` files are read. */
   readonly progress: (done: number, all: number) => void;
-  /** All of it is added to a board, a poll or a sheet: each line of a text is an item. */
-  readonly asList?: boolean;
   /** Files that cannot be read as documents will be attached, so pages may link to them. */
   readonly attaches?: boolean;
   readonly random?: () => Uint8Array;
 }
 
+type Identified = Read & { readonly documentId: DocumentId };
+
 const order = new Intl.Collator('en', { numeric: true });
 
 export class Parcel {
-  readonly leftOut: LeftOut[] = [];
   readonly #options: ParcelOptions;
-  readonly #members = new Map<string, Member>();
-  /** Files that are not read as documents, by the paths that `leftOut` gives. */
-  readonly #others = new Map<string, Member>();
-  #unpackedBytes = 0;
-  readonly #texts: ReadText[] = [];
-  readonly #exported: { readonly path: string; readonly one: ExportedDocument; readonly id: DocumentId }[] =
-    [];
-  /** Of exported pages: `data:` addresses by ids. */
-  readonly #pictures = new Map<string, string>();
+  readonly #contents: Contents;
+  readonly #reader: Reader;
+  readonly #read: Identified[] = [];
+  /** By path: the first document of each file. */
   readonly #ids = new Map<string, DocumentId>();
   readonly #shown = new Set<string>();
   #names = new FileNames([]);
-  /** What the person said of one file holds for those that came with it. */
-  #encoding: string | undefined;
 
   constructor(options: ParcelOptions) {
     this.#options = options;
+    this.#contents = new Contents(options.ask);
+    this.#reader = new Reader(this.#contents, options);
   }
 
-  #leave(path: string, reason: Reason): void {
-    this.leftOut.push({ path, reason });
+  get leftOut(): readonly LeftOut[] {
+    return this.#contents.leftOut;
   }
+  /** Those to create even if no document is in them. */
+  get folders(): readonly IncomingFolder[] {
+    return this.#contents.folders;
+  }
+  get count(): number {
+    return this.#read.length;
+  }
+
   #newId(): DocumentId {
     return newDocumentId(this.#options.random?.() ?? crypto.getRandomValues(new Uint8Array(16)));
   }
+  #pictures(): string[] {
+    return [...this.#contents.readable.values()]
+      .filter(({ kind }) => kind === 'picture')
+      .map(({ path }) => path);
+  }
 
   async open(brought: readonly Brought[]): Promise<void> {
-    for (const { path, file } of brought)
-      await this.#add(
-        { path: cleanPath(path), size: file?.size ?? 0, read: () => Promise.resolve(file) },
-        '',
-        0,
-      );
-    await this.#readTexts();
-    const pictures = [...this.#members.keys()].filter(path => kindOfFile(path) === 'picture');
-    for (const { path } of this.#texts) this.#ids.set(path, this.#newId());
+    await this.#contents.addAll(
+      brought.map(({ path, file }) => ({
+        path: cleanPath(path),
+        size: file?.size ?? 0,
+        read: () => (file === undefined ? Promise.reject(new Refusal('unreadable')) : Promise.resolve(file)),
+      })),
+    );
+    await this.#readAll();
+    for (const { path, documentId } of this.#read) if (!this.#ids.has(path)) this.#ids.set(path, documentId);
     for (const { path, reason } of this.leftOut) {
       const twin = reason === 'twin-table' ? this.#ids.get(twinOf(path)) : undefined;
       if (twin !== undefined) this.#ids.set(path, twin);
     }
-    this.#names = new FileNames([
-      ...this.#ids.keys(),
-      ...pictures,
-      ...(this.#options.attaches === true ? this.#others.keys() : []),
-    ]);
+    const others = this.#options.attaches === true ? this.#contents.others.keys() : [];
+    this.#names = new FileNames([...this.#ids.keys(), ...this.#pictures(), ...others]);
+    for (const { path, title, content } of this.#read)
+      this.#names.alias(path, [title, ...(typeof content === 'string' ? namesOfPage(content) : [])]);
   }
 
-  async #add(member: Member, archive: string, depth: number): Promise<void> {
-    const reason = refusalOf(member.path);
-    if (reason === 'hidden') this.#leave(member.path, reason);
-    else if (reason !== undefined) this.#setAside(member, archive, reason);
-    else if (this.#members.size >= filesMax) this.#leave(member.path, 'too-many');
-    else if (kindOfFile(member.path) === 'archive') {
-      const failure = await this.#unpack(member, depth);
-      if (failure !== undefined) this.#setAside(member, archive, failure);
-    } else {
-      const path = this.#members.has(member.path) ? this.#freePath(member.path, archive) : member.path;
-      this.#members.set(path, { ...member, path });
+  async #readAll(): Promise<void> {
+    const { readable } = this.#contents;
+    const all = readable.size - this.#pictures().length;
+    let [done, bytes] = [0, 0];
+    // A text that turns out to be an archive adds its files while this runs.
+    for (const member of readable.values()) {
+      if (member.kind === 'picture') continue;
+      this.#options.progress(done++, Math.max(all, done));
+      try {
+        if (readable.has(twinOf(member.path))) throw new Refusal('twin-table');
+        if (bytes > memoryBytesMax) throw new Refusal('too-many');
+        for (const read of await this.#reader.read(member))
+          this.#read.push({ ...read, documentId: this.#newId() });
+        bytes += member.size;
+      } catch (error) {
+        this.#contents.setAside(member, reasonOf(error));
+      }
     }
-  }
-  #setAside(member: Member, archive: string, reason: Reason): void {
-    const path = this.#others.has(member.path) ? this.#freePath(member.path, archive) : member.path;
-    this.#others.set(path, member);
-    this.#leave(path, reason);
-  }
-  /** Two archives may have a file of the same name. */
-  #freePath(path: string, archive: string): string {
-    for (let n = 1; ; n++) {
-      const free = cleanPath(`${titleOfFile(archive)}${n === 1 ? '' : ` ${String(n)}`}/${path}`);
-      if (!this.#members.has(free) && !this.#others.has(free)) return free;
-    }
-  }
-
-  async #unpack({ path, size, read }: Member, depth: number): Promise<Reason | undefined> {
-    if (depth >= depthMax) return 'nested-archive';
-    const file = size > archiveBytesMax ? undefined : await bytesOf(read);
-    if (file === undefined) return size > archiveBytesMax ? 'huge-archive' : 'unreadable';
-    const isKept = (name: string): boolean =>
-      refusalOf(cleanPath(name)) === undefined && kindOfFile(name) !== 'picture';
-    const opened = openArchive(file, isKept);
-    if (!opened.ok) return opened.reason;
-    const folder = path.slice(0, path.lastIndexOf('/') + 1);
-    for (const packed of opened.files)
-      await this.#add(
-        {
-          path: cleanPath(folder + packed.path),
-          size: packed.size,
-          isPacked: true,
-          read: () => {
-            const bytes = packed.read();
-            return Promise.resolve(bytes && new Blob([bytes]));
-          },
-        },
-        path,
-        depth + 1,
-      );
-    return undefined;
-  }
-
-  async #readTexts(): Promise<void> {
-    const texts = [...this.#members.values()].filter(({ path }) => kindOfFile(path) !== 'picture');
-    let [done, all] = [0, 0];
-    for (const member of texts) {
-      const { path, size } = member;
-      this.#options.progress(done++, texts.length);
-      if (this.#members.has(twinOf(path))) this.#leave(path, 'twin-table');
-      else if (size > textBytesMax) this.#leave(path, 'too-long');
-      else if ((all += size) > allBytesMax) this.#leave(path, 'too-many');
-      else await this.#readText(member);
-    }
-    this.#texts.sort((a, b) => order.compare(a.path, b.path));
-  }
-
-  async #readText({ path, read }: Member): Promise<void> {
-    const bytes = await bytesOf(read);
-    if (bytes === undefined) {
-      this.#leave(path, 'unreadable');
-      return;
-    }
-    const kind = kindOfFile(path);
-    let decoded = decodeText(bytes, this.#encoding, kind === 'html' ? namedEncoding(bytes) : undefined);
-    if (decoded.type === 'unsure') {
-      const chosen = await this.#options.ask(path, decoded.readings);
-      if (chosen !== undefined) decoded = decodeText(bytes, (this.#encoding = chosen));
-    }
-    if (decoded.type !== 'text') {
-      this.#leave(path, decoded.type === 'binary' ? 'binary' : 'encoding-unknown');
-      return;
-    }
-    const { text, isDamaged } = decoded;
-    const flaws: readonly Flaw[] = isDamaged ? [{ type: 'damaged-letters' }] : [];
-    if (kind === 'data') this.#readData(path, text);
-    else if (kind === 'html') await this.#readHtml({ path, text, flaws });
-    else this.#keep({ path, text, flaws });
-  }
-  #keep(read: ReadText): void {
-    const { path, text } = read;
-    const isLong = text.length > pageLengthMax && text.replace(pictureAddress, '').length > pageLengthMax;
-    if (isLong) this.#leave(path, 'too-long');
-    else this.#texts.push(read);
-  }
-
-  async #readHtml({ path, text, flaws }: ReadText): Promise<void> {
-    const page = await readWebPage(text, this.#options.readHtml);
-    if (!page.ok) {
-      this.#leave(path, page.reason);
-      return;
-    }
-    const { markdown, linked, missing } = page;
-    const all = [...flaws];
-    if (linked > 0) all.push({ type: 'pictures-elsewhere', count: linked });
-    if (missing > 0) all.push({ type: 'pictures-missing', count: missing });
-    this.#keep({ path, text: markdown, flaws: all });
-  }
-
-  #readData(path: string, text: string): void {
-    const exported = readExported(text);
-    if (!exported.ok) {
-      this.#leave(path, exported.reason);
-      return;
-    }
-    for (const one of exported.documents) this.#exported.push({ path, one, id: this.#newId() });
-    for (const [id, address] of exported.pictures) this.#pictures.set(id, address);
-    if (exported.unknown > 0) this.#leave(path, 'newer-version');
-  }
-
-  get count(): number {
-    return this.#texts.length + this.#exported.length;
+    const rankOf = ({ path }: Read): number => readable.get(path)?.exportedAt ?? -1;
+    this.#read.sort((a, b) => rankOf(a) - rankOf(b) || order.compare(a.path, b.path));
   }
 
   *documents(): Generator<IncomingDocument, void> {
-    for (const read of this.#texts.splice(0)) {
-      const documentId = this.#ids.get(read.path) ?? this.#newId();
-      const isTable = kindOfFile(read.path) === 'table';
-      if (!isTable && this.#options.asList !== true) {
-        yield this.#page(read, documentId);
-        continue;
-      }
-      const { title, items } = (isTable ? listOfTable : listOfText)(read.text);
-      yield {
-        documentId,
-        title: title || titleOfFile(read.path),
-        path: read.path,
-        content: { kind: 'list', items },
-        flaws: read.flaws,
-      };
-    }
-    for (const { path, one, id } of this.#exported) {
-      const { title, content, flaws } = one;
-      if (typeof content !== 'string') yield { documentId: id, title, path, content, flaws };
-      else {
-        const { pieces } = refer(content, 0, { linked: this.#exportedTarget, named: () => undefined });
-        const start = frontMatterOf(content).end;
-        yield { documentId: id, title, path, content: { kind: 'page', pieces, start }, flaws };
-      }
-    }
-    const unused = [...this.#members.keys()].filter(
-      path => kindOfFile(path) === 'picture' && !this.#shown.has(path),
-    );
-    if (unused.length > 0 && this.#members.size === unused.length) yield this.#album(unused);
-    else for (const path of unused) this.#leave(path, 'unused-picture');
+    for (const read of this.#read) yield this.#document(read);
+    const unused = this.#pictures().filter(path => !this.#shown.has(path));
+    if (unused.length > 0 && this.#read.length === 0) yield this.#album(unused);
+    else for (const path of unused) this.#contents.leftOut.push({ path, reason: 'unused-picture' });
   }
+
   /** Pictures that came without any text are a page of their own. */
   #album(paths: string[]): IncomingDocument {
     const [first = ''] = paths;
@@ -266,77 +130,97 @@ export class Parcel {
       const words = titleOfFile(path).replace(/[\\`*_~[\]<]/g, '\\$&');
       return [{ source: path, words, instead: words }, '\n\n'];
     });
+    const content = { kind: 'page', pieces, start: 0 } as const;
+    return { documentId: this.#newId(), title, path: first, folder: [], content, flaws: [] };
+  }
+
+  #document(read: Identified): IncomingDocument {
+    const { documentId, title, path, folder, content, flaws } = read;
+    const named = { documentId, title, path, folder, flaws };
+    const targets = this.#targets(read);
+    if (typeof content !== 'string') return { ...named, content: withLinks(content, targets) };
+    const { end: start, title: said } = frontMatterOf(content);
+    const { pieces, lost } = refer(content, start, targets);
+    for (const piece of pieces)
+      if (typeof piece !== 'string' && piece.isFile !== true) this.#shown.add(piece.source);
     return {
-      documentId: this.#newId(),
-      title,
-      path: first,
-      content: { kind: 'page', pieces, start: 0 },
-      flaws: [],
+      ...named,
+      title: title || said,
+      content: { kind: 'page', pieces, start },
+      flaws:
+        lost > 0 && read.exportedId === undefined ? [...flaws, { type: 'lost-links', count: lost }] : flaws,
     };
   }
 
-  #page({ path, text, flaws: known }: ReadText, documentId: DocumentId): IncomingDocument {
-    const { end: start, title } = frontMatterOf(text);
-    const { pieces, lost } = refer(text, start, {
+  #targets({ path, exportedId }: Read): Targets {
+    if (exportedId !== undefined)
+      return {
+        linked: (address, words) => this.#exportedTarget(address, words, path),
+        named: () => undefined,
+      };
+    // In a page of ours, `[[this]]` was text.
+    const isOurs = this.#contents.readable.get(path)?.exportedAt !== undefined;
+    return {
       linked: address => (isBeside(address) ? this.#target(this.#names.linked(address, path)) : undefined),
-      named: name => this.#target(this.#names.named(name, path)),
-    });
-    const flaws = [...known];
-    if (lost > 0) flaws.push({ type: 'lost-links', count: lost });
-    return { documentId, title, path, content: { kind: 'page', pieces, start }, flaws };
+      named: isOurs ? undefined : name => this.#target(this.#names.named(name, path)),
+    };
   }
   #target(path: string | undefined): Target | undefined {
     if (path === undefined) return undefined;
     const documentId = this.#ids.get(path);
     if (documentId !== undefined) return { documentId };
-    if (this.#others.has(path)) return { file: path };
-    this.#shown.add(path);
-    return { picture: path };
+    return this.#contents.others.has(path) ? { file: path } : { picture: path };
   }
   /** Older exports do not say which id a document had; a link to it has its name. */
-  readonly #exportedTarget = (address: string, words: string): Target | undefined => {
+  #exportedTarget(address: string, words: string, from: string): Target | undefined {
     const [, id = ''] = /^<?peerloom:([0-9a-f]{32})>?$/.exec(address) ?? [];
-    const picture = this.#pictures.get(id);
+    const picture = this.#reader.exportedPictures.get(id);
     if (picture !== undefined) return { picture };
-    if (id === '') return undefined;
+    if (id === '') return isBeside(address) ? this.#target(this.#names.linked(address, from)) : undefined;
     const name = words.replace(/\\(.)/g, '$1');
     const found =
-      this.#exported.find(({ one }) => one.id === id) ??
-      this.#exported.find(({ one }) => one.id === '' && one.title !== '' && one.title === name);
-    return found && { documentId: found.id };
-  };
+      this.#read.find(({ exportedId }) => exportedId === id) ??
+      this.#read.find(({ exportedId, title }) => exportedId === '' && title !== '' && title === name);
+    return found && { documentId: found.documentId };
+  }
 
-  /** A file as it came, to be attached. Undefined: it is gone or damaged, or unpacks to too much. */
-  async file(path: string): Promise<Blob | undefined> {
-    const member = this.#others.get(path) ?? this.#members.get(path);
-    if (
-      member?.isPacked === true &&
-      (member.size > allBytesMax || (this.#unpackedBytes += member.size) > 2 * archiveBytesMax)
-    )
-      return undefined;
-    return member?.read().catch(() => undefined);
+  /** A file as it came, to be attached. Rejects with a `Refusal`. */
+  file(path: string): Promise<Blob> {
+    const member = this.#contents.others.get(path) ?? this.#contents.readable.get(path);
+    return member === undefined ? Promise.reject(new Refusal('unreadable')) : this.#contents.read(member);
   }
 
   /** `source`: as a page names it. Undefined: the file is gone, damaged or far too large. */
   async picture(source: string): Promise<Blob | undefined> {
     if (source.startsWith('data:')) return pictureInUrl(source);
-    const member = this.#members.get(source);
-    if (member === undefined || member.size > pictureBytesMax) return undefined;
-    const file = await member.read().catch(() => undefined);
-    return file?.slice(0, file.size, pictureTypeOf(source));
+    if ((this.#contents.readable.get(source)?.size ?? Infinity) > pictureBytesMax) return undefined;
+    try {
+      const file = await this.file(source);
+      const start = await bytesOf({ read: () => Promise.resolve(file.slice(0, signatureBytes)) });
+      return file.slice(
+        0,
+        file.size,
+        pictureTypeOf(start) ?? (/\.svg$/i.test(source) ? 'image/svg+xml' : ''),
+      );
+    } catch {
+      return undefined;
+    }
   }
+}
+
+/** The notes of cards link to pages too. Their pictures and files are attached to the space. */
+function withLinks(content: Content, targets: Targets): Content {
+  if (content.kind !== 'board') return content;
+  const written = (piece: Piece): string => (typeof piece === 'string' ? piece : piece.instead);
+  const linked = (note: string): string =>
+    note.includes('[') ? refer(note, 0, targets).pieces.map(written).join('') : note;
+  const columns = content.columns.map(({ title, cards }) => ({
+    title,
+    cards: cards.map(card => ({ ...card, note: linked(card.note) })),
+  }));
+  return { kind: 'board', columns };
 }
 
 /** Notion writes each table twice: as it is shown, and with all its columns. */
 const twinOf = (path: string): string =>
   / [0-9a-f]{32}\.csv$/.test(path) ? path.replace(/\.csv$/, '_all.csv') : '';
-
-/** A file may be gone by now, or belong to somebody else. */
-async function bytesOf(read: Member['read']): Promise<Uint8Array<ArrayBuffer> | undefined> {
-  try {
-    const file = await read();
-    return file && new Uint8Array(await file.arrayBuffer());
-  } catch {
-    return undefined;
-  }
-}

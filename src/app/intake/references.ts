@@ -28,8 +28,8 @@ export type Target =
 export interface Targets {
   /** By an address, as in `[words](address)`. */
   linked(address: string, words: string): Target | undefined;
-  /** By a name, as in `[[name]]`. */
-  named(name: string): Target | undefined;
+  /** By a name, as in `[[name]]`. Undefined: such brackets are plain text. */
+  readonly named: ((name: string) => Target | undefined) | undefined;
 }
 
 interface Edit {
@@ -133,8 +133,8 @@ class References {
   readonly #linked: Targets['linked'];
   readonly #targets: Targets;
   readonly #edits: Edit[] = [];
-  /** Pictures that are defined apart from where they stand: `[image1]: address`. */
-  readonly #defined = new Map<string, string>();
+  /** Pictures and files that are defined apart from where they stand: `[image1]: address`. */
+  readonly #defined = new Map<string, Target>();
   #lost = 0;
 
   constructor(text: string, linked: Targets['linked'], targets: Targets) {
@@ -171,12 +171,12 @@ class References {
     const label = node.getChild('LinkLabel');
     const address = this.#at(node.getChild('URL'));
     const target = this.#linked(address, '');
-    if (target === undefined || 'file' in target) return;
+    if (target === undefined) return;
     if ('documentId' in target) {
       this.#replaceAddress(node, target.documentId);
       return;
     }
-    this.#defined.set(labelOf(this.#at(label)), target.picture);
+    this.#defined.set(labelOf(this.#at(label)), target);
     const before = /\n*$/.exec(this.#text.slice(Math.max(0, node.from - 4), node.from))?.[0].length ?? 0;
     const isLast = this.#text.slice(node.to).trim() === '';
     const next = this.#text[node.to] === '\n' ? 1 : 0;
@@ -187,6 +187,11 @@ class References {
     });
   }
 
+  #definitionOf(node: SyntaxNode, words: string): Target | undefined {
+    const label = this.#at(node.getChild('LinkLabel'));
+    return this.#defined.get(labelOf(label.length > 2 ? label : `[${words}]`));
+  }
+
   /** True: the picture came along. */
   #picture(node: SyntaxNode): boolean {
     const [open, close] = node.getChildren('LinkMark');
@@ -194,10 +199,7 @@ class References {
     const words = this.#text.slice(open.to, close.from);
     const url = node.getChild('URL');
     const address = this.#at(url);
-    const label = this.#at(node.getChild('LinkLabel'));
-    const named = this.#defined.get(labelOf(label.length > 2 ? label : `[${words}]`));
-    const defined = named === undefined ? undefined : { picture: named };
-    const target = url === null ? defined : this.#linked(address, words);
+    const target = url === null ? this.#definitionOf(node, words) : this.#linked(address, words);
     if (target === undefined) {
       if (url !== null && isBeside(address)) this.#lost++;
       return false;
@@ -223,13 +225,21 @@ class References {
 
   #link(node: SyntaxNode): void {
     const address = this.#at(node.getChild('URL'));
-    if (address === '') return;
     const [open, close] = node.getChildren('LinkMark');
-    const words = open && close ? this.#text.slice(open.to, close.from) : '';
-    const target = this.#linked(address, words);
+    if (open === undefined || close === undefined) return;
+    const words = this.#text.slice(open.to, close.from);
+    const target = address === '' ? this.#definitionOf(node, words) : this.#linked(address, words);
     if (target === undefined) this.#lost += isBeside(address) ? 1 : 0;
     else if ('documentId' in target) this.#replaceAddress(node, target.documentId);
-    else if ('file' in target) this.#attach(node, target.file, words);
+    else if (node.getChild('Image') !== null) {
+      // A link to a file would hide the picture in it. The file is attached all the same.
+      this.#edits.push(
+        { from: open.from, to: open.to, insert: '' },
+        { from: close.from, to: node.to, insert: '' },
+      );
+    } else if ('file' in target) this.#attach(node, target.file, words);
+    else if (target.picture.startsWith('data:')) this.#show(node, target.picture, words);
+    else this.#attach(node, target.picture, words);
   }
   #replaceAddress(node: SyntaxNode, documentId: DocumentId): void {
     const url = node.getChild('URL');
@@ -240,10 +250,13 @@ class References {
   #wikiLink(node: SyntaxNode): void {
     const text = this.#at(node);
     const [name = '', words] = text.replace(/^!?\[\[|\]\]$/g, '').split(/\\?\|/);
-    const [file = '', part] = name.split('#');
+    const { named } = this.#targets;
+    if (named === undefined) return;
+    // The `#` of "C# notes" begins no heading.
+    const [file = '', part] = named(name.trim()) === undefined ? name.split('#') : [name];
     // A link within the page itself.
     if (file.trim() === '') return;
-    const target = this.#targets.named(file.trim());
+    const target = named(file.trim());
     if (target === undefined) {
       this.#lost++;
       return;

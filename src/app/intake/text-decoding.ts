@@ -149,9 +149,10 @@ function isWestern(text: string): boolean {
   return Math.min(...foreign) <= letters.length / 20;
 }
 
-function readingsOf(bytes: Uint8Array): readonly Reading[] {
+/** `first`: encodings to offer before others that look equally likely. */
+export function readingsOf(bytes: Uint8Array, first: readonly string[] = []): readonly Reading[] {
   const samples = new Set<string>();
-  const likely = encodings.flatMap(encoding => {
+  const likely = [...first, ...encodings].flatMap(encoding => {
     const text = decoded(bytes, encoding);
     if (text === undefined) return [];
     const sample = tellingLine(text);

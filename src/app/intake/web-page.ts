@@ -5,6 +5,7 @@
  */
 import { pictureAddress } from '../clipboard/clip.ts';
 import type { FromFile } from '../clipboard/formatted.ts';
+import { Refusal } from './member.ts';
 
 /** Undefined: the reader could not make sense of it. */
 export type ReadHtml = (html: string) => Promise<FromFile | undefined>;
@@ -12,11 +13,7 @@ export type ReadHtml = (html: string) => Promise<FromFile | undefined>;
 /** Without its pictures. Word writes some ten characters of marks for one of text. */
 const htmlUnitsMax = 16 * 1024 * 1024;
 
-export type WebPage =
-  | ({ readonly ok: true } & FromFile)
-  | { readonly ok: false; readonly reason: 'too-long' | 'web-page' };
-
-export async function readWebPage(html: string, read: ReadHtml): Promise<WebPage> {
+export async function readWebPage(html: string, read: ReadHtml): Promise<FromFile> {
   const pictures: string[] = [];
   const short = html
     // Word and LibreOffice break them into lines.
@@ -26,15 +23,14 @@ export async function readWebPage(html: string, read: ReadHtml): Promise<WebPage
       const [data = '', after = ''] = address.split(/(?='$)/);
       return `data:image/aside,${String(pictures.push(data) - 1)}-${after}`;
     });
-  if (short.length > htmlUnitsMax) return { ok: false, reason: 'too-long' };
+  if (short.length > htmlUnitsMax) throw new Refusal('too-long');
   const page = await read(short);
-  // A page that a script would have written has no words.
-  if (page === undefined || page.markdown === '') return { ok: false, reason: 'web-page' };
+  if (page === undefined) throw new Refusal('web-page');
   const markdown = page.markdown.replace(
     /data:image\/aside,(\d+)-/g,
     (all, n: string) => pictures[Number(n)] ?? all,
   );
-  return { ok: true, ...page, markdown: `${markdown}\n` };
+  return { ...page, markdown: markdown && `${markdown}\n` };
 }
 
 /** The encoding that the file names in its head, if the browser knows it. */

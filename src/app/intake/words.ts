@@ -73,6 +73,10 @@ export function flawSentence(flaw: Flaw): string {
       return `${countOf(flaw.count, 'picture')} from the web ${flaw.count === 1 ? 'stays a link' : 'stay links'}.`;
     case 'pictures-missing':
       return `${countOf(flaw.count, 'picture')} didn’t come along. Export it again with its pictures.`;
+    case 'skipped':
+      return `Left out: ${flaw.what}.`;
+    case 'remark':
+      return flaw.text;
     case 'as-text':
       return flaw.what === 'votes'
         ? 'Nobody can vote for others, so the earlier votes are on a page of their own.'
@@ -93,11 +97,21 @@ export const reasons: Readonly<Record<Reason, string>> = {
   spreadsheet: 'Save it as CSV, and add that file.',
   'unused-picture': 'No page shows it. Drop it on a page, where you want it.',
   'twin-table': 'The same table came with all its columns in another file.',
-  'other-program': 'Peerloom reads Markdown, text, HTML, CSV, its own exports, and zip files of these.',
+  'other-program':
+    'Peerloom reads Markdown, text, HTML, CSV, Word, Excel, Trello, Evernote, Joplin, its own exports, and zip files of these.',
   'foreign-data':
     'It isn’t one of Peerloom’s exports, or it was changed since. If it’s a list, save it as CSV.',
   'newer-version': 'A newer version of Peerloom made it. Reload, and add it again.',
-  'broken-archive': 'Damaged, or locked with a password. Unpack it, and add the folder.',
+  'broken-archive': 'The zip file is damaged or incomplete. Export or download it again.',
+  damaged: 'It is damaged or incomplete. Export or download it again.',
+  locked: 'It is locked with a password. Unlock it, and add it again.',
+  'locked-or-old': 'It has a password, or is in an older Office format. Save it again without one.',
+  'unknown-compression': 'Browsers can’t undo its compression. Unpack the zip file, and add the folder.',
+  'too-large': 'Too large to read in a browser. Export it in smaller parts.',
+  'too-many-rows': 'A table can have at most 10,000 rows, and a sheet 200 columns. Split it.',
+  empty: 'There is nothing in it.',
+  attachment: 'It was attached to a note.',
+  'not-loaded': 'The part of Peerloom that reads it didn’t load. Check your connection, and add it again.',
   'huge-archive': 'Unpacked it is too large for a browser. Unpack it, and add its folders one by one.',
   'nested-archive': 'It lies in too many other zip files. Unpack them, and add the folder.',
   unreadable: 'The browser couldn’t open it. It may be locked, moved or damaged.',

@@ -34,7 +34,7 @@ const titles = ({ catalogue, firstPage }: PlainSession) =>
 test.each(['light', 'dark'])('the summary is accessible, wide and on a phone, %s', async scheme => {
   document.documentElement.style.setProperty('color-scheme', scheme);
   await open();
-  drop(list(), new File(['One [[two]]'], 'one.md'), new File(['Two'], 'two.md'), new File(['x'], 'a.docx'));
+  drop(list(), new File(['One [[two]]'], 'one.md'), new File(['Two'], 'two.md'), new File(['x'], 'a.odt'));
   await expect.element(page.getByText('2 documents added.')).toBeVisible();
   await expect.element(page.getByText('Save it as a web page (HTML) and add that')).toBeVisible();
   expect(await accessibilityFaults()).toEqual([]);

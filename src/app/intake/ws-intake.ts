@@ -215,7 +215,11 @@ export class WsIntake extends LitElement {
   #summary(session: SpaceSession, outcome: Outcome): TemplateResult {
     const { became, leftOut, attached, restored } = outcome;
     const hintFor = (reason: Reason): string =>
-      reason === 'word-processor' || reason === 'spreadsheet' ? words.toImport(reasons[reason]) : '';
+      reason === 'word-processor' || reason === 'spreadsheet'
+        ? words.toImport(reasons[reason])
+        : /^(?:other-program|unused-picture|attachment)$/.test(reason)
+          ? ''
+          : reasons[reason];
     const made = became.filter(({ added }) => added === undefined);
     // What needs a look comes first.
     const sorted = [...made].sort((a, b) => b.flaws.length - a.flaws.length);

@@ -1,0 +1,49 @@
+/** Where each document lies in an exported archive: in its folders, under names that every disk takes. */
+import type { ListedDocument } from '../documents/documents-controller.ts';
+import { rowsOf } from '../documents/folders.ts';
+import type { Named } from '../documents/manifest.ts';
+import { freeName } from '../documents/markdown-files.ts';
+import type { SpaceSession } from '../session/space-session.ts';
+
+export interface ExportPaths {
+  /** Parents before their children. */
+  readonly folders: readonly Named[];
+  /** By document id. */
+  readonly documents: ReadonlyMap<string, Named>;
+}
+
+/** `end`: the extension of the documents' files. */
+export function pathsOf(session: SpaceSession, listed: readonly ListedDocument[], end: string): ExportPaths {
+  // The export has folders of these names for itself.
+  const top = {
+    prefix: '',
+    taken: new Map([
+      ['pictures', 1],
+      ['files', 1],
+    ]),
+  };
+  const places = new Map<string | undefined, typeof top>();
+  const folders: Named[] = [];
+  const documents = new Map<string, Named>();
+  for (const { folder, document, parent } of rowsOf(session.catalogue.document, listed)) {
+    const { prefix, taken } = places.get(parent?.key) ?? top;
+    if (folder !== undefined) {
+      const path = prefix + freeName(folder.title, '', taken);
+      folders.push({ path, title: folder.title });
+      places.set(folder.key, { prefix: `${path}/`, taken: new Map() });
+    } else if (document.kind !== 'unknown')
+      documents.set(document.documentId, {
+        path: prefix + freeName(document.shown, end, taken),
+        title: document.shown,
+      });
+  }
+  return { folders, documents };
+}
+
+/** The address of `to` in the file `from`. Both are paths from the top of the archive. */
+export function relativePath(from: string, to: string): string {
+  const [source, target] = [from.split('/').slice(0, -1), to.split('/')];
+  let shared = 0;
+  while (shared < source.length && source[shared] === target[shared]) shared++;
+  return '../'.repeat(source.length - shared) + target.slice(shared).join('/');
+}

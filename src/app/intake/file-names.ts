@@ -1,0 +1,82 @@
+/**
+ * Which file of many a link means.
+ *
+ * A page says `../pictures/map.png`, `Map%20of%20the%20lake.md` or only `[[Lake]]`, and the files may
+ * have been chosen one by one, without their folders. So a link means the file at exactly that
+ * place; or else the one whose path ends like this; or else the page with that title or alias. Of
+ * several, the nearest counts.
+ */
+import {
+  cleanPath,
+  decoded,
+  folderOf,
+  nameIn,
+  titleOfFile,
+  withoutExtension,
+} from '../documents/file-names.ts';
+
+/** An address in a link, without what follows the file's name. */
+function plainAddress(address: string): string {
+  const bare = address.replace(/^<([^]*)>$/, '$1').replace(/\\([!-/:-@[-`{-~])/g, '$1');
+  return decoded(bare.replace(/[?#].*$/, ''));
+}
+
+const keyOf = (name: string): string => name.normalize('NFC').replace(/\s+/g, ' ').trim().toLowerCase();
+
+function add(index: Map<string, string[]>, names: readonly string[], path: string): void {
+  for (const name of new Set(names)) {
+    const alike = index.get(name);
+    if (alike === undefined) index.set(name, [path]);
+    else alike.push(path);
+  }
+}
+
+const nearest = (paths: readonly string[], from: string): string | undefined =>
+  paths.find(path => folderOf(path) === folderOf(from)) ?? paths.toSorted((a, b) => a.length - b.length)[0];
+
+export class FileNames {
+  /** Paths by their last part, in small letters. */
+  readonly #byName = new Map<string, string[]>();
+  readonly #byAlias = new Map<string, string[]>();
+  readonly #exact: ReadonlySet<string>;
+  readonly #paths = new Map<string, string>();
+
+  constructor(paths: readonly string[]) {
+    this.#exact = new Set(paths);
+    for (const path of paths) {
+      const name = nameIn(path.toLowerCase());
+      this.#paths.set(path.toLowerCase(), path);
+      add(this.#byName, [name, name.replace(/\.(?:md|markdown|txt|csv)$/, '')], path);
+    }
+  }
+
+  /** Lets links find the document at `path` by these names, and by its file's decoded name. */
+  alias(path: string, names: readonly string[]): void {
+    add(this.#byAlias, [...names, titleOfFile(path), decoded(nameIn(path))].map(keyOf).filter(Boolean), path);
+  }
+
+  /** The file that an address on the page `from` leads to. */
+  linked(address: string, from: string): string | undefined {
+    const file = plainAddress(address);
+    const beside = cleanPath(file.startsWith('/') ? file : folderOf(from) + file);
+    return this.#exact.has(beside)
+      ? beside
+      : (this.#paths.get(beside.toLowerCase()) ?? this.named(file, from));
+  }
+
+  /** The file that `[[name]]` means on the page `from`; the name may have folders. */
+  named(name: string, from: string): string | undefined {
+    const wanted = cleanPath(name).toLowerCase();
+    if (wanted === '') return undefined;
+    const alike = (this.#byName.get(nameIn(wanted)) ?? []).filter(path => {
+      const small = path.toLowerCase();
+      return [small, withoutExtension(small)].some(one => one === wanted || one.endsWith(`/${wanted}`));
+    });
+    const plain = decoded(name);
+    return (
+      nearest(alike, from) ??
+      nearest(this.#byAlias.get(keyOf(name)) ?? [], from) ??
+      (plain.length < name.length ? this.named(plain, from) : undefined)
+    );
+  }
+}

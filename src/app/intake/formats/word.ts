@@ -1,0 +1,35 @@
+/** Word's `.docx` as HTML, by mammoth. From there it goes the way of a web page. */
+import mammoth from 'mammoth';
+import type { Flaw } from '../../documents/incoming.ts';
+import { openOfficeFile } from './office.ts';
+
+const styleMap = [
+  "p[style-name='Title'] => h1:fresh",
+  "p[style-name='Quote'] => blockquote > p:fresh",
+  "p[style-name='Intense Quote'] => blockquote > p:fresh",
+  "r[style-name='Emphasis'] => em",
+  'comment-reference => sup',
+];
+
+/** What mammoth skips: its name, the parts that may have it, and how it shows there. */
+const skipped: readonly (readonly [what: string, parts: RegExp, sign: RegExp])[] = [
+  ['equations', /^word\/document/, /<m:oMath[ >]/],
+  ['charts and diagrams', /^word\/document/, /<(?:c:chart|dgm:relIds) /],
+  ['headers and footers', /^word\/(?:header|footer)\d*\.xml/, /<w:t[ >][^<]*\p{L}{2}/u],
+  ['tracked deletions', /^word\/document/, /<w:delText[ >]/],
+];
+
+export async function readWord(bytes: Uint8Array<ArrayBuffer>): Promise<{ html: string; flaws: Flaw[] }> {
+  const { zip, xml } = await openOfficeFile(bytes);
+  const { value } = await mammoth.convertToHtml(
+    { arrayBuffer: zip.buffer },
+    { styleMap, includeEmbeddedStyleMap: false },
+  );
+  return {
+    // The arrows lead back from a footnote, which links within a page cannot do here.
+    html: value.replace(/ ?<a href="#(?:footnote|endnote|comment)-ref-[^"]*">↑<\/a>/g, ''),
+    flaws: skipped
+      .filter(([, parts, sign]) => xml(parts).some(part => sign.test(part)))
+      .map(([what]) => ({ type: 'skipped', what })),
+  };
+}

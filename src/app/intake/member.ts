@@ -1,0 +1,57 @@
+/** A file on its way in, whether it was brought by itself or lies in an archive. */
+import type { Flaw, IncomingFolder, Reason } from '../documents/incoming.ts';
+import type { FileKind } from './file-kinds.ts';
+
+export interface Member {
+  readonly path: string;
+  /** In bytes, as its archive declares it. */
+  readonly size: number;
+  /** Reading it unpacks it. */
+  readonly isPacked?: true;
+  readonly read: () => Promise<Blob>;
+
+  // What its container knows of it. Otherwise these follow from its path.
+  readonly kind?: FileKind | 'attachment';
+  readonly title?: string;
+  readonly folder?: IncomingFolder;
+  /** Goes above the text of its page. */
+  readonly frontMatter?: string;
+  readonly flaws?: readonly Flaw[];
+  /** Its position in one of Peerloom's own exports, whose text is not reinterpreted. */
+  readonly exportedAt?: number;
+}
+
+/** A file cannot be imported, for a reason that the summary explains. */
+export class Refusal extends Error {
+  override readonly name = 'Refusal';
+  readonly reason: Reason;
+
+  constructor(reason: Reason, cause?: unknown) {
+    super(reason, { cause });
+    this.reason = reason;
+  }
+}
+
+/** Parsers throw errors of their own at malformed input. */
+export const reasonOf = (error: unknown): Reason => (error instanceof Refusal ? error.reason : 'damaged');
+
+export function memberOf(path: string, content: BlobPart): Member {
+  const file = new Blob([content]);
+  return { path, size: file.size, read: () => Promise.resolve(file) };
+}
+
+export async function bytesOf({ read }: Pick<Member, 'read'>): Promise<Uint8Array<ArrayBuffer>> {
+  const file = await read();
+  try {
+    return new Uint8Array(await file.arrayBuffer());
+  } catch (error) {
+    // It may be gone by now, or belong to somebody else.
+    throw new Refusal('unreadable', error);
+  }
+}
+
+/** Offline, a format's code may not be in the cache. That is no fault of the file. */
+export const loaded = <T>(chunk: Promise<T>): Promise<T> =>
+  chunk.catch((error: unknown) => {
+    throw new Refusal('not-loaded', error);
+  });

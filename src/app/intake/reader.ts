@@ -1,0 +1,151 @@
+/** Reads one file into the documents that it holds. Their links are resolved later, by `Parcel`. */
+import { pictureAddress } from '../clipboard/clip.ts';
+import { readExported } from '../documents/exported-data.ts';
+import { titleOfFile } from '../documents/file-names.ts';
+import type { AskEncoding, Content, Flaw, IncomingFolder } from '../documents/incoming.ts';
+import { valuesOf } from '../documents/json-values.ts';
+import { listOfTable, listOfText, rowsMax, type List } from '../documents/list.ts';
+import { foldersIn } from '../documents/manifest.ts';
+import { pageLengthMax } from '../documents/markdown-files.ts';
+import { textBytesMax, type Contents, type Readable } from './contents.ts';
+import { isKanban, readKanban } from './formats/kanban.ts';
+import { isTrello, readTrello } from './formats/trello.ts';
+import { Refusal, bytesOf, loaded } from './member.ts';
+import { kindOfContent } from './signatures.ts';
+import { decodeText } from './text-decoding.ts';
+import { namedEncoding, readWebPage, type ReadHtml } from './web-page.ts';
+
+export interface ReaderOptions {
+  readonly ask: AskEncoding;
+  readonly readHtml: ReadHtml;
+  /** All of it is added to a board, a poll or a sheet: each line of a text is an item. */
+  readonly asList?: boolean;
+}
+
+export interface Read {
+  readonly path: string;
+  /** Empty: a page that is named by its text or its file. */
+  readonly title: string;
+  readonly folder: IncomingFolder;
+  /** For a page, its Markdown. */
+  readonly content: string | Exclude<Content, { readonly kind: 'page' }>;
+  readonly flaws: readonly Flaw[];
+  /** Of a document in Peerloom's JSON: its id there, or '' if the file does not say. */
+  readonly exportedId?: string;
+}
+type Header = Omit<Read, 'content'>;
+
+const withFlaws = (header: Header, flaws: readonly Flaw[]): Header => ({
+  ...header,
+  flaws: [...header.flaws, ...flaws],
+});
+
+export class Reader {
+  /** Of Peerloom's JSON: `data:` addresses by the ids of pictures. */
+  readonly exportedPictures = new Map<string, string>();
+  readonly #contents: Contents;
+  readonly #options: ReaderOptions;
+  /** What the person said of one file holds for those that came with it. */
+  #encoding: string | undefined;
+
+  constructor(contents: Contents, options: ReaderOptions) {
+    this.#contents = contents;
+    this.#options = options;
+  }
+
+  /** Rejects with a `Refusal`, or with the error of a parser. */
+  async read(member: Readable): Promise<readonly Read[]> {
+    const { path, kind, folder, title = '', flaws = [], exportedAt } = member;
+    if (member.size > textBytesMax) throw new Refusal(kind === 'text' ? 'too-long' : 'too-large');
+    const bytes = await bytesOf(member);
+    const header = { path, title, folder, flaws };
+    if (kind === 'word') {
+      const { html, flaws: lost } = await (await loaded(import('./formats/word.ts'))).readWord(bytes);
+      return [await this.#webPage(withFlaws(header, lost), html)];
+    }
+    if (kind === 'excel') return this.#workbook(header, bytes);
+    const found = title === '' ? kindOfContent(bytes, path) : kind;
+    if (found === undefined) throw new Refusal('binary');
+    if (found === 'picture' || found === 'archive') {
+      this.#contents.readable.delete(path);
+      await this.#contents.addAll([{ ...member, kind: found }], 1);
+      return [];
+    }
+    const { text, isDamaged } = await this.#decode(member, bytes);
+    const decoded = withFlaws(header, isDamaged ? [{ type: 'damaged-letters' }] : []);
+    if (kind === 'data') return this.#data(decoded, text);
+    if (kind === 'html') return [await this.#webPage(decoded, text, member.frontMatter)];
+    if (kind === 'table') return [listOf(decoded, listOfTable(text))];
+    if (this.#options.asList === true) return [listOf(decoded, listOfText(text))];
+    if (exportedAt === undefined && isKanban(text))
+      return [{ ...decoded, title: title || titleOfFile(path), ...readKanban(text) }];
+    return [pageOf(decoded, (member.frontMatter ?? '') + text)];
+  }
+
+  async #decode({ path, kind }: Readable, bytes: Uint8Array): Promise<{ text: string; isDamaged: boolean }> {
+    let decoded = decodeText(bytes, this.#encoding, kind === 'html' ? namedEncoding(bytes) : undefined);
+    if (decoded.type === 'unsure') {
+      const chosen = await this.#options.ask(path, decoded.readings);
+      if (chosen !== undefined) decoded = decodeText(bytes, (this.#encoding = chosen));
+    }
+    if (decoded.type !== 'text') throw new Refusal(decoded.type === 'binary' ? 'binary' : 'encoding-unknown');
+    return decoded;
+  }
+
+  async #webPage(header: Header, html: string, frontMatter = ''): Promise<Read> {
+    const { markdown, linked, missing } = await readWebPage(html, this.#options.readHtml);
+    // A page that a script would have written has no words. A note may be only its title.
+    if (markdown === '' && header.title === '')
+      throw new Refusal(/\.docx$/i.test(header.path) ? 'empty' : 'web-page');
+    const flaws: Flaw[] = [];
+    if (linked > 0) flaws.push({ type: 'pictures-elsewhere', count: linked });
+    if (missing > 0) flaws.push({ type: 'pictures-missing', count: missing });
+    return pageOf(withFlaws(header, flaws), frontMatter + markdown);
+  }
+
+  /** Several sheets become a folder. */
+  async #workbook(header: Header, bytes: Uint8Array<ArrayBuffer>): Promise<readonly Read[]> {
+    const sheets = await (await loaded(import('./formats/excel.ts'))).readExcel(bytes);
+    if (sheets.length === 0) throw new Refusal('empty');
+    const folder = [...header.folder, { key: header.path, title: titleOfFile(header.path) }];
+    return sheets.map(({ name, csv }) =>
+      listOf(sheets.length === 1 ? header : { ...header, title: name, folder }, listOfTable(csv)),
+    );
+  }
+
+  #data(header: Header, text: string): readonly Read[] {
+    if (!/^\s*[{[]/.test(text)) throw new Refusal('foreign-data');
+    const json = valuesOf(JSON.parse(text));
+    if (isTrello(json)) {
+      const { flaws, ...board } = readTrello(json);
+      return [{ ...withFlaws(header, flaws), ...board }];
+    }
+    const exported = readExported(json);
+    if (!exported.ok) throw new Refusal(exported.reason);
+    for (const [id, address] of exported.pictures) this.exportedPictures.set(id, address);
+    if (exported.unknown > 0) this.#contents.leftOut.push({ path: header.path, reason: 'newer-version' });
+    const folders = foldersIn(json.folders, header.folder, header.path);
+    for (const folder of folders.values()) this.#contents.folders.push(folder);
+    return exported.documents.map(({ id, folder, ...document }) => ({
+      ...document,
+      path: header.path,
+      folder: folders.get(folder) ?? header.folder,
+      exportedId: id,
+    }));
+  }
+}
+
+function pageOf(header: Header, text: string): Read {
+  if (text.length > pageLengthMax && text.replace(pictureAddress, '').length > pageLengthMax)
+    throw new Refusal('too-long');
+  return { ...header, content: text };
+}
+
+function listOf(header: Header, { title, items }: List): Read {
+  if (items.length > rowsMax) throw new Refusal('too-many-rows');
+  return {
+    ...header,
+    title: header.title || title || titleOfFile(header.path),
+    content: { kind: 'list', items },
+  };
+}

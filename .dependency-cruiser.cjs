@@ -58,6 +58,7 @@ const APP_ORDER = [
   'locks',
   'vault',
   'mailbox',
+  'offline',
   // What composes them: the session on a real replica, and the frame around the screens.
   'runtime',
   'workspace',

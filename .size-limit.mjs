@@ -71,6 +71,8 @@ const later = [
     /^(?:local-mailbox|tab-mailbox|other-spaces|space-news|sealed-backup|take-backup)-/,
     16,
   ],
+  ['the offline copy and updates, once the page can be written on', /^offline-app-/, 2],
+  ['changes carried across a reload, when the disk is cut off', /^carried-changes-/, 3],
   ['find and replace, at the first search', /^find-/, 15],
 ];
 const rest = ['network view, panels and files, at their first use', 53];

@@ -4,8 +4,9 @@
  */
 import { fileURLToPath } from 'node:url';
 import { defineConfig, type Plugin } from 'vite';
-import { VitePWA } from 'vite-plugin-pwa';
 import { labBeside } from './lab.config.ts';
+import { chunkRetry } from './scripts/build/chunk-retry.ts';
+import { serviceWorker } from './scripts/build/service-worker.ts';
 
 /** What a style sheet in a template is written with for people, and the page can do without: its comments and its indents. */
 const plainStyles: Plugin = {
@@ -37,9 +38,6 @@ const plainTemplates: Plugin = {
     handler: code => code.replace(/^ {4,}/gm, ''),
   },
 };
-
-/** The paper of the light theme; the page overrides it with a `theme-color` per colour scheme. */
-const PAPER = '#fbf9f4';
 
 /**
  * The policy of signaling-server/headers.ts in the page itself, for a host that serves the build
@@ -159,19 +157,6 @@ const hashesOfCurvesApart: Plugin = {
   },
 };
 
-/**
- * Whether the app's page answers a request. It runs in the service worker. The page finds its scripts
- * beside itself, so a deeper address is left to the server: it may be another app's, too.
- */
-const isOfApp = ({ request, url }: { request: { mode: string }; url: URL }): boolean => {
-  const { scope } = (globalThis as unknown as { registration: { scope: string } }).registration;
-  const path = (url.origin + url.pathname).slice(scope.length);
-  return (
-    request.mode === 'navigate' &&
-    /^(?!(?:signal|healthz|readyz|metrics|lab)$)(?:[^./]*|index\.html)$/.test(path)
-  );
-};
-
 export default defineConfig({
   // One build serves any path (src/app/session/app-root.ts).
   base: './',
@@ -229,53 +214,7 @@ export default defineConfig({
     editorCompiledAhead,
     hashesOfCurvesApart,
     labBeside(pagePlugins),
-    VitePWA({
-      strategies: 'generateSW',
-      registerType: 'prompt',
-      // main.ts registers /sw.js itself, through a Trusted Types policy that a generated script would not have.
-      injectRegister: null,
-      manifest: {
-        name: 'Peerloom',
-        short_name: 'Peerloom',
-        description: "A shared workspace that lives only on its members' devices.",
-        start_url: './',
-        scope: './',
-        display: 'standalone',
-        theme_color: PAPER,
-        background_color: PAPER,
-        icons: [
-          { src: 'icon-192.png', sizes: '192x192', type: 'image/png' },
-          { src: 'icon-512.png', sizes: '512x512', type: 'image/png' },
-          { src: 'icon-maskable-512.png', sizes: '512x512', type: 'image/png', purpose: 'maskable' },
-        ],
-      },
-      workbox: {
-        // One file: a second one would be fetched by importScripts, which Trusted Types forbids.
-        inlineWorkboxRuntime: true,
-        skipWaiting: false,
-        clientsClaim: true,
-        // It would take the caches of every app below this one's path for its own: the Lab's, too.
-        cleanupOutdatedCaches: false,
-        sourcemap: false,
-        globPatterns: ['**/*.{js,css,html,svg,png}', '**/*-latin-*.woff2'],
-        // A page of its own, which a space neither loads nor keeps.
-        globIgnores: ['lab.html', 'lab-sw.js', 'assets/lab-*'],
-        navigateFallback: null,
-        runtimeCaching: [
-          // Nothing is in that cache, so the page answers. `navigateFallback` cannot tell how deep an address is.
-          {
-            urlPattern: isOfApp,
-            handler: 'CacheOnly',
-            options: { precacheFallback: { fallbackURL: 'index.html' } },
-          },
-          {
-            // Letters beyond Latin: kept the first time someone writes them, not by everyone at installation.
-            urlPattern: /\/assets\/[^/]+\.woff2$/,
-            handler: 'CacheFirst',
-            options: { cacheName: 'fonts', expiration: { maxEntries: 40 } },
-          },
-        ],
-      },
-    }),
+    chunkRetry,
+    serviceWorker(),
   ],
 });

@@ -286,7 +286,12 @@ export class Writer {
 
   /** The app can be loaded without its server from now on. */
   async installed(): Promise<void> {
-    await this.page.evaluate(() => navigator.serviceWorker.ready.then(() => undefined));
+    const isComplete = await this.page.evaluate(async () => {
+      const { port1, port2 } = new MessageChannel();
+      (await navigator.serviceWorker.ready).active?.postMessage({ type: 'fill' }, [port2]);
+      return new Promise(resolve => (port1.onmessage = ({ data }) => resolve(data)));
+    });
+    expect(isComplete).toBe(true);
   }
 }
 

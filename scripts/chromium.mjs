@@ -7,6 +7,7 @@ import { accessSync, constants, existsSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import process from 'node:process';
 import { installWithApt, quietly } from './apt.mjs';
+import { binOf } from './run.mjs';
 
 const PLACES = [
   '/usr/bin/chromium',
@@ -15,6 +16,9 @@ const PLACES = [
   '/usr/bin/google-chrome-stable',
   '/Applications/Chromium.app/Contents/MacOS/Chromium',
   '/Applications/Google Chrome.app/Contents/MacOS/Google Chrome',
+  ...['PROGRAMFILES', 'PROGRAMFILES(X86)', 'LOCALAPPDATA']
+    .filter(name => process.env[name])
+    .map(name => `${process.env[name]}\\Google\\Chrome\\Application\\chrome.exe`),
 ];
 
 /**
@@ -142,5 +146,5 @@ function playwrightsOwn() {
 }
 
 function installWithPlaywright() {
-  return quietly('npx', ['--no-install', 'playwright', 'install', 'chromium'], process.env);
+  return quietly(process.execPath, [binOf('playwright', 'playwright'), 'install', 'chromium'], process.env);
 }

@@ -21,7 +21,7 @@ const SERVER = join('signaling-server', 'main.ts');
 /** What the build reads. */
 const INPUTS = [
   ...['src', 'index.html', 'lab.html', 'public'],
-  ...['vite.config.ts', 'lab.config.ts', 'tsconfig.json', 'package-lock.json'],
+  ...['vite.config.ts', 'lab.config.ts', 'scripts/build', 'tsconfig.json', 'package-lock.json'],
 ];
 /** Never built: changing a test must not rebuild the app. */
 const NOT_BUILT = /\.(?:test|model|testing)\.ts$|\.md$/;

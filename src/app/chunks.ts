@@ -1,7 +1,7 @@
 /**
  * What is loaded when. Each line is a separate chunk, requested by the code that needs it. The
- * first few are enough to show a page and write on it. The browser forgets a failed attempt, so the
- * next use requests the chunk again.
+ * first few are enough to show a page and write on it. After a failure the next use requests the
+ * chunk again (import-chunk.ts).
  */
 import { afterFirstPicture } from '../ui/after-frame.ts';
 import { loadTimeline } from './session/timeline-engine.ts';
@@ -39,6 +39,7 @@ export const load = {
   /** Once the log has a second author. */
   upkeep: () => import('./runtime/upkeep.ts'),
   mailbox: () => import('./mailbox/local-mailbox.ts'),
+  offlineApp: () => import('./runtime/offline-app.ts'),
   tools: () => import('./workspace/tools.ts'),
   clipboard: () => import('./clipboard/clipboard.ts'),
   writingAids: () => import('./page/writing-aids.ts'),
@@ -52,6 +53,8 @@ export const load = {
   /** In a space that has files, or gets one. */
   attachments: () => import('./attachments/attachments.ts'),
   author: () => Promise.all([import('./history/ws-author.ts'), loadTimeline()]),
+  /** When the browser has cut the page off from its disk, and on the page after that. */
+  carriedChanges: () => import('./runtime/carried-changes.ts'),
   comments: () => import('./comments/ws-comments.ts'),
   doctor: () => import('./network/ws-doctor.ts'),
   /** Renaming, in the list, a document that people may have voted or booked in. */

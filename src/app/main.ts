@@ -6,6 +6,9 @@ import { arrive } from './runtime/arrival.ts';
 import { appRoot } from './session/app-root.ts';
 import { askForCompiledScripts } from './compiled-scripts.ts';
 import { load, preload } from './chunks.ts';
+import { importChunk } from './import-chunk.ts';
+
+Object.assign(globalThis, { peerloomImport: importChunk });
 
 const root = document.querySelector<HTMLElement>('#app') ?? document.body;
 

@@ -34,11 +34,17 @@ export function showFailed(root: HTMLElement, failure: Failure): void {
 }
 
 /** Shown beside everything else. `apply` takes the new version and reloads. */
-export function showUpdate(root: HTMLElement, apply: () => void): void {
+export function showUpdate(root: HTMLElement, apply: () => void, message = 'A new version is ready.'): void {
   const shown = root.querySelector('ws-update');
   const toast = shown ?? document.createElement('ws-update');
   toast.apply = apply;
+  toast.message = message;
   // A toast that is shown stays as it is: inserted again, it would be read aloud again and lose the
   // focus.
   if (shown === null) root.append(toast);
+}
+
+/** For a chunk that this page cannot load any more. The offer of a new version does as well. */
+export function offerReload(root: HTMLElement, reload: () => void): void {
+  if (root.querySelector('ws-update') === null) showUpdate(root, reload, 'Part of Peerloom didn’t load.');
 }

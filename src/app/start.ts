@@ -7,13 +7,15 @@ import { invitationHere, stayHere } from './sharing/invitation.ts';
 import { isRouteOf, parseRoute, type Route } from './session/route.ts';
 import { appRoot } from './session/app-root.ts';
 import { OpenFailure } from './runtime/gather.ts';
-import { registerServiceWorker } from './runtime/offline-app.ts';
-import { openSpace } from './runtime/open-space.ts';
+import { chunkStuckEvent } from './import-chunk.ts';
+import { openSpace, reopen } from './runtime/open-space.ts';
 import * as shell from './shell.ts';
 import { errorMessage } from '../base/errors.ts';
 
 /** Whether a route leads to a place in the space that this tab has open. */
 let isOpen: ((route: Route) => boolean) | undefined;
+/** Once a space is open, it waits until everything is saved. */
+let reload = (): void => location.reload();
 
 /** Goes to the person's own spaces, away from what this tab was opened with. */
 const own = () => ({
@@ -52,10 +54,12 @@ export function start(root: HTMLElement, arrival: Arrival): void {
     if (isOpen === undefined || (route === undefined ? location.hash !== '' : !isOpen(route)))
       location.reload();
   });
-  registerServiceWorker(apply => {
-    shell.showUpdate(root, apply);
-  }).catch((error: unknown) => {
-    console.warn('Peerloom will not load without its server:', error);
+  addEventListener(chunkStuckEvent, () => shell.offerReload(root, () => reload()));
+  afterOpening(() => {
+    load
+      .offlineApp()
+      .then(({ registerServiceWorker }) => registerServiceWorker(apply => shell.showUpdate(root, apply)))
+      .catch((error: unknown) => console.warn('Peerloom will not load without its server:', error));
   });
 }
 
@@ -80,6 +84,7 @@ async function show(root: HTMLElement, arrival: Arrival): Promise<void> {
   const gathered = await arrival.space;
   const { spaceId } = gathered.spaceKeys;
   const session = await openSpace(gathered);
+  reload = () => reopen(session);
   isOpen = candidate => isRouteOf(candidate, spaceId);
   // For the benchmark, the end-to-end tests, and curious people at the console.
   Object.assign(globalThis, { peerloom: { session } });

@@ -34,6 +34,7 @@ export class Parts {
   readonly log: BatchLog;
   readonly devices: Devices;
   readonly writeQueue: WriteQueue;
+  readonly stamps = new HybridLogicalClock();
   readonly carets: Carets;
   readonly inbox: Inbox;
   readonly own: OwnLog;
@@ -96,7 +97,7 @@ export class Parts {
       forged: ({ batch, from: peer }) => this.#peerNetwork?.exchange.forged(batch, peer),
       ...output,
     });
-    const stamps = new HybridLogicalClock();
+    const { stamps } = this;
     this.readBack = new ReadBack({
       log,
       recentBatches: config.recentBatches,

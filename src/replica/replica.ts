@@ -184,6 +184,10 @@ export class Replica {
   has(id: BatchId): boolean {
     return this.#parts.loader.ends.has(id);
   }
+  /** For readers that load too rarely to be part of this class. `read` must change nothing. */
+  inspect<Value>(read: (parts: Parts) => Value): Value {
+    return read(this.#parts);
+  }
   /** What this replica's disk holds. */
   get durableClock(): ReadonlyMap<ReplicaId, number> {
     return this.#parts.writeQueue.durable;

@@ -31,10 +31,11 @@ export interface SpaceStatus {
 /** @internal */
 export function spaceStatusOf(status: SyncStatus, mustReopen: boolean): SpaceStatus {
   const { peers, keeping, copies, signaling } = status;
+  const refused = keeping.type === 'not-kept' ? keeping.reason : undefined;
   return {
     peers: peers.filter(({ state }) => state === 'connected' || state === 'through').length,
     kept: keeping.type === 'kept',
-    refused: keeping.type === 'not-kept' ? keeping.reason : undefined,
+    refused: refused === 'disconnected' ? 'closed' : refused,
     copies: { holding: copies.holding, known: copies.known },
     signaling,
     mustReopen,

@@ -118,10 +118,11 @@ export interface StoreTransaction {
 /**
  * `full`: the disk or the origin's quota is exhausted. What was kept stays readable, and a later
  * commit may succeed. `outdated`: a newer version in another tab has taken the store over.
- * `closed`: it was closed. `failed`: anything else. A transaction that did not commit changed
- * nothing.
+ * `closed`: it was closed for good. `disconnected`: the browser has dropped the connection, and the
+ * next commit tries a new one. `failed`: anything else. A transaction that did not commit changed
+ * nothing; after `disconnected` it may have committed, and repeating it does no harm.
  */
-export type StoreFailure = 'full' | 'outdated' | 'closed' | 'failed';
+export type StoreFailure = 'full' | 'outdated' | 'closed' | 'disconnected' | 'failed';
 export type CommitResult =
   | { readonly ok: true }
   | { readonly ok: false; readonly reason: StoreFailure; readonly cause?: unknown };

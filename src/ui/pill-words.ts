@@ -125,6 +125,7 @@ export function notKeptReason(reason: NotKeptReason): string {
       return 'a newer version is open in another tab';
     case 'closed':
       return 'the browser closed the storage';
+    case 'disconnected':
     case 'failed':
       return 'the disk doesn’t answer';
     case 'crowded':

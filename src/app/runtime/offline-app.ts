@@ -2,6 +2,7 @@
  * The service worker: with it the app itself loads without a server. A new version waits until the
  * person agrees.
  */
+import { fillCacheWhenIdle } from '../offline/fill-cache.ts';
 import { appRoot } from '../session/app-root.ts';
 import { askForNewerVersions } from './newer-version.ts';
 import { scriptUrl } from '../../ui/trusted.ts';
@@ -13,7 +14,7 @@ import { scriptUrl } from '../../ui/trusted.ts';
  */
 const stuckMs = 2_000;
 /**
- * On the first visit the worker copies the whole app. That must wait while the page is being opened
+ * On the first visit the worker copies what a page needs. That must wait while the page is being opened
  * and somebody's first words are on their way.
  */
 const firstTimeAfterMs = 3_000;
@@ -64,4 +65,5 @@ export async function registerServiceWorker(ready: (apply: () => void) => void):
   follow();
   registration.addEventListener('updatefound', follow);
   askForNewerVersions(registration);
+  await fillCacheWhenIdle();
 }

@@ -14,6 +14,7 @@ import { tabGroupPlace } from '../../space/tab/group-place.ts';
 import { nobleCrypto } from '../../sync/crypto.ts';
 import { load } from '../chunks.ts';
 import { afterFrame } from '../../ui/after-frame.ts';
+import { carriedKeys, reloadIfDisconnected } from './disconnected.ts';
 import type { Gathered } from './gather.ts';
 import { LocalSession } from './local-session.ts';
 import { documentHref } from '../session/route.ts';
@@ -53,7 +54,7 @@ export async function openSpace(gathered: Gathered): Promise<LocalSession> {
 }
 
 async function open(gathered: Gathered): Promise<LocalSession> {
-  const { held, locks, spaceKeys, isGuest, meeting, slot, store, stored, meetings } = gathered;
+  const { held, locks, spaceKeys, isGuest, meeting, slot, store, meetings } = gathered;
   const { keys, profile, profiles, place, named, isFounder } = gathered;
   // Another tab has followed a lock since this one chose its keys, or the copy aside had no keyring.
   if (held.keyring?.key !== undefined && locks?.keysOf(held).topic !== spaceKeys.topic) {
@@ -66,6 +67,10 @@ async function open(gathered: Gathered): Promise<LocalSession> {
     await new Promise(() => undefined);
   }
   const [{ documentEngine }, device] = await Promise.all([load.documentEngine(), publicKeysOf(keys)]);
+  const stored =
+    carriedKeys(held.spaceId).length === 0
+      ? gathered.stored
+      : await (await load.carriedChanges()).storeCarried(gathered, device.deviceKey);
   await turn(isGuest);
   const config = {
     slot: slot.number,
@@ -148,6 +153,7 @@ async function open(gathered: Gathered): Promise<LocalSession> {
       slot.release();
     },
   });
+  reloadIfDisconnected(session, slot.number);
   meeting.hearNotes((from, text) => session.lazyLocks.tell(loaded => loaded.noteCame(from, text)));
   meeting.opened({ session, named, isFounder });
   meeting.tick = () => {
@@ -167,7 +173,7 @@ async function open(gathered: Gathered): Promise<LocalSession> {
 }
 
 /** Reloads as soon as everything that was typed is stored. */
-function reopen(session: LocalSession): void {
+export function reopen(session: LocalSession): void {
   if (session.status().keeping.type === 'kept') location.reload();
   else setTimeout(reopen, keptEveryMs, session);
 }

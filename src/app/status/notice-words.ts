@@ -52,6 +52,7 @@ export function notKeptSentences(
       };
     case 'closed':
       return { title, body: `The browser closed the storage. ${lives} Copy it, then reload this tab.` };
+    case 'disconnected':
     case 'failed':
       return { title, body: `This device’s disk doesn’t answer. ${lives} Peerloom keeps trying.` };
     case 'crowded':

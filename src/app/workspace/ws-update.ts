@@ -9,10 +9,11 @@ export class WsUpdate extends LitElement {
   static override styles = [base, styles];
 
   @property({ attribute: false }) apply: () => void = () => undefined;
+  @property() message = 'A new version is ready.';
 
   override render(): TemplateResult {
     return html`<div class="toast">
-      <p role="status">A new version is ready.</p>
+      <p role="status">${this.message}</p>
       <button type="button" class="button primary" @click=${() => this.apply()}>Reload</button>
       <button type="button" class="button quiet" @click=${() => this.remove()}>Later</button>
     </div>`;

@@ -14,6 +14,7 @@ import {
   type ServerMessage,
 } from '../signaling.ts';
 import type { SignalingState } from '../transport.ts';
+import { OutageProbe } from './outage-probe.ts';
 import type { Platform } from './platform.ts';
 
 /**
@@ -38,6 +39,8 @@ const probeTimeoutMs = 2_000;
  * and so on for ever. After this pause the other one has either gone, or is the one that works.
  */
 const replacedPauseMs = 30_000;
+/** After this many failures in a row, the server is polled over HTTP until it answers. */
+const socketFailuresMax = 2;
 
 export interface SignalingConfig {
   readonly url: string;
@@ -65,6 +68,8 @@ export class SignalingClient {
   #timer: ReturnType<typeof setTimeout> | undefined;
   #pingTimer: ReturnType<typeof setInterval> | undefined;
   #failures = 0;
+  /** Present during an outage, in a browser. */
+  #outage: OutageProbe | undefined;
   /** The wait that the server asked for, if its last message was a refusal. */
   #retryAfterMs: number | undefined;
   #online = true;
@@ -83,7 +88,7 @@ export class SignalingClient {
   setOnline(online: boolean): void {
     this.#online = online;
     this.#failures = 0;
-    this.#retryAfterMs = undefined;
+    this.#retryAfterMs = this.#outage = undefined;
     this.#disconnect();
     if (online && !this.#closed) this.#connect();
     else this.#events.state('off');
@@ -103,6 +108,7 @@ export class SignalingClient {
 
   close(): void {
     this.#closed = true;
+    this.#outage = undefined;
     this.#disconnect();
   }
 
@@ -145,6 +151,7 @@ export class SignalingClient {
     if (message.type === 'welcome') {
       this.#joined = true;
       this.#failures = 0;
+      this.#outage = undefined;
       clearTimeout(this.#timer);
       this.#pingTimer = setInterval(() => {
         this.#ping(welcomeTimeoutMs);
@@ -163,12 +170,26 @@ export class SignalingClient {
     this.#disconnect();
     if (this.#closed || !this.#online) return;
     this.#events.state('unreachable');
-    this.#failures++;
+    if (++this.#failures >= socketFailuresMax) this.#outage ??= OutageProbe.of(this.#url);
+    this.#retryLater();
+  }
+
+  #retryLater(): void {
     const waitMs = this.#retryAfterMs ?? backoffMs(this.#random, this.#failures, 250, backoffMaxMs);
     this.#retryAfterMs = undefined;
-    this.#setTimer(() => {
-      this.#connect();
-    }, waitMs);
+    this.#setTimer(() => void this.#retry(), waitMs);
+  }
+
+  async #retry(): Promise<void> {
+    const outage = this.#outage;
+    const isWorthDialling = outage === undefined || (await outage.isWorthDialling());
+    // Closed or switched meanwhile.
+    if (outage !== this.#outage) return;
+    if (isWorthDialling) this.#connect();
+    else {
+      this.#failures++;
+      this.#retryLater();
+    }
   }
 
   #disconnect(): void {

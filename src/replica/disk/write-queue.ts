@@ -96,6 +96,10 @@ export class WriteQueue {
   get unkeptCount(): number {
     return this.#unkept.length + (this.#inFlight?.batches.length ?? 0);
   }
+  /** These batches, in the order of delivery. */
+  get unkept(): Batch[] {
+    return [...(this.#inFlight?.batches ?? []), ...this.#unkept];
+  }
   /** Own batches the disk has not confirmed. */
   get ownUnkept(): number {
     const own = (batches: readonly Batch[]) => batches.filter(batch => this.#log.isOwn(batch)).length;
@@ -270,7 +274,7 @@ export class WriteQueue {
 
   /** The transaction changed nothing: everything stays here, in order, and is tried again. */
   failed(reason: StoreFailure, nowMs: number): void {
-    this.#unkept = [...(this.#inFlight?.batches ?? []), ...this.#unkept];
+    this.#unkept = this.unkept;
     this.#settled = [...(this.#inFlight?.settled ?? []), ...this.#settled];
     this.#unsettled = [...(this.#inFlight?.unsettled ?? []), ...this.#unsettled];
     for (const [id, batch] of this.#inFlight?.rewrites ?? []) this.#rewrites.set(id, batch);

@@ -282,6 +282,16 @@ export class Documents {
     else this.#pending.push({ type: 'text', documentId, ops: [...ops] });
   }
 
+  /** The bodies of the batches that all pending work would fill. It stays pending. */
+  peekPending(): Operations[] {
+    const [pending, from] = [this.#pending, this.#pendingFrom];
+    this.#pending = pending.map(one => (one.type === 'text' ? { ...one, ops: [...one.ops] } : one));
+    const bodies: Operations[] = [];
+    while (this.hasPending) bodies.push(this.takePending());
+    [this.#pending, this.#pendingFrom] = [pending, from];
+    return bodies;
+  }
+
   /** Takes as much pending work as one batch may hold. */
   takePending(): Operations {
     const sections: Section[] = [];

@@ -35,7 +35,7 @@ export interface OwnBatchesContext {
   /** The clock name of the log that it goes into: this replica's name, or that of its branch. */
   readonly name: ReplicaId;
   readonly stamps: HybridLogicalClock;
-  readonly documents: Documents;
+  readonly documents: Pick<Documents, 'hasPending' | 'takePending'>;
   /** Records to write, before any edit. The one that is written is taken out. */
   readonly records: RecordBody[];
 }

@@ -15,10 +15,16 @@ export interface Slot {
 /** Undefined if every slot is taken. */
 export async function claimSlot(spaceId: SpaceId): Promise<Slot | undefined> {
   for (let number = 0; number < slotsMax; number++) {
-    const release = await tryLock(lockOf(spaceId, number));
-    if (release !== undefined) return { number, release };
+    const slot = await tryClaimSlot(spaceId, number);
+    if (slot !== undefined) return slot;
   }
   return undefined;
+}
+
+/** Undefined if this slot is taken. */
+export async function tryClaimSlot(spaceId: SpaceId, number: number): Promise<Slot | undefined> {
+  const release = await tryLock(lockOf(spaceId, number));
+  return release && { number, release };
 }
 
 /**

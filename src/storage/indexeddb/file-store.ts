@@ -2,10 +2,11 @@
  * The bytes of a space's files in IndexedDB, one `Blob` for each piece. They have a database of
  * their own, because a new version of the log's database would close it in every older tab.
  */
-import { openDB, type DBSchema, type IDBPDatabase } from 'idb';
+import type { DBSchema } from 'idb';
 import type { SpaceId } from '../../base/ids.ts';
 import { applyChange } from '../file-store.ts';
 import type { CopyChange, CopyRecord, FileId, FileStore, UpdateResult } from '../file-store.ts';
+import { Connection } from './connection.ts';
 
 interface Schema extends DBSchema {
   records: { key: FileId; value: CopyRecord };
@@ -16,56 +17,58 @@ interface Schema extends DBSchema {
 const reserveBytes = 200 * 1024 * 1024;
 
 export class IndexedDbFileStore implements FileStore<Blob> {
-  readonly #database: IDBPDatabase<Schema>;
+  readonly #connection: Connection<Schema>;
   readonly #tabs: BroadcastChannel;
   readonly #closed = new AbortController();
 
-  private constructor(database: IDBPDatabase<Schema>) {
-    this.#database = database;
-    this.#tabs = new BroadcastChannel(database.name);
+  private constructor(connection: Connection<Schema>) {
+    this.#connection = connection;
+    this.#tabs = new BroadcastChannel(connection.name);
   }
 
   static async open(spaceId: SpaceId): Promise<IndexedDbFileStore> {
-    const database = await openDB<Schema>(`peerloom-files-${spaceId}`, 1, {
+    const connection = await new Connection<Schema>(`peerloom-files-${spaceId}`, 1).open({
       upgrade: db => {
         db.createObjectStore('records', { keyPath: 'id' });
         db.createObjectStore('pieces');
       },
-      blocking: (_current, _blocked, event) => (event.target as IDBDatabase).close(),
     });
-    return new IndexedDbFileStore(database);
+    return new IndexedDbFileStore(connection);
   }
 
   load(): Promise<CopyRecord[]> {
-    return this.#database.getAll('records');
+    return this.#connection.use(database => database.getAll('records'));
   }
 
   async update(id: FileId, change: CopyChange): Promise<UpdateResult> {
-    let transaction;
+    let begun: { readonly error: DOMException | null } | undefined;
     try {
-      // Even a read is `readwrite`, so that all answers come in the order of the transactions.
-      const durability = change.type === 'read' ? 'relaxed' : 'strict';
-      transaction = this.#database.transaction(['records', 'pieces'], 'readwrite', { durability });
-      transaction.done.catch(() => undefined);
-      const [records, pieces] = [transaction.objectStore('records'), transaction.objectStore('pieces')];
-      const before = await records.get(id);
-      const applied = applyChange(id, before, change);
-      if (applied === undefined) {
-        await transaction.done;
-        return { type: 'refused', record: before };
-      }
-      const { record, erases } = applied;
-      await Promise.all([
-        change.type === 'piece' &&
-          pieces.put(new Blob([change.bytes as Uint8Array<ArrayBuffer>]), [id, change.index]),
-        erases === true && pieces.delete(piecesOf(id, 0)),
-        record === undefined ? records.delete(id) : records.put(record),
-        transaction.done,
-      ]);
-      if (!this.#closed.signal.aborted) this.#tabs.postMessage(id);
-      return { type: 'done', record };
+      return await this.#connection.use<UpdateResult>(async database => {
+        // Even a read is `readwrite`, so that all answers come in the order of the transactions.
+        const durability = change.type === 'read' ? 'relaxed' : 'strict';
+        const transaction = database.transaction(['records', 'pieces'], 'readwrite', { durability });
+        begun = transaction;
+        transaction.done.catch(() => undefined);
+        const [records, pieces] = [transaction.objectStore('records'), transaction.objectStore('pieces')];
+        const before = await records.get(id);
+        const applied = applyChange(id, before, change);
+        if (applied === undefined) {
+          await transaction.done;
+          return { type: 'refused', record: before };
+        }
+        const { record, erases } = applied;
+        await Promise.all([
+          change.type === 'piece' &&
+            pieces.put(new Blob([change.bytes as Uint8Array<ArrayBuffer>]), [id, change.index]),
+          erases === true && pieces.delete(piecesOf(id, 0)),
+          record === undefined ? records.delete(id) : records.put(record),
+          transaction.done,
+        ]);
+        if (!this.#closed.signal.aborted) this.#tabs.postMessage(id);
+        return { type: 'done', record };
+      });
     } catch (error) {
-      const cause = transaction?.error ?? error;
+      const cause = begun?.error ?? error;
       return {
         type: cause instanceof DOMException && cause.name === 'QuotaExceededError' ? 'full' : 'failed',
       };
@@ -73,7 +76,7 @@ export class IndexedDbFileStore implements FileStore<Blob> {
   }
 
   async read(id: FileId, index: number): Promise<Uint8Array | undefined> {
-    const piece = await this.#database.get('pieces', [id, index]);
+    const piece = await this.#connection.use(database => database.get('pieces', [id, index]));
     // The browser keeps each Blob in a file, which may be gone or cut short.
     return piece?.arrayBuffer().then(
       buffer => new Uint8Array(buffer),
@@ -82,7 +85,7 @@ export class IndexedDbFileStore implements FileStore<Blob> {
   }
 
   async blob(id: FileId): Promise<Blob> {
-    return new Blob(await this.#database.getAll('pieces', piecesOf(id, 1)));
+    return new Blob(await this.#connection.use(database => database.getAll('pieces', piecesOf(id, 1))));
   }
 
   async freeBytes(): Promise<number> {
@@ -94,7 +97,7 @@ export class IndexedDbFileStore implements FileStore<Blob> {
     const { signal } = this.#closed;
     this.#tabs.addEventListener('message', ({ data }: MessageEvent<FileId>) => events.changed(data));
     navigator.locks
-      .request(this.#database.name, { signal }, () => {
+      .request(this.#connection.name, { signal }, () => {
         if (signal.aborted) return undefined;
         events.elected();
         return new Promise(release => signal.addEventListener('abort', release));
@@ -105,7 +108,7 @@ export class IndexedDbFileStore implements FileStore<Blob> {
   close(): Promise<void> {
     this.#closed.abort();
     this.#tabs.close();
-    this.#database.close();
+    this.#connection.close();
     return Promise.resolve();
   }
 }

@@ -7,7 +7,7 @@
  * tabs never race for a row.
  */
 import { fromHex, toHex } from '../../base/bytes.ts';
-import { openDB, type DBSchema, type IDBPDatabase, type IDBPTransaction, type StoreNames } from 'idb';
+import type { DBSchema, IDBPTransaction, StoreNames } from 'idb';
 import type { BatchId, ReplicaId, SpaceId } from '../../base/ids.ts';
 import {
   batchKeyBytes,
@@ -29,6 +29,7 @@ import type {
   StoredSpace,
   StoreTransaction,
 } from '../store.ts';
+import { Connection } from './connection.ts';
 
 /** Every value is a record under its checksum (records.ts). */
 interface SpaceSchema extends DBSchema {
@@ -43,6 +44,7 @@ const theSnapshot = 'latest';
 const allStores = ['batches', 'heads', 'outbox', 'agreement', 'snapshots'] as const;
 type Stores = StoreNames<SpaceSchema>[];
 type Reading = IDBPTransaction<SpaceSchema, Stores>;
+type Writing = IDBPTransaction<SpaceSchema, Stores, 'readwrite'>;
 type Upgrading = IDBPTransaction<SpaceSchema, Stores, 'versionchange'>;
 
 /** Version 1 had bare values, 2 added records, 3 what the group writes, and 4 snapshots. */
@@ -61,21 +63,19 @@ export interface OpenOptions {
 }
 
 export class IndexedDbStore implements Store {
-  readonly #database: IDBPDatabase<SpaceSchema>;
-  #closed = false;
-  /** A newer version has taken it over. */
-  #outdated = false;
+  readonly #connection: Connection<SpaceSchema>;
+  /** The connection on which our log is known to end where we continue it. */
+  #checkedGeneration = 1;
 
-  private constructor(database: IDBPDatabase<SpaceSchema>) {
-    this.#database = database;
+  private constructor(connection: Connection<SpaceSchema>) {
+    this.#connection = connection;
   }
 
   /**
    * Rejects if the browser refuses every database, as in some private windows or a damaged profile.
    */
   static async open(spaceId: SpaceId, { blocked }: OpenOptions = {}): Promise<IndexedDbStore> {
-    const opened: { store?: IndexedDbStore } = {};
-    const database = await openDB<SpaceSchema>(databaseNameOf(spaceId), schemaVersion, {
+    const connection = await new Connection<SpaceSchema>(databaseNameOf(spaceId), schemaVersion).open({
       upgrade: (db, oldVersion, _, transaction) => {
         if (oldVersion === 1) {
           sealAll(transaction).catch(() => {
@@ -85,41 +85,36 @@ export class IndexedDbStore implements Store {
         for (const name of allStores) if (!db.objectStoreNames.contains(name)) db.createObjectStore(name);
       },
       blocked: () => blocked?.(),
-      // A tab with a newer version of the app wants to upgrade: we let it, and report that this
-      // store is closed.
-      blocking: () => {
-        if (opened.store !== undefined) opened.store.#handOver();
-      },
-      terminated: () => {
-        if (opened.store !== undefined) opened.store.#closed = true;
-      },
     });
-    opened.store = new IndexedDbStore(database);
-    return opened.store;
+    return new IndexedDbStore(connection);
   }
 
-  async load(): Promise<StoredSpace> {
-    const transaction = this.#database.transaction(allStores, 'readonly');
-    const [found, batches] = await Promise.all([findAll(transaction, allRows), findBatches(transaction)]);
-    take(found, batches);
-    return found.log;
+  #read<T>(read: (transaction: Reading) => Promise<T>): Promise<T> {
+    return this.#connection.use(database => read(database.transaction(allStores, 'readonly')));
   }
 
-  async resume(): Promise<StoredSpace> {
-    const transaction = this.#database.transaction(allStores, 'readonly');
-    const found = await findAll(transaction, firstRows);
-    const { snapshot } = found;
-    take(
-      found,
-      await (snapshot === undefined ? findBatches(transaction) : findBeyond(transaction, snapshot)),
-    );
-    return found;
+  load(): Promise<StoredSpace> {
+    return this.#read(async transaction => {
+      const [found, batches] = await Promise.all([findAll(transaction, allRows), findBatches(transaction)]);
+      take(found, batches);
+      return found.log;
+    });
   }
 
-  async scrub(after: BatchKey | undefined, recordsMax: number): Promise<ScrubStep> {
-    if (this.#closed) return { ok: false, reason: 'closed' };
-    try {
-      const transaction = this.#database.transaction(allStores, 'readonly');
+  resume(): Promise<StoredSpace> {
+    return this.#read(async transaction => {
+      const found = await findAll(transaction, firstRows);
+      const { snapshot } = found;
+      take(
+        found,
+        await (snapshot === undefined ? findBatches(transaction) : findBeyond(transaction, snapshot)),
+      );
+      return found;
+    });
+  }
+
+  scrub(after: BatchKey | undefined, recordsMax: number): Promise<ScrubStep> {
+    return this.#read<ScrubStep>(async transaction => {
       const range =
         after && IDBKeyRange.lowerBound([after.replicaId, after.sequence, after.batchId], /* open */ true);
       const [found, batches] = await Promise.all([
@@ -129,63 +124,84 @@ export class IndexedDbStore implements Store {
       take(found, batches);
       const last = batches.keys.length < recordsMax ? undefined : batches.keys.at(-1);
       return { ok: true, whole: found.batches, damaged: found.damaged, next: last && keyOf(last) };
-    } catch {
-      return { ok: false, reason: 'failed' };
-    }
+    }).catch(() => ({ ok: false, reason: this.#connection.ended ? 'closed' : 'failed' }));
   }
 
   async commit(change: StoreTransaction): Promise<CommitResult> {
-    if (this.#closed) return { ok: false, reason: this.#outdated ? 'outdated' : 'closed' };
+    const connection = this.#connection;
     try {
-      const transaction = this.#database.transaction(allStores, 'readwrite', {
-        durability: change.durability,
+      await connection.use(async database => {
+        const { generation } = connection;
+        const transaction = database.transaction(allStores, 'readwrite', { durability: change.durability });
+        const [head] = change.heads ?? [];
+        if (head !== undefined && generation !== this.#checkedGeneration) {
+          transaction.done.catch(() => undefined);
+          if (!continuesLog(head, await transaction.objectStore('heads').get(head.replicaId))) {
+            connection.close();
+            throw new Error('the stored log no longer ends where this tab left it');
+          }
+          this.#checkedGeneration = generation;
+        }
+        await writeAll(transaction, change);
       });
-      const rows = transaction.objectStore('agreement');
-      const [batches, heads, outbox, snapshots] = [
-        transaction.objectStore('batches'),
-        transaction.objectStore('heads'),
-        transaction.objectStore('outbox'),
-        transaction.objectStore('snapshots'),
-      ];
-      // Only the transaction tells whether a write failed: after an abort, its requests may stay
-      // unanswered.
-      const write = (request: Promise<unknown>): void => void request.catch(() => undefined);
-      for (const batch of change.batches ?? []) {
-        const { replicaId, sequence, batchId, bytes } = batch;
-        const record = sealRecord('batch', batchKeyBytes(batch), bytes);
-        write(batches.put(record, [replicaId, sequence, batchId]));
-      }
-      for (const head of change.heads ?? []) write(heads.put(headRecord(head), head.replicaId));
-      for (const row of change.outbox ?? [])
-        write(outbox.put(sealRecord('outbox', rowKeyBytes(row)), [row.replicaId, row.sequence]));
-      for (const row of change.settled ?? []) write(outbox.delete([row.replicaId, row.sequence]));
-      const { snapshot } = change;
-      if (snapshot === null) write(snapshots.delete(theSnapshot));
-      else if (snapshot !== undefined)
-        write(snapshots.put(sealRecord('snapshot', snapshotKeyBytes, encodeSnapshot(snapshot)), theSnapshot));
-      for (const key of change.forgotten ?? []) write(rows.delete(toHex(key)));
-      for (const { key, value } of change.agreement ?? [])
-        write(rows.put(sealRecord('agreement', key, value), toHex(key)));
-      // An explicit commit travels with the writes. Otherwise the browser first reports each
-      // write's success to this thread, which may be busy painting. On a loaded page that takes 20
-      // ms instead of a few.
-      transaction.commit();
-      await transaction.done;
       return { ok: true };
-    } catch (error) {
-      return refusal(error);
+    } catch (cause) {
+      const failure = connection.isConnected ? 'failed' : 'disconnected';
+      const isFull = (cause as Error | null)?.name === 'QuotaExceededError';
+      return { ok: false, reason: connection.ended ?? (isFull ? 'full' : failure), cause };
     }
   }
 
-  /** The database finishes what is under way first. */
-  #handOver(): void {
-    this.#outdated = true;
-    this.close();
-  }
   close(): void {
-    this.#closed = true;
-    this.#database.close();
+    this.#connection.close();
   }
+}
+
+/**
+ * While we were disconnected the disk may have lost the end of our log, or another tab may have
+ * continued it. The stored head is `head` itself if only the answer to our commit was lost.
+ */
+function continuesLog(head: Head, record: Uint8Array | undefined): boolean {
+  const found = new FoundRecords();
+  if (record !== undefined) found.head(head.replicaId, bytesOf(record));
+  const [stored] = found.heads;
+  // A damaged head says nothing, and is about to be replaced.
+  if (stored === undefined) return record !== undefined || head.sequence === 0;
+  return stored.sequence === head.sequence - 1 || stored.batchId === head.batchId;
+}
+
+function writeAll(transaction: Writing, change: StoreTransaction): Promise<void> {
+  const rows = transaction.objectStore('agreement');
+  const [batches, heads, outbox, snapshots] = [
+    transaction.objectStore('batches'),
+    transaction.objectStore('heads'),
+    transaction.objectStore('outbox'),
+    transaction.objectStore('snapshots'),
+  ];
+  // Only the transaction tells whether a write failed: after an abort, its requests may stay
+  // unanswered.
+  const write = (request: Promise<unknown>): void => void request.catch(() => undefined);
+  for (const batch of change.batches ?? []) {
+    const { replicaId, sequence, batchId, bytes } = batch;
+    const record = sealRecord('batch', batchKeyBytes(batch), bytes);
+    write(batches.put(record, [replicaId, sequence, batchId]));
+  }
+  for (const head of change.heads ?? []) write(heads.put(headRecord(head), head.replicaId));
+  for (const row of change.outbox ?? [])
+    write(outbox.put(sealRecord('outbox', rowKeyBytes(row)), [row.replicaId, row.sequence]));
+  for (const row of change.settled ?? []) write(outbox.delete([row.replicaId, row.sequence]));
+  const { snapshot } = change;
+  if (snapshot === null) write(snapshots.delete(theSnapshot));
+  else if (snapshot !== undefined)
+    write(snapshots.put(sealRecord('snapshot', snapshotKeyBytes, encodeSnapshot(snapshot)), theSnapshot));
+  for (const key of change.forgotten ?? []) write(rows.delete(toHex(key)));
+  for (const { key, value } of change.agreement ?? [])
+    write(rows.put(sealRecord('agreement', key, value), toHex(key)));
+  // An explicit commit travels with the writes. Otherwise the browser first reports each
+  // write's success to this thread, which may be busy painting. On a loaded page that takes 20
+  // ms instead of a few.
+  transaction.commit();
+  return transaction.done;
 }
 
 const keyOf = ([replicaId, sequence, batchId]: SpaceSchema['batches']['key']): BatchKey => {
@@ -299,11 +315,4 @@ async function sealAll(transaction: Upgrading): Promise<void> {
     const [replicaId, sequence] = cursor.key;
     await cursor.update(sealRecord('outbox', rowKeyBytes({ replicaId, sequence })));
   }
-}
-
-function refusal(cause: unknown): CommitResult {
-  const name = cause instanceof Error || cause instanceof DOMException ? cause.name : '';
-  if (name === 'QuotaExceededError') return { ok: false, reason: 'full', cause };
-  if (name === 'InvalidStateError') return { ok: false, reason: 'closed', cause };
-  return { ok: false, reason: 'failed', cause };
 }

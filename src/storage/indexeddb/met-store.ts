@@ -3,8 +3,9 @@
  * This is a separate database beside the profile's, because it is written all the time, and losing
  * it costs only a few words on a screen. For the same reason its writes are relaxed.
  */
-import { openDB, type DBSchema, type IDBPDatabase } from 'idb';
+import type { DBSchema } from 'idb';
 import type { DeviceId, SpaceId } from '../../base/ids.ts';
+import { Connection } from './connection.ts';
 
 export interface MetDevice {
   readonly deviceId: DeviceId;
@@ -20,42 +21,42 @@ interface MetSchema extends DBSchema {
 }
 
 export class MetStore {
-  readonly #database: IDBPDatabase<MetSchema>;
+  readonly #connection: Connection<MetSchema>;
   readonly #spaceId: SpaceId;
 
-  private constructor(database: IDBPDatabase<MetSchema>, spaceId: SpaceId) {
-    this.#database = database;
+  private constructor(connection: Connection<MetSchema>, spaceId: SpaceId) {
+    this.#connection = connection;
     this.#spaceId = spaceId;
   }
 
   static async open(spaceId: SpaceId): Promise<MetStore> {
-    const database = await openDB<MetSchema>('peerloom-met', 1, {
+    const connection = await new Connection<MetSchema>('peerloom-met', 1).open({
       upgrade: db => {
         db.createObjectStore('met');
       },
-      blocking: (_current, _blocked, event) => {
-        (event.target as IDBDatabase).close();
-      },
     });
-    return new MetStore(database, spaceId);
+    return new MetStore(connection, spaceId);
   }
 
   all(): Promise<MetDevice[]> {
-    return this.#database.getAll('met', IDBKeyRange.bound([this.#spaceId, ''], [this.#spaceId, '\uffff']));
+    const range = IDBKeyRange.bound([this.#spaceId, ''], [this.#spaceId, '\uffff']);
+    return this.#connection.use(database => database.getAll('met', range));
   }
 
   /** Each tab stores whom it has met; the later meeting stays. */
-  async keep(devices: readonly MetDevice[]): Promise<void> {
-    const transaction = this.#database.transaction('met', 'readwrite', { durability: 'relaxed' });
-    for (const device of devices) {
-      const key: [SpaceId, DeviceId] = [this.#spaceId, device.deviceId];
-      const known = await transaction.store.get(key);
-      if (known === undefined || known.metMs <= device.metMs) await transaction.store.put(device, key);
-    }
-    await transaction.done;
+  keep(devices: readonly MetDevice[]): Promise<void> {
+    return this.#connection.use(async database => {
+      const transaction = database.transaction('met', 'readwrite', { durability: 'relaxed' });
+      for (const device of devices) {
+        const key: [SpaceId, DeviceId] = [this.#spaceId, device.deviceId];
+        const known = await transaction.store.get(key);
+        if (known === undefined || known.metMs <= device.metMs) await transaction.store.put(device, key);
+      }
+      await transaction.done;
+    });
   }
 
   close(): void {
-    this.#database.close();
+    this.#connection.close();
   }
 }

@@ -3,9 +3,10 @@
  * spaces it has. It is one small database, which is strict for keys: a device that loses its key is
  * a stranger in its own spaces.
  */
-import { openDB, type DBSchema, type IDBPDatabase } from 'idb';
+import type { DBSchema } from 'idb';
 import type { DocumentId, SpaceId } from '../../base/ids.ts';
 import type { Keyring } from '../../base/keyring.ts';
+import { Connection } from './connection.ts';
 import { makeDeviceKeys, readDeviceKeys, type DeviceKeys, type StoredKeys } from './device-keys.ts';
 import { keepAside, keptAside } from './spaces-aside.ts';
 
@@ -70,14 +71,14 @@ interface ProfileSchema extends DBSchema {
 }
 
 export class ProfileStore {
-  readonly #database: IDBPDatabase<ProfileSchema>;
+  readonly #connection: Connection<ProfileSchema>;
 
-  private constructor(database: IDBPDatabase<ProfileSchema>) {
-    this.#database = database;
+  private constructor(connection: Connection<ProfileSchema>) {
+    this.#connection = connection;
   }
 
   static async open(): Promise<ProfileStore> {
-    const database = await openDB<ProfileSchema>('peerloom', 1, {
+    const connection = await new Connection<ProfileSchema>('peerloom', 1).open({
       upgrade: db => {
         db.createObjectStore('device');
         db.createObjectStore('profile');
@@ -85,11 +86,8 @@ export class ProfileStore {
         // The database is new, but spaces are known: the browser has lost it.
         for (const space of keptAside()) spaces.put(space, space.spaceId).catch(() => undefined);
       },
-      blocking: (_current, _blocked, event) => {
-        (event.target as IDBDatabase).close();
-      },
     });
-    return new ProfileStore(database);
+    return new ProfileStore(connection);
   }
 
   /**
@@ -97,40 +95,43 @@ export class ProfileStore {
    * both end with the same pairs. Rejects with `MissingInBrowser` if the browser cannot hold any.
    */
   async deviceKeys(made?: Promise<StoredKeys>): Promise<DeviceKeys> {
-    const kept = await this.#database.get('device', 'keys');
+    const kept = await this.#connection.use(database => database.get('device', 'keys'));
     if (kept) return readDeviceKeys(kept);
     const fresh = await (made ?? makeDeviceKeys());
-    const transaction = this.#database.transaction('device', 'readwrite', { durability: 'strict' });
-    const first = await transaction.store.get('keys');
-    if (!first) await transaction.store.put(fresh, 'keys');
-    await transaction.done;
-    return readDeviceKeys(first ?? fresh);
+    return this.#connection.use(async database => {
+      const transaction = database.transaction('device', 'readwrite', { durability: 'strict' });
+      const first = await transaction.store.get('keys');
+      if (!first) await transaction.store.put(fresh, 'keys');
+      await transaction.done;
+      return readDeviceKeys(first ?? fresh);
+    });
   }
 
   /** The public key with which the device signs, or will if `made` is stored. */
   async signingKey(made: Promise<StoredKeys>): Promise<Uint8Array> {
-    const { signing } = (await this.#database.get('device', 'keys')) ?? (await made);
+    const { signing } =
+      (await this.#connection.use(database => database.get('device', 'keys'))) ?? (await made);
     return new Uint8Array(await crypto.subtle.exportKey('raw', signing.publicKey));
   }
 
   profile(): Promise<StoredProfile | undefined> {
-    return this.#database.get('profile', 'me');
+    return this.#connection.use(database => database.get('profile', 'me'));
   }
   async setProfile(profile: StoredProfile): Promise<void> {
-    await this.#database.put('profile', profile, 'me');
+    await this.#connection.use(database => database.put('profile', profile, 'me'));
   }
 
   /** The last opened first. */
   async spaces(): Promise<SpaceRecord[]> {
-    const spaces = await this.#database.getAll('spaces');
+    const spaces = await this.#connection.use(database => database.getAll('spaces'));
     return spaces.sort((a, b) => b.openedMs - a.openedMs);
   }
   space(spaceId: SpaceId): Promise<SpaceRecord | undefined> {
-    return this.#database.get('spaces', spaceId);
+    return this.#connection.use(database => database.get('spaces', spaceId));
   }
   /**
-   * As any tab of the device has last stored it. Safari closes the databases of a tab that sleeps,
-   * so the copy in local storage is the fallback.
+   * As any tab of the device has last stored it. If the database cannot be reopened, the copy in
+   * local storage is the fallback.
    */
   async keyring(spaceId: SpaceId): Promise<Keyring | undefined> {
     try {
@@ -141,7 +142,7 @@ export class ProfileStore {
   }
   /** The space is opened now. What was last shown of it stays. */
   async keepSpace(space: SpaceRecord): Promise<SpaceRecord> {
-    const before = await this.#database.get('spaces', space.spaceId);
+    const before = await this.space(space.spaceId);
     const kept = before === undefined ? space : { ...before, ...space };
     const writing = this.#keep(space, before === undefined ? 'strict' : 'relaxed');
     // If the space is known, only the time is new, and nobody waits for that.
@@ -205,20 +206,22 @@ export class ProfileStore {
   }
 
   /** Replaces the record by the result of `changed`; if that is undefined, the record stays. */
-  async #change(
+  #change(
     spaceId: SpaceId,
     changed: (before: SpaceRecord | undefined) => SpaceRecord | undefined,
     durability: 'strict' | 'relaxed',
   ): Promise<SpaceRecord | undefined> {
-    const transaction = this.#database.transaction('spaces', 'readwrite', { durability });
-    const space = changed(await transaction.store.get(spaceId));
-    if (space !== undefined) await transaction.store.put(space, spaceId);
-    await transaction.done;
-    if (space !== undefined) keepAside(space);
-    return space;
+    return this.#connection.use(async database => {
+      const transaction = database.transaction('spaces', 'readwrite', { durability });
+      const space = changed(await transaction.store.get(spaceId));
+      if (space !== undefined) await transaction.store.put(space, spaceId);
+      await transaction.done;
+      if (space !== undefined) keepAside(space);
+      return space;
+    });
   }
 
   close(): void {
-    this.#database.close();
+    this.#connection.close();
   }
 }

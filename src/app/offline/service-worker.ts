@@ -1,0 +1,143 @@
+/**
+ * The service worker: serves the app from the device, so that it loads without a server.
+ *
+ * A first installation caches only what a page needs, most of which the browser has just fetched.
+ * The page asks for the rest when it is idle (`fill`). An update caches everything before it is
+ * offered, so a device that had the whole app offline never has less.
+ */
+
+interface AppFile {
+  /** Relative to the scope. */
+  readonly url: string;
+  /** A hash of the content; null if the name contains one. */
+  readonly revision: string | null;
+  /** Not needed to open a page and write on it. */
+  readonly later?: true;
+}
+/** scripts/build/service-worker.ts writes it in front of this script. */
+declare const appFiles: readonly AppFile[];
+
+/** The DOM's types, under which the app is checked, lack a service worker's. */
+interface ExtendableEvent {
+  waitUntil(work: Promise<unknown>): void;
+}
+interface WorkerEvents {
+  install: ExtendableEvent;
+  activate: ExtendableEvent;
+  message: ExtendableEvent & MessageEvent<{ readonly type?: string } | null>;
+  fetch: ExtendableEvent & { readonly request: Request; respondWith(response: Promise<Response>): void };
+}
+const worker = globalThis as unknown as {
+  readonly registration: ServiceWorkerRegistration;
+  readonly clients: { claim(): Promise<void> };
+  skipWaiting(): Promise<void>;
+  addEventListener<Type extends keyof WorkerEvents>(
+    type: Type,
+    listener: (event: WorkerEvents[Type]) => void,
+  ): void;
+};
+
+const { scope } = worker.registration;
+/** Name and keys are those of earlier releases, so an update fetches only the files that changed. */
+const cacheName = `workbox-precache-v2-${scope}`;
+const keyOf = ({ url, revision }: AppFile): string =>
+  scope + url + (revision === null ? '' : `?__WB_REVISION__=${revision}`);
+const fontsMax = 40;
+/** Paths that the page answers. It finds its scripts beside itself, so a deeper one is left to the server. */
+const pagePaths = /^(?!(?:signal|healthz|readyz|metrics|lab)$)(?:[^./]*|index\.html)$/;
+
+const byPath = new Map(appFiles.map(file => [file.url, file]));
+
+async function download(file: AppFile, priority: RequestPriority): Promise<Response> {
+  const answer = await fetch(scope + file.url, {
+    priority,
+    cache: file.revision === null ? 'default' : 'reload',
+  });
+  // Browsers refuse a redirected response for a navigation, and some hosts redirect index.html.
+  return answer.redirected ? new Response(answer.body, answer) : answer;
+}
+
+/** Some hosts answer with the page for a file that they do not have. */
+const isFile = ({ url }: AppFile, { ok, headers }: Response): boolean =>
+  ok && (url.endsWith('.html') || headers.get('content-type')?.includes('text/html') !== true);
+
+/** One file at a time, so that the page's own requests never queue behind them. */
+async function cacheAll(files: readonly AppFile[]): Promise<void> {
+  const cache = await caches.open(cacheName);
+  const cached = new Set((await cache.keys()).map(({ url }) => url));
+  for (const file of files) {
+    if (cached.has(keyOf(file))) continue;
+    const answer = await download(file, 'low');
+    if (!isFile(file, answer)) throw new Error(`${file.url} could not be fetched: ${String(answer.status)}`);
+    await cache.put(keyOf(file), answer);
+  }
+}
+
+async function dropOtherVersions(): Promise<void> {
+  const cache = await caches.open(cacheName);
+  const current = new Set(appFiles.map(keyOf));
+  for (const request of await cache.keys()) if (!current.has(request.url)) await cache.delete(request);
+}
+
+async function serveFile(file: AppFile, event: ExtendableEvent): Promise<Response> {
+  const cached = await caches.match(keyOf(file), { cacheName }).catch(() => undefined);
+  if (cached !== undefined) return cached;
+  const answer = await download(file, 'auto');
+  // Under a name without a hash the server may have another version by now.
+  if (file.revision === null && isFile(file, answer)) {
+    const copy = answer.clone();
+    event.waitUntil(caches.open(cacheName).then(cache => cache.put(keyOf(file), copy)));
+  }
+  return answer;
+}
+
+async function serveFont(request: Request, event: ExtendableEvent): Promise<Response> {
+  const cache = await caches.open('fonts');
+  const cached = await cache.match(request);
+  if (cached !== undefined) return cached;
+  const answer = await fetch(request);
+  const keep = async (copy: Response): Promise<void> => {
+    await cache.put(request, copy);
+    for (const oldest of (await cache.keys()).slice(0, -fontsMax)) await cache.delete(oldest);
+  };
+  if (answer.ok) event.waitUntil(keep(answer.clone()));
+  return answer;
+}
+
+worker.addEventListener('install', event => {
+  const isUpdate = worker.registration.active !== null;
+  event.waitUntil(cacheAll(appFiles.filter(({ later }) => isUpdate || later !== true)));
+});
+
+worker.addEventListener('activate', event => {
+  event.waitUntil(dropOtherVersions().then(() => worker.clients.claim()));
+});
+
+/** Shared by the tabs that ask meanwhile. Resolves with whether the cache is complete. */
+let filling: Promise<boolean> | undefined;
+
+worker.addEventListener('message', event => {
+  if (event.data?.type === 'SKIP_WAITING') void worker.skipWaiting();
+  if (event.data?.type !== 'fill') return;
+  filling ??= cacheAll(appFiles)
+    .then(
+      () => true,
+      () => false,
+    )
+    .finally(() => (filling = undefined));
+  event.waitUntil(filling.then(isComplete => event.ports[0]?.postMessage(isComplete)));
+});
+
+worker.addEventListener('fetch', event => {
+  const { request } = event;
+  const { origin, pathname } = new URL(request.url);
+  if (request.method !== 'GET' || !(origin + pathname).startsWith(scope)) return;
+  const path = (origin + pathname).slice(scope.length);
+  const isPage = path === '' || (request.mode === 'navigate' && pagePaths.test(path));
+  const file = byPath.get(isPage ? 'index.html' : path);
+  if (file !== undefined) event.respondWith(serveFile(file, event));
+  else if (/^assets\/[^/]+\.woff2$/.test(path)) event.respondWith(serveFont(request, event));
+});
+
+// A module, so that its names stay out of the app's global scope.
+export {};

@@ -1,0 +1,148 @@
+/**
+ * Carries unsaved changes across a reload. After WebKit's network process has ended, a page may never
+ * reach IndexedDB again, but the next page does. So the changes go into local storage as unsigned
+ * batches, the page reloads, and the next one signs and stores them before it opens the space.
+ */
+import { fromBase64Url, toBase64Url } from '../../base/bytes.ts';
+import { signEd25519 } from '../../net/webrtc/ed25519.ts';
+import { unsavedOf } from '../../replica/disk/unsaved.ts';
+import { tryClaimSlot } from '../../space/tab/slot.ts';
+import type { StoredBatch, StoredSpace } from '../../storage/store.ts';
+import { decodeBatch, fillSignature, signedMessage, type Batch } from '../../sync/batch.ts';
+import { nobleCrypto } from '../../sync/crypto.ts';
+import { appRoot } from '../session/app-root.ts';
+import { carriedKeys, carriedPrefixOf, isDisconnected } from './disconnected.ts';
+import { OpenFailure, type Gathered } from './gather.ts';
+import type { LocalSession } from './local-session.ts';
+
+/** The store tries a new connection every two seconds. It gets one chance before the page reloads. */
+const reconnectWithinMs = 3000;
+/** Keys that are pressed during a reload go nowhere, so it waits for a pause. */
+const typingPauseMs = 1500;
+/** Bounds the rate of reloads if every page loses its disk. */
+const pageAgeMinMs = 10_000;
+const checkEveryMs = 500;
+
+/** In local storage, as JSON. Batches are in base64url. */
+interface Carried {
+  readonly version: 1;
+  /** The device whose key must sign `own`. */
+  readonly deviceKey: string;
+  readonly received: readonly string[];
+  readonly own: readonly string[];
+}
+
+/** Reloads the page unless the store reconnects first, in which case this resolves. */
+export async function reloadToReconnect(session: LocalSession, slot: number): Promise<void> {
+  const key = carriedPrefixOf(session.spaceId) + String(slot);
+  const watching = new AbortController();
+  const options = { signal: watching.signal, capture: true };
+  let dueMs = Math.max(pageAgeMinMs, performance.now() + reconnectWithinMs);
+  const postpone = (): void => void (dueMs = Math.max(dueMs, performance.now() + typingPauseMs));
+  for (const type of ['keydown', 'beforeinput', 'pointerdown']) addEventListener(type, postpone, options);
+  // Also if the person closes or reloads the tab first.
+  addEventListener('pagehide', () => carry(session, key), options);
+  const isDue = (): boolean => performance.now() >= dueMs && isDisconnected(session);
+  while (isDisconnected(session)) {
+    if (isDue() && (await canReload()) && isDue() && carry(session, key)) {
+      location.reload();
+      await new Promise(() => undefined);
+    }
+    await new Promise(resolve => setTimeout(resolve, checkEveryMs));
+  }
+  watching.abort();
+}
+
+/** Without the server or an offline copy, a reload would end on the browser's error page. */
+async function canReload(): Promise<boolean> {
+  const answer = await fetch(appRoot, { signal: AbortSignal.timeout(5000) }).catch(() => undefined);
+  return answer?.ok === true;
+}
+
+/** False if local storage refuses. The page then stays, with its warning. */
+function carry({ replica }: LocalSession, key: string): boolean {
+  const { received, own, deviceKey } = replica.inspect(parts => ({
+    ...unsavedOf(parts),
+    deviceKey: parts.config.device.deviceKey,
+  }));
+  const encoded = (batches: readonly Batch[]) => batches.map(({ bytes }) => toBase64Url(bytes));
+  const carried: Carried = {
+    version: 1,
+    deviceKey: toBase64Url(deviceKey),
+    received: encoded(received),
+    own: encoded(own),
+  };
+  try {
+    if (own.length === 0) localStorage.removeItem(key);
+    else localStorage.setItem(key, JSON.stringify(carried));
+    return true;
+  } catch {
+    return false;
+  }
+}
+
+/** Stores what earlier pages have carried, and resolves with what the store then holds. */
+export async function storeCarried(gathered: Gathered, deviceKey: Uint8Array): Promise<StoredSpace> {
+  const { spaceId } = gathered.spaceKeys;
+  for (const key of carriedKeys(spaceId)) {
+    const number = Number(key.slice(carriedPrefixOf(spaceId).length));
+    // A tab that holds another slot sees to that slot's log itself.
+    const other = number === gathered.slot.number ? undefined : await tryClaimSlot(spaceId, number);
+    if (number !== gathered.slot.number && other === undefined) continue;
+    try {
+      const batches = decodeCarried(localStorage.getItem(key), deviceKey);
+      if (batches !== undefined && (await store(gathered, batches))) localStorage.removeItem(key);
+    } finally {
+      other?.release();
+    }
+  }
+  return gathered.store.resume();
+}
+
+interface CarriedBatches {
+  readonly received: readonly Batch[];
+  readonly own: readonly Batch[];
+}
+
+/** Undefined if it is damaged, of a later version, or of keys that the browser has lost. */
+function decodeCarried(text: string | null, deviceKey: Uint8Array): CarriedBatches | undefined {
+  const decode = (encoded: string): Batch => {
+    const batch = decodeBatch(nobleCrypto, fromBase64Url(encoded) ?? new Uint8Array());
+    if (!batch.ok) throw new Error(batch.reason);
+    return batch.value;
+  };
+  try {
+    const carried = JSON.parse(text ?? '') as Omit<Carried, 'version'> & { readonly version: number };
+    if (carried.version !== 1 || carried.deviceKey !== toBase64Url(deviceKey)) return undefined;
+    return { received: carried.received.map(decode), own: carried.own.map(decode) };
+  } catch {
+    return undefined;
+  }
+}
+
+/** False if the disk has lost what they build on. They wait until peers have brought that back. */
+async function store({ store, keys }: Gathered, { received, own }: CarriedBatches): Promise<boolean> {
+  const [first, last] = [own[0], own.at(-1)];
+  if (first === undefined || last === undefined) return true;
+  const { batches, heads } = await store.load();
+  if (first.previous !== undefined && !batches.some(({ batchId }) => batchId === first.previous))
+    return false;
+  for (const { id, bytes } of own)
+    fillSignature(bytes, await signEd25519(keys.signing.privateKey, signedMessage(id)));
+  const { replicaId, sequence, id: batchId } = last;
+  const end = heads.find(head => head.replicaId === replicaId)?.batchId;
+  // If another page has continued the log meanwhile, these batches become a fork of it.
+  const continues = end === first.previous || own.some(({ id }) => id === end);
+  const result = await store.commit({
+    batches: [...received, ...own].map(storedOf),
+    heads: continues ? [{ replicaId, sequence, batchId }] : [],
+    outbox: own.filter(batch => batch.sequence > 0).map(batch => ({ replicaId, sequence: batch.sequence })),
+    durability: 'strict',
+  });
+  if (!result.ok) throw new OpenFailure('store', result.cause);
+  return true;
+}
+
+function storedOf({ replicaId, sequence, id, bytes }: Batch): StoredBatch {
+  return { replicaId, sequence, batchId: id, bytes };
+}

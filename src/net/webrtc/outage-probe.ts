@@ -1,0 +1,62 @@
+/**
+ * During an outage, asks over HTTP whether a WebSocket is worth opening. Browsers delay a WebSocket
+ * to an address that has failed (RFC 6455, 7.2.3). Firefox's delay grows with each failure, up to a
+ * minute, and is shared by all tabs. HTTP requests are not delayed.
+ */
+
+/** As for a socket: a lost SYN is sent again after 1 and 3 s. */
+const timeoutMs = 4000;
+/**
+ * To a page, another origin that answers without CORS headers looks like one that is down. So a
+ * socket is tried all the same after this many silent polls, then after twice as many, …
+ */
+const silentPollsFirst = 8;
+/** … up to about two and a half minutes, after which Firefox has forgotten the last failure. */
+const silentPollsMax = 64;
+
+export class OutageProbe {
+  readonly #url: URL;
+  #silentPolls = 0;
+  #silentPollsAllowed = silentPollsFirst;
+  /** The page's content security policy allows sockets to this server, but no requests. */
+  #isForbidden = false;
+
+  /** Undefined outside a browser, where nothing delays a socket. */
+  static of(socketUrl: string): OutageProbe | undefined {
+    return 'location' in globalThis ? new OutageProbe(socketUrl) : undefined;
+  }
+
+  private constructor(socketUrl: string) {
+    this.#url = new URL(socketUrl.replace(/^ws/, 'http'), location.href);
+  }
+
+  /** Never rejects. */
+  async isWorthDialling(): Promise<boolean> {
+    if (this.#isForbidden) return true;
+    const { origin } = this.#url;
+    const listening = new AbortController();
+    const onViolation = ({ blockedURI }: SecurityPolicyViolationEvent): void => {
+      this.#isForbidden ||= blockedURI.startsWith(origin);
+    };
+    addEventListener('securitypolicyviolation', onViolation, { signal: listening.signal });
+    // The event may come after the rejection.
+    setTimeout(() => listening.abort(), timeoutMs);
+    try {
+      const signal = AbortSignal.timeout(timeoutMs);
+      const answer = await fetch(this.#url, {
+        method: 'HEAD',
+        cache: 'no-store',
+        redirect: 'manual',
+        signal,
+      });
+      // Otherwise a proxy answers for a server that is down.
+      if (answer.status < 502 || answer.status > 504) return true;
+    } catch {
+      // Silent.
+    }
+    if (origin === location.origin || ++this.#silentPolls < this.#silentPollsAllowed) return false;
+    this.#silentPolls = 0;
+    this.#silentPollsAllowed = Math.min(2 * this.#silentPollsAllowed, silentPollsMax);
+    return true;
+  }
+}

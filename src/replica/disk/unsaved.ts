@@ -1,0 +1,53 @@
+/**
+ * Everything that a replica has and its disk lacks, as batches. For a page that has lost its disk
+ * and must reload to get it back (src/app/runtime/carried-changes.ts).
+ */
+import type { BatchId } from '../../base/ids.ts';
+import type { Batch } from '../../sync/batch.ts';
+import { closeBatch } from '../log/own-batches.ts';
+import type { Parts } from '../parts.ts';
+
+export interface Unsaved {
+  /** Others' batches, which ours may build on. */
+  readonly received: readonly Batch[];
+  /** The continuation of our log, without signatures. */
+  readonly own: readonly Batch[];
+}
+
+/** Closes batches of the pending edits on a copy of the log's end, so the replica can go on. */
+export function unsavedOf({ config, own, loader, delivery, writeQueue, stamps }: Parts): Unsaved {
+  const { name } = own;
+  const { ends } = loader;
+  const { unkept } = writeQueue;
+  const batches = unkept.filter(batch => own.has(batch));
+  const bodies = delivery.documents.peekPending();
+  const clock = new Map(ends.clock);
+  let tail: { readonly id: BatchId; readonly nextCounter: number } | undefined = ends.tailOf(name);
+  let frontier = ends.dependenciesFor(name);
+  const context = {
+    config,
+    name,
+    stamps,
+    records: [...own.records],
+    log: {
+      clock,
+      tailOf: (of: typeof name) => (of === name ? tail : ends.tailOf(of)),
+      dependenciesFor: () => frontier,
+    },
+    documents: {
+      get hasPending() {
+        return bodies.length > 0;
+      },
+      takePending: () => bodies.shift()!,
+    },
+  };
+  for (let batch = closeBatch(context); batch !== undefined; batch = closeBatch(context)) {
+    const { id, sequence, dependencies } = batch;
+    batches.push(batch);
+    clock.set(name, sequence + 1);
+    // Only batches that join a wide frontier read the counter, and they come before any edit.
+    tail = { id, nextCounter: tail?.nextCounter ?? 0 };
+    frontier = frontier.filter(other => !dependencies.includes(other));
+  }
+  return { received: unkept.filter(batch => !own.has(batch)), own: batches };
+}

@@ -1,0 +1,95 @@
+/**
+ * A connection to a database that is reopened after the browser has closed it. WebKit closes every
+ * connection when its network process ends, which iOS does to a tab in the background.
+ *
+ * A database is never created or upgraded on reopening. If it is gone, the site's data was cleared,
+ * and an empty one would silently take the place of what the page has read.
+ */
+import { openDB, type IDBPDatabase, type OpenDBCallbacks } from 'idb';
+
+/** `closed`: by its owner, or the database is gone. `outdated`: a newer version has taken it over. */
+export type ConnectionEnd = 'closed' | 'outdated';
+
+export class Connection<Schema> {
+  /** Why it will not be reopened; undefined while it is in use. */
+  ended: ConnectionEnd | undefined;
+  /** How often it has been opened. */
+  generation = 0;
+  readonly name: string;
+  readonly #version: number | undefined;
+  #database: IDBPDatabase<Schema> | undefined;
+  #opening: Promise<IDBPDatabase<Schema>> | undefined;
+
+  /** Without `open`, the first use connects to the database if it exists. */
+  constructor(name: string, version?: number) {
+    this.name = name;
+    this.#version = version;
+  }
+
+  get isConnected(): boolean {
+    return this.#database !== undefined;
+  }
+
+  /** Opens it for the first time, which may create or upgrade it. */
+  async open(callbacks: Pick<OpenDBCallbacks<Schema>, 'upgrade' | 'blocked'>): Promise<this> {
+    await this.#connect(callbacks);
+    return this;
+  }
+
+  /**
+   * Calls `run` at once if connected, so transactions begin in the order of the calls. `run` is
+   * repeated on a new connection only if the old one refused to begin its transaction.
+   */
+  async use<T>(run: (database: IDBPDatabase<Schema>) => Promise<T>): Promise<T> {
+    const database = this.#database;
+    if (database !== undefined)
+      try {
+        return await run(database);
+      } catch (error) {
+        const { name } = error as Error;
+        // WebKit does not always send `close`, and reports a lost server as `UnknownError`.
+        if (name === 'InvalidStateError' || name === 'UnknownError') this.#drop(database);
+        if (name !== 'InvalidStateError') throw error;
+      }
+    return run(await (this.#database ?? this.#reopen()));
+  }
+
+  /** The database finishes the transactions that have begun. */
+  close(why: ConnectionEnd = 'closed'): void {
+    this.ended ??= why;
+    this.#drop(this.#database);
+  }
+
+  #drop(database: IDBPDatabase<Schema> | undefined): void {
+    database?.close();
+    if (this.#database === database) this.#database = undefined;
+  }
+
+  #reopen(): Promise<IDBPDatabase<Schema>> {
+    if (this.ended) throw new DOMException(`${this.name} is closed`, 'InvalidStateError');
+    return (this.#opening ??= this.#connect({
+      upgrade: (_database, _from, _to, transaction) => {
+        this.close();
+        transaction.done.catch(() => undefined);
+        transaction.abort();
+      },
+    })
+      .catch((error: unknown) => {
+        if ((error as Error).name === 'VersionError') this.close('outdated');
+        throw error;
+      })
+      .finally(() => (this.#opening = undefined)));
+  }
+
+  async #connect(callbacks: OpenDBCallbacks<Schema>): Promise<IDBPDatabase<Schema>> {
+    const database = await openDB<Schema>(this.name, this.#version, {
+      ...callbacks,
+      blocking: () => this.close('outdated'),
+      terminated: () => this.#drop(database),
+    });
+    this.generation++;
+    this.#database = database;
+    if (this.ended) this.#drop(database);
+    return database;
+  }
+}

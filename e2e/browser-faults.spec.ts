@@ -43,9 +43,8 @@ for (const forGood of [false, true])
     // Bo verifies the signatures.
     const bo = await Writer.open(await browser.newContext(), link);
     await bo.shows('Before. After. On.');
-    await expect
-      .poll(() => bo.page.evaluate(() => globalThis.peerloom?.session.replica.look))
-      .toBeUndefined();
+    await bo.append(' Bo.');
+    await ana.shows('Before. After. On. Bo.');
   });
 
 test('a chunk whose URL keeps failing to import is loaded under another', async ({ context, server }) => {

@@ -10,6 +10,7 @@ import { join } from 'node:path';
 import type { Browser, Page } from 'puppeteer-core';
 import type { DocumentId } from '../src/base/ids.ts';
 import { decodeLinkFragment } from '../src/base/space-keys.ts';
+import { Booker } from './booking.ts';
 import { networkEvent, pull } from './levers.ts';
 import { PuppetWriter, startFirefox } from './puppets.ts';
 import { allTheSame, clothOf, connectedOf, everything, tabOf } from './tab.ts';
@@ -346,3 +347,29 @@ test(
     expect([...chromiums, ...foxes].flatMap(({ errors }) => errors)).toEqual([]);
   },
 );
+
+test('the main path in Firefox: write, share, go offline, merge, book @slow', async ({ browser, server }) => {
+  if (firefox === undefined) throw new Error('no Firefox');
+  const bo = await PuppetWriter.open(firefox, server.url, page =>
+    page.setViewport({ width: 1280, height: 800 }),
+  );
+  await bo.append('Begun.');
+  const ana = await Writer.open(await browser.newContext(), await bo.shareLink(), 'Ana');
+  await bothShow(ana, bo, 'Begun.');
+  await networkEvent(tabOf(bo), false);
+  await expect.poll(() => bo.connected()).toBe(0);
+  await bo.append(' Offline.');
+  await ana.editor.focus();
+  await ana.page.keyboard.press('ControlOrMeta+Home');
+  await ana.type('Meanwhile. ');
+  expect(await bo.text()).toBe('Begun. Offline.');
+  await networkEvent(tabOf(bo), true);
+  await bothShow(ana, bo, 'Meanwhile. Begun. Offline.');
+  const host = new Booker(ana, 'Ana');
+  await host.makeSheet('Hall');
+  await host.offer('Monday');
+  await bo.click('nav a::-p-text(Hall)');
+  await bo.click('ws-bookings >>> button[aria-label^="Book Monday"]');
+  await bo.says('Confirmed');
+  expect([...ana.errors, ...bo.errors]).toEqual([]);
+});

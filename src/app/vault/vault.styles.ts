@@ -39,7 +39,7 @@ export const styles = css`
     user-select: all;
   }
   summary {
-    width: max-content;
+    width: fit-content;
     padding: 11px 0;
     color: var(--ink-2);
     cursor: pointer;

@@ -2,6 +2,7 @@
  * Everything that a replica has and its disk lacks, as batches. For a page that has lost its disk
  * and must reload to get it back (src/app/runtime/carried-changes.ts).
  */
+import { assert } from '../../base/assert.ts';
 import type { BatchId } from '../../base/ids.ts';
 import type { Batch } from '../../sync/batch.ts';
 import { closeBatch } from '../log/own-batches.ts';
@@ -38,7 +39,11 @@ export function unsavedOf({ config, own, loader, delivery, writeQueue, stamps }:
       get hasPending() {
         return bodies.length > 0;
       },
-      takePending: () => bodies.shift()!,
+      takePending: () => {
+        const body = bodies.shift();
+        assert(body !== undefined, 'only pending work is taken');
+        return body;
+      },
     },
   };
   for (let batch = closeBatch(context); batch !== undefined; batch = closeBatch(context)) {

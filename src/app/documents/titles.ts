@@ -12,7 +12,7 @@ function wordsOf(line: string): string | undefined {
     .replace(/^\s*(?:>\s*|[-*+]\s+(?:\[[ xX]\]\s+)?|\d+[.)]\s+)*(?:#{1,6}\s+)?/u, '')
     .replace(/\[\[(?:[^[\]|]*\|)?([^[\]]*)\]\](?!\()/g, '$1')
     // Pictures first: one may be the words of a link.
-    .replace(/!\[([^[\]]*)\]\([^)]*\)?/g, (all, words: string, at: number, text: string) =>
+    .replace(/!\[([^[\]]*)\]\([^)]*\)?/g, (all, words: string, _at: number, text: string) =>
       all === text ? words : '',
     )
     .replace(

@@ -48,12 +48,12 @@ const later = [
   [
     'what reads files of others, with its Worker, at the first one',
     /^(?:ws-intake|intake\.worker|document-writer|pasted-list)-/,
-    90,
+    120,
   ],
   [
     'readers of Word, Excel, Evernote and Joplin, each at its first file',
     /^(?:word|excel|office|notebooks)-/,
-    175,
+    130,
   ],
   ['whose devices are whose, with the first who says so', /^(?:person-book|ws-person)-/, 5],
   ['screens of locks, in a space that has one and with Share', /^lock-screens-/, 13],

@@ -8,7 +8,7 @@ import { openOfficeFile } from './office.ts';
 const columnsMax = 200;
 const rowsOfExcel = 2 ** 20;
 const columnNumber = (letters: string): number =>
-  [...letters].reduce((number, letter) => 26 * number + letter.charCodeAt(0) - 64, 0);
+  letters.split('').reduce((number, letter) => 26 * number + letter.charCodeAt(0) - 64, 0);
 
 /** The library fills the whole rectangle up to the last cell, so one far cell could exhaust the memory. */
 function isTooLarge(sheet: string): boolean {

@@ -61,3 +61,10 @@ function logseqProperties(text: string): FrontMatter {
     new RegExp(`^[- ]*${key}:: (.*)$`, 'mi').exec(lines)?.[1]?.trim() ?? '';
   return { end: 0, title: valueOf('title'), aliases: namesIn(valueOf('alias')) };
 }
+
+/** What links may call a page besides its file's name: its title, its aliases and its first heading. */
+export function namesOfPage(text: string): readonly string[] {
+  const { end, title, aliases } = frontMatterOf(text);
+  const [, heading = ''] = /^(?:- )?#{1,6} +(.{1,400})$/m.exec(text.slice(end, end + unitsMax)) ?? [];
+  return [title, ...aliases, heading, heading.replace(/\]\([^()]*\)|[*`[\]]/g, '')];
+}

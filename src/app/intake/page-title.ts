@@ -2,7 +2,6 @@
 import { fileNameOf } from '../documents/markdown-files.ts';
 import { titleOf } from '../documents/titles.ts';
 import { titleOfFile } from '../documents/file-names.ts';
-import { frontMatterOf } from './front-matter.ts';
 
 /** Names that nobody chose. */
 const isNoName = (name: string): boolean =>
@@ -24,21 +23,6 @@ export function pageTitle(text: string, start: number, said: string, path: strin
   const shown = titleOf(text.slice(0, lookedAtUnits).split('\n'));
   const title = said || titleInText(text.slice(start, start + lookedAtUnits).split('\n'), titleOfFile(path));
   return title === shown ? '' : title;
-}
-
-/** What links may call a page besides its file's name: its title, its aliases and its first heading. */
-export function namesOfPage(text: string): readonly string[] {
-  const { end, title, aliases } = frontMatterOf(text);
-  const lines = text.slice(end, end + lookedAtUnits).split('\n');
-  const at = lines.findIndex(
-    (line, n) => /^(?:- )?#{1,6} +\S/.test(line) || isHeading(line, lines[n + 1] ?? ''),
-  );
-  const heading = lines[at];
-  return [
-    title,
-    ...aliases,
-    ...(heading === undefined ? [] : [titleOf([heading]), heading.replace(/^[-# ]+/, '')]),
-  ];
 }
 
 function titleInText(lines: readonly string[], name: string): string {

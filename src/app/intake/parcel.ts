@@ -15,9 +15,8 @@ import type {
 import { pictureInUrl } from '../images/data-url.ts';
 import { Contents, memoryBytesMax } from './contents.ts';
 import { FileNames } from './file-names.ts';
-import { frontMatterOf } from './front-matter.ts';
+import { frontMatterOf, namesOfPage } from './front-matter.ts';
 import { Refusal, bytesOf, reasonOf } from './member.ts';
-import { namesOfPage } from './page-title.ts';
 import { Reader, type Read, type ReaderOptions } from './reader.ts';
 import { refer, type Target, type Targets } from './references.ts';
 import { pictureTypeOf, signatureBytes } from './signatures.ts';

@@ -48,7 +48,7 @@ const later = [
   [
     'what reads files of others, with its Worker, at the first one',
     /^(?:ws-intake|intake\.worker|document-writer|pasted-list)-/,
-    120,
+    108,
   ],
   [
     'readers of Word, Excel, Evernote and Joplin, each at its first file',

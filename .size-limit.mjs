@@ -8,7 +8,8 @@ const scripts = readdirSync('dist/assets').filter(name => /\.(?:js|css)$/.test(n
 /** The Lab is a page of its own, of which a space loads nothing. */
 const isOfLab = name => name.startsWith('lab-');
 const chunks = scripts.filter(name => !isOfLab(name));
-const page = readFileSync('dist/index.html', 'utf8');
+// Its comment names what the service worker's copy preloads.
+const page = readFileSync('dist/index.html', 'utf8').replace(/<!--.*?-->/g, '');
 const isFirst = name => page.includes(`/assets/${name}`);
 
 const later = [

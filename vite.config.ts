@@ -104,19 +104,27 @@ const shellBesideEntry: Plugin = {
   },
 };
 
-/** The names of the scripts that a returning visitor waits for (src/app/compiled-scripts.ts). */
-const scriptsNamed: Plugin = {
-  name: 'peerloom-scripts',
+/**
+ * Preloads for everything that opening a space waits for, in a comment that the service worker removes
+ * from its copy of the page. From the device, all of it can load at once. Over the network the order
+ * matters (src/app/main.ts).
+ *
+ * They are plain preloads, because Chromium uses its code cache for a service worker's response only if
+ * it was requested as a classic script. A module would be compiled again each time, which takes 80 ms
+ * for the editor (`MaybeCreateConsumeCodeCacheTask`, Chromium 150). The module then uses what the
+ * preload has loaded. If a browser does not share the two, it reads the file from the device twice.
+ */
+const preloadsWhenCached: Plugin = {
+  name: 'peerloom-preloads-when-cached',
   apply: 'build',
   transformIndexHtml: {
     order: 'post',
-    handler: (_html, { bundle = {} }) => {
-      const names = Object.keys(bundle).flatMap(
-        name => /^assets\/((?:document-engine|editor)-.*\.js)$/.exec(name)?.[1] ?? [],
-      );
-      return [
-        { tag: 'meta', attrs: { name: 'peerloom-scripts', content: names.join(' ') }, injectTo: 'head' },
-      ];
+    handler: (html, { bundle = {} }) => {
+      const links = ['first', 'rolldown-runtime', 'shell', 'document-engine', 'editor']
+        .flatMap(chunk => Object.keys(bundle).filter(name => name.startsWith(`assets/${chunk}-`)))
+        .filter(name => name.endsWith('.js'))
+        .map(name => `<link rel="preload" as="script" crossorigin href="./${name}">`);
+      return html.replace('<script type="module"', `<!--cached ${links.join('')}-->$&`);
     },
   },
 };
@@ -210,7 +218,7 @@ export default defineConfig({
     ...pagePlugins,
     plainTemplates,
     shellBesideEntry,
-    scriptsNamed,
+    preloadsWhenCached,
     editorCompiledAhead,
     hashesOfCurvesApart,
     labBeside(pagePlugins),

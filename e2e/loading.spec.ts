@@ -32,8 +32,8 @@ test('a cold load asks no other origin, and the shell stays within its size befo
     return found.reduce((sum, { bytes }) => sum + bytes, 0);
   };
   // What the page itself names; all else comes beside the editor or later (idle.spec.ts).
-  const named: readonly string[] =
-    (await (await ana.page.request.get(server.url)).text()).match(/\/assets\/[\w.-]+/g) ?? [];
+  const html = await (await ana.page.request.get(server.url)).text();
+  const named: readonly string[] = html.replace(/<!--.*?-->/g, '').match(/\/assets\/[\w.-]+/g) ?? [];
   const isFirst = (name: string): boolean => {
     const { pathname } = new URL(name);
     return pathname === '/' || named.includes(pathname);
@@ -43,7 +43,7 @@ test('a cold load asks no other origin, and the shell stays within its size befo
   expect(bytesOf(name => name.endsWith('.woff2') && !name.includes('source-serif'))).toBeLessThan(75_000);
 });
 
-test('a visitor who comes back asks for the scripts that the browser has compiled, once @slow', async ({
+test('a visitor who comes back asks for the scripts that the browser has compiled, once', async ({
   browser,
   server,
 }) => {
@@ -53,17 +53,14 @@ test('a visitor who comes back asks for the scripts that the browser has compile
   const askedBy = (): Promise<string[]> =>
     ana.page.evaluate(() =>
       (performance.getEntriesByType('resource') as PerformanceResourceTiming[])
-        .filter(({ name }) => /\/assets\/(?:document-engine|editor)-.*\.js$/.test(name))
+        .filter(({ name }) => /\/assets\/(?:first|document-engine|editor)-.*\.js$/.test(name))
         .map(({ initiatorType }) => initiatorType),
     );
-  const named = await ana.page.locator('meta[name="peerloom-scripts"]').getAttribute('content');
-  const count = named?.split(' ').length ?? 0;
-  expect(count).toBeGreaterThan(1);
-  expect(await askedBy()).toEqual(Array.from({ length: count }, () => 'script'));
+  expect(await askedBy()).toEqual(['script', 'script', 'script']);
   await ana.installed();
   await ana.page.reload();
   await ana.ready();
-  expect(await askedBy()).toEqual(Array.from({ length: count }, () => 'link'));
+  expect(await askedBy()).toEqual(['link', 'link', 'link']);
   await context.close();
 });
 

@@ -4,7 +4,6 @@
  */
 import { arrive } from './runtime/arrival.ts';
 import { appRoot } from './session/app-root.ts';
-import { askForCompiledScripts } from './compiled-scripts.ts';
 import { load, preload } from './chunks.ts';
 import { importChunk } from './import-chunk.ts';
 
@@ -19,7 +18,6 @@ async function main(): Promise<void> {
     location.replace(`${appRoot}lab.html#${lab[1] ?? ''}`);
     return;
   }
-  askForCompiledScripts();
   const arrival = arrive();
   // In the order in which they are needed. A guest sees nothing before somebody is reached, so
   // everything else comes after the way there. The editor is the exception: the browser takes

@@ -61,6 +61,13 @@ async function download(file: AppFile, priority: RequestPriority): Promise<Respo
 const isFile = ({ url }: AppFile, { ok, headers }: Response): boolean =>
   ok && (url.endsWith('.html') || headers.get('content-type')?.includes('text/html') !== true);
 
+/** The page as it is served from the device: with the preloads that vite.config.ts has commented out. */
+async function withPreloads(page: Response): Promise<Response> {
+  const headers = new Headers(page.headers);
+  for (const name of ['content-length', 'content-encoding']) headers.delete(name);
+  return new Response((await page.text()).replace(/<!--cached (.*?)-->/, '$1'), { headers });
+}
+
 /** One file at a time, so that the page's own requests never queue behind them. */
 async function cacheAll(files: readonly AppFile[]): Promise<void> {
   const cache = await caches.open(cacheName);
@@ -69,7 +76,7 @@ async function cacheAll(files: readonly AppFile[]): Promise<void> {
     if (cached.has(keyOf(file))) continue;
     const answer = await download(file, 'low');
     if (!isFile(file, answer)) throw new Error(`${file.url} could not be fetched: ${String(answer.status)}`);
-    await cache.put(keyOf(file), answer);
+    await cache.put(keyOf(file), file.url === 'index.html' ? await withPreloads(answer) : answer);
   }
 }
 

@@ -376,7 +376,7 @@ module.exports = {
         // Asked for by `--mailboxes` alone.
         '^src/(mailbox/(admission|keys|messages)|space/process/durable-files)\\.ts$',
         // Asked for by `--keep` alone.
-        '^headless/(household|natives)\\.ts$',
+        '^headless/(household|natives|options)\\.ts$',
         // The command ends with npm, and in a clone runs from its sources.
         '^scripts/(start|with-npm)\\.mjs$',
       ],

@@ -1,7 +1,11 @@
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { openSpace } from 'peerloom/space';
 
+// Without a link a new space begins, so the first run saves its link for the next.
+const saved = existsSync('copy/link') ? { link: readFileSync('copy/link', 'utf8') } : {};
 // No signaling server is named, so nobody is met: the folder keeps what is written.
-const space = await openSpace({ folder: 'copy' });
+const space = await openSpace({ folder: 'copy', ...saved });
+writeFileSync('copy/link', space.link, { mode: 0o600 });
 const todo = space.document('todo');
 todo.transact(() => {
   todo.map('items').set('milk', false);

@@ -78,6 +78,12 @@ export type ReadOptions =
   | { readonly ok: 'help' }
   | { readonly ok: 'version' };
 
+/** `--name=value` becomes `--name`, `value`. */
+export const splitFlags = (args: readonly string[]): string[] =>
+  args.flatMap(arg => /^(--[a-z-]+)=(.*)$/s.exec(arg)?.slice(1) ?? [arg]);
+
+const flagsWithValue = /^--(?:link|data|name|vitals|export|import|signaling|files-max)$/;
+
 export function readOptions(
   args: readonly string[],
   env: Readonly<Record<string, string | undefined>>,
@@ -88,7 +94,7 @@ export function readOptions(
   let file: PeerOptions['file'];
   let moved = false;
   let filesBytesMax: number | undefined;
-  const left = [...args];
+  const left = splitFlags(args);
   for (let flag = left.shift(); flag !== undefined; flag = left.shift()) {
     if (flag === '--help' || flag === '-h') return { ok: 'help' };
     if (flag === '--version') return { ok: 'version' };
@@ -96,6 +102,7 @@ export function readOptions(
       moved = true;
       continue;
     }
+    if (!flagsWithValue.test(flag)) return refuse(`"${flag}" is not an option. Usage:\n\n${usage}`);
     const value = left.shift();
     if (value === undefined || value.startsWith('--')) return refuse(`${flag} needs a value.`);
     if (flag === '--link') link = value;
@@ -105,10 +112,10 @@ export function readOptions(
     else if (flag === '--export' || flag === '--import')
       file = { to: flag === '--export' ? 'export' : 'import', path: value };
     else if (flag === '--signaling') signalingUrls.push(value);
-    else if (flag === '--files-max') {
+    else {
       filesBytesMax = readFilesMax(value);
       if (filesBytesMax === undefined) return refuse(filesMaxHint);
-    } else return refuse(`"${flag}" is not an option. Usage:\n\n${usage}`);
+    }
   }
   if (link === '' || dataDir === '') return refuse(`Give a link and a folder. Usage:\n\n${usage}`);
   const space = readLink(link);

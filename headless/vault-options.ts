@@ -2,6 +2,7 @@
 import { decodeLinkFragment } from '../src/base/space-keys.ts';
 import { signalingPath } from '../src/net/signaling.ts';
 import { decodeKeepFragment, type KeepLink } from '../src/vault/link.ts';
+import { splitFlags } from './options.ts';
 import { readSize } from './size.ts';
 
 const bytesMaxDefault = 2e9;
@@ -42,7 +43,7 @@ export function readVaultOptions(
     '--vitals': '',
   };
   const signalingUrls: string[] = [];
-  const left = args.filter(arg => arg !== '--vault');
+  const left = splitFlags(args).filter(arg => arg !== '--vault');
   for (let flag = left.shift(); flag !== undefined; flag = left.shift()) {
     if (flag === '--help' || flag === '-h') return { ok: 'help' };
     if (flag === '--version') return { ok: 'version' };

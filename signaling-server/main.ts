@@ -50,6 +50,12 @@ async function main(): Promise<void> {
     await writeApp(read.value.staticDir, read.value);
     return;
   }
+  for (const link of read.value.keep) {
+    const space = (await import('../headless/options.ts')).readLink(link);
+    if (space.ok) continue;
+    fail(`--keep: ${space.reason}`);
+    return;
+  }
   const { port, host, tls, origins, trustedHops, withoutStun, stun, turn, also, limits } = read.value;
   let server: SignalingServer;
   try {

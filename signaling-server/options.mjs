@@ -126,7 +126,7 @@ export function readOptions(args, env) {
     dataDir: join(homedir(), '.peerloom'),
   };
 
-  const left = [...argsOf(env), ...args];
+  const left = [...argsOf(env), ...args.flatMap(arg => /^(--[a-z-]+)=(.*)$/s.exec(arg)?.slice(1) ?? [arg])];
   for (let flag = left.shift(); flag !== undefined; flag = left.shift()) {
     if (flag === '--port') {
       const port = left.shift() ?? '';

@@ -50,6 +50,7 @@ export function writeValue(writer: Writer, value: Value, depth = 0): void {
     const keys = Object.keys(value).sort();
     writer.byte(RECORD).varUint(keys.length);
     for (const key of keys) {
+      if (value[key] === undefined) throw notAValue(undefined, ` under the key "${key}"`);
       writer.varString(toWellFormed(key));
       writeValue(writer, value[key] as Value, depth + 1);
     }
@@ -164,10 +165,10 @@ function isRecord(value: unknown): boolean {
   return prototype === null || Object.getPrototypeOf(prototype) === null;
 }
 
-function notAValue(value: unknown): TypeError {
+function notAValue(value: unknown, where = ''): TypeError {
   const name = value instanceof Object && typeof value === 'object' ? value.constructor.name : typeof value;
   return new TypeError(
-    `cannot store a value of type ${name}; use null, a boolean, a number, a string, a Uint8Array, or arrays and plain objects of these`,
+    `cannot store a value of type ${name}${where}; use null, a boolean, a number, a string, a Uint8Array, or arrays and plain objects of these`,
   );
 }
 

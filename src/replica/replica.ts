@@ -36,6 +36,7 @@ import type { ResumedSpace } from './disk/loader.ts';
 import type { Preview } from './peers/preview.ts';
 import type { OwnLogState } from './log/own-log.ts';
 import type { PresenceState } from './peers/presence.ts';
+import type { Link } from './peers/peers.ts';
 import type { Profile } from './peers/profile.ts';
 import type { Verification } from './disk/snapshot-proof.ts';
 import type { Past } from './disk/read-back.ts';
@@ -142,6 +143,10 @@ export class Replica {
   }
   get isOnline(): boolean {
     return this.#online;
+  }
+  /** The links on which a peer has said hello. */
+  get links(): Iterable<Link> {
+    return this.#parts.peerNetwork?.exchange.linkTable.upByPeer.values() ?? [];
   }
   /** The link to a peer that we have met, up or down. */
   linkOf(peer: ReplicaId): LinkId | undefined {

@@ -3,6 +3,7 @@
  * imports the defining modules.
  */
 import { invitationOf } from './link.ts';
+import { checkOptions } from './options.ts';
 import { Space } from './space.ts';
 import { openTabMember } from './tab/open-member.ts';
 
@@ -43,6 +44,8 @@ export interface OpenOptions {
    * met.
    */
   readonly signaling?: readonly string[];
+  /** The address of your own app, at which `space.link` then points. */
+  readonly appUrl?: string;
   /** Joins the space's Raft group, so that `space.store` can be used. */
   readonly store?: boolean;
   /** Uses a mailbox on one of those servers, and switches it on unless a member has switched it off. */
@@ -55,14 +58,17 @@ export interface OpenOptions {
 export async function openSpace({
   link,
   signaling = [],
+  appUrl,
   store,
   mailbox,
   signal,
 }: OpenOptions = {}): Promise<Space> {
   signal?.throwIfAborted();
+  checkOptions({ link, signaling, appUrl });
   const invitation = link === undefined ? undefined : invitationOf(link);
-  return Space.open(
-    events => openTabMember({ invitation, signaling, mailbox, signal }, events),
-    store === true,
-  );
+  return Space.open(events => openTabMember({ invitation, signaling, mailbox, signal }, events), {
+    hasStore: store === true,
+    signaling,
+    appUrl,
+  });
 }

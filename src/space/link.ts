@@ -23,6 +23,16 @@ export function linkOf(fragment: string, [first, ...others]: readonly string[]):
   return `${app}s${queryOf(others.filter(url => url !== serverBeside(app)))}#${fragment}`;
 }
 
+/** The same invitation at the address of another app. Its query names the servers. */
+export function linkAt(appUrl: string, link: string, servers: readonly string[]): string {
+  const url = new URL(appUrl);
+  if (url.searchParams.has('via')) url.searchParams.delete('via');
+  const via = queryOf(servers);
+  url.search += url.search === '' ? via : via.replace('?', '&');
+  url.hash = link.slice(link.indexOf('#'));
+  return url.href;
+}
+
 /** The signaling servers that a whole link names, for `signaling`. None if it is no such link. */
 export function serversOf(link: string): string[] {
   return /^\s*https?:/i.test(link) && URL.canParse(link) ? serversOfLink(new URL(link)) : [];

@@ -43,6 +43,7 @@ test('what one writes the other has, by the same names, and both say so', async 
         copies: { holding: 2, known: 2 },
         signaling: 'connected',
         mustReopen: false,
+        synced: true,
       }),
     soon,
   );

@@ -8,6 +8,7 @@ import { StoreBusy } from './process/level-store.ts';
 import { FounderMark } from './process/founder-mark.ts';
 import { NodeMember, nodeRandom, onlySlot, openNodeParts } from './process/node-member.ts';
 import { invitationOf } from './link.ts';
+import { checkOptions } from './options.ts';
 import { SpaceMailbox } from './mailbox/space-mailbox.ts';
 import { mailboxNotesIn } from './process/mailbox-notes.ts';
 import { OpenFailure } from './open-failure.ts';
@@ -54,6 +55,8 @@ export interface OpenOptions {
    * met.
    */
   readonly signaling?: readonly string[];
+  /** The address of your own app, at which `space.link` then points. */
+  readonly appUrl?: string;
   /** Joins the space's Raft group, so that `space.store` can be used. */
   readonly store?: boolean;
   /** Uses a mailbox on one of those servers, and switches it on unless a member has switched it off. */
@@ -67,14 +70,20 @@ export async function openSpace({
   folder,
   link,
   signaling = [],
+  appUrl,
   store,
   mailbox,
   signal,
 }: OpenOptions): Promise<Space> {
   signal?.throwIfAborted();
+  checkOptions({ link, signaling, appUrl });
   const { secret, locked } = link === undefined ? {} : invitationOf(link);
   const place = { secret, locked, signalingUrls: signaling, dataDir: folder };
-  return Space.open(events => openMember(place, events, signal, mailbox === true), store === true);
+  return Space.open(events => openMember(place, events, signal, mailbox === true), {
+    hasStore: store === true,
+    signaling,
+    appUrl,
+  });
 }
 
 /** How many spaces are open in this process. */

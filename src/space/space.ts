@@ -12,6 +12,7 @@ import type { FileHost } from './files/file-driver.ts';
 import { Files } from './files/files.ts';
 import { fileListIdOf } from './files/list-id.ts';
 import type { GroupPlace, Joining } from './group/join.ts';
+import { linkAt } from './link.ts';
 import type { Locks } from './locks/locks.ts';
 import type { Mailbox } from './mailbox/mailbox.ts';
 import type { SpaceMailbox } from './mailbox/space-mailbox.ts';
@@ -23,6 +24,7 @@ import { spaceStatusOf, type SpaceStatus } from './status.ts';
 import { StoreConnection, type WaitOptions } from './store/connection.ts';
 import { Store } from './store/store.ts';
 import { decodeToken, encodeToken } from './store/token.ts';
+import { Synced } from './synced.ts';
 import { until } from './until.ts';
 
 /**
@@ -57,6 +59,13 @@ export interface MemberEvents {
   reopen(): void;
 }
 
+/** @internal */
+export interface SpaceSettings {
+  readonly hasStore: boolean;
+  readonly signaling: readonly string[];
+  readonly appUrl: string | undefined;
+}
+
 /** Changes of status are gathered for this long: nobody can read words that change more often. */
 const statusSoonMs = 60;
 /** How long closing waits for a disk that does not say whether it has kept what was written. */
@@ -79,12 +88,18 @@ export class Space {
   readonly #watchers = new Set<(status: SpaceStatus) => void>();
   readonly #connection: StoreConnection | undefined;
   readonly #store: Store | undefined;
+  readonly #settings: SpaceSettings;
+  readonly #synced: Synced;
+  #status: SpaceStatus | undefined;
   #told: string;
   #mustReopen = false;
   #isTelling = false;
   #closing: Promise<void> | undefined;
 
-  private constructor(member: Member, hasStore: boolean) {
+  private constructor(member: Member, settings: SpaceSettings) {
+    const { hasStore } = settings;
+    this.#settings = settings;
+    this.#synced = new Synced(member.driver, member.locks);
     const { driver, spaceId } = member;
     this.locks = member.locks;
     this.#spaceId = spaceId;
@@ -105,7 +120,10 @@ export class Space {
   }
 
   /** @internal */
-  static async open(open: (events: MemberEvents) => Promise<Member>, hasStore: boolean): Promise<Space> {
+  static async open(
+    open: (events: MemberEvents) => Promise<Member>,
+    settings: SpaceSettings,
+  ): Promise<Space> {
     // Nothing is heard before there is a space, since the member has met nobody.
     const opened: { space?: Space } = {};
     const member = await open({
@@ -115,13 +133,15 @@ export class Space {
       tick: () => {
         if (opened.space === undefined) return;
         opened.space.#documents.closeSeams();
+        // Catching up need not come with an effect.
+        if (opened.space.#watchers.size > 0) opened.space.#changed();
         opened.space.#connection?.session.poll();
       },
       reopen: () => {
         if (opened.space !== undefined) opened.space.#ended();
       },
     });
-    const space = new Space(member, hasStore);
+    const space = new Space(member, settings);
     opened.space = space;
     member.begin();
     member.mailbox?.setOnByDefault();
@@ -133,7 +153,9 @@ export class Space {
    * read, and write unless it came by a reading link. Empty while `locks` can give none.
    */
   get link(): string {
-    return this.locks.link(this.#member.driver.replica.isReader ? 'read' : 'edit') ?? '';
+    const link = this.locks.link(this.#member.driver.replica.isReader ? 'read' : 'edit') ?? '';
+    const { appUrl, signaling } = this.#settings;
+    return appUrl === undefined || link === '' ? link : linkAt(appUrl, link, signaling);
   }
 
   /** The same document on every device, without anybody creating it. */
@@ -194,8 +216,22 @@ export class Space {
     throw new SpaceClosed();
   }
 
+  /** Resolves once `status.synced` is true. Rejects with `SpaceClosed`, or with the signal's reason. */
+  whenSynced({ signal }: WaitOptions = {}): Promise<void> {
+    return this.#until(() => this.status.synced, signal);
+  }
+
+  /** Frozen, and the same object until something in it changes. */
   get status(): SpaceStatus {
-    return spaceStatusOf(this.#member.driver.replica.status(), this.#mustReopen);
+    const sync = this.#member.driver.replica.status();
+    const status = spaceStatusOf(sync, {
+      mustReopen: this.#mustReopen,
+      synced: this.#synced.holds(sync),
+      hasServers: this.#settings.signaling.length > 0,
+    });
+    if (this.#status === undefined || JSON.stringify(status) !== JSON.stringify(this.#status))
+      this.#status = status;
+    return this.#status;
   }
   /** Called now, and each time that anything in the status has changed. */
   onStatus(notify: (status: SpaceStatus) => void): () => void {

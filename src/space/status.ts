@@ -8,6 +8,12 @@ export interface SpaceStatus {
   /** How many other tabs and processes are there now. */
   readonly peers: number;
   /**
+   * At least one peer is connected, and this copy has everything that each connected peer held when
+   * its link came up. Newcomers who have met only each other are not synced. The device that created
+   * the space is synced while it knows of no other device.
+   */
+  readonly synced: boolean;
+  /**
    * Whether this device's disk has everything that was written here. Until then, nobody is sent it.
    */
   readonly kept: boolean;
@@ -29,14 +35,18 @@ export interface SpaceStatus {
 }
 
 /** @internal */
-export function spaceStatusOf(status: SyncStatus, mustReopen: boolean): SpaceStatus {
+export function spaceStatusOf(
+  status: SyncStatus,
+  { mustReopen, synced, hasServers }: Record<'mustReopen' | 'synced' | 'hasServers', boolean>,
+): SpaceStatus {
   const { peers, keeping, copies, signaling } = status;
-  return {
+  return Object.freeze({
+    synced,
     peers: peers.filter(({ state }) => state === 'connected' || state === 'through').length,
     kept: keeping.type === 'kept',
     refused: keeping.type === 'not-kept' ? keeping.reason : undefined,
-    copies: { holding: copies.holding, known: copies.known },
-    signaling,
+    copies: Object.freeze({ holding: copies.holding, known: copies.known }),
+    signaling: hasServers ? signaling : 'off',
     mustReopen,
-  };
+  });
 }

@@ -67,6 +67,10 @@ export class ClearableCounter {
 
   /** `amount`: whole, not 0, within `room`; negative to count down. */
   localAdd(amount: number): readonly ClearableCounterOp[] {
+    assert(
+      Number.isSafeInteger(amount) && amount !== 0,
+      `counter.add() takes a whole number other than 0; got ${String(amount)}`,
+    );
     return this.#keepingSum([this.#context.replicaId], () =>
       amount > 0 ? this.counter.localIncrement(amount) : this.counter.localDecrement(-amount),
     );

@@ -1,0 +1,55 @@
+import { expect, test } from 'vitest';
+import { readOptions as readPeerOptions } from '../../headless/options.ts';
+import { readOptions } from '../../signaling-server/options.mjs';
+import { serversOf, SpaceClosed } from './node.ts';
+import { soon, useSpaces } from './spaces.testing.ts';
+
+const { open, signaling } = useSpaces();
+
+test('newcomers are synced once they hold what the founder wrote, not when they meet each other', async () => {
+  const first = await open('ana', { store: false });
+  await first.whenSynced();
+  first.document('d').map('m').set('milk', 1);
+  const { link } = first;
+  await first.close();
+  const bo = await open('bo', { link, store: false });
+  const cy = await open('cy', { link, store: false });
+  await expect.poll(() => bo.status.copies, soon).toEqual({ holding: 2, known: 2 });
+  expect([bo.status.synced, cy.status.synced]).toEqual([false, false]);
+  const seen = bo.whenSynced().then(() => bo.document('d').map('m').get('milk'));
+  const ana = await open('ana', { link, store: false });
+  expect(await seen).toBe(1);
+  await Promise.all([ana.close(), cy.close()]);
+  await expect.poll(() => bo.status.synced, soon).toBe(false);
+  await expect(bo.whenSynced({ signal: AbortSignal.abort(new Error('enough')) })).rejects.toThrow('enough');
+  await Promise.all([expect(bo.whenSynced()).rejects.toThrow(SpaceClosed), bo.close()]);
+});
+
+test('the status keeps its identity until it changes, and signaling is off without servers', async () => {
+  const space = await open('ana', { signaling: [], store: false });
+  await space.token();
+  const before = space.status;
+  expect(before.signaling).toBe('off');
+  expect(space.status).toBe(before);
+  space.page.insert(0, 'a');
+  expect([before.kept, space.status.kept]).toEqual([true, false]);
+});
+
+test('a link can point at another app, and still names its servers', async () => {
+  const { link } = await open('ana', { appUrl: 'https://app.example/list?a=1#old', store: false });
+  expect(link).toMatch(/^https:\/\/app\.example\/list\?a=1&via=[^#]+#[^#]{20,}$/);
+  expect(serversOf(link)).toEqual(signaling());
+});
+
+test('errors name their cause', async () => {
+  await expect(open('ana', { signaling: 'ws://a' as never })).rejects.toThrow('signaling must be an array');
+  await expect(open('ana', { signaling: ['a'] })).rejects.toThrow('signaling[0] must be an address');
+  const document = (await open('ana', { store: false })).document('d');
+  expect(() => document.map('m').set('a', { note: undefined as never })).toThrow('under the key "note"');
+  expect(() => document.counter('c').add(0.5)).toThrow('a whole number other than 0; got 0.5');
+});
+
+test('commands accept --flag=value, and name an unknown flag', () => {
+  expect(readOptions(['--port=8081'], {})).toMatchObject({ value: { port: 8081 } });
+  expect(JSON.stringify(readPeerOptions(['--data=x', '--nonsense'], {}))).toContain('is not an option');
+});

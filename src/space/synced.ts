@@ -1,0 +1,39 @@
+/**
+ * Whether a copy has caught up. Comparing clocks at one instant would flicker while others type, so
+ * each link is latched once we have everything that its peer has reported since the link came up.
+ */
+import type { Link } from '../replica/peers/peers.ts';
+import type { ReplicaDriver } from '../replica/replica-driver.ts';
+import type { SyncStatus } from '../replica/status.ts';
+import type { Locks } from './locks/locks.ts';
+
+/** @internal */
+export class Synced {
+  readonly #driver: ReplicaDriver;
+  readonly #locks: Locks;
+  readonly #caughtUp = new WeakSet<Link>();
+
+  constructor(driver: ReplicaDriver, locks: Locks) {
+    this.#driver = driver;
+    this.#locks = locks;
+    driver.subscribe(() => {
+      for (const link of driver.replica.links) {
+        if (link.resyncing || link.silent) this.#caughtUp.delete(link);
+        else if (!this.#caughtUp.has(link) && link.clock.ahead === 0) this.#caughtUp.add(link);
+      }
+    });
+  }
+
+  holds({ online, copies }: SyncStatus): boolean {
+    const { replica } = this.#driver;
+    const links = online ? [...replica.links].filter(link => !link.resyncing && !link.silent) : [];
+    if (links.length === 0) return copies.known === 1 && this.#locks.state.isFounder;
+    if (!links.every(link => this.#caughtUp.has(link))) return false;
+    // Two newcomers who have met only each other hold nothing but their certificates.
+    const { founder, lock } = this.#locks.state;
+    if (founder !== undefined || lock !== undefined) return true;
+    return [...replica.clock].some(
+      ([name, count]) => count > 1 && replica.deviceOf(name) !== replica.deviceId,
+    );
+  }
+}

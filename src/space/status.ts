@@ -40,11 +40,12 @@ export function spaceStatusOf(
   { mustReopen, synced, hasServers }: Record<'mustReopen' | 'synced' | 'hasServers', boolean>,
 ): SpaceStatus {
   const { peers, keeping, copies, signaling } = status;
+  const refused = keeping.type === 'not-kept' ? keeping.reason : undefined;
   return Object.freeze({
     synced,
     peers: peers.filter(({ state }) => state === 'connected' || state === 'through').length,
     kept: keeping.type === 'kept',
-    refused: keeping.type === 'not-kept' ? keeping.reason : undefined,
+    refused: refused === 'disconnected' ? 'closed' : refused,
     copies: Object.freeze({ holding: copies.holding, known: copies.known }),
     signaling: hasServers ? signaling : 'off',
     mustReopen,

@@ -52,7 +52,7 @@ export function writeValue(writer: Writer, value: Value, depth = 0): void {
     for (const key of keys) {
       if (value[key] === undefined) throw notAValue(undefined, ` under the key "${key}"`);
       writer.varString(toWellFormed(key));
-      writeValue(writer, value[key] as Value, depth + 1);
+      writeValue(writer, value[key], depth + 1);
     }
   }
 }

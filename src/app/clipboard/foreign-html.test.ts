@@ -174,3 +174,24 @@ test('pictures come with the text if they are at hand; the others become links, 
   });
   expect(take).toHaveBeenCalledTimes(3);
 });
+
+test.each([
+  [
+    '<p>10<sup>6</sup> l of H<sub>2</sub>O on the 1<sup>st</sup>, e<sup>ix</sup></p>',
+    '10⁶ l of H₂O on the 1st, e^(ix)',
+  ],
+  ['<p>10<span style="vertical-align:super">-3</span></p>', '10⁻³'],
+  ['<table><caption>Until May</caption><tr><td>a</td></tr></table>', 'Until May\n\na'],
+  [
+    '<h2 style="mso-list:l0 level2 lfo1"><span style="mso-list:Ignore">1.2<span>&nbsp; </span></span>Water</h2>',
+    '## 1.2 Water',
+  ],
+  [
+    '<ul class="to-do-list"><li><div class="checkbox checkbox-on"></div> <span class="to-do-children-checked">Rope</span></li><li><div class="checkbox checkbox-off"></div> <span class="to-do-children-unchecked">Oars</span></li></ul>',
+    '- [x] Rope\n- [ ] Oars',
+  ],
+  ['<ul class="inline-task-list"><li class="checked">Rope</li><li>Oars</li></ul>', '- [x] Rope\n- [ ] Oars'],
+  ['<ol><li data-list="unchecked"><p>Oars</p></li></ol>', '1. [ ] Oars'],
+])('the meaning of %s is kept', async (html, markdown) => {
+  expect(await read(html)).toBe(markdown);
+});

@@ -50,7 +50,7 @@ export function withLists(siblings: readonly Child[]): Child[] {
 
 /** Word: `mso-list:l0 level2 lfo1`, and the mark as text in a `span` of its own. */
 function itemOfWord(node: Child): Item | undefined {
-  if (!isElement(node, 'p', 'div', 'h1', 'h2', 'h3', 'h4', 'h5', 'h6')) return undefined;
+  if (!isElement(node, 'p', 'div')) return undefined;
   const level = /\blevel(\d)/.exec(styleOf(node, 'mso-list'))?.[1];
   if (level === undefined) return filteredItem(node);
   const marks: string[] = [];

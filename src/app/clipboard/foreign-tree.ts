@@ -3,6 +3,7 @@
  * place things, code that is nothing but a typeface.
  */
 import { withLists } from './foreign-lists.ts';
+import { asTask, scriptOf } from './foreign-marks.ts';
 import {
   classesOf,
   element,
@@ -71,7 +72,21 @@ function isHidden(node: Element): boolean {
 
 /** What stands for `node`. */
 function placed(node: Element): Child[] {
-  if (node.tagName === 'table') return placedTable(node);
+  if (node.tagName === 'table') {
+    // Markdown has no captions: it becomes a paragraph above the table.
+    const captions = node.children.filter(child => isElement(child, 'caption'));
+    node.children = node.children.filter(child => !isElement(child, 'caption'));
+    return [...captions.map(({ children }) => element('p', inOneLine(children))), ...placedTable(node)];
+  }
+  const script = scriptOf(node);
+  if (script !== undefined) return script;
+  if (isElement(node, 'ul', 'ol'))
+    return [
+      {
+        ...node,
+        children: node.children.map(child => (isElement(child, 'li') ? asTask(child, node) : child)),
+      },
+    ];
   if (isTitle(node)) return [{ ...node, tagName: 'h1' }];
   if (node.tagName !== 'li' || node.properties.role !== 'checkbox') return [node];
   // Google Docs: the box is a picture.

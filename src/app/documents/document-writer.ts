@@ -16,7 +16,8 @@ import { addAnswer, beginPoll, setSeveral } from './poll/poll.ts';
 import { keyOf } from '../../ui/values.ts';
 import type { SpaceSession, ValuesSession } from '../session/space-session.ts';
 import type { Content, IncomingCard, Seat } from './incoming.ts';
-import { answerOf, lineOf, noteOf, type ListItem } from './list.ts';
+import { cardOf, wholeNoteOf } from './list-limits.ts';
+import { answerOf, lineOf, type ListItem } from './list.ts';
 
 /** What a page takes in one go, in UTF-16 units: some milliseconds. */
 const pieceUnits = 64 * 1024;
@@ -44,11 +45,15 @@ export async function writePage(session: SpaceSession, documentId: DocumentId, t
   }
 }
 
+/** Hears of each group of things that is written. It stops the writing by throwing. */
+export type Progress = (written: number) => void;
+
 /** Adds things in groups that are small enough. */
 async function addAll<T>(
   values: ValuesSession,
   things: readonly T[],
   add: (document: Document, thing: T) => void,
+  progress?: Progress,
 ): Promise<void> {
   let group: T[] = [];
   let units = 0;
@@ -59,6 +64,7 @@ async function addAll<T>(
       for (const thing of written) add(document, thing);
     });
     [group, units] = [[], 0];
+    progress?.(written.length);
     await pause();
   };
   for (const thing of things) {
@@ -73,17 +79,11 @@ function addIncomingCard(document: Document, column: OpId, card: IncomingCard): 
   const id = addCard(document, column, card.title);
   const people = card.people.map(name => ({ name, colour: 1 }));
   if (id === undefined) return;
-  fillCard(document, id, { ...card, people });
+  fillCard(document, id, { ...card, note: wholeNoteOf(card), people });
   for (const { name, wallMs, text } of card.comments ?? [])
     addComment(id, { by: { name, colour: 1 }, wallMs, text })(document);
 }
 
-const cardOf = (item: ListItem): IncomingCard => ({
-  title: item.title,
-  note: noteOf(item),
-  tags: item.tags,
-  people: item.people,
-});
 const seatOf = (item: ListItem): Seat => {
   const places = Math.min(placesMax, item.places ?? 1);
   return { title: lineOf(item), kind: places > 1 ? 'tickets' : 'slot', places };
@@ -98,14 +98,21 @@ export async function addItems(
   kind: DocumentKind,
   items: readonly ListItem[],
   column?: string,
+  progress?: Progress,
 ): Promise<void> {
-  if (kind === 'poll') await addAll(values, items, (document, item) => addAnswer(document, answerOf(item)));
+  if (kind === 'poll')
+    await addAll(values, items, (document, item) => addAnswer(document, answerOf(item)), progress);
   else if (kind === 'bookings')
-    await addAll(values, items, (document, item) => addBookable(document, seatOf(item)));
-  else if (kind === 'board') await addCards(values, items, column);
+    await addAll(values, items, (document, item) => addBookable(document, seatOf(item)), progress);
+  else if (kind === 'board') await addCards(values, items, column, progress);
 }
 
-async function addCards(values: ValuesSession, items: readonly ListItem[], column?: string): Promise<void> {
+async function addCards(
+  values: ValuesSession,
+  items: readonly ListItem[],
+  column?: string,
+  progress?: Progress,
+): Promise<void> {
   const { columns } = readBoard(values.document);
   const known = new Map(columns.map(({ title, id }) => [title.toLowerCase(), id]));
   let usual = columns.find(({ key }) => key === column)?.id ?? columns[0]?.id;
@@ -116,17 +123,23 @@ async function addCards(values: ValuesSession, items: readonly ListItem[], colum
     if (usual === undefined && items.some(({ group }) => group === ''))
       usual = addColumn(document, boardWords.columns[0]);
   });
-  await addAll(values, items, (document, item) => {
-    const id = item.group === '' ? usual : known.get(item.group.toLowerCase());
-    if (id !== undefined) addIncomingCard(document, id, cardOf(item));
-  });
+  await addAll(
+    values,
+    items,
+    (document, item) => {
+      const id = item.group === '' ? usual : known.get(item.group.toLowerCase());
+      if (id !== undefined) addIncomingCard(document, id, cardOf(item));
+    },
+    progress,
+  );
 }
 
 /** Fills a new document. Returns its kind. */
 export async function writeContent(
   session: SpaceSession,
   documentId: DocumentId,
-  content: Exclude<Content, { readonly kind: 'page' }>,
+  content: Exclude<Content, { readonly kind: 'page' | 'table' }>,
+  progress?: Progress,
 ): Promise<DocumentKind> {
   const values = session.valuesOf(documentId);
   switch (content.kind) {
@@ -134,7 +147,7 @@ export async function writeContent(
       // A board that names its own columns needs no others.
       const isGrouped = content.items.every(({ group }) => group !== '');
       if (!isGrouped) values.transact(document => beginBoard(document, boardWords.columns));
-      await addItems(values, 'board', content.items);
+      await addItems(values, 'board', content.items, undefined, progress);
       return 'board';
     }
     case 'board':

@@ -2,6 +2,7 @@
 import type { DocumentId } from '../../base/ids.ts';
 import type { Dated } from '../../ui/time-span.ts';
 import type { ListItem } from './list.ts';
+import type { ParsedRows } from './table-rows.ts';
 
 /** A picture in the text, which gets its address once it is stored. */
 export interface PictureInText {
@@ -50,6 +51,8 @@ export type Content =
   /** `start`: where its own text begins, behind its front matter. */
   | { readonly kind: 'page'; readonly pieces: readonly Piece[]; readonly start: number }
   | { readonly kind: 'list'; readonly items: readonly ListItem[] }
+  /** It becomes a list once its layout is known. `isUnnamed`: a title above its header may name it. */
+  | ({ readonly kind: 'table'; readonly isUnnamed: boolean } & ParsedRows)
   | BoardContent
   | {
       readonly kind: 'poll';

@@ -1,6 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import { answerOf, lineOf, listOfTable, listOfText, noteOf, type List } from './list.ts';
+import { answerOf, lineOf, listOfRows, listOfText, noteOf, rowsOfFile, type List } from './list.ts';
+import { cutsOfBoard, fitItems, wholeNoteOf } from './list-limits.ts';
 
+const listOfTable = (text: string) => listOfRows(rowsOfFile(text));
 const titles = ({ items }: List) => items.map(({ title }) => title);
 const lines = ({ items }: List) => items.map(lineOf);
 
@@ -17,6 +19,17 @@ describe('a table', () => {
     ['empty rows, and empty columns', '\n;Name;Preis\n\n;Brot;3,50\n;;\n;Käse;12,00\n;Milch;1,20\n;;\n'],
     ['the marks for code around it', '```csv\nName,Preis\nBrot,3.50\nKäse,12\nMilch,1.20\n```\n'],
     ['a row of groups above the names', 'Ware;;Lager\nName;Preis;Menge\nBrot;3,50;1\nKäse;12;2\nMilch;1;3'],
+    ['a title without separators', 'Einkauf\nStand: Mai\nName;Preis\nBrot;3,50\nKäse;12\nMilch;1'],
+    ['units and a total', 'Ware;Preis\n;EUR\nBrot;3,50\nKäse;12\nMilch;1\nSumme;16,50'],
+    ['its header twice', 'Name;Preis\nBrot;3\nName;Preis\nKäse;12\nMilch;1'],
+    ['ids first', 'Nr;Ware\n1;Brot\n2;Käse\n3;Milch'],
+    ['ids and a type first, and no header', 'A-1,food,Brot\nA-2,food,Käse\nA-3,food,Milch'],
+    ['short rows first, and no header', 'Brot\nKäse,Markt\nMilch,Hof'],
+    ['years as names', 'Name,2025,2026\nBrot,1,2\nKäse,3,4\nMilch,5,6'],
+    [
+      'the rows of Todoist',
+      'TYPE,CONTENT\nmeta,view_style=list\nsection,Markt\ntask,Brot\nnote,frisch\ntask,Käse\ntask,Milch',
+    ],
     ['quotes', '"Name","Preis"\n"Brot","3,50"\n"Käse","12"\n"Milch","1,20"'],
   ])('with %s', (_name, text) => {
     expect(titles(listOfTable(text))).toEqual(wanted);
@@ -81,8 +94,36 @@ describe('copied text', () => {
     ['cells', 'Ana\t3\nBo\t4', ['Ana, 3', 'Bo, 4']],
     ['lines with commas', 'Fri, 12 March\nSat, 13 March', ['Fri, 12 March', 'Sat, 13 March']],
     ['a table with names', 'Name;Seats\nKayak;4\nCanoe;2', ['Kayak', 'Canoe']],
+    ['days', '4. März\n11. März\n18. 3. 2027', ['4. März', '11. März', '18. 3. 2027']],
+    ['days that count', '1. Mai\n2. Mai 9:00', ['1. Mai', '2. Mai 9:00']],
+    ['ordinals', '1. Stock\n2. Stock', ['1. Stock', '2. Stock']],
+    ['signs', '- 5 °C\n+ 3 °C', ['- 5 °C', '+ 3 °C']],
+    ['the bullets of Word', '•\tAna\n•\tBo', ['Ana', 'Bo']],
+    ['indented lines', '- Ana\n\t- Bo', ['Ana', 'Bo']],
+    ['a date before the words', '2027-05-01\tRow\n2027-05-02\tSail', ['2027-05-01, Row', '2027-05-02, Sail']],
     ['times and dashes', '9:20 – 10:00\n10:20 – 11:00', ['9:20 – 10:00', '10:20 – 11:00']],
   ])('%s', (_name, text, wanted) => {
     expect(lines(listOfText(text))).toEqual(wanted);
   });
+});
+
+test.each(['"Gull" needs paint', '"Gull needs paint'])('the stray quote of %s swallows no row', cell => {
+  const list = listOfTable(`Task,Owner\n${cell},Bo\n"Count, then ""pack""",Cai\nCall,Dee`);
+  expect(titles(list)).toEqual([cell, 'Count, then "pack"', 'Call']);
+  expect(list.remarks).toEqual([expect.stringContaining(cell)]);
+});
+
+test('whatever a limit cuts is named', () => {
+  const long = 'a'.repeat(201);
+  const list = listOfText(`Slot\tSeats\nConcert\t500\nClosed\t0\n${long}\t2`);
+  const { items, cuts } = fitItems('bookings', list.items);
+  expect(items.map(({ title }) => title)).toEqual(['Concert', long]);
+  expect(cuts).toEqual([
+    'Cut to 400 places: “Concert, 500”.',
+    'Left out, with 0 places: “Closed”.',
+    `Names cut to 200 characters: “${'a'.repeat(40)}…”.`,
+  ]);
+  const card = { title: long, note: 'b'.repeat(20_000), tags: [], people: [] };
+  expect(wholeNoteOf(card)).toContain(long);
+  expect(cutsOfBoard([{ title: '', cards: [card] }]).join()).toMatch(/^Titles cut.*Notes cut to 20,000/);
 });

@@ -1,16 +1,16 @@
 /**
  * Lists from spreadsheets, mails and other programs, as what a board, a poll or a booking sheet has:
  * one item a row.
- *
- * Which sign separates cells depends on the language of the computer that wrote them: where a comma
- * is in 3,50 it is a semicolon. So the sign is found out by how evenly it divides the rows, with the
- * comma as the last guess. Above the names of the columns people write a title, and programs `sep=;`.
  */
-import Papa from 'papaparse';
+import { examples } from './examples.ts';
+import { withoutMarkers } from './list-markers.ts';
 import { cleanText } from './markdown-files.ts';
+import { guessLayout, type Layout, type Role } from './table-layout.ts';
+import { parseRows, type ParsedRows } from './table-rows.ts';
 
 /** A longer table in a file is refused. */
 export const rowsMax = 10_000;
+export const columnsMax = 200;
 
 export interface ListItem {
   readonly title: string;
@@ -24,155 +24,120 @@ export interface ListItem {
   readonly places: number | undefined;
   /** What the list calls that number. */
   readonly placesName?: string;
+  /** How many of the other cells stood before the title, if any. */
+  readonly titleAt?: number;
 }
 
 export interface List {
   /** What stands above the table; empty: nothing. */
   readonly title: string;
   readonly items: readonly ListItem[];
-}
-
-/** What the columns of others are called that mean something here. */
-const roles = {
-  title:
-    /^(?:title|name|card|task(?: name)?|card(?: name| title)?|summary|subject|item|option|answer|slot|what|issue|titel|aufgabe|betreff|bezeichnung|was|titre|nom|tâche|título|titulo|nombre|tarea|nome|titolo|attività|naam|taak|nazwa|название|задача|имя|名前|タイトル|标题|名称|任务)$/i,
-  group:
-    /^(?:status|state|column|list(?: name)?|stage|section(?:\/column)?|bucket(?: name)?|spalte|liste|statut|état|colonne|estado|columna|stato|colonna|kolom|状态|ステータス|статус)$/i,
-  tags: /^(?:tags?|labels?|categor(?:y|ies)|schlagw(?:o|ö)rte?r?|étiquettes?|etiquetas?|etichette?|标签|タグ|метки)$/i,
-  people:
-    /^(?:people|members?|assign(?:ees?|ed to)|owner|zuständig|personen|assignés?|responsables?|assegnatari|toegewezen aan|担当者|负责人|исполнитель)$/i,
-  note: /^(?:notes?|descriptions?|details|body|content|notiz(?:en)?|beschreibung|remarques?|notas?|descripción|descrição|descrizione|notitie|メモ|説明|备注|描述|описание|заметка)$/i,
-  places:
-    /^(?:places|seats|spots|capacity|quantity|amount|count|plätze|anzahl|menge|places disponibles|quantité|plazas|cantidad|posti|quantità|plaatsen|aantal|места|количество|数量|人数)$/i,
-} as const;
-type Role = keyof typeof roles;
-
-const separators = ['\t', ';', '|', ','];
-/** A number or a date: what a column's name is not. */
-const isValue = (cell: string): boolean => /\d/.test(cell) && /^[\d\s.,:;/%€$£+()-]+$/.test(cell);
-
-/** A sign that keeps spreadsheets from computing what somebody wrote: our own exports have it. */
-const guardedFormula = /^'(?=[=+\-@\t\r\n\uff0b\uff0d\uff1d\uff20])/;
-
-const partsOf = (cell = ''): readonly string[] =>
-  cell
-    .split(/[,;|]/)
-    .map(part => part.trim())
-    .filter(Boolean);
-
-/** The rows of a table, without those that have nothing in them. */
-function rowsOf(text: string): string[][] {
-  const [, said] = /^sep=(.)\n/i.exec(text) ?? [];
-  const { data } = Papa.parse<string[]>(said === undefined ? text : text.slice(6), {
-    delimiter: said ?? '',
-    delimitersToGuess: separators,
-    newline: '\n',
-    skipEmptyLines: 'greedy',
-  });
-  return data.map(row => row.map(cell => cell.trim().replace(guardedFormula, '')));
+  /** Sentences about what was left out, or read in a way that may surprise. */
+  readonly remarks: readonly string[];
 }
 
 /** A table that was copied from a chat may still stand in the marks for code. */
 const unfenced = (text: string): string => /^\s*```\w*\n([^]*\n)```\s*$/.exec(text)?.[1] ?? text;
 
-/** How many of these cells are names of columns that mean something here. */
-const rolesIn = (cells: readonly string[] = []): number =>
-  cells.filter(name => Object.values(roles).some(role => role.test(name))).length;
-
-/** A file with a table. */
-export function listOfTable(source: string): List {
-  const rows = rowsOf(unfenced(cleanText(source)).replace(/^\s*\n/, ''));
-  const width = Math.max(0, ...rows.slice(0, 100).map(row => row.filter(Boolean).length));
-  // A title above the table has no second cell.
-  let above = 0;
-  while (width > 1 && above < rows.length - 1 && (rows[above] ?? []).filter(Boolean).length < 2) above++;
-  // Nor is a row of groups above the names of the columns an item.
-  if (rolesIn(rows[above]) === 0 && rolesIn(rows[above + 1]) > 1) above++;
-  const title = rows
-    .slice(0, above)
-    .map(row => row.filter(Boolean).join(' '))
-    .join(' ');
-  return { title, items: itemsOf(rows.slice(above)) };
-}
+/** The cells of a file with a table. */
+export const rowsOfFile = (source: string): ParsedRows =>
+  parseRows(unfenced(cleanText(source)).replace(/^\s*\n/, ''));
 
 /** What somebody copied: lines, or cells of a spreadsheet. */
 export function listOfText(source: string): List {
   const text = unfenced(cleanText(source));
-  if (text.includes('\t')) {
-    const rows = rowsOf(text);
-    const [only = []] = rows;
-    // One row is a list that lies on its side.
-    return { title: '', items: rows.length === 1 ? only.filter(Boolean).map(itemOf) : itemsOf(rows) };
-  }
-  const lines = text.split('\n').map(lineItem).filter(Boolean);
-  const rows = rowsOf(text);
-  const isTable = rows.length > 1 && rows.every(row => row.length > 1) && hasNames(rows);
-  return { title: '', items: isTable ? itemsOf(rows) : lines.map(itemOf) };
+  // Tabs that only indent lines make no table.
+  const hasCells = /[^\t\n]\t/.test(text);
+  const table = parseRows(text, hasCells ? '\t' : undefined);
+  const { rows } = table;
+  const layout = guessLayout(rows);
+  // One row is a list that lies on its side.
+  if (hasCells && rows.length === 1 && !layout.roles.includes('skip')) return listOfLines(rows[0] ?? []);
+  if (!hasCells && !(layout.header === 0 && rows.length > 1 && rows.every(row => row.length > 1)))
+    return listOfLines(withoutMarkers(text.split('\n')));
+  const list = listOfRows(table, layout);
+  const above = rows.slice(0, layout.header + 1).map(textOfRow);
+  return above.length === 0
+    ? list
+    : { ...list, remarks: [`Read as the header: ${examples(above)}.`, ...list.remarks] };
 }
 
-/** A line without the mark of a list. */
-const lineItem = (line: string): string =>
-  line.replace(/^\s*(?:(?:[-*+•◦▪·–]|\d{1,3}[.)])\s+)?(?:\[[ xX]?\]\s+)?/u, '').trim();
-
-const itemOf = (title: string): ListItem => ({
-  title,
-  group: '',
-  rest: [],
-  tags: [],
-  people: [],
-  places: undefined,
+const listOfLines = (lines: readonly string[]): List => ({
+  title: '',
+  items: lines
+    .filter(Boolean)
+    .map(title => ({ title, group: '', rest: [], tags: [], people: [], places: undefined })),
+  remarks: [],
 });
 
-/** Whether the first row has the names of the columns. */
-function hasNames([names = [], ...rows]: readonly (readonly string[])[]): boolean {
-  if (names.some(isValue)) return false;
-  const known = rolesIn(names);
-  // A table without a row has only its names.
-  if (rows.length === 0) return known > 1;
-  if (known > 0) return true;
-  // A column of numbers below a word.
-  return names.some((name, at) => name !== '' && rows.every(row => isValue(row[at] ?? '')));
+const textOfRow = (row: readonly string[] = []): string => row.filter(Boolean).join(' ');
+
+export function listOfRows({ rows, strayQuotes }: ParsedRows, layout = guessLayout(rows)): List {
+  const names = rows[layout.header] ?? [];
+  const skipped = new Set(layout.skipped);
+  const body = rows.filter((_, at) => at > layout.header && !skipped.has(at));
+  const remarks = [];
+  if (skipped.size > 0)
+    remarks.push(`Rows left out: ${examples(layout.skipped.map(at => textOfRow(rows[at])))}.`);
+  if (strayQuotes.length > 0)
+    remarks.push(`A quote that doesn’t enclose its cell was kept as text: ${examples(strayQuotes)}.`);
+  const isTodoist = names[0] === 'TYPE' && names[1] === 'CONTENT';
+  return {
+    title: rows.slice(0, Math.max(0, layout.header)).map(textOfRow).join(' '),
+    items: isTodoist ? todoistItems(body, names, layout) : body.map(row => itemOf(row, names, layout)),
+    remarks,
+  };
 }
 
-function itemsOf(rows: readonly (readonly string[])[]): readonly ListItem[] {
-  const named = hasNames(rows);
-  const names = named ? (rows[0] ?? []) : [];
-  const columnOf = (role: Role): number => names.findIndex(name => roles[role].test(name));
-  const [group, tags, people, places] = [
-    columnOf('group'),
-    columnOf('tags'),
-    columnOf('people'),
-    columnOf('places'),
-  ];
-  const [titled, note] = [columnOf('title'), columnOf('note')];
-  return (named ? rows.slice(1) : rows).flatMap((row): ListItem[] => {
-    const own = (at: number): boolean =>
-      (row[at] ?? '') !== '' && ![group, tags, people, places].includes(at);
-    const title = own(titled) ? titled : row.findIndex((_, at) => own(at));
-    // Spreadsheets write 4 as 4.0, and keyboards of East Asia as ４.
-    const [, digits] = /^(\d{1,6})(?:[.,]0+)?$/.exec((row[places] ?? '').normalize('NFKC')) ?? [];
-    const amount = digits === undefined ? undefined : Number(digits);
-    const rest = row.flatMap((value, at) => {
-      const isSaid = [title, group, tags, people].includes(at) || (at === places && amount !== undefined);
-      return isSaid || value === '' ? [] : [[at === note ? '' : (names[at] ?? ''), value] as const];
-    });
-    return [
-      {
-        title: row[title] ?? '',
-        group: row[group] ?? '',
-        rest,
-        tags: partsOf(row[tags]),
-        people: partsOf(row[people]),
-        places: amount,
-        ...(amount === undefined ? {} : { placesName: names[places] ?? '' }),
-      },
-    ];
-  });
+/** Todoist writes sections, comments and view settings as rows between its tasks. */
+function todoistItems(body: ParsedRows['rows'], names: readonly string[], layout: Layout): ListItem[] {
+  const items: ListItem[] = [];
+  let section = '';
+  for (const row of body) {
+    const [type, content = ''] = row;
+    const last = items.at(-1);
+    if (type === 'section') section = content;
+    else if (type === 'note' && last !== undefined)
+      items[items.length - 1] = { ...last, rest: [...last.rest, ['', content]] };
+    else if (type !== 'meta') {
+      const item = itemOf(row.with(0, ''), names, layout);
+      items.push({ ...item, group: item.group || section });
+    }
+  }
+  return items;
+}
+
+function itemOf(row: readonly string[], names: readonly string[], { roles }: Layout): ListItem {
+  const columnsOf = (...wanted: Role[]): number[] =>
+    roles.flatMap((role, at) => (wanted.includes(role) && row[at] ? [at] : []));
+  const partsOf = (role: Role): string[] =>
+    columnsOf(role).flatMap(at => row[at]?.split(/[,;|]/).flatMap(part => part.trim() || []) ?? []);
+  const [title = -1] = [...columnsOf('title'), ...columnsOf('field', 'note')];
+  const [[group = -1], [places = -1]] = [columnsOf('group'), columnsOf('places')];
+  // Spreadsheets write 4 as 4.0, and keyboards of East Asia as ４. 1.000 is ambiguous, and stays text.
+  const [, digits] = /^(\d{1,9})(?:[.,]00?)?$/.exec((row[places] ?? '').normalize('NFKC')) ?? [];
+  const amount = digits === undefined ? undefined : Number(digits);
+  const others = columnsOf('title', 'field', 'note', 'group', 'places').filter(
+    at => at !== title && at !== group && (at !== places || amount === undefined),
+  );
+  const titleAt = others.filter(at => at < title).length;
+  return {
+    title: row[title] ?? '',
+    group: row[group] ?? '',
+    rest: others.map(at => [roles[at] === 'note' ? '' : (names[at] ?? ''), row[at] ?? '']),
+    tags: partsOf('tags'),
+    people: partsOf('people'),
+    places: amount,
+    ...(amount !== undefined && { placesName: names[places] ?? '' }),
+    ...(titleAt > 0 && { titleAt }),
+  };
 }
 
 /** All of an item in one line, but for its places, which a sheet has. */
-export const lineOf = ({ title, rest, group, tags, people }: ListItem): string =>
-  [title, ...rest.map(([, value]) => value), group, ...tags, ...people].filter(Boolean).join(', ');
+export const lineOf = ({ title, titleAt = 0, rest, group, tags, people }: ListItem): string =>
+  [...rest.map(([, value]) => value).toSpliced(titleAt, 0, title), group, ...tags, ...people]
+    .filter(Boolean)
+    .join(', ');
 /** All of an item in one line. */
 export const answerOf = (item: ListItem): string =>
   item.places === undefined ? lineOf(item) : `${lineOf(item)}, ${String(item.places)}`;

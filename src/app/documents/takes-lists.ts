@@ -2,6 +2,7 @@
  * A field in which people write one card, answer or slot after the other also takes a whole list: a
  * browser would join its lines to one long name.
  */
+import type { DocumentKind } from './by-kind.ts';
 import type { ListItem } from './list.ts';
 import type {} from '../status/remark-controller.ts';
 import { tell } from '../../ui/tell.ts';
@@ -11,7 +12,7 @@ type Lists = Awaited<ReturnType<typeof load>>;
 
 /** For pasting and dropping. `add`: adds the items of a list; one line is no list. */
 export const takesLists =
-  (add: (items: readonly ListItem[], lists: Lists) => Promise<void> | void) =>
+  (kind: DocumentKind, add: (items: readonly ListItem[], lists: Lists) => Promise<void> | void) =>
   (event: ClipboardEvent | DragEvent): void => {
     const data = event instanceof DragEvent ? event.dataTransfer : event.clipboardData;
     const text = data?.getData('text/plain') ?? '';
@@ -19,7 +20,15 @@ export const takesLists =
     event.preventDefault();
     const field = event.currentTarget as HTMLElement;
     load()
-      .then(lists => add(lists.listOfText(text).items, lists))
+      .then(async lists => {
+        const list = lists.listOfText(text);
+        if (list.items.length > lists.rowsMax)
+          return tell(field, 'remark-made', 'A list can have at most 10,000 rows. Paste it in parts.');
+        const { items, cuts } = lists.fitItems(kind, list.items);
+        await add(items, lists);
+        const remarks = [...cuts, ...list.remarks];
+        if (remarks.length > 0) tell(field, 'remark-made', remarks.join(' '));
+      })
       .catch((error: unknown) => {
         console.error(error);
         tell(field, 'remark-made', 'The list didn’t come in. Paste it again.');

@@ -36,6 +36,7 @@ import { replaceText } from './replacements.ts';
 import { addresses } from './syntax/addresses.ts';
 import { footnotes } from './syntax/footnotes.ts';
 import { findFrontMatter, frontMatter } from './syntax/front-matter.ts';
+import { innerBrackets } from './syntax/inner-brackets.ts';
 import { boxOf } from './tasks.ts';
 
 const data = defineLanguageFacet();
@@ -81,7 +82,7 @@ const bounded: MarkdownConfig = {
 
 const markdownParser = parser.configure([
   [Table, TaskList, Strikethrough, addresses],
-  [frontMatter, footnotes],
+  [frontMatter, footnotes, innerBrackets],
   bounded,
   { props: [languageDataProp.add({ Document: data })] },
 ]);

@@ -4,6 +4,7 @@ import { expect, test } from 'vitest';
 import { readBoard } from '../documents/board/board.ts';
 import { readCatalogue } from '../documents/catalogue.ts';
 import { readBookings } from '../../bookings/booking-sheet.ts';
+import { moveInto, rowsOf } from '../documents/folders.ts';
 import { readPoll } from '../documents/poll/poll.ts';
 import { titleOf } from '../documents/titles.ts';
 import { exportDocument, type Format } from '../files/exports.ts';
@@ -152,13 +153,30 @@ test('what came in can be stopped, and taken back', async () => {
   expect(outcome).toMatchObject({ end: 'stopped', missing: 37 });
   const listed = () => readCatalogue(session.catalogue.document, session.firstPage).documents.length;
   expect(listed()).toBe(1 + 3);
-  takeBack(session, outcome.became);
+  takeBack(session, outcome);
   expect(listed()).toBe(1);
 });
 
 test('thousands of cards come in groups that fit into a batch', async () => {
   const rows = Array.from({ length: 3000 }, (_, n) => `Card ${String(n)},"${'words '.repeat(20)}"`);
-  const { session, outcome } = await deliver([brought('many.csv', `Name,Notes\n${rows.join('\n')}`)]);
+  const totals = new Set<number>();
+  const { session, outcome } = await deliver([brought('many.csv', `Name,Notes\n${rows.join('\n')}`)], {
+    onStage: stage => void (stage.type === 'rows' && totals.add(stage.all)),
+  });
+  expect([...totals]).toEqual([3000]);
   const { columns } = readBoard(session.valuesOf(outcome.became[0]!.documentId).document);
   expect(columns[0]?.cards).toHaveLength(3000);
+});
+
+test('taking an import back removes its folders, but not one that holds something else', async () => {
+  const { session, outcome } = await deliver(
+    ['a/b/1.md', 'a/c/2.md', 'd/e/3.md'].map(path => brought(path, 'x')),
+  );
+  const { document } = session.catalogue;
+  const folders = () =>
+    rowsOf(document, readCatalogue(document, session.firstPage).documents).flatMap(row => row.folder ?? []);
+  const kept = folders().find(({ title }) => title === 'c')!;
+  session.catalogue.transact(catalogue => moveInto(catalogue, session.firstPage, kept.id));
+  takeBack(session, outcome);
+  expect(folders().map(({ title }) => title)).toEqual(['a', 'c']);
 });

@@ -5,11 +5,16 @@
  */
 import type { DocumentId } from '../../base/ids.ts';
 import type { FromFile } from '../clipboard/formatted.ts';
-import { addDocument, removeDocument } from '../documents/catalogue.ts';
+import { addDocument, readCatalogue, removeDocument } from '../documents/catalogue.ts';
 import type { DocumentKind } from '../documents/by-kind.ts';
 import type { OpId } from '../../crdt/context.ts';
 import type { Document } from '../../crdt/document/document.ts';
-import { addFolder, moveInto } from '../documents/folders.ts';
+import { examples } from '../documents/examples.ts';
+import { addFolder, foldersTree, moveInto, rowsOf } from '../documents/folders.ts';
+import { cutsOfBoard, fitItems } from '../documents/list-limits.ts';
+import { listOfRows } from '../documents/list.ts';
+import { guessLayout, isEvident, type Layout, type Rows } from '../documents/table-layout.ts';
+import { keyOf, titleLengthMax } from '../../ui/values.ts';
 import { titleOf } from '../documents/titles.ts';
 import { ImageShelf } from '../images/image-shelf.ts';
 import { linesOf } from '../images/shelved.ts';
@@ -21,6 +26,7 @@ import { addItems, pause, writeContent, writePage } from '../documents/document-
 import { extensionOf } from '../documents/file-names.ts';
 import type {
   Brought,
+  Content,
   Flaw,
   IncomingDocument,
   IncomingFolder,
@@ -55,6 +61,8 @@ export interface Outcome {
   readonly leftOut: readonly LeftOut[];
   /** Files that became no document, and were attached as they are. */
   readonly attached?: readonly LeftOut[];
+  /** The folders that were created, each after its parent. */
+  readonly folders: readonly OpId[];
   /** What became of backups. */
   readonly restored: readonly TakenFile[];
   /** `stopped`: by the person. `failed`: the files could not be read to the end. */
@@ -66,7 +74,13 @@ export interface Outcome {
 export type Stage =
   | { readonly type: 'reading'; readonly done: number; readonly all: number }
   | { readonly type: 'asking'; readonly path: string; readonly readings: readonly Reading[] }
-  | { readonly type: 'writing' | 'attaching'; readonly done: number; readonly all: number };
+  | { readonly type: 'writing' | 'rows' | 'attaching'; readonly done: number; readonly all: number };
+
+export interface TablePreview {
+  readonly name: string;
+  readonly rows: Rows;
+  readonly guess: Layout;
+}
 
 export interface DeliveryOptions {
   readonly session: SpaceSession;
@@ -74,6 +88,8 @@ export interface DeliveryOptions {
   /** Lists are added to it. */
   readonly into?: OpenList | undefined;
   readonly onStage: (stage: Stage) => void;
+  /** Lets the person correct the guessed layout of a table. Without it, the guess is used. */
+  readonly preview?: (table: TablePreview) => Promise<Layout>;
 }
 
 class Stopped extends Error {
@@ -220,6 +236,7 @@ export class Delivery {
       became: this.#became,
       leftOut,
       ...(attached.length > 0 && { attached }),
+      folders: [...this.#folders.values()],
       restored,
       end,
       missing,
@@ -248,18 +265,67 @@ export class Delivery {
     return parent;
   }
 
-  async #write({ documentId, title, path, folder, content, flaws }: IncomingDocument): Promise<void> {
-    const { session, into } = this.#options;
+  /** Asks the person, unless the table itself says how it is to be read. */
+  async #layoutOf(name: string, rows: Rows): Promise<Layout> {
+    const { preview } = this.#options;
+    const guess = guessLayout(rows);
+    if (preview === undefined || isEvident(rows, guess)) return guess;
+    this.#list();
+    return new Promise((resolve, reject) => {
+      this.#settle = { resolve: () => undefined, reject };
+      preview({ name, rows, guess }).then(resolve, reject);
+    });
+  }
+
+  async #writeValues(incoming: IncomingDocument, content: Exclude<Content, { kind: 'page' }>): Promise<void> {
+    const { session, into, onStage } = this.#options;
+    const { documentId, title, path, folder, flaws } = incoming;
+    const flawsWith = (remarks: readonly string[]): Flaw[] => [
+      ...flaws,
+      ...remarks.map(text => ({ type: 'remark', text }) as const),
+    ];
+    if (content.kind === 'table') {
+      const layout = await this.#layoutOf(title, content.rows);
+      const list = listOfRows(content, layout);
+      const isNamedByText = content.isUnnamed && list.title !== '' && list.title.length <= titleLengthMax;
+      const above =
+        list.title === '' || (isNamedByText && into === undefined)
+          ? []
+          : [`Left out above the header: ${examples([list.title])}.`];
+      return this.#writeValues(
+        {
+          ...incoming,
+          title: isNamedByText ? list.title : title,
+          flaws: flawsWith([...above, ...list.remarks]),
+        },
+        { kind: 'list', items: list.items },
+      );
+    }
+    const { items, cuts } = fitItems(into?.kind ?? 'board', content.kind === 'list' ? content.items : []);
+    if (content.kind === 'board') cuts.push(...cutsOfBoard(content.columns));
+    let done = 0;
+    const progress = (written: number): void => {
+      done += written;
+      if (done >= items.length) return;
+      this.#stopped.signal.throwIfAborted();
+      onStage({ type: 'rows', done, all: items.length });
+    };
     if (into !== undefined && content.kind === 'list') {
-      await addItems(session.valuesOf(into.documentId), into.kind, content.items);
-      this.#became.push({ ...into, title: '', path, flaws, added: content.items.length });
+      try {
+        await addItems(session.valuesOf(into.documentId), into.kind, items, undefined, progress);
+      } finally {
+        this.#became.push({ ...into, title: '', path, flaws: flawsWith(cuts), added: done });
+      }
       return;
     }
-    if (content.kind !== 'page') {
-      const kind = await writeContent(session, documentId, content);
-      this.#came({ documentId, kind, title, path, folder, flaws, added: undefined }, title);
-      return;
-    }
+    const kind = await writeContent(session, documentId, content, progress);
+    this.#came({ documentId, kind, title, path, folder, flaws: flawsWith(cuts), added: undefined }, title);
+  }
+
+  async #write(incoming: IncomingDocument): Promise<void> {
+    const { session } = this.#options;
+    const { documentId, title, path, folder, content, flaws } = incoming;
+    if (content.kind !== 'page') return this.#writeValues(incoming, content);
     const parts: string[] = [];
     let unreadable = 0;
     for (const piece of content.pieces) {
@@ -331,11 +397,19 @@ export class Delivery {
   }
 }
 
-/** Deletes what came in; like anything deleted, it can be restored. */
-export function takeBack(session: SpaceSession, became: readonly ImportedDocument[]): void {
+/** Deletes what came in, and its folders that are then empty. The documents can be restored. */
+export function takeBack(session: SpaceSession, { became, folders }: Outcome): void {
   const remover = { name: session.profile().name, wallMs: Date.now() };
   session.catalogue.transact(catalogue => {
     for (const { documentId, added } of became)
       if (added === undefined) removeDocument(catalogue, documentId, remover);
+    const rows = rowsOf(catalogue, readCatalogue(catalogue, session.firstPage).documents);
+    const imported = new Set(folders.map(keyOf));
+    const inUse = new Set<string | undefined>();
+    // Backwards, so that a folder comes after all that is in it.
+    for (const { folder, parent } of rows.toReversed())
+      if (folder !== undefined && imported.has(folder.key) && !inUse.has(folder.key))
+        catalogue.tree(foldersTree).delete(folder.id);
+      else inUse.add(parent?.key);
   });
 }

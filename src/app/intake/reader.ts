@@ -4,9 +4,10 @@ import { readExported } from '../documents/exported-data.ts';
 import { titleOfFile } from '../documents/file-names.ts';
 import type { AskEncoding, Content, Flaw, IncomingFolder } from '../documents/incoming.ts';
 import { valuesOf } from '../documents/json-values.ts';
-import { listOfTable, listOfText, rowsMax, type List } from '../documents/list.ts';
+import { columnsMax, listOfText, rowsMax, rowsOfFile, type List } from '../documents/list.ts';
 import { foldersIn } from '../documents/manifest.ts';
 import { pageLengthMax } from '../documents/markdown-files.ts';
+import { headerRowMax } from '../documents/table-layout.ts';
 import { textBytesMax, type Contents, type Readable } from './contents.ts';
 import { isKanban, readKanban } from './formats/kanban.ts';
 import { isTrello, readTrello } from './formats/trello.ts';
@@ -75,7 +76,7 @@ export class Reader {
     const decoded = withFlaws(header, isDamaged ? [{ type: 'damaged-letters' }] : []);
     if (kind === 'data') return this.#data(decoded, text);
     if (kind === 'html') return [await this.#webPage(decoded, text, member.frontMatter)];
-    if (kind === 'table') return [listOf(decoded, listOfTable(text))];
+    if (kind === 'table') return [tableOf(decoded, text)];
     if (this.#options.asList === true) return [listOf(decoded, listOfText(text))];
     if (exportedAt === undefined && isKanban(text))
       return [{ ...decoded, title: title || titleOfFile(path), ...readKanban(text) }];
@@ -109,7 +110,7 @@ export class Reader {
     if (sheets.length === 0) throw new Refusal('empty');
     const folder = [...header.folder, { key: header.path, title: titleOfFile(header.path) }];
     return sheets.map(({ name, csv }) =>
-      listOf(sheets.length === 1 ? header : { ...header, title: name, folder }, listOfTable(csv)),
+      tableOf(sheets.length === 1 ? header : { ...header, title: name, folder }, csv),
     );
   }
 
@@ -141,10 +142,28 @@ function pageOf(header: Header, text: string): Read {
   return { ...header, content: text };
 }
 
-function listOf(header: Header, { title, items }: List): Read {
-  if (items.length > rowsMax) throw new Refusal('too-many-rows');
+function tableOf(header: Header, text: string): Read {
+  const table = rowsOfFile(text);
+  if (table.rows.length === 0) throw new Refusal('empty');
+  if (
+    table.rows.length > rowsMax + headerRowMax ||
+    table.rows.some(row => row.findLastIndex(Boolean) >= columnsMax)
+  )
+    throw new Refusal('too-many-rows');
   return {
     ...header,
+    title: header.title || titleOfFile(header.path),
+    content: { kind: 'table', isUnnamed: header.title === '', ...table },
+  };
+}
+
+function listOf(header: Header, { title, items, remarks }: List): Read {
+  if (items.length > rowsMax) throw new Refusal('too-many-rows');
+  return {
+    ...withFlaws(
+      header,
+      remarks.map(text => ({ type: 'remark', text })),
+    ),
     title: header.title || title || titleOfFile(header.path),
     content: { kind: 'list', items },
   };

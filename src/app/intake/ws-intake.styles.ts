@@ -38,6 +38,63 @@ export const styles = css`
     font: 400 14px/20px var(--ui);
     text-wrap: pretty;
   }
+  section.preview {
+    width: min(720px, 100vw - 32px);
+    max-height: min(620px, 78dvh);
+  }
+  .preview .results {
+    overflow: auto;
+    border: 1px solid var(--line);
+    border-radius: var(--radius);
+  }
+  table {
+    min-width: 100%;
+    border-collapse: collapse;
+  }
+  th,
+  td {
+    max-width: 220px;
+    padding: 5px 8px;
+    overflow: hidden;
+    text-align: start;
+    text-overflow: ellipsis;
+    white-space: nowrap;
+  }
+  tbody tr {
+    border-top: 1px solid var(--line);
+  }
+  tr.header {
+    background: var(--sheet);
+    font-weight: 600;
+  }
+  .unused {
+    color: var(--ink-3);
+    text-decoration: line-through;
+  }
+  .choice {
+    display: flex;
+    align-items: center;
+    gap: 8px;
+    white-space: nowrap;
+  }
+  select {
+    min-height: 32px;
+    padding: 0 6px;
+    border: 1px solid var(--line-control);
+    border-radius: var(--radius);
+    background: var(--sheet);
+    color: var(--ink);
+    font: 400 14px/20px var(--ui);
+  }
+  .choice select {
+    min-width: 0;
+  }
+  input {
+    width: 18px;
+    height: 18px;
+    vertical-align: middle;
+    accent-color: var(--thread);
+  }
   .said {
     font-weight: 600;
   }

@@ -94,3 +94,41 @@ test('a copied list becomes cards and answers, and one line stays a line', async
   await eventually(() => expect(answers()).toEqual(['North', 'South']));
   await userEvent.keyboard('{Escape}');
 });
+
+test.each(['light', 'dark'])(
+  'a table that needs a guess is shown first, and can be corrected, %s',
+  async scheme => {
+    document.documentElement.style.setProperty('color-scheme', scheme);
+    await page.viewport(1100, 720);
+    const session = await open();
+    const csv = 'Boat 2027\nNr;Part;Shop;Price\n;;;EUR\n1;Rope;Pier;12,50\n2;Paint;Yard;30\nTotal;;;42,50';
+    drop(list(), new File([csv], 'parts.csv'));
+    await expect.element(page.getByRole('button', { name: 'Add 2 rows' })).toBeVisible();
+    await expect.element(page.getByRole('combobox', { name: 'Header row' })).toHaveValue('1');
+    await expect.element(page.getByRole('combobox', { name: 'Meaning of Part' })).toHaveValue('title');
+    expect(await accessibilityFaults()).toEqual([]);
+    await page.screenshot({ path: `/work/wt-imports/shot-${scheme}.png` }); // SHOT
+    await page.viewport(390, 780);
+    await page.screenshot({ path: `/work/wt-imports/shot-${scheme}-phone.png` }); // SHOT
+    await page.getByRole('combobox', { name: 'Meaning of Shop' }).selectOptions('group');
+    await page.getByRole('checkbox', { name: 'Add row 5' }).click();
+    await page.getByRole('button', { name: 'Add 1 row' }).click();
+    await expect
+      .element(page.getByText('Rows left out: “EUR”, “Total 42,50”, “2 Paint Yard 30”.'))
+      .toBeVisible();
+    const board = readCatalogue(session.catalogue.document, session.firstPage).documents.at(-1)!;
+    expect(board.title).toBe('Boat 2027');
+    expect(readBoard(session.valuesOf(board.documentId).document).columns).toMatchObject([
+      { title: 'Pier', cards: [{ title: 'Rope', note: 'Nr: 1\nPrice: 12,50' }] },
+    ]);
+  },
+);
+
+test('stopping at the preview adds nothing', async () => {
+  const session = await open();
+  drop(list(), new File(['Ana,Harbour\nBo,Station'], 'a.csv'));
+  await expect.element(page.getByRole('button', { name: 'Add 2 rows' })).toBeVisible();
+  await page.getByRole('button', { name: 'Stop' }).click();
+  await expect.element(page.getByText('Stopped. 1 document was not added.')).toBeVisible();
+  expect(titles(session)).toEqual(['']);
+});

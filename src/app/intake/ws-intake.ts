@@ -18,6 +18,7 @@ import {
   type OpenList,
   type Outcome,
   type Stage,
+  type TablePreview,
 } from './delivery.ts';
 import type { BroughtFiles } from './entrance.ts';
 import { kindOfFile } from './file-kinds.ts';
@@ -25,6 +26,8 @@ import { extensionOf } from '../documents/file-names.ts';
 import { filesIn } from './folders.ts';
 import type { Brought, LeftOut, Reason } from '../documents/incoming.ts';
 import { flawSentence, kindWords, outcomeSentence, reasons, words } from './words.ts';
+import type { Layout } from '../documents/table-layout.ts';
+import { tablePreview } from './table-preview.ts';
 import { styles } from './ws-intake.styles.ts';
 
 /** The list of documents has the rest. */
@@ -38,6 +41,13 @@ type Shown =
   | { readonly type: 'nothing' }
   | { readonly type: 'looking' }
   | Stage
+  | {
+      readonly type: 'preview';
+      readonly table: TablePreview;
+      readonly layout: Layout;
+      readonly accept: (layout: Layout, isForAll: boolean) => void;
+      readonly hasMore: boolean;
+    }
   | { readonly type: 'done'; readonly outcome: Outcome }
   | { readonly type: 'taken-back'; readonly count: number };
 
@@ -118,11 +128,25 @@ export class WsIntake extends LitElement {
     this.shown = { type: 'looking' };
     const isList = ({ path }: Brought): boolean =>
       kindOfFile(path) === 'table' || /^(?:txt|text)$/.test(extensionOf(path));
+    let [hasMore, asks] = [false, true];
     this.#delivery = new Delivery({
       session,
       files,
       into: files.every(isList) ? open : undefined,
-      onStage: stage => (this.shown = stage),
+      onStage: stage => {
+        if (stage.type === 'writing') hasMore = stage.done + 1 < stage.all;
+        this.shown = stage;
+      },
+      preview: table =>
+        new Promise(resolve => {
+          const accept = (layout: Layout, isForAll: boolean): void => {
+            asks = !isForAll;
+            this.shown = { type: 'looking' };
+            resolve(layout);
+          };
+          if (asks) this.shown = { type: 'preview', table, layout: table.guess, accept, hasMore };
+          else resolve(table.guess);
+        }),
     });
     const outcome = await this.#delivery.run();
     this.#delivery = undefined;
@@ -222,7 +246,9 @@ export class WsIntake extends LitElement {
           : reasons[reason];
     const made = became.filter(({ added }) => added === undefined);
     // What needs a look comes first.
-    const sorted = [...made].sort((a, b) => b.flaws.length - a.flaws.length);
+    const sorted = [...made, ...became.filter(one => one.added !== undefined && one.flaws.length > 0)].sort(
+      (a, b) => b.flaws.length - a.flaws.length,
+    );
     return html`<p class="said" role="status">
         ${[outcomeSentence(outcome), ...restored.map(takenSentence)].filter(Boolean).join(' ')}
       </p>
@@ -255,7 +281,7 @@ export class WsIntake extends LitElement {
                 type="button"
                 class="button quiet"
                 @click=${() => {
-                  takeBack(session, made);
+                  takeBack(session, outcome);
                   this.shown = { type: 'taken-back', count: made.length };
                 }}
               >
@@ -286,6 +312,14 @@ export class WsIntake extends LitElement {
           : this.#working(words.looking);
       case 'attaching':
         return this.#working(words.attaching(shown.done + 1, shown.all), shown.done, shown.all);
+      case 'rows':
+        return this.#working(words.rows(shown.done, shown.all), shown.done, shown.all);
+      case 'preview':
+        return tablePreview({
+          ...shown,
+          change: layout => (this.shown = { ...shown, layout }),
+          stop: () => this.#delivery?.stop(),
+        });
       case 'asking':
         return this.#question(shown);
       case 'done':
@@ -303,7 +337,7 @@ export class WsIntake extends LitElement {
     if (session === undefined) return nothing;
     const content = this.#content(session);
     return html`${this.over ? html`<p class="over"><span>${words.drop}</span></p>` : nothing}
-    ${content === nothing ? nothing : html`<section aria-label=${words.label}>${content}</section>`}`;
+    ${content === nothing ? nothing : html`<section class=${this.shown.type} aria-label=${words.label}>${content}</section>`}`;
   }
 }
 

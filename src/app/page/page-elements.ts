@@ -168,7 +168,7 @@ export function blocksOf(source: Source, before: readonly Block[] = []): Block[]
   const { text } = source;
   const tree = language.parser.parse(text);
   const definitions = definitionsOf(tree, (from, to) => text.slice(from, to));
-  const defined = JSON.stringify([[...definitions.addresses], [...definitions.footnotes]]);
+  const defined = JSON.stringify([[...definitions.addresses], [...definitions.titles], [...definitions.footnotes]]);
   const nodes: SyntaxNode[] = [];
   for (let node = tree.topNode.firstChild; node !== null; node = node.nextSibling)
     if (isShown(node, text)) nodes.push(node);

@@ -202,7 +202,7 @@ export class WsBoard extends DocumentScreen {
   }
 
   #takesCards({ key }: Column) {
-    return takesLists((list, { addItems }) =>
+    return takesLists('board', (list, { addItems }) =>
       this.editing.addAll(() => addItems(this.editing.values, 'board', list, key)),
     );
   }

@@ -18,7 +18,7 @@ export function addForm(
   choose: (kind: BookableKind) => void,
 ): TemplateResult {
   const usual = kind === 'slot' ? 1 : placesOffered;
-  const pasted = takesLists(async (items, { lineOf }) => {
+  const pasted = takesLists('bookings', async (items, { lineOf }) => {
     const lines = items.map(lineOf);
     const isPlain = kind !== 'seats' && items.every(({ places }) => places === undefined);
     if (isPlain && mayBeDates(lines) && (await askSlots(host, editing, usual, lines)) !== 'text') return;

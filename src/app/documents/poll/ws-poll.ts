@@ -74,7 +74,7 @@ export class WsPoll extends DocumentScreen {
     found?.focus();
   }
 
-  readonly #takesAnswers = takesLists(async (list, { addItems, lineOf }) => {
+  readonly #takesAnswers = takesLists('poll', async (list, { addItems, lineOf }) => {
     const lines = list.map(lineOf);
     if (mayBeDates(lines) && (await this.#addDates(lines)) !== 'text') return;
     await this.editing.addAll(() => addItems(this.editing.values, 'poll', list));

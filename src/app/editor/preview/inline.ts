@@ -11,7 +11,7 @@ import type { Stretch } from '../../../space/codemirror/composition.ts';
 import { safeHref } from '../../documents/safe-href.ts';
 import { letterOf } from '../syntax/entities.ts';
 import { footnoteName } from '../syntax/footnotes.ts';
-import { targetOf, writtenTarget, type Definitions } from '../syntax/link-targets.ts';
+import { linkTitleOf, targetOf, writtenTarget, type Definitions } from '../syntax/link-targets.ts';
 
 const elements: Readonly<Record<string, string>> = {
   Emphasis: 'em',
@@ -163,8 +163,8 @@ function appendLink(parent: HTMLElement, node: SyntaxNode, source: Source, depth
     const link = document.createElement('a');
     link.href = href;
     if (id === undefined) Object.assign(link, { target: '_blank', rel: 'noopener noreferrer' });
-    const title = node.getChild('LinkTitle');
-    if (title !== null) link.title = text.slice(title.from + 1, title.to - 1);
+    const title = linkTitleOf(node, (from, to) => text.slice(from, to), () => source.definitions?.());
+    if (title !== undefined) link.title = title;
     append(link);
     parent.append(link);
   }

@@ -10,9 +10,15 @@ type Slice = (from: number, to: number) => string;
 
 /** An address without the marks that let it have blanks and brackets. */
 const plainAddress = (written: string): string =>
-  (/^<.*>$/.test(written) ? written.slice(1, -1) : written)
-    .replace(/\\([!-/:-@[-`{-~])/g, '$1')
-    .replace(/&#?\w{1,31};/g, letterOf);
+  unescaped(/^<.*>$/.test(written) ? written.slice(1, -1) : written);
+
+const unescaped = (written: string): string =>
+  written.replace(/\\([!-/:-@[-`{-~])|&#?\w{1,31};/g, (all, sign?: string) => sign ?? letterOf(all));
+
+function writtenTitle(node: SyntaxNode, slice: Slice): string | undefined {
+  const title = node.getChild('LinkTitle');
+  return title === null ? undefined : unescaped(slice(title.from + 1, title.to - 1));
+}
 
 /** Names are the same in capital letters, and however they are spaced. */
 const nameOf = (label: string): string => label.replace(/\s+/g, ' ').trim().toLowerCase().toUpperCase();
@@ -20,6 +26,7 @@ const nameOf = (label: string): string => label.replace(/\s+/g, ' ').trim().toLo
 /** What a page defines for all of its text. */
 export interface Definitions {
   readonly addresses: ReadonlyMap<string, string>;
+  readonly titles: ReadonlyMap<string, string | undefined>;
   readonly footnotes: ReadonlySet<string>;
 }
 
@@ -30,6 +37,7 @@ export function definitionsOf(tree: Tree, slice: Slice): Definitions {
   const before = known.get(tree);
   if (before !== undefined) return before;
   const addresses = new Map<string, string>();
+  const titles = new Map<string, string | undefined>();
   const footnotes = new Set<string>();
   const cursor = tree.cursor();
   for (let isThere = cursor.firstChild(); isThere; isThere = cursor.nextSibling()) {
@@ -40,9 +48,11 @@ export function definitionsOf(tree: Tree, slice: Slice): Definitions {
     if (!label || !url) continue;
     const name = nameOf(slice(label.from + 1, label.to - 1));
     // The first one counts.
-    if (!addresses.has(name)) addresses.set(name, plainAddress(slice(url.from, url.to)));
+    if (addresses.has(name)) continue;
+    addresses.set(name, plainAddress(slice(url.from, url.to)));
+    titles.set(name, writtenTitle(node, slice));
   }
-  const found = { addresses, footnotes };
+  const found = { addresses, titles, footnotes };
   known.set(tree, found);
   return found;
 }
@@ -65,9 +75,21 @@ export function targetOf(
     const written = slice(url.from, url.to);
     return node.name === 'URL' || node.name === 'Autolink' ? written : plainAddress(written);
   }
+  const name = referenceOf(node, slice);
+  return name === undefined ? undefined : definitions()?.addresses.get(name);
+}
+
+/** The title in the link itself, or in its definition. */
+export function linkTitleOf(node: SyntaxNode, slice: Slice, definitions: () => Definitions | undefined): string | undefined {
+  const name = referenceOf(node, slice);
+  return name === undefined ? writtenTitle(node, slice) : definitions()?.titles.get(name);
+}
+
+/** The name of the definition that a link refers to. */
+function referenceOf(node: SyntaxNode, slice: Slice): string | undefined {
   const [open, close, ...more] = node.getChildren('LinkMark');
   if (open === undefined || close === undefined || more.length > 0) return undefined;
   const label = node.getChild('LinkLabel');
   const name = label === null || label.to - label.from === 2 ? '' : slice(label.from + 1, label.to - 1);
-  return definitions()?.addresses.get(nameOf(name || slice(open.to, close.from)));
+  return nameOf(name || slice(open.to, close.from));
 }

@@ -1,11 +1,10 @@
 /** The sheets of Excel's `.xlsx` as CSV, by read-excel-file. From there they go the way of CSV. */
 import readWorkbook from 'read-excel-file/universal';
 import Papa from 'papaparse';
-import { rowsMax } from '../../documents/list.ts';
+import { columnsMax, rowsMax } from '../../documents/list.ts';
 import { Refusal } from '../member.ts';
 import { openOfficeFile } from './office.ts';
 
-const columnsMax = 200;
 const rowsOfExcel = 2 ** 20;
 const columnNumber = (letters: string): number =>
   letters.split('').reduce((number, letter) => 26 * number + letter.charCodeAt(0) - 64, 0);
@@ -37,12 +36,37 @@ function textOf(cell: unknown): string {
   return time === '00:00' ? day : `${day} ${time}`;
 }
 
+/** The indexes of the cell styles that show a number as a percentage. */
+function percentStyles(styles: string): Set<string> {
+  const idOf = (tag: string): string | undefined => /\bnumFmtId="(\d+)"/.exec(tag)?.[1];
+  // A percent sign in quotes or after a backslash is only text.
+  const custom = (styles.match(/<(?:\w+:)?numFmt\s[^<]*/g) ?? []).filter(tag =>
+    tag.replace(/&quot;.*?&quot;|\\./g, '').includes('%'),
+  );
+  const formats = new Set(['9', '10', ...custom.map(idOf)]);
+  const cells = styles.split(/<\/?(?:\w+:)?cellXfs\b/)[1]?.match(/<(?:\w+:)?xf\b[^<>]*/g) ?? [];
+  return new Set(cells.flatMap((tag, at) => (formats.has(idOf(tag) ?? '0') ? [String(at)] : [])));
+}
+
+/** The library knows no number formats but dates, so percentages reach it as text cells. */
+const withPercentages = (sheet: string, styles: ReadonlySet<string>): string =>
+  sheet.replace(
+    /(<(?:\w+:)?c\s[^<>/]*)(>\s*(?:<(?:\w+:)?f\b[^<>]*>(?:[^<>]*<\/(?:\w+:)?f>)?\s*)?<(?:\w+:)?v>)([-+.\dEe]+)(?=<)/g,
+    (cell, tag: string, between: string, value: string) =>
+      styles.has(/\ss="(\d+)"/.exec(tag)?.[1] ?? '0') && !/\st="(?!n")/.test(tag)
+        ? `${tag.replace(/\st="n"/, '')} t="str"${between}${textOf(100 * Number(value))}%`
+        : cell,
+  );
+
 /** Without empty sheets. */
 export async function readExcel(bytes: Uint8Array<ArrayBuffer>): Promise<{ name: string; csv: string }[]> {
   const { zip, xml } = await openOfficeFile(bytes);
   if (xml(/\.xml$/).some(part => part.includes('sheetData') && isTooLarge(part)))
     throw new Refusal('too-many-rows');
-  return (await readWorkbook(zip.buffer))
+  const styles = percentStyles(xml(/^xl\/styles\.xml$/).join(''));
+  const workbook =
+    styles.size === 0 ? zip() : zip(/^xl\/worksheets\/[^/]+\.xml$/, sheet => withPercentages(sheet, styles));
+  return (await readWorkbook(workbook.buffer))
     .filter(({ data }) => data.length > 0)
     .map(({ sheet, data }) => ({
       name: sheet,

@@ -1,6 +1,7 @@
-import { strToU8, zipSync } from 'fflate';
+import { strToU8, unzipSync, zipSync } from 'fflate';
 import { packTar } from 'modern-tar';
 import { expect, test } from 'vitest';
+import { readExcel } from './excel.ts';
 import { rowsOf } from '../../documents/folders.ts';
 import { readCatalogue } from '../../documents/catalogue.ts';
 import { contentOf } from '../../documents/by-kind.ts';
@@ -64,4 +65,15 @@ test.each([
   const cut = await deliver(bytes.subarray(0, Math.floor(0.7 * bytes.length)));
   expect(cut.became).toEqual([]);
   expect(cut.leftOut[0]?.reason).toMatch(/^(?:damaged|broken-archive)$/);
+});
+
+test('a percentage of Excel stays one', async () => {
+  const parts = unzipSync(new Uint8Array(await sheet.arrayBuffer()));
+  parts['xl/styles.xml'] = strToU8(
+    '<styleSheet><numFmts><numFmt numFmtId="164" formatCode="0.0%"/><numFmt numFmtId="165" formatCode="0&quot;%&quot;"/></numFmts><cellXfs><xf numFmtId="0"/><xf numFmtId="9"/><xf numFmtId="164"/><xf numFmtId="165"/></cellXfs></styleSheet>',
+  );
+  parts['xl/worksheets/sheet1.xml'] = strToU8(
+    '<worksheet><sheetData><row r="1"><c r="A1"><v>0.25</v></c><c r="B1" s="1"><v>0.25</v></c><c r="C1" s="2" t="n"><f>7/100</f><v>7.0000000000000007E-2</v></c><c r="D1" s="3"><v>5</v></c></row></sheetData></worksheet>',
+  );
+  expect((await readExcel(zipSync(parts)))[0]?.csv).toBe('sep=,\n0.25,25%,7%,5');
 });

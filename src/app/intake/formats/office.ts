@@ -2,7 +2,7 @@
  * The zip container of `.docx` and `.xlsx`. Their libraries unzip without checking CRCs or sizes, so
  * the parts are checked here and handed on uncompressed.
  */
-import { zipSync } from 'fflate';
+import { strFromU8, strToU8, zipSync } from 'fflate';
 import { openArchive } from '../archive.ts';
 import { Refusal, bytesOf, reasonOf } from '../member.ts';
 import { isCompoundFile } from '../signatures.ts';
@@ -12,7 +12,8 @@ const xmlBytesMax = 64 * 1024 * 1024;
 const partsBytesMax = 256 * 1024 * 1024;
 
 export interface OfficeFile {
-  readonly zip: Uint8Array<ArrayBuffer>;
+  /** `rewrite` changes the text of the parts whose paths match. */
+  readonly zip: (path?: RegExp, rewrite?: (xml: string) => string) => Uint8Array<ArrayBuffer>;
   /** The text of the parts whose paths match. */
   readonly xml: (path: RegExp) => string[];
 }
@@ -28,7 +29,16 @@ export async function openOfficeFile(bytes: Uint8Array<ArrayBuffer>): Promise<Of
   const parts: [string, Uint8Array][] = [];
   for (const member of members) parts.push([member.path, await bytesOf(member)]);
   return {
-    zip: zipSync(Object.fromEntries(parts), { level: 0 }),
+    zip: (path, rewrite) =>
+      zipSync(
+        Object.fromEntries(
+          parts.map(([name, part]) => [
+            name,
+            rewrite !== undefined && path?.test(name) === true ? strToU8(rewrite(strFromU8(part))) : part,
+          ]),
+        ),
+        { level: 0 },
+      ),
     xml: path => parts.filter(([name]) => path.test(name)).map(([, part]) => new TextDecoder().decode(part)),
   };
 }

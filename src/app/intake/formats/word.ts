@@ -22,7 +22,7 @@ const skipped: readonly (readonly [what: string, parts: RegExp, sign: RegExp])[]
 export async function readWord(bytes: Uint8Array<ArrayBuffer>): Promise<{ html: string; flaws: Flaw[] }> {
   const { zip, xml } = await openOfficeFile(bytes);
   const { value } = await mammoth.convertToHtml(
-    { arrayBuffer: zip.buffer },
+    { arrayBuffer: zip().buffer },
     { styleMap, includeEmbeddedStyleMap: false },
   );
   return {

@@ -1,0 +1,57 @@
+/** Meaning that HTML carries in a tag or a class, and that Markdown has to carry in its text. */
+import { classesOf, element, isElement, styleOf, textOf, type Child, type Element } from './html-tree.ts';
+
+const plain = '0123456789+-−=()n';
+const scripts = {
+  super: { letters: '⁰¹²³⁴⁵⁶⁷⁸⁹⁺⁻⁻⁼⁽⁾ⁿ', sign: '^' },
+  sub: { letters: '₀₁₂₃₄₅₆₇₈₉₊₋₋₌₍₎ₙ', sign: '_' },
+} as const;
+
+const has = (node: Element, test: (inner: Element) => boolean): boolean =>
+  node.children.some(child => isElement(child) && (test(child) || has(child, test)));
+
+/** A superscript or a subscript as text: 10⁶, H₂O, or e^(ix). Undefined: `node` is neither. */
+export function scriptOf(node: Element): Child[] | undefined {
+  const align = node.tagName === 'span' ? styleOf(node, 'vertical-align') : '';
+  const kind = node.tagName === 'sup' ? 'super' : node.tagName === 'sub' ? 'sub' : align;
+  if (kind !== 'super' && kind !== 'sub') return undefined;
+  const { letters, sign } = scripts[kind];
+  const [, before = '', text = '', after = ''] = /^(\s?)\s*(.*\S)?(\s*)$/su.exec(textOf(node)) ?? [];
+  // These read the same on the line: 1st, a footnote's [1], and signs.
+  if (/^(?:st|nd|rd|th|er?|re|ème|\[.*\]|[^\p{L}\p{N}+−-]*|[\p{No}\p{Lm}]+)$/u.test(text)) return undefined;
+  const mapped = text.replace(/[-+−=()n\d]/g, letter => letters.charAt(plain.indexOf(letter)));
+  const isLinked = has(node, inner => inner.tagName === 'a' && /^https?:/.test(inner.properties.href ?? ''));
+  if (isLinked) return [{ type: 'text', value: `${sign}(` }, ...node.children, { type: 'text', value: ')' }];
+  const value = /^[-+−=()n\d]+$/.test(text) ? mapped : sign + (text.length > 1 ? `(${text})` : text);
+  return [{ type: 'text', value: before + value + after }];
+}
+
+const done = /^(?:checked|done|completed|is-checked|checkbox-on|to-do-children-checked|.*listitemchecked)$/i;
+const open = /^(?:unchecked|checkbox-off|to-do-children-unchecked|.*listitemunchecked)$/i;
+const taskList = /^(?:check-?list|to-?do-?list|(?:inline-|contains-)?task-?list)$/i;
+
+function stateOf(node: Element): boolean | undefined {
+  const said = String(node.properties.dataChecked ?? node.properties.dataList);
+  const classes = classesOf(node);
+  if (/^(?:true|checked)$/.test(said) || classes.some(name => done.test(name))) return true;
+  return /^(?:false|unchecked)$/.test(said) || classes.some(name => open.test(name)) ? false : undefined;
+}
+
+/** Gives an item the box that Notion, Confluence, Quill and others draw from a class. */
+export function asTask(item: Element, list: Element): Element {
+  const own = item.children.filter(child => isElement(child)).filter(child => !/^[uo]l$/.test(child.tagName));
+  if (has(element('li', own), inner => inner.tagName === 'input')) return item;
+  const isTaskList =
+    classesOf(list).some(name => taskList.test(name)) ||
+    list.children.slice(0, 100).some(other => isElement(other) && stateOf(other) === true);
+  const checked =
+    [item, ...own, list].map(stateOf).find(state => state !== undefined) ?? (isTaskList ? false : undefined);
+  if (checked === undefined) return item;
+  const box = element('input', [], { type: 'checkbox', checked });
+  const [first, ...others] = item.children.filter(
+    child => child.type !== 'text' || child.value.trim() !== '',
+  );
+  // The box belongs on the item's first line.
+  const children = isElement(first, 'p') ? [...first.children, ...others] : item.children;
+  return { ...item, children: [box, ...children] };
+}

@@ -1,0 +1,71 @@
+/** Says what the limits of boards, polls and booking sheets cut from what comes in. */
+import { placesMax } from '../../bookings/booking-sheet.ts';
+import { titleLengthMax } from '../../ui/values.ts';
+import { cardCommentLengthMax } from './board/card-comments.ts';
+import type { DocumentKind } from './by-kind.ts';
+import { examples } from './examples.ts';
+import type { BoardContent, IncomingCard } from './incoming.ts';
+import { answerOf, lineOf, noteOf, type ListItem } from './list.ts';
+import { noteLengthMax } from './notes.ts';
+
+const sentence = (what: string, texts: readonly string[]): string[] =>
+  texts.length === 0 ? [] : [`${what}: ${examples(texts)}.`];
+const cutTo = (max: number): string => `cut to ${max.toLocaleString('en')} characters`;
+const tooLong = (texts: readonly string[]): string[] =>
+  [...new Set(texts)].filter(text => text.length > titleLengthMax);
+
+export const cardOf = (item: ListItem): IncomingCard => ({
+  title: item.title,
+  note: noteOf(item),
+  tags: item.tags,
+  people: item.people,
+});
+
+/** A title that is too long also stands whole at the start of the note. */
+export const wholeNoteOf = ({ title, note }: IncomingCard): string =>
+  title.length > titleLengthMax ? `${title}\n\n${note}`.trimEnd() : note;
+
+export function cutsOfBoard(columns: BoardContent['columns']): string[] {
+  const cards = columns.flatMap(column => column.cards);
+  const titles = (test: (card: IncomingCard) => boolean): string[] =>
+    cards.filter(test).map(({ title }) => title);
+  return [
+    ...sentence(
+      `Titles ${cutTo(titleLengthMax)}, and kept whole in the note`,
+      titles(({ title }) => title.length > titleLengthMax),
+    ),
+    ...sentence(
+      `Notes ${cutTo(noteLengthMax)}`,
+      titles(card => wholeNoteOf(card).length > noteLengthMax),
+    ),
+    ...sentence(
+      `Comments ${cutTo(cardCommentLengthMax)}`,
+      titles(({ comments = [] }) => comments.some(({ text }) => text.length > cardCommentLengthMax)),
+    ),
+    ...sentence(
+      `Tags and column names ${cutTo(titleLengthMax)}`,
+      tooLong([...columns.map(({ title }) => title), ...cards.flatMap(({ tags }) => tags)]),
+    ),
+  ];
+}
+
+/** The items that a document of this kind can hold, and sentences about what it cuts. */
+export function fitItems(
+  kind: DocumentKind,
+  all: readonly ListItem[],
+): { items: readonly ListItem[]; cuts: string[] } {
+  if (kind === 'board')
+    return { items: all, cuts: cutsOfBoard(all.map(item => ({ title: item.group, cards: [cardOf(item)] }))) };
+  if (kind === 'poll')
+    return { items: all, cuts: sentence(`Answers ${cutTo(titleLengthMax)}`, tooLong(all.map(answerOf))) };
+  const items = all.filter(({ places }) => places !== 0);
+  const cuts = [
+    ...sentence(
+      `Cut to ${String(placesMax)} places`,
+      items.filter(({ places = 1 }) => places > placesMax).map(answerOf),
+    ),
+    ...sentence('Left out, with 0 places', all.filter(({ places }) => places === 0).map(lineOf)),
+    ...sentence(`Names ${cutTo(titleLengthMax)}`, tooLong(items.map(lineOf))),
+  ];
+  return { items, cuts };
+}

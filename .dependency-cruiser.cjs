@@ -241,6 +241,7 @@ module.exports = {
         src('base', 'blobs', 'replica', 'crdt', 'sync/locks', 'net/webrtc', 'storage/indexeddb'),
         '^src/(net/transport|storage/(file-)?store|sync/batch|sync/crypto|sync/session-token|vault/link)\\.ts$',
         '^src/consensus/machine/(client-transaction|machine)\\.ts$',
+        npm('(@types/)?react'),
       ],
       'What opens a space for the app and for other programs: it knows no screen of ours.',
       { pathNot: [TEST, '^src/space/(process/|vault/|mailbox/|backup/|codemirror|node\\.ts$)'] },

@@ -17,11 +17,19 @@ import { ensureInstalled } from './setup.mjs';
 
 const COMMANDS = { peerloom: 'signaling-server/main.ts', 'peerloom-peer': 'headless/main.ts' };
 /** By the names of package.json's `exports`: what runs everywhere, and what in Node alone. */
-const LIBRARIES = ['crdt/index', 'consensus/index', 'replication/index', 'space/index', 'space/codemirror'];
+const LIBRARIES = [
+  'crdt/index',
+  'consensus/index',
+  'replication/index',
+  'space/index',
+  'space/codemirror',
+  'space/react',
+  'space/lit',
+];
 const NODE_LIBRARIES = ['space/node'];
 
 /** Native, or the user's own: an editor that is there twice does not work. */
-const NOT_BUNDLED = ['classic-level', 'node-datachannel', /^@codemirror\//, /^@lezer\//];
+const NOT_BUNDLED = ['classic-level', 'node-datachannel', 'react', /^@codemirror\//, /^@lezer\//];
 
 /**
  * One build for all of `entries`, by their names: what several need is there once.

@@ -17,6 +17,12 @@ import type { Replica } from '../replica/replica.ts';
 
 export type Notify<Change> = (changes: readonly Change[], author: Profile | undefined) => void;
 
+/** What has changed in a document. The details of local changes to values are not known here. */
+export type Changed =
+  | { readonly type: 'text'; readonly local: boolean; readonly changes: readonly TextChange[] }
+  | { readonly type: 'values'; readonly local: boolean; readonly changes: readonly DocumentChange[] };
+type Reader = (documentId: DocumentId, changed: Changed) => void;
+
 /** The listeners for changes of one document. */
 class Told<Change> {
   readonly #listeners = new Set<Notify<Change>>();
@@ -78,21 +84,22 @@ export class TextSession {
    */
   edit(changes: readonly TextChange[], isApart?: boolean): void {
     this.#driver.edit(this.documentId, changes, isApart);
-    this.#documents.wrote(this.documentId);
+    this.#wrote(changes);
   }
   /** An edit that the editor does not show yet, but will. */
   write(changes: readonly TextChange[]): void {
     if (this.isReadOnly) return;
     this.#driver.edit(this.documentId, changes);
     this.tell(changes, undefined);
-    this.#documents.wrote(this.documentId);
+    this.#wrote(changes);
   }
   /** The same for text that nobody typed here, which undo therefore leaves alone. */
   insertUntracked(at: number, insert: string): void {
     if (this.isReadOnly) return;
     this.#driver.closeSeam({ documentId: this.documentId, at, insert });
-    this.tell([{ from: at, to: at, insert }], undefined);
-    this.#documents.wrote(this.documentId);
+    const changes = [{ from: at, to: at, insert }];
+    this.tell(changes, undefined);
+    this.#wrote(changes);
   }
   /** Like `write`, with the smallest change that puts `insert` there. */
   replace(from: number, to: number, insert: string): void {
@@ -105,7 +112,7 @@ export class TextSession {
    */
   revert(which: 'undo' | 'redo'): readonly TextChange[] {
     const changes = this.#driver.revert(this.documentId, which);
-    if (changes.length > 0) this.#documents.wrote(this.documentId);
+    if (changes.length > 0) this.#wrote(changes);
     return changes;
   }
   /** Like the replica's method; subscribers are told. */
@@ -113,8 +120,11 @@ export class TextSession {
     const taken = this.#driver.takeBack(this.documentId, edit, isUndoable);
     if (taken === undefined) return undefined;
     this.tell(taken.changes, undefined);
-    this.#documents.wrote(this.documentId);
+    this.#wrote(taken.changes);
     return taken.back;
+  }
+  #wrote(changes: readonly TextChange[]): void {
+    this.#documents.changed(this.documentId, { type: 'text', local: true, changes });
   }
 
   /** Where those of these characters are that are currently shown. */
@@ -186,7 +196,7 @@ export class ValuesSession {
   transact(edits: (document: Document) => void): void {
     if (!this.#documents.driver.transact(this.documentId, edits)) return;
     this.tell([], undefined);
-    this.#documents.wrote(this.documentId);
+    this.#documents.changed(this.documentId, { type: 'values', local: true, changes: [] });
   }
   /** Something was changed, by others or, if there is no author, by this replica. */
   subscribe(notify: Notify<DocumentChange>): () => void {
@@ -203,7 +213,7 @@ export class SpaceDocuments {
   readonly #texts = new Map<DocumentId, TextSession>();
   readonly #values = new Map<DocumentId, ValuesSession>();
   readonly #cursorReaders = new Set<() => void>();
-  readonly #readers = new Set<(documentId: DocumentId) => void>();
+  readonly #readers = new Set<Reader>();
   #seams: Seams;
 
   /** `edited`: called for each edit that is made here. */
@@ -225,17 +235,13 @@ export class SpaceDocuments {
   }
 
   /** Called for every change of any document, no matter who made it. */
-  subscribe(notify: (documentId: DocumentId) => void): () => void {
+  subscribe(notify: Reader): () => void {
     this.#readers.add(notify);
     return () => this.#readers.delete(notify);
   }
-  changed(documentId: DocumentId): void {
-    for (const notify of this.#readers) notify(documentId);
-  }
-  /** An edit was made here. */
-  wrote(documentId: DocumentId): void {
-    this.#edited();
-    this.changed(documentId);
+  changed(documentId: DocumentId, changed: Changed): void {
+    if (changed.local) this.#edited();
+    for (const notify of this.#readers) notify(documentId, changed);
   }
 
   subscribeCursors(notify: () => void): () => void {
@@ -250,7 +256,7 @@ export class SpaceDocuments {
 
   textChanged(documentId: DocumentId, changes: readonly TextChange[], author: Profile | undefined): void {
     this.#texts.get(documentId)?.tell(changes, author);
-    this.changed(documentId);
+    this.changed(documentId, { type: 'text', local: false, changes });
   }
   valuesChanged(
     documentId: DocumentId,
@@ -258,7 +264,7 @@ export class SpaceDocuments {
     author: Profile | undefined,
   ): void {
     this.#values.get(documentId)?.tell(changes, author);
-    this.changed(documentId);
+    this.changed(documentId, { type: 'values', local: false, changes });
   }
 
   /** The driver has another replica. Tells the readers of values; texts need `textChanged`. */
@@ -278,8 +284,9 @@ export class SpaceDocuments {
     for (const seam of this.#seams.due(performance.now())) {
       const { documentId, at, insert } = seam;
       this.driver.closeSeam(seam);
-      this.#texts.get(documentId)?.tell([{ from: at, to: at, insert }], undefined);
-      this.wrote(documentId);
+      const changes = [{ from: at, to: at, insert }];
+      this.#texts.get(documentId)?.tell(changes, undefined);
+      this.changed(documentId, { type: 'text', local: true, changes });
     }
   }
 }

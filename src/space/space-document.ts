@@ -2,27 +2,51 @@
 import type { DocumentId } from '../base/ids.ts';
 import type { Document } from '../crdt/document/document.ts';
 import type { DocumentCounter } from '../crdt/document/handles/counter.ts';
-import type { DocumentList } from '../crdt/document/handles/list.ts';
-import type { DocumentMap } from '../crdt/document/handles/map.ts';
-import type { DocumentSet } from '../crdt/document/handles/sets.ts';
-import type { DocumentTree } from '../crdt/document/handles/tree.ts';
+import type { DocumentChange } from '../crdt/document/messages.ts';
 import { TransactionTooLarge } from '../replica/documents/documents.ts';
-import type { ValuesSession } from './documents.ts';
+import type { Changed, ValuesSession } from './documents.ts';
 import type { Edits } from './edits.ts';
 import { SpaceText } from './space-text.ts';
+import { SnapshotCache } from './values/snapshot.ts';
+import type { ListAt, MapAt, NameOf, SetAt, Snapshot, TreeAt } from './values/typed.ts';
+import { UndoStacks } from './values/undo.ts';
+
+/**
+ * What has changed in one value. If the whole document was replaced, as after a removal, `path` and
+ * `changes` are empty.
+ */
+export interface SpaceChange extends DocumentChange {
+  /** It was made through this open space. Another tab of the same device is not local. */
+  readonly local: boolean;
+}
+
+/** What a subscriber of a document is told. */
+export interface ChangeEvent {
+  /** All changes since the last call, in order. */
+  readonly changes: readonly SpaceChange[];
+  /** There are changes, and all of them are local. */
+  readonly local: boolean;
+}
 
 /**
  * Named values of any kind. Nothing is created: a value exists once it is named, and two people who
  * name it at once share it. Ask for a value when you need it, and do not keep it: after a fork of
  * this device's log it is another object.
  */
-export class SpaceDocument {
+export class SpaceDocument<Shape = unknown> {
   readonly name: string;
   readonly #edits: Edits;
   readonly #values: ValuesSession;
   readonly #textIdOf: (name: string) => DocumentId;
   readonly #spoilt: () => void;
   readonly #texts = new Map<string, SpaceText>();
+  readonly #snapshot = new SnapshotCache();
+  readonly #undo = new UndoStacks();
+  /** For each subscriber, what it has not been told yet. */
+  readonly #queues = new Set<SpaceChange[]>();
+  /** The replica's document, as it was last used. */
+  #known: Document | undefined;
+  #isInTransaction = false;
   #isSpoilt = false;
 
   /**
@@ -41,6 +65,7 @@ export class SpaceDocument {
     this.#values = edits.documents.valuesOf(documentId);
     this.#textIdOf = textIdOf;
     this.#spoilt = spoilt;
+    edits.documents.subscribe((id, changed) => this.#heard(id, changed));
   }
 
   /**
@@ -51,22 +76,27 @@ export class SpaceDocument {
     this.#document.join(edits);
   }
 
-  map(name: string): DocumentMap {
-    return this.#document.map(name);
+  /** A map of plain values, and of further maps, lists and the rest. */
+  map<Name extends NameOf<Shape, 'map'>>(name: Name): MapAt<Shape, Name> {
+    return this.#document.map(name) as MapAt<Shape, Name>;
   }
-  list(name: string): DocumentList {
-    return this.#document.list(name);
+  /** A list of plain values that can be moved. */
+  list<Name extends NameOf<Shape, 'list'>>(name: Name): ListAt<Shape, Name> {
+    return this.#document.list(name) as ListAt<Shape, Name>;
   }
   /** A set of plain values that come and go. */
-  set(name: string): DocumentSet {
-    return this.#document.orSet(name);
+  set<Name extends NameOf<Shape, 'set'>>(name: Name): SetAt<Shape, Name> {
+    return this.#document.orSet(name) as SetAt<Shape, Name>;
   }
-  counter(name: string): DocumentCounter {
+  /** A whole number to which several people can add at once. */
+  counter(name: NameOf<Shape, 'counter'>): DocumentCounter {
     return this.#document.counter(name);
   }
-  tree(name: string): DocumentTree {
-    return this.#document.tree(name);
+  /** A tree whose nodes have plain values and can be moved. */
+  tree<Name extends NameOf<Shape, 'tree'>>(name: Name): TreeAt<Shape, Name> {
+    return this.#document.tree(name) as TreeAt<Shape, Name>;
   }
+  /** A text beside the values. It is not part of their transactions, snapshots or undo. */
   text(name: string): SpaceText {
     let text = this.#texts.get(name);
     if (text === undefined) {
@@ -77,22 +107,110 @@ export class SpaceDocument {
   }
 
   /**
+   * An immutable snapshot of the values. It is the same object until something changes, and parts
+   * that have not changed keep their identity.
+   */
+  toJSON(): Snapshot<Shape> {
+    const { root } = this.#document;
+    // A transaction reports its changes only when it ends.
+    if (this.#isInTransaction) this.#snapshot.invalidateAll();
+    return this.#snapshot.read(root) as Snapshot<Shape>;
+  }
+
+  /**
+   * Undoes the last transaction that was made here, except what others have overwritten since. False
+   * if nothing is left to undo. The last 100 transactions since opening can be undone.
+   */
+  undo(): boolean {
+    return this.#revert('undo');
+  }
+  /** Takes back the last `undo`, unless an edit was made here since. */
+  redo(): boolean {
+    return this.#revert('redo');
+  }
+  /** There is a transaction for `undo` to try. */
+  get canUndo(): boolean {
+    return this.#undo.has('undo');
+  }
+  /** There is an undone transaction for `redo` to try. */
+  get canRedo(): boolean {
+    return this.#undo.has('redo');
+  }
+  #revert(direction: 'undo' | 'redo'): boolean {
+    if (this.#isInTransaction) throw new Error(`${direction}() cannot be called inside a transaction`);
+    if (!this.#undo.has(direction)) return false;
+    const document = this.#document;
+    return this.#edits.run(() =>
+      this.#undo.revert(direction, edits => this.#commit(document, () => edits(document))),
+    );
+  }
+
+  /**
    * Called for every change of its values and of the texts that were requested from it, including
    * our own.
    */
-  subscribe(notify: () => void): () => void {
-    return this.#edits.subscribe(
-      documentId =>
-        documentId === this.#values.documentId ||
-        [...this.#texts.values()].some(({ session }) => session.documentId === documentId),
-      notify,
+  subscribe(notify: (event: ChangeEvent) => void): () => void {
+    const queue: SpaceChange[] = [];
+    this.#queues.add(queue);
+    const unsubscribe = this.#edits.subscribe(
+      documentId => documentId === this.#values.documentId || this.#textNamed(documentId) !== undefined,
+      () => {
+        const changes = queue.splice(0);
+        notify({ changes, local: changes.length > 0 && changes.every(({ local }) => local) });
+      },
     );
+    return () => {
+      this.#queues.delete(queue);
+      unsubscribe();
+    };
+  }
+
+  #textNamed(documentId: DocumentId): string | undefined {
+    for (const [name, { session }] of this.#texts) if (session.documentId === documentId) return name;
+    return undefined;
+  }
+
+  #heard(documentId: DocumentId, changed: Changed): void {
+    const { local } = changed;
+    if (changed.type === 'text') {
+      const name = this.#textNamed(documentId);
+      if (name !== undefined) this.#queue({ path: [name], kind: 'text', changes: changed.changes, local });
+    } else if (documentId === this.#values.documentId && !local) {
+      if (changed.changes.length === 0 && this.#known !== this.#values.document)
+        this.#queue({ path: [], kind: 'map', changes: [], local });
+      this.#changed(changed.changes, local);
+    }
+  }
+  #changed(changes: readonly DocumentChange[], local: boolean): void {
+    for (const change of changes) {
+      this.#snapshot.invalidate(change);
+      this.#queue({ ...change, local });
+    }
+  }
+  #queue(change: SpaceChange): void {
+    for (const queue of this.#queues) queue.push(change);
   }
 
   /** Anyone who holds a value can edit it, so every edit is routed through the replica. */
   get #document(): Document {
     const { document } = this.#values;
-    document.owner ??= edits => this.#edits.run(() => this.#commit(document, edits));
+    if (document === this.#known) return document;
+    this.#known = document;
+    this.#snapshot.invalidateAll();
+    this.#undo.record(document);
+    document.subscribe(({ local, changes }) => {
+      if (!local) return;
+      this.#undo.note(changes);
+      this.#changed(changes, local);
+    });
+    document.owner = edits =>
+      this.#edits.run(() => {
+        try {
+          this.#commit(document, edits);
+        } finally {
+          this.#undo.edited();
+        }
+      });
     return document;
   }
 
@@ -104,11 +222,13 @@ export class SpaceDocument {
     const thrown: unknown[] = [];
     try {
       this.#values.transact(() => {
+        this.#isInTransaction = true;
         try {
           edits();
         } catch (error) {
           thrown.push(error);
         }
+        this.#isInTransaction = false;
       });
     } catch (error) {
       this.#isSpoilt = error instanceof TransactionTooLarge;

@@ -25,6 +25,10 @@ export class SpaceText {
   toString(): string {
     return this.session.text();
   }
+  /** The text itself, so that it can be used wherever a document's snapshot can. */
+  toJSON(): string {
+    return this.toString();
+  }
   get length(): number {
     return this.session.text().length;
   }

@@ -158,8 +158,8 @@ export class Space {
     return appUrl === undefined || link === '' ? link : linkAt(appUrl, link, signaling);
   }
 
-  /** The same document on every device, without anybody creating it. */
-  document(name: string): SpaceDocument {
+  /** The same document on every device, without anybody creating it. `Shape` types its values. */
+  document<Shape = unknown>(name: string): SpaceDocument<Shape> {
     let document = this.#named.get(name);
     if (document === undefined) {
       document = new SpaceDocument(
@@ -171,7 +171,7 @@ export class Space {
       );
       this.#named.set(name, document);
     }
-    return document;
+    return document as SpaceDocument<Shape>;
   }
 
   /** Transactions, locks and watches on the space's Raft group (docs/store.md). */

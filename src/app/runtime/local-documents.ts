@@ -95,7 +95,8 @@ export class LocalDocuments {
   }
 
   textChanged(documentId: DocumentId, changes: readonly TextChange[], author: Profile | undefined): void {
-    if (this.#isLook(documentId)) this.#documents.changed(documentId);
+    if (this.#isLook(documentId))
+      this.#documents.changed(documentId, { type: 'text', local: false, changes: [] });
     else this.#documents.textChanged(documentId, changes, author);
   }
   valuesChanged(

@@ -45,6 +45,16 @@ export interface DocumentOptions {
   readonly isOrdered?: boolean;
 }
 
+export interface LocalEdit {
+  readonly container: Container;
+  readonly run: () => readonly (LeafOp | MapOp)[];
+  /**
+   * Absent if the value is being cleared. For lists, sets and the values of tree nodes it may be called
+   * before `run` too, and then says what is about to happen.
+   */
+  readonly changes: (() => readonly LeafChange[]) | undefined;
+}
+
 export class Document {
   readonly context: Context;
   /** The map of everything. The document's own methods of the same names are shortcuts to it. */
@@ -57,6 +67,8 @@ export class Document {
    * batch sets it, and runs the edit in a `transact` of its own, or throws to refuse it.
    */
   owner: ((edit: () => void) => void) | undefined;
+  /** Runs each local edit instead of the document, and can look at the value before and after it. For undo. */
+  recorder: ((edit: LocalEdit) => readonly (LeafOp | MapOp)[]) | undefined;
   readonly #version: VectorClock = new Map();
   /** The Lamport time of each replica's last batch. */
   readonly #times = new Map<ReplicaId, number>();
@@ -161,7 +173,8 @@ export class Document {
     changes?: () => readonly LeafChange[],
   ): DocumentBatch | undefined {
     if (this.#open === undefined) return this.join(() => this.edit(container, run, changes));
-    this.#open.note(container, run(), this.context.counter.next, changes);
+    const ops = this.recorder === undefined ? run() : this.recorder({ container, run, changes });
+    this.#open.note(container, ops, this.context.counter.next, changes);
     return undefined;
   }
 

@@ -1,0 +1,143 @@
+/** examples/react as a developer gets it: from the tarball, in a Vite project without configuration. */
+import { execFileSync } from 'node:child_process';
+import { readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import process from 'node:process';
+import { build, createServer, preview } from 'vite';
+import { packedProject } from './packed-project.ts';
+import { freePort } from './server.ts';
+import { expect, test } from './test.ts';
+
+let project: Awaited<ReturnType<typeof packedProject>>;
+test.beforeAll(async () => {
+  test.setTimeout(300_000);
+  project = await packedProject('react', ['react', 'react-dom', '@types/react', '@types/react-dom', 'lit']);
+});
+test.afterAll(() => rmSync(project.folder, { recursive: true, force: true }));
+
+/** Counts renders of rows, and shows the document to the test. */
+const probe = {
+  name: 'probe',
+  enforce: 'pre',
+  transform: (code: string, id: string) =>
+    id.endsWith('main.tsx')
+      ? `${code.replace('const toggle', 'globalThis.rows++; const toggle')}\nglobalThis.shopping = shopping;`
+      : undefined,
+} as const;
+
+async function serve(mode: 'development' | 'production', port: number) {
+  // Vite takes the mode of React from here, and sets it for the whole process.
+  const before = process.env['NODE_ENV'];
+  process.env['NODE_ENV'] = mode;
+  const config = {
+    root: project.root,
+    configFile: false as const,
+    logLevel: 'error' as const,
+    plugins: [probe],
+  };
+  try {
+    if (mode === 'development') return await (await createServer({ ...config, server: { port } })).listen();
+    await build(config);
+    return await preview({ ...config, preview: { port } });
+  } finally {
+    if (before === undefined) delete process.env['NODE_ENV'];
+    else process.env['NODE_ENV'] = before;
+  }
+}
+
+test('the example is short and has no cast, and shapes refuse what does not fit', async () => {
+  const code = readFileSync(join(project.root, 'main.tsx'), 'utf8');
+  expect(code.split('\n').length).toBeLessThan(80);
+  expect(code).not.toMatch(/\bas\b|\bany\b|\w!/);
+  writeFileSync(
+    join(project.root, 'types.ts'),
+    `import { LitElement } from 'lit';
+    import { DocumentController } from 'peerloom/lit';
+    import type { Space, TreeNode } from 'peerloom/space';
+    interface Card { title: string; tags: string[] }
+    interface Shape { cards: Card[]; votes: number; look: { theme: 'dark' | 'light'; pins: number[] }; outline: TreeNode<Card>[] }
+    declare const space: Space;
+    const board = space.document<Shape>('board');
+    export const titles: (string | undefined)[] = [
+      board.list('cards').get(0)?.title,
+      board.map('look').get('theme'),
+      board.toJSON().outline?.[0]?.values.title,
+      new DocumentController(new LitElement(), board).value.cards?.[0]?.tags[0],
+    ];
+    board.map('look').list('pins').push(1);
+    board.counter('votes').add(1);
+    board.tree('outline').create({ parent: 'root', index: 0 }, { title: '', tags: [] });
+    space.document('untyped').map('any name').text('words').insert(0, 'a');
+    // @ts-expect-error
+    board.list('votes');
+    // @ts-expect-error
+    board.list('cards').push({ title: 1, tags: [] });
+    // @ts-expect-error
+    board.map('look').set('theme', 'pink');
+    // @ts-expect-error
+    board.toJSON().cards?.[0]?.tags.push('a');`,
+  );
+  expect(await project.typeErrors()).toBe('');
+});
+
+test('a server can import the entry points, and render with the hooks', () => {
+  const code = `
+    import { createElement } from 'react';
+    import { renderToString } from 'react-dom/server';
+    import { useDocument } from 'peerloom/react';
+    for (const entry of ['space', 'lit', 'crdt', 'consensus', 'replication']) await import('peerloom/' + entry);
+    await import('./node_modules/peerloom/dist-lib/space/index.js');
+    const text = { toJSON: () => 'hello', subscribe: () => () => {} };
+    console.log(renderToString(createElement(() => useDocument(text))));`;
+  const options = { cwd: project.root, encoding: 'utf8' } as const;
+  expect(execFileSync(process.execPath, ['--input-type=module', '-e', code], options)).toBe('hello\n');
+});
+
+for (const mode of ['development', 'production'] as const)
+  test(`two browsers share, undo and claim in a ${mode} build`, async ({ browser, startServer }) => {
+    const port = await freePort();
+    const origin = `http://localhost:${String(port)}`;
+    const signaling = `ws://localhost:${String((await startServer(['--origin', origin])).port)}/signal`;
+    const site = await serve(mode, port);
+    const errors: string[] = [];
+    const open = async (name: string, hash = '') => {
+      const page = await (await browser.newContext()).newPage();
+      page.on('pageerror', error => errors.push(error.message));
+      await page.goto(`${origin}/?name=${name}&signaling=${signaling}${hash}`);
+      await expect(page.getByRole('status')).toContainText(`Here: ${name}`, { timeout: 60_000 });
+      return page;
+    };
+    try {
+      const ana = await open('Ana');
+      const bo = await open('Bo', new URL(ana.url()).hash);
+      await expect(ana.getByRole('status')).toHaveText('Here: Ana, Bo');
+      for (const [page, title] of [
+        [ana, 'tea'],
+        [bo, 'milk'],
+      ] as const) {
+        await page.getByLabel('Item').fill(title);
+        await page.getByRole('button', { name: 'Add' }).click();
+        for (const one of [ana, bo]) await expect(one.getByLabel(title)).toBeVisible();
+      }
+      await ana.getByRole('button', { name: 'Undo' }).click();
+      for (const page of [ana, bo]) await expect(page.getByRole('listitem')).toHaveText(['milk Claim']);
+
+      const buttons = await Promise.all([ana, bo].map(page => page.getByText('Claim').elementHandle()));
+      await Promise.all(buttons.map(async button => button?.evaluate((one: HTMLElement) => one.click())));
+      await expect(ana.getByRole('listitem')).toHaveText(/milk (Ana|Bo) brings it/);
+      await expect(bo.getByRole('listitem')).toHaveText(await ana.getByRole('listitem').innerText());
+
+      await ana.evaluate(`shopping.transact(() => {
+        for (let n = 1; n < 1000; n++) shopping.map('items').set('i' + n, { id: 'i' + n, title: 'item ' + n, done: false });
+      })`);
+      await expect(bo.locator('li')).toHaveCount(1000);
+      for (const page of [ana, bo]) await page.evaluate('globalThis.rows = 0');
+      await ana.getByLabel('item 500').check();
+      await expect(bo.getByLabel('item 500')).toBeChecked();
+      for (const page of [ana, bo]) expect(await page.evaluate('rows')).toBe(1);
+      expect(errors).toEqual([]);
+    } finally {
+      for (const context of browser.contexts()) await context.close();
+      await site.close();
+    }
+  });

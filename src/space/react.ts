@@ -1,0 +1,40 @@
+/** `peerloom/react`: hooks that render a component again when a part of a space changes. */
+import { useMemo, useSyncExternalStore } from 'react';
+import type { Value } from '../crdt/value.ts';
+import type { Present } from './presence.ts';
+import type { Space } from './space.ts';
+import type { SpaceStatus } from './status.ts';
+import {
+  documentSource,
+  presenceSource,
+  statusSource,
+  storeSource,
+  type Observable,
+  type Source,
+  type StoreEntries,
+} from './views/sources.ts';
+
+function useSource<State>(create: () => Source<State>, dependencies: readonly unknown[]): State {
+  const { subscribe, get } = useMemo(create, dependencies);
+  return useSyncExternalStore(subscribe, get, get);
+}
+
+/** The snapshot of a document, or the string of a text. Unchanged parts keep their identity. */
+export function useDocument<State>(document: Observable<State>): State {
+  return useSource(() => documentSource(document), [document]);
+}
+
+/** `space.status`. */
+export function useStatus(space: Space): SpaceStatus {
+  return useSource(() => statusSource(space), [space]);
+}
+
+/** Everybody else who is there. */
+export function usePresence(space: Space): readonly Present[] {
+  return useSource(() => presenceSource(space), [space]);
+}
+
+/** The store's entries whose keys begin with `prefix`; `undefined` until this copy has a state. */
+export function useStore<V = Value>(space: Space, prefix = ''): StoreEntries<V> {
+  return useSource(() => storeSource<V>(space, prefix), [space, prefix]);
+}

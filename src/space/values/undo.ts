@@ -1,0 +1,95 @@
+/** The undo and redo stacks of a document: one entry for each local transaction. */
+import type { OpId } from '../../crdt/context.ts';
+import type { Document } from '../../crdt/document/document.ts';
+import type { DocumentChange } from '../../crdt/document/messages.ts';
+import { valueKey } from '../../crdt/value.ts';
+import { inverseOf, inverseOfPresence, type Step } from './inverse.ts';
+
+const entriesMax = 100;
+/** Undoing one small `delete` can write far more than a transaction holds, so it may take several. */
+const transactionBytes = 100_000;
+/** An upper estimate of an operation's size beside its value. */
+const stepBytes = 200;
+
+type Direction = 'undo' | 'redo';
+
+/** @internal */
+export class UndoStacks {
+  readonly #stacks: Record<Direction, Step[][]> = { undo: [], redo: [] };
+  readonly #successors = new Map<string, OpId>();
+  /** Of the open entry, in the order of the edits. */
+  #steps: Step[] = [];
+  /** Of the same: the first change of each value's presence. */
+  readonly #presence = new Map<
+    string,
+    { readonly depth: number; readonly present: boolean; readonly step: Step }
+  >();
+  #hasChanged = false;
+
+  has(direction: Direction): boolean {
+    return this.#stacks[direction].length > 0;
+  }
+
+  /** From now on, the document's local edits go into the open entry. */
+  record(document: Document): void {
+    document.recorder = edit => {
+      const inverse = inverseOf(document, edit, this.#successors);
+      const ops = edit.run();
+      if (ops.length > 0) for (const step of inverse()) this.#steps.push(step);
+      return ops;
+    };
+  }
+
+  /** A transaction has ended with these changes. */
+  note(changed: readonly DocumentChange[]): void {
+    this.#hasChanged = true;
+    for (const { path, kind, changes } of changed)
+      for (const change of kind === 'map' ? changes : []) {
+        if (!('present' in change)) continue;
+        const name = JSON.stringify([path, change.key, change.kind]);
+        const step = inverseOfPresence(path, change.key, change.kind, change.present);
+        if (!this.#presence.has(name))
+          this.#presence.set(name, { depth: path.length, present: change.present, step });
+      }
+  }
+
+  /** Closes the entry of an ordinary edit. */
+  edited(): void {
+    if (this.#close('undo')) this.#stacks.redo = [];
+  }
+
+  /** Reverts the last entry that still has an effect. `commit` runs its argument as one transaction. */
+  revert(direction: Direction, commit: (edits: (document: Document) => void) => void): boolean {
+    for (let steps; (steps = this.#stacks[direction].pop()) !== undefined;) {
+      const left = steps;
+      while (left.length > 0)
+        commit(document => {
+          for (let bytes = 0, step; (step = left.at(-1)) !== undefined; left.pop()) {
+            const isFirst = bytes === 0;
+            bytes += stepBytes + valueKey(step.value ?? null).length;
+            if (bytes > transactionBytes && !isFirst) return;
+            step.run(document);
+          }
+        });
+      if (this.#close(direction === 'undo' ? 'redo' : 'undo')) return true;
+    }
+    return false;
+  }
+
+  /** False if nothing was changed. */
+  #close(onto: Direction): boolean {
+    // Steps run from last to first: what vanished comes back, the edits are reverted, and then what
+    // appeared is deleted from the inside out.
+    const byDepth = [...this.#presence.values()].sort((a, b) => a.depth - b.depth);
+    const presence = (is: boolean): Step[] =>
+      byDepth.filter(one => one.present === is).map(({ step }) => step);
+    const steps = [...presence(true), ...this.#steps, ...presence(false)];
+    const hasChanged = this.#hasChanged;
+    this.#steps = [];
+    this.#presence.clear();
+    this.#hasChanged = false;
+    const stack = this.#stacks[onto];
+    if (hasChanged && steps.length > 0 && stack.push(steps) > entriesMax) stack.shift();
+    return hasChanged;
+  }
+}

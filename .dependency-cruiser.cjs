@@ -241,6 +241,7 @@ module.exports = {
         src('base', 'blobs', 'replica', 'crdt', 'sync/locks', 'net/webrtc', 'storage/indexeddb'),
         '^src/(net/transport|storage/(file-)?store|sync/batch|sync/crypto|sync/session-token|vault/link)\\.ts$',
         '^src/consensus/machine/(client-transaction|machine)\\.ts$',
+        npm('(@types/)?react'),
       ],
       'What opens a space for the app and for other programs: it knows no screen of ours.',
       { pathNot: [TEST, '^src/space/(process/|vault/|mailbox/|backup/|codemirror|node\\.ts$)'] },
@@ -317,6 +318,9 @@ module.exports = {
         npm('(lit|lit-html|lit-element|@lit|@lit-labs|@codemirror|@lezer|@fontsource-variable|qr)'),
         npm('(minisearch|tinykeys|micromark[-a-z]*|dompurify|fflate|(@types/)?papaparse|yaml)'),
         npm('(hast-util-(from-dom|to-mdast)|mdast-util-(gfm|to-markdown))'),
+        // Readers of other programs' files.
+        npm('(mammoth|read-excel-file|modern-tar|@rgrove/parse-xml|@zip.js)'),
+        '^node_modules/@noble/hashes/legacy\\.js$',
         '\\.(css|svg)$',
       ],
       'The interface shows what a replica tells it; it may not reach past it into sync, membership or Raft.',

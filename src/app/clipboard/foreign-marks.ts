@@ -1,5 +1,5 @@
 /** Meaning that HTML carries in a tag or a class, and that Markdown has to carry in its text. */
-import { classesOf, element, isElement, styleOf, textOf, type Child, type Element } from './html-tree.ts';
+import { classesOf, element, isBlank, isElement, styleOf, textOf, type Child, type Element } from './html-tree.ts';
 
 const plain = '0123456789+-−=()n';
 const scripts = {
@@ -37,21 +37,20 @@ function stateOf(node: Element): boolean | undefined {
   return /^(?:false|unchecked)$/.test(said) || classes.some(name => open.test(name)) ? false : undefined;
 }
 
-/** Gives an item the box that Notion, Confluence, Quill and others draw from a class. */
-export function asTask(item: Element, list: Element): Element {
-  const own = item.children.filter(child => isElement(child)).filter(child => !/^[uo]l$/.test(child.tagName));
-  if (has(element('li', own), inner => inner.tagName === 'input')) return item;
+/** Gives the items of a list the boxes that Notion, Confluence, Quill and others draw from a class. */
+export function markTasks(list: Element): void {
+  const items = list.children.filter(child => isElement(child, 'li'));
   const isTaskList =
-    classesOf(list).some(name => taskList.test(name)) ||
-    list.children.slice(0, 100).some(other => isElement(other) && stateOf(other) === true);
-  const checked =
-    [item, ...own, list].map(stateOf).find(state => state !== undefined) ?? (isTaskList ? false : undefined);
-  if (checked === undefined) return item;
-  const box = element('input', [], { type: 'checkbox', checked });
-  const [first, ...others] = item.children.filter(
-    child => child.type !== 'text' || child.value.trim() !== '',
-  );
-  // The box belongs on the item's first line.
-  const children = isElement(first, 'p') ? [...first.children, ...others] : item.children;
-  return { ...item, children: [box, ...children] };
+    classesOf(list).some(name => taskList.test(name)) || items.some(item => stateOf(item) === true);
+  for (const item of items) {
+    const own = item.children.filter(child => isElement(child)).filter(child => !/^[uo]l$/.test(child.tagName));
+    const state = [item, ...own, list].map(stateOf).find(one => one !== undefined);
+    if (state === undefined && !isTaskList) continue;
+    if (item.properties.role === 'checkbox' || has(element('li', own), inner => inner.tagName === 'input')) continue;
+    const rest = item.children.slice(item.children.findIndex(child => !isBlank(child)));
+    // The box belongs on the item's first line.
+    const [first, ...others] = rest;
+    const box = element('input', [], { type: 'checkbox', checked: state === true });
+    item.children = [box, ...(isElement(first, 'p') ? [...first.children, ...others] : rest)];
+  }
 }

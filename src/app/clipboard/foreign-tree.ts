@@ -3,7 +3,7 @@
  * place things, code that is nothing but a typeface.
  */
 import { withLists } from './foreign-lists.ts';
-import { asTask, scriptOf } from './foreign-marks.ts';
+import { markTasks, scriptOf } from './foreign-marks.ts';
 import {
   classesOf,
   element,
@@ -48,6 +48,7 @@ export function shape(parent: Element): void {
   const children = parent.children.flatMap((child): Child[] => {
     if (child.type === 'text') return [{ ...child, value: withPlainSpaces(child.value) }];
     if (!isElement(child) || isHidden(child)) return [];
+    if (isElement(child, 'ul', 'ol')) markTasks(child);
     shape(child);
     return placed(child);
   });
@@ -80,13 +81,6 @@ function placed(node: Element): Child[] {
   }
   const script = scriptOf(node);
   if (script !== undefined) return script;
-  if (isElement(node, 'ul', 'ol'))
-    return [
-      {
-        ...node,
-        children: node.children.map(child => (isElement(child, 'li') ? asTask(child, node) : child)),
-      },
-    ];
   if (isTitle(node)) return [{ ...node, tagName: 'h1' }];
   if (node.tagName !== 'li' || node.properties.role !== 'checkbox') return [node];
   // Google Docs: the box is a picture.

@@ -107,9 +107,7 @@ test.each(['light', 'dark'])(
     await expect.element(page.getByRole('combobox', { name: 'Header row' })).toHaveValue('1');
     await expect.element(page.getByRole('combobox', { name: 'Meaning of Part' })).toHaveValue('title');
     expect(await accessibilityFaults()).toEqual([]);
-    await page.screenshot({ path: `/work/wt-imports/shot-${scheme}.png` }); // SHOT
     await page.viewport(390, 780);
-    await page.screenshot({ path: `/work/wt-imports/shot-${scheme}-phone.png` }); // SHOT
     await page.getByRole('combobox', { name: 'Meaning of Shop' }).selectOptions('group');
     await page.getByRole('checkbox', { name: 'Add row 5' }).click();
     await page.getByRole('button', { name: 'Add 1 row' }).click();

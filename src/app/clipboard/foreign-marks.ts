@@ -1,5 +1,14 @@
 /** Meaning that HTML carries in a tag or a class, and that Markdown has to carry in its text. */
-import { classesOf, element, isBlank, isElement, styleOf, textOf, type Child, type Element } from './html-tree.ts';
+import {
+  classesOf,
+  element,
+  isBlank,
+  isElement,
+  styleOf,
+  textOf,
+  type Child,
+  type Element,
+} from './html-tree.ts';
 
 const plain = '0123456789+-−=()n';
 const scripts = {
@@ -43,10 +52,13 @@ export function markTasks(list: Element): void {
   const isTaskList =
     classesOf(list).some(name => taskList.test(name)) || items.some(item => stateOf(item) === true);
   for (const item of items) {
-    const own = item.children.filter(child => isElement(child)).filter(child => !/^[uo]l$/.test(child.tagName));
+    const own = item.children
+      .filter(child => isElement(child))
+      .filter(child => !/^[uo]l$/.test(child.tagName));
     const state = [item, ...own, list].map(stateOf).find(one => one !== undefined);
     if (state === undefined && !isTaskList) continue;
-    if (item.properties.role === 'checkbox' || has(element('li', own), inner => inner.tagName === 'input')) continue;
+    if (item.properties.role === 'checkbox' || has(element('li', own), inner => inner.tagName === 'input'))
+      continue;
     const rest = item.children.slice(item.children.findIndex(child => !isBlank(child)));
     // The box belongs on the item's first line.
     const [first, ...others] = rest;

@@ -11,10 +11,14 @@ import { PlainSession } from '../testing/plain-session.ts';
 import { exportSpace } from './exports.ts';
 
 const words = fc.constantFrom(
-  ...'Café Cafe\u0301 plan Plan यात्रा ที่พัก 旅行 Ферма کتاب\u200cها שלום 👩\u200d🍳 a/b ..  files CON what? 50% #1 v1.md'.split(/ +/),
+  ...'Café Cafe\u0301 plan Plan यात्रा ที่พัก 旅行 Ферма کتاب\u200cها שלום 👩\u200d🍳 a/b ..  files CON what? 50% #1 v1.md'.split(
+    / +/,
+  ),
 );
 const name = fc.array(words, { minLength: 1, maxLength: 2 }).map(parts => parts.join(' '));
-const line = fc.tuple(fc.constantFrom('', '# ', '- [x] ', '> ', '[[plan]] '), name).map(parts => parts.join(''));
+const line = fc
+  .tuple(fc.constantFrom('', '# ', '- [x] ', '> ', '[[plan]] '), name)
+  .map(parts => parts.join(''));
 const text = fc.array(line, { maxLength: 4 }).map(lines => lines.map(one => `${one}\n`).join(''));
 /** `parent` counts among the folders before it, and the top. */
 const space = fc.record({
@@ -41,30 +45,33 @@ function outlineOf(session: PlainSession): string[] {
     .sort();
 }
 
-test.each(['markdown', 'json'] as const)('a space that is exported as %s comes back the same', async format => {
-  await fc.assert(
-    fc.asyncProperty(space, async ({ folders, pages }) => {
-      const first = new PlainSession();
-      const ids: (OpId | undefined)[] = [undefined];
-      for (const folder of folders)
-        first.catalogue.transact(
-          catalogue => void ids.push(addFolder(catalogue, folder.name, ids[folder.parent % ids.length])),
-        );
-      for (const [n, page] of pages.entries()) {
-        const id = newDocumentId(new Uint8Array(16).fill(100 + n));
-        if (page.text !== '') first.pageOf(id).edit([{ from: 0, to: 0, insert: page.text }]);
-        first.catalogue.transact(catalogue => {
-          addDocument(catalogue, id, 'page', page.name);
-          moveInto(catalogue, id, ids[page.parent % ids.length]);
-        });
-      }
-      const file = await exportSpace(first, 'Space', pagesOf(first), format);
-      const session = new PlainSession();
-      const files = [{ path: file.name, file: file.blob }];
-      const { leftOut } = await new Delivery({ session, files, onStage: () => undefined }).run();
-      expect(leftOut).toEqual([]);
-      expect(outlineOf(session)).toEqual(outlineOf(first));
-    }),
-    { numRuns: 10, endOnFailure: true },
-  );
-});
+test.each(['markdown', 'json'] as const)(
+  'a space that is exported as %s comes back the same',
+  async format => {
+    await fc.assert(
+      fc.asyncProperty(space, async ({ folders, pages }) => {
+        const first = new PlainSession();
+        const ids: (OpId | undefined)[] = [undefined];
+        for (const folder of folders)
+          first.catalogue.transact(
+            catalogue => void ids.push(addFolder(catalogue, folder.name, ids[folder.parent % ids.length])),
+          );
+        for (const [n, page] of pages.entries()) {
+          const id = newDocumentId(new Uint8Array(16).fill(100 + n));
+          if (page.text !== '') first.pageOf(id).edit([{ from: 0, to: 0, insert: page.text }]);
+          first.catalogue.transact(catalogue => {
+            addDocument(catalogue, id, 'page', page.name);
+            moveInto(catalogue, id, ids[page.parent % ids.length]);
+          });
+        }
+        const file = await exportSpace(first, 'Space', pagesOf(first), format);
+        const session = new PlainSession();
+        const files = [{ path: file.name, file: file.blob }];
+        const { leftOut } = await new Delivery({ session, files, onStage: () => undefined }).run();
+        expect(leftOut).toEqual([]);
+        expect(outlineOf(session)).toEqual(outlineOf(first));
+      }),
+      { numRuns: 8, endOnFailure: true },
+    );
+  },
+);

@@ -72,7 +72,7 @@ function make(node: SyntaxNode, making: Making): HTMLElement | undefined {
     case 'CodeBlock': {
       const box = document.createElement('pre');
       const code = document.createElement('code');
-      code.append(...node.getChildren('CodeText').map(({ from, to }) => text.slice(from, to)));
+      code.append(codeOf(node, text));
       box.append(code);
       return box;
     }
@@ -90,6 +90,21 @@ function make(node: SyntaxNode, making: Making): HTMLElement | undefined {
     default:
       return undefined;
   }
+}
+
+/** The text of a code block, without the indentation that only marks it as one. */
+function codeOf(node: SyntaxNode, text: string): string {
+  const columnOf = (at: number): number => at - text.lastIndexOf('\n', at - 1) - 1;
+  const isAtTop = node.parent?.name === 'Document';
+  if (node.name === 'CodeBlock' && isAtTop)
+    return text.slice(node.from - columnOf(node.from), node.to).replace(/^(?: {0,3}\t| {1,4})/gm, '');
+  const parts = node.getChildren('CodeText');
+  const code = parts.map(({ from, to }) => text.slice(from, to)).join('');
+  // An indented fence indents its lines too.
+  const first = parts[0]?.from ?? node.from;
+  const isInItem = node.parent?.name === 'ListItem' && /^ +\S/.test(code);
+  const indent = isAtTop || isInItem ? columnOf(node.from) - columnOf(first) : 0;
+  return indent > 0 ? code.replace(new RegExp(`^ {1,${String(indent)}}`, 'gm'), '') : code;
 }
 
 function withDirection(name: string): HTMLElement {
@@ -136,7 +151,8 @@ function hasGaps(list: SyntaxNode, text: string): boolean {
   if (known !== undefined) return known;
   const parts = (node: SyntaxNode): boolean => {
     for (let child = node.firstChild; child !== null; child = child.nextSibling) {
-      const next = child.nextSibling;
+      let next = child.nextSibling;
+      while (next?.name === 'QuoteMark') next = next.nextSibling;
       if (next !== null && child.name !== 'ListMark' && /\n[ \t>]*\n/.test(text.slice(child.to, next.from)))
         return true;
       if (node === list && parts(child)) return true;
@@ -168,7 +184,11 @@ export function blocksOf(source: Source, before: readonly Block[] = []): Block[]
   const { text } = source;
   const tree = language.parser.parse(text);
   const definitions = definitionsOf(tree, (from, to) => text.slice(from, to));
-  const defined = JSON.stringify([[...definitions.addresses], [...definitions.titles], [...definitions.footnotes]]);
+  const defined = JSON.stringify([
+    [...definitions.addresses],
+    [...definitions.titles],
+    [...definitions.footnotes],
+  ]);
   const nodes: SyntaxNode[] = [];
   for (let node = tree.topNode.firstChild; node !== null; node = node.nextSibling)
     if (isShown(node, text)) nodes.push(node);

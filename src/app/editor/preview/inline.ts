@@ -163,7 +163,11 @@ function appendLink(parent: HTMLElement, node: SyntaxNode, source: Source, depth
     const link = document.createElement('a');
     link.href = href;
     if (id === undefined) Object.assign(link, { target: '_blank', rel: 'noopener noreferrer' });
-    const title = linkTitleOf(node, (from, to) => text.slice(from, to), () => source.definitions?.());
+    const title = linkTitleOf(
+      node,
+      (from, to) => text.slice(from, to),
+      () => source.definitions?.(),
+    );
     if (title !== undefined) link.title = title;
     append(link);
     parent.append(link);

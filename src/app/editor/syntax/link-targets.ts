@@ -80,7 +80,11 @@ export function targetOf(
 }
 
 /** The title in the link itself, or in its definition. */
-export function linkTitleOf(node: SyntaxNode, slice: Slice, definitions: () => Definitions | undefined): string | undefined {
+export function linkTitleOf(
+  node: SyntaxNode,
+  slice: Slice,
+  definitions: () => Definitions | undefined,
+): string | undefined {
   const name = referenceOf(node, slice);
   return name === undefined ? writtenTitle(node, slice) : definitions()?.titles.get(name);
 }

@@ -13,7 +13,11 @@ test.beforeAll(async () => {
   test.setTimeout(300_000);
   project = await packedProject('react', ['react', 'react-dom', '@types/react', '@types/react-dom', 'lit']);
 });
-test.afterAll(() => rmSync(project.folder, { recursive: true, force: true }));
+test.afterAll(() => {
+  rmSync(project.folder, { recursive: true, force: true });
+  // Vite takes React's mode from here. Other files' builds expect it unset.
+  delete process.env['NODE_ENV'];
+});
 
 /** Counts renders of rows, and shows the document to the test. */
 const probe = {
@@ -26,8 +30,6 @@ const probe = {
 } as const;
 
 async function serve(mode: 'development' | 'production', port: number) {
-  // Vite takes the mode of React from here, and sets it for the whole process.
-  const before = process.env['NODE_ENV'];
   process.env['NODE_ENV'] = mode;
   const config = {
     root: project.root,
@@ -35,14 +37,9 @@ async function serve(mode: 'development' | 'production', port: number) {
     logLevel: 'error' as const,
     plugins: [probe],
   };
-  try {
-    if (mode === 'development') return await (await createServer({ ...config, server: { port } })).listen();
-    await build(config);
-    return await preview({ ...config, preview: { port } });
-  } finally {
-    if (before === undefined) delete process.env['NODE_ENV'];
-    else process.env['NODE_ENV'] = before;
-  }
+  if (mode === 'development') return (await createServer({ ...config, server: { port } })).listen();
+  await build(config);
+  return preview({ ...config, preview: { port } });
 }
 
 test('the example is short and has no cast, and shapes refuse what does not fit', async () => {

@@ -89,6 +89,7 @@ export async function buildLibraries(root = ROOT) {
     if (!ok) throw new Error(output);
   }
   tidyDeclarations(outDir, [...LIBRARIES, ...NODE_LIBRARIES]);
+  (await import('./reference.mjs')).writeReference(outDir);
 }
 
 /**

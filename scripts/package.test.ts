@@ -122,7 +122,7 @@ test('nothing of Node is in a library but in what is for Node', () => {
   expect(scripts).toContain(join('crdt', 'index.js'));
   const imports = new RegExp(`(?:from|import) ?["'](?:node:.*|${builtinModules.join('|')})["']`);
   const withNode = scripts.filter(name => imports.test(readFileSync(join(library, name), 'utf8')));
-  expect(withNode.filter(name => name !== join('space', 'node.js'))).toEqual([]);
+  expect(withNode.filter(name => name !== join('space', 'node.js') && !name.startsWith('node-'))).toEqual([]);
 });
 
 test('peerloom/codemirror can be imported in Node, as server-side rendering does', async () => {
@@ -135,6 +135,20 @@ test('peerloom/codemirror can be imported in Node, as server-side rendering does
   } finally {
     rmSync(peers);
   }
+});
+
+test('the reference has the public methods of every entry point, and no internal ones', () => {
+  const reference = readFileSync(join(installed, 'dist-lib', 'reference.md'), 'utf8');
+  for (const part of [
+    '## peerloom/react',
+    '## peerloom/consensus',
+    '### DocumentList',
+    'whenSynced(',
+    'tryTransact<',
+  ])
+    expect(reference).toContain(part);
+  expect(reference).toMatch(/`` undo\(\): boolean ``: Undoes the last transaction/);
+  expect(reference).not.toMatch(/#private|### (?:Edits|ReplicaDriver)\n/);
 });
 
 test('nothing comes with the package but itself', async () => {

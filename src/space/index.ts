@@ -27,7 +27,7 @@ export type { OpenFailureReason } from './open-failure.ts';
 export { Space };
 export { SpaceClosed } from './edits.ts';
 export { TransactionTooLarge } from '../replica/documents/documents.ts';
-export * from './values/exports.ts';
+export type * from './values/exports.ts';
 export type { SpaceText } from './space-text.ts';
 export type { SpaceStatus } from './status.ts';
 export * from './files/exports.ts';

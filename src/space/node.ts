@@ -2,11 +2,9 @@
  * The library `peerloom/space` in Node: the same as in a browser, with a folder as its disk. Begin
  * with docs/library.md.
  */
-import { endNodeWebRtc } from '../net/node-webrtc/node-platform.ts';
 import { PeerNetwork } from '../replica/peers/peer-network.ts';
-import { StoreBusy } from './process/level-store.ts';
 import { FounderMark } from './process/founder-mark.ts';
-import { NodeMember, nodeRandom, onlySlot, openNodeParts } from './process/node-member.ts';
+import type { openNodeParts as OpenNodeParts } from './process/node-member.ts';
 import { invitationOf } from './link.ts';
 import { checkOptions } from './options.ts';
 import { SpaceMailbox } from './mailbox/space-mailbox.ts';
@@ -33,7 +31,7 @@ export type { OpenFailureReason } from './open-failure.ts';
 export { Space };
 export { SpaceClosed } from './edits.ts';
 export { TransactionTooLarge } from '../replica/documents/documents.ts';
-export * from './values/exports.ts';
+export type * from './values/exports.ts';
 export type { SpaceText } from './space-text.ts';
 export type { SpaceStatus } from './status.ts';
 export * from './files/exports.ts';
@@ -90,11 +88,18 @@ export async function openSpace({
 let open = 0;
 
 async function openMember(
-  place: Parameters<typeof openNodeParts>[0],
+  place: Parameters<typeof OpenNodeParts>[0],
   events: MemberEvents,
   signal: AbortSignal | undefined,
   hasMailbox: boolean,
 ): Promise<Member> {
+  // These load native packages, which a server that only renders pages need not have.
+  const [{ NodeMember, nodeRandom, onlySlot, openNodeParts }, { StoreBusy }, { endNodeWebRtc }] =
+    await Promise.all([
+      import('./process/node-member.ts'),
+      import('./process/level-store.ts'),
+      import('../net/node-webrtc/node-platform.ts'),
+    ]);
   const catchUp = (): Promise<void> | undefined => mailbox?.catchUp();
   const parts = await openNodeParts(place, {}, { ...events, catchUp }).catch((cause: unknown) => {
     throw new OpenFailure(cause instanceof StoreBusy ? 'busy' : 'disk', cause);

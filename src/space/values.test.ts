@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import type { DocumentMap } from '../crdt/document/handles/map.ts';
 import { DocumentController } from './lit.ts';
 import { soon, useSpaces } from './spaces.testing.ts';
 import { SnapshotCache } from './values/snapshot.ts';
@@ -19,7 +20,7 @@ async function two() {
 
 const values = [1, 'a', null, { deep: [1] }, Uint8Array.of(1), { bytes: Uint8Array.of(2) }];
 /** One edit of any kind, at any depth, chosen by four numbers. */
-function edit(root, [kind, place, a, b]) {
+function edit(root: DocumentMap, [kind, place, a, b]: number[]) {
   const map = [root, root.map('x'), root.map('x').map('y')][place % 3];
   const value = values[b % values.length];
   const [list, tree] = [map.list('list'), map.tree('tree')];
@@ -154,7 +155,7 @@ test('a snapshot is frozen, and only the way to a change is new', async () => {
   const after = document.toJSON();
   expect(after.other).toBe(before.other);
   expect(Object.keys(after.other)).toEqual(['__proto__']);
-  before.items.forEach((item, at) => expect(after.items[at + 1]).toBe(item));
+  before.items.forEach((item, at: number) => expect(after.items[at + 1]).toBe(item));
   expect(after.tree[1]).toBe(before.tree[1]);
   expect([before.tree[0].values.n, after.tree[0].values.n]).toEqual([0, 5]);
   expect([after, after.items, after.items[0], after.tree[0]].every(part => Object.isFrozen(part))).toBe(true);

@@ -42,7 +42,7 @@ export function withoutMarkers(text: readonly string[]): string[] {
   const lines = text.map(line => line.trim()).filter(Boolean);
   const isNumbered = areMarkers(lines);
   const isBulleted = lines.some(line => bulleted.test(line) && !/^[-+–]\s+\d/.test(line));
-  const isUniform = lines.every(line => line[0] === lines[0]?.[0]);
+  const isUniform = new Set(lines.map(line => line.charAt(0))).size === 1;
   return lines.map(line => {
     const rest = isNumbered ? numbered.exec(line)?.[2] : undefined;
     // Among lines without bullets, the dash of "- 5 °C" is a sign.

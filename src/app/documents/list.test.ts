@@ -20,7 +20,7 @@ describe('a table', () => {
     ['the marks for code around it', '```csv\nName,Preis\nBrot,3.50\nKäse,12\nMilch,1.20\n```\n'],
     ['a row of groups above the names', 'Ware;;Lager\nName;Preis;Menge\nBrot;3,50;1\nKäse;12;2\nMilch;1;3'],
     ['a title without separators', 'Einkauf\nStand: Mai\nName;Preis\nBrot;3,50\nKäse;12\nMilch;1'],
-    ['units and a total', 'Ware;Preis\n;EUR\nBrot;3,50\nKäse;12\nMilch;1\nSumme;16,50'],
+    ['units and a total', 'Ware;Preis\n-;EUR\nBrot;3,50\nKäse;12\nMilch;1\nSumme;16,50'],
     ['its header twice', 'Name;Preis\nBrot;3\nName;Preis\nKäse;12\nMilch;1'],
     ['ids first', 'Nr;Ware\n1;Brot\n2;Käse\n3;Milch'],
     ['ids and a type first, and no header', 'A-1,food,Brot\nA-2,food,Käse\nA-3,food,Milch'],

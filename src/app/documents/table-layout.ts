@@ -38,7 +38,7 @@ const otherNames =
 const totalNames =
   /^(?:(?:grand |sub-? ?)?totals?|total général|sous-total|sum|(?:zwischen|gesamt)?summe|(?:ins)?gesamt|ergebnis|somme|suma|totale|totaal|razem|итого|всего|合計|合计|总计)(?: ?\(.*\))? ?:?$/i;
 const unit =
-  /^(?:[([].{1,20}[)\]]|(?:in )?(?:[%€$£¥]|eur|usd|gbp|chf|[kmc]?[gml]|h|min|pcs\.?|stk\.?|stück|°[cf]))$/i;
+  /^(?:[-–]|[([].{1,20}[)\]]|(?:in )?(?:[%€$£¥]|eur|usd|gbp|chf|[kmc]?[gml]|h|min|pcs\.?|stk\.?|stück|°[cf]))$/i;
 const bullet = /^[-*+•◦▪·–§o\uf0a7\uf0b7]$/u;
 const identifier = /^(?:[A-Z]{1,8}-?\d+|[\da-f-]{16,})$/;
 
@@ -105,7 +105,7 @@ function guessRoles(head: readonly string[], body: Rows, width: number): Role[] 
     roles.push(isMarks ? 'skip' : named === undefined || roles.includes(named) ? 'field' : named);
   }
   if (roles.includes('title')) return roles;
-  const fitness = columns.map((cells, at) => {
+  const fitness = columns.map((cells, at): number => {
     if (roles[at] !== 'field' && roles[at] !== 'note') return 0;
     if (/^content$/i.test(head[at] ?? '')) return 5;
     if (cells.length === 0) return 0;

@@ -60,5 +60,5 @@ export function parseRows(text: string, separator?: string): ParsedRows {
   const scores = separators.map(one => evenness(sample, one));
   const best = Math.max(...scores);
   // One column: the unit separator is in no text.
-  return parse(text, (best > 0 && separators[scores.indexOf(best)]) || '\u001f', 0);
+  return parse(text, (best > 0 ? separators[scores.indexOf(best)] : undefined) ?? '\u001f', 0);
 }

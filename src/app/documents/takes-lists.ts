@@ -22,8 +22,10 @@ export const takesLists =
     load()
       .then(async lists => {
         const list = lists.listOfText(text);
-        if (list.items.length > lists.rowsMax)
-          return tell(field, 'remark-made', 'A list can have at most 10,000 rows. Paste it in parts.');
+        if (list.items.length > lists.rowsMax) {
+          tell(field, 'remark-made', 'A list can have at most 10,000 rows. Paste it in parts.');
+          return;
+        }
         const { items, cuts } = lists.fitItems(kind, list.items);
         await add(items, lists);
         const remarks = [...cuts, ...list.remarks];

@@ -161,7 +161,9 @@ test('thousands of cards come in groups that fit into a batch', async () => {
   const rows = Array.from({ length: 3000 }, (_, n) => `Card ${String(n)},"${'words '.repeat(20)}"`);
   const totals = new Set<number>();
   const { session, outcome } = await deliver([brought('many.csv', `Name,Notes\n${rows.join('\n')}`)], {
-    onStage: stage => void (stage.type === 'rows' && totals.add(stage.all)),
+    onStage: stage => {
+      if (stage.type === 'rows') totals.add(stage.all);
+    },
   });
   expect([...totals]).toEqual([3000]);
   const { columns } = readBoard(session.valuesOf(outcome.became[0]!.documentId).document);

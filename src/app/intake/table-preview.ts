@@ -38,7 +38,7 @@ function roleChoice({ table, layout, change }: Props, at: number): TemplateResul
     const roles = layout.roles.map(other => (isSingle && other === role ? 'field' : other));
     change({ ...layout, roles: roles.with(at, role) });
   };
-  const name = table.rows[layout.header]?.[at] || `column ${String(at + 1)}`;
+  const name = (table.rows[layout.header]?.[at] ?? '') || `column ${String(at + 1)}`;
   return html`<th scope="col">
     <select aria-label=${`Meaning of ${name}`} @change=${(event: Event) => choose(valueOf(event) as Role)}>
       ${Object.entries(roleNames).map(

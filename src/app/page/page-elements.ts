@@ -99,7 +99,9 @@ function codeOf(node: SyntaxNode, text: string): string {
   if (node.name === 'CodeBlock' && isAtTop)
     return text.slice(node.from - columnOf(node.from), node.to).replace(/^(?: {0,3}\t| {1,4})/gm, '');
   const parts = node.getChildren('CodeText');
-  const code = parts.map(({ from, to }) => text.slice(from, to)).join('');
+  // A fence that is never closed ends with the page's last line.
+  const end = text.endsWith('\n') ? text.length - 1 : text.length;
+  const code = parts.map(({ from, to }) => text.slice(from, Math.min(to, end))).join('');
   // An indented fence indents its lines too.
   const first = parts[0]?.from ?? node.from;
   const isInItem = node.parent?.name === 'ListItem' && /^ +\S/.test(code);

@@ -244,7 +244,12 @@ module.exports = {
         npm('(@types/)?react'),
       ],
       'What opens a space for the app and for other programs: it knows no screen of ours.',
-      { pathNot: [TEST, '^src/space/(process/|vault/|mailbox/|backup/|codemirror|node\\.ts$)'] },
+      {
+        pathNot: [
+          TEST,
+          '^src/space/(process/|vault/|mailbox/|backup/|codemirror|(node|node-member|testing)\\.ts$)',
+        ],
+      },
     ),
     mayImport(
       'space/process',

@@ -16,7 +16,7 @@ test.beforeAll(async () => {
 test.afterAll(() => {
   rmSync(project.folder, { recursive: true, force: true });
   // Vite takes React's mode from here. Other files' builds expect it unset.
-  delete process.env['NODE_ENV'];
+  delete process.env.NODE_ENV;
 });
 
 /** Counts renders of rows, and shows the document to the test. */
@@ -30,7 +30,7 @@ const probe = {
 } as const;
 
 async function serve(mode: 'development' | 'production', port: number) {
-  process.env['NODE_ENV'] = mode;
+  process.env.NODE_ENV = mode;
   const config = {
     root: project.root,
     configFile: false as const,
@@ -82,7 +82,7 @@ test('a server can import the entry points, and render with the hooks', () => {
     import { createElement } from 'react';
     import { renderToString } from 'react-dom/server';
     import { useDocument } from 'peerloom/react';
-    for (const entry of ['space', 'lit', 'crdt', 'consensus', 'replication']) await import('peerloom/' + entry);
+    for (const entry of ['space', 'lit', 'testing', 'crdt', 'consensus', 'replication']) await import('peerloom/' + entry);
     await import('./node_modules/peerloom/dist-lib/space/index.js');
     const text = { toJSON: () => 'hello', subscribe: () => () => {} };
     console.log(renderToString(createElement(() => useDocument(text))));`;
@@ -120,7 +120,7 @@ for (const mode of ['development', 'production'] as const)
       for (const page of [ana, bo]) await expect(page.getByRole('listitem')).toHaveText(['milk Claim']);
 
       const buttons = await Promise.all([ana, bo].map(page => page.getByText('Claim').elementHandle()));
-      await Promise.all(buttons.map(async button => button?.evaluate((one: HTMLElement) => one.click())));
+      await Promise.all(buttons.map(async button => button.evaluate((one: HTMLElement) => one.click())));
       await expect(ana.getByRole('listitem')).toHaveText(/milk (Ana|Bo) brings it/);
       await expect(bo.getByRole('listitem')).toHaveText(await ana.getByRole('listitem').innerText());
 

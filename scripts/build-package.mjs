@@ -26,7 +26,7 @@ const LIBRARIES = [
   'space/react',
   'space/lit',
 ];
-const NODE_LIBRARIES = ['space/node'];
+const NODE_LIBRARIES = ['space/node', 'space/testing'];
 
 /** Native, or the user's own: an editor that is there twice does not work. */
 const NOT_BUNDLED = ['classic-level', 'node-datachannel', 'react', /^@codemirror\//, /^@lezer\//];

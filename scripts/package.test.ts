@@ -122,7 +122,7 @@ test('nothing of Node is in a library but in what is for Node', () => {
   expect(scripts).toContain(join('crdt', 'index.js'));
   const imports = new RegExp(`(?:from|import) ?["'](?:node:.*|${builtinModules.join('|')})["']`);
   const withNode = scripts.filter(name => imports.test(readFileSync(join(library, name), 'utf8')));
-  expect(withNode.filter(name => name !== join('space', 'node.js') && !name.startsWith('node-'))).toEqual([]);
+  expect(withNode.filter(name => !/^(?:space.(?:node|testing)\.js$|node-)/.test(name))).toEqual([]);
 });
 
 test('peerloom/codemirror can be imported in Node, as server-side rendering does', async () => {

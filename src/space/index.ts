@@ -29,6 +29,7 @@ export { SpaceClosed } from './edits.ts';
 export { TransactionTooLarge } from '../replica/documents/documents.ts';
 export type * from './values/exports.ts';
 export type { SpaceText } from './space-text.ts';
+export type { Network, SpaceMember } from './network.ts';
 export type { SpaceStatus } from './status.ts';
 export * from './files/exports.ts';
 export * from './store/exports.ts';

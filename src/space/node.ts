@@ -2,15 +2,10 @@
  * The library `peerloom/space` in Node: the same as in a browser, with a folder as its disk. Begin
  * with docs/library.md.
  */
-import { PeerNetwork } from '../replica/peers/peer-network.ts';
-import { FounderMark } from './process/founder-mark.ts';
-import type { openNodeParts as OpenNodeParts } from './process/node-member.ts';
 import { invitationOf } from './link.ts';
+import { openNodeMember } from './node-member.ts';
 import { checkOptions } from './options.ts';
-import { SpaceMailbox } from './mailbox/space-mailbox.ts';
-import { mailboxNotesIn } from './process/mailbox-notes.ts';
-import { OpenFailure } from './open-failure.ts';
-import { Space, type Member, type MemberEvents } from './space.ts';
+import { Space } from './space.ts';
 
 export { serversOf } from './link.ts';
 export type {
@@ -33,6 +28,7 @@ export { SpaceClosed } from './edits.ts';
 export { TransactionTooLarge } from '../replica/documents/documents.ts';
 export type * from './values/exports.ts';
 export type { SpaceText } from './space-text.ts';
+export type { Network, SpaceMember } from './network.ts';
 export type { SpaceStatus } from './status.ts';
 export * from './files/exports.ts';
 export * from './store/exports.ts';
@@ -77,85 +73,9 @@ export async function openSpace({
   checkOptions({ link, signaling, appUrl });
   const { secret, locked } = link === undefined ? {} : invitationOf(link);
   const place = { secret, locked, signalingUrls: signaling, dataDir: folder };
-  return Space.open(events => openMember(place, events, signal, mailbox === true), {
+  return Space.open(events => openNodeMember(place, events, signal, mailbox === true), {
     hasStore: store === true,
     signaling,
     appUrl,
   });
 }
-
-/** How many spaces are open in this process. */
-let open = 0;
-
-async function openMember(
-  place: Parameters<typeof OpenNodeParts>[0],
-  events: MemberEvents,
-  signal: AbortSignal | undefined,
-  hasMailbox: boolean,
-): Promise<Member> {
-  // These load native packages, which a server that only renders pages need not have.
-  const [{ NodeMember, nodeRandom, onlySlot, openNodeParts }, { StoreBusy }, { endNodeWebRtc }] =
-    await Promise.all([
-      import('./process/node-member.ts'),
-      import('./process/level-store.ts'),
-      import('../net/node-webrtc/node-platform.ts'),
-    ]);
-  const catchUp = (): Promise<void> | undefined => mailbox?.catchUp();
-  const parts = await openNodeParts(place, {}, { ...events, catchUp }).catch((cause: unknown) => {
-    throw new OpenFailure(cause instanceof StoreBusy ? 'busy' : 'disk', cause);
-  });
-  const member = new NodeMember(parts);
-  const { driver, keys, locks, stored, isCopy, isOriginal } = parts;
-  const mark = new FounderMark(place.dataDir, keys.spaceId);
-  if (isCopy) mark.clear();
-  if (place.secret === undefined)
-    await mark.set().catch(async (cause: unknown) => {
-      await member.close();
-      throw new OpenFailure('disk', cause);
-    });
-  if (signal?.aborted === true) {
-    await member.close();
-    throw signal.reason;
-  }
-  open++;
-  driver.meet(PeerNetwork);
-  driver.setProtected(true);
-  const ticking = setInterval(() => events.tick(), tickEveryMs);
-  const mailbox = hasMailbox
-    ? new SpaceMailbox({
-        driver,
-        keys: () => keys,
-        ...parts.signer,
-        servers: place.signalingUrls,
-        notes: mailboxNotesIn(place.dataDir, keys.spaceId),
-        locks: () => Promise.resolve(locks),
-      })
-    : undefined;
-  return {
-    driver,
-    mailbox,
-    spaceId: keys.spaceId,
-    locks,
-    files: parts.files,
-    group: {
-      place: {
-        stored: { agreement: stored.agreement, damaged: stored.damaged },
-        seat: onlySlot,
-        isFounder: mark.isSet,
-        isOriginal,
-        random: nodeRandom,
-      },
-      traits: () => traits,
-      founded: () => mark.clear(),
-    },
-    begin: () => member.setOnline(true),
-    close: async () => {
-      clearInterval(ticking);
-      await member.close();
-      // Lets the process end by itself.
-      if (--open === 0) await endNodeWebRtc();
-    },
-  };
-}
-const tickEveryMs = 250;
-const traits = { isAlwaysOn: false, isVisible: true, isPersisted: true, isInstalled: false, isMobile: false };

@@ -17,6 +17,7 @@ import type { Locks } from './locks/locks.ts';
 import type { Mailbox } from './mailbox/mailbox.ts';
 import type { SpaceMailbox } from './mailbox/space-mailbox.ts';
 import { namedDocumentIdOf, namedTextIdOf } from './names.ts';
+import { membersOf, Network, type SpaceMember, type Switches } from './network.ts';
 import { Presence, someone } from './presence.ts';
 import { SpaceDocument } from './space-document.ts';
 import { SpaceText } from './space-text.ts';
@@ -35,6 +36,7 @@ export interface Member {
   readonly spaceId: SpaceId;
   readonly driver: ReplicaDriver;
   readonly locks: Locks;
+  readonly switches: Switches;
   readonly files: Pick<FileHost, 'mesh' | 'openStore' | 'isProtected'>;
   /** Absent unless the program has asked for it. */
   readonly mailbox?: SpaceMailbox | undefined;
@@ -78,6 +80,8 @@ export class Space {
   readonly presence: Presence;
   /** Files of any kind, kept on several devices (docs/files.md). */
   readonly files: Files;
+  /** The network switch, for this tab or process and for each link. */
+  readonly network: Network;
   /** The page that the app shows first. */
   readonly page: SpaceText;
   readonly #spaceId: SpaceId;
@@ -102,6 +106,7 @@ export class Space {
     this.#synced = new Synced(member.driver, member.locks);
     const { driver, spaceId } = member;
     this.locks = member.locks;
+    this.network = new Network(member.switches);
     this.#spaceId = spaceId;
     this.#member = member;
     this.#documents = new SpaceDocuments(driver);
@@ -172,6 +177,11 @@ export class Space {
       this.#named.set(name, document);
     }
     return document as SpaceDocument<Shape>;
+  }
+
+  /** The other tabs and processes, including those that have gone. Phi changes all the time, so poll it. */
+  get members(): readonly SpaceMember[] {
+    return membersOf(this.#member.driver);
   }
 
   /** Transactions, locks and watches on the space's Raft group (docs/store.md). */

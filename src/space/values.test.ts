@@ -20,7 +20,7 @@ async function two() {
 
 const values = [1, 'a', null, { deep: [1] }, Uint8Array.of(1), { bytes: Uint8Array.of(2) }];
 /** One edit of any kind, at any depth, chosen by four numbers. */
-function edit(root: DocumentMap, [kind, place, a, b]: number[]) {
+function edit(root: DocumentMap, [kind, place, a, b]: [number, number, number, number]) {
   const map = [root, root.map('x'), root.map('x').map('y')][place % 3];
   const value = values[b % values.length];
   const [list, tree] = [map.list('list'), map.tree('tree')];

@@ -4,7 +4,7 @@
  */
 import { join } from 'node:path';
 import { toHex } from '../../base/bytes.ts';
-import type { SpaceId } from '../../base/ids.ts';
+import type { ReplicaId, SpaceId } from '../../base/ids.ts';
 import type { LockedLink, SpaceKeys } from '../../base/space-keys.ts';
 import { countAhead } from '../../clocks/vector-clock.ts';
 import { nodePlatform } from '../../net/node-webrtc/node-platform.ts';
@@ -31,7 +31,15 @@ import { LevelStore } from './level-store.ts';
 import { NodeDriver } from './node-driver.ts';
 import { loadOwn } from './original.ts';
 
+/** What a member needs of its mesh. */
+export type MemberMesh = Pick<
+  Mesh,
+  'send' | 'drop' | 'dial' | 'tick' | 'subscribe' | 'routeOf' | 'sendNote' | 'setOnline' | 'setLink' | 'close'
+>;
+
 export interface NodePlace {
+  /** Replaces WebRTC, for `peerloom/testing`. */
+  readonly connect?: (self: { topic: string; session: string; replicaId: ReplicaId }) => MemberMesh;
   /** From the space's link; without one a new space begins. Once it has a keyring, that says more. */
   readonly secret: Uint8Array | undefined;
   readonly locked?: LockedLink | undefined;
@@ -61,7 +69,7 @@ export const nodeRandom = {
 export interface NodeParts {
   readonly keys: SpaceKeys;
   readonly replica: Replica;
-  readonly mesh: Mesh;
+  readonly mesh: MemberMesh;
   readonly store: LevelStore;
   readonly driver: NodeDriver;
   readonly locks: SpaceLocks;
@@ -81,7 +89,7 @@ export interface NodeParts {
  * with the system's error if the folder cannot be used.
  */
 export async function openNodeParts(
-  { secret: given, locked, signalingUrls, dataDir, offline = false, moved = false }: NodePlace,
+  { secret: given, locked, signalingUrls, dataDir, offline = false, moved = false, connect }: NodePlace,
   config: Pick<ReplicaConfig, 'role' | 'snapshots'>,
   events: {
     shown(effect: Shown): void;
@@ -124,30 +132,32 @@ export async function openNodeParts(
     stored,
     store.putAside,
   );
-  const mesh = new Mesh({
-    platform: nodePlatform,
-    relay: { load: () => Promise.resolve(relayInThread(nodePlatform)) },
-    signalingUrls,
-    topic: keys.topic,
-    signals: await SealedSignals.create(keys.signaling, keys.topic),
-    identity: {
-      crypto: nobleCrypto,
-      spaceId: keys.spaceId,
+  const mesh: MemberMesh =
+    connect?.({ topic: keys.topic, session, replicaId: replica.replicaId }) ??
+    new Mesh({
+      platform: nodePlatform,
+      relay: { load: () => Promise.resolve(relayInThread(nodePlatform)) },
+      signalingUrls,
       topic: keys.topic,
-      authentication: keys.authentication,
-      deviceKey,
-      sealingKey,
-      slot: onlySlot,
-      incarnation: replica.incarnation,
-      sign: message => locks.settled().then(() => signEd25519(signingKey, message)),
-      verify: verifyEd25519,
-    },
-    random: nodeRandom,
-    seed: nodeRandom.below(2 ** 32),
-    outbox: { adopt: () => undefined, recall: () => undefined },
-    self: session,
-    note: (from, text) => locks.noteCame(from, text),
-  });
+      signals: await SealedSignals.create(keys.signaling, keys.topic),
+      identity: {
+        crypto: nobleCrypto,
+        spaceId: keys.spaceId,
+        topic: keys.topic,
+        authentication: keys.authentication,
+        deviceKey,
+        sealingKey,
+        slot: onlySlot,
+        incarnation: replica.incarnation,
+        sign: message => locks.settled().then(() => signEd25519(signingKey, message)),
+        verify: verifyEd25519,
+      },
+      random: nodeRandom,
+      seed: nodeRandom.below(2 ** 32),
+      outbox: { adopt: () => undefined, recall: () => undefined },
+      self: session,
+      note: (from, text) => locks.noteCame(from, text),
+    });
   const shown = (effect: Shown): void => {
     locks.shown(effect);
     events.shown(effect);
@@ -186,7 +196,7 @@ async function openKeyring(
 
 export class NodeMember {
   readonly replica: Replica;
-  readonly mesh: Mesh;
+  readonly mesh: MemberMesh;
   readonly store: LevelStore;
   readonly keys: SpaceKeys;
   readonly driver: NodeDriver;

@@ -150,11 +150,13 @@ class TabMember implements Member {
   readonly mailbox: TabMailbox | undefined;
   readonly group: Member['group'];
   readonly files: Member['files'];
+  readonly switches: Member['switches'];
   readonly #parts: Parts;
   readonly #mesh: Mesh;
   readonly #courier: Courier;
   readonly #unlisten = new AbortController();
   #isNoted: boolean;
+  #isSwitchedOn = true;
 
   constructor(parts: Parts) {
     const { keys, signaling, slot, disk, session, device, own, signals, events } = parts;
@@ -237,6 +239,13 @@ class TabMember implements Member {
       void this.locks.reread();
     });
     watchAside(keys.spaceId, () => void this.locks.reread(), this.#unlisten.signal);
+    this.switches = {
+      mesh: this.#mesh,
+      setOnline: online => {
+        this.#isSwitchedOn = online;
+        if (!this.driver.isClosed) this.#connect();
+      },
+    };
     this.files = {
       mesh: this.#mesh,
       openStore: () => IndexedDbFileStore.open(keys.spaceId),
@@ -254,13 +263,16 @@ class TabMember implements Member {
     this.driver.meet(PeerNetwork);
   }
 
+  #connect(): void {
+    const online = navigator.onLine && this.#isSwitchedOn;
+    this.#mesh.setOnline(online);
+    this.locks.setOnline(online);
+    this.driver.step({ type: 'online', online });
+  }
+
   begin(): void {
     const { signal } = this.#unlisten;
-    const connect = (): void => {
-      this.#mesh.setOnline(navigator.onLine);
-      this.locks.setOnline(navigator.onLine);
-      this.driver.step({ type: 'online', online: navigator.onLine });
-    };
+    const connect = (): void => this.#connect();
     const look = (): void => this.driver.setAway(document.hidden);
     for (const type of ['online', 'offline']) addEventListener(type, connect, { signal });
     document.addEventListener('visibilitychange', look, { signal });

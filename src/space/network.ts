@@ -1,0 +1,75 @@
+/** The mesh as programs see it: who is in it, and switches with which to test partitions. */
+import type { DeviceId, ReplicaId } from '../base/ids.ts';
+import type { LinkId, Transport } from '../net/transport.ts';
+import type { ReplicaDriver } from '../replica/replica-driver.ts';
+import type { PeerState } from '../replica/status.ts';
+
+/** Another tab or process that has the space, as it is known at this moment. */
+export interface SpaceMember {
+  /** The same as in presence. */
+  readonly id: ReplicaId;
+  /** Unknown until its certificate has arrived. */
+  readonly deviceId: DeviceId | undefined;
+  /** From its presence. */
+  readonly name: string | undefined;
+  readonly state: PeerState;
+  /** The failure detector's suspicion of it. Undefined unless its link is watched. */
+  readonly phi: number | undefined;
+  /** Undefined without a link. */
+  readonly roundTripMs: number | undefined;
+}
+
+/** @internal */
+export function membersOf({ replica }: ReplicaDriver): SpaceMember[] {
+  return replica.status().peers.map(({ replicaId: id, deviceId, state, phi, roundTripMs }) => {
+    return { id, deviceId, name: replica.presenceOf(id)?.name, state, phi, roundTripMs };
+  });
+}
+
+/** @internal */
+export interface Switches {
+  readonly mesh: Pick<Transport, 'subscribe'> & { setLink(link: LinkId, on: boolean): void };
+  setOnline(online: boolean): void;
+}
+
+/** Switches last until the space is closed. Nothing is lost: what waits is exchanged when they are on again. */
+export class Network {
+  readonly #switches: Switches;
+  readonly #cut = new Set<ReplicaId>();
+  /** Each member's last link. One that comes back has a new link, which must be cut again. */
+  readonly #links = new Map<ReplicaId, LinkId>();
+  #isOnline = true;
+
+  /** @internal */
+  constructor(switches: Switches) {
+    this.#switches = switches;
+    switches.mesh.subscribe(event => {
+      if (event.type !== 'link-up' || event.replicaId === undefined) return;
+      this.#links.set(event.replicaId, event.linkId);
+      if (this.#cut.has(event.replicaId)) switches.mesh.setLink(event.linkId, false);
+    });
+  }
+
+  /** The position of the switch, whether or not anybody is reached. */
+  get isOnline(): boolean {
+    return this.#isOnline;
+  }
+  /** Cuts this tab or process off from all peers and servers, or connects it again. */
+  setOnline(online: boolean): void {
+    if (online === this.#isOnline) return;
+    this.#isOnline = online;
+    this.#switches.setOnline(online);
+  }
+
+  /** The position of the switch for the link to the member `id`. */
+  isLinkOn(id: ReplicaId): boolean {
+    return !this.#cut.has(id);
+  }
+  /** Cuts the link to the member `id`, or mends it. Changes still reach it through other members. */
+  setLink(id: ReplicaId, on: boolean): void {
+    if (on) this.#cut.delete(id);
+    else this.#cut.add(id);
+    const link = this.#links.get(id);
+    if (link !== undefined) this.#switches.mesh.setLink(link, on);
+  }
+}

@@ -1,0 +1,86 @@
+/**
+ * `peerloom/testing`: several devices in one Node process, on an in-memory network that a test can
+ * partition. Everything above the links is real: signatures, the disk, Raft and time.
+ */
+import { mkdtemp, rm } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { invitationOf } from './link.ts';
+import { openNodeMember } from './node-member.ts';
+import { MemoryNetwork } from './process/memory-network.ts';
+import { Space } from './space.ts';
+
+export interface TestSpaceOptions {
+  /** By default, the link of the first space that was opened on this network. */
+  readonly link?: string;
+  /** Joins the space's Raft group, so that `space.store` can be used. */
+  readonly store?: boolean;
+}
+
+export class TestNetwork {
+  readonly #network = new MemoryNetwork();
+  readonly #spaces: Space[] = [];
+  readonly #devices = new Map<string, number>();
+  #folder: Promise<string> | undefined;
+  #link: Promise<string> | undefined;
+
+  /**
+   * Opens the space on the device of this name; the first call creates it. A device keeps its disk
+   * until the network is closed, so closing its space and opening it again is a reload.
+   */
+  open(device: string, options: TestSpaceOptions = {}): Promise<Space> {
+    const space = this.#open(device, options.link ?? this.#link, options.store === true);
+    this.#link ??= space.then(({ link }) => link);
+    // The caller gets the same rejection.
+    this.#link.catch(() => undefined);
+    return space;
+  }
+  async #open(
+    device: string,
+    given: Promise<string> | string | undefined,
+    hasStore: boolean,
+  ): Promise<Space> {
+    if (!this.#devices.has(device)) this.#devices.set(device, this.#devices.size);
+    const link = await given;
+    const { secret, locked } = link === undefined ? {} : invitationOf(link);
+    const folder = await (this.#folder ??= mkdtemp(join(tmpdir(), 'peerloom-test-')));
+    const place = {
+      secret,
+      locked,
+      signalingUrls: [],
+      dataDir: join(folder, String(this.#devices.get(device))),
+      connect: this.#network.connect.bind(this.#network, device),
+    };
+    const settings = { hasStore, signaling: [], appUrl: undefined };
+    const space = await Space.open(events => openNodeMember(place, events, undefined, false), settings);
+    this.#spaces.push(space);
+    return space;
+  }
+
+  /**
+   * From now on, devices reach only those of their group. All that are in no group form one more, so
+   * `partition(['ana'])` isolates one device.
+   */
+  partition(...groups: readonly (readonly string[])[]): void {
+    const unknown = groups.flat().find(device => !this.#devices.has(device));
+    if (unknown !== undefined) throw new RangeError(`no device "${unknown}" was opened on this network`);
+    this.#network.partition(groups);
+  }
+  /** Ends the partition. */
+  heal(): void {
+    this.partition();
+  }
+
+  /** Resolves once each of `spaces` has everything that any of them had when this was called. */
+  async sync(...spaces: readonly Space[]): Promise<void> {
+    const tokens = await Promise.all(spaces.map(space => space.token()));
+    await Promise.all(spaces.flatMap(space => tokens.map(token => space.reach(token))));
+  }
+
+  /** Closes all spaces, and deletes their disks. */
+  async close(): Promise<void> {
+    await Promise.all(this.#spaces.splice(0).map(space => space.close()));
+    const folder = await this.#folder;
+    if (folder !== undefined) await rm(folder, { recursive: true, force: true });
+  }
+}

@@ -243,7 +243,7 @@ module.exports = {
         '^src/consensus/machine/(client-transaction|machine)\\.ts$',
       ],
       'What opens a space for the app and for other programs: it knows no screen of ours.',
-      { pathNot: [TEST, '^src/space/(process/|vault/|mailbox/|backup/|codemirror|node\\.ts$)'] },
+      { pathNot: [TEST, '^src/space/(process/|vault/|mailbox/|backup/|codemirror|yjs|node\\.ts$)'] },
     ),
     mayImport(
       'space/process',
@@ -257,6 +257,13 @@ module.exports = {
       'A space in a Node process: src/replica with adapters for Node, and nothing of the browser.',
       { node: true },
     ),
+    {
+      name: 'space-yjs-imports',
+      comment: 'The Yjs provider is handed an open space, from a page or from Node.',
+      severity: 'error',
+      from: { path: '^src/space/yjs', pathNot: [TEST] },
+      to: { pathNot: [src('base', 'crdt', 'space'), npm('(yjs|y-protocols)')] },
+    },
     {
       name: 'space-codemirror-imports',
       comment: 'One editor binding serves the library and the app, so it knows nothing of the app.',
@@ -410,16 +417,16 @@ module.exports = {
       'The database stays behind the store port, whose contract suite every adapter passes.',
     ),
     onlyIn(
-      '^src/replica/',
+      '^src/(replica|space/yjs)/',
       npm('y-protocols'),
       'replica-imports-awareness',
-      'Presence has one home. Nothing else of y-protocols is ours.',
+      'Only presence and the Yjs provider use y-protocols.',
     ),
     {
       name: 'no-yjs',
       comment: 'y-protocols/sync pulls in Yjs: a second CRDT engine, and its size, for nothing.',
       severity: 'error',
-      from: { path: '^(src|signaling-server|headless)/' },
+      from: { path: '^(src|signaling-server|headless)/', pathNot: ['^src/space/yjs/'] },
       to: { path: ['(^|/)node_modules/y-protocols/(dist/)?(sync|auth)\\.', npm('yjs')] },
     },
     {

@@ -22,13 +22,15 @@ const NODE_LIBRARIES = ['space/node'];
 
 /** Native, or the user's own: an editor that is there twice does not work. */
 const NOT_BUNDLED = ['classic-level', 'node-datachannel', /^@codemirror\//, /^@lezer\//];
+/** Built apart: these must be the user's own, while a space bundles its y-protocols. */
+const YJS = { libraries: ['space/yjs'], peers: ['yjs', /^y-protocols\//] };
 
 /**
  * One build for all of `entries`, by their names: what several need is there once.
  * @param {Record<string, string>} entries
- * @param {{ shared: string, forNode: boolean }} options `shared`: how the names of what several need begin.
+ * @param {{ shared: string, forNode: boolean, peers?: (string | RegExp)[] }} options `shared`: how the names of what several need begin.
  */
-async function bundle(entries, outDir, { shared, forNode }) {
+async function bundle(entries, outDir, { shared, forNode, peers = [] }) {
   const { build } = await import('vite');
   const input = Object.fromEntries(Object.entries(entries).map(([name, file]) => [name, join(ROOT, file)]));
   await build({
@@ -48,7 +50,7 @@ async function bundle(entries, outDir, { shared, forNode }) {
       rolldownOptions: {
         input,
         // ws asks for the last two and does without.
-        external: [...NOT_BUNDLED, 'bufferutil', 'utf-8-validate'],
+        external: [...NOT_BUNDLED, ...peers, 'bufferutil', 'utf-8-validate'],
         output: { entryFileNames: '[name].js', chunkFileNames: `${shared}-[name].js` },
       },
     },
@@ -67,6 +69,7 @@ const entriesOf = names => Object.fromEntries(names.map(name => [name, `src/${na
 /** What runs in pages too, without declarations. */
 export async function bundleLibraries(outDir) {
   await bundle(entriesOf(LIBRARIES), outDir, { shared: 'shared', forNode: false });
+  await bundle(entriesOf(YJS.libraries), outDir, { shared: 'yjs', forNode: false, peers: YJS.peers });
 }
 
 /** Into `root`/dist-lib. Rejects with what the compiler says. */
@@ -80,7 +83,7 @@ export async function buildLibraries(root = ROOT) {
     const { ok, output } = await run(binOf('typescript-7', 'tsc'), args);
     if (!ok) throw new Error(output);
   }
-  tidyDeclarations(outDir, [...LIBRARIES, ...NODE_LIBRARIES]);
+  tidyDeclarations(outDir, [...LIBRARIES, ...YJS.libraries, ...NODE_LIBRARIES]);
 }
 
 /**

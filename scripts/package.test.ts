@@ -137,6 +137,22 @@ test('peerloom/codemirror can be imported in Node, as server-side rendering does
   }
 });
 
+test('peerloom/yjs can be imported in Node, and brings no Yjs of its own', async () => {
+  const peers = ['yjs', 'y-protocols'];
+  for (const name of peers)
+    symlinkSync(join(ROOT, 'node_modules', name), join(home, 'node_modules', name), 'dir');
+  try {
+    const code = "await import('yjs'); console.log(typeof (await import('peerloom/yjs')).PeerloomProvider)";
+    const { stdout, stderr } = await runFile(process.execPath, ['--input-type=module', '-e', code], {
+      cwd: home,
+    });
+    // Yjs warns if it is loaded twice.
+    expect([stdout, stderr]).toEqual(['function\n', '']);
+  } finally {
+    for (const name of peers) rmSync(join(home, 'node_modules', name));
+  }
+});
+
 test('nothing comes with the package but itself', async () => {
   const { stdout } = await npm(['ls', '--all', '--parseable'], home);
   expect(stdout.trim().split('\n').slice(1)).toEqual([installed]);

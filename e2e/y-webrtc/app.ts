@@ -1,9 +1,9 @@
-/** The app in pages/, built and served from an origin of its own. */
+/** The app in pages/, or another one, built and served from an origin of its own. */
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { build, preview } from 'vite';
+import { build, preview, type UserConfig } from 'vite';
 import { freePort } from '../server.ts';
 
 declare global {
@@ -20,10 +20,13 @@ declare global {
   };
 }
 
-export async function serveApp(): Promise<{ readonly url: string; close(): Promise<void> }> {
+export async function serveApp(
+  pages = new URL('pages', import.meta.url),
+  resolve: UserConfig['resolve'] = {},
+): Promise<{ readonly url: string; close(): Promise<void> }> {
   const outDir = await mkdtemp(join(tmpdir(), 'y-webrtc-app-'));
-  const root = fileURLToPath(new URL('pages', import.meta.url));
-  const config = { root, configFile: false, logLevel: 'error', build: { outDir } } as const;
+  const root = fileURLToPath(pages);
+  const config = { root, resolve, configFile: false, logLevel: 'error', build: { outDir } } as const;
   await build(config);
   const port = await freePort();
   const server = await preview({ ...config, preview: { host: '127.0.0.1', port, strictPort: true } });

@@ -39,6 +39,7 @@ export type { SpaceStatus } from './status.ts';
 export * from './files/exports.ts';
 export * from './store/exports.ts';
 export type { Presence, Present } from './presence.ts';
+export type { Messages } from './transient/messages.ts';
 
 export interface OpenOptions {
   /**

@@ -3,18 +3,23 @@
  * leave.
  */
 import type { ReplicaId } from '../base/ids.ts';
+import { storable, immutable, type Value } from '../crdt/value.ts';
 import { cleanName, type Profile } from '../replica/peers/profile.ts';
 import type { ReplicaDriver } from '../replica/replica-driver.ts';
 import { isolated } from './edits.ts';
+import type { Transient } from './transient/transient.ts';
 
 export interface Present extends Profile {
   /** The id of this tab or process, for as long as the space is open in it. */
   readonly id: ReplicaId;
   /** Its page is hidden. */
   readonly away: boolean;
+  /** What it gave to `setState`, while it is connected to us. The same object until it changes. */
+  readonly state?: Value;
 }
 
 const colours = 12;
+const topic = 'presence';
 
 /**
  * For people who have not given a name yet.
@@ -28,10 +33,14 @@ export const someone = (): Profile => ({
 export class Presence {
   readonly #driver: ReplicaDriver;
   readonly #readers = new Set<() => void>();
+  readonly #transient: Transient;
   #own: Profile;
+  #state: Value | undefined;
 
   /** @internal */
-  constructor(driver: ReplicaDriver, own: Profile) {
+  constructor(driver: ReplicaDriver, own: Profile, transient: Transient) {
+    this.#transient = transient;
+    transient.watch(() => this.changed());
     this.#driver = driver;
     this.#own = own;
   }
@@ -48,13 +57,29 @@ export class Presence {
     this.changed();
   }
 
+  get state(): Value | undefined {
+    return this.#state;
+  }
+  /**
+   * Shares any value, such as a pointer's position, until it is replaced; `undefined` withdraws it.
+   * Peers get the latest one, at most 20 times a second. Throws a `RangeError` above 16,000 bytes.
+   */
+  setState(state: Value | undefined): void {
+    this.#transient.setState(topic, state);
+    this.#state = state === undefined ? undefined : immutable(storable(state));
+    this.changed();
+  }
+
   /** Everybody who is there, except this tab or process, as far as they have said who they are. */
   others(): Present[] {
     const { replica } = this.#driver;
+    const states = this.#transient.statesOf(topic);
     return replica.status().peers.flatMap(({ replicaId, state }) => {
       const said = replica.presenceOf(replicaId);
       if (said === undefined || state === 'gone') return [];
-      return [{ id: replicaId, name: said.name, colour: said.colour, away: said.away === true }];
+      const present = { id: replicaId, name: said.name, colour: said.colour, away: said.away === true };
+      const shared = states.get(replicaId);
+      return [shared === undefined ? present : { ...present, state: shared }];
     });
   }
 

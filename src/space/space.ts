@@ -25,6 +25,8 @@ import { StoreConnection, type WaitOptions } from './store/connection.ts';
 import { Store } from './store/store.ts';
 import { decodeToken, encodeToken } from './store/token.ts';
 import { Synced } from './synced.ts';
+import { Messages } from './transient/messages.ts';
+import { Transient } from './transient/transient.ts';
 import { until } from './until.ts';
 
 /**
@@ -76,6 +78,10 @@ export class Space {
   /** Who may read and write, links of each kind, and new locks. */
   readonly locks: Locks;
   readonly presence: Presence;
+  /** Transient messages to one peer or all. */
+  readonly messages: Messages;
+  /** @internal */
+  readonly transient: Transient;
   /** Files of any kind, kept on several devices (docs/files.md). */
   readonly files: Files;
   /** The page that the app shows first. */
@@ -86,6 +92,7 @@ export class Space {
   readonly #edits: Edits;
   readonly #named = new Map<string, SpaceDocument>();
   readonly #watchers = new Set<(status: SpaceStatus) => void>();
+  readonly #closers = new Set<() => void>();
   readonly #connection: StoreConnection | undefined;
   readonly #store: Store | undefined;
   readonly #settings: SpaceSettings;
@@ -110,7 +117,9 @@ export class Space {
     const list = this.#documents.valuesOf(fileListIdOf(spaceId));
     this.files = new Files({ ...member.files, driver, list });
     const own = someone();
-    this.presence = new Presence(driver, own);
+    this.transient = new Transient({ driver, mesh: member.files.mesh });
+    this.messages = new Messages(this.transient);
+    this.presence = new Presence(driver, own, this.transient);
     driver.open(own);
     // A device that has a member always joins: it may be the decider, for whom the others wait.
     if (hasStore || member.group.place.stored.agreement.length > 0)
@@ -248,7 +257,17 @@ export class Space {
     this.#closing ??= this.#close();
     return this.#closing;
   }
+  /**
+   * `finish` is called when closing begins, and may still edit.
+   * @internal
+   */
+  beforeClose(finish: () => void): () => void {
+    this.#closers.add(finish);
+    return () => this.#closers.delete(finish);
+  }
   async #close(): Promise<void> {
+    for (const finish of [...this.#closers]) isolated(finish);
+    this.transient.close();
     this.#edits.close();
     const files = this.files.close();
     const connection = this.#connection;

@@ -1,0 +1,108 @@
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import type { ReplicaId } from '../../base/ids.ts';
+import { decodeFileMessage } from '../../blobs/messages.ts';
+import type { Value } from '../../crdt/value.ts';
+import { isFileMessage, type SendResult, type TransportEvent } from '../../net/transport.ts';
+import { Transient } from './transient.ts';
+import { decodePacket, encodePacket, encodeValue, type Packet } from './wire.ts';
+
+beforeEach(() => void vi.useFakeTimers());
+afterEach(() => void vi.useRealTimers());
+
+const bo = 'b0' as ReplicaId;
+const message = (value: Value): Uint8Array => encodePacket({ type: 'message', topic: 't', value });
+const state = (value: Value): Packet => ({ type: 'states', states: new Map([['t', encodeValue(value)]]) });
+
+/** One end of a link to Bo, and of a link whose peer has not said hello. */
+function setUp() {
+  const link = { linkId: 'bo', peer: bo, silent: false, resyncing: false };
+  const replica = { isOnline: true, links: [link, { ...link, linkId: 'nameless', peer: undefined }] };
+  const wire = { isFull: false, sent: [] as unknown[] };
+  const steps: (() => void)[] = [];
+  const events: ((event: TransportEvent) => void)[] = [];
+  const transient = new Transient({
+    driver: { isClosed: false, replica, subscribe: notify => (steps.push(notify), () => undefined) },
+    mesh: {
+      subscribe: notify => (events.push(notify), () => undefined),
+      send: (_link, _lane, bytes): SendResult => {
+        if (wire.isFull) return { ok: false, reason: 'full' };
+        const decoded = decodePacket(bytes);
+        wire.sent.push(decoded.ok && decoded.value);
+        return { ok: true };
+      },
+    },
+  });
+  const step = (): void => steps[0]?.();
+  const receive = (bytes: Uint8Array, linkId = 'bo'): void =>
+    events[0]?.({ type: 'message', linkId, lane: 'data', bytes });
+  const heard: Value[] = [];
+  transient.listen((_topic, value) => heard.push(value));
+  step();
+  vi.advanceTimersByTime(100);
+  wire.sent.length = 0;
+  return { transient, link, replica, wire, step, receive, heard };
+}
+
+test('versions without transient messages keep them from the replica, and ignore them', () => {
+  for (const bytes of [message('x'.repeat(100)), encodePacket(state(1))])
+    expect([isFileMessage(bytes), decodeFileMessage(bytes).ok]).toEqual([true, false]);
+});
+
+test('the sender enforces size and rate', () => {
+  const { transient } = setUp();
+  const send = (value: Value) => transient.send('t', value, undefined);
+  expect(() => send(new Uint8Array(15_994))).toThrow('a message may take 16000 bytes; got 16001');
+  expect(() => transient.send('t'.repeat(257), 1, undefined)).toThrow('at most 256 bytes');
+  expect(() => send(new Date() as never)).toThrow(TypeError);
+  for (let count = 0; count < 200; count++) expect(send(new Uint8Array(15_993))).toEqual([bo]);
+  expect(() => send(1)).toThrow('at most 100 messages a second');
+  vi.advanceTimersByTime(10);
+  expect(send(1)).toEqual([bo]);
+  expect(() => send(1)).toThrow(RangeError);
+});
+
+test('the receiver drops what is too large, too fast, malformed, or from nobody', async () => {
+  const { receive, heard } = setUp();
+  receive(message(new Uint8Array(15_994)));
+  receive(message('cut off').subarray(0, 7));
+  receive(Uint8Array.of(0xef, 9));
+  receive(message('before hello'), 'nameless');
+  for (let count = 0; count < 1000; count++) receive(message(count));
+  await vi.advanceTimersByTimeAsync(0);
+  expect(heard).toEqual(Array.from({ length: 400 }, (_, count) => count));
+});
+
+test('states are coalesced at both ends, and the last one counts', () => {
+  const { transient, wire, receive } = setUp();
+  const watcher = vi.fn<() => void>();
+  transient.watch(watcher);
+  for (let ms = 0; ms < 1000; ms++) {
+    transient.setState('t', ms);
+    receive(encodePacket(state(ms)));
+    vi.advanceTimersByTime(1);
+  }
+  expect(() => transient.setState('u', new Uint8Array(15_990))).toThrow('together may take 16000 bytes');
+  vi.advanceTimersByTime(100);
+  expect([wire.sent.length, watcher.mock.calls.length]).toEqual([21, 21]);
+  expect(wire.sent.at(-1)).toEqual(state(999));
+  expect(transient.statesOf('t')).toEqual(new Map([[bo, 999]]));
+});
+
+test('states are sent again after a silence or a full queue, and go with their link', () => {
+  const { transient, link, replica, wire, step, receive } = setUp();
+  receive(encodePacket(state('there')));
+  link.silent = true;
+  step();
+  transient.setState('t', 1);
+  expect([transient.statesOf('t').size, transient.send('t', 1, bo)]).toEqual([0, []]);
+  [link.silent, wire.isFull] = [false, true];
+  step();
+  vi.advanceTimersByTime(200);
+  wire.isFull = false;
+  vi.advanceTimersByTime(200);
+  expect(wire.sent).toEqual([{ ...state(1), type: 'ask' }]);
+  expect(transient.statesOf('t').get(bo)).toBe('there');
+  replica.links = [];
+  step();
+  expect(transient.statesOf('t').size).toBe(0);
+});

@@ -1,0 +1,210 @@
+/** Carries and stores a `Y.Doc` in a space. */
+import { Awareness } from 'y-protocols/awareness';
+import { applyUpdate, Doc, encodeStateAsUpdate, mergeUpdates, transact } from 'yjs';
+import { utf8 } from '../../base/bytes.ts';
+import type { Space } from '../space.ts';
+import type { SpaceStatus } from '../status.ts';
+import { shareAwareness } from './awareness.ts';
+import { UpdateLog } from './update-log.ts';
+
+export interface ProviderOptions {
+  readonly space: Space;
+  /** By default the provider makes one, and destroys it with itself. */
+  readonly awareness?: Awareness;
+  /**
+   * Gathers edits for this long and stores them as one update, which saves space. A tab that closes
+   * meanwhile loses them. By default, the edits of one task are gathered.
+   */
+  readonly batchMs?: number;
+}
+
+export interface ProviderEvents {
+  synced: { readonly synced: boolean };
+  status: { readonly connected: boolean };
+  /** The `Y.Doc` may hold updates that no longer count. Open the space again, with a new `Y.Doc`. */
+  reopen: undefined;
+  /** An edit could not be stored, or a stored update could not be read. */
+  error: unknown;
+}
+
+type Listener<Name extends keyof ProviderEvents> = (event: ProviderEvents[Name]) => void;
+
+const roomBytesMax = 200;
+/** `mergeUpdates` takes quadratic time in the number of its inputs. */
+const mergedAtOnceMax = 64;
+/** Another provider would store what was set aside again, under this device's signature. */
+const outdated = new WeakSet<Doc>();
+
+function merge(updates: Uint8Array[]): Uint8Array {
+  if (updates.length <= mergedAtOnceMax) return mergeUpdates(updates);
+  const half = Math.floor(updates.length / 2);
+  return mergeUpdates([merge(updates.slice(0, half)), merge(updates.slice(half))]);
+}
+
+function checkArguments(roomName: unknown, doc: Doc, options: Partial<ProviderOptions> | undefined): void {
+  if (typeof roomName !== 'string' || utf8(roomName).length > roomBytesMax)
+    throw new TypeError(`roomName must be a string of at most ${String(roomBytesMax)} bytes`);
+  if (typeof options?.space?.document !== 'function')
+    throw new TypeError('options.space must be an open space: { space: await openSpace(…) }');
+  const { batchMs = 0 } = options;
+  if (!Number.isFinite(batchMs) || batchMs < 0) throw new RangeError('batchMs must be a number, 0 or more');
+  if (outdated.has(doc))
+    throw new Error('this Y.Doc may hold updates that were set aside; after a reopen, use a new Y.Doc');
+}
+
+/** In place of y-webrtc's `WebrtcProvider`. What is stored is in `doc` when the constructor returns. */
+export class PeerloomProvider {
+  readonly roomName: string;
+  readonly doc: Doc;
+  readonly awareness: Awareness;
+  readonly #space: Space;
+  readonly #log: UpdateLog;
+  readonly #batchMs: number;
+  readonly #listeners = new Map<keyof ProviderEvents, Set<Listener<never>>>();
+  readonly #ends: (() => void)[] = [];
+  #pending: Uint8Array[] = [];
+  #timer: ReturnType<typeof setTimeout> | undefined;
+  #synced = false;
+  #connected = false;
+  #mustReopen = false;
+  #isDestroyed = false;
+
+  constructor(roomName: string, doc: Doc, options: ProviderOptions) {
+    checkArguments(roomName, doc, options);
+    const { space, awareness, batchMs = 0 } = options;
+    const name = `yjs/${roomName}`;
+    const document = space.document(name);
+    this.roomName = roomName;
+    this.doc = doc;
+    this.#space = space;
+    this.#batchMs = batchMs;
+    this.#log = new UpdateLog(document);
+
+    const stored = this.#log.readNew();
+    if (doc.store.clients.size > 0) this.#gatherUnstored(stored);
+    doc.on('update', this.#updated);
+    this.#apply(doc, stored);
+
+    this.awareness = awareness ?? new Awareness(doc);
+    doc.on('destroy', this.destroy);
+    this.#ends.push(
+      document.subscribe(() => this.#read()),
+      space.beforeClose(this.destroy),
+      shareAwareness(space, name, this.awareness, this),
+      // Deferred, so that listeners that are added right after the constructor hear the first events.
+      space.onStatus(() => queueMicrotask(() => this.#follow(space.status))),
+    );
+    if (awareness === undefined) this.#ends.push(() => this.awareness.destroy());
+  }
+
+  /** The space is synced, and `doc` has all of it. */
+  get synced(): boolean {
+    return this.#synced;
+  }
+  /** A signaling server or a peer is connected. */
+  get connected(): boolean {
+    return this.#connected;
+  }
+  /** True from the `reopen` event on. */
+  get mustReopen(): boolean {
+    return this.#mustReopen;
+  }
+
+  on<Name extends keyof ProviderEvents>(name: Name, listener: Listener<Name>): void {
+    this.#listeners.set(name, (this.#listeners.get(name) ?? new Set()).add(listener));
+  }
+  off<Name extends keyof ProviderEvents>(name: Name, listener: Listener<Name>): void {
+    this.#listeners.get(name)?.delete(listener);
+  }
+  once<Name extends keyof ProviderEvents>(name: Name, listener: Listener<Name>): void {
+    const first: Listener<Name> = event => {
+      this.off(name, first);
+      listener(event);
+    };
+    this.on(name, first);
+  }
+
+  /** Hands the gathered edits to the space now, so that `status.kept` and `token()` cover them. */
+  flush(): void {
+    clearTimeout(this.#timer);
+    this.#timer = undefined;
+    if (this.#pending.length === 0) return;
+    try {
+      this.#log.append(merge(this.#pending.splice(0)));
+    } catch (error) {
+      this.#fail(error);
+    }
+  }
+
+  /** Stores the gathered edits and stops. Closing the space or destroying `doc` does this too. */
+  readonly destroy = (): void => {
+    if (this.#isDestroyed) return;
+    this.#isDestroyed = true;
+    this.doc.off('update', this.#updated);
+    this.doc.off('destroy', this.destroy);
+    this.flush();
+    if (this.#space.status.mustReopen) outdated.add(this.doc);
+    for (const end of this.#ends.splice(0)) end();
+    this.#synced = false;
+    this.#connected = false;
+    this.#listeners.clear();
+  };
+
+  readonly #updated = (update: Uint8Array, origin: unknown): void => {
+    if (origin === this || this.#pending.push(update) > 1) return;
+    if (this.#batchMs === 0) queueMicrotask(() => this.flush());
+    else this.#timer = setTimeout(() => this.flush(), this.#batchMs);
+  };
+
+  /** Finds what `doc` held before it was given to us, and the space lacks. */
+  #gatherUnstored(stored: readonly Uint8Array[]): void {
+    const scratch = new Doc({ gc: this.doc.gc });
+    this.#apply(scratch, stored);
+    scratch.on('update', this.#updated);
+    applyUpdate(scratch, encodeStateAsUpdate(this.doc));
+    scratch.destroy();
+  }
+
+  #read(): void {
+    if (this.#log.hasShrunk) this.#askToReopen();
+    else this.#apply(this.doc, this.#log.readNew());
+  }
+
+  #apply(doc: Doc, updates: readonly Uint8Array[]): void {
+    if (updates.length === 0) return;
+    const applyAll = (): void => {
+      for (const update of updates)
+        try {
+          applyUpdate(doc, update, this);
+        } catch (cause) {
+          const error = new Error('a stored Yjs update is malformed, and was skipped', { cause });
+          if (doc === this.doc) queueMicrotask(() => this.#fail(error));
+        }
+    };
+    transact(doc, applyAll, this, false);
+  }
+
+  #follow({ synced, peers, signaling, mustReopen }: SpaceStatus): void {
+    if (this.#isDestroyed) return;
+    if (mustReopen) this.#askToReopen();
+    const connected = peers > 0 || signaling === 'connected';
+    if (connected !== this.#connected) this.#emit('status', { connected: (this.#connected = connected) });
+    if (synced !== this.#synced) this.#emit('synced', { synced: (this.#synced = synced) });
+  }
+
+  #askToReopen(): void {
+    if (this.#mustReopen) return;
+    this.#mustReopen = true;
+    outdated.add(this.doc);
+    this.#emit('reopen', undefined);
+  }
+
+  #fail(error: unknown): void {
+    if ((this.#listeners.get('error')?.size ?? 0) > 0) this.#emit('error', error);
+    else console.error(error);
+  }
+
+  #emit<Name extends keyof ProviderEvents>(name: Name, event: ProviderEvents[Name]): void {
+    for (const listener of [...(this.#listeners.get(name) ?? [])]) (listener as Listener<Name>)(event);
+  }
+}

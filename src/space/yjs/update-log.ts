@@ -1,0 +1,90 @@
+/**
+ * Yjs updates in a document of the space. Each provider appends to a list of its own, so a reader
+ * needs one position for each list, and the parts of a large update are consecutive. See
+ * docs/protocols/transient.md.
+ */
+import { concatBytes, toBase64Url } from '../../base/bytes.ts';
+import { decode, Writer } from '../../base/codec.ts';
+import type { Value } from '../../crdt/value.ts';
+import type { SpaceDocument } from '../space-document.ts';
+
+/** Well below the 400 KiB of a transaction. */
+const partBytesMax = 256 * 1024;
+/** Times saturate here, so that a wrong one cannot make later ones unwritable. */
+const timeMax = 2 ** 40;
+
+interface Position {
+  count: number;
+  /** Of an update whose last part has not come. */
+  parts: Uint8Array[];
+}
+
+function readPart(entry: Value | undefined) {
+  if (!(entry instanceof Uint8Array)) return undefined;
+  const part = decode(entry, reader => {
+    const head = reader.varUint(2 * timeMax + 1);
+    return { time: Math.floor(head / 2), isLast: head % 2 === 0, bytes: reader.bytes(reader.left) };
+  });
+  return part.ok ? part.value : undefined;
+}
+
+/** @internal */
+export class UpdateLog {
+  readonly #document: SpaceDocument;
+  readonly #writer = toBase64Url(crypto.getRandomValues(new Uint8Array(9)));
+  readonly #positions = new Map<string, Position>();
+  /** A Lamport clock. Yjs accepts updates in any order, but needs quadratic time out of causal order. */
+  #time = 0;
+
+  constructor(document: SpaceDocument) {
+    this.#document = document;
+  }
+
+  /** Whether entries that were read or written here are gone. */
+  get hasShrunk(): boolean {
+    const lists = this.#document.map('updates');
+    return [...this.#positions].some(([writer, { count }]) => lists.list(writer).length < count);
+  }
+
+  append(update: Uint8Array): void {
+    this.#time = Math.min(timeMax, this.#time + 1);
+    for (let at = 0; at < update.length; at += partBytesMax) {
+      const head = 2 * this.#time + Number(at + partBytesMax < update.length);
+      const entry = new Writer().varUint(head).bytes(update.subarray(at, at + partBytesMax));
+      // Counted first, because subscribers run before `push` returns.
+      const position = this.#positionOf(this.#writer);
+      position.count++;
+      try {
+        this.#document.map('updates').list(this.#writer).push(entry.finish());
+      } catch (error) {
+        position.count--;
+        throw error;
+      }
+    }
+  }
+
+  /** The complete updates that others have added since the last call, in causal order. */
+  readNew(): Uint8Array[] {
+    const lists = this.#document.map('updates');
+    const updates: { time: number; bytes: Uint8Array }[] = [];
+    for (const writer of lists.keys()) {
+      const [list, position] = [lists.list(writer), this.#positionOf(writer)];
+      for (const { length } = list; position.count < length; position.count++) {
+        const part = readPart(list.get(position.count));
+        if (part === undefined) continue;
+        position.parts.push(part.bytes);
+        if (!part.isLast) continue;
+        const parts = position.parts.splice(0);
+        updates.push({ time: part.time, bytes: parts.length === 1 ? part.bytes : concatBytes(...parts) });
+        this.#time = Math.max(this.#time, part.time);
+      }
+    }
+    return updates.sort((a, b) => a.time - b.time).map(({ bytes }) => bytes);
+  }
+
+  #positionOf(writer: string): Position {
+    let position = this.#positions.get(writer);
+    if (position === undefined) this.#positions.set(writer, (position = { count: 0, parts: [] }));
+    return position;
+  }
+}

@@ -11,7 +11,7 @@ import { Doc } from 'yjs';
 
 const query = new URLSearchParams(location.search);
 const space = await openSpace({ link: location.hash || undefined, signaling: query.getAll('signaling') });
-location.hash = new URL(space.link).hash;
+location.hash = new URL(space.link, location.href).hash;
 const doc = new Doc();
 const provider = new PeerloomProvider('notes', doc, { space });
 

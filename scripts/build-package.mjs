@@ -92,6 +92,7 @@ export async function buildLibraries(root = ROOT) {
     if (!ok) throw new Error(output);
   }
   tidyDeclarations(outDir, [...LIBRARIES, ...YJS.libraries, ...NODE_LIBRARIES]);
+  (await import('./reference.mjs')).writeReference(outDir);
 }
 
 /**

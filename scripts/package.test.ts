@@ -122,7 +122,7 @@ test('nothing of Node is in a library but in what is for Node', () => {
   expect(scripts).toContain(join('crdt', 'index.js'));
   const imports = new RegExp(`(?:from|import) ?["'](?:node:.*|${builtinModules.join('|')})["']`);
   const withNode = scripts.filter(name => imports.test(readFileSync(join(library, name), 'utf8')));
-  expect(withNode.filter(name => name !== join('space', 'node.js') && !name.startsWith('node-'))).toEqual([]);
+  expect(withNode.filter(name => !/^(?:space.(?:node|testing)\.js$|node-)/.test(name))).toEqual([]);
 });
 
 test('peerloom/codemirror can be imported in Node, as server-side rendering does', async () => {
@@ -134,6 +134,22 @@ test('peerloom/codemirror can be imported in Node, as server-side rendering does
     expect(stdout).toBe('function\n');
   } finally {
     rmSync(peers);
+  }
+});
+
+test('peerloom/yjs can be imported in Node, and brings no Yjs of its own', async () => {
+  const peers = ['yjs', 'y-protocols'];
+  for (const name of peers)
+    symlinkSync(join(ROOT, 'node_modules', name), join(home, 'node_modules', name), 'dir');
+  try {
+    const code = "await import('yjs'); console.log(typeof (await import('peerloom/yjs')).PeerloomProvider)";
+    const { stdout, stderr } = await runFile(process.execPath, ['--input-type=module', '-e', code], {
+      cwd: home,
+    });
+    // Yjs warns if it is loaded twice.
+    expect([stdout, stderr]).toEqual(['function\n', '']);
+  } finally {
+    for (const name of peers) rmSync(join(home, 'node_modules', name));
   }
 });
 

@@ -17,6 +17,7 @@ import type { Locks } from './locks/locks.ts';
 import type { Mailbox } from './mailbox/mailbox.ts';
 import type { SpaceMailbox } from './mailbox/space-mailbox.ts';
 import { namedDocumentIdOf, namedTextIdOf } from './names.ts';
+import { membersOf, Network, type SpaceMember, type Switches } from './network.ts';
 import { Presence, someone } from './presence.ts';
 import { SpaceDocument } from './space-document.ts';
 import { SpaceText } from './space-text.ts';
@@ -25,6 +26,8 @@ import { StoreConnection, type WaitOptions } from './store/connection.ts';
 import { Store } from './store/store.ts';
 import { decodeToken, encodeToken } from './store/token.ts';
 import { Synced } from './synced.ts';
+import { Messages } from './transient/messages.ts';
+import { Transient } from './transient/transient.ts';
 import { until } from './until.ts';
 
 /**
@@ -35,6 +38,7 @@ export interface Member {
   readonly spaceId: SpaceId;
   readonly driver: ReplicaDriver;
   readonly locks: Locks;
+  readonly switches: Switches;
   readonly files: Pick<FileHost, 'mesh' | 'openStore' | 'isProtected'>;
   /** Absent unless the program has asked for it. */
   readonly mailbox?: SpaceMailbox | undefined;
@@ -76,8 +80,14 @@ export class Space {
   /** Who may read and write, links of each kind, and new locks. */
   readonly locks: Locks;
   readonly presence: Presence;
+  /** Transient messages to one peer or all. */
+  readonly messages: Messages;
+  /** @internal */
+  readonly transient: Transient;
   /** Files of any kind, kept on several devices (docs/files.md). */
   readonly files: Files;
+  /** The network switch, for this tab or process and for each link. */
+  readonly network: Network;
   /** The page that the app shows first. */
   readonly page: SpaceText;
   readonly #spaceId: SpaceId;
@@ -86,6 +96,7 @@ export class Space {
   readonly #edits: Edits;
   readonly #named = new Map<string, SpaceDocument>();
   readonly #watchers = new Set<(status: SpaceStatus) => void>();
+  readonly #closers = new Set<() => void>();
   readonly #connection: StoreConnection | undefined;
   readonly #store: Store | undefined;
   readonly #settings: SpaceSettings;
@@ -102,6 +113,7 @@ export class Space {
     this.#synced = new Synced(member.driver, member.locks);
     const { driver, spaceId } = member;
     this.locks = member.locks;
+    this.network = new Network(member.switches);
     this.#spaceId = spaceId;
     this.#member = member;
     this.#documents = new SpaceDocuments(driver);
@@ -110,7 +122,9 @@ export class Space {
     const list = this.#documents.valuesOf(fileListIdOf(spaceId));
     this.files = new Files({ ...member.files, driver, list });
     const own = someone();
-    this.presence = new Presence(driver, own);
+    this.transient = new Transient({ driver, mesh: member.files.mesh });
+    this.messages = new Messages(this.transient);
+    this.presence = new Presence(driver, own, this.transient);
     driver.open(own);
     // A device that has a member always joins: it may be the decider, for whom the others wait.
     if (hasStore || member.group.place.stored.agreement.length > 0)
@@ -172,6 +186,11 @@ export class Space {
       this.#named.set(name, document);
     }
     return document as SpaceDocument<Shape>;
+  }
+
+  /** The other tabs and processes, including those that have gone. Phi changes all the time, so poll it. */
+  get members(): readonly SpaceMember[] {
+    return membersOf(this.#member.driver);
   }
 
   /** Transactions, locks and watches on the space's Raft group (docs/store.md). */
@@ -248,7 +267,17 @@ export class Space {
     this.#closing ??= this.#close();
     return this.#closing;
   }
+  /**
+   * `finish` is called when closing begins, and may still edit.
+   * @internal
+   */
+  beforeClose(finish: () => void): () => void {
+    this.#closers.add(finish);
+    return () => this.#closers.delete(finish);
+  }
   async #close(): Promise<void> {
+    for (const finish of [...this.#closers]) isolated(finish);
+    this.transient.close();
     this.#edits.close();
     const files = this.files.close();
     const connection = this.#connection;

@@ -49,7 +49,7 @@ const later = [
   [
     'what reads files of others, with its Worker, at the first one',
     /^(?:ws-intake|intake\.worker|document-writer|pasted-list)-/,
-    108,
+    113,
   ],
   [
     'readers of Word, Excel, Evernote and Joplin, each at its first file',
@@ -59,7 +59,7 @@ const later = [
   ['whose devices are whose, with the first who says so', /^(?:person-book|ws-person)-/, 5],
   ['screens of locks, in a space that has one and with Share', /^lock-screens-/, 13],
   ['the clipboard, once the page can be written on', /^clipboard-/, 9],
-  ['formatted text, at the first that is pasted', /^(?:formatted|papaparse)/, 65],
+  ['formatted text, at the first that is pasted', /^(?:formatted|papaparse)/, 67],
   ['pictures, at the first one, and those that move', /^(?:fit-image|moving-gif)/, 9],
   ['the Loom of the last minute, with the network view', /^(?:ws-loom|browser|messages)-/, 32],
   ['why a server takes no socket, with the doctor or when a guest reaches none', /^server-checks-/, 3],

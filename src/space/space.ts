@@ -22,8 +22,8 @@ import { Presence, someone } from './presence.ts';
 import { SpaceDocument } from './space-document.ts';
 import { SpaceText } from './space-text.ts';
 import { spaceStatusOf, type SpaceStatus } from './status.ts';
-import { StoreConnection, type WaitOptions } from './store/connection.ts';
-import { Store } from './store/store.ts';
+import type { StoreConnection, WaitOptions } from './store/connection.ts';
+import type { Store } from './store/store.ts';
 import { decodeToken, encodeToken } from './store/token.ts';
 import { Synced } from './synced.ts';
 import { Messages } from './transient/messages.ts';
@@ -97,8 +97,8 @@ export class Space {
   readonly #named = new Map<string, SpaceDocument>();
   readonly #watchers = new Set<(status: SpaceStatus) => void>();
   readonly #closers = new Set<() => void>();
-  readonly #connection: StoreConnection | undefined;
-  readonly #store: Store | undefined;
+  #connection: StoreConnection | undefined;
+  #store: Store | undefined;
   readonly #settings: SpaceSettings;
   readonly #synced: Synced;
   #status: SpaceStatus | undefined;
@@ -108,7 +108,6 @@ export class Space {
   #closing: Promise<void> | undefined;
 
   private constructor(member: Member, settings: SpaceSettings) {
-    const { hasStore } = settings;
     this.#settings = settings;
     this.#synced = new Synced(member.driver, member.locks);
     const { driver, spaceId } = member;
@@ -126,10 +125,6 @@ export class Space {
     this.messages = new Messages(this.transient);
     this.presence = new Presence(driver, own, this.transient);
     driver.open(own);
-    // A device that has a member always joins: it may be the decider, for whom the others wait.
-    if (hasStore || member.group.place.stored.agreement.length > 0)
-      this.#connection = new StoreConnection(member);
-    if (hasStore && this.#connection !== undefined) this.#store = new Store(this.#connection);
     this.#told = JSON.stringify(this.status);
   }
 
@@ -157,9 +152,26 @@ export class Space {
     });
     const space = new Space(member, settings);
     opened.space = space;
+    await space.#join().catch(async (error: unknown) => {
+      await space.close();
+      throw error;
+    });
     member.begin();
     member.mailbox?.setOnByDefault();
     return space;
+  }
+
+  /** Raft and the store are a fifth of the library, so a page that needs neither does not load them. */
+  async #join(): Promise<void> {
+    const { hasStore } = this.#settings;
+    // A device that has a member always joins: it may be the decider, for whom the others wait.
+    if (!hasStore && this.#member.group.place.stored.agreement.length === 0) return;
+    const [connection, store] = await Promise.all([
+      import('./store/connection.ts'),
+      import('./store/store.ts'),
+    ]);
+    this.#connection = new connection.StoreConnection(this.#member);
+    if (hasStore) this.#store = new store.Store(this.#connection);
   }
 
   /**

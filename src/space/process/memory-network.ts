@@ -3,6 +3,7 @@
  * a partition or a switch is in the way. A link delivers in order, in a later task; when it is cut,
  * both ends learn that at once and what was under way is lost.
  */
+import { Counters } from '../../base/trace.ts';
 import type { ReplicaId } from '../../base/ids.ts';
 import type { LinkId, TransportEvent } from '../../net/transport.ts';
 import type { MemberMesh } from './node-member.ts';
@@ -68,6 +69,7 @@ export class MemoryNetwork {
         change(() => (end.isOnline = false));
         this.#ends.delete(end.session);
       },
+      refusals: new Counters(),
       routeOf: () => 'direct',
       // Notes go through signaling servers, and there are none.
       sendNote: () => undefined,

@@ -34,7 +34,17 @@ import { loadOwn } from './original.ts';
 /** What a member needs of its mesh. */
 export type MemberMesh = Pick<
   Mesh,
-  'send' | 'drop' | 'dial' | 'tick' | 'subscribe' | 'routeOf' | 'sendNote' | 'setOnline' | 'setLink' | 'close'
+  | 'send'
+  | 'drop'
+  | 'dial'
+  | 'tick'
+  | 'subscribe'
+  | 'routeOf'
+  | 'sendNote'
+  | 'setOnline'
+  | 'setLink'
+  | 'refusals'
+  | 'close'
 >;
 
 export interface NodePlace {

@@ -21,13 +21,13 @@ export class OutageProbe {
   /** The page's content security policy allows sockets to this server, but no requests. */
   #isForbidden = false;
 
-  /** Undefined outside a browser, where nothing delays a socket. */
-  static of(socketUrl: string): OutageProbe | undefined {
-    return 'location' in globalThis ? new OutageProbe(socketUrl) : undefined;
+  /** Undefined unless `failed` is a browser's own socket: nothing delays any other. */
+  static of(failed: object): OutageProbe | undefined {
+    return 'location' in globalThis && failed instanceof WebSocket ? new OutageProbe(failed.url) : undefined;
   }
 
   private constructor(socketUrl: string) {
-    this.#url = new URL(socketUrl.replace(/^ws/, 'http'), location.href);
+    this.#url = new URL(socketUrl.replace(/^ws/, 'http'));
   }
 
   /** Never rejects. */

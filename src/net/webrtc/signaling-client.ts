@@ -170,7 +170,7 @@ export class SignalingClient {
     this.#disconnect();
     if (this.#closed || !this.#online) return;
     this.#events.state('unreachable');
-    if (++this.#failures >= socketFailuresMax) this.#outage ??= OutageProbe.of(this.#url);
+    if (++this.#failures >= socketFailuresMax) this.#outage ??= OutageProbe.of(socket);
     this.#retryLater();
   }
 

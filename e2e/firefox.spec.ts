@@ -369,7 +369,7 @@ test('the main path in Firefox: write, share, go offline, merge, book @slow', as
   await host.makeSheet('Hall');
   await host.offer('Monday');
   await bo.click('nav a::-p-text(Hall)');
-  await bo.click('ws-bookings >>> button[aria-label^="Book Monday"]');
+  await bo.click('button[aria-label^="Book Monday"]');
   await bo.says('Confirmed');
   expect([...ana.errors, ...bo.errors]).toEqual([]);
 });

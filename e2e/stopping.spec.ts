@@ -44,6 +44,8 @@ async function endedBy(signal: NodeJS.Signals, command: string, args: readonly s
   }
 }
 
+test.skip(process.platform === 'win32', 'Windows has neither signals nor process groups');
+
 const signals = ['SIGTERM', 'SIGKILL', 'SIGHUP'] as const;
 
 test('npm start that is told to end, killed or left by its terminal leaves no server behind', async () => {

@@ -5,11 +5,11 @@
  * the others' libraries included, and ends as the suite ends.
  */
 import { existsSync, readdirSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { join } from 'node:path';
 import process from 'node:process';
 import { ensureChromium } from './chromium.mjs';
 import { ROOT, binOf, run } from './run.mjs';
-import { ensureInstalled, isInstalled } from './setup.mjs';
+import { ensureInstalled, isInstalled, npmScript } from './setup.mjs';
 
 const BENCH = join(ROOT, 'bench');
 const TYPES = 'types';
@@ -32,7 +32,9 @@ function readArgs(args) {
 async function ensureOthersInstalled() {
   if (isInstalled(BENCH)) return;
   process.stderr.write("Installing the others' libraries (once) …\n");
-  const { ok, output } = await run(npmScript(), [
+  const npm = npmScript();
+  if (npm === undefined) throw new Error('npm was not found. Start this as: npm run bench -- SUITE');
+  const { ok, output } = await run(npm, [
     'ci',
     '--prefix',
     'bench',
@@ -41,15 +43,6 @@ async function ensureOthersInstalled() {
     '--no-fund',
   ]);
   if (!ok) throw new Error(`The others' libraries could not be installed. npm says:\n\n${output.trim()}`);
-}
-
-/** npm as this process was started by it, else npm beside this Node. */
-function npmScript() {
-  const named = process.env['npm_execpath'] ?? '';
-  const beside = join(dirname(process.execPath), '..', 'lib', 'node_modules', 'npm', 'bin', 'npm-cli.js');
-  const found = [named, beside].find(path => /npm-cli\.c?js$/.test(path) && existsSync(path));
-  if (found === undefined) throw new Error('npm was not found. Start this as: npm run bench -- SUITE');
-  return found;
 }
 
 try {

@@ -6,16 +6,11 @@
  */
 import { spawn } from 'node:child_process';
 import process from 'node:process';
+import { killTree } from './kill-tree.mjs';
 
 const [command, ...args] = process.argv.slice(2);
 const child = spawn(command, args, { detached: true, stdio: ['ignore', 'inherit', 'inherit'] });
-process.stdin.on('close', () => {
-  try {
-    process.kill(-child.pid, 'SIGKILL');
-  } catch {
-    // It has ended already.
-  }
-});
+process.stdin.on('close', () => killTree(child));
 process.stdin.resume();
 for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => child.kill(signal));
 child.on('exit', (code, signal) => {

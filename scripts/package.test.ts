@@ -25,6 +25,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { encodeLinkFragment } from '../src/base/space-keys.ts';
 import { buildCommands, buildLibraries } from './build-package.mjs';
 import { ROOT } from './run.mjs';
+import { npmCommand } from './setup.mjs';
 
 const runFile = promisify(execFile);
 const { files, version } = JSON.parse(readFileSync(join(ROOT, 'package.json'), 'utf8')) as {
@@ -36,8 +37,13 @@ const folder = mkdtempSync(join(tmpdir(), 'peerloom-package-'));
 const home = join(folder, 'home');
 const installed = join(home, 'node_modules', 'peerloom');
 
+const npmCall = npmCommand();
 const npm = (args: readonly string[], cwd: string) =>
-  runFile('npm', [...args, '--ignore-scripts'], { cwd, env: { ...process.env, npm_config_omit: '' } });
+  runFile(npmCall.command, [...npmCall.first, ...args, '--ignore-scripts'], {
+    cwd,
+    shell: npmCall.shell,
+    env: { ...process.env, npm_config_omit: '' },
+  });
 
 beforeAll(async () => {
   const packed = join(folder, 'packed');

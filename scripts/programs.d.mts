@@ -7,6 +7,8 @@ export type Program =
   | 'nginx'
   | 'caddy'
   | 'nats-server'
-  | 'openssl';
+  | 'openssl'
+  | 'webkit2gtk-driver'
+  | 'xvfb';
 export function whyMissing(...names: readonly Program[]): string | undefined;
 export function pathOf(name: Program): string;

@@ -11,7 +11,11 @@ import { installWithApt } from './apt.mjs';
 /** The commands of each Debian package. */
 const PROGRAMS = {
   'chromium-headless-shell': ['/usr/bin/chromium-headless-shell'],
-  'firefox-esr': ['firefox-esr', '/Applications/Firefox.app/Contents/MacOS/firefox'],
+  'firefox-esr': [
+    'firefox-esr',
+    '/Applications/Firefox.app/Contents/MacOS/firefox',
+    join(process.env.PROGRAMFILES ?? '', 'Mozilla Firefox', 'firefox.exe'),
+  ],
   iproute2: ['ip'],
   nftables: ['nft'],
   coturn: ['turnserver'],
@@ -19,12 +23,15 @@ const PROGRAMS = {
   caddy: ['caddy'],
   'nats-server': ['nats-server'],
   openssl: ['openssl'],
+  'webkit2gtk-driver': ['WebKitWebDriver'],
+  xvfb: ['Xvfb'],
 };
 
 function find(name) {
   // Only root has /usr/sbin in its PATH.
   const folders = [...(process.env.PATH ?? '').split(delimiter), join('/usr', 'sbin')];
-  return PROGRAMS[name].flatMap(command => folders.map(folder => resolve(folder, command))).find(existsSync);
+  const paths = PROGRAMS[name].flatMap(command => folders.map(folder => resolve(folder, command)));
+  return paths.flatMap(path => [path, `${path}.exe`]).find(existsSync);
 }
 
 /** Why a test that needs these programs must be skipped; undefined if all are installed. */

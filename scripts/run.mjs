@@ -7,6 +7,7 @@ import { readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import process from 'node:process';
 import { fileURLToPath } from 'node:url';
+import { killTree } from './kill-tree.mjs';
 
 export const ROOT = dirname(dirname(fileURLToPath(import.meta.url)));
 /** What ends a tool with the process that has started it. */
@@ -66,13 +67,7 @@ export function run(script, args, { shown = false, env = {}, minutesMax, tied = 
  * @param {number} minutesMax
  */
 function endInTime(child, minutesMax) {
-  const kill = () => {
-    try {
-      if (child.pid !== undefined) process.kill(-child.pid, 'SIGKILL');
-    } catch {
-      // Gone already.
-    }
-  };
+  const kill = () => killTree(child);
   const interrupted = () => {
     kill();
     process.exit(130);

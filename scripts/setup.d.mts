@@ -4,3 +4,5 @@ export function nodeTooOld(version?: string): string | undefined;
 export function ensureInstalled(): Promise<void>;
 /** Whether `root`/node_modules holds what `root`/package-lock.json asks for. */
 export function isInstalled(root: string): boolean;
+/** How to spawn npm or npx: `first` goes before the arguments. */
+export function npmCommand(name?: 'npm' | 'npx'): { command: string; first: string[]; shell: boolean };

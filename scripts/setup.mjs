@@ -83,18 +83,30 @@ function packagesOf(file) {
 }
 
 /**
- * npm as this process was started by it, else npm beside this Node, else whatever `npm` means here.
+ * The script of npm or npx, to run with Node: on Windows the commands are batch files, which cannot
+ * be spawned. The npm that started this process, else the one beside this Node; undefined if neither.
  */
-function npmCommand() {
-  const beside = join(dirname(process.execPath), '..', 'lib', 'node_modules', 'npm', 'bin', 'npm-cli.js');
-  const named = process.env['npm_execpath'] ?? '';
-  if (/npm-cli\.c?js$/.test(named) && existsSync(named)) return { command: process.execPath, first: [named] };
-  if (existsSync(beside)) return { command: process.execPath, first: [beside] };
-  return { command: 'npm', first: [], shell: process.platform === 'win32' };
+export function npmScript(name = 'npm', node = process.execPath, named = process.env['npm_execpath'] ?? '') {
+  const inNode = ['node_modules', 'npm', 'bin'];
+  return [
+    ...(/npm-cli\.c?js$/.test(named) ? [dirname(named)] : []),
+    join(dirname(node), '..', 'lib', ...inNode),
+    // Windows has no lib folder.
+    join(dirname(node), ...inNode),
+  ]
+    .map(folder => join(folder, `${name}-cli.js`))
+    .find(existsSync);
+}
+
+/** How to spawn npm or npx: `first` goes before the arguments. */
+export function npmCommand(name = 'npm') {
+  const script = npmScript(name);
+  if (script !== undefined) return { command: process.execPath, first: [script], shell: false };
+  return { command: name, first: [], shell: process.platform === 'win32' };
 }
 
 function runNpm(args) {
-  const { command, first, shell = false } = npmCommand();
+  const { command, first, shell } = npmCommand();
   return new Promise(resolve => {
     const child = spawn(command, [...first, ...args], {
       cwd: ROOT,

@@ -1,6 +1,8 @@
-import { readFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { nodeTooOld } from './setup.mjs';
+import { nodeTooOld, npmScript } from './setup.mjs';
 
 const rangeOf = path => JSON.parse(readFileSync(new URL(`../${path}`, import.meta.url), 'utf8')).engines.node;
 
@@ -12,4 +14,17 @@ test('only versions of Node that get a bundler are let in', () => {
     '22.12.0',
     '23.0.0',
   ]);
+});
+
+test('npx is found as a script beside Node, as Windows lays it out', ({ onTestFinished }) => {
+  const folder = mkdtempSync(join(tmpdir(), 'peerloom-node-'));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  const [node, bin] = [
+    join(folder, 'nodejs', 'node.exe'),
+    join(folder, 'nodejs', 'node_modules', 'npm', 'bin'),
+  ];
+  expect(npmScript('npx', node, '')).toBeUndefined();
+  mkdirSync(bin, { recursive: true });
+  writeFileSync(join(bin, 'npx-cli.js'), '');
+  expect(npmScript('npx', node, '')).toBe(join(bin, 'npx-cli.js'));
 });

@@ -18,6 +18,7 @@ import { DecidedWishes } from '../../bookings/decided-wishes.ts';
 import type { openDesk } from '../documents/bookings/open-desk.ts';
 import type { WishDesk } from '../../bookings/wish-desk.ts';
 import type { RecordedBookings } from './recorded-bookings.ts';
+import { storageManager } from '../../storage/indexeddb/storage-manager.ts';
 
 interface Around {
   readonly session: Parameters<typeof openDesk>[0] & { readonly spaceId: SpaceId };
@@ -96,7 +97,7 @@ export class LocalGroup implements GroupSession {
   async #load(): Promise<void> {
     if (this.#closing.signal.aborted) return;
     try {
-      const [loaded, isPersisted] = await Promise.all([load.agreement(), navigator.storage.persisted()]);
+      const [loaded, isPersisted] = await Promise.all([load.agreement(), storageManager().persisted()]);
       this.#recorded ??= this.#openRecord(loaded.RecordedBookings);
       if (this.#replica.isReader) this.#notify();
       else this.#join(loaded, isPersisted);

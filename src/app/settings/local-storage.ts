@@ -7,6 +7,7 @@ import type { DeviceId } from '../../base/ids.ts';
 import type { CarriedFile, StorageReading, StorageSession, TakenFile } from '../session/space-session.ts';
 import { isFileCarried } from '../files/carried-key.ts';
 import type { SpaceFiles } from '../files/space-files.ts';
+import { storageManager } from '../../storage/indexeddb/storage-manager.ts';
 
 /** After the first edit. Nobody is asked anything in the middle of a word. */
 const askAfterMs = 1500;
@@ -23,7 +24,7 @@ export class LocalStorage implements StorageSession {
     this.#files = files;
     this.wasCleared = wasCleared;
     this.#changed = changed;
-    void this.#note(navigator.storage.persisted());
+    void this.#note(storageManager().persisted());
   }
 
   /** Call it when something was written here. */
@@ -34,12 +35,12 @@ export class LocalStorage implements StorageSession {
   }
 
   async read(): Promise<StorageReading> {
-    const { usage = 0, quota = 0 } = await navigator.storage.estimate();
+    const { usage = 0, quota = 0 } = await storageManager().estimate();
     return { usedBytes: usage, quotaBytes: quota, isProtected: this.isProtected };
   }
 
   async protect(): Promise<boolean> {
-    await this.#note(navigator.storage.persist());
+    await this.#note(storageManager().persist());
     return this.isProtected;
   }
 

@@ -37,6 +37,7 @@ import { TabDriver } from './tab-driver.ts';
 import type { TabMailbox } from './tab-mailbox.ts';
 import { tabTraits } from './traits.ts';
 import { whenIdle } from './when-idle.ts';
+import { storageManager } from '../../storage/indexeddb/storage-manager.ts';
 
 export interface TabPlace {
   /** Without one a new space begins. */
@@ -84,7 +85,9 @@ export async function openTabMember(
     if (own.uncleanStop && !isEmpty(disk.stored)) whenIdle(() => void beginNewLog().catch(() => undefined));
     const signals = await SealedSignals.create(keys.signaling, keys.topic);
     // If the browser cannot say, it has promised nothing.
-    const isPersisted = await navigator.storage.persisted().catch(() => false);
+    const isPersisted = await storageManager()
+      .persisted()
+      .catch(() => false);
     const Mailbox = mailbox === true ? (await import('./tab-mailbox.ts')).TabMailbox : undefined;
     signal?.throwIfAborted();
     return new TabMember({

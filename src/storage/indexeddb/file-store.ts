@@ -7,6 +7,7 @@ import type { SpaceId } from '../../base/ids.ts';
 import { applyChange } from '../file-store.ts';
 import type { CopyChange, CopyRecord, FileId, FileStore, UpdateResult } from '../file-store.ts';
 import { Connection } from './connection.ts';
+import { storageManager } from './storage-manager.ts';
 
 interface Schema extends DBSchema {
   records: { key: FileId; value: CopyRecord };
@@ -89,7 +90,7 @@ export class IndexedDbFileStore implements FileStore<Blob> {
   }
 
   async freeBytes(): Promise<number> {
-    const { quota = Infinity, usage = 0 } = await navigator.storage.estimate();
+    const { quota = Infinity, usage = 0 } = await storageManager().estimate();
     return Math.max(0, quota - usage - reserveBytes);
   }
 

@@ -3,7 +3,7 @@
  * has: so Debian's is driven by puppeteer-core over WebDriver BiDi. And it keeps every page
  * visible: so what becomes of a hidden one is seen here as well.
  */
-import { chromium } from '@playwright/test';
+import { chromium, expect } from '@playwright/test';
 import puppeteer, { type Browser, type BrowserContext, type Page } from 'puppeteer-core';
 import { findChromium, launchArgs } from '../scripts/chromium.mjs';
 import { pathOf } from '../scripts/programs.mjs';
@@ -78,10 +78,16 @@ export class PuppetWriter {
   }
   /** Until the screen says so. */
   async says(words: string): Promise<void> {
-    await this.page.waitForSelector(`>>> ::-p-text(${words})`);
+    await this.#find(`::-p-text(${words})`);
   }
   async click(selector: string): Promise<void> {
-    await (await this.page.waitForSelector(`>>> ${selector}`))?.click();
+    await (await this.#find(selector))?.click();
+  }
+  /** Polls, because `waitForSelector` observes mutations and misses those inside shadow roots. */
+  async #find(selector: string) {
+    const find = () => this.page.$(`>>> ${selector}`);
+    await expect.poll(async () => (await find()) !== null, { message: selector }).toBe(true);
+    return find();
   }
 
   async ready(): Promise<void> {

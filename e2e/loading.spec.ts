@@ -1,7 +1,10 @@
 /** The page itself: what it loads, and where it cannot work. */
+import { once } from 'node:events';
 import { chromium } from '@playwright/test';
+import { WebSocket } from 'ws';
 import { findChromium, launchArgs } from '../scripts/chromium.mjs';
 import { defaultLimits } from '../signaling-server/limits.mjs';
+import { joinOf } from '../src/net/join.ts';
 import { expect, test } from './test.ts';
 import { Writer } from './writer.ts';
 
@@ -77,6 +80,35 @@ test('a hundred first visits from one address fit into its limit of requests', a
     /url:"/g,
   )!.length;
   expect(100 * (requests + precached)).toBeLessThanOrEqual(defaultLimits.requestsBurst);
+});
+
+test('a hundred people behind one address get every file and a place in one room @slow', async ({
+  server,
+}) => {
+  const list = await (await fetch(`${server.url}/sw.js`)).text();
+  const paths = [...list.matchAll(/url:"([^"]+)"/g)].map(([, path]) => path);
+  expect(paths.length).toBeGreaterThan(100);
+  const sockets: WebSocket[] = [];
+  const visit = async (n: number): Promise<string[]> => {
+    const socket = new WebSocket(`${server.url.replace('http', 'ws')}/signal`, { origin: server.url });
+    sockets.push(socket);
+    await once(socket, 'open');
+    let heard = '';
+    socket.on('message', (data: Buffer) => (heard += data.toString()));
+    socket.send(joinOf('ab'.repeat(32), n.toString(16).padStart(32, '0')));
+    const refused: string[] = [];
+    for (const path of paths) {
+      const { ok, status } = await fetch(`${server.url}/${String(path)}`, { method: 'HEAD' });
+      if (!ok) refused.push(`${String(path)}: ${String(status)}`);
+    }
+    await expect.poll(() => heard).toContain('"welcome"');
+    return refused;
+  };
+  try {
+    expect((await Promise.all(Array.from({ length: 100 }, (_, n) => visit(n)))).flat()).toEqual([]);
+  } finally {
+    for (const socket of sockets) socket.terminate();
+  }
 });
 
 test('the strict policy is in force and the page runs under it without a complaint', async ({

@@ -155,7 +155,13 @@ async function open(gathered: Gathered): Promise<LocalSession> {
   });
   reloadIfDisconnected(session, slot.number);
   meeting.hearNotes((from, text) => session.lazyLocks.tell(loaded => loaded.noteCame(from, text)));
-  meeting.opened({ session, named, isFounder });
+  const changed = new Promise<void>(resolve => {
+    const unsubscribe = session.subscribeDocuments(() => {
+      unsubscribe();
+      resolve();
+    });
+  });
+  meeting.opened({ session, changed, named, isFounder });
   meeting.tick = () => {
     session.tick();
   };

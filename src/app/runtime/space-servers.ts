@@ -13,7 +13,9 @@ import type { SpaceSession } from '../session/space-session.ts';
 import { canJoin, othersAmong, pageServers } from '../session/page-servers.ts';
 
 export interface OpenedSpace {
-  readonly session: Pick<SpaceSession, 'catalogue' | 'subscribeDocuments'>;
+  readonly session: Pick<SpaceSession, 'catalogue'>;
+  /** Resolves at the first change of a document, which may come before this code has loaded. */
+  readonly changed: Promise<void>;
   /** The servers that an invitation has named to this device. */
   readonly named: readonly string[];
   readonly isFounder: boolean;
@@ -25,7 +27,7 @@ const key = 'servers';
 export function followServers(
   mesh: Pick<Mesh, 'setServers'>,
   topic: string,
-  { session, named, isFounder }: OpenedSpace,
+  { session, changed, named, isFounder }: OpenedSpace,
 ): void {
   const { catalogue } = session;
   const known = pageServers(named);
@@ -44,10 +46,7 @@ export function followServers(
   catalogue.subscribe(follow);
   if (!isFounder || othersAmong(known).length === 0) return;
   // With the first change: a space that nobody has touched stays empty.
-  const unsubscribe = session.subscribeDocuments(() => {
-    unsubscribe();
-    queueMicrotask(() => {
-      if (listed().length === 0) catalogue.transact(({ root }) => root.set(key, known));
-    });
+  void changed.then(() => {
+    if (listed().length === 0) catalogue.transact(({ root }) => root.set(key, known));
   });
 }

@@ -462,7 +462,7 @@ module.exports = {
       name: 'no-orphans',
       comment: 'A module that nobody imports and that imports nothing is forgotten.',
       severity: 'error',
-      from: { orphan: true, pathNot: ['\\.d\\.m?ts$', '^src/app/main\\.ts$', TEST] },
+      from: { orphan: true, pathNot: ['\\.d\\.m?ts$', '^src/app/(main|offline/service-worker)\\.ts$', TEST] },
       to: {},
     },
     {

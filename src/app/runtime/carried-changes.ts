@@ -5,10 +5,9 @@
  */
 import { fromBase64Url, toBase64Url } from '../../base/bytes.ts';
 import { signEd25519 } from '../../net/webrtc/ed25519.ts';
-import { unsavedOf } from '../../replica/disk/unsaved.ts';
+import { decodeUnsaved, signingOf, unsavedOf, type Unsaved } from '../../replica/disk/unsaved.ts';
 import { tryClaimSlot } from '../../space/tab/slot.ts';
 import type { StoredBatch, StoredSpace } from '../../storage/store.ts';
-import { decodeBatch, fillSignature, signedMessage, type Batch } from '../../sync/batch.ts';
 import { nobleCrypto } from '../../sync/crypto.ts';
 import { appRoot } from '../session/app-root.ts';
 import { carriedKeys, carriedPrefixOf, isDisconnected } from './disconnected.ts';
@@ -65,7 +64,7 @@ function carry({ replica }: LocalSession, key: string): boolean {
     ...unsavedOf(parts),
     deviceKey: parts.config.device.deviceKey,
   }));
-  const encoded = (batches: readonly Batch[]) => batches.map(({ bytes }) => toBase64Url(bytes));
+  const encoded = (batches: Unsaved['own']) => batches.map(({ bytes }) => toBase64Url(bytes));
   const carried: Carried = {
     version: 1,
     deviceKey: toBase64Url(deviceKey),
@@ -99,36 +98,31 @@ export async function storeCarried(gathered: Gathered, deviceKey: Uint8Array): P
   return gathered.store.resume();
 }
 
-interface CarriedBatches {
-  readonly received: readonly Batch[];
-  readonly own: readonly Batch[];
-}
-
 /** Undefined if it is damaged, of a later version, or of keys that the browser has lost. */
-function decodeCarried(text: string | null, deviceKey: Uint8Array): CarriedBatches | undefined {
-  const decode = (encoded: string): Batch => {
-    const batch = decodeBatch(nobleCrypto, fromBase64Url(encoded) ?? new Uint8Array());
-    if (!batch.ok) throw new Error(batch.reason);
-    return batch.value;
-  };
+function decodeCarried(text: string | null, deviceKey: Uint8Array): Unsaved | undefined {
+  const decode = (batches: readonly string[]) =>
+    decodeUnsaved(
+      nobleCrypto,
+      batches.map(batch => fromBase64Url(batch) ?? new Uint8Array()),
+    );
   try {
     const carried = JSON.parse(text ?? '') as Omit<Carried, 'version'> & { readonly version: number };
     if (carried.version !== 1 || carried.deviceKey !== toBase64Url(deviceKey)) return undefined;
-    return { received: carried.received.map(decode), own: carried.own.map(decode) };
+    return { received: decode(carried.received), own: decode(carried.own) };
   } catch {
     return undefined;
   }
 }
 
 /** False if the disk has lost what they build on. They wait until peers have brought that back. */
-async function store({ store, keys }: Gathered, { received, own }: CarriedBatches): Promise<boolean> {
+async function store({ store, keys }: Gathered, { received, own }: Unsaved): Promise<boolean> {
   const [first, last] = [own[0], own.at(-1)];
   if (first === undefined || last === undefined) return true;
   const { batches, heads } = await store.load();
   if (first.previous !== undefined && !batches.some(({ batchId }) => batchId === first.previous))
     return false;
-  for (const { id, bytes } of own)
-    fillSignature(bytes, await signEd25519(keys.signing.privateKey, signedMessage(id)));
+  for (const { message, fill } of own.map(signingOf))
+    fill(await signEd25519(keys.signing.privateKey, message));
   const { replicaId, sequence, id: batchId } = last;
   const end = heads.find(head => head.replicaId === replicaId)?.batchId;
   // If another page has continued the log meanwhile, these batches become a fork of it.
@@ -143,6 +137,6 @@ async function store({ store, keys }: Gathered, { received, own }: CarriedBatche
   return true;
 }
 
-function storedOf({ replicaId, sequence, id, bytes }: Batch): StoredBatch {
+function storedOf({ replicaId, sequence, id, bytes }: Unsaved['own'][number]): StoredBatch {
   return { replicaId, sequence, batchId: id, bytes };
 }

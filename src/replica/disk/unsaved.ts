@@ -4,7 +4,8 @@
  */
 import { assert } from '../../base/assert.ts';
 import type { BatchId } from '../../base/ids.ts';
-import type { Batch } from '../../sync/batch.ts';
+import type { Crypto } from '../../base/ports.ts';
+import { decodeBatch, fillSignature, signedMessage, type Batch } from '../../sync/batch.ts';
 import { closeBatch } from '../log/own-batches.ts';
 import type { Parts } from '../parts.ts';
 
@@ -55,4 +56,21 @@ export function unsavedOf({ config, own, loader, delivery, writeQueue, stamps }:
     frontier = frontier.filter(other => !dependencies.includes(other));
   }
   return { received: unkept.filter(batch => !own.has(batch)), own: batches };
+}
+
+/** Throws if one of them is damaged. */
+export function decodeUnsaved(crypto: Crypto, batches: readonly Uint8Array[]): Batch[] {
+  return batches.map(bytes => {
+    const batch = decodeBatch(crypto, bytes);
+    if (!batch.ok) throw new Error(`an unsaved batch is damaged: ${batch.reason}`);
+    return batch.value;
+  });
+}
+
+/** What the device must sign for one of `own`, and where the signature goes. */
+export function signingOf({ id, bytes }: Batch): {
+  message: Uint8Array;
+  fill: (signature: Uint8Array) => void;
+} {
+  return { message: signedMessage(id), fill: signature => fillSignature(bytes, signature) };
 }

@@ -45,7 +45,7 @@ export function storeSource<V>({ store }: Space, prefix: string): Source<StoreEn
   return {
     subscribe: notify =>
       store.watch(prefix, entries => {
-        last = new Map(entries as ReadonlyMap<string, V>);
+        last = new Map(entries) as unknown as ReadonlyMap<string, V>;
         notify();
       }),
     get: () => last,

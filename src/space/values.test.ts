@@ -25,7 +25,7 @@ function edit(root: DocumentMap, [kind, place, a, b]: [number, number, number, n
   const value = values[b % values.length];
   const [list, tree] = [map.list('list'), map.tree('tree')];
   const nodes = [...tree.walk()].map(({ id }) => id);
-  const [node, parent] = [nodes[a % nodes.length], ['root', ...nodes][b % (nodes.length + 1)]];
+  const [node, parent] = [nodes.at(a % nodes.length), ['root', ...nodes][b % (nodes.length + 1)]];
   const edits = [
     () => map.set(`key${a % 2}`, value),
     () => map.delete(['key0', 'x', 'y', 'list', 'tree', 'set', 'count'][a % 7]),

@@ -4,7 +4,7 @@ import { titleLengthMax } from '../../ui/values.ts';
 import { cardCommentLengthMax } from './board/card-comments.ts';
 import type { DocumentKind } from './by-kind.ts';
 import { examples } from './examples.ts';
-import type { BoardContent, IncomingCard } from './incoming.ts';
+import type { BoardContent, Content, IncomingCard } from './incoming.ts';
 import { answerOf, lineOf, noteOf, type ListItem } from './list.ts';
 import { noteLengthMax } from './notes.ts';
 
@@ -68,4 +68,10 @@ export function fitItems(
     ...sentence(`Names ${cutTo(titleLengthMax)}`, tooLong(items.map(lineOf))),
   ];
   return { items, cuts };
+}
+
+/** The same for a file's content. `into`: the kind of the document that takes a list, unless it is new. */
+export function fitContent(content: Content, into: DocumentKind = 'board'): ReturnType<typeof fitItems> {
+  if (content.kind === 'list') return fitItems(into, content.items);
+  return { items: [], cuts: content.kind === 'board' ? cutsOfBoard(content.columns) : [] };
 }

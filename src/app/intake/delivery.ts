@@ -11,7 +11,7 @@ import type { OpId } from '../../crdt/context.ts';
 import type { Document } from '../../crdt/document/document.ts';
 import { examples } from '../documents/examples.ts';
 import { addFolder, foldersTree, moveInto, rowsOf } from '../documents/folders.ts';
-import { cutsOfBoard, fitItems } from '../documents/list-limits.ts';
+import { fitContent } from '../documents/list-limits.ts';
 import { listOfRows } from '../documents/list.ts';
 import { guessLayout, isEvident, type Layout, type Rows } from '../documents/table-layout.ts';
 import { keyOf, titleLengthMax } from '../../ui/values.ts';
@@ -301,8 +301,7 @@ export class Delivery {
         { kind: 'list', items: list.items },
       );
     }
-    const { items, cuts } = fitItems(into?.kind ?? 'board', content.kind === 'list' ? content.items : []);
-    if (content.kind === 'board') cuts.push(...cutsOfBoard(content.columns));
+    const { items, cuts } = fitContent(content, into?.kind);
     let done = 0;
     const progress = (written: number): void => {
       done += written;

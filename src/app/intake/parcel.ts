@@ -12,6 +12,7 @@ import type {
   LeftOut,
   Piece,
 } from '../documents/incoming.ts';
+import { withNotes } from '../documents/incoming-board.ts';
 import { pictureInUrl } from '../images/data-url.ts';
 import { Contents, memoryBytesMax } from './contents.ts';
 import { FileNames } from './file-names.ts';
@@ -209,15 +210,10 @@ export class Parcel {
 
 /** The notes of cards link to pages too. Their pictures and files are attached to the space. */
 function withLinks(content: Content, targets: Targets): Content {
-  if (content.kind !== 'board') return content;
   const written = (piece: Piece): string => (typeof piece === 'string' ? piece : piece.instead);
   const linked = (note: string): string =>
     note.includes('[') ? refer(note, 0, targets).pieces.map(written).join('') : note;
-  const columns = content.columns.map(({ title, cards }) => ({
-    title,
-    cards: cards.map(card => ({ ...card, note: linked(card.note) })),
-  }));
-  return { kind: 'board', columns };
+  return withNotes(content, linked);
 }
 
 /** Notion writes each table twice: as it is shown, and with all its columns. */

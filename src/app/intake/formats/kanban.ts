@@ -3,6 +3,7 @@
  * card, then the archive below `***`, and a comment with the settings.
  */
 import { frontMatterEnd } from '../../documents/front-matter.ts';
+import { boardOf } from '../../documents/incoming-board.ts';
 import type { BoardContent, IncomingCard } from '../../documents/incoming.ts';
 import { Refusal } from '../member.ts';
 
@@ -75,5 +76,5 @@ export function readKanban(text: string): { content: BoardContent } {
     title: lane.title,
     cards: lane.items.map(item => cardOf(item, lane.isArchive)),
   }));
-  return { content: { kind: 'board', columns } };
+  return { content: boardOf(columns) };
 }

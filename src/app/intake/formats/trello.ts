@@ -1,4 +1,5 @@
 /** A board as Trello exports it to JSON. Checklists and links to attachments go into a card's note. */
+import { boardOf } from '../../documents/incoming-board.ts';
 import type { BoardContent, Flaw, IncomingCard } from '../../documents/incoming.ts';
 import { listOf, textOf, textsOf, valuesOf, type Values } from '../../documents/json-values.ts';
 import { literal } from '../../documents/literal.ts';
@@ -109,5 +110,5 @@ export function readTrello(board: Values): { title: string; content: BoardConten
   if (all.some(({ id, badges }) => Number(valuesOf(badges).comments) > (comments.get(id)?.length ?? 0)))
     flaws.push({ type: 'remark', text: 'Trello left older comments out of its export.' });
   if (textOf(board.desc).trim() !== '') flaws.push({ type: 'skipped', what: 'the board’s description' });
-  return { title: textOf(board.name), content: { kind: 'board', columns }, flaws };
+  return { title: textOf(board.name), content: boardOf(columns), flaws };
 }

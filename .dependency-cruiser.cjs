@@ -456,7 +456,10 @@ module.exports = {
       name: 'node-in-node-only',
       comment: 'Browser and cores have no Node. The server, the always-on replica and tests do.',
       severity: 'error',
-      from: { path: '^src/', pathNot: [TEST, '^src/sim/main\\.ts$', '^src/space/process/'] },
+      from: {
+        path: '^src/',
+        pathNot: ['^src/space/testing\\.ts$', TEST, '^src/sim/main\\.ts$', '^src/space/process/'],
+      },
       to: { dependencyTypes: ['core'] },
     },
     {

@@ -58,6 +58,12 @@ function htmlOf(
     .replace(/<en-crypt\b[^<>]*>[^<]*<\/en-crypt>/g, '(encrypted in Evernote)')
     // The placeholder of tasks, which says that they cannot be shown.
     .replace(/<div [^<>]*--en-task-group:\s*true[^<>]*>(?:\s*<div\b[^<>]*>[^<]*<\/div>)*\s*<\/div>/g, '')
+    // Older notes have a to-do as a line that begins with its box. Markdown has boxes in lists only.
+    .replace(
+      /<(div|p)\b[^<>]*>((?:\s|<(?:span|font)\b[^<>]*>)*)(<en-todo\b[^<>]*>)((?:(?!<\/?(?:div|p)\b)[^])*)<\/\1>/g,
+      '<ul data-to-do><li>$3$2$4</li></ul data-to-do>',
+    )
+    .replace(/<\/ul data-to-do>\s*<ul data-to-do>| data-to-do(?=>)/g, '')
     .replace(/<en-todo\b[^<>]*>/g, tag => box(/checked=["']true/.test(tag)))
     .replace(/<en-media\b[^<>]*>/g, tag => {
       const hash = /\bhash=["'](\w+)/.exec(tag)?.[1]?.toLowerCase() ?? '';

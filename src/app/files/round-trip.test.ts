@@ -35,17 +35,20 @@ const pagesOf = (session: PlainSession) =>
     });
 
 /** Each folder and page, after the names of the folders above it. */
-function outlineOf(session: PlainSession): string[] {
+function outlineOf(session: PlainSession, format: string): string[] {
+  // HTML keeps the words of a text, but not how its Markdown was spelled.
+  const kept = (text?: string) =>
+    format === 'html' ? text?.replace(/[\s\\>]|\(peerloom:\w+\)|[[\]]/g, '') : text;
   const path: string[] = [];
   return rowsOf(session.catalogue.document, pagesOf(session))
     .map(({ folder, document, depth }) => {
       path.splice(depth, Infinity, folder === undefined ? document.shown : folder.title);
-      return JSON.stringify([path, document?.content]);
+      return JSON.stringify([path, kept(document?.content)]);
     })
     .sort();
 }
 
-test.each(['markdown', 'json'] as const)(
+test.each(['markdown', 'json', 'html'] as const)(
   'a space that is exported as %s comes back the same',
   async format => {
     await fc.assert(
@@ -69,7 +72,7 @@ test.each(['markdown', 'json'] as const)(
         const files = [{ path: file.name, file: file.blob }];
         const { leftOut } = await new Delivery({ session, files, onStage: () => undefined }).run();
         expect(leftOut).toEqual([]);
-        expect(outlineOf(session)).toEqual(outlineOf(first));
+        expect(outlineOf(session, format)).toEqual(outlineOf(first, format));
       }),
       { numRuns: 8, endOnFailure: true },
     );

@@ -138,7 +138,7 @@ test('a value that cannot be stored is refused by its type, and leaves nothing b
       () => todo.set('s').add(value),
       () => todo.tree('r').create({ parent: 'root', index: 0 }, { good: 1, value }),
     ])
-      expect(edit).toThrow(`cannot store a value of type ${name};`);
+      expect(edit).toThrow(new RegExp(`cannot store a value of type ${name}( under the key "missing")?;`));
   expect(shown(todo)).toEqual(before);
 });
 

@@ -1,12 +1,13 @@
 /**
- * docs/library.md shows two of the examples, and tests run what it shows: e2e/examples.spec.ts runs
- * the list, and this file the program.
+ * docs/library.md shows three of the examples, and tests run what it shows: e2e/examples.spec.ts runs
+ * the list, and this file the programs.
  */
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { root, runExample } from './examples.testing.ts';
 
+const programs = ['program.ts', 'partition.ts'];
 const textOf = (path: string) => readFile(join(root, path), 'utf8');
 
 test('the manual shows the examples as they are, and no other code', async () => {
@@ -14,10 +15,12 @@ test('the manual shows the examples as they are, and no other code', async () =>
   const shown = [...manual.matchAll(/^( *)```(?:html|ts|js)\n(.*?)^ *```$/gms)].map(
     ([, indent = '', code = '']) => code.replaceAll(new RegExp(`^${indent}`, 'gm'), ''),
   );
-  expect(shown).toEqual([await textOf('examples/to-do.html'), await textOf('examples/program.ts')]);
+  expect(shown).toEqual(
+    await Promise.all(['to-do.html', ...programs].map(name => textOf(`examples/${name}`))),
+  );
 });
 
-test('the program runs as it stands, says what it says it says, and ends', async () => {
-  const says = /console\.log\(.*\); \/\/ (.*)/.exec(await textOf('examples/program.ts'))?.[1];
-  expect(await runExample('program.ts')).toBe(`${String(says)}\n`);
+test.each(programs)('%s runs as it stands, says what it says it says, and ends', async name => {
+  const says = /console\.log\(.*\); \/\/ (.*)/.exec(await textOf(`examples/${name}`))?.[1];
+  expect(await runExample(name)).toBe(`${String(says)}\n`);
 });

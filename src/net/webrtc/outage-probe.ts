@@ -22,8 +22,10 @@ export class OutageProbe {
   #isForbidden = false;
 
   /** Undefined unless `failed` is a browser's own socket: nothing delays any other. */
-  static of(failed: object): OutageProbe | undefined {
-    return 'location' in globalThis && failed instanceof WebSocket ? new OutageProbe(failed.url) : undefined;
+  static of(failed: WebSocket): OutageProbe | undefined {
+    // `instanceof` would also hold for a class that has replaced the global one.
+    const isNative = Object.prototype.toString.call(failed) === '[object WebSocket]';
+    return 'location' in globalThis && isNative ? new OutageProbe(failed.url) : undefined;
   }
 
   private constructor(socketUrl: string) {

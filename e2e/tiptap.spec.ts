@@ -53,6 +53,10 @@ test('two browsers with Tiptap edit offline, reload and converge', async ({ brow
   await type(ana, 'end', '.');
   await expectText(bo, 'Shared..');
   await expect(bo.locator('.collaboration-carets__label')).toHaveText('Ana');
+  // A peer's change is shown before it is on disk, and Bo is about to lose Ana.
+  await expect
+    .poll(() => ana.evaluate(() => globalThis.space?.status.copies))
+    .toEqual({ holding: 2, known: 2 });
 
   await ana.goto(`${app.url}?name=Ana${hash}`);
   await bo.goto(`${app.url}?name=Bo${hash}`);

@@ -15,7 +15,7 @@ const isFirst = name => page.includes(`/assets/${name}`);
 const later = [
   ['the Worker that stores and sends, once the page can be written on', /^courier\.worker-/, 8],
   ['engine of boards and polls, beside the editor', /^document-engine-/, 45],
-  ['links, beside the editor', /^links-/, 45],
+  ['links, beside the editor', /^links-/, 25],
   ['what is said on links, beside them', /^peer-network-/, 26],
   ['locks and their curves, with the first one', /^(?:space-locks|reconnect|unshared-words|edits-in)-/, 28],
   ['the relay, with its Worker, at the first link that needs it', /^relay(?:\.worker)?-/, 10],

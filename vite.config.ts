@@ -6,7 +6,9 @@ import { fileURLToPath } from 'node:url';
 import { defineConfig, type Plugin } from 'vite';
 import { labBeside } from './lab.config.ts';
 import { chunkRetry } from './scripts/build/chunk-retry.ts';
+import { hashesOfCurvesApart } from './scripts/build/hashes-of-curves-apart.mjs';
 import { serviceWorker } from './scripts/build/service-worker.ts';
+import { slimSimplePeer } from './scripts/build/slim-simple-peer.mjs';
 
 /** What a style sheet in a template is written with for people, and the page can do without: its comments and its indents. */
 const plainStyles: Plugin = {
@@ -146,25 +148,6 @@ const editorCompiledAhead: Plugin = {
   },
 };
 
-/**
- * The curves of locks need SHA-512, which stands in one module with the SHA-256 of the first page. A module is in one chunk, so they get a copy of their own.
- */
-const hashesOfCurvesApart: Plugin = {
-  name: 'peerloom-hashes-of-curves-apart',
-  apply: 'build',
-  enforce: 'pre',
-  resolveId: {
-    filter: { id: /^@noble\/hashes\/|^\.\/(?:utils|_md|_u64)\.js$/ },
-    async handler(id, importer = '') {
-      const isOfCurves = id.startsWith('@')
-        ? importer.includes('/@noble/curves/')
-        : importer.endsWith('?curves');
-      const resolved = isOfCurves ? await this.resolve(id, importer.replace('?curves', '')) : null;
-      return resolved && `${resolved.id}?curves`;
-    },
-  },
-};
-
 export default defineConfig({
   // One build serves any path (src/app/session/app-root.ts).
   base: './',
@@ -221,6 +204,7 @@ export default defineConfig({
     preloadsWhenCached,
     editorCompiledAhead,
     hashesOfCurvesApart,
+    slimSimplePeer,
     labBeside(pagePlugins),
     chunkRetry,
     serviceWorker(),

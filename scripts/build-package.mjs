@@ -9,9 +9,11 @@
  * clone. There nothing is to be built.
  */
 import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { dirname, join, sep } from 'node:path';
 import process from 'node:process';
 import { pathToFileURL } from 'node:url';
+import { hashesOfCurvesApart } from './build/hashes-of-curves-apart.mjs';
+import { slimSimplePeer } from './build/slim-simple-peer.mjs';
 import { ROOT, binOf, run } from './run.mjs';
 import { ensureInstalled } from './setup.mjs';
 
@@ -34,6 +36,27 @@ const NOT_BUNDLED = ['classic-level', 'node-datachannel', 'react', /^@codemirror
 const YJS = { libraries: ['space/yjs'], peers: ['yjs', /^y-protocols\//] };
 
 /**
+ * Names a chunk for each module that `space/index` imports statically: one for each set of entries
+ * that share it. By default, every combination of lazy chunks would split it further, and a page would
+ * load a dozen small files that compress badly.
+ * @param {Record<string, string>} input
+ */
+function chunksOfSpace(input) {
+  /** @type {[string, Set<string>][] | undefined} */
+  let reached;
+  return (id, context) => {
+    reached ??= Object.entries(input).map(([entry, file]) => {
+      const modules = new Set([file.replaceAll(sep, '/')]);
+      for (const one of modules)
+        for (const next of context.getModuleInfo(one)?.importedIds ?? []) modules.add(next);
+      return [entry.replace('/index', '').replace('space/', ''), modules];
+    });
+    const entries = reached.filter(([, modules]) => modules.has(id)).map(([entry]) => entry);
+    return entries.includes('space') && !context.getModuleInfo(id)?.isEntry ? entries.join('-') : null;
+  };
+}
+
+/**
  * One build for all of `entries`, by their names: what several need is there once.
  * @param {Record<string, string>} entries
  * @param {{ shared: string, forNode: boolean, peers?: (string | RegExp)[] }} options `shared`: how the names of what several need begin.
@@ -46,6 +69,9 @@ async function bundle(entries, outDir, { shared, forNode, peers = [] }) {
     configFile: false,
     logLevel: 'warn',
     publicDir: false,
+    plugins: forNode ? [] : [slimSimplePeer, hashesOfCurvesApart],
+    // The Worker is inlined as a string, which the user's bundler cannot minify.
+    worker: { rolldownOptions: { output: { minify: true } } },
     ssr: { noExternal: true, external: NOT_BUNDLED.filter(name => typeof name === 'string') },
     build: {
       // A build for servers asks Node for its modules wherever a package can do without.
@@ -57,9 +83,17 @@ async function bundle(entries, outDir, { shared, forNode, peers = [] }) {
       license: { fileName: `${shared}-licenses.md` },
       rolldownOptions: {
         input,
+        preserveEntrySignatures: 'allow-extension',
         // ws asks for the last two and does without.
         external: [...NOT_BUNDLED, ...peers, 'bufferutil', 'utf-8-validate'],
-        output: { entryFileNames: '[name].js', chunkFileNames: `${shared}-[name].js` },
+        output: {
+          entryFileNames: '[name].js',
+          chunkFileNames: `${shared}-[name].js`,
+          codeSplitting: {
+            includeDependenciesRecursively: false,
+            groups: [{ name: chunksOfSpace(input), debugName: 'space' }],
+          },
+        },
       },
     },
   });

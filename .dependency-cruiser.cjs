@@ -255,7 +255,7 @@ module.exports = {
       'space/process',
       [
         src('base', 'replica', 'net/webrtc', 'net/node-webrtc', 'space/locks'),
-        '^src/(space/(link|new-secret|files/file-driver)|blobs/layout)\\.ts$',
+        '^src/(space/(link|new-secret|files/file-driver)|blobs/(file-node|layout))\\.ts$',
         '^src/storage/[^/]+\\.ts$',
         '^src/(net/transport|sync/crypto|clocks/vector-clock)\\.ts$',
         npm('classic-level'),

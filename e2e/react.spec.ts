@@ -159,5 +159,5 @@ test('a page that uses only documents loads neither Raft nor the store', async (
     for (const chunk of chunks) if (imports.includes(chunk.fileName)) loaded.add(chunk);
   const bytes = [...loaded].reduce((sum, { code }) => sum + gzipSync(code).length, 0);
   console.log(`A page with documents only loads ${String(Math.round(bytes / 1000))} kB, gzipped.`);
-  expect(bytes).toBeLessThan(250_000);
+  expect(bytes).toBeLessThan(170_000);
 });

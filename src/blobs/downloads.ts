@@ -12,10 +12,9 @@ import type { Copies } from './copies.ts';
 import { Download, type Want } from './download.ts';
 import type { FileMessage } from './messages.ts';
 import type { FilePeer, NodeContext } from './ports.ts';
+import { relayedBytesPerS } from './timing.ts';
 
 const activeMax = 4;
-/** Half of what a relay lets through, so that edits on the same link never wait for its limit. */
-export const relayedBytesPerS = 128 * 1024;
 /** A predecessor may learn of a file this much later than we do. */
 const graceMs = 2000;
 /** `ready` may be lost, or the predecessor may have lost its own source. */

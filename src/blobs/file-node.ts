@@ -15,8 +15,6 @@ import { reachableFrom, type FileConfig, type FilePeer, type FilePorts, type Nod
 import { Releases, type ReleaseOutcome } from './releases.ts';
 import { Uploads } from './uploads.ts';
 
-/** How often `tick` is to be called. */
-export const tickEveryMs = 250;
 const planEveryMs = 2000;
 const helloMs = { first: 500, max: 8000 };
 

@@ -11,9 +11,8 @@ import { activeDevices, copiesWanted, dayMs, place, ranked } from './placement.t
 import type { Claim, ListedFile, Placement } from './placement.ts';
 import { reachableFrom, type NodeContext } from './ports.ts';
 import type { Releases } from './releases.ts';
+import { deletedKeptMs } from './timing.ts';
 
-/** How long a deleted file can be restored. */
-export const deletedKeptMs = 30 * dayMs;
 /** After a start, links come up and the list arrives. Until then every home seems to be away. */
 const settleMs = 2000;
 const standInAfterMs = 5000;

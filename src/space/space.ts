@@ -39,7 +39,7 @@ export interface Member {
   readonly driver: ReplicaDriver;
   readonly locks: Locks;
   readonly switches: Switches;
-  readonly files: Pick<FileHost, 'mesh' | 'openStore' | 'isProtected'>;
+  readonly files: Pick<FileHost, 'mesh' | 'load' | 'isProtected'>;
   /** Absent unless the program has asked for it. */
   readonly mailbox?: SpaceMailbox | undefined;
   readonly group: {
@@ -48,6 +48,8 @@ export interface Member {
     /** A group is known, so this device must never found one by itself. */
     founded(): void;
   };
+  /** Starts to load a part's code, so that it is there if the network fails later. */
+  preload?(part: 'files' | 'locks'): void;
   /** Starts to meet others, once it is known who we are. */
   begin(): void;
   /** Says goodbye, and releases disk and links. */
@@ -77,15 +79,11 @@ const closeWithinMs = 5000;
 const lookEveryMs = 10;
 
 export class Space {
-  /** Who may read and write, links of each kind, and new locks. */
-  readonly locks: Locks;
   readonly presence: Presence;
   /** Transient messages to one peer or all. */
   readonly messages: Messages;
   /** @internal */
   readonly transient: Transient;
-  /** Files of any kind, kept on several devices (docs/files.md). */
-  readonly files: Files;
   /** The network switch, for this tab or process and for each link. */
   readonly network: Network;
   /** The page that the app shows first. */
@@ -94,6 +92,7 @@ export class Space {
   readonly #member: Member;
   readonly #documents: SpaceDocuments;
   readonly #edits: Edits;
+  readonly #files: Files;
   readonly #named = new Map<string, SpaceDocument>();
   readonly #watchers = new Set<(status: SpaceStatus) => void>();
   readonly #closers = new Set<() => void>();
@@ -111,7 +110,6 @@ export class Space {
     this.#settings = settings;
     this.#synced = new Synced(member.driver, member.locks);
     const { driver, spaceId } = member;
-    this.locks = member.locks;
     this.network = new Network(member.switches);
     this.#spaceId = spaceId;
     this.#member = member;
@@ -119,7 +117,7 @@ export class Space {
     this.#edits = new Edits(this.#documents);
     this.page = new SpaceText(this.#edits, firstPageIdOf(nobleCrypto, spaceId));
     const list = this.#documents.valuesOf(fileListIdOf(spaceId));
-    this.files = new Files({ ...member.files, driver, list });
+    this.#files = new Files({ ...member.files, driver, list });
     const own = someone();
     this.transient = new Transient({ driver, mesh: member.files.mesh });
     this.messages = new Messages(this.transient);
@@ -179,7 +177,7 @@ export class Space {
    * read, and write unless it came by a reading link. Empty while `locks` can give none.
    */
   get link(): string {
-    const link = this.locks.link(this.#member.driver.replica.isReader ? 'read' : 'edit') ?? '';
+    const link = this.#member.locks.link(this.#member.driver.replica.isReader ? 'read' : 'edit') ?? '';
     const { appUrl, signaling } = this.#settings;
     return appUrl === undefined || link === '' ? link : linkAt(appUrl, link, signaling);
   }
@@ -198,6 +196,18 @@ export class Space {
       this.#named.set(name, document);
     }
     return document as SpaceDocument<Shape>;
+  }
+
+  /** Who may read and write, links of each kind, and new locks. */
+  get locks(): Locks {
+    this.#member.preload?.('locks');
+    return this.#member.locks;
+  }
+
+  /** Files of any kind, kept on several devices (docs/files.md). */
+  get files(): Files {
+    this.#member.preload?.('files');
+    return this.#files;
   }
 
   /** The other tabs and processes, including those that have gone. Phi changes all the time, so poll it. */
@@ -291,7 +301,7 @@ export class Space {
     for (const finish of [...this.#closers]) isolated(finish);
     this.transient.close();
     this.#edits.close();
-    const files = this.files.close();
+    const files = this.#files.close();
     const connection = this.#connection;
     connection?.end('closed');
     // If called inside a transaction, that transaction ends first.

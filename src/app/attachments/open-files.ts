@@ -2,7 +2,7 @@
 import type { FileHost } from '../../space/files/file-driver.ts';
 import { Files } from '../../space/files/files.ts';
 import { fileListIdOf } from '../../space/files/list-id.ts';
-import { IndexedDbFileStore } from '../../storage/indexeddb/file-store.ts';
+import { tabFileEngine } from '../../space/tab/tab-files.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { additionsOf } from './additions.ts';
 
@@ -20,7 +20,7 @@ export function filesOf(session: SpaceSession, driver: FileHost['driver'], mesh:
     driver,
     mesh,
     list: session.valuesOf(fileListIdOf(spaceId)),
-    openStore: () => IndexedDbFileStore.open(spaceId),
+    load: () => Promise.resolve(tabFileEngine(spaceId)),
     isProtected: () => session.isProtected(),
   });
   opened.set(session, files);

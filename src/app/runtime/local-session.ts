@@ -9,6 +9,7 @@ import type { PeerNetwork } from '../../replica/peers/peer-network.ts';
 import { cleanName } from '../../replica/peers/profile.ts';
 import type { Replica } from '../../replica/replica.ts';
 import { DeviceNames } from '../../replica/peers/device-names.ts';
+import { LazyLocks, type LocksChunk } from '../../space/locks/lazy-locks.ts';
 import type { Locks, LockState } from '../../space/locks/locks.ts';
 import type { LocksHost } from '../../space/locks/space-locks.ts';
 import type { SpaceCredentials } from '../../space/locks/opening.ts';
@@ -38,7 +39,6 @@ import type { Profile } from '../../replica/peers/profile.ts';
 import { keysFirst, letIn } from '../../ui/keys-first.ts';
 import type { LazyMesh } from './lazy-mesh.ts';
 import { clearerColour } from '../people/first-profile.ts';
-import { LazyLocks, type LocksChunk } from './lazy-locks.ts';
 import { LocalDocuments } from './local-documents.ts';
 import type { GroupPlace } from '../../space/group/join.ts';
 import { LocalGroup } from './local-group.ts';
@@ -258,7 +258,7 @@ export class LocalSession implements SpaceSession {
         mesh: room,
         catchUp: () => this.loadMailbox().then(() => this.mailbox?.catchUp()),
       },
-      place.locksChunk,
+      { load: load.spaceLocks, chunk: place.locksChunk },
       () => this.#changed(),
     );
     this.#guardKey(place.locksHost.held);
@@ -653,7 +653,7 @@ export class LocalSession implements SpaceSession {
     this.#documents.keepUndo();
     closedWell(this.#place.spaceId, this.#place.slot, this.replica.ownEnd);
     this.#unlisten.abort();
-    this.lazyLocks.loaded?.close();
+    this.lazyLocks.close();
     this.group.close();
     this.#driver.leave();
     this.#driver.close();

@@ -5,7 +5,8 @@
 import { fromHex, utf8 } from '../../base/bytes.ts';
 import type { DeviceId } from '../../base/ids.ts';
 import type { SeededRandom } from '../../base/random.ts';
-import { FileNode, tickEveryMs } from '../../blobs/file-node.ts';
+import { FileNode } from '../../blobs/file-node.ts';
+import { tickEveryMs } from '../../blobs/timing.ts';
 import { encodeManifest, type Layout } from '../../blobs/layout.ts';
 import { dayMs, type Claim, type FileList, type FilePolicy } from '../../blobs/placement.ts';
 import type { FilePeer, FilePorts } from '../../blobs/ports.ts';

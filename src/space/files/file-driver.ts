@@ -5,10 +5,11 @@
  */
 import { toHex } from '../../base/bytes.ts';
 import type { DeviceId, ReplicaId } from '../../base/ids.ts';
-import { FileNode, tickEveryMs } from '../../blobs/file-node.ts';
+import type { FileNode } from '../../blobs/file-node.ts';
 import { standardLayout } from '../../blobs/layout.ts';
 import { dayMs } from '../../blobs/placement.ts';
 import type { FilePeer, FilePorts } from '../../blobs/ports.ts';
+import { tickEveryMs } from '../../blobs/timing.ts';
 import type { Document } from '../../crdt/document/document.ts';
 import { isFileMessage, type LinkId, type Transport } from '../../net/transport.ts';
 import type { ReplicaDriver } from '../../replica/replica-driver.ts';
@@ -32,10 +33,17 @@ export interface FileHost {
     transact(edits: (document: Document) => void): void;
     subscribe(notify: () => void): () => void;
   };
-  readonly openStore: () => Promise<FileStore<Blob>>;
+  /** The code that stores and moves files. In a page of the library it is a chunk of its own. */
+  readonly load: () => Promise<FileEngine>;
   readonly isProtected: () => boolean;
   readonly isAlwaysOn?: boolean;
   readonly bytesMax?: number;
+}
+
+/** @internal */
+export interface FileEngine {
+  readonly FileNode: typeof FileNode;
+  readonly openStore: () => Promise<FileStore<Blob>>;
 }
 
 /** @internal */
@@ -150,7 +158,8 @@ export class FileDriver {
     }));
   }
   async #start(): Promise<Running> {
-    const store = await this.host.openStore();
+    const { FileNode, openStore } = await this.host.load();
+    const store = await openStore();
     const [records] = await Promise.all([store.load(), this.measure(store)]);
     const config = { layout: standardLayout, device: this.device, bytesMax: this.host.bytesMax ?? Infinity };
     const node = new FileNode(config, this.#portsOf(store), records);

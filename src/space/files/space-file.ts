@@ -1,10 +1,9 @@
 /** One file of a space: where its copies are, and what can be done with it. */
 import type { DeviceId } from '../../base/ids.ts';
-import { relayedBytesPerS } from '../../blobs/downloads.ts';
 import { standardLayout } from '../../blobs/layout.ts';
 import { activeDevices, copiesForSafety, copiesWanted } from '../../blobs/placement.ts';
-import { deletedKeptMs } from '../../blobs/planner.ts';
 import type { ReleaseOutcome } from '../../blobs/releases.ts';
+import { deletedKeptMs, relayedBytesPerS } from '../../blobs/timing.ts';
 import type { Document } from '../../crdt/document/document.ts';
 import { isWhole, type CopyRecord, type UpdateResult } from '../../storage/file-store.ts';
 import { SpaceClosed } from '../edits.ts';

@@ -2,34 +2,43 @@
  * The locks of this tab's space, whose code only a space with a lock needs. It is loaded with the
  * first lock or note that comes, or when a screen asks.
  */
-import type { LocksHost, SpaceLocks } from '../../space/locks/space-locks.ts';
-import { load } from '../chunks.ts';
+import type * as Chunk from './space-locks.ts';
+import type { LocksHost, SpaceLocks } from './space-locks.ts';
 
-export type LocksChunk = Awaited<ReturnType<typeof load.spaceLocks>>;
+export type LocksChunk = typeof Chunk;
+
+export interface LocksCode {
+  readonly load: () => Promise<LocksChunk>;
+  /** Given if the space was opened with it. */
+  readonly chunk: LocksChunk | undefined;
+}
 
 export class LazyLocks {
   /** Undefined until their code is here. */
   loaded: SpaceLocks | undefined;
   readonly #host: LocksHost;
+  readonly #load: LocksCode['load'];
   readonly #changed: () => void;
   #isOnline = false;
+  #isClosed = false;
   #told: Promise<void> | undefined;
 
-  /** `chunk`: given if the space was opened with it. */
-  constructor(host: LocksHost, chunk: LocksChunk | undefined, changed: () => void) {
+  constructor(host: LocksHost, { load, chunk }: LocksCode, changed: () => void) {
     this.#host = host;
+    this.#load = load;
     this.#changed = changed;
     if (chunk !== undefined) this.#begin(chunk);
   }
 
   async load(): Promise<SpaceLocks> {
-    return this.#begin(await load.spaceLocks());
+    return this.#begin(await this.#load());
   }
   #begin({ SpaceLocks }: LocksChunk): SpaceLocks {
     if (this.loaded === undefined) {
       this.loaded = new SpaceLocks(this.#host);
       this.loaded.subscribe(this.#changed);
-      this.loaded.setOnline(this.#isOnline);
+      if (this.#isClosed) this.loaded.close();
+      else this.loaded.setOnline(this.#isOnline);
       this.#changed();
     }
     return this.loaded;
@@ -57,5 +66,9 @@ export class LazyLocks {
   setOnline(online: boolean): void {
     this.#isOnline = online;
     this.loaded?.setOnline(online);
+  }
+  close(): void {
+    this.#isClosed = true;
+    this.loaded?.close();
   }
 }

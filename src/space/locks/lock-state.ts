@@ -1,7 +1,6 @@
 /** What screens and programs are told of a space's locks, from the gate and the locks that were heard. */
 import { fromHex } from '../../base/bytes.ts';
 import { deviceIdOf, type DeviceId } from '../../base/ids.ts';
-import { isFounderOf } from '../../base/space-keys.ts';
 import type { Gate } from '../../replica/locks/gate.ts';
 import type { Replica } from '../../replica/replica.ts';
 import { nobleCrypto } from '../../sync/crypto.ts';
@@ -14,6 +13,7 @@ import {
   type LockTransition,
   type Succession,
 } from '../../sync/locks/succession.ts';
+import { founderBySecret } from './founder.ts';
 import type { GoodLink, LockInForce, LockState, Offer, Signed } from './locks.ts';
 
 export function deviceOf(key: PublicKey): DeviceId {
@@ -59,9 +59,7 @@ function founderOf(replica: Replica, holder: Holder, { line: [first] }: Successi
   const { firstSecret, device } = holder;
   if (first !== undefined) return deviceOf(first.signer);
   if (replica.gate !== undefined || firstSecret === undefined) return undefined;
-  const others = replica.status().devices.flatMap(({ replicaIds: [id] }) => (id && replica.keyOf(id)) ?? []);
-  const key = [fromHex(device), ...others].find(one => isFounderOf(nobleCrypto, firstSecret, one));
-  return key && deviceIdOf(nobleCrypto, key);
+  return founderBySecret(replica, firstSecret, fromHex(device));
 }
 
 function signedOf({ signer, name, batch }: Lock): Signed {

@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { toHex } from '../../base/bytes.ts';
 import type { ReplicaId, SpaceId } from '../../base/ids.ts';
 import type { LockedLink, SpaceKeys } from '../../base/space-keys.ts';
+import { FileNode } from '../../blobs/file-node.ts';
 import { countAhead } from '../../clocks/vector-clock.ts';
 import { nodePlatform } from '../../net/node-webrtc/node-platform.ts';
 import { signEd25519, verifyEd25519 } from '../../net/webrtc/ed25519.ts';
@@ -84,7 +85,7 @@ export interface NodeParts {
   readonly driver: NodeDriver;
   readonly locks: SpaceLocks;
   readonly keyring: KeyringFile;
-  readonly files: Pick<FileHost, 'mesh' | 'openStore' | 'isProtected'>;
+  readonly files: Pick<FileHost, 'mesh' | 'load' | 'isProtected'>;
   readonly signer: { readonly deviceKey: Uint8Array; sign(message: Uint8Array): Promise<Uint8Array> };
   /** What the folder had. */
   readonly stored: StoredSpace;
@@ -188,7 +189,7 @@ export async function openNodeParts(
     trustsLinks: true,
   });
   const openStore = () => FolderFileStore.open(join(dataDir, 'attachments', spaceId));
-  const files = { mesh, openStore, isProtected: () => true };
+  const files = { mesh, load: () => Promise.resolve({ FileNode, openStore }), isProtected: () => true };
   const signer = { deviceKey, sign: (message: Uint8Array) => signEd25519(signingKey, message) };
   return { signer, keys, replica, mesh, store, driver, locks, keyring, files, stored, isCopy, isOriginal };
 }

@@ -18,3 +18,8 @@ export class StoreFailure extends Error {
     this.reason = reason;
   }
 }
+
+/** A step throws this to say a definite no. Any other error leaves its outcome unknown, and it is retried. */
+export class StepRefused extends Error {
+  override readonly name = 'StepRefused';
+}

@@ -25,12 +25,8 @@ import {
 import { checkFunction, checkWhole, leaseMsOf } from './checks.ts';
 import type { StoreConnection, WaitOptions } from './connection.ts';
 import { withDeadline } from './deadline.ts';
+import { StepRefused } from './failure.ts';
 import type { Participant } from './participant.ts';
-
-/** A step throws this to say a definite no. Any other error leaves its outcome unknown, and it is retried. */
-export class StepRefused extends Error {
-  override readonly name = 'StepRefused';
-}
 
 export interface StepContext<Input extends Value = Value> {
   readonly id: string;

@@ -4,7 +4,7 @@
  */
 import { toHex } from '../../base/bytes.ts';
 import { firstPageIdOf, type SpaceId } from '../../base/ids.ts';
-import type { SpaceKeys, SpaceLink } from '../../base/space-keys.ts';
+import { spaceKeysOf, type SpaceKeys, type SpaceLink } from '../../base/space-keys.ts';
 import { signEd25519, verifyEd25519 } from '../../net/webrtc/ed25519.ts';
 import { Mesh } from '../../net/webrtc/mesh.ts';
 import { browserPlatform } from '../../net/webrtc/platform.ts';
@@ -12,7 +12,6 @@ import { SealedSignals } from '../../net/webrtc/sealed-signals.ts';
 import { documentEngine } from '../../replica/documents/document-engine.ts';
 import { PeerNetwork } from '../../replica/peers/peer-network.ts';
 import type { DeviceKeys } from '../../storage/indexeddb/device-keys.ts';
-import { IndexedDbFileStore } from '../../storage/indexeddb/file-store.ts';
 import { IndexedDbStore } from '../../storage/indexeddb/indexeddb-store.ts';
 import { MissingInBrowser } from '../../storage/indexeddb/missing-in-browser.ts';
 import { beginNewLog } from '../../storage/indexeddb/new-log.ts';
@@ -21,8 +20,8 @@ import { watchAside } from '../../storage/indexeddb/spaces-aside.ts';
 import type { StoredSpace } from '../../storage/store.ts';
 import { nobleCrypto } from '../../sync/crypto.ts';
 import { linkOf } from '../link.ts';
-import { gateOf, keyringWith, keysOf, spaceIdOf } from '../locks/opening.ts';
-import { SpaceLocks } from '../locks/space-locks.ts';
+import type { LocksChunk } from '../locks/lazy-locks.ts';
+import type { LocksHost } from '../locks/space-locks.ts';
 import { newSecret } from '../new-secret.ts';
 import { OpenFailure } from '../open-failure.ts';
 import type { Member, MemberEvents } from '../space.ts';
@@ -34,6 +33,7 @@ import { tabGroupPlace } from './group-place.ts';
 import { isEmpty, openOwnReplica, publicKeysOf, type OwnReplica } from './own-replica.ts';
 import { claimSlot, type Slot } from './slot.ts';
 import { TabDriver } from './tab-driver.ts';
+import { loadLocks, TabLocks } from './tab-locks.ts';
 import type { TabMailbox } from './tab-mailbox.ts';
 import { tabTraits } from './traits.ts';
 import { whenIdle } from './when-idle.ts';
@@ -63,13 +63,14 @@ export async function openTabMember(
   const disk = await openDisk(invitation, signal);
   const { slot, record } = disk;
   try {
-    const keys = keysOf(record);
+    const locksChunk = record.keyring && (await loadLocks());
+    const keys = locksChunk?.keysOf(record) ?? spaceKeysOf(nobleCrypto, record.secret ?? new Uint8Array());
     const session = toHex(crypto.getRandomValues(new Uint8Array(16)));
     const device = await publicKeysOf(disk.deviceKeys);
     const own = await openOwnReplica(
       {
         keys,
-        gate: gateOf(record, device.deviceKey),
+        gate: locksChunk?.gateOf(record, device.deviceKey),
         slot: slot.number,
         device,
         documents: documentEngine,
@@ -92,6 +93,7 @@ export async function openTabMember(
     signal?.throwIfAborted();
     return new TabMember({
       Mailbox,
+      locksChunk,
       keys,
       signaling,
       slot,
@@ -110,6 +112,7 @@ export async function openTabMember(
 }
 
 async function openDisk(invitation: SpaceLink | undefined, signal: AbortSignal | undefined): Promise<Disk> {
+  const locks = invitation?.locked && (await loadLocks());
   let slot: Slot | undefined;
   try {
     const profiles = await ProfileStore.open();
@@ -117,10 +120,10 @@ async function openDisk(invitation: SpaceLink | undefined, signal: AbortSignal |
     signal?.throwIfAborted();
     const link = invitation ?? { secret: await newSecret((await publicKeysOf(deviceKeys)).deviceKey) };
     const { secret, locked } = link;
-    const spaceId = spaceIdOf(link);
+    const spaceId = locked?.spaceId ?? spaceKeysOf(nobleCrypto, secret).spaceId;
     slot = await claimSlot(spaceId);
     if (slot === undefined) throw new OpenFailure('busy');
-    if (locked !== undefined) await profiles.keepKeyring(spaceId, held => keyringWith(held, secret, locked));
+    if (locked && locks) await profiles.keepKeyring(spaceId, held => locks.keyringWith(held, secret, locked));
     const space = { spaceId, ...(locked === undefined && { secret }), openedMs: Date.now() };
     const record = await profiles.keepSpace(invitation === undefined ? { ...space, founds: true } : space);
     const store = await IndexedDbStore.open(spaceId);
@@ -134,6 +137,7 @@ async function openDisk(invitation: SpaceLink | undefined, signal: AbortSignal |
 
 interface Parts {
   readonly Mailbox: typeof TabMailbox | undefined;
+  readonly locksChunk: LocksChunk | undefined;
   readonly keys: SpaceKeys;
   readonly signaling: readonly string[];
   readonly slot: Slot;
@@ -146,10 +150,12 @@ interface Parts {
   readonly isPersisted: boolean;
 }
 
+const loadFiles = () => import('./tab-files.ts');
+
 class TabMember implements Member {
   readonly spaceId: SpaceId;
   readonly driver: TabDriver;
-  readonly locks: SpaceLocks;
+  readonly locks: TabLocks;
   readonly mailbox: TabMailbox | undefined;
   readonly group: Member['group'];
   readonly files: Member['files'];
@@ -158,6 +164,7 @@ class TabMember implements Member {
   readonly #mesh: Mesh;
   readonly #courier: Courier;
   readonly #unlisten = new AbortController();
+  readonly #preloaded = new Set<string>();
   #isNoted: boolean;
   #isSwitchedOn = true;
 
@@ -195,25 +202,26 @@ class TabMember implements Member {
         ...device,
         slot: slot.number,
         incarnation: own.replica.incarnation,
-        sign: message => this.locks.settled().then(() => sign(message)),
+        sign: message => this.locks.lazy.settled().then(() => sign(message)),
         verify: verifyEd25519,
       },
       random: browserRandom,
       seed: browserRandom.below(2 ** 32),
       outbox: this.#courier,
       self: session,
-      note: (from, text) => this.locks.noteCame(from, text),
+      note: (from, text) => this.locks.lazy.tell(locks => locks.noteCame(from, text)),
     });
     this.driver = new TabDriver(own.replica, {
       mesh: this.#mesh,
       courier: this.#courier,
       sign,
       shown: effect => {
-        this.locks.shown(effect);
+        if (effect.type === 'lock-came' || effect.type === 'access-changed')
+          this.locks.lazy.tell(locks => locks.shown(effect));
         events.shown(effect);
       },
     });
-    this.locks = new SpaceLocks({
+    const locksHost: LocksHost = {
       driver: this.driver,
       held: disk.record,
       device,
@@ -226,7 +234,8 @@ class TabMember implements Member {
       linkOf: fragment => linkOf(fragment, signaling),
       reopen: () => events.reopen(),
       catchUp: () => this.mailbox?.catchUp(),
-    });
+    };
+    this.locks = new TabLocks(locksHost, parts.locksChunk);
     this.mailbox =
       parts.Mailbox &&
       new parts.Mailbox({
@@ -235,13 +244,15 @@ class TabMember implements Member {
         deviceKey: device.deviceKey,
         sign,
         servers: signaling,
-        locks: () => Promise.resolve(this.locks),
+        locks: () => this.locks.lazy.load(),
       });
+    // If the code of locks does not load, the next batch or link tries again.
+    const reread = (): void => void this.locks.lazy.reread().catch(() => undefined);
     this.#courier.worksUnder(disk.record.keyring?.key?.secret, () => {
       this.#mesh.close();
-      void this.locks.reread();
+      reread();
     });
-    watchAside(keys.spaceId, () => void this.locks.reread(), this.#unlisten.signal);
+    watchAside(keys.spaceId, reread, this.#unlisten.signal);
     this.switches = {
       mesh: this.#mesh,
       setOnline: online => {
@@ -251,14 +262,14 @@ class TabMember implements Member {
     };
     this.files = {
       mesh: this.#mesh,
-      openStore: () => IndexedDbFileStore.open(keys.spaceId),
+      load: async () => (await loadFiles()).tabFileEngine(keys.spaceId),
       isProtected: () => parts.isPersisted,
     };
     this.group = {
       place: tabGroupPlace(
         keys.spaceId,
         { stored: disk.stored, seat: slot.number, isFounder: disk.record.founds === true },
-        () => this.locks.settled(),
+        () => this.locks.lazy.settled(),
       ),
       traits: () => tabTraits(parts.isPersisted),
       founded: () => void disk.profiles.founded(keys.spaceId).catch(() => undefined),
@@ -266,10 +277,17 @@ class TabMember implements Member {
     this.driver.meet(PeerNetwork);
   }
 
+  preload(part: 'files' | 'locks'): void {
+    if (this.#preloaded.has(part)) return;
+    this.#preloaded.add(part);
+    // The call that needs the code reports a failure.
+    (part === 'files' ? loadFiles() : loadLocks()).catch(() => undefined);
+  }
+
   #connect(): void {
     const online = navigator.onLine && this.#isSwitchedOn;
     this.#mesh.setOnline(online);
-    this.locks.setOnline(online);
+    this.locks.lazy.setOnline(online);
     this.driver.step({ type: 'online', online });
   }
 
@@ -319,7 +337,7 @@ class TabMember implements Member {
     this.driver.leave();
     this.driver.close();
     this.#mesh.close();
-    this.locks.close();
+    this.locks.lazy.close();
     this.#courier.close();
     disk.profiles.close();
     slot.release();

@@ -14,7 +14,7 @@ import {
   isIntroductionWord,
   type IntroductionWord,
 } from './introduction-words.ts';
-import { Introductions, listEveryMs, type IntroductionEffect } from './introductions.ts';
+import { Introductions, listEveryMs, needlessListEveryMs, type IntroductionEffect } from './introductions.ts';
 import type { LinkId } from './transport.ts';
 
 const id = (digit: string): LinkId => digit.repeat(32);
@@ -108,9 +108,24 @@ describe('introductions', () => {
   test('[NET121] a list that was lost comes again', () => {
     const [core] = [new Introductions(ana, new SeededRandom(1))];
     core.linkUp(bo, 0);
-    expect(core.tick(0).length).toBe(1);
+    core.linkUp(cy, 0);
+    expect(core.tick(0).length).toBe(2);
     expect(core.tick(listEveryMs - 1)).toEqual([]);
-    expect(core.tick(listEveryMs).length).toBe(1);
+    expect(core.tick(listEveryMs).length).toBe(2);
+  });
+
+  test('[NET121] a neighbour that has all those links gets the list less often, until it loses one', () => {
+    const core = new Introductions(ana, new SeededRandom(1));
+    const says = (from, peers) => core.received(from, encodeIntroductionWord({ type: 'peers', peers }), 0);
+    core.linkUp(bo, 0);
+    core.linkUp(cy, 0);
+    core.tick(0);
+    says(bo, [cy]);
+    says(cy, [bo]);
+    expect(core.tick(listEveryMs)).toEqual([]);
+    expect(core.tick(needlessListEveryMs).length).toBe(2);
+    says(bo, []);
+    expect(core.tick(needlessListEveryMs + listEveryMs)).toMatchObject([{ linkId: bo }]);
   });
 
   test('[NET122] what was relayed is relayed no further, and only to whom one has a link', () => {

@@ -16,6 +16,8 @@ import { decodeIntroductionWord, encodeIntroductionWord } from './introduction-w
 import type { LinkId } from './transport.ts';
 
 export const listEveryMs = 10_000;
+/** A neighbour that has links with all our peers needs no introduction, so it gets fewer repeats. */
+export const needlessListEveryMs = 60_000;
 
 export type IntroductionEffect =
   | { readonly type: 'send'; readonly linkId: LinkId; readonly bytes: Uint8Array }
@@ -28,6 +30,8 @@ export type IntroductionEffect =
 
 interface Neighbour {
   peers: ReadonlySet<LinkId>;
+  /** When we last sent it our list. */
+  listedMs: number;
   /** How many bytes it may still ask us to carry, as of `filledMs`. */
   tokens: number;
   filledMs: number;
@@ -66,7 +70,12 @@ export class Introductions {
   }
 
   linkUp(linkId: LinkId, nowMs: number): void {
-    this.#neighbours.set(linkId, { peers: new Set(), tokens: introductionBytesMax, filledMs: nowMs });
+    this.#neighbours.set(linkId, {
+      peers: new Set(),
+      listedMs: -Infinity,
+      tokens: introductionBytesMax,
+      filledMs: nowMs,
+    });
     this.#changed = true;
   }
 
@@ -82,11 +91,15 @@ export class Introductions {
   /** Call a few times a second. Says whom we know, when that has changed and every ten seconds. */
   tick(nowMs: number): IntroductionEffect[] {
     if (!this.#changed && nowMs - this.#listedMs < listEveryMs) return [];
+    const isRepeat = !this.#changed;
     this.#changed = false;
     this.#listedMs = nowMs;
-    const all = [...this.#neighbours.keys()].slice(0, linksMax + 1);
-    return all.map(linkId => {
-      const peers = all.filter(other => other !== linkId).slice(0, linksMax);
+    const all = [...this.#neighbours].slice(0, linksMax + 1);
+    return all.flatMap(([linkId, neighbour]) => {
+      const peers = all.flatMap(([other]) => (other === linkId ? [] : [other])).slice(0, linksMax);
+      const isNeedless = isRepeat && peers.every(peer => neighbour.peers.has(peer));
+      if (isNeedless && nowMs - neighbour.listedMs < needlessListEveryMs) return [];
+      neighbour.listedMs = nowMs;
       return { type: 'send', linkId, bytes: encodeIntroductionWord({ type: 'peers', peers }) };
     });
   }

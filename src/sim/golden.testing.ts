@@ -7,12 +7,12 @@ import { play } from './sync/play.ts';
 import { scenarioOf } from './sync/scenarios.ts';
 
 export const goldenRuns: readonly (readonly [scenario: string, seed: string, hash: string])[] = [
-  ['sync', '1', '2db8cae62e64fdb0'],
-  ['sync', '4', '496aa1b837aa26c8'],
+  ['sync', '1', '4e9f07c38b7463a8'],
+  ['sync', '4', '03cacbe219061993'],
   ['sync', '9', 'e0b3a95d679bb9f3'],
-  ['the-network-is-reliable', '0', 'ce786768f71e54f9'],
-  ['crash-recovery', '0', '66769c57935787f5'],
-  ['byzantine-oversized', '0', '27858fa45c1cf8e0'],
+  ['the-network-is-reliable', '0', '72708ede4a7720ff'],
+  ['crash-recovery', '0', '4fa9c76a2bf30e0f'],
+  ['byzantine-oversized', '0', '6ba35e4ab8f82c46'],
 ];
 const minutes = 0.5;
 

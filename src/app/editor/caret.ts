@@ -3,11 +3,15 @@
  * animation runs, the browser draws sixty times a second, and each key waits for the next of those
  * frames. On a page at rest a key is drawn at once.
  */
-import { Facet, type Extension } from '@codemirror/state';
+import { Facet, Transaction, type Extension } from '@codemirror/state';
 import { ViewPlugin, drawSelection, EditorView, type ViewUpdate } from '@codemirror/view';
 
 const halfBlinkMs = 600;
 const blinksForMs = Facet.define<number, number>({ combine: limits => Math.min(...limits) });
+
+const isOwnAct = (transaction: Transaction): boolean =>
+  transaction.annotation(Transaction.remote) !== true &&
+  (transaction.docChanged || transaction.selection !== undefined);
 
 class Blink {
   readonly #view: EditorView;
@@ -20,8 +24,8 @@ class Blink {
     if (view.hasFocus) this.#begin();
   }
 
-  update({ view, docChanged, selectionSet, focusChanged }: ViewUpdate): void {
-    if (!docChanged && !selectionSet && !focusChanged) return;
+  update({ view, transactions, focusChanged }: ViewUpdate): void {
+    if (!focusChanged && !transactions.some(isOwnAct)) return;
     if (view.hasFocus) this.#begin();
     else this.destroy();
   }

@@ -68,7 +68,8 @@ export interface SessionView {
 function shownOf(view: SessionView): string {
   const { pill, keeping, online, signaling, takenBack, forked, peers, clockNote } = view.status;
   const clock = clockNote && clockWords(clockNote);
-  const status = { pill, keeping, online, signaling, takenBack, forked, clock };
+  // The pill's counts change with each batch of others. The screens show those of `calm`.
+  const status = { pill: pill.type, keeping, online, signaling, takenBack, forked, clock };
   const lines = peers.map(peer => [peer.replicaId, peer.state, peer.linkOn, peerLine(peer)]);
   const nowMs = Date.now();
   const others = view.devices.others.map(device => {

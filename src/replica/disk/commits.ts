@@ -68,6 +68,7 @@ export class Commits {
         log,
         writeQueue,
         stamps,
+        coalesces: config.coalesces === true,
         keyOf: author => devices.keyOf(author),
       },
       this.#nowMs,

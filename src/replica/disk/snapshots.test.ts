@@ -43,6 +43,18 @@ test('[SYNC60] what the disk has is shown at once, unverified; then the log is r
   expect([...scene.peer(0).replica.fingerprint()]).toEqual([...scene.peer(1).replica.fingerprint()]);
 });
 
+test('[SYNC60] a reader makes its snapshot once the writer has paused', () => {
+  const scene = new Scene({ replicas: 2 });
+  scene.run(3000);
+  for (let edit = 0; edit < 60; edit++) {
+    scene.type(0, 'a');
+    scene.run(600);
+  }
+  expect(snapshotOf(scene, 1)).toBeUndefined();
+  scene.run(4000);
+  expect(snapshotOf(scene, 1)).toBeDefined();
+});
+
 test('[SYNC61] what is written before the log is read is kept, survives another crash, and reaches the others', () => {
   const scene = written();
   crashed(scene);

@@ -26,6 +26,8 @@ export interface SnapshotsContext {
   readonly log: BatchLog;
   readonly writeQueue: WriteQueue;
   readonly stamps: HybridLogicalClock;
+  /** Also waits for others to pause, until `batchesMax` batches are new. */
+  readonly coalesces: boolean;
   readonly keyOf: (author: ReplicaId) => Uint8Array | undefined;
 }
 
@@ -34,6 +36,8 @@ export class Snapshots {
   /** How many batches the last snapshot has. */
   #at = 0;
   #editedMs: number;
+  /** The length of the log at the last tick, and when it last grew. */
+  #seen = { count: 0, atMs: -Infinity };
 
   constructor(context: SnapshotsContext, nowMs: number) {
     this.#context = context;
@@ -62,7 +66,9 @@ export class Snapshots {
     const { log, writeQueue } = this.#context;
     const count = log.delivered.length;
     const fresh = count - this.#at;
+    if (count !== this.#seen.count) this.#seen = { count, atMs: nowMs };
     if (fresh < Math.min(batchesMax, Math.max(batchesMin, count >> 4))) return;
+    if (this.#context.coalesces && fresh < batchesMax && nowMs - this.#seen.atMs < quietMs) return;
     if (nowMs - this.#editedMs < quietMs || !writeQueue.isAtRest || writeQueue.isDroppingSnapshot) return;
     // Names in the documents change when a log parts, so such a space opens from its log.
     const logs = this.#logs();

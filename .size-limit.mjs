@@ -1,6 +1,6 @@
 /**
  * What the app may weigh, in gzip. The first budget is the product's: everything that index.html
- * names. All else comes beside or after the first page, by name; a chunk that no budget covers fails the check.
+ * names, except the document engine, which has its own. All else comes beside or after the first page, by name; a chunk that no budget covers fails the check.
  */
 import { readFileSync, readdirSync } from 'node:fs';
 
@@ -10,7 +10,7 @@ const isOfLab = name => name.startsWith('lab-');
 const chunks = scripts.filter(name => !isOfLab(name));
 // Its comment names what the service worker's copy preloads.
 const page = readFileSync('dist/index.html', 'utf8').replace(/<!--.*?-->/g, '');
-const isFirst = name => page.includes(`/assets/${name}`);
+const isFirst = name => page.includes(`/assets/${name}`) && !name.startsWith('document-engine-');
 
 const later = [
   ['the Worker that stores and sends, once the page can be written on', /^courier\.worker-/, 8],

@@ -89,7 +89,10 @@ export const allowedForms = {
   'write-excel-file/sync': inPackage('write-excel-file/modules/export/writeXlsxFileUniversal.js'),
 };
 
-/** The first page's screens and their styles, and what every chunk stands on, travel beside the entry, which asks for them: not a round trip behind it. */
+/**
+ * The first page's screens and styles, the bundler's runtime and the document engine load beside the
+ * entry, instead of a round trip after it. They keep a slow line busy until the entry asks for the editor.
+ */
 const shellBesideEntry: Plugin = {
   name: 'peerloom-shell',
   apply: 'build',
@@ -97,7 +100,7 @@ const shellBesideEntry: Plugin = {
     order: 'post',
     handler: (_html, { bundle = {} }) =>
       Object.keys(bundle)
-        .filter(name => /^assets\/(?:shell|rolldown-runtime)-/.test(name))
+        .filter(name => /^assets\/(?:shell|rolldown-runtime|document-engine)-/.test(name))
         .map(name => ({
           tag: 'link',
           attrs: { rel: name.endsWith('.css') ? 'stylesheet' : 'modulepreload', href: `./${name}` },

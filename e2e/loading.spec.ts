@@ -34,12 +34,12 @@ test('a cold load asks no other origin, and the shell stays within its size befo
     expect(found.length).toBeGreaterThan(0);
     return found.reduce((sum, { bytes }) => sum + bytes, 0);
   };
-  // What the page itself names; all else comes beside the editor or later (idle.spec.ts).
+  // What the page itself names, without the engine (.size-limit.mjs); all else comes beside the editor or later (idle.spec.ts).
   const html = await (await ana.page.request.get(server.url)).text();
   const named: readonly string[] = html.replace(/<!--.*?-->/g, '').match(/\/assets\/[\w.-]+/g) ?? [];
   const isFirst = (name: string): boolean => {
     const { pathname } = new URL(name);
-    return pathname === '/' || named.includes(pathname);
+    return pathname === '/' || (named.includes(pathname) && !pathname.includes('/document-engine-'));
   };
   expect(bytesOf(isFirst)).toBeLessThan(120_000);
   // The faces of the interface and of figures; the reading face is the editor's.

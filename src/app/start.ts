@@ -27,17 +27,21 @@ const own = () => ({
 });
 
 /**
- * The faces of the first page. A browser asks for a face only once it has laid out the first word
- * in it, and then has to draw that word twice.
+ * On a first visit the fonts would share the line with the editor, so the frame uses the system's until
+ * the editor is there. Then they are requested at once: a browser would wait until it has laid out a
+ * word in them, and would draw that word twice.
  */
-function loadFaces(): void {
+async function loadFacesAfterEditor(): Promise<void> {
+  const { classList } = document.documentElement;
+  classList.add('system-fonts');
+  await editorSettled();
+  classList.remove('system-fonts');
   for (const face of ['Source Sans 3 Variable', 'Source Serif 4 Variable'])
     document.fonts.load(`1em '${face}'`).catch(() => undefined);
 }
 
 export function start(root: HTMLElement, arrival: Arrival): void {
-  // On a first visit the fonts would share the line with the editor.
-  if (arrival.type === 'opening') void editorSettled().then(loadFaces);
+  if (arrival.type === 'opening') void loadFacesAfterEditor();
   show(root, arrival).catch((error: unknown) => {
     console.error(error);
     shell.showFailed(root, failureOf(error, arrival));
@@ -90,8 +94,6 @@ async function show(root: HTMLElement, arrival: Arrival): Promise<void> {
   Object.assign(globalThis, { peerloom: { session } });
   // A guest who reloads while nothing has arrived is still on the way in.
   const isBlank = session.lastDocument === undefined || session.page.text() === '';
-  // Laying out the frame would request the fonts. A guest's first words are shown without the editor.
-  if (!isGuest) await editorSettled();
   shell.showSpace(root, session, { joining: isGuest && isBlank });
   afterOpening(() => {
     gathered.meeting.begin();

@@ -5,7 +5,8 @@
  */
 import type { SpaceKeys, SpaceLink } from '../../base/space-keys.ts';
 import type { SpaceId } from '../../base/ids.ts';
-import { makeDeviceKeys, type DeviceKeys, type StoredKeys } from '../../storage/indexeddb/device-keys.ts';
+import { makeDeviceKeys, publicKeysOf } from '../../storage/indexeddb/device-keys.ts';
+import type { DeviceKeys, PublicKeys, StoredKeys } from '../../storage/indexeddb/device-keys.ts';
 import { IndexedDbStore } from '../../storage/indexeddb/indexeddb-store.ts';
 import { MetStore } from '../../storage/indexeddb/met-store.ts';
 import {
@@ -48,6 +49,7 @@ export class OpenFailure extends Error {
 /** What the device has of its own, and what it knows about the space. */
 interface OwnSide {
   readonly keys: DeviceKeys;
+  readonly device: PublicKeys;
   readonly profile: Profile;
   /** The profile was made just now, and nobody knows it yet. */
   readonly isNewProfile: boolean;
@@ -118,11 +120,16 @@ async function gatherAll({ invited, named, route, blocked }: GatherOptions): Pro
   // A new device has no keys yet. They are made while its disk gives its first answers.
   const made = isGuest || known === undefined ? makeDeviceKeys() : undefined;
   made?.catch(() => undefined);
+  const openDisk = (space: Pick<SpaceRecord, 'spaceId' | 'secret'>) => {
+    const opened = { ...space, openedMs: Date.now(), ...(named.length > 0 ? { named } : {}) };
+    const side = ownSide(opening, known === undefined ? { ...opened, founds: true } : opened, made);
+    return Promise.all([side, openStore(space.spaceId, blocked), openMeetings(space.spaceId)]);
+  };
+  // A space that the device knows is read while its keys are derived.
+  const early = known && 'spaceId' in known ? openDisk({ spaceId: known.spaceId }) : undefined;
+  early?.catch(() => undefined);
   const { spaceKeys, locks, ...first } = await keysFor(known, opening, made);
-  const { spaceId } = spaceKeys;
-  const opened = { spaceId, ...first, openedMs: Date.now(), ...(named.length > 0 ? { named } : {}) };
-  const side = ownSide(opening, known === undefined ? { ...opened, founds: true } : opened, made);
-  const disk = Promise.all([side, openStore(spaceId, blocked), openMeetings(spaceId)]);
+  const disk = early ?? openDisk({ spaceId: spaceKeys.spaceId, ...first });
   // The disk is at work by now.
   const meeting = new Meeting(spaceKeys, browserRandom, sockets, goesAhead, pageServers(named));
   try {
@@ -187,12 +194,12 @@ async function ownSide(
   // Without keys nothing is written.
   await made;
   const [keys, profile, held] = await Promise.all([
-    profiles.deviceKeys(made),
+    profiles.deviceKeys(made).then(async own => ({ keys: own, device: await publicKeysOf(own) })),
     profileOf(profiles),
     profiles.keepSpace(space),
   ]);
   const { place, losses = Number(keptChoice(removedKeyOf(space.spaceId)) ?? 0), founds, named = [] } = held;
-  return { keys, ...profile, profiles, held, place, named, losses, isFounder: founds === true };
+  return { ...keys, ...profile, profiles, held, place, named, losses, isFounder: founds === true };
 }
 async function profileOf(profiles: ProfileStore): Promise<Pick<OwnSide, 'profile' | 'isNewProfile'>> {
   const kept = await profiles.profile();

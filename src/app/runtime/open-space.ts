@@ -9,7 +9,7 @@ import type { LinkIdentity } from '../../net/webrtc/proven-link.ts';
 import { sayingFirst } from '../../net/webrtc/saying-first.ts';
 import { beginNewLog } from '../../storage/indexeddb/new-log.ts';
 import { browserRandom } from '../../space/tab/browser-random.ts';
-import { isEmpty, openOwnReplica, publicKeysOf } from '../../space/tab/own-replica.ts';
+import { isEmpty, openOwnReplica } from '../../space/tab/own-replica.ts';
 import { tabGroupPlace } from '../../space/tab/group-place.ts';
 import { nobleCrypto } from '../../sync/crypto.ts';
 import { load } from '../chunks.ts';
@@ -55,7 +55,7 @@ export async function openSpace(gathered: Gathered): Promise<LocalSession> {
 
 async function open(gathered: Gathered): Promise<LocalSession> {
   const { held, locks, spaceKeys, isGuest, meeting, slot, store, meetings } = gathered;
-  const { keys, profile, profiles, place, named, isFounder } = gathered;
+  const { keys, device, profile, profiles, place, named, isFounder } = gathered;
   // Another tab has followed a lock since this one chose its keys, or the copy aside had no keyring.
   if (held.keyring?.key !== undefined && locks?.keysOf(held).topic !== spaceKeys.topic) {
     history.replaceState(
@@ -66,7 +66,7 @@ async function open(gathered: Gathered): Promise<LocalSession> {
     location.reload();
     await new Promise(() => undefined);
   }
-  const [{ documentEngine }, device] = await Promise.all([load.documentEngine(), publicKeysOf(keys)]);
+  const { documentEngine } = await load.documentEngine();
   const stored =
     carriedKeys(held.spaceId).length === 0
       ? gathered.stored

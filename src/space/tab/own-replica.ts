@@ -7,7 +7,6 @@ import type { ReplicaConfig } from '../../replica/config.ts';
 import { firstIncarnation } from '../../replica/log/first-incarnation.ts';
 import { openReplica, resumeReplica } from '../../replica/open-replica.ts';
 import type { Replica } from '../../replica/replica.ts';
-import type { DeviceKeys } from '../../storage/indexeddb/device-keys.ts';
 import type { IndexedDbStore } from '../../storage/indexeddb/indexeddb-store.ts';
 import type { ProfileStore } from '../../storage/indexeddb/profile-store.ts';
 import type { StoredSpace } from '../../storage/store.ts';
@@ -16,13 +15,6 @@ import { browserRandom } from './browser-random.ts';
 import { wasClosedWell } from './closed-well.ts';
 
 const browserClock: Clock = { monotonicMs: () => performance.now(), wallMs: () => Date.now() };
-
-export async function publicKeysOf({ signing, sealing }: DeviceKeys): Promise<ReplicaConfig['device']> {
-  const raw = async ({ publicKey }: CryptoKeyPair) =>
-    new Uint8Array(await crypto.subtle.exportKey('raw', publicKey));
-  const [deviceKey, sealingKey] = await Promise.all([raw(signing), raw(sealing)]);
-  return { deviceKey, sealingKey };
-}
 
 export function isEmpty({ batches, heads, snapshot, damaged }: StoredSpace): boolean {
   return batches.length + heads.length + damaged.length === 0 && snapshot === undefined;
@@ -82,7 +74,8 @@ export async function openOwnReplica(
     void profiles.beginAt(spaceId, incarnation);
   }
   const replica =
-    resumeReplica(config, stored, incarnation) ?? openReplica(config, await store.load(), incarnation);
+    resumeReplica(config, stored, incarnation) ??
+    openReplica(config, stored.snapshot === undefined ? stored : await store.load(), incarnation);
   store.close();
   return { replica, wasCleared, uncleanStop };
 }

@@ -93,3 +93,15 @@ export async function readDeviceKeys({ signing, sealing }: StoredKeys): Promise<
   ]);
   return { signing, sealing: { publicKey, privateKey } };
 }
+
+export interface PublicKeys {
+  readonly deviceKey: Uint8Array;
+  readonly sealingKey: Uint8Array;
+}
+
+export async function publicKeysOf({ signing, sealing }: DeviceKeys): Promise<PublicKeys> {
+  const raw = async ({ publicKey }: CryptoKeyPair) =>
+    new Uint8Array(await crypto.subtle.exportKey('raw', publicKey));
+  const [deviceKey, sealingKey] = await Promise.all([raw(signing), raw(sealing)]);
+  return { deviceKey, sealingKey };
+}

@@ -94,21 +94,15 @@ export class IndexedDbStore implements Store {
   }
 
   load(): Promise<StoredSpace> {
-    return this.#read(async transaction => {
-      const [found, batches] = await Promise.all([findAll(transaction, allRows), findBatches(transaction)]);
-      take(found, batches);
-      return found.log;
-    });
+    return this.#read(findLog);
   }
 
+  /** Without a whole snapshot it returns all that `load` would. */
   resume(): Promise<StoredSpace> {
     return this.#read(async transaction => {
       const found = await findAll(transaction, firstRows);
-      const { snapshot } = found;
-      take(
-        found,
-        await (snapshot === undefined ? findBatches(transaction) : findBeyond(transaction, snapshot)),
-      );
+      if (found.snapshot === undefined) return findLog(transaction);
+      take(found, await findBeyond(transaction, found.snapshot));
       return found;
     });
   }
@@ -264,6 +258,12 @@ async function findAll(transaction: Reading, rowsOf: typeof allRows): Promise<Fo
   ]);
   for (const [i, key] of keys.entries()) found.agreementRow(fromHex(key), bytesOf(records[i]));
   return found;
+}
+
+async function findLog(transaction: Reading): Promise<StoredSpace> {
+  const [found, batches] = await Promise.all([findAll(transaction, allRows), findBatches(transaction)]);
+  take(found, batches);
+  return found.log;
 }
 
 interface Batches {

@@ -116,7 +116,8 @@ describe('introductions', () => {
 
   test('[NET121] a neighbour that has all those links gets the list less often, until it loses one', () => {
     const core = new Introductions(ana, new SeededRandom(1));
-    const says = (from, peers) => core.received(from, encodeIntroductionWord({ type: 'peers', peers }), 0);
+    const says = (from: typeof bo, peers: (typeof bo)[]) =>
+      core.received(from, encodeIntroductionWord({ type: 'peers', peers }), 0);
     core.linkUp(bo, 0);
     core.linkUp(cy, 0);
     core.tick(0);

@@ -140,7 +140,7 @@ for (const mode of ['development', 'production'] as const)
     }
   });
 
-test('a page that uses only documents loads neither Raft nor the store', async () => {
+test('a page that uses only documents stays within its size budget', async () => {
   const input = join(project.root, 'documents.js');
   writeFileSync(
     input,

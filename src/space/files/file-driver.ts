@@ -152,13 +152,18 @@ export class FileDriver {
 
   start(): Promise<Running> {
     if (this.isClosed) return Promise.reject(new SpaceClosed());
-    return (this.#starting ??= this.#start().catch((cause: unknown) => {
-      this.#starting = undefined;
+    const failed = (cause: unknown): never => {
       throw new FileFailure('disk', { cause });
-    }));
+    };
+    return (this.#starting ??= this.host
+      .load()
+      .then(engine => this.#start(engine).catch(failed))
+      .catch((error: unknown) => {
+        this.#starting = undefined;
+        throw error;
+      }));
   }
-  async #start(): Promise<Running> {
-    const { FileNode, openStore } = await this.host.load();
+  async #start({ FileNode, openStore }: FileEngine): Promise<Running> {
     const store = await openStore();
     const [records] = await Promise.all([store.load(), this.measure(store)]);
     const config = { layout: standardLayout, device: this.device, bytesMax: this.host.bytesMax ?? Infinity };

@@ -11,27 +11,29 @@ export interface LocksCode {
   readonly load: () => Promise<LocksChunk>;
   /** Given if the space was opened with it. */
   readonly chunk: LocksChunk | undefined;
+  /** Called when news of a lock has come, and the code to read it does not load. */
+  readonly unavailable?: () => void;
 }
 
 export class LazyLocks {
   /** Undefined until their code is here. */
   loaded: SpaceLocks | undefined;
   readonly #host: LocksHost;
-  readonly #load: LocksCode['load'];
+  readonly #code: LocksCode;
   readonly #changed: () => void;
   #isOnline = false;
   #isClosed = false;
   #told: Promise<void> | undefined;
 
-  constructor(host: LocksHost, { load, chunk }: LocksCode, changed: () => void) {
+  constructor(host: LocksHost, code: LocksCode, changed: () => void) {
     this.#host = host;
-    this.#load = load;
+    this.#code = code;
     this.#changed = changed;
-    if (chunk !== undefined) this.#begin(chunk);
+    if (code.chunk !== undefined) this.#begin(code.chunk);
   }
 
   async load(): Promise<SpaceLocks> {
-    return this.#begin(await this.#load());
+    return this.#begin(await this.#code.load());
   }
   #begin({ SpaceLocks }: LocksChunk): SpaceLocks {
     if (this.loaded === undefined) {
@@ -46,7 +48,7 @@ export class LazyLocks {
 
   /** If the code does not come, the others tell of the lock again at the next opening. */
   tell(news: (locks: SpaceLocks) => void): void {
-    this.#told = this.load().then(news, () => undefined);
+    this.#told = this.load().then(news, () => this.#code.unavailable?.());
   }
   /** Once it resolves, `loaded` knows every lock that this tab was told of or another has stored. */
   async current(): Promise<void> {

@@ -18,7 +18,12 @@ export class TabLocks implements Locks {
   /** `chunk` is needed if the device has a keyring. */
   constructor(host: LocksHost, chunk: LocksChunk | undefined) {
     this.#host = host;
-    this.lazy = new LazyLocks(host, { load: loadLocks, chunk }, () => {
+    // A page of the library may have no offline copy. It must not go on under a key that may be old.
+    const unavailable = (): void => {
+      host.mesh.close();
+      host.reopen();
+    };
+    this.lazy = new LazyLocks(host, { load: loadLocks, chunk, unavailable }, () => {
       for (const notify of [...this.#subscribers]) notify();
     });
   }

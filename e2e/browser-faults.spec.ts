@@ -94,10 +94,7 @@ test('[NET92] during an outage the server is polled over HTTP, and dialled once 
 test.describe(() => {
   test.use({ serviceWorkers: 'allow' });
 
-  test('a first visit caches what a page needs, and the rest by itself when idle', async ({
-    context,
-    server,
-  }) => {
+  test('a first visit caches what a page needs, and the rest when idle', async ({ context, server }) => {
     const list = await (await fetch(`${server.url}/sw.js`)).text();
     const [all, later] = [list.match(/url:"/g)!.length, list.match(/later:true/g)!.length];
     expect(later).toBeGreaterThan(all / 2);

@@ -422,6 +422,7 @@ test('removing a space names the files that only this device has, and deletes th
   const ana = await Writer.open(await browser.newContext(), server.url, 'Ana');
   const { page } = ana;
   await attach(ana, sample('plan.pdf', 5000));
+  await expect(page.getByRole('button', { name: 'Files 1 not safe yet' })).toBeVisible();
   const spaceId = await page.evaluate(() => String(globalThis.peerloom?.session.spaceId));
   await page.getByRole('link', { name: 'Settings' }).click();
   await button(page, 'Remove this space from this device…').click();

@@ -82,7 +82,7 @@ export async function openNodeMember(
     close: async () => {
       clearInterval(ticking);
       await member.close();
-      // Lets the process end by itself.
+      // Lets the process exit.
       if (--open === 0) await endNodeWebRtc();
     },
   };

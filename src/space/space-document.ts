@@ -20,7 +20,7 @@ export interface SpaceChange extends DocumentChange {
   readonly local: boolean;
 }
 
-/** What a subscriber of a document is told. */
+/** The event that a document's subscribers receive. */
 export interface ChangeEvent {
   /** All changes since the last call, in order. */
   readonly changes: readonly SpaceChange[];

@@ -1,4 +1,4 @@
-/** A file on its way in, whether it was brought by itself or lies in an archive. */
+/** A file to import: a single one, or a member of an archive. */
 import type { Flaw, IncomingFolder, Reason } from '../documents/incoming.ts';
 import type { FileKind } from './file-kinds.ts';
 

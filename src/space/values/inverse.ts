@@ -2,7 +2,7 @@
  * The inverse of each local edit. An inverse is an ordinary edit that is computed when it is needed,
  * so peers need to know nothing of undo. It leaves alone what others have overwritten since.
  */
-import type { OpId } from '../../crdt/context.ts';
+import { opKey, type OpId } from '../../crdt/context.ts';
 import type { Container } from '../../crdt/document/container.ts';
 import type { Document, LocalEdit } from '../../crdt/document/document.ts';
 import type { DocumentList } from '../../crdt/document/handles/list.ts';
@@ -27,8 +27,7 @@ type Steps = () => readonly Step[];
 /** A list item that undo has put back is a new one. Earlier steps find it here, under its old id. */
 type Successors = Map<string, OpId>;
 
-const nameOf = (id: OpId | Parent): string =>
-  typeof id === 'string' ? id : `${id.replicaId}/${String(id.counter)}`;
+const nameOf = (id: OpId | Parent): string => (typeof id === 'string' ? id : opKey(id));
 const isEqual = (a: Value | undefined, b: Value | undefined): boolean =>
   a === undefined || b === undefined ? a === b : valueKey(a) === valueKey(b);
 const mapAt = (document: Document, path: readonly string[]): DocumentMap =>

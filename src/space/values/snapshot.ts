@@ -2,6 +2,7 @@
  * Immutable snapshots of a document. Only what a change has touched is read again, and whatever is
  * still equal is the same object as in the last snapshot, so that views can skip it.
  */
+import { opKey } from '../../crdt/context.ts';
 import type { DocumentMap } from '../../crdt/document/handles/map.ts';
 import type { DocumentTree } from '../../crdt/document/handles/tree.ts';
 import type { DocumentChange } from '../../crdt/document/messages.ts';
@@ -67,7 +68,7 @@ export class SnapshotCache {
     const nodes = new Map<string, TreeNode>();
     const levels: TreeNode[][] = [];
     for (const { id, depth } of [...tree.walk()].reverse()) {
-      const name = `${id.replicaId}/${String(id.counter)}`;
+      const name = opKey(id);
       const last = this.#nodes.get(name);
       const children = sameOr(last?.children, (levels[depth + 1] ?? []).reverse());
       const values = equalOr(last?.values, Object.freeze(Object.fromEntries(tree.values(id))));

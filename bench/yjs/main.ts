@@ -6,14 +6,18 @@ import { mkdtempSync, readdirSync, rmSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
-import { Doc, encodeStateAsUpdate } from 'yjs';
+import type * as Y from 'yjs';
 import { openSpace } from '../../src/space/node.ts';
 import { PeerloomProvider } from '../../src/space/yjs.ts';
+
+// The provider's copy of Yjs. The bare name would find the one in bench/node_modules, and two do not mix.
+const yjsUrl = new URL('../../node_modules/yjs/dist/yjs.mjs', import.meta.url);
+const { Doc, encodeStateAsUpdate } = (await import(yjsUrl.href)) as typeof Y;
 
 const { values } = parseArgs({
   options: {
     keys: { type: 'string', default: '100000' },
-    'per-update': { type: 'string', default: '10' },
+    'per-update': { type: 'string', default: '1,10' },
     json: { type: 'boolean' },
   },
 });

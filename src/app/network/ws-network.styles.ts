@@ -41,7 +41,7 @@ export const styles = css`
     line-height: 18px;
     font-weight: 600;
   }
-  .column:last-child h2 {
+  .column:nth-of-type(3) h2 {
     padding-right: 32px;
   }
   em {
@@ -177,7 +177,7 @@ export const styles = css`
       float: right;
       margin: 0 0 -44px;
     }
-    .column:last-child h2 {
+    .column:nth-of-type(3) h2 {
       padding: 0;
     }
   }

@@ -103,6 +103,7 @@ test('a split, and its healing', async ({ browser, server }) => {
   const bo = await open(browser, await ana.shareLink(), 'Bo', look);
   await allEqual([ana, bo], text => text === start);
   await ana.connectedTo(1);
+  await expect(ana.page.getByText(/ is here\.$/)).toHaveCount(0, { timeout: 15_000 });
 
   const frames: { readonly image: Buffer; readonly ms: number }[] = [];
   const frame = async (ms: number): Promise<void> => {

@@ -63,6 +63,7 @@ export class WsPeople extends LitElement {
     </li>`;
   }
 
+  /** `profile` may not have the name that was just typed; the session has. */
   #swatch(name: string, colour: number, profile: Profile): TemplateResult {
     return html`<input
       class=${hueClass(colour)}
@@ -71,7 +72,7 @@ export class WsPeople extends LitElement {
       aria-label=${name}
       title=${name}
       .checked=${live(colour === profile.colour)}
-      @change=${() => tell(this, 'profile-changed', { ...profile, colour })}
+      @change=${() => tell(this, 'profile-changed', { ...(this.session?.profile() ?? profile), colour })}
     />`;
   }
 

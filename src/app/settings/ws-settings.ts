@@ -53,7 +53,9 @@ export class WsSettings extends LitElement {
   }
 
   #profile(profile: Profile): TemplateResult {
-    const change = (next: Profile): void => tell(this, 'profile-changed', next);
+    // `profile` may not have the name that was just typed; the session has.
+    const choose = (colour: number): void =>
+      tell(this, 'profile-changed', { ...(this.session?.profile() ?? profile), colour });
     return html`<section aria-labelledby="you">
       <h3 id="you">${words.you}</h3>
       <p class="quiet">${words.aboutYou}</p>
@@ -75,7 +77,7 @@ export class WsSettings extends LitElement {
               aria-label=${name}
               title=${name}
               .checked=${live(profile.colour === index + 1)}
-              @change=${() => change({ ...profile, colour: index + 1 })}
+              @change=${() => choose(index + 1)}
             />`,
         )}
       </fieldset>

@@ -38,12 +38,12 @@ const later = [
   [
     'palette, shortcuts and settings, at their first use, and what screens say',
     /^(?:tools|commands|templates|shortcut-list|board|poll|booking-sheet|requests|markdown-files|words|name-field)-/,
-    23,
+    24,
   ],
   [
     'files and paper: what is printed, and the first export',
     /^(?:files|print|as-html|page-elements|content|literal)-/,
-    11,
+    12,
   ],
   ['spreadsheets, at the first one', /^spreadsheets-/, 22],
   [

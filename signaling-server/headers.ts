@@ -69,6 +69,14 @@ const PERMISSIONS = [
   .concat('clipboard-read=(self)', 'clipboard-write=(self)', 'fullscreen=(self)')
   .join(', ');
 
+/**
+ * A page has no embedder policy. Its content policy already refuses whatever comes from another
+ * origin, and a cross-origin isolated page cannot use the process that Chromium keeps ready: it waits
+ * for a new one at each opening. Cached pages of older versions have the policy, and start only
+ * Workers that have it too.
+ */
+export const assetHeaders: OutgoingHttpHeaders = { 'cross-origin-embedder-policy': 'require-corp' };
+
 /** `also`: origins of other signaling servers that the page may use, as sockets and as http. */
 export function securityHeaders(
   host: string | undefined,
@@ -78,7 +86,6 @@ export function securityHeaders(
   return {
     'content-security-policy': contentSecurityPolicy(host, tls, also),
     'cross-origin-opener-policy': 'same-origin',
-    'cross-origin-embedder-policy': 'require-corp',
     'cross-origin-resource-policy': 'same-origin',
     'x-content-type-options': 'nosniff',
     'referrer-policy': 'no-referrer',

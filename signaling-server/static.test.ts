@@ -167,7 +167,7 @@ describe('static files', () => {
       );
       expect(headers).toMatchObject({
         'cross-origin-opener-policy': 'same-origin',
-        'cross-origin-embedder-policy': 'require-corp',
+        'cross-origin-resource-policy': 'same-origin',
         'x-content-type-options': 'nosniff',
         'referrer-policy': 'no-referrer',
       });
@@ -177,6 +177,14 @@ describe('static files', () => {
       const { headers } = await ask(server, '/', { headers: { host: bad } });
       expect(headers['content-security-policy']).toContain("connect-src 'self'; worker-src");
     }
+  });
+
+  test('pages are not cross-origin isolated, but those of older versions can start their Workers', async () => {
+    const server = await started();
+    const policyOf = async (path: string) =>
+      (await ask(server, path)).headers['cross-origin-embedder-policy'];
+    expect(await policyOf('/')).toBeUndefined();
+    expect(await policyOf('/assets/main-abc123.js')).toBe('require-corp');
   });
 
   test('without a build the page says what to do, and health still answers', async () => {

@@ -13,7 +13,7 @@ import { basename, extname, join, sep } from 'node:path';
 import { promisify } from 'node:util';
 import { gzip } from 'node:zlib';
 import type { OtherServers } from './other-servers.ts';
-import { securityHeaders } from './headers.ts';
+import { assetHeaders, securityHeaders } from './headers.ts';
 
 const CONTENT_TYPES: Readonly<Record<string, string>> = {
   '.css': 'text/css; charset=utf-8',
@@ -157,6 +157,7 @@ export class StaticFiles {
     const etag = `"${version}${gzipped ? '-gz' : ''}"`;
     const headers: OutgoingHttpHeaders = {
       ...security,
+      ...(hashed ? assetHeaders : {}),
       'content-type': type,
       'cache-control': hashed ? 'public, max-age=31536000, immutable' : 'no-cache',
       etag,

@@ -104,6 +104,19 @@ test('a page that hears of a lock and cannot load its code stops under the old k
   await expect.poll(() => again.evaluate(() => space!.locks.state.lock?.name)).toBe('Ana');
 });
 
+test('so does a tab that only finds the lock of another tab on the disk', async ({ browser }) => {
+  const contexts = [await browser.newContext(), await browser.newContext()];
+  const { ana, link } = await group(contexts);
+  const secondTab = await openSpace(ana.context(), { link });
+  await secondTab.route('**/shared-space-locks.js', route => route.abort());
+  await secondTab.evaluate(() => space!.network.setOnline(false));
+  await lock(ana);
+  await expect.poll(() => mustReopen(ana)).toBe(true);
+
+  await write(secondTab, 'late');
+  await expect.poll(() => mustReopen(secondTab)).toBe(true);
+});
+
 test('a page that never asked for files keeps a copy; one that has asked can add them offline', async ({
   browser,
 }) => {

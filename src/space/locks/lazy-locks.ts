@@ -62,8 +62,12 @@ export class LazyLocks {
   }
   /** As `SpaceLocks.reread`. Another tab may have stored the first keyring. */
   async reread(): Promise<void> {
-    if (this.loaded !== undefined || (await this.#host.read()) !== undefined)
-      await (await this.load()).reread();
+    if (this.loaded === undefined && (await this.#host.read()) === undefined) return;
+    const locks = await this.load().catch((error: unknown) => {
+      this.#code.unavailable?.();
+      throw error;
+    });
+    await locks.reread();
   }
   setOnline(online: boolean): void {
     this.#isOnline = online;

@@ -246,7 +246,7 @@ class TabMember implements Member {
         servers: signaling,
         locks: () => this.locks.lazy.load(),
       });
-    // If the code of locks does not load, the next batch or link tries again.
+    // If the code of locks does not load, `status.mustReopen` says so.
     const reread = (): void => void this.locks.lazy.reread().catch(() => undefined);
     this.#courier.worksUnder(disk.record.keyring?.key?.secret, () => {
       this.#mesh.close();

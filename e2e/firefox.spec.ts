@@ -154,21 +154,27 @@ test(
     const link = await ana.shareLink();
     const wire: string[] = [];
     const bo = await PuppetWriter.open(firefox, link, async page => {
-      // Addresses are told with their fragment here, which no browser sends; and nothing is asked
-      // for with a body.
+      // Addresses are reported with their fragment here, which no browser sends.
       page.on('request', request =>
         wire.push(request.method(), request.url().replace(/#.*/, ''), JSON.stringify(request.headers())),
       );
-      // No protocol tells of Firefox's frames, so the page's own sockets do.
+      // No protocol reports Firefox's frames and bodies, so the page's own sockets and `fetch` do.
       await page.evaluateOnNewDocument(() => {
         const frames: string[] = [];
-        Object.assign(globalThis, { frames });
+        const bodies: unknown[] = [];
+        Object.assign(globalThis, { frames, bodies });
         const note = (data: unknown): void => {
           if (typeof data === 'string') frames.push(data);
           else if (data instanceof ArrayBuffer || ArrayBuffer.isView(data)) {
             const bytes = ArrayBuffer.isView(data) ? new Uint8Array(data.buffer) : new Uint8Array(data);
             frames.push(new TextDecoder('latin1').decode(bytes));
           }
+        };
+        const send = fetch;
+        globalThis.fetch = (url, options) => {
+          if (options?.body !== undefined) bodies.push(options.body);
+          note(options?.body);
+          return send(url, options);
         };
         globalThis.WebSocket = class extends WebSocket {
           constructor(url: string | URL, protocols?: string | string[]) {
@@ -192,9 +198,12 @@ test(
     await bo.says('Ana');
     const fragment = new URL(link).hash.slice(1);
     expect(bo.page.url()).not.toContain(fragment);
+    // The page asks whether the server has a mailbox. Every body must be among those that were noted.
+    const posts = () => wire.filter(text => text === 'POST' || text === 'PUT').length;
+    await expect.poll(posts).toBeGreaterThan(0);
+    await expect.poll(async () => (await bo.page.evaluate('bodies.length')) === posts()).toBe(true);
     const frames = await bo.page.evaluate(() => (globalThis as unknown as { frames: string[] }).frames);
     expect(frames.length).toBeGreaterThan(4);
-    expect(wire.filter(text => text === 'POST' || text === 'PUT')).toEqual([]);
     const decoded = decodeLinkFragment(fragment);
     if (!decoded.ok) throw new Error('no link');
     const secret = Buffer.from(decoded.secret);

@@ -69,6 +69,10 @@ export interface PeerStatus {
   readonly linkOn: boolean;
 }
 
+/** False for a peer whose device is not known yet, since it may be a tab of this one. */
+export const isOtherDevice = ({ deviceId, sameDevice }: PeerStatus): boolean =>
+  deviceId !== undefined && !sameDevice;
+
 /** What the pill says: the most important true thing, in this order. */
 export type Pill =
   | { readonly type: 'not-kept'; readonly reason: NotKept; readonly changes: number }

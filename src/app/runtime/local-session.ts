@@ -51,6 +51,7 @@ import { NetworkLevers } from './network-levers.ts';
 import { load } from '../chunks.ts';
 import { Seen } from './seen.ts';
 import type { Upkeep } from './upkeep.ts';
+import { isOtherDevice } from '../../replica/status.ts';
 import type { Watched } from '../../space/until.ts';
 
 /** Changes of status gather for this long before the screens hear of them: too short to be seen. */
@@ -558,7 +559,7 @@ export class LocalSession implements SpaceSession {
    */
   #tellApart(): void {
     if (!this.#colourIsDrawn || performance.now() - this.#openedMs > unknownMs) return;
-    const others = this.status().peers.filter(({ sameDevice }) => !sameDevice);
+    const others = this.status().peers.filter(isOtherDevice);
     const taken = new Set(others.map(({ replicaId }) => this.#profileOf(replicaId)?.colour ?? 0));
     const colour = clearerColour(this.#profile.colour, taken);
     if (colour === undefined) return;

@@ -9,6 +9,7 @@ import { nameLengthMax } from '../../base/limits.ts';
 import { cleanName } from './profile.ts';
 import type { ReplicaDriver } from '../replica-driver.ts';
 import type { Replica } from '../replica.ts';
+import { isOtherDevice } from '../status.ts';
 import { recordKinds, type Batch } from '../../sync/batch.ts';
 
 export interface DeviceName {
@@ -66,7 +67,7 @@ export class DeviceNames {
     const { replica } = this.#driver;
     if (name === this.#written || replica.isReader || replica.isAsking) return;
     const { peers, verification } = replica.status();
-    const hasCompany = peers.some(({ state, sameDevice }) => state === 'connected' && !sameDevice);
+    const hasCompany = peers.some(peer => peer.state === 'connected' && isOtherDevice(peer));
     if (!(hasCompany || hasMailbox) || verification.type !== 'verified') return;
     this.read();
     this.#written = name;

@@ -273,6 +273,10 @@ test('a comment is counted until it is read, a mention notifies, and a first cop
     Object.assign(globalThis, { Notification: Recorded, shown });
     document.hasFocus = () => false;
   });
+  // On a slow line the comment arrives before the code that finds it.
+  let loadNews = (): void => undefined;
+  const commented = new Promise<void>(resolve => (loadNews = resolve));
+  await context.route('**/ws-news-*.js', route => commented.then(() => route.continue()));
   const bo = await Writer.open(context, await ana.shareLink(), 'Bo');
   await bo.shows('# Plan');
   expect(await bo.page.locator('.cm-fresh').count()).toBe(0);
@@ -281,6 +285,8 @@ test('a comment is counted until it is read, a mention notifies, and a first cop
   await ana.page.keyboard.press('Shift+F2');
   await box(ana.page, 'Your comment').fill('Which one?');
   await box(ana.page, 'Your comment').press('Control+Enter');
+  await expect(bo.editor.locator('.cm-comment')).toBeVisible();
+  loadNews();
   await expect(bo.page.getByRole('tab', { name: 'Comments' })).toHaveAccessibleDescription('1 unread');
   await button(bo.page, 'What’s new 1').click();
   await bo.page.getByRole('checkbox', { name: /^Notify me/ }).check();

@@ -13,6 +13,7 @@ import { noteIdPrefix } from '../documents/note-ids.ts';
 import { directoryOf } from '../people/directory.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { Finder, type NewsEntry } from './findings.ts';
+import { openingOf, type Opening } from './opening.ts';
 
 type Batch = Parameters<typeof loggedEditsOf>[0][number];
 
@@ -33,8 +34,8 @@ const knownMax = 5000;
 const scanEveryMs = 1000;
 
 const all = new WeakMap<SpaceSession, News>();
-export function newsOf(session: SpaceSession): News {
-  const news = all.get(session) ?? new News(session);
+export function newsOf(session: SpaceSession, opening?: Opening): News {
+  const news = all.get(session) ?? new News(session, opening);
   all.set(session, news);
   return news;
 }
@@ -45,7 +46,7 @@ const isComment = ({ type, key }: NewsEntry): boolean =>
 export class News {
   readonly #session: SpaceSession;
   readonly #key: string;
-  readonly #openedMs = Date.now();
+  readonly #openedMs: number;
   readonly #subscribers = new Set<(fresh: readonly NewsEntry[]) => void>();
   #state: Stored;
   #json = '';
@@ -53,12 +54,13 @@ export class News {
   #timer: number | undefined;
   #stop: (() => void) | undefined;
 
-  constructor(session: SpaceSession) {
+  constructor(session: SpaceSession, opening = openingOf(session)) {
     this.#session = session;
+    this.#openedMs = opening.wallMs;
     this.#key = `peerloom/news/${session.spaceId}`;
     this.#state = {
       sinceMs: this.#openedMs,
-      clock: [...(session.replica?.clock ?? [])],
+      clock: opening.clock,
       changed: [],
       entries: [],
       known: [],

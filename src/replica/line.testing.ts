@@ -19,7 +19,7 @@ import { ReplicaDriver, fillIn } from './replica-driver.ts';
 import { Replica } from './replica.ts';
 
 const keys = spaceKeysOf(nobleCrypto, new Uint8Array(32).fill(7));
-const page = firstPageIdOf(nobleCrypto, keys.spaceId);
+export const page = firstPageIdOf(nobleCrypto, keys.spaceId);
 const linkId = 'line';
 /** Longer than anything that a test waits for here. */
 const patienceMs = 60_000;

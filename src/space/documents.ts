@@ -36,6 +36,8 @@ class Told<Change> {
   }
 }
 
+type Selection = Readonly<Record<'anchor' | 'head', RelativePosition>>;
+
 /** Somebody's selection, at its current place in the text (UTF-16 code units). */
 export interface Cursor {
   readonly replicaId: ReplicaId;
@@ -52,6 +54,8 @@ export class TextSession {
   readonly documentId: DocumentId;
   readonly #documents: SpaceDocuments;
   readonly #told = new Told<TextChange>();
+  /** The selections that `cursors` last found in the text. */
+  #selections = new Map<ReplicaId, Selection>();
 
   constructor(documents: SpaceDocuments, documentId: DocumentId) {
     this.documentId = documentId;
@@ -159,17 +163,27 @@ export class TextSession {
   select(selection: { readonly anchor: number; readonly head: number } | undefined): void {
     this.#driver.select(selection && { documentId: this.documentId, ...selection });
   }
+  /**
+   * A selection may arrive before the text that it names, which waits for its author's disk. Until
+   * the text is here, the cursor stays where it was.
+   */
   cursors(): Cursor[] {
     const { replica } = this.#driver;
     const cursors: Cursor[] = [];
+    const before = this.#selections;
+    this.#selections = new Map();
     if (!replica.isOnline) return cursors;
     for (const replicaId of replica.peerIds()) {
       const presence = replica.presenceOf(replicaId);
       if (presence?.selection?.documentId !== this.documentId) continue;
-      const anchor = this.#text.indexOf(presence.selection.anchor);
-      const head = this.#text.indexOf(presence.selection.head);
-      const profile = { name: presence.name, colour: presence.colour };
-      if (anchor !== undefined && head !== undefined) cursors.push({ replicaId, profile, anchor, head });
+      for (const selection of [presence.selection, before.get(replicaId)]) {
+        const anchor = selection && this.#text.indexOf(selection.anchor);
+        const head = selection && this.#text.indexOf(selection.head);
+        if (selection === undefined || anchor === undefined || head === undefined) continue;
+        this.#selections.set(replicaId, selection);
+        cursors.push({ replicaId, profile: { name: presence.name, colour: presence.colour }, anchor, head });
+        break;
+      }
     }
     return cursors;
   }

@@ -13,7 +13,7 @@ import type { CatalogueEntry } from '../documents/catalogue.ts';
 import { nodeOf } from '../documents/edits.ts';
 import { isNoteOf } from '../documents/note-ids.ts';
 import { noteIdOf } from '../documents/notes.ts';
-import { decodePerson, type Directory } from '../people/directory.ts';
+import { decodePerson, directoryOf, type Directory } from '../people/directory.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 
 export interface NewsEntry {
@@ -42,15 +42,19 @@ export interface Writing {
 
 export class Finder {
   readonly #session: SpaceSession;
-  readonly #directory: Directory;
+  #listed: Directory | undefined;
 
-  constructor(session: SpaceSession, directory: Directory) {
+  constructor(session: SpaceSession) {
     this.#session = session;
-    this.#directory = directory;
+  }
+
+  /** Only comments need names. */
+  get #directory(): Directory {
+    return (this.#listed ??= directoryOf(this.#session));
   }
 
   isOwn(device: DeviceId | undefined): boolean {
-    return device !== undefined && this.#directory.isSame(device, this.#session.deviceId);
+    return device !== undefined && this.#session.devicesOfPerson(this.#session.deviceId).includes(device);
   }
   #mentions(text: string): number[] {
     return mentionsOf(this.#session.profile().name, text);

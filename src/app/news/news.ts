@@ -10,7 +10,6 @@ import { loggedEditsOf } from '../../replica/documents/concurrent-edits.ts';
 import { keepChoice, keptChoice } from '../../ui/kept-choice.ts';
 import { readCatalogue, type CatalogueEntry } from '../documents/catalogue.ts';
 import { noteIdPrefix } from '../documents/note-ids.ts';
-import { directoryOf } from '../people/directory.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { Finder, type NewsEntry } from './findings.ts';
 import { openingOf, type Opening } from './opening.ts';
@@ -140,7 +139,7 @@ export class News {
   scan(): void {
     const session = this.#session;
     const isLoaded = this.#load();
-    const finder = new Finder(session, directoryOf(session));
+    const finder = new Finder(session);
     const { sinceMs } = this.#state;
     const unseen = this.#unseenBatches(finder);
     if (unseen === undefined) return;

@@ -9,7 +9,7 @@ import type { Value } from '../../crdt/value.ts';
 import type { Profile } from '../../replica/peers/profile.ts';
 import { Following } from '../../ui/following.ts';
 import { cleanTitle } from '../../ui/values.ts';
-import { nameOfDevice } from './device-name.ts';
+import { deviceNamer } from './device-name.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { isDrawnName } from './first-profile.ts';
 
@@ -69,11 +69,12 @@ export function directoryOf(session: SpaceSession): Directory {
     if (deviceId !== undefined) colours.set(deviceId, session.writerOf(replicaId).profile.colour);
   colours.set(session.deviceId, session.profile().colour);
   const listings = new Map<DeviceId, Listing>();
+  const nameOf = deviceNamer(session);
   for (const deviceId of [session.deviceId, ...colours.keys(), ...inLog.map(device => device.deviceId)]) {
     if (listings.has(deviceId)) continue;
     const devices = session.devicesOfPerson(deviceId);
     const named = devices.flatMap(device => {
-      const name = nameOfDevice(session, device);
+      const name = nameOf(device);
       return name === undefined || name === '' ? [] : [{ name, colour: colours.get(device) }];
     });
     const profile = named.find(({ name }) => !isDrawnName(name)) ?? named[0];

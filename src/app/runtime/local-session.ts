@@ -173,8 +173,6 @@ export class LocalSession implements SpaceSession {
   #colourIsDrawn: boolean;
   #switchedOn = true;
   #notifying: number | undefined;
-  /** Something has changed since the merge watch last looked. */
-  #isMergeStale = true;
   #renamedMs = -Infinity;
   #notifiedMs = -Infinity;
   readonly #openedMs = performance.now();
@@ -451,9 +449,8 @@ export class LocalSession implements SpaceSession {
   mergedPages(): readonly MergedPage[] {
     return this.#watch.merge === undefined ? [] : mergedPages(this.#watch.merge.lanes, this.#documents);
   }
-  #noteMerge(): void {
-    this.#isMergeStale = false;
-    if (!this.#watch.note(this.status(), performance.now(), Date.now())) return;
+  #noteMerge(status = this.status()): void {
+    if (!this.#watch.note(status, performance.now(), Date.now())) return;
     this.#merge = this.#watch.merge && mergeOf(this.#watch.merge, replicaId => this.writerOf(replicaId));
     this.#changed();
   }
@@ -531,7 +528,6 @@ export class LocalSession implements SpaceSession {
 
   #changed(): void {
     this.#names.read();
-    this.#isMergeStale = true;
     // Changes are gathered, and told outside the path of a keystroke: what the screens say about
     // state may follow a moment later.
     if (this.#notifying !== undefined) return;
@@ -545,7 +541,9 @@ export class LocalSession implements SpaceSession {
     this.#notifiedMs = performance.now();
     this.#seen.keep();
     this.#notePlace();
-    this.#book.note(this.status(), Date.now());
+    const status = this.status();
+    this.#book.note(status, Date.now());
+    this.#noteMerge(status);
     this.#tellApart();
     keysFirst(() => this.#tell());
   }
@@ -586,7 +584,7 @@ export class LocalSession implements SpaceSession {
     this.mesh.setOnline(online);
     this.lazyLocks.setOnline(online);
     this.#driver.step({ type: 'online', online });
-    // From here on people write apart, even before the next tick.
+    // From here on people write apart, even before the screens are told.
     this.#noteMerge();
   }
 
@@ -634,7 +632,7 @@ export class LocalSession implements SpaceSession {
       this.#names.publish({ name: this.#profile.name, isAlwaysOn: false }, this.mailbox?.status.isOn);
     this.#driver.tick();
     this.#documents.closeSeams();
-    if (this.#isMergeStale || this.#watch.isSettling) this.#noteMerge();
+    if (this.#watch.isSettling) this.#noteMerge();
     this.#keepUp(performance.now());
   }
 

@@ -70,6 +70,9 @@ function shownOf(view: SessionView): string {
   const clock = clockNote && clockWords(clockNote);
   // The pill's counts change with each batch of others. The screens show those of `calm`.
   const status = { pill: pill.type, keeping, online, signaling, takenBack, forked, clock };
+  // While changes are on their way, the screens say so, whichever disks have them by now.
+  const isSaving = view.calm.copies.coming > 0 && keeping.type !== 'not-kept';
+  const calm = { ...view.calm.pill, ...(isSaving && { holding: undefined }) };
   const lines = peers.map(peer => [peer.replicaId, peer.state, peer.linkOn, peerLine(peer)]);
   const nowMs = Date.now();
   const others = view.devices.others.map(device => {
@@ -77,7 +80,7 @@ function shownOf(view: SessionView): string {
     return [key, profile, deviceLine(device, nowMs), isOurs, isAnother, canTakeOut];
   });
   return JSON.stringify([
-    { ...view, status, calm: view.calm.pill, devices: others },
+    { ...view, status: { ...status, keeping: isSaving || keeping }, calm, devices: others },
     lines,
     view.devices.ownTabs.length,
   ]);
@@ -107,11 +110,16 @@ export class SessionController {
     });
     host.addEventListener('arrears-dismissed', () => this.#session?.goOn());
     this.#following = new Following(host, session => {
-      const unsubscribe = session.subscribe(() => this.#read());
+      let hasRead = false;
+      const unsubscribe = session.subscribe(() => {
+        hasRead = true;
+        this.#read();
+      });
       let ticks = 0;
       const tick = window.setInterval(() => {
-        if (!document.hidden && (++ticks % settledTicks === 0 || !this.#isSettled))
+        if (!document.hidden && !hasRead && (++ticks % settledTicks === 0 || !this.#isSettled))
           keysFirst(() => this.#read());
+        hasRead = false;
       }, tickMs);
       return () => {
         unsubscribe();

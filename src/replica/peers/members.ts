@@ -108,6 +108,12 @@ export class Members {
       };
     }
   }
+  /** Those in `list` who are there. Cheap enough for each keystroke. */
+  *presentIds(): Iterable<ReplicaId> {
+    for (const { replicaId, state } of this.#membership.members())
+      if ((state === 'alive' || state === 'suspect') && replicaId !== this.#context.config.replicaId)
+        yield replicaId;
+  }
   stateOf(peer: ReplicaId): MemberState | undefined {
     return this.#membership.member(peer)?.state;
   }

@@ -91,10 +91,7 @@ export class PeerNetwork {
    * The peers that we have or had a link with, and every other member that is there, in no order.
    */
   peerIds(): Iterable<ReplicaId> {
-    const peers = new Set(this.exchange.linkTable.peers.keys());
-    for (const { replicaId, state } of this.members.list())
-      if (state === 'alive' || state === 'suspect') peers.add(replicaId);
-    return peers;
+    return new Set([...this.exchange.linkTable.peers.keys(), ...this.members.presentIds()]);
   }
 
   /** The peers that have a link with us, then all others that membership knows a way to. */

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { announcement } from './announcements.ts';
+import { onlyHere, peer, status } from '../testing/plain-status.ts';
+import { announcement, presenceOf } from './announcements.ts';
 
 test('arrivals, going offline and coming back are announced, nothing else', () => {
   const here = (online: boolean, ...names: string[]) => ({
@@ -12,4 +13,14 @@ test('arrivals, going offline and coming back are announced, nothing else', () =
     'You’re offline. Keep writing: your changes are sent when you’re back.',
   );
   expect(announcement(here(false), here(true, 'Ana'))).toBe('Back online. Ana is here.');
+});
+
+test('a tab is announced only once it is known to be of another device', () => {
+  const peers = [peer(1, { deviceId: undefined }), peer(2, { sameDevice: true }), peer(3)];
+  const people = peers.map(({ replicaId }, at) => ({
+    replicaId,
+    profile: { name: `Tab ${String(at + 1)}`, colour: 1 },
+    self: false,
+  }));
+  expect([...presenceOf(status(onlyHere, { peers }), people).here.values()]).toEqual(['Tab 3']);
 });

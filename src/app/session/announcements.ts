@@ -1,5 +1,5 @@
 /** What is said aloud, for people who do not watch the screen. Pure. */
-import type { SyncStatus } from '../../replica/status.ts';
+import { isOtherDevice, type SyncStatus } from '../../replica/status.ts';
 import type { Person } from './space-session.ts';
 import { nameOf } from '../../ui/names.ts';
 import { listOf } from '../../ui/quantities.ts';
@@ -17,7 +17,7 @@ export interface Presence {
 export function presenceOf(status: SyncStatus, people: readonly Person[]): Presence {
   const here = new Map<string, string>();
   for (const peer of status.peers) {
-    if (peer.sameDevice || peer.state === 'gone') continue;
+    if (!isOtherDevice(peer) || peer.state === 'gone') continue;
     const person = people.find(one => one.replicaId === peer.replicaId);
     if (person !== undefined) here.set(peer.replicaId, nameOf(person.profile.name));
   }

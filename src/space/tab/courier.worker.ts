@@ -38,10 +38,12 @@ let beat = beatEvery(tickEveryMs);
 async function commit({ number, commit }: Extract<ToCourier, { type: 'commit' }>): Promise<void> {
   const linkIds = new Set(commit.linkIds);
   going.add(linkIds);
-  // Read beside the signature and the strict write, which take longer.
-  const checking = commit.sign && isKeyReplaced();
+  const store = await opening;
   const signature = commit.sign && (await signed(commit.sign.message));
-  const result = await keep(commit, signature);
+  const keeping = keep(store, commit, signature);
+  // Read while the strict write is under way, which takes longer.
+  const checking = commit.sign && isKeyReplaced();
+  const result = await keeping;
   if (await checking) {
     linkIds.clear();
     say({ type: 'key-replaced' });
@@ -78,8 +80,11 @@ async function signed(message: Uint8Array): Promise<Uint8Array | undefined> {
 }
 
 /** A batch that cannot be signed is not kept: without its signature it belongs to nobody. */
-async function keep(commit: Keep, signature: Uint8Array | undefined): Promise<CommitResult> {
-  const store = await opening;
+async function keep(
+  store: IndexedDbStore | undefined,
+  commit: Keep,
+  signature: Uint8Array | undefined,
+): Promise<CommitResult> {
   if (store === undefined || (commit.sign !== undefined && signature === undefined))
     return { ok: false, reason: 'failed' };
   if (signature !== undefined) fillIn(commit, signature);

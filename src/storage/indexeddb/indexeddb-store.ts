@@ -7,7 +7,7 @@
  * tabs never race for a row.
  */
 import { fromHex, toHex } from '../../base/bytes.ts';
-import type { DBSchema, IDBPTransaction, StoreNames } from 'idb';
+import { unwrap, type DBSchema, type IDBPTransaction, type StoreNames } from 'idb';
 import type { BatchId, ReplicaId, SpaceId } from '../../base/ids.ts';
 import {
   batchKeyBytes,
@@ -165,36 +165,31 @@ function continuesLog(head: Head, record: Uint8Array | undefined): boolean {
 }
 
 function writeAll(transaction: Writing, change: StoreTransaction): Promise<void> {
-  const rows = transaction.objectStore('agreement');
-  const [batches, heads, outbox, snapshots] = [
-    transaction.objectStore('batches'),
-    transaction.objectStore('heads'),
-    transaction.objectStore('outbox'),
-    transaction.objectStore('snapshots'),
-  ];
   // Only the transaction tells whether a write failed: after an abort, its requests may stay
-  // unanswered.
-  const write = (request: Promise<unknown>): void => void request.catch(() => undefined);
+  // unanswered. So nothing listens to them, which also spares each keystroke their events.
+  const bare = unwrap(transaction);
+  const put = (store: Stores[number], key: IDBValidKey, record: Uint8Array): void =>
+    void bare.objectStore(store).put(record, key);
+  const remove = (store: Stores[number], key: IDBValidKey): void => void bare.objectStore(store).delete(key);
   for (const batch of change.batches ?? []) {
     const { replicaId, sequence, batchId, bytes } = batch;
-    const record = sealRecord('batch', batchKeyBytes(batch), bytes);
-    write(batches.put(record, [replicaId, sequence, batchId]));
+    put('batches', [replicaId, sequence, batchId], sealRecord('batch', batchKeyBytes(batch), bytes));
   }
-  for (const head of change.heads ?? []) write(heads.put(headRecord(head), head.replicaId));
+  for (const head of change.heads ?? []) put('heads', head.replicaId, headRecord(head));
   for (const row of change.outbox ?? [])
-    write(outbox.put(sealRecord('outbox', rowKeyBytes(row)), [row.replicaId, row.sequence]));
-  for (const row of change.settled ?? []) write(outbox.delete([row.replicaId, row.sequence]));
+    put('outbox', [row.replicaId, row.sequence], sealRecord('outbox', rowKeyBytes(row)));
+  for (const row of change.settled ?? []) remove('outbox', [row.replicaId, row.sequence]);
   const { snapshot } = change;
-  if (snapshot === null) write(snapshots.delete(theSnapshot));
+  if (snapshot === null) remove('snapshots', theSnapshot);
   else if (snapshot !== undefined)
-    write(snapshots.put(sealRecord('snapshot', snapshotKeyBytes, encodeSnapshot(snapshot)), theSnapshot));
-  for (const key of change.forgotten ?? []) write(rows.delete(toHex(key)));
+    put('snapshots', theSnapshot, sealRecord('snapshot', snapshotKeyBytes, encodeSnapshot(snapshot)));
+  for (const key of change.forgotten ?? []) remove('agreement', toHex(key));
   for (const { key, value } of change.agreement ?? [])
-    write(rows.put(sealRecord('agreement', key, value), toHex(key)));
+    put('agreement', toHex(key), sealRecord('agreement', key, value));
   // An explicit commit travels with the writes. Otherwise the browser first reports each
   // write's success to this thread, which may be busy painting. On a loaded page that takes 20
   // ms instead of a few.
-  transaction.commit();
+  bare.commit();
   return transaction.done;
 }
 

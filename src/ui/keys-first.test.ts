@@ -31,6 +31,15 @@ test('while someone types, what others send waits for the next letter to be draw
   expect(done).toEqual(['a', 'b']);
 });
 
+test('a key sets no timer while nothing waits, and what comes as it is drawn follows that frame', () => {
+  press();
+  expect(vi.getTimerCount()).toBe(0);
+  comes('a');
+  expect(done).toEqual([]);
+  vi.advanceTimersByTime(30);
+  expect(done).toEqual(['a']);
+});
+
 test('people who stop typing see what waited, and then everything at once', () => {
   press();
   vi.advanceTimersByTime(50);

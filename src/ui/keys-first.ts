@@ -8,6 +8,8 @@ import { afterFrame } from './after-frame.ts';
 
 /** Someone who has pressed no key for this long is not typing. Nothing waits longer. */
 const typingMs = 200;
+/** For this long after a key, its letter is still being drawn. */
+const drawingMs = 30;
 /** After the page has made a frame, it takes about this long to reach the screen. */
 const drawnMs = 8;
 /**
@@ -17,7 +19,9 @@ const drawnMs = 8;
 const waitingMax = 32;
 
 const waiting: (() => void)[] = [];
-let typing: number | undefined;
+let pressedMs = -Infinity;
+/** Ends the wait if no further key does. */
+let timer: number | undefined;
 
 /**
  * Runs `task` now, or after the letter that is being typed. Tasks run in the order in which they
@@ -25,11 +29,18 @@ let typing: number | undefined;
  */
 export function keysFirst(task: () => void): void {
   waiting.push(task);
-  if (typing === undefined || waiting.length > waitingMax) letIn();
+  const sinceMs = performance.now() - pressedMs;
+  if (sinceMs >= typingMs || waiting.length > waitingMax) letIn();
+  else if (waiting.length === 1) {
+    timer = window.setTimeout(letIn, typingMs - sinceMs);
+    if (sinceMs < drawingMs) letInWhenDrawn();
+  }
 }
 
 /** Runs everything that waits, now. */
 export function letIn(): void {
+  if (timer !== undefined) window.clearTimeout(timer);
+  timer = undefined;
   for (const task of waiting.splice(0)) {
     try {
       task();
@@ -40,12 +51,14 @@ export function letIn(): void {
   }
 }
 
+const letInWhenDrawn = (): void => afterFrame(() => setTimeout(letIn, drawnMs));
+
+/** Runs before the letter is written and sent, so it sets no timer unless something waits. */
 function pressed(): void {
-  window.clearTimeout(typing);
-  typing = window.setTimeout(() => {
-    typing = undefined;
-    letIn();
-  }, typingMs);
-  afterFrame(() => setTimeout(letIn, drawnMs));
+  pressedMs = performance.now();
+  if (waiting.length === 0) return;
+  window.clearTimeout(timer);
+  timer = window.setTimeout(letIn, typingMs);
+  letInWhenDrawn();
 }
 globalThis.addEventListener('keydown', pressed, { capture: true });

@@ -21,7 +21,7 @@ import {
   type DecorationSet,
   type ViewUpdate,
 } from '@codemirror/view';
-import { readThreads } from '../comments/comments.ts';
+import { readThreads, type CommentThread } from '../comments/comments.ts';
 import { isFormer } from '../../ui/keys.ts';
 import type { PageSession, ValuesSession } from '../session/space-session.ts';
 import { showHeld } from '../../space/codemirror/binding.ts';
@@ -126,9 +126,9 @@ export function commentMarks(
   values: ValuesSession,
   ask: (commenting: Commenting) => void,
 ): Extension {
-  const placed = (state: EditorState): Mark[] =>
-    readThreads(values.document).flatMap(thread => {
-      const known = thread.resolved ? undefined : placeOfThread(page, thread);
+  const placed = (state: EditorState, threads: readonly CommentThread[]): Mark[] =>
+    threads.flatMap(thread => {
+      const known = placeOfThread(page, thread);
       const place = known && shownStretch(state, known);
       const isShown = place !== undefined && place.from < place.to && place.to <= state.doc.length;
       return isShown ? [{ thread: thread.id, ...place }] : [];
@@ -137,6 +137,8 @@ export function commentMarks(
   const follower = ViewPlugin.fromClass(
     class {
       #timer: number | undefined;
+      /** Without an open thread, no edit of the text can bring a mark. */
+      #hasThreads = false;
       readonly #view: EditorView;
       readonly #end: () => void;
 
@@ -146,7 +148,8 @@ export function commentMarks(
         this.#askSoon();
       }
       update(update: ViewUpdate): void {
-        if (update.docChanged || update.startState.readOnly !== update.state.readOnly) this.#askSoon();
+        if (this.#hasThreads && (update.docChanged || update.startState.readOnly !== update.state.readOnly))
+          this.#askSoon();
       }
       destroy(): void {
         this.#end();
@@ -156,7 +159,9 @@ export function commentMarks(
         this.#timer ??= window.setTimeout(() => {
           this.#timer = undefined;
           const { state } = this.#view;
-          const marks = placed(state);
+          const threads = readThreads(values.document).filter(({ resolved }) => !resolved);
+          this.#hasThreads = threads.length > 0;
+          const marks = placed(state, threads);
           if (JSON.stringify(marks) !== JSON.stringify(state.field(marksField).marks))
             this.#view.dispatch({ effects: setMarks.of(marks) });
         }, askAgainMs);

@@ -2,7 +2,6 @@ import { css } from 'lit';
 
 export const styles = css`
   :host {
-    /* A keystroke lays out the page and nothing around it. */
     contain: layout style paint;
     /* So that the editor knows whether its margin has room for a heading's marks. */
     container-type: inline-size;
@@ -10,6 +9,10 @@ export const styles = css`
     position: relative;
     height: 100%;
     min-height: 0;
+  }
+  /* A keystroke lays out the editor and nothing around it. */
+  ::slotted(.cm-editor) {
+    contain: size layout;
   }
   .read {
     position: absolute;

@@ -4,7 +4,7 @@
  */
 import { LitElement, html, type PropertyValues, type TemplateResult } from 'lit';
 import { customElement, property, query } from 'lit/decorators.js';
-import { tinykeys } from 'tinykeys';
+import { createKeybindingsHandler } from 'tinykeys';
 import { load } from '../chunks.ts';
 import { commands, type Command, type CommandActions, type CommandId } from './commands.ts';
 import type { DocumentsView } from '../documents/documents-controller.ts';
@@ -47,12 +47,15 @@ export class WsTools extends LitElement {
 
   constructor() {
     super();
-    let unbind: (() => void) | undefined;
+    const bindings = commands.flatMap(command => this.#bindings(command));
+    const match = createKeybindingsHandler(Object.fromEntries(bindings));
+    // In a text, only keys with Ctrl or Command are commands. Other keys need not wait for the matching.
+    const pressed = (event: KeyboardEvent): void => {
+      if (event.ctrlKey || event.metaKey || !isText(event.composedPath()[0])) match(event);
+    };
     this.addController({
-      hostConnected: () => {
-        unbind = tinykeys(window, Object.fromEntries(commands.flatMap(command => this.#bindings(command))));
-      },
-      hostDisconnected: () => unbind?.(),
+      hostConnected: () => addEventListener('keydown', pressed),
+      hostDisconnected: () => removeEventListener('keydown', pressed),
     });
   }
 
@@ -69,9 +72,9 @@ export class WsTools extends LitElement {
 
   #bindings({ id, keys, former }: Command): [string, (event: KeyboardEvent) => void][] {
     if (former !== undefined)
-      return [[`$mod+Alt+Key${former}`, event => isFormer(event, former) && this.#key(event, id, '$mod')]];
+      return [[`$mod+Alt+Key${former}`, event => isFormer(event, former) && this.#key(event, id)]];
     if (keys === undefined) return [];
-    const press = (event: KeyboardEvent): void => this.#key(event, id, keys);
+    const press = (event: KeyboardEvent): void => this.#key(event, id);
     // With Shift or without it, depending on the keyboard.
     if (keys === '?') return [keys, `Shift+${keys}`].map(each => [each, press]);
     const letter = /\+([A-Z])$/.exec(keys)?.[1];
@@ -85,11 +88,9 @@ export class WsTools extends LitElement {
     ];
   }
 
-  #key(event: KeyboardEvent, id: CommandId, keys: string): void {
+  #key(event: KeyboardEvent, id: CommandId): void {
     if (event.defaultPrevented || event.isComposing || event.getModifierState('AltGraph')) return;
-    const path = event.composedPath();
-    if (!keys.includes('$mod') && isText(path[0])) return;
-    if (path.some(one => one instanceof HTMLDialogElement)) return;
+    if (event.composedPath().some(one => one instanceof HTMLDialogElement)) return;
     const run = this.#all()[id];
     if (run === undefined) return;
     event.preventDefault();

@@ -110,7 +110,7 @@ export class Profile {
           for (let from = 0; from < slice.length; from += perBatch) {
             bareEdit?.(slice.slice(from, from + perBatch));
             peerloom?.session.page.edit(slice.slice(from, from + perBatch));
-            // One batch is under way at a time: what comes meanwhile would share the next.
+            // What comes while a batch is under way would share the next.
             while (peerloom !== undefined && peerloom.session.status().keeping.type !== 'kept')
               await new Promise(resolve => setTimeout(resolve, 1));
           }

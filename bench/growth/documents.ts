@@ -149,7 +149,7 @@ async function fill(
   text: string,
   size: number,
 ): Promise<void> {
-  // One batch is under way at a time: what comes meanwhile would share the next.
+  // What comes while a batch is under way would share the next.
   const kept = async (): Promise<void> => {
     while (replica.status().keeping.type !== 'kept') await new Promise(resolve => setImmediate(resolve));
   };

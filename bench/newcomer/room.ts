@@ -104,7 +104,7 @@ export class Room {
             const batch = slice.slice(from, from + perBatch);
             yWebrtc?.edit(batch);
             peerloom?.session.page.edit(batch);
-            // One batch is under way at a time: what comes meanwhile would share the next.
+            // What comes while a batch is under way would share the next.
             while (peerloom !== undefined && peerloom.session.status().keeping.type !== 'kept')
               await new Promise(resolve => setTimeout(resolve, 1));
           }

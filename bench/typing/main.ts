@@ -79,6 +79,7 @@ function readOptions() {
       // One period of y-webrtc's awareness renewal, which is all that it sends when idle.
       idle: { type: 'string', default: '15' },
       cpus: { type: 'string' },
+      throttle: { type: 'string', default: '1' },
       only: { type: 'string' },
     },
   });
@@ -92,6 +93,7 @@ function readOptions() {
     peers: values.peers.split(',').map(count => wholeOption('peers', count, 2)),
     runs: wholeOption('runs', values.runs),
     keys: wholeOption('keys', values.keys),
+    throttle: wholeOption('throttle', values.throttle),
     idleMs: 1000 * wholeOption('idle', values.idle),
   };
 }
@@ -105,8 +107,10 @@ function sayThreads(heading: string, times: ReadonlyMap<string, number>): void {
 }
 
 /** A library that fails stays out of the remaining turns; the others go on. */
-async function takeTurns(peers: number, { taking, runs, keys, idleMs, threads }: Options): Promise<Row[]> {
-  const typing = { peers, document: prose(documentLines), keys: keystrokes(warmUp + keys), warmUp, idleMs };
+async function takeTurns(peers: number, options: Options): Promise<Row[]> {
+  const { taking, runs, keys, idleMs, throttle, threads } = options;
+  const document = prose(documentLines);
+  const typing = { peers, document, keys: keystrokes(warmUp + keys), warmUp, idleMs, throttle };
   const results = taking.map(contestant => ({
     contestant,
     done: [] as Figures[],

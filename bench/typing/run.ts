@@ -34,6 +34,8 @@ export interface Typing {
   readonly warmUp: number;
   /** How long the pages are watched while nobody types, before the first key. */
   readonly idleMs: number;
+  /** How many times slower the typist's page runs while it types. */
+  readonly throttle: number;
 }
 
 export interface Figures {
@@ -95,7 +97,7 @@ async function measure(
   typing: Typing,
   open: (url: string, script?: string) => Promise<Page>,
 ): Promise<Figures> {
-  const { peers, document, keys, warmUp, idleMs } = typing;
+  const { peers, document, keys, warmUp, idleMs, throttle } = typing;
   const typist = await open(space.firstUrl);
   await typist.locator('.cm-content').focus();
   await typist.keyboard.press('ControlOrMeta+a');
@@ -129,6 +131,10 @@ async function measure(
   for (const page of pages)
     await page.evaluate(() => (globalThis as unknown as Recording).typingRecorder.start());
 
+  if (throttle > 1) {
+    const session = await typist.context().newCDPSession(typist);
+    await session.send('Emulation.setCPUThrottlingRate', { rate: throttle });
+  }
   const type = async (text: string): Promise<void> => {
     const startedAt = performance.now();
     for (const [index, key] of text.split('').entries()) {

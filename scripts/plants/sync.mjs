@@ -181,8 +181,8 @@ export const plants = [
     'what is handed to the disk counts as kept',
     'src/replica/disk/write-queue.ts',
     [
-      '    this.#inFlight = { batches, settled, unsettled, rewrites, headRewrite, snapshot };',
-      '    this.#inFlight = { batches, settled, unsettled, rewrites, headRewrite, snapshot };\n    for (const batch of batches) this.durable.set(batch.replicaId, batch.sequence + 1);',
+      '    this.#inFlight.push({ ...taken, own: own[0], takenMs: nowMs });',
+      '    this.#inFlight.push({ ...taken, own: own[0], takenMs: nowMs });\n    for (const batch of batches) this.durable.set(batch.replicaId, batch.sequence + 1);',
     ],
   ),
   plant(

@@ -55,6 +55,11 @@ export interface ReplicaConfig {
    * Tabs and Node members do; the Lab does not, so that it shows each message by itself.
    */
   readonly coalesces?: boolean;
+  /**
+   * The port `keep` takes a commit before it has answered the one before (SYNC132). A tab's does,
+   * since a busy page hears the answers late.
+   */
+  readonly pipelines?: boolean;
   /** Trace events are built only if somebody listens. */
   readonly traced?: boolean;
 }

@@ -88,6 +88,8 @@ export type Effect =
       readonly transaction: StoreTransaction;
       readonly sign: Signing | undefined;
       readonly push: Push;
+      /** The commit before it is not answered yet. It fails if that one does. */
+      readonly follows: boolean;
     }
   /** Reads some of what the disk holds again: `recordsMax` batches after `after`. */
   | {

@@ -86,6 +86,7 @@ export class Parts {
       nameOf: batch => this.log.nameOf(batch),
       regain: id => this.log.delivered.regain(id),
       coalesces: config.coalesces,
+      pipelines: config.pipelines,
     });
     this.carets = new Carets(documentId => this.delivery.documents.text(documentId));
     const { output, log, devices, writeQueue, carets } = this;

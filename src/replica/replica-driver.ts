@@ -63,6 +63,8 @@ export interface Keep {
   readonly linkIds: readonly LinkId[];
   /** Ends with the batch that lacks its signature, like the message of the effect. */
   readonly frame: Uint8Array | undefined;
+  /** As in the effect; undefined for a commit outside the replica's order. */
+  readonly follows?: boolean;
 }
 
 /**
@@ -82,8 +84,8 @@ export interface ReplicaPorts {
   /** Whether a message sent on this link now leaves at once and unchanged. */
   isClear(linkId: LinkId): boolean;
   /**
-   * Signs, keeps, then sends `frame` on each of `linkIds`. One call at a time: the answer comes
-   * before the next.
+   * Signs, keeps, then sends `frame` on each of `linkIds`. The answer comes before the next call,
+   * unless the replica `pipelines`. Then the port needs a `CommitQueue`.
    */
   keep(commit: Keep, answer: (committed: Committed) => void): void;
   /** Like the store's `commit`, beside whatever `keep` is doing. */
@@ -290,11 +292,11 @@ export class ReplicaDriver {
     }
   }
 
-  #commit({ token, transaction, sign, push }: Extract<Effect, { type: 'commit' }>): void {
+  #commit({ token, transaction, sign, push, follows }: Extract<Effect, { type: 'commit' }>): void {
     const { linkIds, message } = push;
     const frame = message && singleFrame(message);
     const clear = frame === undefined ? [] : linkIds.filter(linkId => this.#ports.isClear(linkId));
-    this.#ports.keep({ transaction, sign, linkIds: clear, frame }, ({ result, signature, sent }) => {
+    this.#ports.keep({ transaction, sign, linkIds: clear, frame, follows }, ({ result, signature, sent }) => {
       if (this.#closed) return;
       if (result.ok && message !== undefined && signature !== undefined) {
         fillSignature(message, signature);

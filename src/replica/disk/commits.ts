@@ -1,6 +1,6 @@
 /**
- * What we ask the disk to do, and what its answers mean. It gets one transaction of the write queue
- * at a time, which the driver signs and sends on (`effects.ts`). It also gets a snapshot from time
+ * What we ask the disk to do, and what its answers mean. It gets the transactions of the write queue,
+ * which the driver signs and sends on (`effects.ts`). It also gets a snapshot from time
  * to time, and a slow scrub of all that it keeps.
  */
 import { assert } from '../../base/assert.ts';
@@ -36,7 +36,8 @@ export class Commits {
   readonly scrubber: Scrubber;
   readonly snapshots: Snapshots;
   readonly #context: CommitsContext;
-  #inFlight: { readonly token: Token; readonly push: Push } | undefined;
+  /** The oldest first, which is the order of the answers. */
+  #inFlight: { readonly token: Token; readonly push: Push }[] = [];
 
   constructor(context: CommitsContext) {
     this.#context = context;
@@ -84,20 +85,21 @@ export class Commits {
     const { output, writeQueue } = this.#context;
     const transaction = writeQueue.take(this.#nowMs);
     if (transaction === undefined) return;
-    const own = writeQueue.ownInFlight;
+    const own = writeQueue.ownTaken;
     const push = (own && this.#context.peerNetwork()?.exchange.pushOf(own)) ?? nothingToPush;
     const token = output.newToken();
-    this.#inFlight = { token, push };
-    output.emit({ type: 'commit', token, transaction, sign: signingOf(transaction, own), push });
+    const follows = this.#inFlight.push({ token, push }) > 1;
+    output.emit({ type: 'commit', token, transaction, sign: signingOf(transaction, own), push, follows });
   }
 
   /**
    * Whether the disk has it now. If not, it is tried again, or the answer is to an older question.
    */
   committed({ token, result, signature }: Extract<Input, { type: 'committed' }>): boolean {
-    if (this.#inFlight?.token !== token) return false;
-    const { push } = this.#inFlight;
-    this.#inFlight = undefined;
+    const [oldest, ...later] = this.#inFlight;
+    if (oldest?.token !== token) return false;
+    const { push } = oldest;
+    this.#inFlight = result.ok ? later : [];
     const { output, writeQueue } = this.#context;
     const exchange = this.#context.peerNetwork()?.exchange;
     const before = writeQueue.failure;

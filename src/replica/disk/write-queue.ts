@@ -1,8 +1,8 @@
 /**
  * Persist before send; acknowledge after persist. The write queue holds what is delivered but not
- * yet on the disk. It has **one transaction in flight at a time**, so commits happen in the order
- * of delivery and what the disk holds is always causally closed. Anything that arrives meanwhile
- * shares the next transaction (group commit).
+ * yet on the disk. Commits happen in the order of delivery, so what the disk holds is always
+ * causally closed. Anything that arrives while one is in flight shares the next (group commit). Only
+ * our own edits may follow a transaction before its answer, if the port can pipeline (SYNC132).
  *
  * Our own batches go strict and at once, and take everything along that they may depend on. Another
  * device already holds the batches of others: they wait a moment, so that a burst becomes one
@@ -34,6 +34,23 @@ export const settleMs = 3000;
 /** We retry a full disk this often, and at every edit. */
 export const retryMs = 2000;
 
+/** Edits that come closer together than this are no keys of a person, and share a batch. */
+const followAfterMs = 40;
+/** Transactions that may wait for their answers: several seconds of quick typing. */
+export const inFlightMax = 64;
+
+interface InFlight {
+  readonly batches: readonly Batch[];
+  /** Our own among them. */
+  readonly own: Batch | undefined;
+  readonly takenMs: number;
+  readonly settled: readonly OutboxRow[];
+  readonly unsettled: readonly OutboxRow[];
+  readonly rewrites: ReadonlyMap<BatchId, Batch>;
+  readonly headRewrite: Known | undefined;
+  readonly snapshot: Snapshot | null | undefined;
+}
+
 export interface WriteQueueContext {
   /** Whether it belongs to the log that this replica writes. */
   readonly isOwn: (batch: Batch) => boolean;
@@ -42,6 +59,7 @@ export interface WriteQueueContext {
   /** The disk holds it again. */
   readonly regain: (id: BatchId) => void;
   readonly coalesces?: boolean | undefined;
+  readonly pipelines?: boolean | undefined;
 }
 
 export class WriteQueue {
@@ -67,16 +85,8 @@ export class WriteQueue {
   #headRewrite: Known | undefined;
   /** The snapshot to keep, or null to delete it. */
   #snapshot: Snapshot | null | undefined;
-  #inFlight:
-    | {
-        batches: Batch[];
-        settled: OutboxRow[];
-        unsettled: OutboxRow[];
-        rewrites: Map<BatchId, Batch>;
-        headRewrite: Known | undefined;
-        snapshot: Snapshot | null | undefined;
-      }
-    | undefined;
+  /** The oldest first. */
+  #inFlight: InFlight[] = [];
   #dueMs: number | undefined;
   /** When the first and the last of the others' batches came that wait for a pause. */
   #burst: { readonly firstMs: number; readonly lastMs: number } | undefined;
@@ -94,21 +104,40 @@ export class WriteQueue {
   }
   /** Batches the disk has not confirmed. */
   get unkeptCount(): number {
-    return this.#unkept.length + (this.#inFlight?.batches.length ?? 0);
+    return this.#inFlight.reduce((count, { batches }) => count + batches.length, this.#unkept.length);
   }
   /** These batches, in the order of delivery. */
   get unkept(): Batch[] {
-    return [...(this.#inFlight?.batches ?? []), ...this.#unkept];
+    return [...this.#inFlight.flatMap(({ batches }) => batches), ...this.#unkept];
   }
   /** Own batches the disk has not confirmed. */
   get ownUnkept(): number {
-    const own = (batches: readonly Batch[]) => batches.filter(batch => this.#log.isOwn(batch)).length;
-    return own(this.#unkept) + own(this.#inFlight?.batches ?? []);
+    return this.unkept.filter(batch => this.#log.isOwn(batch)).length;
   }
 
-  /** Our own batch in the transaction in flight; there is at most one. */
+  /** Our own batch in the transaction that is answered next. A transaction has at most one. */
   get ownInFlight(): Batch | undefined {
-    return this.#inFlight?.batches.find(batch => this.#log.isOwn(batch));
+    return this.#inFlight[0]?.own;
+  }
+  /** The same for the transaction that was taken last. */
+  get ownTaken(): Batch | undefined {
+    return this.#inFlight.at(-1)?.own;
+  }
+
+  /** Whether a new batch of our edits would go to the disk at once, behind those in flight. */
+  canFollow(nowMs: number): boolean {
+    const last = this.#inFlight.findLast(({ own }) => own !== undefined);
+    const isWaiting = this.#unkept.some(batch => this.#log.isOwn(batch));
+    return last !== undefined && nowMs - last.takenMs >= followAfterMs && !isWaiting && this.#isPipeOpen;
+  }
+  /** Nothing follows a record: once it is signed, a lock changes who may get the next batch. */
+  get #isPipeOpen(): boolean {
+    return (
+      this.#log.pipelines === true &&
+      this.#failure === undefined &&
+      this.#inFlight.length < inFlightMax &&
+      this.#inFlight.every(({ own }) => own === undefined || own.body.type === 'operations')
+    );
   }
 
   add(batch: Batch, nowMs: number): void {
@@ -146,7 +175,7 @@ export class WriteQueue {
   }
   /** The disk holds everything that is here, so a snapshot now says what its log says. */
   get isAtRest(): boolean {
-    return this.#inFlight === undefined && this.#unkept.length === 0 && this.#failure === undefined;
+    return this.#inFlight.length === 0 && this.#unkept.length === 0 && this.#failure === undefined;
   }
   /**
    * Only while at rest. The snapshot is the next transaction, and a strict one, so it never
@@ -163,7 +192,7 @@ export class WriteQueue {
   }
   /** Whether a snapshot still has to be deleted. */
   get isDroppingSnapshot(): boolean {
-    return this.#snapshot === null || this.#inFlight?.snapshot === null;
+    return this.#snapshot === null || this.#inFlight.some(({ snapshot }) => snapshot === null);
   }
 
   /** The person goes on typing: perhaps there is room again. */
@@ -176,7 +205,7 @@ export class WriteQueue {
   }
 
   nextDueMs(): number | undefined {
-    if (this.#inFlight !== undefined) return undefined;
+    if (this.#inFlight.length > 0) return undefined;
     if (this.#burst === undefined || this.#failure !== undefined) return this.#dueMs;
     const { firstMs, lastMs } = this.#burst;
     return Math.min(this.#dueMs ?? Infinity, lastMs + pauseMs, firstMs + coalescedMsMax);
@@ -184,25 +213,29 @@ export class WriteQueue {
 
   /** The transaction to commit now, if it is time for one. */
   take(nowMs: number): StoreTransaction | undefined {
-    if ((this.nextDueMs() ?? Infinity) > nowMs) return undefined;
+    const isOwn = (batch: Batch): boolean => this.#log.isOwn(batch);
+    const follows = this.#inFlight.length > 0 && this.#isPipeOpen && this.#unkept.some(isOwn);
+    if (!follows && (this.nextDueMs() ?? Infinity) > nowMs) return undefined;
     this.#dueMs = this.#burst = undefined;
     if (this.#isIdle) return undefined;
-    const [batches, settled, unsettled, rewrites, headRewrite, snapshot] = [
-      this.#unkept,
+    // After a failure several of our own may wait, and a transaction carries one signature.
+    const second = this.#unkept.filter(isOwn)[1];
+    const batches = this.#unkept.splice(0, second === undefined ? Infinity : this.#unkept.indexOf(second));
+    const own = batches.filter(isOwn);
+    const [settled, unsettled, rewrites, headRewrite, snapshot] = [
       this.#settled,
       this.#unsettled,
       this.#rewrites,
       this.#headRewrite,
       this.#snapshot,
     ];
-    this.#inFlight = { batches, settled, unsettled, rewrites, headRewrite, snapshot };
-    this.#unkept = [];
+    const taken = { batches, settled, unsettled, rewrites, headRewrite, snapshot };
+    this.#inFlight.push({ ...taken, own: own[0], takenMs: nowMs });
     this.#settled = [];
     this.#unsettled = [];
     this.#rewrites = new Map();
     this.#headRewrite = undefined;
     this.#snapshot = undefined;
-    const own = batches.filter(batch => this.#log.isOwn(batch));
     const last = own.at(-1) ?? headRewrite;
     return {
       batches: [...rewrites.values(), ...batches].map(({ replicaId, sequence, id, bytes }) => ({
@@ -255,12 +288,10 @@ export class WriteQueue {
     else this.durable.delete(log);
   }
 
-  /** The transaction in flight is on the disk: returns its batches, now durable. */
+  /** The oldest transaction in flight is on the disk: returns its batches, now durable. */
   committed(nowMs: number): readonly Batch[] {
-    const batches = this.#inFlight?.batches ?? [];
-    for (const batchId of this.#inFlight?.rewrites.keys() ?? [])
-      if (this.held.add(batchId)) this.#log.regain(batchId);
-    this.#inFlight = undefined;
+    const { batches = [], rewrites } = this.#inFlight.shift() ?? {};
+    for (const batchId of rewrites?.keys() ?? []) if (this.held.add(batchId)) this.#log.regain(batchId);
     this.#failure = undefined;
     for (const batch of batches) this.holds(batch);
     if (this.#unkept.some(batch => this.#log.isOwn(batch))) this.#schedule(nowMs);
@@ -272,16 +303,21 @@ export class WriteQueue {
     return batches;
   }
 
-  /** The transaction changed nothing: everything stays here, in order, and is tried again. */
+  /**
+   * The transaction changed nothing, and nor will those that follow it: everything stays here, in
+   * order, and is tried again.
+   */
   failed(reason: StoreFailure, nowMs: number): void {
     this.#unkept = this.unkept;
-    this.#settled = [...(this.#inFlight?.settled ?? []), ...this.#settled];
-    this.#unsettled = [...(this.#inFlight?.unsettled ?? []), ...this.#unsettled];
-    for (const [id, batch] of this.#inFlight?.rewrites ?? []) this.#rewrites.set(id, batch);
-    this.#headRewrite ??= this.#inFlight?.headRewrite;
-    // A snapshot that found no room is made again once there is some.
-    if (this.#inFlight?.snapshot === null) this.#snapshot = null;
-    this.#inFlight = undefined;
+    for (const { settled, unsettled, rewrites, headRewrite, snapshot } of this.#inFlight.toReversed()) {
+      this.#settled = [...settled, ...this.#settled];
+      this.#unsettled = [...unsettled, ...this.#unsettled];
+      for (const [id, batch] of rewrites) this.#rewrites.set(id, batch);
+      this.#headRewrite ??= headRewrite;
+      // A snapshot that found no room is made again once there is some.
+      if (snapshot === null) this.#snapshot = null;
+    }
+    this.#inFlight = [];
     // With nothing left to retry, the failure would never end, and what comes next would wait for
     // ever.
     this.#failure = this.#isIdle ? undefined : reason;

@@ -2,10 +2,9 @@
  * Our own log grows here: pending edits become a batch. From then on the batch is delivered and
  * kept like any other. Its signature is made in the transaction that keeps it.
  *
- * One batch per keystroke would need a signature and a transaction each, and they would queue
- * behind one another. So only one own batch is under way at a time; what is typed meanwhile gathers
- * and shares the next. Typing goes out at once, but a burst does not become one batch per
- * character.
+ * Each batch costs a signature and a transaction. So what is edited while one is under way gathers
+ * and shares the next, unless the write queue lets it follow at once. Typing goes out without delay,
+ * but a burst does not become one batch per character.
  */
 import type { BatchId, ReplicaId } from '../../base/ids.ts';
 import { batchDependenciesMax } from '../../base/limits.ts';

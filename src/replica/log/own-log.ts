@@ -1,6 +1,6 @@
 /**
  * The log that this replica writes: how it grows, where it ends, and whether we may continue it.
- * One own batch is under way at a time (`own-batches.ts`).
+ * `own-batches.ts` makes its batches.
  *
  * Others may bring batches of it that this disk lacks. Either the disk has lost them
  * (`recovery.ts`), or a copy of our profile writes the same log, which then parts. Neither loses
@@ -110,13 +110,14 @@ export class OwnLog {
     return clock.has(this.#name) ? !this.isShutOut : clock.size < clockEntriesMax;
   }
 
-  /** Makes the next batch of what is pending, unless one is under way. */
+  /** Makes the next batch of what is pending, unless it would have to wait for one that is under way. */
   grow(): void {
     const { config, log, writeQueue, stamps, output } = this.#context;
     if (config.gate?.isReader === true) return;
-    if (writeQueue.ownUnkept > 0 || this.recovery.isAsking || !this.#hasPlace) return;
-    const documents = this.#context.documents();
     const { records } = this;
+    const follows = records.length === 0 && writeQueue.canFollow(config.clock.monotonicMs());
+    if ((writeQueue.ownUnkept > 0 && !follows) || this.recovery.isAsking || !this.#hasPlace) return;
+    const documents = this.#context.documents();
     const batch = closeBatch({ config, log: this.#ends, name: this.#name, stamps, documents, records });
     if (batch === undefined) return;
     const { id: batchId, sequence, dependencies } = batch;

@@ -21,10 +21,12 @@ import {
   type Keep,
   type Shown,
 } from '../../replica/replica-driver.ts';
+import { CommitQueue } from '../../replica/disk/commit-queue.ts';
 import type { Effect } from '../../replica/effects.ts';
 import { openReplica, resumeReplica } from '../../replica/open-replica.ts';
 import type { Replica } from '../../replica/replica.ts';
 import type { Seams } from '../../replica/documents/seams.ts';
+import type { CommitResult } from '../../storage/store.ts';
 import { toHex } from '../../base/bytes.ts';
 import { must, type Ending } from '../checker.ts';
 import { Mirror } from './mirror.ts';
@@ -42,6 +44,10 @@ const idleMs = 20;
 const recentBatches = 24;
 /** From a Worker to its page and back. */
 const hopMs = 0.4;
+
+interface Asked extends Keep {
+  readonly answer: (committed: Committed) => void;
+}
 
 export class ReplicaProcess implements Process {
   readonly node: Node;
@@ -90,6 +96,7 @@ export class ReplicaProcess implements Process {
       session: name,
       traced: true,
       coalesces: world.coalesces && node.index % 3 !== 2,
+      pipelines: world.pipelines,
       detectorFrom: world.detectorFrom,
       // Every other one soon has to ask its disk for what it heard a moment ago.
       recentBatches: node.index % 2 === 1 ? recentBatches : undefined,
@@ -264,6 +271,15 @@ export class ReplicaProcess implements Process {
     const { node, session } = this;
     const { device } = node;
     const world = this.#world;
+    // The simulated disk takes one transaction at a time.
+    const commits = new CommitQueue<Asked>(
+      {
+        write: ([asked], done) => this.#sign(asked, signature => this.#keep(asked, signature, done)),
+        refuse: ({ answer }, result) =>
+          this.#answer(hopMs, () => answer({ result, signature: undefined, sent: [] })),
+      },
+      1,
+    );
     return {
       clock: device.clock,
       verify: ({ deviceKey, message, signature }, answer) => {
@@ -275,9 +291,7 @@ export class ReplicaProcess implements Process {
       isClear: linkId => session.isClear(linkId),
       keep: (commit, answer) => {
         this.#world.watch.keeping(this, commit.transaction);
-        this.#sign(commit, signature => {
-          this.#keep(commit, signature, answer);
-        });
+        commits.add({ ...commit, answer });
       },
       keepRows: (transaction, answer) => {
         this.#answer(device.disk.strictMs, () => {
@@ -343,9 +357,9 @@ export class ReplicaProcess implements Process {
 
   /** What was begun is done even if the process ends meanwhile, or is not: that is chance. */
   #keep(
-    { transaction: from, sign, linkIds, frame }: Keep,
+    { transaction: from, sign, linkIds, frame, answer }: Asked,
     signature: Uint8Array | undefined,
-    answer: (committed: Committed) => void,
+    done: (result: CommitResult) => void,
   ): void {
     const world = this.#world;
     const { device } = this.node;
@@ -373,6 +387,7 @@ export class ReplicaProcess implements Process {
           if (result.ok) world.watch.confirmed(this, transaction);
           answer({ result, signature, sent });
         });
+        done(result);
       });
     };
     this.#begun.add(settle);

@@ -72,6 +72,7 @@ export interface SceneOptions {
    * Without the checkers, for measurements: with many logs they take more than the replicas.
    */
   readonly isUnwatched?: boolean;
+  readonly pipelines?: boolean;
 }
 
 const lookEveryMs = 50;
@@ -84,7 +85,7 @@ export class Scene {
   readonly #cut = new Set<string>();
   readonly #shapes = new Map<string, Shape>();
 
-  constructor({ seed = 1, replicas = 0, isUnwatched = false }: SceneOptions = {}) {
+  constructor({ seed = 1, replicas = 0, isUnwatched = false, pipelines = false }: SceneOptions = {}) {
     const plan = {
       seed: `scene ${String(seed)}`,
       nodes: [],
@@ -97,18 +98,22 @@ export class Scene {
       faults: [],
       core: undefined,
     } as const;
-    this.world = new World(plan, world => [
-      ...(isUnwatched ? [] : syncCheckers(world)),
-      {
-        invariant: 'what a scene notes',
-        sending: (process, bytes, linkId) => {
-          this.#sending(process, bytes, linkId);
+    this.world = new World(
+      plan,
+      world => [
+        ...(isUnwatched ? [] : syncCheckers(world)),
+        {
+          invariant: 'what a scene notes',
+          sending: (process, bytes, linkId) => {
+            this.#sending(process, bytes, linkId);
+          },
+          traced: (process, event) => {
+            if (event.type === 'link-down') this.peers[process.node.index]?.linksEnded.push(event.reason);
+          },
         },
-        traced: (process, event) => {
-          if (event.type === 'link-down') this.peers[process.node.index]?.linksEnded.push(event.reason);
-        },
-      },
-    ]);
+      ],
+      { pipelines },
+    );
     for (let device = 0; device < replicas; device++) this.add({ device });
   }
 

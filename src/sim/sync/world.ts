@@ -59,6 +59,8 @@ export interface WorldOptions {
   readonly healing?: () => void;
   /** Unless false, two replicas in three coalesce, and the third behaves as released ones do. */
   readonly coalesces?: boolean;
+  /** Every replica pipelines its commits, as tabs do. */
+  readonly pipelines?: boolean;
   /** What judges silences in the place of phi accrual. */
   readonly detectorFrom?: MembershipConfig['detectorFrom'];
   /**
@@ -108,6 +110,7 @@ export class World implements Schedule {
   readonly trace: ((line: string) => void) | undefined;
   readonly detectorFrom: WorldOptions['detectorFrom'];
   readonly coalesces: boolean;
+  readonly pipelines: boolean;
   readonly #crashAt: WorldOptions['crashAtEvent'];
   readonly #heap = new EventHeap();
   #untilCheckpoint = checkpointEvery;
@@ -118,6 +121,7 @@ export class World implements Schedule {
     this.trace = options.trace;
     this.detectorFrom = options.detectorFrom;
     this.coalesces = options.coalesces ?? true;
+    this.pipelines = options.pipelines ?? false;
     this.#crashAt = options.crashAtEvent;
     this.random = new SeededRandom(plan.seed);
     this.crypto = sharedHashing(nobleCrypto);

@@ -83,7 +83,7 @@ export class Courier implements OutboxCarrier {
     return this.#waiting.size === 0 ? this.#commits : undefined;
   }
 
-  /** Signs, keeps, then sends. Never rejects. One call at a time. */
+  /** Signs, keeps, then sends. Never rejects. */
   commit(commit: Keep): Promise<Committed> {
     if (this.#broken) return Promise.resolve(notCommitted);
     this.#commits++;

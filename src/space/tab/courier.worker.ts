@@ -13,7 +13,8 @@ import { Ed25519Verifier } from '../../net/webrtc/ed25519.ts';
 import { OutboxLane } from '../../net/webrtc/outbox-lane.ts';
 import { IndexedDbStore } from '../../storage/indexeddb/indexeddb-store.ts';
 import { keyringReader } from '../../storage/indexeddb/keyring-reader.ts';
-import { fillIn, type Keep } from '../../replica/replica-driver.ts';
+import { CommitQueue } from '../../replica/disk/commit-queue.ts';
+import { fillIn, type Committed, type Keep } from '../../replica/replica-driver.ts';
 import type { CommitResult } from '../../storage/store.ts';
 import type { FromCourier, ToCourier } from './courier-messages.ts';
 
@@ -25,8 +26,17 @@ let opening: Promise<IndexedDbStore | undefined> = Promise.resolve(undefined);
 let signingKey: CryptoKey | undefined;
 let secret: string | undefined;
 let isKeyReplaced = (): Promise<boolean> => Promise.resolve(false);
-/** For each commit under way, the links it goes to. */
-const going = new Set<Set<LinkId>>();
+
+interface Asked extends Keep {
+  readonly number: number;
+  /** Its links, without those that were recalled. */
+  readonly to: Set<LinkId>;
+}
+const unanswered = new Set<Asked>();
+const commits = new CommitQueue<Asked>({
+  write: (group, done) => void commit(group).then(done),
+  refuse: (asked, result) => answer(asked, { result, signature: undefined, sent: [] }),
+});
 
 const say = (message: FromCourier): void => {
   self.postMessage(message);
@@ -35,25 +45,30 @@ const say = (message: FromCourier): void => {
 const beatEvery = (ms: number) => setInterval(() => say({ type: 'tick' }), ms);
 let beat = beatEvery(tickEveryMs);
 
-async function commit({ number, commit }: Extract<ToCourier, { type: 'commit' }>): Promise<void> {
-  const linkIds = new Set(commit.linkIds);
-  going.add(linkIds);
+async function commit(group: readonly [Asked, ...Asked[]]): Promise<CommitResult> {
   const store = await opening;
-  const signature = commit.sign && (await signed(commit.sign.message));
-  const keeping = keep(store, commit, signature);
+  const signatures = await Promise.all(group.map(async ({ sign }) => sign && (await signed(sign.message))));
+  const keeping = keep(store, group, signatures);
   // Read while the strict write is under way, which takes longer.
-  const checking = commit.sign && isKeyReplaced();
-  const result = await keeping;
+  const checking = group.some(({ sign }) => sign !== undefined) && isKeyReplaced();
+  const kept = await keeping;
   if (await checking) {
-    linkIds.clear();
+    for (const { to } of unanswered) to.clear();
     say({ type: 'key-replaced' });
   }
-  going.delete(linkIds);
-  const { frame } = commit;
-  const sent = result.ok && frame !== undefined ? [...linkIds].filter(id => lane.send(id, frame)) : [];
   // A cause can be anything, and not everything can be passed between threads.
-  const told = result.ok ? result : { ok: false as const, reason: result.reason };
-  say({ type: 'committed', number, committed: { result: told, signature, sent } });
+  const result = kept.ok ? kept : { ok: false as const, reason: kept.reason };
+  for (const [at, asked] of group.entries()) {
+    const { frame, to } = asked;
+    const sent = result.ok && frame !== undefined ? [...to].filter(id => lane.send(id, frame)) : [];
+    answer(asked, { result, signature: signatures[at], sent });
+  }
+  return result;
+}
+
+function answer(asked: Asked, committed: Committed): void {
+  unanswered.delete(asked);
+  say({ type: 'committed', number: asked.number, committed });
 }
 
 async function scrub({ number, after, recordsMax }: Extract<ToCourier, { type: 'scrub' }>): Promise<void> {
@@ -82,13 +97,16 @@ async function signed(message: Uint8Array): Promise<Uint8Array | undefined> {
 /** A batch that cannot be signed is not kept: without its signature it belongs to nobody. */
 async function keep(
   store: IndexedDbStore | undefined,
-  commit: Keep,
-  signature: Uint8Array | undefined,
+  group: readonly [Keep, ...Keep[]],
+  signatures: readonly (Uint8Array | undefined)[],
 ): Promise<CommitResult> {
-  if (store === undefined || (commit.sign !== undefined && signature === undefined))
-    return { ok: false, reason: 'failed' };
-  if (signature !== undefined) fillIn(commit, signature);
-  return store.commit(commit.transaction);
+  const isUnsigned = group.some(({ sign }, at) => sign !== undefined && signatures[at] === undefined);
+  if (store === undefined || isUnsigned) return { ok: false, reason: 'failed' };
+  for (const [at, commit] of group.entries()) {
+    const signature = signatures[at];
+    if (signature !== undefined) fillIn(commit, signature);
+  }
+  return store.commit(...group.map(({ transaction }) => transaction));
 }
 
 self.onmessage = ({ data: message }: MessageEvent<ToCourier>) => {
@@ -104,9 +122,13 @@ self.onmessage = ({ data: message }: MessageEvent<ToCourier>) => {
     case 'key':
       ({ secret } = message);
       break;
-    case 'commit':
-      void commit(message);
+    case 'commit': {
+      const asked = { ...message.commit, number: message.number, to: new Set(message.commit.linkIds) };
+      unanswered.add(asked);
+      if (asked.follows === undefined) void commit([asked]);
+      else commits.add(asked);
       break;
+    }
     case 'scrub':
       void scrub(message);
       break;
@@ -120,7 +142,7 @@ self.onmessage = ({ data: message }: MessageEvent<ToCourier>) => {
       lane.divert(message.linkId, message.port);
       break;
     case 'recall':
-      for (const linkIds of going) for (const linkId of message.linkIds) linkIds.delete(linkId);
+      for (const { to } of unanswered) for (const linkId of message.linkIds) to.delete(linkId);
       break;
     case 'pace':
       clearInterval(beat);

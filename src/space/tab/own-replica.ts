@@ -47,7 +47,13 @@ export type TabConfig = Pick<
   ReplicaConfig,
   'keys' | 'gate' | 'slot' | 'device' | 'documents' | 'session' | 'traced'
 >;
-const ports = { crypto: nobleCrypto, clock: browserClock, random: browserRandom, coalesces: true };
+const ports = {
+  crypto: nobleCrypto,
+  clock: browserClock,
+  random: browserRandom,
+  coalesces: true,
+  pipelines: true,
+};
 
 /** Opens the replica that this tab has just stopped in order. `stored`: the whole store. */
 export function reopenOwnReplica(given: TabConfig, stored: StoredSpace, incarnation: number): Replica {

@@ -81,3 +81,21 @@ test('[STORE17] while no connection can be made commits say so, and the next one
   expect(await store.commit(headAt(2))).toEqual({ ok: true });
   store.close();
 });
+
+test('[STORE17] several commits whose shared answer was lost can be tried again one by one', async () => {
+  const spaceId = freshSpace();
+  const opened = vi.spyOn(indexedDB, 'open');
+  const store = await IndexedDbStore.open(spaceId);
+  await store.commit(headAt(1));
+  const commit = vi.spyOn(IDBTransaction.prototype, 'commit');
+  commit.mockImplementationOnce(function (this: IDBTransaction) {
+    this.commit();
+    throw new DOMException('Connection to Indexed Database server lost.', 'UnknownError');
+  });
+  expect(await store.commit(headAt(2), headAt(3))).toMatchObject({ ok: false, reason: 'disconnected' });
+  expect((await store.load()).heads).toEqual(headAt(3).heads);
+  expect(opened).toHaveBeenCalledTimes(2);
+  for (const sequence of [2, 3]) expect(await store.commit(headAt(sequence))).toEqual({ ok: true });
+  expect((await store.load()).heads).toEqual(headAt(3).heads);
+  store.close();
+});

@@ -66,6 +66,8 @@ export class IndexedDbStore implements Store {
   readonly #connection: Connection<SpaceSchema>;
   /** The connection on which our log is known to end where we continue it. */
   #checkedGeneration = 1;
+  /** The heads of commits that failed since the last good one. Only their answers may have been lost. */
+  readonly #doubtful = new Set<BatchId>();
 
   private constructor(connection: Connection<SpaceSchema>) {
     this.#connection = connection;
@@ -121,25 +123,31 @@ export class IndexedDbStore implements Store {
     }).catch(() => ({ ok: false, reason: this.#connection.ended ? 'closed' : 'failed' }));
   }
 
-  async commit(change: StoreTransaction): Promise<CommitResult> {
+  /** Several changes are written in order, and all or none of them. */
+  async commit(...changes: readonly StoreTransaction[]): Promise<CommitResult> {
     const connection = this.#connection;
+    const heads = changes.flatMap(change => change.heads ?? []);
+    const durability = changes.some(change => change.durability === 'strict') ? 'strict' : 'relaxed';
     try {
       await connection.use(async database => {
         const { generation } = connection;
-        const transaction = database.transaction(allStores, 'readwrite', { durability: change.durability });
-        const [head] = change.heads ?? [];
+        const transaction = database.transaction(allStores, 'readwrite', { durability });
+        const [head] = heads;
         if (head !== undefined && generation !== this.#checkedGeneration) {
           transaction.done.catch(() => undefined);
-          if (!continuesLog(head, await transaction.objectStore('heads').get(head.replicaId))) {
+          const stored = await transaction.objectStore('heads').get(head.replicaId);
+          if (!continuesLog(head, stored, this.#doubtful)) {
             connection.close();
             throw new Error('the stored log no longer ends where this tab left it');
           }
           this.#checkedGeneration = generation;
         }
-        await writeAll(transaction, change);
+        await writeAll(transaction, changes);
       });
+      if (heads.length > 0) this.#doubtful.clear();
       return { ok: true };
     } catch (cause) {
+      for (const { batchId } of heads) this.#doubtful.add(batchId);
       const failure = connection.isConnected ? 'failed' : 'disconnected';
       const isFull = (cause as Error | null)?.name === 'QuotaExceededError';
       return { ok: false, reason: connection.ended ?? (isFull ? 'full' : failure), cause };
@@ -153,21 +161,33 @@ export class IndexedDbStore implements Store {
 
 /**
  * While we were disconnected the disk may have lost the end of our log, or another tab may have
- * continued it. The stored head is `head` itself if only the answer to our commit was lost.
+ * continued it. If only the answer to our commit was lost, the stored head is `head` itself or a
+ * `doubtful` one.
  */
-function continuesLog(head: Head, record: Uint8Array | undefined): boolean {
+function continuesLog(head: Head, record: Uint8Array | undefined, doubtful: ReadonlySet<BatchId>): boolean {
   const found = new FoundRecords();
   if (record !== undefined) found.head(head.replicaId, bytesOf(record));
   const [stored] = found.heads;
   // A damaged head says nothing, and is about to be replaced.
   if (stored === undefined) return record !== undefined || head.sequence === 0;
-  return stored.sequence === head.sequence - 1 || stored.batchId === head.batchId;
+  return (
+    stored.sequence === head.sequence - 1 || stored.batchId === head.batchId || doubtful.has(stored.batchId)
+  );
 }
 
-function writeAll(transaction: Writing, change: StoreTransaction): Promise<void> {
+function writeAll(transaction: Writing, changes: readonly StoreTransaction[]): Promise<void> {
   // Only the transaction tells whether a write failed: after an abort, its requests may stay
   // unanswered. So nothing listens to them, which also spares each keystroke their events.
   const bare = unwrap(transaction);
+  for (const change of changes) write(bare, change);
+  // An explicit commit travels with the writes. Otherwise the browser first reports each
+  // write's success to this thread, which may be busy painting. On a loaded page that takes 20
+  // ms instead of a few.
+  bare.commit();
+  return transaction.done;
+}
+
+function write(bare: IDBTransaction, change: StoreTransaction): void {
   const put = (store: Stores[number], key: IDBValidKey, record: Uint8Array): void =>
     void bare.objectStore(store).put(record, key);
   const remove = (store: Stores[number], key: IDBValidKey): void => void bare.objectStore(store).delete(key);
@@ -186,11 +206,6 @@ function writeAll(transaction: Writing, change: StoreTransaction): Promise<void>
   for (const key of change.forgotten ?? []) remove('agreement', toHex(key));
   for (const { key, value } of change.agreement ?? [])
     put('agreement', toHex(key), sealRecord('agreement', key, value));
-  // An explicit commit travels with the writes. Otherwise the browser first reports each
-  // write's success to this thread, which may be busy painting. On a loaded page that takes 20
-  // ms instead of a few.
-  bare.commit();
-  return transaction.done;
 }
 
 const keyOf = ([replicaId, sequence, batchId]: SpaceSchema['batches']['key']): BatchKey => {

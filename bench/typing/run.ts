@@ -35,7 +35,7 @@ export interface Typing {
   /** How long the pages are watched while nobody types, before the first key. */
   readonly idleMs: number;
   /** How many times slower the typist's page runs while it types. */
-  readonly throttle: number;
+  readonly throttle?: number;
 }
 
 export interface Figures {
@@ -97,7 +97,7 @@ async function measure(
   typing: Typing,
   open: (url: string, script?: string) => Promise<Page>,
 ): Promise<Figures> {
-  const { peers, document, keys, warmUp, idleMs, throttle } = typing;
+  const { peers, document, keys, warmUp, idleMs, throttle = 1 } = typing;
   const typist = await open(space.firstUrl);
   await typist.locator('.cm-content').focus();
   await typist.keyboard.press('ControlOrMeta+a');

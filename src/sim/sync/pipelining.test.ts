@@ -32,13 +32,14 @@ test('[SYNC132] each key gets its batch while the one before is unanswered, but 
 
 test('[SYNC132] if the first of several commits fails, none is stored or sent until all are tried again', () => {
   const { scene, ana, type } = slowDisk();
+  const sent = ana.batchesSent.length;
   ana.disk.failure = 'full';
   type('abc');
   scene.runUntil(() => ana.replica.status().keeping.type === 'not-kept', 1000);
   ana.disk.failure = undefined;
   scene.run(1000);
   expect(ana.replica.status().keeping).toEqual({ type: 'not-kept', reason: 'full', changes: 3 });
-  expect(scene.textOf(1)).toBe('');
+  expect(ana.batchesSent).toHaveLength(sent);
   expect(scene.converge()).toBeDefined();
   scene.crash(0);
   scene.open(0);

@@ -2,7 +2,7 @@
  * Persist before send; acknowledge after persist. The write queue holds what is delivered but not
  * yet on the disk. Commits happen in the order of delivery, so what the disk holds is always
  * causally closed. Anything that arrives while one is in flight shares the next (group commit). Only
- * our own edits may follow a transaction before its answer, if the port can pipeline (SYNC132).
+ * our own batches may follow a transaction before its answer, if the port can pipeline (SYNC132).
  *
  * Our own batches go strict and at once, and take everything along that they may depend on. Another
  * device already holds the batches of others: they wait a moment, so that a burst becomes one
@@ -37,7 +37,7 @@ export const retryMs = 2000;
 /** Edits that come closer together than this are no keys of a person, and share a batch. */
 const followAfterMs = 40;
 /** Transactions that may wait for their answers: several seconds of quick typing. */
-export const inFlightMax = 64;
+const inFlightMax = 64;
 
 interface InFlight {
   readonly batches: readonly Batch[];

@@ -11,7 +11,7 @@ test('[SYNC132] each letter is stored and sent while the page hears no answer', 
   await ana.type('Plan: ');
   const bo = await Writer.open(await browser.newContext(), await ana.shareLink(), 'Bo');
   await allEqual([ana, bo], text => text === 'Plan: ');
-  await ana.type('a');
+  await ana.append('a');
   await allEqual([ana, bo], text => text === 'Plan: a');
 
   // One task writes the letters, and a dialog keeps it from ending.

@@ -9,17 +9,24 @@ import type { Committed, Keep } from '../../replica/replica-driver.ts';
 import type { BatchKey, ScrubStep } from '../../storage/store.ts';
 import type { FromCourier, Signed, ToCourier } from './courier-messages.ts';
 
+/** How long after a Worker has failed the next one starts. */
+const restartAfterMs = 2000;
+
+/** Messages whose last value every new Worker needs. */
+type Setting = Extract<ToCourier, { type: 'open' | 'key' | 'pace' }>;
+
 export class Courier implements OutboxCarrier {
   readonly #tick: () => void;
   readonly #start: () => Worker;
   #worker: Worker | undefined;
   /** What the Worker was asked before it existed. */
   #asked: (() => void)[] | undefined = [];
+  readonly #settings = new Map<Setting['type'], Setting>();
   readonly #waiting = new Map<number, (committed: Committed) => void>();
   readonly #scrubs = new Map<number, (step: ScrubStep) => void>();
   readonly #verifying = new Map<number, (holds: readonly boolean[] | undefined) => void>();
   #lastNumber = 0;
-  #broken = false;
+  #restart: ReturnType<typeof setTimeout> | undefined;
   #commits = 0;
   #isSlow = false;
   #keyReplaced: (() => void) | undefined;
@@ -40,6 +47,7 @@ export class Courier implements OutboxCarrier {
     const asked = this.#asked;
     if (asked === undefined) return;
     this.#asked = undefined;
+    clearTimeout(this.#restart);
     this.#worker = this.#start();
     this.#worker.onmessage = ({ data: message }: MessageEvent<FromCourier>) => {
       if (message.type === 'tick') this.#tick();
@@ -48,19 +56,34 @@ export class Courier implements OutboxCarrier {
       else if (message.type === 'verified') this.#verified(message.number, message.holds);
       else this.#answer(message.number, message.committed);
     };
-    // A Worker that does not run keeps nothing. The page must hear that, rather than wait for ever.
-    this.#worker.onerror = () => {
-      this.#broken = true;
-      for (const number of [...this.#waiting.keys()]) this.#answer(number, notCommitted);
-      for (const number of [...this.#scrubs.keys()]) this.#scrubbed(number, notScrubbed);
-      for (const number of [...this.#verifying.keys()]) this.#verified(number, undefined);
-    };
+    this.#worker.onerror = () => this.#failed();
     for (const ask of asked) ask();
+  }
+
+  /**
+   * The Worker's script did not load, or it threw. Its requests fail, so the page shows that nothing
+   * is saved, and their retries go to a new Worker. Links whose outbox it held use the data lane.
+   */
+  #failed(): void {
+    this.#detach()?.terminate();
+    this.#asked = [];
+    for (const setting of this.#settings.values()) this.#tell(setting);
+    for (const number of [...this.#waiting.keys()]) this.#answer(number, notCommitted);
+    for (const number of [...this.#scrubs.keys()]) this.#scrubbed(number, notScrubbed);
+    for (const number of [...this.#verifying.keys()]) this.#verified(number, undefined);
+    this.#restart = setTimeout(() => this.begin(), restartAfterMs);
+  }
+
+  #detach(): Worker | undefined {
+    const worker = this.#worker;
+    if (worker !== undefined) worker.onmessage = worker.onerror = null;
+    this.#worker = undefined;
+    return worker;
   }
 
   /** Call it before the first commit. `signingKey`: Ed25519, not extractable. */
   open(spaceId: SpaceId, signingKey: CryptoKey): void {
-    this.#tell({ type: 'open', spaceId, signingKey });
+    this.#set({ type: 'open', spaceId, signingKey });
   }
 
   /**
@@ -69,12 +92,12 @@ export class Courier implements OutboxCarrier {
    */
   worksUnder(secret: string | undefined, replaced: () => void): void {
     this.#keyReplaced = replaced;
-    this.#tell({ type: 'key', secret });
+    this.#set({ type: 'key', secret });
   }
 
   /** A slow beat comes twice a second. */
   setSlow(isSlow: boolean): void {
-    if (isSlow !== this.#isSlow) this.#tell({ type: 'pace', isSlow });
+    if (isSlow !== this.#isSlow) this.#set({ type: 'pace', isSlow });
     this.#isSlow = isSlow;
   }
 
@@ -85,7 +108,6 @@ export class Courier implements OutboxCarrier {
 
   /** Signs, keeps, then sends. Never rejects. */
   commit(commit: Keep): Promise<Committed> {
-    if (this.#broken) return Promise.resolve(notCommitted);
     this.#commits++;
     const number = ++this.#lastNumber;
     return new Promise(resolve => {
@@ -96,7 +118,6 @@ export class Courier implements OutboxCarrier {
 
   /** Like the store's `scrub`. */
   scrub(after: BatchKey | undefined, recordsMax: number): Promise<ScrubStep> {
-    if (this.#broken) return Promise.resolve(notScrubbed);
     const number = ++this.#lastNumber;
     return new Promise(resolve => {
       this.#scrubs.set(number, resolve);
@@ -106,7 +127,7 @@ export class Courier implements OutboxCarrier {
 
   /** For each one, whether its signature holds; undefined while there is no Worker to answer. */
   verify(signed: readonly Signed[]): Promise<readonly boolean[] | undefined> {
-    if (this.#worker === undefined || this.#broken) return Promise.resolve(undefined);
+    if (this.#worker === undefined) return Promise.resolve(undefined);
     const number = ++this.#lastNumber;
     return new Promise(resolve => {
       this.#verifying.set(number, resolve);
@@ -139,9 +160,8 @@ export class Courier implements OutboxCarrier {
 
   close(): void {
     this.#asked = undefined;
-    if (this.#worker === undefined) return;
     this.#tell({ type: 'close' });
-    this.#worker.onmessage = null;
+    this.#detach();
   }
 
   #answer(number: number, committed: Committed): void {
@@ -155,6 +175,10 @@ export class Courier implements OutboxCarrier {
   #verified(number: number, holds: readonly boolean[] | undefined): void {
     this.#verifying.get(number)?.(holds);
     this.#verifying.delete(number);
+  }
+  #set(setting: Setting): void {
+    this.#settings.set(setting.type, setting);
+    this.#tell(setting);
   }
   #tell(message: ToCourier, transferred: Transferable[] = []): void {
     if (this.#asked === undefined) this.#worker?.postMessage(message, transferred);

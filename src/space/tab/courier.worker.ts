@@ -114,7 +114,11 @@ self.onmessage = ({ data: message }: MessageEvent<ToCourier>) => {
     case 'open': {
       const { spaceId } = message;
       signingKey = message.signingKey;
-      opening = IndexedDbStore.open(spaceId).catch(() => undefined);
+      // The page replaces a Worker that reports an error.
+      opening = IndexedDbStore.open(spaceId).catch((error: unknown) => {
+        reportError(error);
+        return undefined;
+      });
       const readKeyring = keyringReader(spaceId);
       isKeyReplaced = async () => isReplaced(await readKeyring(), secret);
       break;

@@ -47,6 +47,26 @@ for (const forGood of [false, true])
     await ana.shows('Before. After. On. Bo.');
   });
 
+test('[STORE17] a name chosen while the database is unreachable survives reloads', async ({
+  context,
+  server,
+}) => {
+  const ana = await Writer.open(context, server.url, 'Ana');
+  await ana.page.evaluate(() => {
+    IDBDatabase.prototype.transaction = indexedDB.open = () => {
+      throw new DOMException('Connection to Indexed Database server lost.', 'UnknownError');
+    };
+  });
+  await ana.rename('Ana María');
+  // First from local storage, then from the database.
+  for (let reloads = 0; reloads < 2; reloads++) {
+    await ana.page.reload();
+    await ana.ready();
+    expect(await ana.page.evaluate(() => globalThis.peerloom?.session.profile().name)).toBe('Ana María');
+    expect(await ana.page.evaluate(() => localStorage.getItem('peerloom/carried/profile'))).toBeNull();
+  }
+});
+
 test('a chunk whose URL keeps failing to import is loaded under another', async ({ context, server }) => {
   await context.route(/\/agreement-[^?]*$/, route =>
     route.request().resourceType() === 'script' ? route.abort() : route.continue(),

@@ -147,7 +147,7 @@ async function open(gathered: Gathered): Promise<LocalSession> {
     deviceKey: device.deviceKey,
     sign,
     isNewProfile: gathered.isNewProfile,
-    keepProfile: changed => void profiles.setProfile(changed),
+    keepProfile: changed => void profiles.setProfile(changed).catch(console.warn),
     slot: slot.number,
     release: () => {
       slot.release();

@@ -6,6 +6,7 @@
 import type { DBSchema } from 'idb';
 import type { DocumentId, SpaceId } from '../../base/ids.ts';
 import type { Keyring } from '../../base/keyring.ts';
+import { carriedProfile, carryProfile } from './carried-profile.ts';
 import { Connection } from './connection.ts';
 import { makeDeviceKeys, readDeviceKeys, type DeviceKeys, type StoredKeys } from './device-keys.ts';
 import { keepAside, keptAside } from './spaces-aside.ts';
@@ -114,11 +115,21 @@ export class ProfileStore {
     return new Uint8Array(await crypto.subtle.exportKey('raw', signing.publicKey));
   }
 
-  profile(): Promise<StoredProfile | undefined> {
-    return this.#connection.use(database => database.get('profile', 'me'));
+  async profile(): Promise<StoredProfile | undefined> {
+    const carried = carriedProfile();
+    if (carried === undefined) return this.#connection.use(database => database.get('profile', 'me'));
+    await this.setProfile(carried).catch(() => undefined);
+    return carried;
   }
+  /** If the database refuses, this rejects, and the next `profile()` of any page retries the write. */
   async setProfile(profile: StoredProfile): Promise<void> {
-    await this.#connection.use(database => database.put('profile', profile, 'me'));
+    try {
+      await this.#connection.use(database => database.put('profile', profile, 'me'));
+      carryProfile(undefined);
+    } catch (error) {
+      carryProfile(profile);
+      throw error;
+    }
   }
 
   /** The last opened first. */

@@ -3,11 +3,17 @@
  */
 import { spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
+import { readFileSync } from 'node:fs';
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathOf } from '../scripts/programs.mjs';
 import { freePort } from './server.ts';
+
+const manual = readFileSync(new URL('../signaling-server/README.md', import.meta.url), 'utf8');
+/** The addresses that the manual tells hosts to deny, each `FIRST-LAST` or a single one. */
+export const deniedRanges: readonly string[] =
+  /`--denied-peer-ip` for each of(.*?)\n- /s.exec(manual)?.[1]?.match(/(?<=`)[\da-f.:-]+(?=`)/g) ?? [];
 
 export class Coturn {
   readonly url: string;
@@ -28,9 +34,9 @@ export class Coturn {
 
   /**
    * `secret`: what the signaling server makes credentials from; `ownSecret`: what coturn checks
-   * them with.
+   * them with. It denies the manual's ranges, but loopback only with `deniesLoopback`.
    */
-  static async start(secret: string, ownSecret = secret): Promise<Coturn> {
+  static async start(secret: string, { ownSecret = secret, deniesLoopback = false } = {}): Promise<Coturn> {
     const folder = await mkdtemp(join(tmpdir(), 'peerloom-coturn-'));
     await writeFile(join(folder, 'secret'), `${secret}\n`);
     const port = await freePort();
@@ -40,6 +46,10 @@ export class Coturn {
       ...['-n', '--no-tls', '--no-dtls', '--no-cli', '--allow-loopback-peers', '--fingerprint'],
       ...['--listening-ip=127.0.0.1', '--relay-ip=127.0.0.1', `--listening-port=${port}`],
       ...['--min-port=49200', '--max-port=49400', '--realm=peerloom.test', '--verbose'],
+      '--no-multicast-peers',
+      ...deniedRanges
+        .filter(range => deniesLoopback || !range.startsWith('127.'))
+        .map(range => `--denied-peer-ip=${range}`),
       ...['--use-auth-secret', `--static-auth-secret=${ownSecret}`],
       ...[`--userdb=${join(folder, 'turndb')}`, `--pidfile=${join(folder, 'pid')}`, '--log-file=stdout'],
     ];
@@ -55,6 +65,10 @@ export class Coturn {
   /** How often somebody came with credentials that did not fit. */
   get refusals(): number {
     return this.#said.match(/Cannot find credentials of user <[0-9]+:[0-9a-f]+>/g)?.length ?? 0;
+  }
+  /** How often it refused to relay to an address. */
+  get denials(): number {
+    return this.#said.match(/error 403: Forbidden IP/g)?.length ?? 0;
   }
 
   async stop(): Promise<void> {

@@ -3,7 +3,7 @@
  * TURN.
  */
 import type { Browser, BrowserContext } from '@playwright/test';
-import { Coturn } from './coturn.ts';
+import { Coturn, deniedRanges } from './coturn.ts';
 import { expect, needs, test } from './test.ts';
 import { allEqual, Writer } from './writer.ts';
 
@@ -96,7 +96,7 @@ test(
   { tag: '@slow' },
   async ({ browser, startServer }) => {
     needs('coturn');
-    coturn = await Coturn.start('the secret of the signaling server', 'the secret of coturn');
+    coturn = await Coturn.start('the secret of the signaling server', { ownSecret: 'the secret of coturn' });
     const turn = coturn;
     const server = await startServer(['--no-relay', '--turn', turn.url, turn.secretFile]);
     const ana = await Writer.open(await contextWith(browser, 'relay'), server.url, 'Ana');
@@ -106,3 +106,27 @@ test(
     expect((await bo.status()).peers.filter(({ state }) => state === 'connected')).toEqual([]);
   },
 );
+
+test('coturn with the flags of the manual does not relay into its own network', async ({
+  browser,
+  startServer,
+}) => {
+  needs('coturn');
+  expect(deniedRanges.map(range => range.split('-')[0])).toEqual(
+    expect.arrayContaining([
+      '10.0.0.0',
+      '169.254.0.0',
+      '172.16.0.0',
+      '192.168.0.0',
+      '::1',
+      'fc00::',
+      'fe80::',
+    ]),
+  );
+  const turn = (coturn = await Coturn.start('a secret that both servers share', { deniesLoopback: true }));
+  const server = await startServer(['--no-relay', '--turn', turn.url, turn.secretFile]);
+  const ana = await Writer.open(await contextWith(browser, 'relay'), server.url);
+  const bo = await Writer.open(await contextWith(browser, 'relay'), await ana.shareLink());
+  await expect.poll(() => turn.denials).toBeGreaterThanOrEqual(2);
+  expect(await bo.peerStates()).not.toContain('connected');
+});

@@ -133,7 +133,7 @@ test('nothing of Node is in a library but in what is for Node', () => {
 
 test('peerloom/codemirror can be imported in Node, as server-side rendering does', async () => {
   const peers = join(home, 'node_modules', '@codemirror');
-  symlinkSync(join(ROOT, 'node_modules', '@codemirror'), peers, 'dir');
+  symlinkSync(join(ROOT, 'node_modules', '@codemirror'), peers, 'junction');
   try {
     const code = "console.log(typeof (await import('peerloom/codemirror')).collab)";
     const { stdout } = await runFile(process.execPath, ['--input-type=module', '-e', code], { cwd: home });
@@ -146,7 +146,7 @@ test('peerloom/codemirror can be imported in Node, as server-side rendering does
 test('peerloom/yjs can be imported in Node, and brings no Yjs of its own', async () => {
   const peers = ['yjs', 'y-protocols'];
   for (const name of peers)
-    symlinkSync(join(ROOT, 'node_modules', name), join(home, 'node_modules', name), 'dir');
+    symlinkSync(join(ROOT, 'node_modules', name), join(home, 'node_modules', name), 'junction');
   try {
     const code = "await import('yjs'); console.log(typeof (await import('peerloom/yjs')).PeerloomProvider)";
     const { stdout, stderr } = await runFile(process.execPath, ['--input-type=module', '-e', code], {
@@ -213,7 +213,8 @@ describe('its commands', () => {
 
   test('with it, peerloom --keep keeps a copy at its own meeting point', async () => {
     const linked = ['classic-level', 'node-datachannel'].map(name => join(home, 'node_modules', name));
-    for (const at of linked) symlinkSync(join(ROOT, 'node_modules', at.slice(home.length + 14)), at, 'dir');
+    for (const at of linked)
+      symlinkSync(join(ROOT, 'node_modules', at.slice(home.length + 14)), at, 'junction');
     try {
       // The port is known before the server is: a link leads to it.
       const port = await served([], url => Promise.resolve(new URL(url).port));

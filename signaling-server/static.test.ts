@@ -28,7 +28,9 @@ beforeAll(() => {
   writeFileSync(join(distDir, 'assets', 'font-abc.woff2'), 'font');
   writeFileSync(join(distDir, 'assets', 'a.svg'), '<svg/>');
   writeFileSync(join(distDir, 'assets', 'a.wasm'), 'wasm');
-  symlinkSync(join(folder, 'package.json'), join(distDir, 'link.json'));
+  symlinkSync(folder, join(distDir, 'above'), 'junction');
+  // Windows needs a privilege for a link to a file.
+  if (process.platform !== 'win32') symlinkSync(join(folder, 'package.json'), join(distDir, 'link.json'));
 });
 afterAll(() => {
   rmSync(folder, { recursive: true, force: true });
@@ -74,6 +76,7 @@ describe('static files', () => {
       '/assets/..\\..\\package.json',
       '/%252e%252e/package.json',
       '/link.json',
+      '/above/package.json',
       '/.env',
       '/%00',
       '/index.html%00.js',

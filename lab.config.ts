@@ -6,6 +6,7 @@ import { createHash } from 'node:crypto';
 import { readdirSync } from 'node:fs';
 import { build, type InlineConfig, type Plugin } from 'vite';
 import { VitePWA } from 'vite-plugin-pwa';
+import { chunkRetry } from './scripts/build/chunk-retry.ts';
 import { browsers, workers } from './scripts/lab/workers.ts';
 import type { Listing } from './src/lab/story.ts';
 import type { Recording } from './src/experiment/recording.ts';
@@ -105,6 +106,7 @@ const configOf = (outDir: string, isAlone: boolean, plugins: readonly Plugin[]):
     catalogue,
     workers,
     pageBesideEntry,
+    chunkRetry,
     keptOffline(isAlone ? 'index.html' : 'lab.html'),
   ],
   build: {

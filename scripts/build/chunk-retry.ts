@@ -1,5 +1,5 @@
 /**
- * Routes every `import()` of a chunk through src/app/import-chunk.ts, which main.ts has made global.
+ * Routes every `import()` of a chunk through src/ui/import-chunk.ts, which each main.ts makes global.
  * It is done here because only the bundler knows the chunks' URLs, and so that no call is forgotten.
  */
 import type { Plugin } from 'vite';

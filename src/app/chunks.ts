@@ -1,7 +1,7 @@
 /**
  * What is loaded when. Each line is a separate chunk, requested by the code that needs it. The
  * first few are enough to show a page and write on it. After a failure the next use requests the
- * chunk again (import-chunk.ts).
+ * chunk again (src/ui/import-chunk.ts).
  */
 import { afterFirstPicture } from '../ui/after-frame.ts';
 import { loadTimeline } from './session/timeline-engine.ts';
@@ -99,12 +99,31 @@ export const load = {
   withoutServer: () => import('./sharing/ws-paste.ts'),
 };
 
-/**
- * Requests a chunk that will be needed soon. If this fails, the code that needs the chunk reports
- * it.
- */
-export function preload(chunk: keyof typeof load): void {
-  load[chunk]().catch(() => undefined);
+type ChunkName = keyof typeof load;
+
+const retryMsMin = 2000;
+const retryMsMax = 60_000;
+const arrivals = new Map<ChunkName, Promise<void>>();
+
+/** Requests a chunk, with backoff, until it has loaded. For code that has no next use to retry at. */
+export function whenLoaded(chunk: ChunkName): Promise<void> {
+  const attempt = async (retryMs: number): Promise<void> => {
+    try {
+      await load[chunk]();
+    } catch (error) {
+      console.warn(error);
+      await new Promise(resolve => setTimeout(resolve, retryMs));
+      await attempt(Math.min(2 * retryMs, retryMsMax));
+    }
+  };
+  const arrival = arrivals.get(chunk) ?? attempt(retryMsMin);
+  arrivals.set(chunk, arrival);
+  return arrival;
+}
+
+/** Requests chunks that will be needed soon, or whose elements are on the page already. */
+export function preload(...chunks: readonly ChunkName[]): void {
+  for (const chunk of chunks) void whenLoaded(chunk);
 }
 
 /** On a very slow line nothing waits for the editor longer than this. */

@@ -5,7 +5,7 @@
 import { arrive } from './runtime/arrival.ts';
 import { appRoot } from './session/app-root.ts';
 import { load, preload } from './chunks.ts';
-import { importChunk } from './import-chunk.ts';
+import { importChunk } from '../ui/import-chunk.ts';
 
 Object.assign(globalThis, { peerloomImport: importChunk });
 

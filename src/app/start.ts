@@ -2,12 +2,12 @@
 import { MissingInBrowser } from '../storage/indexeddb/missing-in-browser.ts';
 import { keptAside } from '../storage/indexeddb/spaces-aside.ts';
 import type { Arrival } from './runtime/arrival.ts';
-import { afterOpening, editorSettled, load } from './chunks.ts';
+import { afterOpening, editorSettled, load, whenLoaded } from './chunks.ts';
 import { invitationHere, stayHere } from './sharing/invitation.ts';
 import { isRouteOf, parseRoute, type Route } from './session/route.ts';
 import { appRoot } from './session/app-root.ts';
 import { OpenFailure } from './runtime/gather.ts';
-import { chunkStuckEvent } from './import-chunk.ts';
+import { chunkStuckEvent } from '../ui/import-chunk.ts';
 import { openSpace, reopen } from './runtime/open-space.ts';
 import * as shell from './shell.ts';
 import { errorMessage } from '../base/errors.ts';
@@ -60,8 +60,8 @@ export function start(root: HTMLElement, arrival: Arrival): void {
   });
   addEventListener(chunkStuckEvent, () => shell.offerReload(root, () => reload()));
   afterOpening(() => {
-    load
-      .offlineApp()
+    whenLoaded('offlineApp')
+      .then(load.offlineApp)
       .then(({ registerServiceWorker }) => registerServiceWorker(apply => shell.showUpdate(root, apply)))
       .catch((error: unknown) => console.warn('Peerloom will not load without its server:', error));
   });

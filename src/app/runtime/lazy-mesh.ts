@@ -1,8 +1,8 @@
 /**
  * The mesh of this tab, whose code arrives after the page. Until then the tab meets nobody, so
  * there is no link to send on or to switch. This class remembers whether the mesh is to be online,
- * and who listens. If the code does not arrive, the meeting points count as unreachable, and the
- * next switch tries again.
+ * and who listens. If the code does not arrive, the meeting points count as unreachable until a
+ * retry succeeds.
  */
 import { Counters } from '../../base/trace.ts';
 import type { Condition } from '../../net/condition.ts';
@@ -13,6 +13,7 @@ import type { Mesh, Route } from '../../net/webrtc/mesh.ts';
 import { Tape } from '../session/tape.ts';
 
 const nobody: ReadonlySet<LinkId> = new Set();
+const retryAfterMs = 5000;
 
 export class LazyMesh implements Transport {
   readonly self: LinkId;
@@ -25,6 +26,7 @@ export class LazyMesh implements Transport {
   #mesh: Mesh | undefined;
   #coming: Promise<Mesh> | undefined;
   #online = false;
+  #retry: ReturnType<typeof setTimeout> | undefined;
   /** The events from before there was a session to hear them. */
   #untold: TransportEvent[] | undefined;
 
@@ -158,6 +160,10 @@ export class LazyMesh implements Transport {
         this.#coming = undefined;
         this.#before.add('links did not load');
         this.#notify({ type: 'signaling', state: 'unreachable' });
+        clearTimeout(this.#retry);
+        this.#retry = setTimeout(() => {
+          if (this.#online) this.#arrived().catch(() => undefined);
+        }, retryAfterMs);
         throw error;
       },
     );

@@ -48,7 +48,7 @@ import { MergeWatch } from '../merge/merge-watch.ts';
 import { mergeOf, mergedPages } from './merged.ts';
 import { MetBook } from '../people/met-book.ts';
 import { NetworkLevers } from './network-levers.ts';
-import { load } from '../chunks.ts';
+import { load, whenLoaded } from '../chunks.ts';
 import { Seen } from './seen.ts';
 import type { Upkeep } from './upkeep.ts';
 import { isOtherDevice } from '../../replica/status.ts';
@@ -623,6 +623,7 @@ export class LocalSession implements SpaceSession {
 
   async loadMailbox(): Promise<void> {
     const chunk = await load.mailbox().catch(() => undefined);
+    if (chunk === undefined) void whenLoaded('mailbox').then(() => this.loadMailbox());
     this.mailbox ??= chunk && new chunk.LocalMailbox(this, this.#driver, this.#place, () => this.#changed());
   }
 

@@ -25,7 +25,7 @@ export class SpaceSearch {
   /** By document: the kind and name that the Worker knows. */
   readonly #told = new Map<DocumentId, string>();
   readonly #changed = new Set<DocumentId>();
-  readonly #asked = new Map<number, (findings: Findings) => void>();
+  readonly #asked = new Map<number, { resolve(findings: Findings): void; reject(error: Error): void }>();
   readonly #ends: readonly (() => void)[];
   #asks = 0;
 
@@ -43,8 +43,12 @@ export class SpaceSearch {
     this.#contents = contents;
     this.#worker = new Worker(scriptUrl(workerUrl), { type: 'module' });
     this.#worker.addEventListener('message', ({ data: { ask, findings } }: MessageEvent<FoundMessage>) => {
-      this.#asked.get(ask)?.(findings);
+      this.#asked.get(ask)?.resolve(findings);
       this.#asked.delete(ask);
+    });
+    this.#worker.addEventListener('error', ({ message }) => {
+      this.close();
+      for (const asked of this.#asked.values()) asked.reject(new Error(message || 'the search did not load'));
     });
     this.#ends = [
       session.subscribeDocuments(documentId => {
@@ -59,12 +63,12 @@ export class SpaceSearch {
     ];
   }
 
-  /** Searches all of `documents`, as they are now. */
+  /** Searches all of `documents`, as they are now. If it rejects, this search is closed. */
   find(query: string, documents: readonly CatalogueEntry[], limit: number): Promise<Findings> {
     this.#tell(documents);
     const ask = this.#asks++;
-    return new Promise(resolve => {
-      this.#asked.set(ask, resolve);
+    return new Promise((resolve, reject) => {
+      this.#asked.set(ask, { resolve, reject });
       this.#post({ type: 'find', query, limit, ask });
     });
   }

@@ -5,7 +5,7 @@
  */
 import type { LitElement, PropertyValues } from 'lit';
 import type { SyncStatus } from '../../replica/status.ts';
-import { load } from '../chunks.ts';
+import { load, whenLoaded } from '../chunks.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import type { RemarkController } from '../status/remark-controller.ts';
 import { afterFirstPicture } from '../../ui/after-frame.ts';
@@ -76,12 +76,11 @@ export class GuestController {
     if (session.awaitedSince === 'earlier' && this.#isBlank(session)) {
       this.#waits = true;
       // Without the code for the waiting screen they get the page, on which they can write.
-      this.#load().catch(() => this.#wait(false));
+      load.joining().catch(() => this.#wait(false));
       return;
     }
     afterFirstPicture(() => {
-      const loading = this.#load();
-      loading.catch(() => undefined);
+      const loading = whenLoaded('joining');
       setTimeout(() => void loading.then(() => this.#wait(this.#isBlank(session))), nobodyAfterMs);
     });
   }
@@ -91,14 +90,6 @@ export class GuestController {
     return (this.#documents.view?.documents.length ?? 0) <= 1 && session.page.text().trim() === '';
   }
 
-  async #load(): Promise<void> {
-    try {
-      await load.joining();
-    } catch (error) {
-      console.error(error);
-      throw error;
-    }
-  }
   #wait(waits: boolean): void {
     this.#waits = waits && !this.#isReached;
     this.#space.requestUpdate();

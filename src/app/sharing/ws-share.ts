@@ -1,7 +1,7 @@
 /** The invitation: the link, one sentence on what it means to have it, and a code for a camera. */
 import { LitElement, html, nothing, type TemplateResult } from 'lit';
 import { customElement, property, query, state } from 'lit/decorators.js';
-import { load } from '../chunks.ts';
+import { preload } from '../chunks.ts';
 import { icons } from '../../ui/all-icons.ts';
 import { isDrawnName } from '../people/first-profile.ts';
 import { nameField } from '../people/name-field.ts';
@@ -57,9 +57,7 @@ export class WsShare extends LitElement {
     this.meaning = this.session?.isReader === true ? [] : words.meaning;
     this.isUnnamed = this.view !== undefined && isDrawnName(this.view.profile.name);
     // Most people want only the link; if the rest does not load, they still have that.
-    Promise.all([load.withoutServer(), load.locks()]).catch((error: unknown) => {
-      console.error(error);
-    });
+    preload('withoutServer', 'locks');
     void this.session?.loadMailbox?.().then(() => this.requestUpdate());
     await this.updateComplete;
     showModal(this.dialog);

@@ -4,7 +4,7 @@
  */
 import { LitElement, html, nothing, type TemplateResult } from 'lit';
 import { customElement, property, query, state } from 'lit/decorators.js';
-import { load, preload } from '../chunks.ts';
+import { preload } from '../chunks.ts';
 import type { SessionView } from '../session/session-controller.ts';
 import { isDrawnName } from '../people/first-profile.ts';
 import { nameField } from '../people/name-field.ts';
@@ -68,7 +68,7 @@ export class WsWaiting extends LitElement {
   #paste(): TemplateResult {
     // Comes from the browser's own store if the server is gone. If it does not load, the waiting
     // screen remains.
-    load.withoutServer().catch(() => undefined);
+    preload('withoutServer');
     return html`<ws-paste .texts=${this.texts}></ws-paste>`;
   }
 }

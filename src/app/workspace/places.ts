@@ -3,7 +3,7 @@
  * something is not there.
  */
 import { html, type TemplateResult } from 'lit';
-import { load } from '../chunks.ts';
+import { preload } from '../chunks.ts';
 import { isReadable } from '../documents/absence.ts';
 import { absentDocument } from '../documents/absent-document.ts';
 import type { SpaceSession } from '../session/space-session.ts';
@@ -33,6 +33,6 @@ export function shownPlace(place: ScreenContext): TemplateResult {
 
 function settings({ session, status }: ScreenContext): TemplateResult {
   // The settings come with the tools.
-  Promise.all([load.tools(), load.doctor(), load.vault()]).catch((error: unknown) => console.error(error));
+  preload('tools', 'doctor', 'vault');
   return html`<ws-settings .session=${session} .view=${status}></ws-settings>`;
 }

@@ -1,4 +1,4 @@
-import { afterOpening, load } from '../chunks.ts';
+import { afterOpening, whenLoaded } from '../chunks.ts';
 import { isLetter } from '../../ui/letter-key.ts';
 
 /** A page that never rests gets its keys after this long. */
@@ -16,11 +16,7 @@ export function loadToolsSoon(host: Element, palette: () => void): void {
     palette();
   };
   addEventListener('keydown', early);
-  const begin = (): void =>
-    void load.tools().then(
-      () => removeEventListener('keydown', early),
-      (error: unknown) => console.error(error),
-    );
+  const begin = (): void => void whenLoaded('tools').then(() => removeEventListener('keydown', early));
   afterOpening(() => {
     if ('requestIdleCallback' in window) window.requestIdleCallback(begin, { timeout: restMs });
     else setTimeout(begin, restMs);

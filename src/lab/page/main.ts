@@ -6,7 +6,10 @@ import '../../ui/fonts.css';
 import '../../ui/tokens.css';
 import '../../ui/theme.ts';
 import { catalogue } from 'virtual:lab-catalogue';
+import { importChunk } from '../../ui/import-chunk.ts';
 import { addressIn } from './address.ts';
+
+Object.assign(globalThis, { peerloomImport: importChunk });
 
 async function main(): Promise<void> {
   const address = addressIn(location.hash);

@@ -12,6 +12,7 @@ import { startHunt } from './lab-hunt-workers.ts';
 import './lab-page.ts';
 import { keepOffline } from './offline.ts';
 import { Worlds } from './worlds.ts';
+import { chunkStuckEvent } from '../../ui/import-chunk.ts';
 import { errorMessage } from '../../base/errors.ts';
 
 /** A recording as the build writes it; what is undefined has no form in JSON but `null`. */
@@ -131,9 +132,11 @@ export async function start(
           : undefined;
     document.title = story === undefined ? 'Peerloom Lab' : `${story.title} · Peerloom Lab`;
   };
+  let advice = '';
+  addEventListener(chunkStuckEvent, () => (advice = ' Reload the page to try again.'));
   const failed = (error: unknown): void => {
     console.error(error);
-    page.notice = `This could not be shown: ${errorMessage(error)}.`;
+    page.notice = `This could not be shown: ${errorMessage(error)}.${advice}`;
   };
   addEventListener('hashchange', () => {
     if (!page.isConnected || !page.plays.isCurrent) void show().catch(failed);

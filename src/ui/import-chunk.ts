@@ -1,5 +1,6 @@
 /**
- * `import()` for the app's chunks; the build routes every such call here (scripts/build/chunk-retry.ts).
+ * `import()` for the chunks of the app and the Lab; the build routes every such call here
+ * (scripts/build/chunk-retry.ts).
  *
  * Safari and Firefox ESR remember a failed import for the life of the page, so a second `import()`
  * of the same URL fails without a request. A URL with a query is another module to them. That does

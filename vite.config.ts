@@ -188,7 +188,7 @@ export default defineConfig({
             { name: 'document-engine', test: /\/src\/replica\/documents\/document-engine\.ts$/ },
           ],
         },
-        // The budget in .size-limit.mjs goes by this name: whichever chunk carries CodeMirror's view is the editor.
+        // The preloads go by this name: whichever chunk carries CodeMirror's view is the editor.
         chunkFileNames: chunk =>
           chunk.moduleIds.some(id => id.includes('/@codemirror/view/'))
             ? 'assets/editor-[hash].js'

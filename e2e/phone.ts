@@ -15,6 +15,7 @@ import type { TransportEvent } from '../src/net/transport.ts';
 import { Group } from '../src/replica/group/group.ts';
 import { MemoryStore } from '../src/storage/memory-store.ts';
 import { nobleCrypto } from '../src/sync/crypto.ts';
+import { hallWordsOf, setHallWord } from '../src/app/session/hall-word.ts';
 
 const lookEveryMs = 250;
 const traits = {
@@ -89,14 +90,8 @@ export class Phone {
     driver.join(host => new Group(host, { stored, seat: 0, isFounder: false, traits, random }));
     const hall = new Hall({
       nowMs: () => performance.now(),
-      words: () =>
-        new Map(
-          replica.status().peers.flatMap(({ replicaId }) => {
-            const presence = replica.presenceOf(replicaId);
-            return presence === undefined ? [] : [[replicaId, presence.hall] as const];
-          }),
-        ),
-      say: word => driver.setHall(word),
+      words: () => hallWordsOf(replica),
+      say: word => setHallWord(driver, word),
       keepTo: company => {
         for (const switched of levers.keepTo(company)) driver.step({ type: 'link-switched', ...switched });
       },

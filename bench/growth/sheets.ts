@@ -6,7 +6,8 @@
 import { join } from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
 import type { Browser, CDPSession, Page } from 'playwright';
-import type { SpaceSession, ValuesSession } from '../../src/app/session/space-session.ts';
+import type { SpaceSession } from '../../src/app/session/space-session.ts';
+import type { ValuesSession } from '../../src/app/session/document-session.ts';
 import { editorFinder, launchBrowser, until } from '../browser.ts';
 import { rowOf, type Row } from '../report.ts';
 import { freePort, patienceMs, startServer, type RunningServer } from '../server.ts';

@@ -17,13 +17,11 @@ export const isOfGroup = ([code = 0]: Uint8Array): boolean => code >= codes.firs
 
 export class JoinedGroup {
   readonly #parts: Parts;
-  readonly #isOnline: () => boolean;
   #group: Group | undefined;
   #isPaused = false;
 
-  constructor(parts: Parts, isOnline: () => boolean) {
+  constructor(parts: Parts) {
     this.#parts = parts;
-    this.#isOnline = isOnline;
   }
 
   get group(): Group | undefined {
@@ -31,7 +29,7 @@ export class JoinedGroup {
   }
 
   join(begin: (host: GroupHost) => Group): Group | undefined {
-    const { config, devices, output } = this.#parts;
+    const { config, connection, devices, output } = this.#parts;
     if (config.gate?.isReader === true) return undefined;
     this.#group?.close();
     this.#group = undefined;
@@ -46,7 +44,7 @@ export class JoinedGroup {
       coalesces: config.coalesces,
       deviceOf: peer => devices.owners.get(peer),
       keyOf: peer => devices.keyOf(peer),
-      reached: () => (this.#isOnline() ? (this.#parts.peerNetwork?.reached() ?? []) : []),
+      reached: () => (connection.isOnline ? (this.#parts.peerNetwork?.reached() ?? []) : []),
       ...output,
     });
     if (this.#isPaused) this.#group.setPaused(true);

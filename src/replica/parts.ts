@@ -5,7 +5,7 @@
 import { assert } from '../base/assert.ts';
 import type { ReplicaId } from '../base/ids.ts';
 import { HybridLogicalClock } from '../clocks/hybrid-logical-clock.ts';
-import type { LinkId } from '../net/transport.ts';
+import type { LinkId, SignalingState } from '../net/transport.ts';
 import type { StoredSpace } from '../storage/store.ts';
 import { BatchLog } from '../sync/batch-log.ts';
 import { MerkleTree } from '../sync/merkle-tree.ts';
@@ -17,6 +17,7 @@ import { Delivery } from './log/delivery.ts';
 import { Devices } from './peers/devices.ts';
 import type { Input, Token } from './effects.ts';
 import { FreshBatches } from './full-copies.ts';
+import { JoinedGroup } from './joined-group.ts';
 import { WriteQueue } from './disk/write-queue.ts';
 import { Loader, type ResumedSpace } from './disk/loader.ts';
 import { outputOf, type Output } from './output.ts';
@@ -27,6 +28,13 @@ import { ReadBack } from './disk/read-back.ts';
 import { Inbox } from './log/inbox.ts';
 import { Admission } from './locks/admission.ts';
 import { decodeStored } from './disk/stored-batches.ts';
+
+interface Connection {
+  isOnline: boolean;
+  signaling: SignalingState;
+  /** Sessions that run on a copy of our store. */
+  readonly copies: Set<LinkId>;
+}
 
 export class Parts {
   readonly config: ReplicaConfig;
@@ -44,6 +52,8 @@ export class Parts {
   readonly loader: Loader;
   readonly fresh: FreshBatches;
   readonly readBack: ReadBack;
+  readonly joined: JoinedGroup = new JoinedGroup(this);
+  readonly connection: Connection = { isOnline: true, signaling: 'connecting', copies: new Set() };
   /** Whether the saved documents could be read. */
   readonly isReadable: boolean;
   /** Joined before there is a link, or never. */
@@ -154,7 +164,7 @@ export class Parts {
   }
   /** Called once. `agreed`: as `ExchangeContext` has it. */
   meet(Others: typeof PeerNetwork, agreed: PeerNetworkHost['agreed']): void {
-    assert(this.#peerNetwork === undefined, 'there is company already');
+    assert(this.#peerNetwork === undefined, 'the peer network is attached only once');
     this.#peerNetwork = new Others({
       config: this.config,
       log: this.log,

@@ -24,7 +24,6 @@ import type { Seam } from './documents/seams.ts';
 import type { Effect, Input, Signing } from './effects.ts';
 import type { GroupHost } from './group/config.ts';
 import type { Group } from './group/group.ts';
-import type { HallWord } from './peers/hall-word.ts';
 import type { PeerNetwork } from './peers/peer-network.ts';
 import type { Profile } from './peers/profile.ts';
 import type { Replica } from './replica.ts';
@@ -223,8 +222,8 @@ export class ReplicaDriver {
   setProtected(isProtected: boolean): void {
     this.run(this.replica.setProtected(isProtected));
   }
-  setHall(word: HallWord | undefined): void {
-    this.run(this.replica.setHall(word));
+  setPresenceField(name: string, value: unknown): void {
+    this.run(this.replica.setPresenceField(name, value));
   }
   select(place: Parameters<Replica['select']>[0]): void {
     this.run(this.replica.select(place));

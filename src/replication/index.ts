@@ -5,7 +5,7 @@
 export { QuorumStore } from './quorum/quorum-store.ts';
 export { quorumPerRegion, quorumPresets } from './quorum/config.ts';
 export type { Quorum, QuorumConfig } from './quorum/config.ts';
-export type { CausalContext, QuorumAsk, QuorumEffect, QuorumOutcome } from './quorum/host.ts';
+export type { CausalContext, QuorumRequest, QuorumEffect, QuorumOutcome } from './quorum/host.ts';
 export { MemoryQuorumStorage } from './quorum/storage.ts';
 export type { QuorumChange, StoredQuorum } from './quorum/storage.ts';
 export type { Version } from './quorum/versions.ts';
@@ -16,7 +16,7 @@ export { PrimaryBackup } from './primary-backup/primary-backup.ts';
 export { ViewMaster } from './primary-backup/master.ts';
 export type { MasterEffect } from './primary-backup/master.ts';
 export type { MasterConfig, PrimaryBackupConfig } from './primary-backup/config.ts';
-export type { ReplicaAsk, ReplicaEffect, ReplicaOutcome } from './primary-backup/host.ts';
+export type { ReplicaRequest, ReplicaEffect, ReplicaOutcome } from './primary-backup/host.ts';
 export { MemoryReplicaStorage } from './primary-backup/storage.ts';
 export type { Entry, ReplicaChange, StoredReplica, StoredView } from './primary-backup/storage.ts';
 export type { ChainMember, Mode, ReplicaState, View } from './primary-backup/view.ts';
@@ -24,3 +24,7 @@ export type { ChainMember, Mode, ReplicaState, View } from './primary-backup/vie
 export type { Effect } from './outbox.ts';
 export type { MemberId } from '../consensus/member.ts';
 export type { Clock } from '../base/ports.ts';
+
+// Earlier names, kept for compatibility.
+export type { QuorumRequest as QuorumAsk } from './quorum/host.ts';
+export type { ReplicaRequest as ReplicaAsk } from './primary-backup/host.ts';

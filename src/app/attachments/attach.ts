@@ -1,6 +1,6 @@
 /** Adds files to the space, and links to them from a text. */
 import { fileLinkOf } from '../../space/files/address.ts';
-import type { PageSession } from '../session/space-session.ts';
+import type { PageSession } from '../session/document-session.ts';
 import { additionsOf } from './additions.ts';
 import { sessionAround } from './open-files.ts';
 

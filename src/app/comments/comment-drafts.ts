@@ -1,7 +1,7 @@
 /** Unsent comments and replies of a page, and the words that a new comment is about. */
 import type { DocumentId } from '../../base/ids.ts';
 import { draftOf, hasDrafts, storeDraft } from '../../ui/drafts.ts';
-import type { TextAnchor } from '../session/space-session.ts';
+import type { TextAnchor } from '../session/document-session.ts';
 
 /** A thread that somebody is about to begin. */
 export interface Draft {

@@ -13,7 +13,7 @@ import type { OpId } from '../../crdt/context.ts';
 import type { Document } from '../../crdt/document/document.ts';
 import type { RelativePosition } from '../../crdt/text/messages.ts';
 import type { Value } from '../../crdt/value.ts';
-import type { TextAnchor } from '../session/space-session.ts';
+import type { TextAnchor } from '../session/document-session.ts';
 import type { Profile } from '../../replica/peers/profile.ts';
 import { cleanTitle, keyOf, textValue } from '../../ui/values.ts';
 

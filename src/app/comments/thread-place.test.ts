@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { documentOf } from '../../crdt/document/shared.testing.ts';
 import { Text } from '../../crdt/text/text.ts';
 import { replicaId } from '../../crdt/text/text.model.ts';
-import type { TextAnchor } from '../session/space-session.ts';
+import type { TextAnchor } from '../session/document-session.ts';
 import { beginThread, readThreads } from './comments.ts';
 import { contextOf, placeOfThread } from './thread-place.ts';
 

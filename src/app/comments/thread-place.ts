@@ -4,7 +4,7 @@
  * text around it, like a TextQuoteSelector of W3C Web Annotation. The result is never stored, so an
  * undo puts the thread back on its own characters.
  */
-import type { PageSession } from '../session/space-session.ts';
+import type { PageSession } from '../session/document-session.ts';
 import { quoteOf, type CommentThread, type QuoteContext } from './comments.ts';
 
 type Page = Pick<PageSession, 'text' | 'placeOf' | 'anchorOf'>;

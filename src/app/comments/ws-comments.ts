@@ -20,7 +20,8 @@ import {
   type Words,
 } from './comments.ts';
 import { icons } from '../../ui/all-icons.ts';
-import type { PageSession, SpaceSession, ValuesSession } from '../session/space-session.ts';
+import type { PageSession, ValuesSession } from '../session/document-session.ts';
+import type { SpaceSession } from '../session/space-session.ts';
 import type { Profile } from '../../replica/peers/profile.ts';
 import { base } from '../../ui/base.styles.ts';
 import { tell } from '../../ui/tell.ts';

@@ -7,7 +7,8 @@ import type { DocumentId } from '../../base/ids.ts';
 import type { OpId } from '../../crdt/context.ts';
 import type { Party } from './agreed.ts';
 import type { Part } from './search-parts.ts';
-import type { SpaceSession, ValuesSession } from '../session/space-session.ts';
+import type { SpaceSession } from '../session/space-session.ts';
+import type { ValuesSession } from '../session/document-session.ts';
 import type { IconName } from '../../ui/all-icons.ts';
 import type { Table } from './tables.ts';
 

@@ -5,7 +5,7 @@
  */
 import type { DocumentId } from '../../base/ids.ts';
 import type { Document } from '../../crdt/document/document.ts';
-import type { ValuesSession } from '../session/space-session.ts';
+import type { ValuesSession } from '../session/document-session.ts';
 import { readCatalogue, type Catalogue, type ReadEntry } from './catalogue.ts';
 
 export class LiveCatalogue {

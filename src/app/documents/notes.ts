@@ -21,7 +21,8 @@ import type { Value } from '../../crdt/value.ts';
 import { changesBetween } from '../../replica/documents/changes-between.ts';
 import { nobleCrypto } from '../../sync/crypto.ts';
 import { keyOf, textValue } from '../../ui/values.ts';
-import type { PageSession, SpaceSession } from '../session/space-session.ts';
+import type { PageSession } from '../session/document-session.ts';
+import type { SpaceSession } from '../session/space-session.ts';
 import { noteIdPrefix } from './note-ids.ts';
 import { isPartOf } from './is-part-of.ts';
 

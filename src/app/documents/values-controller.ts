@@ -1,7 +1,7 @@
 /** Tells a component about each change to a document of named values, and who made it. */
 import type { ReactiveControllerHost } from 'lit';
 import type { DocumentChange } from '../../crdt/document/messages.ts';
-import type { ValuesSession } from '../session/space-session.ts';
+import type { ValuesSession } from '../session/document-session.ts';
 import type { Profile } from '../../replica/peers/profile.ts';
 import { Following } from '../../ui/following.ts';
 

@@ -3,7 +3,7 @@ import { Facet, type Extension } from '@codemirror/state';
 import { EditorView } from '@codemirror/view';
 import { chooseFiles } from '../attachments/entrance.ts';
 import { load } from '../chunks.ts';
-import type { PageSession } from '../session/space-session.ts';
+import type { PageSession } from '../session/document-session.ts';
 
 type Attach = (view: EditorView, files: readonly File[], at?: number) => void;
 

@@ -12,7 +12,7 @@
  */
 import { EditorState, Transaction, type Extension, type Text } from '@codemirror/state';
 import { ViewPlugin, type EditorView, type ViewUpdate } from '@codemirror/view';
-import type { PageSession } from '../session/space-session.ts';
+import type { PageSession } from '../session/document-session.ts';
 import { markFresh } from '../../space/codemirror/binding.ts';
 
 const isRemote = (transaction: Transaction): boolean => transaction.annotation(Transaction.remote) === true;

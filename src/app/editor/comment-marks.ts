@@ -23,7 +23,7 @@ import {
 } from '@codemirror/view';
 import { readThreads, type CommentThread } from '../comments/comments.ts';
 import { isFormer } from '../../ui/keys.ts';
-import type { PageSession, ValuesSession } from '../session/space-session.ts';
+import type { PageSession, ValuesSession } from '../session/document-session.ts';
 import { showHeld } from '../../space/codemirror/binding.ts';
 import { shownStretch } from '../../space/codemirror/held-changes.ts';
 import { placeOfThread } from '../comments/thread-place.ts';

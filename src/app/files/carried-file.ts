@@ -8,7 +8,7 @@ import { fromHex, toHex } from '../../base/bytes.ts';
 import { isSealedWith } from '../../space/backup/sealed-backup.ts';
 import { nobleCrypto } from '../../sync/crypto.ts';
 import { linkOf } from '../session/page-servers.ts';
-import type { CarriedFile, TakenFile } from '../session/space-session.ts';
+import type { CarriedFile, TakenFile } from '../session/storage-session.ts';
 import { carriedKey } from './carried-key.ts';
 import { takeFile, type SpaceFiles } from './space-files.ts';
 

@@ -10,7 +10,8 @@ import { locksIn, takeBackup, type Backup } from '../../space/backup/take-backup
 import type { Effect } from '../../replica/effects.ts';
 import type { Replica } from '../../replica/replica.ts';
 import { nobleCrypto } from '../../sync/crypto.ts';
-import type { SpaceShelf, TakenFile } from '../session/space-session.ts';
+import type { SpaceShelf } from '../session/shelf-session.ts';
+import type { TakenFile } from '../session/storage-session.ts';
 import type { Locks } from '../../space/locks/locks.ts';
 import { until, type Watched } from '../../space/until.ts';
 

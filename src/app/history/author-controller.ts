@@ -11,7 +11,7 @@ import {
 } from 'lit';
 import { load } from '../chunks.ts';
 import type { WsPage } from '../page/ws-page.ts';
-import type { PastMoment } from '../session/space-session.ts';
+import type { PastMoment } from '../session/document-session.ts';
 
 /** People who follow the text with the pointer as they read are not asking. */
 const restMs = 1000;

@@ -3,7 +3,7 @@ import type { BatchId, ReplicaId } from '../../base/ids.ts';
 import type { TextChange } from '../../crdt/text/messages.ts';
 import type { Copies } from '../../replica/peers/devices.ts';
 import type { TextTimeline } from '../../replica/documents/text-timeline.ts';
-import type { PageHistory, PageVersion, PastMoment } from '../session/space-session.ts';
+import type { PageHistory, PageVersion, PastMoment } from '../session/document-session.ts';
 import type { Profile } from '../../replica/peers/profile.ts';
 
 export type AuthorOf = (replicaId: ReplicaId) => { readonly profile: Profile; readonly self: boolean };

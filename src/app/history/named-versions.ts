@@ -7,7 +7,7 @@ import { isId, type ReplicaId } from '../../base/ids.ts';
 import { counterMax } from '../../base/limits.ts';
 import type { Document } from '../../crdt/document/document.ts';
 import type { Value } from '../../crdt/value.ts';
-import type { PageVersion } from '../session/space-session.ts';
+import type { PageVersion } from '../session/document-session.ts';
 import { cleanTitle } from '../../ui/values.ts';
 
 /** No space has more logs than this. */

@@ -2,7 +2,7 @@
  * Gathers moments into stretches, the way people remember them: what one person wrote in one go.
  * Pure.
  */
-import type { PastMoment } from '../session/space-session.ts';
+import type { PastMoment } from '../session/document-session.ts';
 import { pauseMs } from './written.ts';
 
 export interface Stretch {

@@ -7,7 +7,7 @@ import type { DocumentId, ReplicaId } from '../../base/ids.ts';
 import { textsIn } from '../../replica/log/divergence.ts';
 import type { Replica } from '../../replica/replica.ts';
 import type { SyncStatus } from '../../replica/status.ts';
-import type { Written } from '../session/space-session.ts';
+import type { Written } from '../session/document-session.ts';
 import type { AuthorOf } from './local-history.ts';
 
 /** A new stretch begins after a pause this long, or when someone else writes. */

@@ -6,7 +6,7 @@
 import { LitElement, html, nothing, type TemplateResult } from 'lit';
 import { customElement, property } from 'lit/decorators.js';
 import { hueClass } from '../../ui/hues.ts';
-import type { PastMoment } from '../session/space-session.ts';
+import type { PastMoment } from '../session/document-session.ts';
 import { base, hues } from '../../ui/base.styles.ts';
 import { onDevices } from '../../ui/pill-words.ts';
 import { nameOf } from '../../ui/names.ts';

@@ -11,7 +11,7 @@ import { keepFocus } from '../../ui/keep-focus.ts';
 import { ValuesController } from '../documents/values-controller.ts';
 import { icons } from '../../ui/all-icons.ts';
 import type { Copies } from '../../replica/peers/devices.ts';
-import type { PageHistory, PastMoment, ValuesSession } from '../session/space-session.ts';
+import type { PageHistory, PastMoment, ValuesSession } from '../session/document-session.ts';
 import { countsOf, stretchesOf, type Stretch } from './stretches.ts';
 import { base } from '../../ui/base.styles.ts';
 import { tell } from '../../ui/tell.ts';

@@ -21,7 +21,8 @@ import { linesOf } from '../images/shelved.ts';
 import { shrink } from '../images/shrink.ts';
 import { FileFailure } from '../../space/files/failure.ts';
 import { scriptUrl } from '../../ui/trusted.ts';
-import type { SpaceSession, TakenFile } from '../session/space-session.ts';
+import type { SpaceSession } from '../session/space-session.ts';
+import type { TakenFile } from '../session/storage-session.ts';
 import { addItems, pause, writeContent, writePage } from '../documents/document-writer.ts';
 import { extensionOf } from '../documents/file-names.ts';
 import type {

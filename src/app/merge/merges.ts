@@ -12,7 +12,7 @@ import type { KnownText } from '../../crdt/text/deleted-text.ts';
 import type { IdRange } from '../../crdt/text/messages.ts';
 import type { TextEdit } from '../../crdt/undo/text-edit.ts';
 import type { ApartStretch } from '../../replica/documents/text-timeline.ts';
-import type { PageSession, TextAnchor } from '../session/space-session.ts';
+import type { PageSession, TextAnchor } from '../session/document-session.ts';
 
 /** `together`: both sides did the same, which can only be a deletion. */
 export type MergeSide = 'mine' | 'theirs' | 'together';

@@ -4,7 +4,7 @@
  */
 import { html, svg, type TemplateResult } from 'lit';
 import { hueClass } from '../../ui/hues.ts';
-import type { Merge } from '../session/space-session.ts';
+import type { Merge } from '../session/merge-session.ts';
 import type { Profile } from '../../replica/peers/profile.ts';
 import { clockOf } from '../../ui/when.ts';
 import { nameOf } from '../../ui/names.ts';

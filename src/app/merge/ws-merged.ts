@@ -28,7 +28,8 @@ import {
   type MergePlace,
   type MergeSide,
 } from './merges.ts';
-import type { Merge, SpaceSession } from '../session/space-session.ts';
+import type { Merge } from '../session/merge-session.ts';
+import type { SpaceSession } from '../session/space-session.ts';
 import { base, hues } from '../../ui/base.styles.ts';
 import { tell } from '../../ui/tell.ts';
 import { timeOf } from '../../ui/when.ts';

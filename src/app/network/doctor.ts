@@ -5,7 +5,8 @@
 import type { ReplicaId } from '../../base/ids.ts';
 import type { RelayProbe } from '../../net/webrtc/relay/probe.ts';
 import type { PeerStatus } from '../../replica/status.ts';
-import type { Met, Relayed } from '../session/space-session.ts';
+import type { Met } from '../session/space-session.ts';
+import type { Relayed } from '../session/network-session.ts';
 import { whenOf } from '../../ui/when.ts';
 import { nameOf } from '../../ui/names.ts';
 import { changesOf, duration, wholeDuration } from '../../ui/quantities.ts';

@@ -1,6 +1,6 @@
 /** Which logs the table of copies shows: those that differ come first. Pure. */
 import type { ReplicaId } from '../../base/ids.ts';
-import type { NetworkReading } from '../session/space-session.ts';
+import type { NetworkReading } from '../session/network-session.ts';
 
 /** More columns would not fit beside their words. */
 export const logsMax = 8;

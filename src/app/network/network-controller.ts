@@ -5,7 +5,8 @@
 import type { ReactiveController, ReactiveControllerHost } from 'lit';
 import type { ReplicaId } from '../../base/ids.ts';
 import type { SyncStatus } from '../../replica/status.ts';
-import type { NetworkReading, SpaceSession } from '../session/space-session.ts';
+import type { NetworkReading } from '../session/network-session.ts';
+import type { SpaceSession } from '../session/space-session.ts';
 
 export const sampleEveryMs = 500;
 export const samplesMax = 120;

@@ -2,7 +2,7 @@
 import { assertNever } from '../../base/assert.ts';
 import type { GroupStanding, GroupView } from '../../replica/group/view.ts';
 import type { PeerStatus } from '../../replica/status.ts';
-import type { Relayed } from '../session/space-session.ts';
+import type { Relayed } from '../session/network-session.ts';
 import type { Tone } from '../../ui/pill-words.ts';
 import { changesOf, wholeDuration } from '../../ui/quantities.ts';
 

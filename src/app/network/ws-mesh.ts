@@ -8,7 +8,7 @@
 import { LitElement, html, nothing, svg, type PropertyValues, type TemplateResult } from 'lit';
 import { customElement, property, query } from 'lit/decorators.js';
 import type { ReplicaId } from '../../base/ids.ts';
-import type { NetworkSession } from '../session/space-session.ts';
+import type { NetworkSession } from '../session/network-session.ts';
 import { Following } from '../../ui/following.ts';
 import { hueClass } from '../../ui/hues.ts';
 import { between, mapOf, placesOf, strokeOf, type PlacedPeer, type Point } from './mesh-layout.ts';

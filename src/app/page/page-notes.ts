@@ -4,7 +4,8 @@
  */
 import type { DocumentId } from '../../base/ids.ts';
 import { addressOf } from '../images/image-shelf.ts';
-import type { PageSession, SpaceSession } from '../session/space-session.ts';
+import type { PageSession } from '../session/document-session.ts';
+import type { SpaceSession } from '../session/space-session.ts';
 import type { ListedDocument } from '../documents/documents-controller.ts';
 import { keysFirst } from '../../ui/keys-first.ts';
 import { documentHref } from '../session/route.ts';

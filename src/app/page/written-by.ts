@@ -1,5 +1,5 @@
 /** The line under a page's title. */
-import type { PageSession } from '../session/space-session.ts';
+import type { PageSession } from '../session/document-session.ts';
 import { countOf } from '../../ui/quantities.ts';
 
 const numbers = 'No,One,Two,Three,Four,Five,Six,Seven,Eight,Nine,Ten,Eleven,Twelve'.split(',');

@@ -15,7 +15,7 @@ import { tell } from '../../ui/tell.ts';
 import type { EditorView } from '@codemirror/view';
 import type { PageEditor } from '../editor/editor.ts';
 import type { ImageShelf } from '../images/image-shelf.ts';
-import type { PageSession, ValuesSession } from '../session/space-session.ts';
+import type { PageSession, ValuesSession } from '../session/document-session.ts';
 import { afterFirstPicture } from '../../ui/after-frame.ts';
 import type { ListedDocument } from '../documents/documents-controller.ts';
 import type { PageNotes, Session } from './page-notes.ts';

@@ -14,7 +14,7 @@ import { ImageShelf } from '../images/image-shelf.ts';
 import { base } from '../../ui/base.styles.ts';
 import { tell } from '../../ui/tell.ts';
 import { readThreads } from '../comments/comments.ts';
-import type { PageSession, ValuesSession } from '../session/space-session.ts';
+import type { PageSession, ValuesSession } from '../session/document-session.ts';
 import type { ListedDocument } from '../documents/documents-controller.ts';
 import { blocksOf, type Block } from './page-elements.ts';
 import { hrefIn, linkedFrom, type Session } from './page-notes.ts';

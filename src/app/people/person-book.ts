@@ -24,7 +24,7 @@ import {
   type Release,
 } from '../../replica/group/persons.ts';
 import { nobleCrypto } from '../../sync/crypto.ts';
-import type { PersonSession } from '../session/space-session.ts';
+import type { PersonSession } from '../session/group-session.ts';
 import { whenOf } from '../../ui/when.ts';
 import { checked } from './signatures.ts';
 import { nameOf } from '../../ui/names.ts';

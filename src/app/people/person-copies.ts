@@ -9,7 +9,7 @@ import type { Value } from '../../crdt/value.ts';
 import { decodePersonRecord } from '../../replica/group/person-records.ts';
 import { personRecordsMax, Persons, type Readable } from '../../replica/group/persons.ts';
 import { nobleCrypto } from '../../sync/crypto.ts';
-import type { ValuesSession } from '../session/space-session.ts';
+import type { ValuesSession } from '../session/document-session.ts';
 import { checked } from './signatures.ts';
 
 type Statement = ConstructorParameters<typeof Persons>[0][number];

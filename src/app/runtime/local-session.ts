@@ -53,6 +53,7 @@ import { Seen } from './seen.ts';
 import type { Upkeep } from './upkeep.ts';
 import { isOtherDevice } from '../../replica/status.ts';
 import type { Watched } from '../../space/until.ts';
+import { hallWordOf, hallWordsOf, setHallWord } from '../session/hall-word.ts';
 
 /** Changes of status gather for this long before the screens hear of them: too short to be seen. */
 const statusSoonMs = 60;
@@ -131,14 +132,8 @@ export class LocalSession implements SpaceSession {
   readonly catalogue: ValuesSession;
   readonly network: NetworkLevers;
   readonly hall: HallSession = {
-    words: () =>
-      new Map(
-        this.status().peers.flatMap(({ replicaId }) => {
-          const presence = this.replica.presenceOf(replicaId);
-          return presence === undefined ? [] : [[replicaId, presence.hall] as const];
-        }),
-      ),
-    say: word => this.#driver.setHall(word),
+    words: () => hallWordsOf(this.replica),
+    say: word => setHallWord(this.#driver, word),
     keepTo: company => {
       for (const switched of this.network.keepTo(company))
         this.#driver.step({ type: 'link-switched', ...switched });
@@ -480,7 +475,8 @@ export class LocalSession implements SpaceSession {
    */
   async settled(): Promise<void> {
     const waits = (): boolean =>
-      this.replica.isAsking || (this.#seen.missing > 0 && performance.now() - this.#openedMs < seenWithinMs);
+      this.replica.isRecovering ||
+      (this.#seen.missing > 0 && performance.now() - this.#openedMs < seenWithinMs);
     if (waits()) this.#place.hurry();
     while (waits() && !this.#unlisten.signal.aborted) await new Promise(resolve => setTimeout(resolve, 50));
   }
@@ -492,7 +488,7 @@ export class LocalSession implements SpaceSession {
       const profile = this.#profileOf(replicaId) ?? met ?? strangerOf(replicaId);
       const presence = this.replica.presenceOf(replicaId);
       const [away, isProtected] = [presence?.away === true, presence?.protected === true];
-      const lectures = presence?.hall?.type === 'lectures';
+      const lectures = hallWordOf(this.replica, replicaId)?.type === 'lectures';
       return { replicaId, profile, self: false, away, isProtected, lectures };
     });
     return [self, ...peers];

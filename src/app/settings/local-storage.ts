@@ -4,7 +4,7 @@
  * sight, and some ask the person.
  */
 import type { DeviceId } from '../../base/ids.ts';
-import type { CarriedFile, StorageReading, StorageSession, TakenFile } from '../session/space-session.ts';
+import type { CarriedFile, StorageReading, StorageSession, TakenFile } from '../session/storage-session.ts';
 import { isFileCarried } from '../files/carried-key.ts';
 import type { SpaceFiles } from '../files/space-files.ts';
 import { storageManager } from '../../storage/indexeddb/storage-manager.ts';

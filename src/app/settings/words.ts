@@ -1,5 +1,5 @@
 /** What the settings say. */
-import type { TakenFile } from '../session/space-session.ts';
+import type { TakenFile } from '../session/storage-session.ts';
 import { bytesOf, changesOf, countOf } from '../../ui/quantities.ts';
 
 export const words = {

@@ -8,7 +8,7 @@ import { load } from '../chunks.ts';
 import type { ServerChecks } from '../network/server-checks.ts';
 import { connectionHref } from '../session/route.ts';
 import type { SessionView } from '../session/session-controller.ts';
-import type { NetworkSession } from '../session/space-session.ts';
+import type { NetworkSession } from '../session/network-session.ts';
 import { base } from '../../ui/base.styles.ts';
 import { styles } from './ws-joining.styles.ts';
 

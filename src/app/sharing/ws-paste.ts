@@ -9,7 +9,7 @@ import { fromHex } from '../../base/bytes.ts';
 import type { SpaceId } from '../../base/ids.ts';
 import { wordsOf } from '../network/fingerprint.ts';
 import { icons } from '../../ui/all-icons.ts';
-import type { PastedTexts } from '../session/space-session.ts';
+import type { PastedTexts } from '../session/network-session.ts';
 import { base } from '../../ui/base.styles.ts';
 import { refusalWords, words as all } from './words.ts';
 import { styles } from './ws-paste.styles.ts';

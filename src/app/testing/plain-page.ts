@@ -12,7 +12,7 @@ import type {
   PastMoment,
   TextAnchor,
   Written,
-} from '../session/space-session.ts';
+} from '../session/document-session.ts';
 import type { Profile } from '../../replica/peers/profile.ts';
 import type { RemoteCursor } from '../../space/codemirror/bound-text.ts';
 import { stretchesOf } from '../history/stretches.ts';

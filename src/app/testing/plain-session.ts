@@ -7,28 +7,23 @@ import { Document } from '../../crdt/document/document.ts';
 import { documentHref } from '../session/route.ts';
 import type { WishState } from '../../replica/group/client.ts';
 import type { GroupView, RecoveryRefusal } from '../../replica/group/view.ts';
-import type { HallWord } from '../../replica/peers/hall-word.ts';
+import type { HallWord } from '../session/hall-word.ts';
 import type { Pill, SyncStatus } from '../../replica/status.ts';
 import type { LockState } from '../../space/locks/locks.ts';
 import type {
   HallSession,
   LastMinute,
-  Merge,
-  MergedPage,
-  Met,
   NetworkReading,
   NetworkSession,
   PassedBatch,
   PastedTexts,
-  Person,
-  PersonSession,
-  SpacePlace,
-  SpaceShelf,
-  GroupSession,
-  SpaceSession,
-  StorageSession,
-  ValuesSession,
-} from '../session/space-session.ts';
+} from '../session/network-session.ts';
+import type { Merge, MergedPage } from '../session/merge-session.ts';
+import type { Met, Person, SpaceSession } from '../session/space-session.ts';
+import type { PersonSession, GroupSession } from '../session/group-session.ts';
+import type { SpacePlace, SpaceShelf } from '../session/shelf-session.ts';
+import type { StorageSession } from '../session/storage-session.ts';
+import type { ValuesSession } from '../session/document-session.ts';
 import type { Profile } from '../../replica/peers/profile.ts';
 import { PlainLocks } from './plain-locks.ts';
 import { PlainPage } from './plain-page.ts';

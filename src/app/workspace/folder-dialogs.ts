@@ -6,7 +6,7 @@ import { ask, askFor } from '../../ui/ask.ts';
 import { countOf } from '../../ui/quantities.ts';
 import { titleLengthMax } from '../../ui/values.ts';
 import { addFolder, foldersTree, moveInto, purge, rowsOf } from '../documents/folders.ts';
-import type { ValuesSession } from '../session/space-session.ts';
+import type { ValuesSession } from '../session/document-session.ts';
 
 const words = {
   create: { title: 'New folder', text: 'Everyone in this space sees it.', no: 'Cancel', yes: 'Create' },

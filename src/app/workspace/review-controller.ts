@@ -3,7 +3,8 @@ import { html, nothing, type TemplateResult } from 'lit';
 import { Following } from '../../ui/following.ts';
 import { load } from '../chunks.ts';
 import type { DocumentsController } from '../documents/documents-controller.ts';
-import type { Merge, SpaceSession } from '../session/space-session.ts';
+import type { Merge } from '../session/merge-session.ts';
+import type { SpaceSession } from '../session/space-session.ts';
 import type { WsSpace } from './ws-space.ts';
 
 export class ReviewController {

@@ -4,7 +4,7 @@ import { customElement, property, state } from 'lit/decorators.js';
 import { templates, type Template } from '../documents/templates.ts';
 import { iconOf } from '../documents/by-kind.ts';
 import { icons } from '../../ui/all-icons.ts';
-import type { ListedSpace, SpaceShelf } from '../session/space-session.ts';
+import type { ListedSpace, SpaceShelf } from '../session/shelf-session.ts';
 import { hasNews, watchNews } from '../session/space-news.ts';
 import { base } from '../../ui/base.styles.ts';
 import { tell } from '../../ui/tell.ts';

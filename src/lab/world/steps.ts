@@ -175,7 +175,7 @@ export class Steps {
     const { device } = action;
     const app = this.#stage.appOf(device);
     // Until others have said what a page that was killed had written, nobody writes on it.
-    if (app === undefined || app.process.replica.isAsking) return;
+    if (app === undefined || app.process.replica.isRecovering) return;
     if (action.type === 'write') {
       const { at, remove, insert } = action;
       if (!app.write(at, remove, insert)) {

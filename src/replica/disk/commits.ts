@@ -86,7 +86,7 @@ export class Commits {
     const transaction = writeQueue.take(this.#nowMs);
     if (transaction === undefined) return;
     const own = writeQueue.ownTaken;
-    const push = (own && this.#context.peerNetwork()?.exchange.pushOf(own)) ?? nothingToPush;
+    const push = (own && this.#context.peerNetwork()?.exchange.pushes.pushOf(own)) ?? nothingToPush;
     const token = output.newToken();
     const follows = this.#inFlight.push({ token, push }) > 1;
     output.emit({ type: 'commit', token, transaction, sign: signingOf(transaction, own), push, follows });

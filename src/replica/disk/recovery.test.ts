@@ -47,11 +47,11 @@ function forgetful(): Scene {
 test('[SYNC58] who was not closed in order asks first; what others know more of its log is taken back, and the slot has a new log', () => {
   const scene = forgetful();
   scene.open(0);
-  expect(scene.peer(0).replica.isAsking).toBe(true);
+  expect(scene.peer(0).replica.isRecovering).toBe(true);
   expect(scene.textOf(0)).toBe('kept ');
   scene.run(5000);
   const { replica } = scene.peer(0);
-  expect(replica.isAsking).toBe(false);
+  expect(replica.isRecovering).toBe(false);
   expect(scene.textOf(0)).toBe('kept forgotten too ');
   expect(replica.incarnation).toBe(1);
   expect(replica.status().takenBack).toBe(2);
@@ -99,13 +99,13 @@ test('[SYNC58] who was closed in order, or is known to nobody, does not ask', ()
   scene.run(1000);
   scene.close(0);
   scene.open(0);
-  expect(scene.peer(0).replica.isAsking).toBe(false);
+  expect(scene.peer(0).replica.isRecovering).toBe(false);
   const lone = new Scene({ replicas: 1 });
   lone.type(0, 'words');
   lone.run(1000);
   lone.crash(0);
   lone.open(0);
-  expect(lone.peer(0).replica.isAsking).toBe(false);
+  expect(lone.peer(0).replica.isRecovering).toBe(false);
 });
 
 /** The logs that the whole clocks sent from now on name. */

@@ -10,7 +10,7 @@
  * peer may know still more. A replica that is alone waits a moment and then writes. What turns up
  * later is a fork, and both branches are kept.
  *
- * The app lets nobody write while `isAsking`. Anything written all the same waits.
+ * The app lets nobody write while `isRecovering`. Anything written all the same waits.
  */
 import type { BatchId, ReplicaId } from '../../base/ids.ts';
 import type { ReadonlyVectorClock } from '../../clocks/vector-clock.ts';
@@ -46,7 +46,7 @@ export class Recovery {
     this.#asks = true;
   }
 
-  get isAsking(): boolean {
+  get isRecovering(): boolean {
     this.#asks &&= this.#isUnanswered();
     return this.#asks;
   }

@@ -124,7 +124,7 @@ test('[LOCK13] a tab that knows nothing of the lock leaves the rows of a member 
 });
 
 test('[LOCK8] a reader’s replica joins no group', () => {
-  const joined = new JoinedGroup({ config: { gate: { isReader: true } } } as unknown as Parts, () => true);
+  const joined = new JoinedGroup({ config: { gate: { isReader: true } } } as unknown as Parts);
   joined.join(() => expect.unreachable());
   expect(joined.group).toBeUndefined();
 });

@@ -116,7 +116,7 @@ export class OwnLog {
     if (config.gate?.isReader === true) return;
     const { records } = this;
     const follows = records.length === 0 && writeQueue.canFollow(config.clock.monotonicMs());
-    if ((writeQueue.ownUnkept > 0 && !follows) || this.recovery.isAsking || !this.#hasPlace) return;
+    if ((writeQueue.ownUnkept > 0 && !follows) || this.recovery.isRecovering || !this.#hasPlace) return;
     const documents = this.#context.documents();
     const batch = closeBatch({ config, log: this.#ends, name: this.#name, stamps, documents, records });
     if (batch === undefined) return;
@@ -216,8 +216,8 @@ export class OwnLog {
     const isForkKept = this.#context.log
       .proofsOfForks()
       .some(proof => proof.every(({ replicaId, id }) => replicaId === this.#replicaId && held.has(id)));
-    const { takenBack, isAsking } = this.recovery;
-    return isForkKept || (!isAsking && takenBack.size > 0 && [...takenBack].every(id => held.has(id)));
+    const { takenBack, isRecovering } = this.recovery;
+    return isForkKept || (!isRecovering && takenBack.size > 0 && [...takenBack].every(id => held.has(id)));
   }
 
   /**

@@ -8,7 +8,6 @@
 import type { DocumentId, ReplicaId } from '../../base/ids.ts';
 import type { TextChange } from '../../crdt/text/messages.ts';
 import type { Text } from '../../crdt/text/text.ts';
-import type { HallWord } from './hall-word.ts';
 import type { Presence, PresenceState } from './presence.ts';
 import type { Profile } from './profile.ts';
 
@@ -55,10 +54,9 @@ export class Carets {
     this.#share({ ...this.#own, protected: isProtected });
   }
 
-  /** Our word in a lecture; undefined: none. */
-  setHall(word: HallWord | undefined): void {
-    const { hall: _, ...own } = this.#own;
-    this.#share(word === undefined ? own : { ...own, hall: word });
+  /** An undefined value is left out when the state is encoded as JSON. */
+  setField(name: string, value: unknown): void {
+    this.#share({ ...this.#own, [name]: value });
   }
 
   /**

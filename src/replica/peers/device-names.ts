@@ -65,7 +65,7 @@ export class DeviceNames {
    */
   publish({ name, isAlwaysOn }: DeviceName, hasMailbox = false): void {
     const { replica } = this.#driver;
-    if (name === this.#written || replica.isReader || replica.isAsking) return;
+    if (name === this.#written || replica.isReader || replica.isRecovering) return;
     const { peers, verification } = replica.status();
     const hasCompany = peers.some(peer => peer.state === 'connected' && isOtherDevice(peer));
     if (!(hasCompany || hasMailbox) || verification.type !== 'verified') return;

@@ -9,7 +9,8 @@ import type { BatchLog } from '../../sync/batch-log.ts';
 import type { ReachedPeer } from '../group/config.ts';
 import type { ReplicaConfig } from '../config.ts';
 import type { Token } from '../effects.ts';
-import { Exchange, type ExchangeContext } from './exchange.ts';
+import { Exchange } from './exchange.ts';
+import type { ExchangeContext } from './exchange-context.ts';
 import type { WriteQueue } from '../disk/write-queue.ts';
 import { Presence, type PresenceState } from './presence.ts';
 import { Members } from './members.ts';
@@ -51,7 +52,7 @@ export class PeerNetwork {
       ...host,
       // Membership asks once for each round of heartbeats.
       stateHash: () => {
-        this.exchange.beat();
+        this.exchange.presence.beat();
         return this.exchange.stateHash();
       },
       send: (peer, lane, bytes) => this.exchange.sendTo(peer, lane, bytes),

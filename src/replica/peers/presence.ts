@@ -16,7 +16,6 @@ import { decode } from '../../base/codec.ts';
 import { isId, type DocumentId, type ReplicaId } from '../../base/ids.ts';
 import { counterMax, presenceBytesMax, stampWallMsMax } from '../../base/limits.ts';
 import type { RelativePosition } from '../../crdt/text/messages.ts';
-import { readHallWord, type HallWord } from './hall-word.ts';
 import { cleanName, type Profile } from './profile.ts';
 
 export interface PresenceState extends Profile {
@@ -26,7 +25,6 @@ export interface PresenceState extends Profile {
    * Its disk is kept: by a browser that has promised not to evict it, or by a process of its own.
    */
   readonly protected?: boolean;
-  readonly hall?: HallWord;
   readonly selection?: {
     readonly documentId: DocumentId;
     readonly anchor: RelativePosition;
@@ -125,7 +123,12 @@ export class Presence {
   }
 
   takesBundles(peer: ReplicaId): boolean {
-    return this.#awareness.getStates().get(clientIdOf(peer))?.bundles === true;
+    return this.fieldOf(peer, 'bundles') === true;
+  }
+
+  /** One field of a peer's state, not validated. */
+  fieldOf(peer: ReplicaId, name: string): unknown {
+    return this.#awareness.getStates().get(clientIdOf(peer))?.[name];
   }
 
   of(peer: ReplicaId): PresenceState | undefined {
@@ -157,15 +160,13 @@ function wallMsIn(state: unknown): number | undefined {
 /** A peer can write anything at all: we take what has the right form, and nothing else. */
 function parseState(state: unknown): PresenceState | undefined {
   if (typeof state !== 'object' || state === null) return undefined;
-  const { name, colour, away, protected: isProtected, hall, selection } = state as Record<string, unknown>;
+  const { name, colour, away, protected: isProtected, selection } = state as Record<string, unknown>;
   if (typeof name !== 'string' || typeof colour !== 'number') return undefined;
-  const word = readHallWord(hall);
   const known = {
     name: cleanName(name),
     colour: colour >= 1 && colour <= 12 ? Math.floor(colour) : 1,
     ...(away === true ? { away } : {}),
     ...(isProtected === true ? { protected: true } : {}),
-    ...(word === undefined ? {} : { hall: word }),
   };
   const place = parseSelection(selection);
   return place === undefined ? known : { ...known, selection: place };

@@ -6,7 +6,7 @@ import type { ReplicaMessage } from './messages.ts';
 import type { MemoryReplicaStorage, ReplicaChange } from './storage.ts';
 import type { Role, View } from './view.ts';
 
-export type ReplicaAsk =
+export type ReplicaRequest =
   | { readonly type: 'read' | 'delete'; readonly key: string }
   | { readonly type: 'write'; readonly key: string; readonly value: Uint8Array };
 

@@ -16,7 +16,7 @@ import { Outbox } from '../outbox.ts';
 import { checkedValue, checkKey } from '../wire.ts';
 import { CatchUp, CatchUpSource } from './catch-up.ts';
 import { settingsOf, type PrimaryBackupConfig } from './config.ts';
-import { isServing, type Host, type ReplicaAsk, type ReplicaEffect } from './host.ts';
+import { isServing, type Host, type ReplicaRequest, type ReplicaEffect } from './host.ts';
 import { Lease } from './lease.ts';
 import { Downstream, Upstream } from './links.ts';
 import {
@@ -91,7 +91,7 @@ export class PrimaryBackup {
   }
 
   /** Starts a request, at any replica. An `answered` effect with the same `request` ends it. */
-  ask(request: number, ask: ReplicaAsk): readonly ReplicaEffect[] {
+  ask(request: number, ask: ReplicaRequest): readonly ReplicaEffect[] {
     assert(
       ['read', 'write', 'delete'].includes(ask.type),
       `a request is read, write or delete; got ${ask.type}`,

@@ -13,7 +13,7 @@ export interface CausalContext {
 }
 
 /** Without a context, a write replaces nothing and becomes a sibling. */
-export type QuorumAsk =
+export type QuorumRequest =
   | { readonly type: 'read'; readonly key: string }
   | {
       readonly type: 'write';

@@ -15,7 +15,7 @@ import { AntiEntropy } from './anti-entropy.ts';
 import { settingsOf, type QuorumConfig } from './config.ts';
 import { Coordinator } from './coordinator.ts';
 import { Hints } from './hints.ts';
-import type { CausalContext, Host, QuorumAsk, QuorumEffect } from './host.ts';
+import type { CausalContext, Host, QuorumRequest, QuorumEffect } from './host.ts';
 import { decodeQuorumMessage, encodeQuorumMessage, type QuorumMessage } from './messages.ts';
 import { Placement } from './placement.ts';
 import { MemoryQuorumStorage, type StoredQuorum } from './storage.ts';
@@ -61,7 +61,7 @@ export class QuorumStore {
   }
 
   /** Starts a request. An `answered` effect with the same `request` ends it. */
-  ask(request: number, ask: QuorumAsk): readonly QuorumEffect[] {
+  ask(request: number, ask: QuorumRequest): readonly QuorumEffect[] {
     const { outbox } = this.#host;
     checkKey(ask.key);
     if (this.#coordinator.isFull) outbox.fail(request, { ok: false, reason: 'overloaded' });

@@ -75,7 +75,7 @@ export class Booker {
   book(slot: number): boolean {
     const { replica, node } = this.#tab;
     const bookable = readBookables(replica.document(sheetId), sheetId)[slot];
-    if (bookable === undefined || replica.isAsking) return false;
+    if (bookable === undefined || replica.isRecovering) return false;
     const wish = { deviceId: replica.deviceId, who: '', colour: 1, bookable, place: 1 };
     const [wallMs, random] = [node.device.clock.wallMs(), this.#world.chance(8)];
     this.#transact(document => void addWish(document, { ...wish, wallMs, random }));

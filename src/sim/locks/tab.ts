@@ -125,7 +125,7 @@ export class Tab extends ReplicaProcess {
   }
   #mark(): void {
     const { replica } = this;
-    if (replica.isReader || replica.isAsking || !this.#world.isTyping) return;
+    if (replica.isReader || replica.isRecovering || !this.#world.isTyping) return;
     const at = replica.text(marksPage).length;
     const mark = `${this.#world.partOf(this.node.device)}${String(this.#world.counts.events)} `;
     super.edit(marksPage, [{ from: at, to: at, insert: mark }]);

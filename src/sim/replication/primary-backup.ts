@@ -3,7 +3,7 @@
  * write and delete a few hot keys, and write other keys once, so that a lost write stays visible.
  */
 import type { SeededRandom } from '../../base/random.ts';
-import type { ReplicaAsk } from '../../replication/primary-backup/host.ts';
+import type { ReplicaRequest } from '../../replication/primary-backup/host.ts';
 import { decodeReplicaMessage } from '../../replication/primary-backup/messages.ts';
 import type { Entry } from '../../replication/primary-backup/storage.ts';
 import type { Mode } from '../../replication/primary-backup/view.ts';
@@ -98,7 +98,7 @@ class GroupRun {
       next();
     });
   }
-  #ask(device: Replica, lane: number, ask: ReplicaAsk, done: (ok: boolean) => void): void {
+  #ask(device: Replica, lane: number, ask: ReplicaRequest, done: (ok: boolean) => void): void {
     const { world, history, counts } = this;
     const { type, key } = ask;
     const written = ask.type === 'write' ? numberOf(ask.value) : null;
@@ -158,7 +158,7 @@ class GroupRun {
       must(new Set(values).size === 1, replicasAgree, () => `${key}: ${values.join(' | ')}`);
     }
     let open = 0;
-    const ask = (device: Replica, request: ReplicaAsk): void => {
+    const ask = (device: Replica, request: ReplicaRequest): void => {
       open++;
       this.#ask(device, ++this.#lanes, request, ok => (open -= Number(ok)));
     };

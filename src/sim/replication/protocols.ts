@@ -1,7 +1,7 @@
 /** Both replication engines as protocols of the generic world, for scenarios, tests, benchmarks and the Lab. */
 import type { MemberId } from '../../consensus/member.ts';
 import type { PrimaryBackupConfig } from '../../replication/primary-backup/config.ts';
-import type { ReplicaAsk, ReplicaEffect } from '../../replication/primary-backup/host.ts';
+import type { ReplicaRequest, ReplicaEffect } from '../../replication/primary-backup/host.ts';
 import { ViewMaster, type MasterEffect } from '../../replication/primary-backup/master.ts';
 import { PrimaryBackup } from '../../replication/primary-backup/primary-backup.ts';
 import { MemoryReplicaStorage, type StoredView } from '../../replication/primary-backup/storage.ts';
@@ -33,7 +33,7 @@ export interface GroupProcess {
   readonly view: View;
   readonly isServing?: boolean;
   readonly nextTickMs: number;
-  ask(request: number, ask: ReplicaAsk): GroupEffects;
+  ask(request: number, ask: ReplicaRequest): GroupEffects;
   receive(from: MemberId, bytes: Uint8Array): GroupEffects;
   persisted(token: number): GroupEffects;
   pass(): GroupEffects;

@@ -72,7 +72,7 @@ export class Typist {
     const documents = this.#world.documents;
     const documentId = documents[what.below(10) < 8 ? 0 : what.below(documents.length)] ?? documents[0];
     const mirror = documentId === undefined ? undefined : process.mirrors.get(documentId);
-    if (documentId === undefined || mirror === undefined || process.replica.isAsking) return;
+    if (documentId === undefined || mirror === undefined || process.replica.isRecovering) return;
     const roll = what.below(200);
     if (roll === 0) process.setProfile(`Name ${String(what.below(9))}`, 1 + what.below(12));
     else if (roll < 8) process.select(documentId, this.#place(mirror), this.#place(mirror));

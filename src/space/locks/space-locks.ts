@@ -426,7 +426,7 @@ export class SpaceLocks implements Locks {
     this.#rooms.close();
     if (this.#isOpen()) driver.leave();
     mesh.close();
-    if (replica.isAsking) driver.step({ type: 'online', online: false });
+    if (replica.isRecovering) driver.step({ type: 'online', online: false });
     while (change && this.#isOpen() && (await keep(change).catch(() => undefined)) === undefined)
       await pause(retryMs);
     await until(driver, () => replica.status().keeping.type === 'kept');

@@ -1,6 +1,7 @@
 import type { DocumentId } from '../../../base/ids.ts';
 import type { Part } from '../search-parts.ts';
-import type { SpaceSession, ValuesSession } from '../../session/space-session.ts';
+import type { SpaceSession } from '../../session/space-session.ts';
+import type { ValuesSession } from '../../session/document-session.ts';
 import { literal, literalLines } from '../literal.ts';
 import type { Table } from '../tables.ts';
 import { addCard, addColumn, beginBoard, fillCard, readBoard, type Board, type Card } from './board.ts';

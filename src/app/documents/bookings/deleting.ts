@@ -3,7 +3,7 @@
  * of it and anybody can restore them. What was booked of them counts again then.
  */
 import { html, nothing, type TemplateResult } from 'lit';
-import type { GroupSession } from '../../session/space-session.ts';
+import type { GroupSession } from '../../session/group-session.ts';
 import { listed } from '../../../bookings/booking-words.ts';
 import { putAwayWish, type Bookable, type BookingSheet } from '../../../bookings/booking-sheet.ts';
 import type { Wishes } from './line.ts';

@@ -4,7 +4,7 @@
  */
 import type { ReactiveControllerHost } from 'lit';
 import type { GroupView } from '../../../replica/group/view.ts';
-import type { GroupSession } from '../../session/space-session.ts';
+import type { GroupSession } from '../../session/group-session.ts';
 import { Following } from '../../../ui/following.ts';
 
 const lookEveryMs = 1000;

@@ -1,7 +1,7 @@
 /** One thing that can be booked: whose its places are, and what became of our wishes. */
 import type { DeviceId } from '../../../base/ids.ts';
 import type { GroupView } from '../../../replica/group/view.ts';
-import type { GroupSession } from '../../session/space-session.ts';
+import type { GroupSession } from '../../session/group-session.ts';
 import { wishWords, type WishWords } from '../../../bookings/booking-words.ts';
 import {
   confirmedOf,

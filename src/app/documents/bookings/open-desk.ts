@@ -2,7 +2,8 @@
 import type { DeviceId, DocumentId } from '../../../base/ids.ts';
 import type { GroupClient } from '../../../replica/group/client.ts';
 import type { SyncStatus } from '../../../replica/status.ts';
-import type { GroupSession, ValuesSession } from '../../session/space-session.ts';
+import type { GroupSession } from '../../session/group-session.ts';
+import type { ValuesSession } from '../../session/document-session.ts';
 import { LiveCatalogue } from '../live-catalogue.ts';
 import { isAmong, WishDesk, type Asker, type Sheets } from '../../../bookings/wish-desk.ts';
 

@@ -4,7 +4,7 @@
  */
 import { html, nothing, type TemplateResult } from 'lit';
 import type { GroupView } from '../../../replica/group/view.ts';
-import type { GroupSession } from '../../session/space-session.ts';
+import type { GroupSession } from '../../session/group-session.ts';
 import type { DeviceId } from '../../../base/ids.ts';
 import { dayOf } from '../../../ui/when.ts';
 import { refusalWords } from '../../../bookings/booking-words.ts';

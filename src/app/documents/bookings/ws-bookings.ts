@@ -39,7 +39,7 @@ import { deletedOf } from './deleting.ts';
 import { Wishes, type Line, type OwnWish } from './line.ts';
 import type { Releasable } from '../../people/person-questions.ts';
 import { icons } from '../../../ui/all-icons.ts';
-import type { GroupSession } from '../../session/space-session.ts';
+import type { GroupSession } from '../../session/group-session.ts';
 import { base, hues } from '../../../ui/base.styles.ts';
 import { tell } from '../../../ui/tell.ts';
 import { dialogStyles } from '../../../ui/dialog.styles.ts';

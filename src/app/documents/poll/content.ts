@@ -1,6 +1,7 @@
 import type { DocumentId } from '../../../base/ids.ts';
 import type { Part } from '../search-parts.ts';
-import type { SpaceSession, ValuesSession } from '../../session/space-session.ts';
+import type { SpaceSession } from '../../session/space-session.ts';
+import type { ValuesSession } from '../../session/document-session.ts';
 import { directoryOf } from '../../people/directory.ts';
 import { literal } from '../literal.ts';
 import type { Table } from '../tables.ts';

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { beforeEach, expect, test } from 'vitest';
 import type { ReplicaId } from '../../../base/ids.ts';
-import { readHallWord, type HallWord } from '../../../replica/peers/hall-word.ts';
+import { readHallWord, type HallWord } from '../../session/hall-word.ts';
 import { replica } from '../../testing/plain-status.ts';
 import { Hall } from './hall.ts';
 

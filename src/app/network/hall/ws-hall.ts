@@ -6,7 +6,7 @@
 import { LitElement, html, nothing, type TemplateResult } from 'lit';
 import { customElement, property, query } from 'lit/decorators.js';
 import type { ReplicaId } from '../../../base/ids.ts';
-import { rowsMax } from '../../../replica/peers/hall-word.ts';
+import { rowsMax } from '../../session/hall-word.ts';
 import { nameOf } from '../../../ui/names.ts';
 import type { SpaceSession } from '../../session/space-session.ts';
 import { base } from '../../../ui/base.styles.ts';

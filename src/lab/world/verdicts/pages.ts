@@ -66,7 +66,7 @@ export class Pages implements SyncChecker {
 
   /** None where a disk is full: what is written there is no edit yet. */
   #pageOf({ node, replica }: ReplicaProcess): readonly Page[] {
-    if (node.device.disk.failure !== undefined || replica.isAsking) return [];
+    if (node.device.disk.failure !== undefined || replica.isRecovering) return [];
     const [page] = this.#world.documents;
     if (page === undefined) return [];
     const { clock } = replica;

@@ -1,0 +1,110 @@
+/** What a screen sees of one document: a page with its history, or named values. */
+import type { ReplicaId } from '../../base/ids.ts';
+import type { Document } from '../../crdt/document/document.ts';
+import type { DocumentChange } from '../../crdt/document/messages.ts';
+import type { IdRange, RelativePosition, TextChange } from '../../crdt/text/messages.ts';
+import type { TextEdit } from '../../crdt/undo/text-edit.ts';
+import type { Copies } from '../../replica/peers/devices.ts';
+import type { Profile } from '../../replica/peers/profile.ts';
+import type { BoundText } from '../../space/codemirror/bound-text.ts';
+
+/** A batch that wrote on the page. */
+export interface PastMoment {
+  readonly replicaId: ReplicaId;
+  readonly profile: Profile;
+  /** Written on this device. */
+  readonly self: boolean;
+  /** By its author's clock, in milliseconds since 1970. */
+  readonly wallMs: number;
+  /** How many devices have it, if that was asked for. */
+  readonly copies?: Copies | undefined;
+}
+
+/** A version vector: for each log, the first counter that the version does not include. */
+export type PageVersion = ReadonlyMap<ReplicaId, number>;
+
+/** Reads the whole log when it is first asked, so ask it only when somebody looks back. */
+export interface PageHistory {
+  /** The history has been loaded from disk. Until then it is empty. */
+  readonly isRead: boolean;
+  /** Oldest first; new moments are added at the end. */
+  moments(): readonly PastMoment[];
+  /** What the page said after its first `count` moments. */
+  textAt(count: number): string;
+  /**
+   * What changed between the first `from` and the first `to` moments. The changes are in text
+   * order, and each applies after the ones before it.
+   */
+  changes(from: number, to: number): readonly TextChange[];
+  /**
+   * Who wrote the character that is now at `index`; undefined for words that are just being
+   * written.
+   */
+  authorAt(index: number): PastMoment | undefined;
+  /** How many devices have the last of the first `count` moments, as far as they have said. */
+  copiesAt(count: number): Copies | undefined;
+  /** Names that moment on every device, in whatever order its changes arrived there. */
+  versionAt(count: number): PageVersion;
+  /** What the page said then; undefined while some of its changes have not arrived. */
+  versionText(version: PageVersion): string | undefined;
+  /** Like `restore`. */
+  restoreVersion(version: PageVersion): boolean;
+  /**
+   * Makes the page say again what it said after its first `count` moments, as a new edit. False
+   * while newly typed words are not kept yet.
+   */
+  restore(count: number): boolean;
+}
+
+/** A range of text that follows its first and last character through edits. */
+export interface TextAnchor {
+  readonly start: RelativePosition;
+  readonly end: RelativePosition;
+}
+
+/** Who wrote on a page. */
+export interface Written {
+  readonly people: number;
+  /** As many as its history lists; undefined: not known yet. */
+  readonly changes: number | undefined;
+}
+
+export interface PageSession extends BoundText {
+  readonly history: PageHistory;
+  written(): Written;
+  /**
+   * When this tab opened the space, nothing of it was here, and others wrote this whole page:
+   * nobody here has a place in it yet.
+   */
+  readonly isNewHere?: boolean;
+  /** What arrives now was written before this newcomer came, so it is not marked as just written. */
+  readonly isFirstCopy?: boolean;
+  /** Its first `length` units. */
+  start(length: number): string;
+  /** An edit that the editor does not show yet, but will. */
+  replace(from: number, to: number, insert: string): void;
+  /** The same for text that nobody typed here, which undo therefore leaves alone. */
+  insertUntracked(at: number, insert: string): void;
+  /**
+   * Reverts what is still in effect of anybody's edit, and notifies subscribers. Returns the
+   * inverse edit, or undefined if nothing changed. `isUndoable` puts it on the undo stack.
+   */
+  takeBack(edit: TextEdit, isUndoable: boolean): TextEdit | undefined;
+  /** Where these characters are now, as far as they are still shown. */
+  shownPlaces(ids: readonly IdRange[]): readonly { readonly from: number; readonly to: number }[];
+  /** From `from` up to, but not including, `to`; at least one character. */
+  anchorOf(from: number, to: number): TextAnchor;
+  /**
+   * Where the anchor is now: empty if nothing of it is left, undefined before its text has arrived.
+   */
+  placeOf(anchor: TextAnchor): { readonly from: number; readonly to: number } | undefined;
+}
+
+/** A document of named values: a board, a poll, the catalogue of a space. */
+export interface ValuesSession {
+  /** For reading; edit it only through `transact`. */
+  readonly document: Document;
+  transact(edits: (document: Document) => void): void;
+  /** Called when others change something or, without an author, when this tab does. */
+  subscribe(notify: (changes: readonly DocumentChange[], author: Profile | undefined) => void): () => void;
+}

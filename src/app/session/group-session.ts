@@ -1,0 +1,72 @@
+/** What a screen sees of the space's Raft group: bookings, recovery, and who owns which device. */
+import type { DeviceId } from '../../base/ids.ts';
+import type { Decisions } from '../../bookings/booking-sheet.ts';
+import type { GroupView, RecoveryRefusal } from '../../replica/group/view.ts';
+
+/** Which devices belong to the same person. A change shows once the group has committed it. */
+export interface PersonSession {
+  /** This device, and all others of the same person's. */
+  readonly ours: readonly DeviceId[];
+  /** All devices of this device's owner. Each of them gives the same array. */
+  readonly of: (device: DeviceId) => readonly DeviceId[];
+  /** A device that asks whether we are the same person's. */
+  readonly asker: DeviceId | undefined;
+  answer(isSame: boolean): Promise<void>;
+  /** Asks another device to confirm that it belongs to the same person. */
+  ask(device: DeviceId): Promise<void>;
+  /** Whether this device may say that another one is not its person's any more. */
+  canTakeOut(device: DeviceId): boolean;
+  takeOut(device: DeviceId): Promise<void>;
+  /** Cancels another person's booking. Returns a signed record to store in the sheet. */
+  release(wish: string, who: string): Promise<Uint8Array>;
+  /** One sentence for each of these wishes that another device cancelled. */
+  tracesOf(wishes: readonly { readonly name: string; readonly who: string }[]): readonly string[];
+}
+
+/**
+ * The group that decides what must be decided once: bookings, locks, a small replicated store.
+ * Undefined views: its code is still being loaded. What is asked waits until a majority can be
+ * reached, for as long as that takes.
+ */
+export interface GroupSession extends Decisions {
+  view(): GroupView | undefined;
+  /** Called when the view or a decision changed. */
+  subscribe(notify: () => void): () => void;
+  /**
+   * Whether the group can decide a wish for this thing at all: a space keeps the bookings of 1,024
+   * things.
+   */
+  hasRoom(resource: string): boolean;
+  /**
+   * Calls `done` with the name for a wish that has a place already, if this device has one in hand.
+   * Undefined: ask the group.
+   */
+  take(resource: string, done: (wish: string | undefined) => void): void;
+  /** Until when, in wall time, a place is held for a wish; undefined: no place is held. */
+  heldUntilMs(wish: string): number | undefined;
+  /** How many voters are known to have what was decided about a wish. */
+  agreed(wish: string): number;
+  /** Undefined until somebody has said whose devices are whose, or it is asked for. */
+  readonly persons: PersonSession | undefined;
+  /** Waits until this tab has loaded the group's code. Undefined for a reader. */
+  loadPersons(): Promise<PersonSession | undefined>;
+  /** This device, then others of the same person's. The same array until there is another. */
+  readonly ours: readonly DeviceId[];
+  /** Whether this device may give up what another person's has booked. */
+  canRelease(device: DeviceId | undefined): boolean;
+  /** One sentence for each of these wishes that another device cancelled. */
+  tracesOf(wishes: readonly { readonly name: string; readonly who: string }[]): readonly string[];
+  /** Whole days since the voters were last seen; undefined if they never were. */
+  quietDays(): number | undefined;
+  /** When the decider last recorded a decision, in milliseconds since 1970 by its clock. */
+  readonly decidedMs?: number | undefined;
+  /** This device got the space from a backup or a vault, and has not been in its group since. */
+  readonly isRestored: boolean;
+  /** Why no new epoch could begin here now; undefined: one could. */
+  recoverable(): RecoveryRefusal | undefined;
+  /**
+   * A person says that most voters are gone for good, or that there never was a group: from now on
+   * this device decides.
+   */
+  recover(): RecoveryRefusal | undefined;
+}

@@ -1,0 +1,77 @@
+/** What a screen sees of the links: traffic, joining without a server, and lectures. */
+import type { ReplicaId } from '../../base/ids.ts';
+import type { Traced } from '../../base/trace.ts';
+import type { PastedDone, PastedText } from '../../net/pasted.ts';
+import type { LinkId } from '../../net/transport.ts';
+import type { HallWord } from './hall-word.ts';
+import type { Taped } from './tape.ts';
+
+/** Joining without a server: people carry two texts from one to the other. */
+export interface PastedTexts {
+  /** A text for somebody who has the space open. Undefined if none could be made. */
+  offer(): Promise<string | undefined>;
+  /** A text to give back to the person who made the offer. */
+  answer(offer: string): Promise<PastedText>;
+  accept(answer: string): Promise<PastedDone>;
+}
+
+/** How a link goes through the server. */
+export type Relayed = 'relayed' | 'slowed';
+
+/** Statistics of one link of this tab. */
+export interface LinkReading {
+  /** Bytes of frames that passed since the connection began; a new connection counts from zero. */
+  readonly inBytes: number;
+  readonly outBytes: number;
+  /** Absent on a direct link. `slowed`: the server's limits hold it up. */
+  readonly relayed?: Relayed;
+  /** The delay that we add in each direction. */
+  readonly delayMs: number;
+  /** The others to whom this peer says it has a link, as far as we have met them. */
+  readonly linkedWith: readonly ReplicaId[];
+}
+
+export interface NetworkReading {
+  /** 32 bytes that are the same on two screens if and only if both have the same changes. */
+  readonly fingerprint: Uint8Array;
+  /** How many batches of each log this tab has. */
+  readonly clock: ReadonlyMap<ReplicaId, number>;
+  /** The same for each peer's disk, as the peer last reported it. */
+  readonly clocks: ReadonlyMap<ReplicaId, ReadonlyMap<ReplicaId, number>>;
+  readonly links: ReadonlyMap<ReplicaId, LinkReading>;
+}
+
+/** A batch that left for `peer`, or came from it. */
+export interface PassedBatch {
+  readonly type: 'out' | 'in';
+  readonly peer: ReplicaId;
+  readonly author: ReplicaId;
+}
+
+/** What happened at this tab in the last minute, the oldest first. */
+export interface LastMinute {
+  readonly passed: readonly Taped[];
+  /** Trace events of the protocol cores. */
+  readonly traced: readonly Traced[];
+  /** Who is, or was, at the other end of a link. */
+  readonly ends: ReadonlyMap<LinkId, ReplicaId>;
+}
+
+export interface NetworkSession {
+  /** The network as it is now. Nobody is told of changes: there are too many. */
+  read(): NetworkReading;
+  lastMinute(): LastMinute;
+  setDelay(replicaId: ReplicaId, delayMs: number): void;
+  /** The STUN and TURN servers that the meeting points have named. */
+  iceServers(): readonly RTCIceServer[];
+  /** The addresses of the signaling servers that answer. */
+  servers(): readonly string[];
+  subscribeBatches(notify: (passed: PassedBatch) => void): () => void;
+}
+
+/** What a lecture needs: network/hall/hall.ts. */
+export interface HallSession {
+  words(): ReadonlyMap<ReplicaId, HallWord | undefined>;
+  say(word: HallWord | undefined): void;
+  keepTo(company: ReadonlySet<ReplicaId> | undefined): void;
+}

@@ -1,0 +1,51 @@
+/** What a screen sees of this device's storage and of backup files. */
+import type { DeviceId } from '../../base/ids.ts';
+
+/** What this browser keeps of all spaces, and how safely. */
+export interface StorageReading {
+  readonly usedBytes: number;
+  readonly quotaBytes: number;
+  /** The browser has promised not to clear it on its own. */
+  readonly isProtected: boolean;
+}
+
+/** The result of importing a backup. docs/protocols/backup.md explains the reasons. */
+export type TakenFile =
+  | { readonly ok: true; readonly added: number }
+  | {
+      readonly ok: false;
+      readonly reason:
+        | 'not-a-backup'
+        | 'newer-version'
+        | 'another-space'
+        | 'short'
+        | 'seal'
+        | 'form'
+        | 'incomplete';
+      readonly added: number;
+    };
+
+/**
+ * What became of a backup of another space: the tab goes there with it, or `text` has no link of a
+ * space, or not the one that opens this file. `newer-link-open`: it is the space's first link, and
+ * this device has begun an empty copy under a later one.
+ */
+export type CarriedFile = 'on-its-way' | 'no-link' | 'other-link' | 'newer-link-open';
+
+export interface StorageSession {
+  read(): Promise<StorageReading>;
+  /** Asks the browser to protect it. False if the browser refuses. */
+  protect(): Promise<boolean>;
+  /** The browser has lost this device's copy of the space since the last visit. */
+  readonly wasCleared: boolean;
+  /** Everything that this device has of the space, sealed with the space's key. */
+  wholeSpace(): Promise<Blob>;
+  /** The part of it that `device` is not known to have. */
+  changesFor(device: DeviceId): Promise<Blob>;
+  /** Merges what a file holds; nothing is ever overwritten. */
+  take(file: Blob): Promise<TakenFile>;
+  /** Opens the space of a backup, whose link is in `text`, and takes the file in there. */
+  carry(file: Blob, text: string): Promise<CarriedFile>;
+  /** Takes in the file that was carried here; undefined: none was. */
+  takeCarried(): Promise<TakenFile> | undefined;
+}

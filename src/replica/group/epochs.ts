@@ -1,0 +1,164 @@
+/**
+ * Starts and follows epochs. An epoch is one Raft group, identified by a signed charter.
+ *
+ *     restore()            sign a charter, store it, start with a founding log
+ *     recover(), renew()   sign a charter, store it, start with our own log as the only voter
+ *     a higher charter     verify it, store it, start with an empty log as a learner
+ */
+import { assert } from '../../base/assert.ts';
+import { toHex } from '../../base/bytes.ts';
+import type { ReplicaId } from '../../base/ids.ts';
+import { type Driver, emptyLog, foundingLog } from '../../consensus/raft/driver.ts';
+import type { Decision } from '../../consensus/machine/bookings.ts';
+import { Machine } from '../../consensus/machine/machine.ts';
+import { recover } from '../../consensus/voters/epoch.ts';
+import { memberIdOf, type Charter } from './charter.ts';
+import { CharterSigning } from './charter-signing.ts';
+import type { GroupHost } from './config.ts';
+import { firstSeat } from './first-seat.ts';
+import { inFirstTerms, Renewal, type OldGroup } from './renewal.ts';
+import { notCancelled, type RecoveryRefusal } from './view.ts';
+import { locksHashOf, mayWrite } from './writers.ts';
+import type { GroupParts } from './group-parts.ts';
+import { lastTermOf, type LocalMember } from './local-member.ts';
+
+export class Epochs {
+  readonly signing: CharterSigning;
+  readonly #parts: GroupParts;
+  readonly #host: GroupHost;
+  readonly #local: LocalMember;
+  readonly #renewal: Renewal;
+
+  constructor(parts: GroupParts, local: LocalMember) {
+    const { host, config } = parts;
+    this.#parts = parts;
+    this.#host = host;
+    this.#local = local;
+    this.signing = new CharterSigning(
+      host,
+      () => this.#local.seat?.charter,
+      charter => this.#follow(charter),
+    );
+    this.#renewal = new Renewal(host, this.#parts.knownMembers, config.seat === firstSeat);
+  }
+
+  /** Why `restore` would refuse. It needs a member without state that reaches no leader. */
+  restorable(): RecoveryRefusal | undefined {
+    if (this.#isBusy) return { reason: 'under-way' };
+    const isLed = this.#parts.knownMembers
+      .here(this.#local.charterId)
+      .some(({ known, peer }) => peer.isConnected && known.role === 'leader');
+    const isNeeded =
+      this.#local.seat === undefined || ((this.#local.driver?.machine?.index ?? 0) === 0 && !isLed);
+    return isNeeded ? undefined : { reason: 'not-needed' };
+  }
+  /**
+   * Starts an epoch above `epochBefore` and every known one, whose only state is `decisions`.
+   * Returns the refusal, or undefined once started.
+   */
+  restore(decisions: Iterable<Decision>, epochBefore: number): RecoveryRefusal | undefined {
+    const refusal = this.restorable();
+    if (refusal !== undefined) return refusal;
+    const seat = this.#local.seat;
+    const nonce = seat === undefined ? this.#local.firstNonce : this.#local.newNonce();
+    const before = Math.max(epochBefore, seat?.charter.record.epoch ?? 0);
+    const member = memberIdOf(this.#host.crypto, this.#host.deviceKey, nonce);
+    const signer = toHex(this.#host.deviceKey);
+    const log = foundingLog([member], Machine.inheriting(decisions));
+    const { term: lastTerm, index: lastIndex } = log.compacted;
+    const record = { epoch: before + 1, before, signer, member, lastTerm, lastIndex, term: lastTerm + 1 };
+    this.signing.sign(record, charter => {
+      this.#local.driver?.freeze();
+      this.#local.replace({ nonce, charter, log, before: seat?.before ?? [] });
+    });
+    return undefined;
+  }
+
+  /** Why `recover` would refuse. */
+  recoverable(): RecoveryRefusal | undefined {
+    const driver = this.#local.driver;
+    if (this.#isBusy) return { reason: 'under-way' };
+    if (driver === undefined || driver.isFrozen || driver.configuration.incoming.length === 0)
+      return { reason: 'knows-nothing' };
+    const { reachable, majority } = this.#local.view();
+    if (reachable >= majority) return { reason: 'not-needed' };
+    const further = this.#peerAhead(driver);
+    return further && { reason: 'behind', further };
+  }
+  /** A member that is connected, and whose log is more up to date. */
+  #peerAhead(driver: Driver): ReplicaId | undefined {
+    const own = driver.status();
+    const ownTerm = lastTermOf(driver.stored());
+    for (const { known, peer } of this.#parts.knownMembers.here(this.#local.charterId)) {
+      const { lastTerm, lastIndex, replicaId } = known;
+      const isFurther = lastTerm > ownTerm || (lastTerm === ownTerm && lastIndex > own.lastIndex);
+      if (peer.isConnected && isFurther) return replicaId;
+    }
+    return undefined;
+  }
+  /**
+   * Starts the next epoch from the local log, after a user has declared most voters lost. Returns
+   * the refusal, or undefined once started.
+   */
+  recover(): RecoveryRefusal | undefined {
+    const refusal = this.recoverable();
+    if (refusal === undefined) this.#startFromOwnLog(this.#oldGroup());
+    return refusal;
+  }
+  /** Undefined unless our group is from before the locks in force. */
+  #oldGroup(): OldGroup | undefined {
+    const [driver, charter] = [this.#local.driver, this.#local.seat?.charter];
+    if (driver === undefined || charter === undefined || charter.locksHash === locksHashOf(this.#host))
+      return undefined;
+    const isBehind = this.#peerAhead(driver) !== undefined;
+    return { driver, record: charter.record, charterId: this.#local.charterId, isBehind };
+  }
+  /** Starts a new epoch after a key change, when it is our turn (`renewal.ts`). */
+  renew(nowMs: number): void {
+    const old = this.#oldGroup();
+    if (old === undefined || this.#isBusy || !this.#renewal.isDue(nowMs, old)) return;
+    if (!this.#local.hasStored(old.driver.status().lastIndex)) return;
+    // A leader would confirm more while the charter is being signed.
+    old.driver.freeze();
+    this.#startFromOwnLog(old);
+  }
+  #startFromOwnLog(old: OldGroup | undefined): void {
+    const [driver, seat] = [this.#local.driver, this.#local.seat];
+    assert(driver !== undefined && seat !== undefined, 'recovery needs a running member');
+    const nonce = this.#local.newNonce();
+    const member = memberIdOf(this.#host.crypto, this.#host.deviceKey, nonce);
+    const stored = driver.stored();
+    // Terms that others have reached count, too: the new one is above them all.
+    let { term } = driver.status();
+    for (const { known } of this.#parts.knownMembers.here(this.#local.charterId))
+      term = Math.max(term, known.term);
+    const log = { ...stored, hardState: { ...stored.hardState, term } };
+    const recovered = recover([{ log }], {
+      before: old === undefined ? seat.charter.record.epoch : this.#renewal.epochBefore(old),
+      signer: toHex(this.#host.deviceKey),
+      member,
+    });
+    assert(recovered !== undefined, 'there is a survivor');
+    const begun = old === undefined ? recovered : inFirstTerms(recovered);
+    this.signing.sign(begun.record, charter => {
+      driver.freeze();
+      this.#local.replace({ nonce, charter, log: begun.log, before: seat.before });
+    });
+  }
+  /** Also true for a newcomer that is not yet admitted as a writer. */
+  get #isBusy(): boolean {
+    if (this.#local.isPaused || !mayWrite(this.#host, toHex(this.#host.deviceKey))) return true;
+    return this.signing.isSigning || (this.#local.writes.isBusy && this.#local.driver === undefined);
+  }
+
+  /** Joins a higher epoch. Bookings confirmed so far are remembered, to detect conflicts. */
+  #follow(charter: Charter): void {
+    const earlier = this.#local.seat?.before ?? [];
+    const kept = charter.locksHash === undefined ? earlier : notCancelled(earlier, this.#local.driver);
+    const before = new Map(kept.map(booked => [booked.wish, booked]));
+    for (const booked of this.#local.driver?.machine.confirmed() ?? []) before.set(booked.wish, booked);
+    this.#local.driver?.freeze();
+    const nonce = this.#local.seat === undefined ? this.#local.firstNonce : this.#local.newNonce();
+    this.#local.replace({ nonce, charter, log: emptyLog(), before: [...before.values()] });
+  }
+}

@@ -1,0 +1,237 @@
+/**
+ * This tab's Raft member: its driver and its stored state (the seat). It carries out the driver's
+ * effects on the disk and the links. Raft is safe only if a member remembers its votes, so after a
+ * lost or copied store, and in each new epoch, the member is replaced by one with a new id.
+ */
+import { Driver, emptyLog, inheritedLog, type DriverEffect } from '../../consensus/raft/driver.ts';
+import type { StoredLog } from '../../consensus/raft/log-storage.ts';
+import type { Machine } from '../../consensus/machine/machine.ts';
+import { charterIdOf, memberIdOf, nonceBytes, type Charter } from './charter.ts';
+import type { GroupHost, GroupTold } from './config.ts';
+import type { Standing } from './messages.ts';
+import { Questions } from './questions.ts';
+import { readSeat, SeatWriter, withoutLocked, type Seat } from './rows.ts';
+import { nowhere } from './group-sender.ts';
+import { shownRole, viewOf, type GroupView } from './view.ts';
+import { RowQueue } from './row-queue.ts';
+import type { GroupParts } from './group-parts.ts';
+
+export class LocalMember {
+  readonly writes: RowQueue;
+  readonly questions = new Questions(told => this.notify(told));
+  /** Determines the member id until the first replacement. */
+  readonly firstNonce: Uint8Array;
+  /** The disk had no trace of a member in this seat. */
+  readonly isNew: boolean;
+  isPaused = false;
+  readonly #parts: GroupParts;
+  readonly #host: GroupHost;
+  readonly #writer: SeatWriter;
+  #seat: Seat | undefined;
+  #charterId: string | undefined;
+  #driver: Driver | undefined;
+  /** No copy of our store can have this member id. */
+  #isIdUnique: boolean;
+  #lastSummary = '';
+
+  constructor(parts: GroupParts) {
+    const { host, config } = parts;
+    this.#parts = parts;
+    this.#host = host;
+    this.writes = new RowQueue(host);
+    this.firstNonce = this.newNonce();
+    const stored = host.gate === undefined ? withoutLocked(config.stored) : config.stored;
+    const read = readSeat(stored, config.seat);
+    const kept = read.type === 'kept' ? read.seat : undefined;
+    this.#writer = new SeatWriter(config.seat, stored, kept);
+    this.#isIdUnique = config.isOriginal === true || kept === undefined;
+    this.isNew = read.type === 'none';
+    if (read.type === 'lost') host.refuse('agreement: stored member lost', undefined);
+    if (kept !== undefined) this.#start(kept);
+  }
+
+  get seat(): Seat | undefined {
+    return this.#seat;
+  }
+  get charterId(): string | undefined {
+    return this.#charterId;
+  }
+  /** Undefined until the seat is on disk. */
+  get driver(): Driver | undefined {
+    return this.#driver;
+  }
+  /** The member's election priority. */
+  get priority(): number {
+    return this.#parts.attention.priority(this.#host.clock.monotonicMs(), this.#driver, this.#charterId);
+  }
+  /** Whether the log is on disk up to `index`. Entries may be applied shortly before that. */
+  hasStored(index: number): boolean {
+    const { compacted, entries } = this.#driver?.stored() ?? emptyLog();
+    return (entries.at(-1) ?? compacted).index >= index;
+  }
+  view(): GroupView {
+    const view = viewOf(this.#host, this.#driver, this.#seat, this.#parts.knownMembers, this.#charterId);
+    return this.isPaused ? { ...view, decides: false, isPaused: true } : view;
+  }
+
+  /** Replaces the member. The new driver starts once `seat` is on disk. */
+  replace(seat: Seat): void {
+    this.questions.giveUp();
+    this.#driver = undefined;
+    this.#isIdUnique = true;
+    this.#seat = seat;
+    this.#charterId = charterIdOf(this.#host.crypto, seat.charter);
+    this.writes.write(this.#writer.begin(seat), () => {
+      this.#start(seat);
+      if (seat.charter.locksHash !== undefined) this.#parts.sender.charter(seat.charter);
+    });
+    if (this.announcedCharter !== undefined) this.#parts.sender.charter(seat.charter);
+  }
+  /**
+   * The charter to send to peers. Under a lock it is withheld until it is on disk: peers discard
+   * their logs when they receive it, and this tab may be closed at any moment.
+   */
+  get announcedCharter(): Charter | undefined {
+    const charter = this.#seat?.charter;
+    return charter?.locksHash !== undefined && this.#driver === undefined ? undefined : charter;
+  }
+  #start(seat: Seat): void {
+    const { random } = this.#parts.config;
+    const { tickMs, electionTicks, snapshotEveryEntries } = this.#parts.tuning;
+    const id = memberIdOf(this.#host.crypto, this.#host.deviceKey, seat.nonce);
+    const { epoch } = seat.charter.record;
+    this.#seat = seat;
+    this.#charterId = charterIdOf(this.#host.crypto, seat.charter);
+    const config = { id, random, tickMs, electionTicks, snapshotEveryEntries, epoch };
+    const idle = this.#host.coalesces === true && { readsTime: hasStoreReservations };
+    this.#driver = new Driver(
+      { ...config, ...idle, priority: this.priority },
+      seat.log,
+      this.#host.clock.monotonicMs(),
+    );
+    this.notifyIfChanged();
+  }
+  /** The stored votes are lost, so a new member with an empty log takes over. */
+  #startOver(): void {
+    const seat = this.#seat;
+    if (seat === undefined) return;
+    this.#host.refuse('agreement: stored member lost', undefined);
+    this.replace({ ...seat, nonce: this.newNonce(), log: emptyLog() });
+  }
+  /**
+   * A copy of our store runs elsewhere and may vote under our member id. Each side continues as a
+   * new member that keeps the committed state and has cast no vote.
+   */
+  copied(): void {
+    const [seat, driver] = [this.#seat, this.#driver];
+    if (this.#isIdUnique || seat === undefined || driver === undefined) return;
+    this.#host.refuse('agreement: member copied', undefined);
+    this.#parts.doubles.tell(this.standing());
+    this.#parts.firstSeat?.places.forget();
+    driver.freeze();
+    this.replace({ ...seat, nonce: this.newNonce(), log: inheritedLog(driver.stored()) });
+  }
+  newNonce(): Uint8Array {
+    return Uint8Array.from({ length: nonceBytes }, () => this.#parts.config.random.below(256));
+  }
+
+  /** The status that this member reports to its peers. */
+  standing(): Standing {
+    const driver = this.#driver;
+    const status = driver?.status();
+    const nonce = this.#seat?.nonce ?? this.firstNonce;
+    const traits = { ...this.#parts.config.traits, isVisible: this.#parts.attention.isVisible };
+    // A member announces no role until its seat is on disk.
+    if (driver === undefined || status === undefined)
+      return { nonce, traits, charterId: undefined, role: 'none', term: 0, leaderId: 0, ...nowhere };
+    const { term, leaderId, commitIndex, lastIndex } = status;
+    const [applied, lastTerm] = [driver.machine.index, lastTermOf(driver.stored())];
+    const role = shownRole(status.role);
+    return {
+      nonce,
+      traits,
+      charterId: this.#charterId,
+      role,
+      term,
+      leaderId,
+      commitIndex,
+      applied,
+      lastTerm,
+      lastIndex,
+    };
+  }
+
+  run(effects: readonly DriverEffect[]): void {
+    this.carryOut(effects);
+    this.notifyIfChanged();
+  }
+  carryOut(effects: readonly DriverEffect[]): void {
+    for (const effect of effects) {
+      switch (effect.type) {
+        case 'persist': {
+          const driver = this.#driver;
+          this.writes.write(this.#writer.write(effect.changes), () => {
+            if (driver === this.#driver && driver !== undefined) this.run(driver.persisted(effect.token));
+          });
+          break;
+        }
+        case 'send':
+          this.#parts.sender.frame(effect.to, effect.bytes, this.#charterId, effect.isRoutine);
+          break;
+        case 'answered':
+          this.questions.answered(effect.request, effect.outcome);
+          break;
+        case 'readable':
+          this.questions.readable(effect.read);
+          break;
+        case 'refused':
+          this.#host.refuse(
+            `agreement: ${effect.reason}`,
+            this.#parts.knownMembers.find(effect.from)?.replicaId,
+          );
+          break;
+        case 'store-lost':
+          this.#startOver();
+          break;
+      }
+    }
+  }
+  notify(told: GroupTold): void {
+    this.#host.emit({ type: 'group', told });
+  }
+  /** Emits `changed` if anything in `view()` may have changed. */
+  notifyIfChanged(): void {
+    const driver = this.#driver;
+    const status = driver?.status();
+    const known = this.#parts.knownMembers
+      .here(this.#charterId)
+      .map(
+        ({ known: { member, role, term, applied }, peer }) =>
+          `${member}${peer.isConnected ? '+' : '-'}${role}${term}/${applied}`,
+      );
+    const { term, leaderId, commitIndex, role } = status ?? {};
+    const summary = [
+      this.isPaused,
+      this.#charterId,
+      role,
+      term,
+      leaderId,
+      commitIndex,
+      driver?.machine.index,
+      ...known,
+    ].join();
+    if (summary === this.#lastSummary) return;
+    this.#lastSummary = summary;
+    this.notify({ type: 'changed' });
+  }
+}
+
+/** Reservations of `space.store` end by the machine's time (`store/participant.ts`). */
+function hasStoreReservations(machine: Machine): boolean {
+  const read = machine.range({ from: 'store/reservation/', to: 'store/reservation0' }, { limit: 1 });
+  return !read.ok || read.items.length > 0;
+}
+
+export function lastTermOf({ compacted, entries }: StoredLog): number {
+  return (entries.at(-1) ?? compacted).term;
+}

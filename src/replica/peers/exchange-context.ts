@@ -1,0 +1,63 @@
+/** What the sync protocol needs from its replica. */
+import type { BatchId, DocumentId, ReplicaId } from '../../base/ids.ts';
+import type { Crypto } from '../../base/ports.ts';
+import type { TraceEvent } from '../../base/trace.ts';
+import type { ReadonlyVectorClock } from '../../clocks/vector-clock.ts';
+import type { Lane } from '../../net/transport.ts';
+import type { DamagedRecord } from '../../storage/store.ts';
+import type { BatchLog } from '../../sync/batch-log.ts';
+import type { Batch } from '../../sync/batch.ts';
+import type { MerkleTree } from '../../sync/merkle-tree.ts';
+import type { SyncMessage } from '../../sync/messages.ts';
+import type { Effect, Token } from '../effects.ts';
+import type { LinkTableContext } from './link-table.ts';
+import type { Link } from './peers.ts';
+import type { Presence } from './presence.ts';
+
+export interface ExchangeContext {
+  readonly replicaId: ReplicaId;
+  /** Our name on the signaling server and in our membership record. */
+  readonly session: string;
+  readonly crypto: Crypto;
+  readonly log: BatchLog;
+  readonly durable: ReadonlyVectorClock;
+  /** The ids of what `durable` covers. */
+  readonly held: MerkleTree;
+  /** Of those, the ones that no other builds on. */
+  readonly heads: ReadonlySet<BatchId>;
+  readonly presence: Presence;
+  /** As in `ReplicaConfig`. */
+  readonly coalesces: boolean;
+  nowMs(): number;
+  wallMs(): number;
+  newToken(): Token;
+  emit(effect: Effect): void;
+  trace(event: TraceEvent): void;
+  refuse(reason: string, from: ReplicaId | undefined): void;
+  /** Submits the batches of one message. Returns them decoded but unverified; undefined if malformed. */
+  received(batches: readonly Uint8Array[], from: ReplicaId): readonly (Batch | undefined)[];
+  /** Under a lock: the records that count here, and those that a peer sends ahead of their logs. */
+  records(): readonly { readonly batch: Batch }[];
+  recordsCame(batches: readonly Uint8Array[]): void;
+  acknowledged(peer: ReplicaId, clock: ReadonlyVectorClock): void;
+  /** A message for the group; false if it is not one. */
+  agreed(peer: ReplicaId, bytes: Uint8Array): boolean;
+  verifyingBytes(): number;
+  /** Damage found on the disk. */
+  damaged(records: readonly DamagedRecord[]): void;
+  /** The content of a text; undefined if it was never edited. */
+  textOf(documentId: DocumentId): string | undefined;
+  /** What we tell membership about links, and what comes from it. */
+  readonly members: LinkTableContext['members'] & {
+    message(peer: ReplicaId, bytes: Uint8Array): void;
+    /** Ourselves included. */
+    readonly presentCount: number;
+    /** Known for a member that is there. */
+    memberOf(peer: ReplicaId): { readonly session: string; readonly deviceKey: Uint8Array } | undefined;
+    /** The members that we keep links with. */
+    readonly active: ReadonlySet<ReplicaId>;
+  };
+}
+
+/** Encodes and sends a message. `routine` lets it wait for the next heartbeat (`bundler.ts`). */
+export type Send = (link: Link, lane: Lane, message: SyncMessage, routine?: string) => void;

@@ -1,0 +1,107 @@
+/**
+ * Sends and receives presence: directly on links, and as signed notices to members that we have no
+ * link with. Presence on a link also carries the sender's wall clock.
+ */
+import type { ReplicaId } from '../../base/ids.ts';
+import { fullMeshMax } from '../../base/limits.ts';
+import type { Lane } from '../../net/transport.ts';
+import { HeldClock } from '../../sync/held-clock.ts';
+import { PresenceDue } from './due-messages.ts';
+import { Notices } from './notices.ts';
+import type { Link } from './peers.ts';
+import type { ExchangeContext, Send } from './exchange-context.ts';
+
+export class PresenceExchange {
+  readonly notices: Notices;
+  readonly #context: ExchangeContext;
+  /** The links that are up, by peer. */
+  readonly #links: ReadonlyMap<ReplicaId, Link>;
+  readonly #send: Send;
+  readonly #due = new PresenceDue();
+  /** Our presence, with the time of day, goes with the next heartbeat. */
+  #isClockDue = false;
+
+  constructor(
+    context: ExchangeContext,
+    links: ReadonlyMap<ReplicaId, Link>,
+    send: Send,
+    stateHash: () => Uint8Array,
+  ) {
+    this.#context = context;
+    this.#links = links;
+    this.#send = send;
+    this.notices = new Notices({
+      ...context,
+      isCrowd: () => context.members.presentCount > fullMeshMax,
+      nowMs: () => context.nowMs(),
+      neighbours: () => [...context.members.active].filter(peer => links.has(peer)),
+      memberOf: peer => context.members.memberOf(peer),
+      presentCount: () => context.members.presentCount,
+      send: (peer, notices) => {
+        const link = this.#links.get(peer);
+        if (link !== undefined) send(link, 'data', { type: 'notices', notices });
+      },
+      stateHash,
+      presence: () => context.presence.update(),
+      presenceCame: (peer, update, isNewSession) => {
+        // Presence from a direct link is newer than a notice.
+        if (isNewSession && !this.#links.has(peer)) context.presence.forget(peer);
+        this.receive(peer, update);
+      },
+      agrees: peer => {
+        const all = new HeldClock(context.log);
+        all.mergeFirst(context.held.size);
+        context.acknowledged(peer, all);
+      },
+    });
+  }
+
+  nextDueMs(): number {
+    return Math.min(this.#due.nextDueMs(), this.notices.nextDueMs());
+  }
+  tick(nowMs: number): void {
+    this.notices.tick(nowMs);
+    if (this.#due.take(nowMs)) for (const link of this.#links.values()) this.sendTo(link, 'control');
+  }
+
+  /** Called in the step that sends heartbeats. */
+  beat(): void {
+    if (this.#isClockDue) for (const link of this.#links.values()) this.sendTo(link, 'control');
+    this.#isClockDue = false;
+  }
+
+  /** Schedules an update for the sake of its wall clock. A routine one may wait for a heartbeat. */
+  scheduleClock(isRoutine: boolean): void {
+    if (isRoutine && this.#context.coalesces) this.#isClockDue = true;
+    else this.#due.changed('moved', this.#context.nowMs());
+  }
+
+  /** `typed`: our caret is where our edit has left it. */
+  changed(how: 'moved' | 'typed'): void {
+    this.#due.changed(how, this.#context.nowMs());
+    if (how === 'moved') this.notices.presenceChanged();
+  }
+
+  /** Sends our presence to everyone at once, on the reliable lane. */
+  sendNow(): void {
+    for (const link of this.#links.values()) this.sendTo(link);
+    this.notices.presenceChanged();
+  }
+
+  /** Returns the sender's wall clock, if the update has it. */
+  receive(peer: ReplicaId, update: Uint8Array): number | undefined {
+    const taken = this.#context.presence.receive(peer, update);
+    if (taken.ok) this.#context.emit({ type: 'presence-changed' });
+    else this.#context.refuse(taken.reason, peer);
+    return taken.ok ? taken.wallMs : undefined;
+  }
+
+  /**
+   * Goes on the data lane when a link begins: the control lane may open a moment later and lose
+   * what comes before.
+   */
+  sendTo(link: Link, lane: Lane = 'data'): void {
+    const update = this.#context.presence.update(this.#context.wallMs());
+    this.#send(link, lane, { type: 'presence', update });
+  }
+}

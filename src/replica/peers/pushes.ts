@@ -1,0 +1,56 @@
+/** Pushes our own batches: to every peer in a small space, and along the broadcast tree in a large one. */
+import type { ReplicaId } from '../../base/ids.ts';
+import { fullMeshMax } from '../../base/limits.ts';
+import type { Batch } from '../../sync/batch.ts';
+import { encodeSyncMessage } from '../../sync/messages.ts';
+import type { Push } from '../effects.ts';
+import type { Link } from './peers.ts';
+import { Broadcast } from './broadcast.ts';
+import type { ExchangeContext, Send } from './exchange-context.ts';
+
+export class Pushes {
+  readonly broadcast: Broadcast;
+  readonly #context: ExchangeContext;
+  /** The links that are up, by peer. */
+  readonly #links: ReadonlyMap<ReplicaId, Link>;
+  readonly #send: Send;
+
+  constructor(context: ExchangeContext, links: ReadonlyMap<ReplicaId, Link>, send: Send) {
+    this.#context = context;
+    this.#links = links;
+    this.#send = send;
+    this.broadcast = new Broadcast({
+      nowMs: () => context.nowMs(),
+      isCrowd: () => context.members.presentCount > fullMeshMax,
+      neighbours: () => [...context.members.active].filter(peer => links.has(peer)),
+      send: (peer, message) => {
+        const link = this.#links.get(peer);
+        if (link !== undefined) send(link, 'data', message);
+      },
+    });
+  }
+
+  /** The links that our own batch goes to once the disk has it. */
+  pushOf(own: Batch): Push {
+    return {
+      linkIds: Array.from(this.#targets().values(), ({ linkId }) => linkId),
+      message: encodeSyncMessage({ type: 'push', batch: own.bytes }),
+    };
+  }
+
+  /** The batch is stored and `push` was sent. Sends it to the peers that connected meanwhile. */
+  pushed(own: Batch, push: Push): void {
+    const { replicaId, sequence, bytes } = own;
+    this.broadcast.pushedOwn(own);
+    for (const [peer, link] of this.#targets()) {
+      if (!push.linkIds.includes(link.linkId)) this.#send(link, 'data', { type: 'push', batch: bytes });
+      this.#context.trace({ type: 'batch-sent', replicaId, sequence, to: peer });
+    }
+  }
+
+  #targets(): ReadonlyMap<ReplicaId, Link> {
+    if (this.#context.members.presentCount <= fullMeshMax) return this.#links;
+    const eager = new Set(this.broadcast.eager());
+    return new Map([...this.#links].filter(([peer]) => eager.has(peer)));
+  }
+}

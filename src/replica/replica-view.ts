@@ -1,0 +1,288 @@
+/** The queries of a replica: its documents, log, disk and peers. `Replica` adds the commands. */
+import type { Subtree } from '../sync/merkle-nodes.ts';
+import type { BatchId, DeviceId, DocumentId, ReplicaId } from '../base/ids.ts';
+import type { Counters } from '../base/trace.ts';
+import type { ReadonlyVectorClock } from '../clocks/vector-clock.ts';
+import type { Document } from '../crdt/document/document.ts';
+import type { Text } from '../crdt/text/text.ts';
+import type { LinkId } from '../net/transport.ts';
+import type { Batch } from '../sync/batch.ts';
+import type { Deliveries } from '../sync/delivery-order.ts';
+import type { Reading } from '../sync/pasts.ts';
+import type { Group } from './group/group.ts';
+import type { Copies } from './peers/devices.ts';
+import { fingerprintOf } from './log/fingerprint.ts';
+import type { Preview } from './peers/preview.ts';
+import type { OwnLogState } from './log/own-log.ts';
+import type { PresenceState } from './peers/presence.ts';
+import type { Link } from './peers/peers.ts';
+import type { Verification } from './disk/snapshot-proof.ts';
+import type { Past } from './disk/read-back.ts';
+import type { InboxUsage } from './log/inbox.ts';
+import type { Gate } from './locks/gate.ts';
+import type { Parts } from './parts.ts';
+import type { Member } from './peers/members.ts';
+import { deriveStatus, type SyncStatus } from './status.ts';
+import { statusFactsOf } from './status-facts.ts';
+
+export class ReplicaView {
+  readonly replicaId: ReplicaId;
+  readonly incarnation: number;
+  readonly #parts: Parts;
+
+  constructor(parts: Parts) {
+    this.replicaId = parts.config.replicaId;
+    this.incarnation = parts.config.incarnation;
+    this.#parts = parts;
+  }
+
+  /** What was refused or dropped, by reason. */
+  get refusals(): Counters {
+    return this.#parts.output.refusals;
+  }
+  get deviceId(): DeviceId {
+    return this.#parts.devices.ownId;
+  }
+  /** The device that owns a log, or a branch of a forked log. */
+  deviceOf(name: ReplicaId): DeviceId | undefined {
+    return this.#parts.devices.owners.get(name);
+  }
+  /** The key that signs this log. */
+  keyOf(replicaId: ReplicaId): Uint8Array | undefined {
+    return this.#parts.devices.keyOf(replicaId);
+  }
+  /** Undefined if the space has no lock. */
+  get gate(): Gate | undefined {
+    return this.#parts.config.gate;
+  }
+  /** Other devices whose batches are in the log, and that may no longer write. */
+  get removedDevices(): readonly DeviceId[] {
+    return this.#parts.devices.out;
+  }
+  /** This device joined by a reading link: it has no log, and its edits are ignored. */
+  get isReader(): boolean {
+    return this.gate?.isReader === true;
+  }
+  text(documentId: DocumentId): Text {
+    return this.#parts.delivery.documents.text(documentId);
+  }
+  /**
+   * A document of named values: a board, a poll, what the space holds. Edit it through `transact`
+   * only.
+   */
+  document(documentId: DocumentId): Document {
+    return this.#parts.delivery.documents.document(documentId);
+  }
+  /** The log in delivery order, for history. Undefined entries are on disk only. */
+  get delivered(): Deliveries {
+    return this.#parts.log.delivered;
+  }
+  /** The delivered batches that no other batch builds on. */
+  get frontier(): Iterable<BatchId> {
+    return this.#parts.log.frontier;
+  }
+  /**
+   * Whether `delivered` is in memory from index `from` on. If not, it is loaded from disk and
+   * cached for a while; `status-changed` is emitted once it has loaded.
+   */
+  past(from = 0): Past {
+    if (this.verification.type === 'reading') return 'reading';
+    return this.#parts.readBack.past(from, this.#parts.config.clock.monotonicMs());
+  }
+  /** The other members that are present or left recently. */
+  members(): Iterable<Member> {
+    return this.#parts.peerNetwork?.members.list() ?? [];
+  }
+  /** How ids in a batch are renamed because of forks; undefined if no log has forked. */
+  readingOf(batch: Batch): Reading | undefined {
+    return this.#parts.log.readingOf(batch);
+  }
+  get isOnline(): boolean {
+    return this.#parts.connection.isOnline;
+  }
+  /** The links on which a peer has said hello. */
+  get links(): Iterable<Link> {
+    return this.#parts.peerNetwork?.exchange.linkTable.upByPeer.values() ?? [];
+  }
+  /** The link to a peer that we have met, up or down. */
+  linkOf(peer: ReplicaId): LinkId | undefined {
+    return this.#parts.peerNetwork?.exchange.linkTable.peers.get(peer)?.linkId;
+  }
+  /**
+   * The peers that we have or had a link with, and every other member that is there, in no order.
+   */
+  peerIds(): Iterable<ReplicaId> {
+    return this.#parts.peerNetwork?.peerIds() ?? [];
+  }
+  /** Our caret, as sent to peers. */
+  get selection(): PresenceState['selection'] {
+    return this.#parts.carets.own.selection;
+  }
+  presenceOf(peer: ReplicaId): PresenceState | undefined {
+    return this.#parts.peerNetwork?.presence.of(peer);
+  }
+  /** A field that the peer gave to `setPresenceField`. It is untrusted JSON: validate it. */
+  presenceFieldOf(peer: ReplicaId, name: string): unknown {
+    return this.#parts.peerNetwork?.presence.fieldOf(peer, name);
+  }
+  /** Our member of the space's group, once it has joined. Change it through `withGroup` only. */
+  get group(): Group | undefined {
+    return this.#parts.joined.group;
+  }
+  get clock(): ReadonlyMap<ReplicaId, number> {
+    return this.#parts.loader.ends.clock;
+  }
+  /**
+   * How far what a snapshot shows has been compared with the log. While it is `reading`,
+   * `delivered` is not complete.
+   */
+  get verification(): Verification {
+    const { look } = this;
+    if (look !== undefined) return { type: 'looking', from: look.from };
+    return this.#parts.loader.snapshotProof?.verification ?? { type: 'verified' };
+  }
+  /** A read-only preview that a peer sent while this replica is still empty. */
+  get look(): Preview | undefined {
+    return this.#parts.peerNetwork?.exchange.looking.look;
+  }
+  /** How many batches `clock` has that we lack. */
+  lacks(clock: ReadonlyVectorClock): number {
+    return this.#parts.log.countLacked(clock);
+  }
+  /** Whether this batch is part of the documents here. */
+  has(id: BatchId): boolean {
+    return this.#parts.loader.ends.has(id);
+  }
+  /** Read-only access for lazily loaded code that should not add to the size of this class. */
+  inspect<Value>(read: (parts: Parts) => Value): Value {
+    return read(this.#parts);
+  }
+  /** What this replica's disk holds. */
+  get durableClock(): ReadonlyMap<ReplicaId, number> {
+    return this.#parts.writeQueue.durable;
+  }
+
+  /** The Merkle root over the ids of what the disk holds: equal roots, equal batches. */
+  get durableRoot(): Uint8Array {
+    return this.durableTree.hash();
+  }
+  get durableTree(): Subtree {
+    return this.#parts.writeQueue.held.root;
+  }
+
+  /**
+   * A copy of this replica's store is running elsewhere, under its name. Others keep the link to
+   * one of the two.
+   */
+  get hasCopy(): boolean {
+    return this.#parts.connection.copies.size > 0;
+  }
+
+  /** Devices that have signed two batches with one number, and ours while we meet a copy of it. */
+  get forkedDevices(): ReadonlySet<DeviceId> {
+    const devices = new Set<DeviceId>();
+    for (const author of this.#parts.log.forked.keys()) {
+      const device = this.#parts.devices.owners.get(author);
+      if (device !== undefined) devices.add(device);
+    }
+    if (this.hasCopy) devices.add(this.deviceId);
+    return devices;
+  }
+
+  /**
+   * Whether this replica may continue its log. `lost`: the last batch, `head`, is unreadable, or
+   * only peers had it. `forked`: a copy of the profile also wrote to the log, and `branch` names
+   * the part written here.
+   */
+  ownLog(head: BatchId | undefined): OwnLogState {
+    return this.#parts.own.stateAt(head);
+  }
+
+  /** Equal on two replicas if and only if both have the same changes. */
+  fingerprint(): Uint8Array {
+    return fingerprintOf(this.#parts.config.crypto, this.#parts.loader.ends);
+  }
+  /** How many devices have acknowledged a batch since we opened; undefined if it is not in the log. */
+  copiesOf(id: BatchId): Copies | undefined {
+    const batch = this.#parts.log.find(id);
+    if (batch === undefined) return undefined;
+    return this.#parts.devices.copiesOf(
+      this.#parts.log.nameOf(batch),
+      batch.sequence,
+      this.#parts.writeQueue.held.has(id),
+    );
+  }
+  /** The clock that a device has acknowledged since we opened. */
+  ackedBy(device: DeviceId): ReadonlyVectorClock | undefined {
+    return this.#parts.devices.ackedByDevice.get(device);
+  }
+  /** What each peer's disk holds, as it last said; an empty clock until then. */
+  *peerClocks(): Iterable<readonly [ReplicaId, ReadonlyVectorClock]> {
+    for (const { replicaId, acknowledged } of this.#parts.peerNetwork?.exchange.linkTable.peers.values() ??
+      [])
+      yield [replicaId, acknowledged];
+  }
+
+  /**
+   * What the disk holds and `clock` lacks, signed, in an order that meets every dependency. It
+   * covers only what is in memory, so ask `past` first.
+   */
+  *batchesBeyond(clock: ReadonlyMap<ReplicaId, number>): Iterable<Uint8Array> {
+    for (const batch of this.#parts.log.delivered) {
+      if (batch === undefined) continue;
+      // Each branch of a forked log has its own name in clocks.
+      const name = this.#parts.log.nameOf(batch);
+      const durable = batch.sequence < (this.#parts.writeQueue.durable.get(name) ?? 0);
+      if (durable && batch.sequence >= (clock.get(name) ?? 0)) yield batch.bytes;
+    }
+  }
+
+  /** The last batch written here. Record it at a clean shutdown to detect a lost tail later. */
+  get ownEnd(): BatchId | undefined {
+    return this.#parts.own.end;
+  }
+
+  /**
+   * True after a crash, until peers have reported what they have of our log. Callers should not
+   * edit meanwhile (`disk/recovery.ts`).
+   */
+  get isRecovering(): boolean {
+    return this.#parts.own.recovery.isRecovering;
+  }
+
+  /** Whether there are local edits or records that no batch of the log holds yet. */
+  get isBatching(): boolean {
+    return this.#parts.delivery.documents.hasPending || this.#parts.own.records.length > 0;
+  }
+
+  /** How much received data is buffered, for checks of the limits. */
+  get held(): InboxUsage {
+    const { verifyingBytes, uncertifiedBytes } = this.#parts.inbox;
+    const { waitingCount: waitingBatches, waitingBytes } = this.#parts.log;
+    return { verifyingBytes, uncertifiedBytes, waitingBatches, waitingBytes };
+  }
+
+  status(): SyncStatus {
+    const { forkedDevices: forked, verification, isBatching } = this;
+    const { isOnline: online, signaling } = this.#parts.connection;
+    return deriveStatus(statusFactsOf(this.#parts, { online, signaling, forked, verification, isBatching }));
+  }
+
+  /** False if two ticks a second will do: no peer is overdue, and no election waits for our vote. */
+  get needsQuickTicks(): boolean {
+    return (
+      this.#parts.peerNetwork?.exchange.linkTable.isAnyOverdue === true ||
+      this.group?.votesWithOthers === true
+    );
+  }
+
+  /** When it next needs a `tick`, in monotonic milliseconds. */
+  nextDueMs(): number | undefined {
+    const dueMs = Math.min(
+      this.#parts.writeQueue.nextDueMs() ?? Infinity,
+      this.#parts.peerNetwork?.exchange.nextDueMs() ?? Infinity,
+      this.group?.nextDueMs() ?? Infinity,
+    );
+    return dueMs === Infinity ? undefined : dueMs;
+  }
+}

@@ -89,7 +89,10 @@ const appOrder = [
     comment: 'Every feature may import chunks.ts, so it may name features only in import().',
     severity: 'error',
     from: { path: '^src/app/chunks\\.ts$' },
-    to: { pathNot: ['^src/app/session/', '^src/ui/'], dependencyTypesNot: ['dynamic-import'] },
+    to: {
+      pathNot: ['^src/app/session/', '^src/ui/', '^src/space/(runtime/(retry|platform)|web/system)\\.ts$'],
+      dependencyTypesNot: ['dynamic-import'],
+    },
   },
 ];
 const LIT = npm('(lit|lit-html|lit-element|@lit)');
@@ -177,14 +180,36 @@ module.exports = {
       [src('base', 'clocks'), '^src/sync/(backup|batch|delivery-order)\\.ts$'],
       'The rules of a mailbox, for its host and for devices: they know batches, and no document or link.',
     ),
-    mayImport(
-      'space/mailbox',
-      [
-        src('base', 'mailbox', 'replica', 'space/backup'),
-        '^src/(net/webrtc/ed25519|sync/crypto|sync/batch|space/until)\\.ts$',
-      ],
-      'How a device uses its mailbox, in a tab and in Node: src/mailbox on fetch and WebCrypto.',
-    ),
+    {
+      name: 'runtime-uses-only-its-platform',
+      comment: 'The runtime and its services also run in virtual time, so they import no adapter.',
+      severity: 'error',
+      from: { path: src('space/(runtime|services|locks|mailbox|files)'), pathNot: [TEST] },
+      to: { path: [ADAPTERS, src('space/(tab|process|web)')], dependencyTypesNot: ['type-only'] },
+    },
+    {
+      name: 'only-the-runtime-opens-a-space',
+      comment: 'A second place that assembles a replica would drift from the first. Use SpaceRuntime.',
+      severity: 'error',
+      from: {
+        // The Worker fills signatures into the driver's commits.
+        pathNot: [TEST, src('replica', 'sim', 'space/runtime'), '^src/space/tab/courier\\.worker\\.ts$'],
+      },
+      to: {
+        path: '^src/(replica/(replica|replica-driver|open-replica)|space/runtime/platform-driver)\\.ts$',
+        dependencyTypesNot: ['type-only'],
+      },
+    },
+    {
+      name: 'only-services-join-a-space',
+      comment: 'The group, the decision record, names and the mailbox are services of the runtime.',
+      severity: 'error',
+      from: { path: '^(src/(app|space)|headless)/', pathNot: [TEST, src('space/services')] },
+      to: {
+        path: '^src/(replica/(group/(group|decision-record)|peers/device-names)|mailbox/exchange)\\.ts$',
+        dependencyTypesNot: ['type-only'],
+      },
+    },
     mayImport(
       'space/vault',
       [
@@ -238,24 +263,32 @@ module.exports = {
     mayImport(
       'space',
       [
-        src('base', 'blobs', 'replica', 'crdt', 'sync/locks', 'net/webrtc', 'storage/indexeddb'),
-        '^src/(net/transport|storage/(file-)?store|sync/batch|sync/crypto|sync/session-token|vault/link)\\.ts$',
+        src(
+          'base',
+          'blobs',
+          'bookings',
+          'clocks',
+          'mailbox',
+          'replica',
+          'crdt',
+          'sync/locks',
+          'net/webrtc',
+          'storage/indexeddb',
+        ),
+        '^src/(net/transport|storage/(store|file-store|failpoints)|sync/batch|sync/crypto|sync/session-token|vault/link)\\.ts$',
         '^src/consensus/machine/(client-transaction|machine)\\.ts$',
         npm('(@types/)?react'),
       ],
       'What opens a space for the app and for other programs: it knows no screen of ours.',
       {
-        pathNot: [
-          TEST,
-          '^src/space/(process/|vault/|mailbox/|backup/|codemirror|yjs|(node|node-member|testing)\\.ts$)',
-        ],
+        pathNot: [TEST, '^src/space/(process/|vault/|backup/|codemirror|yjs|(node|testing)\\.ts$)'],
       },
     ),
     mayImport(
       'space/process',
       [
-        src('base', 'replica', 'net/webrtc', 'net/node-webrtc', 'space/locks'),
-        '^src/(space/(link|new-secret|files/file-driver)|blobs/(file-node|layout))\\.ts$',
+        src('base', 'replica', 'net/webrtc', 'net/node-webrtc', 'space/(locks|runtime|web)'),
+        '^src/(space/(open-failure|new-secret|files/hashing)|blobs/(file-node|layout))\\.ts$',
         '^src/storage/[^/]+\\.ts$',
         '^src/(net/transport|sync/crypto|clocks/vector-clock)\\.ts$',
         npm('classic-level'),
@@ -316,7 +349,7 @@ module.exports = {
           'crdt',
           'net/webrtc',
           'storage/indexeddb',
-          'space/(tab|group|locks|backup|codemirror|files)',
+          'space/(runtime|services|tab|web|locks|backup|codemirror|files)',
         ),
         src('ui', 'bookings'),
         '^src/space/(documents|new-secret|until)\\.ts$',
@@ -370,8 +403,13 @@ module.exports = {
     mayImport(
       'headless',
       [
-        src('base', 'replica', 'net/webrtc', 'net/node-webrtc', 'space/(process|backup|files)'),
-        '^src/space/documents\\.ts$',
+        src(
+          'base',
+          'replica',
+          'net/webrtc',
+          'net/node-webrtc',
+          'space/(runtime|services|process|web|locks|backup|files)',
+        ),
         '^src/(net|storage)/[^/]+\\.ts$',
         '^src/(sync/crypto|sync/backup|clocks/vector-clock)\\.ts$',
         '^src/(vault/|space/vault/room\\.ts$)',

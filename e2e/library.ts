@@ -22,7 +22,7 @@ const types: Readonly<Record<string, string>> = { '.html': 'text/html', '.js': '
 const library = '/node_modules/peerloom/dist-lib/';
 
 /** Sets the hooks of a file of tests. An error in a page fails its test. */
-export function useLibrary() {
+export function useLibrary(serverArgs: () => string[] = () => []) {
   let built: string;
   let files: Server;
   let app: AppServer;
@@ -49,10 +49,7 @@ export function useLibrary() {
     sparePort = await freePort();
     // Once any origin is named, the app's own has to be named too.
     const origins = [origin(), ...[port, sparePort].map(one => `http://localhost:${String(one)}`)];
-    app = await startServer(
-      origins.flatMap(one => ['--origin', one]),
-      port,
-    );
+    app = await startServer([...origins.flatMap(one => ['--origin', one]), ...serverArgs()], port);
   });
   test.afterEach(() => {
     expect(errors.splice(0)).toEqual([]);
@@ -69,7 +66,13 @@ export function useLibrary() {
     await page.goto(url);
     return page;
   }
+  // Any page of theirs will do.
+  const blankUrl = () => `${origin()}/LICENSE`;
+  const entry = `${library}space/index.js`;
   return {
+    blankUrl,
+    entry,
+    signaling,
     app: () => app,
     /** Pages from this port may use the app's signaling server. */
     sparePort: () => sparePort,
@@ -80,13 +83,12 @@ export function useLibrary() {
       context: BrowserContext,
       options: { link?: string; store?: boolean } = {},
     ): Promise<Page> => {
-      // Any page of theirs will do.
-      const page = await openPage(context, `${origin()}/LICENSE`);
+      const page = await openPage(context, blankUrl());
       await page.evaluate(
         async ([module, options]) => {
           globalThis.space = await ((await import(module)) as Library).openSpace(options);
         },
-        [`${library}space/index.js`, { ...options, signaling: [signaling()] }] as const,
+        [entry, { ...options, signaling: [signaling()] }] as const,
       );
       return page;
     },

@@ -117,9 +117,7 @@ async function watchFor(writers: readonly Writer[], replicaId: string, name: str
               if (shadowRoot !== null) look(shadowRoot);
           };
           Object.assign(globalThis, { seen });
-          const tick = session.tick.bind(session);
-          session.tick = () => {
-            tick();
+          const tick = () => {
             const nowMs = Date.now();
             beatsMs.push(nowMs);
             const state = session.status().peers.find(peer => peer.replicaId === id)?.state ?? 'gone';
@@ -127,6 +125,7 @@ async function watchFor(writers: readonly Writer[], replicaId: string, name: str
             if (state === 'gone') seen.goneMs ??= nowMs;
             if (state === 'silent') look(document);
           };
+          session.runtime.use({ tick });
         },
         [replicaId, name] as const,
       ),

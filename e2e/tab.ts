@@ -39,15 +39,15 @@ export function countBeats(tab: Tab): Promise<void> {
   return tab.evaluate(() => {
     const session = globalThis.peerloom?.session;
     if (session === undefined) throw new Error('no session');
+    const isCounting = globalThis.beats !== undefined;
     globalThis.beats = { count: 0, peerStates: new Set() };
-    if (Object.hasOwn(session, 'tick')) return;
-    const tick = session.tick.bind(session);
-    session.tick = () => {
-      tick();
+    if (isCounting) return;
+    const tick = () => {
       if (globalThis.beats === undefined) return;
       globalThis.beats.count++;
       for (const { state } of session.status().peers) globalThis.beats.peerStates.add(state);
     };
+    session.runtime.use({ tick });
   }, null);
 }
 

@@ -6,6 +6,7 @@ import type { SyncStatus } from '../src/replica/status.ts';
 import type { TransportEvent } from '../src/net/transport.ts';
 import type { SpaceSession } from '../src/app/session/space-session.ts';
 import { countBeats, tabOf } from './tab.ts';
+import type { SpaceRuntime } from '../src/space/runtime/space-runtime.ts';
 
 /**
  * The session as it is behind the screens (src/app/runtime/local-session.ts), as far as tests look
@@ -21,7 +22,7 @@ interface OpenedSession extends SpaceSession {
     linkOf(peer: string): string | undefined;
   };
   readonly trace: TraceRing;
-  tick(): void;
+  readonly runtime: SpaceRuntime;
   readonly mesh: {
     readonly self: string;
     readonly refusals: { entries(): ReadonlyMap<string, number> };

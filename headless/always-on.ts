@@ -5,26 +5,23 @@
  * space's secret, like everybody who was given the link.
  */
 import type { ReplicaId } from '../src/base/ids.ts';
-import { groupTuningDefault, type GroupTuning } from '../src/replica/group/config.ts';
-import { Group } from '../src/replica/group/group.ts';
-import type { Traits } from '../src/replica/group/messages.ts';
-import { PeerNetwork } from '../src/replica/peers/peer-network.ts';
+import { countAhead } from '../src/clocks/vector-clock.ts';
+import { documentEngine } from '../src/replica/documents/document-engine.ts';
+import type { GroupTuning } from '../src/replica/group/config.ts';
 import { cleanName } from '../src/replica/peers/profile.ts';
-import { DeviceNames } from '../src/replica/peers/device-names.ts';
-import { SpaceDocuments } from '../src/space/documents.ts';
-import { Files } from '../src/space/files/files.ts';
-import { fileListIdOf } from '../src/space/files/list-id.ts';
-import {
-  NodeMember,
-  nodeRandom,
-  onlySlot,
-  openNodeParts,
-  type NodePlace,
-} from '../src/space/process/node-member.ts';
-import { DecisionRecord } from '../src/replica/group/decision-record.ts';
-import { nobleCrypto } from '../src/sync/crypto.ts';
+import type { Replica } from '../src/replica/replica.ts';
+import type { Files } from '../src/space/files/files.ts';
+import { openFolder, type FolderOptions, type OpenedFolder } from '../src/space/process/folder.ts';
+import type { LevelStore } from '../src/space/process/level-store.ts';
+import type { Service } from '../src/space/runtime/service.ts';
+import type { SpaceRuntime } from '../src/space/runtime/space-runtime.ts';
+import { BookingService } from '../src/space/services/bookings.ts';
+import { useFiles } from '../src/space/services/files.ts';
+import { GroupService } from '../src/space/services/group.ts';
+import { MailboxService } from '../src/space/services/mailbox.ts';
+import { NamesService } from '../src/space/services/names.ts';
 
-export interface AlwaysOnOptions extends NodePlace {
+export interface AlwaysOnOptions extends FolderOptions {
   /** The name that people see. */
   readonly name: string;
   /** The most that the space's files may take here. */
@@ -36,82 +33,56 @@ export interface AlwaysOnOptions extends NodePlace {
 const filesBytesMaxDefault = 10e9;
 /** One of the twelve peer hues. */
 const colour = 7;
-const alwaysOn: Traits = {
-  isAlwaysOn: true,
-  isVisible: false,
-  isPersisted: true,
-  isInstalled: true,
-  isMobile: false,
-};
 
-export class AlwaysOn extends NodeMember {
-  /**
-   * Others know more of its log than its disk does, or a copy writes the log too. When it is opened
-   * again it has another name, and everything is kept.
-   */
-  isNamedAnew = false;
-  /** It has followed a lock. When it is opened again it works under the new key. */
-  hasNewLock = false;
+export class AlwaysOn {
+  readonly runtime: SpaceRuntime;
+  readonly store: LevelStore;
+  /** The folder was copied or restored since it last ran. */
+  readonly isCopy: boolean;
   /** Undefined while it is offline. */
   files: Files | undefined;
 
-  /**
-   * Rejects with `StoreBusy` if another process has the folder, and with the system's error if the
-   * folder cannot be used.
-   */
-  static async open({
-    name,
-    tuning = groupTuningDefault,
-    offline = false,
-    filesBytesMax = filesBytesMaxDefault,
-    ...place
-  }: AlwaysOnOptions): Promise<AlwaysOn> {
-    // Nobody waits for a caret here. And what it gives to others must be the log, from the first
-    // moment.
-    const config = { role: 'always-on', snapshots: false } as const;
-    const parts = await openNodeParts({ ...place, offline }, config, {
-      shown: effect => {
-        const { type } = effect;
-        if (type === 'document-changed')
-          documents.valuesChanged(effect.documentId, effect.changes, undefined);
-        if (type === 'group' || type === 'document-changed') queueMicrotask(writeRecord);
-        // Not within the step that reports it.
-        if (type === 'status-changed') queueMicrotask(writeName);
-        if (type === 'own-log-elsewhere') peer.isNamedAnew = true;
-      },
-      reopen: () => (peer.hasNewLock = true),
-    });
-    const { driver, stored, isOriginal } = parts;
-    const peer = new AlwaysOn(parts);
-    const documents = new SpaceDocuments(driver);
-    const list = documents.valuesOf(fileListIdOf(parts.keys.spaceId));
-    if (!offline)
-      peer.files = new Files({ ...parts.files, driver, list, isAlwaysOn: true, bytesMax: filesBytesMax });
-    const record = new DecisionRecord(nobleCrypto, parts.keys.spaceId, driver);
-    // It mostly leads. What it leaves to another leader, it looks at again with the next change.
-    const writeRecord = (): void => {
-      if (!driver.isClosed) record.write(performance.now());
-    };
-    const names = new DeviceNames(driver);
-    names.read();
-    const writeName = (): void => {
-      if (!driver.isClosed) names.publish({ name, isAlwaysOn: true });
-    };
-    driver.meet(PeerNetwork);
-    driver.open({ name: cleanName(name), colour });
-    driver.setProtected(true);
-    // It votes, ahead of everybody who comes and goes. It learns from the others which group was
-    // founded.
-    if (!offline && !peer.replica.isReader)
-      driver.join(
-        host =>
-          new Group(host, {
-            ...{ stored, seat: onlySlot, isFounder: false, traits: alwaysOn, random: nodeRandom, tuning },
-            isOriginal,
-          }),
-      );
-    peer.setOnline(!offline);
+  private constructor({ runtime, store, isCopy }: OpenedFolder) {
+    this.runtime = runtime;
+    this.store = store;
+    this.isCopy = isCopy;
+  }
+
+  /** Rejects as `openFolder` does. `observer` follows the runtime from its start. */
+  static async open(options: AlwaysOnOptions, observer: Service = {}): Promise<AlwaysOn> {
+    const { name, tuning, offline = false, filesBytesMax = filesBytesMaxDefault } = options;
+    const peer = new AlwaysOn(
+      await openFolder(options, {
+        profile: { name: cleanName(name), colour },
+        // Nobody waits for a caret here, and what it serves must be the log from the first moment.
+        replica: { documents: documentEngine, role: 'always-on', snapshots: false },
+        reopensInPlace: () => !offline,
+      }),
+    );
+    const { runtime } = peer;
+    const names = new NamesService(runtime);
+    runtime.use(observer);
+    const started = runtime.start();
+    if (!offline) {
+      const mailbox = (names.mailbox = new MailboxService(runtime));
+      // A removal may have been left there while this copy was down.
+      runtime.locks.holdLinksUntil(mailbox.catchUp());
+    }
+    await started;
+    if (offline) return peer;
+    names.setName(name);
+    peer.files = useFiles(runtime, { isAlwaysOn: true, bytesMax: filesBytesMax });
+    // It votes, ahead of everybody who comes and goes.
+    new BookingService(runtime, new GroupService(runtime, tuning));
     return peer;
+  }
+
+  get replica(): Replica {
+    return this.runtime.replica;
+  }
+  /** Batches that were delivered and are not on the disk yet. */
+  get unkept(): number {
+    return countAhead(this.replica.clock, this.replica.durableClock);
   }
 
   /**
@@ -132,9 +103,7 @@ export class AlwaysOn extends NodeMember {
       );
   }
 
-  override async close(): Promise<void> {
-    // So its successor need not find out from its silence.
-    this.driver.withGroup(group => group.freezing());
-    await Promise.all([this.files?.close(), super.close()]);
+  close(): Promise<void> {
+    return this.runtime.close();
   }
 }

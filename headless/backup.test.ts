@@ -21,12 +21,12 @@ afterAll(async () => {
 const secret = new Uint8Array(32).fill(3);
 const opened = (name: string, of: Uint8Array = secret) =>
   AlwaysOn.open({ secret: of, signalingUrls: [], dataDir: join(root, name), name, offline: true });
-const pageOf = ({ keys }: AlwaysOn) => firstPageIdOf(nobleCrypto, keys.spaceId);
+const pageOf = ({ runtime: { keys } }: AlwaysOn) => firstPageIdOf(nobleCrypto, keys.spaceId);
 const textOf = (peer: AlwaysOn) => peer.replica.text(pageOf(peer)).toString();
 
 async function write(peer: AlwaysOn, ...texts: string[]): Promise<void> {
   for (const insert of texts) {
-    peer.driver.edit(pageOf(peer), [{ from: 0, to: 0, insert }]);
+    peer.runtime.driver.edit(pageOf(peer), [{ from: 0, to: 0, insert }]);
     await expect.poll(() => peer.unkept === 0 && !peer.replica.isBatching).toBe(true);
   }
 }
@@ -35,23 +35,23 @@ test('[PEER4] a space goes into a file and out of it again, and an import merges
   const file = join(root, 'space.peerloom');
   const ana = await opened('ana');
   await write(ana, ...Array.from({ length: 30 }, (_, n) => `Line ${String(n)}.\n`));
-  await exportTo(file, ana.keys, ana.driver);
+  await exportTo(file, ana.runtime);
 
   const bo = await opened('bo');
   await write(bo, 'Bo was here.\n');
   const before = new Map(bo.replica.clock);
-  const taken = await importFrom(file, bo.keys, bo.replica, bo.driver);
+  const taken = await importFrom(file, bo.runtime);
   expect(taken).toEqual({ ok: true, added: 31 });
   expect(covers(bo.replica.durableClock, ana.replica.durableClock)).toBe(true);
   expect(covers(bo.replica.durableClock, before)).toBe(true);
   expect(textOf(bo)).toContain('Bo was here.');
   expect(textOf(bo)).toContain('Line 0.');
   // A second import changes nothing.
-  expect(await importFrom(file, bo.keys, bo.replica, bo.driver)).toEqual({ ok: true, added: 0 });
+  expect(await importFrom(file, bo.runtime)).toEqual({ ok: true, added: 0 });
 
   // And back: then both are equal, down to the ids.
-  await exportTo(file, bo.keys, bo.driver);
-  expect((await importFrom(file, ana.keys, ana.replica, ana.driver)).ok).toBe(true);
+  await exportTo(file, bo.runtime);
+  expect((await importFrom(file, ana.runtime)).ok).toBe(true);
   expect(textOf(ana)).toBe(textOf(bo));
   expect(ana.replica.durableClock).toEqual(bo.replica.durableClock);
   expect(ana.replica.durableRoot).toEqual(bo.replica.durableRoot);
@@ -67,16 +67,16 @@ test('[PEER4] selected changes carry by hand what one side lacks, and refused pa
   const since = new Map([[ana.replica.replicaId, 3]]);
   const batches = [...ana.replica.batchesBeyond(since)];
   expect(batches.length).toBe(1);
-  const backup = { spaceId: ana.keys.spaceId, since, clock: ana.replica.durableClock, batches };
+  const backup = { spaceId: ana.runtime.keys.spaceId, since, clock: ana.replica.durableClock, batches };
   const file = join(root, 'some.peerloom');
-  writeFileSync(file, await sealBackup(nobleCrypto, ana.keys.storage, backup));
+  writeFileSync(file, await sealBackup(nobleCrypto, ana.runtime.keys.storage, backup));
   const whole = join(root, 'whole.peerloom');
-  await exportTo(whole, ana.keys, ana.driver);
+  await exportTo(whole, ana.runtime);
   await ana.close();
   const bo = await opened('dee');
   // What these changes build on is missing until the rest arrives.
-  const early = importFrom(file, bo.keys, bo.replica, bo.driver);
-  expect((await importFrom(whole, bo.keys, bo.replica, bo.driver)).ok).toBe(true);
+  const early = importFrom(file, bo.runtime);
+  expect((await importFrom(whole, bo.runtime)).ok).toBe(true);
   expect((await early).ok).toBe(true);
   expect(textOf(bo)).toBe('three two one ');
   await bo.close();
@@ -86,8 +86,8 @@ test('[PEER4] a file that was changed, cut, reassembled or made for another spac
   const ana = await opened('eve');
   await write(ana, 'x'.repeat(200_000));
   const file = join(root, 'hostile.peerloom');
-  await exportTo(file, ana.keys, ana.driver);
-  const { storage } = ana.keys;
+  await exportTo(file, ana.runtime);
+  const { storage } = ana.runtime.keys;
   await ana.close();
   const bytes = new Uint8Array(readFileSync(file));
   const refusal = async (changed: Uint8Array, key = storage) => {

@@ -3,10 +3,8 @@
  * process serves the copy, and without a network.
  */
 import { open, readFile, rename } from 'node:fs/promises';
-import type { Replica } from '../src/replica/replica.ts';
-import type { SpaceKeys } from '../src/base/space-keys.ts';
 import { nobleCrypto } from '../src/sync/crypto.ts';
-import type { NodeDriver } from '../src/space/process/node-driver.ts';
+import type { SpaceRuntime } from '../src/space/runtime/space-runtime.ts';
 import { sealBackup } from '../src/space/backup/sealed-backup.ts';
 import { readWholeLog } from '../src/space/backup/whole-log.ts';
 import { takeBackup, type Taken } from '../src/space/backup/take-backup.ts';
@@ -18,8 +16,7 @@ const patienceMs = 10_000;
  * The replica must be idle. The file is written whole or not at all. Resolves with the number of
  * batches in it.
  */
-export async function exportTo(file: string, keys: SpaceKeys, driver: NodeDriver): Promise<number> {
-  const { replica } = driver;
+export async function exportTo(file: string, { keys, replica, driver }: SpaceRuntime): Promise<number> {
   await readWholeLog(driver, replica);
   const batches = [...replica.batchesBeyond(new Map())];
   const backup = { spaceId: keys.spaceId, since: new Map(), clock: replica.durableClock, batches };
@@ -35,13 +32,7 @@ export async function exportTo(file: string, keys: SpaceKeys, driver: NodeDriver
   return batches.length;
 }
 
-/** `replica` runs, and `driver` does what it says. */
-export async function importFrom(
-  file: string,
-  keys: SpaceKeys,
-  replica: Replica,
-  driver: NodeDriver,
-): Promise<Taken> {
+export async function importFrom(file: string, { keys, replica, driver }: SpaceRuntime): Promise<Taken> {
   return takeBackup(nobleCrypto, keys, await readFile(file), {
     replica,
     driver,

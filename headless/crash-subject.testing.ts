@@ -35,7 +35,10 @@ import { decodeSyncMessage } from '../src/sync/messages.ts';
 import { committingThrough } from './committing-through.ts';
 import { openDevice } from '../src/space/process/device.ts';
 import { LevelStore } from '../src/space/process/level-store.ts';
-import { NodeDriver, type Links } from '../src/space/process/node-driver.ts';
+import { signEd25519 } from '../src/net/webrtc/ed25519.ts';
+import { processPlatform } from '../src/space/process/process-platform.ts';
+import { PlatformDriver } from '../src/space/runtime/platform-driver.ts';
+import { storeDisk } from '../src/space/runtime/store-disk.ts';
 
 const [, , folder = '', action = 'none', point = '', times = '1', seed = '1', plant = ''] = process.argv;
 const edits = 36;
@@ -74,17 +77,18 @@ function reach(at: StoragePoint): Promise<void> {
 }
 
 /** Two ends in one process. `passes` sees everything that passes. */
-class Wire implements Links {
+class Wire {
   readonly #subscribers = new Set<(event: TransportEvent) => void>();
   other: Wire | undefined;
   readonly #passes: (bytes: Uint8Array) => void;
   constructor(passes: (bytes: Uint8Array) => void) {
     this.#passes = passes;
   }
-  send(_link: string, lane: 'data' | 'control', bytes: Uint8Array): void {
+  send(_link: string, lane: 'data' | 'control', bytes: Uint8Array) {
     this.#passes(bytes);
     const copy = bytes.slice();
     setImmediate(() => this.other?.hear({ type: 'message', linkId: 'wire', lane, bytes: copy }));
+    return { ok: true } as const;
   }
   hear(event: TransportEvent): void {
     for (const notify of this.#subscribers) notify(event);
@@ -136,6 +140,21 @@ const shared = { keys, slot: 0, crypto: nobleCrypto, documents: documentEngine, 
 const [session, farSession] = ['5'.repeat(32), 'f'.repeat(32)];
 const wait = (ms: number) => new Promise(resolve => setTimeout(resolve, ms));
 
+/** The runtime's own driver and disk, with their failpoints. */
+function drive(replica: Replica, mesh: Wire, store: Store, key: CryptoKey, points?: typeof reach) {
+  const device = { sign: (message: Uint8Array) => signEd25519(key, message) };
+  const platform = {
+    ...processPlatform(true, points),
+    device,
+    disk: storeDisk(store, device, points),
+    network: { mesh },
+  };
+  const driver = new PlatformDriver(replica, platform, () => undefined);
+  const stop = platform.scheduler.startTicks(() => driver.tick());
+  driver.subscribe(() => driver.isClosed && stop());
+  return driver;
+}
+
 async function main(): Promise<void> {
   const random = new SeededRandom(seed);
   const device = await openDevice(folder, reach);
@@ -155,14 +174,14 @@ async function main(): Promise<void> {
     tellPromises(replica, bytes);
   });
   const store = plant === 'hasty' ? hasty(level) : level;
-  const driver = new NodeDriver(replica, { links: wire, store, signingKey: device.signingKey, reach });
+  const driver = drive(replica, wire, store, device.signingKey, reach);
 
   const far = await openFar(wire, random);
   driver.meet(PeerNetwork);
   driver.open({ name: 'Subject', colour: 1 });
   wire.hear({ type: 'link-up', linkId: 'wire', replicaId: far.replica.replicaId });
   wire.other?.hear({ type: 'link-up', linkId: 'wire', replicaId: replica.replicaId });
-  const type = (who: NodeDriver) => {
+  const type = (who: PlatformDriver) => {
     const at = random.below(who.replica.text(page).toString().length + 1);
     who.edit(page, [{ from: at, to: at, insert: `${String(random.below(1000))} ` }]);
   };
@@ -209,7 +228,7 @@ async function openFar(wire: Wire, random: SeededRandom) {
   );
   const links = new Wire(() => undefined);
   [links.other, wire.other] = [wire, links];
-  const driver = new NodeDriver(replica, { links, store, signingKey: signing.privateKey });
+  const driver = drive(replica, links, store, signing.privateKey);
   driver.meet(PeerNetwork);
   driver.open({ name: 'Far', colour: 2 });
   return { replica, driver };

@@ -13,6 +13,7 @@ import { readLink } from './options.ts';
 import type { Service } from './service.ts';
 import { filesMaxHint, readFilesMax } from './size.ts';
 import { endNodeWebRtc } from '../src/net/node-webrtc/node-platform.ts';
+import { errorMessage } from '../src/base/errors.ts';
 
 export interface HouseholdOptions {
   readonly links: readonly string[];
@@ -26,8 +27,10 @@ export interface HouseholdOptions {
 
 export class Household {
   readonly #copies: readonly Service[];
+  readonly #log: Log;
 
-  private constructor(copies: readonly Service[]) {
+  private constructor(copies: readonly Service[], log: Log) {
+    this.#log = log;
     this.#copies = copies;
   }
 
@@ -36,7 +39,7 @@ export class Household {
     const filesBytesMax = filesMax === undefined ? undefined : readFilesMax(filesMax);
     if (filesMax !== undefined && filesBytesMax === undefined) throw new Error(filesMaxHint);
     const copies: Service[] = [];
-    const household = new Household(copies);
+    const household = new Household(copies, log);
     try {
       for (const link of links) {
         const space = readLink(link);
@@ -63,7 +66,8 @@ export class Household {
 
   /** Says goodbye, and keeps what it was told. Call it while the server is still there. */
   async close(): Promise<void> {
-    await Promise.all(this.#copies.map(copy => copy.close()));
+    const report = (error: unknown): void => this.#log.warn(errorMessage(error));
+    await Promise.all(this.#copies.map(copy => copy.close().catch(report)));
     await endNodeWebRtc();
   }
 }

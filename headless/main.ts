@@ -50,7 +50,7 @@ async function serve(options: PeerOptions): Promise<void> {
   let vitals: Awaited<ReturnType<typeof serveVitals>> | undefined;
   const close = async (): Promise<void> => {
     await vitals?.close();
-    await service.close();
+    await service.close().catch((error: unknown) => fail(errorMessage(error)));
     await endNodeWebRtc();
     if (service.peer.unkept > 0) fail(`${service.peer.unkept} batches could not be kept; others have them.`);
     process.exit();
@@ -81,16 +81,15 @@ async function withFile(options: PeerOptions, { to, path }: NonNullable<PeerOpti
   await (to === 'export' ? exported(peer, path) : imported(peer, path)).catch((error: unknown) => {
     fail(`${path}: ${errorMessage(error)}`);
   });
-  await peer.close();
-  await endNodeWebRtc();
+  await peer.close().finally(endNodeWebRtc);
 }
-async function exported({ keys, driver }: AlwaysOn, path: string): Promise<void> {
+async function exported({ runtime }: AlwaysOn, path: string): Promise<void> {
   const { exportTo } = await import('./backup.ts');
-  say(`Wrote ${await exportTo(path, keys, driver)} changes to ${path}.`);
+  say(`Wrote ${await exportTo(path, runtime)} changes to ${path}.`);
 }
-async function imported({ keys, replica, driver }: AlwaysOn, path: string): Promise<void> {
+async function imported({ runtime }: AlwaysOn, path: string): Promise<void> {
   const { importFrom } = await import('./backup.ts');
-  const taken = await importFrom(path, keys, replica, driver);
+  const taken = await importFrom(path, runtime);
   say(`Added ${taken.added} changes from ${path}.`);
   if (!taken.ok) fail(`Not all of it could be taken: ${taken.reason}.`);
 }

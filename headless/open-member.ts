@@ -2,26 +2,26 @@
  * For tests and benchmarks: a member on real WebRTC in this process. It uses the production mesh,
  * membership and sync, on the store that it is given.
  */
-import { toHex } from '../src/base/bytes.ts';
 import { SeededRandom } from '../src/base/random.ts';
-import { spaceKeysOf } from '../src/base/space-keys.ts';
-import { NodeDriver } from '../src/space/process/node-driver.ts';
 import { nodePlatform } from '../src/net/node-webrtc/node-platform.ts';
-import type { TransportEvent } from '../src/net/transport.ts';
-import { signEd25519, verifyEd25519 } from '../src/net/webrtc/ed25519.ts';
-import { Mesh } from '../src/net/webrtc/mesh.ts';
-import { SealedSignals } from '../src/net/webrtc/sealed-signals.ts';
-import { PeerNetwork } from '../src/replica/peers/peer-network.ts';
 import { documentEngine } from '../src/replica/documents/document-engine.ts';
 import type { Shown } from '../src/replica/replica-driver.ts';
-import { openReplica } from '../src/replica/open-replica.ts';
-import type { Replica } from '../src/replica/replica.ts';
+import type { TransportEvent } from '../src/net/transport.ts';
+import { spaceIdOf } from '../src/space/locks/opening.ts';
+import { newDevice } from '../src/space/process/device.ts';
+import { processPlatform } from '../src/space/process/process-platform.ts';
+import { RenewableMesh } from '../src/space/runtime/renewable-mesh.ts';
+import { SpaceRuntime } from '../src/space/runtime/space-runtime.ts';
+import { storeDisk } from '../src/space/runtime/store-disk.ts';
+import { webDevice } from '../src/space/web/device.ts';
+import { webNetwork } from '../src/space/web/network.ts';
+import * as locks from '../src/space/web/space-locks.ts';
 import type { Store } from '../src/storage/store.ts';
-import { nobleCrypto } from '../src/sync/crypto.ts';
+import type { Mesh } from '../src/net/webrtc/mesh.ts';
+import { webSystem } from '../src/space/web/system.ts';
 
-export interface OpenMember {
-  readonly replica: Replica;
-  readonly driver: NodeDriver;
+export interface OpenMember extends Pick<SpaceRuntime, 'replica' | 'driver'> {
+  readonly runtime: SpaceRuntime;
   readonly mesh: Mesh;
 }
 export interface MemberPlace {
@@ -42,56 +42,38 @@ export async function openMember({
   shown,
   hears = () => true,
 }: MemberPlace): Promise<OpenMember> {
-  const keys = spaceKeysOf(nobleCrypto, secret);
-  const signing = await crypto.subtle.generateKey('Ed25519', false, ['sign', 'verify']);
-  const sealing = await crypto.subtle.generateKey('X25519', false, ['deriveBits']);
-  const raw = async ({ publicKey }: CryptoKeyPair) =>
-    new Uint8Array(await crypto.subtle.exportKey('raw', publicKey));
-  const device = { deviceKey: await raw(signing), sealingKey: await raw(sealing) };
-  const random = new SeededRandom(`member ${String(seed)}`);
-  const session = toHex(crypto.getRandomValues(new Uint8Array(16)));
-  const clock = { monotonicMs: () => performance.now(), wallMs: () => Date.now() };
-  const replica = openReplica(
-    { keys, slot: 0, device, crypto: nobleCrypto, documents: documentEngine, clock, random, session },
-    await store.load(),
+  const device = webDevice(await newDevice());
+  const filtered = new (class extends RenewableMesh {
+    readonly webRtc = () => this.created() as Promise<Mesh>;
+    protected override notify(event: TransportEvent): void {
+      if (hears(event)) super.notify(event);
+    }
+  })(webSystem);
+  const network = webNetwork({ webRtc: nodePlatform, signalingUrls: [signalingUrl] }, filtered);
+  const noFolder = () => Promise.reject(new Error('this member has no folder'));
+  const platform = {
+    ...{ ...processPlatform(), device, network, commits: {} },
+    random: new SeededRandom(`member ${String(seed)}`),
+    disk: storeDisk(store, device),
+    load: { locks: () => Promise.resolve(locks), files: noFolder, mailbox: noFolder },
+  };
+  const credentials = { spaceId: spaceIdOf({ secret }), secret };
+  const initial = {
+    credentials,
+    stored: await store.load(),
+    wasClosedCleanly: true,
+    incarnationMin: 0,
+    isFounder: false,
+  };
+  const runtime = await SpaceRuntime.open(
+    { platform, initial },
+    {
+      profile: { name: `Member ${String(seed)}`, colour: 1 + (seed % 12) },
+      replica: { documents: documentEngine },
+      reopensInPlace: () => false,
+    },
   );
-  const mesh = new Mesh({
-    platform: nodePlatform,
-    signalingUrls: [signalingUrl],
-    topic: keys.topic,
-    signals: await SealedSignals.create(keys.signaling, keys.topic),
-    identity: {
-      ...keys,
-      ...device,
-      crypto: nobleCrypto,
-      slot: 0,
-      incarnation: 0,
-      sign: message => signEd25519(signing.privateKey, message),
-      verify: verifyEd25519,
-    },
-    random,
-    seed,
-    self: session,
-    outbox: { adopt: () => undefined, recall: () => undefined },
-  });
-  const driver = new NodeDriver(replica, {
-    links: {
-      send: (linkId, lane, bytes) => mesh.send(linkId, lane, bytes),
-      drop: (linkId, reason) => mesh.drop(linkId, reason),
-      dial: linkId => mesh.dial(linkId),
-      tick: () => mesh.tick(),
-      subscribe: notify =>
-        mesh.subscribe(event => {
-          if (hears(event)) notify(event);
-        }),
-    },
-    store,
-    signingKey: signing.privateKey,
-    shown,
-  });
-  driver.meet(PeerNetwork);
-  driver.open({ name: `Member ${String(seed)}`, colour: 1 + (seed % 12) });
-  mesh.setOnline(true);
-  driver.step({ type: 'online', online: true });
-  return { replica, driver, mesh };
+  runtime.use({ onEffect: shown });
+  await runtime.start();
+  return { runtime, replica: runtime.replica, driver: runtime.driver, mesh: await filtered.webRtc() };
 }

@@ -5,39 +5,35 @@
 import { firstPageIdOf, type DocumentId } from '../src/base/ids.ts';
 import { SeededRandom } from '../src/base/random.ts';
 import { spaceKeysOf } from '../src/base/space-keys.ts';
-import type { Mesh } from '../src/net/webrtc/mesh.ts';
 import type { GroupTuning } from '../src/replica/group/config.ts';
 import { Group } from '../src/replica/group/group.ts';
 import type { Replica } from '../src/replica/replica.ts';
 import { MemoryStore } from '../src/storage/memory-store.ts';
 import { nobleCrypto } from '../src/sync/crypto.ts';
-import type { NodeDriver } from '../src/space/process/node-driver.ts';
+import type { SpaceRuntime } from '../src/space/runtime/space-runtime.ts';
 import { openMember } from './open-member.ts';
 
 export class Person {
   readonly replica: Replica;
-  readonly #mesh: Mesh;
-  readonly #driver: NodeDriver;
+  readonly #runtime: SpaceRuntime;
   readonly #page: DocumentId;
   readonly #answered: Map<number, () => void>;
 
   private constructor(
     replica: Replica,
-    mesh: Mesh,
-    driver: NodeDriver,
+    runtime: SpaceRuntime,
     answered: Map<number, () => void>,
     page: DocumentId,
   ) {
     this.#answered = answered;
     this.replica = replica;
-    this.#mesh = mesh;
-    this.#driver = driver;
+    this.#runtime = runtime;
     this.#page = page;
   }
 
   static async open(secret: Uint8Array, signalingUrl: string, seed: number): Promise<Person> {
     const answered = new Map<number, () => void>();
-    const { replica, mesh, driver } = await openMember({
+    const { replica, runtime } = await openMember({
       secret,
       signalingUrl,
       seed,
@@ -47,7 +43,7 @@ export class Person {
       },
     });
     const { spaceId } = spaceKeysOf(nobleCrypto, secret);
-    return new Person(replica, mesh, driver, answered, firstPageIdOf(nobleCrypto, spaceId));
+    return new Person(replica, runtime, answered, firstPageIdOf(nobleCrypto, spaceId));
   }
 
   get text(): string {
@@ -57,7 +53,7 @@ export class Person {
     this.insert(this.text.length, text);
   }
   insert(at: number, text: string): void {
-    this.#driver.edit(this.#page, [{ from: at, to: at, insert: text }]);
+    this.#runtime.driver.edit(this.#page, [{ from: at, to: at, insert: text }]);
   }
   /** From now on it is a member of the space's group. */
   joinGroup(isFounder: boolean, tuning: GroupTuning): void {
@@ -70,13 +66,15 @@ export class Person {
     };
     const stored = { agreement: [], damaged: [] };
     const random = new SeededRandom(this.replica.replicaId);
-    this.#driver.join(host => new Group(host, { stored, seat: 0, isFounder, traits, random, tuning }));
+    this.#runtime.driver.join(
+      host => new Group(host, { stored, seat: 0, isFounder, traits, random, tuning }),
+    );
   }
   /** Offers a boat, and books it once the group has agreed on that. */
   wish(wish: string): void {
     const command = { type: 'book', wish, resource: 'boat', place: 1 } as const;
-    this.#answered.set(1, () => this.#driver.withGroup(group => group.request(command, 2)));
-    this.#driver.withGroup(group => group.request({ type: 'offer', resource: 'boat', places: 1 }, 1));
+    this.#answered.set(1, () => this.#runtime.driver.withGroup(group => group.request(command, 2)));
+    this.#runtime.driver.withGroup(group => group.request({ type: 'offer', resource: 'boat', places: 1 }, 1));
   }
   /** How many devices, this one included, have everything that was written here. */
   get holding(): number {
@@ -84,8 +82,9 @@ export class Person {
     return pill.type === 'together' ? pill.holding : 1;
   }
   leave(): void {
-    this.#driver.leave();
-    this.#driver.close();
-    this.#mesh.close();
+    this.#runtime.driver.leave();
+    // Without a goodbye.
+    this.#runtime.platform.network.mesh.close();
+    void this.#runtime.stop();
   }
 }

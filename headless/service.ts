@@ -7,17 +7,17 @@
  * nobody meets an old session again, only a new one. Until then it can only report this, since a
  * person has to decide which of the two is to stay.
  */
+import type { ReopenReason } from '../src/space/runtime/service.ts';
 import { AlwaysOn, type AlwaysOnOptions } from './always-on.ts';
 
-const lookEveryMs = 500;
 /** If a copy or its connection is restarted, it is back within this time. */
 const goneForMs = 3000;
 /**
- * After this many looks in a row without a signaling server, it says so: a server that restarts is
- * back sooner. It counts looks, not time, because a process that was held up itself has nobody to
+ * After this many ticks in a row without a signaling server, it says so: a server that restarts is
+ * back sooner. It counts ticks, not time, because a process that was held up itself has nobody to
  * blame.
  */
-const unreachedLooks = 60;
+const unreachedTicks = 120;
 
 export type News =
   | { readonly type: 'copied' | 'alone-again' | 'renamed' | 'new-lock' }
@@ -33,106 +33,95 @@ export type News =
   /** It could not start again. */
   | { readonly type: 'failed'; readonly error: unknown };
 
+const reopenings = {
+  'key-changed': 'new-lock',
+  'own-log-elsewhere': 'renamed',
+  'copy-gone': 'alone-again',
+  'snapshot-refuted': undefined,
+} as const satisfies Record<ReopenReason, unknown>;
+
 export class Service {
-  readonly #options: AlwaysOnOptions;
+  readonly peer: AlwaysOn;
   readonly #tell: (news: News) => void;
-  readonly #looking: NodeJS.Timeout;
-  #peer: AlwaysOn;
   #copySeenMs: number | undefined;
-  #beginning: Promise<void> | undefined;
-  #looksUnreached = 0;
+  #ticksUnreached = 0;
   #notKept = '';
   #lacksRoom = false;
   /** The last news of a lock that it has reported. */
   #toldLock = '';
 
-  private constructor(options: AlwaysOnOptions, peer: AlwaysOn, tell: (news: News) => void) {
-    // The folder was moved only before this first start.
-    this.#options = { ...options, moved: false };
-    this.#peer = peer;
+  private constructor(peer: AlwaysOn, tell: (news: News) => void) {
+    this.peer = peer;
     this.#tell = tell;
-    this.#looking = setInterval(() => {
-      this.#look();
-    }, lookEveryMs);
+    peer.runtime.use({
+      tick: () => this.#check(),
+      attach: (_previous, reason) => {
+        if (reason === 'copy-gone') this.#copySeenMs = undefined;
+      },
+    });
   }
 
   /** Rejects as `AlwaysOn.open` does. */
   static async open(options: AlwaysOnOptions, tell: (news: News) => void): Promise<Service> {
-    return new Service(options, await AlwaysOn.open(options), tell);
+    const peer = await AlwaysOn.open(options, {
+      attach: (_previous, reason) => {
+        const type = reopenings[reason];
+        if (type !== undefined) tell({ type });
+      },
+      mustReopen: error => tell({ type: 'failed', error }),
+    });
+    return new Service(peer, tell);
   }
 
-  get peer(): AlwaysOn {
-    return this.#peer;
-  }
   /** A copy of the folder is at work elsewhere, or was a moment ago. */
   get isCopied(): boolean {
     return this.#copySeenMs !== undefined;
   }
 
-  async close(): Promise<void> {
-    clearInterval(this.#looking);
-    await this.#beginning;
-    await this.#peer.close();
+  close(): Promise<void> {
+    return this.peer.close();
   }
 
-  #look(): void {
-    if (this.#beginning !== undefined) return;
+  #check(): void {
+    const { runtime, hasCopy, replica } = this.peer;
     const nowMs = performance.now();
-    this.#lookAround();
-    this.#lookAtLocks();
-    const { hasCopy, hasNewLock, isNamedAnew, replica } = this.#peer;
+    this.#checkServerAndDisk();
+    this.#checkLocks();
     if (hasCopy) {
       if (this.#copySeenMs === undefined) this.#tell({ type: 'copied' });
       this.#copySeenMs = nowMs;
-    }
-    if (hasNewLock) this.#beginAnew({ type: 'new-lock' });
-    else if (isNamedAnew) this.#beginAnew({ type: 'renamed' });
-    else if (!hasCopy && this.#copySeenMs !== undefined) {
+    } else if (this.#copySeenMs !== undefined) {
       // Without a server nobody can tell that the copy has gone, and the remaining links could not
       // be made again.
       if (replica.status().signaling !== 'connected') this.#copySeenMs = nowMs;
-      else if (nowMs - this.#copySeenMs >= goneForMs) this.#beginAnew({ type: 'alone-again' });
+      else if (nowMs - this.#copySeenMs >= goneForMs) runtime.reopen('copy-gone');
     }
   }
 
-  /** Looks at what the replica depends on: the meeting point and the disk. */
-  #lookAround(): void {
-    const { signaling, keeping } = this.#peer.replica.status();
+  #checkServerAndDisk(): void {
+    const { signaling, keeping } = this.peer.replica.status();
     if (signaling !== 'connected') {
-      if (++this.#looksUnreached === unreachedLooks) this.#tell({ type: 'unreached' });
+      if (++this.#ticksUnreached === unreachedTicks) this.#tell({ type: 'unreached' });
     } else {
-      if (this.#looksUnreached >= unreachedLooks) this.#tell({ type: 'reached' });
-      this.#looksUnreached = 0;
+      if (this.#ticksUnreached >= unreachedTicks) this.#tell({ type: 'reached' });
+      this.#ticksUnreached = 0;
     }
     const notKept = keeping.type === 'not-kept' ? keeping.reason : '';
     if (notKept !== this.#notKept)
       this.#tell(notKept === '' ? { type: 'kept-again' } : { type: 'not-kept', reason: notKept });
     this.#notKept = notKept;
-    const lacksRoom = this.#peer.files?.lacksRoom === true;
+    const lacksRoom = this.peer.files?.lacksRoom === true;
     if (lacksRoom && !this.#lacksRoom) this.#tell({ type: 'no-room-for-files' });
     this.#lacksRoom = lacksRoom;
   }
 
-  #lookAtLocks(): void {
-    const { leftOut, leftBehind, offer } = this.#peer.locks.state;
+  #checkLocks(): void {
+    const { leftOut, leftBehind, offer } = this.peer.runtime.locks.state;
     const accepted = leftBehind?.acceptedBy && leftBehind;
     const lock = accepted ?? leftOut ?? offer ?? leftBehind;
     const type = accepted ? 'left-behind' : lock === offer ? 'offer' : 'left-out';
     if (lock === undefined || this.#toldLock === `${type} ${String(lock.wallMs)}`) return;
     this.#toldLock = `${type} ${String(lock.wallMs)}`;
     this.#tell({ type, name: lock.name });
-  }
-
-  #beginAnew(news: News): void {
-    const begin = async (): Promise<void> => {
-      await this.#peer.close();
-      this.#peer = await AlwaysOn.open(this.#options);
-      if (news.type === 'alone-again') this.#copySeenMs = undefined;
-      this.#tell(news);
-      this.#beginning = undefined;
-    };
-    this.#beginning = begin().catch((error: unknown) => {
-      this.#tell({ type: 'failed', error });
-    });
   }
 }

@@ -108,8 +108,7 @@ export class Laptop {
   }
 
   close(): void {
-    this.#member.driver.close();
-    this.#member.mesh.close();
+    void this.#member.runtime.stop();
   }
 }
 

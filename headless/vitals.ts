@@ -74,7 +74,8 @@ function healthOf({ peer, isCopied }: Service) {
 
 function metricsOf(service: Service): string {
   const { peer, isCopied } = service;
-  const { replica, mesh } = peer;
+  const { replica } = peer;
+  const { mesh } = peer.runtime.platform.network;
   const { ok, connected, unkept, signaling } = healthOf(service);
   const kept = [...replica.durableClock.values()].reduce((sum, count) => sum + count, 0);
   const refusals = [...replica.refusals.entries(), ...mesh.refusals.entries()];

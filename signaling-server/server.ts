@@ -276,7 +276,10 @@ export async function createSignalingServer(options: SignalingServerOptions): Pr
     Math.min(250, limits.pingEveryMs / 4),
   );
 
-  const inside = createHttpServer(timeouts, (_request, response) => response.writeHead(404).end());
+  const inside = createHttpServer(timeouts, (request, response) => {
+    if (request.method === 'POST' && request.url === '/mailbox') onMailbox(request, response, '127.0.0.1');
+    else response.writeHead(404).end();
+  });
   inside.on('upgrade', onUpgrade);
   const openInside = async (): Promise<string> => {
     if (!inside.listening) await once(inside.listen(0, '127.0.0.1'), 'listening');

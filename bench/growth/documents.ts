@@ -134,8 +134,7 @@ async function measure(browser: Browser, port: number, size: number, figures: Fi
     }
   } finally {
     home.driver.leave();
-    home.driver.close();
-    home.mesh.close();
+    await home.runtime.stop();
   }
 }
 

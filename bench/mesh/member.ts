@@ -3,7 +3,7 @@
  * words.
  */
 import { firstPageIdOf, type DocumentId } from '../../src/base/ids.ts';
-import type { NodeDriver } from '../../src/space/process/node-driver.ts';
+import type { ReplicaDriver } from '../../src/replica/replica-driver.ts';
 import type { Replica } from '../../src/replica/replica.ts';
 import { spaceKeysOf } from '../../src/base/space-keys.ts';
 import { MemoryStore } from '../../src/storage/memory-store.ts';
@@ -19,10 +19,15 @@ export class Member {
   /** When each token was in the text here. */
   readonly seenMs: Map<string, number>;
   pushes = 0;
-  readonly #driver: NodeDriver;
+  readonly #driver: ReplicaDriver;
   readonly #page: DocumentId;
 
-  private constructor(replica: Replica, driver: NodeDriver, page: DocumentId, seenMs: Map<string, number>) {
+  private constructor(
+    replica: Replica,
+    driver: ReplicaDriver,
+    page: DocumentId,
+    seenMs: Map<string, number>,
+  ) {
     this.seenMs = seenMs;
     this.replica = replica;
     this.#page = page;

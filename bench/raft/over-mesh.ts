@@ -23,7 +23,7 @@ import { Group } from '../../src/replica/group/group.ts';
 import { groupBackend } from '../../src/replica/store/backend.ts';
 import { StoreSession } from '../../src/replica/store/session.ts';
 import { Transactor } from '../../src/replica/store/transactor.ts';
-import { systemClock } from '../../src/space/group/join.ts';
+import { webSystem } from '../../src/space/web/system.ts';
 import type { Store } from '../../src/storage/store.ts';
 import { openMember, type OpenMember } from '../../headless/open-member.ts';
 import { errorMessage } from '../../src/base/errors.ts';
@@ -113,10 +113,10 @@ function agree(voter: Voter, n: number): Promise<number> {
 
 /** Reads a key and writes it, wired as in src/space/store/connection.ts. */
 function transacting(member: Voter): typeof agree {
-  const client = new GroupClient(call => member.driver.withGroup(call), systemClock);
+  const client = new GroupClient(call => member.driver.withGroup(call), webSystem.clock);
   const session = new StoreSession(
     groupBackend(client, () => member.replica.group),
-    systemClock,
+    webSystem.clock,
   );
   const transactor = new Transactor(session, new SeededRandom('transactions'));
   member.told = told =>

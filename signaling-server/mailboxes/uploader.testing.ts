@@ -1,7 +1,7 @@
 /** A client of one mailbox that uploads any bytes, for tests and the benchmark. */
 import { generateKeyPairSync, randomBytes, sign } from 'node:crypto';
 import { partIdOf, signedPut, type Fetch, type Put } from '../../src/mailbox/messages.ts';
-import { requestOf } from '../../src/space/mailbox/http.ts';
+import { requestOf } from '../../src/space/web/mailbox-http.ts';
 import { hashing } from './folder.ts';
 
 export class Uploader {

@@ -3,6 +3,9 @@
  * first few are enough to show a page and write on it. After a failure the next use requests the
  * chunk again (src/ui/import-chunk.ts).
  */
+import type { LazyAdapters } from '../space/runtime/platform.ts';
+import { retry } from '../space/runtime/retry.ts';
+import { webSystem } from '../space/web/system.ts';
 import { afterFirstPicture } from '../ui/after-frame.ts';
 import { loadTimeline } from './session/timeline-engine.ts';
 
@@ -82,9 +85,7 @@ export const load = {
     return book;
   },
   /** With the first lock that the space has or hears of. */
-  spaceLocks: kept(() => import('../space/locks/space-locks.ts')),
-  /** When this tab follows a lock. */
-  reconnect: () => import('./runtime/reconnect.ts'),
+  spaceLocks: kept(() => import('../space/web/space-locks.ts')),
   /** On a device that reads. */
   unsharedWords: () => import('./runtime/unshared-words.ts'),
   /** With the first link that has to go through the server. */
@@ -99,26 +100,22 @@ export const load = {
   withoutServer: () => import('./sharing/ws-paste.ts'),
 };
 
+/** Each is in the chunk of the feature that uses it. */
+export const adapters: LazyAdapters = {
+  locks: load.spaceLocks,
+  files: async spaceId => (await load.attachments()).tabFileEngine(spaceId),
+  mailbox: async spaceId => (await load.mailbox()).tabMailbox(spaceId),
+};
+
 type ChunkName = keyof typeof load;
 
-const retryMsMin = 2000;
-const retryMsMax = 60_000;
-const arrivals = new Map<ChunkName, Promise<void>>();
+const arrivals = new Map<ChunkName, Promise<unknown>>();
 
 /** Requests a chunk, with backoff, until it has loaded. For code that has no next use to retry at. */
-export function whenLoaded(chunk: ChunkName): Promise<void> {
-  const attempt = async (retryMs: number): Promise<void> => {
-    try {
-      await load[chunk]();
-    } catch (error) {
-      console.warn(error);
-      await new Promise(resolve => setTimeout(resolve, retryMs));
-      await attempt(Math.min(2 * retryMs, retryMsMax));
-    }
-  };
-  const arrival = arrivals.get(chunk) ?? attempt(retryMsMin);
+export function whenLoaded<Name extends ChunkName>(chunk: Name): ReturnType<(typeof load)[Name]> {
+  const arrival = arrivals.get(chunk) ?? retry<unknown>(load[chunk], webSystem);
   arrivals.set(chunk, arrival);
-  return arrival;
+  return arrival as ReturnType<(typeof load)[Name]>;
 }
 
 /** Requests chunks that will be needed soon, or whose elements are on the page already. */

@@ -61,7 +61,6 @@ export function start(root: HTMLElement, arrival: Arrival): void {
   addEventListener(chunkStuckEvent, () => shell.offerReload(root, () => reload()));
   afterOpening(() => {
     whenLoaded('offlineApp')
-      .then(load.offlineApp)
       .then(({ registerServiceWorker }) => registerServiceWorker(apply => shell.showUpdate(root, apply)))
       .catch((error: unknown) => console.warn('Peerloom will not load without its server:', error));
   });
@@ -96,7 +95,7 @@ async function show(root: HTMLElement, arrival: Arrival): Promise<void> {
   const isBlank = session.lastDocument === undefined || session.page.text() === '';
   shell.showSpace(root, session, { joining: isGuest && isBlank });
   afterOpening(() => {
-    gathered.meeting.begin();
+    gathered.meeting.connectNow();
     session.group.begin();
   });
 }

@@ -5,8 +5,8 @@ import { PlainSession } from '../app/testing/plain-session.ts';
 import { device } from '../app/testing/plain-status.ts';
 import { addDocument } from '../app/documents/catalogue.ts';
 import { addBookable, addWish, readBookings, withdrawWish } from './booking-sheet.ts';
-import { openDesk } from '../app/documents/bookings/open-desk.ts';
-import type { WishDesk } from './wish-desk.ts';
+import { sheetsOf } from '../space/services/bookings.ts';
+import { isAmong, WishDesk } from './wish-desk.ts';
 
 const sheetId = 'e'.repeat(32) as DocumentId;
 let session: PlainSession;
@@ -75,7 +75,19 @@ beforeEach(() => {
       decide(name, isTaken() ? 'taken' : 'confirmed', done),
     cancel: (name: string, done: () => void) => decide(name, 'cancelled', done),
   };
-  desk = openDesk(session, () => client as never, 1000, { placeBefore: name => placesBefore.get(name) });
+  desk = new WishDesk(
+    sheetsOf(session.catalogue, session),
+    {
+      deviceId: session.deviceId,
+      group: session.group,
+      holdMs: 1000,
+      wallMs: Date.now,
+      isHere: id => isAmong(session.status().peers, id),
+      placeBefore: name => placesBefore.get(name),
+    },
+    () => client as never,
+    { nowMs: () => performance.now(), after: (ms, run) => void setTimeout(run, ms) },
+  );
 });
 afterEach(() => {
   placesBefore.clear();

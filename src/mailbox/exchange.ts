@@ -7,7 +7,7 @@
  * mailbox holds from the host's latest list and from batches that it has verified itself.
  */
 import { equalBytes, fromHex, toHex } from '../base/bytes.ts';
-import type { BatchId } from '../base/ids.ts';
+import type { BatchId, ReplicaId } from '../base/ids.ts';
 import { mailboxPartsMax } from '../base/limits.ts';
 import { decodeBatch, signedMessage, type Batch } from '../sync/batch.ts';
 import {
@@ -221,6 +221,16 @@ export class Exchange {
   }
 
   // ── What the mailbox holds ────────────────────────────────────────────────────────────────────────────────
+
+  /** Whether it holds all batches that `clock` counts. After a fork, it must hold the whole log. */
+  holds(clock: ReadonlyMap<ReplicaId, number>): boolean {
+    if (this.#log.forkedDevices.size > 0) return this.#covered === this.#log.delivered.length;
+    const runs = this.#reliableRuns().map(run => ({
+      ...run,
+      to: Math.min(run.to, clock.get(run.replicaId) ?? 0),
+    }));
+    return coverageByNumber(runs).count === [...clock.values()].reduce((sum, count) => sum + count, 0);
+  }
 
   /** An owner can withdraw its parts, so only those of writers are relied on. */
   #reliableRuns(): Run[] {

@@ -38,6 +38,8 @@ export interface ReplicaConfig {
    * `recovery.ts`.
    */
   readonly uncleanStop?: boolean;
+  /** Somebody is in the room, so recovery waits longer for a link to come up. */
+  readonly expectsLink?: () => boolean;
   /**
    * The clock name of this slot's previous log, which nobody continues: the first batch of the new
    * log seals it.

@@ -34,6 +34,8 @@ export type Input =
    * `nextDueMs` asks for it.
    */
   | { readonly type: 'tick' }
+  /** Nothing more is written or received, so a snapshot need not wait for a pause. */
+  | { readonly type: 'closing' }
   | { readonly type: 'verified'; readonly token: Token; readonly holds: boolean }
   /**
    * `signature`: the 64 bytes that the effect asked for; present if it asked and the result is ok.

@@ -10,6 +10,10 @@ export function handleInput(parts: Parts, view: ReplicaView, input: Input): void
     case 'tick':
       tick(parts, view);
       break;
+    case 'closing':
+      if (!loader.isReading && !loader.isRefuted && !parts.delivery.isOutdated)
+        commits.snapshot(parts.delivery.documents, true);
+      break;
     case 'idle':
       loader.snapshotProof?.idle(input.token);
       break;

@@ -5,7 +5,7 @@ import { SpaceDocuments } from './documents.ts';
 test('a cursor that arrives before its text stays where it was, and moves on with the text', () => {
   const line = new Line(5);
   const [ana, bo] = line.ends;
-  const text = new SpaceDocuments(bo.driver, () => undefined).textOf(page);
+  const text = new SpaceDocuments(bo.driver, { monotonicMs: () => 0 }).textOf(page);
   const heads = () => text.cursors().map(({ head }) => head);
   const told = () => bo.replica.presenceOf(ana.replica.replicaId)?.selection?.head;
   line.connect();

@@ -4,6 +4,7 @@
  * documents are all of this kind.
  */
 import type { DocumentId, ReplicaId } from '../base/ids.ts';
+import type { Clock } from '../base/ports.ts';
 import type { Document } from '../crdt/document/document.ts';
 import type { DocumentChange } from '../crdt/document/messages.ts';
 import type { IdRange, RelativePosition, TextChange } from '../crdt/text/messages.ts';
@@ -12,7 +13,8 @@ import type { TextEdit } from '../crdt/undo/text-edit.ts';
 import { changesBetween } from '../replica/documents/changes-between.ts';
 import { Seams } from '../replica/documents/seams.ts';
 import type { Profile } from '../replica/peers/profile.ts';
-import type { ReplicaDriver } from '../replica/replica-driver.ts';
+import type { Preview } from '../replica/peers/preview.ts';
+import type { ReplicaDriver, Shown } from '../replica/replica-driver.ts';
 import type { Replica } from '../replica/replica.ts';
 
 export type Notify<Change> = (changes: readonly Change[], author: Profile | undefined) => void;
@@ -35,6 +37,9 @@ class Told<Change> {
     for (const notify of this.#listeners) notify(changes, author);
   }
 }
+
+const shifted = (changes: readonly TextChange[], by: number): TextChange[] =>
+  changes.map(change => ({ ...change, from: by + change.from, to: by + change.to }));
 
 type Selection = Readonly<Record<'anchor' | 'head', RelativePosition>>;
 
@@ -108,7 +113,7 @@ export class TextSession {
   /** Like `write`, with the smallest change that puts `insert` there. */
   replace(from: number, to: number, insert: string): void {
     const changes = changesBetween(this.#text.slice(from, to), insert);
-    this.write(changes.map(change => ({ ...change, from: from + change.from, to: from + change.to })));
+    this.write(shifted(changes, from));
   }
   /**
    * Undoes our own last edits, or redoes them. The caller must show what that changed. Empty if
@@ -223,17 +228,26 @@ export class ValuesSession {
 
 export class SpaceDocuments {
   readonly driver: ReplicaDriver;
-  readonly #edited: () => void;
+  /**
+   * A peer's unverified text that editors show until the log is here. The replica's may be over
+   * already, while editors have yet to hear what replaces it.
+   */
+  preview: Preview | undefined;
+  /** The author that subscribers are given with a change. */
+  authorOf = (replicaId: ReplicaId): Profile | undefined => {
+    const presence = this.driver.replica.presenceOf(replicaId);
+    return presence && { name: presence.name, colour: presence.colour };
+  };
+  readonly #clock: Pick<Clock, 'monotonicMs'>;
   readonly #texts = new Map<DocumentId, TextSession>();
   readonly #values = new Map<DocumentId, ValuesSession>();
   readonly #cursorReaders = new Set<() => void>();
   readonly #readers = new Set<Reader>();
   #seams: Seams;
 
-  /** `edited`: called for each edit that is made here. */
-  constructor(driver: ReplicaDriver, edited: () => void = () => undefined) {
+  constructor(driver: ReplicaDriver, clock: Pick<Clock, 'monotonicMs'>) {
     this.driver = driver;
-    this.#edited = edited;
+    this.#clock = clock;
     this.#seams = new Seams(driver.replica);
   }
 
@@ -254,7 +268,6 @@ export class SpaceDocuments {
     return () => this.#readers.delete(notify);
   }
   changed(documentId: DocumentId, changed: Changed): void {
-    if (changed.local) this.#edited();
     for (const notify of this.#readers) notify(documentId, changed);
   }
 
@@ -262,40 +275,82 @@ export class SpaceDocuments {
     this.#cursorReaders.add(notify);
     return () => this.#cursorReaders.delete(notify);
   }
-  cursorsMoved(): void {
+  #cursorsMoved(): void {
     for (const notify of this.#cursorReaders) notify();
   }
 
-  // ── What the replica shows ────────────────────────────────────────────────────────────────────────────────
+  // ── As a service of the runtime ───────────────────────────────────────────────────────────────────────────
 
-  textChanged(documentId: DocumentId, changes: readonly TextChange[], author: Profile | undefined): void {
+  onEffect(effect: Shown): void {
+    switch (effect.type) {
+      case 'text-changed':
+        if (this.preview?.documentId !== effect.documentId)
+          this.#textChanged(effect.documentId, effect.changes, this.authorOf(effect.author));
+        else this.changed(effect.documentId, { type: 'text', local: false, changes: [] });
+        break;
+      case 'document-changed':
+        this.#valuesChanged(effect.documentId, effect.changes, this.authorOf(effect.author));
+        break;
+      case 'beginning-came':
+        this.#seams.came(effect.documentId, effect.author, this.#clock.monotonicMs());
+        // By then the editor has everything that came with it.
+        queueMicrotask(() => this.tick());
+        break;
+      case 'look-changed':
+        this.#previewChanged(effect.documentId);
+        break;
+      case 'presence-changed':
+        this.#cursorsMoved();
+        break;
+      default:
+    }
+  }
+  #textChanged(documentId: DocumentId, changes: readonly TextChange[], author?: Profile): void {
     this.#texts.get(documentId)?.tell(changes, author);
     this.changed(documentId, { type: 'text', local: false, changes });
   }
-  valuesChanged(
-    documentId: DocumentId,
-    changes: readonly DocumentChange[],
-    author: Profile | undefined,
-  ): void {
+  #valuesChanged(documentId: DocumentId, changes: readonly DocumentChange[], author?: Profile): void {
     this.#values.get(documentId)?.tell(changes, author);
     this.changed(documentId, { type: 'values', local: false, changes });
   }
-
-  /** The driver has another replica. Tells the readers of values; texts need `textChanged`. */
-  replicaReplaced(): void {
-    this.#seams = new Seams(this.driver.replica);
-    for (const documentId of [...this.#values.keys()]) this.valuesChanged(documentId, [], undefined);
-    this.cursorsMoved();
+  #previewChanged(documentId: DocumentId): void {
+    const { replica } = this.driver;
+    const shown = () => this.preview?.text ?? replica.text(documentId).toString();
+    const before = shown();
+    this.preview = replica.look;
+    this.#textChanged(documentId, changesBetween(before, shown()));
+    this.#cursorsMoved();
   }
 
-  beginningCame(documentId: DocumentId, author: ReplicaId): void {
-    this.#seams.came(documentId, author, performance.now());
-    // By then the editor has everything that came with it.
-    queueMicrotask(() => this.closeSeams());
+  /** The driver has replaced `previous`. Editors keep their caret and what they can undo. */
+  attach(previous: Replica): void {
+    const [{ replica }, { selection }, { preview }] = [this.driver, previous, this];
+    this.preview = undefined;
+    this.#seams = new Seams(replica);
+    for (const [documentId, session] of [...this.#texts]) {
+      const [old, text] = [previous.text(documentId), replica.text(documentId)];
+      const undoable = previous.undoable(documentId);
+      if (undoable.length > 0) replica.resumeUndo(documentId, undoable);
+      const wasPreview = preview?.documentId === documentId;
+      const [was, is] = [wasPreview ? preview.text : old.toString(), text.toString()];
+      const caret = selection?.documentId === documentId ? selection : undefined;
+      const [anchor, head] = [caret && text.indexOf(caret.anchor), caret && text.indexOf(caret.head)];
+      // Each side of the caret is compared alone, so that no change reaches across it.
+      const at = (caret && old.indexOf(caret.head)) ?? 0;
+      if (was !== is || wasPreview)
+        this.#textChanged(documentId, [
+          ...shifted(changesBetween(was.slice(at), is.slice(head)), at),
+          ...changesBetween(was.slice(0, at), is.slice(0, head ?? 0)),
+        ]);
+      if (anchor !== undefined && head !== undefined) session.select({ anchor, head });
+    }
+    for (const documentId of [...this.#values.keys()]) this.#valuesChanged(documentId, []);
+    this.#cursorsMoved();
   }
-  /** Called after time has passed. */
-  closeSeams(): void {
-    for (const seam of this.#seams.due(performance.now())) {
+
+  /** Closes the seams that are due. */
+  tick(): void {
+    for (const seam of this.#seams.due(this.#clock.monotonicMs())) {
       const { documentId, at, insert } = seam;
       this.driver.closeSeam(seam);
       const changes = [{ from: at, to: at, insert }];

@@ -1,8 +1,9 @@
 /** The mesh as programs see it: who is in it, and switches with which to test partitions. */
 import type { DeviceId, ReplicaId } from '../base/ids.ts';
-import type { LinkId, Transport } from '../net/transport.ts';
+import type { LinkId } from '../net/transport.ts';
 import type { ReplicaDriver } from '../replica/replica-driver.ts';
 import type { PeerState } from '../replica/status.ts';
+import type { SpaceRuntime } from './runtime/space-runtime.ts';
 
 /** Another tab or process that has the space, as it is known at this moment. */
 export interface SpaceMember {
@@ -26,27 +27,22 @@ export function membersOf({ replica }: ReplicaDriver): SpaceMember[] {
   });
 }
 
-/** @internal */
-export interface Switches {
-  readonly mesh: Pick<Transport, 'subscribe'> & { setLink(link: LinkId, on: boolean): void };
-  setOnline(online: boolean): void;
-}
-
 /** Switches last until the space is closed. Nothing is lost: what waits is exchanged when they are on again. */
 export class Network {
-  readonly #switches: Switches;
+  readonly #runtime: SpaceRuntime;
   readonly #cut = new Set<ReplicaId>();
   /** Each member's last link. One that comes back has a new link, which must be cut again. */
   readonly #links = new Map<ReplicaId, LinkId>();
   #isOnline = true;
 
   /** @internal */
-  constructor(switches: Switches) {
-    this.#switches = switches;
-    switches.mesh.subscribe(event => {
+  constructor(runtime: SpaceRuntime) {
+    this.#runtime = runtime;
+    const { mesh } = runtime.platform.network;
+    mesh.subscribe(event => {
       if (event.type !== 'link-up' || event.replicaId === undefined) return;
       this.#links.set(event.replicaId, event.linkId);
-      if (this.#cut.has(event.replicaId)) switches.mesh.setLink(event.linkId, false);
+      if (this.#cut.has(event.replicaId)) mesh.setLink(event.linkId, false);
     });
   }
 
@@ -58,7 +54,7 @@ export class Network {
   setOnline(online: boolean): void {
     if (online === this.#isOnline) return;
     this.#isOnline = online;
-    this.#switches.setOnline(online);
+    this.#runtime.setOnline(online);
   }
 
   /** The position of the switch for the link to the member `id`. */
@@ -70,6 +66,6 @@ export class Network {
     if (on) this.#cut.delete(id);
     else this.#cut.add(id);
     const link = this.#links.get(id);
-    if (link !== undefined) this.#switches.mesh.setLink(link, on);
+    if (link !== undefined) this.#runtime.platform.network.mesh.setLink(link, on);
   }
 }

@@ -43,6 +43,7 @@ test('what one writes the other has, by the same names, and both say so', async 
         copies: { holding: 2, known: 2 },
         signaling: 'connected',
         mustReopen: false,
+        removed: false,
         synced: true,
       }),
     soon,
@@ -81,6 +82,8 @@ test('a transaction that no batch can hold is refused whole, and nothing else is
   const ana = await opened('ana');
   const todo = ana.document('todo');
   todo.map('items').set('milk', true);
+  // Enough batches for a snapshot, which must not include what is refused.
+  for (let row = 0; row < 3000; row++) todo.counter('rows').add(1);
   expect(() => todo.map('items').set('film', 'x'.repeat(500_000))).toThrow(TransactionTooLarge);
   expect(() => todo.map('items').set('bread', true)).toThrow(TransactionTooLarge);
   expect(ana.status.mustReopen).toBe(true);

@@ -3,80 +3,36 @@
  * with docs/library.md.
  */
 import { invitationOf } from './link.ts';
-import { openNodeMember } from './node-member.ts';
-import { checkOptions } from './options.ts';
+import { checkOptions, type SpaceOptions } from './options.ts';
+import { openInFolder } from './process/open-in-folder.ts';
 import { Space } from './space.ts';
 
-export { serversOf } from './link.ts';
-export type {
-  Candidate,
-  GoodLink,
-  LockInForce,
-  LockRefusal,
-  Locks,
-  LockState,
-  NewLock,
-  Offer,
-  Signed,
-} from './locks/locks.ts';
-export type { Mailbox, MailboxFailure, MailboxStatus } from './mailbox/mailbox.ts';
-export { ReadOnly } from './read-only.ts';
-export { OpenFailure } from './open-failure.ts';
-export type { OpenFailureReason } from './open-failure.ts';
-export { Space };
-export { SpaceClosed } from './edits.ts';
-export { TransactionTooLarge } from '../replica/documents/documents.ts';
-export type * from './values/exports.ts';
-export type { SpaceText } from './space-text.ts';
-export type { Network, SpaceMember } from './network.ts';
-export type { SpaceStatus } from './status.ts';
-export * from './files/exports.ts';
-export * from './store/exports.ts';
-export type { Presence, Present } from './presence.ts';
-export type { Messages } from './transient/messages.ts';
+export * from './exports.ts';
 
-export interface OpenOptions {
+export interface OpenOptions extends SpaceOptions {
   /**
    * Holds the device's key and its copies of spaces; created if missing. Only one process at a time
    * can have a space open in it.
    */
   readonly folder: string;
   /**
-   * The space's link, as `space.link` or the app's Share gives it. Without one, a new space begins.
+   * The folder was moved here, and its original never runs again, so it keeps its vote in the space's
+   * group. Pass it at the first opening only: a later restore from a backup must not count as a move.
    */
-  readonly link?: string;
-  /**
-   * Addresses of signaling servers, such as `wss://loom.example.org/signal`. Without any, nobody is
-   * met.
-   */
-  readonly signaling?: readonly string[];
-  /** The address of your own app, at which `space.link` then points. */
-  readonly appUrl?: string;
-  /** Joins the space's Raft group, so that `space.store` can be used. */
-  readonly store?: boolean;
-  /** Uses a mailbox on one of those servers, and switches it on unless a member has switched it off. */
-  readonly mailbox?: boolean;
-  /** Aborts the opening; `close` ends the space. */
-  readonly signal?: AbortSignal;
+  readonly moved?: boolean;
 }
 
 /** Rejects with `OpenFailure`, or with the signal's reason. */
-export async function openSpace({
-  folder,
-  link,
-  signaling = [],
-  appUrl,
-  store,
-  mailbox,
-  signal,
-}: OpenOptions): Promise<Space> {
+export async function openSpace(given: OpenOptions): Promise<Space> {
+  const options = { ...given };
+  const { folder, link, moved, signaling = [], signal } = options;
   signal?.throwIfAborted();
-  checkOptions({ link, signaling, appUrl });
+  if (typeof folder !== 'string' || folder === '')
+    throw new TypeError(
+      "in Node, openSpace needs the path of a folder for its data, such as { folder: 'data' }",
+    );
+  checkOptions(options);
   const { secret, locked } = link === undefined ? {} : invitationOf(link);
-  const place = { secret, locked, signalingUrls: signaling, dataDir: folder };
-  return Space.open(events => openNodeMember(place, events, signal, mailbox === true), {
-    hasStore: store === true,
-    signaling,
-    appUrl,
-  });
+  const place = { secret, locked, moved, signalingUrls: signaling, dataDir: folder };
+  return Space.open(runtime => openInFolder(place, runtime), options);
 }

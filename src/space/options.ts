@@ -1,13 +1,39 @@
-/** Checks the options of `openSpace` before anything is opened, so that an error names its cause. */
+/** The options of `openSpace`. They are checked before anything is opened, so that an error names its cause. */
+
+export interface SpaceOptions {
+  /**
+   * The space's link, as `space.link` or the app's Share gives it. Without one, a new space begins.
+   */
+  readonly link?: string;
+  /**
+   * Addresses of signaling servers, such as `wss://loom.example.org/signal`. Without any, nobody is
+   * met.
+   */
+  readonly signaling?: readonly string[];
+  /** The address of your own app, at which `space.link` then points. */
+  readonly appUrl?: string;
+  /** Joins the space's Raft group, so that `space.store` can be used. */
+  readonly store?: boolean;
+  /** Uses a mailbox on one of those servers, and switches it on unless a member has switched it off. */
+  readonly mailbox?: boolean;
+  /**
+   * Follows a key change in place, instead of setting `status.mustReopen`. Values such as maps are
+   * other objects afterwards, so ask their document for them each time.
+   */
+  readonly autoReopen?: boolean;
+  /** Aborts the opening; `close` ends the space. */
+  readonly signal?: AbortSignal;
+}
+
 const isUrl = (value: unknown, scheme: RegExp): boolean =>
   typeof value === 'string' && URL.canParse(value) && scheme.test(new URL(value).protocol);
 
 /** @internal */
 export function checkOptions({
   link,
-  signaling,
+  signaling = [],
   appUrl,
-}: Record<'link' | 'signaling' | 'appUrl', unknown>): void {
+}: Partial<Record<'link' | 'signaling' | 'appUrl', unknown>>): void {
   if (link !== undefined && typeof link !== 'string')
     throw new TypeError(`link must be a string or undefined; got ${link === null ? 'null' : typeof link}`);
   if (!Array.isArray(signaling))

@@ -5,8 +5,8 @@
 import type { ReplicaId } from '../base/ids.ts';
 import { storable, immutable, type Value } from '../crdt/value.ts';
 import { cleanName, type Profile } from '../replica/peers/profile.ts';
-import type { ReplicaDriver } from '../replica/replica-driver.ts';
 import { isolated } from './edits.ts';
+import type { SpaceRuntime } from './runtime/space-runtime.ts';
 import type { Transient } from './transient/transient.ts';
 
 export interface Present extends Profile {
@@ -31,29 +31,29 @@ export const someone = (): Profile => ({
 });
 
 export class Presence {
-  readonly #driver: ReplicaDriver;
+  readonly #runtime: SpaceRuntime;
+  readonly #onName: (name: string) => void;
   readonly #readers = new Set<() => void>();
   readonly #transient: Transient;
-  #own: Profile;
   #state: Value | undefined;
 
   /** @internal */
-  constructor(driver: ReplicaDriver, own: Profile, transient: Transient) {
+  constructor(runtime: SpaceRuntime, transient: Transient, onName: (name: string) => void) {
     this.#transient = transient;
     transient.watch(() => this.changed());
-    this.#driver = driver;
-    this.#own = own;
+    this.#runtime = runtime;
+    this.#onName = onName;
   }
 
   get own(): Profile {
-    return this.#own;
+    return this.#runtime.profile;
   }
-  /** `colour`: one of twelve, 1–12. Omitted fields stay as they are. */
-  set({ name = this.#own.name, colour = this.#own.colour }: Partial<Profile>): void {
+  /** `colour`: one of twelve, 1–12. Omitted fields stay as they are. The name is also signed into the log. */
+  set({ name, colour = this.own.colour }: Partial<Profile>): void {
     if (!(Number.isInteger(colour) && colour >= 1 && colour <= colours))
       throw new RangeError(`there is no colour ${String(colour)}: they are 1 to ${String(colours)}`);
-    this.#own = { name: cleanName(name), colour };
-    this.#driver.setProfile(this.#own);
+    this.#runtime.setProfile({ name: cleanName(name ?? this.own.name), colour });
+    if (name !== undefined) this.#onName(this.own.name);
     this.changed();
   }
 
@@ -72,7 +72,7 @@ export class Presence {
 
   /** Everybody who is there, except this tab or process, as far as they have said who they are. */
   others(): Present[] {
-    const { replica } = this.#driver;
+    const { replica } = this.#runtime;
     const states = this.#transient.statesOf(topic);
     return replica.status().peers.flatMap(({ replicaId, state }) => {
       const said = replica.presenceOf(replicaId);

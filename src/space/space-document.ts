@@ -218,7 +218,9 @@ export class SpaceDocument<Shape = unknown> {
   #commit(document: Document, edits: () => void): void {
     if (this.#isSpoilt) throw new TransactionTooLarge();
     if (this.#values.document !== document)
-      throw new Error('this value is from before a fork of the log; ask the document for it again');
+      throw new Error(
+        'this value is from before a key change or a fork of the log; ask the document for it again',
+      );
     const thrown: unknown[] = [];
     try {
       this.#values.transact(() => {

@@ -1,24 +1,25 @@
 /**
- * An open space, as programs use it. It is the same in a browser and in Node; only the way its
- * member is opened differs.
+ * An open space, as programs use it. It is the same in a browser and in Node; only the platform
+ * under its runtime differs.
  */
-import { firstPageIdOf, type SpaceId } from '../base/ids.ts';
-import type { ReplicaDriver, Shown } from '../replica/replica-driver.ts';
+import { firstPageIdOf } from '../base/ids.ts';
+import { documentEngine } from '../replica/documents/document-engine.ts';
 import { nobleCrypto } from '../sync/crypto.ts';
 import { afterRead, missingFrom, newSession } from '../sync/session-token.ts';
-import { SpaceDocuments } from './documents.ts';
 import { Edits, isolated, SpaceClosed } from './edits.ts';
-import type { FileHost } from './files/file-driver.ts';
-import { Files } from './files/files.ts';
-import { fileListIdOf } from './files/list-id.ts';
-import type { GroupPlace, Joining } from './group/join.ts';
+import type { Files } from './files/files.ts';
 import { linkAt } from './link.ts';
 import type { Locks } from './locks/locks.ts';
 import type { Mailbox } from './mailbox/mailbox.ts';
-import type { SpaceMailbox } from './mailbox/space-mailbox.ts';
 import { namedDocumentIdOf, namedTextIdOf } from './names.ts';
-import { membersOf, Network, type SpaceMember, type Switches } from './network.ts';
+import { membersOf, Network, type SpaceMember } from './network.ts';
+import type { SpaceOptions } from './options.ts';
 import { Presence, someone } from './presence.ts';
+import type { RuntimeOptions, SpaceRuntime } from './runtime/space-runtime.ts';
+import { linger, whenDelivered } from './services/delivery.ts';
+import { useFiles } from './services/files.ts';
+import type { MailboxService } from './services/mailbox.ts';
+import { NamesService } from './services/names.ts';
 import { SpaceDocument } from './space-document.ts';
 import { SpaceText } from './space-text.ts';
 import { spaceStatusOf, type SpaceStatus } from './status.ts';
@@ -30,53 +31,15 @@ import { Messages } from './transient/messages.ts';
 import { Transient } from './transient/transient.ts';
 import { until } from './until.ts';
 
-/**
- * A running replica, with its disk and its links.
- * @internal
- */
-export interface Member {
-  readonly spaceId: SpaceId;
-  readonly driver: ReplicaDriver;
-  readonly locks: Locks;
-  readonly switches: Switches;
-  readonly files: Pick<FileHost, 'mesh' | 'load' | 'isProtected'>;
-  /** Absent unless the program has asked for it. */
-  readonly mailbox?: SpaceMailbox | undefined;
-  readonly group: {
-    readonly place: GroupPlace;
-    readonly traits: Joining['traits'];
-    /** A group is known, so this device must never found one by itself. */
-    founded(): void;
-  };
-  /** Starts to load a part's code, so that it is there if the network fails later. */
-  preload?(part: 'files' | 'locks'): void;
-  /** Starts to meet others, once it is known who we are. */
-  begin(): void;
-  /** Says goodbye, and releases disk and links. */
-  close(): Promise<void>;
-}
-
-/** @internal */
-export interface MemberEvents {
-  shown(effect: Shown): void;
-  /** Called four times a second. */
-  tick(): void;
-  /** The member cannot go on: it has followed a lock, or its page goes away. */
-  reopen(): void;
-}
-
-/** @internal */
-export interface SpaceSettings {
-  readonly hasStore: boolean;
-  readonly signaling: readonly string[];
-  readonly appUrl: string | undefined;
+export interface DeliveryOptions extends WaitOptions {
+  /** How many other devices must have stored the edits. By default 1. */
+  readonly devices?: number;
+  /** Counts the mailbox as one of them. Needs `openSpace({ mailbox: true })`. */
+  readonly mailbox?: boolean;
 }
 
 /** Changes of status are gathered for this long: nobody can read words that change more often. */
 const statusSoonMs = 60;
-/** How long closing waits for a disk that does not say whether it has kept what was written. */
-const closeWithinMs = 5000;
-const lookEveryMs = 10;
 
 export class Space {
   readonly presence: Presence;
@@ -88,9 +51,8 @@ export class Space {
   readonly network: Network;
   /** The page that the app shows first. */
   readonly page: SpaceText;
-  readonly #spaceId: SpaceId;
-  readonly #member: Member;
-  readonly #documents: SpaceDocuments;
+  /** @internal */
+  readonly runtime: SpaceRuntime;
   readonly #edits: Edits;
   readonly #files: Files;
   readonly #named = new Map<string, SpaceDocument>();
@@ -98,78 +60,89 @@ export class Space {
   readonly #closers = new Set<() => void>();
   #connection: StoreConnection | undefined;
   #store: Store | undefined;
-  readonly #settings: SpaceSettings;
+  #mailbox: MailboxService | undefined;
+  readonly #options: SpaceOptions;
+  readonly #preloaded = new Set<string>();
   readonly #synced: Synced;
   #status: SpaceStatus | undefined;
-  #told: string;
+  #reported: string;
   #mustReopen = false;
-  #isTelling = false;
+  #isReportQueued = false;
   #closing: Promise<void> | undefined;
 
-  private constructor(member: Member, settings: SpaceSettings) {
-    this.#settings = settings;
-    this.#synced = new Synced(member.driver, member.locks);
-    const { driver, spaceId } = member;
-    this.network = new Network(member.switches);
-    this.#spaceId = spaceId;
-    this.#member = member;
-    this.#documents = new SpaceDocuments(driver);
-    this.#edits = new Edits(this.#documents);
+  private constructor(runtime: SpaceRuntime, network: Network, names: NamesService, options: SpaceOptions) {
+    const { driver, documents, locks, platform, spaceId } = runtime;
+    this.runtime = runtime;
+    this.network = network;
+    this.#options = options;
+    this.#synced = new Synced(driver, locks, names.countByLog);
+    this.#edits = new Edits(documents);
     this.page = new SpaceText(this.#edits, firstPageIdOf(nobleCrypto, spaceId));
-    const list = this.#documents.valuesOf(fileListIdOf(spaceId));
-    this.#files = new Files({ ...member.files, driver, list });
-    const own = someone();
-    this.transient = new Transient({ driver, mesh: member.files.mesh });
+    this.#files = useFiles(runtime);
+    this.transient = new Transient({ driver, mesh: platform.network.mesh });
     this.messages = new Messages(this.transient);
-    this.presence = new Presence(driver, own, this.transient);
-    driver.open(own);
-    this.#told = JSON.stringify(this.status);
+    this.presence = new Presence(runtime, this.transient, name => names.setName(name));
+    this.#reported = JSON.stringify(this.status);
+    runtime.use({
+      onEffect: ({ type }) => {
+        // Subscribers may edit, which must wait until the replica's step is over.
+        if (type === 'presence-changed') queueMicrotask(() => this.presence.changed());
+        if (type === 'presence-changed' || type === 'status-changed') this.#changed();
+      },
+      onHostEvent: event => {
+        if (event === 'unload') this.#ended();
+      },
+      // Catching up need not come with an effect.
+      tick: () => {
+        if (this.#watchers.size > 0) this.#changed();
+      },
+      mustReopen: () => this.#ended(),
+      finish: () => linger(runtime),
+    });
   }
 
   /** @internal */
   static async open(
-    open: (events: MemberEvents) => Promise<Member>,
-    settings: SpaceSettings,
+    openRuntime: (options: RuntimeOptions) => Promise<SpaceRuntime>,
+    options: SpaceOptions,
   ): Promise<Space> {
-    // Nothing is heard before there is a space, since the member has met nobody.
-    const opened: { space?: Space } = {};
-    const member = await open({
-      shown: effect => {
-        if (opened.space !== undefined) opened.space.#shown(effect);
-      },
-      tick: () => {
-        if (opened.space === undefined) return;
-        opened.space.#documents.closeSeams();
-        // Catching up need not come with an effect.
-        if (opened.space.#watchers.size > 0) opened.space.#changed();
-        opened.space.#connection?.session.poll();
-      },
-      reopen: () => {
-        if (opened.space !== undefined) opened.space.#ended();
-      },
+    const { autoReopen = false, mailbox = false, store = false, signal } = options;
+    const runtime = await openRuntime({
+      profile: someone(),
+      replica: { documents: documentEngine },
+      // During recovery, the program has not seen the space yet.
+      reopensInPlace: (reason, state) => autoReopen || (state === 'recovering' && reason !== 'key-changed'),
     });
-    const space = new Space(member, settings);
-    opened.space = space;
-    await space.#join().catch(async (error: unknown) => {
-      await space.close();
+    const abort = (): void => void runtime.stop();
+    signal?.addEventListener('abort', abort);
+    try {
+      // A device that has a member always joins: it may be the decider, for whom the others wait. Other
+      // pages need not load Raft and the store, which are a fifth of the library.
+      const joins = store || runtime.seat.stored.agreement.length > 0;
+      const [connectionCode, storeCode, mailboxCode] = await Promise.all([
+        joins && import('./store/connection.ts'),
+        store && import('./store/store.ts'),
+        mailbox && import('./services/mailbox.ts'),
+        mailbox && runtime.platform.load.mailbox(runtime.spaceId),
+      ]);
+      signal?.throwIfAborted();
+      const [network, names] = [new Network(runtime), new NamesService(runtime)];
+      // Services that write are added after recovery.
+      await runtime.start();
+      signal?.throwIfAborted();
+      const space = new Space(runtime, network, names, options);
+      if (connectionCode) space.#connection = new connectionCode.StoreConnection(runtime);
+      if (storeCode && space.#connection) space.#store = new storeCode.Store(space.#connection);
+      if (mailboxCode)
+        names.mailbox = space.#mailbox = new mailboxCode.MailboxService(runtime, { isOnByDefault: true });
+      if (runtime.mustReopen) space.#ended();
+      return space;
+    } catch (error) {
+      await runtime.stop();
       throw error;
-    });
-    member.begin();
-    member.mailbox?.setOnByDefault();
-    return space;
-  }
-
-  /** Raft and the store are a fifth of the library, so a page that needs neither does not load them. */
-  async #join(): Promise<void> {
-    const { hasStore } = this.#settings;
-    // A device that has a member always joins: it may be the decider, for whom the others wait.
-    if (!hasStore && this.#member.group.place.stored.agreement.length === 0) return;
-    const [connection, store] = await Promise.all([
-      import('./store/connection.ts'),
-      import('./store/store.ts'),
-    ]);
-    this.#connection = new connection.StoreConnection(this.#member);
-    if (hasStore) this.#store = new store.Store(this.#connection);
+    } finally {
+      signal?.removeEventListener('abort', abort);
+    }
   }
 
   /**
@@ -177,8 +150,8 @@ export class Space {
    * read, and write unless it came by a reading link. Empty while `locks` can give none.
    */
   get link(): string {
-    const link = this.#member.locks.link(this.#member.driver.replica.isReader ? 'read' : 'edit') ?? '';
-    const { appUrl, signaling } = this.#settings;
+    const link = this.runtime.locks.shareLink();
+    const { appUrl, signaling = [] } = this.#options;
     return appUrl === undefined || link === '' ? link : linkAt(appUrl, link, signaling);
   }
 
@@ -189,8 +162,8 @@ export class Space {
       document = new SpaceDocument(
         name,
         this.#edits,
-        namedDocumentIdOf(nobleCrypto, this.#spaceId, name),
-        text => namedTextIdOf(nobleCrypto, this.#spaceId, name, text),
+        namedDocumentIdOf(nobleCrypto, this.runtime.spaceId, name),
+        text => namedTextIdOf(nobleCrypto, this.runtime.spaceId, name, text),
         () => this.#ended(),
       );
       this.#named.set(name, document);
@@ -200,19 +173,27 @@ export class Space {
 
   /** Who may read and write, links of each kind, and new locks. */
   get locks(): Locks {
-    this.#member.preload?.('locks');
-    return this.#member.locks;
+    this.#preload('locks');
+    return this.runtime.locks;
   }
 
   /** Files of any kind, kept on several devices (docs/files.md). */
   get files(): Files {
-    this.#member.preload?.('files');
+    this.#preload('files');
     return this.#files;
+  }
+
+  /** Starts to load a part's code, so that it is there if the network fails later. */
+  #preload(part: 'files' | 'locks'): void {
+    if (this.#preloaded.has(part)) return;
+    this.#preloaded.add(part);
+    // The call that needs the code reports a failure.
+    this.runtime.platform.load[part](this.runtime.spaceId).catch(() => undefined);
   }
 
   /** The other tabs and processes, including those that have gone. Phi changes all the time, so poll it. */
   get members(): readonly SpaceMember[] {
-    return membersOf(this.#member.driver);
+    return membersOf(this.runtime.driver);
   }
 
   /** Transactions, locks and watches on the space's Raft group (docs/store.md). */
@@ -223,7 +204,7 @@ export class Space {
 
   /** Where changes wait for devices that are not online (docs/mailbox.md). */
   get mailbox(): Mailbox {
-    const { mailbox } = this.#member;
+    const mailbox = this.#mailbox;
     if (mailbox === undefined) throw new TypeError('space.mailbox needs openSpace({ mailbox: true })');
     return mailbox;
   }
@@ -234,16 +215,16 @@ export class Space {
    */
   async token({ signal }: WaitOptions = {}): Promise<string> {
     await this.#until(() => this.status.kept, signal);
-    const documents = afterRead(newSession, this.#member.driver.replica.clock);
-    return encodeToken(this.#spaceId, {
+    const documents = afterRead(newSession, this.runtime.replica.clock);
+    return encodeToken(this.runtime.spaceId, {
       documents,
       store: this.#store && this.#connection?.session.position,
     });
   }
   /** Resolves once this copy has all that the token's session had read and written. */
   async reach(token: string, options: WaitOptions = {}): Promise<void> {
-    const { documents, store } = decodeToken(this.#spaceId, token);
-    const { driver } = this.#member;
+    const { documents, store } = decodeToken(this.runtime.spaceId, token);
+    const { driver } = this.runtime;
     await this.#until(
       () => missingFrom(documents, clock => driver.replica.lacks(clock)) === 0,
       options.signal,
@@ -252,7 +233,7 @@ export class Space {
       await this.#store?.get('', { ...options, after: token });
   }
   async #until(condition: () => boolean, signal: AbortSignal | undefined): Promise<void> {
-    if (await until(this.#member.driver, condition, signal)) return;
+    if (await until(this.runtime.driver, condition, signal)) return;
     signal?.throwIfAborted();
     throw new SpaceClosed();
   }
@@ -262,13 +243,28 @@ export class Space {
     return this.#until(() => this.status.synced, signal);
   }
 
+  /**
+   * Resolves once other devices have stored all edits that this device has made so far. Rejects with
+   * `DeliveryFailure`, `SpaceClosed` or the signal's reason. For the bytes of a file, use its `kept()`.
+   */
+  async whenDelivered({ devices = 1, mailbox = false, signal }: DeliveryOptions = {}): Promise<void> {
+    if (!Number.isInteger(devices) || devices < 1)
+      throw new RangeError(`devices must be a whole number, 1 or more; got ${String(devices)}`);
+    if (mailbox && this.#mailbox === undefined)
+      throw new TypeError('whenDelivered({ mailbox: true }) needs openSpace({ mailbox: true })');
+    // Includes the transaction that is under way, and the Yjs updates of this task.
+    await Promise.resolve();
+    return whenDelivered(this.runtime, devices, mailbox ? this.#mailbox : undefined, signal);
+  }
+
   /** Frozen, and the same object until something in it changes. */
   get status(): SpaceStatus {
-    const sync = this.#member.driver.replica.status();
+    const sync = this.runtime.replica.status();
     const status = spaceStatusOf(sync, {
       mustReopen: this.#mustReopen,
+      removed: this.runtime.locks.isRemoved,
       synced: this.#synced.holds(sync),
-      hasServers: this.#settings.signaling.length > 0,
+      hasServers: this.runtime.platform.network.servers.urls.length > 0,
     });
     if (this.#status === undefined || JSON.stringify(status) !== JSON.stringify(this.#status))
       this.#status = status;
@@ -282,8 +278,9 @@ export class Space {
   }
 
   /**
-   * Resolves once the disk has everything that was written, as far as it accepts it, and nothing of
-   * the space is running any more. From the call on, edits throw `SpaceClosed`.
+   * Resolves once the disk has everything that was written, and nothing of the space is running any
+   * more. If the disk refuses, the space closes too, and this rejects with `CloseFailure`. From the call
+   * on, edits throw `SpaceClosed`.
    */
   close(): Promise<void> {
     this.#closing ??= this.#close();
@@ -301,81 +298,35 @@ export class Space {
     for (const finish of [...this.#closers]) isolated(finish);
     this.transient.close();
     this.#edits.close();
+    this.#connection?.end('closed');
     const files = this.#files.close();
-    const connection = this.#connection;
-    connection?.end('closed');
-    // If called inside a transaction, that transaction ends first.
-    await Promise.resolve();
-    const untilMs = performance.now() + closeWithinMs;
-    while (!this.status.kept && this.status.refused === undefined && performance.now() < untilMs)
-      await new Promise(resolve => setTimeout(resolve, lookEveryMs));
-    this.#watchers.clear();
-    await files;
-    await connection?.settle();
-    await this.#member.mailbox?.finish();
-    await this.#member.close();
-    connection?.leaveSeat();
-  }
-
-  #shown(effect: Shown): void {
-    switch (effect.type) {
-      case 'text-changed':
-        this.#documents.textChanged(effect.documentId, effect.changes, this.#authorOf(effect.author));
-        break;
-      case 'document-changed':
-        this.#documents.valuesChanged(effect.documentId, effect.changes, this.#authorOf(effect.author));
-        break;
-      case 'beginning-came':
-        this.#documents.beginningCame(effect.documentId, effect.author);
-        break;
-      case 'presence-changed':
-        this.#documents.cursorsMoved();
-        // Subscribers may edit, which must wait until the replica's step is over.
-        queueMicrotask(() => this.presence.changed());
-        this.#changed();
-        break;
-      case 'own-log-elsewhere':
-      case 'snapshot-refuted':
-        this.#ended();
-        break;
-      case 'status-changed':
-        this.#changed();
-        break;
-      case 'group':
-        this.#connection?.told(effect.told);
-        break;
-      default:
-      // Only the app uses looks and traces.
+    try {
+      await this.runtime.close();
+    } finally {
+      this.#watchers.clear();
+      await files;
     }
-  }
-
-  #authorOf(replicaId: Parameters<ReplicaDriver['replica']['presenceOf']>[0]) {
-    const presence = this.#member.driver.replica.presenceOf(replicaId);
-    return presence && { name: presence.name, colour: presence.colour };
   }
 
   #ended(): void {
     this.#mustReopen = true;
     // Not in the middle of a step of the replica.
-    queueMicrotask(() => {
-      this.#connection?.end('must-reopen');
-      if (this.#member.driver.isClosed) this.#connection?.leaveSeat();
-    });
+    queueMicrotask(() => this.#connection?.end('must-reopen'));
     this.#changed();
   }
 
   #changed(): void {
-    if (this.#isTelling) return;
-    this.#isTelling = true;
-    setTimeout(() => {
-      this.#isTelling = false;
-      if (this.#member.driver.isClosed && !this.#mustReopen) return;
+    if (this.#isReportQueued) return;
+    this.#isReportQueued = true;
+    this.runtime.platform.after(statusSoonMs, () => {
+      this.#isReportQueued = false;
+      if (this.runtime.driver.isClosed && !this.#mustReopen) return;
       const { status } = this;
       const text = JSON.stringify(status);
-      if (text === this.#told) return;
-      this.#told = text;
+      if (text === this.#reported) return;
+      this.#reported = text;
       this.presence.changed();
       for (const notify of this.#watchers) isolated(() => notify(status));
-    }, statusSoonMs);
+    });
   }
 }

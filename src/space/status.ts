@@ -32,12 +32,22 @@ export interface SpaceStatus {
    * page or process has taken its place. Close the space and open it again.
    */
   readonly mustReopen: boolean;
+  /**
+   * A lock has left this device out, or its link had ended. Edits are still stored here, but the
+   * others do not accept them. `locks.state.leftOut` says who made the lock.
+   */
+  readonly removed: boolean;
 }
 
 /** @internal */
 export function spaceStatusOf(
   status: SyncStatus,
-  { mustReopen, synced, hasServers }: Record<'mustReopen' | 'synced' | 'hasServers', boolean>,
+  {
+    mustReopen,
+    removed,
+    synced,
+    hasServers,
+  }: Record<'mustReopen' | 'removed' | 'synced' | 'hasServers', boolean>,
 ): SpaceStatus {
   const { peers, keeping, copies, signaling } = status;
   const refused = keeping.type === 'not-kept' ? keeping.reason : undefined;
@@ -49,5 +59,6 @@ export function spaceStatusOf(
     copies: Object.freeze({ holding: copies.holding, known: copies.known }),
     signaling: hasServers ? signaling : 'off',
     mustReopen,
+    removed,
   });
 }

@@ -11,9 +11,11 @@ import type { Locks } from './locks/locks.ts';
 export class Synced {
   readonly #driver: ReplicaDriver;
   readonly #locks: Locks;
+  readonly #nameCounts: ReadonlyMap<string, number>;
   readonly #caughtUp = new WeakSet<Link>();
 
-  constructor(driver: ReplicaDriver, locks: Locks) {
+  constructor(driver: ReplicaDriver, locks: Locks, nameCounts: ReadonlyMap<string, number>) {
+    this.#nameCounts = nameCounts;
     this.#driver = driver;
     this.#locks = locks;
     driver.subscribe(() => {
@@ -29,11 +31,12 @@ export class Synced {
     const links = online ? [...replica.links].filter(link => !link.resyncing && !link.silent) : [];
     if (links.length === 0) return copies.known === 1 && this.#locks.state.isFounder;
     if (!links.every(link => this.#caughtUp.has(link))) return false;
-    // Two newcomers who have met only each other hold nothing but their certificates.
+    // Two newcomers who have met only each other hold nothing but their certificates and names.
     const { founder, lock } = this.#locks.state;
     if (founder !== undefined || lock !== undefined) return true;
     return [...replica.clock].some(
-      ([name, count]) => count > 1 && replica.deviceOf(name) !== replica.deviceId,
+      ([name, count]) =>
+        count > 1 + (this.#nameCounts.get(name) ?? 0) && replica.deviceOf(name) !== replica.deviceId,
     );
   }
 }

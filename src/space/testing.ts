@@ -6,8 +6,8 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { invitationOf } from './link.ts';
-import { openNodeMember } from './node-member.ts';
 import { MemoryNetwork } from './process/memory-network.ts';
+import { openInFolder } from './process/open-in-folder.ts';
 import { Space } from './space.ts';
 
 export interface TestSpaceOptions {
@@ -15,10 +15,12 @@ export interface TestSpaceOptions {
   readonly link?: string;
   /** Joins the space's Raft group, so that `space.store` can be used. */
   readonly store?: boolean;
+  /** Follows a key change in place, instead of setting `status.mustReopen`. */
+  readonly autoReopen?: boolean;
 }
 
 export class TestNetwork {
-  readonly #network = new MemoryNetwork();
+  readonly #network = new MemoryNetwork(setImmediate);
   readonly #spaces: Space[] = [];
   readonly #devices = new Map<string, number>();
   #folder: Promise<string> | undefined;
@@ -29,7 +31,7 @@ export class TestNetwork {
    * until the network is closed, so closing its space and opening it again is a reload.
    */
   open(device: string, options: TestSpaceOptions = {}): Promise<Space> {
-    const space = this.#open(device, options.link ?? this.#link, options.store === true);
+    const space = this.#open(device, options.link ?? this.#link, options);
     this.#link ??= space.then(({ link }) => link);
     // The caller gets the same rejection.
     this.#link.catch(() => undefined);
@@ -38,7 +40,7 @@ export class TestNetwork {
   async #open(
     device: string,
     given: Promise<string> | string | undefined,
-    hasStore: boolean,
+    options: TestSpaceOptions,
   ): Promise<Space> {
     if (!this.#devices.has(device)) this.#devices.set(device, this.#devices.size);
     const link = await given;
@@ -51,8 +53,7 @@ export class TestNetwork {
       dataDir: join(folder, String(this.#devices.get(device))),
       connect: this.#network.connect.bind(this.#network, device),
     };
-    const settings = { hasStore, signaling: [], appUrl: undefined };
-    const space = await Space.open(events => openNodeMember(place, events, undefined, false), settings);
+    const space = await Space.open(runtime => openInFolder(place, runtime), options);
     this.#spaces.push(space);
     return space;
   }

@@ -20,3 +20,15 @@ export function until(driver: Watched, condition: () => boolean, signal?: AbortS
     check();
   });
 }
+
+/** Like `until`, but resolves to false after `ms` on the platform's clock. */
+export async function within(
+  { after }: { readonly after: (ms: number, run: () => void) => () => void },
+  ms: number,
+  driver: Watched,
+  condition: () => boolean,
+): Promise<boolean> {
+  const expired = new AbortController();
+  const cancel = after(ms, () => expired.abort());
+  return until(driver, condition, expired.signal).finally(cancel);
+}

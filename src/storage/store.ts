@@ -145,3 +145,7 @@ export interface Store {
   commit(transaction: StoreTransaction): Promise<CommitResult>;
   close(): void;
 }
+
+export function isEmpty({ batches, heads, snapshot, damaged }: StoredSpace): boolean {
+  return batches.length + heads.length + damaged.length === 0 && snapshot === undefined;
+}

@@ -2,6 +2,7 @@
 import './ws-adding.ts';
 import './ws-file.ts';
 
+export { tabFileEngine } from '../../space/tab/tab-files.ts';
 export { attach } from './attach.ts';
 export { filesOf } from './open-files.ts';
 export { onlyCopiesWarning } from './words.ts';

@@ -1,8 +1,7 @@
 /** The files of the space that is open in this tab. */
-import type { FileHost } from '../../space/files/file-driver.ts';
-import { Files } from '../../space/files/files.ts';
-import { fileListIdOf } from '../../space/files/list-id.ts';
-import { tabFileEngine } from '../../space/tab/tab-files.ts';
+import type { Files } from '../../space/files/files.ts';
+import type { SpaceRuntime } from '../../space/runtime/space-runtime.ts';
+import { useFiles } from '../../space/services/files.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { additionsOf } from './additions.ts';
 
@@ -12,24 +11,15 @@ const opened = new WeakMap<SpaceSession, Files>();
 const holdsUnsafe = (files: Files): boolean =>
   files.list().some(({ status }) => !status.isSafe && status.holders.some(({ isSelf }) => isSelf));
 
-export function filesOf(session: SpaceSession, driver: FileHost['driver'], mesh: FileHost['mesh']): Files {
+export function filesOf(session: SpaceSession, runtime: SpaceRuntime): Files {
   const known = opened.get(session);
   if (known !== undefined) return known;
-  const { spaceId } = session;
-  const files = new Files({
-    driver,
-    mesh,
-    list: session.valuesOf(fileListIdOf(spaceId)),
-    load: () => Promise.resolve(tabFileEngine(spaceId)),
-    isProtected: () => session.isProtected(),
-  });
+  const files = useFiles(runtime);
   opened.set(session, files);
   addEventListener('beforeunload', event => {
-    if (driver.isClosed) return;
+    if (runtime.state === 'closed') return;
     if (additionsOf(session).isBusy || holdsUnsafe(files)) event.preventDefault();
   });
-  // At once, so that another tab takes over the device's copies.
-  addEventListener('pagehide', () => void files.close());
   return files;
 }
 

@@ -48,11 +48,13 @@ export async function toBackup(files: SpaceFiles): Promise<Blob> {
   const { replica } = files;
   // Under a lock, the link that is saved with the file lets a device write only if the file has its record.
   if (replica.gate !== undefined) (await files.locks()).link('edit');
-  await until(
+  const isSettled = await until(
     files.driver,
     () => replica.status().keeping.type !== 'keeping',
     AbortSignal.timeout(patienceMs),
   );
+  // A disk that refuses is on the screen already, and what it holds is worth saving all the more.
+  if (!isSettled) throw new Error('the latest changes are still being saved, so the backup would lack them');
   return toFile(files, new Map());
 }
 

@@ -1,7 +1,7 @@
 /** The mailbox of the space that is open in this tab. */
-import type { ReplicaDriver } from '../../replica/replica-driver.ts';
-import type { MailboxHost, MailboxLocks } from '../../space/mailbox/ports.ts';
-import { TabMailbox } from '../../space/tab/tab-mailbox.ts';
+import type { SpaceRuntime } from '../../space/runtime/space-runtime.ts';
+import { MailboxService } from '../../space/services/mailbox.ts';
+import type { NamesService } from '../../space/services/names.ts';
 import type { MailboxSession, MailboxView } from '../session/mailbox-session.ts';
 import type { SpaceShelf } from '../session/space-session.ts';
 import { pageServers } from '../session/page-servers.ts';
@@ -10,62 +10,47 @@ import { setVisitMark, visitMarkOf } from './visit-marks.ts';
 import { mailboxWords, withMailbox, words } from './words.ts';
 import './ws-delivery.ts';
 
-interface Session {
-  tick(): void;
-  readonly shelf: SpaceShelf;
-  readonly keys: ReturnType<MailboxHost['keys']>;
-  readonly lazyLocks: {
-    readonly loaded: MailboxLocks | undefined;
-    load(): Promise<MailboxLocks>;
-    current(): Promise<void>;
-  };
-}
-type Signer = Pick<MailboxHost, 'deviceKey' | 'sign'>;
+export { tabMailbox } from '../../space/tab/tab-mailbox.ts';
 
 /** The device's other spaces are looked after this long after opening, and then so often. */
 const othersMs = { first: 3000, every: 120_000 };
 
-export class LocalMailbox extends TabMailbox implements MailboxSession {
-  readonly #session: Session;
-  readonly #driver: ReplicaDriver;
+export class LocalMailbox extends MailboxService implements MailboxSession {
+  readonly #runtime: SpaceRuntime;
+  readonly #names: NamesService;
+  readonly #shelf: SpaceShelf;
 
-  constructor(session: Session, driver: ReplicaDriver, signer: Signer, changed: () => void) {
-    const { lazyLocks, keys } = session;
-    super({
-      driver,
-      keys: () => session.keys,
-      deviceKey: signer.deviceKey,
-      sign: signer.sign,
-      // The page's policy allows no request to a server that only a link names.
-      servers: pageServers(),
-      locks: isNeeded => (isNeeded ? lazyLocks.load() : lazyLocks.current().then(() => lazyLocks.loaded)),
-    });
-    this.#session = session;
-    this.#driver = driver;
+  constructor(runtime: SpaceRuntime, names: NamesService, shelf: SpaceShelf, changed: () => void) {
+    // The page's policy allows no request to a server that only a link names.
+    super(runtime, { servers: pageServers() });
+    this.#runtime = runtime;
+    this.#names = names;
+    this.#shelf = shelf;
+    names.mailbox = this;
     const noteStatus = (): void => {
-      if (this.status.isOn) setVisitMark(keys.spaceId, '');
+      if (this.status.isOn) setVisitMark(runtime.spaceId, '');
       changed();
     };
     this.subscribe(noteStatus);
     noteStatus();
-    markNews(keys.spaceId, false);
+    markNews(runtime.spaceId, false);
     void this.sync().then(() => this.#visitOthersIn(othersMs.first));
   }
 
   override setOn(isOn: boolean): void {
     super.setOn(isOn);
     // This writes the device's name, so that the first upload has it.
-    this.#session.tick();
+    this.#names.tick();
   }
 
   #visitOthersIn(ms: number): void {
     const visit = async (): Promise<void> => {
-      const isWanted = (): boolean => this.#driver.replica.isOnline && !this.#driver.isClosed;
-      const others = isWanted() ? (await this.#session.shelf.spaces()).filter(({ isOpen }) => !isOpen) : [];
+      const isWanted = (): boolean => this.#runtime.replica.isOnline && !this.#runtime.driver.isClosed;
+      const others = isWanted() ? (await this.#shelf.spaces()).filter(({ isOpen }) => !isOpen) : [];
       if (others.some(({ spaceId }) => this.status.isOffered === true || visitMarkOf(spaceId) !== undefined))
         await (await import('./other-spaces.ts')).visitOtherSpaces(isWanted);
     };
-    if (this.#driver.isClosed) return;
+    if (this.#runtime.driver.isClosed) return;
     setTimeout(
       () =>
         void visit()
@@ -77,7 +62,7 @@ export class LocalMailbox extends TabMailbox implements MailboxSession {
 
   get view(): MailboxView {
     const { status } = this;
-    const { tone, strong, rest } = mailboxWords(status, this.#driver.replica.isReader);
+    const { tone, strong, rest } = mailboxWords(status, this.#runtime.replica.isReader);
     return {
       ...status,
       evidence: { tone, sentence: `${strong} ${rest} ${words.noFiles}` },

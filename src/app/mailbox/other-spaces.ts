@@ -5,49 +5,40 @@
  */
 import { toHex, utf8 } from '../../base/bytes.ts';
 import { mailboxKeysOf } from '../../mailbox/keys.ts';
-import { signEd25519 } from '../../net/webrtc/ed25519.ts';
 import type { Replica } from '../../replica/replica.ts';
-import { requestOf } from '../../space/mailbox/http.ts';
-import { browserRandom } from '../../space/tab/browser-random.ts';
-import { closedWell } from '../../space/tab/closed-well.ts';
+import type { Network } from '../../space/runtime/platform.ts';
+import { RenewableMesh } from '../../space/runtime/renewable-mesh.ts';
+import { SpaceRuntime } from '../../space/runtime/space-runtime.ts';
+import { MailboxService } from '../../space/services/mailbox.ts';
 import { Courier } from '../../space/tab/courier.ts';
 import workerUrl from '../../space/tab/courier.worker.ts?worker&url';
-import { isEmpty, openOwnReplica } from '../../space/tab/own-replica.ts';
-import { claimSlot } from '../../space/tab/slot.ts';
-import { TabDriver } from '../../space/tab/tab-driver.ts';
-import { TabMailbox } from '../../space/tab/tab-mailbox.ts';
-import { until } from '../../space/until.ts';
+import { claimSlot, type Slot } from '../../space/tab/slot.ts';
+import { openTabPlatform, readSpace } from '../../space/tab/tab-platform.ts';
+import { until, within } from '../../space/until.ts';
+import { requestOf } from '../../space/web/mailbox-http.ts';
+import { webSystem } from '../../space/web/system.ts';
 import { publicKeysOf } from '../../storage/indexeddb/device-keys.ts';
-import { IndexedDbStore } from '../../storage/indexeddb/indexeddb-store.ts';
 import { ProfileStore, type SpaceRecord } from '../../storage/indexeddb/profile-store.ts';
+import { isEmpty } from '../../storage/store.ts';
 import { nobleCrypto } from '../../sync/crypto.ts';
 import { scriptUrl } from '../../ui/trusted.ts';
-import { load } from '../chunks.ts';
+import { adapters, load } from '../chunks.ts';
 import { pageServers } from '../session/page-servers.ts';
 import { markNews } from '../session/space-news.ts';
 import { setVisitMark, visitMarkOf } from './visit-marks.ts';
 
-/** How long a visit waits for the disk before it closes. What is not stored by then is fetched again. */
-const storedWithinMs = 10_000;
-/** A visit ends where it follows a lock, and the next goes on in the new mailbox. */
+/** A visit that is still changing keys after this long gives up, and the next tries again. */
+const rekeyWithinMs = 10_000;
+/** Each lock leads to another mailbox. */
 const locksFollowedMax = 3;
 
-const nothing = (): undefined => undefined;
-const noLinks = {
-  isClear: () => false,
-  subscribe: () => nothing,
-  ...{
-    leftOnOutbox: nothing,
-    drop: nothing,
-    dial: nothing,
-    tick: nothing,
-    sendNote: nothing,
-    close: nothing,
-  },
-  send: (): never => {
-    throw new Error('a visit has no links');
-  },
-};
+const noNetwork = (): Network => ({
+  mesh: new RenewableMesh(webSystem),
+  canMeet: false,
+  servers: { urls: [], random: webSystem.random, openSocket: url => new WebSocket(url) },
+  enter: () => undefined,
+  linkOf: fragment => fragment,
+});
 
 /** One tab of the device at a time. */
 export async function visitOtherSpaces(isWanted: () => boolean): Promise<void> {
@@ -74,11 +65,11 @@ async function visitIfDue(profiles: ProfileStore, record: SpaceRecord): Promise<
   if (mark === markOf(ids) || (mark === undefined && ids.length === 0)) return;
   const slot = await claimSlot(spaceId);
   try {
-    for (let round = 0; slot?.number === 0 && round <= locksFollowedMax; round++) {
-      const visited = await visit(profiles, (await profiles.space(spaceId)) ?? record);
-      if (Array.isArray(visited)) setVisitMark(spaceId, markOf(visited));
-      if (visited !== 'locked') return;
-    }
+    if (slot?.number !== 0) return;
+    const runtime = await open(profiles, (await profiles.space(spaceId)) ?? record, slot);
+    const partIds = runtime && (await exchange(runtime).finally(() => runtime.close()));
+    if (partIds !== undefined && runtime?.replica.status().whole === true)
+      setVisitMark(spaceId, markOf(partIds));
   } finally {
     slot?.release();
   }
@@ -95,87 +86,55 @@ async function partIdsOf(record: SpaceRecord): Promise<string[]> {
   return [];
 }
 
-/** Resolves with the mailbox's parts, if nothing is left to do. The caller holds slot 0. */
-async function visit(profiles: ProfileStore, held: SpaceRecord): Promise<string[] | 'locked' | undefined> {
-  const { spaceId, losses = 0 } = held;
-  const [{ SpaceLocks, gateOf, keysOf }, { documentEngine }, deviceKeys, profile, store] = await Promise.all([
-    load.spaceLocks(),
+async function open(
+  profiles: ProfileStore,
+  record: SpaceRecord,
+  slot: Slot,
+): Promise<SpaceRuntime | undefined> {
+  const [{ documentEngine }, keys, profile, stored] = await Promise.all([
     load.documentEngine(),
     profiles.deviceKeys(),
     profiles.profile(),
-    IndexedDbStore.open(spaceId),
+    readSpace(record.spaceId, 'resume'),
   ]);
-  const stored = await store.resume();
   // A copy that the browser has lost is for its person to see.
-  if (isEmpty(stored) || profile === undefined) {
-    store.close();
-    return undefined;
-  }
-  const [keys, device] = [keysOf(held), await publicKeysOf(deviceKeys)];
-  const session = toHex(crypto.getRandomValues(new Uint8Array(16)));
-  const { replica, uncleanStop } = await openOwnReplica(
-    { keys, gate: gateOf(held, device.deviceKey), slot: 0, device, documents: documentEngine, session },
-    { stored, store, profiles, wasShown: true, losses, isFounder: false },
-  );
-  const { privateKey } = deviceKeys.signing;
-  const sign = (message: Uint8Array) => signEd25519(privateKey, message);
-  const courier = new Courier(
-    () => driver.tick(),
-    () => new Worker(scriptUrl(workerUrl), { type: 'module' }),
-  );
+  if (isEmpty(stored) || profile === undefined) return undefined;
+  const storage = { profiles, keys, device: await publicKeysOf(keys), record, slot, stored };
+  const courier = new Courier(() => new Worker(scriptUrl(workerUrl), { type: 'module' }));
   courier.begin();
-  courier.open(spaceId, privateKey);
-  const driver: TabDriver = new TabDriver(replica, {
-    mesh: noLinks,
-    courier,
-    sign,
-    shown: effect => locks.shown(effect),
-  });
-  const followed = new AbortController();
-  const locks: InstanceType<typeof SpaceLocks> = new SpaceLocks({
-    driver,
-    held,
-    device,
-    unsealingKey: deviceKeys.sealing.privateKey,
-    keep: async change => (await profiles.keepKeyring(spaceId, ({ keyring }) => change(keyring))).keyring,
-    read: () => profiles.keyring(spaceId),
-    servers: { urls: [], random: browserRandom, openSocket: noLinks.send },
-    mesh: noLinks,
-    linkOf: fragment => fragment,
-    reopen: () => followed.abort(),
-  });
-  const close = (): void => {
-    // After an unclean stop, the next opening with links must still ask the others about our log.
-    if (!uncleanStop) closedWell(spaceId, 0, replica.ownEnd);
-    locks.close();
-    driver.close();
-    courier.close();
-    removeEventListener('pagehide', close);
+  return SpaceRuntime.open(
+    await openTabPlatform(storage, { courier, network: noNetwork(), load: adapters }),
+    {
+      profile,
+      replica: { documents: documentEngine },
+      reopensInPlace: reason => reason === 'key-changed',
+    },
+  );
+}
+
+/** Resolves with the mailbox's parts, if nothing is left to do. */
+async function exchange(runtime: SpaceRuntime): Promise<string[] | undefined> {
+  const { driver, locks } = runtime;
+  await runtime.start();
+  await until(driver, () => runtime.replica.verification.type !== 'reading');
+  let before = runtime.replica.delivered.length;
+  const noteNews = (): void => {
+    if (hasOthersEdits(runtime.replica, before)) markNews(runtime.spaceId, true);
   };
-  addEventListener('pagehide', close);
+  runtime.use({ detach: noteNews, attach: () => (before = runtime.replica.delivered.length) });
+  const mailbox = new MailboxService(runtime, { servers: pageServers(), isUnattended: true });
   try {
-    driver.open(profile);
-    await until(driver, () => replica.verification.type !== 'reading');
-    const before = replica.delivered.length;
-    const mailbox = new TabMailbox({
-      driver,
-      keys: () => keys,
-      deviceKey: device.deviceKey,
-      sign,
-      servers: pageServers(),
-      locks: () => Promise.resolve(locks),
-      isUnattended: true,
-    });
-    const { failure } = await mailbox.sync();
-    mailbox.close();
-    if (hasOthersEdits(replica, before)) markNews(spaceId, true);
-    const isMoving = locks.state.isMoving;
-    const isDone = (): boolean => replica.status().whole && (!isMoving || followed.signal.aborted);
-    const isStored = await until(driver, isDone, AbortSignal.timeout(storedWithinMs));
-    if (isMoving) return 'locked';
-    return isStored && (failure === undefined || failure === 'locked') ? mailbox.partIds : undefined;
+    for (let followed = 0; followed <= locksFollowedMax; followed++) {
+      const { replica } = runtime;
+      const { failure } = await mailbox.sync();
+      noteNews();
+      if (!(await within(webSystem, rekeyWithinMs, driver, () => !locks.state.isMoving))) break;
+      if (replica === runtime.replica)
+        return failure === undefined || failure === 'locked' ? mailbox.partIds : undefined;
+    }
+    return undefined;
   } finally {
-    close();
+    mailbox.close();
   }
 }
 

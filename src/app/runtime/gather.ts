@@ -9,23 +9,18 @@ import { makeDeviceKeys, publicKeysOf } from '../../storage/indexeddb/device-key
 import type { DeviceKeys, PublicKeys, StoredKeys } from '../../storage/indexeddb/device-keys.ts';
 import { IndexedDbStore } from '../../storage/indexeddb/indexeddb-store.ts';
 import { MetStore } from '../../storage/indexeddb/met-store.ts';
-import {
-  ProfileStore,
-  type SpacePlaceRecord,
-  type SpaceRecord,
-} from '../../storage/indexeddb/profile-store.ts';
+import { ProfileStore, type SpaceRecord } from '../../storage/indexeddb/profile-store.ts';
 import { keptAside, removedKeyOf } from '../../storage/indexeddb/spaces-aside.ts';
 import type { StoredSpace } from '../../storage/store.ts';
 import { newSecret } from '../../space/new-secret.ts';
-import { browserRandom } from '../../space/tab/browser-random.ts';
 import { claimSlot, type Slot } from '../../space/tab/slot.ts';
 import { load } from '../chunks.ts';
 import { isRouteOf, type Route } from '../session/route.ts';
 import type { Profile } from '../../replica/peers/profile.ts';
-import type { LocksChunk } from '../../space/locks/lazy-locks.ts';
+import type { LocksChunk } from '../../space/runtime/platform.ts';
 import { EarlySockets } from './early-sockets.ts';
 import { firstProfile } from '../people/first-profile.ts';
-import type { Meetings } from './local-session.ts';
+import type { PeopleContext } from './local-people.ts';
 import { Meeting } from './meeting.ts';
 import { pageServers } from '../session/page-servers.ts';
 import { keptChoice } from '../../ui/kept-choice.ts';
@@ -54,15 +49,7 @@ interface OwnSide {
   /** The profile was made just now, and nobody knows it yet. */
   readonly isNewProfile: boolean;
   readonly profiles: ProfileStore;
-  /** What was shown of the space when it was last open here. */
-  readonly place: SpacePlaceRecord | undefined;
-  /** The servers that the last invitation to this device has named. */
-  readonly named: readonly string[];
-  /** The incarnation under which the device's logs begin in this space. */
-  readonly losses: number;
-  /** The space was made on this device, and nobody has founded its group yet. */
-  readonly isFounder: boolean;
-  readonly held: SpaceRecord;
+  readonly record: SpaceRecord;
 }
 
 /** Everything that open-space.ts needs to open a space. */
@@ -76,7 +63,7 @@ export interface Gathered extends OwnSide {
   readonly slot: Slot;
   readonly store: IndexedDbStore;
   readonly stored: StoredSpace;
-  readonly meetings: Meetings;
+  readonly meetings: PeopleContext['meetings'];
 }
 
 export interface GatherOptions {
@@ -131,7 +118,7 @@ async function gatherAll({ invited, named, route, blocked }: GatherOptions): Pro
   const { spaceKeys, locks, ...first } = await keysFor(known, opening, made);
   const disk = early ?? openDisk({ spaceId: spaceKeys.spaceId, ...first });
   // The disk is at work by now.
-  const meeting = new Meeting(spaceKeys, browserRandom, sockets, goesAhead, pageServers(named));
+  const meeting = new Meeting(spaceKeys, sockets, goesAhead, pageServers(named));
   try {
     const [[own, kept, meetings]] = await Promise.all([disk, goesAhead ? meeting.goAhead() : undefined]);
     return { locks, spaceKeys, isGuest, meeting, meetings, ...own, ...kept };
@@ -198,8 +185,8 @@ async function ownSide(
     profileOf(profiles),
     profiles.keepSpace(space),
   ]);
-  const { place, losses = Number(keptChoice(removedKeyOf(space.spaceId)) ?? 0), founds, named = [] } = held;
-  return { ...keys, ...profile, profiles, held, place, named, losses, isFounder: founds === true };
+  const { losses = Number(keptChoice(removedKeyOf(space.spaceId)) ?? 0) } = held;
+  return { ...keys, ...profile, profiles, record: { ...held, losses } };
 }
 async function profileOf(profiles: ProfileStore): Promise<Pick<OwnSide, 'profile' | 'isNewProfile'>> {
   const kept = await profiles.profile();
@@ -231,7 +218,7 @@ async function openStore(
 }
 
 /** It is good to know who was met before, but a space opens without that too. */
-async function openMeetings(spaceId: SpaceId): Promise<Meetings> {
+async function openMeetings(spaceId: SpaceId): Promise<PeopleContext['meetings']> {
   try {
     const store = await MetStore.open(spaceId);
     return { store, known: await store.all() };

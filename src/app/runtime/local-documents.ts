@@ -3,20 +3,14 @@
  * (src/space/documents.ts), plus a page's past and first look.
  */
 import { assert } from '../../base/assert.ts';
-import type { DocumentId, ReplicaId, SpaceId } from '../../base/ids.ts';
-import type { DocumentChange } from '../../crdt/document/messages.ts';
+import type { DocumentId, SpaceId } from '../../base/ids.ts';
 import { beginningsOf } from '../../crdt/text/beginnings.ts';
-import type { TextChange } from '../../crdt/text/messages.ts';
 import type { Divergence } from '../../replica/log/divergence.ts';
-import { changesBetween } from '../../replica/documents/changes-between.ts';
-import type { Preview } from '../../replica/peers/preview.ts';
-import type { ReplicaDriver } from '../../replica/replica-driver.ts';
 import type { Replica } from '../../replica/replica.ts';
 import type { ApartStretch } from '../../replica/documents/text-timeline.ts';
-import { SpaceDocuments, type TextSession } from '../../space/documents.ts';
+import type { SpaceDocuments, TextSession } from '../../space/documents.ts';
 import { timelineEngine } from '../session/timeline-engine.ts';
-import type { PageSession, ValuesSession } from '../session/space-session.ts';
-import type { Profile } from '../../replica/peers/profile.ts';
+import type { PageSession } from '../session/space-session.ts';
 import { LocalHistory, type AuthorOf } from '../history/local-history.ts';
 import { KeptUndo } from './kept-undo.ts';
 import { WrittenCount } from '../history/written.ts';
@@ -27,16 +21,10 @@ export class LocalDocuments {
   readonly #pages = new Map<DocumentId, PageSession>();
   readonly #isNewcomer: boolean;
   readonly #undo: KeptUndo;
-  /**
-   * The look that the editor shows. The replica's may be over already, while the editor has yet to
-   * hear what replaces it.
-   */
-  #look: Preview | undefined;
 
-  /** `edited`: called for each edit that is made here. */
-  constructor(spaceId: SpaceId, driver: ReplicaDriver, edited: () => void, writerOf: AuthorOf) {
-    this.#undo = new KeptUndo(spaceId, driver);
-    this.#documents = new SpaceDocuments(driver, edited);
+  constructor(spaceId: SpaceId, documents: SpaceDocuments, writerOf: AuthorOf) {
+    this.#undo = new KeptUndo(spaceId, documents.driver);
+    this.#documents = documents;
     this.#writerOf = writerOf;
     this.#isNewcomer = this.#replica.clock.size === 0;
   }
@@ -45,89 +33,20 @@ export class LocalDocuments {
     return this.#documents.driver.replica;
   }
 
-  /** The driver has replaced `before`. Editors keep their caret and what they can undo. */
-  replicaReplaced(before: Replica): void {
-    const { selection } = before;
-    const look = this.#look;
-    this.#look = undefined;
-    for (const documentId of this.#pages.keys()) {
-      const [old, text] = [before.text(documentId), this.#replica.text(documentId)];
-      const undoable = before.undoable(documentId);
-      if (undoable.length > 0) this.#replica.resumeUndo(documentId, undoable);
-      const [was, is] = [look?.documentId === documentId ? look.text : old.toString(), text.toString()];
-      const caret = selection?.documentId === documentId ? selection : undefined;
-      const [anchor, head] = [caret && text.indexOf(caret.anchor), caret && text.indexOf(caret.head)];
-      // Each side of the caret is compared alone, so that no change reaches across it.
-      const at = (caret && old.indexOf(caret.head)) ?? 0;
-      const changes = [
-        ...changesBetween(was.slice(at), is.slice(head)).map(({ from, to, insert }) => ({
-          from: at + from,
-          to: at + to,
-          insert,
-        })),
-        ...changesBetween(was.slice(0, at), is.slice(0, head ?? 0)),
-      ];
-      if (was !== is || look?.documentId === documentId)
-        this.#documents.textChanged(documentId, changes, undefined);
-      if (anchor !== undefined && head !== undefined)
-        this.#documents.textOf(documentId).select({ anchor, head });
-    }
-    this.#documents.replicaReplaced();
-  }
-
   pageOf(documentId: DocumentId): PageSession {
     let known = this.#pages.get(documentId);
     if (known === undefined)
       this.#pages.set(documentId, (known = this.#makePage(this.#documents.textOf(documentId))));
     return known;
   }
-  valuesOf(documentId: DocumentId): ValuesSession {
-    return this.#documents.valuesOf(documentId);
-  }
 
   /** The tab is about to close or to reload. */
-  keepUndo(): void {
+  close(): void {
     this.#undo.keep(this.#pages.keys());
   }
 
-  subscribe(notify: (documentId: DocumentId) => void): () => void {
-    return this.#documents.subscribe(notify);
-  }
-
-  textChanged(documentId: DocumentId, changes: readonly TextChange[], author: Profile | undefined): void {
-    if (this.#isLook(documentId))
-      this.#documents.changed(documentId, { type: 'text', local: false, changes: [] });
-    else this.#documents.textChanged(documentId, changes, author);
-  }
-  valuesChanged(
-    documentId: DocumentId,
-    changes: readonly DocumentChange[],
-    author: Profile | undefined,
-  ): void {
-    this.#documents.valuesChanged(documentId, changes, author);
-  }
-  /** Somebody's words arrive before the log, or the log replaces them. */
-  lookChanged(documentId: DocumentId): void {
-    const shown = () => this.#look?.text ?? this.#replica.text(documentId).toString();
-    const before = shown();
-    this.#look = this.#replica.look;
-    this.#documents.textChanged(documentId, changesBetween(before, shown()), undefined);
-    this.cursorsMoved();
-  }
-
-  beginningCame(documentId: DocumentId, author: ReplicaId): void {
-    this.#documents.beginningCame(documentId, author);
-  }
-  /** Call it after time has passed. */
-  closeSeams(): void {
-    this.#documents.closeSeams();
-  }
-  cursorsMoved(): void {
-    this.#documents.cursorsMoved();
-  }
-
-  #isLook(documentId: DocumentId): boolean {
-    return this.#look?.documentId === documentId;
+  #isPreview(documentId: DocumentId): boolean {
+    return this.#documents.preview?.documentId === documentId;
   }
 
   #makePage(text: TextSession): PageSession {
@@ -135,7 +54,7 @@ export class LocalDocuments {
     const { driver } = this.#documents;
     const isNewcomer = this.#isNewcomer;
     /** Nobody writes on a look: places in its words are not places in the text. */
-    const shown = () => (this.#isLook(documentId) ? this.#look?.text : undefined);
+    const shown = () => (this.#isPreview(documentId) ? this.#documents.preview?.text : undefined);
     const history = new LocalHistory(
       known => {
         const { TextTimeline } = timelineEngine();
@@ -201,7 +120,7 @@ export class LocalDocuments {
       select: selection => {
         if (shown() === undefined) text.select(selection);
       },
-      cursors: () => (this.#isLook(documentId) ? [] : text.cursors()),
+      cursors: () => (this.#isPreview(documentId) ? [] : text.cursors()),
       subscribeCursors: notify => text.subscribeCursors(notify),
     };
   }

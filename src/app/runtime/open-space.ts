@@ -1,19 +1,15 @@
-/**
- * Opens a space in this tab: the replica, the links, and the session that the screens see.
- * Everything is put together here and nowhere else.
- */
-import { catalogueIdOf, firstPageIdOf } from '../../base/ids.ts';
-import type { SpaceKeys } from '../../base/space-keys.ts';
-import { signEd25519, verifyEd25519 } from '../../net/webrtc/ed25519.ts';
-import type { LinkIdentity } from '../../net/webrtc/proven-link.ts';
+/** Opens a space in this tab: its runtime on the tab's platform, and the session that the screens see. */
+import { firstPageIdOf, type DocumentId } from '../../base/ids.ts';
 import { sayingFirst } from '../../net/webrtc/saying-first.ts';
-import { beginNewLog } from '../../storage/indexeddb/new-log.ts';
-import { browserRandom } from '../../space/tab/browser-random.ts';
-import { isEmpty, openOwnReplica } from '../../space/tab/own-replica.ts';
-import { tabGroupPlace } from '../../space/tab/group-place.ts';
+import type { Network } from '../../space/runtime/platform.ts';
+import { SpaceRuntime } from '../../space/runtime/space-runtime.ts';
+import { openTabPlatform, wasCleared } from '../../space/tab/tab-platform.ts';
+import { until, within } from '../../space/until.ts';
+import { webSystem } from '../../space/web/system.ts';
+import { isEmpty } from '../../storage/store.ts';
 import { nobleCrypto } from '../../sync/crypto.ts';
-import { load } from '../chunks.ts';
-import { afterFrame } from '../../ui/after-frame.ts';
+import { keysFirst, letIn } from '../../ui/keys-first.ts';
+import { adapters, load } from '../chunks.ts';
 import { carriedKeys, reloadIfDisconnected } from './disconnected.ts';
 import type { Gathered } from './gather.ts';
 import { LocalSession } from './local-session.ts';
@@ -29,8 +25,8 @@ import { shelfOf } from './shelf.ts';
 const reachedWithinMs = 700;
 /** Once somebody is reached or the mailbox is asked, the page waits this long for the first words: there may be none. */
 const wordsWithinMs = 200;
-/** How often a tab that is about to reload checks whether everything is kept. */
-const keptEveryMs = 100;
+/** After a reload people should see what they saw before. It arrives with the first links, or not soon. */
+const seenWithinMs = 1500;
 
 /**
  * Meanwhile a guest's connection is being made, and the browser reports each of its steps between
@@ -54,148 +50,114 @@ export async function openSpace(gathered: Gathered): Promise<LocalSession> {
 }
 
 async function open(gathered: Gathered): Promise<LocalSession> {
-  const { held, locks, spaceKeys, isGuest, meeting, slot, store, meetings } = gathered;
-  const { keys, device, profile, profiles, place, named, isFounder } = gathered;
+  const { record, locks, spaceKeys, isGuest, meeting, device, profiles } = gathered;
+  const { spaceId, place, named = [], founds: isFounder = false } = record;
+  const firstShown = place?.lastDocument ?? firstPageIdOf(nobleCrypto, spaceId);
   // Another tab has followed a lock since this one chose its keys, or the copy aside had no keyring.
-  if (held.keyring?.key !== undefined && locks?.keysOf(held).topic !== spaceKeys.topic) {
-    history.replaceState(
-      null,
-      '',
-      documentHref(held.spaceId, place?.lastDocument ?? firstPageIdOf(nobleCrypto, held.spaceId)),
-    );
+  if (record.keyring?.key !== undefined && locks?.keysOf(record).topic !== spaceKeys.topic) {
+    history.replaceState(null, '', documentHref(spaceId, firstShown));
     location.reload();
     await new Promise(() => undefined);
   }
-  const { documentEngine } = await load.documentEngine();
   const stored =
-    carriedKeys(held.spaceId).length === 0
+    carriedKeys(spaceId).length === 0
       ? gathered.stored
       : await (await load.carriedChanges()).storeCarried(gathered, device.deviceKey);
+  gathered.store.close();
+  const storage = { ...gathered, stored };
+  const runtime = await openRuntime(storage, isEmpty(stored) ? firstShown : undefined);
   await turn(isGuest);
-  const config = {
-    slot: slot.number,
-    device,
-    documents: documentEngine,
-    session: meeting.session,
-    traced: true,
-  };
-  const { replica, wasCleared, uncleanStop } = await openOwnReplica(
-    { ...config, keys: spaceKeys, gate: locks?.gateOf(held, device.deviceKey) },
-    { stored, store, profiles, wasShown: place !== undefined, losses: gathered.losses, isFounder },
-  );
-  // After the page's own first reads and writes.
-  if (uncleanStop && !isEmpty(stored)) afterFrame(() => void beginNewLog().catch(() => undefined));
-  await turn(isGuest);
-  const sign = (message: Uint8Array) => signEd25519(keys.signing.privateKey, message);
-  meeting.courier.open(spaceKeys.spaceId, keys.signing.privateKey);
-  const reached = isGuest && isEmpty(stored) ? meeting.reached(reachedWithinMs) : undefined;
-  const identityOf = ({ spaceId, topic, authentication }: SpaceKeys): LinkIdentity => ({
-    crypto: nobleCrypto,
-    spaceId,
-    topic,
-    authentication,
-    ...device,
-    slot: slot.number,
-    incarnation: replica.incarnation,
-    sign: message => session.lazyLocks.settled().then(() => sign(message)),
-    verify: verifyEd25519,
-  });
-  const session: LocalSession = new LocalSession(replica, meeting.mesh, meeting.courier, profile, {
-    replicaConfig: config,
-    locksChunk: locks,
-    locksHost: {
-      held,
-      device,
-      unsealingKey: keys.sealing.privateKey,
-      keep: async change =>
-        (await profiles.keepKeyring(held.spaceId, ({ keyring }) => change(keyring))).keyring,
-      read: () => profiles.keyring(held.spaceId),
-      servers: {
-        urls: pageServers(named),
-        random: browserRandom,
-        openSocket: (url, first) => sayingFirst(new WebSocket(url), first),
-      },
-      linkOf: fragment => linkOf(fragment, named),
-      reopen: () =>
-        void load
-          .reconnect()
-          .then(({ reconnect }) => reconnect({ session, meeting, profiles, config, identityOf }))
-          .catch((error: unknown) => {
-            console.warn('The space could not be reopened in place:', error);
-            reopen(session);
-          }),
-    },
-    spaceId: spaceKeys.spaceId,
-    firstPage: firstPageIdOf(nobleCrypto, spaceKeys.spaceId),
-    catalogue: catalogueIdOf(nobleCrypto, spaceKeys.spaceId),
-    lastDocument: place?.lastDocument,
-    recent: place?.recent ?? [],
-    shelf: shelfOf(profiles, spaceKeys.spaceId, device.deviceKey),
-    keepPlace: now => void profiles.keepPlace(spaceKeys.spaceId, now),
-    meetings,
-    keys: spaceKeys,
-    wasCleared,
-    // The device that makes a space founds its group, and has rows of the group from then on.
-    isInvited: !isFounder && !wasCleared && stored.agreement.length + stored.damaged.length === 0,
-    isEmpty: isEmpty(stored),
-    company: meet => meeting.company(meet),
-    hurry: () => meeting.begin(),
-    group: tabGroupPlace(spaceKeys.spaceId, { stored, seat: slot.number, isFounder }, () =>
-      session.lazyLocks.settled(),
-    ),
-    founded: () => void profiles.founded(spaceKeys.spaceId),
-    deviceKey: device.deviceKey,
-    sign,
+  const session = new LocalSession(runtime, {
+    mesh: meeting.mesh,
+    connectNow: () => meeting.connectNow(),
+    place,
+    storePlace: now => void profiles.keepPlace(spaceId, now),
+    shelf: shelfOf(profiles, spaceId, device.deviceKey),
+    meetings: gathered.meetings,
     isNewProfile: gathered.isNewProfile,
-    keepProfile: changed => void profiles.setProfile(changed).catch(console.warn),
-    slot: slot.number,
-    release: () => {
-      slot.release();
+    storeProfile: profile => void profiles.setProfile(profile).catch(console.warn),
+    isEmpty: isEmpty(stored),
+    wasCleared: wasCleared(storage),
+    // The device that makes a space founds its group, and has rows of the group from then on.
+    isInvited: !isFounder && !wasCleared(storage) && stored.agreement.length + stored.damaged.length === 0,
+  });
+  runtime.use({
+    mustReopen: cause => {
+      if (cause !== undefined) console.warn('The space could not be reopened in place:', cause);
+      reopen(session);
     },
   });
-  reloadIfDisconnected(session, slot.number);
-  meeting.hearNotes((from, text) => session.lazyLocks.tell(loaded => loaded.noteCame(from, text)));
-  const changed = new Promise<void>(resolve => {
-    const unsubscribe = session.subscribeDocuments(() => {
-      unsubscribe();
-      resolve();
-    });
-  });
-  meeting.opened({ session, changed, named, isFounder });
-  meeting.tick = () => {
-    session.tick();
-  };
-  meeting.introduce(identityOf(spaceKeys));
+  reloadIfDisconnected(session, gathered.slot.number);
+  meeting.opened({ session, changed: nextChange(session), named, isFounder });
   meeting.mesh.subscribe(event => {
     // A copy of this profile works under this tab's name. After a reload this tab has another.
-    if (event.type === 'copy' && event.isThere)
-      void profiles.countCopy(spaceKeys.spaceId).then(() => reopen(session));
+    if (event.type === 'copy' && event.isThere) void profiles.countCopy(spaceId).then(() => reopen(session));
   });
+  const reached = isGuest && isEmpty(stored) ? meeting.reached(reachedWithinMs) : undefined;
+  const started = session.start();
+  // If it does not come, the page says that something is missing.
+  const seen = within(webSystem, seenWithinMs, runtime.driver, () => session.missing() === 0);
   // A guest who meets nobody looks into the mailbox at once; all others after the page is shown.
   if ((await reached) === false) void session.loadMailbox();
-  if (reached) await firstWords(session);
-  await session.settled();
+  if (reached)
+    await Promise.race([nextChange(session), new Promise(resolve => setTimeout(resolve, wordsWithinMs))]);
+  await Promise.all([started, seen]);
+  // The page is reloading, and keys that are pressed meanwhile would go nowhere.
+  if (runtime.mustReopen && session.status().keeping.type === 'kept') await new Promise(() => undefined);
   return session;
+}
+
+/** `preview`: the page whose text a newcomer should see before its log is here. */
+async function openRuntime(gathered: Gathered, preview: DocumentId | undefined): Promise<SpaceRuntime> {
+  const { meeting, profile, isGuest } = gathered;
+  const { named = [] } = gathered.record;
+  const { mesh, session, courier } = meeting;
+  const network: Network = {
+    mesh,
+    session,
+    canMeet: true,
+    servers: {
+      urls: pageServers(named),
+      random: webSystem.random,
+      openSocket: (url, first) => sayingFirst(new WebSocket(url), first),
+    },
+    linkOf: fragment => linkOf(fragment, named),
+    enter: room =>
+      meeting.enter({
+        ...room,
+        onNetworkReady: Peers => {
+          room.onNetworkReady(Peers);
+          if (preview !== undefined) runtime.driver.requestPreview(preview);
+        },
+      }),
+  };
+  const { documentEngine } = await load.documentEngine();
+  await turn(isGuest);
+  const parts = { courier, network, load: adapters, turns: { soon: keysFirst, now: letIn } };
+  const runtime: SpaceRuntime = await SpaceRuntime.open(await openTabPlatform(gathered, parts), {
+    profile,
+    replica: { documents: documentEngine, traced: true },
+    prefersSnapshot: true,
+    retriesLocks: true,
+    // Otherwise the page reloads: a reader has other screens, and a new name needs a new session.
+    reopensInPlace: reason => reason === 'key-changed',
+    accepts: (next, previous) => next.isReader === previous.isReader && next.replicaId === previous.replicaId,
+  });
+  return runtime;
 }
 
 /** Reloads as soon as everything that was typed is stored. */
 export function reopen(session: LocalSession): void {
-  if (session.status().keeping.type === 'kept') location.reload();
-  else setTimeout(reopen, keptEveryMs, session);
+  void until(session.driver, () => session.status().keeping.type === 'kept').then(isStored => {
+    if (isStored) location.reload();
+  });
 }
 
-/**
- * Resolves when something of the space is here. Whatever it is, it is one message away once a link
- * is up.
- */
-function firstWords(session: LocalSession): Promise<void> {
+function nextChange(session: LocalSession): Promise<void> {
   return new Promise(resolve => {
-    const done = (): void => {
-      clearTimeout(timer);
+    const unsubscribe = session.subscribeDocuments(() => {
       unsubscribe();
       resolve();
-    };
-    const timer = setTimeout(done, wordsWithinMs);
-    const unsubscribe = session.subscribeDocuments(done);
+    });
   });
 }

@@ -9,28 +9,19 @@ import type { IdRange } from '../../crdt/text/messages.ts';
 import { shownPlaces } from '../../crdt/text/shown-places.ts';
 import type { Text } from '../../crdt/text/text.ts';
 import { editsIn, type Edit } from '../../replica/documents/edits-in.ts';
-import type { ReplicaDriver } from '../../replica/replica-driver.ts';
-import { reopenOwnReplica, type TabConfig } from '../../space/tab/own-replica.ts';
 import { until } from '../../space/until.ts';
-import { IndexedDbStore } from '../../storage/indexeddb/indexeddb-store.ts';
 import { nobleCrypto } from '../../sync/crypto.ts';
 import { readCatalogue } from '../documents/catalogue.ts';
 import { titleOf, untitledOf } from '../documents/titles.ts';
 import type { UnsharedWords } from '../session/space-session.ts';
 import type { LocalSession } from './local-session.ts';
 
-export async function unsharedWords(
-  session: LocalSession,
-  driver: ReplicaDriver,
-  config: Omit<TabConfig, 'keys' | 'gate'>,
-): Promise<readonly UnsharedWords[]> {
-  await until(driver, () => driver.replica.verification.type !== 'reading');
+export async function unsharedWords(session: LocalSession): Promise<readonly UnsharedWords[]> {
+  await until(session.driver, () => session.replica.verification.type !== 'reading');
   const { replica, keys, catalogue, firstPage } = session;
   const inserted = insertedBy(replica.gate?.ownAside().flatMap(editsIn) ?? []);
   if (inserted.size === 0) return [];
-  const store = await IndexedDbStore.open(keys.spaceId);
-  const stored = await store.load().finally(() => store.close());
-  const own = reopenOwnReplica({ ...config, keys }, stored, replica.incarnation);
+  const own = await session.runtime.replayWithoutLocks();
   const list = catalogueIdOf(nobleCrypto, keys.spaceId);
   const { documents, removed } = readCatalogue(own.document(list), firstPage);
   const sharedTitles = new Set(wordsIn(catalogue.document.root));

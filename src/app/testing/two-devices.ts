@@ -6,6 +6,8 @@ import { LocalDocuments } from '../runtime/local-documents.ts';
 import { Upkeep } from '../runtime/upkeep.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { PlainSession } from './plain-session.ts';
+import { SpaceDocuments } from '../../space/documents.ts';
+import { webSystem } from '../../space/web/system.ts';
 
 const catalogueId = 'ca'.repeat(16) as DocumentId;
 
@@ -14,18 +16,14 @@ function deviceOn(driver: ReplicaDriver, name: string) {
   const spaceId = crypto.randomUUID() as SpaceId;
   const plain = new PlainSession();
   plain.setProfile({ name, colour: 1 });
-  const documents = new LocalDocuments(
-    spaceId,
-    driver,
-    () => undefined,
-    id => plain.writerOf(id),
-  );
+  const documents = new SpaceDocuments(driver, webSystem.clock);
+  const pages = new LocalDocuments(spaceId, documents, id => plain.writerOf(id));
   const session: SpaceSession = Object.assign(plain, {
     spaceId,
     replica,
     deviceId: replica.deviceId,
     catalogue: documents.valuesOf(catalogueId),
-    pageOf: (id: DocumentId) => documents.pageOf(id),
+    pageOf: (id: DocumentId) => pages.pageOf(id),
     valuesOf: (id: DocumentId) => documents.valuesOf(id),
   });
   const upkeep = () =>

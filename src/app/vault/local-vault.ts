@@ -41,11 +41,12 @@ import type {
 } from '../session/vault-session.ts';
 import { entryKey, notesKeyOf } from './vault-watch.ts';
 import { words } from './words.ts';
+import type { SpaceRuntime } from '../../space/runtime/space-runtime.ts';
 
 const lookEveryMs = 2000;
 
 type Session = SpaceSession &
-  Pick<KeptSpace, 'replica' | 'keys' | 'driver'> & { readonly lazyLocks: { reread(): Promise<void> } };
+  Pick<KeptSpace, 'replica' | 'keys' | 'driver'> & { readonly runtime: SpaceRuntime };
 
 const vaults = new WeakMap<SpaceSession, VaultSession>();
 
@@ -88,7 +89,7 @@ class LocalVault implements VaultSession {
       device,
       notes: this.#notes,
       isKeyReplaced: async () => {
-        await session.lazyLocks.reread();
+        await session.runtime.locks.reread();
         // A visit that was ended is no failure, so the next one is not put off.
         if (!this.#mayWrite()) this.#leave();
         return !this.#mayWrite();

@@ -20,6 +20,8 @@ import type { Link } from '../peers/peers.ts';
  * Counted from opening. Links take about a second; a person who is offline should not wait long.
  */
 export const askWithinMs = 2000;
+/** Counted from opening, if somebody is in the room. A link through the server takes over three seconds. */
+const linkWithinMs = 6000;
 /** Counted from opening, if a peer was found to know more. */
 export const takeBackWithinMs = 10_000;
 
@@ -28,22 +30,23 @@ export interface RecoveryContext {
   readonly clock: () => ReadonlyVectorClock;
   readonly links: () => Iterable<Link>;
   readonly nowMs: () => number;
+  readonly expectsLink?: (() => boolean) | undefined;
 }
 
 export class Recovery {
   readonly #context: RecoveryContext;
-  readonly #openedMs: number;
+  #openedMs = 0;
   readonly #takenBack = new Set<BatchId>();
   #asks = false;
 
   constructor(context: RecoveryContext) {
     this.#context = context;
-    this.#openedMs = context.nowMs();
   }
 
   /** The stop was unclean, and others know our log. */
   ask(): void {
     this.#asks = true;
+    this.#openedMs = this.#context.nowMs();
   }
 
   get isRecovering(): boolean {
@@ -74,6 +77,7 @@ export class Recovery {
     const heard = links.filter(({ resyncing }) => !resyncing);
     const own = clock().get(ownId) ?? 0;
     if (heard.some(link => (link.clock.get(ownId) ?? 0) > own)) return sinceMs < takeBackWithinMs;
+    if (heard.length === 0 && this.#context.expectsLink?.() === true) return sinceMs < linkWithinMs;
     return (heard.length === 0 || heard.length < links.length) && sinceMs < askWithinMs;
   }
 }

@@ -62,20 +62,22 @@ export class Snapshots {
   }
 
   /** `documents`: what the log says, with nothing pending. */
-  tick(documents: Documents, nowMs: number): void {
+  tick(documents: Documents, nowMs: number, isClosing = false): void {
     const { log, writeQueue } = this.#context;
     const count = log.delivered.length;
     const fresh = count - this.#at;
     if (count !== this.#seen.count) this.#seen = { count, atMs: nowMs };
     if (fresh < Math.min(batchesMax, Math.max(batchesMin, count >> 4))) return;
-    if (this.#context.coalesces && fresh < batchesMax && nowMs - this.#seen.atMs < quietMs) return;
-    if (nowMs - this.#editedMs < quietMs || !writeQueue.isAtRest || writeQueue.isDroppingSnapshot) return;
+    const areOthersTyping =
+      this.#context.coalesces && fresh < batchesMax && nowMs - this.#seen.atMs < quietMs;
+    if (!isClosing && (areOthersTyping || nowMs - this.#editedMs < quietMs)) return;
+    if (!writeQueue.isAtRest || writeQueue.isDroppingSnapshot) return;
     // Names in the documents change when a log parts, so such a space opens from its log.
     const logs = this.#logs();
     const frontier = [...log.frontier];
     if (log.forked.size > 0 || logs === undefined || frontier.length > clockEntriesMax) return;
     // The rest at the next tick.
-    if (!documents.saveSome()) return;
+    if (!isClosing && !documents.saveSome()) return;
     const { writer, incarnation, keyHash } = this.#context;
     const state = encodeSpaceState({
       keyHash,

@@ -76,6 +76,8 @@ export interface SavedDocuments {
 }
 
 export class Documents {
+  /** A document shows a transaction that was refused, so no snapshot may be made. */
+  hasUnloggedEdits = false;
   readonly #replicaId: ReplicaId;
   readonly #engine: DocumentEngine;
   readonly #shared: Pick<Context, 'stamp' | 'forebears'>;
@@ -269,7 +271,10 @@ export class Documents {
     });
     if (batch === undefined) return false;
     const operations = this.#engine.write(batch);
-    if (operations.length > transactionBytesMax) throw new TransactionTooLarge();
+    if (operations.length > transactionBytesMax) {
+      this.hasUnloggedEdits = true;
+      throw new TransactionTooLarge();
+    }
     this.#pending.push({ type: 'document', documentId, operations });
     return true;
   }

@@ -5,7 +5,7 @@
  * come after the heading of the person who invited them. An id is a hash. So a founder picks the
  * incarnation with the least id out of several, and a guest picks the one with the greatest.
  */
-import { replicaIdOf } from '../../base/ids.ts';
+import { replicaIdOf, type SpaceId } from '../../base/ids.ts';
 import type { ReplicaConfig } from '../config.ts';
 
 /**
@@ -15,7 +15,12 @@ import type { ReplicaConfig } from '../config.ts';
 const choices = 16;
 
 export function firstIncarnation(
-  { crypto, device, keys, slot }: Pick<ReplicaConfig, 'crypto' | 'device' | 'keys' | 'slot'>,
+  {
+    crypto,
+    device,
+    keys,
+    slot,
+  }: Pick<ReplicaConfig, 'crypto' | 'device' | 'slot'> & { keys: { spaceId: SpaceId } },
   isFounder: boolean,
 ): number {
   const idOf = (incarnation: number) =>

@@ -72,6 +72,7 @@ export class OwnLog {
       clock: () => this.#ends.clock,
       links: () => context.peerNetwork()?.exchange.linkTable.links.values() ?? [],
       nowMs: () => clock.monotonicMs(),
+      expectsLink: context.config.expectsLink,
     });
   }
 

@@ -4,7 +4,7 @@
  * record in its own log (docs/protocols/batch.md).
  */
 import { decode, Writer } from '../../base/codec.ts';
-import type { DeviceId } from '../../base/ids.ts';
+import type { DeviceId, ReplicaId } from '../../base/ids.ts';
 import { nameLengthMax } from '../../base/limits.ts';
 import { cleanName } from './profile.ts';
 import type { ReplicaDriver } from '../replica-driver.ts';
@@ -22,6 +22,8 @@ export class DeviceNames {
   readonly names = new Map<DeviceId, DeviceName & { readonly wallMs: number }>();
   /** When each device last said that it has the key of a lock, in milliseconds since 1970. */
   readonly rekeyedMs = new Map<DeviceId, number>();
+  /** How many of each log's batches are names. */
+  readonly countByLog = new Map<ReplicaId, number>();
   readonly #driver: ReplicaDriver;
   #replica: Replica | undefined;
   /** How many delivered batches have been read. */
@@ -37,7 +39,10 @@ export class DeviceNames {
   read(): void {
     const { replica } = this.#driver;
     if (replica.verification.type === 'reading') return;
-    if (replica !== this.#replica) [this.#replica, this.#read] = [replica, 0];
+    if (replica !== this.#replica) {
+      [this.#replica, this.#read] = [replica, 0];
+      this.countByLog.clear();
+    }
     for (const { delivered } = replica; this.#read < delivered.length; this.#read++) {
       const batch = delivered.at(this.#read);
       const deviceId = batch?.body.type === 'record' ? replica.deviceOf(batch.replicaId) : undefined;
@@ -45,12 +50,13 @@ export class DeviceNames {
     }
   }
 
-  #note(deviceId: DeviceId, { body, stamp: { wallMs } }: Batch): void {
+  #note(deviceId: DeviceId, { body, replicaId, stamp: { wallMs } }: Batch): void {
     if (body.type !== 'record') return;
     if (body.kind !== recordKinds.name) {
       this.rekeyedMs.set(deviceId, Math.max(wallMs, this.rekeyedMs.get(deviceId) ?? 0));
       return;
     }
+    this.countByLog.set(replicaId, (this.countByLog.get(replicaId) ?? 0) + 1);
     const read = decode(body.bytes, reader => ({
       isAlwaysOn: (reader.byte() & 1) === 1,
       name: cleanName(reader.varString(4 * nameLengthMax)),
@@ -68,7 +74,7 @@ export class DeviceNames {
     if (name === this.#written || replica.isReader || replica.isRecovering) return;
     const { peers, verification } = replica.status();
     const hasCompany = peers.some(peer => peer.state === 'connected' && isOtherDevice(peer));
-    if (!(hasCompany || hasMailbox) || verification.type !== 'verified') return;
+    if (!(hasCompany || hasMailbox) || !['verified', 'replaying'].includes(verification.type)) return;
     this.read();
     this.#written = name;
     const clean = cleanName(name);

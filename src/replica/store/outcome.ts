@@ -7,6 +7,8 @@ export type StoreFailureReason =
   /** It was sent and not answered. It may have committed, or may commit later. */
   | 'in-doubt'
   | 'full'
+  /** A lock has left this device out. */
+  | 'removed'
   /** The lock under which it was to commit is no longer held. */
   | 'lock-lost'
   /** A takeover has undone writes that the session token had seen. */

@@ -16,14 +16,15 @@ import type { ReplicaDriver } from '../../replica/replica-driver.ts';
 import type { PeerStatus } from '../../replica/status.ts';
 import type { FileStore } from '../../storage/file-store.ts';
 import { isolated, SpaceClosed } from '../edits.ts';
+import type { System } from '../runtime/platform.ts';
 import { FileFailure } from './failure.ts';
 import { readFileList, writeClaims, writeDevice, type NamedFileList } from './file-list.ts';
-import { sha256 } from './hashing.ts';
 import { hasFiles } from './list-id.ts';
 
 /** @internal */
 export interface FileHost {
   readonly driver: ReplicaDriver;
+  readonly system: System;
   readonly mesh: Pick<Transport, 'send' | 'dial' | 'subscribe'> & {
     routeOf(link: LinkId): string | undefined;
   };
@@ -43,6 +44,7 @@ export interface FileHost {
 /** @internal */
 export interface FileEngine {
   readonly FileNode: typeof FileNode;
+  readonly sha256: (bytes: Uint8Array) => Promise<Uint8Array>;
   readonly openStore: () => Promise<FileStore<Blob>>;
 }
 
@@ -72,7 +74,7 @@ export class FileDriver {
   #freeBytes = 0;
   #measuredMs = -Infinity;
   #announcedDay = 0;
-  #timer: ReturnType<typeof setTimeout> | undefined;
+  #cancelTimer: (() => void) | undefined;
   #tickDueMs = Infinity;
   #wokenMs = -Infinity;
   #isChanged = false;
@@ -82,7 +84,7 @@ export class FileDriver {
     this.host = host;
     this.#wake();
     this.#ends.push(
-      () => clearTimeout(this.#timer),
+      () => this.#cancelTimer?.(),
       host.list.subscribe(() => {
         this.#list = undefined;
         this.changed();
@@ -96,6 +98,12 @@ export class FileDriver {
     );
   }
 
+  get nowMs(): number {
+    return this.host.system.clock.monotonicMs();
+  }
+  get wallMs(): number {
+    return this.host.system.clock.wallMs();
+  }
   get isClosed(): boolean {
     return this.#isClosed || this.host.driver.isClosed;
   }
@@ -119,17 +127,17 @@ export class FileDriver {
     this.#wake();
   }
   #wake(): void {
-    this.#wokenMs = performance.now();
+    this.#wokenMs = this.nowMs;
     this.#tickIn(tickEveryMs);
   }
   #tickIn(ms: number): void {
-    if (this.#isClosed || performance.now() + ms >= this.#tickDueMs) return;
-    clearTimeout(this.#timer);
-    this.#tickDueMs = performance.now() + ms;
-    this.#timer = setTimeout(() => {
+    if (this.#isClosed || this.nowMs + ms >= this.#tickDueMs) return;
+    this.#cancelTimer?.();
+    this.#tickDueMs = this.nowMs + ms;
+    this.#cancelTimer = this.host.system.after(ms, () => {
       this.#tickDueMs = Infinity;
       this.#tick();
-    }, ms);
+    });
   }
   /** Resolves with the first result that is not undefined. */
   async until<Value>(look: () => Value | undefined, signal: AbortSignal | undefined): Promise<Value> {
@@ -163,11 +171,11 @@ export class FileDriver {
         throw error;
       }));
   }
-  async #start({ FileNode, openStore }: FileEngine): Promise<Running> {
+  async #start({ FileNode, openStore, sha256 }: FileEngine): Promise<Running> {
     const store = await openStore();
     const [records] = await Promise.all([store.load(), this.measure(store)]);
     const config = { layout: standardLayout, device: this.device, bytesMax: this.host.bytesMax ?? Infinity };
-    const node = new FileNode(config, this.#portsOf(store), records);
+    const node = new FileNode(config, this.#portsOf(store, sha256), records);
     store.watch({ changed: id => node.refresh(id), elected: () => node.elect() });
     this.running = { node, store };
     this.changed();
@@ -175,15 +183,15 @@ export class FileDriver {
     return this.running;
   }
   async measure(store: FileStore): Promise<void> {
-    this.#measuredMs = performance.now();
+    this.#measuredMs = this.nowMs;
     this.#freeBytes = await store.freeBytes().catch(() => Infinity);
   }
 
-  #portsOf(store: FileStore): FilePorts {
-    const { mesh, list, driver, isProtected } = this.host;
+  #portsOf(store: FileStore, sha256: FileEngine['sha256']): FilePorts {
+    const { mesh, list, driver, isProtected, system } = this.host;
     return {
-      clock: { monotonicMs: () => performance.now(), wallMs: () => Date.now() },
-      random: { below: below => (crypto.getRandomValues(new Uint32Array(1))[0] ?? 0) % below },
+      clock: system.clock,
+      random: system.random,
       send: (link, bytes) => void mesh.send(link, 'data', bytes),
       dial: devices => {
         for (const { deviceId, state, session } of driver.replica.members())
@@ -221,21 +229,21 @@ export class FileDriver {
     const writers = `${String(isReader)} ${removedDevices.join()}`;
     if (writers !== this.#writers) [this.#writers, this.#list, this.#isChanged] = [writers, undefined, true];
     if (this.running !== undefined) this.#drive(this.running);
-    else if (hasFiles(this.host.list.document) && performance.now() - this.#measuredMs > measureEveryMs) {
-      this.#measuredMs = performance.now();
+    else if (hasFiles(this.host.list.document) && this.nowMs - this.#measuredMs > measureEveryMs) {
+      this.#measuredMs = this.nowMs;
       // Whoever asks for a file hears of the failure.
       this.start().catch(() => undefined);
     }
     // A space without files has no timer.
     if (this.running?.node.isBusy === true) this.#tickIn(tickEveryMs);
     else if (hasFiles(this.host.list.document))
-      this.#tickIn(performance.now() - this.#wokenMs < awakeMs ? tickEveryMs : idleTickMs);
+      this.#tickIn(this.nowMs - this.#wokenMs < awakeMs ? tickEveryMs : idleTickMs);
     if (!this.#isChanged) return;
     this.#isChanged = false;
     for (const notify of [...this.#subscribers]) isolated(notify);
   }
   #drive({ node, store }: Running): void {
-    if (performance.now() - this.#measuredMs > measureEveryMs) void this.measure(store);
+    if (this.nowMs - this.#measuredMs > measureEveryMs) void this.measure(store);
     const { peers } = this.host.driver.replica.status();
     const links = this.#links(peers);
     // Only in company, so that it never shows as a change that is still to be sent.
@@ -252,7 +260,7 @@ export class FileDriver {
   /** Lists this device as one that keeps files, once a day. */
   announce(): void {
     const { device } = this;
-    const seenDay = Math.floor(Date.now() / dayMs);
+    const seenDay = Math.floor(this.wallMs / dayMs);
     if (device === undefined || seenDay === this.#announcedDay) return;
     this.#announcedDay = seenDay;
     const isAlwaysOn = this.host.isAlwaysOn === true;

@@ -80,7 +80,7 @@ export class Files {
     }
     const fileName = name ?? ('name' in content && typeof content.name === 'string' ? content.name : '');
     const { device, list } = driver;
-    const entry = { id, size, type, name: fileName, addedBy: device, addedMs: Date.now() };
+    const entry = { id, size, type, name: fileName, addedBy: device, addedMs: this.#driver.wallMs };
     const listed = list.files.get(id);
     edit(driver, document => {
       if (listed?.size !== size || listed.deletedMs !== undefined) writeFile(document, entry);
@@ -102,7 +102,7 @@ export class Files {
     return [...this.#driver.list.files.values()]
       .sort((a, b) => b.addedMs - a.addedMs || (a.id < b.id ? -1 : 1))
       .map(entry => this.#fileOf(entry))
-      .filter(file => (deleted ? (file.restorableUntilMs ?? 0) > Date.now() : !file.isDeleted));
+      .filter(file => (deleted ? (file.restorableUntilMs ?? 0) > this.#driver.wallMs : !file.isDeleted));
   }
   #fileOf(entry: FileEntry): SpaceFile {
     const file = this.#files.get(entry.id) ?? new SpaceFile(this.#driver, entry);

@@ -129,7 +129,7 @@ export class SpaceFile {
     const others = [...claims].flatMap(([one, claim]) => (claim === 'held' && one !== device ? [one] : []));
     const hasOwn = running === undefined && device !== undefined ? claims.get(device) === 'held' : isHere;
     const holders: DeviceId[] = hasOwn && device !== undefined ? [device, ...others] : others;
-    const devices = activeDevices(list, Date.now()).length;
+    const devices = activeDevices(list, this.#driver.wallMs).length;
     const needed = copiesForSafety(list.policy, devices);
     const receivedBytes = Math.min(size, Math.max(0, (record?.stored ?? 0) - 1) * standardLayout.pieceBytes);
     const source = isHere ? undefined : running?.node.downloadOf(this.id)?.source;
@@ -167,7 +167,7 @@ export class SpaceFile {
   }
   /** In bytes per second; undefined unless pieces have come lately. */
   #rate(bytes: number): number | undefined {
-    const atMs = performance.now();
+    const atMs = this.#driver.nowMs;
     if (bytes !== this.#samples.at(-1)?.bytes) this.#samples.push({ atMs, bytes });
     this.#samples = this.#samples.filter(one => atMs - one.atMs < rateSpanMs && one.bytes <= bytes);
     const [first] = this.#samples;
@@ -238,7 +238,7 @@ export class SpaceFile {
 
   /** For everybody. Each device erases its copy 30 days after it learns of this. */
   delete(): void {
-    if (!this.isDeleted) edit(this.#driver, document => writeDeleted(document, this.id, Date.now()));
+    if (!this.isDeleted) edit(this.#driver, document => writeDeleted(document, this.id, this.#driver.wallMs));
   }
   restore(): void {
     edit(this.#driver, document => writeDeleted(document, this.id, undefined));

@@ -6,12 +6,13 @@ import { fromBase64Url, toBase64Url } from '../../base/bytes.ts';
 import type { BatchId } from '../../base/ids.ts';
 import type { Keyring } from '../../base/keyring.ts';
 import { spaceKeysOf } from '../../base/space-keys.ts';
-import { OldRoom, type Servers } from '../../net/webrtc/old-room.ts';
+import type { OldRoom as WebOldRoom, Servers } from '../../net/webrtc/old-room.ts';
 import { nobleCrypto } from '../../sync/crypto.ts';
 import type { LockChain } from '../../sync/locks/access.ts';
 import { bytesIn } from '../../sync/locks/keyring.ts';
 import { decodeNote, encodeNote, Notes, type Note } from '../../sync/locks/notes.ts';
 import type { Receipt } from '../../sync/locks/records.ts';
+import type { System } from '../runtime/platform.ts';
 
 /** For this long an old link is told what has happened. */
 const sitsForMs = 90 * 24 * 3_600_000;
@@ -22,7 +23,12 @@ const visitMs = 15_000;
 /** How long and how often links wait for announced locks. Any peer can announce one, so both are bounded. */
 const doubt = { forMs: 8000, everyMs: 60_000 };
 
+type OldRoom = Pick<WebOldRoom, keyof WebOldRoom>;
+export type EnterOldRoom = (...args: ConstructorParameters<typeof WebOldRoom>) => OldRoom;
+
 export interface OldRoomsContext {
+  readonly system: System;
+  readonly enter: EnterOldRoom;
   readonly servers: Servers;
   /** The locks of the founder whom the device follows. */
   readonly line: () => LockChain;
@@ -34,15 +40,15 @@ export interface OldRoomsContext {
 }
 
 /** The rooms in which an old link is still told what has happened. */
-export function recentRooms({ rooms }: Keyring, keepsLink: boolean): Keyring['rooms'] {
-  return rooms.filter(({ leftMs }) => keepsLink || Date.now() - leftMs < sitsForMs).slice(-roomsMax);
+export function recentRooms({ rooms }: Keyring, keepsLink: boolean, wallMs: number): Keyring['rooms'] {
+  return rooms.filter(({ leftMs }) => keepsLink || wallMs - leftMs < sitsForMs).slice(-roomsMax);
 }
 
 export class OldRooms {
   readonly #context: OldRoomsContext;
   readonly #rooms = new Map<string, OldRoom>();
   readonly #notes = new WeakMap<OldRoom, Notes>();
-  #nextVisit: ReturnType<typeof setTimeout> | undefined;
+  #cancelVisit: (() => void) | undefined;
   readonly #ownNotes = new Notes();
   #isOnline = false;
   #announced: { readonly ids: readonly BatchId[]; readonly atMs: number } = { ids: [], atMs: -Infinity };
@@ -57,15 +63,15 @@ export class OldRooms {
    */
   sit(keyring: Keyring, keepsLink: boolean, isAnyMissing: boolean): void {
     const { rooms, invited } = keyring;
-    const recent = recentRooms(keyring, keepsLink);
+    const { clock, after } = this.#context.system;
+    const recent = recentRooms(keyring, keepsLink, clock.wallMs());
     const older = isAnyMissing ? rooms.filter(room => !recent.includes(room)).reverse() : [];
-    const turn = Math.floor(performance.now() / visitMs);
+    const turn = Math.floor(clock.monotonicMs() / visitMs);
     const visited = older[turn % older.length];
-    clearTimeout(this.#nextVisit);
+    this.#cancelVisit?.();
     if (older.length > 1)
-      this.#nextVisit = setTimeout(
-        () => this.sit(keyring, keepsLink, isAnyMissing),
-        (turn + 1) * visitMs - performance.now(),
+      this.#cancelVisit = after((turn + 1) * visitMs - clock.monotonicMs(), () =>
+        this.sit(keyring, keepsLink, isAnyMissing),
       );
     const secrets = [...recent, visited, invited].flatMap(room => room?.secret ?? []);
     for (const [secret, room] of this.#rooms) {
@@ -95,7 +101,7 @@ export class OldRooms {
   noteCame(from: string, text: string): void {
     const note = noteOf(text);
     if (note === undefined) return;
-    const atMs = performance.now();
+    const atMs = this.#context.system.clock.monotonicMs();
     const isNews = !note.have.every(this.#context.isHeard);
     if (isNews && atMs - this.#announced.atMs > doubt.everyMs) this.#announced = { ids: note.have, atMs };
     for (const answer of this.#answers(this.#ownNotes, from, note)) this.#context.send(from, answer);
@@ -104,7 +110,7 @@ export class OldRooms {
   /** Somebody in the device's own room has announced locks, and they have not come yet. */
   get isInDoubt(): boolean {
     const { ids, atMs } = this.#announced;
-    return performance.now() - atMs < doubt.forMs && !ids.every(this.#context.isHeard);
+    return this.#context.system.clock.monotonicMs() - atMs < doubt.forMs && !ids.every(this.#context.isHeard);
   }
 
   /** The locks, for a pasted offer that was made under an earlier key. */
@@ -118,20 +124,24 @@ export class OldRooms {
   }
 
   close(): void {
-    clearTimeout(this.#nextVisit);
+    this.#cancelVisit?.();
     for (const room of this.#rooms.values()) room.close();
     this.#rooms.clear();
   }
 
   #enter(secret: string): OldRoom {
     const notes = new Notes();
-    const room: OldRoom = new OldRoom(spaceKeysOf(nobleCrypto, bytesIn(secret)), this.#context.servers, {
-      present: session => this.#greet(room, session),
-      note: (from, text) => {
-        const note = noteOf(text);
-        for (const answer of note ? this.#answers(notes, from, note) : []) room.send(from, answer);
+    const room: OldRoom = this.#context.enter(
+      spaceKeysOf(nobleCrypto, bytesIn(secret)),
+      this.#context.servers,
+      {
+        present: session => this.#greet(room, session),
+        note: (from, text) => {
+          const note = noteOf(text);
+          for (const answer of note ? this.#answers(notes, from, note) : []) room.send(from, answer);
+        },
       },
-    });
+    );
     this.#notes.set(room, notes);
     if (this.#isOnline) room.setOnline(true);
     return room;

@@ -6,13 +6,14 @@
 import { catalogueIdOf, lockNote, type SpaceId } from '../../base/ids.ts';
 import type { ReplicaDriver } from '../../replica/replica-driver.ts';
 import { nobleCrypto } from '../../sync/crypto.ts';
-import { until } from '../until.ts';
+import type { System } from '../runtime/platform.ts';
+import { within } from '../until.ts';
 
 /** A peer that is slow must not hold up a removal. */
 const patienceMs = 3000;
 
 /** Resolves when it has reached all who are linked, since their links are about to end. */
-export async function tellOlderTabs(driver: ReplicaDriver, spaceId: SpaceId): Promise<void> {
+export async function tellOlderTabs(system: System, driver: ReplicaDriver, spaceId: SpaceId): Promise<void> {
   driver.transact(catalogueIdOf(nobleCrypto, spaceId), document => {
     const entry = document.map('documents').map(lockNote);
     entry.set('kind', 'lock');
@@ -24,5 +25,5 @@ export async function tellOlderTabs(driver: ReplicaDriver, spaceId: SpaceId): Pr
       keeping.type !== 'keeping' && peers.every(({ state, behind }) => state !== 'connected' || behind === 0)
     );
   };
-  await until(driver, isTold, AbortSignal.timeout(patienceMs));
+  await within(system, patienceMs, driver, isTold);
 }

@@ -154,11 +154,11 @@ test('[LOCK13] [LOCK15] [LOCK18] a space of the first release takes a first lock
       offline: true,
     });
   const [old, fresh] = [await offline('Ana', link), await offline('Fresh', newLink)];
-  const catalogue = old.replica.document(catalogueIdOf(nobleCrypto, old.keys.spaceId));
+  const catalogue = old.replica.document(catalogueIdOf(nobleCrypto, old.runtime.keys.spaceId));
   expect(catalogue.map('documents').map(lockNote).get('title')).toContain('Reload');
-  await exportTo(join(folder, 'new.peerloom'), old.keys, old.driver);
+  await exportTo(join(folder, 'new.peerloom'), old.runtime);
   for (const file of [join(folder, 'new.peerloom'), join(released, 'space.peerloom')])
-    expect(await importFrom(file, fresh.keys, fresh.replica, fresh.driver)).toMatchObject({ ok: true });
+    expect(await importFrom(file, fresh.runtime)).toMatchObject({ ok: true });
   expect(fresh.replica.clock.size).toBe(old.replica.clock.size + 1);
   await Promise.all([old.close(), fresh.close()]);
 });

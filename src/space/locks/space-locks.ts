@@ -1,13 +1,12 @@
 /**
- * The locks of an open space, in a tab and in Node. This is the edge: it hears of locks, keeps the
- * keyring, opens a sealed key with WebCrypto and has the space opened again. What to do is decided
+ * The locks of an open space, in a tab and in Node. It hears of locks, stores the
+ * keyring, unseals the new key and has the space opened again. What to do is decided
  * in `sync/locks/succession.ts`, and what counts in `replica/locks/gate.ts`.
  */
 import { toBase64Url, toHex } from '../../base/bytes.ts';
 import { isReplaced, type Keyring } from '../../base/keyring.ts';
 import { lockDevicesMax } from '../../base/limits.ts';
 import { encodeLinkFragment, spaceKeysOf } from '../../base/space-keys.ts';
-import type { Servers } from '../../net/webrtc/old-room.ts';
 import { readWholeLog } from '../backup/whole-log.ts';
 import { newLock, writersIn } from '../../replica/locks/new-lock.ts';
 import type { ReplicaDriver, Shown } from '../../replica/replica-driver.ts';
@@ -39,30 +38,19 @@ import {
   type Succession,
   type LockTransition,
 } from '../../sync/locks/succession.ts';
+import type { Platform } from '../runtime/platform.ts';
 import { until } from '../until.ts';
 import { candidatesIn } from './candidates.ts';
 import { deviceOf, lockStateOf } from './lock-state.ts';
 import type { Candidate, Locks, LockState, NewLock } from './locks.ts';
 import { tellOlderTabs } from './older-tabs.ts';
-import { OldRooms, recentRooms } from './old-rooms.ts';
+import { OldRooms, recentRooms, type EnterOldRoom } from './old-rooms.ts';
 import { ciphers, keysOf, type SpaceCredentials } from './opening.ts';
-
-export { gateOf, keyringWith, keysOf } from './opening.ts';
 
 export interface LocksHost {
   readonly driver: ReplicaDriver;
-  /** As it was when the space opened. */
-  readonly held: SpaceCredentials;
-  readonly device: { readonly deviceKey: Uint8Array; readonly sealingKey: Uint8Array };
-  /** The private half of the sealing key. */
-  readonly unsealingKey: CryptoKey;
-  /** Applies the change to what the disk has, and resolves with the result once that is kept. */
-  readonly keep: (change: (keyring: Keyring | undefined) => Keyring) => Promise<Keyring>;
-  /** What the disk has now. Other tabs of the device write there too. */
-  readonly read: () => Promise<Keyring | undefined>;
-  readonly servers: Servers;
-  readonly mesh: { sendNote(to: string, text: string): void; close(): void };
-  readonly linkOf: (fragment: string) => string;
+  readonly platform: Platform;
+  readonly enterOldRoom: EnterOldRoom;
   /** The device has a new key, the links have ended and every edit is stored. */
   readonly reopen: () => void;
   /** Fetches what waits in the space's mailbox. */
@@ -73,7 +61,6 @@ export interface LocksHost {
 
 /** The signer's links stay for this long, so that the lock leaves on them. */
 const pushedWithinMs = 300;
-const lookEveryMs = 50;
 const retryMs = 2000;
 
 export class SpaceLocks implements Locks {
@@ -93,20 +80,24 @@ export class SpaceLocks implements Locks {
   #isMoving = false;
   #isClosed = false;
 
-  constructor(host: LocksHost) {
+  /** `held`: with which the driver's replica was opened. */
+  constructor(held: SpaceCredentials, host: LocksHost) {
+    const { network } = host.platform;
     this.#host = host;
-    this.#held = host.held;
-    this.#keyring = host.held.keyring ?? emptyKeyring;
-    this.#heard = new HeardRecords(ciphers, host.held.spaceId);
+    this.#held = held;
+    this.#keyring = held.keyring ?? emptyKeyring;
+    this.#heard = new HeardRecords(ciphers, held.spaceId);
     this.#rooms = new OldRooms({
-      servers: host.servers,
+      system: host.platform,
+      enter: host.enterOldRoom,
+      servers: network.servers,
       line: () => this.#next.line,
       acceptances: () => this.#acceptances,
       isHeard: id => this.#heard.has(id),
       heard: locks => this.hear(locks),
-      send: (to, text) => host.mesh.sendNote(to, text),
+      send: (to, text) => network.mesh.sendNote(to, text),
     });
-    this.resume(host.held);
+    this.resume(held);
   }
 
   /** The driver has a replica that was opened with `held`. */
@@ -148,7 +139,8 @@ export class SpaceLocks implements Locks {
   }
 
   link(kind: 'edit' | 'read'): string | undefined {
-    const { driver, linkOf } = this.#host;
+    const { driver } = this.#host;
+    const { linkOf } = this.#host.platform.network;
     const held = this.#held;
     const { gate } = driver.replica;
     const key = held.keyring?.key;
@@ -170,7 +162,7 @@ export class SpaceLocks implements Locks {
   }
   /** The seed of this device's editing link. The first call makes the link. */
   #ownSeed(): Uint8Array {
-    const ownSeed = this.#keyring.ownSeed ?? toBase64Url(randomBytes(lockKeyBytes));
+    const ownSeed = this.#keyring.ownSeed ?? toBase64Url(this.#host.platform.randomBytes(lockKeyBytes));
     if (ownSeed !== this.#keyring.ownSeed) this.#change(keyring => ({ ownSeed, ...keyring }));
     const { driver } = this.#host;
     const { locks = [], links } = driver.replica.gate?.access ?? {};
@@ -189,7 +181,7 @@ export class SpaceLocks implements Locks {
   }
 
   async lock({ stay, leave, name, keepsLink = false }: NewLock): ReturnType<Locks['lock']> {
-    const { driver, device } = this.#host;
+    const { driver, platform } = this.#host;
     const held = this.#held;
     const { replica } = driver;
     await this.#host.catchUp?.();
@@ -204,21 +196,21 @@ export class SpaceLocks implements Locks {
     if (!isRead || replica.status().keeping.type === 'not-kept') return { ok: false, reason: 'not-kept' };
     const writers = writersIn(replica).filter(({ deviceKey }) => stay.includes(deviceOf(deviceKey)));
     if (writers.length >= lockDevicesMax) return { ok: false, reason: 'too-many' };
-    if (replica.gate === undefined) await tellOlderTabs(driver, held.spaceId);
+    if (replica.gate === undefined) await tellOlderTabs(platform, driver, held.spaceId);
     if (hasMoved()) return { ok: false, reason: 'moving' };
     // A device may have joined while the person chose, or just now.
     const chosen = new Set([replica.deviceId, ...stay, ...(leave ?? [])]);
     if (leave && writersIn(replica).some(({ deviceKey }) => !chosen.has(deviceOf(deviceKey))))
       return { ok: false, reason: 'new-device' };
     const wish = {
-      own: device,
+      own: platform.device,
       name,
       stay: writers,
       line: this.#next.line,
       storageKeys: [...(replica.gate?.olderKeys() ?? []), keysOf(held).storage],
       keptSecret: keepsLink && replica.gate === undefined ? held.secret : undefined,
     };
-    driver.record(newLock(ciphers, wish, randomBytes(lockChanceBytes)));
+    driver.record(newLock(ciphers, wish, platform.randomBytes(lockChanceBytes)));
     // The lock is in the log now, and cannot be refused any more. The device follows it like any
     // other once the disk has it; if the disk refuses, the status says so and it is tried again.
     const isRefused = () => replica.status().keeping.type === 'not-kept';
@@ -250,7 +242,7 @@ export class SpaceLocks implements Locks {
     if (this.#heard.hear(locks, isKnown)) this.#decide();
   }
   /** Takes the effects that concern locks, and passes over the others. */
-  shown(effect: Shown): void {
+  onEffect(effect: Shown): void {
     if (effect.type === 'lock-came') this.hear([effect.bytes]);
     else if (effect.type === 'access-changed') this.#accessChanged();
   }
@@ -270,14 +262,14 @@ export class SpaceLocks implements Locks {
   async settled(): Promise<void> {
     const waits = (): boolean => (this.#rooms.isInDoubt || this.#isMoving) && this.#isOpen();
     do {
-      while (waits()) await pause(lookEveryMs);
+      await until(this.#host.driver, () => !waits());
       await this.reread();
     } while (waits());
   }
   /** Takes over what other tabs of the device have stored: a new key, a lock, an answer, a link. */
   async reread(): Promise<void> {
     const held = this.#held;
-    const stored = await this.#host.read();
+    const stored = await this.#host.platform.disk.readKeyring();
     if (stored === undefined || held !== this.#held || this.#isMoving || this.#isClosed) return;
     if (isReplaced(stored, this.#secret)) {
       void this.#leave();
@@ -301,7 +293,8 @@ export class SpaceLocks implements Locks {
   handover(): { readonly storageKey: Uint8Array; readonly records: readonly Batch[] }[] {
     const { line } = this.#next;
     if (line.length === 0) return [];
-    return recentRooms(this.#keyring, this.state.lock?.keepsLink === true).map(({ secret }) => {
+    const wallMs = this.#host.platform.clock.wallMs();
+    return recentRooms(this.#keyring, this.state.lock?.keepsLink === true, wallMs).map(({ secret }) => {
       // The later locks come first, in case not all fit.
       const next = line.findIndex(lock => isKeyOf(nobleCrypto, lock, bytesIn(secret))) + 1;
       const records = [...line.slice(next), ...line.slice(0, next), ...this.#acceptances];
@@ -323,17 +316,17 @@ export class SpaceLocks implements Locks {
   // ── What follows from it ──────────────────────────────────────────────────────────────────────────────────
 
   get #holder(): Holder {
-    const { device, driver } = this.#host;
+    const { platform, driver } = this.#host;
     return {
       crypto: nobleCrypto,
-      device: toHex(device.deviceKey),
+      device: toHex(platform.device.deviceKey),
       firstSecret: this.#held.secret,
       keyring: this.#keyring,
       writers: driver.replica.gate?.access.writers,
     };
   }
   #isOpen(): boolean {
-    return !this.#isClosed;
+    return !this.#isClosed && !this.#host.driver.isClosed;
   }
 
   #decide(): void {
@@ -394,8 +387,8 @@ export class SpaceLocks implements Locks {
     const secret = this.#secret;
     const isOurs = (keyring: Keyring) => keyring.key?.secret === secret;
     this.#keyring = change(this.#keyring);
-    this.#host
-      .keep((keyring = emptyKeyring) => (isOurs(keyring) ? change(keyring) : keyring))
+    this.#host.platform.disk
+      .updateKeyring((keyring = emptyKeyring) => (isOurs(keyring) ? change(keyring) : keyring))
       .then(kept => (isOurs(kept) ? undefined : this.reread()))
       .catch(() => undefined);
   }
@@ -404,7 +397,8 @@ export class SpaceLocks implements Locks {
     if (this.#isMoving) return;
     this.#isMoving = true;
     const holder = this.#holder;
-    const agreed = await Promise.all(way.locks.map(lock => agree(this.#host.unsealingKey, lock.ephemeral)));
+    const { clock, device } = this.#host.platform;
+    const agreed = await Promise.all(way.locks.map(lock => device.agree(lock.ephemeral)));
     const move = moveOf(holder, way, agreed);
     if (move === undefined) {
       // It lists this device and holds no key for it, which comes to the same as leaving it out.
@@ -413,46 +407,38 @@ export class SpaceLocks implements Locks {
       this.#tell();
       return;
     }
-    if (way.locks.some(({ signer }) => signer === holder.device)) await pause(pushedWithinMs);
-    await this.#leave((keyring = emptyKeyring) => withMove(keyring, move, holder.firstSecret, Date.now()));
+    if (way.locks.some(({ signer }) => signer === holder.device)) await this.#pause(pushedWithinMs);
+    await this.#leave((keyring = emptyKeyring) =>
+      withMove(keyring, move, holder.firstSecret, clock.wallMs()),
+    );
   }
 
   /** From here on nothing leaves under the old key. What was typed is kept under it first (LOCK10). */
   async #leave(change?: (keyring: Keyring | undefined) => Keyring): Promise<void> {
-    const { driver, mesh, keep, reopen } = this.#host;
+    const { driver, reopen } = this.#host;
+    const { disk, network } = this.#host.platform;
     const { replica } = driver;
     this.#isMoving = true;
     this.#tell();
     this.#rooms.close();
     if (this.#isOpen()) driver.leave();
-    mesh.close();
+    network.mesh.leave();
     if (replica.isRecovering) driver.step({ type: 'online', online: false });
-    while (change && this.#isOpen() && (await keep(change).catch(() => undefined)) === undefined)
-      await pause(retryMs);
+    while (
+      change &&
+      this.#isOpen() &&
+      (await disk.updateKeyring(change).catch(() => undefined)) === undefined
+    )
+      await this.#pause(retryMs);
     await until(driver, () => replica.status().keeping.type === 'kept');
     if (this.#isOpen()) reopen();
+  }
+
+  #pause(ms: number): Promise<void> {
+    return new Promise(resolve => void this.#host.platform.after(ms, resolve));
   }
 
   #tell(): void {
     for (const notify of [...this.#subscribers]) notify();
   }
-}
-
-/** X25519. Empty if the browser refuses the other's key. */
-async function agree(unsealingKey: CryptoKey, theirs: Uint8Array): Promise<Uint8Array> {
-  const { subtle } = crypto;
-  try {
-    const publicKey = await subtle.importKey('raw', theirs.slice(), 'X25519', false, []);
-    return new Uint8Array(await subtle.deriveBits({ name: 'X25519', public: publicKey }, unsealingKey, 256));
-  } catch {
-    return new Uint8Array();
-  }
-}
-
-function randomBytes(length: number): Uint8Array {
-  return crypto.getRandomValues(new Uint8Array(length));
-}
-
-function pause(ms: number): Promise<void> {
-  return new Promise(resolve => setTimeout(resolve, ms));
 }

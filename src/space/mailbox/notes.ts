@@ -2,22 +2,29 @@
  * What a device stores about a space's mailboxes: its upload keys, and what the parts that it has read
  * hold. Without the notes it fetches everything again, and its earlier parts can no longer be merged.
  */
-import { fromBase64Url, toBase64Url, toHex } from '../../base/bytes.ts';
 import type { Summary } from '../../mailbox/exchange.ts';
 import type { UploadKey } from '../../mailbox/ports.ts';
-import { signEd25519 } from '../../net/webrtc/ed25519.ts';
 
 /** One text, which all tabs of the device share. */
-export interface NotesStore {
+interface NotesStore {
   read(): Promise<string | undefined>;
   /** Atomic. Resolves with the text once it is stored. */
   update(change: (text: string | undefined) => string): Promise<string>;
 }
 
+/** `owner`: the public key in hex. `secret`: PKCS #8 in base64url. */
+type StoredKey = Readonly<Record<'owner' | 'secret', string>>;
+
+export interface NotesAdapter {
+  readonly notes: NotesStore;
+  newUploadKey(): Promise<StoredKey>;
+  importUploadKey(key: StoredKey): Promise<UploadKey>;
+}
+
 interface Notes {
   readonly version: 1;
-  /** By the mailbox's name. `secret`: PKCS #8 in base64url. */
-  readonly keys: Readonly<Record<string, { readonly owner: string; readonly secret: string }>>;
+  /** By the mailbox's name. */
+  readonly keys: Readonly<Record<string, StoredKey>>;
   /** The mailbox that `parts` are of. */
   readonly name: string;
   readonly parts: [string, Summary][];
@@ -35,16 +42,16 @@ function notesOf(text: string | undefined): Notes {
 }
 
 export class MailboxNotes {
-  readonly #store: NotesStore;
+  readonly #adapter: NotesAdapter;
   readonly #keys = new Map<string, UploadKey>();
   #kept = '';
 
-  constructor(store: NotesStore) {
-    this.#store = store;
+  constructor(adapter: NotesAdapter) {
+    this.#adapter = adapter;
   }
 
   async summaries(name: string): Promise<[string, Summary][]> {
-    const notes = notesOf(await this.#store.read().catch(() => undefined));
+    const notes = notesOf(await this.#adapter.notes.read().catch(() => undefined));
     return notes.name === name ? notes.parts : [];
   }
 
@@ -52,7 +59,7 @@ export class MailboxNotes {
     const ids = parts.map(([id]) => id).join();
     if (ids === this.#kept) return;
     this.#kept = ids;
-    await this.#store
+    await this.#adapter.notes
       .update(text => JSON.stringify({ ...notesOf(text), name, parts }))
       .catch(() => undefined);
   }
@@ -61,21 +68,13 @@ export class MailboxNotes {
   async uploadKey(name: string): Promise<UploadKey> {
     const known = this.#keys.get(name);
     if (known !== undefined) return known;
-    const { subtle } = crypto;
-    const pair = await subtle.generateKey('Ed25519', true, ['sign']);
-    const made = {
-      owner: toHex(new Uint8Array(await subtle.exportKey('raw', pair.publicKey))),
-      secret: toBase64Url(new Uint8Array(await subtle.exportKey('pkcs8', pair.privateKey))),
-    };
+    const made = await this.#adapter.newUploadKey();
     const withKey = (text: string | undefined): string => {
       const notes = notesOf(text);
       return JSON.stringify({ ...notes, keys: { [name]: made, ...notes.keys } });
     };
-    const { owner, secret } =
-      notesOf(await this.#store.update(withKey).catch(() => undefined)).keys[name] ?? made;
-    const bytes = fromBase64Url(secret) ?? new Uint8Array();
-    const privateKey = await subtle.importKey('pkcs8', bytes, 'Ed25519', false, ['sign']);
-    const key = { owner, sign: (message: Uint8Array) => signEd25519(privateKey, message) };
+    const { keys } = notesOf(await this.#adapter.notes.update(withKey).catch(() => undefined));
+    const key = await this.#adapter.importUploadKey(keys[name] ?? made);
     this.#keys.set(name, key);
     return key;
   }

@@ -1,21 +1,14 @@
 /**
  * The device that a data folder stands for: its Ed25519 and X25519 keys in `device.json`, readable
- * only by its user. The file is written whole or not at all: beside its place, synced, then
- * renamed. A device that loses its key is a stranger in its own spaces.
+ * only by its user. The file is created whole or not at all, and never replaced: a
+ * device that loses its key is a stranger in its own spaces.
  */
 import { mkdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { fromBase64Url, toBase64Url } from '../../base/bytes.ts';
 import { nobodyThere, type Reach } from '../../storage/failpoints.ts';
-import { unlessMissing, writeDurably } from './durable-files.ts';
-
-export interface Device {
-  readonly deviceKey: Uint8Array;
-  readonly sealingKey: Uint8Array;
-  readonly signingKey: CryptoKey;
-  /** The private half of the sealing key. */
-  readonly unsealingKey: CryptoKey;
-}
+import type { WebDeviceKeys } from '../web/device.ts';
+import { createDurably, unlessMissing, writeDurably } from './durable-files.ts';
 
 /** The content of `device.json` is invalid. The file is left as it is. */
 export class DeviceUnreadable extends Error {
@@ -33,25 +26,30 @@ interface KeyPair {
   readonly public: string;
 }
 
-/** The folder's device. If there is none, one is made and stored. */
-export async function openDevice(folder: string, reach: Reach = nobodyThere): Promise<Device> {
+/** The folder's device. If there is none, one is made. Of several that are made at once, the first counts. */
+export async function openDevice(folder: string, reach: Reach = nobodyThere): Promise<WebDeviceKeys> {
   await mkdir(folder, { recursive: true, mode: 0o700 });
   const file = join(folder, 'device.json');
   await reach('device.read');
   const kept = await readFile(file, 'utf8').catch(unlessMissing);
   if (kept !== undefined) return deviceOf(kept, file);
-  const text = JSON.stringify(await newDevice());
+  const text = JSON.stringify(await newDeviceFile());
   await reach('device.made');
-  await keepFile(file, text, reach);
-  return deviceOf(text, file);
+  await createDurably(file, text, point => reach(`device.${point}`));
+  return deviceOf(await readFile(file, 'utf8'), file);
+}
+
+/** A device that is stored nowhere. */
+export async function newDevice(): Promise<WebDeviceKeys> {
+  return deviceOf(JSON.stringify(await newDeviceFile()), 'memory');
 }
 
 /** Whole or not at all. */
-export function keepFile(file: string, text: string, reach: Reach = nobodyThere): Promise<void> {
-  return writeDurably(file, `${file}.new`, text, point => reach(`device.${point}`));
+export function keepFile(file: string, text: string): Promise<void> {
+  return writeDurably(file, `${file}.new`, text);
 }
 
-async function newDevice(): Promise<DeviceFile> {
+async function newDeviceFile(): Promise<DeviceFile> {
   const signing = await crypto.subtle.generateKey('Ed25519', true, ['sign', 'verify']);
   const sealing = await crypto.subtle.generateKey('X25519', true, ['deriveBits']);
   return { version: 1, signing: await exported(signing), sealing: await exported(sealing) };
@@ -64,7 +62,7 @@ async function exported({ privateKey, publicKey }: CryptoKeyPair): Promise<KeyPa
   };
 }
 
-async function deviceOf(text: string, file: string): Promise<Device> {
+async function deviceOf(text: string, file: string): Promise<WebDeviceKeys> {
   try {
     const { version, signing, sealing } = JSON.parse(text) as DeviceFile;
     if ((version as number) !== 1) throw new DeviceUnreadable(`${file} is of a later version`);

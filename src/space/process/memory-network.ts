@@ -6,7 +6,8 @@
 import { Counters } from '../../base/trace.ts';
 import type { ReplicaId } from '../../base/ids.ts';
 import type { LinkId, TransportEvent } from '../../net/transport.ts';
-import type { MemberMesh } from './node-member.ts';
+import type { Room } from '../runtime/platform.ts';
+import type { RoomMesh } from '../runtime/renewable-mesh.ts';
 
 interface End {
   readonly device: string;
@@ -24,7 +25,13 @@ interface End {
 
 export class MemoryNetwork {
   readonly #ends = new Map<LinkId, End>();
+  readonly #later: (task: () => void) => unknown;
   #groups: readonly (readonly string[])[] = [];
+
+  /** `later` runs tasks in order, each in a turn of its own. */
+  constructor(later: (task: () => void) => unknown) {
+    this.#later = later;
+  }
 
   /** Devices reach only those of their group. All that are in no group form one more. */
   partition(groups: readonly (readonly string[])[]): void {
@@ -32,9 +39,11 @@ export class MemoryNetwork {
     this.#update();
   }
 
-  connect(device: string, self: Pick<End, 'topic' | 'session' | 'replicaId'>): MemberMesh {
+  connect(device: string, { keys: { topic }, session, replicaId }: Room): RoomMesh {
     const end: End = {
-      ...self,
+      topic,
+      session,
+      replicaId,
       device,
       listeners: new Set(),
       links: new Map(),
@@ -53,7 +62,7 @@ export class MemoryNetwork {
         const link = to && end.links.get(to);
         if (to === undefined || link === undefined) return { ok: false, reason: 'closed' };
         const event = { type: 'message', linkId: end.session, lane, bytes: bytes.slice() } as const;
-        tell(to, event, () => end.links.get(to) === link || !this.#ends.has(end.session));
+        this.#deliver(to, event, () => end.links.get(to) === link || !this.#ends.has(end.session));
         return { ok: true };
       },
       subscribe: notify => {
@@ -88,13 +97,16 @@ export class MemoryNetwork {
         if (isUp) a.links.set(b, {});
         else a.links.delete(b);
         const { session: linkId, replicaId } = b;
-        tell(a, isUp ? { type: 'link-up', linkId, replicaId } : { type: 'link-down', linkId, reason: 'cut' });
+        this.#deliver(
+          a,
+          isUp ? { type: 'link-up', linkId, replicaId } : { type: 'link-down', linkId, reason: 'cut' },
+        );
       }
   }
-}
 
-function tell(end: End, event: TransportEvent, isDue = (): boolean => true): void {
-  setImmediate(() => {
-    if (isDue()) for (const notify of end.listeners) notify(event);
-  });
+  #deliver(end: End, event: TransportEvent, isDue = (): boolean => true): void {
+    this.#later(() => {
+      if (isDue()) for (const notify of end.listeners) notify(event);
+    });
+  }
 }

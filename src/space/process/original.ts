@@ -74,7 +74,7 @@ export async function loadOwn(
 ): Promise<OwnStored> {
   const found = await originOf(folder);
   const isCopy = found === 'copy' && !moved;
-  let stored = await store.load();
+  let stored = await store.resume();
   // If there is no member yet, there is none to copy.
   const isOriginal = found === 'original' || isCopy || stored.agreement.length === 0;
   const nonce = crypto.getRandomValues(new Uint8Array(nonceBytes));
@@ -82,7 +82,7 @@ export async function loadOwn(
   if (renewal !== undefined) {
     const kept = await store.commit(renewal);
     if (!kept.ok) throw new Error(`this copy cannot be made a member of its own: the disk is ${kept.reason}`);
-    stored = await store.load();
+    stored = await store.resume();
   }
   if (found !== 'original') await noteOrigin(folder);
   return { stored, isCopy, isOriginal };

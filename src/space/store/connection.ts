@@ -1,16 +1,15 @@
 /** A space's place in its group, and the bridge from the store's callbacks to promises and signals. */
-import type { GroupClient } from '../../replica/group/client.ts';
-import type { GroupTold } from '../../replica/group/config.ts';
 import { groupBackend } from '../../replica/store/backend.ts';
 import { failed, type Cancel, type Done, type StoreOutcome } from '../../replica/store/outcome.ts';
 import { StoreSession } from '../../replica/store/session.ts';
 import type { StoreTransaction } from '../../replica/store/transaction.ts';
 import { Transactor } from '../../replica/store/transactor.ts';
 import { SpaceClosed } from '../edits.ts';
-import { joinGroup, systemClock } from '../group/join.ts';
 import { ReadOnly } from '../read-only.ts';
-import type { Member } from '../space.ts';
-import { until } from '../until.ts';
+import type { Service } from '../runtime/service.ts';
+import type { SpaceRuntime } from '../runtime/space-runtime.ts';
+import { GroupService } from '../services/group.ts';
+import { within } from '../until.ts';
 import { StoreFailure } from './failure.ts';
 
 export interface WaitOptions {
@@ -25,23 +24,27 @@ type Start<T> = (done: Done<T>, reject: (error: unknown) => void) => Cancel;
 const settleMs = 1000;
 
 /** @internal */
-export class StoreConnection {
-  readonly member: Member;
+export class StoreConnection implements Service {
+  readonly runtime: SpaceRuntime;
+  readonly group: GroupService;
   readonly session: StoreSession;
   readonly transactor: Transactor;
-  readonly joinedAtMs = performance.now();
-  readonly #client: GroupClient;
-  readonly #seat = new AbortController();
+  /** When the current replica's member began to listen. */
+  joinedAtMs = 0;
+  /** Each gives up a call that waits. */
+  readonly #waiting = new Set<() => void>();
   readonly #onEnd = new Set<() => void>();
   #unanswered = 0;
-  #isFounded = false;
   #ending: 'closed' | 'must-reopen' | undefined;
 
-  constructor(member: Member) {
-    const { driver, group } = member;
-    this.member = member;
-    this.#client = joinGroup(driver, group.place, { traits: group.traits, signal: this.#seat.signal });
-    const backend = groupBackend(this.#client, () => driver.replica.group);
+  constructor(runtime: SpaceRuntime) {
+    const { locks, platform } = runtime;
+    this.runtime = runtime;
+    this.group = new GroupService(runtime);
+    const backend = groupBackend(this.group.client, () => runtime.replica.group);
+    // A command that is sent just before a key change would be in doubt.
+    const canDecide = (): boolean =>
+      !locks.isRemoved && !locks.state.isMoving && runtime.state === 'running' && backend.canDecide();
     const ask: typeof backend.ask = (command, done) => {
       this.#unanswered++;
       backend.ask(command, answer => {
@@ -49,8 +52,10 @@ export class StoreConnection {
         done(answer);
       });
     };
-    this.session = new StoreSession({ ...backend, ask }, systemClock);
-    this.transactor = new Transactor(this.session, group.place.random);
+    this.session = new StoreSession({ ...backend, ask, canDecide }, platform.clock);
+    this.transactor = new Transactor(this.session, platform.random);
+    this.group.subscribe(() => this.session.poll());
+    runtime.use(this).attach();
   }
 
   get hasEnded(): boolean {
@@ -59,18 +64,16 @@ export class StoreConnection {
   /** Throws the reason why this space has no store. */
   check(): void {
     if (this.#ending === 'closed') throw new SpaceClosed();
-    if (this.member.driver.replica.isReader) throw new ReadOnly();
+    if (this.runtime.replica.isReader) throw new ReadOnly();
   }
 
-  /** Effect `group`. Callbacks may ask for more, which must wait until the replica's step is over. */
-  told(told: GroupTold): void {
-    queueMicrotask(() => {
-      this.#client.told(told);
-      this.session.poll();
-      if (this.#isFounded || this.member.driver.replica.group?.machine === undefined) return;
-      this.#isFounded = true;
-      this.member.group.founded();
-    });
+  attach(): void {
+    this.joinedAtMs = this.session.clock.monotonicMs();
+  }
+  tick(): void {
+    this.session.poll();
+    // Only calls that need nobody else, such as sequential reads, can succeed now.
+    if (this.runtime.locks.isRemoved) for (const giveUp of [...this.#waiting]) giveUp();
   }
 
   /** Resolves with the outcome; rejects only for a mistake of the caller. */
@@ -87,9 +90,14 @@ export class StoreConnection {
     });
     const abort = (): void => cancel?.();
     const forget = this.onEnd(abort, signal);
+    this.#waiting.add(abort);
     try {
-      return await outcome;
+      const ended = await outcome;
+      return !ended.ok && ended.reason === 'unavailable' && this.runtime.locks.isRemoved
+        ? failed('removed')
+        : ended;
     } finally {
+      this.#waiting.delete(abort);
       forget();
     }
   }
@@ -131,17 +139,11 @@ export class StoreConnection {
     for (const ended of [...this.#onEnd]) ended();
     this.#onEnd.clear();
   }
-  /** Before the member stops: lets the releases of its locks commit, and hands over if it leads. */
-  async settle(): Promise<void> {
-    const { driver } = this.member;
+  /** Lets the releases of locks commit. If they do not, their leases expire. */
+  finish(): Promise<boolean> {
     const isSettled = (): boolean => this.#unanswered === 0 || !this.session.backend.canDecide();
     // An answer reaches us after the step that brought it, so the condition holds a step later.
-    await until(driver, isSettled, AbortSignal.timeout(settleMs));
-    if (!driver.isClosed) driver.withGroup(group => group.freezing());
-  }
-  /** Call it once the member has stopped: another tab may take its seat. */
-  leaveSeat(): void {
-    this.#seat.abort();
+    return within(this.runtime.platform, settleMs, this.runtime.driver, isSettled);
   }
 }
 

@@ -5,6 +5,7 @@ const messages: Readonly<Record<StoreFailureReason, string>> = {
   unavailable: 'the call was given up while it waited; nothing was written',
   'in-doubt': 'the commit was sent and not answered; it may have committed, or may commit later',
   full: 'the store is full; nothing was written',
+  removed: 'this device was removed from the space; nothing was written',
   'lock-lost': 'the lock is no longer held; nothing was written',
   'taken-over': 'a takeover has undone writes that the session token had seen',
 };

@@ -190,16 +190,16 @@ export class Store {
 
   /** A session token for all that was read from the store and written to it here. */
   get token(): string {
-    const { member, session } = this.#connection;
-    return encodeToken(member.spaceId, { documents: newSession, store: session.position });
+    const { runtime, session } = this.#connection;
+    return encodeToken(runtime.spaceId, { documents: newSession, store: session.position });
   }
   #positionOf(token: string): StorePosition | undefined {
-    return decodeToken(this.#connection.member.spaceId, token).store;
+    return decodeToken(this.#connection.runtime.spaceId, token).store;
   }
 
   get status(): StoreStatus {
-    const { member, hasEnded } = this.#connection;
-    return storeStatusOf(member.driver.replica, this.#deciderNames, hasEnded);
+    const { runtime, hasEnded } = this.#connection;
+    return storeStatusOf(runtime.replica, this.#deciderNames, hasEnded);
   }
   /** Calls `notify` soon, and each time that the status has changed. Returns a function that stops this. */
   onStatus(notify: (status: StoreStatus) => void, { signal }: WaitOptions = {}): () => void {

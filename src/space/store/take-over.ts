@@ -1,8 +1,6 @@
 /** Begins the next epoch of the group on this device (AGREE9, AGREE10). */
-import { DecisionRecord } from '../../replica/group/decision-record.ts';
 import type { RecoveryRefusal } from '../../replica/group/view.ts';
 import { failed, succeeded, type Cancel, type Done } from '../../replica/store/outcome.ts';
-import { nobleCrypto } from '../../sync/crypto.ts';
 import type { StoreConnection } from './connection.ts';
 
 export type TakeOverResult =
@@ -20,8 +18,8 @@ const listenMs = 5000;
 
 /** @internal */
 export function takeOver(connection: StoreConnection, done: Done<TakeOverResult>): Cancel {
-  const { session, member, joinedAtMs } = connection;
-  const { driver, spaceId } = member;
+  const { session, runtime, joinedAtMs } = connection;
+  const { driver } = runtime;
   let begunFrom: { readonly charterId: string | undefined } | undefined;
   const step = (): TakeOverResult | undefined => {
     const { group } = driver.replica;
@@ -32,12 +30,12 @@ export function takeOver(connection: StoreConnection, done: Done<TakeOverResult>
       return view.leader?.isSelf === true ? { ok: true } : { ok: false, reason: 'outranked' };
     }
     if (view.decides) return { ok: false, reason: 'not-needed' };
-    if (performance.now() - joinedAtMs < listenMs) return undefined;
+    if (session.clock.monotonicMs() - joinedAtMs < listenMs) return undefined;
     const { charterId } = group;
     const refusal: RecoveryRefusal | undefined = driver.withGroup(() => {
       if (view.state !== 'none') return group.recover();
       // Bookings that the app has confirmed under a lost group stay confirmed.
-      const { decisions, epochBefore } = new DecisionRecord(nobleCrypto, spaceId, driver).inheritance();
+      const { decisions, epochBefore } = connection.group.decisions.record.inheritance();
       return group.restore(decisions, epochBefore);
     });
     if (refusal === undefined) begunFrom = { charterId };

@@ -16,7 +16,7 @@ const restartAfterMs = 2000;
 type Setting = Extract<ToCourier, { type: 'open' | 'key' | 'pace' }>;
 
 export class Courier implements OutboxCarrier {
-  readonly #tick: () => void;
+  #tick: (() => void) | undefined;
   readonly #start: () => Worker;
   #worker: Worker | undefined;
   /** What the Worker was asked before it existed. */
@@ -27,16 +27,18 @@ export class Courier implements OutboxCarrier {
   readonly #verifying = new Map<number, (holds: readonly boolean[] | undefined) => void>();
   #lastNumber = 0;
   #restart: ReturnType<typeof setTimeout> | undefined;
-  #commits = 0;
   #isSlow = false;
   #keyReplaced: (() => void) | undefined;
 
-  /**
-   * `tick` is called four times a second, even in a hidden tab. `start` starts courier.worker.ts.
-   */
-  constructor(tick: () => void, start: () => Worker) {
-    this.#tick = tick;
+  /** `start` starts courier.worker.ts. */
+  constructor(start: () => Worker) {
     this.#start = start;
+  }
+
+  /** Calls `tick` four times a second, even in a hidden tab. Returns a function that stops this. */
+  onTick(tick: () => void): () => void {
+    this.#tick = tick;
+    return () => (this.#tick = undefined);
   }
 
   /**
@@ -50,7 +52,7 @@ export class Courier implements OutboxCarrier {
     clearTimeout(this.#restart);
     this.#worker = this.#start();
     this.#worker.onmessage = ({ data: message }: MessageEvent<FromCourier>) => {
-      if (message.type === 'tick') this.#tick();
+      if (message.type === 'tick') this.#tick?.();
       else if (message.type === 'key-replaced') this.#keyReplaced?.();
       else if (message.type === 'scrubbed') this.#scrubbed(message.number, message.step);
       else if (message.type === 'verified') this.#verified(message.number, message.holds);
@@ -101,14 +103,8 @@ export class Courier implements OutboxCarrier {
     this.#isSlow = isSlow;
   }
 
-  /** How many commits there have been; undefined while one is under way. */
-  get commits(): number | undefined {
-    return this.#waiting.size === 0 ? this.#commits : undefined;
-  }
-
   /** Signs, keeps, then sends. Never rejects. */
   commit(commit: Keep): Promise<Committed> {
-    this.#commits++;
     const number = ++this.#lastNumber;
     return new Promise(resolve => {
       this.#waiting.set(number, resolve);

@@ -23,7 +23,9 @@ export interface ProviderEvents {
   status: { readonly connected: boolean };
   /** The `Y.Doc` may hold updates that no longer count. Open the space again, with a new `Y.Doc`. */
   reopen: undefined;
-  /** An edit could not be stored, or a stored update could not be read. */
+  /** This device was removed from the space, so its edits reach nobody. `error` follows. */
+  removed: undefined;
+  /** An edit could not be stored or cannot be delivered, or a stored update could not be read. */
   error: unknown;
 }
 
@@ -67,6 +69,7 @@ export class PeerloomProvider {
   #synced = false;
   #connected = false;
   #mustReopen = false;
+  #isRemoved = false;
   #isDestroyed = false;
 
   constructor(roomName: string, doc: Doc, options: ProviderOptions) {
@@ -184,9 +187,14 @@ export class PeerloomProvider {
     transact(doc, applyAll, this, false);
   }
 
-  #follow({ synced, peers, signaling, mustReopen }: SpaceStatus): void {
+  #follow({ synced, peers, signaling, mustReopen, removed }: SpaceStatus): void {
     if (this.#isDestroyed) return;
     if (mustReopen) this.#askToReopen();
+    if (removed && !this.#isRemoved) {
+      this.#emit('removed', undefined);
+      this.#fail(new Error('this device was removed from the space, so its edits reach nobody'));
+    }
+    this.#isRemoved = removed;
     const connected = peers > 0 || signaling === 'connected';
     if (connected !== this.#connected) this.#emit('status', { connected: (this.#connected = connected) });
     if (synced !== this.#synced) this.#emit('synced', { synced: (this.#synced = synced) });

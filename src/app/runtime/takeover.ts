@@ -1,41 +1,38 @@
 /**
- * The decider's record in this tab: keeps it up to date, and lets a restored device go on from it
- * (AGREE31 and AGREE32 in src/replica/group/SPEC.md).
+ * Lets this device take over deciding: from its member's log, or after a restore from the decision
+ * record (AGREE32 in src/replica/group/SPEC.md).
  */
 import type { SpaceId } from '../../base/ids.ts';
-import type { WishDesk } from '../../bookings/wish-desk.ts';
-import { DecisionRecord } from '../../replica/group/decision-record.ts';
+import type { DecisionRecord } from '../../replica/group/decision-record.ts';
 import type { RecoveryRefusal } from '../../replica/group/view.ts';
 import type { ReplicaDriver } from '../../replica/replica-driver.ts';
-import { nobleCrypto } from '../../sync/crypto.ts';
+import type { SpaceRuntime } from '../../space/runtime/space-runtime.ts';
+import type { BookingService } from '../../space/services/bookings.ts';
+import type { GroupService } from '../../space/services/group.ts';
 import { isRestored, setRestored } from './restored.ts';
 
 /** A restored device that is asked for a decision listens this long first: charters are said every 2 s. */
 const takeOverAfterMs = 3000;
 
-export class RecordedBookings {
-  readonly record: DecisionRecord;
+export class Takeover {
+  readonly #record: DecisionRecord;
   readonly #driver: ReplicaDriver;
   readonly #spaceId: SpaceId;
-  readonly #desk: () => WishDesk | undefined;
-  #writing: ReturnType<typeof setTimeout> | undefined;
+  readonly #bookings: BookingService;
   #takingOver: ReturnType<typeof setTimeout> | undefined;
 
-  /** `desk`: undefined while this tab has no member. */
-  constructor(driver: ReplicaDriver, spaceId: SpaceId, desk: () => WishDesk | undefined) {
-    this.record = new DecisionRecord(nobleCrypto, spaceId, driver);
+  constructor({ driver, spaceId }: SpaceRuntime, group: GroupService, bookings: BookingService) {
+    this.#record = group.decisions.record;
     this.#driver = driver;
     this.#spaceId = spaceId;
-    this.#desk = desk;
+    this.#bookings = bookings;
+    // One tab acts for the device.
+    bookings.onNoGroup = () => group.seat === 0 && this.#takeOverIfAwaited();
   }
 
-  /** Call it when the group or the record has changed. */
-  write(): void {
-    clearTimeout(this.#writing);
-    if (this.#driver.isClosed) return;
+  /** Call it when the group has changed. A device that has the group's state is an ordinary member. */
+  update(): void {
     if (this.#hasState && isRestored(this.#spaceId)) setRestored(this.#spaceId, false);
-    const againMs = this.record.write(performance.now(), Date.now());
-    if (againMs !== undefined) this.#writing = setTimeout(() => this.write(), againMs);
   }
 
   get isRestored(): boolean {
@@ -53,16 +50,16 @@ export class RecordedBookings {
    * would undo what they have confirmed since the backup. Until somebody books, there is time to meet
    * them.
    */
-  takeOverIfAwaited(): void {
+  #takeOverIfAwaited(): void {
     const isDue = (): boolean =>
       !this.#driver.isClosed &&
       this.isRestored &&
       this.#knowsNoGroup &&
-      this.#desk()?.isAwaited(wish => this.record.wish(wish)) === true;
+      this.#bookings.desk?.isAwaited(wish => this.#record.wish(wish)) === true;
     if (this.#takingOver !== undefined || !isDue()) return;
     this.#takingOver = setTimeout(() => {
       this.#takingOver = undefined;
-      if (isDue() && this.recover() !== undefined) this.takeOverIfAwaited();
+      if (isDue() && this.recover() !== undefined) this.#takeOverIfAwaited();
     }, takeOverAfterMs);
   }
 
@@ -74,13 +71,9 @@ export class RecordedBookings {
   /** Begins an epoch from this member's log, or from the record if it has none. */
   recover(): RecoveryRefusal | undefined {
     let refusal: RecoveryRefusal | undefined = { reason: 'under-way' };
-    const { decisions, epochBefore } = this.record.inheritance();
+    const { decisions, epochBefore } = this.#record.inheritance();
     // A ticket without a wish was in the hand of a lost device, and is free again.
-    const wished = new Set(
-      this.#desk()
-        ?.wishes()
-        .map(({ name }) => name),
-    );
+    const wished = new Set(this.#bookings.desk?.wishes().map(({ name }) => name));
     const inherited = decisions.filter(({ wish }) => wished.has(wish));
     this.#driver.withGroup(group => {
       refusal =

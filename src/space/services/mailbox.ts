@@ -1,23 +1,25 @@
 /**
- * The mailbox of an open space, in a tab and in Node. This is the edge: it picks the server and the
- * moments for an exchange, and reports the status. What is fetched and uploaded is decided in
- * `mailbox/exchange.ts`.
+ * The mailbox of an open space. It picks the server and the moments for an exchange, and reports the
+ * status. What is fetched and uploaded is decided in `mailbox/exchange.ts`.
  *
  * A device looks into the mailbox even if its copy of the space has none: the news that somebody has
  * switched it on may be waiting there. It uploads only while the space says so.
  */
 import { catalogueIdOf, type DocumentId } from '../../base/ids.ts';
+import type { ReadonlyVectorClock } from '../../clocks/vector-clock.ts';
 import { Exchange } from '../../mailbox/exchange.ts';
 import { mailboxKeysOf, type MailboxKeys } from '../../mailbox/keys.ts';
 import { leaveLocks } from '../../mailbox/parts.ts';
 import type { MailboxPorts } from '../../mailbox/ports.ts';
 import type { Replica } from '../../replica/replica.ts';
 import { nobleCrypto } from '../../sync/crypto.ts';
-import { until } from '../until.ts';
-import { requestOf } from './http.ts';
-import type { Mailbox, MailboxFailure, MailboxStatus } from './mailbox.ts';
-import { MailboxNotes } from './notes.ts';
-import { portsOf, run, type MailboxHost } from './ports.ts';
+import type { Mailbox, MailboxFailure, MailboxStatus } from '../mailbox/mailbox.ts';
+import { MailboxNotes } from '../mailbox/notes.ts';
+import { portsOf, run } from '../mailbox/ports.ts';
+import type { HostEvent } from '../runtime/platform.ts';
+import type { Service } from '../runtime/service.ts';
+import type { SpaceRuntime } from '../runtime/space-runtime.ts';
+import { until, within } from '../until.ts';
 
 /** In the root of the catalogue: the server's address while it is on, false once it was switched off. */
 const entryKey = 'mailbox';
@@ -46,36 +48,48 @@ interface Opened {
   handover?: 'left' | 'refused';
 }
 
-export class SpaceMailbox implements Mailbox {
-  readonly #host: MailboxHost;
-  readonly #notes: MailboxNotes;
+export interface MailboxOptions {
+  /** No request goes anywhere else. By default, the space's signaling servers. */
+  readonly servers?: readonly string[];
+  /** Nobody has opened the space, so fetching does not postpone the mailbox's expiry. */
+  readonly isUnattended?: boolean;
+  /** Switches it on unless somebody has decided. That decision may be waiting in the mailbox. */
+  readonly isOnByDefault?: boolean;
+}
+
+export class MailboxService implements Mailbox, Service {
+  readonly #runtime: SpaceRuntime;
+  readonly #options: Required<MailboxOptions>;
+  #notes: MailboxNotes | undefined;
   readonly #catalogue: DocumentId;
   readonly #subscribers = new Set<() => void>();
   readonly #closing = new AbortController();
   #opened: Opened | undefined;
   #server: string | undefined;
   #isOffered: boolean | undefined;
-  #hasLooked = false;
+  #isFirstFetchDone = false;
   #failure: MailboxFailure | undefined;
   #failures = 0;
   /** Switched off here: the others must still learn that from the mailbox. */
   #isSigningOff = false;
-  #isOnByDefault = false;
   #status: MailboxStatus;
   /** The replica as it was after its last step. */
   #seen: { replica?: Replica; length: number; isOnline?: boolean; isBatching?: boolean } = { length: 0 };
   #pendingSinceMs: number | undefined;
   #hasOwnPending = false;
-  #timer: ReturnType<typeof setTimeout> | undefined;
+  #cancelTimer: (() => void) | undefined;
   #running: Promise<unknown> = Promise.resolve();
   #next: Promise<MailboxStatus> | undefined;
 
-  constructor(host: MailboxHost) {
-    this.#host = host;
-    this.#notes = new MailboxNotes(host.notes);
-    this.#catalogue = catalogueIdOf(nobleCrypto, host.keys().spaceId);
+  constructor(runtime: SpaceRuntime, options: MailboxOptions = {}) {
+    const servers = runtime.platform.network.servers.urls;
+    this.#runtime = runtime;
+    this.#options = { servers, isUnattended: false, isOnByDefault: false, ...options };
+    this.#catalogue = catalogueIdOf(nobleCrypto, runtime.spaceId);
     this.#status = this.#derive();
-    const unsubscribe = host.driver.subscribe(() => this.#stepped());
+    runtime.locks.catchUp = () => this.catchUp();
+    runtime.use(this);
+    const unsubscribe = runtime.driver.subscribe(() => this.#stepped());
     this.#closing.signal.addEventListener('abort', unsubscribe);
     this.#stepped();
   }
@@ -93,18 +107,13 @@ export class SpaceMailbox implements Mailbox {
   }
 
   setOn(isOn: boolean): void {
-    const { driver, servers } = this.#host;
+    const [{ driver }, { servers }] = [this.#runtime, this.#options];
     const entry = isOn && (this.#server ?? servers[0] ?? '');
     if (isOn === this.#isOn || this.#isClosed || driver.replica.isReader) return;
     this.#isSigningOff = !isOn;
     driver.transact(this.#catalogue, ({ root }) => root.set(entryKey, entry));
-    this.#tell();
+    this.#updateStatus();
     void this.sync();
-  }
-
-  /** Switches it on, unless somebody has decided. The decision may be waiting in the mailbox. */
-  setOnByDefault(): void {
-    this.#isOnByDefault = true;
   }
 
   sync(): Promise<MailboxStatus> {
@@ -113,22 +122,34 @@ export class SpaceMailbox implements Mailbox {
       return this.#exchange();
     }));
   }
-  /** Like `sync`, but it waits only some seconds. */
+  /** Like `sync`, but it waits only some seconds. `status` says how far it has come. */
   async catchUp(): Promise<void> {
     if (this.#isOffered === false) return;
-    let timer: ReturnType<typeof setTimeout> | undefined;
-    await Promise.race([this.sync(), new Promise(resolve => (timer = setTimeout(resolve, catchUpMs)))]);
-    clearTimeout(timer);
+    await new Promise<void>(resolve => {
+      void this.sync().then(this.#runtime.platform.after(catchUpMs, resolve)).then(resolve);
+    });
+  }
+  /** Whether the host has acknowledged all batches that `clock` counts, and any lock that led to this key. */
+  holds(clock: ReadonlyVectorClock): boolean {
+    const opened = this.#opened;
+    if (opened?.replica !== this.#runtime.replica || opened.handover !== 'left') return false;
+    return this.#failure !== 'not-offered' && this.#failure !== 'locked' && opened.exchange.holds(clock);
+  }
+
+  onHostEvent(event: HostEvent): void {
+    if (event !== 'visibility') return;
+    if (!this.#runtime.platform.host.isVisible()) this.#uploadNow();
+    else if (this.#status.isOn) void this.sync();
   }
   /**
    * For a page that may be about to close: uploads without fetching first. The host refuses that if it
    * has a lock that this device has not seen.
    */
-  flush(): void {
+  #uploadNow(): void {
     const opened = this.#opened;
-    if (opened === undefined || !this.#uploads || this.#status.isCurrent || !this.#hasLooked) return;
+    if (opened === undefined || !this.#uploads || this.#status.isCurrent || !this.#isFirstFetchDone) return;
     void this.#inTurn(async () =>
-      this.#host.driver.replica.isOnline && this.#failure === undefined
+      this.#runtime.replica.isOnline && this.#failure === undefined
         ? ((await run(opened.exchange.upload())) ?? this.#exchange())
         : this.#exchange(),
     );
@@ -136,37 +157,41 @@ export class SpaceMailbox implements Mailbox {
 
   /** Uploads what is left, as far as that goes quickly, and closes. */
   async finish(): Promise<void> {
-    if (!this.#status.isCurrent) await this.catchUp();
+    const runtime = this.#runtime;
+    if (this.#isClosed) return;
+    // Only the next replica can leave a new lock in the old mailbox.
+    await within(
+      runtime.platform,
+      catchUpMs,
+      runtime.driver,
+      () => runtime.mustReopen || !runtime.locks.state.isMoving,
+    );
+    if (!this.#status.isCurrent && (this.#uploads || this.#options.isOnByDefault)) await this.catchUp();
     this.close();
   }
   close(): void {
     this.#closing.abort();
-    clearTimeout(this.#timer);
-  }
-
-  /** Aborts on closing. */
-  protected get closing(): AbortSignal {
-    return this.#closing.signal;
+    this.#cancelTimer?.();
   }
 
   // ── When ──────────────────────────────────────────────────────────────────────────────────────────────────
 
   get #isClosed(): boolean {
-    return this.#closing.signal.aborted || this.#host.driver.isClosed;
+    return this.#closing.signal.aborted || this.#runtime.driver.isClosed;
   }
   get #entry(): unknown {
-    return this.#host.driver.replica.document(this.#catalogue).root.get(entryKey);
+    return this.#runtime.replica.document(this.#catalogue).root.get(entryKey);
   }
   get #isOn(): boolean {
     return typeof this.#entry === 'string';
   }
   get #uploads(): boolean {
-    return (this.#isOn || this.#isSigningOff) && !this.#host.driver.replica.isReader;
+    return (this.#isOn || this.#isSigningOff) && !this.#runtime.replica.isReader;
   }
 
   /** Called after every step of the replica, so it does little unless the log has grown. */
   #stepped(): void {
-    const { replica } = this.#host.driver;
+    const { replica } = this.#runtime.driver;
     const { isOnline, isBatching, delivered } = replica;
     const seen = this.#seen;
     const isBack = replica !== seen.replica || (isOnline && seen.isOnline === false);
@@ -177,21 +202,22 @@ export class SpaceMailbox implements Mailbox {
       // Somebody may just have switched it on.
       if (isBack || (this.#isOn && !this.#status.isOn)) void this.sync();
       else if (hasGrown && this.#uploads && this.#failures === 0) {
-        this.#pendingSinceMs ??= performance.now();
+        this.#pendingSinceMs ??= this.#runtime.platform.clock.monotonicMs();
         const isOwn = delivered.at(-1)?.replicaId === replica.replicaId;
         if (isOwn || !this.#hasOwnPending) this.#syncAfterPause(isOwn);
       }
-      this.#tell();
+      this.#updateStatus();
     }
   }
   #syncAfterPause(isOwn: boolean): void {
     this.#hasOwnPending = isOwn;
-    const leftMs = (this.#pendingSinceMs ?? Infinity) + delayMaxMs - performance.now();
-    this.#syncIn(Math.min(leftMs, isOwn ? quietMs : leftToAuthorMs * (1 + Math.random())));
+    const { clock, random } = this.#runtime.platform;
+    const leftMs = (this.#pendingSinceMs ?? Infinity) + delayMaxMs - clock.monotonicMs();
+    this.#syncIn(Math.min(leftMs, isOwn ? quietMs : leftToAuthorMs + random.below(leftToAuthorMs)));
   }
   #syncIn(ms: number): void {
-    clearTimeout(this.#timer);
-    if (!this.#isClosed) this.#timer = setTimeout(() => void this.sync(), ms);
+    this.#cancelTimer?.();
+    if (!this.#isClosed) this.#cancelTimer = this.#runtime.platform.after(ms, () => void this.sync());
   }
 
   /** Runs after whatever is under way, notes how it ended, and plans the next exchange. */
@@ -199,18 +225,18 @@ export class SpaceMailbox implements Mailbox {
     const turn = this.#running.then(async () => {
       this.#failure = await task().catch(() => 'unreachable' as const);
       this.#failures = this.#failure === undefined ? 0 : this.#failures + 1;
-      this.#hasLooked = true;
+      this.#isFirstFetchDone = true;
       if (this.#holdsAll) this.#isSigningOff = false;
       this.#plan();
-      this.#tell();
+      this.#updateStatus();
       return this.#status;
     });
     this.#running = turn;
     return turn;
   }
   #plan(): void {
-    clearTimeout(this.#timer);
-    if (!this.#host.driver.replica.isOnline || (this.#isOffered === false && !this.#isOn)) return;
+    this.#cancelTimer?.();
+    if (!this.#runtime.replica.isOnline || (this.#isOffered === false && !this.#isOn)) return;
     // Until a server has answered, a space without a mailbox is in no hurry.
     if (this.#failures > 0 && (this.#isOn || this.#isOffered === true))
       this.#syncIn(Math.min(pollMs.off, retryMs * 2 ** (this.#failures - 1)));
@@ -220,43 +246,47 @@ export class SpaceMailbox implements Mailbox {
   }
   /** Nothing of anybody else is here yet. */
   get #isAwaited(): boolean {
-    return this.#isOffered === true && this.#host.driver.replica.status().devices.length === 0;
+    return this.#isOffered === true && this.#runtime.replica.status().devices.length === 0;
   }
 
   // ── One exchange ──────────────────────────────────────────────────────────────────────────────────────────
 
   async #exchange(): Promise<MailboxFailure | undefined> {
-    const { driver } = this.#host;
+    const { driver } = this.#runtime;
     await until(driver, () => driver.replica.verification.type !== 'reading');
     if (this.#isClosed) return this.#failure;
     if (!driver.replica.isOnline) return 'unreachable';
     const opened = await this.#open();
     const { replica, exchange, keys } = opened;
     let failure = await this.#fetch(exchange);
-    if (failure === undefined && this.#isOnByDefault && this.#entry === undefined) this.setOn(true);
+    if (failure === undefined && this.#options.isOnByDefault && this.#entry === undefined) this.setOn(true);
     if (failure === undefined && this.#uploads) {
-      this.#tell();
+      this.#updateStatus();
       await this.#handOver(opened);
       if (!this.#holdsAll)
-        await until(driver, () => replica.status().whole, AbortSignal.timeout(storedWithinMs));
+        await within(this.#runtime.platform, storedWithinMs, driver, () => replica.status().whole);
       [this.#pendingSinceMs, this.#hasOwnPending] = [undefined, false];
       // Merging comes first, since it makes room.
       failure = (await run(exchange.compact())) ?? (await run(exchange.upload()));
       if (failure === 'unseen-lock')
         failure = (await this.#fetch(exchange)) ?? (await run(exchange.upload()));
     }
-    if (!driver.isClosed) await this.#notes.keepSummaries(keys.name, exchange.summaries);
+    if (!driver.isClosed) await this.#notes?.keepSummaries(keys.name, exchange.summaries);
     return failure;
   }
 
   async #open(): Promise<Opened> {
-    const { replica } = this.#host.driver;
-    if (this.#opened?.replica === replica) return this.#opened;
-    const keys = mailboxKeysOf(nobleCrypto, this.#host.keys().storage);
-    const ports = portsOf(this.#host, this.#notes, request =>
-      requestOf(this.#server ?? '', request, this.#closing.signal),
-    );
-    const exchange = new Exchange(ports, replica, keys, await this.#notes.summaries(keys.name));
+    const runtime = this.#runtime;
+    if (this.#opened?.replica === runtime.replica) return this.#opened;
+    const adapter = await runtime.platform.load.mailbox(runtime.spaceId);
+    const notes = (this.#notes ??= new MailboxNotes(adapter));
+    const [{ replica }, keys] = [runtime, mailboxKeysOf(nobleCrypto, runtime.keys.storage)];
+    const ports = portsOf(runtime, {
+      ...adapter,
+      request: request => adapter.request(this.#server ?? '', request, this.#closing.signal),
+      uploadKey: name => notes.uploadKey(name),
+    });
+    const exchange = new Exchange(ports, replica, keys, await notes.summaries(keys.name));
     return (this.#opened = { replica, keys, ports, exchange });
   }
 
@@ -265,12 +295,12 @@ export class SpaceMailbox implements Mailbox {
    * another address, takes the first that has something, or else the first that offers mailboxes.
    */
   async #fetch(exchange: Exchange): Promise<MailboxFailure | undefined> {
-    const [entry, { servers }] = [this.#entry, this.#host];
+    const [entry, { servers }] = [this.#entry, this.#options];
     let offering: string | undefined;
     let failure: MailboxFailure | undefined = 'not-offered';
     for (const server of typeof entry === 'string' && servers.includes(entry) ? [entry] : servers) {
       this.#server = server;
-      const outcome = await run(exchange.fetch(entry !== false && this.#host.isUnattended !== true));
+      const outcome = await run(exchange.fetch(entry !== false && !this.#options.isUnattended));
       if (outcome === undefined && exchange.parts.length === 0) offering ??= server;
       else if (outcome === 'unreachable') failure = outcome;
       else if (outcome !== 'not-offered') {
@@ -287,7 +317,9 @@ export class SpaceMailbox implements Mailbox {
   async #handOver(opened: Opened): Promise<void> {
     if (opened.handover !== undefined) return;
     const failures: (MailboxFailure | undefined)[] = [];
-    for (const { storageKey, records } of (await this.#host.locks(false))?.handover() ?? [])
+    const { locks } = this.#runtime;
+    await locks.current();
+    for (const { storageKey, records } of locks.loaded?.handover() ?? [])
       failures.push(await run(leaveLocks(opened.ports, mailboxKeysOf(nobleCrypto, storageKey), records)));
     if (failures.includes('unreachable') || failures.includes('rate')) return;
     opened.handover = failures.every(failure => failure === undefined) ? 'left' : 'refused';
@@ -296,24 +328,24 @@ export class SpaceMailbox implements Mailbox {
   // ── Status ────────────────────────────────────────────────────────────────────────────────────────────────
 
   get #holdsAll(): boolean {
-    const [{ replica }, opened] = [this.#host.driver, this.#opened];
+    const [{ replica }, opened] = [this.#runtime.driver, this.#opened];
     if (opened?.replica !== replica || replica.isBatching || opened.exchange.parts.length === 0) return false;
     return opened.exchange.covered === replica.delivered.length;
   }
 
   #derive(): MailboxStatus {
     const [isOn, failure, handover] = [this.#isOn, this.#failure, this.#opened?.handover];
-    const isHandedOver = handover !== undefined || this.#host.driver.replica.isReader;
+    const isHandedOver = handover !== undefined || this.#runtime.replica.isReader;
     return {
       isOn,
       isOffered: this.#isOffered,
       isCurrent: isOn && this.#holdsAll && isHandedOver && failure !== 'not-offered' && failure !== 'locked',
-      hasLooked: this.#hasLooked,
+      hasLooked: this.#isFirstFetchDone,
       failure,
       isLockRefused: handover === 'refused',
     };
   }
-  #tell(): void {
+  #updateStatus(): void {
     const status = this.#derive();
     if (JSON.stringify(status) === JSON.stringify(this.#status)) return;
     this.#status = status;

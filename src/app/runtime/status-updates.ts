@@ -1,0 +1,42 @@
+/** Throttles what screens hear of a session's state, and keeps that off the path of a keystroke. */
+import { keysFirst } from '../../ui/keys-first.ts';
+
+/** Changes are gathered for this long: too short to be seen. */
+const delayMs = 60;
+/** Nobody reads words that change faster. */
+const intervalMs = { visible: 500, hidden: 2000 };
+
+export class StatusUpdates {
+  readonly #prepare: () => void;
+  readonly #subscribers = new Set<() => void>();
+  #timer: number | undefined;
+  #lastMs = -Infinity;
+
+  /** `prepare` runs before each throttled update. */
+  constructor(prepare: () => void) {
+    this.#prepare = prepare;
+  }
+
+  subscribe(notify: () => void): () => void {
+    this.#subscribers.add(notify);
+    return () => this.#subscribers.delete(notify);
+  }
+
+  readonly request = (): void => {
+    if (this.#timer !== undefined) return;
+    const dueMs = this.#lastMs + intervalMs[document.hidden ? 'hidden' : 'visible'];
+    this.#timer = window.setTimeout(() => this.flush(), Math.max(delayMs, dueMs - performance.now()));
+  };
+  /** Runs the update that is waiting, if there is one. */
+  flush(): void {
+    if (this.#timer === undefined) return;
+    clearTimeout(this.#timer);
+    this.#timer = undefined;
+    this.#lastMs = performance.now();
+    this.#prepare();
+    keysFirst(() => this.notifyNow());
+  }
+  notifyNow(): void {
+    for (const notify of this.#subscribers) notify();
+  }
+}

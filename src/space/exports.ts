@@ -1,0 +1,30 @@
+/** What `peerloom/space` exports both in browsers and in Node. */
+export { serversOf } from './link.ts';
+export type {
+  Candidate,
+  GoodLink,
+  LeftBehind,
+  LockInForce,
+  LockRefusal,
+  Locks,
+  LockState,
+  NewLock,
+  Offer,
+  Signed,
+} from './locks/locks.ts';
+export type { Mailbox, MailboxFailure, MailboxStatus } from './mailbox/mailbox.ts';
+export { ReadOnly } from './read-only.ts';
+export { OpenFailure } from './open-failure.ts';
+export type { OpenFailureReason } from './open-failure.ts';
+export { Space, type DeliveryOptions } from './space.ts';
+export { CloseFailure, DeliveryFailure } from './runtime/failures.ts';
+export { SpaceClosed } from './edits.ts';
+export { TransactionTooLarge } from '../replica/documents/documents.ts';
+export type * from './values/exports.ts';
+export type { SpaceText } from './space-text.ts';
+export type { Network, SpaceMember } from './network.ts';
+export type { SpaceStatus } from './status.ts';
+export * from './files/exports.ts';
+export * from './store/exports.ts';
+export type { Presence, Present } from './presence.ts';
+export type { Messages } from './transient/messages.ts';

@@ -1,0 +1,113 @@
+/** Opens a runtime in Node, with a folder as its disk: for the library and for always-on copies. */
+import { join } from 'node:path';
+import type { LockedLink } from '../../base/space-keys.ts';
+import { FileNode } from '../../blobs/file-node.ts';
+import { nodePlatform } from '../../net/node-webrtc/node-platform.ts';
+import { sha256 } from '../files/hashing.ts';
+import { spaceIdOf } from '../locks/opening.ts';
+import { newSecret } from '../new-secret.ts';
+import type { Disk, LazyAdapters } from '../runtime/platform.ts';
+import { SpaceRuntime, type RuntimeOptions } from '../runtime/space-runtime.ts';
+import { storeDisk } from '../runtime/store-disk.ts';
+import { webDevice } from '../web/device.ts';
+import { webMailbox } from '../web/mailbox.ts';
+import { webNetwork, type NetworkConfig } from '../web/network.ts';
+import * as locks from '../web/space-locks.ts';
+import { markClosedCleanly, wasClosedCleanly } from './clean-shutdown.ts';
+import { openDevice } from './device.ts';
+import { FolderFileStore } from './folder-file-store.ts';
+import { FounderMark } from './founder-mark.ts';
+import { KeyringFile } from './keyring-file.ts';
+import { LevelStore } from './level-store.ts';
+import { mailboxNotesIn } from './mailbox-notes.ts';
+import { loadOwn } from './original.ts';
+import { processPlatform } from './process-platform.ts';
+
+export interface FolderOptions extends Pick<NetworkConfig, 'signalingUrls' | 'connect'> {
+  /** From the space's link; without one a new space begins. A stored keyring overrides it. */
+  readonly secret: Uint8Array | undefined;
+  readonly locked?: LockedLink | undefined;
+  readonly dataDir: string;
+  /** Meets nobody: for working only with the local copy. */
+  readonly offline?: boolean;
+  /** The folder was moved here, and its original never runs again. So it keeps its vote in the group. */
+  readonly moved?: boolean | undefined;
+}
+
+export interface OpenedFolder {
+  readonly runtime: SpaceRuntime;
+  readonly store: LevelStore;
+  /** The folder was copied or restored since it last ran. */
+  readonly isCopy: boolean;
+}
+
+/**
+ * The runtime has not started yet. Rejects with `StoreBusy` if another process has the space open in
+ * this folder, and with the system's error if the folder cannot be used.
+ */
+export async function openFolder(
+  { secret: given, locked, signalingUrls, dataDir, offline = false, moved = false, connect }: FolderOptions,
+  options: RuntimeOptions,
+): Promise<OpenedFolder> {
+  const device = webDevice(await openDevice(dataDir));
+  const secret = given ?? (await newSecret(device.deviceKey));
+  const spaceId = spaceIdOf({ secret, locked });
+  const folder = join(dataDir, 'spaces', spaceId);
+  const store = await LevelStore.open(folder);
+  try {
+    const keyring = await KeyringFile.open(dataDir, spaceId);
+    if (locked) await keyring.keep(held => locks.keyringWith({ spaceId, keyring: held }, secret, locked));
+    // Nobody hears a member that is offline, so it need not have a seat of its own.
+    const { stored, isCopy, isOriginal } = offline
+      ? { stored: await store.resume(), isCopy: false, isOriginal: false }
+      : await loadOwn(store, folder, { seat: 0, moved });
+    const founder = new FounderMark(dataDir, spaceId);
+    if (isCopy) founder.clear();
+    if (given === undefined) await founder.set();
+    const initial = {
+      credentials: { spaceId, secret: locked ? undefined : secret, keyring: keyring.keyring },
+      stored,
+      // A backup has the marker of the run before it, whatever was written since.
+      wasClosedCleanly: (await wasClosedCleanly(folder, stored.heads)) && !isCopy && !moved,
+      incarnationMin: store.putAside,
+      isFounder: founder.isSet,
+      isOriginal,
+    };
+    const disk: Disk = {
+      ...storeDisk(store, device),
+      readKeyring: () => Promise.resolve(keyring.keyring),
+      updateKeyring: change => keyring.keep(change),
+      markFounded: () => founder.clear(),
+      close: async cleanEnd => {
+        await keyring.closed();
+        if (cleanEnd !== undefined) await markClosedCleanly(folder, cleanEnd);
+        await store.closed();
+      },
+    };
+    const platform = {
+      ...processPlatform(options.replica.role === 'always-on'),
+      device,
+      disk,
+      network: webNetwork({ webRtc: nodePlatform, signalingUrls: offline ? [] : signalingUrls, connect }),
+      load: adaptersIn(dataDir),
+    };
+    const runtime = await SpaceRuntime.open({ platform, initial }, { ...options, trustsLinks: true });
+    runtime.setProtected(true);
+    runtime.setOnline(!offline);
+    return { runtime, store, isCopy };
+  } catch (error) {
+    await store.closed();
+    throw error;
+  }
+}
+
+const adaptersIn = (dataDir: string): LazyAdapters => ({
+  locks: () => Promise.resolve(locks),
+  mailbox: spaceId => Promise.resolve(webMailbox(mailboxNotesIn(dataDir, spaceId))),
+  files: spaceId =>
+    Promise.resolve({
+      FileNode,
+      sha256,
+      openStore: () => FolderFileStore.open(join(dataDir, 'attachments', spaceId)),
+    }),
+});

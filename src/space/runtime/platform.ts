@@ -1,0 +1,151 @@
+/**
+ * Everything that an open space needs from the world. The runtime and its services use nothing else,
+ * so the same code runs in a tab (`tab/`), in Node (`process/`) and in virtual time.
+ */
+import type { BatchId, ReplicaId, SpaceId } from '../../base/ids.ts';
+import type { Keyring } from '../../base/keyring.ts';
+import type { Clock, Random } from '../../base/ports.ts';
+import type { SpaceKeys } from '../../base/space-keys.ts';
+import type { LinkId } from '../../net/transport.ts';
+import type { Servers } from '../../net/webrtc/old-room.ts';
+import type { LinkIdentity } from '../../net/webrtc/proven-link.ts';
+import type { ReplicaConfig } from '../../replica/config.ts';
+import type { GroupConfig } from '../../replica/group/config.ts';
+import type { PeerNetwork } from '../../replica/peers/peer-network.ts';
+import type { Committed, Keep, ReplicaPorts } from '../../replica/replica-driver.ts';
+import type { Store, StoredSpace } from '../../storage/store.ts';
+import type { FileEngine } from '../files/file-driver.ts';
+import type { SpaceCredentials } from '../locks/opening.ts';
+import type { MailboxAdapter } from '../mailbox/ports.ts';
+import type * as Locks from '../web/space-locks.ts';
+import type { RenewableMesh } from './renewable-mesh.ts';
+
+export type LocksChunk = typeof Locks;
+
+/** Time and randomness. */
+export interface System {
+  readonly clock: Clock;
+  readonly random: Random;
+  /** Good enough for keys. */
+  readonly randomBytes: (length: number) => Uint8Array;
+  /** Returns a function that cancels the timer. */
+  readonly after: (ms: number, run: () => void) => () => void;
+}
+
+/** The public keys of this device, and the operations of its private ones. */
+export interface Device {
+  readonly deviceKey: Uint8Array;
+  readonly sealingKey: Uint8Array;
+  readonly sign: (message: Uint8Array) => Promise<Uint8Array>;
+  /** X25519 with the sealing key. Empty if the other key is invalid. */
+  readonly agree: (theirs: Uint8Array) => Promise<Uint8Array>;
+}
+
+/** Where this replica's member of the group is stored. The tabs of a device have one seat each. */
+export type Seat = Pick<GroupConfig, 'stored' | 'seat'>;
+
+/** This device's copy of one space, claimed for one replica. */
+export interface Disk extends Pick<Store, 'load' | 'scrub'> {
+  /** No two open replicas of a device have the same one. */
+  readonly slot: number;
+  /** Signs and stores. Never rejects. */
+  commit(commit: Keep): Promise<Committed>;
+  /** What the disk has now: other tabs write there too. */
+  readKeyring(): Promise<Keyring | undefined>;
+  /** Atomic. Resolves with the result once it is stored. */
+  updateKeyring(change: (keyring: Keyring | undefined) => Keyring): Promise<Keyring>;
+  /** A group is known, so this device must never found one (AGREE2). */
+  markFounded(): void;
+  /** Calls `replaced` before a batch leaves, if another tab has stored a key other than `secret`. */
+  guardKey?(secret: string | undefined, replaced: () => void): void;
+  /** Resolves with seat 0 once its tab has gone, and holds it until `signal` aborts. */
+  firstSeat?(signal: AbortSignal): Promise<Seat>;
+  /** `cleanEnd`: the last batch of our log, if the next opening need not ask peers about it. */
+  close(cleanEnd: BatchId | undefined): Promise<void>;
+}
+
+/** What the disk held when it was opened. */
+export interface InitialState {
+  readonly credentials: SpaceCredentials;
+  /** The snapshot and the batches after it, or the whole log. */
+  readonly stored: StoredSpace;
+  /** The last run ended in order, at the batch at which the stored log ends. */
+  readonly wasClosedCleanly: boolean;
+  /** Above 0 if the disk is known to have lost earlier logs of this slot. */
+  readonly incarnationMin: number;
+  /** This device made the space, and its group is not founded yet. */
+  readonly isFounder: boolean;
+  /** A copy of this disk would notice that it is one. */
+  readonly isOriginal?: boolean;
+}
+
+/** One replica's stay in the room of one key. */
+export interface Room {
+  readonly keys: SpaceKeys;
+  readonly session: LinkId;
+  readonly replicaId: ReplicaId;
+  readonly identity: Omit<LinkIdentity, 'verify'>;
+  /** A session in the room announces locks, or asks for them. */
+  readonly onNote: (from: LinkId, text: string) => void;
+  /** Must be called before the first event of a link. The app loads this code late. */
+  readonly onNetworkReady: (Peers: typeof PeerNetwork) => void;
+}
+
+export interface Network {
+  readonly mesh: RenewableMesh;
+  /** False if no peer can ever be reached. */
+  readonly canMeet: boolean;
+  readonly servers: Servers;
+  /** Fixed if the platform joins the room before the space is open. Otherwise each stay gets its own. */
+  readonly session?: LinkId;
+  /** Points `mesh` at this room. */
+  enter(room: Room): void;
+  readonly linkOf: (fragment: string) => string;
+}
+
+export interface Scheduler {
+  /** Calls `tick` about four times a second. Returns a function that stops this. */
+  startTicks(tick: () => void): () => void;
+  /** Present on battery-powered platforms, where distant deadlines also wait for the next tick. */
+  readonly setSlowTicks?: (isSlow: boolean) => void;
+  readonly idle: (run: () => void) => void;
+  /** Lets the user's input overtake incoming data. Tasks run in order; `now` runs all that wait. */
+  readonly turns?: { soon(task: () => void): void; now(): void } | undefined;
+}
+
+/** `unload`: the page goes away, and nothing asynchronous will finish. */
+export type HostEvent = 'connectivity' | 'visibility' | 'freeze' | 'keyring' | 'unload';
+
+/** The tab or process. */
+export interface Host {
+  isOnline(): boolean;
+  isVisible(): boolean;
+  /** What the group's leader weighs when it chooses voters. */
+  traits(): Omit<GroupConfig['traits'], 'isVisible' | 'isPersisted'>;
+  watch?(notify: (event: HostEvent) => void, signal: AbortSignal): void;
+}
+
+/** Adapters that only some spaces need. In a page each is a chunk, which may fail to load. */
+export interface LazyAdapters {
+  readonly locks: () => Promise<LocksChunk>;
+  readonly files: (spaceId: SpaceId) => Promise<FileEngine>;
+  /** HTTP, sealing and notes. */
+  readonly mailbox: (spaceId: SpaceId) => Promise<MailboxAdapter>;
+}
+
+export interface Platform extends System {
+  readonly device: Device;
+  readonly verify: ReplicaPorts['verify'];
+  readonly disk: Disk;
+  readonly network: Network;
+  readonly scheduler: Scheduler;
+  readonly host: Host;
+  readonly load: LazyAdapters;
+  readonly commits: Pick<ReplicaConfig, 'coalesces' | 'pipelines'>;
+}
+
+/** `initial` is separate so that a long log is not retained for the life of the platform. */
+export interface OpenedPlatform {
+  readonly platform: Platform;
+  readonly initial: InitialState;
+}

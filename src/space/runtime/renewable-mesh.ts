@@ -1,0 +1,136 @@
+/**
+ * The links of an open space, as one object for its whole life. The mesh behind it is created when
+ * the space first goes online, and again for each key. While there is none, nobody is linked. If its
+ * code does not load, the servers count as unreachable until a retry succeeds.
+ */
+import { Counters } from '../../base/trace.ts';
+import type { Lane, LinkId, SendResult, Transport, TransportEvent } from '../../net/transport.ts';
+import type { Mesh, Route } from '../../net/webrtc/mesh.ts';
+import type { System } from './platform.ts';
+import { retry } from './retry.ts';
+
+/** The links in one room. */
+export type RoomMesh = Transport &
+  Pick<Mesh, 'tick' | 'routeOf' | 'sendNote' | 'setOnline' | 'setLink' | 'refusals'> &
+  Partial<Pick<Mesh, 'isClear' | 'leftOnOutbox'>>;
+
+interface Stay<Inner> {
+  readonly create: () => Promise<Inner>;
+  readonly ended: AbortController;
+  creating?: Promise<Inner> | undefined;
+  isRetrying?: true;
+}
+
+export class RenewableMesh<Inner extends RoomMesh = RoomMesh> implements Transport {
+  protected inner: Inner | undefined;
+  protected isOnline = false;
+  readonly #system: Pick<System, 'after'>;
+  readonly #subscribers = new Set<(event: TransportEvent) => void>();
+  readonly #failures = new Counters();
+  /** The other sessions in the room, linked or not. */
+  readonly #present = new Set<LinkId>();
+  #stay: Stay<Inner> | undefined;
+
+  constructor(system: Pick<System, 'after'>) {
+    this.#system = system;
+  }
+
+  get refusals(): Counters {
+    return this.inner?.refusals ?? this.#failures;
+  }
+  get isRoomEmpty(): boolean {
+    return this.#present.size === 0;
+  }
+
+  send(linkId: LinkId, lane: Lane, bytes: Uint8Array): SendResult {
+    return this.inner?.send(linkId, lane, bytes) ?? { ok: false, reason: 'closed' };
+  }
+  isClear(linkId: LinkId): boolean {
+    return this.inner?.isClear?.(linkId) === true;
+  }
+  leftOnOutbox(linkId: LinkId, frame: Uint8Array): void {
+    this.inner?.leftOnOutbox?.(linkId, frame);
+  }
+  drop(linkId: LinkId, reason: string): void {
+    this.inner?.drop(linkId, reason);
+  }
+  dial(session: LinkId): void {
+    this.inner?.dial(session);
+  }
+  sendNote(to: LinkId, text: string): void {
+    this.inner?.sendNote(to, text);
+  }
+  routeOf(linkId: LinkId): Route | undefined {
+    return this.inner?.routeOf(linkId);
+  }
+  setLink(linkId: LinkId, on: boolean): void {
+    this.inner?.setLink(linkId, on);
+  }
+  tick(): void {
+    this.inner?.tick();
+  }
+  subscribe(notify: (event: TransportEvent) => void): () => void {
+    this.#subscribers.add(notify);
+    return () => this.#subscribers.delete(notify);
+  }
+
+  setOnline(online: boolean): void {
+    const stay = this.#stay;
+    this.isOnline = online;
+    this.inner?.setOnline(online);
+    if (!online || stay === undefined) return;
+    // Back online is a good moment to try, whatever the backoff says.
+    if (stay.isRetrying) this.created().catch(() => undefined);
+    else void retry(() => this.created(), this.#system, stay.ended.signal);
+    stay.isRetrying = true;
+  }
+
+  /** The next `setOnline` creates another mesh. */
+  renew(create: () => Promise<Inner>): void {
+    this.leave();
+    this.#stay = { create, ended: new AbortController() };
+  }
+  /** Ends every link and leaves the room. Subscribers stay. */
+  leave(): void {
+    this.inner?.close();
+    this.#stay?.ended.abort();
+    this.#stay = this.inner = undefined;
+    this.#present.clear();
+  }
+  close(): void {
+    this.leave();
+    this.#subscribers.clear();
+  }
+
+  protected created(): Promise<Inner> {
+    const stay = this.#stay;
+    if (stay === undefined) return Promise.reject(new Error('this replica has left the room'));
+    return (stay.creating ??= stay.create().then(
+      inner => {
+        if (stay === this.#stay) this.#adopt(inner, stay);
+        else inner.close();
+        return inner;
+      },
+      (error: unknown) => {
+        stay.creating = undefined;
+        this.#failures.add('links did not load');
+        if (stay === this.#stay) this.notify({ type: 'signaling', state: 'unreachable' });
+        throw error;
+      },
+    ));
+  }
+  #adopt(inner: Inner, stay: Stay<Inner>): void {
+    this.inner = inner;
+    inner.subscribe(event => {
+      // Late events of an earlier room must not reach the replica of the next.
+      if ((this.#stay ?? stay) !== stay) return;
+      if (event.type === 'met') this.#present[event.isMet ? 'add' : 'delete'](event.session);
+      this.notify(event);
+    });
+    inner.setOnline(this.isOnline);
+  }
+
+  protected notify(event: TransportEvent): void {
+    for (const notify of [...this.#subscribers]) notify(event);
+  }
+}

@@ -1,0 +1,37 @@
+/** Keeps the decision record up to date with the group's state (AGREE31 in src/replica/group/SPEC.md). */
+import { DecisionRecord } from '../../replica/group/decision-record.ts';
+import type { Shown } from '../../replica/replica-driver.ts';
+import { nobleCrypto } from '../../sync/crypto.ts';
+import type { Service } from '../runtime/service.ts';
+import type { SpaceRuntime } from '../runtime/space-runtime.ts';
+
+export class DecisionService implements Service {
+  readonly record: DecisionRecord;
+  readonly #runtime: SpaceRuntime;
+  #isQueued = false;
+  /** When a follower writes what the leader has not. */
+  #dueMs = Infinity;
+
+  constructor(runtime: SpaceRuntime) {
+    this.#runtime = runtime;
+    this.record = new DecisionRecord(nobleCrypto, runtime.spaceId, runtime.driver);
+    runtime.use(this);
+  }
+
+  onEffect(effect: Shown): void {
+    const isRecord = effect.type === 'document-changed' && effect.documentId === this.record.documentId;
+    if (this.#isQueued || !(isRecord || effect.type === 'group')) return;
+    this.#isQueued = true;
+    queueMicrotask(() => this.flush());
+  }
+  tick(): void {
+    if (this.#runtime.platform.clock.monotonicMs() >= this.#dueMs) this.flush();
+  }
+  flush(): void {
+    const { driver, platform } = this.#runtime;
+    const nowMs = platform.clock.monotonicMs();
+    this.#isQueued = false;
+    if (!driver.isClosed)
+      this.#dueMs = nowMs + (this.record.write(nowMs, platform.clock.wallMs()) ?? Infinity);
+  }
+}

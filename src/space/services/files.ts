@@ -1,0 +1,23 @@
+/** The attached files of an open space. */
+import type { FileHost } from '../files/file-driver.ts';
+import { Files } from '../files/files.ts';
+import { fileListIdOf } from '../files/list-id.ts';
+import type { SpaceRuntime } from '../runtime/space-runtime.ts';
+
+export function useFiles(
+  runtime: SpaceRuntime,
+  limits: Pick<FileHost, 'isAlwaysOn' | 'bytesMax'> = {},
+): Files {
+  const { documents, driver, platform, spaceId } = runtime;
+  return runtime.use(
+    new Files({
+      ...limits,
+      driver,
+      system: platform,
+      mesh: platform.network.mesh,
+      list: documents.valuesOf(fileListIdOf(spaceId)),
+      load: () => platform.load.files(spaceId),
+      isProtected: () => runtime.isProtected,
+    }),
+  );
+}

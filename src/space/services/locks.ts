@@ -1,0 +1,188 @@
+/**
+ * The locks of an open space. Only a space with a lock needs their code, so it is loaded with the first
+ * lock or note that comes, or on first use. Until then this answers for a space without a lock.
+ */
+import { encodeLinkFragment } from '../../base/space-keys.ts';
+import type { Shown } from '../../replica/replica-driver.ts';
+import { founderBySecret } from '../locks/founder.ts';
+import type { Locks, LockState, NewLock } from '../locks/locks.ts';
+import type { SpaceLocks } from '../locks/space-locks.ts';
+import type { HostEvent, LocksChunk } from '../runtime/platform.ts';
+import { retry } from '../runtime/retry.ts';
+import type { Service } from '../runtime/service.ts';
+import type { RuntimeOptions, SpaceRuntime } from '../runtime/space-runtime.ts';
+
+export class LocksService implements Locks, Service {
+  /** Undefined until the code is loaded. */
+  loaded: SpaceLocks | undefined;
+  /** Fetches what waits in the mailbox, before a lock is made. */
+  catchUp: (() => Promise<unknown>) | undefined;
+  readonly #runtime: SpaceRuntime;
+  readonly #options: RuntimeOptions;
+  readonly #subscribers = new Set<() => void>();
+  #isOnline = false;
+  /** Settles once all news so far has been handed over. */
+  #news: Promise<void> | undefined;
+  #retrying: Promise<SpaceLocks> | undefined;
+  #linksHeld: Promise<unknown> | undefined;
+  #state: LockState | undefined;
+  /** What `#state` was derived from: the loaded locks' state, or the number of logs. */
+  #input: LockState | number | undefined;
+
+  /** `chunk` is needed if the device has a keyring. */
+  constructor(runtime: SpaceRuntime, chunk: LocksChunk | undefined, options: RuntimeOptions) {
+    this.#runtime = runtime;
+    this.#options = options;
+    if (chunk !== undefined) this.#create(chunk);
+  }
+
+  async load(): Promise<SpaceLocks> {
+    return this.loaded ?? this.#create(await this.#runtime.platform.load.locks());
+  }
+  #create({ SpaceLocks, enterOldRoom }: LocksChunk): SpaceLocks {
+    if (this.loaded !== undefined) return this.loaded;
+    const runtime = this.#runtime;
+    const { driver, platform, credentials } = runtime;
+    const notifyAll = (): void => {
+      for (const notify of [...this.#subscribers]) notify();
+    };
+    const locks = (this.loaded = new SpaceLocks(credentials, {
+      driver,
+      platform,
+      enterOldRoom,
+      trustsLinks: this.#options.trustsLinks === true,
+      catchUp: () => this.catchUp?.(),
+      reopen: () => runtime.reopen('key-changed'),
+    }));
+    locks.subscribe(notifyAll);
+    if (driver.isClosed) locks.close();
+    else locks.setOnline(this.#isOnline);
+    notifyAll();
+    return locks;
+  }
+
+  // ── For screens and programs ──────────────────────────────────────────────────────────────────────────────
+
+  /** A later lock does not list this device. */
+  get isRemoved(): boolean {
+    return this.loaded?.state.leftOut !== undefined;
+  }
+  get state(): LockState {
+    const input = this.loaded?.state ?? this.#runtime.replica.clock.size;
+    if (this.#state !== undefined && input === this.#input) return this.#state;
+    this.#input = input;
+    const state = typeof input === 'number' ? this.#stateWithoutLock() : input;
+    if (this.#state === undefined || JSON.stringify(state) !== JSON.stringify(this.#state))
+      this.#state = state;
+    return this.#state;
+  }
+  #stateWithoutLock(): LockState {
+    const { replica, credentials, platform } = this.#runtime;
+    const founder =
+      credentials.secret && founderBySecret(replica, credentials.secret, platform.device.deviceKey);
+    return {
+      role: 'writer',
+      isFounder: founder === replica.deviceId,
+      founder,
+      lock: undefined,
+      links: [],
+      leftOut: undefined,
+      leftBehind: undefined,
+      removed: [],
+      hasEditLink: true,
+      offer: undefined,
+      isInvited: false,
+      isMoving: false,
+    };
+  }
+  subscribe(notify: () => void): () => void {
+    this.#subscribers.add(notify);
+    return () => this.#subscribers.delete(notify);
+  }
+
+  link(kind: 'edit' | 'read'): string | undefined {
+    if (this.loaded !== undefined) return this.loaded.link(kind);
+    const { credentials, platform } = this.#runtime;
+    const { secret } = credentials;
+    return kind === 'edit' ? secret && platform.network.linkOf(encodeLinkFragment(secret)) : undefined;
+  }
+  /** A link that gives this device's own rights. Empty while there is none. */
+  shareLink(): string {
+    return this.link(this.#runtime.replica.isReader ? 'read' : 'edit') ?? '';
+  }
+  async candidates(): ReturnType<Locks['candidates']> {
+    return (await this.load()).candidates();
+  }
+  async lock(lock: NewLock): ReturnType<Locks['lock']> {
+    return (await this.load()).lock(lock);
+  }
+  answer(goesAlong: boolean): void {
+    this.loaded?.answer(goesAlong);
+  }
+  goOnSeparately(): void {
+    this.loaded?.goOnSeparately();
+  }
+
+  // ── For the runtime and other services ────────────────────────────────────────────────────────────────────
+
+  /** Once it resolves, `loaded` knows every lock that this replica has heard of or another tab has stored. */
+  async current(): Promise<void> {
+    await this.#news;
+    await this.reread();
+  }
+  /** As `SpaceLocks.settled`. No link is proven before it resolves. */
+  async settled(): Promise<void> {
+    await this.#linksHeld;
+    await this.current();
+    await this.loaded?.settled();
+  }
+  /** For something that may bring news of a lock. */
+  holdLinksUntil(done: Promise<unknown>): void {
+    this.#linksHeld = done;
+  }
+  /** As `SpaceLocks.reread`. Another tab may have stored the first keyring. */
+  async reread(): Promise<void> {
+    if (this.loaded === undefined && (await this.#runtime.platform.disk.readKeyring()) === undefined) return;
+    const locks = await this.load().catch((error: unknown) => {
+      this.#failedToLoad(error, late => void late.reread().catch(() => undefined));
+      throw error;
+    });
+    await locks.reread();
+  }
+
+  onEffect(effect: Shown): void {
+    if (effect.type === 'lock-came' || effect.type === 'access-changed')
+      this.#handOver(locks => locks.onEffect(effect));
+  }
+  onNote(from: string, text: string): void {
+    this.#handOver(locks => locks.noteCame(from, text));
+  }
+  onHostEvent(event: HostEvent): void {
+    if (event === 'keyring') this.reread().catch(() => undefined);
+  }
+  #handOver(news: (locks: SpaceLocks) => void): void {
+    this.#news = this.load().then(news, (error: unknown) => this.#failedToLoad(error, news));
+  }
+  #failedToLoad(error: unknown, news: (locks: SpaceLocks) => void): void {
+    const runtime = this.#runtime;
+    if (this.#options.retriesLocks === true)
+      void (this.#retrying ??= retry(() => this.load(), runtime.platform, runtime.stopped)).then(news);
+    else {
+      // The key may be an old one by now.
+      runtime.platform.network.mesh.leave();
+      runtime.requireReopen(error);
+    }
+  }
+
+  /** The driver has a new replica, which has not started yet. */
+  resume(): void {
+    this.loaded?.resume(this.#runtime.credentials);
+  }
+  setOnline(online: boolean): void {
+    this.#isOnline = online;
+    this.loaded?.setOnline(online);
+  }
+  close(): void {
+    this.loaded?.close();
+  }
+}

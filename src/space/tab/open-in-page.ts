@@ -1,0 +1,85 @@
+/** Opens the runtime of the library in a page. */
+import { firstPageIdOf } from '../../base/ids.ts';
+import { spaceKeysOf, type SpaceLink } from '../../base/space-keys.ts';
+import { browserPlatform } from '../../net/webrtc/platform.ts';
+import { publicKeysOf } from '../../storage/indexeddb/device-keys.ts';
+import { MissingInBrowser } from '../../storage/indexeddb/missing-in-browser.ts';
+import { ProfileStore } from '../../storage/indexeddb/profile-store.ts';
+import { storageManager } from '../../storage/indexeddb/storage-manager.ts';
+import { nobleCrypto } from '../../sync/crypto.ts';
+import { newSecret } from '../new-secret.ts';
+import { OpenFailure } from '../open-failure.ts';
+import type { LazyAdapters } from '../runtime/platform.ts';
+import { SpaceRuntime, type RuntimeOptions } from '../runtime/space-runtime.ts';
+import { until } from '../until.ts';
+import { webNetwork } from '../web/network.ts';
+import { Courier } from './courier.ts';
+import CourierWorker from './courier.worker.ts?worker&inline';
+import { claimSlot, type Slot } from './slot.ts';
+import { openTabPlatform, readSpace, type TabStorage } from './tab-platform.ts';
+
+const load: LazyAdapters = {
+  locks: () => import('../web/space-locks.ts'),
+  files: async spaceId => (await import('./tab-files.ts')).tabFileEngine(spaceId),
+  mailbox: async spaceId => (await import('./tab-mailbox.ts')).tabMailbox(spaceId),
+};
+
+/** Without an invitation, a new space begins. */
+export async function openInPage(
+  invitation: SpaceLink | undefined,
+  signalingUrls: readonly string[],
+  options: RuntimeOptions,
+): Promise<SpaceRuntime> {
+  // If the browser cannot say, it has promised nothing.
+  const persisted = storageManager()
+    .persisted()
+    .catch(() => false);
+  const storage = await openStorage(invitation);
+  const { profiles, record, slot } = storage;
+  const courier = new Courier(() => new CourierWorker());
+  try {
+    courier.begin();
+    const network = webNetwork({ webRtc: browserPlatform, signalingUrls, outbox: courier });
+    const runtime = await SpaceRuntime.open(
+      await openTabPlatform(storage, { courier, network, load }),
+      options,
+    );
+    runtime.setProtected(await persisted);
+    runtime.stopped.addEventListener('abort', () => profiles.close());
+    if (record.place === undefined) markShown(runtime, profiles).catch(() => undefined);
+    return runtime;
+  } catch (error) {
+    courier.close();
+    slot.release();
+    throw error;
+  }
+}
+
+/** Records that the disk has something of the space. If a later opening finds nothing, it was lost. */
+async function markShown({ driver, spaceId }: SpaceRuntime, profiles: ProfileStore): Promise<void> {
+  const place = { lastDocument: firstPageIdOf(nobleCrypto, spaceId), name: '', documents: 0 };
+  if (await until(driver, () => driver.replica.durableClock.size > 0))
+    await profiles.keepPlace(spaceId, place);
+}
+
+async function openStorage(invitation: SpaceLink | undefined): Promise<TabStorage> {
+  const locks = invitation?.locked && (await load.locks());
+  let slot: Slot | undefined;
+  try {
+    const profiles = await ProfileStore.open();
+    const keys = await profiles.deviceKeys();
+    const device = await publicKeysOf(keys);
+    const { secret, locked } = invitation ?? { secret: await newSecret(device.deviceKey) };
+    const spaceId = locked?.spaceId ?? spaceKeysOf(nobleCrypto, secret).spaceId;
+    slot = await claimSlot(spaceId);
+    if (slot === undefined) throw new OpenFailure('busy');
+    if (locked && locks) await profiles.keepKeyring(spaceId, held => locks.keyringWith(held, secret, locked));
+    const space = { spaceId, ...(locked === undefined && { secret }), openedMs: Date.now() };
+    const record = await profiles.keepSpace(invitation === undefined ? { ...space, founds: true } : space);
+    return { profiles, keys, device, record, slot, stored: await readSpace(spaceId, 'resume') };
+  } catch (cause) {
+    slot?.release();
+    if (cause instanceof OpenFailure) throw cause;
+    throw new OpenFailure(cause instanceof MissingInBrowser ? 'unsupported' : 'disk', cause);
+  }
+}

@@ -1,0 +1,140 @@
+/** The platform of a browser tab: IndexedDB, a Worker that signs and stores, and the page's lifecycle. */
+import type { SpaceId } from '../../base/ids.ts';
+import { firstIncarnation } from '../../replica/log/first-incarnation.ts';
+import type { DeviceKeys, PublicKeys } from '../../storage/indexeddb/device-keys.ts';
+import { IndexedDbStore } from '../../storage/indexeddb/indexeddb-store.ts';
+import { beginNewLog } from '../../storage/indexeddb/new-log.ts';
+import type { ProfileStore, SpaceRecord } from '../../storage/indexeddb/profile-store.ts';
+import { watchAside } from '../../storage/indexeddb/spaces-aside.ts';
+import { isEmpty, type StoredSpace } from '../../storage/store.ts';
+import { nobleCrypto } from '../../sync/crypto.ts';
+import type { Disk, Host, OpenedPlatform, Platform, Scheduler } from '../runtime/platform.ts';
+import { webDevice } from '../web/device.ts';
+import { webSystem } from '../web/system.ts';
+import { closedWell, wasClosedWell } from './closed-well.ts';
+import type { Courier } from './courier.ts';
+import { waitForSlot, type Slot } from './slot.ts';
+import { Verifying } from './verifying.ts';
+import { whenIdle } from './when-idle.ts';
+
+/** The caller has read these already, since the app does that while its other code loads. */
+export interface TabStorage {
+  readonly profiles: ProfileStore;
+  readonly keys: DeviceKeys;
+  readonly device: PublicKeys;
+  readonly record: SpaceRecord;
+  /** Released when the space closes. */
+  readonly slot: Slot;
+  readonly stored: StoredSpace;
+}
+
+export interface TabParts extends Pick<Platform, 'network' | 'load'>, Pick<Scheduler, 'turns'> {
+  readonly courier: Courier;
+}
+
+/** The space was shown here before, but the browser has cleared it, or dropped what it could not read. */
+export const wasCleared = ({ record, stored }: TabStorage): boolean =>
+  record.place !== undefined && isEmpty(stored);
+
+export async function openTabPlatform(
+  storage: TabStorage,
+  { courier, network, load, turns }: TabParts,
+): Promise<OpenedPlatform> {
+  const { keys, device, record, slot, stored } = storage;
+  const { spaceId } = record;
+  const ends = stored.heads.map(({ batchId }) => batchId);
+  const wasClosedCleanly = wasClosedWell(spaceId, slot.number, ends);
+  // After the page's own first reads and writes.
+  if (!wasClosedCleanly && !isEmpty(stored)) whenIdle(() => void beginNewLog().catch(() => undefined));
+  const verifying = new Verifying(courier);
+  courier.open(spaceId, keys.signing.privateKey);
+  return {
+    initial: {
+      credentials: record,
+      stored,
+      wasClosedCleanly,
+      incarnationMin: await incarnationMinOf(storage),
+      isFounder: record.founds === true,
+    },
+    platform: {
+      ...{ ...webSystem, network, load },
+      device: webDevice({
+        ...device,
+        signingKey: keys.signing.privateKey,
+        unsealingKey: keys.sealing.privateKey,
+      }),
+      verify: (signed, answer) => verifying.verify(signed, answer),
+      disk: diskOf(storage, courier),
+      host: hostOf(spaceId),
+      commits: { coalesces: true, pipelines: true },
+      scheduler: {
+        startTicks: tick => courier.onTick(tick),
+        setSlowTicks: isSlow => courier.setSlow(isSlow),
+        idle: whenIdle,
+        turns,
+      },
+    },
+  };
+}
+
+async function incarnationMinOf(storage: TabStorage): Promise<number> {
+  const { profiles, device, record, slot, stored } = storage;
+  const { spaceId, losses = 0, founds = false } = record;
+  // Our logs went with what was cleared, and others may have them.
+  if (wasCleared(storage)) return profiles.countLoss(spaceId);
+  if (losses > 0 || !isEmpty(stored)) return losses;
+  const first = firstIncarnation({ crypto: nobleCrypto, device, keys: record, slot: slot.number }, founds);
+  void profiles.beginAt(spaceId, first);
+  return first;
+}
+
+/** On a connection of its own: the courier's is in its Worker. */
+export async function readSpace(spaceId: SpaceId, how: 'load' | 'resume'): Promise<StoredSpace> {
+  const store = await IndexedDbStore.open(spaceId);
+  return store[how]().finally(() => store.close());
+}
+
+function diskOf({ profiles, slot, record: { spaceId } }: TabStorage, courier: Courier): Disk {
+  return {
+    slot: slot.number,
+    load: () => readSpace(spaceId, 'load'),
+    scrub: (after, recordsMax) => courier.scrub(after, recordsMax),
+    commit: commit => courier.commit(commit),
+    readKeyring: () => profiles.keyring(spaceId),
+    updateKeyring: async change =>
+      (await profiles.keepKeyring(spaceId, held => change(held.keyring))).keyring,
+    guardKey: (secret, replaced) => courier.worksUnder(secret, replaced),
+    markFounded: () => void profiles.founded(spaceId).catch(() => undefined),
+    firstSeat: async signal => {
+      await waitForSlot(spaceId, 0, signal);
+      const { agreement, damaged } = await readSpace(spaceId, 'resume');
+      return { seat: 0, stored: { agreement, damaged } };
+    },
+    close: cleanEnd => {
+      closedWell(spaceId, slot.number, cleanEnd);
+      courier.close();
+      slot.release();
+      return Promise.resolve();
+    },
+  };
+}
+
+function hostOf(spaceId: SpaceId): Host {
+  return {
+    isOnline: () => navigator.onLine,
+    isVisible: () => !document.hidden,
+    traits: () => ({
+      isAlwaysOn: false,
+      isInstalled: matchMedia('(display-mode: standalone)').matches,
+      isMobile: matchMedia('(pointer: coarse) and (max-width: 899px)').matches,
+    }),
+    watch: (notify, signal) => {
+      for (const type of ['online', 'offline'])
+        addEventListener(type, () => notify('connectivity'), { signal });
+      addEventListener('pagehide', () => notify('unload'), { signal });
+      document.addEventListener('visibilitychange', () => notify('visibility'), { signal });
+      document.addEventListener('freeze', () => notify('freeze'), { signal });
+      watchAside(spaceId, () => notify('keyring'), signal);
+    },
+  };
+}

@@ -8,7 +8,12 @@ type Item = { id: string; title: string; done: boolean };
 const query = new URLSearchParams(location.search);
 const me = query.get('name') ?? 'Someone';
 const signaling = [query.get('signaling') ?? 'ws://localhost:8080/signal'];
-const space = await openSpace({ signaling, store: true, ...(location.hash && { link: location.hash }) });
+const space = await openSpace({
+  signaling,
+  store: true,
+  autoReopen: true,
+  ...(location.hash && { link: location.hash }),
+});
 // Whoever is given this address has the same list.
 location.hash = new URL(space.link).hash;
 space.presence.set({ name: me });

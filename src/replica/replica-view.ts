@@ -55,6 +55,9 @@ export class ReplicaView {
   get gate(): Gate | undefined {
     return this.#parts.config.gate;
   }
+  get isAlwaysOn(): boolean {
+    return this.#parts.config.role === 'always-on';
+  }
   /** Other devices whose batches are in the log, and that may no longer write. */
   get removedDevices(): readonly DeviceId[] {
     return this.#parts.devices.out;

@@ -348,8 +348,10 @@ export class SpaceDocuments {
     this.#cursorsMoved();
   }
 
-  /** Closes the seams that are due. */
+  /** Closes the seams that are due. An always-on copy never edits a page. */
   tick(): void {
+    const { isAlwaysOn, isRecovering } = this.driver.replica;
+    if (isAlwaysOn || isRecovering) return;
     for (const seam of this.#seams.due(this.#clock.monotonicMs())) {
       const { documentId, at, insert } = seam;
       this.driver.closeSeam(seam);

@@ -78,6 +78,7 @@ test('a removed device says so, and what needs the others rejects', async () => 
   const again = await open('bo', { link: bo.link });
   expect(again.status.removed).toBe(true);
   await expect(again.store.transact(tx => tx.put('count', 2))).rejects.toMatchObject({ reason: 'removed' });
+  expect(await again.store.get('count', { consistency: 'sequential' })).toBe(1);
   await expect(again.whenDelivered()).rejects.toMatchObject({ reason: 'removed' });
 });
 

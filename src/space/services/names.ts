@@ -35,7 +35,6 @@ export class NamesService extends DeviceNames implements Service {
   flush(): void {
     const [name, { state, replica }] = [this.#name, this.#runtime];
     if (name === undefined || state !== 'running') return;
-    const isAlwaysOn = replica.inspect(({ config }) => config.role === 'always-on');
-    this.publish({ name, isAlwaysOn }, this.mailbox?.status.isOn);
+    this.publish({ name, isAlwaysOn: replica.isAlwaysOn }, this.mailbox?.status.isOn);
   }
 }

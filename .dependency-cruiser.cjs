@@ -243,7 +243,13 @@ module.exports = {
         ),
       ],
       'The simulator runs the very cores that ship, and only those: what it cannot replay it may not import.',
-      { pathNot: [TEST, '^src/sim/main\\.ts$'] },
+      { pathNot: [TEST, '^src/sim/(main\\.ts$|year/)'] },
+    ),
+    mayImport(
+      'sim/year',
+      [src('base', 'mailbox', 'net', 'replica', 'sim', 'space', 'storage', 'sync'), '^signaling-server/'],
+      'A whole space is simulated with the runtime and the mailbox host that ship.',
+      { node: true },
     ),
     mayImport(
       'net/webrtc',
@@ -496,7 +502,7 @@ module.exports = {
       severity: 'error',
       from: {
         path: '^src/',
-        pathNot: ['^src/space/testing\\.ts$', TEST, '^src/sim/main\\.ts$', '^src/space/process/'],
+        pathNot: ['^src/space/testing\\.ts$', TEST, '^src/sim/(main\\.ts$|year/)', '^src/space/process/'],
       },
       to: { dependencyTypes: ['core'] },
     },

@@ -21,7 +21,7 @@ import {
 } from '../../src/mailbox/messages.ts';
 import type { MailboxHost, MailboxParts } from '../server.ts';
 import { TokenBuckets } from '../token-buckets.ts';
-import { hashing, MailboxFolder } from './folder.ts';
+import { hashing, MailboxFolder, type StoredPart } from './folder.ts';
 
 const megabyte = 1024 * 1024;
 const dayMs = 24 * 3_600_000;
@@ -45,8 +45,14 @@ const refused = (reason: Refusal): Answer => ({ type: 'refused', reason });
 /** Reserves bytes of memory and of the caller's rate for the rest of the request. False: over a limit. */
 type Spend = (bytes: number) => boolean;
 
+/** The simulator has one in memory. */
+export interface Folder extends Omit<MailboxFolder, 'sweep'> {
+  sweep(expiredMs: number): AsyncIterable<StoredPart[]> | Iterable<StoredPart[]>;
+}
+
 export class Mailboxes implements MailboxHost {
-  readonly #folder: MailboxFolder;
+  readonly #folder: Folder;
+  readonly #wallMs: () => number;
   readonly #parts: MailboxParts;
   readonly #rate: TokenBuckets;
   /** The last put under way in each mailbox. */
@@ -56,18 +62,19 @@ export class Mailboxes implements MailboxHost {
   #bufferedBytes = 0;
   #sweeping: NodeJS.Timeout | undefined;
 
-  private constructor(folder: MailboxFolder, parts: MailboxParts) {
+  constructor(folder: Folder, parts: MailboxParts, wallMs = () => Date.now()) {
     const { mailboxBytesBurst: burst, mailboxBytesPerSecond: perSecond, addresses } = parts.limits;
     this.#folder = folder;
     this.#parts = parts;
+    this.#wallMs = wallMs;
     this.#rate = new TokenBuckets({ burst, perSecond }, addresses);
   }
 
   static async open(root: string, parts: MailboxParts): Promise<Mailboxes> {
     const mailboxes = new Mailboxes(await MailboxFolder.open(root), parts);
-    await mailboxes.#sweep();
+    await mailboxes.sweep();
     mailboxes.#sweeping = setInterval(() => {
-      mailboxes.#sweep().catch(() => parts.metrics.add('failures', 'mailboxes'));
+      mailboxes.sweep().catch(() => parts.metrics.add('failures', 'mailboxes'));
     }, parts.limits.mailboxSweepMs).unref();
     return mailboxes;
   }
@@ -87,7 +94,7 @@ export class Mailboxes implements MailboxHost {
       spent += bytes;
       return true;
     };
-    const answer = await this.#answer(request, address, spend).catch(() => refused('disk'));
+    const answer = await this.#receive(request, address, spend).catch(() => refused('disk'));
     const body = encodeAnswer(answer);
     if (answer.type === 'refused') metrics.add('requestsRefused', `mailbox: ${answer.reason}`);
     response.writeHead(answer.type === 'refused' ? statuses[answer.reason] : 200, {
@@ -99,11 +106,15 @@ export class Mailboxes implements MailboxHost {
     this.#bufferedBytes -= spent;
   }
 
-  async #answer(message: IncomingMessage, address: string, spend: Spend): Promise<Answer> {
+  async #receive(message: IncomingMessage, address: string, spend: Spend): Promise<Answer> {
     const length = Number(message.headers['content-length'] ?? requestBytesMax);
     if (length > requestBytesMax) return refused('too-large');
     if (!spend(Math.max(length, requestCostMin))) return refused('rate');
-    const request = decodeRequest(await bodyOf(message, length));
+    return this.answer(await bodyOf(message, length), address, spend);
+  }
+
+  async answer(body: Uint8Array, address: string, spend: Spend): Promise<Answer> {
+    const request = decodeRequest(body);
     if (!request.ok) return refused('malformed');
     const { value } = request;
     const name = mailboxNameOf(hashing, value.token);
@@ -123,7 +134,7 @@ export class Mailboxes implements MailboxHost {
       if (bytes !== undefined) parts.push({ ...part, bytes });
       else if (!page.has(part)) parts.push(part);
     }
-    if (fetch.isVisit && listed.length > 0) await this.#folder.visit(name, Date.now());
+    if (fetch.isVisit && listed.length > 0) await this.#folder.visit(name, this.#wallMs());
     return { type: 'parts', parts };
   }
 
@@ -170,9 +181,9 @@ export class Mailboxes implements MailboxHost {
   }
 
   /** Deletes what has expired, and counts the rest, with what other processes have stored. */
-  async #sweep(): Promise<void> {
+  async sweep(): Promise<void> {
     const used = { all: 0, byPayer: new Map<string, number>() };
-    for await (const parts of this.#folder.sweep(Date.now() - this.#parts.limits.mailboxDays * dayMs))
+    for await (const parts of this.#folder.sweep(this.#wallMs() - this.#parts.limits.mailboxDays * dayMs))
       for (const [{ payer }, charge] of chargesOf(parts)) addTo(used, payer, charge);
     this.#used = used;
   }

@@ -1,16 +1,19 @@
 /**
  * One process of `npm run sim` (scripts/sim.mjs starts several): plays seeds, or shrinks or traces
- * one, and says on standard output what came of it, one JSON object a line. The only module of the
- * simulator that knows Node.
+ * one, and says on standard output what came of it, one JSON object a line. Only this module and
+ * `year/` use Node.
  */
 import { createWriteStream } from 'node:fs';
 import process from 'node:process';
 import { createInterface } from 'node:readline';
 import { parseArgs } from 'node:util';
 import type { Outcome } from './checker.ts';
-import type { Scenario } from './scenario.ts';
-import { scenarios } from './scenarios.ts';
+import type { AsyncScenario, Scenario } from './scenario.ts';
+import { scenarios as pureScenarios } from './scenarios.ts';
 import { exhaust } from './sync/small-scope.ts';
+import { yearScenario } from './year/scenario.ts';
+
+const scenarios = [...pureScenarios, yearScenario];
 
 const { values, positionals } = parseArgs({
   allowPositionals: true,
@@ -26,14 +29,14 @@ const say = (line: object): void => {
   process.stdout.write(`${JSON.stringify(line)}\n`);
 };
 
-function chosen(): Scenario {
+function chosen(): Scenario | AsyncScenario {
   const scenario = scenarios.find(({ name }) => name === values.scenario);
   if (scenario === undefined)
     throw new Error(`There is no scenario called "${values.scenario}"; --list names them.`);
   return scenario;
 }
 
-const playSeed = (seed: string, trace?: (line: string) => void): Outcome =>
+const playSeed = (seed: string, trace?: (line: string) => void): Outcome | Promise<Outcome> =>
   chosen().run(seed, Number(values.minutes), trace);
 
 function told({ seed, violation, atMs, counts, hash }: Outcome, cpuMs: number): object {
@@ -52,22 +55,22 @@ function told({ seed, violation, atMs, counts, hash }: Outcome, cpuMs: number): 
 async function playSeeds(): Promise<void> {
   for await (const seed of createInterface({ input: process.stdin })) {
     const before = process.cpuUsage();
-    const outcome = playSeed(seed);
+    const outcome = await playSeed(seed);
     // Of all its threads: on a busy machine the clock on the wall says more about the others.
     const { user, system } = process.cpuUsage(before);
     say(told(outcome, (user + system) / 1000));
   }
 }
 
-function shrink(): void {
+async function shrink(): Promise<void> {
   const scenario = chosen();
   if (scenario.shrink === undefined) throw new Error(`--shrink does not support "${scenario.name}".`);
-  say(scenario.shrink(values.seed, Number(values.minutes)) ?? {});
+  say((await scenario.shrink(values.seed, Number(values.minutes))) ?? {});
 }
 
-function trace(): void {
+async function trace(): Promise<void> {
   const file = createWriteStream(values.file);
-  const outcome = playSeed(values.seed, line => file.write(`${line}\n`));
+  const outcome = await playSeed(values.seed, line => file.write(`${line}\n`));
   file.end();
   say(told(outcome, 0));
 }
@@ -77,10 +80,10 @@ switch (positionals[0]) {
     await playSeeds();
     break;
   case 'shrink':
-    shrink();
+    await shrink();
     break;
   case 'trace':
-    trace();
+    await trace();
     break;
   case 'exhaust':
     for (const result of exhaust()) say(result);

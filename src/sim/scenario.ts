@@ -22,6 +22,12 @@ export interface Scenario {
   shrink?(seed: string, minutes: number): Shrunk | undefined;
 }
 
+/** A scenario of code that uses promises. It runs in Node only. */
+export interface AsyncScenario extends Omit<Scenario, 'run' | 'shrink'> {
+  run(...args: Parameters<Scenario['run']>): Promise<Outcome>;
+  shrink(seed: string): Promise<Shrunk | undefined>;
+}
+
 /** Each pair is the size before and after shrinking. */
 export interface Shrunk {
   readonly invariant: string;

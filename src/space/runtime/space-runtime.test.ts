@@ -6,20 +6,22 @@ import { GroupService } from '../services/group.ts';
 import { MailboxService } from '../services/mailbox.ts';
 import { NamesService } from '../services/names.ts';
 import { until } from '../until.ts';
-import { VirtualDevice, VirtualWorld } from './virtual-world.testing.ts';
+import { VirtualDevice } from '../../sim/year/device.ts';
+import { VirtualWorld } from '../../sim/year/world.ts';
 
 type Club = Record<'ana' | 'bo' | 'cy', VirtualDevice> & { world: VirtualWorld };
 
 /** Runs a story of three devices that are open and know each other. Ana is the founder. */
 function inClub<Value>(story: (club: Club) => Promise<Value>, seed = 1): Promise<Value> {
   const world = new VirtualWorld(seed);
-  const named = (name: string) => new VirtualDevice(world, name);
-  const devices = { ana: named('Ana'), bo: named('Bo'), cy: named('Cy') };
   return world.run(async () => {
-    for (const device of Object.values(devices)) await device.open();
-    devices.ana.append('#');
+    const ana = new VirtualDevice(world, 'Ana');
+    const link = (await ana.open()).locks.shareLink();
+    const [bo, cy] = [new VirtualDevice(world, 'Bo', link), new VirtualDevice(world, 'Cy', link)];
+    await Promise.all([bo.open(), cy.open()]);
+    ana.append('#');
     await world.sleep(5000);
-    return story({ world, ...devices });
+    return story({ world, ana, bo, cy });
   });
 }
 const lock = ({ runtime }: VirtualDevice, ...stay: VirtualDevice[]) =>
@@ -29,7 +31,7 @@ const delivered = ({ runtime }: VirtualDevice, copies = 1, mailbox?: MailboxServ
 
 test('closing waits for a disk that takes a minute for each commit', () =>
   inClub(async ({ ana, world }) => {
-    world.network.partition([['Ana']]);
+    world.network.links.partition([['Ana']]);
     ana.commitMs = 60_000;
     for (const word of ['one', 'two']) ana.append(word);
     await ana.runtime.close();
@@ -136,13 +138,13 @@ async function visits({ ana, bo, cy, world }: Club): Promise<string> {
     if (action === 1) await device.runtime.close().then(() => promised.push(...words.splice(0)));
     if (action === 2)
       await delivered(device, 1, mailboxes.get(device)).then(() => promised.push(...words.splice(0)));
-    if (action === 3) world.network.partition(random.below(2) === 0 ? [[device.name]] : []);
+    if (action === 3) world.network.links.partition(random.below(2) === 0 ? [[device.name]] : []);
     if (action === 4 && ana.runtime.state === 'running' && locksLeft-- > 0) void lock(ana, bo, cy);
     await world.sleep(random.below([50, 500, 5000][random.below(3)]!));
   }
   for (const device of devices) await device.runtime.close();
   await world.sleep(30 * 24 * 3_600_000);
-  world.network.partition([]);
+  world.network.links.partition([]);
   for (const device of devices) await ensureOpen(device);
   await world.sleep(90_000);
   for (const { runtime, page } of devices) {

@@ -1,0 +1,142 @@
+/** Tests what a member's screen promises against the whole world. */
+import type { DeviceId } from '../../base/ids.ts';
+import { MailboxService } from '../../space/services/mailbox.ts';
+import { must } from '../checker.ts';
+import { VirtualDevice } from './device.ts';
+import { wordsOf, type Member } from './member.ts';
+import type { VirtualWorld } from './world.ts';
+
+/** Time for a removed device to end its links. */
+const unlinkMs = 2000;
+
+/** What a mailbox was given. It is forgotten when the host loses the mailbox, or lets it expire. */
+interface Uploads {
+  readonly members: Set<Member>;
+  /** Saved words of those members that it had no room for. */
+  readonly refused: Set<string>;
+}
+
+export class Checkers {
+  readonly #world: VirtualWorld;
+  readonly #count: (name: string) => void;
+  readonly #uploads = new WeakMap<object, Uploads>();
+  readonly #removedMs = new Map<Member, number>();
+
+  constructor(world: VirtualWorld, count: (name: string) => void) {
+    this.#world = world;
+    this.#count = count;
+  }
+
+  #uploadsTo({ mailboxName }: Member): Uploads {
+    const mailbox = this.#world.host.folder.get(mailboxName)?.parts ?? {};
+    const uploads = this.#uploads.get(mailbox) ?? { members: new Set(), refused: new Set() };
+    this.#uploads.set(mailbox, uploads);
+    return uploads;
+  }
+
+  /** What a new device gets by this link from the host alone. It leaves no trace. */
+  async #wordsBy(link: string): Promise<string[]> {
+    const guest = Object.assign(new VirtualDevice(this.#world, 'Guest', link), { isProbe: true });
+    const mailbox = new MailboxService(await guest.open(), { isUnattended: true });
+    await mailbox.sync();
+    await guest.runtime.stop();
+    return wordsOf(guest);
+  }
+
+  /** Share was opened, and its exchange has just ended. `saved`: the member's words before that. */
+  async canClose(member: Member, link: string, saved: readonly string[]): Promise<void> {
+    const [{ name, mailbox, runtime }, uploads, words] = [member, this.#uploadsTo(member), wordsOf(member)];
+    if (mailbox.status.failure === 'mailbox-full' && uploads.members.has(member))
+      for (const word of saved) uploads.refused.add(word);
+    if (!member.promises.canClose) return;
+    if (runtime.locks.state.role === 'writer') uploads.members.add(member);
+    this.#count('canCloseChecks');
+    const refused = [...uploads.refused].find(word => !words.includes(word));
+    must(
+      refused === undefined,
+      'a full mailbox does not look complete',
+      () => `${name} lacks ${String(refused)}`,
+    );
+    const got = await this.#wordsBy(link);
+    const missing = words.filter(word => !got.includes(word));
+    must(
+      missing.length === 0,
+      'a guest gets everything',
+      () => `${name} may close, but a guest lacks ${missing.join()}`,
+    );
+  }
+
+  /** As `canClose`. `endedLink`: from before the lock under which `member` works. */
+  async removal(member: Member, all: readonly Member[], endedLink: string): Promise<void> {
+    const { name, mailbox, promises, runtime } = member;
+    if (!promises.isLockHandedOver) return;
+    this.#count('removalChecks');
+    for (const other of mailbox.status.isOn ? all : []) {
+      const isListed = runtime.locks.state.lock?.devices.some(
+        ({ deviceId }) => deviceId === other.runtime.replica.deviceId,
+      );
+      if (isListed !== true || other.mailboxName === member.mailboxName) continue;
+      must(
+        this.#world.host.partsOf(other.mailboxName).some(({ isLock }) => isLock),
+        'a removal waits for all who lack it',
+        () => `${name} has synced, but ${other.name} would not find the lock`,
+      );
+    }
+    if (this.#world.host.isDown) return;
+    const got = await this.#wordsBy(endedLink);
+    must(
+      got.length === 0,
+      'an ended link opens nothing',
+      () => `${name} is shown that links have ended, but one opens ${got.join()}`,
+    );
+  }
+
+  /** The founder is shown `listed` as everybody who can stay. */
+  unseenGuests(founder: Member, listed: readonly DeviceId[]): void {
+    if (!founder.promises.areGuestsKnown) return;
+    for (const guest of this.#uploadsTo(founder).members)
+      must(
+        guest === founder || listed.includes(guest.runtime.replica.deviceId),
+        'no guest is shut out unannounced',
+        () => `${guest.name} came through the mailbox, and is not listed`,
+      );
+  }
+
+  /** The only device of a space has removed it, and was shown that it is gone for good. */
+  async goneForGood(link: string): Promise<void> {
+    this.#count('goneChecks');
+    const got = await this.#wordsBy(link);
+    must(got.length === 0, 'what is gone for good is off the server', () => `its link opens ${got.join()}`);
+  }
+
+  afterStep(all: readonly Member[]): void {
+    const { nowMs } = this.#world;
+    for (const member of all) {
+      const { isOpen, name, runtime } = member;
+      must(!runtime.mustReopen, 'a space reopens in place', () => name);
+      if (!isOpen || !runtime.locks.isRemoved) continue;
+      if (!this.#removedMs.has(member)) this.#removedMs.set(member, nowMs);
+      if (member.isFull || nowMs - (this.#removedMs.get(member) ?? nowMs) < unlinkMs) continue;
+      must(
+        [...runtime.replica.links].length === 0,
+        'a removed device stops linking',
+        () => `${name} knows it, and has a link`,
+      );
+    }
+  }
+
+  /** Everybody has been online together for a while. */
+  convergence(founder: Member, all: readonly Member[]): void {
+    const text = founder.page.text();
+    for (const { name, page, runtime, saved } of all) {
+      if (founder.runtime.replica.gate?.mayWrite(runtime.platform.device.deviceKey) === false) continue;
+      must(
+        page.text() === text,
+        'those who stay have the same',
+        () => `${name} differs from ${founder.name}`,
+      );
+      for (const word of saved)
+        must(text.includes(word), 'what was saved arrives', () => `${word} of ${name} is lost`);
+    }
+  }
+}

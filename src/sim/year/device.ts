@@ -1,0 +1,192 @@
+/** A device in a virtual world: its keys, its disk, and a platform for each run. */
+import { fromHex, toHex } from '../../base/bytes.ts';
+import { firstPageIdOf, type BatchId } from '../../base/ids.ts';
+import { foundedSecret, type SpaceLink } from '../../base/space-keys.ts';
+import { documentEngine } from '../../replica/documents/document-engine.ts';
+import { PeerNetwork } from '../../replica/peers/peer-network.ts';
+import { portsOf } from '../mailbox/visit.ts';
+import { MemoryStore } from '../../storage/memory-store.ts';
+import { nobleCrypto } from '../../sync/crypto.ts';
+import { nobleCurves } from '../../sync/locks/noble-curves.ts';
+import { spaceIdOf } from '../../space/locks/opening.ts';
+import type { MailboxAdapter } from '../../space/mailbox/ports.ts';
+import * as locks from '../../space/web/space-locks.ts';
+import type { Device, Disk, Platform } from '../../space/runtime/platform.ts';
+import { RenewableMesh } from '../../space/runtime/renewable-mesh.ts';
+import { SpaceRuntime } from '../../space/runtime/space-runtime.ts';
+import { storeDisk } from '../../space/runtime/store-disk.ts';
+import type { TextSession } from '../../space/documents.ts';
+import { invitationOf } from '../../space/link.ts';
+import type { VirtualWorld } from './world.ts';
+
+/** Each way. */
+const requestMs = 20;
+
+const unsupported = (): never => {
+  throw new Error('a virtual world has no sockets and no attached files');
+};
+
+export class VirtualDevice {
+  readonly name: string;
+  readonly store = new MemoryStore();
+  /** Of the last `open`. */
+  runtime!: SpaceRuntime;
+  commitMs = 2;
+  loadMs = 20;
+  isFull = false;
+  /** It meets nobody and uploads nothing. */
+  isProbe = false;
+  readonly #link: SpaceLink;
+  readonly #world: VirtualWorld;
+  readonly #device: Device;
+  readonly #disk: Disk;
+  #isFounder: boolean;
+  #cleanEnd: BatchId | undefined;
+  #notes: string | undefined;
+
+  /** Without a link, it founds a space. */
+  constructor(world: VirtualWorld, name: string, link?: string) {
+    const { randomBytes } = world.system;
+    const [{ publicKey: deviceKey, sign }, sealing] = [
+      world.signatures.signerOf(randomBytes(32)),
+      randomBytes(32),
+    ];
+    const agree = (theirs: Uint8Array) => Promise.resolve(nobleCurves.agree(sealing, theirs));
+    this.name = name;
+    this.#world = world;
+    this.#device = { deviceKey, sealingKey: nobleCurves.sealingKeyOf(sealing), sign, agree };
+    this.#disk = storeDisk(this.store, this.#device);
+    this.#isFounder = link === undefined;
+    this.#link =
+      link === undefined
+        ? { secret: foundedSecret(nobleCrypto, deviceKey, randomBytes(16)) }
+        : invitationOf(link);
+    const { secret, locked } = this.#link;
+    if (locked) void this.#disk.updateKeyring(() => locks.keyringWith(locked, secret, locked));
+  }
+
+  get page(): TextSession {
+    return this.runtime.documents.textOf(firstPageIdOf(nobleCrypto, this.runtime.spaceId));
+  }
+  append(insert: string): void {
+    const { length } = this.page.text();
+    this.page.write([{ from: length, to: length, insert }]);
+  }
+
+  async open(): Promise<SpaceRuntime> {
+    const [{ secret, locked }, stored] = [this.#link, await this.store.resume()];
+    const initial = {
+      credentials: {
+        spaceId: spaceIdOf(this.#link),
+        secret: locked ? undefined : secret,
+        keyring: await this.#disk.readKeyring(),
+      },
+      stored,
+      wasClosedCleanly: stored.heads.some(({ batchId }) => batchId === this.#cleanEnd),
+      incarnationMin: 0,
+      isFounder: this.#isFounder,
+    };
+    this.runtime = await SpaceRuntime.open(
+      { platform: this.#platform(), initial },
+      {
+        profile: { name: this.name, colour: 1 },
+        replica: { documents: documentEngine },
+        reopensInPlace: () => true,
+      },
+    );
+    await this.runtime.start();
+    return this.runtime;
+  }
+  /** Commits that are under way are lost. */
+  async crash(): Promise<void> {
+    this.runtime.platform.network.mesh.close();
+    await this.runtime.stop();
+    this.#cleanEnd = undefined;
+  }
+
+  #platform(): Platform {
+    const world = this.#world;
+    const { system } = world;
+    const mesh = new RenewableMesh(system);
+    return {
+      ...system,
+      device: this.#device,
+      verify: ({ deviceKey, message, signature }, answer) =>
+        void system.after(1, () => answer(world.signatures.verify(deviceKey, message, signature))),
+      disk: this.#slowDisk(),
+      commits: { coalesces: true },
+      network: {
+        mesh,
+        canMeet: true,
+        servers: { urls: ['ws://virtual/signal'], random: system.random, openSocket: unsupported },
+        linkOf: fragment => `#${fragment}`,
+        enter: room => {
+          room.onNetworkReady(PeerNetwork);
+          if (!this.isProbe) mesh.renew(() => Promise.resolve(world.network.connect(this.name, room)));
+        },
+      },
+      scheduler: {
+        idle: run => void system.after(1, run),
+        startTicks: tick => {
+          const next = (): void => {
+            cancel = system.after(250, next);
+            tick();
+          };
+          let cancel = system.after(250, next);
+          return () => cancel();
+        },
+      },
+      host: {
+        isOnline: () => true,
+        isVisible: () => true,
+        traits: () => ({ isAlwaysOn: false, isInstalled: false, isMobile: false }),
+      },
+      load: {
+        locks: () => Promise.resolve({ ...locks, enterOldRoom: world.network.enterOldRoom }),
+        files: unsupported,
+        mailbox: () => Promise.resolve(this.#mailbox()),
+      },
+    };
+  }
+
+  #slowDisk(): Disk {
+    let isClosed = false;
+    return {
+      ...this.#disk,
+      load: () => this.store.load().finally(() => this.#world.sleep(this.loadMs)),
+      commit: async commit => {
+        await this.#world.sleep(this.commitMs);
+        if (!isClosed && !this.isFull) return this.#disk.commit(commit);
+        return { result: { ok: false, reason: 'full', cause: 'ENOSPC' }, signature: undefined, sent: [] };
+      },
+      markFounded: () => (this.#isFounder = false),
+      close: cleanEnd => {
+        [isClosed, this.#cleanEnd] = [true, cleanEnd];
+        return Promise.resolve();
+      },
+    };
+  }
+
+  #mailbox(): MailboxAdapter {
+    const world = this.#world;
+    const { host, signatures, system } = world;
+    const { seal, open } = portsOf(this.#device.deviceKey, unsupported);
+    return {
+      ...{ seal, open, verify: signatures.verify },
+      request: async (_server, request, signal) => {
+        if (signal.aborted || (this.isProbe && request.type === 'put'))
+          return { type: 'refused', reason: 'unreachable' };
+        await world.sleep(requestMs);
+        return host.request(request, this.name).finally(() => world.sleep(requestMs));
+      },
+      notes: {
+        read: () => Promise.resolve(this.#notes),
+        update: change => Promise.resolve((this.#notes = change(this.#notes))),
+      },
+      newUploadKey: (seed = system.randomBytes(32)) =>
+        Promise.resolve({ owner: toHex(signatures.signerOf(seed).publicKey), secret: toHex(seed) }),
+      importUploadKey: ({ owner, secret }) =>
+        Promise.resolve({ owner, sign: signatures.signerOf(fromHex(secret)).sign }),
+    };
+  }
+}

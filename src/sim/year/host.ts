@@ -1,0 +1,62 @@
+/** The server's own mailbox host and codecs, on a folder in memory. */
+import type { StoredPart } from '../../../signaling-server/mailboxes/folder.ts';
+import { Mailboxes, type Folder } from '../../../signaling-server/mailboxes/mailboxes.ts';
+import { Metrics } from '../../../signaling-server/metrics.ts';
+import { defaultLimits } from '../../../signaling-server/limits.mjs';
+import type { Clock } from '../../base/ports.ts';
+import { decodeAnswer, encodeAnswer, encodeRequest, type Request } from '../../mailbox/messages.ts';
+import type { Reply } from '../../mailbox/ports.ts';
+
+interface Mailbox {
+  readonly parts: Map<string, { readonly part: StoredPart; readonly bytes: Uint8Array }>;
+  visitedMs: number;
+}
+
+export class VirtualHost {
+  /** By name. */
+  readonly folder = new Map<string, Mailbox>();
+  readonly limits = { ...defaultLimits };
+  readonly mailboxes: Mailboxes;
+  isDown = false;
+  expired = 0;
+
+  constructor(clock: Clock) {
+    const parts = { limits: this.limits, metrics: new Metrics(), nowMs: () => clock.monotonicMs() };
+    this.mailboxes = new Mailboxes(this.#folderOn(clock), parts, () => clock.wallMs());
+  }
+
+  partsOf(name: string): StoredPart[] {
+    return [...(this.folder.get(name)?.parts.values() ?? [])].map(({ part }) => part);
+  }
+
+  async request(request: Request, address: string): Promise<Reply> {
+    if (this.isDown) return { type: 'refused', reason: 'unreachable' };
+    const answer = decodeAnswer(
+      encodeAnswer(await this.mailboxes.answer(encodeRequest(request), address, () => true)),
+    );
+    return answer.ok ? answer.value : { type: 'refused', reason: 'malformed' };
+  }
+
+  #folderOn(clock: Clock): Folder {
+    const { folder } = this;
+    const change = (name: string, edit: (parts: Mailbox['parts']) => unknown): Promise<void> => {
+      const parts = folder.get(name)?.parts ?? (new Map() as Mailbox['parts']);
+      edit(parts);
+      folder.set(name, { parts, visitedMs: clock.wallMs() });
+      return Promise.resolve();
+    };
+    return {
+      salt: new Uint8Array(32),
+      list: name => Promise.resolve(this.partsOf(name)),
+      read: (name, { id }) => Promise.resolve(folder.get(name)?.parts.get(id)?.bytes),
+      add: (name, part, bytes) => change(name, parts => parts.set(part.id, { part, bytes })),
+      drop: (name, dropped) => change(name, parts => dropped.map(({ id }) => parts.delete(id))),
+      visit: name => change(name, () => undefined),
+      sweep: expiredMs => {
+        for (const [name, { visitedMs }] of folder)
+          if (visitedMs < expiredMs && folder.delete(name)) this.expired++;
+        return [...folder.keys()].map(name => this.partsOf(name));
+      },
+    };
+  }
+}

@@ -1,0 +1,61 @@
+/**
+ * Virtual time for code that uses promises. Every port answers from memory, so once the microtasks
+ * have run, nothing happens before the next timer. A seed decides all keys and delays.
+ */
+import { setImmediate as microtasksDone } from 'node:timers/promises';
+import { SeededRandom } from '../../base/random.ts';
+import type { System } from '../../space/runtime/platform.ts';
+import { must } from '../checker.ts';
+import { EventHeap } from '../event-heap.ts';
+import { VirtualHost } from './host.ts';
+import { VirtualNetwork } from './network.ts';
+import { Signatures } from './signer.ts';
+
+const eventsMax = 2_000_000;
+
+export class VirtualWorld {
+  readonly random: SeededRandom;
+  readonly system: System;
+  readonly network: VirtualNetwork;
+  readonly host: VirtualHost;
+  readonly signatures = new Signatures();
+  nowMs = 0;
+  events = 0;
+  readonly #timers = new EventHeap();
+
+  constructor(seed: number | string) {
+    const random = (this.random = new SeededRandom(seed));
+    this.system = {
+      random,
+      clock: { monotonicMs: () => this.nowMs, wallMs: () => Date.UTC(2030, 0) + Math.floor(this.nowMs) },
+      randomBytes: length => Uint8Array.from({ length }, () => random.below(256)),
+      after: (ms, run) => {
+        let isCancelled = false;
+        this.#timers.push(this.nowMs + Math.max(1, ms), () => isCancelled || run());
+        return () => (isCancelled = true);
+      },
+    };
+    this.network = new VirtualNetwork(this.system);
+    this.host = new VirtualHost(this.system.clock);
+  }
+
+  sleep(ms: number): Promise<void> {
+    return new Promise(resolve => void this.system.after(ms, resolve));
+  }
+
+  /** Advances time until `story` has settled. */
+  async run<Value>(story: () => Promise<Value>): Promise<Value> {
+    const settled = new AbortController();
+    const outcome = story().finally(() => settled.abort());
+    outcome.catch(() => undefined);
+    await microtasksDone();
+    while (!settled.signal.aborted) {
+      const event = this.#timers.pop();
+      must(event !== undefined && ++this.events < eventsMax, 'every wait ends', () => 'the story is stuck');
+      this.nowMs = event?.atMs ?? NaN;
+      event?.run();
+      await microtasksDone();
+    }
+    return outcome;
+  }
+}

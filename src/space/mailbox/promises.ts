@@ -1,0 +1,15 @@
+/** What a screen may promise, given the mailbox's status. The `year` scenario tests each against the world. */
+import type { MailboxStatus } from './mailbox.ts';
+
+export interface Promises {
+  /** A guest gets all documents from the mailbox alone, and it is not known to lack anybody's changes. */
+  readonly canClose: boolean;
+  /** Absent members find the latest lock in their mailbox, and a link that it has ended opens nothing there. */
+  readonly isLockHandedOver: boolean;
+  /** Everybody who has joined through the mailbox is known here, so a lock can list them. */
+  readonly areGuestsKnown: boolean;
+}
+
+export function promisesOf({ isCurrent, failure }: MailboxStatus): Promises {
+  return { canClose: isCurrent && failure === undefined, isLockHandedOver: true, areGuestsKnown: true };
+}

@@ -89,7 +89,9 @@ export interface Cluster {
   close(): Promise<void>;
 }
 
-export type MailboxParts = Pick<RelaySettings, 'metrics' | 'limits' | 'nowMs'>;
+export type MailboxParts = Pick<RelaySettings, 'metrics' | 'limits' | 'nowMs'> & {
+  readonly warn?: SignalingServerOptions['warn'];
+};
 
 export interface MailboxHost {
   /** Never rejects. */
@@ -132,7 +134,7 @@ export async function createSignalingServer(options: SignalingServerOptions): Pr
   const frames = options.withoutRelay === true ? undefined : new FrameBuckets(limits);
   const parts = { rooms, topics, frames, metrics, limits, nowMs };
   const cluster = options.createCluster?.(parts);
-  const mailboxes = await options.openMailboxes?.(parts);
+  const mailboxes = await options.openMailboxes?.({ ...parts, warn: options.warn });
   const faults = new HostingFaults({
     trustedHops,
     admission,

@@ -70,7 +70,9 @@ export class MailboxFolder {
   async add(name: string, part: StoredPart, bytes: Uint8Array): Promise<void> {
     const beside = incoming(this.#root);
     try {
-      await mkdir(join(this.#root, name), { recursive: true, mode: 0o700 });
+      // The operator may have emptied the folder since it was opened.
+      for (const folder of ['incoming', name])
+        await mkdir(join(this.#root, folder), { recursive: true, mode: 0o700 });
       await writeDurably(join(this.#root, name, fileOf(part)), beside, bytes);
       await syncFolder(this.#root);
     } catch (error) {
@@ -92,6 +94,7 @@ export class MailboxFolder {
   async *sweep(expiredMs: number): AsyncIterable<StoredPart[]> {
     const isBefore = async (path: string, wallMs: number): Promise<boolean> =>
       ((await stat(path).catch(unlessMissing))?.mtimeMs ?? Infinity) < wallMs;
+    await mkdir(join(this.#root, 'incoming'), { recursive: true, mode: 0o700 });
     for (const file of await readdir(join(this.#root, 'incoming'))) {
       const path = join(this.#root, 'incoming', file);
       if (await isBefore(path, Date.now() - abandonedMs)) await rm(path, { force: true });

@@ -18,7 +18,9 @@ import { Uploader } from './uploader.testing.ts';
 
 const harness = new Harness({ withoutStun: true });
 let folder: string;
+const warn = vi.fn();
 beforeEach(() => {
+  warn.mockClear();
   folder = mkdtempSync(join(tmpdir(), 'peerloom-mailboxes-'));
 });
 afterEach(async () => {
@@ -27,7 +29,7 @@ afterEach(async () => {
 });
 
 const host = async (limits: Partial<ServerLimits> = {}): Promise<number> =>
-  (await harness.started({ limits, openMailboxes: parts => Mailboxes.open(folder, parts) })).port;
+  (await harness.started({ limits, warn, openMailboxes: parts => Mailboxes.open(folder, parts) })).port;
 const kB = (count: number): Buffer => randomBytes(1024 * count);
 const folderOf = ({ token }: Uploader): string => join(folder, mailboxNameOf(hashing, token));
 const post = (port: number, body: Uint8Array<ArrayBuffer>, headers = {}) =>
@@ -181,8 +183,24 @@ test('[MAIL2] a damaged part is deleted when it is read, and a disk that refuses
   for (const file of readdirSync(folderOf(ana))) writeFileSync(join(folderOf(ana), file), kB(1));
   expect(await ana.fetch()).toEqual([]);
   rmSync(join(folder, 'incoming'), { recursive: true });
+  writeFileSync(join(folder, 'incoming'), '');
   expect(await ana.put(kB(1))).toBe('disk');
   expect(await ana.ids()).toEqual([]);
+  expect(warn.mock.calls).toEqual([[expect.stringMatching(/^The mailboxes’ disk has failed: E[A-Z]+\.$/)]]);
+});
+
+test('uploads go on after the folder was emptied', async () => {
+  const ana = new Uploader(await host());
+  await ana.put(kB(1));
+  rmSync(folder, { recursive: true });
+  expect(await ana.put(kB(1))).toBe('stored');
+  expect(await ana.ids()).toHaveLength(1);
+});
+
+test('a repeated refusal is logged once, with the limit behind it', async () => {
+  const ana = new Uploader(await host({ mailboxMegabytes: 1 }));
+  for (let count = 0; count < 3; count++) await ana.put(kB(600));
+  expect(warn.mock.calls).toEqual([[expect.stringContaining('mailbox-full. --limit mailboxMegabytes=')]]);
 });
 
 test('two processes on one folder serve the same mailboxes, and learn of each other’s bytes', async () => {

@@ -40,6 +40,15 @@ const statuses: Readonly<Record<Refusal, number>> = {
   'address-full': 507,
   'host-full': 507,
 };
+/** The limit behind a refusal, as `--limit` names it. */
+const limitNames: Readonly<Partial<Record<Refusal, string>>> = {
+  rate: 'mailboxBytesPerSecond',
+  'mailbox-full': 'mailboxMegabytes',
+  'address-full': 'mailboxMegabytesPerAddress',
+  'host-full': 'mailboxMegabytesInAll',
+};
+/** Anybody can cause refusals, so the same line is logged no more often than this. */
+const logEveryMs = 60_000;
 const refused = (reason: Refusal): Answer => ({ type: 'refused', reason });
 
 /** Reserves bytes of memory and of the caller's rate for the rest of the request. False: over a limit. */
@@ -59,6 +68,7 @@ export class Mailboxes implements MailboxHost {
   readonly #putting = new Map<string, Promise<unknown>>();
   /** Stored bytes, as of the last sweep and this process's puts since. */
   #used = { all: 0, byPayer: new Map<string, number>() };
+  readonly #loggedMs = new Map<string, number>();
   #bufferedBytes = 0;
   #sweeping: NodeJS.Timeout | undefined;
 
@@ -74,7 +84,7 @@ export class Mailboxes implements MailboxHost {
     const mailboxes = new Mailboxes(await MailboxFolder.open(root), parts);
     await mailboxes.sweep();
     mailboxes.#sweeping = setInterval(() => {
-      mailboxes.sweep().catch(() => parts.metrics.add('failures', 'mailboxes'));
+      mailboxes.sweep().catch((error: unknown) => mailboxes.#diskFailed(error));
     }, parts.limits.mailboxSweepMs).unref();
     return mailboxes;
   }
@@ -84,7 +94,7 @@ export class Mailboxes implements MailboxHost {
   }
 
   async serve(request: IncomingMessage, response: ServerResponse, address: string): Promise<void> {
-    const { limits, metrics, nowMs } = this.#parts;
+    const { limits, nowMs } = this.#parts;
     let spent = 0;
     const closed = new Promise(resolve => response.once('close', resolve));
     const spend: Spend = bytes => {
@@ -94,9 +104,12 @@ export class Mailboxes implements MailboxHost {
       spent += bytes;
       return true;
     };
-    const answer = await this.#receive(request, address, spend).catch(() => refused('disk'));
+    const answer = await this.#receive(request, address, spend).catch((error: unknown) => {
+      this.#diskFailed(error);
+      return refused('disk');
+    });
     const body = encodeAnswer(answer);
-    if (answer.type === 'refused') metrics.add('requestsRefused', `mailbox: ${answer.reason}`);
+    if (answer.type === 'refused') this.#refused(answer.reason);
     response.writeHead(answer.type === 'refused' ? statuses[answer.reason] : 200, {
       'content-type': 'application/octet-stream',
       'content-length': body.length,
@@ -104,6 +117,27 @@ export class Mailboxes implements MailboxHost {
     response.end(body);
     await closed;
     this.#bufferedBytes -= spent;
+  }
+
+  #refused(reason: Refusal): void {
+    this.#parts.metrics.add('requestsRefused', `mailbox: ${reason}`);
+    // A device that has not seen a lock fetches it and goes on. A disk error has its own line.
+    if (reason === 'unseen-lock' || reason === 'disk') return;
+    const limit = limitNames[reason];
+    this.#log(
+      `A mailbox request was refused: ${reason}.${limit === undefined ? '' : ` --limit ${limit}=NUMBER raises that limit.`}`,
+    );
+  }
+  /** Only the code: the message has the path, and with it a mailbox's name. */
+  #diskFailed(error: unknown): void {
+    this.#parts.metrics.add('failures', 'mailboxes');
+    this.#log(`The mailboxes’ disk has failed: ${(error as NodeJS.ErrnoException).code ?? 'unknown error'}.`);
+  }
+  #log(line: string): void {
+    const { nowMs, warn } = this.#parts;
+    if (nowMs() - (this.#loggedMs.get(line) ?? -Infinity) < logEveryMs) return;
+    this.#loggedMs.set(line, nowMs());
+    warn?.(line);
   }
 
   async #receive(message: IncomingMessage, address: string, spend: Spend): Promise<Answer> {

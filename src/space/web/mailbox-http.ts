@@ -3,8 +3,8 @@ import { concatBytes } from '../../base/bytes.ts';
 import { answerBytesMax, decodeAnswer, encodeRequest, type Request } from '../../mailbox/messages.ts';
 import type { MailboxFailure, Reply } from '../../mailbox/ports.ts';
 
-/** For a whole page of parts on a slow line. */
-const requestMs = 60_000;
+/** A request ends if nothing arrives for this long. A page of parts takes minutes on a slow line. */
+const stallMs = 60_000;
 /** A browser lets a request outlive its page only if it is shorter than 64 KiB. */
 const keepaliveBytesMax = 60_000;
 
@@ -21,13 +21,17 @@ export async function requestOf(server: string, request: Request, closing: Abort
   const keepalive = request.type === 'put' && body.length < keepaliveBytesMax;
   const stop = new AbortController();
   const abort = (): void => stop.abort();
-  const timer = setTimeout(abort, requestMs);
+  let timer = setTimeout(abort, stallMs);
+  const progressed = (): void => {
+    clearTimeout(timer);
+    timer = setTimeout(abort, stallMs);
+  };
   if (!keepalive) closing.addEventListener('abort', abort);
   try {
     const url = new URL('mailbox', server.replace(/^ws/, 'http'));
     const { signal } = stop;
     const response = await fetch(url, { method: 'POST', body, keepalive, redirect: 'error', signal });
-    const answer = decodeAnswer(await bodyOf(response));
+    const answer = decodeAnswer(await bodyOf(response, progressed));
     return answer.ok ? answer.value : { type: 'refused', reason: failureOf(response) };
   } catch {
     return { type: 'refused', reason: 'unreachable' };
@@ -38,12 +42,13 @@ export async function requestOf(server: string, request: Request, closing: Abort
 }
 
 /** Empty if it is longer than any answer. */
-async function bodyOf({ body }: Response): Promise<Uint8Array> {
+async function bodyOf({ body }: Response, progressed: () => void): Promise<Uint8Array> {
   const reader = body?.getReader();
   const chunks: Uint8Array[] = [];
   for (let length = 0; length <= answerBytesMax;) {
     const chunk = (await reader?.read())?.value;
     if (chunk === undefined) return concatBytes(...chunks);
+    progressed();
     chunks.push(chunk);
     length += chunk.length;
   }

@@ -3,6 +3,7 @@
  * overwritten there.
  */
 import { readFile } from 'node:fs/promises';
+import { lockStateOf, lockWithout } from './locked.ts';
 import { expect, test } from './test.ts';
 import { Writer } from './writer.ts';
 
@@ -128,4 +129,26 @@ test('a backup opens where nobody has ever seen the space, with the link that wa
   await field.press('Enter');
   await expect(mika.writer.editor).toContainText('Dig first.');
   expect([...ana.errors, ...bo.writer.errors, ...mika.writer.errors]).toEqual([]);
+});
+
+test('a file for a device that has missed two locks brings it both @slow', async ({ browser, server }) => {
+  const ana = await Writer.open(await browser.newContext(), server.url, 'Ana');
+  await ana.type('Notes. ');
+  const cy = await Writer.open(await browser.newContext(), await ana.shareLink(), 'Cy');
+  await expect(ana.pill).toContainText('on 2 of 2 devices');
+  await expect
+    .poll(() =>
+      ana.page.evaluate(() =>
+        [...(globalThis.peerloom?.session.named().names.values() ?? [])].map(one => one.name),
+      ),
+    )
+    .toContain('Cy');
+  await cy.switchNetwork(false);
+  await lockWithout(ana, []);
+  const lockMs = await lockWithout(ana, []);
+  await ana.append('By stick.');
+  await ana.kept();
+  expect(await readIn(cy, await saved(ana, /^For Cy/))).toMatch(/changes? added/);
+  expect(await cy.text()).toBe('Notes. By stick.');
+  expect((await lockStateOf(cy))?.lock?.wallMs).toBe(lockMs);
 });

@@ -14,6 +14,9 @@ import type { SpaceShelf } from '../session/shelf-session.ts';
 import type { TakenFile } from '../session/storage-session.ts';
 import type { Locks } from '../../space/locks/locks.ts';
 import { until, type Watched } from '../../space/until.ts';
+import { toHex } from '../../base/bytes.ts';
+import type { DeviceId } from '../../base/ids.ts';
+import { decodeBackupWithLocks, encodeBackupWithLocks } from '../../space/backup/backup-with-locks.ts';
 
 /** After this long without progress, the rest is not going to be delivered. */
 const patienceMs = 5000;
@@ -31,16 +34,29 @@ export interface SpaceFiles {
 }
 
 /** What the disk has beyond `since`. */
-export async function toFile(
-  { driver, replica, keys }: SpaceFiles,
-  since: ReadonlyVectorClock,
-): Promise<Blob> {
+async function toFile({ driver, replica, keys }: SpaceFiles, since: ReadonlyVectorClock): Promise<Blob> {
   await readWholeLog(driver, replica);
   const clock = new Map(replica.durableClock);
   const batches = [...replica.batchesBeyond(since)];
   const backup = { spaceId: keys.spaceId, since, clock, batches };
   const bytes = await sealBackup(nobleCrypto, keys.storage, backup);
   return new Blob([bytes], { type: 'application/octet-stream' });
+}
+
+/** What `device` lacks. If that includes the current key, the file also has the locks that lead to it. */
+export async function toFileFor(files: SpaceFiles, device: DeviceId): Promise<Blob> {
+  const { replica, keys } = files;
+  const { gate } = replica;
+  const file = await toFile(files, new Map(replica.ackedBy(device) ?? []));
+  const listed =
+    gate && (await files.locks()).state.lock?.devices.find(({ deviceId }) => deviceId === device);
+  if (gate === undefined || listed?.hasLock !== false) return file;
+  const batches = gate.records.flatMap(({ type, batch }) => (type === 'lock' ? [batch.bytes] : []));
+  const locks: Backup = { spaceId: keys.spaceId, since: new Map(), clock: new Map(), batches };
+  const earlier = new Map(gate.olderKeys().map(key => [toHex(key), key])).values();
+  const lockFiles = await Promise.all([...earlier].map(key => sealBackup(nobleCrypto, key, locks)));
+  const backup = new Uint8Array(await file.arrayBuffer());
+  return new Blob([encodeBackupWithLocks({ lockFiles, backup })], { type: file.type });
 }
 
 /** The whole space, with what a device needs to go on from it. */
@@ -68,8 +84,12 @@ export async function takeFile(
   linkKey?: Uint8Array,
 ): Promise<TakenFile> {
   await until(files().driver, () => files().replica.verification.type !== 'reading');
+  const { lockFiles, backup: bytes } = decodeBackupWithLocks(new Uint8Array(await file.arrayBuffer()));
+  for (const lockFile of lockFiles) {
+    const locks = await openBackup(nobleCrypto, files().keys.storage, lockFile);
+    if (locks.ok) await follow(files, locks.backup);
+  }
   const { driver, replica, keys, run, restored } = files();
-  const bytes = new Uint8Array(await file.arrayBuffer());
   let opened: Backup | undefined;
   const taken = await takeBackup(nobleCrypto, keys, bytes, {
     replica,
@@ -80,7 +100,7 @@ export async function takeFile(
   });
   // A vault's lock file, which is news only to a device without a lock.
   if (opened?.clock.size === 0 && replica.gate === undefined) await follow(files, opened);
-  else if (opened?.since.size === 0 && taken.added > 0) restored();
+  else if (opened?.since.size === 0 && taken.added > 0 && lockFiles.length === 0) restored();
   if (opened !== undefined || linkKey === undefined) return taken;
   // Only its locks for now: under the old key, the rest could reach a device that they remove.
   const newer = await openBackup(nobleCrypto, linkKey, bytes);

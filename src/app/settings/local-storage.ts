@@ -57,8 +57,8 @@ export class LocalStorage implements StorageSession {
     return toBackup(this.#files());
   }
   async changesFor(device: DeviceId): Promise<Blob> {
-    const { toFile } = await import('../files/space-files.ts');
-    return toFile(this.#files(), new Map(this.#files().replica.ackedBy(device) ?? []));
+    const { toFileFor } = await import('../files/space-files.ts');
+    return toFileFor(this.#files(), device);
   }
   async take(file: Blob): Promise<TakenFile> {
     const { takeFile } = await import('../files/space-files.ts');

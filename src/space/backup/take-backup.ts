@@ -5,6 +5,7 @@
 import type { Crypto } from '../../base/ports.ts';
 import type { SpaceKeys } from '../../base/space-keys.ts';
 import { countAhead, covers, type ReadonlyVectorClock } from '../../clocks/vector-clock.ts';
+import { decodeBackupWithLocks } from './backup-with-locks.ts';
 import { isSealedWith, openBackup, type BackupRefusal } from './sealed-backup.ts';
 import type { Backup } from '../../sync/backup.ts';
 import { decodeBatch, recordKinds } from '../../sync/batch.ts';
@@ -53,9 +54,10 @@ export type Taken =
 export async function takeBackup<Effects>(
   crypto: Crypto,
   keys: SpaceKeys,
-  bytes: Uint8Array<ArrayBuffer>,
+  file: Uint8Array,
   { replica, driver, run, patienceMs, opened: onOpened }: Taking<Effects>,
 ): Promise<Taken> {
+  const bytes = decodeBackupWithLocks(file).backup;
   const older = replica.gate?.olderKeys().find(key => isSealedWith(crypto, key, bytes));
   const opened = await openBackup(crypto, older ?? keys.storage, bytes);
   if (!opened.ok) return { ...opened, added: 0 };

@@ -167,6 +167,7 @@ test(
       await expect(ana.pill).toContainText('Not saved');
       await expect(ana.page.getByRole('alert')).toContainText('Not saved');
       await ana.append(' Typed on a full disk.');
+      expect(await ana.asksBeforeClosing()).toBe(true);
       await expect(ana.editor).toContainText(' Typed on a full disk.');
       // What her disk had taken is all that Bo ever gets. Her new name comes after whatever else
       // she sent.

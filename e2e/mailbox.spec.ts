@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import type { BrowserContext } from '@playwright/test';
 import { createSignalingServer } from '../signaling-server/server.ts';
 import { askToRemove, button, come, pressAndFollow, takeLink } from './access-screens.ts';
+import { attach, sample } from './attached.ts';
 import { Booker } from './booking.ts';
 import { lockStateOf, lockWithout } from './locked.ts';
 import { freePort } from './server.ts';
@@ -295,6 +296,60 @@ test('a second tab, a reload, a host that is away or loses everything, and a ful
   await button(bo, 'Share').click();
   await expect(delivery(bo)).toContainText('This space’s mailbox is full.');
   await expect(delivery(bo)).not.toContainText('You can close');
+});
+
+test('closing asks until the mailbox has what was typed, and Share names the files that it lacks @slow', async ({
+  browser,
+  startServer,
+  folder,
+}) => {
+  const ana = await come(browser, (await startServer(['--mailboxes', folder])).url, 'Ana');
+  const { page } = ana;
+  await ana.type('One. ');
+  await shareWithMailbox(ana);
+  const answers = Promise.withResolvers<undefined>();
+  await page.route('**/mailbox', route => answers.promise.then(() => route.continue()));
+  await ana.append('Two.');
+  await ana.kept();
+  const [dialog] = await Promise.all([page.waitForEvent('dialog'), page.close({ runBeforeUnload: true })]);
+  expect(dialog.type()).toBe('beforeunload');
+  await dialog.dismiss();
+  answers.resolve(undefined);
+
+  await attach(ana, sample('plan.pdf', 5000));
+  await button(ana, 'Share').click();
+  await expect(delivery(ana)).toContainText(
+    'Others get “plan.pdf” only while a device that has it is online',
+  );
+  await expect.poll(() => ana.asksBeforeClosing()).toBe(false);
+});
+
+test('[MAIL14] removing the only copy of a space empties its mailbox, or says that it could not @slow', async ({
+  browser,
+  startServer,
+  folder,
+}) => {
+  const ana = await come(browser, (await startServer(['--mailboxes', folder])).url, 'Ana');
+  const { page } = ana;
+  await ana.type('Private.');
+  const link = await shareWithMailbox(ana);
+  await page.getByRole('link', { name: 'Settings' }).click();
+  const remove = async (): Promise<void> => {
+    await button(ana, 'Remove this space from this device…').click();
+    await button(ana, 'Remove it').click();
+  };
+  await page.route('**/mailbox', route => route.abort());
+  await remove();
+  await expect(page.getByText('The server still has this space')).toBeVisible();
+  await button(ana, 'Keep it').click();
+  await page.unrouteAll();
+  await remove();
+  await expect(page.getByRole('region', { name: 'Getting started' })).toBeVisible();
+
+  const bo = await come(browser, link, 'Bo');
+  const fetch = () => bo.page.evaluate(() => globalThis.peerloom?.session.mailbox?.sync());
+  await expect.poll(fetch).toMatchObject({ isFetched: true });
+  expect(await bo.text()).toBe('');
 });
 
 test('what is typed just before the page is hidden is uploaded at once @slow', async ({

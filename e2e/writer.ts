@@ -192,6 +192,10 @@ export class Writer {
     }, name);
   }
 
+  asksBeforeClosing(): Promise<boolean> {
+    return this.page.evaluate(() => !dispatchEvent(new Event('beforeunload', { cancelable: true })));
+  }
+
   async shareLink(): Promise<string> {
     await this.page.getByRole('button', { name: 'Share' }).click();
     // Under a lock, an editing link is made only when it is chosen.

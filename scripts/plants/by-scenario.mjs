@@ -7,6 +7,7 @@ import { operationPlants } from './raft-operation.mjs';
 import { plants as raftPlants } from './raft.mjs';
 import { schedulerPlants } from './schedulers.mjs';
 import { tendermintPlants } from './tendermint.mjs';
+import { yearPlants } from './year.mjs';
 import { zabPlants } from './zab.mjs';
 import { lockPlants } from './locks.mjs';
 import { mailboxPlants } from './mailbox.mjs';
@@ -34,6 +35,7 @@ const ofOwnWorlds = {
   files: filePlants,
   locks: lockPlants,
   mailbox: mailboxPlants,
+  year: yearPlants,
   store: storePlants,
   'store-snapshot': snapshotPlants,
   saga: sagaPlants,

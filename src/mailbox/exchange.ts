@@ -7,8 +7,9 @@
  * mailbox holds from the host's latest list and from batches that it has verified itself.
  */
 import { equalBytes, fromHex, toHex } from '../base/bytes.ts';
-import type { BatchId, ReplicaId } from '../base/ids.ts';
+import type { BatchId } from '../base/ids.ts';
 import { mailboxPartsMax } from '../base/limits.ts';
+import { covers, type ReadonlyVectorClock } from '../clocks/vector-clock.ts';
 import { decodeBatch, signedMessage, type Batch } from '../sync/batch.ts';
 import {
   coverageByChain,
@@ -20,7 +21,7 @@ import {
 } from './coverage.ts';
 import type { MailboxKeys } from './keys.ts';
 import { partIdOf, type Part } from './messages.ts';
-import { failureOf, openPart, putPart } from './parts.ts';
+import { failureOf, isFull, openPart, putPart } from './parts.ts';
 import { wait, type Log, type MailboxFailure, type MailboxPorts, type Steps } from './ports.ts';
 
 /** The verified batches of a part, and the device that vouches for it. */
@@ -50,6 +51,8 @@ export class Exchange {
   #parts: readonly Part[] = [];
   readonly #summaries: Map<string, Summary>;
   readonly #unsettled = new Map<string, Unsettled>();
+  /** By part: what a device had when the mailbox refused its upload for lack of room (MAIL13). */
+  readonly #overflows = new Map<string, { readonly device: string; readonly clock: ReadonlyVectorClock }>();
   #covered = 0;
 
   /** `noted`: the `summaries` of an earlier exchange. The log must have been read from its disk. */
@@ -69,6 +72,12 @@ export class Exchange {
   /** How many of the log's batches the mailbox holds. */
   get covered(): number {
     return this.#covered;
+  }
+  /** A writer has changes that did not fit, and they have not come in another way. */
+  get isIncomplete(): boolean {
+    return [...this.#overflows.values()].some(
+      ({ device, clock }) => this.#isWriter(device) && this.#log.lacks(clock) > 0,
+    );
   }
   /** The parts that need not be fetched again. Locks are read anew each time. */
   get summaries(): [string, Summary][] {
@@ -111,14 +120,15 @@ export class Exchange {
   #listed(parts: readonly Part[]): void {
     this.#parts = parts;
     const listed = new Set(parts.map(({ id }) => id));
-    for (const byId of [this.#summaries, this.#unsettled])
+    for (const byId of [this.#summaries, this.#unsettled, this.#overflows])
       for (const id of byId.keys()) if (!listed.has(id)) byId.delete(id);
     this.#count();
   }
 
   *#read({ id, owner, isLock }: Part, bytes: Uint8Array): Steps<void> {
-    const { device, batches } = yield* openPart(this.#ports, this.#keys, owner, bytes);
-    if (isLock) yield* wait(this.#ports.hearLocks(batches));
+    const { device, batches, clock } = yield* openPart(this.#ports, this.#keys, owner, bytes);
+    if (isLock && batches.length === 0 && clock !== undefined) this.#overflows.set(id, { device, clock });
+    else if (isLock) yield* wait(this.#ports.hearLocks(batches));
     else {
       const decoded = batches.map(batch => decodeBatch(this.#ports.crypto, batch));
       this.#unsettled.set(id, { batches: decoded.flatMap(one => (one.ok ? one.value : [])), refusals: 0 });
@@ -163,9 +173,30 @@ export class Exchange {
     if (parts.length === 0 && !this.#parts.some(part => part.owner === owner)) parts.push([]);
     for (const batches of parts) {
       const failure = yield* this.#put(batches, []);
+      if (failure !== undefined && isFull(failure)) yield* this.#noteOverflow();
       if (failure !== undefined) return failure;
     }
     return undefined;
+  }
+
+  /** The note is a lock part without batches, since a full mailbox still has room for that. */
+  *#noteOverflow(): Steps<void> {
+    const clock = new Map(this.#log.durableClock);
+    if ([...this.#overflows.values()].some(note => note.device === this.#device && covers(note.clock, clock)))
+      return;
+    // Another tab may have left a real lock in that place.
+    if (!(yield* wait(this.#ports.isKeyCurrent()))) return;
+    yield* putPart(this.#ports, this.#keys, [], { isLock: true, replaces: [], seenLocks: [] }, clock);
+  }
+
+  /** Replaces all changes in the mailbox by an empty part. False if that fails, or another device uses it too. */
+  *withdraw(): Steps<boolean> {
+    const data = this.#parts.filter(({ isLock }) => !isLock);
+    if (data.length === 0) return true;
+    const { owner } = yield* wait(this.#ports.uploadKey(this.#keys.name));
+    if (data.some(part => part.owner !== owner)) return false;
+    const ids = data.map(({ id }) => id);
+    return (yield* this.#put([], ids)) === undefined;
   }
 
   /**
@@ -223,7 +254,7 @@ export class Exchange {
   // ── What the mailbox holds ────────────────────────────────────────────────────────────────────────────────
 
   /** Whether it holds all batches that `clock` counts. After a fork, it must hold the whole log. */
-  holds(clock: ReadonlyMap<ReplicaId, number>): boolean {
+  holds(clock: ReadonlyVectorClock): boolean {
     if (this.#log.forkedDevices.size > 0) return this.#covered === this.#log.delivered.length;
     const runs = this.#reliableRuns().map(run => ({
       ...run,
@@ -234,13 +265,13 @@ export class Exchange {
 
   /** An owner can withdraw its parts, so only those of writers are relied on. */
   #reliableRuns(): Run[] {
-    const { gate } = this.#log;
-    const isWriter = (device: string): boolean =>
-      device === this.#device || (device !== '' && gate?.mayWrite(fromHex(device)) !== false);
     return this.#parts.flatMap(({ id }) => {
       const summary = this.#summaries.get(id);
-      return summary !== undefined && isWriter(summary.device) ? summary.runs : [];
+      return summary !== undefined && this.#isWriter(summary.device) ? summary.runs : [];
     });
+  }
+  #isWriter(device: string): boolean {
+    return device === this.#device || (device !== '' && this.#log.gate?.mayWrite(fromHex(device)) !== false);
   }
   #count(): void {
     this.#covered = this.#coverageOf(this.#reliableRuns()).count;

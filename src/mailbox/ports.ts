@@ -28,7 +28,9 @@ export interface Log {
   readonly delivered: Deliveries;
   readonly forkedDevices: ReadonlySet<DeviceId>;
   readonly gate: { mayWrite(deviceKey: Uint8Array): boolean } | undefined;
+  readonly durableClock: ReadonlyVectorClock;
   has(id: BatchId): boolean;
+  lacks(clock: ReadonlyVectorClock): number;
   keyOf(replicaId: ReplicaId): Uint8Array | undefined;
   batchesBeyond(clock: ReadonlyVectorClock): Iterable<Uint8Array>;
 }

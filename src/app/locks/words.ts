@@ -97,6 +97,8 @@ export const words = {
       'The others are asked whether they go along with you. Those who say no stay behind, and no longer get your changes.',
     offerCopy: 'An always-on copy can’t be asked: start it with a new link afterwards.',
     offerYes: 'Ask the others to go along',
+    unseenGuests:
+      'The mailbox didn’t answer. Anyone who has joined through it since its last answer isn’t listed here, and would be shut out too.',
     stays: 'Who stays',
     own: 'This device',
     ownLine: 'Always stays',
@@ -206,10 +208,12 @@ export const words = {
       `${name ?? 'You'} turned on reading links.`,
       'The link shared so far keeps working.',
     ],
-    changed: (name: string | undefined, out: readonly string[]): Pair => [
+    changed: (name: string | undefined, out: readonly string[], isHandedOver: boolean): Pair => [
       `${name ?? 'You'} changed who has access to this space.`,
-      `${out.length === 0 ? '' : `No longer in it: ${listOf(out)}. `}Earlier links have stopped working; make a new link in Share.`,
+      `${out.length === 0 ? '' : `No longer in it: ${listOf(out)}. `}${isHandedOver ? 'Earlier links have stopped working; make a new link in Share.' : 'The mailbox hasn’t confirmed this yet, so earlier links may still work, and members who are away may not hear of it.'}`,
     ],
+    leftovers:
+      'The server still holds what absent or removed members sent before, encrypted for the earlier link, until it is withdrawn or expires.',
   },
 
   unshared: {

@@ -223,7 +223,10 @@ export class WsNewLock extends LitElement {
     const count =
       rows === undefined ? words.reads : words.count(staying.length + 1, rows.length + 1, open.length);
     const hasCopy = rows?.some(row => row.isAlwaysOn && staying.includes(row.deviceId)) === true;
-    const warning = this.warningFor(this.#those(false));
+    const mayMissGuests =
+      rows !== undefined && question.type !== 'reading' && session.mailbox?.view.areGuestsKnown === false;
+    const warning =
+      `${mayMissGuests ? words.unseenGuests : ''} ${this.warningFor(this.#those(false))}`.trim();
     const keepOpen = (): void => {
       this.chosen = new Map([...this.chosen, ...open.map(deviceId => [deviceId, true] as const)]);
       this.dialog.focus();

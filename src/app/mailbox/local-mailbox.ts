@@ -1,4 +1,7 @@
 /** The mailbox of the space that is open in this tab. */
+import { readFileList } from '../../space/files/file-list.ts';
+import { fileListIdOf } from '../../space/files/list-id.ts';
+import { promisesOf } from '../../space/mailbox/promises.ts';
 import type { SpaceRuntime } from '../../space/runtime/space-runtime.ts';
 import { MailboxService } from '../../space/services/mailbox.ts';
 import type { NamesService } from '../../space/services/names.ts';
@@ -7,7 +10,7 @@ import type { SpaceShelf } from '../session/space-session.ts';
 import { pageServers } from '../session/page-servers.ts';
 import { markNews } from '../session/space-news.ts';
 import { setVisitMark, visitMarkOf } from './visit-marks.ts';
-import { mailboxWords, withMailbox, words } from './words.ts';
+import { mailboxWords, withMailbox } from './words.ts';
 import './ws-delivery.ts';
 
 export { tabMailbox } from '../../space/tab/tab-mailbox.ts';
@@ -19,6 +22,7 @@ export class LocalMailbox extends MailboxService implements MailboxSession {
   readonly #runtime: SpaceRuntime;
   readonly #names: NamesService;
   readonly #shelf: SpaceShelf;
+  #fileNames: readonly string[] | undefined;
 
   constructor(runtime: SpaceRuntime, names: NamesService, shelf: SpaceShelf, changed: () => void) {
     // The page's policy allows no request to a server that only a link names.
@@ -27,6 +31,7 @@ export class LocalMailbox extends MailboxService implements MailboxSession {
     this.#names = names;
     this.#shelf = shelf;
     names.mailbox = this;
+    runtime.documents.valuesOf(fileListIdOf(runtime.spaceId)).subscribe(() => (this.#fileNames = undefined));
     const noteStatus = (): void => {
       if (this.status.isOn) setVisitMark(runtime.spaceId, '');
       changed();
@@ -60,12 +65,23 @@ export class LocalMailbox extends MailboxService implements MailboxSession {
     );
   }
 
+  get filesLeftOut(): readonly string[] {
+    const { documents, spaceId } = this.#runtime;
+    const namesIn = () => [
+      ...readFileList(documents.valuesOf(fileListIdOf(spaceId)).document, () => true).files.values(),
+    ];
+    return (this.#fileNames ??= namesIn().flatMap(({ name, deletedMs }) =>
+      deletedMs === undefined ? name : [],
+    ));
+  }
+
   get view(): MailboxView {
     const { status } = this;
-    const { tone, strong, rest } = mailboxWords(status, this.#runtime.replica.isReader);
+    const { tone, strong, rest } = mailboxWords(status, this.#runtime.replica.isReader, this.filesLeftOut);
     return {
       ...status,
-      evidence: { tone, sentence: `${strong} ${rest} ${words.noFiles}` },
+      ...promisesOf(status),
+      evidence: { tone, sentence: `${strong} ${rest}` },
       pill: (said, sync) => withMailbox(said, sync, status),
     };
   }

@@ -1,13 +1,14 @@
 /** What the app says of a space's mailbox. Pure. */
 import type { SyncStatus } from '../../replica/status.ts';
 import type { MailboxFailure, MailboxStatus } from '../../space/mailbox/mailbox.ts';
+import { promisesOf } from '../../space/mailbox/promises.ts';
 import { onDevices, type PillWords, type Tone } from '../../ui/pill-words.ts';
+import { listOf } from '../../ui/quantities.ts';
 
 export const words = {
   label: 'Use a mailbox',
   host: 'The server keeps your changes, encrypted, until the others pick them up. Its host sees addresses, times and sizes, but no words or names.',
   onlyWhileOpen: 'They can open it only while you or another member has this space open.',
-  noFiles: 'Attached files aren’t in the mailbox.',
   lockRefused:
     'The earlier mailbox had no room for the new key. Members who are away get it once they’re online with one of you.',
   hasCopy: (who: string, count: number): string => `${who} ${count === 1 ? 'has' : 'have'} a copy.`,
@@ -44,14 +45,40 @@ export interface MailboxWords {
   readonly rest: string;
 }
 
-/** Of a mailbox that is on. */
-export function mailboxWords({ isCurrent, failure }: MailboxStatus, isReader: boolean): MailboxWords {
+const fileNamesMax = 3;
+
+function filesSentence(names: readonly string[]): string {
+  const more = names.length > fileNamesMax ? [`${String(names.length - fileNamesMax)} more`] : [];
+  return `Others get ${listOf([...names.slice(0, fileNamesMax).map(name => `“${name}”`), ...more])} only while a device that has ${names.length === 1 ? 'it' : 'them'} is online.`;
+}
+
+/** Of a mailbox that is on. `files`: the names of those that it does not carry. */
+export function mailboxWords(
+  status: MailboxStatus,
+  isReader: boolean,
+  files: readonly string[],
+): MailboxWords {
+  const { isCurrent, isIncomplete, failure } = status;
   const trouble = failure === undefined ? '' : failures[failure][1];
+  if (isCurrent && isIncomplete)
+    return {
+      tone: 'waiting',
+      strong: 'Someone’s changes are missing.',
+      rest: 'The mailbox was full when they sent them. They arrive once its host makes room and they come back, or when you’re online together. Yours are in the mailbox.',
+    };
+  if (isCurrent && files.length > 0)
+    return {
+      tone: 'waiting',
+      strong: 'Documents are in the mailbox, but attached files aren’t.',
+      rest: `${filesSentence(files)} ${trouble}`.trim(),
+    };
   if (isCurrent)
     return {
       tone: 'safe',
       strong: 'Everything is in the mailbox.',
-      rest: trouble || 'You can close this device: the others get it even while nobody is online.',
+      rest: promisesOf(status).canClose
+        ? 'You can close this device: the others get it even while nobody is online.'
+        : trouble,
     };
   if (failure !== undefined)
     return {
@@ -72,11 +99,18 @@ export function mailboxWords({ isCurrent, failure }: MailboxStatus, isReader: bo
 export function withMailbox(
   said: PillWords,
   { pill, copies }: SyncStatus,
-  { isOn, isCurrent, failure }: MailboxStatus,
+  { isOn, isCurrent, isIncomplete, failure }: MailboxStatus,
 ): PillWords {
   const isAtRest = ['kept', 'single'].includes(said.icon) || said.word === 'Nobody else online';
   if (!isOn || !isAtRest) return said;
   const devices = pill.type === 'only-here' ? 'on this device' : onDevices(copies);
+  if (isCurrent && isIncomplete)
+    return {
+      icon: 'warning',
+      tone: 'waiting',
+      word: 'Saved',
+      detail: `${devices}; the mailbox was too full for others`,
+    };
   if (isCurrent)
     return { icon: 'kept', tone: 'safe', word: 'Saved', detail: `${devices}, and in the mailbox` };
   if (failure !== undefined)

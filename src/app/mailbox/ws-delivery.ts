@@ -82,7 +82,7 @@ export class WsDelivery extends LitElement {
     if (mailbox === undefined || view === undefined) return nothing;
     const { status } = mailbox;
     const { tone, strong, rest }: MailboxWords = status.isOn
-      ? mailboxWords(status, view.isReader)
+      ? mailboxWords(status, view.isReader, mailbox.filesLeftOut)
       : { tone: 'calm', strong: words.onlyWhileOpen, rest: copiesWords(view) };
     const icon =
       tone === 'safe'

@@ -16,6 +16,9 @@ const words = {
   unsure: 'No other device is online, so this may be the last copy.',
   others: 'The others keep their copies. To come back, you need the link from one of them.',
   decides: 'This device confirms bookings. Without it, new ones may have to wait until another takes over.',
+  staysTitle: 'The server still has this space',
+  stays:
+    'Its mailbox couldn’t be emptied: the server doesn’t answer, or another device uses it too. Anyone with the link can open the space until the mailbox expires.',
   otherTabs: 'This space is open in another tab. Close that tab first.',
   no: 'Keep it',
 } as const;
@@ -40,11 +43,17 @@ export async function removeSpace(session: SpaceSession): Promise<string> {
     ({ status: { holders } }) => holders.length === 1 && holders[0]?.deviceId === session.deviceId,
   );
   const lost = onlyHere.length === 0 ? [] : [words.files(onlyHere.map(({ name }) => `“${name}”`))];
+  const isLast = session.status().devices.length === 0;
   const text = [...lost, ...warningsOf(session)].join(' ');
   if (!(await ask({ title: words.title, text, no: words.no, yes: 'Remove it' }))) return '';
   const { held = [] } = await navigator.locks.query();
   const tabs = held.filter(({ name = '' }) => new RegExp(`^peerloom/${spaceId}/\\d+$`).test(name));
   if (new Set(tabs.map(({ clientId }) => clientId)).size > 1) return words.otherTabs;
+  if (isLast) {
+    await session.loadMailbox?.();
+    const question = { title: words.staysTitle, text: words.stays, no: words.no, yes: 'Remove it anyway' };
+    if ((await session.mailbox?.withdraw()) === false && !(await ask(question))) return '';
+  }
   const { documents, removed } = readCatalogue(session.catalogue.document, session.firstPage);
   session.close();
   await forgetSpace(

@@ -69,7 +69,8 @@ export class Checkers {
   /** As `canClose`. `endedLink`: from before the lock under which `member` works. */
   async removal(member: Member, all: readonly Member[], endedLink: string): Promise<void> {
     const { name, mailbox, promises, runtime } = member;
-    if (!promises.isLockHandedOver) return;
+    // A loss cannot be noticed without an answer from the host.
+    if (!promises.isLockHandedOver || (member.hasOutlivedFolder && !mailbox.status.isFetched)) return;
     this.#count('removalChecks');
     for (const other of mailbox.status.isOn ? all : []) {
       const isListed = runtime.locks.state.lock?.devices.some(

@@ -71,11 +71,13 @@ export class Club {
         const word = `<${String(this.#words++)}>`;
         announce(`${name} writes ${word}`);
         await member.visit();
-        return member.write(word);
+        member.write(word);
+        return;
       }
       case 'share':
         announce(`${name} opens Share`);
-        return void (await this.#share(member, choice));
+        await this.#share(member, choice);
+        return;
       case 'invite': {
         if (this.#joined >= this.#plan.peopleMax) return;
         const guestName = people[this.#joined++] ?? '';
@@ -88,7 +90,8 @@ export class Club {
       case 'crash':
         if (!member.isOpen) return;
         announce(kind === 'leave' ? `${name} closes the tab` : `${name}’s tab crashes`);
-        return void (await (kind === 'leave' ? member.runtime.stop() : member.crash()));
+        await (kind === 'leave' ? member.runtime.stop() : member.crash());
+        return;
       case 'away':
         announce(`everybody is away for ${String(choice)} days`);
         return this.#everybodyLeaves(choice);
@@ -101,14 +104,17 @@ export class Club {
       case 'switchMailbox':
         await member.visit();
         announce(`${name} switches the mailbox ${member.mailbox.status.isOn ? 'off' : 'on'}`);
-        return member.mailbox.setOn(!member.mailbox.status.isOn);
+        member.mailbox.setOn(!member.mailbox.status.isOn);
+        return;
       case 'offline':
         announce(`${name} is offline for this visit`);
         await member.visit();
-        return member.runtime.setOnline(false);
+        member.runtime.setOnline(false);
+        return;
       case 'fillDisk':
         member.isFull = !member.isFull;
-        return announce(`${name}’s disk ${member.isFull ? 'is full' : 'has room'}`);
+        announce(`${name}’s disk ${member.isFull ? 'is full' : 'has room'}`);
+        return;
       case 'loseDevice':
         if (member === this.founder || this.#members.length <= 3) return;
         announce(`${name}’s device is lost`);
@@ -116,13 +122,17 @@ export class Club {
         return member.crash();
       case 'hostDown':
         host.isDown = !host.isDown;
-        return announce(`mailboxes are ${host.isDown ? 'down' : 'back'}`);
+        announce(`mailboxes are ${host.isDown ? 'down' : 'back'}`);
+        return;
       case 'hostFull':
         host.limits.mailboxMegabytes = this.#roomyMegabytes - host.limits.mailboxMegabytes;
-        return announce(`mailboxes ${host.limits.mailboxMegabytes === 0 ? 'are full' : 'have room'}`);
+        announce(`mailboxes ${host.limits.mailboxMegabytes === 0 ? 'are full' : 'have room'}`);
+        return;
       case 'hostLosesFolder':
         host.folder.clear();
-        return announce('the host loses its folder');
+        for (const one of this.#members) one.hasOutlivedFolder = true;
+        announce('the host loses its folder');
+        return;
       case 'scratchSpace':
         announce(`${name} makes another space, and removes it again`);
         return this.#scratchSpace(choice % 2 === 0);
@@ -178,7 +188,7 @@ export class Club {
     await this.#found(owner);
     owner.mailbox.setOn(isLeftOn);
     await this.#world.sleep(1000);
-    const isGone = true;
+    const isGone = await owner.mailbox.withdraw();
     await owner.runtime.stop();
     if (isGone) await this.#checkers.goneForGood(owner.runtime.locks.shareLink());
   }

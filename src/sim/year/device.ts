@@ -170,9 +170,11 @@ export class VirtualDevice {
   #mailbox(): MailboxAdapter {
     const world = this.#world;
     const { host, signatures, system } = world;
-    const { seal, open } = portsOf(this.#device.deviceKey, unsupported);
+    const standIns = portsOf(this.#device.deviceKey, unsupported);
     return {
-      ...{ seal, open, verify: signatures.verify },
+      seal: (key, backup) => standIns.seal(key, backup),
+      open: (key, file) => standIns.open(key, file),
+      verify: signatures.verify,
       request: async (_server, request, signal) => {
         if (signal.aborted || (this.isProbe && request.type === 'put'))
           return { type: 'refused', reason: 'unreachable' };

@@ -12,6 +12,8 @@ export const wordsOf = ({ page }: VirtualDevice): string[] => page.text().match(
 export class Member extends VirtualDevice {
   mailbox!: MailboxService;
   isOpen = false;
+  /** The host has lost its folder during this visit. */
+  hasOutlivedFolder = false;
   /** The words that it has written, and was shown as saved. */
   readonly saved: string[] = [];
   #unsaved: string[] = [];
@@ -31,7 +33,7 @@ export class Member extends VirtualDevice {
     names.mailbox = this.mailbox = new MailboxService(runtime);
     names.setName(this.name);
     new GroupService(runtime);
-    [this.isOpen, this.#unsaved] = [true, []];
+    [this.isOpen, this.hasOutlivedFolder, this.#unsaved] = [true, false, []];
     runtime.use({
       tick: () => {
         if (this.#unsaved.length > 0 && runtime.replica.status().keeping.type === 'kept')

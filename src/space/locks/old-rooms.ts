@@ -97,6 +97,9 @@ export class OldRooms {
     for (const room of this.#rooms.values()) room.setOnline(online);
   }
 
+  greetInOwnRoom(session: string): void {
+    this.#context.send(session, textOf(this.#ownNotes.greeting(session, this.#context.line())));
+  }
   /** A note has come in the device's own room. */
   noteCame(from: string, text: string): void {
     const note = noteOf(text);

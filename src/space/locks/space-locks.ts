@@ -7,10 +7,10 @@ import { toBase64Url, toHex } from '../../base/bytes.ts';
 import { isReplaced, type Keyring } from '../../base/keyring.ts';
 import { lockDevicesMax } from '../../base/limits.ts';
 import { encodeLinkFragment, spaceKeysOf } from '../../base/space-keys.ts';
+import type { EarlierKey } from '../../mailbox/handover.ts';
 import { readWholeLog } from '../backup/whole-log.ts';
 import { newLock, writersIn } from '../../replica/locks/new-lock.ts';
 import type { ReplicaDriver, Shown } from '../../replica/replica-driver.ts';
-import type { Batch } from '../../sync/batch.ts';
 import { nobleCrypto } from '../../sync/crypto.ts';
 import { idsOf, rootOf } from '../../sync/locks/access.ts';
 import { HeardRecords, newsOf } from '../../sync/locks/heard.ts';
@@ -289,17 +289,32 @@ export class SpaceLocks implements Locks {
     await this.reread();
     return !this.#isMoving && this.#next.leftOut === undefined;
   }
-  /** The keys that the device has left lately, each with the records that those who still use it need. */
-  handover(): { readonly storageKey: Uint8Array; readonly records: readonly Batch[] }[] {
-    const { line } = this.#next;
-    if (line.length === 0) return [];
-    const wallMs = this.#host.platform.clock.wallMs();
-    return recentRooms(this.#keyring, this.state.lock?.keepsLink === true, wallMs).map(({ secret }) => {
+  /** Its founder's lock leaves this device out. */
+  get isShutOut(): boolean {
+    return this.#next.leftOut !== undefined;
+  }
+  /** Announces the latest locks to a session in this device's own room. */
+  greet(session: string): void {
+    this.#rooms.greetInOwnRoom(session);
+  }
+  /** The latest first. Locks hold the keys before them, so a device that joined later has them too (LOCK18). */
+  earlierKeys(): EarlierKey[] {
+    const [{ line }, { driver, platform }, { lock }] = [this.#next, this.#host, this.state];
+    if (lock === undefined) return [];
+    const isAnyMissing = lock.devices.some(({ hasLock }) => !hasLock);
+    const recent = recentRooms(this.#keyring, lock.keepsLink, platform.clock.wallMs());
+    const rooms = new Map(
+      this.#keyring.rooms.map(room => [toHex(spaceKeysOf(nobleCrypto, bytesIn(room.secret)).storage), room]),
+    );
+    const keys = new Map(driver.replica.gate?.olderKeys().map(key => [toHex(key), key]));
+    return [...keys].reverse().map(([hex, storageKey]) => {
+      const room = rooms.get(hex);
       // The later locks come first, in case not all fit.
-      const next = line.findIndex(lock => isKeyOf(nobleCrypto, lock, bytesIn(secret))) + 1;
-      const records = [...line.slice(next), ...line.slice(0, next), ...this.#acceptances];
-      const storageKey = spaceKeysOf(nobleCrypto, bytesIn(secret)).storage;
-      return { storageKey, records: records.map(({ batch }) => batch) };
+      const next = line.findIndex(one => room && isKeyOf(nobleCrypto, one, bytesIn(room.secret))) + 1;
+      const records = [...line.slice(next), ...line.slice(0, next), ...this.#acceptances].map(
+        ({ batch }) => batch,
+      );
+      return { storageKey, records, isExpected: isAnyMissing || recent.some(one => one === room) };
     });
   }
   answerPasted(offer: string): Promise<string | undefined> {

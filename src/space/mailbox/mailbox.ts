@@ -6,16 +6,26 @@ export type { MailboxFailure };
 export interface MailboxStatus {
   /** The space uses a mailbox. Any writer can switch that, for all members. */
   readonly isOn: boolean;
+  /** It is on, or was once: the server may hold changes of this space. */
+  readonly wasEverOn: boolean;
   /** One of the space's servers keeps mailboxes; undefined until one has answered. */
   readonly isOffered: boolean | undefined;
   /** The mailbox has acknowledged everything that is here. */
   readonly isCurrent: boolean;
   /** The first look into the mailbox has ended, well or not. */
   readonly hasLooked: boolean;
+  /** The last fetch has brought everything that the mailbox held. */
+  readonly isFetched: boolean;
+  /** Another device has changes for which the mailbox had no room, and they are not here. */
+  readonly isIncomplete: boolean;
   /** Why the last exchange did not finish. It is tried again. */
   readonly failure: MailboxFailure | undefined;
   /** The mailbox of an earlier key has refused the lock that replaced it. */
   readonly isLockRefused: boolean;
+  /** The mailboxes of earlier keys are not known to have the latest lock. */
+  readonly isLockPending: boolean;
+  /** The mailbox of an earlier key holds changes that only their uploaders can withdraw. */
+  readonly hasLeftovers: boolean;
 }
 
 export interface Mailbox {

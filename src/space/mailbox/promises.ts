@@ -10,6 +10,12 @@ export interface Promises {
   readonly areGuestsKnown: boolean;
 }
 
-export function promisesOf({ isCurrent, failure }: MailboxStatus): Promises {
-  return { canClose: isCurrent && failure === undefined, isLockHandedOver: true, areGuestsKnown: true };
+export function promisesOf(status: MailboxStatus): Promises {
+  const { isCurrent, isFetched, isIncomplete, isLockPending, isLockRefused, isOffered, wasEverOn, failure } =
+    status;
+  return {
+    canClose: isCurrent && failure === undefined && !isIncomplete,
+    isLockHandedOver: !isLockPending && !isLockRefused,
+    areGuestsKnown: isFetched || !wasEverOn || isOffered === false,
+  };
 }

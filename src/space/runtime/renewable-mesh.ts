@@ -27,7 +27,6 @@ export class RenewableMesh<Inner extends RoomMesh = RoomMesh> implements Transpo
   readonly #system: Pick<System, 'after'>;
   readonly #subscribers = new Set<(event: TransportEvent) => void>();
   readonly #failures = new Counters();
-  /** The other sessions in the room, linked or not. */
   readonly #present = new Set<LinkId>();
   #stay: Stay<Inner> | undefined;
 
@@ -38,8 +37,9 @@ export class RenewableMesh<Inner extends RoomMesh = RoomMesh> implements Transpo
   get refusals(): Counters {
     return this.inner?.refusals ?? this.#failures;
   }
-  get isRoomEmpty(): boolean {
-    return this.#present.size === 0;
+  /** The other sessions in the room, linked or not. */
+  get present(): ReadonlySet<LinkId> {
+    return this.#present;
   }
 
   send(linkId: LinkId, lane: Lane, bytes: Uint8Array): SendResult {

@@ -85,7 +85,7 @@ export class SpaceRuntime {
         ...configOf(platform, options, credentials, chunk),
         uncleanStop,
         // No link is used while the log behind a snapshot is being read.
-        expectsLink: () => !platform.network.mesh.isRoomEmpty && replica.verification.type !== 'reading',
+        expectsLink: () => platform.network.mesh.present.size > 0 && replica.verification.type !== 'reading',
       };
       const resumes =
         options.replica.snapshots !== false && (!uncleanStop || options.prefersSnapshot === true);
@@ -206,7 +206,7 @@ export class SpaceRuntime {
   /** Starts the current replica, and enters the room of its key. */
   #connect(): void {
     const { driver, locks, keys, replica } = this;
-    const { device, disk, host, network } = this.platform;
+    const { disk, host, network } = this.platform;
     const { spaceId, topic, authentication } = keys;
     disk.guardKey?.(this.#credentials.keyring?.key?.secret, () => {
       network.mesh.leave();
@@ -223,7 +223,7 @@ export class SpaceRuntime {
         ...{ crypto: nobleCrypto, spaceId, topic, authentication, ...this.#config.device },
         slot: disk.slot,
         incarnation: replica.incarnation,
-        sign: message => locks.settled().then(() => device.sign(message)),
+        sign: message => locks.signHandshake(message),
       },
       onNote: (from, text) => locks.onNote(from, text),
       onNetworkReady: Peers => driver.meet(Peers),

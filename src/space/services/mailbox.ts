@@ -8,9 +8,8 @@
 import { catalogueIdOf, type DocumentId } from '../../base/ids.ts';
 import type { ReadonlyVectorClock } from '../../clocks/vector-clock.ts';
 import { Exchange } from '../../mailbox/exchange.ts';
+import { Handover } from '../../mailbox/handover.ts';
 import { mailboxKeysOf, type MailboxKeys } from '../../mailbox/keys.ts';
-import { leaveLocks } from '../../mailbox/parts.ts';
-import type { MailboxPorts } from '../../mailbox/ports.ts';
 import type { Replica } from '../../replica/replica.ts';
 import { nobleCrypto } from '../../sync/crypto.ts';
 import type { Mailbox, MailboxFailure, MailboxStatus } from '../mailbox/mailbox.ts';
@@ -26,6 +25,8 @@ const entryKey = 'mailbox';
 
 /** Own changes are uploaded after a pause this long, so that the host does not see the rhythm of typing. */
 const quietMs = 2000;
+/** A phone closes a page without asking, and may give it no time to upload then. */
+const mobileQuietMs = 400;
 /** Others upload their changes themselves. After one to two times this long, anybody does. */
 const leftToAuthorMs = 6000;
 /** Somebody who never pauses uploads this often. */
@@ -42,10 +43,8 @@ const catchUpMs = 10_000;
 interface Opened {
   readonly replica: Replica;
   readonly keys: MailboxKeys;
-  readonly ports: MailboxPorts;
   readonly exchange: Exchange;
-  /** What the mailboxes of earlier keys have answered to the lock; undefined until they all have. */
-  handover?: 'left' | 'refused';
+  readonly handover: Handover;
 }
 
 export interface MailboxOptions {
@@ -60,6 +59,7 @@ export interface MailboxOptions {
 export class MailboxService implements Mailbox, Service {
   readonly #runtime: SpaceRuntime;
   readonly #options: Required<MailboxOptions>;
+  readonly #quietMs: number;
   #notes: MailboxNotes | undefined;
   readonly #catalogue: DocumentId;
   readonly #subscribers = new Set<() => void>();
@@ -70,6 +70,9 @@ export class MailboxService implements Mailbox, Service {
   #isFirstFetchDone = false;
   #failure: MailboxFailure | undefined;
   #failures = 0;
+  #isFetched = false;
+  /** Somebody waits for the next exchange, so it checks the mailboxes of all earlier keys. */
+  #checksAll = false;
   /** Switched off here: the others must still learn that from the mailbox. */
   #isSigningOff = false;
   #status: MailboxStatus;
@@ -85,6 +88,7 @@ export class MailboxService implements Mailbox, Service {
     const servers = runtime.platform.network.servers.urls;
     this.#runtime = runtime;
     this.#options = { servers, isUnattended: false, isOnByDefault: false, ...options };
+    this.#quietMs = runtime.platform.host.traits().isMobile ? mobileQuietMs : quietMs;
     this.#catalogue = catalogueIdOf(nobleCrypto, runtime.spaceId);
     this.#status = this.#derive();
     runtime.locks.catchUp = () => this.catchUp();
@@ -117,6 +121,10 @@ export class MailboxService implements Mailbox, Service {
   }
 
   sync(): Promise<MailboxStatus> {
+    this.#checksAll = true;
+    return this.#poll();
+  }
+  #poll(): Promise<MailboxStatus> {
     return (this.#next ??= this.#inTurn(() => {
       this.#next = undefined;
       return this.#exchange();
@@ -126,14 +134,45 @@ export class MailboxService implements Mailbox, Service {
   async catchUp(): Promise<void> {
     if (this.#isOffered === false) return;
     await new Promise<void>(resolve => {
-      void this.sync().then(this.#runtime.platform.after(catchUpMs, resolve)).then(resolve);
+      const cancel = this.#runtime.platform.after(catchUpMs, () => {
+        this.#isFetched = false;
+        this.#updateStatus();
+        resolve();
+      });
+      void this.#poll().then(cancel).then(resolve);
     });
   }
   /** Whether the host has acknowledged all batches that `clock` counts, and any lock that led to this key. */
   holds(clock: ReadonlyVectorClock): boolean {
     const opened = this.#opened;
-    if (opened?.replica !== this.#runtime.replica || opened.handover !== 'left') return false;
+    if (opened?.replica !== this.#runtime.replica || opened.handover.state === 'pending') return false;
     return this.#failure !== 'not-offered' && this.#failure !== 'locked' && opened.exchange.holds(clock);
+  }
+
+  /** The mailbox is on and answers, and has yet to acknowledge changes that were made here. */
+  get isSending(): boolean {
+    const { clock, isBatching, isOnline, replicaId } = this.#runtime.replica;
+    if (!this.#uploads || !isOnline || this.#failure !== undefined) return false;
+    return isBatching || !this.holds(new Map([[replicaId, clock.get(replicaId) ?? 0]]));
+  }
+
+  /**
+   * For the last device of a space: takes its changes off the server, and closes. Resolves to false,
+   * and stays open, if the server still has some.
+   */
+  async withdraw(): Promise<boolean> {
+    let isGone = !this.#status.wasEverOn;
+    if (!isGone)
+      await this.#inTurn(async () => {
+        const failure = await this.#exchange();
+        const { isLockPending, isLockRefused, hasLeftovers, isFetched } = this.#derive();
+        const exchange =
+          isFetched && !(isLockPending || isLockRefused || hasLeftovers) ? this.#opened?.exchange : undefined;
+        isGone = exchange !== undefined && (await run(exchange.withdraw()));
+        if (isGone) this.close();
+        return failure;
+      });
+    return isGone;
   }
 
   onHostEvent(event: HostEvent): void {
@@ -166,7 +205,8 @@ export class MailboxService implements Mailbox, Service {
       runtime.driver,
       () => runtime.mustReopen || !runtime.locks.state.isMoving,
     );
-    if (!this.#status.isCurrent && (this.#uploads || this.#options.isOnByDefault)) await this.catchUp();
+    const { isCurrent, isLockPending } = this.#status;
+    if (isLockPending || (!isCurrent && (this.#uploads || this.#options.isOnByDefault))) await this.catchUp();
     this.close();
   }
   close(): void {
@@ -213,11 +253,11 @@ export class MailboxService implements Mailbox, Service {
     this.#hasOwnPending = isOwn;
     const { clock, random } = this.#runtime.platform;
     const leftMs = (this.#pendingSinceMs ?? Infinity) + delayMaxMs - clock.monotonicMs();
-    this.#syncIn(Math.min(leftMs, isOwn ? quietMs : leftToAuthorMs + random.below(leftToAuthorMs)));
+    this.#syncIn(Math.min(leftMs, isOwn ? this.#quietMs : leftToAuthorMs + random.below(leftToAuthorMs)));
   }
   #syncIn(ms: number): void {
     this.#cancelTimer?.();
-    if (!this.#isClosed) this.#cancelTimer = this.#runtime.platform.after(ms, () => void this.sync());
+    if (!this.#isClosed) this.#cancelTimer = this.#runtime.platform.after(ms, () => void this.#poll());
   }
 
   /** Runs after whatever is under way, notes how it ended, and plans the next exchange. */
@@ -255,14 +295,15 @@ export class MailboxService implements Mailbox, Service {
     const { driver } = this.#runtime;
     await until(driver, () => driver.replica.verification.type !== 'reading');
     if (this.#isClosed) return this.#failure;
+    this.#isFetched &&= driver.replica.isOnline;
     if (!driver.replica.isOnline) return 'unreachable';
     const opened = await this.#open();
     const { replica, exchange, keys } = opened;
     let failure = await this.#fetch(exchange);
+    this.#isFetched = failure === undefined;
     if (failure === undefined && this.#options.isOnByDefault && this.#entry === undefined) this.setOn(true);
+    if (failure === undefined && !replica.isReader) await this.#handOver(opened);
     if (failure === undefined && this.#uploads) {
-      this.#updateStatus();
-      await this.#handOver(opened);
       if (!this.#holdsAll)
         await within(this.#runtime.platform, storedWithinMs, driver, () => replica.status().whole);
       [this.#pendingSinceMs, this.#hasOwnPending] = [undefined, false];
@@ -287,7 +328,7 @@ export class MailboxService implements Mailbox, Service {
       uploadKey: name => notes.uploadKey(name),
     });
     const exchange = new Exchange(ports, replica, keys, await notes.summaries(keys.name));
-    return (this.#opened = { replica, keys, ports, exchange });
+    return (this.#opened = { replica, keys, exchange, handover: new Handover(ports) });
   }
 
   /**
@@ -313,16 +354,20 @@ export class MailboxService implements Mailbox, Service {
     return offering === undefined ? failure : undefined;
   }
 
-  /** Once for each opening, which also keeps those mailboxes from expiring. */
-  async #handOver(opened: Opened): Promise<void> {
-    if (opened.handover !== undefined) return;
-    const failures: (MailboxFailure | undefined)[] = [];
-    const { locks } = this.#runtime;
+  /** Also while the mailbox is off: an earlier one may still hold the space. */
+  async #handOver({ handover, replica }: Opened): Promise<void> {
+    const [{ locks }, checksAll, wasEverOn] = [this.#runtime, this.#checksAll, this.#entry !== undefined];
+    this.#checksAll = false;
+    this.#updateStatus();
     await locks.current();
-    for (const { storageKey, records } of locks.loaded?.handover() ?? [])
-      failures.push(await run(leaveLocks(opened.ports, mailboxKeysOf(nobleCrypto, storageKey), records)));
-    if (failures.includes('unreachable') || failures.includes('rate')) return;
-    opened.handover = failures.every(failure => failure === undefined) ? 'left' : 'refused';
+    if (replica !== this.#runtime.replica) return;
+    const earlier = locks.loaded?.earlierKeys() ?? [];
+    await run(
+      handover.run(
+        earlier.map(key => ({ ...key, isExpected: key.isExpected && wasEverOn })),
+        checksAll,
+      ),
+    );
   }
 
   // ── Status ────────────────────────────────────────────────────────────────────────────────────────────────
@@ -334,15 +379,22 @@ export class MailboxService implements Mailbox, Service {
   }
 
   #derive(): MailboxStatus {
-    const [isOn, failure, handover] = [this.#isOn, this.#failure, this.#opened?.handover];
-    const isHandedOver = handover !== undefined || this.#runtime.replica.isReader;
+    const [{ replica }, isOn, failure] = [this.#runtime, this.#isOn, this.#failure];
+    const { handover, exchange } = (this.#opened?.replica === replica ? this.#opened : undefined) ?? {};
+    const isHandedOver = (handover?.state ?? 'pending') !== 'pending' || replica.isReader;
+    const wasEverOn = this.#entry !== undefined;
     return {
       isOn,
+      wasEverOn,
       isOffered: this.#isOffered,
       isCurrent: isOn && this.#holdsAll && isHandedOver && failure !== 'not-offered' && failure !== 'locked',
       hasLooked: this.#isFirstFetchDone,
       failure,
-      isLockRefused: handover === 'refused',
+      isFetched: this.#isFetched,
+      isIncomplete: exchange?.isIncomplete === true,
+      isLockRefused: handover?.state === 'refused',
+      isLockPending: !isHandedOver && wasEverOn && replica.gate !== undefined && this.#isOffered !== false,
+      hasLeftovers: handover?.hasLeftovers === true,
     };
   }
   #updateStatus(): void {

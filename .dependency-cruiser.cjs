@@ -479,7 +479,7 @@ module.exports = {
       name: 'no-yjs',
       comment: 'y-protocols/sync pulls in Yjs: a second CRDT engine, and its size, for nothing.',
       severity: 'error',
-      from: { path: '^(src|signaling-server|headless)/', pathNot: ['^src/space/yjs/'] },
+      from: { path: '^(src|signaling-server|headless)/', pathNot: ['^src/space/(yjs/|released\\.test)'] },
       to: { path: ['(^|/)node_modules/y-protocols/(dist/)?(sync|auth)\\.', npm('yjs')] },
     },
     {

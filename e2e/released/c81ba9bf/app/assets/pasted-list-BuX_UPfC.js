@@ -1,0 +1,1 @@
+export{t as addItems,o as fitItems,s as lineOf,l as listOfText,u as rowsMax}from"./document-writer-sbJ788GR.js";

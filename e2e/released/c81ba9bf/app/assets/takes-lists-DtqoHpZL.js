@@ -1,0 +1,40 @@
+const __vite__mapDeps=(i,m=__vite__mapDeps,d=(m.f||(m.f=["./shell-BdsZ6Iyj.css"])))=>i.map(i=>d[i]);
+import{k as e,x as t}from"./first-BZXdbCuX.js";import{_n as n,an as r,ar as i,fr as a,gn as o,lr as s,nr as c,or as l,rr as u,sn as d,vn as f,zn as p}from"./shell-B0KDLczM.js";import{t as m}from"./all-icons-CIKNqJvd.js";import{t as h}from"./repeat-BzFDXDE6.js";import{n as g,t as _}from"./values-controller-C7WRc9Bu.js";import{n as v}from"./field-Be6jGKew.js";import{t as y,u as b}from"./edits-BwV4D0WV.js";import{t as x}from"./name-field-DxynKY2K.js";import{a as S,t as C}from"./editing-D711ixmH.js";var w=50,T=({id:e})=>!(Math.imul(e.counter,2654435761)>>>27);function E(e){if(e.length<=w)return[{key:``,lines:e}];let t=[{key:``,lines:[]}];for(let n of e)T(n)&&t.push({key:n.key,lines:[]}),t.at(-1)?.lines.push(n);return t}function D(e,t,n){let r=e=>`content-visibility: auto; contain-intrinsic-height: auto ${String(t*e)}px; overflow-clip-margin: 12px`;return h(E(e),e=>e.key,e=>s`<ul .style=${r(e.lines.length)}>
+${h(e.lines,e=>e.key,n)}
+</ul>`)}var O=a` :host{contain:layout style paint;display:block;height:100%;overflow-y:auto;scrollbar-color:var(--line) transparent;} .sheet{box-sizing:border-box;width:100%;max-width:calc(var(--measure) + 48px);margin:0 auto;padding:48px 24px 96px;} .name{display:block;width:100%;padding:0;border:0;background:none;color:var(--ink);font:600 32px/40px var(--read);letter-spacing:-0.012em;} .name::placeholder{color:var(--ink-3);opacity:1;} .name:focus-visible{outline:none;box-shadow:0 2px 0 var(--thread);} .promise{margin-top:4px;color:var(--ink-3);font-size:14px;line-height:20px;text-wrap:pretty;} .add{width:100%;min-height:32px;padding:4px 8px;border:1px solid transparent;border-radius:var(--radius);background:none;font-size:14px;line-height:20px;} .add::placeholder{color:var(--ink-3);opacity:1;} .add:hover{border-color:var(--line);} .add:focus{border-color:var(--line-control);background:var(--sheet);} .trace{margin-top:8px;padding-left:10px;border-left:2px solid var(--waiting);color:var(--ink-2);font-size:14px;line-height:20px;overflow-wrap:anywhere;} .own-name{display:flex;flex-wrap:wrap;align-items:center;gap:4px 12px;margin-top:16px;color:var(--ink-2);} .own-name textarea{flex:1 1 8em;min-width:0;min-height:44px;padding:4px 10px;border:1px solid var(--line-control);border-radius:var(--radius);background:var(--sheet);color:var(--ink);font-size:16px;} .trash{margin-top:16px;font-size:14px;line-height:20px;} .trash summary{width:max-content;color:var(--ink-2);line-height:28px;cursor:pointer;} .trash li{display:flex;align-items:start;justify-content:space-between;gap:12px;padding:8px 0;border-top:1px solid var(--line-soft);overflow-wrap:anywhere;} .trash p{color:var(--ink-2);white-space:pre-line;} .trash .by{color:var(--ink-3);font-size:13px;} .undo-notice{position:sticky;bottom:96px;z-index:1;pointer-events:none;} .undo-notice p{margin:12px auto 0;pointer-events:auto;display:flex;align-items:center;gap:4px;width:max-content;max-width:calc(100% - 32px);padding:4px 6px 4px 14px;border:1px solid var(--line-control);border-radius:var(--radius-2);background:var(--paper);font-size:14px;line-height:20px;overflow-wrap:anywhere;} .undo-notice button{display:grid;flex:none;place-items:center;min-height:28px;padding:0 6px;color:var(--ink-3);} .undo-notice .link{color:var(--thread);font-weight:600;} @media (pointer:coarse), (max-width:699px){.add, .undo-notice button{min-width:44px;min-height:44px;} .trash summary{line-height:44px;} } @media (max-width:699px){.sheet{padding-bottom:64px;} .name{font-size:27px;line-height:34px;} } `,k=1e4,A=50,j=class extends i{#e;#t;#n;#r;constructor(){super(),this.name=``,this.isReader=!1,this.deletedLimit=0,this.said=``,this.#e=new b(this),this.#t=new _(this,(e,t)=>this.changed(e,t)),this.#r=!1,g(this);let e=e=>this.#a(e);this.addController({hostConnected:()=>addEventListener(`keydown`,e),hostDisconnected:()=>removeEventListener(`keydown`,e)})}get editing(){return C(this.session,this.documentId,this.items)}get viewer(){return{deviceId:this.session.deviceId,directory:this.#e.directory}}focus(){this.renderRoot.querySelector(`.name`)?.focus()}willUpdate(e){let{editing:t}=this;if(this.#e.follow(this.session),this.#t.follow(t.values),t.lastDeleted===this.#n)return;let n=this.#n=t.lastDeleted;setTimeout(()=>{t.lastDeleted===n&&this.#i()},k)}#i(){this.editing.lastDeleted=void 0,this.requestUpdate()}#a(e){if(!(e.ctrlKey||e.metaKey)||e.altKey||e.defaultPrevented||this.isReader)return;let t=e.shiftKey?r(e,`Z`):e.ctrlKey&&r(e,`Y`);if(!t&&!r(e,`Z`))return;let n=e.composedPath();!n.includes(this)&&n.some(e=>e instanceof HTMLElement&&e.matches(`input, textarea, dialog`))||this.closest(`[inert]`)!==null||(e.preventDefault(),this.#o(t?`redo`:`undo`))}#o(e){this.said=this.editing.revert(e)?S.reverted[e]:S.nothingTo[e],this.requestUpdate()}titleField(e,t){return v(this.editing.title(),{label:e,className:`name`,placeholder:this.isReader?S.untitled:t,isReadOnly:this.isReader,entered:()=>this.renderRoot.querySelector(`.add`)?.focus()})}async rename(e){this.renaming=f(e),await this.updateComplete;let t=this.renderRoot.querySelector(`.rename[data-field$="/${f(e)}"]`);t?.focus(),t?.select()}isRenaming(e){return!this.isReader&&(this.renaming===e||d(`${this.documentId}/${e}`)!==``)}renameField(e,t){return v(this.editing.title(e),{label:t,className:`rename`,isRequired:!0,isCancellable:!0,left:()=>{this.renaming===f(e)&&(this.renaming=void 0),this.requestUpdate()}})}namePrompt(e,n){return this.#r||=n&&!this.isReader&&t(this.session.profile().name),this.#r?s`<label class="own-name">${e}${x(this.session,`text`)}</label>`:l}deletedItems(){let{lastDeleted:e,values:t}=this.editing,n=t.document.tree(this.items.tree).countIn(`trash`);return s`${n===0?l:this.#s(n)}
+<div class="undo-notice" role="status">
+${e===void 0?s`<span class="sr-only">${this.said}</span>`:s`<p>
+<span>${S.justDeleted(e.title)}</span>
+<button type="button" class="link" @click=${()=>this.#o(`undo`)}>${S.undo}</button>
+<button type="button" aria-label=${S.dismiss} @click=${()=>this.#i()}>
+${m.close}
+</button>
+</p>`}
+</div>`}#s(e){let{deletedLimit:t}=this,r=this.editing.values.document.tree(this.items.tree),i=t===0?[]:r.children(`trash`).slice(-t).toReversed();return s`<details
+class="trash"
+.open=${t>0}
+@toggle=${({currentTarget:e})=>this.deletedLimit=e.open?A:0}
+>
+<summary>${S.deletedList(e)}</summary>
+<ul>
+${i.map(e=>{let t=n(r.get(e,`title`))||S.untitled,i=y(r,e,this.viewer.directory);return s`<li>
+<div>
+<strong>${t}</strong>
+${this.items.contents(this.session,this.documentId,e).map(e=>s`<p>${e}</p>`)}
+${i===``?l:s`<p class="by">${S.deletedBy(i)}</p>`}
+</div>
+<button
+type="button"
+class="button"
+?hidden=${this.isReader}
+aria-label=${S.restoreOne(t)}
+@click=${()=>this.editing.restore(e)}
+>
+${S.restore}
+</button>
+</li>`})}
+</ul>
+${e>t&&t>0?s`<button type="button" class="button quiet" @click=${()=>this.deletedLimit=1/0}>
+${S.showAll}
+</button>`:l}
+</details>`}};p([u({attribute:!1})],j.prototype,`session`,void 0),p([u({attribute:!1})],j.prototype,`documentId`,void 0),p([u()],j.prototype,`name`,void 0),p([u({attribute:!1})],j.prototype,`isReader`,void 0),p([c()],j.prototype,`renaming`,void 0),p([c()],j.prototype,`deletedLimit`,void 0),p([c()],j.prototype,`said`,void 0);var M=()=>e(()=>peerloomImport(`./pasted-list-BuX_UPfC.js`),__vite__mapDeps([0]),import.meta.url),N=(e,t)=>n=>{let r=(n instanceof DragEvent?n.dataTransfer:n.clipboardData)?.getData(`text/plain`)??``;if(!/[\t\r\n]/.test(r.trim()))return;n.preventDefault();let i=n.currentTarget;M().then(async n=>{let a=n.listOfText(r);if(a.items.length>n.rowsMax){o(i,`remark-made`,`A list can have at most 10,000 rows. Paste it in parts.`);return}let{items:s,cuts:c}=n.fitItems(e,a.items);await t(s,n);let l=[...c,...a.remarks];l.length>0&&o(i,`remark-made`,l.join(` `))}).catch(e=>{console.error(e),o(i,`remark-made`,`The list didn’t come in. Paste it again.`)})};export{D as i,j as n,O as r,N as t};

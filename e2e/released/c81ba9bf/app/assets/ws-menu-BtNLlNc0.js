@@ -1,0 +1,31 @@
+import{Jn as e,ar as t,fr as n,ir as r,lr as i,nr as a,rr as o,tr as s,zn as c}from"./shell-B0KDLczM.js";import{n as l}from"./back-Bkoi00sH.js";var u=n` :host{display:inline-flex;} .trigger{display:inline-flex;align-items:center;justify-content:center;gap:8px;min-width:28px;min-height:28px;border-radius:var(--radius);color:inherit;} .trigger:hover, .trigger[aria-expanded='true']{background:var(--line-soft);color:var(--ink);} [popover]{position:fixed;inset:auto;min-width:176px;margin:0;padding:4px;border:1px solid var(--line);border-radius:var(--radius-2);background:var(--sheet);color:var(--ink);font:400 14px/20px var(--ui);} [popover]:focus{outline:none;} [role='menuitem']{display:flex;align-items:center;gap:10px;width:100%;min-height:32px;padding:4px 10px;border-radius:var(--radius);text-align:left;} [role='menuitem'] .icon{width:16px;height:16px;color:var(--ink-3);} [role='menuitem']:hover, [role='menuitem']:focus-visible{background:var(--line-soft);outline-offset:-2px;} [role='menuitem']:disabled{color:var(--ink-3);cursor:default;background:none;} .removes, .removes .icon{color:var(--broken) !important;} @media (pointer:coarse), (max-width:699px){.trigger{min-width:44px;min-height:44px;} [role='menuitem']{min-height:44px;} } `,d=4,f=class extends t{constructor(...e){super(...e),this.label=``,this.items=[],this.open=!1,this.#e=!1}static{this.styles=[e,u]}#e;focus(){this.trigger.focus()}#t(){let{left:e,right:t,top:n,bottom:r}=this.trigger.getBoundingClientRect(),{offsetWidth:i,offsetHeight:a}=this.menu,o=e+i+d>innerWidth?t-i:e,s=r+d+a>innerHeight?n-d-a:r+d;Object.assign(this.menu.style,{left:`${String(Math.max(d,o))}px`,top:`${String(Math.max(d,s))}px`})}get#n(){return[...this.menu.querySelectorAll(`button`)].filter(e=>!e.disabled)}#r(e){this.#e=e.newState===`closed`&&this.menu.matches(`:focus-within`),e.newState===`open`&&(this.open=!0)}#i(e){l(e),this.open=e.newState===`open`,this.#e&&this.trigger.focus(),this.#e=!1,this.open&&(this.#t(),this.#n[0]?.focus())}#a(e){let t=this.#n,n=t.findIndex(e=>e===this.renderRoot.querySelector(`:focus`)),r={ArrowDown:n+1,ArrowUp:n-1,Home:0,End:-1}[e.key];e.key===`Tab`&&this.menu.hidePopover(),r!==void 0&&(e.preventDefault(),t.at(r%t.length)?.focus())}#o(e){this.trigger.focus(),this.menu.hidePopover(),e.run()}render(){let{items:e}=this,t=this.open?typeof e==`function`?e():e:[];return i`<button
+type="button"
+class="trigger"
+aria-label=${this.label}
+aria-haspopup="menu"
+aria-expanded=${this.open?`true`:`false`}
+title=${this.label}
+@click=${()=>this.menu.togglePopover()}
+>
+<slot></slot>
+</button>
+<div
+popover
+role="menu"
+tabindex="-1"
+aria-label=${this.label}
+@beforetoggle=${e=>this.#r(e)}
+@toggle=${e=>this.#i(e)}
+@keydown=${e=>this.#a(e)}
+>
+${t.map(e=>i`<button
+type="button"
+role="menuitem"
+tabindex="-1"
+class=${e.removes===!0?`removes`:``}
+?disabled=${e.disabled===!0}
+@click=${()=>this.#o(e)}
+>
+${e.icon}${e.label}
+</button>`)}
+</div>`}};c([o()],f.prototype,`label`,void 0),c([o({attribute:!1})],f.prototype,`items`,void 0),c([a()],f.prototype,`open`,void 0),c([s(`.trigger`)],f.prototype,`trigger`,void 0),c([s(`[popover]`)],f.prototype,`menu`,void 0),f=c([r(`ws-menu`)],f);

@@ -120,13 +120,17 @@ export async function buildLibraries(root = ROOT) {
   rmSync(outDir, { recursive: true, force: true });
   await bundleLibraries(outDir);
   await bundle(entriesOf(NODE_LIBRARIES), outDir, { shared: 'node', forNode: true });
+  await buildDeclarations(outDir);
+  (await import('./reference.mjs')).writeReference(outDir);
+}
+
+export async function buildDeclarations(outDir) {
   for (const program of ['tsconfig.lib.json', 'tsconfig.space.json']) {
     const args = ['-p', program, '--outDir', outDir, '--pretty', 'false'];
     const { ok, output } = await run(binOf('typescript-7', 'tsc'), args);
     if (!ok) throw new Error(output);
   }
   tidyDeclarations(outDir, [...LIBRARIES, ...YJS.libraries, ...NODE_LIBRARIES]);
-  (await import('./reference.mjs')).writeReference(outDir);
 }
 
 /**

@@ -22,8 +22,10 @@ import process from 'node:process';
 import { promisify } from 'node:util';
 import ts from 'typescript';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import released from '../e2e/released/c81ba9bf/api.json' with { type: 'json' };
 import { encodeLinkFragment } from '../src/base/space-keys.ts';
 import { buildCommands, buildLibraries } from './build-package.mjs';
+import { apiReports } from './reference.mjs';
 import { ROOT } from './run.mjs';
 import { npmCommand } from './setup.mjs';
 
@@ -171,6 +173,35 @@ test('the reference has the public methods of every entry point, and no internal
     expect(reference).toContain(part);
   expect(reference).toMatch(/`` undo\(\): boolean ``: Undoes the last transaction/);
   expect(reference).not.toMatch(/#private|### (?:Edits|ReplicaDriver)\n/);
+});
+
+describe('its API', () => {
+  let reports: ReturnType<typeof apiReports>;
+  const namesOf = (entry: string) => reports.find(({ title }) => title === entry)!.names;
+  beforeAll(() => {
+    reports = apiReports(join(installed, 'dist-lib'));
+  });
+
+  test('is what the reports in api/ say; after an intended change, run `npm run api`', () => {
+    expect(readdirSync(join(ROOT, 'api')).sort()).toEqual(reports.map(({ file }) => file).sort());
+    for (const { file, text } of reports) expect(text).toBe(readFileSync(join(ROOT, 'api', file), 'utf8'));
+  });
+
+  test('has the same names in Node and in browsers', () => {
+    expect(namesOf('peerloom/space in Node')).toEqual(namesOf('peerloom/space'));
+  });
+
+  test.each(Object.entries(released.exports))(
+    'keeps every released name of %s',
+    (entry, { values, types }) => {
+      const names = namesOf(entry.replace(' (browser)', '').replace('(node)', 'in Node'));
+      expect([...values, ...types].filter(name => !names.includes(name))).toEqual([]);
+    },
+  );
+
+  test.each(Object.entries(released.flags))('keeps every released flag of %s', async (name, flags) => {
+    expect((await command(name, '--help')).out.match(/--[a-z-]+/g)).toEqual(expect.arrayContaining(flags));
+  });
 });
 
 test('nothing comes with the package but itself', async () => {

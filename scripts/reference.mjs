@@ -1,6 +1,6 @@
 /**
- * Writes the API reference from the package's declarations: every export of every entry point, and
- * the types that their signatures name.
+ * The API reference and the API report, from the package's declarations: every export of every entry
+ * point, and the types that their signatures name.
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -45,8 +45,8 @@ function describe(node) {
   return [bases + docOf(node), '', ...members, ''];
 }
 
-/** Writes `folder`/reference.md; `folder` has the declarations. */
-export function writeReference(folder) {
+/** For each entry point, its exports by name, and the declarations of those and of the types they name. */
+function readApi(folder) {
   const entries = entryPoints(folder);
   const program = ts.createProgram(
     entries.map(([, file]) => file),
@@ -55,18 +55,9 @@ export function writeReference(folder) {
   const checker = program.getTypeChecker();
   const resolve = symbol => (symbol.flags & ts.SymbolFlags.Alias ? checker.getAliasedSymbol(symbol) : symbol);
   const isOurs = node => !program.isSourceFileFromExternalLibrary(node.getSourceFile());
-  const described = new Set();
-  const lines = [
-    '# API reference',
-    '',
-    'Generated from the types. Begin with [the manual](../docs/library.md).',
-    '',
-  ];
-  for (const [title, file] of entries) {
-    lines.push(`## ${title}`, '');
+  return entries.map(([title, file]) => {
     const exported = checker.getExportsOfModule(checker.getSymbolAtLocation(program.getSourceFile(file)));
     const own = new Set(exported.map(resolve));
-    // It grows while it is read.
     const symbols = new Set(own);
     const follow = node => {
       const name = ts.isTypeReferenceNode(node)
@@ -76,13 +67,61 @@ export function writeReference(folder) {
       if (symbol && !(symbol.flags & ts.SymbolFlags.TypeParameter)) symbols.add(resolve(symbol));
       if (!ts.isClassElement(node) || isPublic(node)) ts.forEachChild(node, follow);
     };
-    for (const symbol of symbols) {
-      const declarations = symbol.declarations?.filter(isOurs) ?? [];
-      if (described.has(symbol) || declarations.length === 0) continue;
+    const declarationsOf = symbol => symbol.declarations?.filter(isOurs) ?? [];
+    [...own].flatMap(declarationsOf).forEach(follow);
+    return {
+      title,
+      exports: new Map(exported.map(symbol => [symbol.name, resolve(symbol)])),
+      declared: new Map(
+        [...symbols].map(symbol => [symbol, declarationsOf(symbol)]).filter(([, nodes]) => nodes.length > 0),
+      ),
+    };
+  });
+}
+
+/** Writes `folder`/reference.md; `folder` has the declarations. */
+export function writeReference(folder) {
+  const described = new Set();
+  const lines = [
+    '# API reference',
+    '',
+    'Generated from the types. Begin with [the manual](../docs/library.md).',
+    '',
+  ];
+  for (const { title, declared } of readApi(folder)) {
+    lines.push(`## ${title}`, '');
+    for (const [symbol, declarations] of declared) {
+      if (described.has(symbol)) continue;
       described.add(symbol);
       lines.push(`### ${symbol.name}`, '', ...declarations.flatMap(describe));
-      if (own.has(symbol)) declarations.forEach(follow);
     }
   }
   writeFileSync(join(folder, 'reference.md'), lines.join('\n').replace(/\n{3,}/g, '\n\n'));
+}
+
+/** A declaration without comments, with one member on each line. */
+function outline(node) {
+  if (!hasMembers(node)) return signatureOf(node);
+  const head = oneLine(node.getSourceFile().text.slice(node.getStart(), node.members.pos));
+  const members = node.members.filter(isPublic).map(member => `  ${signatureOf(member)}`);
+  return [head.replace(/^(?:export )?(?:declare )?/, ''), ...members, '}'].join('\n');
+}
+
+/** The report of each entry point. It is sorted and has no comments, so only a change of the API changes it. */
+export function apiReports(folder) {
+  return readApi(folder).map(({ title, exports, declared }) => {
+    const names = [...exports.keys()].sort();
+    const listed = names.map(name => {
+      const original = exports.get(name).name;
+      return original === name ? `export ${name}` : `export ${name} = ${original}`;
+    });
+    const outlines = [...declared.values()].flat().map(outline).sort();
+    const heading = `${title}\nWritten by \`npm run api\`. Declarations include the types that exports refer to.`;
+    return {
+      title,
+      names,
+      file: `${title.replace('peerloom/', '').replace(' in Node', '-node')}.txt`,
+      text: `${[heading, listed.join('\n'), ...outlines].join('\n\n')}\n`,
+    };
+  });
 }

@@ -1,0 +1,1 @@
+export function apiReports(folder: string): { title: string; names: string[]; file: string; text: string }[];

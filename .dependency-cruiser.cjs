@@ -154,7 +154,7 @@ module.exports = {
       comment:
         'A port does not know its adapters: they are the edge, and only who opens a space puts them together.',
       severity: 'error',
-      from: { path: '^src/', pathNot: [TEST, ADAPTERS, '^src/(app|space)/'] },
+      from: { path: '^src/', pathNot: [TEST, ADAPTERS, '^src/(app|space|workspace)/'] },
       to: { path: ADAPTERS },
     },
     mayImport(
@@ -336,6 +336,15 @@ module.exports = {
       'The rules of booking sheets, without screens: the app and the Lab run the same ones.',
     ),
     mayImport(
+      'workspace',
+      [
+        src('base', 'crdt', 'replica', 'space', 'bookings'),
+        '^src/(ui/(values|time-span)|sync/crypto|net/webrtc/ed25519)\\.ts$',
+        npm('(@types/)?papaparse'),
+      ],
+      'Pages, boards, polls and sheets without screens: the app and programs share them, also in Node.',
+    ),
+    mayImport(
       'experiment',
       [src('base', 'membership', 'consensus', 'sync', 'replica'), '^src/storage/crc32c\\.ts$', npm('fflate')],
       'Experiments and recordings as data: the Lab and the network view both produce them.',
@@ -357,7 +366,7 @@ module.exports = {
           'storage/indexeddb',
           'space/(runtime|services|tab|web|locks|backup|codemirror|files)',
         ),
-        src('ui', 'bookings'),
+        src('ui', 'bookings', 'workspace/(model|export)'),
         '^src/space/(documents|new-secret|until)\\.ts$',
         // main.ts hands these to the replica or reads them from it; they are ports and forms, never protocols.
         '^src/(net/transport|net/condition|net/framed-links|net/ice|net/join|net/pasted|net/signaling|storage/store|sync/crypto|sync/session-token|clocks/vector-clock)\\.ts$',

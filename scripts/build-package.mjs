@@ -28,6 +28,8 @@ const LIBRARIES = [
   'space/react',
   'space/lit',
 ];
+/** Built apart: it is handed an open space, from a page or from Node. */
+const WORKSPACE = ['workspace/index'];
 const NODE_LIBRARIES = ['space/node', 'space/testing'];
 
 /** Native, or the user's own: an editor that is there twice does not work. */
@@ -111,6 +113,7 @@ const entriesOf = names => Object.fromEntries(names.map(name => [name, `src/${na
 /** What runs in pages too, without declarations. */
 export async function bundleLibraries(outDir) {
   await bundle(entriesOf(LIBRARIES), outDir, { shared: 'shared', forNode: false });
+  await bundle(entriesOf(WORKSPACE), outDir, { shared: 'workspace', forNode: false });
   await bundle(entriesOf(YJS.libraries), outDir, { shared: 'yjs', forNode: false, peers: YJS.peers });
 }
 
@@ -130,7 +133,7 @@ export async function buildDeclarations(outDir) {
     const { ok, output } = await run(binOf('typescript-7', 'tsc'), args);
     if (!ok) throw new Error(output);
   }
-  tidyDeclarations(outDir, [...LIBRARIES, ...YJS.libraries, ...NODE_LIBRARIES]);
+  tidyDeclarations(outDir, [...LIBRARIES, ...WORKSPACE, ...YJS.libraries, ...NODE_LIBRARIES]);
 }
 
 /**

@@ -5,16 +5,7 @@
  */
 import { execFile, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import {
-  cpSync,
-  mkdirSync,
-  mkdtempSync,
-  readFileSync,
-  readdirSync,
-  rmSync,
-  symlinkSync,
-  writeFileSync,
-} from 'node:fs';
+import { mkdtempSync, readFileSync, readdirSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { builtinModules } from 'node:module';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
@@ -24,14 +15,12 @@ import ts from 'typescript';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import released from '../e2e/released/c81ba9bf/api.json' with { type: 'json' };
 import { encodeLinkFragment } from '../src/base/space-keys.ts';
-import { buildCommands, buildLibraries } from './build-package.mjs';
+import { installPackage, npm } from './package/install.ts';
 import { apiReports } from './reference.mjs';
 import { ROOT } from './run.mjs';
-import { npmCommand } from './setup.mjs';
 
 const runFile = promisify(execFile);
-const { files, version } = JSON.parse(readFileSync(join(ROOT, 'package.json'), 'utf8')) as {
-  files: string[];
+const { version } = JSON.parse(readFileSync(join(ROOT, 'package.json'), 'utf8')) as {
   version: string;
 };
 
@@ -39,34 +28,7 @@ const folder = mkdtempSync(join(tmpdir(), 'peerloom-package-'));
 const home = join(folder, 'home');
 const installed = join(home, 'node_modules', 'peerloom');
 
-const npmCall = npmCommand();
-const npm = (args: readonly string[], cwd: string) =>
-  runFile(npmCall.command, [...npmCall.first, ...args, '--ignore-scripts'], {
-    cwd,
-    shell: npmCall.shell,
-    env: { ...process.env, npm_config_omit: '' },
-  });
-
-beforeAll(async () => {
-  const packed = join(folder, 'packed');
-  await Promise.all([buildLibraries(packed), buildCommands(packed)]);
-  mkdirSync(join(packed, 'dist'));
-  writeFileSync(join(packed, 'dist', 'index.html'), '<!doctype html><title>Peerloom</title>\n');
-  const alone = files.filter(name => !/\/$|\.md$/.test(name));
-  for (const name of [
-    ...alone,
-    'package.json',
-    'signaling-server/peerloom.mjs',
-    'headless/peerloom-peer.mjs',
-  ]) {
-    mkdirSync(dirname(join(packed, name)), { recursive: true });
-    cpSync(join(ROOT, name), join(packed, name));
-  }
-  await npm(['pack', '--pack-destination', folder], packed);
-  mkdirSync(home);
-  writeFileSync(join(home, 'package.json'), '{ "type": "module" }\n');
-  await npm(['install', '--offline', '--omit=optional', join(folder, `peerloom-${version}.tgz`)], home);
-}, 600_000);
+beforeAll(() => installPackage(folder, home), 600_000);
 afterAll(() => {
   rmSync(folder, { recursive: true, force: true });
 });

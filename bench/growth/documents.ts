@@ -10,7 +10,7 @@ import { setTimeout as wait } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import type { Browser, CDPSession, Page } from 'playwright';
 import { openMember, type OpenMember } from '../../headless/open-member.ts';
-import { addDocument } from '../../src/app/documents/catalogue.ts';
+import { addDocument } from '../../src/workspace/model/catalogue.ts';
 import {
   catalogueIdOf,
   firstPageIdOf,

@@ -15,8 +15,8 @@ import {
   withdrawWish,
   type Bookable,
 } from './booking-sheet.ts';
-import { bookingsAsMarkdown } from '../app/documents/bookings/content.ts';
-import { restoreNode, trashNode } from '../app/documents/edits.ts';
+import { bookingsAsMarkdown } from '../workspace/export/sheet-export.ts';
+import { restoreNode, trashNode } from '../workspace/model/edits.ts';
 
 const sheetId = 'e'.repeat(32) as DocumentId;
 const device = (n: number) => n.toString(16).padStart(32, '0') as DeviceId;

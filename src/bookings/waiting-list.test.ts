@@ -6,7 +6,7 @@ import type { SpaceSession } from '../app/session/space-session.ts';
 import type { DocumentId } from '../base/ids.ts';
 import { resourcesMax } from '../base/limits.ts';
 import { Bookings } from '../consensus/machine/bookings.ts';
-import { restoreNode, trashNode } from '../app/documents/edits.ts';
+import { restoreNode, trashNode } from '../workspace/model/edits.ts';
 import type { Dated } from '../ui/time-span.ts';
 import {
   addBookable,

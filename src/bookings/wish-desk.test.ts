@@ -3,7 +3,7 @@ import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import type { DeviceId, DocumentId } from '../base/ids.ts';
 import { PlainSession } from '../app/testing/plain-session.ts';
 import { device } from '../app/testing/plain-status.ts';
-import { addDocument } from '../app/documents/catalogue.ts';
+import { addDocument } from '../workspace/model/catalogue.ts';
 import { addBookable, addWish, readBookings, withdrawWish } from './booking-sheet.ts';
 import { sheetsOf } from '../space/services/bookings.ts';
 import { isAmong, WishDesk } from './wish-desk.ts';

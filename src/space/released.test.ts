@@ -54,7 +54,7 @@ test.each(['original', 'copy'] as const)(
     expect(((await store.get('fence')) as string) < lock.fencingToken).toBe(true);
     await lock.release();
     const message = await new Promise(resolve =>
-      store.relay('orders', ({ body }) => Promise.resolve(resolve(body))),
+      store.relay('orders', ({ body }) => Promise.resolve(body).then(resolve)),
     );
     expect(message).toEqual({ number: 7 });
 

@@ -2,7 +2,7 @@
  * An open space, as programs use it. It is the same in a browser and in Node; only the platform
  * under its runtime differs.
  */
-import { firstPageIdOf } from '../base/ids.ts';
+import { firstPageIdOf, type DocumentId } from '../base/ids.ts';
 import { documentEngine } from '../replica/documents/document-engine.ts';
 import { nobleCrypto } from '../sync/crypto.ts';
 import { afterRead, missingFrom, newSession } from '../sync/session-token.ts';
@@ -55,6 +55,7 @@ export class Space {
   readonly runtime: SpaceRuntime;
   readonly #edits: Edits;
   readonly #files: Files;
+  readonly #names: NamesService;
   readonly #named = new Map<string, SpaceDocument>();
   readonly #watchers = new Set<(status: SpaceStatus) => void>();
   readonly #closers = new Set<() => void>();
@@ -75,6 +76,7 @@ export class Space {
     this.runtime = runtime;
     this.network = network;
     this.#options = options;
+    this.#names = names;
     this.#synced = new Synced(driver, locks, names.countByLog);
     this.#edits = new Edits(documents);
     this.page = new SpaceText(this.#edits, firstPageIdOf(nobleCrypto, spaceId));
@@ -169,6 +171,21 @@ export class Space {
       this.#named.set(name, document);
     }
     return document as SpaceDocument<Shape>;
+  }
+
+  /**
+   * For `peerloom/workspace`.
+   * @internal
+   */
+  get internals() {
+    return {
+      runtime: this.runtime,
+      edits: this.#edits,
+      names: this.#names,
+      group: this.#connection?.group,
+      textOf: (documentId: DocumentId) => new SpaceText(this.#edits, documentId),
+      until: this.#until.bind(this),
+    };
   }
 
   /** Who may read and write, links of each kind, and new locks. */

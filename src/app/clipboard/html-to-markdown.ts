@@ -7,7 +7,7 @@
  * (foreign-tree.ts), and libraries turn that into Markdown.
  */
 import { defaultHandlers, toMdast, type Handle } from 'hast-util-to-mdast';
-import { safeHref } from '../documents/safe-href.ts';
+import { safeHref } from '../../workspace/export/safe-href.ts';
 import { groupsOf, isTypewritten, shape } from './foreign-tree.ts';
 import { styleOf, treeOf } from './html-tree.ts';
 import { writeMarkdown, type Image, type Node } from './write-markdown.ts';

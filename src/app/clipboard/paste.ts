@@ -6,7 +6,7 @@ import type { Extension } from '@codemirror/state';
 import { EditorView } from '@codemirror/view';
 import { cleanText } from '../documents/markdown-files.ts';
 import { linkAt, linkTo } from '../editor/link-edits.ts';
-import { safeHref } from '../documents/safe-href.ts';
+import { safeHref } from '../../workspace/export/safe-href.ts';
 import { imageIdOf } from '../images/image-shelf.ts';
 import { clipOf, holdsPictures, isFormatted, isOurs, isPictures, type Clip } from './clip.ts';
 import { insertPictures, pictureTaker } from './pictures.ts';

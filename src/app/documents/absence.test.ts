@@ -2,7 +2,7 @@
 import { beforeEach, describe, expect, test } from 'vitest';
 import { page } from 'vitest/browser';
 import type { DocumentId } from '../../base/ids.ts';
-import { addDocument, removeDocument } from './catalogue.ts';
+import { addDocument, removeDocument } from '../../workspace/model/catalogue.ts';
 import { documentHref } from '../session/route.ts';
 import { showSpace } from '../shell.ts';
 import { accessibilityFaults } from '../testing/axe.ts';

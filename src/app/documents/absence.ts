@@ -1,7 +1,7 @@
 /** What is shown if a document was removed while someone was reading it. */
 import { html, nothing, type TemplateResult } from 'lit';
 import type { DocumentsView } from './documents-controller.ts';
-import type { Remover } from './catalogue.ts';
+import type { Remover } from '../../workspace/model/catalogue.ts';
 import { dayOf } from '../../ui/when.ts';
 import { nameOf } from '../../ui/names.ts';
 

@@ -1,9 +1,9 @@
 /** What each kind of document can do, by the kind's name in kinds.ts. */
 import type { IconName } from '../../ui/all-icons.ts';
 import type { Content, Kind } from './kind.ts';
+import type { DocumentKind } from '../../workspace/model/catalogue.ts';
 import * as all from './kinds.ts';
 
-export type DocumentKind = keyof typeof all;
 export const kinds: Readonly<Record<DocumentKind, Kind>> = all;
 /** In the order of menus. */
 export const documentKinds = (Object.keys(all) as DocumentKind[]).sort(
@@ -16,3 +16,7 @@ export const iconOf = (kind: DocumentKind | 'unknown'): IconName =>
 /** Undefined for a kind that this version does not know. */
 export const contentOf = async (kind: DocumentKind | 'unknown'): Promise<Content | undefined> =>
   kind === 'unknown' ? undefined : kinds[kind].content();
+
+/** What a document is called until it has a name of its own. */
+export const untitledOf = (kind: DocumentKind | 'unknown'): string =>
+  kind === 'unknown' ? 'Made by a newer version' : kinds[kind].untitled;

@@ -18,10 +18,10 @@ import { DirectoryController } from '../people/directory.ts';
 import { isDrawnName } from '../people/first-profile.ts';
 import { nameField } from '../people/name-field.ts';
 import type { SpaceSession } from '../session/space-session.ts';
-import type { Viewer } from './agreed.ts';
+import type { Viewer } from './rename-traces.ts';
 import { words } from './editing-words.ts';
 import { editingOf, type Editing } from './editing.ts';
-import { deleterOf } from './edits.ts';
+import { deleterOf } from '../../workspace/model/edits.ts';
 import type { DocumentElement, Items } from './kind.ts';
 import { ValuesController } from './values-controller.ts';
 

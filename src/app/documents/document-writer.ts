@@ -7,12 +7,18 @@ import type { DocumentId } from '../../base/ids.ts';
 import type { OpId } from '../../crdt/context.ts';
 import type { Document } from '../../crdt/document/document.ts';
 import { whenIdle } from '../../space/tab/when-idle.ts';
-import { addCard, addColumn, beginBoard, fillCard, readBoard } from './board/board.ts';
-import { addComment } from './board/card-comments.ts';
-import { words as boardWords } from './board/words.ts';
+import {
+  addCard,
+  addColumn,
+  defaultColumns,
+  beginBoard,
+  fillCard,
+  readBoard,
+} from '../../workspace/model/board.ts';
+import { addComment } from '../../workspace/model/card-comments.ts';
 import { addBookable, placesMax } from '../../bookings/booking-sheet.ts';
-import type { DocumentKind } from './by-kind.ts';
-import { addAnswer, beginPoll, setSeveral } from './poll/poll.ts';
+import type { DocumentKind } from '../../workspace/model/catalogue.ts';
+import { addAnswer, beginPoll, setSeveral } from '../../workspace/model/poll.ts';
 import { keyOf } from '../../ui/values.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import type { ValuesSession } from '../session/document-session.ts';
@@ -122,7 +128,7 @@ async function addCards(
       if (group !== '' && !known.has(group.toLowerCase()))
         known.set(group.toLowerCase(), addColumn(document, group));
     if (usual === undefined && items.some(({ group }) => group === ''))
-      usual = addColumn(document, boardWords.columns[0]);
+      usual = addColumn(document, defaultColumns[0]);
   });
   await addAll(
     values,
@@ -147,7 +153,7 @@ export async function writeContent(
     case 'list': {
       // A board that names its own columns needs no others.
       const isGrouped = content.items.every(({ group }) => group !== '');
-      if (!isGrouped) values.transact(document => beginBoard(document, boardWords.columns));
+      if (!isGrouped) values.transact(document => beginBoard(document, defaultColumns));
       await addItems(values, 'board', content.items, undefined, progress);
       return 'board';
     }

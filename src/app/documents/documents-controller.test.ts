@@ -1,7 +1,7 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { page } from 'vitest/browser';
 import { newDocumentId } from '../../base/ids.ts';
-import { addDocument } from './catalogue.ts';
+import { addDocument } from '../../workspace/model/catalogue.ts';
 import { showSpace } from '../shell.ts';
 import { PlainSession } from '../testing/plain-session.ts';
 import { screenForEach } from '../testing/screen.ts';

@@ -13,10 +13,11 @@ import {
   type Catalogue,
   type CatalogueEntry,
   type Remover,
-} from './catalogue.ts';
+  type DocumentKind,
+} from '../../workspace/model/catalogue.ts';
 import { isReadable } from './absence.ts';
-import { contentOf, kinds, type DocumentKind } from './by-kind.ts';
-import { LiveCatalogue } from './live-catalogue.ts';
+import { contentOf, kinds, untitledOf } from './by-kind.ts';
+import { LiveCatalogue } from '../../workspace/model/live-catalogue.ts';
 import type { Template } from './templates.ts';
 import { frameWords } from '../session/frame-words.ts';
 import { keysFirst } from '../../ui/keys-first.ts';
@@ -24,7 +25,7 @@ import { documentHref, parseRoute } from '../session/route.ts';
 import { whenIdle } from '../../space/tab/when-idle.ts';
 import type { RecentDocument } from '../session/shelf-session.ts';
 import type { SpaceSession } from '../session/space-session.ts';
-import { titleOf, untitledOf } from './titles.ts';
+import { titleOf, titleUnits } from '../../workspace/model/titles.ts';
 import { afterFrame } from '../../ui/after-frame.ts';
 import { Following } from '../../ui/following.ts';
 
@@ -78,8 +79,6 @@ export interface DocumentsView {
   readonly absence: Absence | undefined;
 }
 
-/** How far into a page to look for its first line. */
-const titleUnits = 400;
 /** How many documents of each space are remembered as recent. */
 const recentMax = 8;
 /** Others' changes are shown this much later: a newcomer gets thousands of them, one by one. */

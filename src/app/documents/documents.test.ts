@@ -12,7 +12,7 @@ import {
   moveCard,
   readBoard,
   type Column,
-} from './board/board.ts';
+} from '../../workspace/model/board.ts';
 import {
   addDocument,
   nameSpace,
@@ -21,14 +21,14 @@ import {
   removeDocument,
   renameDocument,
   restoreDocument,
-} from './catalogue.ts';
-import { LiveCatalogue } from './live-catalogue.ts';
-import { boardAsMarkdown } from './board/content.ts';
+} from '../../workspace/model/catalogue.ts';
+import { LiveCatalogue } from '../../workspace/model/live-catalogue.ts';
+import { boardAsMarkdown } from '../../workspace/export/board-export.ts';
 import { cleanText, fileNameOf } from './markdown-files.ts';
-import { pollAsMarkdown } from './poll/content.ts';
-import { beginPoll, count, readPoll, setSeveral, vote } from './poll/poll.ts';
+import { pollAsMarkdown } from '../../workspace/export/poll-export.ts';
+import { beginPoll, count, readPoll, setSeveral, vote } from '../../workspace/model/poll.ts';
 import { cleanTitle, titleLengthMax } from '../../ui/values.ts';
-import { trashNode } from './edits.ts';
+import { trashNode } from '../../workspace/model/edits.ts';
 
 const id = (n: number) => n.toString(16).padStart(32, '0') as DocumentId;
 const device = (n: number) => n.toString(16).padStart(32, '0') as DeviceId;

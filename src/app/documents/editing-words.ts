@@ -1,8 +1,6 @@
 /** What boards, polls and sheets say about renaming, deleting and undoing. */
 import type { Question } from '../../ui/ask.ts';
-
-const quoted = (title: string): string => `“${title || 'Untitled'}”`;
-const agreedTo = (verb = ''): string => `, which you ${verb}.`;
+import { quoted } from '../../workspace/model/agreed.ts';
 
 /** `verb`: "booked" or "voted for". */
 export const words = {
@@ -22,11 +20,6 @@ export const words = {
     yes: 'Delete it',
   }),
 
-  // Notices follow the name of their author.
-  renamed: (from: string, to: string, verb?: string): string =>
-    `renamed ${quoted(from)}${agreedTo(verb)} It is now ${quoted(to)}.`,
-  deleted: (title: string, verb?: string): string => `deleted ${quoted(title)}${agreedTo(verb)}`,
-  restored: (title: string, verb?: string): string => `restored ${quoted(title)}${agreedTo(verb)}`,
   trace: (names: string, verb: string, former: string, renamer: string): string =>
     `This was ${quoted(former)} when ${names} ${verb} it.${renamer === '' ? '' : ` ${renamer} renamed it.`}`,
 

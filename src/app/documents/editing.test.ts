@@ -9,11 +9,11 @@ import { PlainSession } from '../testing/plain-session.ts';
 import { device } from '../testing/plain-status.ts';
 import { expectFocus } from '../testing/focus.ts';
 import { screenForEach } from '../testing/screen.ts';
-import { addCard, addColumn, assign, readBoard } from './board/board.ts';
-import { addDocument, readCatalogue, renameDocument } from './catalogue.ts';
-import { beginPoll, readPoll, setSeveral, vote } from './poll/poll.ts';
-import { readReview } from './review.ts';
-import { Directory } from '../people/directory.ts';
+import { addCard, addColumn, assign, readBoard } from '../../workspace/model/board.ts';
+import { addDocument, readCatalogue, renameDocument } from '../../workspace/model/catalogue.ts';
+import { beginPoll, readPoll, setSeveral, vote } from '../../workspace/model/poll.ts';
+import { readReview } from '../../workspace/model/review.ts';
+import { Directory } from '../../workspace/model/people.ts';
 
 const [boardId, pollId, otherPollId] = [1, 2, 3].map(n => newDocumentId(new Uint8Array(16).fill(n))) as [
   DocumentId,

@@ -12,11 +12,12 @@ import { cleanTitle, keyOf } from '../../ui/values.ts';
 import { directoryOf, selfOf } from '../people/directory.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import type { ValuesSession } from '../session/document-session.ts';
-import { recordRename, type Party } from './agreed.ts';
+import { recordRename, notices, notifyParties, type Party } from '../../workspace/model/agreed.ts';
 import { words } from './editing-words.ts';
-import { restoreNode, trashNode, type Edit } from './edits.ts';
+import { restoreNode, trashNode, type Edit } from '../../workspace/model/edits.ts';
 import type { Items } from './kind.ts';
-import { addToReview, storedTitle, targetKey, type Target } from './review.ts';
+import type { Target } from '../../workspace/model/review.ts';
+import { storedTitle } from './stored-title.ts';
 
 /** Does something and returns its inverse; undefined if it changed nothing. */
 export type Step = () => Step | undefined;
@@ -129,7 +130,7 @@ export class Editing {
       const parties = this.#others(node);
       const tree = this.values.document.tree(this.items.tree);
       if (!this.did(() => trashNode(tree, node, selfOf(this.session)))) return undefined;
-      this.tell(node, words.deleted(this.#titleOf(node), this.items.agreed?.verb), parties);
+      this.tell(node, notices.deleted(this.#titleOf(node), this.items.agreed?.verb), parties);
       return this.#restoring(node);
     };
   }
@@ -137,7 +138,7 @@ export class Editing {
     return () => {
       const tree = this.values.document.tree(this.items.tree);
       if (!this.did(() => restoreNode(tree, node, this.items.isNested === true))) return undefined;
-      this.tell(node, words.restored(this.#titleOf(node), this.items.agreed?.verb));
+      this.tell(node, notices.restored(this.#titleOf(node), this.items.agreed?.verb));
       return this.#deleting(node);
     };
   }
@@ -179,7 +180,7 @@ export class Editing {
       if (parties.length > 0 && agreedTo !== '') {
         const rename = { node, from: agreedTo, to, by: selfOf(this.session) };
         this.values.transact(document => recordRename(document, rename, parties, directoryOf(this.session)));
-        this.tell(node, words.renamed(agreedTo, to, this.items.agreed?.verb));
+        this.tell(node, notices.renamed(agreedTo, to, this.items.agreed?.verb));
       }
       return this.#renaming(node, to, from);
     };
@@ -206,17 +207,7 @@ export class Editing {
   tell(node: OpId | undefined, text: string, parties = this.#others(node)): void {
     const target = this.#target(node);
     const author = this.session.deviceId;
-    this.session.catalogue.transact(catalogue => {
-      for (const to of new Set(parties.map(({ deviceId }) => deviceId)))
-        addToReview(catalogue, {
-          key: `${targetKey(target)} ${to}`,
-          type: 'notice',
-          target,
-          text,
-          author,
-          to,
-        });
-    });
+    this.session.catalogue.transact(catalogue => notifyParties(catalogue, parties, { target, author, text }));
   }
 
   #parties(node: OpId | undefined): readonly Party[] {

@@ -7,7 +7,7 @@
  */
 import { spanInJson } from './dates/json.ts';
 import { listOf, textOf, textsOf, valuesOf, type Values } from './json-values.ts';
-import { literal } from './literal.ts';
+import { literal } from '../../workspace/export/literal.ts';
 import type { Content, Flaw, IncomingCard, Seat } from './incoming.ts';
 
 /** Of the format that this version writes. */

@@ -5,8 +5,21 @@ import type { Document } from '../../crdt/document/document.ts';
 import { entriesFor } from '../merge/ws-review-list.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { twoDevices } from '../testing/two-devices.ts';
-import { addDocument, readCatalogue, removeDocument, restoreDocument } from './catalogue.ts';
-import { addFolder, deleteFolder, foldersTree, isPurged, moveInto, purge, rowsOf } from './folders.ts';
+import {
+  addDocument,
+  readCatalogue,
+  removeDocument,
+  restoreDocument,
+} from '../../workspace/model/catalogue.ts';
+import {
+  addFolder,
+  deleteFolder,
+  foldersTree,
+  isPurged,
+  moveInto,
+  purge,
+  rowsOf,
+} from '../../workspace/model/folders.ts';
 
 const ids = ['a', 'b', 'c'].map(digit => digit.repeat(32) as DocumentId);
 const [first] = ids as [DocumentId];

@@ -5,12 +5,12 @@
 import type { LitElement, TemplateResult } from 'lit';
 import type { DocumentId } from '../../base/ids.ts';
 import type { OpId } from '../../crdt/context.ts';
-import type { Party } from './agreed.ts';
+import type { Party } from '../../workspace/model/agreed.ts';
 import type { Part } from './search-parts.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import type { ValuesSession } from '../session/document-session.ts';
 import type { IconName } from '../../ui/all-icons.ts';
-import type { Table } from './tables.ts';
+import type { Table } from '../../workspace/export/tables.ts';
 
 export interface Kind {
   /** Its place in menus: the smallest comes first. */

@@ -1,12 +1,12 @@
 /** Says what the limits of boards, polls and booking sheets cut from what comes in. */
 import { placesMax } from '../../bookings/booking-sheet.ts';
 import { titleLengthMax } from '../../ui/values.ts';
-import { cardCommentLengthMax } from './board/card-comments.ts';
-import type { DocumentKind } from './by-kind.ts';
+import { cardCommentLengthMax } from '../../workspace/model/card-comments.ts';
+import type { DocumentKind } from '../../workspace/model/catalogue.ts';
 import { examples } from './examples.ts';
 import type { BoardContent, Content, IncomingCard } from './incoming.ts';
 import { answerOf, lineOf, noteOf, type ListItem } from './list.ts';
-import { noteLengthMax } from './notes.ts';
+import { noteLengthMax } from '../../workspace/model/notes.ts';
 
 const sentence = (what: string, texts: readonly string[]): string[] =>
   texts.length === 0 ? [] : [`${what}: ${examples(texts)}.`];

@@ -10,7 +10,7 @@ import { expect, test } from 'vitest';
 import { fragmentOf } from '../page/as-html.ts';
 import { ImageShelf } from '../images/image-shelf.ts';
 import { PlainSession } from '../testing/plain-session.ts';
-import { literal, literalLines } from './literal.ts';
+import { literal, literalLines } from '../../workspace/export/literal.ts';
 import { cleanTitle } from '../../ui/values.ts';
 
 const shelf = new ImageShelf(new PlainSession());

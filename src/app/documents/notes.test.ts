@@ -4,9 +4,9 @@ import type { DocumentId } from '../../base/ids.ts';
 import { entriesFor } from '../merge/ws-review-list.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { twoDevices } from '../testing/two-devices.ts';
-import { addCard, addColumn, boardTree, readBoard } from './board/board.ts';
+import { addCard, addColumn, boardTree, readBoard } from '../../workspace/model/board.ts';
 import { contextOf } from './board/items.ts';
-import { Note } from './notes.ts';
+import { Note } from '../../workspace/model/notes.ts';
 
 const boardId = 'b0'.repeat(16) as DocumentId;
 

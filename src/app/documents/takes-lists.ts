@@ -2,7 +2,7 @@
  * A field in which people write one card, answer or slot after the other also takes a whole list: a
  * browser would join its lines to one long name.
  */
-import type { DocumentKind } from './by-kind.ts';
+import type { DocumentKind } from '../../workspace/model/catalogue.ts';
 import type { ListItem } from './list.ts';
 import type {} from '../status/remark-controller.ts';
 import { tell } from '../../ui/tell.ts';

@@ -1,9 +1,9 @@
 /** What a new document can begin with. Nothing remembers that it was a template. */
 import type { DocumentId } from '../../base/ids.ts';
 import type { SpaceSession } from '../session/space-session.ts';
-import { addCard, beginBoard, readBoard } from './board/board.ts';
-import type { DocumentKind } from './by-kind.ts';
-import { beginPoll, setSeveral } from './poll/poll.ts';
+import { addCard, beginBoard, readBoard } from '../../workspace/model/board.ts';
+import type { DocumentKind } from '../../workspace/model/catalogue.ts';
+import { beginPoll, setSeveral } from '../../workspace/model/poll.ts';
 
 export interface Template {
   readonly id: string;

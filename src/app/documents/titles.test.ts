@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { titleOf } from './titles.ts';
+import { titleOf } from '../../workspace/model/titles.ts';
 
 test('a page is called by its first words, without their marks', () => {
   expect(titleOf(['', '---', '## Plan for **Saturday** ##', 'x'])).toBe('Plan for Saturday');

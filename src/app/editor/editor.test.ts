@@ -6,7 +6,7 @@ import { PlainPage } from '../testing/plain-page.ts';
 import { PlainValues } from '../testing/plain-session.ts';
 import { replica } from '../testing/plain-status.ts';
 import { openEditor, type PageEditor } from './editor.ts';
-import { safeHref } from '../documents/safe-href.ts';
+import { safeHref } from '../../workspace/export/safe-href.ts';
 import { caretMenu } from './caret-menu.ts';
 import { slashMenu } from './slash-menu.ts';
 import { eventually } from '../testing/eventually.ts';

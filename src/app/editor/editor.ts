@@ -8,7 +8,7 @@
 import { EditorSelection, EditorState, StateEffect, type Extension, type Text } from '@codemirror/state';
 import { EditorView } from '@codemirror/view';
 import { pageLengthMax } from '../documents/markdown-files.ts';
-import { titleOf } from '../documents/titles.ts';
+import { titleOf } from '../../workspace/model/titles.ts';
 import type { PageSession, ValuesSession } from '../session/document-session.ts';
 import { wordsFrom } from './block-marks.ts';
 import { boundTo, reportTo, showFrom, showHeld } from '../../space/codemirror/binding.ts';

@@ -8,7 +8,7 @@ import { EditorView, type Command } from '@codemirror/view';
 import type { SyntaxNode } from '@lezer/common';
 import type { DocumentId } from '../../base/ids.ts';
 import { imageIdOf } from '../images/image-shelf.ts';
-import { safeHref } from '../documents/safe-href.ts';
+import { safeHref } from '../../workspace/export/safe-href.ts';
 import { definitionsOf, targetOf } from './syntax/link-targets.ts';
 
 /** The address of a document of this space. */

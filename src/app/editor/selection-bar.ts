@@ -9,7 +9,7 @@ import { isApple, keyNames } from '../../ui/keys.ts';
 import { commentCommand, commentKey } from './comment-marks.ts';
 import { emphasize, isEmphasized, type Emphasis } from './emphasis.ts';
 import { linkAt, linkTo } from './link-edits.ts';
-import { safeHref } from '../documents/safe-href.ts';
+import { safeHref } from '../../workspace/export/safe-href.ts';
 
 const icons = {
   bold: icon(svg`<path d="M6 12h9a4 4 0 0 1 0 8H7a1 1 0 0 1-1-1V5a1 1 0 0 1 1-1h7a4 4 0 0 1 0 8"/>`),

@@ -10,7 +10,8 @@ import { boundTo, reportTo, showFrom } from '../../space/codemirror/binding.ts';
 import { remoteCursors } from '../../space/codemirror/remote-cursors.ts';
 import { undoOf } from '../../space/codemirror/undo.ts';
 import type { Attaching } from '../attachments/entrance.ts';
-import type { Note } from '../documents/notes.ts';
+import type { Note } from '../../workspace/model/notes.ts';
+import type { PageSession } from '../session/document-session.ts';
 import { attachIn, attaching } from './attaching.ts';
 import { freshText } from './fresh-text.ts';
 import { markdown } from './markdown.ts';
@@ -37,7 +38,7 @@ export class WsNote extends LitElement implements Attaching {
     }
   `;
 
-  @property({ attribute: false }) note!: Note;
+  @property({ attribute: false }) note!: Note<PageSession>;
   @property() label = '';
   #close: (() => void) | undefined;
   #view: EditorView | undefined;

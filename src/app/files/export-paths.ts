@@ -1,6 +1,6 @@
 /** Where each document lies in an exported archive: in its folders, under names that every disk takes. */
 import type { ListedDocument } from '../documents/documents-controller.ts';
-import { rowsOf } from '../documents/folders.ts';
+import { rowsOf } from '../../workspace/model/folders.ts';
 import type { Named } from '../documents/manifest.ts';
 import { freeName } from '../documents/markdown-files.ts';
 import type { SpaceSession } from '../session/space-session.ts';

@@ -7,7 +7,7 @@ import type { DocumentId } from '../../base/ids.ts';
 import type { ListedDocument } from '../documents/documents-controller.ts';
 import { contentOf } from '../documents/by-kind.ts';
 import type { Content } from '../documents/kind.ts';
-import type { Table } from '../documents/tables.ts';
+import type { Table } from '../../workspace/export/tables.ts';
 import { manifestName, manifestOf } from '../documents/manifest.ts';
 import { fileNameOf } from '../documents/markdown-files.ts';
 import { ImageShelf, type ShelvedImage } from '../images/image-shelf.ts';

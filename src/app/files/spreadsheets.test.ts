@@ -1,8 +1,9 @@
 import { strFromU8, unzipSync } from 'fflate';
 import papaparse from 'papaparse';
 import { expect, test } from 'vitest';
-import type { Table } from '../documents/tables.ts';
-import { csvOf, workbookOf } from './spreadsheets.ts';
+import type { Table } from '../../workspace/export/tables.ts';
+import { csvOf } from '../../workspace/export/csv.ts';
+import { workbookOf } from './spreadsheets.ts';
 
 const hostile = [
   '=1+1',

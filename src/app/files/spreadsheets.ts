@@ -3,26 +3,11 @@
  * becomes a formula: a workbook says of each cell what it is, and in CSV a sign in front keeps a
  * spreadsheet from computing.
  */
-import papaparse from 'papaparse';
 import { generateXlsxFileSync } from 'write-excel-file/sync';
-import type { Cell, Table } from '../documents/tables.ts';
+import type { Cell, Table } from '../../workspace/export/tables.ts';
 
-/**
- * What a spreadsheet takes for the beginning of a formula, in any script, or skips on the way to one
- * (OWASP, "CSV Injection").
- */
-const formula = /^[=+\-@\t\r\n\uff0b\uff0d\uff1d\uff20]/;
-
-const forPrograms = (cell: Cell): string | number =>
-  cell instanceof Date ? cell.toISOString() : (cell ?? '');
-
-/** Where spreadsheets split at `;` or a tab, `a;=1+1` without quotes would become a formula. */
-const needsQuotes = (cell: unknown): boolean => typeof cell === 'string' && /[;\t]/.test(cell);
-
-export function csvOf({ head, rows }: Table): string {
-  const data = [head, ...rows].map(row => row.map(forPrograms));
-  return `${papaparse.unparse(data, { escapeFormulae: formula, quotes: needsQuotes })}\r\n`;
-}
+// Both formats load as one chunk.
+export { csvOf } from '../../workspace/export/csv.ts';
 
 /** So many letters of a sheet's name. */
 const nameMax = 31;

@@ -1,12 +1,12 @@
 /** The whole way of a file: brought, read in the Worker, written, and exported again. */
 import { strFromU8, unzipSync } from 'fflate';
 import { expect, test } from 'vitest';
-import { readBoard } from '../documents/board/board.ts';
-import { readCatalogue } from '../documents/catalogue.ts';
+import { readBoard } from '../../workspace/model/board.ts';
+import { readCatalogue } from '../../workspace/model/catalogue.ts';
 import { readBookings } from '../../bookings/booking-sheet.ts';
-import { moveInto, rowsOf } from '../documents/folders.ts';
-import { readPoll } from '../documents/poll/poll.ts';
-import { titleOf } from '../documents/titles.ts';
+import { moveInto, rowsOf } from '../../workspace/model/folders.ts';
+import { readPoll } from '../../workspace/model/poll.ts';
+import { titleOf } from '../../workspace/model/titles.ts';
 import { exportDocument, type Format } from '../files/exports.ts';
 import { PlainSession } from '../testing/plain-session.ts';
 import { documentHref } from '../session/route.ts';

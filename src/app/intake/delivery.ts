@@ -5,17 +5,21 @@
  */
 import type { DocumentId } from '../../base/ids.ts';
 import type { FromFile } from '../clipboard/formatted.ts';
-import { addDocument, readCatalogue, removeDocument } from '../documents/catalogue.ts';
-import type { DocumentKind } from '../documents/by-kind.ts';
+import {
+  addDocument,
+  readCatalogue,
+  removeDocument,
+  type DocumentKind,
+} from '../../workspace/model/catalogue.ts';
 import type { OpId } from '../../crdt/context.ts';
 import type { Document } from '../../crdt/document/document.ts';
 import { examples } from '../documents/examples.ts';
-import { addFolder, foldersTree, moveInto, rowsOf } from '../documents/folders.ts';
+import { addFolder, foldersTree, moveInto, rowsOf } from '../../workspace/model/folders.ts';
 import { fitContent } from '../documents/list-limits.ts';
 import { listOfRows } from '../documents/list.ts';
 import { guessLayout, isEvident, type Layout, type Rows } from '../documents/table-layout.ts';
 import { keyOf, titleLengthMax } from '../../ui/values.ts';
-import { titleOf } from '../documents/titles.ts';
+import { titleOf } from '../../workspace/model/titles.ts';
 import { ImageShelf } from '../images/image-shelf.ts';
 import { linesOf } from '../images/shelved.ts';
 import { shrink } from '../images/shrink.ts';
@@ -33,12 +37,12 @@ import type {
   IncomingFolder,
   LeftOut,
   Reason,
+  PictureInText,
+  Reading,
 } from '../documents/incoming.ts';
 import workerUrl from './intake.worker.ts?worker&url';
 import type { FromWorker, ToWorker } from './messages.ts';
 import { pageTitle } from './page-title.ts';
-import type { PictureInText } from '../documents/incoming.ts';
-import type { Reading } from '../documents/incoming.ts';
 
 /** An open document that takes lists. */
 export interface OpenList {

@@ -3,7 +3,7 @@
  * matter stays in the text, so that it leaves as it came; no page shows it.
  */
 import { parse } from 'yaml';
-import { frontMatterEnd } from '../documents/front-matter.ts';
+import { frontMatterEnd } from '../../workspace/model/front-matter.ts';
 import { textsOf, valuesOf } from '../documents/json-values.ts';
 
 /** Longer than any list of names and tags. */

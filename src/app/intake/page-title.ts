@@ -1,6 +1,6 @@
 /** What a page from a file is called. */
 import { fileNameOf } from '../documents/markdown-files.ts';
-import { titleOf } from '../documents/titles.ts';
+import { titleOf } from '../../workspace/model/titles.ts';
 import { titleOfFile } from '../documents/file-names.ts';
 
 /** Names that nobody chose. */

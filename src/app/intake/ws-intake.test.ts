@@ -2,9 +2,9 @@
 import { expect, test } from 'vitest';
 import { page, userEvent } from 'vitest/browser';
 import { newDocumentId } from '../../base/ids.ts';
-import { addDocument, readCatalogue } from '../documents/catalogue.ts';
-import { readBoard } from '../documents/board/board.ts';
-import { readPoll } from '../documents/poll/poll.ts';
+import { addDocument, readCatalogue } from '../../workspace/model/catalogue.ts';
+import { readBoard } from '../../workspace/model/board.ts';
+import { readPoll } from '../../workspace/model/poll.ts';
 import { showSpace } from '../shell.ts';
 import { accessibilityFaults } from '../testing/axe.ts';
 import { eventually } from '../testing/eventually.ts';

@@ -2,8 +2,9 @@
 import { catalogueIdOf, type DeviceId } from '../../base/ids.ts';
 import type { Candidate } from '../../space/locks/locks.ts';
 import { nobleCrypto } from '../../sync/crypto.ts';
-import { readCatalogue } from '../documents/catalogue.ts';
-import { titleOf, untitledOf } from '../documents/titles.ts';
+import { readCatalogue } from '../../workspace/model/catalogue.ts';
+import { titleOf } from '../../workspace/model/titles.ts';
+import { untitledOf } from '../documents/by-kind.ts';
 import { isDrawnName } from '../people/first-profile.ts';
 import { isAlwaysOn } from '../session/devices.ts';
 import type { SpaceSession } from '../session/space-session.ts';

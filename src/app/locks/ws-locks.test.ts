@@ -3,7 +3,7 @@ import { beforeEach, describe, expect, test } from 'vitest';
 import { page, userEvent } from 'vitest/browser';
 import type { Candidate, LockInForce, LockState } from '../../space/locks/locks.ts';
 import { lockNote } from '../../base/ids.ts';
-import { readCatalogue } from '../documents/catalogue.ts';
+import { readCatalogue } from '../../workspace/model/catalogue.ts';
 import { showSpace } from '../shell.ts';
 import { accessibilityFaults } from '../testing/axe.ts';
 import type { PlainLocks } from '../testing/plain-locks.ts';

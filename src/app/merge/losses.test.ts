@@ -1,14 +1,22 @@
 /** What a merge hides is found in the log of two real replicas, and reaches Review on both. */
 import { expect, test } from 'vitest';
 import type { DocumentId } from '../../base/ids.ts';
-import { addCard, addColumn, boardTree, changeTags, moveCard, readBoard } from '../documents/board/board.ts';
+import {
+  addCard,
+  addColumn,
+  boardTree,
+  changeTags,
+  moveCard,
+  readBoard,
+} from '../../workspace/model/board.ts';
 import { items } from '../documents/board/items.ts';
-import { addDocument, removeDocument } from '../documents/catalogue.ts';
+import { addDocument, removeDocument } from '../../workspace/model/catalogue.ts';
 import { editingOf } from '../documents/editing.ts';
-import { Note } from '../documents/notes.ts';
+import { Note } from '../../workspace/model/notes.ts';
 import { items as pollItems } from '../documents/poll/items.ts';
-import { addAnswer, readPoll, vote } from '../documents/poll/poll.ts';
-import { closeEntry, storedTitle, type Target } from '../documents/review.ts';
+import { addAnswer, readPoll, vote } from '../../workspace/model/poll.ts';
+import { closeEntry, type Target } from '../../workspace/model/review.ts';
+import { storedTitle } from '../documents/stored-title.ts';
 import { selfOf } from '../people/directory.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { twoDevices } from '../testing/two-devices.ts';

@@ -12,10 +12,10 @@ import type { MVSetOp } from '../../crdt/registers/messages.ts';
 import type { TreeOp } from '../../crdt/tree/messages.ts';
 import type { Value } from '../../crdt/value.ts';
 import { keyOf } from '../../ui/values.ts';
-import { noteIdPrefix } from '../documents/note-ids.ts';
-import { noteIdOf } from '../documents/notes.ts';
-import { targetKey, type ReviewEntry, type Target } from '../documents/review.ts';
-import { isPartOf } from '../documents/is-part-of.ts';
+import { noteIdPrefix } from '../../workspace/model/note-ids.ts';
+import { noteIdOf } from '../../workspace/model/notes.ts';
+import { targetKey, type ReviewEntry, type Target } from '../../workspace/model/review.ts';
+import { isPartOf } from '../../workspace/model/is-part-of.ts';
 import {
   areConcurrent,
   outcomeOf,

@@ -1,10 +1,11 @@
 /** Which entries of Review still call for a decision. */
 import { assertNever } from '../../base/assert.ts';
 import { cleanTitle } from '../../ui/values.ts';
-import { Note } from '../documents/notes.ts';
-import { storedTitle, targetKey, type ReviewEntry } from '../documents/review.ts';
+import { Note } from '../../workspace/model/notes.ts';
+import { storedTitle } from '../documents/stored-title.ts';
+import { targetKey, type ReviewEntry } from '../../workspace/model/review.ts';
 import type { SpaceSession } from '../session/space-session.ts';
-import { isPartOf } from '../documents/is-part-of.ts';
+import { isPartOf } from '../../workspace/model/is-part-of.ts';
 
 type Session = Pick<SpaceSession, 'catalogue' | 'valuesOf' | 'pageOf' | 'subscribeDocuments'>;
 

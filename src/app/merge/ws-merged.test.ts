@@ -1,6 +1,6 @@
 import { beforeEach, expect, test } from 'vitest';
 import { page, userEvent } from 'vitest/browser';
-import { removeDocument } from '../documents/catalogue.ts';
+import { removeDocument } from '../../workspace/model/catalogue.ts';
 import { showSpace } from '../shell.ts';
 import { writtenApart, type ApartEdit } from '../testing/apart.ts';
 import { accessibilityFaults } from '../testing/axe.ts';

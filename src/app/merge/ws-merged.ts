@@ -38,8 +38,8 @@ import { words } from './words.ts';
 import { styles } from './ws-merged.styles.ts';
 import { closeOnBack } from '../../ui/back.ts';
 import type { DocumentsView } from '../documents/documents-controller.ts';
-import { isNoteOf } from '../documents/note-ids.ts';
-import type { ReviewEntry } from '../documents/review.ts';
+import { isNoteOf } from '../../workspace/model/note-ids.ts';
+import type { ReviewEntry } from '../../workspace/model/review.ts';
 import { entriesFor, sentenceOf } from './ws-review-list.ts';
 
 /** The editor of a page that was just opened appears a moment after the page. */

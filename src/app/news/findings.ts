@@ -7,13 +7,14 @@ import type { Value } from '../../crdt/value.ts';
 import { mentionsOf } from '../../ui/mentions.ts';
 import { keyOf } from '../../ui/values.ts';
 import { readThreads } from '../comments/comments.ts';
-import { boardTree, cardReader } from '../documents/board/board.ts';
-import { cardCommentsMap, decodeCardComment, readComments } from '../documents/board/card-comments.ts';
-import type { CatalogueEntry } from '../documents/catalogue.ts';
-import { nodeOf } from '../documents/edits.ts';
-import { isNoteOf } from '../documents/note-ids.ts';
-import { noteIdOf } from '../documents/notes.ts';
-import { decodePerson, directoryOf, type Directory } from '../people/directory.ts';
+import { boardTree, cardReader } from '../../workspace/model/board.ts';
+import { cardCommentsMap, decodeCardComment, readComments } from '../../workspace/model/card-comments.ts';
+import type { CatalogueEntry } from '../../workspace/model/catalogue.ts';
+import { nodeOf } from '../../workspace/model/edits.ts';
+import { isNoteOf } from '../../workspace/model/note-ids.ts';
+import { noteIdOf } from '../../workspace/model/notes.ts';
+import { decodePerson, type Directory } from '../../workspace/model/people.ts';
+import { directoryOf } from '../people/directory.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 
 export interface NewsEntry {

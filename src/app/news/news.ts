@@ -8,8 +8,8 @@
 import type { DocumentId, ReplicaId } from '../../base/ids.ts';
 import { loggedEditsOf } from '../../replica/documents/concurrent-edits.ts';
 import { keepChoice, keptChoice } from '../../ui/kept-choice.ts';
-import { readCatalogue, type CatalogueEntry } from '../documents/catalogue.ts';
-import { noteIdPrefix } from '../documents/note-ids.ts';
+import { readCatalogue, type CatalogueEntry } from '../../workspace/model/catalogue.ts';
+import { noteIdPrefix } from '../../workspace/model/note-ids.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { Finder, type NewsEntry } from './findings.ts';
 import { openingOf, type Opening } from './opening.ts';

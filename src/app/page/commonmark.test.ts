@@ -1,7 +1,7 @@
 /** The examples of the CommonMark specification, as a page is read and printed. */
 import spec from 'commonmark-spec/spec.txt?raw';
 import { expect, test } from 'vitest';
-import { safeHref } from '../documents/safe-href.ts';
+import { safeHref } from '../../workspace/export/safe-href.ts';
 import { blocksOf } from './page-elements.ts';
 
 const range = (from: number, to: number): number[] =>

@@ -1,66 +1,11 @@
-/**
- * Who owns each device, and what that person is called now. Votes, assignments and bookings store
- * a device id and look the name up here, so a later name shows everywhere. The name stored beside
- * the id is for older versions, and for devices whose name is not known here.
- */
+/** The directory of the app's session, and a controller that follows it. */
 import type { ReactiveControllerHost } from 'lit';
-import { isId, type DeviceId } from '../../base/ids.ts';
-import type { Value } from '../../crdt/value.ts';
-import type { Profile } from '../../replica/peers/profile.ts';
+import type { DeviceId } from '../../base/ids.ts';
 import { Following } from '../../ui/following.ts';
-import { cleanTitle } from '../../ui/values.ts';
 import { deviceNamer } from './device-name.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { isDrawnName } from './first-profile.ts';
-
-/** A reference to a person, by one of their devices. */
-export interface PersonRef extends Profile {
-  readonly deviceId: DeviceId;
-}
-
-interface Listing {
-  /** All of the person's devices, ascending. */
-  readonly devices: readonly DeviceId[];
-  readonly name: string | undefined;
-  readonly colour: number | undefined;
-}
-
-export class Directory {
-  readonly #listings: ReadonlyMap<DeviceId, Listing>;
-
-  /** An empty directory treats every device as a person of its own. */
-  constructor(listings: ReadonlyMap<DeviceId, Listing> = new Map()) {
-    this.#listings = listings;
-  }
-
-  devicesOf(deviceId: DeviceId): readonly DeviceId[] {
-    return this.#listings.get(deviceId)?.devices ?? [deviceId];
-  }
-  /** The same id for all devices of one person. */
-  personOf(deviceId: DeviceId): DeviceId {
-    return this.devicesOf(deviceId)[0] ?? deviceId;
-  }
-  isSame(a: DeviceId, b: DeviceId): boolean {
-    return this.personOf(a) === this.personOf(b);
-  }
-
-  /** `stored` with the person's present name and colour, as far as they are known. */
-  resolve<T extends PersonRef>(stored: T): T {
-    const { name = stored.name, colour = stored.colour } = this.#listings.get(stored.deviceId) ?? {};
-    return { ...stored, name, colour };
-  }
-
-  /** Each person with a known name, once. */
-  everyone(): readonly PersonRef[] {
-    return [...this.#listings].flatMap(([deviceId, { name, colour = 1 }]) =>
-      name === undefined || this.personOf(deviceId) !== deviceId ? [] : [{ deviceId, name, colour }],
-    );
-  }
-
-  equals(other: Directory): boolean {
-    return JSON.stringify([...this.#listings]) === JSON.stringify([...other.#listings]);
-  }
-}
+import { type PersonRef, type Listing, Directory } from '../../workspace/model/people.ts';
 
 export function directoryOf(session: SpaceSession): Directory {
   const { peers, devices: inLog } = session.status();
@@ -88,29 +33,6 @@ export const selfOf = (session: SpaceSession): PersonRef => ({
   deviceId: session.deviceId,
   ...session.profile(),
 });
-
-/** Older versions and imports name a person without a device. */
-export interface StoredPerson extends Profile {
-  readonly deviceId?: DeviceId;
-}
-
-/** Reads `[name, colour, deviceId]`. */
-export function decodePerson(value: Value | undefined): StoredPerson {
-  const [name, colour, deviceId] = Array.isArray(value) ? (value as readonly Value[]) : [];
-  return {
-    name: cleanTitle(name),
-    colour: typeof colour === 'number' && colour >= 1 && colour <= 12 ? Math.floor(colour) : 1,
-    ...(typeof deviceId === 'string' && isId(deviceId) ? { deviceId: deviceId as DeviceId } : {}),
-  };
-}
-export const encodePerson = ({ name, colour, deviceId }: StoredPerson): Value =>
-  deviceId === undefined ? [name, colour] : [name, colour, deviceId];
-
-/** The present profile of a person who was stored with `encodePerson`. */
-export function personIn(value: Value | undefined, directory: Directory): StoredPerson {
-  const { deviceId, ...profile } = decodePerson(value);
-  return deviceId === undefined ? profile : directory.resolve({ ...profile, deviceId });
-}
 
 /** Updates its host when a name, or the owner of a device, changes. */
 export class DirectoryController {

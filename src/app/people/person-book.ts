@@ -26,7 +26,7 @@ import {
 import { nobleCrypto } from '../../sync/crypto.ts';
 import type { PersonSession } from '../session/group-session.ts';
 import { whenOf } from '../../ui/when.ts';
-import { checked } from './signatures.ts';
+import { checked } from '../../workspace/model/signatures.ts';
 import { nameOf } from '../../ui/names.ts';
 
 /** Of one thing; all are kept. */

@@ -9,6 +9,7 @@ import { load, whenLoaded } from '../chunks.ts';
 import type { PersonBook } from '../people/person-book.ts';
 import type { GroupSession } from '../session/space-session.ts';
 import { DecidedWishes } from '../../bookings/decided-wishes.ts';
+import { KnownDecisions } from '../../bookings/known-decisions.ts';
 import type { SpaceRuntime } from '../../space/runtime/space-runtime.ts';
 import type { BookingService, GroupService, Takeover } from './agreement.ts';
 
@@ -26,6 +27,7 @@ export class LocalGroup implements GroupSession {
   readonly #subscribers = new Set<() => void>();
   readonly #heldUntilMs = new Map<string, number>();
   readonly #decided: DecidedWishes;
+  readonly #known: KnownDecisions;
   #group: GroupService | undefined;
   #bookings: BookingService | undefined;
   #takeover: Takeover | undefined;
@@ -49,6 +51,12 @@ export class LocalGroup implements GroupSession {
       () => this.#replica.group,
       () => this.#lookSoon(),
     );
+    this.#known = new KnownDecisions({
+      decided: this.#decided,
+      group: () => this.#replica.group,
+      record: () => this.#group?.decisions.record,
+      desk: () => this.#bookings?.desk,
+    });
   }
 
   get #replica(): Replica {
@@ -87,13 +95,7 @@ export class LocalGroup implements GroupSession {
    * outlives a crash.
    */
   wish(wish: string): WishState | undefined {
-    const state =
-      this.#group?.decisions.record.wish(wish) ??
-      this.#decided.wish(wish) ??
-      this.#bookings?.desk?.answer(wish);
-    if (state !== undefined) return state;
-    const place = this.#replica.group?.confirmedBefore.find(booked => booked.wish === wish)?.place;
-    return place === undefined ? undefined : { type: 'confirmed', place };
+    return this.#known.wish(wish);
   }
   #lookSoon(): void {
     this.#soon ??= setTimeout(() => {
@@ -105,11 +107,7 @@ export class LocalGroup implements GroupSession {
     return this.#replica.group?.machine?.hasRoom(resource) ?? true;
   }
   owners(resource: string): ReadonlyMap<number, string> {
-    const { group } = this.#replica;
-    const before = group?.confirmedBefore.filter(booked => booked.resource === resource) ?? [];
-    const owners = before.length === 0 ? group?.machine?.owners(resource) : undefined;
-    const known = owners ?? new Map(before.map(({ place, wish }) => [place, wish]));
-    return this.#group?.decisions.record.owners(resource, known) ?? known;
+    return this.#known.owners(resource);
   }
   take(resource: string, done: (wish: string | undefined) => void): void {
     const { client } = this;

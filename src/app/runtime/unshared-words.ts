@@ -11,8 +11,9 @@ import type { Text } from '../../crdt/text/text.ts';
 import { editsIn, type Edit } from '../../replica/documents/edits-in.ts';
 import { until } from '../../space/until.ts';
 import { nobleCrypto } from '../../sync/crypto.ts';
-import { readCatalogue } from '../documents/catalogue.ts';
-import { titleOf, untitledOf } from '../documents/titles.ts';
+import { readCatalogue } from '../../workspace/model/catalogue.ts';
+import { titleOf } from '../../workspace/model/titles.ts';
+import { untitledOf } from '../documents/by-kind.ts';
 import type { UnsharedWords } from '../session/space-session.ts';
 import type { LocalSession } from './local-session.ts';
 

@@ -4,9 +4,9 @@
  * nothing until then. While nobody searches, it only notes which documents changed.
  */
 import type { DocumentId } from '../../base/ids.ts';
-import type { CatalogueEntry } from '../documents/catalogue.ts';
+import type { CatalogueEntry, DocumentKind } from '../../workspace/model/catalogue.ts';
 import type { Content } from '../documents/kind.ts';
-import { documentKinds, kinds, type DocumentKind } from '../documents/by-kind.ts';
+import { documentKinds, kinds } from '../documents/by-kind.ts';
 import { scriptUrl } from '../../ui/trusted.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import workerUrl from './search.worker.ts?worker&url';

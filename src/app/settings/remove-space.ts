@@ -5,7 +5,7 @@ import { changesOf, listOf } from '../../ui/quantities.ts';
 import { filesIfAny } from '../attachments/entrance.ts';
 import { appRoot } from '../session/app-root.ts';
 import type { SpaceSession } from '../session/space-session.ts';
-import { readCatalogue } from '../documents/catalogue.ts';
+import { readCatalogue } from '../../workspace/model/catalogue.ts';
 
 const words = {
   title: 'Remove this space from this device?',

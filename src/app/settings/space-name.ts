@@ -1,6 +1,7 @@
 /** What a backup is called: by its space, and by the day. */
-import { readCatalogue } from '../documents/catalogue.ts';
-import { titleOf, untitledOf } from '../documents/titles.ts';
+import { readCatalogue } from '../../workspace/model/catalogue.ts';
+import { titleOf } from '../../workspace/model/titles.ts';
+import { untitledOf } from '../documents/by-kind.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 
 type Named = Pick<SpaceSession, 'catalogue' | 'firstPage' | 'pageOf'>;

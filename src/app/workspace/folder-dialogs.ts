@@ -5,7 +5,7 @@ import type { OpId } from '../../crdt/context.ts';
 import { ask, askFor } from '../../ui/ask.ts';
 import { countOf } from '../../ui/quantities.ts';
 import { titleLengthMax } from '../../ui/values.ts';
-import { addFolder, foldersTree, moveInto, purge, rowsOf } from '../documents/folders.ts';
+import { addFolder, foldersTree, moveInto, purge, rowsOf } from '../../workspace/model/folders.ts';
 import type { ValuesSession } from '../session/document-session.ts';
 
 const words = {

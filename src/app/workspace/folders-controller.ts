@@ -9,7 +9,14 @@ import { keepChoice, keptChoice } from '../../ui/kept-choice.ts';
 import { cleanTitle } from '../../ui/values.ts';
 import type { MenuItem } from '../../ui/ws-menu.ts';
 import type { ListedDocument } from '../documents/documents-controller.ts';
-import { deleteFolder, foldersTree, moveInto, rowsOf, type Folder, type Row } from '../documents/folders.ts';
+import {
+  deleteFolder,
+  foldersTree,
+  moveInto,
+  rowsOf,
+  type Folder,
+  type Row,
+} from '../../workspace/model/folders.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import type { folderDialogs } from './folder-dialogs.ts';
 import { words } from './words.ts';

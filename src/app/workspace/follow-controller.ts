@@ -8,7 +8,7 @@ import type { SpaceSession } from '../session/space-session.ts';
 import type { DocumentsController } from '../documents/documents-controller.ts';
 import type { WsSpace } from './ws-space.ts';
 import { nameOf } from '../../ui/names.ts';
-import { isNoteOf } from '../documents/note-ids.ts';
+import { isNoteOf } from '../../workspace/model/note-ids.ts';
 
 declare global {
   interface HTMLElementEventMap {

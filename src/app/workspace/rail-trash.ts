@@ -5,7 +5,7 @@ import { icons } from '../../ui/all-icons.ts';
 import { tell } from '../../ui/tell.ts';
 import { iconOf } from '../documents/by-kind.ts';
 import type { ListedDocument } from '../documents/documents-controller.ts';
-import { isPurged } from '../documents/folders.ts';
+import { isPurged } from '../../workspace/model/folders.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import type { FoldersController } from './folders-controller.ts';
 import { RowsController } from './rows-controller.ts';

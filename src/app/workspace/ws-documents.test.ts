@@ -3,9 +3,9 @@
  */
 import { beforeEach, describe, expect, test, vi } from 'vitest';
 import { page, userEvent } from 'vitest/browser';
-import { addCard, beginBoard, readBoard } from '../documents/board/board.ts';
-import { addDocument } from '../documents/catalogue.ts';
-import { beginPoll, readPoll, vote } from '../documents/poll/poll.ts';
+import { addCard, beginBoard, readBoard } from '../../workspace/model/board.ts';
+import { addDocument } from '../../workspace/model/catalogue.ts';
+import { beginPoll, readPoll, vote } from '../../workspace/model/poll.ts';
 import { newDocumentId, type DocumentId } from '../../base/ids.ts';
 import { documentHref } from '../session/route.ts';
 import { showSpace } from '../shell.ts';

@@ -11,7 +11,7 @@ import { tell } from '../../ui/tell.ts';
 import { dayOf } from '../../ui/when.ts';
 import { words } from './words.ts';
 import { styles } from './ws-home.styles.ts';
-import { kindOf } from '../documents/catalogue.ts';
+import { kindOf } from '../../workspace/model/catalogue.ts';
 
 /** How many documents, from all spaces, are shown as recent. */
 const recentMax = 6;

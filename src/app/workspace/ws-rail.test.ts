@@ -6,7 +6,7 @@ import { beforeEach, expect, test, vi } from 'vitest';
 import { page, userEvent } from 'vitest/browser';
 import { newDocumentId, type DocumentId } from '../../base/ids.ts';
 import { documentOf } from '../../crdt/document/shared.testing.ts';
-import { addDocument, readCatalogue, renameDocument } from '../documents/catalogue.ts';
+import { addDocument, readCatalogue, renameDocument } from '../../workspace/model/catalogue.ts';
 import { showSpace } from '../shell.ts';
 import { accessibilityFaults } from '../testing/axe.ts';
 import { expectFocus } from '../testing/focus.ts';

@@ -26,8 +26,8 @@ import type { MenuItem } from '../../ui/ws-menu.ts';
 import type { WsSearch } from './ws-search.ts';
 import { field, type StoredText } from '../../ui/field.ts';
 import { load } from '../chunks.ts';
-import { storedTitle } from '../documents/review.ts';
-import { titleOf } from '../documents/titles.ts';
+import { storedTitle } from '../documents/stored-title.ts';
+import { titleOf } from '../../workspace/model/titles.ts';
 
 /** The type of a dragged document, so that nothing else is taken for one. */
 const dragType = 'application/x-peerloom-document';

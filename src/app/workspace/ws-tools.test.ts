@@ -4,7 +4,7 @@ import { beforeEach, describe, expect, test } from 'vitest';
 import { page, userEvent } from 'vitest/browser';
 import { newDocumentId } from '../../base/ids.ts';
 import { load } from '../chunks.ts';
-import { addDocument } from '../documents/catalogue.ts';
+import { addDocument } from '../../workspace/model/catalogue.ts';
 import { showSpace } from '../shell.ts';
 import { accessibilityFaults } from '../testing/axe.ts';
 import { expectFocus } from '../testing/focus.ts';

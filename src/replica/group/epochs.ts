@@ -49,7 +49,7 @@ export class Epochs {
       .here(this.#local.charterId)
       .some(({ known, peer }) => peer.isConnected && known.role === 'leader');
     const isNeeded =
-      this.#local.seat === undefined || ((this.#local.driver?.machine?.index ?? 0) === 0 && !isLed);
+      this.#local.seat === undefined || ((this.#local.driver?.machine.index ?? 0) === 0 && !isLed);
     return isNeeded ? undefined : { reason: 'not-needed' };
   }
   /**

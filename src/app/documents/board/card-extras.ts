@@ -7,12 +7,18 @@ import { draftField, submitDraft } from '../../../ui/field.ts';
 import { withMentions } from '../../../ui/mentions.ts';
 import { keyOf } from '../../../ui/values.ts';
 import { whenOf } from '../../../ui/when.ts';
-import { selfOf, type Directory } from '../../people/directory.ts';
+import { selfOf } from '../../people/directory.ts';
+import type { Directory } from '../../../workspace/model/people.ts';
 import { kinds } from '../by-kind.ts';
-import { readCatalogue, type CatalogueEntry } from '../catalogue.ts';
+import { readCatalogue, type CatalogueEntry } from '../../../workspace/model/catalogue.ts';
 import type { Editing, Step } from '../editing.ts';
-import { isSamePerson } from './board.ts';
-import { addComment, cardCommentLengthMax, deleteComment, readComments } from './card-comments.ts';
+import { isSamePerson } from '../../../workspace/model/board.ts';
+import {
+  addComment,
+  cardCommentLengthMax,
+  deleteComment,
+  readComments,
+} from '../../../workspace/model/card-comments.ts';
 import { moveToBoard, type CardRef } from './moves.ts';
 import { words as all } from './words.ts';
 

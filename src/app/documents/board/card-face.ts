@@ -2,7 +2,7 @@
 import { fileLinks } from '../../../space/files/address.ts';
 import { html, nothing, type TemplateResult } from 'lit';
 import { viewerZone, wallTime } from '../../../ui/time-span.ts';
-import type { Board, Card } from './board.ts';
+import type { Board, Card } from '../../../workspace/model/board.ts';
 import { words } from './words.ts';
 
 /** The face of a card shows its note as plain text. */

@@ -4,7 +4,7 @@
  */
 import type { OpId } from '../../../crdt/context.ts';
 import { keyOf } from '../../../ui/values.ts';
-import type { Board, Card, Column } from './board.ts';
+import type { Board, Card, Column } from '../../../workspace/model/board.ts';
 import { words as all } from './words.ts';
 
 interface Surface {

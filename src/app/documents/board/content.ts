@@ -2,13 +2,21 @@ import type { DocumentId } from '../../../base/ids.ts';
 import type { Part } from '../search-parts.ts';
 import type { SpaceSession } from '../../session/space-session.ts';
 import type { ValuesSession } from '../../session/document-session.ts';
-import { literal, literalLines } from '../literal.ts';
-import type { Table } from '../tables.ts';
-import { addCard, addColumn, beginBoard, fillCard, readBoard, type Board, type Card } from './board.ts';
+import type { Table } from '../../../workspace/export/tables.ts';
+import {
+  addCard,
+  addColumn,
+  beginBoard,
+  fillCard,
+  readBoard,
+  defaultColumns,
+  type Board,
+  type Card,
+} from '../../../workspace/model/board.ts';
 import { directoryOf } from '../../people/directory.ts';
-import { readComments } from './card-comments.ts';
+import { readComments } from '../../../workspace/model/card-comments.ts';
 import { contextOf } from './items.ts';
-import { words } from './words.ts';
+import { boardAsMarkdown, boardTables } from '../../../workspace/export/board-export.ts';
 
 export { items } from './items.ts';
 
@@ -22,7 +30,7 @@ function commentReader(session: SpaceSession, documentId: DocumentId) {
 }
 
 export function begin(values: ValuesSession): void {
-  values.transact(document => beginBoard(document, words.columns));
+  values.transact(document => beginBoard(document, defaultColumns));
 }
 
 /** A column at a time: all of it might be more than fits into one edit. */
@@ -40,39 +48,9 @@ export function copy(session: SpaceSession, from: DocumentId, to: DocumentId): v
 export function asMarkdown(session: SpaceSession, documentId: DocumentId, title: string): string {
   return boardAsMarkdown(title, boardOf(session, documentId));
 }
-export function boardAsMarkdown(name: string, { columns }: Board): string {
-  const lines = [`# ${literal(name)}`];
-  for (const { title, cards } of columns) {
-    lines.push('', `## ${literal(title) || words.untitledColumn}`, '');
-    for (const card of cards) {
-      const people = card.people.map(person => literal(person.name));
-      const state = [
-        ...(card.due === undefined ? [] : [`due ${card.due}`]),
-        ...(card.isArchived ? ['archived'] : []),
-      ];
-      const about = [...card.tags.map(literal), ...people, ...state].join(', ');
-      lines.push(`- ${literal(card.title) || words.untitled}${about === '' ? '' : ` (${about})`}`);
-      if (card.note.trim() === '') continue;
-      lines.push('');
-      // A note may have many thousand lines.
-      for (const line of literalLines(card.note)) lines.push(line === '' ? '' : `  ${line}`);
-    }
-  }
-  return `${lines.join('\n')}\n`;
-}
 
-export function asTables(session: SpaceSession, documentId: DocumentId): readonly Table[] {
-  const rows = boardOf(session, documentId).columns.flatMap(column =>
-    column.cards.map(({ title, note, tags, people }) => [
-      column.title,
-      title,
-      note,
-      tags.join(', '),
-      people.map(({ name }) => name).join(', '),
-    ]),
-  );
-  return [{ ...words.table, rows }];
-}
+export const asTables = (session: SpaceSession, documentId: DocumentId): readonly Table[] =>
+  boardTables(boardOf(session, documentId));
 
 export function asJson(session: SpaceSession, documentId: DocumentId): Readonly<Record<string, unknown>> {
   const commentsOf = commentReader(session, documentId);

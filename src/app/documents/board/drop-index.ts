@@ -1,5 +1,5 @@
 /** Where a card that is dragged over a column would land. */
-import type { Card, Column } from './board.ts';
+import type { Card, Column } from '../../../workspace/model/board.ts';
 
 /**
  * The index of the first element that `isBelow`, or their number. Elements are drawn in order, so

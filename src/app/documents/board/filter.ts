@@ -2,8 +2,8 @@
 import { html, nothing, type ReactiveControllerHost, type TemplateResult } from 'lit';
 import type { OpId } from '../../../crdt/context.ts';
 import { keyOf } from '../../../ui/values.ts';
-import type { Directory, StoredPerson } from '../../people/directory.ts';
-import { isSamePerson, type Board, type Card, type Column } from './board.ts';
+import type { Directory, StoredPerson } from '../../../workspace/model/people.ts';
+import { isSamePerson, type Board, type Card, type Column } from '../../../workspace/model/board.ts';
 import { words } from './words.ts';
 
 /** The choice is this tab's own, and is not stored. */

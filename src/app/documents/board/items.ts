@@ -5,10 +5,10 @@ import { keyOf } from '../../../ui/values.ts';
 import { directoryOf } from '../../people/directory.ts';
 import type { SpaceSession } from '../../session/space-session.ts';
 import type { Items } from '../kind.ts';
-import { Note } from '../notes.ts';
-import { storedTitle } from '../review.ts';
-import { readComments } from './card-comments.ts';
-import { boardTree, cardReader, type BoardContext, type Card } from './board.ts';
+import { Note } from '../../../workspace/model/notes.ts';
+import { storedTitle } from '../stored-title.ts';
+import { readComments } from '../../../workspace/model/card-comments.ts';
+import { boardTree, cardReader, type BoardContext, type Card } from '../../../workspace/model/board.ts';
 import { words } from './words.ts';
 
 export const contextOf = (

@@ -2,13 +2,22 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { DocumentId } from '../../../base/ids.ts';
 import { entriesFor, sentenceOf } from '../../merge/ws-review-list.ts';
-import { Directory, selfOf } from '../../people/directory.ts';
+import { Directory } from '../../../workspace/model/people.ts';
+import { selfOf } from '../../people/directory.ts';
 import type { SpaceSession } from '../../session/space-session.ts';
 import { twoDevices } from '../../testing/two-devices.ts';
 import { editingOf } from '../editing.ts';
-import { Note, noteLengthMax } from '../notes.ts';
-import { addCard, beginBoard, boardTree, fillCard, moveCard, readBoard, setCardValue } from './board.ts';
-import { addComment, readComments } from './card-comments.ts';
+import { Note, noteLengthMax } from '../../../workspace/model/notes.ts';
+import {
+  addCard,
+  beginBoard,
+  boardTree,
+  fillCard,
+  moveCard,
+  readBoard,
+  setCardValue,
+} from '../../../workspace/model/board.ts';
+import { addComment, readComments } from '../../../workspace/model/card-comments.ts';
 import { indexAmongAll } from './filter.ts';
 import { contextOf, items } from './items.ts';
 import { moveToBoard } from './moves.ts';

@@ -14,13 +14,14 @@ import type { OpId } from '../../../crdt/context.ts';
 import type { Value } from '../../../crdt/value.ts';
 import { nobleCrypto } from '../../../sync/crypto.ts';
 import { keyOf } from '../../../ui/values.ts';
-import { Directory, selfOf } from '../../people/directory.ts';
+import { Directory } from '../../../workspace/model/people.ts';
+import { selfOf } from '../../people/directory.ts';
 import type { SpaceSession } from '../../session/space-session.ts';
-import { isLive, nodeOf, trashNode } from '../edits.ts';
-import { Note, noteLengthMax } from '../notes.ts';
-import { addToReview, targetKey } from '../review.ts';
-import { addCard, addColumn, boardTree, cardReader, fillCard } from './board.ts';
-import { addComment, readComments } from './card-comments.ts';
+import { isLive, nodeOf, trashNode } from '../../../workspace/model/edits.ts';
+import { Note, noteLengthMax } from '../../../workspace/model/notes.ts';
+import { addToReview, targetKey } from '../../../workspace/model/review.ts';
+import { addCard, addColumn, boardTree, cardReader, fillCard } from '../../../workspace/model/board.ts';
+import { addComment, readComments } from '../../../workspace/model/card-comments.ts';
 
 export interface CardRef {
   readonly documentId: DocumentId;

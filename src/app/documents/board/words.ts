@@ -4,7 +4,6 @@ import { countOf } from '../../../ui/quantities.ts';
 const cardsOf = (count: number): string => countOf(count, 'card');
 
 export const words = {
-  columns: ['To do', 'Doing', 'Done'],
   boardName: 'Name of the board',
   placeholder: 'Untitled board',
   untitled: 'Untitled',
@@ -18,8 +17,6 @@ export const words = {
   addCardTo: (column: string): string => `Add a card to ${column}`,
   addCard: 'Add a card',
   addColumn: 'Add a column',
-  /** In a spreadsheet. */
-  table: { name: 'Cards', head: ['Column', 'Card', 'Note', 'Tags', 'People'] },
   keys: 'Press Enter to open it, Space to pick it up, then arrow keys to move it.',
   card: 'card',
   workAs: 'Your name on cards',

@@ -21,10 +21,10 @@ import { hueClass } from '../../../ui/hues.ts';
 import { CardMotion } from '../../../ui/motion.ts';
 import { nameOf } from '../../../ui/names.ts';
 import { keyOf } from '../../../ui/values.ts';
-import type { Directory } from '../../people/directory.ts';
+import type { Directory } from '../../../workspace/model/people.ts';
 import type { SpaceSession } from '../../session/space-session.ts';
 import { DocumentScreen } from '../document-screen.ts';
-import { isNoteOf } from '../note-ids.ts';
+import { isNoteOf } from '../../../workspace/model/note-ids.ts';
 import { takesLists } from '../takes-lists.ts';
 import {
   addCard,
@@ -35,7 +35,7 @@ import {
   type Board,
   type Card,
   type Column,
-} from './board.ts';
+} from '../../../workspace/model/board.ts';
 import { Carrying } from './carrying.ts';
 import { dropIndex } from './drop-index.ts';
 import { CardFilter, indexAmongAll } from './filter.ts';

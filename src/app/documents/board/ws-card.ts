@@ -13,12 +13,13 @@ import { field, type StoredText } from '../../../ui/field.ts';
 import { tell } from '../../../ui/tell.ts';
 import { keyOf } from '../../../ui/values.ts';
 import { chooseFiles, fileElement, type Attaching } from '../../attachments/entrance.ts';
-import { Directory, selfOf, type StoredPerson } from '../../people/directory.ts';
+import { Directory, type StoredPerson } from '../../../workspace/model/people.ts';
+import { selfOf } from '../../people/directory.ts';
 import { isDrawnName } from '../../people/first-profile.ts';
 import { nameField } from '../../people/name-field.ts';
 import type { Editing } from '../editing.ts';
-import { nodeOf } from '../edits.ts';
-import { Note } from '../notes.ts';
+import { nodeOf } from '../../../workspace/model/edits.ts';
+import { Note } from '../../../workspace/model/notes.ts';
 import {
   assign,
   boardTree,
@@ -30,7 +31,7 @@ import {
   type Board,
   type Card,
   type Column,
-} from './board.ts';
+} from '../../../workspace/model/board.ts';
 import { askToMove, commentsOf, otherBoards } from './card-extras.ts';
 import { words as all } from './words.ts';
 import { styles } from './ws-card.styles.ts';

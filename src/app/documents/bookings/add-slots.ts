@@ -1,21 +1,17 @@
 /** Puts dates into a sheet as slots, and says beforehand if the space is running out of resources. */
 import { resourcesMax } from '../../../base/limits.ts';
 import { placesMax, readBookings } from '../../../bookings/booking-sheet.ts';
-import { fitOf, resourcesIn, slotEdits } from '../../../bookings/dated-slots.ts';
+import { fitOf, slotEdits } from '../../../bookings/dated-slots.ts';
 import { datedTitle, type Dated } from '../../../ui/time-span.ts';
 import type { SpaceSession } from '../../session/space-session.ts';
-import { readCatalogue } from '../catalogue.ts';
+import { readCatalogue } from '../../../workspace/model/catalogue.ts';
+import { resourcesUsed } from '../../../workspace/model/sheet.ts';
 import { chooseDates } from '../dates/dates.ts';
 import type { Editing } from '../editing.ts';
 import { words } from './words.ts';
 
-/** Deleted sheets count too: the group forgets nothing. */
-function resourcesUsed(session: SpaceSession): number {
-  const { documents, removed } = readCatalogue(session.catalogue.document, session.firstPage);
-  return [...documents, ...removed]
-    .filter(({ kind }) => kind === 'bookings')
-    .reduce((sum, { documentId }) => sum + resourcesIn(session.valuesOf(documentId).document), 0);
-}
+const usedIn = (session: SpaceSession): number =>
+  resourcesUsed(readCatalogue(session.catalogue.document, session.firstPage), session);
 
 /** One undo step. Dates that the sheet has already are left out. */
 export function addSlots(editing: Editing, dates: readonly Dated[], places: number): Promise<void> {
@@ -24,7 +20,7 @@ export function addSlots(editing: Editing, dates: readonly Dated[], places: numb
   const { bookables } = readBookings(values.document, documentId);
   const known = new Set(bookables.flatMap(({ when }) => (when ? [sameOf(when)] : [])));
   const fresh = dates.filter(when => !known.has(sameOf(when)));
-  const isPooled = fitOf(resourcesUsed(session), fresh.length, places) === 'pooled';
+  const isPooled = fitOf(usedIn(session), fresh.length, places) === 'pooled';
   return editing.addAll(() => slotEdits(fresh, places, isPooled).forEach(edit => values.transact(edit)));
 }
 
@@ -35,7 +31,7 @@ export async function askSlots(
   usual: number,
   lines?: readonly string[],
 ): Promise<'added' | 'text' | undefined> {
-  const used = resourcesUsed(editing.session);
+  const used = usedIn(editing.session);
   const answer = await chooseDates(host, {
     lines,
     places: { usual, max: placesMax },

@@ -10,6 +10,7 @@ import { showSpan, viewerZone, wallTime, type ShownSpan, type TimeSpan } from '.
 import { reportUnloaded } from '../dates/dates.ts';
 import type { weekOf } from '../dates/series.ts';
 import { words } from './words.ts';
+import { isPast } from '../../../workspace/model/sheet.ts';
 
 const zone = viewerZone();
 
@@ -21,9 +22,6 @@ function shownOf(when: TimeSpan): ShownSpan {
   shownSpans.set(key, shown);
   return shown;
 }
-
-export const isPast = ({ when }: Bookable, nowMs = Date.now()): boolean =>
-  when !== undefined && when.endMs <= nowMs;
 
 /** The title of a line. The day is in the heading above it. */
 export function titleOf({ title, when }: Bookable): TemplateResult {

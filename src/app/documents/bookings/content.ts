@@ -2,20 +2,19 @@ import type { DocumentId } from '../../../base/ids.ts';
 import type { Part } from '../search-parts.ts';
 import type { SpaceSession } from '../../session/space-session.ts';
 import { words } from './words.ts';
-import { literal } from '../literal.ts';
-import type { Table } from '../tables.ts';
-import {
-  addBookable,
-  confirmedOf,
-  ownersOf,
-  shownState,
-  type Bookable,
-  type BookingSheet,
-} from '../../../bookings/booking-sheet.ts';
+import { literal } from '../../../workspace/export/literal.ts';
+import type { Table } from '../../../workspace/export/tables.ts';
+import { addBookable, confirmedOf } from '../../../bookings/booking-sheet.ts';
 import { slotEdits } from '../../../bookings/dated-slots.ts';
 import { spanAsJson } from '../dates/json.ts';
 import { askedWords, requestsOf, seatOf } from './requests.ts';
 import { sheetOf } from './items.ts';
+import {
+  bookingsAsMarkdown,
+  type Taking,
+  takingsOf,
+  sheetTables,
+} from '../../../workspace/export/sheet-export.ts';
 
 export { items } from './items.ts';
 
@@ -45,61 +44,6 @@ export function asMarkdown(session: SpaceSession, documentId: DocumentId, title:
     confirmedOf(session.group, bookable, name => wished.get(name)),
   );
 }
-/** `confirmed`: who has which place for good, in order. */
-export function bookingsAsMarkdown(
-  name: string,
-  { bookables, wishes }: Pick<BookingSheet, 'bookables' | 'wishes'>,
-  confirmed: (bookable: Bookable) => ReadonlyMap<number, string>,
-): string {
-  const who = new Map(wishes.map(wish => [wish.name, literal(wish.who)]));
-  const lines = bookables.map(bookable => {
-    const { title, kind, places } = bookable;
-    const owners = [...confirmed(bookable)];
-    const said = owners.map(([place, wish]) => {
-      const owner = who.get(wish) ?? words.someone;
-      return kind === 'slot' ? owner : `${String(place)} ${owner}`;
-    });
-    const of = kind === 'slot' ? '' : ` (${String(owners.length)} of ${String(places)})`;
-    return `- ${literal(title) || words.untitled}${of}${said.length === 0 ? '' : `: ${said.join(', ')}`}`;
-  });
-  return `${[`# ${literal(name)}`, '', ...lines].join('\n')}\n`;
-}
-
-interface Taking {
-  readonly title: string;
-  /** Undefined: there is only one. */
-  readonly place: number | undefined;
-  readonly name: string;
-  readonly state: 'confirmed' | 'held';
-  /** When it was asked for, in milliseconds since 1970. */
-  readonly wallMs: number | undefined;
-}
-
-/** What is confirmed, and what is only held for a while. */
-function takingsOf(session: SpaceSession, { wishes }: BookingSheet, bookable: Bookable): Taking[] {
-  const { title, kind } = bookable;
-  const byName = new Map(wishes.map(wish => [wish.name, wish]));
-  const confirmed = confirmedOf(session.group, bookable, name => byName.get(name));
-  const owners = [...ownersOf(session.group, bookable)].sort(([a], [b]) => a - b);
-  return owners.flatMap(([place, name]): Taking[] => {
-    const wish = byName.get(name);
-    const isConfirmed = confirmed.has(place);
-    // A ticket that a device has in hand is nobody's yet.
-    if (!isConfirmed && (wish === undefined || shownState(session.group, wish)?.type !== 'reserved'))
-      return [];
-    return [
-      {
-        title,
-        place: kind === 'slot' ? undefined : place,
-        name: wish?.who ?? words.someone,
-        state: isConfirmed ? 'confirmed' : 'held',
-        wallMs: wish?.wallMs,
-      },
-    ];
-  });
-}
-
-/** How much is free, and who has what. */
 export function asTables(session: SpaceSession, documentId: DocumentId): readonly Table[] {
   const sheet = sheetOf(session, documentId);
   const requests = requestsOf(sheet, session.group).flatMap(({ bookable, wishes }) =>
@@ -108,38 +52,15 @@ export function asTables(session: SpaceSession, documentId: DocumentId): readonl
       return [bookable.title, seatOf(bookable, wish), wish.who, asked];
     }),
   );
-  const all = sheet.bookables.map(bookable => ({ bookable, takings: takingsOf(session, sheet, bookable) }));
-  const { free, bookings, states } = words.tables;
-  return [
-    {
-      ...free,
-      rows: all.map(({ bookable: { title, places }, takings }) => {
-        const confirmed = takings.filter(({ state }) => state === 'confirmed').length;
-        const held = takings.length - confirmed;
-        return [title, places, confirmed, held, places - takings.length];
-      }),
-    },
-    ...(session.isReader ? [{ ...words.reader.table, rows: requests }] : []),
-    {
-      ...bookings,
-      rows: all.flatMap(({ takings }) =>
-        takings.map(({ title, place, name, state, wallMs }) => [
-          title,
-          place,
-          name,
-          states[state],
-          wallMs === undefined ? undefined : new Date(wallMs),
-        ]),
-      ),
-    },
-  ];
+  const [free, bookings] = sheetTables(sheet, session.group);
+  return [free, ...(session.isReader ? [{ ...words.reader.table, rows: requests }] : []), bookings];
 }
 
 export function asJson(session: SpaceSession, documentId: DocumentId): Readonly<Record<string, unknown>> {
   const sheet = sheetOf(session, documentId);
   const bookings = requestsOf(sheet, session.group).map(({ bookable, wishes }) => {
     const { title, kind, places } = bookable;
-    const takings = takingsOf(session, sheet, bookable);
+    const takings = takingsOf(session.group, sheet, bookable);
     const those = (wanted: Taking['state']) =>
       takings
         .filter(({ state }) => state === wanted)

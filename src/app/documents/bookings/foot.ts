@@ -11,7 +11,7 @@ import { needsLink } from '../../session/devices.ts';
 import { settingsHref } from '../../session/route.ts';
 import type { SpaceSession } from '../../session/space-session.ts';
 import type { Editing } from '../editing.ts';
-import { limitOf, setLimit } from './allowance.ts';
+import { limitOf, setLimit } from '../../../workspace/model/allowance.ts';
 import { calendarItems } from './calendar.ts';
 import type { Wishes } from './line.ts';
 import { awaySinceMs, quietSinceMs, takeOverFrom } from './take-over.ts';

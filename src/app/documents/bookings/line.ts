@@ -11,11 +11,11 @@ import {
   shownState,
   type Bookable,
   type BookingSheet,
-  type Decisions,
   type Wish,
 } from '../../../bookings/booking-sheet.ts';
 import { whenOf } from '../../../ui/when.ts';
 import { labelOf } from './selection.ts';
+import { isOpen } from '../../../workspace/model/sheet.ts';
 
 /** Whose a place is. */
 export interface Owner {
@@ -216,10 +216,4 @@ function isOver(name: string, group: GroupSession | undefined, view: GroupView |
     group?.wish(name)?.type === 'reserved' &&
     (group.heldUntilMs(name) ?? Infinity) < Date.now()
   );
-}
-
-/** It may yet be had, or is. */
-export function isOpen({ name, isWithdrawn, isPutAway }: Wish, group: Decisions | undefined): boolean {
-  const type = group?.wish(name)?.type;
-  return !isWithdrawn && !isPutAway && (type === undefined || type === 'reserved' || type === 'confirmed');
 }

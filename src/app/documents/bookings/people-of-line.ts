@@ -5,8 +5,8 @@ import { joinWaitingList, leaveWaitingList } from '../../../bookings/waiting-lis
 import type { MenuItem } from '../../../ui/ws-menu.ts';
 import { selfOf } from '../../people/directory.ts';
 import type { Editing } from '../editing.ts';
-import type { Edit } from '../edits.ts';
-import type { Allowance } from './allowance.ts';
+import type { Edit } from '../../../workspace/model/edits.ts';
+import type { Allowance } from '../../../workspace/model/allowance.ts';
 import type { Line } from './line.ts';
 import { words } from './words.ts';
 

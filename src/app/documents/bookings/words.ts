@@ -124,13 +124,6 @@ export const words = {
     table: { name: 'Requests', head: ['What', 'Place', 'Name', 'Requested'] },
   },
 
-  /** In a spreadsheet. */
-  tables: {
-    free: { name: 'Free', head: ['What', 'Places', 'Confirmed', 'Held', 'Free'] },
-    bookings: { name: 'Bookings', head: ['What', 'Place', 'Name', 'Status', 'Requested'] },
-    states: { confirmed: 'Confirmed', held: 'Held, not confirmed' },
-  },
-
   booked: (places: number): string => countOf(places, 'booking'),
   options: 'Sheet options',
   how: 'How bookings work',

@@ -3,7 +3,7 @@ import { page, userEvent } from 'vitest/browser';
 import type { DeviceId, DocumentId } from '../../../base/ids.ts';
 import type { GroupView } from '../../../replica/group/view.ts';
 import { addBookable, addWish, readBookings } from '../../../bookings/booking-sheet.ts';
-import { addDocument } from '../catalogue.ts';
+import { addDocument } from '../../../workspace/model/catalogue.ts';
 import { documentHref } from '../../session/route.ts';
 import { showSpace } from '../../shell.ts';
 import { accessibilityFaults } from '../../testing/axe.ts';

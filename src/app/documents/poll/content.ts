@@ -3,12 +3,11 @@ import type { Part } from '../search-parts.ts';
 import type { SpaceSession } from '../../session/space-session.ts';
 import type { ValuesSession } from '../../session/document-session.ts';
 import { directoryOf } from '../../people/directory.ts';
-import { literal } from '../literal.ts';
-import type { Table } from '../tables.ts';
-import { addAnswer, beginPoll, readPoll, setSeveral, type Poll } from './poll.ts';
+import type { Table } from '../../../workspace/export/tables.ts';
+import { addAnswer, beginPoll, readPoll, setSeveral, type Poll } from '../../../workspace/model/poll.ts';
 import { spanAsJson } from '../dates/json.ts';
-import { readRespondents } from './date-poll.ts';
-import { words } from './words.ts';
+import { readRespondents } from '../../../workspace/model/date-poll.ts';
+import { pollAsMarkdown, pollTables } from '../../../workspace/export/poll-export.ts';
 
 export { items } from './items.ts';
 
@@ -31,32 +30,9 @@ export function copy(session: SpaceSession, from: DocumentId, to: DocumentId): v
 export function asMarkdown(session: SpaceSession, documentId: DocumentId, title: string): string {
   return pollAsMarkdown(title, pollOf(session, documentId));
 }
-export function pollAsMarkdown(name: string, { by, answers }: Poll): string {
-  const lines = answers.map(({ title: written, voters, count }) => {
-    const title = literal(written) || words.untitled;
-    if (by === 'tally') return `- ${title}: ${String(count)}`;
-    const names = voters.map(voter => literal(voter.name)).join(', ');
-    return `- ${title}: ${String(voters.length)}${names === '' ? '' : ` (${names})`}`;
-  });
-  return `${[`# ${literal(name)}`, '', ...lines].join('\n')}\n`;
-}
 
-/** The result, and every vote. */
-export function asTables(session: SpaceSession, documentId: DocumentId): readonly Table[] {
-  const { by, answers } = pollOf(session, documentId);
-  const isTally = by === 'tally';
-  const result = answers.map(({ title, count, voters }) => [title, isTally ? count : voters.length]);
-  const { result: about, votes } = words.tables;
-  if (isTally) return [{ ...about, rows: result }];
-  // An answer that nobody chose is there, too.
-  const rows = answers.flatMap(({ title, voters }) =>
-    voters.length === 0 ? [[title, undefined]] : voters.map(({ name }) => [title, name]),
-  );
-  return [
-    { ...about, rows: result },
-    { ...votes, rows },
-  ];
-}
+export const asTables = (session: SpaceSession, documentId: DocumentId): readonly Table[] =>
+  pollTables(pollOf(session, documentId));
 
 export function asJson(session: SpaceSession, documentId: DocumentId): Readonly<Record<string, unknown>> {
   const { by, several, answers } = pollOf(session, documentId);

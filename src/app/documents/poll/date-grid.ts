@@ -3,8 +3,14 @@ import { html, nothing, type TemplateResult } from 'lit';
 import { repeat } from 'lit/directives/repeat.js';
 import { icons } from '../../../ui/all-icons.ts';
 import { showSpan, viewerZone } from '../../../ui/time-span.ts';
-import { bestOf, countOfReply, replies, type Reply, type Respondent } from './date-poll.ts';
-import type { Answer } from './poll.ts';
+import {
+  bestOf,
+  countOfReply,
+  replies,
+  type Reply,
+  type Respondent,
+} from '../../../workspace/model/date-poll.ts';
+import type { Answer } from '../../../workspace/model/poll.ts';
 import { words } from './words.ts';
 
 export interface Grid {

@@ -1,12 +1,20 @@
 import { expect, test } from 'vitest';
 import type { DocumentId } from '../../../base/ids.ts';
 import { keyOf } from '../../../ui/values.ts';
-import { Directory, selfOf } from '../../people/directory.ts';
+import { Directory } from '../../../workspace/model/people.ts';
+import { selfOf } from '../../people/directory.ts';
 import type { SpaceSession } from '../../session/space-session.ts';
 import { twoDevices } from '../../testing/two-devices.ts';
-import type { Edit } from '../edits.ts';
-import { bestOf, readClosing, readRespondents, reply, setClosed, type Reply } from './date-poll.ts';
-import { addAnswer, readPoll, setSeveral, vote } from './poll.ts';
+import type { Edit } from '../../../workspace/model/edits.ts';
+import {
+  bestOf,
+  readClosing,
+  readRespondents,
+  reply,
+  setClosed,
+  type Reply,
+} from '../../../workspace/model/date-poll.ts';
+import { addAnswer, readPoll, setSeveral, vote } from '../../../workspace/model/poll.ts';
 
 const pollId = 'd'.repeat(32) as DocumentId;
 const directory = new Directory();

@@ -2,16 +2,10 @@ import type { DocumentId } from '../../../base/ids.ts';
 import { keyOf } from '../../../ui/values.ts';
 import { directoryOf } from '../../people/directory.ts';
 import type { SpaceSession } from '../../session/space-session.ts';
-import type { Party } from '../agreed.ts';
+import type { Party } from '../../../workspace/model/agreed.ts';
 import type { Items } from '../kind.ts';
-import { pollTree, readBallots, type Ballot } from './poll.ts';
+import { pollTree, readBallots, partiesOf } from '../../../workspace/model/poll.ts';
 import { words } from './words.ts';
-
-/** Those who chose the answer with this key or, without one, any answer. */
-export const partiesOf = (ballots: readonly Ballot[], key: string | undefined): Party[] =>
-  ballots
-    .filter(({ chosen }) => key === undefined || chosen.includes(key))
-    .map(({ voter: { deviceId, name } }) => ({ id: deviceId, deviceId, name }));
 
 const parties = (session: SpaceSession, documentId: DocumentId, key: string | undefined): Party[] =>
   partiesOf(readBallots(session.valuesOf(documentId).document, directoryOf(session)), key);

@@ -1,13 +1,13 @@
 /** Around a poll's answers: who has not answered, that it is closed, and what to do with a date. */
 import { html, nothing, type TemplateResult } from 'lit';
 import type { MenuItem } from '../../../ui/ws-menu.ts';
-import type { Directory } from '../../people/directory.ts';
+import type { Directory } from '../../../workspace/model/people.ts';
 import type { SpaceSession } from '../../session/space-session.ts';
 import { downloadCalendar, reportUnloaded } from '../dates/dates.ts';
 import type { Editing } from '../editing.ts';
 import { dateOf } from './date-grid.ts';
-import type { Closing, Respondent } from './date-poll.ts';
-import type { Answer } from './poll.ts';
+import type { Closing, Respondent } from '../../../workspace/model/date-poll.ts';
+import type { Answer } from '../../../workspace/model/poll.ts';
 import { words } from './words.ts';
 
 /** None for an answer that is only text. */

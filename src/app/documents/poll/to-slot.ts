@@ -10,7 +10,7 @@ import { documentHref } from '../../session/route.ts';
 import { addSlots } from '../bookings/add-slots.ts';
 import { items } from '../bookings/items.ts';
 import { kinds } from '../by-kind.ts';
-import { addDocument, readCatalogue, restoreDocument } from '../catalogue.ts';
+import { addDocument, readCatalogue, restoreDocument } from '../../../workspace/model/catalogue.ts';
 import { editingOf, type Editing } from '../editing.ts';
 import { words } from './words.ts';
 

@@ -21,11 +21,6 @@ export const words = {
   votes: (count: number): string => countOf(count, 'vote'),
   people: (count: number): string =>
     count === 0 ? 'No votes yet' : `${countOf(count, 'person', 'people')} voted`,
-  /** In a spreadsheet. */
-  tables: {
-    result: { name: 'Result', head: ['Answer', 'Votes'] },
-    votes: { name: 'Votes', head: ['Answer', 'Name'] },
-  },
   dates: {
     add: 'Dates…',
     promise: 'Say for each date: yes, if need be, or no. You can change your answers.',

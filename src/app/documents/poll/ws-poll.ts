@@ -13,20 +13,30 @@ import { documentStyles } from '../../../ui/document.styles.ts';
 import { draftField } from '../../../ui/field.ts';
 import { nameOf } from '../../../ui/names.ts';
 import type { MenuItem } from '../../../ui/ws-menu.ts';
-import { selfOf, type PersonRef } from '../../people/directory.ts';
-import { recordAgreed, tracesOf } from '../agreed.ts';
+import { selfOf } from '../../people/directory.ts';
+import type { PersonRef } from '../../../workspace/model/people.ts';
+import { recordAgreed } from '../../../workspace/model/agreed.ts';
+import { tracesOf } from '../rename-traces.ts';
 import { DocumentScreen } from '../document-screen.ts';
 import type { Step } from '../editing.ts';
 import { takesLists } from '../takes-lists.ts';
-import type { Edit } from '../edits.ts';
+import type { Edit } from '../../../workspace/model/edits.ts';
 import { datedTitle } from '../../../ui/time-span.ts';
 import { chooseDates, mayBeDates } from '../dates/dates.ts';
 import { dateGrid } from './date-grid.ts';
 import { gridStyles } from './date-grid.styles.ts';
-import { bestOf, readClosing, readRespondents, reply, setClosed, type Respondent } from './date-poll.ts';
-import { closedPanel, dateItems, missingLine } from './outcome.ts';
-import { items, partiesOf } from './items.ts';
 import {
+  bestOf,
+  readClosing,
+  readRespondents,
+  reply,
+  setClosed,
+  type Respondent,
+} from '../../../workspace/model/date-poll.ts';
+import { closedPanel, dateItems, missingLine } from './outcome.ts';
+import { items } from './items.ts';
+import {
+  partiesOf,
   addAnswer,
   changeRules,
   count,
@@ -40,7 +50,7 @@ import {
   type Ballot,
   type Poll,
   type RuleChange,
-} from './poll.ts';
+} from '../../../workspace/model/poll.ts';
 import { words } from './words.ts';
 import { styles } from './ws-poll.styles.ts';
 import '../../../ui/ws-menu.ts';

@@ -8,7 +8,7 @@ import type { DocumentId } from '../../../base/ids.ts';
 import { imageIdOf } from '../../images/image-shelf.ts';
 import { fileIdIn } from '../../../space/files/address.ts';
 import type { Stretch } from '../../../space/codemirror/composition.ts';
-import { safeHref } from '../../documents/safe-href.ts';
+import { safeHref } from '../../../workspace/export/safe-href.ts';
 import { letterOf } from '../syntax/entities.ts';
 import { footnoteName } from '../syntax/footnotes.ts';
 import { linkTitleOf, targetOf, writtenTarget, type Definitions } from '../syntax/link-targets.ts';

@@ -18,7 +18,7 @@ import type { SyntaxNode, SyntaxNodeRef } from '@lezer/common';
 import { blanksBefore } from '../block-marks.ts';
 import { InSight } from '../in-sight.ts';
 import { replaceText } from '../replacements.ts';
-import { safeHref } from '../../documents/safe-href.ts';
+import { safeHref } from '../../../workspace/export/safe-href.ts';
 import { letterOf } from '../syntax/entities.ts';
 import { footnoteName } from '../syntax/footnotes.ts';
 import { definitionsOf, targetOf, type Definitions } from '../syntax/link-targets.ts';

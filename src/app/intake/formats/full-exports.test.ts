@@ -5,7 +5,7 @@ import { packTar } from 'modern-tar';
 import { expect, test } from 'vitest';
 import { toHex } from '../../../base/bytes.ts';
 import { contentOf } from '../../documents/by-kind.ts';
-import { readCatalogue } from '../../documents/catalogue.ts';
+import { readCatalogue } from '../../../workspace/model/catalogue.ts';
 import { exportSpace } from '../../files/exports.ts';
 import { PlainSession } from '../../testing/plain-session.ts';
 import { Delivery } from '../delivery.ts';

@@ -2,7 +2,7 @@
  * A board of Obsidian's Kanban plugin: Markdown with a heading for each lane and a list item for each
  * card, then the archive below `***`, and a comment with the settings.
  */
-import { frontMatterEnd } from '../../documents/front-matter.ts';
+import { frontMatterEnd } from '../../../workspace/model/front-matter.ts';
 import { boardOf } from '../../documents/incoming-board.ts';
 import type { BoardContent, IncomingCard } from '../../documents/incoming.ts';
 import { Refusal } from '../member.ts';

@@ -2,8 +2,8 @@
 import { boardOf } from '../../documents/incoming-board.ts';
 import type { BoardContent, Flaw, IncomingCard } from '../../documents/incoming.ts';
 import { listOf, textOf, textsOf, valuesOf, type Values } from '../../documents/json-values.ts';
-import { literal } from '../../documents/literal.ts';
-import { safeHref } from '../../documents/safe-href.ts';
+import { literal } from '../../../workspace/export/literal.ts';
+import { safeHref } from '../../../workspace/export/safe-href.ts';
 
 export const isTrello = (json: Values): boolean =>
   Array.isArray(json.lists) && Array.isArray(json.cards) && json.peerloom === undefined;

@@ -5,18 +5,12 @@
  * older versions count it and can cast it. The other two replies are stored beside the ballots, and
  * a vote outranks them.
  */
-import { utf8 } from '../../../base/bytes.ts';
-import { isId, type DeviceId } from '../../../base/ids.ts';
-import type { Document } from '../../../crdt/document/document.ts';
-import type { Value } from '../../../crdt/value.ts';
-import {
-  decodePerson,
-  encodePerson,
-  personIn,
-  type Directory,
-  type PersonRef,
-} from '../../people/directory.ts';
-import { setMember, together, type Edit } from '../edits.ts';
+import { utf8 } from '../../base/bytes.ts';
+import { isId, type DeviceId } from '../../base/ids.ts';
+import type { Document } from '../../crdt/document/document.ts';
+import type { Value } from '../../crdt/value.ts';
+import { decodePerson, encodePerson, personIn, type Directory, type PersonRef } from './people.ts';
+import { setMember, together, type Edit } from './edits.ts';
 import { ballotOf, readBallots, type Answer } from './poll.ts';
 
 export const replies = ['yes', 'maybe', 'no'] as const;

@@ -10,7 +10,7 @@ import type { DocumentTree } from '../../crdt/document/handles/tree.ts';
 import type { Parent, Spot } from '../../crdt/tree/messages.ts';
 import type { Value } from '../../crdt/value.ts';
 import { keyOf } from '../../ui/values.ts';
-import { encodePerson, personIn, type Directory, type PersonRef } from '../people/directory.ts';
+import { encodePerson, personIn, type Directory, type PersonRef } from './people.ts';
 
 /** Returns undefined if it changed nothing. */
 export type Edit = (document: Document) => Edit | undefined;

@@ -11,13 +11,14 @@
  * Removing a document only sets a mark, which can be removed again: nobody loses words because
  * someone else tidied up.
  */
-import type { DocumentId } from '../../base/ids.ts';
-import { isId, lockNote } from '../../base/ids.ts';
+import { isId, lockNote, type DocumentId } from '../../base/ids.ts';
 import type { Document } from '../../crdt/document/document.ts';
 import type { DocumentMap } from '../../crdt/document/handles/map.ts';
 import type { Value } from '../../crdt/value.ts';
-import { documentKinds, type DocumentKind } from './by-kind.ts';
 import { cleanTitle } from '../../ui/values.ts';
+
+export const knownKinds = ['page', 'board', 'poll', 'bookings'] as const;
+export type DocumentKind = (typeof knownKinds)[number];
 
 export interface CatalogueEntry {
   readonly documentId: DocumentId;
@@ -50,7 +51,7 @@ export interface Catalogue {
 }
 
 export function kindOf(value: Value | undefined): CatalogueEntry['kind'] {
-  return documentKinds.find(kind => kind === value) ?? 'unknown';
+  return knownKinds.find(kind => kind === value) ?? 'unknown';
 }
 
 /** An entry as it was read, and the list that it is in. */

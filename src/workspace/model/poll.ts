@@ -8,14 +8,15 @@
  * tallies are counters (PN-Counter). Answers are nodes of a tree, because they have an order, and
  * because their names may change.
  */
-import { isId, type DeviceId } from '../../../base/ids.ts';
-import type { OpId } from '../../../crdt/context.ts';
-import type { Document } from '../../../crdt/document/document.ts';
-import type { Value } from '../../../crdt/value.ts';
-import { byTime, decodeSpan, encodeSpan, type Dated, type TimeSpan } from '../../../ui/time-span.ts';
-import { cleanTitle, keyOf } from '../../../ui/values.ts';
-import { decodePerson, Directory, encodePerson, personIn, type PersonRef } from '../../people/directory.ts';
-import { setMember, together, type Edit } from '../edits.ts';
+import { isId, type DeviceId } from '../../base/ids.ts';
+import type { OpId } from '../../crdt/context.ts';
+import type { Document } from '../../crdt/document/document.ts';
+import type { Value } from '../../crdt/value.ts';
+import { byTime, decodeSpan, encodeSpan, type Dated, type TimeSpan } from '../../ui/time-span.ts';
+import { cleanTitle, keyOf } from '../../ui/values.ts';
+import { decodePerson, Directory, encodePerson, personIn, type PersonRef } from './people.ts';
+import { setMember, together, type Edit } from './edits.ts';
+import type { Party } from './agreed.ts';
 
 export const pollTree = 'answers';
 
@@ -179,3 +180,9 @@ export const count =
     counter.add(amount);
     return count(answer, amount > 0 ? -1 : 1);
   };
+
+/** Those who chose the answer with this key or, without one, any answer. */
+export const partiesOf = (ballots: readonly Ballot[], key: string | undefined): Party[] =>
+  ballots
+    .filter(({ chosen }) => key === undefined || chosen.includes(key))
+    .map(({ voter: { deviceId, name } }) => ({ id: deviceId, deviceId, name }));

@@ -5,11 +5,11 @@
  */
 import type { DocumentId } from '../../base/ids.ts';
 import type { Document } from '../../crdt/document/document.ts';
-import type { ValuesSession } from '../session/document-session.ts';
 import { readCatalogue, type Catalogue, type ReadEntry } from './catalogue.ts';
+import type { Values } from './session.ts';
 
 export class LiveCatalogue {
-  readonly #values: Pick<ValuesSession, 'document'>;
+  readonly #values: Pick<Values, 'document'>;
   readonly #firstPage: DocumentId;
   /** Entries that have not changed since they were read. */
   readonly #entries = new Map<DocumentId, ReadEntry>();
@@ -17,7 +17,7 @@ export class LiveCatalogue {
   #catalogue: Catalogue | undefined;
   #unsubscribe: (() => void) | undefined;
 
-  constructor(values: Pick<ValuesSession, 'document'>, firstPage: DocumentId) {
+  constructor(values: Pick<Values, 'document'>, firstPage: DocumentId) {
     this.#values = values;
     this.#firstPage = firstPage;
   }

@@ -9,8 +9,8 @@ import type { Value } from '../../crdt/value.ts';
 import { decodePersonRecord } from '../../replica/group/person-records.ts';
 import { personRecordsMax, Persons, type Readable } from '../../replica/group/persons.ts';
 import { nobleCrypto } from '../../sync/crypto.ts';
-import type { ValuesSession } from '../session/document-session.ts';
 import { checked } from './signatures.ts';
+import type { Values } from './session.ts';
 
 type Statement = ConstructorParameters<typeof Persons>[0][number];
 
@@ -21,13 +21,13 @@ function isFinal(value: Uint8Array): boolean {
 }
 
 export class PersonCopies {
-  readonly #catalogue: ValuesSession;
+  readonly #catalogue: Values;
   readonly #spaceId: SpaceId;
   #persons: Persons | undefined;
   /** What `#persons` was derived from. */
   #inputs = '';
 
-  constructor(catalogue: ValuesSession, spaceId: SpaceId) {
+  constructor(catalogue: Values, spaceId: SpaceId) {
     this.#catalogue = catalogue;
     this.#spaceId = spaceId;
   }

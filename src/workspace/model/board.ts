@@ -6,18 +6,19 @@
  * wins), and tags and people are OR-Sets (adding wins).
  *
  * Deleting moves a node to the trash, so the cards of a deleted column go with it, unless someone
- * moved them out at the same time. A card's note is a text of its own (`../notes.ts`).
+ * moved them out at the same time. A card's note is a text of its own (`notes.ts`).
  */
-import type { OpId } from '../../../crdt/context.ts';
-import type { Document } from '../../../crdt/document/document.ts';
-import type { Value } from '../../../crdt/value.ts';
-import { cleanTitle, keyOf, textValue } from '../../../ui/values.ts';
-import { Directory, encodePerson, personIn, type StoredPerson } from '../../people/directory.ts';
-import { isLive, moveNode, setMember, together, type Edit } from '../edits.ts';
-import { noteLengthMax } from '../notes.ts';
+import type { OpId } from '../../crdt/context.ts';
+import type { Document } from '../../crdt/document/document.ts';
+import type { Value } from '../../crdt/value.ts';
+import { cleanTitle, keyOf, textValue } from '../../ui/values.ts';
+import { Directory, encodePerson, personIn, type StoredPerson } from './people.ts';
+import { isLive, moveNode, setMember, together, type Edit } from './edits.ts';
+import { noteLengthMax } from './notes.ts';
 import { cardCommentsMap } from './card-comments.ts';
 
 export const boardTree = 'board';
+export const defaultColumns = ['To do', 'Doing', 'Done'] as const;
 
 export interface Card {
   readonly id: OpId;
@@ -51,7 +52,7 @@ export interface BoardContext {
   readonly noteOf: (card: OpId) => string;
 }
 
-const isDay = (value: Value | undefined): value is string =>
+export const isDay = (value: Value | undefined): value is string =>
   typeof value === 'string' && /^\d{4}-\d\d-\d\d$/.test(value) && !Number.isNaN(Date.parse(value));
 
 const nodes = (document: Document) => document.tree(boardTree);

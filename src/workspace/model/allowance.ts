@@ -3,14 +3,13 @@
  * one owner. The limit and the order of a waiting list are kept by the app, so an older version, or
  * two devices that book while apart, can get past them. The sheet then names who is over the limit.
  */
-import type { DeviceId, DocumentId } from '../../../base/ids.ts';
-import type { BookingSheet, Decisions } from '../../../bookings/booking-sheet.ts';
-import { isWaiting, readWaiters, type Waiter } from '../../../bookings/waiting-list.ts';
-import type { Document } from '../../../crdt/document/document.ts';
-import type { Directory } from '../../people/directory.ts';
-import type { Edit } from '../edits.ts';
-import { isPast } from './agenda.ts';
-import { isOpen } from './line.ts';
+import type { DeviceId, DocumentId } from '../../base/ids.ts';
+import type { BookingSheet, Decisions } from '../../bookings/booking-sheet.ts';
+import { isWaiting, readWaiters, type Waiter } from '../../bookings/waiting-list.ts';
+import type { Document } from '../../crdt/document/document.ts';
+import type { Directory } from './people.ts';
+import type { Edit } from './edits.ts';
+import { isPast, isOpen } from './sheet.ts';
 
 /** Bookings per person on this sheet; 0: no limit. */
 export function limitOf(document: Document): number {

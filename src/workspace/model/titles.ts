@@ -1,6 +1,4 @@
 /** What a document is called if it has no name of its own. */
-import { kinds } from './by-kind.ts';
-import type { CatalogueEntry } from './catalogue.ts';
 import { frontMatterEnd } from './front-matter.ts';
 
 /** The words of a line without its Markdown marks; undefined: it has none. */
@@ -63,6 +61,5 @@ const nameIn = (text: string): string | undefined =>
 
 const shortened = (title: string): string => (title.length > 80 ? `${title.slice(0, 79).trimEnd()}…` : title);
 
-/** What a document is called until it has a name of its own. */
-export const untitledOf = (kind: CatalogueEntry['kind']): string =>
-  kind === 'unknown' ? 'Made by a newer version' : kinds[kind].untitled;
+/** How far into a page to look for its title, in UTF-16 units. */
+export const titleUnits = 400;

@@ -1,10 +1,10 @@
 /** The comments of a card: a list under the card's key, so comments written apart are all kept. */
-import type { OpId } from '../../../crdt/context.ts';
-import type { Document } from '../../../crdt/document/document.ts';
-import type { Value } from '../../../crdt/value.ts';
-import { keyOf, textValue } from '../../../ui/values.ts';
-import { encodePerson, personIn, type Directory, type StoredPerson } from '../../people/directory.ts';
-import type { Edit } from '../edits.ts';
+import type { OpId } from '../../crdt/context.ts';
+import type { Document } from '../../crdt/document/document.ts';
+import type { Value } from '../../crdt/value.ts';
+import { keyOf, textValue } from '../../ui/values.ts';
+import { encodePerson, personIn, type Directory, type StoredPerson } from './people.ts';
+import type { Edit } from './edits.ts';
 
 /** In UTF-16 units. */
 export const cardCommentLengthMax = 4000;

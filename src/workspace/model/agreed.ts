@@ -6,11 +6,9 @@
 import type { DeviceId } from '../../base/ids.ts';
 import type { OpId } from '../../crdt/context.ts';
 import type { Document } from '../../crdt/document/document.ts';
-import type { Value } from '../../crdt/value.ts';
-import { listOf } from '../../ui/quantities.ts';
 import { cleanTitle, keyOf } from '../../ui/values.ts';
-import { encodePerson, personIn, type Directory, type PersonRef } from '../people/directory.ts';
-import { words } from './editing-words.ts';
+import { encodePerson, type Directory, type PersonRef } from './people.ts';
+import { addToReview, targetKey, type Target } from './review.ts';
 
 /** One booking or one vote. */
 export interface Party {
@@ -21,7 +19,7 @@ export interface Party {
 }
 
 /** Without a node: the title of the document. */
-const subjectOf = (node: OpId | undefined): string => (node === undefined ? 'title' : keyOf(node));
+export const subjectOf = (node: OpId | undefined): string => (node === undefined ? 'title' : keyOf(node));
 
 /** Records the title that a party sees as they book or vote. */
 export function recordAgreed(
@@ -55,33 +53,23 @@ export function recordRename(
   document.map('renamed').set(subjectOf(node), [to, encodePerson(by)]);
 }
 
-export interface Viewer {
-  readonly deviceId: DeviceId;
-  readonly directory: Directory;
-}
+export const quoted = (title: string): string => `“${title || 'Untitled'}”`;
+const agreedTo = (verb = ''): string => `, which you ${verb}.`;
 
-/** One sentence for each former title that someone agreed to. */
-export function tracesOf(
-  document: Document,
-  { id: node, title }: { readonly id?: OpId; readonly title: string },
+/** The texts of notices. They are stored, and shown after the name of their author. */
+export const notices = {
+  renamed: (from: string, to: string, verb?: string): string =>
+    `renamed ${quoted(from)}${agreedTo(verb)} It is now ${quoted(to)}.`,
+  deleted: (title: string, verb?: string): string => `deleted ${quoted(title)}${agreedTo(verb)}`,
+  restored: (title: string, verb?: string): string => `restored ${quoted(title)}${agreedTo(verb)}`,
+};
+
+/** Leaves a notice in Review for each of the parties' devices. */
+export function notifyParties(
+  catalogue: Document,
   parties: readonly Party[],
-  verb: string,
-  { deviceId: self, directory }: Viewer,
-): readonly string[] {
-  if (parties.length === 0) return [];
-  const titles = document.map('agreed').map(subjectOf(node));
-  const names = new Map<string, Set<string>>();
-  for (const { id, deviceId, name } of parties) {
-    const former = cleanTitle(titles.get(id));
-    if (former === '' || former === title) continue;
-    names.set(
-      former,
-      (names.get(former) ?? new Set()).add(directory.isSame(deviceId, self) ? words.you : name),
-    );
-  }
-  if (names.size === 0) return [];
-  const renamed = document.map('renamed').get(subjectOf(node));
-  const [to, by] = Array.isArray(renamed) ? (renamed as readonly Value[]) : [];
-  const renamer = to === title ? personIn(by, directory).name : '';
-  return [...names].map(([former, those]) => words.trace(listOf([...those]), verb, former, renamer));
+  notice: { readonly target: Target; readonly author: DeviceId; readonly text: string },
+): void {
+  for (const to of new Set(parties.map(({ deviceId }) => deviceId)))
+    addToReview(catalogue, { ...notice, key: `${targetKey(notice.target)} ${to}`, type: 'notice', to });
 }

@@ -21,10 +21,9 @@ import type { Value } from '../../crdt/value.ts';
 import { changesBetween } from '../../replica/documents/changes-between.ts';
 import { nobleCrypto } from '../../sync/crypto.ts';
 import { keyOf, textValue } from '../../ui/values.ts';
-import type { PageSession } from '../session/document-session.ts';
-import type { SpaceSession } from '../session/space-session.ts';
 import { noteIdPrefix } from './note-ids.ts';
 import { isPartOf } from './is-part-of.ts';
+import type { NoteSession, NoteText, Values } from './session.ts';
 
 /** The stored value of a note, in UTF-16 units. The text may be longer. */
 export const noteLengthMax = 20_000;
@@ -33,8 +32,6 @@ const hashOf = (text: string): string => toHex(nobleCrypto.sha256(utf8(text)).su
 
 export const noteIdOf = (documentId: DocumentId, node: OpId): DocumentId =>
   (noteIdPrefix(documentId) + hashOf(keyOf(node))) as DocumentId;
-
-type NoteSession = Pick<SpaceSession, 'pageOf' | 'valuesOf' | 'subscribeDocuments'>;
 
 interface Copy extends IdRange {
   /** Equal for equal copies. */
@@ -50,14 +47,14 @@ function missingFrom(text: string, value: string): { at: number; insert: string 
   return sentences.length === 0 ? undefined : { at: text.length, insert: `\n\n${sentences.join('\n')}` };
 }
 
-export class Note {
+export class Note<Text extends NoteText = NoteText> {
   readonly id: DocumentId;
-  readonly #session: NoteSession;
+  readonly #session: NoteSession<Text>;
   readonly #documentId: DocumentId;
   readonly #tree: string;
   readonly #node: OpId;
 
-  constructor(session: NoteSession, documentId: DocumentId, tree: string, node: OpId) {
+  constructor(session: NoteSession<Text>, documentId: DocumentId, tree: string, node: OpId) {
     this.id = noteIdOf(documentId, node);
     this.#session = session;
     this.#documentId = documentId;
@@ -65,10 +62,10 @@ export class Note {
     this.#node = node;
   }
 
-  get page(): PageSession {
+  get page(): Text {
     return this.#session.pageOf(this.id);
   }
-  get #values(): ReturnType<SpaceSession['valuesOf']> {
+  get #values(): Values {
     return this.#session.valuesOf(this.#documentId);
   }
   get #facts() {

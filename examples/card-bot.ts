@@ -1,0 +1,21 @@
+// Adds a card for each line of its input: tail -f alerts.log | npx tsx card-bot.ts LINK BOARD COLUMN
+import { createInterface } from 'node:readline';
+import { openSpace, serversOf } from 'peerloom/space';
+import { openWorkspace } from 'peerloom/workspace';
+
+const [link, title, column = 'To do'] = process.argv.slice(2);
+if (link === undefined || title === undefined) throw new Error('Usage: card-bot.ts LINK BOARD [COLUMN]');
+
+const space = await openSpace({ folder: 'bot-data', link, signaling: serversOf(link), autoReopen: true });
+space.presence.set({ name: 'Card bot' });
+await space.whenSynced();
+const board = (await openWorkspace(space)).open('board', title);
+board.subscribe(({ columns }) => {
+  console.log(columns.map(one => `${one.title}: ${String(one.cards.length)}`).join(', '));
+});
+
+for await (const line of createInterface({ input: process.stdin }))
+  if (line.trim() !== '') board.addCard(column, { title: line.slice(0, 200), tags: ['bot'] });
+
+await space.whenDelivered();
+await space.close();

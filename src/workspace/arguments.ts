@@ -1,0 +1,98 @@
+/** Checks what programs pass in. The models would shorten or ignore a bad value without an error. */
+import { decodeSpan, type Dated, type TimeSpan } from '../ui/time-span.ts';
+import { titleLengthMax } from '../ui/values.ts';
+
+/** The state of the space does not allow a call. Nothing was changed. */
+export class WorkspaceError extends Error {
+  override readonly name = 'WorkspaceError';
+  readonly reason: 'not-found' | 'ambiguous' | 'poll-rules' | 'past' | 'limit' | 'full';
+
+  constructor(reason: WorkspaceError['reason'], message: string) {
+    super(message);
+    this.reason = reason;
+  }
+}
+
+/** The time of a slot or of a poll's answer. */
+export interface Time {
+  /** ISO 8601 with an offset, such as `2027-06-14T12:00:00Z`. */
+  readonly start: string;
+  /** Exclusive. */
+  readonly end: string;
+  /** The IANA zone in which it was planned, such as `Europe/Berlin`. */
+  readonly timeZone: string;
+  readonly allDay?: boolean;
+}
+
+export function checkText(name: string, value: unknown, lengthMax = titleLengthMax): void {
+  if (typeof value !== 'string') throw new TypeError(`${name} must be a string; got ${typeof value}`);
+  if (value.length > lengthMax)
+    throw new RangeError(`${name} may have ${String(lengthMax)} characters; got ${String(value.length)}`);
+}
+
+export function checkTexts(name: string, values: unknown): void {
+  if (!Array.isArray(values))
+    throw new TypeError(`${name} must be an array of strings; got ${typeof values}`);
+  for (const value of values) checkText(`each of ${name}`, value);
+}
+
+export function checkWhole(name: string, value: number, min: number, max = Infinity): void {
+  if (Number.isInteger(value) && value >= min && value <= max) return;
+  const range = max === Infinity ? `${String(min)} or more` : `${String(min)} to ${String(max)}`;
+  throw new RangeError(`${name} must be a whole number, ${range}; got ${String(value)}`);
+}
+
+export function checkOneOf(name: string, value: unknown, allowed: readonly unknown[]): void {
+  if (!allowed.includes(value))
+    throw new TypeError(`${name} must be one of ${allowed.map(String).join(', ')}; got ${String(value)}`);
+}
+
+export function checkKeys(name: string, options: unknown, allowed: readonly string[]): void {
+  if (typeof options !== 'object' || options === null)
+    throw new TypeError(`${name} must be an object; got ${String(options)}`);
+  for (const key of Object.keys(options)) checkOneOf(`a key of ${name}`, key, allowed);
+}
+
+/** `Date.parse` alone accepts 30 February. */
+export const isCalendarDay = (day: string): boolean => new Date(day).toJSON() === `${day}T00:00:00.000Z`;
+
+/** @internal */
+export function parseTime({ start, end, timeZone, allDay = false }: Time, label: string): Dated {
+  checkText('time.timeZone', timeZone);
+  // Throws a RangeError that names an unknown zone.
+  const zone = new Intl.DateTimeFormat('en', { timeZone }).resolvedOptions().timeZone;
+  const instants = [start, end].map(text => {
+    checkText('time.start and time.end', text);
+    return /T.*(?:Z|[+-]\d\d:\d\d)$/.test(text) && isCalendarDay(text.slice(0, 10)) ? Date.parse(text) : NaN;
+  });
+  const dated = decodeSpan([...instants, zone, allDay], label);
+  if (dated === undefined)
+    throw new RangeError(
+      `time needs a start and a later end, such as 2027-06-14T12:00:00Z; got ${start} and ${end}`,
+    );
+  return dated;
+}
+
+/** @internal */
+export const timeOf = ({ startMs, endMs, zone, isAllDay }: TimeSpan): Time => ({
+  start: new Date(startMs).toISOString(),
+  end: new Date(endMs).toISOString(),
+  timeZone: zone,
+  allDay: isAllDay,
+});
+
+/** The one item that has this key, or else this title. */
+export function pick<Item extends { readonly key: string; readonly title: string }>(
+  what: string,
+  items: readonly Item[],
+  reference: string,
+): Item {
+  checkText(`the id or title of the ${what}`, reference);
+  const byKey = items.find(({ key }) => key === reference);
+  const [item, second] = byKey ? [byKey] : items.filter(({ title }) => title === reference);
+  if (item === undefined)
+    throw new WorkspaceError('not-found', `no ${what} has the id or title "${reference}"`);
+  if (second !== undefined)
+    throw new WorkspaceError('ambiguous', `more than one ${what} is called "${reference}"; use its id`);
+  return item;
+}

@@ -1,0 +1,129 @@
+/**
+ * What all handles of one workspace share, and the only file that reaches into `Space`.
+ *
+ * This library is bundled apart from `peerloom/space`, so that one build serves Node and browsers.
+ * Texts and errors such as `SpaceClosed` therefore come from the space, and are never constructed here.
+ */
+import { catalogueIdOf, firstPageIdOf, type DeviceId, type DocumentId } from '../base/ids.ts';
+import { KnownDecisions } from '../bookings/known-decisions.ts';
+import { DecidedWishes } from '../bookings/decided-wishes.ts';
+import { DecisionRecord } from '../replica/group/decision-record.ts';
+import type { Replica } from '../replica/replica.ts';
+import type { TextSession, ValuesSession } from '../space/documents.ts';
+import { isolated } from '../space/edits.ts';
+import { BookingService } from '../space/services/bookings.ts';
+import type { Space } from '../space/space.ts';
+import { nobleCrypto } from '../sync/crypto.ts';
+import { LiveCatalogue } from './model/live-catalogue.ts';
+import { Directory, type Listing, type PersonRef } from './model/people.ts';
+import { PersonCopies } from './model/person-copies.ts';
+
+export class WorkspaceContext {
+  readonly space: Space['internals'];
+  readonly catalogue: ValuesSession;
+  readonly entries: LiveCatalogue;
+  readonly decisions: KnownDecisions;
+  /** The document in which the decider records its decisions. */
+  readonly recordId: DocumentId;
+  readonly #persons: PersonCopies;
+  /** Called for changes outside documents: of names, of persons and of the group's state. */
+  readonly #watchers = new Set<() => void>();
+  #reportedDirectory = new Directory();
+  #isStale = false;
+
+  constructor(space: Space) {
+    this.space = space.internals;
+    const { runtime, group } = this.space;
+    const { spaceId, driver } = runtime;
+    this.catalogue = this.valuesOf(catalogueIdOf(nobleCrypto, spaceId));
+    this.entries = new LiveCatalogue(this.catalogue, firstPageIdOf(nobleCrypto, spaceId));
+    this.#persons = new PersonCopies(this.catalogue, spaceId);
+    const record = group?.decisions.record ?? new DecisionRecord(nobleCrypto, spaceId, driver);
+    const bookings = group && new BookingService(runtime, group);
+    const invalidate = (): void => void (this.#isStale = true);
+    const member = () => this.replica.group;
+    this.recordId = record.documentId;
+    this.decisions = new KnownDecisions({
+      group: member,
+      decided: new DecidedWishes(member, invalidate),
+      record: () => record,
+      desk: () => bookings?.desk,
+    });
+    group?.subscribe(invalidate);
+    runtime.use({ tick: () => this.#tick() });
+  }
+
+  get replica(): Replica {
+    return this.space.runtime.replica;
+  }
+  get wallMs(): number {
+    return this.space.runtime.platform.clock.wallMs();
+  }
+  get self(): PersonRef {
+    return { ...this.space.runtime.profile, deviceId: this.replica.deviceId };
+  }
+
+  pageOf(documentId: DocumentId): TextSession {
+    return this.space.runtime.documents.textOf(documentId);
+  }
+  valuesOf(documentId: DocumentId): ValuesSession {
+    return this.space.runtime.documents.valuesOf(documentId);
+  }
+  subscribeDocuments(notify: (documentId: DocumentId) => void): () => void {
+    return this.space.runtime.documents.subscribe(notify);
+  }
+
+  /** Verifies the signed statements about which devices belong to one person. */
+  async readPersons(): Promise<void> {
+    const { gate, group } = this.replica;
+    if (!this.catalogue.document.root.has('persons')) return;
+    await this.#persons.read(group?.view().founderKey ?? gate?.access.locks[0]?.signer, gate?.access.writers);
+  }
+
+  /** From the names that devices have signed. */
+  directory(): Directory {
+    const { replica } = this;
+    const { names } = this.space.names;
+    const listings = new Map<DeviceId, Listing>();
+    for (const deviceId of [replica.deviceId, ...replica.status().devices.map(device => device.deviceId)]) {
+      const devices = this.#persons.devicesOf(deviceId);
+      const name = devices.map(device => names.get(device)?.name).find(Boolean);
+      listings.set(deviceId, { devices, name, colour: undefined });
+    }
+    return new Directory(listings);
+  }
+
+  /** Calls `notify` whenever `read` returns another object. `isFor` selects the documents that it reads. */
+  watch<Snapshot>(
+    isFor: (documentId: DocumentId) => boolean,
+    read: () => Snapshot,
+    notify: (snapshot: Snapshot) => void,
+  ): () => void {
+    if (typeof notify !== 'function')
+      throw new TypeError(`subscribe() takes a function; got ${typeof notify}`);
+    let last = read();
+    const check = (): void => {
+      const snapshot = read();
+      if (snapshot !== last) notify((last = snapshot));
+    };
+    const unsubscribe = this.space.edits.subscribe(
+      id => id === this.catalogue.documentId || isFor(id),
+      check,
+    );
+    this.#watchers.add(check);
+    return () => {
+      this.#watchers.delete(check);
+      unsubscribe();
+    };
+  }
+
+  #tick(): void {
+    void this.readPersons();
+    if (this.#watchers.size === 0 || this.space.edits.isClosed) return;
+    const directory = this.directory();
+    if (!this.#isStale && directory.equals(this.#reportedDirectory)) return;
+    this.#isStale = false;
+    this.#reportedDirectory = directory;
+    for (const check of this.#watchers) isolated(check);
+  }
+}

@@ -1,0 +1,229 @@
+import { assert } from '../../base/assert.ts';
+import type { OpId } from '../../crdt/context.ts';
+import { cleanTitle, keyOf } from '../../ui/values.ts';
+import {
+  checkKeys,
+  checkOneOf,
+  checkText,
+  checkTexts,
+  checkWhole,
+  isCalendarDay,
+  pick,
+} from '../arguments.ts';
+import { boardAsMarkdown, boardTables } from '../export/board-export.ts';
+import { csvOf } from '../export/csv.ts';
+import {
+  addCard,
+  addColumn,
+  assign,
+  boardTree,
+  cardReader,
+  changeTags,
+  fillCard,
+  isDay,
+  moveCard,
+  moveColumn,
+  readBoard,
+  setCardValue,
+  type Board,
+} from '../model/board.ts';
+import { addComment, cardCommentLengthMax, readComments } from '../model/card-comments.ts';
+import { isLive, nodeOf } from '../model/edits.ts';
+import { Note, noteLengthMax } from '../model/notes.ts';
+import type { StoredPerson } from '../model/people.ts';
+import { DocumentHandle, type Item } from './document.ts';
+
+export interface CardFields {
+  readonly title: string;
+  readonly note: string;
+  readonly tags: readonly string[];
+  /** Names. One that exactly one member has is linked to that member. */
+  readonly people: readonly string[];
+  /** A day, such as `2027-01-02`. */
+  readonly due: string | null;
+  readonly archived: boolean;
+}
+export interface CardSnapshot extends CardFields {
+  readonly id: string;
+  /** `at` is in ISO 8601, by the author's clock. */
+  readonly comments: readonly { readonly name: string; readonly at: string; readonly text: string }[];
+}
+export interface ColumnSnapshot {
+  readonly id: string;
+  readonly title: string;
+  readonly cards: readonly CardSnapshot[];
+}
+export interface BoardSnapshot {
+  readonly columns: readonly ColumnSnapshot[];
+}
+
+/** Columns of cards. Methods take a column or a card by its id, or by its title if that is unique. */
+export class BoardHandle extends DocumentHandle<BoardSnapshot> {
+  readonly kind = 'board';
+
+  /** Adds it on the right, and returns its id. */
+  addColumn(title: string): string {
+    checkText('title', title);
+    return keyOf(this.transact(document => addColumn(document, title)));
+  }
+  renameColumn(column: string, title: string): void {
+    this.renameItem(boardTree, this.#column(column), title);
+  }
+  moveColumn(column: string, index: number): void {
+    checkWhole('index', index, 0);
+    this.transact(moveColumn(this.#column(column).id, index));
+  }
+  /** With its cards. People can restore it in the app. */
+  deleteColumn(column: string): void {
+    this.deleteItem(boardTree, this.#column(column));
+  }
+
+  /** Adds it at the end of the column, and returns its id. */
+  addCard(column: string, fields: Partial<CardFields> & { readonly title: string }): string {
+    checkCard(fields);
+    const { title, note = '', tags = [], people = [], due, archived } = fields;
+    checkText('title', title);
+    const parent = this.#column(column).id;
+    const content = {
+      note,
+      tags,
+      people: people.map(name => this.#person(name)),
+      due: due ?? undefined,
+      isArchived: archived,
+    };
+    return this.transact(document => {
+      const id = addCard(document, parent, title);
+      assert(id !== undefined, 'the column exists');
+      fillCard(document, id, content);
+      return keyOf(id);
+    });
+  }
+
+  /** Writes only what differs, so concurrent changes of other fields, tags and words are kept. */
+  updateCard(card: string, fields: Partial<CardFields>): void {
+    checkCard(fields);
+    const { title, note, tags, people, due, archived } = fields;
+    const { id } = this.#card(card);
+    const directory = this.context.directory();
+    const before = cardReader(this.document, { directory, noteOf: () => '' })(id);
+    const names = people?.map(cleanTitle) ?? before.people.map(({ name }) => name);
+    this.run(() => {
+      this.transact(document => {
+        if (title !== undefined && cleanTitle(title) !== before.title)
+          document.tree(boardTree).set(id, 'title', cleanTitle(title));
+        if (tags !== undefined) changeTags(id, before.tags, tags)(document);
+        if (due !== undefined) setCardValue(id, 'due', due)(document);
+        if (archived !== undefined) setCardValue(id, 'archived', archived || null)(document);
+        for (const person of before.people)
+          if (!names.includes(person.name)) assign(id, person, false, directory)(document);
+        for (const name of names)
+          if (!before.people.some(person => person.name === name))
+            assign(id, this.#person(name), true, directory)(document);
+      });
+      const stored = this.#note(id);
+      if (note === undefined || note === stored.read()) return;
+      stored.settle();
+      this.context.space.textOf(stored.id).set(note);
+      stored.mirror();
+    });
+  }
+
+  /** By default to the end of the column. */
+  moveCard(card: string, column: string, index?: number): void {
+    if (index !== undefined) checkWhole('index', index, 0);
+    this.transact(moveCard(this.#card(card).id, this.#column(column).id, index ?? Infinity));
+  }
+  /** People can restore it in the app. */
+  deleteCard(card: string): void {
+    this.deleteItem(boardTree, this.#card(card));
+  }
+  addComment(card: string, text: string): void {
+    checkText('text', text, cardCommentLengthMax);
+    const { self: by, wallMs } = this.context;
+    this.transact(addComment(this.#card(card).id, { by, wallMs, text }));
+  }
+
+  toMarkdown(): string {
+    return boardAsMarkdown(this.title, this.#board());
+  }
+  /** One row for each card. */
+  toCSV(): string {
+    return csvOf(boardTables(this.#board())[0]);
+  }
+
+  /** @internal */
+  protected read(): BoardSnapshot {
+    const directory = this.context.directory();
+    const columns = this.#board().columns.map(column => ({
+      id: column.key,
+      title: column.title,
+      cards: column.cards.map(({ id, key, title, note, tags, people, due = null, isArchived = false }) => ({
+        id: key,
+        title,
+        note,
+        tags,
+        people: people.map(({ name }) => name),
+        due,
+        archived: isArchived,
+        comments: readComments(this.document, id, directory).map(({ by, wallMs, text }) => ({
+          name: by.name,
+          at: new Date(wallMs).toISOString(),
+          text,
+        })),
+      })),
+    }));
+    return { columns };
+  }
+
+  #board(): Board {
+    return readBoard(this.document, undefined, {
+      directory: this.context.directory(),
+      noteOf: card => this.#note(card).read(),
+    });
+  }
+  #note(card: OpId): Note {
+    return new Note(this.context, this.documentId, boardTree, card);
+  }
+  #person(name: string): StoredPerson {
+    const [member, namesake] = this.context
+      .directory()
+      .everyone()
+      .filter(person => person.name === name);
+    return member !== undefined && namesake === undefined ? member : { name, colour: 1 };
+  }
+  #column(reference: string): Item {
+    return this.#pick('column', this.document.tree(boardTree).children(), reference);
+  }
+  #card(reference: string): Item {
+    const tree = this.document.tree(boardTree);
+    const node = nodeOf(reference);
+    // An id needs no search of the board.
+    const nodes = node !== undefined && isLive(tree, node) ? [node] : Array.from(tree.walk(), ({ id }) => id);
+    return this.#pick(
+      'card',
+      nodes.filter(id => tree.spotOf(id)?.parent !== 'root'),
+      reference,
+    );
+  }
+  #pick(what: string, nodes: readonly OpId[], reference: string): Item {
+    const tree = this.document.tree(boardTree);
+    return pick(
+      what,
+      nodes.map(id => ({ id, key: keyOf(id), title: cleanTitle(tree.get(id, 'title')) })),
+      reference,
+    );
+  }
+}
+
+function checkCard(fields: Partial<CardFields>): void {
+  // `id` and `comments` are ignored, so that a changed snapshot can be passed back.
+  checkKeys('a card', fields, ['title', 'note', 'tags', 'people', 'due', 'archived', 'id', 'comments']);
+  const { title = '', note = '', tags = [], people = [], due = null, archived = false } = fields;
+  checkText('title', title);
+  checkText('note', note, noteLengthMax);
+  checkTexts('tags', tags);
+  checkTexts('people', people);
+  checkOneOf('archived', archived, [true, false]);
+  if (due !== null && !(isDay(due) && isCalendarDay(due)))
+    throw new RangeError(`due must be a day such as 2027-01-02, or null; got ${JSON.stringify(due)}`);
+}

@@ -1,0 +1,186 @@
+/** What every kind of document can do: be read, watched, renamed and deleted. */
+import type { DocumentId } from '../../base/ids.ts';
+import type { OpId } from '../../crdt/context.ts';
+import type { Document } from '../../crdt/document/document.ts';
+import { cleanTitle, keyOf } from '../../ui/values.ts';
+import { checkText, WorkspaceError } from '../arguments.ts';
+import type { WorkspaceContext } from '../context.ts';
+import { notices, notifyParties, recordAgreed, recordRename, type Party } from '../model/agreed.ts';
+import {
+  removeDocument,
+  renameDocument,
+  restoreDocument,
+  type CatalogueEntry,
+  type DocumentKind,
+} from '../model/catalogue.ts';
+import { trashNode } from '../model/edits.ts';
+import { isNoteOf } from '../model/note-ids.ts';
+import type { Target } from '../model/review.ts';
+import { titleOf, titleUnits } from '../model/titles.ts';
+import { stable } from '../stable.ts';
+
+/** @internal */
+export const shownTitle = (context: WorkspaceContext, { documentId, kind, title }: CatalogueEntry): string =>
+  title === '' && kind === 'page' ? titleOf(context.pageOf(documentId).start(titleUnits).split('\n')) : title;
+
+/** @internal */
+export interface Item {
+  readonly id: OpId;
+  readonly title: string;
+}
+/**
+ * Who has voted or booked, and must be told about a change.
+ * @internal
+ */
+export interface Commitments {
+  readonly verb?: string;
+  readonly parties: readonly Party[];
+}
+
+export abstract class DocumentHandle<Snapshot> {
+  abstract readonly kind: DocumentKind;
+  /** @internal */
+  protected readonly context: WorkspaceContext;
+  /** @internal */
+  protected readonly documentId: DocumentId;
+  readonly #snapshot = stable(() => ({ title: this.title, deleted: this.deleted, ...this.read() }));
+
+  /** @internal */
+  constructor(context: WorkspaceContext, documentId: DocumentId) {
+    this.context = context;
+    this.documentId = documentId;
+  }
+
+  get id(): string {
+    return this.documentId;
+  }
+  /** For a page without a title, its first line. */
+  get title(): string {
+    return shownTitle(this.context, {
+      documentId: this.documentId,
+      kind: this.kind,
+      title: this.#storedTitle,
+    });
+  }
+  /** It is in the app's trash. It can still be read. */
+  get deleted(): boolean {
+    return this.#entry.get('removed') === true;
+  }
+  get #entry() {
+    return this.context.catalogue.document.map('documents').map(this.documentId);
+  }
+  get #storedTitle(): string {
+    return cleanTitle(this.#entry.get('title'));
+  }
+
+  /** A frozen snapshot, and the same object until something changes. It reads the whole document. */
+  toJSON(): Snapshot & { readonly title: string; readonly deleted: boolean } {
+    return this.#snapshot();
+  }
+  /** As the app exports it. */
+  abstract toMarkdown(): string;
+
+  /** Calls `notify` when the snapshot has changed, also by own edits. Returns a function that stops it. */
+  subscribe(
+    notify: (snapshot: Snapshot & { readonly title: string; readonly deleted: boolean }) => void,
+  ): () => void {
+    const { context, documentId } = this;
+    const isFor = (id: DocumentId): boolean =>
+      id === documentId || id === context.recordId || isNoteOf(id, documentId);
+    return context.watch(isFor, this.#snapshot, notify);
+  }
+
+  /** People who have voted or booked in it are notified. */
+  rename(title: string): void {
+    checkText('title', title);
+    this.run(() => {
+      this.#reportRename(undefined, this.#storedTitle, cleanTitle(title));
+      this.context.catalogue.transact(catalogue => renameDocument(catalogue, this.documentId, title));
+    });
+  }
+  /** Moves it to the app's trash. */
+  delete(): void {
+    const { catalogue, self, wallMs } = this.context;
+    this.run(() =>
+      catalogue.transact(document => removeDocument(document, this.documentId, { ...self, wallMs })),
+    );
+  }
+  /** Takes it out of the trash. */
+  restore(): void {
+    const { catalogue, space } = this.context;
+    space.edits.run(() => catalogue.transact(document => restoreDocument(document, this.documentId)));
+  }
+
+  /** @internal */
+  protected abstract read(): Snapshot;
+  /**
+   * To the item with this key or, without one, to any item.
+   * @internal
+   */
+  protected commitments(_key: string | undefined): Commitments {
+    return { parties: [] };
+  }
+  /** @internal */
+  protected get document(): Document {
+    return this.context.valuesOf(this.documentId).document;
+  }
+
+  /**
+   * Throws if nothing may be written. Subscribers are called once, after all of `edits`.
+   * @internal
+   */
+  protected run<Result>(edits: () => Result): Result {
+    return this.context.space.edits.run(() => {
+      if (this.deleted)
+        throw new WorkspaceError('not-found', `"${this.title}" was deleted; restore() it first`);
+      return edits();
+    });
+  }
+  /** @internal */
+  protected transact<Result>(edit: (document: Document) => Result): Result {
+    let result: Result | undefined;
+    this.run(() =>
+      this.context.valuesOf(this.documentId).transact(document => void (result = edit(document))),
+    );
+    return result as Result;
+  }
+
+  /**
+   * Records the titles under which a party votes or books. Call it in that transaction.
+   * @internal
+   */
+  protected recordTitles({ id, title }: Item, partyId: string): void {
+    recordAgreed(this.document, id, partyId, title);
+    recordAgreed(this.document, undefined, partyId, this.#storedTitle);
+  }
+  /** @internal */
+  protected renameItem(tree: string, { id, title: from }: Item, title: string): void {
+    checkText('title', title);
+    this.run(() => {
+      this.transact(document => document.tree(tree).set(id, 'title', cleanTitle(title)));
+      this.#reportRename({ tree, id }, from, cleanTitle(title));
+    });
+  }
+  /** @internal */
+  protected deleteItem(tree: string, { id, title }: Item): void {
+    const { parties, verb } = this.commitments(keyOf(id));
+    this.run(() => {
+      this.transact(document => trashNode(document.tree(tree), id, this.context.self));
+      this.#notify({ tree, id }, parties, notices.deleted(title, verb));
+    });
+  }
+
+  #reportRename(node: Target['node'], from: string, to: string): void {
+    const { parties, verb } = this.commitments(node && keyOf(node.id));
+    if (parties.length === 0 || from === '' || from === to) return;
+    const rename = { node: node?.id, from, to, by: this.context.self };
+    this.transact(document => recordRename(document, rename, parties, this.context.directory()));
+    this.#notify(node, parties, notices.renamed(from, to, verb));
+  }
+  #notify(node: Target['node'], parties: readonly Party[], text: string): void {
+    const [author, directory] = [this.context.self.deviceId, this.context.directory()];
+    const others = parties.filter(({ deviceId }) => !directory.isSame(deviceId, author));
+    const target = { documentId: this.documentId, ...(node && { node }) };
+    this.context.catalogue.transact(catalogue => notifyParties(catalogue, others, { target, author, text }));
+  }
+}

@@ -1,0 +1,255 @@
+import { resourcesMax } from '../../base/limits.ts';
+import {
+  addBookable,
+  addWish,
+  bookableKinds,
+  confirmedOf,
+  earlier,
+  placesMax,
+  sheetTree,
+  shownState,
+  withdrawWish,
+  type Bookable,
+  type BookingSheet,
+} from '../../bookings/booking-sheet.ts';
+import { datedTitle } from '../../ui/time-span.ts';
+import { keyOf } from '../../ui/values.ts';
+import {
+  checkKeys,
+  checkOneOf,
+  checkText,
+  checkWhole,
+  parseTime,
+  pick,
+  timeOf,
+  WorkspaceError,
+  type Time,
+} from '../arguments.ts';
+import { csvOf } from '../export/csv.ts';
+import { bookingsAsMarkdown, sheetTables } from '../export/sheet-export.ts';
+import { allowanceOf, limitOf, setLimit } from '../model/allowance.ts';
+import { isLive } from '../model/edits.ts';
+import { isPast, partiesOf, readSheet, resourcesUsed } from '../model/sheet.ts';
+import { DocumentHandle, type Commitments } from './document.ts';
+
+export interface SlotOptions {
+  /** `slot` has one place, `seats` are chosen by number, and `tickets` are alike. By default `tickets` if there are several places. */
+  readonly kind?: 'slot' | 'seats' | 'tickets';
+  /** 1 to 400. */
+  readonly places?: number;
+  /** It is appended to the title. */
+  readonly time?: Time;
+}
+export interface BookingSnapshot {
+  readonly id: string;
+  readonly name: string;
+  /** It belongs to the owner of this device. */
+  readonly mine: boolean;
+  /** `taken`: somebody else got the place. `cancelling`: the group has yet to free it. */
+  readonly status: 'requested' | 'held' | 'confirmed' | 'cancelling' | 'taken' | 'cancelled' | 'expired';
+  /** From 1. Set while it has a place. */
+  readonly place?: number;
+}
+export interface SlotSnapshot {
+  readonly id: string;
+  readonly title: string;
+  readonly kind: 'slot' | 'seats' | 'tickets';
+  readonly places: number;
+  readonly time?: Time;
+  /** All requests, earliest first. */
+  readonly bookings: readonly BookingSnapshot[];
+}
+export interface SheetSnapshot {
+  /** Bookings for each person; 0 means no limit. */
+  readonly limit: number;
+  readonly slots: readonly SlotSnapshot[];
+}
+
+export interface BookOptions {
+  /** The number of a seat. By default any free place. */
+  readonly place?: number;
+  /** Ends the wait, and withdraws the request. */
+  readonly signal?: AbortSignal;
+}
+export type BookingOutcome =
+  | { readonly status: 'confirmed'; readonly id: string; readonly place: number }
+  /** `cancelled`: the request was withdrawn, or the slot deleted, before a decision. */
+  | { readonly status: 'taken' | 'cancelled'; readonly id: string };
+
+/** A booking sheet. Methods take a slot by its id, or by its title if that is unique. */
+export class SheetHandle extends DocumentHandle<SheetSnapshot> {
+  readonly kind = 'bookings';
+
+  /** Returns its id. */
+  addSlot(title: string, options: SlotOptions = {}): string {
+    checkText('title', title);
+    checkKeys('options', options, ['kind', 'places', 'time']);
+    const { places = 1, kind = places === 1 ? 'slot' : 'tickets', time } = options;
+    checkOneOf('kind', kind, bookableKinds);
+    checkWhole('places', places, 1, kind === 'slot' ? 1 : placesMax);
+    const when = time && parseTime(time, title);
+    if (resourcesUsed(this.context.entries.read(), this.context) >= resourcesMax) throw full();
+    const bookable = { title: when ? datedTitle(when) : title, kind, places, when };
+    return keyOf(this.transact(document => addBookable(document, bookable)));
+  }
+  /** Those who booked it are notified. */
+  renameSlot(slot: string, title: string): void {
+    this.renameItem(sheetTree, this.#slot(slot), title);
+  }
+  /** Those who booked it are notified. */
+  deleteSlot(slot: string): void {
+    this.deleteItem(sheetTree, this.#slot(slot));
+  }
+  /** Bookings for each person; 0 means no limit. */
+  setLimit(limit: number): void {
+    checkWhole('limit', limit, 0);
+    this.transact(setLimit(limit));
+  }
+
+  /** Requests a place, and waits for the group's decision. If the space closes first, the request stays. */
+  async book(slot: string, options: BookOptions = {}): Promise<BookingOutcome> {
+    checkKeys('options', options, ['place', 'signal']);
+    const { signal, ...wanted } = options;
+    signal?.throwIfAborted();
+    const bookable = this.#slot(slot);
+    const id = await this.request(bookable.key, wanted);
+    const { space } = this.context;
+    let outcome: BookingOutcome | undefined;
+    try {
+      await space.until(() => (outcome = this.#outcome(id, bookable)) !== undefined, signal);
+    } finally {
+      if ((outcome?.status ?? 'cancelled') === 'cancelled' && !space.edits.isClosed) this.cancel(id);
+    }
+    return outcome as BookingOutcome;
+  }
+  #outcome(id: string, slot: Bookable): BookingOutcome | undefined {
+    if (this.document.map('wishes').map(id).get('withdrawn') === true) return { status: 'cancelled', id };
+    const state = this.context.decisions.wish(id);
+    if (state?.type === 'confirmed') return { status: 'confirmed', id, place: slot.pool ? 1 : state.place };
+    if (state?.type === 'taken') return { status: 'taken', id };
+    const isPending =
+      (state?.type ?? 'reserved') === 'reserved' && isLive(this.document.tree(sheetTree), slot.id);
+    return isPending ? undefined : { status: 'cancelled', id };
+  }
+
+  /** Like `book`, but resolves with the request's id without waiting for a decision. It works offline. */
+  async request(slot: string, options: Pick<BookOptions, 'place'> = {}): Promise<string> {
+    checkKeys('options', options, ['place']);
+    const bookable = this.#slot(slot);
+    const { kind, places, resource } = bookable;
+    if (options.place !== undefined) {
+      if (kind !== 'seats')
+        throw new TypeError(`only seats have a place to choose; "${bookable.title}" is of kind ${kind}`);
+      checkWhole('place', options.place, 1, places);
+    }
+    this.run(() => this.#checkBookable(bookable));
+    // A member may hold some tickets in escrow, which the group would report as taken.
+    const client = kind === 'tickets' ? this.context.space.group?.client : undefined;
+    const ticket =
+      client && (await new Promise<string | undefined>(resolve => client.take(resource, resolve)));
+    if (client !== undefined) this.#checkBookable(bookable);
+    const { self, wallMs } = this.context;
+    const random = ticket ?? crypto.getRandomValues(new Uint8Array(8));
+    const { place = kind === 'slot' ? 1 : 0 } = options;
+    return this.transact(document => {
+      const id = addWish(document, { ...self, who: self.name, bookable, place, wallMs, random });
+      this.recordTitles(bookable, id);
+      return id;
+    });
+  }
+  #checkBookable(slot: Bookable): void {
+    const { decisions, replica, wallMs } = this.context;
+    if (isPast(slot, wallMs)) throw new WorkspaceError('past', `"${slot.title}" is over`);
+    if (replica.group?.machine?.hasRoom((slot.pool ?? slot).resource) === false) throw full();
+    const viewer = { deviceId: replica.deviceId, directory: this.context.directory() };
+    const { left, limit } = allowanceOf(this.document, this.documentId, this.#sheet(), decisions, viewer);
+    if (left === 0)
+      throw new WorkspaceError('limit', `the limit of "${this.title}" is ${String(limit)} for each person`);
+  }
+
+  /** Withdraws a request or booking that this device made, and all that was booked together with it. */
+  cancel(id: string): void {
+    const { replica, space } = this.context;
+    const wish = this.#sheet().wishes.find(
+      ({ name, deviceId }) => name === id && deviceId === replica.deviceId,
+    );
+    if (wish === undefined)
+      throw new WorkspaceError('not-found', `this device has no booking with the id "${id}"`);
+    // Also on a deleted sheet, whose places stay booked.
+    space.edits.run(() =>
+      this.context.valuesOf(this.documentId).transact(document => {
+        for (const name of new Set([id, ...wish.parts])) withdrawWish(document, name);
+      }),
+    );
+  }
+
+  toMarkdown(): string {
+    const sheet = this.#sheet();
+    const wishes = new Map(sheet.wishes.map(wish => [wish.name, wish]));
+    return bookingsAsMarkdown(this.title, sheet, slot =>
+      confirmedOf(this.context.decisions, slot, name => wishes.get(name)),
+    );
+  }
+  /** One row for each confirmed or held place. */
+  toCSV(): string {
+    return csvOf(sheetTables(this.#sheet(), this.context.decisions)[1]);
+  }
+
+  /** @internal */
+  protected read(): SheetSnapshot {
+    const { bookables, wishes } = this.#sheet();
+    const { decisions, self } = this.context;
+    const directory = this.context.directory();
+    const slots = new Map(
+      bookables.map(slot => [slot.resource, { slot, bookings: [] as BookingSnapshot[] }]),
+    );
+    for (const wish of wishes.toSorted(earlier)) {
+      const entry = slots.get(wish.resource);
+      const state = shownState(decisions, wish);
+      entry?.bookings.push({
+        id: wish.name,
+        name: wish.who,
+        mine: directory.isSame(wish.deviceId, self.deviceId),
+        status: statusOf(state, wish.isWithdrawn),
+        ...(state && 'place' in state && { place: entry.slot.pool ? 1 : state.place }),
+      });
+    }
+    return {
+      limit: limitOf(this.document),
+      slots: Array.from(slots.values(), ({ slot: { key, title, kind, places, when }, bookings }) => ({
+        id: key,
+        title,
+        kind,
+        places,
+        ...(when && { time: timeOf(when) }),
+        bookings,
+      })),
+    };
+  }
+  /** @internal */
+  protected override commitments(key: string | undefined): Commitments {
+    const wishes = this.#sheet().wishes.filter(
+      ({ resource }) => key === undefined || resource.endsWith(`/${key}`),
+    );
+    return { verb: 'booked', parties: partiesOf(wishes, this.context.decisions) };
+  }
+
+  #sheet(): BookingSheet {
+    return readSheet(this.document, this.documentId, this.context.directory());
+  }
+  #slot(reference: string): Bookable {
+    return pick('slot', this.#sheet().bookables, reference);
+  }
+}
+
+const full = (): WorkspaceError =>
+  new WorkspaceError(
+    'full',
+    `a space can decide the bookings of ${String(resourcesMax)} slots, and this one has used them all`,
+  );
+
+function statusOf(state: ReturnType<typeof shownState>, isWithdrawn: boolean): BookingSnapshot['status'] {
+  if (state === undefined) return isWithdrawn ? 'cancelled' : 'requested';
+  if (isWithdrawn && 'place' in state) return 'cancelling';
+  return state.type === 'reserved' ? 'held' : state.type;
+}

@@ -1,0 +1,149 @@
+/** The list of a space's documents, as the app's sidebar shows it. */
+import { newDocumentId, type DocumentId } from '../base/ids.ts';
+import type { OpId } from '../crdt/context.ts';
+import type { Document } from '../crdt/document/document.ts';
+import type { Space } from '../space/space.ts';
+import { cleanTitle } from '../ui/values.ts';
+import { checkKeys, checkOneOf, checkText, checkTexts, pick } from './arguments.ts';
+import { WorkspaceContext } from './context.ts';
+import { BoardHandle } from './handles/board.ts';
+import { shownTitle } from './handles/document.ts';
+import { PageHandle } from './handles/page.ts';
+import { PollHandle } from './handles/poll.ts';
+import { SheetHandle } from './handles/sheet.ts';
+import { beginBoard, defaultColumns } from './model/board.ts';
+import { addDocument, knownKinds, type DocumentKind } from './model/catalogue.ts';
+import { addFolder, foldersTree, moveInto, rowsOf } from './model/folders.ts';
+import { beginPoll } from './model/poll.ts';
+import { stable } from './stable.ts';
+
+export interface DocumentHandles {
+  readonly page: PageHandle;
+  readonly board: BoardHandle;
+  readonly poll: PollHandle;
+  readonly bookings: SheetHandle;
+}
+const handles = { page: PageHandle, board: BoardHandle, poll: PollHandle, bookings: SheetHandle };
+
+export interface DocumentEntry {
+  readonly id: string;
+  /** `unknown`: a newer version created it, and it cannot be opened. */
+  readonly kind: DocumentKind | 'unknown';
+  /** For a page without a title, its first line. */
+  readonly title: string;
+  /** The names of its folders, outermost first. */
+  readonly folder: readonly string[];
+}
+
+export interface CreateOptions {
+  /** Folder names, outermost first. Missing folders are created. */
+  readonly folder?: readonly string[];
+  /** For a board. By default To do, Doing and Done. */
+  readonly columns?: readonly string[];
+}
+
+export class Workspace {
+  readonly #context: WorkspaceContext;
+  readonly #handles = new Map<string, DocumentHandles[DocumentKind]>();
+  readonly #list = stable(() => this.#read());
+
+  /** @internal */
+  constructor(context: WorkspaceContext) {
+    this.#context = context;
+  }
+
+  /** The documents in the app's order, without deleted ones. The same array until something changes. */
+  list(): readonly DocumentEntry[] {
+    return this.#list();
+  }
+  #read(): DocumentEntry[] {
+    const { catalogue, entries } = this.#context;
+    const path: string[] = [];
+    return rowsOf(catalogue.document, entries.read().documents).flatMap(({ folder, document, depth }) => {
+      if (folder !== undefined) {
+        path[depth] = folder.title;
+        return [];
+      }
+      const title = shownTitle(this.#context, document);
+      return [{ id: document.documentId, kind: document.kind, title, folder: path.slice(0, depth) }];
+    });
+  }
+
+  /** Calls `notify` when the list has changed. Returns a function that stops it. */
+  subscribe(notify: (documents: readonly DocumentEntry[]) => void): () => void {
+    const isUntitled = (id: DocumentId): boolean =>
+      this.#context.entries
+        .read()
+        .documents.some(({ documentId, title }) => documentId === id && title === '');
+    return this.#context.watch(isUntitled, this.#list, notify);
+  }
+
+  /** The document with this id or title. Throws `WorkspaceError` unless there is exactly one. */
+  open<Kind extends DocumentKind>(kind: Kind, idOrTitle: string): DocumentHandles[Kind] {
+    checkOneOf('kind', kind, knownKinds);
+    const ofKind = this.#context.entries.read().documents.filter(entry => entry.kind === kind);
+    const byId = ofKind.find(({ documentId }) => documentId === idOrTitle);
+    const titled = () =>
+      ofKind.map(entry => ({ key: entry.documentId, title: shownTitle(this.#context, entry) }));
+    return this.#handleOf(kind, byId?.documentId ?? pick(kind, titled(), idOrTitle).key);
+  }
+
+  /** Adds a document at the end of the list. Two devices that do so at once get two documents. */
+  create<Kind extends DocumentKind>(
+    kind: Kind,
+    title: string,
+    options: CreateOptions = {},
+  ): DocumentHandles[Kind] {
+    checkOneOf('kind', kind, knownKinds);
+    checkText('title', title);
+    checkKeys('options', options, kind === 'board' ? ['folder', 'columns'] : ['folder']);
+    const { folder = [], columns = defaultColumns } = options;
+    checkTexts('folder', folder);
+    checkTexts('columns', columns);
+    const context = this.#context;
+    const id = newDocumentId(crypto.getRandomValues(new Uint8Array(16)));
+    context.space.edits.run(() => {
+      if (kind === 'board') context.valuesOf(id).transact(document => beginBoard(document, columns));
+      if (kind === 'poll') context.valuesOf(id).transact(document => beginPoll(document, 'votes', []));
+      context.catalogue.transact(catalogue => {
+        addDocument(catalogue, id, kind, title);
+        moveInto(catalogue, id, ensureFolder(catalogue, folder));
+      });
+    });
+    return this.#handleOf(kind, id);
+  }
+
+  #handleOf<Kind extends DocumentKind>(kind: Kind, id: DocumentId): DocumentHandles[Kind] {
+    const key = `${kind} ${id}`;
+    if (!this.#handles.has(key)) this.#handles.set(key, new handles[kind](this.#context, id));
+    return this.#handles.get(key) as DocumentHandles[Kind];
+  }
+}
+
+function ensureFolder(catalogue: Document, path: readonly string[]): OpId | undefined {
+  const tree = catalogue.tree(foldersTree);
+  let folder: OpId | undefined;
+  for (const title of path.map(cleanTitle))
+    folder =
+      tree.children(folder).find(id => tree.get(id, 'title') === title) ??
+      addFolder(catalogue, title, folder);
+  return folder;
+}
+
+const opened = new WeakMap<Space, readonly [Workspace, WorkspaceContext]>();
+
+/**
+ * The app's documents in `space`, as far as this copy has them: a newcomer awaits `space.whenSynced()`
+ * first. It is the same object at each call, and ends with the space.
+ */
+export async function openWorkspace(space: Space): Promise<Workspace> {
+  if ((space as Partial<Space> | undefined)?.internals === undefined)
+    throw new TypeError('openWorkspace() takes the result of `await openSpace()`');
+  let pair = opened.get(space);
+  if (pair === undefined) {
+    const context = new WorkspaceContext(space);
+    opened.set(space, (pair = [new Workspace(context), context]));
+  }
+  await pair[1].readPersons();
+  return pair[0];
+}

@@ -2,7 +2,7 @@
 export { serversOf } from './link.ts';
 export type {
   Candidate,
-  GoodLink,
+  EditingLink,
   LeftBehind,
   LockInForce,
   LockRefusal,
@@ -10,7 +10,10 @@ export type {
   LockState,
   NewLock,
   Offer,
-  Signed,
+  LockSigner,
+  // Earlier names, kept for compatibility.
+  EditingLink as GoodLink,
+  LockSigner as Signed,
 } from './locks/locks.ts';
 export type { Mailbox, MailboxFailure, MailboxStatus } from './mailbox/mailbox.ts';
 export { ReadOnly } from './read-only.ts';
@@ -26,5 +29,5 @@ export type { Network, SpaceMember } from './network.ts';
 export type { SpaceStatus } from './status.ts';
 export * from './files/exports.ts';
 export * from './store/exports.ts';
-export type { Presence, Present } from './presence.ts';
+export type { Presence, Present, Present as PeerPresence } from './presence.ts';
 export type { Messages } from './transient/messages.ts';

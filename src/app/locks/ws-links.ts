@@ -1,7 +1,7 @@
 /** In Share, below the link: the links that work, and the way to end them all. */
 import { LitElement, html, nothing, type TemplateResult } from 'lit';
 import { customElement, property } from 'lit/decorators.js';
-import type { GoodLink } from '../../space/locks/locks.ts';
+import type { EditingLink } from '../../space/locks/locks.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { base } from '../../ui/base.styles.ts';
 import { tell } from '../../ui/tell.ts';
@@ -13,7 +13,7 @@ import { styles } from './ws-links.styles.ts';
 
 const words = all.links;
 /** A space without a lock has one link, and no record of who used it. */
-const onlyLink: GoodLink = { deviceId: undefined, wallMs: 0, entered: [] };
+const onlyLink: EditingLink = { deviceId: undefined, wallMs: 0, entered: [] };
 
 @customElement('ws-links')
 export class WsLinks extends LitElement {
@@ -27,7 +27,7 @@ export class WsLinks extends LitElement {
     this.#locks.follow(this.session);
   }
 
-  #link(session: SpaceSession, { deviceId, wallMs, entered }: GoodLink): TemplateResult {
+  #link(session: SpaceSession, { deviceId, wallMs, entered }: EditingLink): TemplateResult {
     const [maker] = deviceId === undefined ? [] : namesOf(session, [deviceId]);
     const unused = maker === undefined ? words.canEdit : words.unused;
     return html`<li>

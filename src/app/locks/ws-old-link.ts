@@ -1,7 +1,7 @@
 /** In place of the waiting screen, for a guest whose link has ended: what happened, whom to ask. */
 import { LitElement, html, nothing, type TemplateResult } from 'lit';
 import { customElement, property } from 'lit/decorators.js';
-import type { Signed } from '../../space/locks/locks.ts';
+import type { LockSigner } from '../../space/locks/locks.ts';
 import { nameOf } from '../../ui/names.ts';
 import { styles } from '../sharing/ws-waiting.styles.ts';
 import { base } from '../../ui/base.styles.ts';
@@ -11,7 +11,7 @@ import { words } from './words.ts';
 export class WsOldLink extends LitElement {
   static override styles = [base, styles];
 
-  @property({ attribute: false }) leftOut: Signed | undefined;
+  @property({ attribute: false }) leftOut: LockSigner | undefined;
 
   /** The page that had the caret is gone. */
   protected override firstUpdated(): void {

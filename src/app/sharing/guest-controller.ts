@@ -100,7 +100,8 @@ export class GuestController {
     if (!this.#isGuest || this.#arrived !== undefined || joining) return;
     this.#isReached = true;
     this.#waits = false;
-    if (verification.type === 'looking' || this.#space.session?.mailbox?.status.hasLooked === false) return;
+    if (verification.type === 'looking' || this.#space.session?.mailbox?.status.isFirstFetchDone === false)
+      return;
     if (peers.some(({ state, ahead }) => state === 'connected' && ahead > 0)) return;
     this.#passEmptyPage();
     this.#arrived = window.setTimeout(() => {

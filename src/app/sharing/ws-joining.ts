@@ -50,7 +50,7 @@ export class WsJoining extends LitElement {
     const { mailbox, status } = view;
     const isAlone = !status.peers.some(({ state }) => state === 'connected');
     if (mailbox?.isOffered === true && isAlone && status.devices.length > 0 && this.#arrived === undefined)
-      return mailboxSteps(have, mailbox.hasLooked);
+      return mailboxSteps(have, mailbox.isFirstFetchDone);
     return joiningSteps(
       view.status,
       id => view.people.find(({ replicaId }) => replicaId === id)?.profile.name,

@@ -7,7 +7,7 @@ import { nobleCrypto } from '../../sync/crypto.ts';
 import { isListed } from '../../sync/locks/access.ts';
 import { readRecord, type PublicKey } from '../../sync/locks/records.ts';
 import { deviceOf } from './lock-state.ts';
-import type { Candidate, GoodLink } from './locks.ts';
+import type { Candidate, EditingLink } from './locks.ts';
 
 /** Typing makes a batch for each key, so the last words are spread over this many. */
 const lastBatches = 200;
@@ -16,7 +16,7 @@ const lastUnits = 60;
 export function candidatesIn(
   replica: Replica,
   spaceId: SpaceId,
-  goodLinks: readonly GoodLink[],
+  goodLinks: readonly EditingLink[],
 ): Candidate[] {
   const decisions = decisionRecordIdOf(nobleCrypto, spaceId);
   const links = new Map<PublicKey, NonNullable<Candidate['link']>>();

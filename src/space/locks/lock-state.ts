@@ -14,7 +14,7 @@ import {
   type Succession,
 } from '../../sync/locks/succession.ts';
 import { founderBySecret } from './founder.ts';
-import type { GoodLink, LockInForce, LockState, Offer, Signed } from './locks.ts';
+import type { EditingLink, LockInForce, LockState, Offer, LockSigner } from './locks.ts';
 
 export function deviceOf(key: PublicKey): DeviceId {
   return deviceIdOf(nobleCrypto, fromHex(key));
@@ -62,7 +62,7 @@ function founderOf(replica: Replica, holder: Holder, { line: [first] }: Successi
   return founderBySecret(replica, firstSecret, fromHex(device));
 }
 
-function signedOf({ signer, name, batch }: Lock): Signed {
+function signedOf({ signer, name, batch }: Lock): LockSigner {
   return { deviceId: deviceOf(signer), name, wallMs: batch.stamp.wallMs };
 }
 
@@ -90,7 +90,7 @@ function lockInForceOf(
   };
 }
 
-function linksOf({ access: { links, entries } }: Gate): GoodLink[] {
+function linksOf({ access: { links, entries } }: Gate): EditingLink[] {
   return [...links]
     .map(([link, { type, signer, batch }]) => ({
       deviceId: type === 'link' ? deviceOf(signer) : undefined,

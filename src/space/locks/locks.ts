@@ -5,7 +5,7 @@
 import type { DeviceId, DocumentId } from '../../base/ids.ts';
 
 /** Who signed a lock, by the name that they gave themselves, and when by their clock. */
-export interface Signed {
+export interface LockSigner {
   readonly deviceId: DeviceId;
   readonly name: string;
   /** Milliseconds since 1970. */
@@ -13,7 +13,7 @@ export interface Signed {
 }
 
 /** The lock under which this device works. */
-export interface LockInForce extends Signed {
+export interface LockInForce extends LockSigner {
   /** The devices that may write, ours among them if it does. `hasLock`: it has the new key. */
   readonly devices: readonly { readonly deviceId: DeviceId; readonly hasLock: boolean }[];
   /** The link from before the first lock still lets people in. */
@@ -24,8 +24,8 @@ export interface LockInForce extends Signed {
   readonly offeredMs?: number | undefined;
 }
 
-/** An editing link that is good. Reading links leave no trace, so nobody can list them. */
-export interface GoodLink {
+/** An editing link that is still valid. Reading links leave no trace, so nobody can list them. */
+export interface EditingLink {
   /** The device that made it; undefined for the link from before the first lock. */
   readonly deviceId: DeviceId | undefined;
   readonly wallMs: number;
@@ -34,13 +34,13 @@ export interface GoodLink {
 }
 
 /** A first lock that nobody follows unasked: nothing proves that its signer made the space. */
-export interface Offer extends Signed {
+export interface Offer extends LockSigner {
   /** The devices on its list. */
   readonly devices: readonly DeviceId[];
 }
 
 /** An offer that does not list this device. */
-export interface LeftBehind extends Signed {
+export interface LeftBehind extends LockSigner {
   /**
    * Another writer that has gone along. From then on this device confirms no bookings, until it opens
    * a new link or `goOnSeparately` is called.
@@ -60,9 +60,9 @@ export interface LockState {
   readonly founder: DeviceId | undefined;
   /** Undefined if the space has no lock, or a newcomer has not got it yet. */
   readonly lock: LockInForce | undefined;
-  readonly links: readonly GoodLink[];
+  readonly links: readonly EditingLink[];
   /** A later lock does not list this device: it was removed, or its link is an old one. */
-  readonly leftOut: Signed | undefined;
+  readonly leftOut: LockSigner | undefined;
   readonly leftBehind: LeftBehind | undefined;
   readonly offer: Offer | undefined;
   /** The other devices that once wrote here, and no longer may. */

@@ -12,7 +12,9 @@ export interface MailboxStatus {
   readonly isOffered: boolean | undefined;
   /** The mailbox has acknowledged everything that is here. */
   readonly isCurrent: boolean;
-  /** The first look into the mailbox has ended, well or not. */
+  /** The first fetch from the mailbox has ended, successfully or not. */
+  readonly isFirstFetchDone: boolean;
+  /** The earlier name of `isFirstFetchDone`. */
   readonly hasLooked: boolean;
   /** The last fetch has brought everything that the mailbox held. */
   readonly isFetched: boolean;

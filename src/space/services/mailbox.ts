@@ -388,6 +388,7 @@ export class MailboxService implements Mailbox, Service {
       wasEverOn,
       isOffered: this.#isOffered,
       isCurrent: isOn && this.#holdsAll && isHandedOver && failure !== 'not-offered' && failure !== 'locked',
+      isFirstFetchDone: this.#isFirstFetchDone,
       hasLooked: this.#isFirstFetchDone,
       failure,
       isFetched: this.#isFetched,

@@ -1,19 +1,23 @@
 /**
  * `npm test -- [PART…] [--shard I/N] [--strict]` runs the same tests on every commit, and counts the
- * slow ones as skipped. `npm run test:all` (`--all`) runs those too. docs/testing.md has the details.
+ * slow ones as skipped. `npm run test:all` (`--all`) runs those too, and
+ * `npm run test:changed` (`--since REF`) only those that a change affects. docs/testing.md has the details.
  *
  * A part that fails does not stop the others. Failures are repeated at the end, since often only the
  * end of a long log is kept. The last line is the count.
  */
+import { readdirSync } from 'node:fs';
+import { join } from 'node:path';
 import process from 'node:process';
 import { parseArgs } from 'node:util';
 import { runChecks } from './check.mjs';
 import { ensureChromium } from './chromium.mjs';
 import { commitSeed } from './commit.mjs';
-import { binOf, inSeconds, run } from './run.mjs';
+import { ROOT, binOf, inSeconds, run } from './run.mjs';
 import { ensureInstalled } from './setup.mjs';
+import { changesSince, selectionFor } from './test/changed.mjs';
 import { countLine, describeFailure, skipLines, strictly } from './test/results.mjs';
-import { listedAsSlow, playwright, vitest } from './test/runners.mjs';
+import { listedAsSlow, listedSpecs, playwright, vitest } from './test/runners.mjs';
 
 /** Each returns its results. The numbers are minutes after which a runner of `npm test` counts as hung. */
 const PARTS = {
@@ -81,11 +85,18 @@ async function endToEnd(grep, more, minutes, options) {
 function readOptions() {
   const { values, positionals } = parseArgs({
     allowPositionals: true,
-    options: { all: { type: 'boolean' }, strict: { type: 'boolean' }, shard: { type: 'string' } },
+    options: {
+      all: { type: 'boolean' },
+      strict: { type: 'boolean' },
+      shard: { type: 'string' },
+      since: { type: 'string' },
+    },
   });
   const unknown = positionals.find(name => !Object.hasOwn(PARTS, name));
   if (unknown !== undefined)
     throw new Error(`There is no part "${unknown}"; there are ${Object.keys(PARTS).join(', ')}.`);
+  if (values.since !== undefined && (positionals.length > 0 || Object.keys(values).length > 1))
+    throw new Error('--since chooses the tests itself, and takes no part or other option.');
   const [index, count] = (values.shard ?? '1/1').split('/').map(Number);
   if (!(Number.isInteger(index) && Number.isInteger(count) && index >= 1 && index <= count))
     throw new Error(`--shard takes I/N with 1 ≤ I ≤ N, such as 2/4; got "${values.shard}".`);
@@ -106,6 +117,29 @@ async function runParts(names, options) {
   }
 }
 
+async function runChanged(since) {
+  const { base, files } = changesSince(since);
+  say(`Files changed since ${since}: ${files.length}`);
+  results.push(...(await runChecks()));
+  if (files.length === 0) return;
+  const { related, specs, touchesCode } = selectionFor(
+    files,
+    readdirSync(join(ROOT, 'e2e')).map(name => `e2e/${name}`),
+  );
+  results.push(...(await vitest(['--tagsFilter=!slow', ...related], 40, ['related', '--run'])));
+  if (touchesCode) {
+    // Planted bugs patch the text of the sources.
+    const plants = await vitest(['--project=plants', '--testNamePattern=fits the code'], 5);
+    results.push(...plants.filter(({ state }) => state !== 'skipped'), ...(await PARTS.build()));
+  }
+  const fast = '--grep-invert=@slow';
+  if (files.some(file => file.startsWith('e2e/')))
+    specs.push(...(await listedSpecs([fast, `--only-changed=${base}`])));
+  if (specs.length === 0) return;
+  if ((await build()).state !== 'passed') throw new Error('There is no build to test.');
+  results.push(...(await playwright([fast, ...specs], 60)));
+}
+
 const startedMs = performance.now();
 try {
   const options = readOptions();
@@ -118,12 +152,14 @@ try {
   say(`Seed ${commitSeed()}`);
   await ensureInstalled();
   if (options.parts.some(part => /^(?:browser|e2e)/.test(part))) ensureChromium();
-  // The browser tests run one page at a time and often wait for a frame, which leaves a core free.
-  await Promise.all([
-    runParts(['checks', 'build', 'simulation', 'plants', 'unit'], options),
-    runParts(['browser'], options),
-  ]);
-  await runParts(['e2e', 'e2e-alone'], options);
+  if (options.since === undefined) {
+    // The browser tests run one page at a time and often wait for a frame, which leaves a core free.
+    await Promise.all([
+      runParts(['checks', 'build', 'simulation', 'plants', 'unit'], options),
+      runParts(['browser'], options),
+    ]);
+    await runParts(['e2e', 'e2e-alone'], options);
+  } else await runChanged(options.since);
 } catch (error) {
   results.push(failureOf('npm test', error));
 }

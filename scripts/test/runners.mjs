@@ -19,11 +19,11 @@ async function runWithReport(script, args, options) {
   }
 }
 
-export async function vitest(args, minutesMax) {
+export async function vitest(args, minutesMax, command = ['run']) {
   const reporters = ['--reporter=minimal', '--reporter=./scripts/test/vitest-reporter.mjs'];
   const { exit, report = [] } = await runWithReport(
     binOf('vitest', 'vitest'),
-    ['run', ...reporters, ...args],
+    [...command, ...reporters, ...args],
     {
       shown: true,
       minutesMax,
@@ -56,6 +56,13 @@ export async function playwright(args, minutesMax) {
   const timeout = `--global-timeout=${(minutesMax - 1) * 60_000}`;
   const { exit, report = {} } = await runPlaywright([...args, timeout], { shown: true, minutesMax });
   return checkedAgainst(exit, 'Playwright', resultsIn(report));
+}
+
+/** The files of the end-to-end tests that `args` select. */
+export async function listedSpecs(args) {
+  const { exit, report } = await runPlaywright([...args, '--list', '--pass-with-no-tests'], {});
+  if (!exit.ok) throw new Error(exit.output);
+  return report.suites.map(({ file }) => `e2e/${file}`);
 }
 
 /** The end-to-end tests that `args` select, counted as skipped because they are slow. */

@@ -1,0 +1,69 @@
+/**
+ * Selects tests for `npm run test:changed`. Vitest follows imports. Tests that read
+ * files, build them or start processes have no such imports, so they are listed here.
+ */
+import { execFileSync } from 'node:child_process';
+import { ROOT } from '../run.mjs';
+
+/** A pattern of changed files, and the tests that depend on them without importing them. */
+export const DEPENDANTS = [
+  [/./, 'scripts/docs.test.ts'],
+  [/^SECURITY\.md$/, 'scripts/security.test.ts'],
+  [
+    /^api\/|README\.md$|^(?:headless|signaling-server|src\/(?:crdt|consensus|replication|space|workspace))\//,
+    'scripts/package.test.ts',
+  ],
+  [
+    /^examples\/|^docs\/(?:library|workspace)\.md$/,
+    'src/space/manual.test.ts',
+    'src/workspace/export.test.ts',
+  ],
+  [/^docs\/handbook\.md$/, 'src/lab/handbook.test.ts'],
+  [
+    /^src\/(?:sim|sync|replica|membership|consensus|replication|mailbox|blobs)\//,
+    'scripts/sim/swarms.test.mjs',
+  ],
+  [
+    /^src\/(?:app|ui|space|replica|net|storage)\/|^signaling-server\/|^index\.html$|^vite\.config/,
+    'e2e/writing-together.spec.ts',
+  ],
+  [/^src\/(?:lab|loom|experiment)\/|^lab\./, 'e2e/lab.spec.ts'],
+  [/^src\/workspace\//, 'e2e/card-bot.spec.ts'],
+  [/^headless\//, 'e2e/always-on.spec.ts'],
+  [/^examples\/.*\.html$/, 'e2e/examples.spec.ts'],
+];
+
+/** What differs from the commit at which HEAD left `ref`, including uncommitted and new files. */
+export function changesSince(ref, cwd = ROOT) {
+  const git = (...args) => execFileSync('git', args, { cwd, encoding: 'utf8', stdio: 'pipe' });
+  let base;
+  try {
+    base = git('merge-base', ref, 'HEAD').trim();
+  } catch (cause) {
+    throw new Error(`--since takes a branch or commit of this git repository; got "${ref}".`, { cause });
+  }
+  const names =
+    git('diff', '-z', '--name-only', '--no-renames', base) +
+    git('ls-files', '-z', '--others', '--exclude-standard');
+  return { base, files: names.split('\0').filter(Boolean) };
+}
+
+/** `related`: files whose importers Vitest runs. `specs`: those of `allSpecs` to run. */
+export function selectionFor(files, allSpecs) {
+  const sources = files.filter(file => !/\.test\.\w+$/.test(file));
+  const listed = DEPENDANTS.flatMap(([pattern, ...tests]) =>
+    sources.some(file => pattern.test(file)) ? tests : [],
+  );
+  // A change in src/app/vault/ also selects e2e/vault.spec.ts.
+  const folders = new Set(
+    sources.filter(file => file.startsWith('src/')).flatMap(file => file.split('/').slice(1, -1)),
+  );
+  const isNamed = spec => folders.has(spec.replace(/^e2e\/|\.spec\.ts$/g, ''));
+  return {
+    related: [...files, ...listed.filter(test => !test.startsWith('e2e/'))],
+    specs: allSpecs.filter(spec => listed.includes(spec) || isNamed(spec)),
+    touchesCode: sources.some(file =>
+      /^src\/.*(?<!\.md)$|^package|\.config\.ts$|^scripts\/build\//.test(file),
+    ),
+  };
+}

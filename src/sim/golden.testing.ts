@@ -19,7 +19,8 @@ const minutes = 0.5;
 export function goldenPlan(scenario: string, seed: string): Plan {
   const plan = scenarioOf(scenario)?.plan(seed, minutes);
   if (plan === undefined) throw new Error(`there is no scenario ${scenario}`);
-  return plan;
+  // The hashes are those of runs without pipelined commits.
+  return { ...plan, pipelines: false };
 }
 
 export function goldenHash(scenario: string, seed: string): string {

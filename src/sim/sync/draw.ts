@@ -66,6 +66,7 @@ export function drawPlan(seed: string, { minutes }: DrawOptions): Plan {
     weather: drawWeather(random.split('weather')),
     skewMs: oneOf(random.split('skew'), [0, 30, 2000]),
     disk: drawDisk(random.split('disk')),
+    pipelines: chance(random.split('pipelines'), 2),
     documents: 1 + random.split('documents').below(2),
     safetyMs,
     faults: drawFaults(random.split('faults'), nodes, safetyMs),

@@ -116,6 +116,8 @@ export interface Plan {
    */
   readonly skewMs?: number;
   readonly disk: { readonly strictMs: number; readonly relaxedMs: number; readonly jitterMs: number };
+  /** Every replica pipelines its commits, as tabs do. */
+  readonly pipelines?: boolean;
   readonly documents: number;
   /** So many others have been there before, each once: disks have their logs. */
   readonly visitors?: number;

@@ -31,6 +31,11 @@ describe('faults happen', () => {
     expect(planOf('sync', '3')).not.toEqual(planOf('sync', '4'));
   });
 
+  test('[SYNC132] the seed chooses whether commits are pipelined', () => {
+    const chosen = Array.from({ length: 20 }, (_, seed) => planOf('sync', String(seed)).pipelines);
+    expect(new Set(chosen)).toEqual(new Set([true, false]));
+  });
+
   test('over some seeds the swarm has every kind of fault', () => {
     const kinds = new Set<string>();
     for (let seed = 0; seed < 120; seed++)

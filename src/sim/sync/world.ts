@@ -59,7 +59,7 @@ export interface WorldOptions {
   readonly healing?: () => void;
   /** Unless false, two replicas in three coalesce, and the third behaves as released ones do. */
   readonly coalesces?: boolean;
-  /** Every replica pipelines its commits, as tabs do. */
+  /** Overrides the plan's `pipelines`. */
   readonly pipelines?: boolean;
   /** What judges silences in the place of phi accrual. */
   readonly detectorFrom?: MembershipConfig['detectorFrom'];
@@ -121,7 +121,7 @@ export class World implements Schedule {
     this.trace = options.trace;
     this.detectorFrom = options.detectorFrom;
     this.coalesces = options.coalesces ?? true;
-    this.pipelines = options.pipelines ?? false;
+    this.pipelines = options.pipelines ?? plan.pipelines ?? false;
     this.#crashAt = options.crashAtEvent;
     this.random = new SeededRandom(plan.seed);
     this.crypto = sharedHashing(nobleCrypto);

@@ -6,7 +6,7 @@ import type { SpaceRuntime } from '../../space/runtime/space-runtime.ts';
 import { MailboxService } from '../../space/services/mailbox.ts';
 import type { NamesService } from '../../space/services/names.ts';
 import type { MailboxSession, MailboxView } from '../session/mailbox-session.ts';
-import type { SpaceShelf } from '../session/space-session.ts';
+import type { SpaceShelf } from '../session/shelf-session.ts';
 import { pageServers } from '../session/page-servers.ts';
 import { markNews } from '../session/space-news.ts';
 import { setVisitMark, visitMarkOf } from './visit-marks.ts';

@@ -7,7 +7,7 @@ import type { GroupView, RecoveryRefusal } from '../../replica/group/view.ts';
 import type { Replica } from '../../replica/replica.ts';
 import { load, whenLoaded } from '../chunks.ts';
 import type { PersonBook } from '../people/person-book.ts';
-import type { GroupSession } from '../session/space-session.ts';
+import type { GroupSession } from '../session/group-session.ts';
 import { DecidedWishes } from '../../bookings/decided-wishes.ts';
 import { KnownDecisions } from '../../bookings/known-decisions.ts';
 import type { SpaceRuntime } from '../../space/runtime/space-runtime.ts';

@@ -15,21 +15,11 @@ import type { Replica } from '../../replica/replica.ts';
 import type { Locks, LockState } from '../../space/locks/locks.ts';
 import type { SpaceRuntime } from '../../space/runtime/space-runtime.ts';
 import { nobleCrypto } from '../../sync/crypto.ts';
-import type {
-  HallSession,
-  Merge,
-  MergedPage,
-  Met,
-  PageSession,
-  PastedTexts,
-  Person,
-  RecentDocument,
-  SpacePlace,
-  SpaceShelf,
-  SpaceSession,
-  UnsharedWords,
-  ValuesSession,
-} from '../session/space-session.ts';
+import type { HallSession, PastedTexts } from '../session/network-session.ts';
+import type { Merge, MergedPage } from '../session/merge-session.ts';
+import type { Met, Person, SpaceSession, UnsharedWords } from '../session/space-session.ts';
+import type { PageSession, ValuesSession } from '../session/document-session.ts';
+import type { RecentDocument, SpacePlace, SpaceShelf } from '../session/shelf-session.ts';
 import type { MailboxSession } from '../session/mailbox-session.ts';
 import type { Profile } from '../../replica/peers/profile.ts';
 import type { LazyMesh } from './lazy-mesh.ts';

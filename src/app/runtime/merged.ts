@@ -1,7 +1,7 @@
 /** What was merged after a stretch apart, for the screens. */
 import type { DocumentId } from '../../base/ids.ts';
 import type { Divergence } from '../../replica/log/divergence.ts';
-import type { Merge, MergedPage } from '../session/space-session.ts';
+import type { Merge, MergedPage } from '../session/merge-session.ts';
 import type { LocalDocuments } from './local-documents.ts';
 import type { AuthorOf } from '../history/local-history.ts';
 import { changesIn } from '../history/written.ts';

@@ -13,7 +13,7 @@ import type {
   NetworkReading,
   NetworkSession,
   PassedBatch,
-} from '../session/space-session.ts';
+} from '../session/network-session.ts';
 import type { LazyMesh } from './lazy-mesh.ts';
 
 type Levers = Pick<

@@ -19,13 +19,6 @@ import type { StorageSession } from './storage-session.ts';
 import type { GroupSession } from './group-session.ts';
 import type { MergedPage, Merge } from './merge-session.ts';
 
-export type * from './shelf-session.ts';
-export type * from './document-session.ts';
-export type * from './network-session.ts';
-export type * from './storage-session.ts';
-export type * from './group-session.ts';
-export type * from './merge-session.ts';
-
 /** One tab, ours included, as people see it. */
 export interface Person {
   readonly replicaId: ReplicaId;

@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import ts from 'typescript';
 import { installPackage } from '../scripts/package/install.ts';
-import { ROOT } from '../scripts/run.mjs';
+import { binOf, ROOT } from '../scripts/run.mjs';
 import { Booker } from './booking.ts';
 import { expect, test } from './test.ts';
 import { Writer } from './writer.ts';
@@ -22,6 +22,7 @@ test.beforeAll(async () => {
     symlinkSync(join(ROOT, 'node_modules', name), join(cwd, 'node_modules', name), 'junction');
   for (const name of ['card-bot', 'export-space']) {
     const source = readFileSync(join(ROOT, 'examples', `${name}.ts`), 'utf8');
+    writeFileSync(join(cwd, `${name}.ts`), source);
     writeFileSync(
       join(cwd, `${name}.js`),
       ts.transpile(source, { target: ts.ScriptTarget.ES2023, module: ts.ModuleKind.ESNext }),
@@ -32,6 +33,12 @@ test.afterAll(() => rmSync(folder, { recursive: true, force: true, maxRetries: 5
 
 const node = async (...args: string[]) =>
   (await promisify(execFile)(process.execPath, args, { cwd, timeout: 120_000 })).stdout;
+
+test('both examples compile against the declarations of the package', async () => {
+  const types = ['--types', 'node', '--typeRoots', join(ROOT, 'node_modules', '@types')];
+  const options = ['--strict', '--noEmit', '--module', 'nodenext', ...types];
+  expect(await node(binOf('typescript-7', 'tsc'), ...options, 'card-bot.ts', 'export-space.ts')).toBe('');
+});
 
 test('the bot and a person change one board at the same time, and a script exports it', async ({
   context,

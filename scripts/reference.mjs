@@ -2,8 +2,8 @@
  * The API reference and the API report, from the package's declarations: every export of every entry
  * point, and the types that their signatures name.
  */
-import { readFileSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { readFileSync, realpathSync, writeFileSync } from 'node:fs';
+import { join, relative } from 'node:path';
 import ts from 'typescript';
 import { ROOT } from './run.mjs';
 
@@ -47,14 +47,15 @@ function describe(node) {
 
 /** For each entry point, its exports by name, and the declarations of those and of the types they name. */
 function readApi(folder) {
-  const entries = entryPoints(folder);
+  const root = realpathSync(folder);
+  const entries = entryPoints(root);
   const program = ts.createProgram(
     entries.map(([, file]) => file),
     { module: ts.ModuleKind.NodeNext, noLib: true, types: [] },
   );
   const checker = program.getTypeChecker();
   const resolve = symbol => (symbol.flags & ts.SymbolFlags.Alias ? checker.getAliasedSymbol(symbol) : symbol);
-  const isOurs = node => !program.isSourceFileFromExternalLibrary(node.getSourceFile());
+  const isOurs = node => !relative(root, node.getSourceFile().fileName).startsWith('..');
   return entries.map(([title, file]) => {
     const exported = checker.getExportsOfModule(checker.getSymbolAtLocation(program.getSourceFile(file)));
     const own = new Set(exported.map(resolve));

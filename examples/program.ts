@@ -7,7 +7,7 @@ const saved = existsSync('copy/link') ? { link: readFileSync('copy/link', 'utf8'
 const space = await openSpace({ folder: 'copy', autoReopen: true, ...saved });
 writeFileSync('copy/link', space.link, { mode: 0o600 });
 const todo = space.document('todo');
-todo.transact(() => {
+todo.atomically(() => {
   todo.map('items').set('milk', false);
   todo.map('items').set('bread', true);
 });

@@ -212,6 +212,7 @@ export class ValuesSession {
   get document(): Document {
     return this.#documents.driver.replica.document(this.documentId);
   }
+  /** Atomic: if `edits` throws or writes too much, nothing has changed. */
   transact(edits: (document: Document) => void): void {
     if (!this.#documents.driver.transact(this.documentId, edits)) return;
     this.tell([], undefined);

@@ -111,6 +111,31 @@ test('from the call of close() on, every edit throws; a transaction that calls i
   expect(again.document('todo').list('l').toArray()).toEqual(['last']);
 });
 
+test('atomically() that fails is not shown, announced, undoable or stored', async () => {
+  const ana = await opened('ana');
+  const todo = ana.document('todo');
+  const items = todo.map('items');
+  expect(todo.atomically(() => (items.set('oars', 1), 'result'))).toBe('result');
+  const notify = vi.fn();
+  todo.subscribe(notify);
+  const mistakes: [() => unknown, RegExp][] = [
+    [() => items.set('at', new Date() as never), /type Date/],
+    [() => items.set('film', 'x'.repeat(500_000)), /split it/],
+    [() => todo.text('t').insert(0, 'x'), /one document/],
+    [() => ana.document('other').counter('c').add(), /one document/],
+    [() => Promise.resolve(), /synchronous/],
+  ];
+  for (const [mistake, message] of mistakes) {
+    const edits = () => (items.delete('oars'), todo.toJSON(), mistake());
+    expect(() => todo.atomically(edits)).toThrow(message);
+    expect(todo.toJSON()).toEqual({ items: { oars: 1 } });
+  }
+  expect(notify).not.toHaveBeenCalled();
+  items.set('rope', 2);
+  expect([todo.undo(), todo.undo(), todo.undo(), todo.redo()]).toEqual([true, true, false, true]);
+  expect((await reopened('ana', ana)).document('todo').toJSON()).toEqual({ items: { oars: 1 } });
+});
+
 class Point {
   x = 1;
 }
@@ -229,6 +254,7 @@ const simpleCalls = {
   rewrite: (d, { value }) => d.text('t').set(value as string),
   undo: d => d.text('t').undo(),
   redo: d => d.text('t').redo(),
+  overflow: d => d.atomically(() => d.list('l').push(new Uint8Array(420_000))),
   mutate: d => scribble(read(d)),
   fail: () => {
     throw new Error('a bug in the program');
@@ -238,7 +264,10 @@ const simpleCalls = {
 /** `side`: which of two documents. A subscriber is at the writer or at its peer, and runs once. */
 type Call = { readonly side: number } & (
   | ({ readonly type: keyof typeof simpleCalls } & Arguments)
-  | { readonly type: 'transact' | 'subscribe' | 'subscribe-at-peer'; readonly calls: readonly Call[] }
+  | {
+      readonly type: 'transact' | 'atomically' | 'subscribe' | 'subscribe-at-peer';
+      readonly calls: readonly Call[];
+    }
 );
 const { calls } = fc.letrec<{ call: Call; calls: Call[] }>(tie => ({
   calls: fc.array(tie('call'), { minLength: 1, maxLength: 6 }),
@@ -256,7 +285,7 @@ const { calls } = fc.letrec<{ call: Call; calls: Call[] }>(tie => ({
       }),
     },
     fc.record({
-      type: fc.constantFrom('transact', 'subscribe', 'subscribe-at-peer'),
+      type: fc.constantFrom('transact', 'atomically', 'atomically', 'subscribe', 'subscribe-at-peer'),
       side: fc.nat(1),
       calls: tie('calls'),
     }),
@@ -267,12 +296,26 @@ test('after any calls, also from subscribers, a document shows what a peer and a
   const ana = await opened('ana', undefined, { isOnline: true });
   const bo = await opened('bo', ana.link, { isOnline: true });
   const names: string[] = [];
+  const rollbacks: [after: unknown, before: unknown][] = [];
   const subscriptions: (() => void)[] = [];
   const perform = (space: Space, run: number, call: Call): void => {
     const name = `${String(run)}.${String(call.side)}`;
     if (!('calls' in call)) return void simpleCalls[call.type](space.document(name), call);
     if (call.type === 'transact') {
       space.document(name).transact(() => call.calls.forEach(inner => perform(space, run, inner)));
+      return;
+    }
+    if (call.type === 'atomically') {
+      const document = space.document(name);
+      const state = () => [shown(document), structuredClone(document.toJSON()), document.canUndo];
+      const before = state();
+      try {
+        document.atomically(() =>
+          call.calls.forEach(inner => perform(space, run, { ...inner, side: call.side })),
+        );
+      } catch {
+        rollbacks.push([state(), before]);
+      }
       return;
     }
     const at = call.type === 'subscribe' ? space : bo;
@@ -297,6 +340,7 @@ test('after any calls, also from subscribers, a document shows what a peer and a
             .catch(() => undefined);
         await new Promise(resolve => setImmediate(resolve));
       }
+      for (const [after, before] of rollbacks.splice(0)) expect(after).toEqual(before);
       // Both documents still take edits.
       for (const name of pair) ana.document(name).map('m').set('end', true);
       await vi.waitFor(() => {

@@ -48,6 +48,7 @@ export class Edits {
   /** Edits and deliveries that are under way. */
   #depth = 0;
   #round = 0;
+  #confinedTo: DocumentId | undefined;
   #isClosed = false;
 
   constructor(documents: SpaceDocuments) {
@@ -72,6 +73,7 @@ export class Edits {
   run<Result>(edit: () => Result): Result {
     if (this.isClosed) throw new SpaceClosed();
     if (this.documents.driver.replica.isReader) throw new ReadOnly();
+    this.checkConfinement();
     if (this.#round > roundsMax)
       throw new RangeError(
         `subscribers wrote in response to their own writes ${String(roundsMax)} times in a row; write only if the value differs`,
@@ -82,6 +84,24 @@ export class Edits {
     } finally {
       if (--this.#depth === 0) this.#deliver();
     }
+  }
+
+  /** Runs `edits`, and meanwhile refuses all but edits of this document's values: no other can be rolled back. */
+  confine<Result>(documentId: DocumentId, edits: () => Result): Result {
+    const outer = this.#confinedTo;
+    this.checkConfinement(documentId);
+    this.#confinedTo = documentId;
+    try {
+      return edits();
+    } finally {
+      this.#confinedTo = outer;
+    }
+  }
+  checkConfinement(documentId?: DocumentId): void {
+    if (this.#confinedTo !== undefined && this.#confinedTo !== documentId)
+      throw new TypeError(
+        'atomically() covers the values of one document; edit texts and other documents after it',
+      );
   }
 
   subscribe(isFor: Subscriber['isFor'], notify: () => void): () => void {

@@ -85,12 +85,13 @@ test('a transaction that no batch can hold is refused whole, and nothing else is
   // Enough batches for a snapshot, which must not include what is refused.
   for (let row = 0; row < 3000; row++) todo.counter('rows').add(1);
   expect(() => todo.map('items').set('film', 'x'.repeat(500_000))).toThrow(TransactionTooLarge);
-  expect(() => todo.map('items').set('bread', true)).toThrow(TransactionTooLarge);
-  expect(ana.status.mustReopen).toBe(true);
+  expect(todo.toJSON()).toEqual({ items: { milk: true } });
+  todo.map('items').set('milk', false);
+  expect(ana.status.mustReopen).toBe(false);
   await ana.close();
   const again = await opened('ana', ana.link);
   const items = again.document('todo').map('items');
-  expect(items.keys()).toEqual(['milk']);
+  expect([items.keys(), items.get('milk')]).toEqual([['milk'], false]);
   items.set('bread', true);
   expect(items.keys()).toEqual(['bread', 'milk']);
 });

@@ -7,6 +7,7 @@ import { TransactionTooLarge } from '../replica/documents/documents.ts';
 import type { Changed, ValuesSession } from './documents.ts';
 import type { Edits } from './edits.ts';
 import { SpaceText } from './space-text.ts';
+import { checkFunction } from './store/checks.ts';
 import { SnapshotCache } from './values/snapshot.ts';
 import type { ListAt, MapAt, NameOf, SetAt, Snapshot, TreeAt } from './values/typed.ts';
 import { UndoStacks } from './values/undo.ts';
@@ -47,7 +48,8 @@ export class SpaceDocument<Shape = unknown> {
   /** The replica's document, as it was last used. */
   #known: Document | undefined;
   #isInTransaction = false;
-  #isSpoilt = false;
+  /** Snapshots that were taken inside transactions. */
+  #uncommittedReads = 0;
 
   /**
    * `spoilt`: called if what is shown here is not what is kept.
@@ -70,10 +72,45 @@ export class SpaceDocument<Shape = unknown> {
 
   /**
    * Everything that `edits` changes is one unit: it is signed, kept and shown to others as a whole.
-   * An edit outside any transaction is one by itself.
+   * An edit outside any transaction is one by itself. If `edits` throws, what it did until then is
+   * stored; `atomically` takes it back.
    */
   transact(edits: () => void): void {
     this.#document.join(edits);
+  }
+  /**
+   * Like `transact`, but all or nothing: if `edits` throws or writes too much, nothing has changed.
+   * Returns what `edits` returns. It must be synchronous, and edit only the values of this document.
+   */
+  atomically<Result>(edits: () => Result): Result {
+    checkFunction('the argument of atomically()', edits);
+    const document = this.#document;
+    let result: Result | undefined;
+    document.join(() => {
+      const rolledBack = this.#savepoint();
+      try {
+        document.atomically(() => {
+          // What follows an `await` could not be taken back, so an async function does not even begin.
+          const isAsync = edits.constructor.name === 'AsyncFunction';
+          if (!isAsync) result = this.#edits.confine(this.#values.documentId, edits);
+          if (isAsync || result instanceof Promise)
+            throw new TypeError('atomically() takes a synchronous function; await before or after it');
+        });
+      } catch (error) {
+        rolledBack();
+        throw error;
+      }
+    });
+    return result as Result;
+  }
+  /** Returns a function to call if the edits from now on have been rolled back. */
+  #savepoint(): () => void {
+    const dropSteps = this.#undo.savepoint();
+    const reads = this.#uncommittedReads;
+    return () => {
+      dropSteps();
+      if (this.#uncommittedReads > reads) this.#snapshot.invalidateAll();
+    };
   }
 
   /** A map of plain values, and of further maps, lists and the rest. */
@@ -113,7 +150,10 @@ export class SpaceDocument<Shape = unknown> {
   toJSON(): Snapshot<Shape> {
     const { root } = this.#document;
     // A transaction reports its changes only when it ends.
-    if (this.#isInTransaction) this.#snapshot.invalidateAll();
+    if (this.#isInTransaction) {
+      this.#uncommittedReads++;
+      this.#snapshot.invalidateAll();
+    }
     return this.#snapshot.read(root) as Snapshot<Shape>;
   }
 
@@ -197,7 +237,7 @@ export class SpaceDocument<Shape = unknown> {
     if (document === this.#known) return document;
     this.#known = document;
     this.#snapshot.invalidateAll();
-    this.#undo.record(document);
+    this.#undo.record(document, () => this.#edits.checkConfinement(this.#values.documentId));
     document.subscribe(({ local, changes }) => {
       if (!local) return;
       this.#undo.note(changes);
@@ -216,12 +256,12 @@ export class SpaceDocument<Shape = unknown> {
 
   /** If `edits` throws, what it did until then is stored, and the error is thrown again. */
   #commit(document: Document, edits: () => void): void {
-    if (this.#isSpoilt) throw new TransactionTooLarge();
     if (this.#values.document !== document)
       throw new Error(
         'this value is from before a key change or a fork of the log; ask the document for it again',
       );
     const thrown: unknown[] = [];
+    const rolledBack = this.#savepoint();
     try {
       this.#values.transact(() => {
         this.#isInTransaction = true;
@@ -233,8 +273,8 @@ export class SpaceDocument<Shape = unknown> {
         this.#isInTransaction = false;
       });
     } catch (error) {
-      this.#isSpoilt = error instanceof TransactionTooLarge;
-      this.#spoilt();
+      if (error instanceof TransactionTooLarge) rolledBack();
+      else this.#spoilt();
       throw error;
     }
     if (thrown.length > 0) throw thrown[0];

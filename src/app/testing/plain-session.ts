@@ -44,7 +44,7 @@ export class PlainValues implements ValuesSession {
     });
   }
   transact(edits: (document: Document) => void): void {
-    if (this.document.transact(() => edits(this.document)) !== undefined) this.#tell([], undefined);
+    if (this.document.atomically(() => edits(this.document)) !== undefined) this.#tell([], undefined);
   }
   /** Somebody else made the changes that lead to `other`. */
   receive(other: Document, author: Profile): void {

@@ -26,6 +26,15 @@ export class ChangeLog {
     if (parent !== undefined) this.add(parent, [{ key: id.key, kind: id.kind, present: container.present }]);
   }
 
+  /** Returns a function that drops what is added from now on. */
+  savepoint(): () => void {
+    const [parts, changes = 0] = [this.#parts.length, this.#parts.at(-1)?.changes.length];
+    return () => {
+      this.#parts.length = parts;
+      this.#parts.at(-1)?.changes.splice(changes);
+    };
+  }
+
   finish(): readonly DocumentChange[] {
     return this.#parts.map(({ container, changes }) => ({
       path: pathOf(container.id),

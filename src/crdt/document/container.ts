@@ -137,6 +137,17 @@ export class Container {
     this.parent?.touch(replicaId, counter, note);
   }
 
+  /** Returns a function that restores the presence of this container alone. */
+  savePresence(): () => void {
+    const [live, edited] = [[...this.live], this.edited];
+    return () => {
+      this.live.clear();
+      for (const [replicaId, counter] of live) this.live.set(replicaId, counter);
+      this.edited = edited;
+      this.#order = undefined;
+    };
+  }
+
   /** What a removal of `key` would observe now, rising by replica id. */
   observedUnder(key: string): readonly OpId[] {
     const last = new Map<ReplicaId, number>();

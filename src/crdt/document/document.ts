@@ -30,6 +30,7 @@ import { History } from './history.ts';
 import { mapCode, type LeafChange, type LeafOp } from './kinds.ts';
 import type { MapOp } from '../map/messages.ts';
 import { countersOfBatch, type DocumentBatch, type DocumentChange, type DocumentEvent } from './messages.ts';
+import { Rollback } from './rollback.ts';
 import { Transaction } from './transaction.ts';
 
 /** A Lamport time stays exact in a double. */
@@ -62,6 +63,8 @@ export class Document {
   /** The state itself, for the modules of this folder. Everything outside uses the methods. */
   readonly containers = new Container({ parent: undefined, key: '', kind: mapCode }, undefined);
   readonly history: History | undefined;
+  /** For the handles. */
+  readonly rollback: Rollback;
   /**
    * Called with each edit that a handle makes outside a transaction. An owner that must store every
    * batch sets it, and runs the edit in a `transact` of its own, or throws to refuse it.
@@ -83,6 +86,7 @@ export class Document {
 
   constructor(context: Context, options: DocumentOptions = {}) {
     this.context = context;
+    this.rollback = new Rollback(context, this.containers);
     this.history = options.history === false ? undefined : new History();
     this.#frontier = options.isOrdered === true ? undefined : new Map();
     this.root = new DocumentMap(this, this.containers);
@@ -152,11 +156,26 @@ export class Document {
       const open = this.#open;
       this.#open = undefined;
       if (open.end > first) {
-        batch = this.#close(open);
+        batch = this.#batchOf(open);
+        this.#advance(batch, open.end, this.#nextTime);
         if (this.#listeners.size > 0) this.#tell({ local: true, batch, changes: open.changes.finish() });
       }
     }
     return batch;
+  }
+
+  /**
+   * Like `transact`, but if `edits` throws, nothing has changed. Inside another transaction, only its
+   * own edits are taken back. `check` sees the batch so far, and may throw to refuse it.
+   */
+  atomically(edits: () => void, check?: (batch: DocumentBatch) => void): DocumentBatch | undefined {
+    return this.transact(() => {
+      const open = this.#open as Transaction;
+      this.rollback.attempt(open, () => {
+        edits();
+        if (open.end > open.first) check?.(this.#batchOf(open));
+      });
+    });
   }
 
   /** Runs `edits` in the open transaction, or else in a new one. For the handles. */
@@ -173,6 +192,7 @@ export class Document {
     changes?: () => readonly LeafChange[],
   ): DocumentBatch | undefined {
     if (this.#open === undefined) return this.join(() => this.edit(container, run, changes));
+    this.rollback.willChange(container);
     const ops = this.recorder === undefined ? run() : this.recorder({ container, run, changes });
     this.#open.note(container, ops, this.context.counter.next, changes);
     return undefined;
@@ -183,6 +203,7 @@ export class Document {
     const { parent, id } = container;
     assert(parent !== undefined, 'the root map is always there');
     return this.edit(parent, () => {
+      this.rollback.willChange(container);
       const { counter, replicaId } = this.context;
       const op: MapOp = {
         type: 'touch',
@@ -277,21 +298,22 @@ export class Document {
     this.history?.beginAt(this.#version);
   }
 
-  #close(open: Transaction): DocumentBatch {
+  get #nextTime(): number {
+    return Math.min(timeMax, this.#time + 1);
+  }
+
+  #batchOf(open: Transaction): DocumentBatch {
     const { replicaId } = this.context;
-    const time = Math.min(timeMax, this.#time + 1);
     const dependencies = [...(this.#frontier ?? [])]
       .map(([author, counter]) => ({ replicaId: author, counter }))
       .sort((a, b) => (a.replicaId < b.replicaId ? -1 : 1));
-    const batch: DocumentBatch = {
+    return {
       replicaId,
       firstCounter: open.first,
-      step: Math.max(1, time - this.#ofLog(this.#times, replicaId)),
+      step: Math.max(1, this.#nextTime - this.#ofLog(this.#times, replicaId)),
       dependencies,
       entries: open.finish(),
     };
-    this.#advance(batch, open.end, time);
-    return batch;
   }
 
   #advance(batch: DocumentBatch, end: number, time: number): void {
@@ -305,6 +327,7 @@ export class Document {
     for (const { replicaId: author, counter } of batch.dependencies)
       if ((this.#frontier?.get(author) ?? Infinity) <= counter) this.#frontier?.delete(author);
     this.history?.append(batch, time);
+    this.rollback.committed(batch);
   }
 
   /**

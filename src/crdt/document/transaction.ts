@@ -53,6 +53,24 @@ export class Transaction {
     return this.#observed ? container => this.changes.notePresence(container) : undefined;
   }
 
+  /** Returns a function that drops what is noted from now on. */
+  savepoint(): () => void {
+    const [end, entries, last] = [this.end, this.#entries.length, this.#entries.at(-1)];
+    const [counters = 0, ops = 0] = [last?.counters, last?.ops.length];
+    const dropChanges = this.changes.savepoint();
+    return () => {
+      dropChanges();
+      this.end = end;
+      this.#entries.length = entries;
+      if (last !== undefined) [last.counters, last.ops.length] = [counters, ops];
+    };
+  }
+
+  /** The operations so far on a value that is not a map. */
+  opsOn(container: Container): readonly LeafOp[] {
+    return this.#entries.flatMap(entry => (entry.container === container ? (entry.ops as LeafOp[]) : []));
+  }
+
   finish(): readonly Entry[] {
     return this.#entries.map(({ container, counters, ops }): EditEntry => {
       const joined = container.kind?.join(ops as readonly LeafOp[]) ?? ops;

@@ -135,7 +135,7 @@ export class Commits {
 
   /** Makes a snapshot, if one is worth it. `documents`: what the log says. */
   snapshot(documents: Documents, isClosing = false): void {
-    if (this.#context.config.snapshots !== false && !documents.hasPending && !documents.hasUnloggedEdits)
+    if (this.#context.config.snapshots !== false && !documents.hasPending)
       this.snapshots.tick(documents, this.#nowMs, isClosing);
   }
 }

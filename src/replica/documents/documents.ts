@@ -40,15 +40,12 @@ const batchOpsBytesMax = 400 * 1024;
 /** Bytes of one transaction on a document: a batch holds it whole, beside the rest of a section. */
 export const transactionBytesMax = batchOpsBytesMax;
 
-/**
- * One transaction is stored and sent as a whole, so its size has a limit. Nothing of this one is
- * stored, and the document accepts nothing more until the space is opened again.
- */
+/** A transaction is stored and sent as a whole, so its size has a limit. This one has changed nothing. */
 export class TransactionTooLarge extends Error {
   override readonly name = 'TransactionTooLarge';
   readonly bytesMax = transactionBytesMax;
   constructor() {
-    super(`a transaction has ${String(transactionBytesMax)} bytes at most; open the space again`);
+    super(`a transaction has ${String(transactionBytesMax)} bytes at most; split it into several`);
   }
 }
 
@@ -76,8 +73,6 @@ export interface SavedDocuments {
 }
 
 export class Documents {
-  /** A document shows a transaction that was refused, so no snapshot may be made. */
-  hasUnloggedEdits = false;
   readonly #replicaId: ReplicaId;
   readonly #engine: DocumentEngine;
   readonly #shared: Pick<Context, 'stamp' | 'forebears'>;
@@ -259,22 +254,21 @@ export class Documents {
   }
 
   /**
-   * One transaction on a document. `false` if it changed nothing. The caller keeps it under
-   * `transactionBytesMax`: nothing that a person does at once comes near, and an import splits its
-   * work.
+   * One transaction on a document. `false` if it changed nothing. If `edits` throws, or writes more
+   * than `transactionBytesMax`, it is rolled back and the error is thrown.
    */
   transact(documentId: DocumentId, edits: (document: Document) => void): boolean {
     const document = this.document(documentId);
     this.#saved.documents.delete(documentId);
-    const batch = document.transact(() => {
-      edits(document);
-    });
-    if (batch === undefined) return false;
-    const operations = this.#engine.write(batch);
-    if (operations.length > transactionBytesMax) {
-      this.hasUnloggedEdits = true;
-      throw new TransactionTooLarge();
-    }
+    let operations: Uint8Array | undefined;
+    const batch = document.atomically(
+      () => edits(document),
+      written => {
+        operations = this.#engine.write(written);
+        if (operations.length > transactionBytesMax) throw new TransactionTooLarge();
+      },
+    );
+    if (batch === undefined || operations === undefined) return false;
     this.#pending.push({ type: 'document', documentId, operations });
     return true;
   }

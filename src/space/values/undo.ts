@@ -30,14 +30,21 @@ export class UndoStacks {
     return this.#stacks[direction].length > 0;
   }
 
-  /** From now on, the document's local edits go into the open entry. */
-  record(document: Document): void {
+  /** From now on, the document's local edits go into the open entry. `admit` may throw to refuse one. */
+  record(document: Document, admit: () => void): void {
     document.recorder = edit => {
+      admit();
       const inverse = inverseOf(document, edit, this.#successors);
       const ops = edit.run();
       if (ops.length > 0) for (const step of inverse()) this.#steps.push(step);
       return ops;
     };
+  }
+
+  /** Returns a function that drops the edits that are recorded from now on. */
+  savepoint(): () => void {
+    const { length } = this.#steps;
+    return () => void this.#steps.splice(length);
   }
 
   /** A transaction has ended with these changes. */

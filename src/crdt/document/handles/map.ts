@@ -120,7 +120,10 @@ export class DocumentMap extends Handle {
   delete(key: string): Edited {
     if (!this.has(key)) return undefined;
     return this.document.join(() => {
-      for (const child of this.container.under(key)) if (child.present) this.#clear(child);
+      for (const child of this.container.under(key)) {
+        this.document.rollback.willRemove(child);
+        this.#clear(child);
+      }
       this.document.edit(this.container, () => {
         const { counter, replicaId } = this.document.context;
         const observed = this.container.observedUnder(key);

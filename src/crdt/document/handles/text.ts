@@ -81,7 +81,7 @@ export class DocumentText extends Handle {
 
   /** Remembers the edits made through it, so that they can be undone (src/crdt/undo). */
   undoable(options?: UndoOptions): UndoableText {
-    return new UndoableText(this, this.#text, options);
+    return new UndoableText(this, () => this.#text, options);
   }
 
   /** Lets the text take an insertion or a deletion at `position`. For this module. */
@@ -135,11 +135,21 @@ export class DocumentText extends Handle {
  */
 export class UndoableText {
   readonly #handle: DocumentText;
-  readonly #undo: TextUndo;
+  readonly #textOf: () => Text;
+  readonly #options: UndoOptions | undefined;
+  #current: { readonly text: Text; readonly undo: TextUndo } | undefined;
 
-  constructor(handle: DocumentText, text: Text, options?: UndoOptions) {
+  constructor(handle: DocumentText, textOf: () => Text, options?: UndoOptions) {
     this.#handle = handle;
-    this.#undo = new TextUndo(text, options);
+    this.#textOf = textOf;
+    this.#options = options;
+  }
+
+  /** A rollback replaces the text, and the history begins again. */
+  get #undo(): TextUndo {
+    const text = this.#textOf();
+    if (this.#current?.text !== text) this.#current = { text, undo: new TextUndo(text, this.#options) };
+    return this.#current.undo;
   }
 
   get canUndo(): boolean {

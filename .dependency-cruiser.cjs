@@ -284,6 +284,7 @@ module.exports = {
         '^src/(net/transport|storage/(store|file-store|failpoints)|sync/batch|sync/crypto|sync/session-token|vault/link)\\.ts$',
         '^src/consensus/machine/(client-transaction|machine)\\.ts$',
         npm('(@types/)?react'),
+        npm('diff'),
       ],
       'What opens a space for the app and for other programs: it knows no screen of ours.',
       {

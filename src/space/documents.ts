@@ -110,7 +110,7 @@ export class TextSession {
     this.tell(changes, undefined);
     this.#wrote(changes);
   }
-  /** Like `write`, with the smallest change that puts `insert` there. */
+  /** Like `write`, as one change that spares what both have at their ends. */
   replace(from: number, to: number, insert: string): void {
     const changes = changesBetween(this.#text.slice(from, to), insert);
     this.write(shifted(changes, from));

@@ -252,6 +252,7 @@ const simpleCalls = {
   type: (d, { i, key }) => d.text('t').insert(i, key),
   erase: (d, { i, j }) => d.text('t').delete(i, j),
   rewrite: (d, { value }) => d.text('t').set(value as string),
+  revise: (d, { key }) => d.text('t').set(`${key}\n${String(d.text('t')).slice(1, 99)} ${key}`),
   undo: d => d.text('t').undo(),
   redo: d => d.text('t').redo(),
   overflow: d => d.atomically(() => d.list('l').push(new Uint8Array(420_000))),

@@ -1,6 +1,7 @@
 import type { DocumentId } from '../base/ids.ts';
 import type { TextSession } from './documents.ts';
 import type { Edits } from './edits.ts';
+import { diffText } from './text-diff.ts';
 
 /**
  * A text that several people write at once. Places count UTF-16 code units. It is a separate
@@ -40,12 +41,12 @@ export class SpaceText {
     this.#write(at, at + length, '');
   }
   /**
-   * Makes the text say `text` with the smallest change. So what others write in the rest meanwhile
-   * stays.
+   * Makes the text say `text`, and edits only the lines and words that differ. So what others do in
+   * the rest meanwhile stays.
    */
   set(text: string): void {
     checkText(text);
-    this.edits.run(() => this.session.replace(0, this.length, text));
+    this.edits.run(() => this.session.write(diffText(this.toString(), text)));
   }
   #write(from: number, to: number, insert: string): void {
     checkText(insert);

@@ -1,4 +1,7 @@
-/** From one text to another, for an editor whose text was rebuilt. */
+/**
+ * From one text to another, for a view whose text was rebuilt, or for an edit in one place. A stored
+ * edit in several places needs a diff (src/space/text-diff.ts), or it rewrites what lies between.
+ */
 import type { TextChange } from '../../crdt/text/messages.ts';
 
 /**

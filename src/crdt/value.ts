@@ -16,6 +16,19 @@ export type Value =
   | readonly Value[]
   | { readonly [key: string]: Value };
 
+/**
+ * `T`, if it is plain data. TypeScript gives an `interface` no index signature, so it is not a `Value`
+ * even if all of its fields are. Parameters therefore take this, which checks field by field.
+ */
+export type Storable<T> = Value | (T & NoInfer<Plain<T>>);
+type Plain<T> = T extends Value
+  ? T
+  : T extends CallableFunction
+    ? never
+    : T extends object
+      ? { readonly [Key in keyof T]: Plain<T[Key]> }
+      : never;
+
 /** Deeper values are refused, because a reader recurses once per level. */
 export const valueDepthMax = 32;
 

@@ -46,7 +46,12 @@ test('errors name their cause', async () => {
   await expect(open('ana', { signaling: ['a'] })).rejects.toThrow('signaling[0] must be an address');
   const document = (await open('ana', { store: false })).document('d');
   expect(() => document.map('m').set('a', { note: undefined as never })).toThrow('under the key "note"');
-  expect(() => document.counter('c').add(0.5)).toThrow('a whole number other than 0; got 0.5');
+  expect(() => document.counter('c').add(0.5)).toThrow('a whole number; got 0.5');
+  expect(() => document.counter('c').add('1' as never)).toThrow('got string');
+  document.counter('zero').add(0);
+  expect(document.counter('zero').present).toBe(false);
+  expect(() => document.map('m').set(7 as never, 1)).toThrow('a key must be a well-formed string');
+  expect(() => document.list('l').delete(3)).toThrow('must be inside the list');
 });
 
 test('commands accept --flag=value, and name an unknown flag', () => {

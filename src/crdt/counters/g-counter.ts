@@ -35,7 +35,10 @@ export class GCounter {
 
   /** `amount`: whole, `1 <= amount <= room`. */
   localIncrement(amount = 1): readonly GCounterOp[] {
-    assert(Number.isSafeInteger(amount) && amount > 0 && amount <= this.room, 'the amount has room');
+    assert(
+      Number.isSafeInteger(amount) && amount > 0 && amount <= this.room,
+      'the amount must be a whole number from 1 to `room`',
+    );
     const id = drawId(this.#context, this.tally.shareOf(this.#context.replicaId).next);
     const ops: readonly GCounterOp[] = [{ type: 'increment', id, amount }];
     this.tally.apply(ops);

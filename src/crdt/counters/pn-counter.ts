@@ -56,7 +56,10 @@ export class PNCounter {
   }
 
   #count(type: PNCounterOp['type'], amount: number, room: number): readonly PNCounterOp[] {
-    assert(Number.isSafeInteger(amount) && amount > 0 && amount <= room, 'the amount has room');
+    assert(
+      Number.isSafeInteger(amount) && amount > 0 && amount <= room,
+      'the amount must be a whole number from 1 to `room`',
+    );
     const id = drawId(this.#context, this.tally.shareOf(this.#context.replicaId).next);
     const ops: readonly PNCounterOp[] = [{ type, id, amount }];
     this.tally.apply(ops);

@@ -62,7 +62,7 @@ export class List {
 
   /** Names the element at `index` for ever. */
   idAt(index: number): OpId {
-    assert(Number.isInteger(index) && index >= 0 && index < this.length, 'an element of the list');
+    assert(Number.isInteger(index) && index >= 0 && index < this.length, 'the index must be inside the list');
     const slot = this.slots.at(index);
     const cell = this.cells.get(slot.agent, slot.counter);
     return slotId(cell instanceof Element ? cell.born : slot);
@@ -81,7 +81,10 @@ export class List {
 
   /** Inserts at `0 <= index <= length`. This is one operation, however many values there are. */
   localInsert(index: number, values: readonly Value[]): readonly ListOp[] {
-    assert(Number.isInteger(index) && index >= 0 && index <= this.length, 'insert inside the list');
+    assert(
+      Number.isInteger(index) && index >= 0 && index <= this.length,
+      'the index must be inside the list, or its length',
+    );
     if (values.length === 0) return [];
     const kept = values.map(storable);
     const counter = this.slots.draw(this.#self, this.#context, kept.length);
@@ -93,7 +96,10 @@ export class List {
   /** Deletes `count` elements from `index` on. */
   localDelete(index: number, count: number): readonly ListOp[] {
     const whole = Number.isInteger(index) && Number.isInteger(count);
-    assert(whole && index >= 0 && count >= 0 && index + count <= this.length, 'delete inside the list');
+    assert(
+      whole && index >= 0 && count >= 0 && index + count <= this.length,
+      'the range must be inside the list',
+    );
     if (count === 0) return [];
     const first = this.slots.draw(this.#self, this.#context, count);
     const targets: { target: OpId; length: number }[] = [];
@@ -126,7 +132,7 @@ export class List {
   /** Takes the element at `from` out and puts it back in, so that it ends at `to`. */
   localMove(from: number, to: number): readonly ListOp[] {
     const inside = (index: number) => Number.isInteger(index) && index >= 0 && index < this.length;
-    assert(inside(from) && inside(to), 'move inside the list');
+    assert(inside(from) && inside(to), 'the index must be inside the list');
     if (from === to) return [];
     const element = this.#elementAt(from);
     const stamp = this.#context.stamp(element.moved);
@@ -141,7 +147,7 @@ export class List {
 
   localSet(index: number, value: Value): readonly ListOp[] {
     const kept = storable(value);
-    assert(Number.isInteger(index) && index >= 0 && index < this.length, 'an element of the list');
+    assert(Number.isInteger(index) && index >= 0 && index < this.length, 'the index must be inside the list');
     const element = this.#elementAt(index);
     const stamp = this.#context.stamp(element.set?.stamp);
     const id = this.#ownId(this.slots.draw(this.#self, this.#context, 1));

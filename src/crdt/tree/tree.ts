@@ -271,7 +271,10 @@ export class Tree {
     const { children } = parent;
     const own = moved?.listedIn === parent ? (children?.indexOf(moved) ?? 0) : Infinity;
     const count = (children?.length ?? 0) - (own < Infinity ? 1 : 0);
-    assert(Number.isInteger(index) && index >= 0 && index <= count, 'a place among the children');
+    assert(
+      Number.isInteger(index) && index >= 0 && index <= count,
+      'the index must be from 0 to the number of children',
+    );
     const other = (place: number) => children?.at(place < own ? place : place + 1);
     if (index > 0) return this.#indexOf(other(index - 1)?.slot) + 1;
     // Before the first child. If there are no children, next to the parent, which is where siblings
@@ -294,7 +297,7 @@ export class Tree {
     if (parent === 'root') return this.nodes.root;
     if (parent === 'trash') return this.nodes.trash;
     const node = this.#find(parent);
-    assert(node !== undefined, 'the node is known');
+    assert(node !== undefined, 'the tree has no such node');
     return node;
   }
 

@@ -18,10 +18,14 @@ export class DocumentCounter extends Handle {
     return this.#counter.room;
   }
 
-  /** `amount`: whole, not 0, within `room`; negative to count down. */
+  /** `amount`: whole, within `room`; negative to count down. 0 changes nothing. */
   add(amount = 1): Edited {
+    if (!Number.isSafeInteger(amount))
+      throw new TypeError(
+        `counter.add() takes a whole number; got ${typeof amount === 'number' ? amount : typeof amount}`,
+      );
     return this.edit(
-      () => this.#counter.localAdd(amount),
+      () => (amount === 0 ? [] : this.#counter.localAdd(amount)),
       () => [{ value: this.value }],
     );
   }

@@ -1,7 +1,7 @@
 import type { OpId } from '../../context.ts';
 import type { List } from '../../list/list.ts';
 import type { ListChange } from '../../list/messages.ts';
-import { immutable, type Value } from '../../value.ts';
+import { immutable, type Storable, type Value } from '../../value.ts';
 import { Handle, type Edited } from './handle.ts';
 
 /** A list of plain values that can be moved (src/crdt/list). */
@@ -34,15 +34,16 @@ export class DocumentList extends Handle {
   }
 
   /** Inserts at `0 <= index <= length`. */
-  insert(index: number, ...values: readonly Value[]): Edited {
+  insert<T = Value>(index: number, ...items: readonly Storable<T>[]): Edited {
+    const values = items as readonly Value[];
     return this.edit(
       () => this.#list.localInsert(index, values),
       (): readonly ListChange[] => [{ type: 'insert', index, values }],
     );
   }
 
-  push(...values: readonly Value[]): Edited {
-    return this.insert(this.length, ...values);
+  push<T = Value>(...values: readonly Storable<T>[]): Edited {
+    return this.insert<T>(this.length, ...values);
   }
 
   delete(index: number, count = 1): Edited {
@@ -60,7 +61,8 @@ export class DocumentList extends Handle {
     );
   }
 
-  set(index: number, value: Value): Edited {
+  set<T = Value>(index: number, item: Storable<T>): Edited {
+    const value = item as Value;
     return this.edit(
       () => this.#list.localSet(index, value),
       (): readonly ListChange[] => [{ type: 'set', index, value }],

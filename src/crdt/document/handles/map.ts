@@ -1,7 +1,7 @@
 import { assert } from '../../../base/assert.ts';
-import { mapDepthMax } from '../../../base/limits.ts';
+import { mapDepthMax, mapKeyBytesMax } from '../../../base/limits.ts';
 import type { MapOp } from '../../map/messages.ts';
-import type { Value } from '../../value.ts';
+import type { Storable, Value } from '../../value.ts';
 import { isKey } from '../apply.ts';
 import type { Container } from '../container.ts';
 import {
@@ -25,6 +25,9 @@ import { DocumentMVRegister, DocumentRegister } from './registers.ts';
 import { DocumentGSet, DocumentSet, DocumentTwoPhaseSet } from './sets.ts';
 import { DocumentText } from './text.ts';
 import { DocumentTree } from './tree.ts';
+
+const keyRule = `a key must be a well-formed string of at most ${mapKeyBytesMax} bytes`;
+const depthRule = `maps cannot be nested deeper than ${mapDepthMax} levels`;
 
 /**
  * A map of named values of any kind, including maps. A value is reached by its name and its kind,
@@ -58,8 +61,8 @@ export class DocumentMap extends Handle {
   }
 
   /** Writes the register under `key`, so the map can be used as one of plain values. */
-  set(key: string, value: Value): Edited {
-    return this.register(key).set(value);
+  set<T = Value>(key: string, value: Storable<T>): Edited {
+    return this.register(key).set(value as Value);
   }
 
   /** A set of plain values that come and go: an OR-Set. */
@@ -143,8 +146,8 @@ export class DocumentMap extends Handle {
   }
 
   #child(key: string, kind: number): Container {
-    assert(isKey(key), 'a key is well-formed and no longer than mapKeyBytesMax');
-    assert(this.path.length < mapDepthMax, 'maps are not nested deeper than mapDepthMax');
+    assert(typeof key === 'string' && isKey(key), keyRule);
+    assert(this.path.length < mapDepthMax, depthRule);
     return this.container.ensureChild(key, kind);
   }
 }

@@ -147,6 +147,11 @@ export class ReplicaDriver {
     return () => this.#subscribers.delete(notify);
   }
 
+  /** For protocols beside the replica that sign with the device key. */
+  get signatures(): Pick<ReplicaPorts, 'sign' | 'verify'> {
+    return this.#ports;
+  }
+
   wake(): void {
     this.#wakeAtMs = Infinity;
     this.step({ type: 'tick' });

@@ -3,7 +3,7 @@
  * leave.
  */
 import type { ReplicaId } from '../base/ids.ts';
-import { storable, immutable, type Value } from '../crdt/value.ts';
+import { storable, immutable, type Storable, type Value } from '../crdt/value.ts';
 import { cleanName, type Profile } from '../replica/peers/profile.ts';
 import { isolated } from './edits.ts';
 import type { SpaceRuntime } from './runtime/space-runtime.ts';
@@ -14,7 +14,7 @@ export interface Present extends Profile {
   readonly id: ReplicaId;
   /** Its page is hidden. */
   readonly away: boolean;
-  /** What it gave to `setState`, while it is connected to us. The same object until it changes. */
+  /** What it gave to `setState`. The same object until it changes. */
   readonly state?: Value;
 }
 
@@ -64,7 +64,8 @@ export class Presence {
    * Shares any value, such as a pointer's position, until it is replaced; `undefined` withdraws it.
    * Peers get the latest one, at most 20 times a second. Throws a `RangeError` above 16,000 bytes.
    */
-  setState(state: Value | undefined): void {
+  setState<T = Value>(value: Storable<T> | undefined): void {
+    const state = value as Value | undefined;
     this.#transient.setState(topic, state);
     this.#state = state === undefined ? undefined : immutable(storable(state));
     this.changed();
@@ -74,12 +75,20 @@ export class Presence {
   others(): Present[] {
     const { replica } = this.#runtime;
     const states = this.#transient.statesOf(topic);
-    return replica.status().peers.flatMap(({ replicaId, state }) => {
+    const found = new Map<ReplicaId, Profile & { readonly away?: boolean | undefined }>();
+    for (const { replicaId, state } of replica.status().peers) {
       const said = replica.presenceOf(replicaId);
-      if (said === undefined || state === 'gone') return [];
-      const present = { id: replicaId, name: said.name, colour: said.colour, away: said.away === true };
-      const shared = states.get(replicaId);
-      return [shared === undefined ? present : { ...present, state: shared }];
+      if (said !== undefined && state !== 'gone') found.set(replicaId, said);
+    }
+    // Those that are reached through these.
+    for (const { replicaId, state, name, colour, visible } of found.size > 0 ? replica.members() : []) {
+      const said = replica.presenceOf(replicaId);
+      if (state === 'alive' || (state === 'suspect' && said !== undefined))
+        found.set(replicaId, said ?? { name, colour, away: !visible });
+    }
+    return Array.from(found, ([id, { name, colour, away }]) => {
+      const [present, state] = [{ id, name, colour, away: away === true }, states.get(id)];
+      return state === undefined ? present : { ...present, state };
     });
   }
 

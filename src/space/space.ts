@@ -28,6 +28,7 @@ import type { Store } from './store/store.ts';
 import { decodeToken, encodeToken } from './store/token.ts';
 import { Synced } from './synced.ts';
 import { Messages } from './transient/messages.ts';
+import { overlayOf } from './transient/overlay.ts';
 import { Transient } from './transient/transient.ts';
 import { until } from './until.ts';
 
@@ -81,7 +82,7 @@ export class Space {
     this.#edits = new Edits(documents);
     this.page = new SpaceText(this.#edits, firstPageIdOf(nobleCrypto, spaceId));
     this.#files = useFiles(runtime);
-    this.transient = new Transient({ driver, mesh: platform.network.mesh });
+    this.transient = new Transient({ driver, mesh: platform.network.mesh, overlay: overlayOf(driver) });
     this.messages = new Messages(this.transient);
     this.presence = new Presence(runtime, this.transient, name => names.setName(name));
     this.#reported = JSON.stringify(this.status);

@@ -1,6 +1,9 @@
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test } from 'vitest';
+import { Doc } from 'yjs';
 import { SpaceClosed, type Space } from '../node.ts';
 import { soon, useSpaces } from '../spaces.testing.ts';
+import { TestNetwork } from '../testing.ts';
+import { PeerloomProvider } from '../yjs.ts';
 
 const { open } = useSpaces();
 
@@ -44,4 +47,57 @@ test('a newcomer sees the presence state of others, and messages reach one peer 
   await cy.close();
   await expect.poll(() => idOf('cy'), soon).toBeUndefined();
   expect(() => cy.messages.send('chat', 1)).toThrow(SpaceClosed);
-}, 120_000);
+}, 1120_000);
+
+/** Members stand in a line, and each has links only to those within `reach` places. */
+async function expectEveryoneReached(
+  size: number,
+  reach: number,
+  openAt: (device: string, link?: string) => Promise<Space>,
+): Promise<void> {
+  const patience = { timeout: 20_000, interval: 250 };
+  const spaces: Space[] = [];
+  for (let at = 0; at < size; at++) {
+    const space = await openAt(String(at), spaces[0]?.link);
+    space.presence.setState(at);
+    spaces.push(space);
+  }
+  const counts = (isWanted: (state: unknown) => boolean) =>
+    new Set(spaces.map(({ presence }) => presence.others().filter(({ state }) => isWanted(state)).length));
+  await expect.poll(() => counts(Number.isInteger), patience).toEqual(new Set([size - 1]));
+  for (const [at, space] of spaces.entries())
+    for (const { id, state } of space.presence.others())
+      if (Math.abs(Number(state) - at) > reach) space.network.setLink(id, false);
+  const [first, last] = [spaces[0]!, spaces.at(-1)!];
+  const to = first.presence.others().find(({ state }) => state === size - 1)!.id;
+
+  const rooms = spaces.map(space => new PeerloomProvider('room', new Doc(), { space }).awareness);
+  for (const { presence } of spaces) presence.setState('moved');
+  const aware = () => new Set(rooms.map(room => room.getStates().size));
+  await expect.poll(() => counts(state => state === 'moved'), patience).toEqual(new Set([size - 1]));
+  await expect.poll(aware, patience).toEqual(new Set([size]));
+
+  const inboxes = spaces.slice(1).map(inboxOf);
+  expect(first.messages.send('chat', 'one', { to })).toEqual([to]);
+  const all = Array.from({ length: 10 }, (_, n) => ['Someone', n] as const);
+  for (const [, n] of all) expect(first.messages.send('chat', n)).toHaveLength(size - 1);
+  await expect
+    .poll(() => inboxes, soon)
+    .toEqual([...inboxes.slice(1).map(() => all), [['Someone', 'one'], ...all]]);
+
+  await last.close();
+  rooms.pop();
+  await expect.poll(aware, patience).toEqual(new Set([size - 1]));
+}
+
+test('presence, awareness and messages reach members without a link', { timeout: 240_000 }, async () => {
+  const network = new TestNetwork();
+  onTestFinished(() => network.close());
+  await expectEveryoneReached(4, 1, device => network.open(device));
+});
+
+test('they reach everyone in a space of 32, over WebRTC', { tags: 'slow', timeout: 600_000 }, async () => {
+  await expectEveryoneReached(32, Infinity, (device, link) =>
+    open(device, { store: false, ...(link === undefined ? {} : { link }) }),
+  );
+});

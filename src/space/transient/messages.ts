@@ -1,9 +1,9 @@
 /** Transient messages, as programs use them. */
 import type { ReplicaId } from '../../base/ids.ts';
-import type { Value } from '../../crdt/value.ts';
+import type { Storable, Value } from '../../crdt/value.ts';
 import { checkTopic, type Transient } from './transient.ts';
 
-/** Messages are never stored, and reach only peers that are connected now: at most once, in order. */
+/** Messages are never stored, and reach only members that are present now: at most once, in order. */
 export class Messages {
   readonly #transient: Transient;
 
@@ -13,18 +13,19 @@ export class Messages {
   }
 
   /**
-   * Sends to the peer `to`, or to all connected peers, and returns those to whom it was sent. Throws
+   * Sends to the peer `to`, or to all that are present, and returns those to whom it was sent. Throws
    * a `RangeError` above 16,000 bytes, or above 100 messages a second with bursts of 200.
    */
-  send(topic: string, value: Value, { to }: { readonly to?: ReplicaId } = {}): ReplicaId[] {
-    return this.#transient.send(topic, value, to);
+  send<T = Value>(topic: string, value: Storable<T>, { to }: { readonly to?: ReplicaId } = {}): ReplicaId[] {
+    return this.#transient.send(topic, value as Value, to);
   }
 
   /** `from` is the sender's id, as in `presence.others()`. Your own messages do not come back. */
-  subscribe(topic: string, notify: (value: Value, from: ReplicaId) => void): () => void {
+  // oxlint-disable-next-line typescript/no-unnecessary-type-parameters -- the program names what it sends
+  subscribe<T = Value>(topic: string, notify: (value: T, from: ReplicaId) => void): () => void {
     checkTopic(topic);
     return this.#transient.listen((heard, value, from) => {
-      if (heard === topic) notify(value, from);
+      if (heard === topic) notify(value as T, from);
     });
   }
 }

@@ -1,5 +1,10 @@
 /** The two rate limiters of transient traffic. */
 
+export const messagesPerSecond = 100;
+export const burst = 200;
+/** The network may hold messages back and deliver them together, so a receiver allows more at once. */
+export const receivedBurst = 2 * burst;
+
 /** Starts full. */
 export class TokenBucket {
   readonly #perSecond: number;

@@ -1,15 +1,26 @@
+import { sha512 } from '@noble/hashes/sha2.js';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { equalBytes } from '../../base/bytes.ts';
 import type { ReplicaId } from '../../base/ids.ts';
 import { decodeFileMessage } from '../../blobs/messages.ts';
 import type { Value } from '../../crdt/value.ts';
 import { isFileMessage, type SendResult, type TransportEvent } from '../../net/transport.ts';
 import { Transient } from './transient.ts';
-import { decodePacket, encodePacket, encodeValue, type Packet } from './wire.ts';
+import {
+  decodePacket,
+  encodeEnvelope,
+  encodePacket,
+  encodeValue,
+  signedPartOf,
+  type Packet,
+} from './wire.ts';
 
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
 
 const bo = 'b0' as ReplicaId;
+const cy = 'c0'.repeat(16) as ReplicaId;
+const [ownSession, cySession] = ['a1'.repeat(16), 'c1'.repeat(16)];
 const message = (value: Value): Uint8Array => encodePacket({ type: 'message', topic: 't', value });
 const state = (value: Value): Packet => ({ type: 'states', states: new Map([['t', encodeValue(value)]]) });
 
@@ -18,9 +29,18 @@ function setUp() {
   const link = { linkId: 'bo', peer: bo, silent: false, resyncing: false };
   const replica = { isOnline: true, links: [link, { ...link, linkId: 'nameless', peer: undefined }] };
   const wire = { isFull: false, sent: [] as unknown[] };
+  const present: ReplicaId[] = [];
   const steps: (() => void)[] = [];
   const events: ((event: TransportEvent) => void)[] = [];
   const transient = new Transient({
+    overlay: {
+      self: () => ({ from: 'a0'.repeat(16) as ReplicaId, session: ownSession }),
+      presentIds: () => present,
+      memberOf: id =>
+        present.includes(id) ? { session: cySession, deviceKey: new Uint8Array(32) } : undefined,
+      sign: signed => Promise.resolve(sha512(signed)),
+      verify: (_key, signed, signature) => Promise.resolve(equalBytes(sha512(signed), signature)),
+    },
     driver: { isClosed: false, replica, subscribe: notify => (steps.push(notify), () => undefined) },
     mesh: {
       subscribe: notify => (events.push(notify), () => undefined),
@@ -40,7 +60,7 @@ function setUp() {
   step();
   vi.advanceTimersByTime(100);
   wire.sent.length = 0;
-  return { transient, link, replica, wire, step, receive, heard };
+  return { transient, link, replica, wire, step, receive, heard, present };
 }
 
 test('versions without transient messages keep them from the replica, and ignore them', () => {
@@ -104,5 +124,37 @@ test('states are sent again after a silence or a full queue, and go with their l
   expect(transient.statesOf('t').get(bo)).toBe('there');
   replica.links = [];
   step();
+  expect(transient.statesOf('t').size).toBe(0);
+});
+
+test('a forwarded packet counts once, in order, if it is signed, for us, and its sender is present', async () => {
+  const { transient, receive, heard, present, step } = setUp();
+  const envelope = (sequence: number, packet: Uint8Array, other = {}): Uint8Array => {
+    const bytes = encodeEnvelope(
+      { from: cy, session: cySession, sequence, to: [ownSession], ...other },
+      packet,
+    );
+    bytes.set(sha512(signedPartOf(bytes)), bytes.length - 64);
+    return bytes;
+  };
+  receive(envelope(1, message('of a stranger')));
+  present.push(cy);
+  for (const bytes of [
+    envelope(3, message('badly signed')).fill(0, -8),
+    envelope(3, message('first')),
+    envelope(3, message('first')),
+    envelope(2, message('late')),
+    envelope(4, message('for others'), { to: [] }),
+    envelope(9, message('of another session'), { session: ownSession }),
+    envelope(9, message('cut off')).subarray(0, 60),
+    envelope(5, message('second')),
+    envelope(6, encodePacket(state('here'))),
+  ])
+    receive(bytes);
+  await vi.advanceTimersByTimeAsync(0);
+  expect([heard, transient.statesOf('t').get(cy)]).toEqual([['first', 'second'], 'here']);
+  present.pop();
+  step();
+  await vi.advanceTimersByTimeAsync(300);
   expect(transient.statesOf('t').size).toBe(0);
 });

@@ -1,7 +1,7 @@
 /**
  * What members tell each other without storing it: messages, which are delivered at most once, and
- * states, of which only the latest counts. Both travel on direct links only, so the handshake has
- * proven who sent them. See docs/protocols/transient.md.
+ * states, of which only the latest counts. On a direct link the handshake has proven who sent them.
+ * Members without one get them through `Forwarding`. See docs/protocols/transient.md.
  */
 import { equalBytes, utf8 } from '../../base/bytes.ts';
 import type { ReplicaId } from '../../base/ids.ts';
@@ -9,29 +9,37 @@ import type { Value } from '../../crdt/value.ts';
 import type { LinkId, Transport } from '../../net/transport.ts';
 import type { Link } from '../../replica/peers/peers.ts';
 import { isolated, SpaceClosed } from '../edits.ts';
-import { Throttle, TokenBucket } from './rates.ts';
+import { Forwarding } from './forwarding.ts';
+import type { Overlay } from './overlay.ts';
+import { burst, messagesPerSecond, receivedBurst, Throttle, TokenBucket } from './rates.ts';
 import {
   decodePacket,
   decodeValue,
   encodePacket,
   encodeValue,
+  isEnvelope,
   isTransient,
   topicBytesMax,
   transientBytesMax,
+  type Envelope,
   type Packet,
 } from './wire.ts';
 
-const messagesPerSecond = 100;
-const burst = 200;
-/** The network may hold messages back and deliver them together, so a receiver allows more at once. */
-const receivedBurst = 2 * burst;
 const statesGapMs = 50;
+/** Every member verifies every forwarded packet, so these states are sent less often. */
+const forwardedGapMs = 250;
+/** An envelope can be lost while the overlay changes, so states are repeated, with pauses that double. */
+const repeatMs = { first: 1000, most: 30_000 };
+/** The two lengths of a state in a packet, at most. */
+const stateHeadBytes = 4;
 
+type States = ReadonlyMap<string, { readonly bytes: Uint8Array; readonly value: Value }>;
 type TransientLink = Readonly<Pick<Link, 'linkId' | 'peer' | 'silent' | 'resyncing'>>;
 
 /** @internal */
 export interface TransientHost {
   readonly mesh: Pick<Transport, 'send' | 'subscribe'>;
+  readonly overlay: Overlay;
   readonly driver: {
     readonly isClosed: boolean;
     readonly replica: { readonly isOnline: boolean; readonly links: Iterable<TransientLink> };
@@ -46,7 +54,10 @@ interface Neighbour {
   isReady: boolean;
   /** What we owe it. */
   due: 'states' | 'ask' | undefined;
-  states: ReadonlyMap<string, { readonly bytes: Uint8Array; readonly value: Value }>;
+  /** Undefined until it has sent them on this link. */
+  states?: States;
+  /** A message has come on this link, so one that is forwarded now would be out of order. */
+  hasSentMessage?: boolean;
 }
 
 type Listener = (topic: string, value: Value, from: ReplicaId) => void;
@@ -64,6 +75,20 @@ function encodeWithinLimit(packet: Packet, what: string): Uint8Array {
   throw new RangeError(`${what} may take ${String(transientBytesMax)} bytes; got ${String(bytes.length)}`);
 }
 
+const hasAny = (states: States | undefined): boolean => states !== undefined && states.size > 0;
+
+/** A state that has not changed keeps its identity. */
+function decodeStates(states: ReadonlyMap<string, Uint8Array>, before: States | undefined): States {
+  return new Map(
+    [...states].flatMap(([topic, bytes]) => {
+      const known = before?.get(topic);
+      if (known !== undefined && equalBytes(known.bytes, bytes)) return [[topic, known] as const];
+      const decoded = decodeValue(bytes);
+      return decoded.ok ? [[topic, { bytes, value: decoded.value }] as const] : [];
+    }),
+  );
+}
+
 /** @internal */
 export class Transient {
   readonly #host: TransientHost;
@@ -76,11 +101,26 @@ export class Transient {
     for (const notify of [...this.#watchers]) if (this.#watchers.has(notify)) isolated(notify);
   });
   readonly #ends: (() => void)[];
+  readonly #forwarding: Forwarding;
+  readonly #following = new Throttle(forwardedGapMs, () => this.#followMembers());
+  /** The last states of the members that forward theirs. */
+  readonly #forwarded = new Map<ReplicaId, { readonly session: string; states: States }>();
+  /** When our states are forwarded next, and for whom they were last. Undefined until we have one. */
+  #repeat: { audience: string; atMs: number; pauseMs: number } | undefined;
+  readonly #optional = new Map<string, Uint8Array>();
   #own = new Map<string, Uint8Array>();
   #isClosed = false;
 
   constructor(host: TransientHost) {
     this.#host = host;
+    this.#forwarding = new Forwarding({
+      overlay: host.overlay,
+      deliver: envelope => this.#envelopeCame(envelope),
+      sendToNeighbours: (bytes, except) => {
+        for (const [{ linkId }, { id, isReady }] of this.#neighbours)
+          if (isReady && !except.has(id)) host.mesh.send(linkId, 'data', bytes);
+      },
+    });
     this.#ends = [
       host.driver.subscribe(() => this.#followLinks()),
       host.mesh.subscribe(event => {
@@ -89,7 +129,7 @@ export class Transient {
     ];
   }
 
-  /** Returns the peers whose links took the message. */
+  /** Returns the peers to whom it was sent. */
   send(topic: string, value: Value, to: ReplicaId | undefined): ReplicaId[] {
     if (this.#isClosed || this.#host.driver.isClosed) throw new SpaceClosed();
     checkTopic(topic);
@@ -101,32 +141,44 @@ export class Transient {
     const sent: ReplicaId[] = [];
     for (const [{ linkId }, { id, isReady }] of this.#neighbours)
       if (isReady && (to ?? id) === id && this.#host.mesh.send(linkId, 'data', bytes).ok) sent.push(id);
-    return sent;
+    const distant = this.#distant().filter(({ id }) => (to ?? id) === id);
+    const sessions = distant.map(({ session }) => session);
+    if (sessions.length > 0) this.#forwarding.send(bytes, sessions);
+    return [...sent, ...distant.map(({ id }) => id)];
   }
   listen(listener: Listener): () => void {
     this.#listeners.add(listener);
     return () => this.#listeners.delete(listener);
   }
 
-  /** `undefined` withdraws the state. If this throws, the earlier state stays. */
-  setState(topic: string, value: Value | undefined): void {
+  /**
+   * `undefined` withdraws the state. If this throws, the earlier state stays. An optional one is sent
+   * only while the others leave room for it.
+   */
+  setState(topic: string, value: Value | undefined, { isOptional = false } = {}): void {
     checkTopic(topic);
     const states = new Map(this.#own);
-    if (value === undefined) states.delete(topic);
+    if (value === undefined || isOptional) states.delete(topic);
     else states.set(topic, encodeValue(value));
     encodeWithinLimit({ type: 'states', states }, 'presence and awareness together');
     this.#own = states;
+    if (value !== undefined && isOptional) this.#optional.set(topic, encodeValue(value));
+    else this.#optional.delete(topic);
     if (this.#isClosed) return;
+    this.#repeat = { audience: '', atMs: 0, pauseMs: 0 };
+    this.#following.request();
     for (const neighbour of this.#neighbours.values()) neighbour.due ??= 'states';
     this.#sending.request();
   }
-  /** The states of connected peers. Each keeps its identity until it changes. */
+  /** The states of the members that are present. Each keeps its identity until it changes. */
   statesOf(topic: string): Map<ReplicaId, Value> {
     const found = new Map<ReplicaId, Value>();
-    for (const { id, isReady, states } of this.#neighbours.values()) {
-      const state = states.get(topic);
-      if (isReady && state !== undefined) found.set(id, state.value);
-    }
+    const take = (id: ReplicaId, states: States | undefined): void => {
+      const state = states?.get(topic);
+      if (state !== undefined) found.set(id, state.value);
+    };
+    if (this.#isConnected) for (const [id, { states }] of this.#forwarded) take(id, states);
+    for (const { id, isReady, states } of this.#neighbours.values()) if (isReady) take(id, states);
     return found;
   }
   /** Called after the states of peers have changed. */
@@ -140,6 +192,8 @@ export class Transient {
     for (const end of this.#ends.splice(0)) end();
     this.#sending.cancel();
     this.#telling.cancel();
+    this.#following.cancel();
+    this.#forwarded.clear();
     this.#neighbours.clear();
     this.#listeners.clear();
     this.#watchers.clear();
@@ -147,24 +201,25 @@ export class Transient {
 
   #followLinks(): void {
     const { replica, isClosed } = this.#host.driver;
+    if (this.#repeat !== undefined || this.#forwarded.size > 0) this.#following.request();
     const links = new Set(isClosed ? [] : replica.links);
     for (const [link, { states }] of this.#neighbours) {
       if (links.has(link)) continue;
       this.#neighbours.delete(link);
-      if (states.size > 0) this.#telling.request();
+      if (hasAny(states) || this.#forwarded.size > 0) this.#telling.request();
     }
     for (const link of links) {
       if (link.peer === undefined) continue;
       let neighbour = this.#neighbours.get(link);
       if (neighbour === undefined) {
         const allowance = new TokenBucket(messagesPerSecond, receivedBurst);
-        neighbour = { id: link.peer, allowance, isReady: false, due: undefined, states: new Map() };
+        neighbour = { id: link.peer, allowance, isReady: false, due: undefined };
         this.#neighbours.set(link, neighbour);
       }
       const isReady = replica.isOnline && !link.silent && !link.resyncing;
       if (isReady === neighbour.isReady) continue;
       neighbour.isReady = isReady;
-      if (neighbour.states.size > 0) this.#telling.request();
+      if (hasAny(neighbour.states) || this.#forwarded.size > 0) this.#telling.request();
       if (!isReady) continue;
       // Until now, states may have been lost in either direction.
       neighbour.due = 'ask';
@@ -172,10 +227,51 @@ export class Transient {
     }
   }
 
+  get #isConnected(): boolean {
+    return [...this.#neighbours.values()].some(({ isReady }) => isReady);
+  }
+  /** The members that can be reached only through others. */
+  #distant(): { readonly id: ReplicaId; readonly session: string }[] {
+    const { overlay } = this.#host;
+    const linked = new Set([...this.#neighbours.values()].map(({ id }) => id));
+    return [...(this.#isConnected ? overlay.presentIds() : [])].flatMap(id => {
+      const session = overlay.memberOf(id)?.session;
+      return linked.has(id) || session === undefined ? [] : [{ id, session }];
+    });
+  }
+
+  #followMembers(): void {
+    for (const [id, { session }] of this.#forwarded) {
+      if (this.#host.overlay.memberOf(id)?.session === session) continue;
+      this.#forwarded.delete(id);
+      this.#telling.request();
+    }
+    const [repeat, nowMs] = [this.#repeat, performance.now()];
+    const audience = String(this.#distant().map(({ session }) => session));
+    if (repeat === undefined || (audience === repeat.audience && nowMs < repeat.atMs)) return;
+    const pauseMs =
+      audience === repeat.audience ? Math.min(repeatMs.most, 2 * repeat.pauseMs) : repeatMs.first;
+    this.#repeat = { audience, pauseMs, atMs: nowMs + pauseMs };
+    if (audience !== '')
+      this.#forwarding.send(encodePacket({ type: 'states', states: this.#sentStates() }), []);
+  }
+
+  #sentStates(): Map<string, Uint8Array> {
+    const states = new Map(this.#own);
+    let room = transientBytesMax - encodePacket({ type: 'states', states }).length;
+    for (const [topic, state] of this.#optional) {
+      room -= stateHeadBytes + utf8(topic).length + state.length;
+      if (room < 0) break;
+      states.set(topic, state);
+    }
+    return states;
+  }
+
   #sendStates(): void {
+    const states = this.#sentStates();
     for (const [{ linkId }, neighbour] of this.#neighbours) {
       if (!neighbour.isReady || neighbour.due === undefined) continue;
-      const bytes = encodePacket({ type: neighbour.due, states: this.#own });
+      const bytes = encodePacket({ type: neighbour.due, states });
       const result = this.#host.mesh.send(linkId, 'data', bytes);
       if (!result.ok && result.reason === 'full') this.#sending.request();
       else neighbour.due = undefined;
@@ -185,31 +281,49 @@ export class Transient {
   #receive(linkId: LinkId, bytes: Uint8Array): void {
     const neighbour = [...this.#neighbours].find(([link]) => link.linkId === linkId)?.[1];
     if (neighbour === undefined) return;
+    if (isEnvelope(bytes)) {
+      this.#forwarding.receive(neighbour.id, bytes);
+      return;
+    }
     const decoded = decodePacket(bytes);
     if (!decoded.ok) return;
     const packet = decoded.value;
     if (packet.type !== 'message') this.#statesCame(neighbour, packet);
-    else if (neighbour.allowance.take())
-      // A listener may edit or close the space, which must not happen inside the transport's event.
-      queueMicrotask(() => {
-        for (const listener of [...this.#listeners])
-          if (this.#listeners.has(listener))
-            isolated(() => listener(packet.topic, packet.value, neighbour.id));
-      });
+    else if (neighbour.allowance.take()) {
+      neighbour.hasSentMessage = true;
+      this.#messageCame(neighbour.id, packet);
+    }
+  }
+
+  #envelopeCame({ from, session, to, packet: bytes }: Envelope): void {
+    const decoded = decodePacket(bytes);
+    if (!decoded.ok || this.#isClosed) return;
+    const packet = decoded.value;
+    const neighbour = [...this.#neighbours.values()].find(({ id, isReady }) => isReady && id === from);
+    if (packet.type !== 'message') {
+      // What has come on a link is at least as new.
+      const states = neighbour?.states ?? decodeStates(packet.states, this.#forwarded.get(from)?.states);
+      this.#forwarded.set(from, { session, states });
+      this.#telling.request();
+    } else if (neighbour?.hasSentMessage !== true && to.includes(this.#host.overlay.self().session))
+      this.#messageCame(from, packet);
+  }
+
+  #messageCame(from: ReplicaId, { topic, value }: Extract<Packet, { type: 'message' }>): void {
+    // A listener may edit or close the space, which must not happen inside the transport's event.
+    queueMicrotask(() => {
+      for (const listener of [...this.#listeners])
+        if (this.#listeners.has(listener)) isolated(() => listener(topic, value, from));
+    });
   }
 
   /** Never dropped for its rate, since the last one must count: watchers are throttled instead. */
   #statesCame(neighbour: Neighbour, { type, states }: Exclude<Packet, { type: 'message' }>): void {
-    const before = neighbour.states;
-    neighbour.states = new Map(
-      [...states].flatMap(([topic, bytes]) => {
-        const known = before.get(topic);
-        if (known !== undefined && equalBytes(known.bytes, bytes)) return [[topic, known] as const];
-        const decoded = decodeValue(bytes);
-        return decoded.ok ? [[topic, { bytes, value: decoded.value }] as const] : [];
-      }),
-    );
-    if (before.size > 0 || states.size > 0) this.#telling.request();
+    const forwarded = this.#forwarded.get(neighbour.id);
+    const before = neighbour.states ?? forwarded?.states;
+    neighbour.states = decodeStates(states, before);
+    if (forwarded !== undefined) forwarded.states = neighbour.states;
+    if (hasAny(before) || states.size > 0) this.#telling.request();
     if (type !== 'ask') return;
     neighbour.due ??= 'states';
     this.#sending.request();

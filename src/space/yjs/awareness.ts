@@ -70,13 +70,18 @@ export function shareAwareness(
   const { transient } = space;
   const mirror = mirrorInto(awareness, origin);
   const show = (): void => mirror([...transient.statesOf(topic).values()].flatMap(entryOf));
-  let sentClock: number | undefined;
+  let sent: string | undefined;
   const publish = (): void => {
     const { clientID } = awareness;
     const [state, clock = 0] = [awareness.getLocalState(), awareness.meta.get(clientID)?.clock];
-    if (clock === sentClock) return;
-    sentClock = clock;
-    transient.setState(topic, state === null ? undefined : [clientID, clock, JSON.stringify(state)]);
+    const json = JSON.stringify(state);
+    // An `Awareness` renews itself every 15 seconds, which peers do not need.
+    if (json === sent) return;
+    sent = json;
+    // Every provider begins with an empty state, and thousands of those would fill the packet.
+    transient.setState(topic, state === null ? undefined : [clientID, clock, json], {
+      isOptional: json === '{}',
+    });
   };
   // Receivers ignore clock 0, which a new `Awareness` has.
   awareness.setLocalState(awareness.getLocalState());

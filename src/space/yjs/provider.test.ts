@@ -1,5 +1,6 @@
 import { expect, test, vi } from 'vitest';
 import { Doc } from 'yjs';
+import { DocumentMap } from '../../crdt/document/handles/map.ts';
 import { ReadOnly, type OpenOptions, type Space } from '../node.ts';
 import { soon, useSpaces } from '../spaces.testing.ts';
 import { awarenessOf, PeerloomProvider } from '../yjs.ts';
@@ -159,4 +160,63 @@ test('a removal asks for a reopen, after which the updates that were set aside a
   await expect.poll(reader.shown, soon).toBe('Ana Bo!');
   reader.text.insert(0, 'no');
   expect(await new Promise(resolve => reader.provider.on('error', resolve))).toBeInstanceOf(ReadOnly);
+});
+
+test('subdocuments are stored and synced: filled before, nested, unloaded, and edited before loading', async () => {
+  const childOf = (doc: Doc): Doc => doc.getMap<Doc>().get('child') ?? expect.unreachable();
+  const loaded = (doc: Doc): Doc => (childOf(doc).load(), childOf(doc));
+  const read = (doc: Doc) => [loaded(doc), loaded(loaded(doc))].map(one => one.getMap('m').toJSON());
+  const ana = await open('ana');
+  const chapter = new Doc();
+  chapter.getMap('m').set('before', 1);
+  chapter.getMap<Doc>().set('child', new Doc()).getMap('m').set('nested', 1);
+  ana.doc.getMap().set('child', chapter);
+  chapter.getMap('m').set('after', 1);
+  chapter.destroy();
+  childOf(ana.doc).getMap('m').set('unloaded', 1);
+  ana.provider.flush();
+  const expected = [{ before: 1, after: 1, unloaded: 1 }, { nested: 1 }];
+  const bo = await open('bo', { link: ana.link });
+  await bo.space.reach(await ana.space.token());
+  await expect.poll(() => childOf(bo.doc).getMap('m').size, soon).toBe(0);
+  expect(read(bo.doc)).toEqual(expected);
+  await childOf(bo.doc).whenLoaded;
+  expect(read(ana.doc)).toEqual(expected);
+  childOf(childOf(bo.doc)).getMap('m').set('nested', 2);
+  await expect.poll(() => read(ana.doc)[1], soon).toEqual({ nested: 2 });
+  await ana.space.close();
+  expect(read((await open('ana', { link: ana.link, signaling: [] })).doc)).toEqual(read(bo.doc));
+});
+
+test('a space holds 2,000 Yjs documents, and the last one still has awareness', async () => {
+  const roomsOf = (space: Space) =>
+    Array.from({ length: 2000 }, (_, at) => new PeerloomProvider(`room ${at}`, new Doc(), { space }));
+  const ana = await spaces.open('ana', { store: false });
+  const written = roomsOf(ana);
+  for (const { doc, roomName } of written) doc.getText().insert(0, roomName);
+  written.at(-1)?.awareness.setLocalState({ name: 'Ana' });
+  const read = roomsOf(await spaces.open('bo', { store: false, link: ana.link }));
+  await expect
+    .poll(() => read.every(({ doc, roomName }) => doc.getText().toJSON() === roomName), soon)
+    .toBe(true);
+  await expect
+    .poll(() => [...read.at(-1)!.awareness.getStates().values()], soon)
+    .toContainEqual({ name: 'Ana' });
+});
+
+test('a keystroke reads no list of an earlier visit', async () => {
+  const space = await spaces.open('ana', { store: false, signaling: [] });
+  const type = ({ text, provider }: ReturnType<typeof bind>) => (
+    text.insert(0, 'x'),
+    provider.flush(),
+    provider
+  );
+  for (let visit = 0; visit < 20; visit++) type(bind(space)).destroy();
+  const now = bind(space);
+  type(now);
+  const list = vi.spyOn(DocumentMap.prototype, 'list');
+  type(now);
+  const names = new Set(list.mock.calls.flat());
+  list.mockRestore();
+  expect(names.size).toBe(1);
 });

@@ -1,11 +1,11 @@
 /** Carries and stores a `Y.Doc` in a space. */
 import { Awareness } from 'y-protocols/awareness';
-import { applyUpdate, Doc, encodeStateAsUpdate, mergeUpdates, transact } from 'yjs';
+import type { Doc } from 'yjs';
 import { utf8 } from '../../base/bytes.ts';
 import type { Space } from '../space.ts';
 import type { SpaceStatus } from '../status.ts';
 import { shareAwareness } from './awareness.ts';
-import { UpdateLog } from './update-log.ts';
+import { StoredDoc } from './stored-doc.ts';
 
 export interface ProviderOptions {
   readonly space: Space;
@@ -32,16 +32,8 @@ export interface ProviderEvents {
 type Listener<Name extends keyof ProviderEvents> = (event: ProviderEvents[Name]) => void;
 
 const roomBytesMax = 200;
-/** `mergeUpdates` takes quadratic time in the number of its inputs. */
-const mergedAtOnceMax = 64;
 /** Another provider would store what was set aside again, under this device's signature. */
 const outdated = new WeakSet<Doc>();
-
-function merge(updates: Uint8Array[]): Uint8Array {
-  if (updates.length <= mergedAtOnceMax) return mergeUpdates(updates);
-  const half = Math.floor(updates.length / 2);
-  return mergeUpdates([merge(updates.slice(0, half)), merge(updates.slice(half))]);
-}
 
 function checkArguments(roomName: unknown, doc: Doc, options: Partial<ProviderOptions> | undefined): void {
   if (typeof roomName !== 'string' || utf8(roomName).length > roomBytesMax)
@@ -60,11 +52,11 @@ export class PeerloomProvider {
   readonly doc: Doc;
   readonly awareness: Awareness;
   readonly #space: Space;
-  readonly #log: UpdateLog;
+  readonly #stored: StoredDoc;
   readonly #batchMs: number;
   readonly #listeners = new Map<keyof ProviderEvents, Set<Listener<never>>>();
   readonly #ends: (() => void)[] = [];
-  #pending: Uint8Array[] = [];
+  readonly #unflushed = new Set<StoredDoc>();
   #timer: ReturnType<typeof setTimeout> | undefined;
   #synced = false;
   #connected = false;
@@ -76,22 +68,23 @@ export class PeerloomProvider {
     checkArguments(roomName, doc, options);
     const { space, awareness, batchMs = 0 } = options;
     const name = `yjs/${roomName}`;
-    const document = space.document(name);
     this.roomName = roomName;
     this.doc = doc;
     this.#space = space;
     this.#batchMs = batchMs;
-    this.#log = new UpdateLog(document);
-
-    const stored = this.#log.readNew();
-    if (doc.store.clients.size > 0) this.#gatherUnstored(stored);
-    doc.on('update', this.#updated);
-    this.#apply(doc, stored);
+    this.#stored = new StoredDoc(doc, space.document(name), {
+      origin: this,
+      isProvider: origin => origin instanceof PeerloomProvider && origin.#space === space,
+      subdocument: guid => space.document(`yjs-subdoc/${JSON.stringify([roomName, guid])}`),
+      edited: stored => this.#edited(stored),
+      shrunk: () => this.#askToReopen(),
+      failed: error => this.#fail(error),
+    });
+    this.#stored.load();
 
     this.awareness = awareness ?? new Awareness(doc);
     doc.on('destroy', this.destroy);
     this.#ends.push(
-      document.subscribe(() => this.#read()),
       space.beforeClose(this.destroy),
       shareAwareness(space, name, this.awareness, this),
       // Deferred, so that listeners that are added right after the constructor hear the first events.
@@ -131,19 +124,16 @@ export class PeerloomProvider {
   flush(): void {
     clearTimeout(this.#timer);
     this.#timer = undefined;
-    if (this.#pending.length === 0) return;
-    try {
-      this.#log.append(merge(this.#pending.splice(0)));
-    } catch (error) {
-      this.#fail(error);
-    }
+    const due = [...this.#unflushed];
+    this.#unflushed.clear();
+    for (const stored of due) stored.flush();
   }
 
   /** Stores the gathered edits and stops. Closing the space or destroying `doc` does this too. */
   readonly destroy = (): void => {
     if (this.#isDestroyed) return;
     this.#isDestroyed = true;
-    this.doc.off('update', this.#updated);
+    this.#stored.close();
     this.doc.off('destroy', this.destroy);
     this.flush();
     if (this.#space.status.mustReopen) outdated.add(this.doc);
@@ -153,38 +143,10 @@ export class PeerloomProvider {
     this.#listeners.clear();
   };
 
-  readonly #updated = (update: Uint8Array, origin: unknown): void => {
-    if (origin === this || this.#pending.push(update) > 1) return;
+  #edited(stored: StoredDoc): void {
+    if (this.#unflushed.add(stored).size > 1) return;
     if (this.#batchMs === 0) queueMicrotask(() => this.flush());
     else this.#timer = setTimeout(() => this.flush(), this.#batchMs);
-  };
-
-  /** Finds what `doc` held before it was given to us, and the space lacks. */
-  #gatherUnstored(stored: readonly Uint8Array[]): void {
-    const scratch = new Doc({ gc: this.doc.gc });
-    this.#apply(scratch, stored);
-    scratch.on('update', this.#updated);
-    applyUpdate(scratch, encodeStateAsUpdate(this.doc));
-    scratch.destroy();
-  }
-
-  #read(): void {
-    if (this.#log.hasShrunk) this.#askToReopen();
-    else this.#apply(this.doc, this.#log.readNew());
-  }
-
-  #apply(doc: Doc, updates: readonly Uint8Array[]): void {
-    if (updates.length === 0) return;
-    const applyAll = (): void => {
-      for (const update of updates)
-        try {
-          applyUpdate(doc, update, this);
-        } catch (cause) {
-          const error = new Error('a stored Yjs update is malformed, and was skipped', { cause });
-          if (doc === this.doc) queueMicrotask(() => this.#fail(error));
-        }
-    };
-    transact(doc, applyAll, this, false);
   }
 
   #follow({ synced, peers, signaling, mustReopen, removed }: SpaceStatus): void {

@@ -6,7 +6,7 @@
 import { concatBytes, toBase64Url } from '../../base/bytes.ts';
 import { decode, Writer } from '../../base/codec.ts';
 import type { Value } from '../../crdt/value.ts';
-import type { SpaceDocument } from '../space-document.ts';
+import type { ChangeEvent, SpaceDocument } from '../space-document.ts';
 
 /** Well below the 400 KiB of a transaction. */
 const partBytesMax = 256 * 1024;
@@ -28,6 +28,16 @@ function readPart(entry: Value | undefined) {
   return part.ok ? part.value : undefined;
 }
 
+/**
+ * The writers whose lists have changed; undefined if any may have. Each visit leaves a list behind, so
+ * a keystroke must not look at all of them.
+ * @internal
+ */
+export function writersIn({ changes }: ChangeEvent): string[] | undefined {
+  const writers = changes.map(({ path }) => path[1]);
+  return writers.length > 0 && writers.every(writer => writer !== undefined) ? writers : undefined;
+}
+
 /** @internal */
 export class UpdateLog {
   readonly #document: SpaceDocument;
@@ -41,9 +51,9 @@ export class UpdateLog {
   }
 
   /** Whether entries that were read or written here are gone. */
-  get hasShrunk(): boolean {
+  hasShrunk(writers = [...this.#positions.keys()]): boolean {
     const lists = this.#document.map('updates');
-    return [...this.#positions].some(([writer, { count }]) => lists.list(writer).length < count);
+    return writers.some(writer => lists.list(writer).length < this.#positionOf(writer).count);
   }
 
   append(update: Uint8Array): void {
@@ -64,10 +74,10 @@ export class UpdateLog {
   }
 
   /** The complete updates that others have added since the last call, in causal order. */
-  readNew(): Uint8Array[] {
+  readNew(writers?: readonly string[]): Uint8Array[] {
     const lists = this.#document.map('updates');
     const updates: { time: number; bytes: Uint8Array }[] = [];
-    for (const writer of lists.keys()) {
+    for (const writer of writers ?? lists.keys()) {
       const [list, position] = [lists.list(writer), this.#positionOf(writer)];
       for (const { length } = list; position.count < length; position.count++) {
         const part = readPart(list.get(position.count));

@@ -1,6 +1,6 @@
 /**
  * `npm run bench -- growth [--only PART,…] [--small] [--json]`: what a space costs as it grows. Ten
- * times as many logs, documents, slots and cards, ten times as long a paste, and a day of typing;
+ * times as many logs, documents, slots, cards, keys and sagas, ten times as long a paste, and a day of typing;
  * each beside itself a size smaller, in one run. And typing while 200 notes come in. `--small`: a
  * tenth of each.
  */
@@ -12,6 +12,7 @@ import { documents } from './documents.ts';
 import { intake, intakeMeasures } from './intake.ts';
 import { logs } from './logs.ts';
 import { sheets } from './sheets.ts';
+import { store, storeMeasures } from './store.ts';
 import { errorMessage } from '../../src/base/errors.ts';
 
 const { values } = parseArgs({
@@ -19,7 +20,7 @@ const { values } = parseArgs({
   options: {
     json: { type: 'boolean', default: false },
     small: { type: 'boolean', default: false },
-    only: { type: 'string', default: 'logs,documents,sheets,intake,day' },
+    only: { type: 'string', default: 'logs,store,documents,sheets,intake,day' },
   },
 });
 
@@ -37,6 +38,7 @@ const hours = values.small ? 2 : 8;
 
 const parts: Readonly<Record<string, () => Promise<Row[]> | Row[]>> = {
   logs: () => logs(sized(100, 1000, 10_000), runs),
+  store: () => store({ keys: sized(5000, 50_000), sagas: sized(200, 2000) }),
   documents: () => documents(sized(20, 200, 2000)),
   sheets: () =>
     sheets({
@@ -54,7 +56,7 @@ async function main(): Promise<void> {
   if (unknown.length > 0)
     throw new Error(`There is no part ${unknown.join(', ')}; there are ${Object.keys(parts).join(', ')}.`);
   warnWhenBusy();
-  await buildApp();
+  if (asked.some(name => name !== 'store')) await buildApp();
   const rows: Row[] = [];
   for (const name of asked) rows.push(...((await parts[name]?.()) ?? []));
   conclude({ suite: 'growth', rows, targets: targetsOf(rows) }, values.json);
@@ -71,7 +73,7 @@ function targetsOf(rows: readonly Row[]): Target[] {
       targets.push(targetOf(`${name} ÷ the least`, row, least, laterMost));
     if (row.measure === 'all of it there, processor')
       targets.push(targetOf(`${name} ÷ a size smaller`, row, before, workMost));
-    if (row.measure === 'first words on the screen')
+    if (['first words on the screen', ...Object.values(storeMeasures)].includes(row.measure))
       targets.push(targetOf(`${name} ÷ a size smaller`, row, before, laterMost));
     if (['a click', 'a drag', 'a paste'].includes(row.measure))
       targets.push(targetOf(`${name} ÷ a size smaller`, row, before, workMost));

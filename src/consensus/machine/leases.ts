@@ -36,6 +36,9 @@ export class Leases {
   get isEmpty(): boolean {
     return this.#leases.size === 0;
   }
+  has(lease: number): boolean {
+    return this.#leases.has(lease);
+  }
   holder(lock: string): Held | undefined {
     return this.#locks.get(lock);
   }

@@ -84,6 +84,10 @@ export class Machine {
   take(watch: Watch, atLeast?: number): ReturnType<Watch['take']> {
     return watch.take(this.#revisions, atLeast);
   }
+  /** Whether the lease was granted, and has neither expired nor been revoked. */
+  hasLease(lease: number): boolean {
+    return this.#leases.has(lease);
+  }
   /** The token of the lock's holder. */
   holder(lock: string): number | undefined {
     return this.#leases.holder(lock)?.token;

@@ -25,9 +25,11 @@ export function checkedName(name: unknown, what: string, bytesMax = nameBytesMax
 }
 /** For names and ids of which one key may hold two. */
 export const checkedId = (id: unknown, what: string): string => checkedName(id, what, 256);
-/** Of the records of one outbox, saga or participant. With its length, no name is a prefix of another. */
-export const systemPrefix = (kind: 'outbox' | 'saga' | 'participant' | 'reservation', name: string): string =>
-  `store/${kind}/${name.length}:${name}/`;
+/** Of the records of one outbox, saga, participant or lock. With its length, no name is a prefix of another. */
+export const systemPrefix = (
+  kind: 'outbox' | 'saga' | 'participant' | 'reservation' | 'waiter',
+  name: string,
+): string => `store/${kind}/${name.length}:${name}/`;
 export const appKey = (key: string): string => appPrefix + checkedName(key, 'a key');
 export const appRange = (prefix: string): KeyRange =>
   prefixRange(appPrefix + checkedName(prefix, 'a prefix'));
@@ -35,7 +37,11 @@ export const appRange = (prefix: string): KeyRange =>
 export function encodeStored(value: Value): Uint8Array {
   const writer = new Writer().byte(version);
   writeValue(writer, value);
-  return writer.finish();
+  const bytes = writer.finish();
+  // Replacing lone surrogates can put an object's keys out of order, and it would then read as absent.
+  if (decodeStored(bytes) === undefined)
+    throw new TypeError('the keys of an object must not contain a lone surrogate');
+  return bytes;
 }
 
 const decoded = new WeakMap<Uint8Array, Value>();

@@ -20,8 +20,15 @@ export function messageId(
   return `outbox:${charterId}/${encodeURIComponent(topic)}/${revision * transactionOpsMax + index}`;
 }
 
+export interface MessagePlace {
+  readonly stream: string;
+  readonly sequence: number;
+  /** The id only begins with that of a message, as in `${id}/7`. Its number says nothing about order. */
+  readonly isDerived: boolean;
+}
+
 /** Any other id is a stream of one message. */
-export function placeOf(id: string): { readonly stream: string; readonly sequence: number } {
+export function placeOf(id: string): MessagePlace {
   const [, stream = id, sequence = 0] = /^(outbox:.+\/)(\d{1,15})$/.exec(id) ?? [];
-  return { stream, sequence: Number(sequence) };
+  return { stream, sequence: Number(sequence), isDerived: stream !== id && id.split('/').length !== 3 };
 }

@@ -12,7 +12,7 @@ import type { StoreTransaction } from './transaction.ts';
 import type { Transactor } from './transactor.ts';
 import { keepWorking } from './worker.ts';
 
-export interface Resource<Input extends Value = Value> {
+export interface Resource<Input = Value> {
   /** Reserves. Returns false, before it writes anything, if it cannot. */
   try(tx: StoreTransaction, input: Input): boolean;
   /** Makes the reservation final. */

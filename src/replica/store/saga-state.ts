@@ -6,6 +6,8 @@
  *        │                                └────────▶ failed
  *        └─a step is refused──▶ compensating ──────▶ compensated
  *                                         └────────▶ failed
+ *
+ * It also compensates if it is aborted while it runs, or if its first confirm is refused.
  */
 import type { Value } from '../../crdt/value.ts';
 
@@ -61,11 +63,20 @@ export const newSaga = (key: string, input: Value): SagaRecord => ({
 export const hasEnded = ({ status }: SagaRecord): boolean =>
   status === 'completed' || status === 'compensated' || status === 'failed';
 
+const isPivot = (steps: SagaShape['steps'], step: number): boolean =>
+  steps[step]?.pivot === true || step === steps.length - 1;
+/** Only the answer of a pivot that cannot be undone tells which way to go on. */
+const isAtFinalPivot = (steps: SagaShape['steps'], { status, step }: SagaRecord): boolean =>
+  status === 'running' && isPivot(steps, step) && steps[step]?.undo === undefined;
+
+/** It has used up its attempts, and is still retried because nothing else would be safe. */
+export const isStuck = ({ attempts }: SagaShape, saga: SagaRecord): boolean =>
+  !hasEnded(saga) && saga.failures >= attempts;
+
 /** `answer` is that of the step's `undo` while it compensates, and otherwise of its `run`. */
 export function advance({ steps, attempts }: SagaShape, saga: SagaRecord, answer: StepAnswer): SagaRecord {
   const { status, step, results } = saga;
   const current = steps[step];
-  const isPivot = current?.pivot === true || step === steps.length - 1;
   if (answer.type === 'done') {
     const moved = { ...saga, failures: 0 };
     if (status === 'compensating')
@@ -77,7 +88,7 @@ export function advance({ steps, attempts }: SagaShape, saga: SagaRecord, answer
       error: null,
       results: { ...results, [current.name]: answer.result },
     };
-    if (status === 'running') return isPivot ? { ...done, status: 'completing' } : done;
+    if (status === 'running') return isPivot(steps, step) ? { ...done, status: 'completing' } : done;
     return step === steps.length - 1 ? { ...done, status: 'completed' } : done;
   }
   const tried = {
@@ -85,13 +96,37 @@ export function advance({ steps, attempts }: SagaShape, saga: SagaRecord, answer
     failures: saga.failures + 1,
     error: `${String(current?.name)}: ${answer.message}`,
   };
-  // Only the answer of a pivot that cannot be undone tells which way to go on.
-  const needsAnswer = status === 'running' && isPivot && current?.undo === undefined;
+  const needsAnswer = isAtFinalPivot(steps, saga);
   if (answer.type === 'error' && (tried.failures < attempts || needsAnswer))
     return status === 'compensating' ? { ...tried, error: saga.error } : tried;
   // This step is undone too: an attempt of it may have succeeded, or may still be on its way.
   if (status === 'running') return { ...tried, status: 'compensating', failures: 0 };
+  // Nothing is confirmed yet, so every reservation can still be given back.
+  if (answer.type === 'refused' && step === steps[0]?.confirmedBy)
+    return { ...tried, status: 'compensating', step: step - 1, failures: 0 };
   return { ...tried, status: 'failed', failedWhile: status === 'completing' ? status : 'compensating' };
+}
+
+/**
+ * The step has succeeded, but its result cannot be stored. It is not run again, and no later step
+ * runs without that result unless a person resumes the saga.
+ */
+export function advanceWithoutResult(shape: SagaShape, saga: SagaRecord, reason: string): SagaRecord {
+  const { steps } = shape;
+  const message = `its result was not stored: ${reason}`;
+  if (saga.status === 'running' && !isAtFinalPivot(steps, saga))
+    return advance(shape, saga, { type: 'refused', message });
+  const error = `${String(steps[saga.step]?.name)}: ${message}`;
+  const next = { ...advance(shape, saga, { type: 'done', result: null }), error };
+  const hasMoreToRun = next.status === 'completing' && next.step < steps.length;
+  return hasMoreToRun ? { ...next, status: 'failed', failedWhile: 'completing' } : next;
+}
+
+/** A person has given up a saga that is running. */
+export function aborted({ steps }: SagaShape, saga: SagaRecord): SagaRecord {
+  const step = steps[saga.step];
+  const doubt = step?.undo === undefined ? '; it has no undo, and may have had its effect' : '';
+  return { ...saga, status: 'compensating', error: `${String(step?.name)}: aborted${doubt}`, failures: 0 };
 }
 
 /** A person has removed the cause of a failure. */

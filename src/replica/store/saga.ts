@@ -13,7 +13,9 @@ import type { LockLease } from './lock.ts';
 import type { Cancel } from './outcome.ts';
 import {
   advance,
+  advanceWithoutResult,
   hasEnded,
+  isStuck,
   newSaga,
   type SagaRecord,
   type SagaShape,
@@ -21,8 +23,8 @@ import {
 } from './saga-state.ts';
 import type { StoreTransaction } from './transaction.ts';
 import type { Transactor } from './transactor.ts';
-import { storedIn } from './watch.ts';
-import { keepWorking } from './worker.ts';
+import { followRange, storedIn } from './watch.ts';
+import { backoffMs, keepWorking } from './worker.ts';
 
 export interface StepCall {
   readonly id: string;
@@ -42,7 +44,10 @@ export interface SagaPlan extends SagaShape {
   })[];
 }
 
-/** Sagas of one plan that a device drives, or waits to drive, at a time. Each needs a lease. */
+/**
+ * Sagas of one plan and one lane that a device drives, or waits to drive, at a time. Each needs a
+ * lease. Retries have lanes of their own, so that they never hold up a healthy saga.
+ */
 const drivenMax = 16;
 const errorLengthMax = 500;
 
@@ -65,31 +70,76 @@ export function startSaga(tx: StoreTransaction, name: string, id: string, input:
     tx.putSystem(sagaKey(name, id), newSaga(tx.uniqueId(), input));
 }
 
+/** What this device knows of a saga that has not ended. */
+interface OpenSaga {
+  readonly id: string;
+  lane: Set<OpenSaga>;
+  /** Failures in a row on this device. */
+  failures: number;
+  retryAtMs: number;
+  /** An answer that could not be committed yet, and the record that it answers. */
+  unrecorded?: { readonly to: Uint8Array | undefined; readonly answer: StepAnswer };
+}
+
 /** Drives every saga of this plan that has not ended, whoever started it. */
 export function orchestrate(transactor: Transactor, plan: SagaPlan): Cancel {
   const { session } = transactor;
-  const driven = new Map<string, Cancel>();
-  let scanned: { readonly machine: Machine; readonly revision: number } | undefined;
-  const stopPolling = session.onPoll(() => {
-    const machine = session.state?.machine;
-    if (machine === undefined || (machine === scanned?.machine && machine.revision === scanned.revision))
-      return;
-    scanned = { machine, revision: machine.revision };
-    const open = new Set(
-      [...sagasIn(machine, plan.name)].flatMap(([id, saga]) => (hasEnded(saga) ? [] : [id])),
-    );
-    for (const [id, stop] of driven) if (!open.has(id) && driven.delete(id)) stop();
-    for (const id of open)
-      if (!driven.has(id) && driven.size < drivenMax) driven.set(id, drive(transactor, plan, id));
+  const prefix = sagaKey(plan.name, '');
+  const open = new Map<string, OpenSaga>();
+  const [healthy, retried, stuck] = [new Set<OpenSaga>(), new Set<OpenSaga>(), new Set<OpenSaga>()];
+  const driven = new Map<OpenSaga, Cancel>();
+  const stopDriving = (one: OpenSaga): void => {
+    const stop = driven.get(one);
+    driven.delete(one);
+    stop?.();
+  };
+  const backOff = (one: OpenSaga): void => {
+    one.retryAtMs = session.clock.monotonicMs() + backoffMs(one.failures++);
+    stopDriving(one);
     session.poll();
+  };
+  const stopFollowing = followRange(session, prefixRange(prefix), changes => {
+    for (const { key, value } of changes) {
+      const [id, saga] = [key.slice(prefix.length), decodeStored(value) as SagaRecord | undefined];
+      const one = open.get(id) ?? { id, lane: healthy, failures: 0, retryAtMs: -Infinity };
+      one.lane.delete(one);
+      if (saga === undefined || hasEnded(saga)) {
+        open.delete(id);
+        stopDriving(one);
+        continue;
+      }
+      open.set(id, one);
+      if (saga.failures === 0) [one.failures, one.retryAtMs] = [0, -Infinity];
+      one.lane = (saga.failures === 0 ? healthy : isStuck(plan, saga) ? stuck : retried).add(one);
+    }
+  });
+  const stopPolling = session.onPoll(() => {
+    const nowMs = session.clock.monotonicMs();
+    for (const lane of [healthy, retried, stuck]) {
+      let free = drivenMax - [...driven.keys()].filter(one => one.lane === lane).length;
+      for (const one of lane) {
+        if (free <= 0) break;
+        if (nowMs < one.retryAtMs || driven.has(one)) continue;
+        free--;
+        driven.set(one, drive(transactor, plan, one, backOff));
+        session.poll();
+      }
+    }
   });
   return () => {
+    stopFollowing();
     stopPolling();
     for (const stop of driven.values()) stop();
   };
 }
 
-function drive(transactor: Transactor, plan: SagaPlan, id: string): Cancel {
+function drive(
+  transactor: Transactor,
+  plan: SagaPlan,
+  open: OpenSaga,
+  backOff: (open: OpenSaga) => void,
+): Cancel {
+  const { id } = open;
   const key = sagaKey(plan.name, id);
   const openIn = (machine: Machine): SagaRecord | undefined => {
     const saga = sagaIn(machine, plan.name, id);
@@ -100,30 +150,53 @@ function drive(transactor: Transactor, plan: SagaPlan, id: string): Cancel {
     ttlMs: plan.ttlMs,
     isDue: ({ machine }) => openIn(machine) !== undefined,
     perform({ machine }, lock, done) {
-      const saga = openIn(machine);
+      const [saga, bytes] = [openIn(machine), machine.get(key)?.value];
       if (saga === undefined) {
         done(true);
         return;
       }
-      // Under the lock, nobody else has changed the record since it was read.
+      // Under the lock, only an abort changes the record, and that checks whether it was overwritten.
       const record = (answer: StepAnswer): void => {
-        const brief =
-          answer.type === 'done' ? answer : { ...answer, message: answer.message.slice(0, errorLengthMax) };
-        // A result that cannot be stored counts as an error of its step.
-        const threw = (error: unknown): void =>
-          answer.type === 'done' ? record({ type: 'error', message: errorMessage(error) }) : done(false);
+        const ended = (isRecorded: boolean): void => {
+          if (!isRecorded && answer.type !== 'error') open.unrecorded = { to: bytes, answer };
+          if (isRecorded && answer.type !== 'error') done(true);
+          else if (lock.isHeld) backOff(open);
+        };
         transactor.transact(
-          tx => tx.putSystem(key, advance(plan, saga, brief)),
-          { isolation: 'read-committed', lock, threw },
-          ({ ok }) => done(ok && answer.type !== 'error'),
+          tx => putAnswer(next => tx.putSystem(key, next), plan, saga, answer),
+          { isolation: 'read-committed', lock, threw: () => ended(false) },
+          ({ ok }) => ended(ok),
         );
       };
       const step = plan.steps[saga.step];
       const action = saga.status === 'compensating' ? step?.undo : step?.run;
-      if (action === undefined) record({ type: 'done', result: null });
+      if (open.unrecorded !== undefined && open.unrecorded.to === bytes) record(open.unrecorded.answer);
+      else if (action === undefined) record({ type: 'done', result: null });
       else action({ id, saga, key: `${saga.key}/${saga.step}`, lock }, record);
     },
   });
+}
+
+/** Puts the next record: without the result if that cannot be stored, and without the error if that has no room. */
+function putAnswer(
+  put: (next: SagaRecord) => void,
+  plan: SagaPlan,
+  saga: SagaRecord,
+  answer: StepAnswer,
+): void {
+  const putBrief = (next: SagaRecord): void =>
+    put({ ...next, error: next.error?.slice(0, errorLengthMax) ?? null });
+  let next = advance(plan, saga, answer);
+  try {
+    putBrief(next);
+  } catch (error) {
+    if (answer.type === 'done') next = advanceWithoutResult(plan, saga, errorMessage(error));
+    try {
+      putBrief(next);
+    } catch {
+      put({ ...next, error: null });
+    }
+  }
 }
 
 /**
@@ -138,6 +211,26 @@ export function tccSteps(
     (participant: string, at: number, phase: BarrierPhase): StepAction =>
     (step, done) =>
       call(participant, phase, { ...step, key: `${step.saga.key}/${at}` }, done);
+  /** Once one is confirmed there is no way back, but those after a refused confirm need not stay reserved. */
+  const confirm =
+    (participant: string, at: number): StepAction =>
+    (step, done) =>
+      action(
+        participant,
+        at,
+        'confirm',
+      )(step, answer => {
+        const cancelFrom = (last: number): void => {
+          if (last === at) done(answer);
+          else
+            action(
+              String(participants[last]),
+              last,
+              'cancel',
+            )(step, cancelled => (cancelled.type === 'error' ? done(cancelled) : cancelFrom(last - 1)));
+        };
+        cancelFrom(answer.type === 'refused' && at > 0 ? participants.length - 1 : at);
+      });
   return [
     ...participants.map((name, at) => ({
       name,
@@ -146,6 +239,6 @@ export function tccSteps(
       undo: action(name, at, 'cancel'),
       pivot: at === participants.length - 1,
     })),
-    ...participants.map((name, at) => ({ name: `confirm ${name}`, run: action(name, at, 'confirm') })),
+    ...participants.map((name, at) => ({ name: `confirm ${name}`, run: confirm(name, at) })),
   ];
 }

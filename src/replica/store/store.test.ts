@@ -4,76 +4,16 @@ import { SeededRandom } from '../../base/random.ts';
 import { ClientTransaction, prefixRange } from '../../consensus/machine/client-transaction.ts';
 import { Machine } from '../../consensus/machine/machine.ts';
 import { Groups, stepMs, type Tab } from '../group/groups.testing.ts';
-import { groupBackend } from './backend.ts';
+import { Client, oneDecider } from './clients.testing.ts';
 import { appRange } from './keys.ts';
 import { acquireLock, type LockLease } from './lock.ts';
-import type { Done, StoreOutcome } from './outcome.ts';
-import { StoreSession, type ReadConsistency } from './session.ts';
+import type { StoreOutcome } from './outcome.ts';
+import { StoreSession } from './session.ts';
 import { SingleNode } from './single-node.ts';
 import { StoreTransaction } from './transaction.ts';
-import { Transactor, type TransactConfig } from './transactor.ts';
+import { Transactor } from './transactor.ts';
 import { watchRange, type StoreUpdate } from './watch.ts';
 
-class Client {
-  readonly session: StoreSession;
-  readonly transactor: Transactor;
-  readonly #world: Groups;
-
-  constructor(tab: Tab) {
-    const { world } = tab;
-    const clock = { monotonicMs: () => world.nowMs, wallMs: () => world.nowMs };
-    this.#world = world;
-    this.session = new StoreSession(
-      groupBackend(tab.client, () => tab.group),
-      clock,
-    );
-    this.transactor = new Transactor(this.session, new SeededRandom(tab.index));
-    const { group } = tab;
-    const poll = (): void => {
-      if (!tab.isUp || tab.group !== group) return;
-      this.session.poll();
-      world.at(stepMs, poll);
-    };
-    poll();
-  }
-  wait<T>(start: (done: Done<T>) => unknown): StoreOutcome<T> {
-    let outcome: StoreOutcome<T> | undefined;
-    start(ended => (outcome = ended));
-    this.#world.until(() => outcome !== undefined);
-    return outcome!;
-  }
-  transact<T>(run: (tx: StoreTransaction) => T, config: TransactConfig = {}): StoreOutcome<T> {
-    return this.wait<T>(done => this.transactor.transact(run, config, done));
-  }
-  keys(consistency: ReadConsistency = 'linearizable') {
-    const read = (machine: Machine) =>
-      StoreTransaction.run(new ClientTransaction(machine, 'snapshot'), tx => tx.list());
-    return this.wait(done =>
-      this.session.read(consistency, ({ machine }) => [...read(machine).keys()], done),
-    );
-  }
-  lock(name: string): LockLease {
-    const outcome = this.wait<LockLease>(done => acquireLock(this.session, name, 2000, done));
-    if (!outcome.ok) throw new Error(outcome.reason);
-    return outcome.value;
-  }
-}
-
-/** Ana decides alone: two tabs of one other device never make three voters. */
-async function oneDecider() {
-  const world = new Groups();
-  const tabs = [
-    await world.add({ isFounder: true }),
-    await world.add({ device: 1 }),
-    await world.add({ device: 1, seat: 1 }),
-  ];
-  world.until(() => tabs.every(({ group }) => group.view().decides));
-  return {
-    world,
-    tabs: tabs as [Tab, Tab, Tab],
-    clients: tabs.map(tab => new Client(tab)) as [Client, Client, Client],
-  };
-}
 const put = (key: string) => (tx: StoreTransaction) => tx.put(key, true);
 const takeOver = (tab: Tab): void => tab.run(group => expect(group.recover()).toBeUndefined());
 

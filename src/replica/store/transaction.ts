@@ -2,7 +2,7 @@
 import { assert } from '../../base/assert.ts';
 import type { Random } from '../../base/ports.ts';
 import type { ClientTransaction } from '../../consensus/machine/client-transaction.ts';
-import type { Value } from '../../crdt/value.ts';
+import type { Storable, Value } from '../../crdt/value.ts';
 import {
   barrierPhases,
   passBarrier,
@@ -20,7 +20,7 @@ import {
   encodeStored,
   systemPrefix,
 } from './keys.ts';
-import { placeOf, type StoredMessage } from './message-id.ts';
+import { placeOf, type MessagePlace, type StoredMessage } from './message-id.ts';
 
 /** What publishing a message or starting a saga needs. */
 interface Origin {
@@ -64,15 +64,16 @@ export class StoreTransaction {
     return this.#open;
   }
 
-  get(key: string): Value | undefined {
-    return decodeStored(this.#transaction.get(appKey(key)));
+  /** `T` is not checked at run time. */
+  get<T = Value>(key: string): NoInfer<T> | undefined {
+    return decodeStored(this.#transaction.get(appKey(key))) as T | undefined;
   }
   /** The entries whose keys begin with `prefix`, ascending by key. */
-  list(prefix = ''): Map<string, Value> {
-    return appEntries(this.#transaction.range(appRange(prefix)));
+  list<T = Value>(prefix = ''): Map<string, NoInfer<T>> {
+    return appEntries(this.#transaction.range(appRange(prefix))) as Map<string, T>;
   }
-  put(key: string, value: Value): void {
-    this.#write(appKey(key), encodeStored(value));
+  put<T = Value>(key: string, value: Storable<T>): void {
+    this.#write(appKey(key), encodeStored(value as Value));
   }
   delete(key: string): void {
     this.#write(appKey(key), undefined);
@@ -83,12 +84,12 @@ export class StoreTransaction {
   }
 
   /** Puts a message into the outbox of `topic`, if and only if the transaction commits. */
-  publish(topic: string, body: Value): void {
+  publish<T = Value>(topic: string, body: Storable<T>): void {
     const key = systemPrefix('outbox', checkedId(topic, 'a topic')) + this.uniqueId();
     const message: StoredMessage = {
       charterId: String(this.#origin?.charterId),
       index: this.#published,
-      body,
+      body: body as Value,
     };
     this.putSystem(key, message);
     this.#published++;
@@ -98,7 +99,23 @@ export class StoreTransaction {
    * of an outbox's messages must come in their order, and then take no room one by one.
    */
   once(id: string): boolean {
-    const { stream, sequence } = placeOf(checkedName(id, 'an id'));
+    const place = placeOf(checkedName(id, 'an id'));
+    return place.isDerived ? this.#onceDerived(id, place) : this.#raiseMark(place.stream, place.sequence);
+  }
+  /**
+   * Earlier versions keep one high-water mark for ids that differ only in their last number. What
+   * they have marked stays seen. We raise that mark for them too, as a string, which they read alike.
+   */
+  #onceDerived(id: string, { stream, sequence }: MessagePlace): boolean {
+    const [sharedKey, floorKey] = [`store/once/${stream}`, `store/once-floor/${stream}`];
+    const shared = this.#getGuarded(sharedKey);
+    const floor = typeof shared === 'number' ? shared : Number(this.getSystem(floorKey) ?? -1);
+    if (sequence <= floor || !this.#raiseMark(id, 0)) return false;
+    if (typeof shared === 'number') this.putSystem(floorKey, floor);
+    if (sequence > Number(shared ?? -1)) this.putSystem(sharedKey, String(sequence));
+    return true;
+  }
+  #raiseMark(stream: string, sequence: number): boolean {
     const key = `store/once/${stream}`;
     if (Number(this.#getGuarded(key) ?? -1) >= sequence) return false;
     this.putSystem(key, sequence);

@@ -13,6 +13,7 @@ import type { LockLease } from './lock.ts';
 import { failed, succeeded, type Cancel, type Done, type StoreOutcome } from './outcome.ts';
 import type { Freshness, StorePosition, StoreSession } from './session.ts';
 import { StoreTransaction } from './transaction.ts';
+import { Turns } from './turns.ts';
 
 export interface TransactConfig {
   readonly isolation?: Isolation | undefined;
@@ -30,7 +31,10 @@ const attemptsDefault = 10;
 const liveBytesMax = storeBytesMax / 2;
 /** With one commit under way in each of 64 tabs, this stays within the other half. */
 const historyBytesMax = storeBytesMax / 8;
-/** Commits of one attempt that fail only because the head has moved, before it counts as a conflict. */
+/**
+ * Commits of one attempt that fail only because the head has moved, before it counts as a conflict.
+ * It takes a writer that ignores turns, as earlier versions do, to get there.
+ */
 const submissionsMax = 20;
 
 interface Attempt {
@@ -45,11 +49,14 @@ interface Job extends TransactConfig {
   readonly freshness: readonly Freshness[];
   attemptsLeft: number;
   attempt?: Attempt | undefined;
+  /** The revision at which it first wanted to commit. Later claims do not hold it back. */
+  readyAt?: number;
 }
 
 export class Transactor {
   readonly session: StoreSession;
   readonly #random: Random;
+  readonly #turns: Turns;
   readonly #jobs = new Set<Job>();
   /** The command that is under way, and whose commit it is. It outlives a job that is cancelled. */
   #asked: { readonly job: Job | undefined } | undefined;
@@ -57,11 +64,13 @@ export class Transactor {
   constructor(session: StoreSession, random: Random) {
     this.#random = random;
     this.session = session;
+    this.#turns = new Turns(session.clock, random);
     session.onPoll(() => {
       for (const job of this.#jobs) {
         while (this.#jobs.has(job) && this.#step(job));
         if (this.#jobs.has(job)) return;
       }
+      this.#withdrawClaim();
     });
   }
 
@@ -85,7 +94,7 @@ export class Transactor {
       if (fresh !== true) return fresh !== false && this.#end(job, failed(fresh));
     }
     // A commit that was given up may still be answered. What follows it must not overtake it.
-    if (this.#asked !== undefined) return false;
+    if (this.#asked !== undefined || (job.readyAt === undefined && this.#withdrawClaim())) return false;
     if (job.attempt?.charterId === state.charterId) return this.#commit(job, job.attempt, state);
     const { machine } = state;
     if (machine.bytes.history > historyBytesMax && this.session.backend.canDecide())
@@ -112,21 +121,34 @@ export class Transactor {
 
   #commit(job: Job, attempt: Attempt, { machine, charterId }: StoreState): boolean {
     if (!this.session.backend.canDecide()) return false;
+    const turn = this.#turns.next(machine, (job.readyAt ??= machine.revision));
+    if (turn !== 'commit') return turn !== 'wait' && this.#ask(turn, undefined, () => undefined);
     const { transaction } = attempt;
-    const command = transaction.commit(machine, headPrefix + charterId, job.lock?.comparison);
+    const head = headPrefix + charterId;
+    const command = transaction.commit(machine, head, job.lock?.comparison);
     if (command === undefined || attempt.submissions >= submissionsMax) {
       job.attempt = undefined;
       return true;
     }
     const growth = transaction.growth(machine);
     if (growth > 0 && machine.bytes.live + growth > liveBytesMax) return this.#end(job, failed('full'));
-    return this.#ask(command, job, result => {
+    const comparesHead = command.comparisons.some(one => one.type === 'revision' && one.key === head);
+    return this.#ask(comparesHead ? this.#turns.claiming(command) : command, job, result => {
       attempt.submissions++;
       // Never retried: a second commit would apply it twice.
       if (result === 'in-doubt') this.#end(job, failed('in-doubt'));
       else if (result.type !== 'transacted') this.#end(job, failed('full'));
       else if (result.succeeded) this.#end(job, succeeded(attempt.value));
     });
+  }
+
+  /** Deletes a claim that an ended job has left. False if there is nothing to do now. */
+  #withdrawClaim(): boolean {
+    const { state, backend } = this.session;
+    const command = state && this.#turns.withdrawal(state.machine);
+    if (command === undefined || this.#asked !== undefined || !backend.canDecide()) return false;
+    this.#ask(command, undefined, () => undefined);
+    return true;
   }
 
   #ask(command: Command, job: Job | undefined, answered: (result: Result | 'in-doubt') => void): false {

@@ -30,30 +30,56 @@ export function storedIn(machine: Machine, range: KeyRange): Stored {
   return new Map(read.ok ? read.items.map(({ key, value }) => [key, value]) : []);
 }
 
-/** The first call comes with the next poll at which there is a state. Returns a function that stops the watch. */
-export function watchRange(session: StoreSession, range: KeyRange, notify: StoreWatcher): () => void {
+type StoredChange = Pick<Version, 'key' | 'value'>;
+
+/**
+ * Reports what changes in `range`, at a cost that does not depend on its size, except in a reset. The
+ * first call comes with the next poll at which there is a state. Returns a function that stops this.
+ */
+export function followRange(
+  session: StoreSession,
+  range: KeyRange,
+  notify: (changes: readonly StoredChange[], isReset: boolean, machine: Machine) => void,
+): () => void {
   let last: { readonly charterId: string; readonly watch: Watch } | undefined;
-  let stored: Stored = new Map();
+  const stored = new Map<string, Uint8Array>();
   return session.onPoll(() => {
     const { state } = session;
     if (state === undefined) return;
     const { machine, charterId } = state;
     const watched = last?.charterId === charterId ? machine.take(last.watch, Infinity) : undefined;
     if (watched?.ok === true && watched.changes.length === 0) return;
-    const before = stored;
-    stored = storedIn(machine, range);
     last = { charterId, watch: new Watch(range, machine.revision + 1) };
-    const changes = (watched?.ok === true ? watched.changes : difference(before, stored)).map(
-      ({ key, value }) => ({
-        key: key.slice(appPrefix.length),
-        value: decodeStored(value),
-      }),
-    );
-    notify(appEntries(stored), { changes, isReset: watched?.ok !== true });
+    const changes = watched?.ok === true ? watched.changes : difference(stored, storedIn(machine, range));
+    for (const { key, value } of changes)
+      if (value === undefined) stored.delete(key);
+      else stored.set(key, value);
+    notify(changes, watched?.ok !== true, machine);
   });
 }
 
-function difference(before: Stored, now: Stored): Pick<Version, 'key' | 'value'>[] {
+const updateOf = (changes: readonly StoredChange[], isReset: boolean): StoreUpdate => ({
+  changes: changes.map(({ key, value }) => ({
+    key: key.slice(appPrefix.length),
+    value: decodeStored(value),
+  })),
+  isReset,
+});
+
+/** `followRange` for a program's keys. */
+export const watchChanges = (
+  session: StoreSession,
+  range: KeyRange,
+  notify: (update: StoreUpdate) => void,
+): (() => void) => followRange(session, range, (changes, isReset) => notify(updateOf(changes, isReset)));
+
+/** The same, and reads the whole range for each call. */
+export const watchRange = (session: StoreSession, range: KeyRange, notify: StoreWatcher): (() => void) =>
+  followRange(session, range, (changes, isReset, machine) =>
+    notify(appEntries(storedIn(machine, range)), updateOf(changes, isReset)),
+  );
+
+function difference(before: Stored, now: Stored): StoredChange[] {
   return [...new Set([...before.keys(), ...now.keys()])].sort().flatMap(key => {
     const [old, value] = [before.get(key), now.get(key)];
     return old !== undefined && value !== undefined && equalBytes(old, value) ? [] : [{ key, value }];

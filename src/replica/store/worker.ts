@@ -4,7 +4,7 @@
  * be idempotent.
  */
 import type { StoreState } from './backend.ts';
-import { acquireLock, type LockLease } from './lock.ts';
+import { raceForLock, type LockLease } from './lock.ts';
 import type { Cancel } from './outcome.ts';
 import type { StoreSession } from './session.ts';
 
@@ -16,7 +16,8 @@ export interface Work {
   perform(state: StoreState, lock: LockLease, done: (hasSucceeded: boolean) => void): void;
 }
 
-const backoffMs = { first: 250, most: 30_000 };
+/** The pause after a failure that follows `failures` others. */
+export const backoffMs = (failures: number): number => Math.min(30_000, 250 * 2 ** failures);
 
 /** Holds the lock only while work is due: a lease makes the leader log the time four times a second. */
 export function keepWorking(session: StoreSession, work: Work): Cancel {
@@ -38,14 +39,14 @@ export function keepWorking(session: StoreSession, work: Work): Cancel {
     if (!work.isDue(state)) letGo();
     else if (lock !== undefined) perform(state, lock);
     else
-      stopAcquiring ??= acquireLock(session, work.lock, work.ttlMs, outcome => {
+      stopAcquiring ??= raceForLock(session, work.lock, work.ttlMs, outcome => {
         if (outcome.ok) lock = outcome.value;
         else if (outcome.reason === 'full') queueRetry();
         session.poll();
       });
   });
   const queueRetry = (): void => {
-    retryAtMs = session.clock.monotonicMs() + Math.min(backoffMs.most, backoffMs.first * 2 ** failures++);
+    retryAtMs = session.clock.monotonicMs() + backoffMs(failures++);
     // Another device may succeed where this one has failed.
     letGo();
   };

@@ -10,7 +10,7 @@ import type { StoreConnection, WaitOptions } from './connection.ts';
  * One side of try-confirm-cancel: `store.participant` makes one, and a program may write its own,
  * for example over HTTP. Each call may be repeated. It rejects if its outcome is unknown.
  */
-export interface Participant<Input extends Value = Value> {
+export interface Participant<Input = Value> {
   /** Resolves with whether the resource is reserved under `id`. */
   try(id: string, input: Input, options?: WaitOptions): Promise<boolean>;
   /** Resolves with false if nothing is reserved under `id`, or no longer. */

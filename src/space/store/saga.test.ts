@@ -5,6 +5,8 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
+import { compileFunction } from 'node:vm';
+import fc from 'fast-check';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { bundle } from '../../../scripts/sim/bundle.mjs';
 import { root, runExample } from '../examples.testing.ts';
@@ -151,6 +153,151 @@ test('a cancel that overtakes its try blocks it, and every call may come twice',
   await Promise.all([seats.try('b', 5), seats.cancel('b'), seats.cancel('b')]);
   await expect(seats.try('c', -1)).rejects.toThrow('wrote to the store and then did not return true');
   expect(await store.get('taken')).toBe(2);
+});
+
+test('the manual’s payment is refunded once, and only if it was charged', async () => {
+  const store = await alone();
+  const recipe = /```js\n(const payment =.*?)```/s.exec(
+    readFileSync(join(root, 'docs/sagas.md'), 'utf8'),
+  )?.[1];
+  const stepFor = compileFunction(`${String(recipe)}; return payment;`, ['bank']) as (
+    bank: unknown,
+  ) => Required<SagaStep>;
+  const payment = stepFor({ store });
+  await store.transact(tx => tx.put('balance', 100));
+  const balances: unknown[] = [];
+  let late: (() => unknown) | undefined;
+  const twice =
+    (act: SagaStep['run']): SagaStep['run'] =>
+    async context => {
+      await Promise.all([act(context), act(context)]);
+      balances.push(await store.get('balance'));
+    };
+  const run: SagaStep['run'] = context => {
+    if (context.id === 'charged') return twice(payment.run)(context);
+    late = () => payment.run(context);
+    throw new StepRefused('no answer');
+  };
+  const orders = store.saga('order', [
+    { name: 'pay', run, undo: twice(payment.undo) },
+    { name: 'ship', run: () => Promise.reject(new StepRefused('sold out')) },
+  ]);
+  for (const id of ['charged', 'late']) {
+    await orders.start(id, { price: 30 });
+    expect(await orders.result(id)).toMatchObject({ status: 'compensated' });
+  }
+  await late?.();
+  expect([...balances, await store.get('balance')]).toEqual([70, 100, 100, 100]);
+});
+
+test('stuck sagas are visible, hold up no other even while they hang, and can be aborted', async () => {
+  const store = await alone();
+  const [tried, undone, signals] = [new Set<string>(), [] as string[], [] as AbortSignal[]];
+  const ship: SagaStep['run'] = ({ id, signal }) => {
+    if (id === 'good') return 'shipped';
+    if (tried.has(id)) return new Promise(() => signals.push(signal));
+    tried.add(id);
+    throw new Error('no such address');
+  };
+  const steps: SagaStep[] = [
+    { name: 'pack', run: () => 0, undo: ({ id }) => undone.push(id) },
+    { name: 'ship', run: ship },
+  ];
+  const orders = store.saga('order', steps, { attempts: 1, timeoutMs: 3_600_000, ttlMs: 60_000 });
+  const ids = Array.from({ length: 20 }, (_, n) => `bad ${n}`);
+  for (const id of ids) await orders.start(id, null);
+  const stuck = async () => [...(await orders.list()).values()].filter(({ isStuck }) => isStuck).length;
+  await expect.poll(async () => [await stuck(), signals.length], soon).toEqual([20, 16]);
+  await orders.start('good', null);
+  expect(await orders.result('good')).toMatchObject({ status: 'completed', isStuck: false });
+  expect([await orders.abort('good'), await orders.abort('unknown')]).toEqual([false, false]);
+  expect(new Set(await Promise.all(ids.map(id => orders.abort(id))))).toEqual(new Set([true]));
+  for (const id of ids)
+    expect(await orders.result(id)).toMatchObject({
+      status: 'compensated',
+      error: expect.stringContaining('ship: aborted'),
+    });
+  expect([new Set(undone), signals.every(({ aborted }) => aborted)]).toEqual([new Set(ids), true]);
+});
+
+test.each([
+  ['a', 'compensated', ['cancel d', 'cancel c', 'cancel b', 'cancel a']],
+  ['b', 'failed', ['confirm a', 'cancel d', 'cancel c']],
+])('if the reservation of %s has expired, no other stays reserved', async (expired, status, expected) => {
+  const calls: string[] = [];
+  const participant = (name: string) => ({
+    try: () => Promise.resolve(true),
+    confirm: () => Promise.resolve(name !== expired && calls.push(`confirm ${name}`) > 0),
+    cancel: () => Promise.resolve(calls.push(`cancel ${name}`) > 0),
+  });
+  const trips = (await alone()).tcc(
+    'trip',
+    Object.fromEntries(['a', 'b', 'c', 'd'].map(name => [name, participant(name)])),
+  );
+  await trips.start('one', null);
+  expect([(await trips.result('one'))?.status, calls]).toEqual([status, expected]);
+});
+
+test('whatever steps throw or return, a saga ends or is visibly stuck, and repeats no step that succeeded', async () => {
+  const store = await alone();
+  const cyclic: unknown[] = [];
+  cyclic.push(cyclic);
+  const odd = [
+    new Response(),
+    new Date(),
+    1n,
+    cyclic,
+    { a: undefined },
+    { '\ud800': 1, '\ue000': 2 },
+    'x'.repeat(70_000),
+  ];
+  const errors = [new Error('x'.repeat(70_000)), new StepRefused('no'), undefined, Object.create(null)];
+  const behaviour = fc.oneof(
+    {
+      weight: 5,
+      arbitrary: fc.record({ returns: fc.constantFrom(undefined, NaN, { a: [1] }, 'x'.repeat(31_600)) }),
+    },
+    { weight: 2, arbitrary: fc.record({ returns: fc.constantFrom<unknown>(...odd) }) },
+    { weight: 2, arbitrary: fc.record({ throws: fc.constantFrom<unknown>(...errors) }) },
+    { weight: 1, arbitrary: fc.constant({ hangs: true }) },
+  );
+  const attempts = fc.array(behaviour, { minLength: 1, maxLength: 2 });
+  const plans = fc.record({
+    steps: fc.array(fc.record({ run: attempts, undo: fc.option(attempts) }), { minLength: 1, maxLength: 4 }),
+    pivotAt: fc.nat(3),
+  });
+  const runs = fc.sample(plans, 40).map(async ({ steps, pivotAt }, number) => {
+    const succeeded: string[] = [];
+    const act =
+      (name: string, [...left]: (typeof steps)[number]['run']) =>
+      () => {
+        const next = (left.length > 1 ? left.shift() : left[0])!;
+        if ('throws' in next) throw next.throws;
+        return 'hangs' in next ? new Promise(() => undefined) : (succeeded.push(name), next.returns);
+      };
+    const defined = steps.map(({ run, undo }, at) => ({
+      name: String(at),
+      pivot: at === pivotAt,
+      run: act(`run ${at}`, run),
+      ...(undo === null || at > pivotAt ? {} : { undo: act(`undo ${at}`, undo) }),
+    }));
+    const saga = store.saga(`saga ${number}`, defined, { attempts: 2, timeoutMs: 20, ttlMs: 60_000 });
+    await saga.start('one', null);
+    const { status } = await vi.waitFor(
+      async () => {
+        const state = (await saga.list()).get('one')!;
+        expect(state.isStuck || ['completed', 'compensated', 'failed'].includes(state.status)).toBe(true);
+        return state;
+      },
+      { ...soon, interval: 500 },
+    );
+    expect(succeeded).toEqual([...new Set(succeeded)]);
+    if (status === 'completed') expect(succeeded).toEqual(steps.map((_, at) => `run ${at}`));
+    for (const { name, undo } of status === 'compensated' ? defined : [])
+      if (undo !== undefined && succeeded.includes(`run ${name}`))
+        expect(succeeded).toContain(`undo ${name}`);
+  });
+  await Promise.all(runs);
 });
 
 /** Each of two processes decides one of two spaces. Whichever is killed is started again. */

@@ -1,8 +1,9 @@
 /** Sagas as a program uses them (docs/sagas.md). The orchestrator is src/replica/store/saga.ts. */
 import { errorMessage } from '../../base/errors.ts';
 import type { Machine } from '../../consensus/machine/machine.ts';
-import type { Value } from '../../crdt/value.ts';
+import type { Storable, Value } from '../../crdt/value.ts';
 import { checkedId } from '../../replica/store/keys.ts';
+import { breakLock } from '../../replica/store/lock.ts';
 import { succeeded } from '../../replica/store/outcome.ts';
 import {
   orchestrate,
@@ -15,7 +16,9 @@ import {
   type StepAction,
 } from '../../replica/store/saga.ts';
 import {
+  aborted,
   hasEnded,
+  isStuck,
   participantsOf,
   resumed,
   type ParticipantStatus,
@@ -28,17 +31,19 @@ import { withDeadline } from './deadline.ts';
 import { StepRefused } from './failure.ts';
 import type { Participant } from './participant.ts';
 
-export interface StepContext<Input extends Value = Value> {
+export interface StepContext<Input = Value> {
   readonly id: string;
   readonly input: Input;
   /** What the steps so far have returned, by their names. */
   readonly results: Readonly<Record<string, Value>>;
-  /** The idempotency key: the same for every attempt of this step and of its undo, on every device. */
+  /** Names the step: the same in every attempt of `run` and of `undo`, on every device. Participants cancel by it. */
   readonly key: string;
+  /** The idempotency key, for `tx.once` or a service: `key` in `run`, and another one in `undo`. */
+  readonly onceKey: string;
   /** Aborts when the attempt has taken too long, or another device may have taken over. */
   readonly signal: AbortSignal;
 }
-export interface SagaStep<Input extends Value = Value> {
+export interface SagaStep<Input = Value> {
   readonly name: string;
   /** May run more than once. What it returns is stored, and must be a value or undefined. */
   readonly run: (context: StepContext<Input>) => unknown;
@@ -57,7 +62,7 @@ export interface SagaOptions {
   /** Stops orchestrating on this device. */
   readonly signal?: AbortSignal;
 }
-export interface SagaState<Input extends Value = Value> {
+export interface SagaState<Input = Value> {
   readonly status: SagaStatus;
   readonly input: Input;
   readonly results: Readonly<Record<string, Value>>;
@@ -67,9 +72,13 @@ export interface SagaState<Input extends Value = Value> {
   readonly step: string | undefined;
   /** Why it compensates or has failed, or else the error of the last attempt. */
   readonly error: string | undefined;
+  /** Failed attempts at `step`. */
+  readonly failures: number;
+  /** Its pivot has no `undo` and has used up its attempts. It is retried until it answers, or until `abort`. */
+  readonly isStuck: boolean;
 }
 
-export class Saga<Input extends Value = Value> {
+export class Saga<Input = Value> {
   readonly #connection: StoreConnection;
   readonly #plan: SagaPlan;
 
@@ -83,9 +92,9 @@ export class Saga<Input extends Value = Value> {
   }
 
   /** Resolves once the saga is stored. Does nothing if one has this id, so it is safe to repeat. */
-  async start(id: string, input: Input, { signal }: WaitOptions = {}): Promise<void> {
+  async start(id: string, input: Input & Storable<Input>, { signal }: WaitOptions = {}): Promise<void> {
     checkedId(id, 'the id of a saga');
-    await this.#connection.transact(tx => startSaga(tx, this.#plan.name, id, input), signal);
+    await this.#connection.transact(tx => startSaga(tx, this.#plan.name, id, input as Value), signal);
   }
   /** Resolves once it is `completed`, `compensated` or `failed`; with undefined if no saga has this id. */
   async result(id: string, { signal }: WaitOptions = {}): Promise<SagaState<Input> | undefined> {
@@ -101,7 +110,7 @@ export class Saga<Input extends Value = Value> {
       }, done),
     );
   }
-  /** Every saga of this name, by id. Show the `failed` ones to a person. */
+  /** Every saga of this name, by id. Show the failed and the stuck ones to a person. */
   list({ signal }: WaitOptions = {}): Promise<Map<string, SagaState<Input>>> {
     return this.#read(
       machine =>
@@ -112,6 +121,24 @@ export class Saga<Input extends Value = Value> {
   /** Tries a failed saga's step again. Resolves with false if it has not failed. */
   resume(id: string, { signal }: WaitOptions = {}): Promise<boolean> {
     return this.#change(id, ({ status }) => status === 'failed', resumed, signal);
+  }
+  /**
+   * Gives up a saga that is `running`: interrupts its step, and undoes that and those before it.
+   * Resolves with false if it is not running, or passes its pivot first.
+   */
+  async abort(id: string, { signal }: WaitOptions = {}): Promise<boolean> {
+    const plan = this.#plan;
+    const isRunning = ({ status }: SagaRecord): boolean => status === 'running';
+    while (await this.#change(id, isRunning, saga => aborted(plan, saga), signal)) {
+      // The orchestrator may overwrite the record for as long as it has the lock.
+      await this.#connection.valueOf<undefined>(signal, done =>
+        breakLock(this.#connection.session, sagaKey(plan.name, id), done),
+      );
+      const saga = await this.#read(machine => sagaIn(machine, plan.name, id), signal);
+      const direction = saga?.failedWhile ?? saga?.status;
+      if (direction === 'compensating' || direction === 'compensated') return true;
+    }
+    return false;
   }
   /** Deletes the record of a saga. Resolves with false if it has not ended. */
   forget(id: string, { signal }: WaitOptions = {}): Promise<boolean> {
@@ -147,17 +174,30 @@ export class Saga<Input extends Value = Value> {
       participants: participantsOf(this.#plan, saga),
       step: this.#plan.steps[step]?.name,
       error: error ?? undefined,
+      failures: saga.failures,
+      isStuck: isStuck(this.#plan, saga),
     };
+  }
+}
+
+/** A step may throw anything, even what has no string. */
+function messageOf(error: unknown): string {
+  try {
+    const message: unknown = errorMessage(error);
+    return String(message);
+  } catch {
+    return 'it threw a value that cannot be shown';
   }
 }
 
 function actionOf(act: (context: StepContext) => unknown, { timeoutMs }: SagaOptions): StepAction {
   checkWhole('timeoutMs', timeoutMs, 1, 2 ** 31 - 1);
-  return ({ id, saga: { input, results }, key, lock }, done) => {
-    withDeadline(lock, timeoutMs, signal => act({ id, input, results, key, signal })).then(
+  return ({ id, saga: { input, results, status }, key, lock }, done) => {
+    const onceKey = status === 'compensating' ? `${key}/undo` : key;
+    withDeadline(lock, timeoutMs, signal => act({ id, input, results, key, onceKey, signal })).then(
       result => done({ type: 'done', result: (result ?? null) as Value }),
       (error: unknown) =>
-        done({ type: error instanceof StepRefused ? 'refused' : 'error', message: errorMessage(error) }),
+        done({ type: error instanceof StepRefused ? 'refused' : 'error', message: messageOf(error) }),
     );
   };
 }

@@ -191,3 +191,17 @@ test('mistakes get an error that names them, and write nothing', async () => {
   await waiting;
   await expect(store.get('a')).rejects.toThrow(SpaceClosed);
 });
+
+test('watchChanges reports what is there, and then only what changes', async () => {
+  const { store } = await open('ana', { signaling: [] });
+  await store.transact(tx => ['a/1', 'a/2'].forEach(key => tx.put(key, 0)));
+  const updates: unknown[] = [];
+  store.watchChanges('a/', ({ isReset, changes }) => updates.push([isReset, ...changes.map(Object.values)]));
+  await store.transact(tx => (tx.delete('a/1'), tx.put('b', 1)));
+  await expect
+    .poll(() => updates, soon)
+    .toEqual([
+      [true, ['a/1', 0], ['a/2', 0]],
+      [false, ['a/1', undefined]],
+    ]);
+});

@@ -20,7 +20,13 @@ import type { Resource } from '../../replica/store/participant.ts';
 import type { StoreOutcome } from '../../replica/store/outcome.ts';
 import type { ReadConsistency, StorePosition } from '../../replica/store/session.ts';
 import type { StoreTransaction } from '../../replica/store/transaction.ts';
-import { storedIn, watchRange, type StoreWatcher } from '../../replica/store/watch.ts';
+import {
+  storedIn,
+  watchChanges,
+  watchRange,
+  type StoreUpdate,
+  type StoreWatcher,
+} from '../../replica/store/watch.ts';
 import { newSession } from '../../sync/session-token.ts';
 import { isolated } from '../edits.ts';
 import { checkFunction, checkOneOf, checkWhole, leaseMsOf } from './checks.ts';
@@ -75,14 +81,15 @@ export class Store {
     connection.session.onPoll(() => this.status);
   }
 
-  async get(key: string, options: ReadOptions = {}): Promise<Value | undefined> {
+  /** `T` is not checked at run time. */
+  async get<T = Value>(key: string, options: ReadOptions = {}): Promise<NoInfer<T> | undefined> {
     const stored = appKey(key);
-    return this.#read(options, machine => decodeStored(machine.get(stored)?.value));
+    return this.#read(options, machine => decodeStored(machine.get(stored)?.value) as T | undefined);
   }
   /** The entries whose keys begin with `prefix`, at one instant, ascending by key. */
-  async list(prefix = '', options: ReadOptions = {}): Promise<Map<string, Value>> {
+  async list<T = Value>(prefix = '', options: ReadOptions = {}): Promise<Map<string, NoInfer<T>>> {
     const range = appRange(prefix);
-    return this.#read(options, machine => appEntries(storedIn(machine, range)));
+    return this.#read(options, machine => appEntries(storedIn(machine, range)) as Map<string, T>);
   }
   async #read<T>({ consistency, after, signal }: ReadOptions, read: (machine: Machine) => T): Promise<T> {
     checkOneOf('consistency', consistency, ['linearizable', 'sequential']);
@@ -129,8 +136,22 @@ export class Store {
     const watcher: StoreWatcher = (entries, update) => isolated(() => notify(entries, update));
     return this.#connection.subscribe(() => watchRange(session, range, watcher), signal);
   }
+  /**
+   * Like `watch`, but reports only the changes, so a commit costs the same however many keys there
+   * are. The first call lists all entries as changes.
+   */
+  watchChanges(
+    prefix: string,
+    notify: (update: StoreUpdate) => void,
+    { signal }: WaitOptions = {},
+  ): () => void {
+    const range = appRange(prefix);
+    checkFunction('a watcher', notify);
+    const watcher = (update: StoreUpdate): void => isolated(() => notify(update));
+    return this.#connection.subscribe(() => watchChanges(this.#connection.session, range, watcher), signal);
+  }
 
-  /** Waits until the lock `name` is free, and takes it. */
+  /** Waits for the lock `name`, and takes it. Waiters are served in the order of their arrival. */
   async lock(name: string, { ttlMs, signal }: LockOptions = {}): Promise<StoreLock> {
     const stored = appPrefix + checkedName(name, 'the name of a lock');
     const leaseMs = leaseMsOf(ttlMs);
@@ -168,7 +189,7 @@ export class Store {
     );
   }
   /** Defines a saga. From now on this device drives those of this name, whoever started them. */
-  saga<Input extends Value = Value>(
+  saga<Input = Value>(
     name: string,
     steps: readonly SagaStep<Input>[],
     options: SagaOptions = {},
@@ -176,16 +197,21 @@ export class Store {
     return new Saga(this.#connection, name, sagaStepsOf(steps as readonly SagaStep[], options), options);
   }
   /** Defines a saga that tries every participant, in the order of their names, and then confirms or cancels all. */
-  tcc<Input extends Value = Value>(
+  tcc<Input = Value>(
     name: string,
     participants: Readonly<Record<string, Participant<Input>>>,
     options: SagaOptions = {},
   ): Saga<Input> {
-    return new Saga(this.#connection, name, tccStepsOf(participants, options), options);
+    return new Saga(
+      this.#connection,
+      name,
+      tccStepsOf(participants as Record<string, Participant>, options),
+      options,
+    );
   }
   /** Makes a resource in this store a participant of try-confirm-cancel. */
-  participant<Input extends Value = Value>(name: string, resource: Resource<Input>): Participant<Input> {
-    return participantOf(this.#connection, name, resource);
+  participant<Input = Value>(name: string, resource: Resource<Input>): Participant<Input> {
+    return participantOf(this.#connection, name, resource as Resource) as Participant<Input>;
   }
 
   /** A session token for all that was read from the store and written to it here. */

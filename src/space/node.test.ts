@@ -85,7 +85,7 @@ test('a transaction that no batch can hold is refused whole, and nothing else is
   // Enough batches for a snapshot, which must not include what is refused.
   for (let row = 0; row < 3000; row++) todo.counter('rows').add(1);
   expect(() => todo.map('items').set('film', 'x'.repeat(500_000))).toThrow(TransactionTooLarge);
-  expect(todo.toJSON()).toEqual({ items: { milk: true } });
+  expect(todo.toJSON().items).toEqual({ milk: true });
   todo.map('items').set('milk', false);
   expect(ana.status.mustReopen).toBe(false);
   await ana.close();

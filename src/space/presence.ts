@@ -64,8 +64,7 @@ export class Presence {
    * Shares any value, such as a pointer's position, until it is replaced; `undefined` withdraws it.
    * Peers get the latest one, at most 20 times a second. Throws a `RangeError` above 16,000 bytes.
    */
-  setState<T = Value>(value: Storable<T> | undefined): void {
-    const state = value as Value | undefined;
+  setState<T = Value>(state: Storable<T> | undefined): void {
     this.#transient.setState(topic, state);
     this.#state = state === undefined ? undefined : immutable(storable(state));
     this.changed();

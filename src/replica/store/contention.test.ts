@@ -162,7 +162,11 @@ test('[STORE8] a watch of changes and an orchestrator read no keys that have not
   const { machine, session, transact } = aloneWith((_, done) => done({ type: 'done', result: null }));
   const notify = vi.fn();
   watchChanges(session, appRange(''), notify);
-  const add = (id: string) => transact(tx => (tx.put(id, 1), startSaga(tx, 's', id, null)));
+  const add = (id: string) =>
+    transact(tx => {
+      tx.put(id, 1);
+      startSaga(tx, 's', id, null);
+    });
   for (let n = 0; n < 100; n++) add(String(n));
   const range = vi.spyOn(machine, 'range');
   add('last');

@@ -73,7 +73,7 @@ export class StoreTransaction {
     return appEntries(this.#transaction.range(appRange(prefix))) as Map<string, T>;
   }
   put<T = Value>(key: string, value: Storable<T>): void {
-    this.#write(appKey(key), encodeStored(value as Value));
+    this.#write(appKey(key), encodeStored(value));
   }
   delete(key: string): void {
     this.#write(appKey(key), undefined);
@@ -89,7 +89,7 @@ export class StoreTransaction {
     const message: StoredMessage = {
       charterId: String(this.#origin?.charterId),
       index: this.#published,
-      body: body as Value,
+      body,
     };
     this.putSystem(key, message);
     this.#published++;

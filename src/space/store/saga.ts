@@ -94,7 +94,7 @@ export class Saga<Input = Value> {
   /** Resolves once the saga is stored. Does nothing if one has this id, so it is safe to repeat. */
   async start(id: string, input: Input & Storable<Input>, { signal }: WaitOptions = {}): Promise<void> {
     checkedId(id, 'the id of a saga');
-    await this.#connection.transact(tx => startSaga(tx, this.#plan.name, id, input as Value), signal);
+    await this.#connection.transact(tx => startSaga(tx, this.#plan.name, id, input), signal);
   }
   /** Resolves once it is `completed`, `compensated` or `failed`; with undefined if no saga has this id. */
   async result(id: string, { signal }: WaitOptions = {}): Promise<SagaState<Input> | undefined> {

@@ -197,7 +197,10 @@ test('watchChanges reports what is there, and then only what changes', async () 
   await store.transact(tx => ['a/1', 'a/2'].forEach(key => tx.put(key, 0)));
   const updates: unknown[] = [];
   store.watchChanges('a/', ({ isReset, changes }) => updates.push([isReset, ...changes.map(Object.values)]));
-  await store.transact(tx => (tx.delete('a/1'), tx.put('b', 1)));
+  await store.transact(tx => {
+    tx.delete('a/1');
+    tx.put('b', 1);
+  });
   await expect
     .poll(() => updates, soon)
     .toEqual([

@@ -17,7 +17,7 @@ export class Messages {
    * a `RangeError` above 16,000 bytes, or above 100 messages a second with bursts of 200.
    */
   send<T = Value>(topic: string, value: Storable<T>, { to }: { readonly to?: ReplicaId } = {}): ReplicaId[] {
-    return this.#transient.send(topic, value as Value, to);
+    return this.#transient.send(topic, value, to);
   }
 
   /** `from` is the sender's id, as in `presence.others()`. Your own messages do not come back. */

@@ -206,11 +206,11 @@ test('a space holds 2,000 Yjs documents, and the last one still has awareness', 
 
 test('a keystroke reads no list of an earlier visit', async () => {
   const space = await spaces.open('ana', { store: false, signaling: [] });
-  const type = ({ text, provider }: ReturnType<typeof bind>) => (
-    text.insert(0, 'x'),
-    provider.flush(),
-    provider
-  );
+  const type = ({ text, provider }: ReturnType<typeof bind>) => {
+    text.insert(0, 'x');
+    provider.flush();
+    return provider;
+  };
   for (let visit = 0; visit < 20; visit++) type(bind(space)).destroy();
   const now = bind(space);
   type(now);

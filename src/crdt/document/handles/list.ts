@@ -34,8 +34,7 @@ export class DocumentList extends Handle {
   }
 
   /** Inserts at `0 <= index <= length`. */
-  insert<T = Value>(index: number, ...items: readonly Storable<T>[]): Edited {
-    const values = items as readonly Value[];
+  insert<T = Value>(index: number, ...values: readonly Storable<T>[]): Edited {
     return this.edit(
       () => this.#list.localInsert(index, values),
       (): readonly ListChange[] => [{ type: 'insert', index, values }],
@@ -61,8 +60,7 @@ export class DocumentList extends Handle {
     );
   }
 
-  set<T = Value>(index: number, item: Storable<T>): Edited {
-    const value = item as Value;
+  set<T = Value>(index: number, value: Storable<T>): Edited {
     return this.edit(
       () => this.#list.localSet(index, value),
       (): readonly ListChange[] => [{ type: 'set', index, value }],

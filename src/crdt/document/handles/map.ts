@@ -62,7 +62,7 @@ export class DocumentMap extends Handle {
 
   /** Writes the register under `key`, so the map can be used as one of plain values. */
   set<T = Value>(key: string, value: Storable<T>): Edited {
-    return this.register(key).set(value as Value);
+    return this.register(key).set(value);
   }
 
   /** A set of plain values that come and go: an OR-Set. */

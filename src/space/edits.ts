@@ -6,7 +6,7 @@
  * before the outermost edit returns, and all others in a microtask.
  */
 import type { DocumentId } from '../base/ids.ts';
-import type { SpaceDocuments } from './documents.ts';
+import type { Changed, SpaceDocuments } from './documents.ts';
 import { ReadOnly } from './read-only.ts';
 
 /** The space is closed or closing, so an edit could not be stored. */
@@ -35,15 +35,18 @@ export function isolated(callback: () => void): void {
   }
 }
 
-interface Subscriber {
-  readonly isFor: (documentId: DocumentId) => boolean;
+/** @internal */
+export interface Subscriber {
   readonly notify: () => void;
 }
+/** Hears of a change at once, and returns whom to notify. */
+type Follower = (changed: Changed) => Iterable<Subscriber>;
 
 /** @internal */
 export class Edits {
   readonly documents: SpaceDocuments;
-  readonly #subscribers = new Set<Subscriber>();
+  readonly #subscribers = new Map<Subscriber, (documentId: DocumentId) => boolean>();
+  readonly #followers = new Map<DocumentId, Follower[]>();
   readonly #due = new Set<Subscriber>();
   /** Edits and deliveries that are under way. */
   #depth = 0;
@@ -53,9 +56,11 @@ export class Edits {
 
   constructor(documents: SpaceDocuments) {
     this.documents = documents;
-    documents.subscribe(documentId => {
+    documents.subscribe((documentId, changed) => {
       if (this.#depth === 0 && this.#due.size === 0) queueMicrotask(() => this.#deliver());
-      for (const subscriber of this.#subscribers) if (subscriber.isFor(documentId)) this.#due.add(subscriber);
+      for (const follower of this.#followers.get(documentId) ?? [])
+        for (const subscriber of follower(changed)) if (!this.#isClosed) this.#due.add(subscriber);
+      for (const [subscriber, isFor] of this.#subscribers) if (isFor(documentId)) this.#due.add(subscriber);
     });
   }
 
@@ -104,9 +109,14 @@ export class Edits {
       );
   }
 
-  subscribe(isFor: Subscriber['isFor'], notify: () => void): () => void {
-    const subscriber = { isFor, notify };
-    this.#subscribers.add(subscriber);
+  /** For as long as the space is open. Unlike `subscribe`, it adds no cost to edits of other documents. */
+  follow(documentId: DocumentId, follower: Follower): void {
+    this.#followers.set(documentId, [...(this.#followers.get(documentId) ?? []), follower]);
+  }
+
+  subscribe(isFor: (documentId: DocumentId) => boolean, notify: () => void): () => void {
+    const subscriber = { notify };
+    this.#subscribers.set(subscriber, isFor);
     return () => {
       this.#subscribers.delete(subscriber);
       this.#due.delete(subscriber);

@@ -5,7 +5,7 @@ import type { DocumentCounter } from '../crdt/document/handles/counter.ts';
 import type { DocumentChange } from '../crdt/document/messages.ts';
 import { TransactionTooLarge } from '../replica/documents/documents.ts';
 import type { Changed, ValuesSession } from './documents.ts';
-import type { Edits } from './edits.ts';
+import type { Edits, Subscriber } from './edits.ts';
 import { SpaceText } from './space-text.ts';
 import { checkFunction } from './store/checks.ts';
 import { SnapshotCache } from './values/snapshot.ts';
@@ -44,7 +44,7 @@ export class SpaceDocument<Shape = unknown> {
   readonly #snapshot = new SnapshotCache();
   readonly #undo = new UndoStacks();
   /** For each subscriber, what it has not been told yet. */
-  readonly #queues = new Set<SpaceChange[]>();
+  readonly #queues = new Map<Subscriber, SpaceChange[]>();
   /** The replica's document, as it was last used. */
   #known: Document | undefined;
   #isInTransaction = false;
@@ -67,7 +67,7 @@ export class SpaceDocument<Shape = unknown> {
     this.#values = edits.documents.valuesOf(documentId);
     this.#textIdOf = textIdOf;
     this.#spoilt = spoilt;
-    edits.documents.subscribe((id, changed) => this.#heard(id, changed));
+    edits.follow(documentId, changed => this.#heard(changed));
   }
 
   /**
@@ -139,6 +139,7 @@ export class SpaceDocument<Shape = unknown> {
     if (text === undefined) {
       text = new SpaceText(this.#edits, this.#textIdOf(name));
       this.#texts.set(name, text);
+      this.#edits.follow(text.session.documentId, changed => this.#heard(changed, name));
     }
     return text;
   }
@@ -190,36 +191,28 @@ export class SpaceDocument<Shape = unknown> {
    * our own.
    */
   subscribe(notify: (event: ChangeEvent) => void): () => void {
-    const queue: SpaceChange[] = [];
-    this.#queues.add(queue);
-    const unsubscribe = this.#edits.subscribe(
-      documentId => documentId === this.#values.documentId || this.#textNamed(documentId) !== undefined,
-      () => {
-        const changes = queue.splice(0);
-        notify({ changes, local: changes.length > 0 && changes.every(({ local }) => local) });
+    const subscriber: Subscriber = {
+      notify: () => {
+        const changes = this.#queues.get(subscriber)?.splice(0);
+        if (changes !== undefined)
+          notify({ changes, local: changes.length > 0 && changes.every(({ local }) => local) });
       },
-    );
-    return () => {
-      this.#queues.delete(queue);
-      unsubscribe();
     };
+    this.#queues.set(subscriber, []);
+    return () => void this.#queues.delete(subscriber);
   }
 
-  #textNamed(documentId: DocumentId): string | undefined {
-    for (const [name, { session }] of this.#texts) if (session.documentId === documentId) return name;
-    return undefined;
-  }
-
-  #heard(documentId: DocumentId, changed: Changed): void {
+  /** `name`: that of the text, if it is one. */
+  #heard(changed: Changed, name?: string): Iterable<Subscriber> {
     const { local } = changed;
     if (changed.type === 'text') {
-      const name = this.#textNamed(documentId);
       if (name !== undefined) this.#queue({ path: [name], kind: 'text', changes: changed.changes, local });
-    } else if (documentId === this.#values.documentId && !local) {
+    } else if (name === undefined && !local) {
       if (changed.changes.length === 0 && this.#known !== this.#values.document)
         this.#queue({ path: [], kind: 'map', changes: [], local });
       this.#changed(changed.changes, local);
     }
+    return this.#queues.keys();
   }
   #changed(changes: readonly DocumentChange[], local: boolean): void {
     for (const change of changes) {
@@ -228,7 +221,7 @@ export class SpaceDocument<Shape = unknown> {
     }
   }
   #queue(change: SpaceChange): void {
-    for (const queue of this.#queues) queue.push(change);
+    for (const queue of this.#queues.values()) queue.push(change);
   }
 
   /** Anyone who holds a value can edit it, so every edit is routed through the replica. */

@@ -17,13 +17,18 @@ import { Logoot, type LogootOp } from './logoot.ts';
 import { comparePositions, digitBase, type Identifier, type Position } from './position.ts';
 
 const version = 1;
+/** Operations of version 2 have `skipped`. */
+const opsVersion = 2;
 
 export function encodeLogootOps(
   ops: readonly LogootOp[],
   replicaId: ReplicaId,
   firstCounter: number,
 ): Uint8Array<ArrayBuffer> {
-  const writer = new Writer().byte(version);
+  const skipped = ops[0]?.skipped;
+  const writer = new Writer();
+  if (skipped === undefined) writer.byte(version);
+  else writer.byte(opsVersion).varUint(skipped);
   const table = replicaTable(
     ops.flatMap(({ position }) => position),
     replicaId,
@@ -48,16 +53,23 @@ export function decodeLogootOps(
   firstCounter: number,
 ): Decoded<readonly LogootOp[]> {
   return decodeTwice(bytes, reader => {
-    readVersion(reader, version);
+    const hasSkipped = bytes[0] === opsVersion;
+    readVersion(reader, hasSkipped ? opsVersion : version);
+    const skipped = hasSkipped ? reader.varUint(firstCounter) : 0;
     const table = readReplicaTable(reader, replicaId);
     return readOps(reader, replicaId, firstCounter, undefined, (id): LogootOp => {
       const isInsert = reader.varUint(1) === 0;
       const position = readPosition(reader, isLast =>
         isInsert && isLast ? id : readReference(reader, id, table),
       );
+      const common = {
+        id,
+        position,
+        ...(hasSkipped && { skipped: id.counter === firstCounter ? skipped : 0 }),
+      };
       return isInsert
-        ? { type: 'insert', id, position, value: readValue(reader) }
-        : { type: 'delete', id, position };
+        ? { type: 'insert', ...common, value: readValue(reader) }
+        : { type: 'delete', ...common };
     });
   });
 }

@@ -96,6 +96,38 @@ test('[LOGOOT4] a delete that overtakes its insert is refused, and so is a range
   expect(() => reader.localDelete(0, 0.5)).toThrow(RangeError);
 });
 
+test('[LOGOOT4] operations that arrive in any order, and again when refused, lose nothing', () => {
+  const steps = fc.array(fc.record({ edit: edits, gap: fc.nat(2), arrival: fc.nat() }));
+  fc.assert(
+    fc.property(steps, plan => {
+      const context = contextOf(ana);
+      const [author, reader] = [new Logoot(context), new Logoot(contextOf(bo))];
+      const sent = plan.map(({ edit, gap, arrival }) => {
+        const first = (context.counter.next += gap);
+        const ops = decodeLogootOps(encodeLogootOps(kind.edit(author, edit), ana, first), ana, first);
+        return { arrival, ops: ops.ok ? ops.value : [] };
+      });
+      for (const { ops } of sent.toSorted((a, b) => a.arrival - b.arrival)) reader.apply(ops);
+      for (const { ops } of sent) expect(reader.apply(ops).ok).toBe(true);
+      expect(reader.toArray()).toEqual(author.toArray());
+    }),
+  );
+});
+
+test('operations of version 1 are still applied, also after a gap in the counters', () => {
+  const ops: LogootOp[] = [
+    {
+      type: 'insert',
+      id: { replicaId: ana, counter: 5 },
+      position: [{ digit: 9, replicaId: ana, counter: 5 }],
+      value: null,
+    },
+  ];
+  const bytes = Uint8Array.of(1, 0, 0, 1, 9, 0);
+  expect(decodeLogootOps(bytes, ana, 5)).toEqual({ ok: true, value: ops });
+  expect(new Logoot(contextOf(bo)).apply(ops).ok).toBe(true);
+});
+
 test('[LOGOOT4] damaged operations and states are refused or harmless', () => {
   const author = new Logoot(contextOf(ana));
   const ops = Array.from({ length: 40 }, (_, n) =>

@@ -14,9 +14,15 @@ import { Elements } from './elements.ts';
 import { digitBase, positionBetween, type Position } from './position.ts';
 
 /** Each uses one counter. An insert's position ends with its own id. */
-export type LogootOp =
-  | { readonly type: 'insert'; readonly id: OpId; readonly position: Position; readonly value: Value }
-  | { readonly type: 'delete'; readonly id: OpId; readonly position: Position };
+export type LogootOp = {
+  readonly id: OpId;
+  /**
+   * How many counters the author spent on other values since its previous operation on this list.
+   * It tells such a gap from a missing operation. Absent in operations of format version 1.
+   */
+  readonly skipped?: number;
+  readonly position: Position;
+} & ({ readonly type: 'insert'; readonly value: Value } | { readonly type: 'delete' });
 
 export class Logoot {
   /** The state itself, for the codec. */
@@ -44,10 +50,10 @@ export class Logoot {
     let left = this.positionAt(index - 1) ?? [];
     const right = this.positionAt(index) ?? [];
     return values.map(storable).map(value => {
-      const id = this.#drawId();
+      const { id, skipped } = this.#drawId();
       const position = (left = positionBetween(left, right, id));
       this.elements.add({ position, value });
-      return { type: 'insert', id, position, value };
+      return { type: 'insert', id, skipped, position, value };
     });
   }
   localDelete(index: number, count: number): readonly LogootOp[] {
@@ -55,11 +61,11 @@ export class Logoot {
     return Array.from({ length: count }, () => {
       const position = this.positionAt(index) as Position;
       this.elements.remove(position);
-      return { type: 'delete', id: this.#drawId(), position };
+      return { type: 'delete', ...this.#drawId(), position };
     });
   }
 
-  /** Applies all or none, and skips what is already here. Operations must arrive in causal order. */
+  /** Applies all or none, and skips what is already here. An operation ahead of its causes is refused. */
   apply(ops: readonly LogootOp[]): Applied<ListChange> {
     const seen = new SeenThen(this.seen);
     const fresh: LogootOp[] = [];
@@ -84,10 +90,11 @@ export class Logoot {
     return { ok: true, changes: changes.finish() };
   }
 
-  #drawId(): OpId {
-    const id = drawId(this.#context, this.seen.get(this.#context.replicaId) ?? 0);
+  #drawId(): { id: OpId; skipped: number } {
+    const unseen = this.seen.get(this.#context.replicaId) ?? 0;
+    const id = drawId(this.#context, unseen);
     this.seen.set(id.replicaId, id.counter + 1);
-    return id;
+    return { id, skipped: id.counter - unseen };
   }
   #checkRange(index: number, count: number): void {
     if (![index, count].every(n => Number.isInteger(n) && n >= 0) || index + count > this.length)
@@ -95,14 +102,18 @@ export class Logoot {
   }
 }
 
-function refuseOp({ type, id, position }: LogootOp, seen: SeenThen): string | undefined {
+function refuseOp(
+  { type, id, skipped = id.counter, position }: LogootOp,
+  seen: SeenThen,
+): string | undefined {
   const last = position.at(-1);
   const hasDigits = position.every(({ digit }) => Number.isInteger(digit) && digit >= 0 && digit < digitBase);
   if (last === undefined || last.digit === 0 || !hasDigits) return 'malformed position';
   if (type === 'insert' && (last.replicaId !== id.replicaId || last.counter !== id.counter))
     return 'the position of another insert';
   const causes = type === 'insert' ? position.slice(0, -1) : position;
-  return causes.every(cause => refuseId(cause) === undefined && seen.has(cause))
+  const previous = { ...id, counter: id.counter - skipped - 1 };
+  return seen.has(previous) && causes.every(cause => refuseId(cause) === undefined && seen.has(cause))
     ? undefined
     : 'an operation that came before its cause';
 }

@@ -76,5 +76,9 @@ export const commitPlants = {
       'commit/coordinator.ts',
       ['commitWait && earliest <= timestampMs', 'commitWait && latest + 1 <= timestampMs'],
     ),
+    plant('waits-out-anything', 'commit wait accepts an interval of any width', 'commit/coordinator.ts', [
+      'uncertaintyMsMax = 5000',
+      'uncertaintyMsMax = Infinity',
+    ]),
   ],
 };

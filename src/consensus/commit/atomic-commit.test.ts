@@ -208,3 +208,15 @@ test('[COMMIT14] a coordinator that does not know the time aborts', () => {
   const story = new Story({ time: time(1, Infinity) }).transfer().wait();
   expect(story.of('decided')).toMatchObject([{ outcome: 'abort' }]);
 });
+
+test('[COMMIT15] an interval of an hour aborts the transaction and frees its locks', () => {
+  const story = new Story({ time: time(1_800_000) }).transfer().wait();
+  expect(story.of('finish')).toMatchObject(Array(3).fill({ outcome: 'abort' }));
+});
+
+test('[COMMIT15] commit wait ends when the sources fall out after the timestamp was taken', () => {
+  const sources = [0, 0, 0].map(errorMs => ({ errorMs, uncertaintyMs: 1500 }));
+  const story = new Story({ time: { ...time(0), sources } }).transfer().wait(100);
+  for (const [at, source] of sources.entries()) source.errorMs = -at * 3_600_000;
+  expect(story.wait(6000).of('finish')).toMatchObject(Array(3).fill({ outcome: 'abort' }));
+});

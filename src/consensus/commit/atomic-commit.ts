@@ -33,6 +33,8 @@ export class AtomicCommit {
     if (phases !== 2 && phases !== 3) throw new RangeError(`phases must be 2 or 3; got ${phases}.`);
     if (config.commitWait === true && config.trueTime === undefined)
       throw new TypeError('commitWait needs an IntervalClock as trueTime.');
+    if (!((config.uncertaintyMsMax ?? 1) > 0))
+      throw new RangeError(`uncertaintyMsMax must be above 0; got ${config.uncertaintyMsMax}.`);
     const records = [...stored];
     this.#id = config.id;
     this.#coordinator = new Coordinator(config, this.#journal, records);

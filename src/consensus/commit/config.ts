@@ -16,4 +16,6 @@ export interface CommitConfig {
   readonly trueTime?: Pick<IntervalClock, 'now'>;
   /** With `trueTime`: tell nobody of a commit until `earliest` has passed its timestamp. On by default. */
   readonly commitWait?: boolean;
+  /** With commit wait: no timestamp is taken from a wider interval, since locks are held for its width. Default: 5 s. */
+  readonly uncertaintyMsMax?: number;
 }

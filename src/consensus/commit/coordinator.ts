@@ -21,6 +21,8 @@ interface Transaction {
   timestampMs: number | undefined;
   deadlineMs: number;
   timeouts: number;
+  /** When commit wait ends in an abort, whatever the interval clock says. */
+  giveUpMs?: number;
 }
 
 /** One write reserves this many sequence numbers. */
@@ -157,19 +159,32 @@ export class Coordinator {
    * record, so a crash during the wait is an ordinary presumed abort.
    */
   #stamp(transaction: Transaction): void {
-    const { clock, timeoutMs, trueTime, commitWait = true, phases = 2 } = this.#config;
+    const {
+      clock,
+      timeoutMs,
+      trueTime,
+      commitWait = true,
+      phases = 2,
+      uncertaintyMsMax = 5000,
+    } = this.#config;
     if (trueTime !== undefined) {
       const [earliest, latest] = trueTime.now();
-      if (latest < Infinity) transaction.timestampMs ??= Math.ceil(latest);
+      const isUsable = latest < Infinity && (!commitWait || latest - earliest <= uncertaintyMsMax);
+      if (isUsable) transaction.timestampMs ??= Math.ceil(latest);
       const { timestampMs } = transaction;
-      if (timestampMs === undefined && ++transaction.timeouts >= timeoutsMax) {
-        this.#abort(transaction);
-        return;
-      }
       if (timestampMs === undefined || (commitWait && earliest <= timestampMs)) {
+        const nowMs = clock.monotonicMs();
+        transaction.giveUpMs ??= nowMs + timeoutsMax * timeoutMs + uncertaintyMsMax;
+        if (
+          nowMs >= transaction.giveUpMs ||
+          (timestampMs === undefined && ++transaction.timeouts >= timeoutsMax)
+        ) {
+          this.#abort(transaction);
+          return;
+        }
         const leftMs = Math.floor((timestampMs ?? Infinity) - earliest) + 1;
         transaction.state = 'commit-wait';
-        transaction.deadlineMs = clock.monotonicMs() + Math.min(leftMs, timeoutMs);
+        transaction.deadlineMs = nowMs + Math.min(leftMs, timeoutMs);
         return;
       }
     }

@@ -21,6 +21,8 @@ export class Audit {
   readonly counts = { commits: 0, aborts: 0, blocked: 0, takeovers: 0, boundedReadings: 0 };
   readonly #transactions = new Map<TransactionId, Transaction>();
   readonly #earliest = new WeakMap<BankMember, number>();
+  /** Undecided transactions, and when each entered commit wait by its coordinator's clock. */
+  readonly #waitingSinceMs = new Map<TransactionId, number | undefined>();
   #highestMs = -Infinity;
 
   began(id: TransactionId, transfer: Transfer): void {
@@ -28,6 +30,7 @@ export class Audit {
     const before = this.#transactions.get(id);
     must(!before?.yes.size && !before?.decided, 'ids are used once', () => id);
     this.#transactions.set(id, { transfer, afterMs: this.#highestMs, yes: new Set() });
+    this.#waitingSinceMs.set(id, undefined);
   }
 
   effect({ member }: BankDevice, effect: CommitEffect): void {
@@ -53,6 +56,7 @@ export class Audit {
       must(isSame, agreement, () => `${id}: ${decided.outcome} at ${decided.by}, ${outcome} at ${by}`);
       return;
     }
+    this.#waitingSinceMs.delete(id);
     transaction.decided = { outcome, timestampMs, by };
     this.counts[outcome === 'commit' ? 'commits' : 'aborts']++;
     must(outcome === 'abort' || yes.size === transfer.size, 'a commit needs every vote', () => id);
@@ -72,6 +76,17 @@ export class Audit {
     must(earliest >= (this.#earliest.get(process) ?? -Infinity), 'earliest never goes back', show);
     this.#earliest.set(process, earliest);
     if (latest < Infinity) this.counts.boundedReadings++;
+  }
+
+  checkCommitWait({ clock, process }: BankDevice, boundMs: number): void {
+    const nowMs = clock.monotonicMs();
+    // A device that has just woken has timers to catch up on.
+    if (process?.trueTime === undefined || process.nextTickMs <= nowMs) return;
+    for (const [id, sinceMs = nowMs] of this.#waitingSinceMs) {
+      if (process.commit.status(id)?.state !== 'commit-wait') continue;
+      this.#waitingSinceMs.set(id, sinceMs);
+      must(nowMs - sinceMs <= boundMs, 'commit wait is bounded', () => `${id}: ${nowMs - sinceMs} ms`);
+    }
   }
 
   /** While the coordinators are down: whoever is in doubt names the one that it needs. */

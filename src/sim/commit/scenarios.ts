@@ -92,11 +92,12 @@ function run(plan: Plan, variant: Omit<Variant, 'needs'>, trace?: (line: string)
   const random = new SeededRandom(`commit ${plan.seed}`);
   const isCrashStop = faults?.die !== undefined;
   const audit = new Audit();
+  const timeoutMs = 1.05 * (2 * (plan.latencyMs[1] + 1) + 4 * plan.diskMs[1]) + 5;
   const bank: Bank = openBank(plan, {
     coordinators,
     phases,
     trace,
-    timeoutMs: 1.05 * (2 * (plan.latencyMs[1] + 1) + 4 * plan.diskMs[1]) + 5,
+    timeoutMs,
     ...(commitWait !== undefined && { commitWait, time: drawTime(random.split('time'), plan) }),
     began(id, transfer) {
       audit.began(id, transfer);
@@ -114,6 +115,7 @@ function run(plan: Plan, variant: Omit<Variant, 'needs'>, trace?: (line: string)
     },
     after(device) {
       audit.after(device, bank.nowMs);
+      audit.checkCommitWait(device, 5000 + 4 * timeoutMs);
     },
   });
   for (const device of bank.devices.slice(0, coordinators))

@@ -23,12 +23,20 @@ export class Downstream {
   #sent: number;
   /** What the other end knows to be committed; -1 until it has answered in this view. */
   #committed = -1;
+  /** Retransmissions since the last acknowledgement. */
+  #retries = 0;
 
   constructor(host: Host, member: MemberId) {
     this.#host = host;
     this.member = member;
     this.stored = this.#sent = host.state.committed;
     this.#sendBatch();
+  }
+
+  /** A replica that is only waiting for its own successor still acknowledges each retransmission. */
+  get isStalled(): boolean {
+    const { retryMs, failoverMs } = this.#host.settings;
+    return (this.#retries - 1) * retryMs >= failoverMs;
   }
 
   /** Sends the entries that are new, as far as the window allows. */
@@ -42,11 +50,13 @@ export class Downstream {
   /** Go-back-N. Without entries to send, an empty append still carries the commit point. */
   pass(nowMs: number): void {
     if (nowMs < this.dueMs) return;
+    this.#retries++;
     this.#sent = this.stored;
     this.#sendBatch();
     this.#restartTimer();
   }
   acknowledged({ stored, committed }: MessageOf<'ack'>): void {
+    this.#retries = 0;
     if (stored > this.stored) this.#restartTimer();
     this.stored = Math.max(this.stored, stored);
     this.#sent = Math.max(this.#sent, stored);

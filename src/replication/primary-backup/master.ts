@@ -29,6 +29,8 @@ export class ViewMaster {
   readonly #outbox: Outbox<StoredView, ReplicaMessage, never>;
   /** The replicas that count as alive. */
   readonly #contacts = new Map<MemberId, Contact>();
+  /** Replicas that a serving one cannot reach, and until when that report counts. */
+  readonly #stalledUntilMs = new Map<MemberId, number>();
   #stored: StoredView;
 
   /** `stored` is the last change that was persisted, if any. */
@@ -57,10 +59,11 @@ export class ViewMaster {
     if (!decoded.ok) this.#outbox.refuse(from, decoded.reason);
     else if (!this.#settings.replicas.includes(from))
       this.#outbox.refuse(from, 'the sender is not a replica');
-    else if (decoded.value.type !== 'heartbeat')
+    else if (decoded.value.type !== 'heartbeat' && decoded.value.type !== 'stalled')
       this.#outbox.refuse(from, 'the master takes only heartbeats');
     else if (decoded.value.view > this.view.number)
       this.#outbox.refuse(from, 'a view that this master has not issued');
+    else if (decoded.value.type === 'stalled') this.#stalled(from, decoded.value);
     else this.#heartbeat(from, decoded.value);
     return this.#outbox.flush();
   }
@@ -76,7 +79,26 @@ export class ViewMaster {
     return this.#outbox.flush();
   }
 
+  #stalled(from: MemberId, { view, member }: MessageOf<'stalled'>): void {
+    const { clock, failoverMs, replicas } = this.#settings;
+    if (
+      view === this.view.number &&
+      this.#serves(from) &&
+      !this.#isStalled(from) &&
+      replicas.includes(member)
+    )
+      this.#stalledUntilMs.set(member, clock.monotonicMs() + failoverMs / 2);
+  }
+  #isStalled(id: MemberId): boolean {
+    return this.#settings.clock.monotonicMs() < (this.#stalledUntilMs.get(id) ?? -Infinity);
+  }
+  #serves(member: MemberId): boolean {
+    return this.view.chain.some(({ id, state }) => id === member && state === 'serving');
+  }
+
   #heartbeat(from: MemberId, heartbeat: MessageOf<'heartbeat'>): void {
+    // Its lease must run out before it is removed, as if it had fallen silent.
+    if (this.#isStalled(from) && this.#serves(from)) return;
     const { clock, failoverMs } = this.#settings;
     const { incarnations } = this.#stored;
     const known = incarnations.get(from) ?? 0;
@@ -90,7 +112,7 @@ export class ViewMaster {
 
   #healthOf(id: MemberId): Health {
     const contact = this.#contacts.get(id);
-    if (contact === undefined) return 'offline';
+    if (contact === undefined || (this.#isStalled(id) && !this.#serves(id))) return 'offline';
     // Having caught up in an earlier view means nothing: writes may have passed it by since.
     return contact.heartbeat?.isCaughtUp === true && contact.heartbeat.view === this.view.number
       ? 'up-to-date'

@@ -73,6 +73,11 @@ export type ReplicaMessage = { readonly view: number } & (
   | { readonly type: 'read' | 'query'; readonly operation: number; readonly key: string }
   | { readonly type: 'version'; readonly operation: number; readonly committed: number }
   | { readonly type: 'reply'; readonly operation: number; readonly value: Uint8Array | undefined }
+  /** To the master, with each heartbeat: this replica does not answer the sender. */
+  | { readonly type: 'stalled'; readonly member: number }
+  /** Tests a stalled link. */
+  | { readonly type: 'ping' }
+  | { readonly type: 'pong' }
 );
 export type MessageOf<Type extends ReplicaMessage['type']> = ReplicaMessage & { readonly type: Type };
 
@@ -88,6 +93,9 @@ const types = [
   'query',
   'version',
   'reply',
+  'stalled',
+  'ping',
+  'pong',
 ] as const;
 /** Apart from those of the quorum store, so that each refuses the other's messages. */
 const firstCode = 32;
@@ -134,6 +142,12 @@ export function encodeReplicaMessage(message: ReplicaMessage): Uint8Array {
     case 'reply':
       writeValue(writer.varUint(message.operation), message.value);
       break;
+    case 'stalled':
+      writer.varUint(message.member);
+      break;
+    case 'ping':
+    case 'pong':
+      break;
     default:
       assertNever(message);
   }
@@ -176,6 +190,11 @@ export function decodeReplicaMessage(bytes: Uint8Array): Decoded<ReplicaMessage>
         return { type, view, operation: number(), committed: number() };
       case 'reply':
         return { type, view, operation: number(), value: readValue(reader) };
+      case 'stalled':
+        return { type, view, member: readMember(reader) };
+      case 'ping':
+      case 'pong':
+        return { type, view };
       default:
         return assertNever(type);
     }

@@ -261,3 +261,24 @@ test('wrong settings are named at once', () => {
     'a Uint8Array; got string',
   );
 });
+
+describe.each(['sync', 'chain', 'craq'] as const)('%s', mode => {
+  test.each([2, 3])('[PB10] writes go on past replica %i, which reaches only the master', member => {
+    const { cluster, write, read, chain } = begin(mode);
+    const cut = (forMs: number): void => {
+      for (const other of [1, 2, 3]) cluster.world.cut(member, other, forMs);
+    };
+    cut(Infinity);
+    write(1, 'first');
+    cluster.wait(5000);
+    expect(chain()).toContain(`${member} offline`);
+    for (let n = 0; n < 100; n++) {
+      expect(write(1, `${n}`)).toBe(true);
+      cluster.wait(1000);
+    }
+    expect(read(member)).toBe('unavailable');
+    cut(0);
+    cluster.wait(3000);
+    expect([chain().at(-1), read(member)]).toEqual([`${member} serving`, '99']);
+  });
+});

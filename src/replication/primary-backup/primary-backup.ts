@@ -27,6 +27,7 @@ import {
 } from './messages.ts';
 import { Requests } from './requests.ts';
 import { Service } from './service.ts';
+import { Stalls } from './stalls.ts';
 import { MemoryReplicaStorage, type StoredReplica } from './storage.ts';
 import { isChained, roleIn, type View } from './view.ts';
 
@@ -38,6 +39,7 @@ export class PrimaryBackup {
   readonly #host: Host;
   readonly #requests: Requests;
   readonly #service: Service;
+  readonly #stalls: Stalls;
   #upstream: Upstream | undefined;
   #downstream: readonly Downstream[] = [];
   #catchUp: CatchUp | undefined;
@@ -69,6 +71,7 @@ export class PrimaryBackup {
     this.#host.change({ type: 'incarnation', incarnation: stored.incarnation + 1 });
     this.#requests = new Requests(this.#host);
     this.#service = new Service(this.#host);
+    this.#stalls = new Stalls(this.#host);
   }
 
   /** The newest view that this process has seen; number 0 before the first. */
@@ -127,6 +130,7 @@ export class PrimaryBackup {
         beat: lease.nextBeat(),
         isCaughtUp: this.#catchUp?.isDone ?? false,
       });
+      this.#stalls.report(this.#downstream);
     }
     for (const link of this.#downstream) link.pass(nowMs);
     this.#catchUp?.pass(nowMs);
@@ -144,7 +148,7 @@ export class PrimaryBackup {
       return isOurs ? undefined : 'a view of other replicas';
     }
     if (!replicas.includes(from)) return 'the sender is not a replica';
-    if (message.type === 'heartbeat') return 'a heartbeat is for the master';
+    if (message.type === 'heartbeat' || message.type === 'stalled') return 'a heartbeat is for the master';
     return message.view === view.number ? this.#objectionInView(from, message) : undefined;
   }
   #objectionInView(from: MemberId, message: ReplicaMessage): string | undefined {
@@ -165,6 +169,7 @@ export class PrimaryBackup {
   #handle(from: MemberId, message: ReplicaMessage): void {
     if (message.type === 'heartbeat') return;
     if (message.type === 'view') this.#viewReceived(message);
+    else if (message.type === 'ping' || message.type === 'pong') this.#stalls.receive(from, message.type);
     else if (message.type === 'write') this.#service.write(from, message);
     else if (message.type === 'read' || message.type === 'query') this.#service.read(from, message);
     else if (message.type === 'reply') this.#requests.reply(message.operation, message.value);

@@ -169,6 +169,25 @@ class GroupRun {
     world.run(world.nowMs + lastRequestsMs);
     must(open === 0, 'progress after healing', () => `${open} requests have no answer`);
   }
+  /** One link between replicas fails in one direction, while all still reach the master. */
+  checkCutLink(): void {
+    const { world } = this;
+    const random = world.random.split('cut link');
+    const { length } = this.#replicas;
+    const from = random.below(length);
+    world.cut(1 + from, 1 + ((from + 1 + random.below(length - 1)) % length), Infinity);
+    let isWritten = false;
+    for (let round = 0; round < 3; round++) {
+      for (const device of this.#replicas) {
+        this.#ask(device, ++this.#lanes, { type: 'read', key: 'cut' }, () => undefined);
+        if (device.member !== this.#head) continue;
+        const write = { type: 'write', key: 'cut', value: bytesOf(++this.#lastValue) } as const;
+        this.#ask(device, ++this.#lanes, write, ok => (isWritten = ok));
+      }
+      world.run(world.nowMs + lastRequestsMs + 1000);
+    }
+    must(isWritten, 'writes go on past a cut link', () => `from ${1 + from}`);
+  }
   lostKeys(): readonly string[] {
     return this.#acknowledged.filter(key =>
       this.#replicas.some(({ disk }) => disk.latest(key) === undefined),
@@ -203,6 +222,7 @@ export function playPrimaryBackup(
     const lost = run.lostKeys();
     counts.lostWrites = lost.length;
     must(lost.length === 0 || !forbidsLoss, nothingLost, () => lost.join(', '));
+    run.checkCutLink();
     if (mode !== 'async') counts.unjudged = checkLinearizable(run.history.history());
   }, counts);
 }

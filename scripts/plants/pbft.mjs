@@ -24,4 +24,8 @@ export const pbftPlants = [
     'pbft/view-changes.ts',
     ['changes.flatMap(claimsIn)', '[]'],
   ),
+  plant('unverified-requests', 'the signatures of requests are not checked', 'bft/engine.ts', [
+    'if (claims.length === 0) then();',
+    'if (claims.length >= 0) then();',
+  ]),
 ];

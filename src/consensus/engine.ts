@@ -46,9 +46,9 @@ export interface EngineHost<Change, Own = never> {
   write(write: Write<Change>): void;
   /**
    * Called once for each index, which rises by one. If `data` is empty, there is nothing for the
-   * machine.
+   * machine. `author`: who has signed it, where requests are signed.
    */
-  decided(index: number, data: Uint8Array): void;
+  decided(index: number, data: Uint8Array, author?: MemberId): void;
   /** Members that have applied up to `index` may answer what was asked under this context. */
   readable(context: Uint8Array, index: number): void;
   /** A snapshot replaces all entries up to `index`. */

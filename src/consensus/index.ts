@@ -11,7 +11,7 @@ export type { LogChange } from './raft/log-change.ts';
 export { MemoryLogStorage } from './raft/log-storage.ts';
 export type { LogStorage, StoredLog } from './raft/log-storage.ts';
 
-export { emptyHistory, foundingHistory, ZabDriver } from './zab/driver.ts';
+export { emptyHistory, foundingHistory, zab, ZabDriver } from './zab/driver.ts';
 export type { ZabDriverEffect } from './zab/driver.ts';
 export { changeHistory, History } from './zab/history.ts';
 export type { HistoryChange, StoredHistory } from './zab/history.ts';
@@ -22,10 +22,10 @@ export type { RegisterAsk, RegisterOutcome } from './caspaxos/asking.ts';
 export { MemoryRegisters } from './caspaxos/storage.ts';
 export type { RegisterChange, StoredRegisters } from './caspaxos/storage.ts';
 
-export { foundingChain, joiningChain, TendermintDriver } from './tendermint/driver.ts';
+export { foundingChain, joiningChain, tendermint, TendermintDriver } from './tendermint/driver.ts';
 export type { TendermintDriverConfig, TendermintDriverEffect } from './tendermint/driver.ts';
 export { changeChain, MemoryChain } from './tendermint/chain.ts';
-export type { Decision } from './bft/decisions.ts';
+export type { BftOptions, Decision } from './bft/decisions.ts';
 export type { ChainChange, StoredChain } from './tendermint/chain.ts';
 export type { Claim } from './bft/outside.ts';
 export type { SignedVote } from './tendermint/messages.ts';

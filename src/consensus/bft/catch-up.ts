@@ -40,6 +40,8 @@ export class CatchUp {
   #hasAskedAll = false;
   readonly #answered = new Set<MemberId>();
   #learning: readonly Decision[] = [];
+  /** Who sent `#learning`. */
+  #source: MemberId = 0;
   #verifying = 0;
   readonly #vouched = new Map<MemberId, ValueId>();
 
@@ -93,6 +95,7 @@ export class CatchUp {
     else if (message.type === 'vouch') this.#onVouch(from, message);
     else {
       this.#learning = message.decisions;
+      this.#source = from;
       this.learn();
     }
   }
@@ -138,6 +141,7 @@ export class CatchUp {
         this.#verifying = 0;
         if (this.#progress.next === next) this.#decide(decision);
       },
+      this.#source,
     );
   }
 

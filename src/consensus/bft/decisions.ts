@@ -30,7 +30,13 @@ export interface DecisionChange {
   readonly kept?: { readonly snapshot: Snapshot; readonly compactTo: number };
 }
 
-export interface StoredDecisions {
+/** Chosen when a group is founded, and the same for all its members. */
+export interface BftOptions {
+  /** In version 2 members sign their requests, so that no proposer can alter one. The default is 1. */
+  readonly version?: 1 | 2;
+}
+
+export interface StoredDecisions extends BftOptions {
   /** Whom it believes as long as it has no snapshot. */
   readonly trusted: readonly MemberId[];
   readonly snapshot: Snapshot | undefined;
@@ -41,11 +47,14 @@ export interface StoredDecisions {
 
 export class DecisionLog {
   readonly trusted: readonly MemberId[];
+  readonly version: 1 | 2;
   snapshot: Snapshot | undefined = undefined;
   compactedTo = -1;
   readonly #decisions = new Map<number, Decision>();
 
-  constructor(trusted: readonly MemberId[]) {
+  constructor(trusted: readonly MemberId[], { version = 1 }: BftOptions = {}) {
+    assert([1, 2].includes(version), `a group's version is 1 or 2; got ${version}`);
+    this.version = version;
     this.trusted = trusted;
   }
   protected restore({ snapshot, decisions, compactedTo }: StoredDecisions): void {
@@ -53,8 +62,8 @@ export class DecisionLog {
     for (const decision of decisions) this.#decisions.set(decision.height, decision);
   }
   stored(): StoredDecisions {
-    const { trusted, snapshot, compactedTo } = this;
-    return { trusted, snapshot, compactedTo, decisions: [...this.#decisions.values()] };
+    const { version, trusted, snapshot, compactedTo } = this;
+    return { version, trusted, snapshot, compactedTo, decisions: [...this.#decisions.values()] };
   }
 
   /** The height to be decided next. 0: not even the group's first state is here. */

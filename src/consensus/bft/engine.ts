@@ -14,8 +14,9 @@ import type { Decision, DecisionChange, DecisionLog, Snapshot } from './decision
 import type { LogMessage } from './messages.ts';
 import { Outside, type Signing } from './outside.ts';
 import { fitting, Pool } from './pool.ts';
+import { fitsVersion, requestBytes } from './signed-requests.ts';
 import { toldBy, UntoldTime } from './time.ts';
-import { decodeItem, decodeValue, encodeItem, type ValueId } from './value.ts';
+import { decodeItem, decodeValue, encodeItem, type Decided, type Item, type ValueId } from './value.ts';
 
 export interface BftConfig {
   readonly id: MemberId;
@@ -104,6 +105,8 @@ export abstract class BftEngine<
   abstract decidedBytes(height: number, round: number, value: ValueId): Uint8Array;
   /** Handles the engine's own messages, and passes the others to `stepLog`. */
   protected abstract step(from: MemberId, message: Message): void;
+  /** The batch that this message proposes, if any. */
+  protected abstract proposedIn(message: Message): Uint8Array | undefined;
   /** Everything decided is applied: go on agreeing. */
   protected abstract agree(): void;
   /** A snapshot has taken the place of the heights that this member was working on. */
@@ -143,16 +146,24 @@ export abstract class BftEngine<
   }
   propose(data: Uint8Array): ProposeResult {
     this.isDirty = true;
-    if (toldBy(data) === 0) return this.#ask(encodeItem({ type: 'command', data }));
+    if (toldBy(data) === 0) return this.#request({ type: 'command', data });
     // The proposer says how much by then.
     if (this.timeTicks < 0) this.timeTicks = 0;
     return { ok: true };
   }
   read(context: Uint8Array): void {
     this.isDirty = true;
-    this.#ask(encodeItem({ type: 'read', by: this.config.id, context }), true);
+    this.#request({ type: 'read', by: this.config.id, context });
   }
-  #ask(item: Uint8Array, isRead = false): ProposeResult {
+  #request(item: Item): ProposeResult {
+    const [by, isRead] = [this.config.id, item.type === 'read'];
+    if (this.chain.version === 1) return this.#ask(encodeItem(item), isRead);
+    this.outside.sign(requestBytes(by, item), signature => {
+      this.#ask(encodeItem({ ...item, author: { by, signature } }), isRead);
+    });
+    return { ok: true };
+  }
+  #ask(item: Uint8Array, isRead: boolean): ProposeResult {
     if (!this.pool.add(this.config.id, item, this.next, isRead))
       return { ok: false, reason: 'too-much-pending' };
     this.#news.push(item);
@@ -167,7 +178,24 @@ export abstract class BftEngine<
     }
     this.isDirty = true;
     this.outside.from = from;
-    this.step(from, decoded.value);
+    const value = this.proposedIn(decoded.value);
+    const items = value && decodeValue(value);
+    this.#authenticate(from, items?.ok ? items.value : [], () => this.step(from, decoded.value));
+  }
+  /** Calls `then` if every request is its author's. Those in the pool were verified on their way in. */
+  #authenticate(from: MemberId, items: readonly Decided[], then: () => void): void {
+    const { version } = this.chain;
+    if (!items.every(({ item }) => fitsVersion(item, version))) {
+      this.host.misread(from, 'malformed', `a request that is not of version ${version}`);
+      return;
+    }
+    const claims = items.flatMap(({ item, bytes }) =>
+      item.author && !this.pool.has(bytes)
+        ? [{ ...item.author, bytes: requestBytes(item.author.by, item) }]
+        : [],
+    );
+    if (claims.length === 0) then();
+    else this.outside.verify(claims, then);
   }
   /** `isForwarded`: a `pending` may hold reads of others. */
   protected stepLog(from: MemberId, message: LogMessage, isForwarded = false): void {
@@ -193,8 +221,10 @@ export abstract class BftEngine<
     const decoded = decodeItem(item);
     const reader = decoded.ok && decoded.value.type === 'read' ? decoded.value.by : undefined;
     const isCommand = decoded.ok && decoded.value.type === 'command' && toldBy(decoded.value.data) === 0;
-    if (isCommand || reader === from || (isForwarded && reader !== undefined))
-      this.pool.add(from, item, height, reader === from);
+    if (decoded.ok && (isCommand || reader === from || (isForwarded && reader !== undefined)))
+      this.#authenticate(from, [{ item: decoded.value, bytes: item }], () => {
+        this.pool.add(from, item, height, reader === from);
+      });
     else this.host.misread(from, 'malformed', decoded.ok ? 'not for it to ask' : decoded.reason);
   }
 
@@ -244,7 +274,7 @@ export abstract class BftEngine<
       this.pool.decided(bytes, height, item.type === 'read' ? item.by : undefined);
       const counted = this.timeCounts();
       const data = item.type === 'command' ? item.data : nothing;
-      this.host.decided(this.#index, data);
+      this.host.decided(this.#index, data, item.author?.by);
       if (item.type === 'read' && item.by === this.config.id) this.host.readable(item.context, this.#index);
       if (item.type === 'members') this.voters = item.voters;
       const isTold = toldBy(data) > 0;
@@ -296,12 +326,10 @@ export abstract class BftEngine<
   snapshotSent(to: MemberId): void {
     this.#sendingSnapshot.delete(to);
   }
-  receiveSnapshot(from: MemberId, bytes: Uint8Array, isReadable: IsReadable): void {
+  receiveSnapshot(_from: MemberId, bytes: Uint8Array, isReadable: IsReadable): void {
     this.isDirty = true;
-    if (!this.catchUp.believes(this.outside.hash(bytes))) {
-      this.host.misread(from, 'misnamed', 'a snapshot that too few vouch for');
-      return;
-    }
+    // No lie: since we asked, another copy may have come, or the vouchers may have moved on.
+    if (!this.catchUp.believes(this.outside.hash(bytes))) return;
     const decoded = this.#codec.decode(bytes, snapshotBytesMax);
     const message = decoded.ok ? (decoded.value as LogMessage) : undefined;
     if (message?.type !== 'snapshot') return;

@@ -109,9 +109,9 @@ export class Outside<Change extends DecisionChange = DecisionChange, Message = L
       release();
     });
   }
-  /** `then`: all are genuine. */
-  verify(claims: readonly Claim[], then: () => void): void {
-    this.#verifying.set(++this.#tokens, { from: this.from, then });
+  /** `then`: all are genuine. If not, `from` is reported. */
+  verify(claims: readonly Claim[], then: () => void, from = this.from): void {
+    this.#verifying.set(++this.#tokens, { from, then });
     this.#host.ask({ type: 'verify', token: this.#tokens, claims });
   }
   verified(token: number, areGenuine: boolean): void {

@@ -48,6 +48,9 @@ export class Pool {
   get isEmpty(): boolean {
     return this.#pending.size === 0;
   }
+  has(item: Uint8Array): boolean {
+    return this.#pending.has(this.#hash(item));
+  }
   /** Changes when the item that has waited longest is decided. `Infinity` if none waits. */
   get oldestTurn(): number {
     let oldest = Infinity;

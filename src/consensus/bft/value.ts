@@ -2,17 +2,27 @@
  * What is decided at a height: some things at once, each of which gets the next index of the log. A
  * value is voted for by the hash of its bytes, so it has one form only.
  *
- *     count, then each: 0, command | 1, voters | 2, member, context
+ *     count, then each: 0, command | 1, voters | 2, member, context | 3, author, signature, one of these
  */
 import { decode, decodeTwice, Writer, type Decoded, type Reader } from '../../base/codec.ts';
-import { commandBytesMax, messageBytesMax, raftContextBytesMax, raftEntriesMax } from '../../base/limits.ts';
+import {
+  commandBytesMax,
+  messageBytesMax,
+  raftContextBytesMax,
+  raftEntriesMax,
+  voteSignatureBytesMax,
+} from '../../base/limits.ts';
 import type { MemberId } from '../member.ts';
 import { readMember, readMembers, writeMembers } from '../member-codec.ts';
 
 /** Stands for a value: its hash, in hex. */
 export type ValueId = string;
 
-export type Item =
+export type Item = BareItem & {
+  /** Of a request, in a group of version 2. */
+  readonly author?: { readonly by: MemberId; readonly signature: Uint8Array } | undefined;
+};
+type BareItem =
   /** For the state machine. */
   | { readonly type: 'command'; readonly data: Uint8Array }
   /** These vote from the next height on. */
@@ -22,6 +32,7 @@ export type Item =
 
 export function encodeItem(item: Item): Uint8Array<ArrayBuffer> {
   const writer = new Writer();
+  if (item.author) writer.byte(3).varUint(item.author.by).varBytes(item.author.signature);
   if (item.type === 'command') writer.byte(0).varBytes(item.data);
   else if (item.type === 'members') writeMembers(writer.byte(1), item.voters);
   else writer.byte(2).varUint(item.by).varBytes(item.context);
@@ -29,6 +40,11 @@ export function encodeItem(item: Item): Uint8Array<ArrayBuffer> {
 }
 export function readItem(reader: Reader): Item {
   const kind = reader.byte();
+  if (kind !== 3) return readBareItem(reader, kind);
+  const author = { by: readMember(reader), signature: reader.varBytes(voteSignatureBytesMax) };
+  return { ...readBareItem(reader, reader.byte()), author };
+}
+function readBareItem(reader: Reader, kind: number): BareItem {
   if (kind === 0) return { type: 'command', data: reader.varBytes(commandBytesMax) };
   if (kind === 1) return { type: 'members', voters: readVoters(reader) };
   if (kind !== 2) reader.fail('unknown kind of item');

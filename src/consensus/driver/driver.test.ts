@@ -9,8 +9,10 @@ import { clientWaitingMax, snapshotPieceBytes } from '../../base/limits.ts';
 import { decodeMessage, encodeMessage } from '../raft/codec.ts';
 import type { Message } from '../raft/messages.ts';
 import { put, type Command } from '../machine/commands.ts';
-import { Driver, emptyLog } from '../raft/driver.ts';
-import { Drivers, type Sent } from './drivers.testing.ts';
+import { Driver, emptyLog, raft } from '../raft/driver.ts';
+import type { LogChange } from '../raft/log-change.ts';
+import type { MemoryLogStorage } from '../raft/log-storage.ts';
+import { Drivers, DriversOf, type Sent } from './drivers.testing.ts';
 import { Requests } from './requests.ts';
 import { decodePiece, encodePiece, PieceReceiver, PieceSender, type PieceFrame } from './snapshot-pieces.ts';
 
@@ -354,3 +356,39 @@ test('[DRIVE13] whatever bytes arrive, nothing throws, and pieces are the same a
     }),
   );
 });
+
+test.each<[string, Command]>([
+  ['too-large', put('key', new Uint8Array(70_000))],
+  ['malformed', put('k'.repeat(5000), utf8('v'))],
+  ['malformed', { type: 'grant', ttlMs: 0 }],
+])('[DRIVE17] a %s command is refused at once, and later ones are answered', (reason, command) => {
+  const drivers = new Drivers([1, 2, 3]);
+  const leader = drivers.elect();
+  expect(answers(drivers, leader.id, ask(drivers, leader, command))).toMatchObject([
+    { outcome: { result: { type: 'refused', reason } } },
+  ]);
+  for (let n = 0; n < 100; n++) ask(drivers, leader, key(n));
+  drivers.pass(1000);
+  expect(leader.machine.revision).toBe(100);
+});
+
+test.each(['monotonic', 'wall'] as const)(
+  '[DRIVE18] a leader reads under its lease without messages, until the %s clock shows a pause',
+  hand => {
+    const paused = { monotonic: 0, wall: 0 };
+    const drivers: DriversOf<LogChange, MemoryLogStorage, Driver> = new DriversOf(
+      { ...raft, run: (config, disk, nowMs) => new Driver({ ...config, leaseClock }, disk.stored(), nowMs) },
+      [],
+    );
+    const leaseClock = {
+      monotonicMs: () => drivers.nowMs + paused.monotonic,
+      wallMs: () => drivers.nowMs + paused.wall,
+    };
+    for (const id of [1, 2, 3]) drivers.run(id, raft.founded([1, 2, 3]));
+    const leader = drivers.elect();
+    drivers.pass(500);
+    expect(leader.read().effects).toMatchObject([{ type: 'readable' }]);
+    paused[hand] = 400;
+    expect(leader.read().effects).toMatchObject([{ type: 'send' }, { type: 'send' }]);
+  },
+);

@@ -74,7 +74,7 @@ export interface EngineKind<Change, Disk, Driver> {
 }
 
 /** How many ticks may pass at once after a pause, as a share of an election timeout. */
-const pauseShare = 2;
+export const pauseShare = 2;
 /**
  * How often a leader tells the time while a lease or a reservation depends on it, and while only
  * sessions do.
@@ -223,6 +223,8 @@ export class EngineDriver<Change, E extends Engine<Change>, Own = never> {
     readonly request: number | undefined;
     readonly effects: readonly EngineDriverEffect<Change, Own>[];
   } {
+    const refusal = this.#requests.refuse(command);
+    if (refusal !== undefined) return { request: refusal.request, effects: [refusal] };
     const request = this.#requests.ask(command);
     return { request, effects: this.work() };
   }
@@ -248,8 +250,8 @@ export class EngineDriver<Change, E extends Engine<Change>, Own = never> {
           this.#sendFrame(to, encodePiece(piece));
       },
       write: write => this.#waiting.push(write),
-      decided: (index, data) => {
-        this.#apply(index, data);
+      decided: (index, data, author) => {
+        this.#apply(index, data, author);
       },
       readable: (context, index) => {
         this.#reads.confirmed(context, index);
@@ -280,10 +282,10 @@ export class EngineDriver<Change, E extends Engine<Change>, Own = never> {
     this.#isLost = true;
     this.#effects.push({ type: 'store-lost' });
   }
-  #apply(index: number, data: Uint8Array): void {
+  #apply(index: number, data: Uint8Array, author?: MemberId): void {
     this.#metrics.count('entriesApplied');
     const soon = this.#machine.expiresSoon;
-    for (const answered of this.#requests.onApplied(this.#machine.apply(index, data))) {
+    for (const answered of this.#requests.onApplied(this.#machine.apply(index, data, author))) {
       this.#metrics.count('requests');
       this.#effects.push(answered);
     }

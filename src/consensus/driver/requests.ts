@@ -2,10 +2,10 @@
  * This member as a client of its own group. A request goes into the log under a session, again and
  * again until it is answered, and is carried out once (Ongaro's thesis, section 6.3).
  */
-import { clientWaitingMax, clientWindowMax } from '../../base/limits.ts';
+import { clientWaitingMax, clientWindowMax, commandBytesMax, counterMax } from '../../base/limits.ts';
 import type { MemberId } from '../member.ts';
-import type { Command } from '../machine/commands.ts';
-import { encodeEntry } from '../machine/entries-codec.ts';
+import { refused, type Command } from '../machine/commands.ts';
+import { decodeEntry, encodeEntry } from '../machine/entries-codec.ts';
 import type { Applied } from '../machine/machine.ts';
 import type { ReplyEffect } from './effects.ts';
 
@@ -45,6 +45,22 @@ export class Requests {
     const request = ++this.#requests;
     this.#waiting.push({ request, command, proposedAtMs: -Infinity, proposals: 0 });
     return request;
+  }
+  /**
+   * The answer to a command that no machine could decode. In the log it would be skipped, stay
+   * unanswered, and hold the session's window shut for good.
+   */
+  refuse(command: Command): Extract<ReplyEffect, { type: 'answered' }> | undefined {
+    const bytes = encodeEntry({
+      type: 'request',
+      session: counterMax,
+      sequence: counterMax,
+      unansweredFrom: counterMax,
+      command,
+    });
+    if (decodeEntry(bytes).ok) return undefined;
+    const result = refused(bytes.length > commandBytesMax ? 'too-large' : 'malformed');
+    return { type: 'answered', request: ++this.#requests, outcome: { ok: true, result } };
   }
   get isIdle(): boolean {
     return this.#inFlight.size + this.#waiting.length === 0;

@@ -110,7 +110,9 @@ export type Refusal =
   | 'other-wish'
   /** It is not the holder, or no longer is. */
   | 'not-holder'
-  | 'too-large';
+  | 'too-large'
+  /** A field is outside its limits, such as a key that is too long. It never reached the log. */
+  | 'malformed';
 
 export type Result =
   | { readonly type: 'done' }

@@ -133,14 +133,21 @@ export class Machine {
     return machine;
   }
 
-  /** Entries come in the order of their indexes; some have no data for the machine. */
-  apply(index: number, data: Uint8Array): Applied {
+  /**
+   * Entries come in the order of their indexes; some have no data for the machine. An entry with a
+   * proven `author` is skipped if it opens or uses the session of another member.
+   */
+  apply(index: number, data: Uint8Array, author?: MemberId): Applied {
     assert(index > this.#index, 'an entry is applied once, in its turn');
     this.#index = index;
     if (data.length === 0) return nothing;
     const decoded = decodeEntry(data);
     if (!decoded.ok) return nothing;
     const entry = decoded.value;
+    if (author !== undefined && entry.type !== 'advance') {
+      const owner = entry.type === 'request' ? this.#sessions.ownerOf(entry.session) : entry.member;
+      if (owner !== undefined && owner !== author) return nothing;
+    }
     switch (entry.type) {
       case 'advance':
         this.#advance(entry.byMs);

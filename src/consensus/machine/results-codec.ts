@@ -19,6 +19,7 @@ const refusals = [
   'other-wish',
   'not-holder',
   'too-large',
+  'malformed',
 ] as const satisfies readonly Refusal[];
 
 export function writeResult(writer: Writer, result: Result): void {

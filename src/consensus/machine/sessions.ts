@@ -65,6 +65,9 @@ export class Sessions {
     session.answers.set(sequence, result);
     return { type: 'answered', result };
   }
+  ownerOf(session: number): MemberId | undefined {
+    return this.#sessions.get(session)?.member;
+  }
   expire(nowMs: number): void {
     for (const [id, { seenMs }] of this.#sessions)
       if (seenMs + clientSessionMs <= nowMs) this.#sessions.delete(id);

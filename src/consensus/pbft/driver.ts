@@ -1,5 +1,5 @@
 /** A member of a group that PBFT orders. */
-import { foundingSnapshot } from '../bft/decisions.ts';
+import { foundingSnapshot, type BftOptions } from '../bft/decisions.ts';
 import { BftDriver, type BftDriverConfig } from '../bft/driver.ts';
 import type { Signing } from '../bft/outside.ts';
 import type { EngineKind } from '../driver/driver.ts';
@@ -39,8 +39,8 @@ export class PbftDriver extends BftDriver<PbftChange, PbftEngine, PbftVote> {
 }
 
 /** The store of a voter. The voters of a PBFT group never change. */
-export function foundingPbftLog(voters: readonly MemberId[]): StoredPbftLog {
-  const log = new PbftLog([]);
+export function foundingPbftLog(voters: readonly MemberId[], options?: BftOptions): StoredPbftLog {
+  const log = new PbftLog([], options);
   log.keep(foundingSnapshot(voters), 0);
   return log.stored();
 }
@@ -49,9 +49,14 @@ export function foundingPbftLog(voters: readonly MemberId[]): StoredPbftLog {
 export const pbft = (
   hash: BftDriverConfig['hash'],
   voters: readonly MemberId[],
+  options?: BftOptions,
 ): EngineKind<PbftChange, PbftLog, PbftDriver> => ({
-  founded: founders => PbftLog.restored(foundingPbftLog(founders)),
-  empty: () => new PbftLog(voters.toSorted((a, b) => a - b)),
+  founded: founders => PbftLog.restored(foundingPbftLog(founders, options)),
+  empty: () =>
+    new PbftLog(
+      voters.toSorted((a, b) => a - b),
+      options,
+    ),
   inherited: disk => PbftLog.restored({ ...disk.stored(), slots: [] }),
   write: changePbftLog,
   run: (config, disk, nowMs) => new PbftDriver({ ...config, hash }, disk.stored(), nowMs),

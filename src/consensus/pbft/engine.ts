@@ -97,6 +97,9 @@ export class PbftEngine extends BftEngine<PbftChange, PbftMessage, PbftVote, Pbf
 
   // ── In ────────────────────────────────────────────────────────────────────────────────────────────────────
 
+  protected proposedIn(message: PbftMessage): Uint8Array | undefined {
+    return message.type === 'pre-prepare' ? message.value : undefined;
+  }
   protected step(from: MemberId, message: PbftMessage): void {
     if (!isOfAgreement(message)) {
       this.stepLog(from, message, true);

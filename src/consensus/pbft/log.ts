@@ -42,7 +42,7 @@ export class PbftLog extends DecisionLog {
   readonly slots = new Map<number, Slot>();
 
   static restored(stored: StoredPbftLog): PbftLog {
-    const log = new PbftLog(stored.trusted);
+    const log = new PbftLog(stored.trusted, stored);
     log.restore(stored);
     [log.view, log.newView, log.stable] = [stored.view, stored.newView, stored.stable];
     for (const slot of stored.slots) log.slots.set(slot.accepted.sequence, slot);

@@ -54,6 +54,8 @@ export interface RaftConfig {
   readonly reads?: 'safe' | 'lease';
   /** How much faster another member's ticks may run during one lease, in ticks. */
   readonly leaseDriftTicks?: number;
+  /** Measures leases, in ticks, where `tick()` may come late. By default they count its calls. */
+  readonly leaseTicks?: (() => number) | undefined;
   /** Followers drop proposals instead of forwarding them. */
   readonly forwardProposals?: boolean;
   /** A leader that is removed or demoted steps down at once. */
@@ -95,6 +97,7 @@ export function fullConfig(config: RaftConfig): FullConfig {
     checkQuorum: false,
     reads: 'safe',
     leaseDriftTicks: 1,
+    leaseTicks: undefined,
     forwardProposals: true,
     stepDownOnRemoval: false,
     validateChanges: true,

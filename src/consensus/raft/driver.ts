@@ -1,4 +1,5 @@
 /** A member of a group that Raft orders: the driver of all engines, and what Raft alone can do. */
+import type { Clock } from '../../base/ports.ts';
 import { EngineDriver, type EngineDriverConfig, type EngineKind } from '../driver/driver.ts';
 import type { EngineDriverEffect } from '../driver/effects.ts';
 import { Machine } from '../machine/machine.ts';
@@ -7,6 +8,7 @@ import type { ProposeResult } from '../results.ts';
 import type { Configuration, ConfigurationChange } from './configuration.ts';
 import { RaftEngine } from './engine.ts';
 import type { Entry, Snapshot } from './entry.ts';
+import { leaseConfig } from './lease.ts';
 import { changeLog, type LogChange } from './log-change.ts';
 import { MemoryLogStorage, type StoredLog } from './log-storage.ts';
 import type { Status } from './status.ts';
@@ -14,6 +16,11 @@ import type { Status } from './status.ts';
 export interface DriverConfig extends EngineDriverConfig {
   /** See `RaftConfig.priority`. */
   readonly priority?: number;
+  /**
+   * Turns on leader leases, measured by this clock: the leader reads without a round trip. Set it on
+   * all members. A lease lasts two ticks less than half of `electionTicks`, and bears one tick of drift.
+   */
+  readonly leaseClock?: Clock;
   /** Of all entries that are in flight to one member. */
   readonly inflightBytesMax?: number;
 }
@@ -21,7 +28,8 @@ export type DriverEffect = EngineDriverEffect<LogChange>;
 
 export class Driver extends EngineDriver<LogChange, RaftEngine> {
   constructor(config: DriverConfig, stored: StoredLog, nowMs: number) {
-    super(config, (host, before) => new RaftEngine(config, stored, host, before), nowMs);
+    const lease = config.leaseClock && leaseConfig(config.leaseClock, config.tickMs, config.electionTicks);
+    super(config, (host, before) => new RaftEngine({ ...config, lease }, stored, host, before), nowMs);
   }
 
   get configuration(): Configuration {

@@ -8,6 +8,7 @@ import type { Engine, EngineHost, IsReadable, Write } from '../engine.ts';
 import type { MemberId } from '../member.ts';
 import type { ProposeResult } from '../results.ts';
 import { decodeMessage, encodeMessage } from './codec.ts';
+import type { RaftConfig } from './config.ts';
 import type { Configuration } from './configuration.ts';
 import type { Entry, Snapshot } from './entry.ts';
 import { changeLog, type LogChange } from './log-change.ts';
@@ -20,6 +21,7 @@ export interface RaftEngineConfig {
   readonly id: MemberId;
   readonly random: Random;
   readonly electionTicks: number;
+  readonly lease?: Partial<RaftConfig> | undefined;
   readonly priority?: number;
   readonly messageBytesMax?: number;
   readonly inflightBytesMax?: number;
@@ -29,6 +31,7 @@ interface RaftWrite extends Write<LogChange> {
   readonly persist?: PersistWork;
 }
 
+const forwarded = new Set<Message['type']>(['propose', 'read-index', 'transfer-leadership']);
 const nothing = new Uint8Array(0);
 
 export class RaftEngine implements Engine<LogChange> {
@@ -70,6 +73,7 @@ export class RaftEngine implements Engine<LogChange> {
         inflightBytesMax: inflightBytesMax ?? 1024 * 1024,
         uncommittedBytesMax: raftUncommittedBytesMax,
         ...(priority === undefined ? {} : { priority }),
+        ...config.lease,
       },
       this.#log,
     );
@@ -129,8 +133,9 @@ export class RaftEngine implements Engine<LogChange> {
     this.raft.reportSnapshot(to, arrived);
   }
   #step(from: MemberId, message: Message): void {
-    // A message must name its sender, as the link knows it. When a member forwards something, it
-    // names itself.
+    // A message must name its sender, as the link knows it. A request that a deposed leader passes on
+    // names its author: that is no lie, but cannot be checked, so the author has to ask again.
+    if (message.from !== from && forwarded.has(message.type)) return;
     if (message.from !== from || message.to !== this.#id) {
       this.#host.misread(from, 'misnamed', 'not its name');
       return;

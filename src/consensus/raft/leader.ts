@@ -138,7 +138,7 @@ export function leaseHolds(raft: RaftState): boolean {
   const { reads, electionTicks, leaseDriftTicks } = raft.config;
   if (reads !== 'lease' || raft.handedOver) return false;
   const sentAtTick = raft.reads.confirmedSentAtTick;
-  return sentAtTick !== undefined && raft.ticks - sentAtTick < electionTicks - leaseDriftTicks;
+  return sentAtTick !== undefined && raft.leaseTicks - sentAtTick < electionTicks - leaseDriftTicks;
 }
 
 /**

@@ -64,7 +64,7 @@ export function broadcastAppend(raft: RaftState, evenIfEmpty = true): void {
 
 /** Begins a round of heartbeats. All reads up to now can wait for it. */
 export function broadcastHeartbeat(raft: RaftState): number {
-  const round = raft.reads.begin(raft.ticks);
+  const round = raft.reads.begin(raft.leaseTicks);
   for (const [to, progress] of raft.tracker.progress) {
     if (to === raft.id) continue;
     // Beyond what the receiver has stored, its log may still differ from ours.

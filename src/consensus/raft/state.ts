@@ -194,4 +194,7 @@ export class RaftState {
   releaseUncommitted(entries: readonly Entry[]): void {
     this.uncommittedBytes = Math.max(0, this.uncommittedBytes - sumBytes(entries, payloadBytes));
   }
+  get leaseTicks(): number {
+    return this.config.leaseTicks?.() ?? this.ticks;
+  }
 }

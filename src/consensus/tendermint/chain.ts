@@ -68,7 +68,7 @@ export class MemoryChain extends DecisionLog {
   said: Said | undefined = undefined;
 
   static restored(stored: StoredChain): MemoryChain {
-    const chain = new MemoryChain(stored.trusted);
+    const chain = new MemoryChain(stored.trusted, stored);
     chain.restore(stored);
     chain.said = stored.said;
     return chain;

@@ -1,6 +1,6 @@
 /** A member of a group that agrees although some of it lie: the driver of all engines, and keys. */
 import { assert } from '../../base/assert.ts';
-import { foundingSnapshot } from '../bft/decisions.ts';
+import { foundingSnapshot, type BftOptions } from '../bft/decisions.ts';
 import { BftDriver, type BftDriverConfig } from '../bft/driver.ts';
 import type { Signing } from '../bft/outside.ts';
 import type { EngineKind } from '../driver/driver.ts';
@@ -30,21 +30,23 @@ export class TendermintDriver extends BftDriver<ChainChange, TendermintEngine, S
 }
 
 /** The store of a group's first voters: they begin with the same state. */
-export function foundingChain(voters: readonly MemberId[]): StoredChain {
-  const chain = new MemoryChain([]);
+export function foundingChain(voters: readonly MemberId[], options?: BftOptions): StoredChain {
+  const chain = new MemoryChain([], options);
   chain.keep(foundingSnapshot(voters), 0);
   return chain.stored();
 }
 /** Of a member that joins. It believes these, of whom less than a third may lie. */
-export const joiningChain = (trusted: readonly MemberId[]): StoredChain => new MemoryChain(trusted).stored();
+export const joiningChain = (trusted: readonly MemberId[], options?: BftOptions): StoredChain =>
+  new MemoryChain(trusted, options).stored();
 
 /** `trusted`: who votes, as the host that lets members in knows it. */
 export const tendermint = (
   hash: BftDriverConfig['hash'],
   trusted: () => readonly MemberId[],
+  options?: BftOptions,
 ): EngineKind<ChainChange, MemoryChain, TendermintDriver> => ({
-  founded: voters => MemoryChain.restored(foundingChain(voters)),
-  empty: () => MemoryChain.restored(joiningChain(trusted())),
+  founded: voters => MemoryChain.restored(foundingChain(voters, options)),
+  empty: () => MemoryChain.restored(joiningChain(trusted(), options)),
   // What another has said is not this one's to stand by.
   inherited: disk => MemoryChain.restored({ ...disk.stored(), said: undefined }),
   write: changeChain,

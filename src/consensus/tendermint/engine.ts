@@ -75,6 +75,9 @@ export class TendermintEngine
     this.#wish = { item, leftTicks: wishTimeouts * this.config.electionTicks };
   }
 
+  protected proposedIn(message: Message): Uint8Array | undefined {
+    return message.type === 'proposal' ? message.value : undefined;
+  }
   protected step(from: MemberId, message: Message): void {
     if (message.type === 'proposal' || message.type === 'votes') {
       this.catchUp.heard(from, message.height, undefined);
@@ -92,6 +95,8 @@ export class TendermintEngine
       this.#early.push({ from, message });
   }
   #toHeight(deciding: Deciding, from: MemberId, message: HeightMessage): void {
+    // An early message is handled long after it came.
+    this.outside.from = from;
     if (!deciding.step(from, message)) this.host.misread(from, 'misnamed', 'not its turn to propose');
   }
 

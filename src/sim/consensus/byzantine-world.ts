@@ -1,5 +1,4 @@
 /** What the worlds of Tendermint and PBFT share: signatures, a member that lies (`liar.ts`), and a check on time. */
-import { utf8 } from '../../base/bytes.ts';
 import type { SeededRandom } from '../../base/random.ts';
 import type { BftDriver } from '../../consensus/bft/driver.ts';
 import type { Signing } from '../../consensus/bft/outside.ts';
@@ -11,7 +10,7 @@ import { must } from '../checker.ts';
 import { isSignedBy, signatureOf } from '../signer.ts';
 import type { GroupClock } from './clock.ts';
 import { memberOf, type Device } from './device.ts';
-import { Liar, type Tamper } from './liar.ts';
+import { forgedKey, keyOf, Liar, type Tamper } from './liar.ts';
 import type { GroupPlan } from './plan.ts';
 import { GroupWorld, type AnyChange } from './world.ts';
 
@@ -29,7 +28,6 @@ const signMs = 3;
 /** Of a world in which nobody looks for collisions. */
 export const hash = (bytes: Uint8Array): Uint8Array => signatureOf(noKey, bytes).subarray(0, 32);
 const noKey = new Uint8Array(0);
-export const keyOf = (member: MemberId): Uint8Array => utf8(`key of ${member}`);
 
 interface Cast {
   readonly plan: GroupPlan;
@@ -37,6 +35,7 @@ interface Cast {
   /** The two devices on which the liar runs, or none. */
   readonly twins: readonly number[];
   readonly random: SeededRandom;
+  readonly version: 1 | 2;
 }
 
 export function drawCast(drawn: GroupPlan, random: SeededRandom, lies: boolean, isLiarFirst = false): Cast {
@@ -45,8 +44,23 @@ export function drawCast(drawn: GroupPlan, random: SeededRandom, lies: boolean, 
   const twins = lies ? [isLiarFirst ? 0 : random.below(founders), devices] : [];
   // Longer than the first timeouts.
   const latencyMs = random.below(6) === 0 ? slowMs : drawn.latencyMs;
-  const plan = { ...drawn, founders, latencyMs, devices: devices + (lies ? 1 : 0) };
-  return { plan, voters: Array.from({ length: founders }, (_, index) => memberOf(index, 0)), twins, random };
+  const version = Number(drawn.seed) % 4 === 0 ? 2 : 1;
+  // A signature triples a typical request. A small batch should hold as many in either version.
+  const messageBytesMax = drawn.messageBytesMax && drawn.messageBytesMax * (version === 2 ? 3 : 1);
+  const plan = {
+    ...drawn,
+    founders,
+    latencyMs,
+    ...(messageBytesMax && { messageBytesMax }),
+    devices: devices + (lies ? 1 : 0),
+  };
+  return {
+    plan,
+    version,
+    voters: Array.from({ length: founders }, (_, index) => memberOf(index, 0)),
+    twins,
+    random,
+  };
 }
 
 export abstract class ByzantineWorld<
@@ -86,7 +100,13 @@ export abstract class ByzantineWorld<
   /** For the first time, by anybody. */
   protected decided(index: number, item: Item): void {
     if (item.type === 'command') this.#checkTime(toldBy(item.data));
-    this.committed(index, item.type === 'command' ? item.data : new Uint8Array(0), item.type === 'members');
+    this.committed(
+      index,
+      item.type === 'command' ? item.data : new Uint8Array(0),
+      item.type === 'members',
+      item.author?.by,
+    );
+    must(this.oracle.machine.get(forgedKey) === undefined, 'no request is rewritten', () => `at ${index}`);
   }
   #checkTime(toldMs: number): void {
     if (toldMs === 0) return;
@@ -102,6 +122,9 @@ export abstract class ByzantineWorld<
 
   // ── Liars, and what they cannot forge ─────────────────────────────────────────────────────────────────────
 
+  protected override lies(member: MemberId): boolean {
+    return member === this.devices[this.twins[0] ?? -1]?.member;
+  }
   protected override placesOf(to: MemberId, from: number): readonly (D | undefined)[] {
     if (this.#liar === undefined || to !== this.devices[this.twins[0] as number]?.member)
       return super.placesOf(to, from);

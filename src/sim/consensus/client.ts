@@ -48,6 +48,8 @@ const decoder = new TextDecoder();
 const numberOf = (value: Uint8Array | undefined): number | null =>
   value === undefined ? null : Number(decoder.decode(value));
 
+const oversized = put('oversized', new Uint8Array(70_000));
+
 export class Client<D extends ClientDevice> {
   readonly #world: ClientWorld<D>;
   readonly #device: D;
@@ -81,6 +83,7 @@ export class Client<D extends ClientDevice> {
   #begin(): void {
     const turn = ++this.#turn;
     this.#look();
+    if (turn % 64 === 1) this.#askTooMuch();
     this.#world.later(this.#device, giveUpMs, () => {
       if (turn !== this.#turn) return;
       this.#turn++;
@@ -96,6 +99,17 @@ export class Client<D extends ClientDevice> {
     else if (drawn < 14) this.#pair();
     else if (drawn < 17) this.#lock();
     else this.#wish();
+  }
+  #askTooMuch(): void {
+    let result: Result | undefined;
+    this.#world.request(this.#device, oversized, outcome => {
+      if (outcome.ok) result = outcome.result;
+    });
+    must(
+      result?.type === 'refused',
+      'an oversized command is refused at once',
+      () => `at ${this.#device.index}`,
+    );
   }
   #end(): void {
     this.#turn++;

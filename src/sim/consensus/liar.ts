@@ -7,8 +7,15 @@
  */
 import { utf8 } from '../../base/bytes.ts';
 import { SeededRandom } from '../../base/random.ts';
-import { encodeEntry } from '../../consensus/machine/entries-codec.ts';
+import { requestBytes } from '../../consensus/bft/signed-requests.ts';
+import { put } from '../../consensus/machine/commands.ts';
+import { decodeEntry, encodeEntry } from '../../consensus/machine/entries-codec.ts';
 import { decodeValue, encodeItem, encodeValue } from '../../consensus/bft/value.ts';
+import type { MemberId } from '../../consensus/member.ts';
+import { signatureOf } from '../signer.ts';
+
+export const keyOf = (member: MemberId): Uint8Array => utf8(`key of ${member}`);
+export const forgedKey = 'forged';
 
 /** So long everybody hears the same of the two. */
 const periodMs = 1500;
@@ -76,3 +83,27 @@ export function withUntrueTime(value: Uint8Array): Uint8Array {
 /** A value that nobody has asked for. */
 export const anotherValue = (random: SeededRandom): Uint8Array =>
   encodeValue([encodeItem({ type: 'command', data: utf8(`not in turn ${random.below(1000)}`) })]);
+
+/**
+ * Now and then, the batch with the signed requests of others rewritten: under their signature, the
+ * liar's own, or none.
+ */
+export function withForgedRequests(
+  value: Uint8Array,
+  liar: MemberId,
+  random: SeededRandom,
+): Uint8Array | undefined {
+  const items = decodeValue(value);
+  if (!items.ok || !items.value.some(({ item }) => item.author) || random.below(6) > 0) return undefined;
+  const way = random.below(3);
+  return encodeValue(
+    items.value.map(({ item, bytes }) => {
+      const entry = item.type === 'command' && item.author?.by !== liar ? decodeEntry(item.data) : undefined;
+      if (!entry?.ok || entry.value.type !== 'request') return bytes;
+      const data = encodeEntry({ ...entry.value, command: put(forgedKey, utf8('lie')) });
+      const forged = { type: 'command', data } as const;
+      const own = { by: liar, signature: signatureOf(keyOf(liar), requestBytes(liar, forged)) };
+      return encodeItem({ ...forged, author: [item.author, own, undefined][way] });
+    }),
+  );
+}

@@ -26,10 +26,10 @@ export class Oracle {
   constructor() {
     this.machine.apply(1, new Uint8Array(0));
   }
-  committed(index: number, data: Uint8Array): void {
+  committed(index: number, data: Uint8Array, author?: MemberId): void {
     const { machine } = this;
     const revision = machine.revision;
-    const applied = machine.apply(index, data);
+    const applied = machine.apply(index, data, author);
     if (applied.type !== 'request' || applied.answer.type !== 'answered') return;
     const { session, sequence, answer } = applied;
     const name = `${session}/${sequence}`;

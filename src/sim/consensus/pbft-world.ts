@@ -16,9 +16,9 @@ import {
   type PrePrepare,
 } from '../../consensus/pbft/messages.ts';
 import { signatureOf } from '../signer.ts';
-import { ByzantineWorld, drawCast, hash, keyOf } from './byzantine-world.ts';
+import { ByzantineWorld, drawCast, hash } from './byzantine-world.ts';
 import { Device, deviceOf, memberOf } from './device.ts';
-import { anotherValue, withUntrueTime, type Tamper } from './liar.ts';
+import { anotherValue, keyOf, withForgedRequests, withUntrueTime, type Tamper } from './liar.ts';
 import { PbftChecker, type PbftDevice } from './pbft-checker.ts';
 import type { GroupFault, GroupPlan } from './plan.ts';
 
@@ -47,7 +47,7 @@ export class PbftWorld extends ByzantineWorld<PbftChange, PbftLog, PbftDriver, P
     const random = new SeededRandom(`pbft ${drawn.seed}`);
     const cast = drawCast(drawn, random, true, random.below(2) === 0);
     const liar = memberOf(cast.twins[0] ?? 0, 0);
-    super(cast, pbft(hash, cast.voters), (...parts) => new Device(...parts), tamperAs(liar), trace);
+    super(cast, pbft(hash, cast.voters, cast), (...parts) => new Device(...parts), tamperAs(liar), trace);
     this.logs = new PbftChecker(cast.voters, liar, (index, item) => {
       this.decided(index, item);
     });
@@ -108,6 +108,8 @@ function tamperAs(liar: MemberId): Tamper {
       return [{ ...message, changes: message.changes.map(hide) }];
     }
     if (message.type !== 'pre-prepare') return [message];
+    const forged = withForgedRequests(message.value, liar, random);
+    if (forged) return [resign({ ...message, value: forged })];
     const drawn = random.below(message.view === forgedView ? 3 : 24);
     if (drawn === 0) return [resign({ ...message, value: withUntrueTime(message.value) })];
     if (drawn === 1) return [resign({ ...message, value: anotherValue(random) })];

@@ -10,9 +10,9 @@ import { decodeMessage, encodeMessage } from '../../consensus/tendermint/codec.t
 import { tendermint, type TendermintDriver } from '../../consensus/tendermint/driver.ts';
 import { patienceMax, waitShare } from '../../consensus/tendermint/engine.ts';
 import { ByzantineWorld, drawCast, hash, least } from './byzantine-world.ts';
-import { Device } from './device.ts';
+import { Device, memberOf } from './device.ts';
 import { HeightChecker } from './height-checker.ts';
-import { anotherValue, withUntrueTime, type Tamper } from './liar.ts';
+import { anotherValue, withForgedRequests, withUntrueTime, type Tamper } from './liar.ts';
 import type { GroupFault, GroupPlan } from './plan.ts';
 import { votersAfter } from './voter-changes.ts';
 
@@ -21,26 +21,30 @@ import { votersAfter } from './voter-changes.ts';
  */
 const changeTimeouts = 8;
 
-/** The liar tells of more time than has passed, and proposes when it is not its turn. */
-const tamper: Tamper = (bytes, before, random) => {
-  const decoded = decodeMessage(bytes);
-  if (!decoded.ok) return undefined;
-  const message = decoded.value;
-  if (message.type === 'proposal' && message.validRound < 0 && random.below(3) === 0)
-    return [encodeMessage({ ...message, value: withUntrueTime(message.value) }, before)];
-  if (message.type !== 'votes' || random.below(10) > 0) return undefined;
-  const { height, votes } = message;
-  const round = (votes[0]?.round ?? 0) + random.below(2);
-  const proposal = {
-    type: 'proposal',
-    height,
-    round,
-    value: anotherValue(random),
-    validRound: -1,
-    proof: [],
-  } as const;
-  return [encodeMessage(proposal, before), encodeMessage(message, before)];
-};
+/** The liar rewrites requests, tells of more time than has passed, and proposes when it is not its turn. */
+const tamperAs =
+  (liar: MemberId): Tamper =>
+  (bytes, before, random) => {
+    const decoded = decodeMessage(bytes);
+    if (!decoded.ok) return undefined;
+    const message = decoded.value;
+    const forged = message.type === 'proposal' && withForgedRequests(message.value, liar, random);
+    if (forged) return [encodeMessage({ ...message, value: forged }, before)];
+    if (message.type === 'proposal' && message.validRound < 0 && random.below(3) === 0)
+      return [encodeMessage({ ...message, value: withUntrueTime(message.value) }, before)];
+    if (message.type !== 'votes' || random.below(10) > 0) return undefined;
+    const { height, votes } = message;
+    const round = (votes[0]?.round ?? 0) + random.below(2);
+    const proposal = {
+      type: 'proposal',
+      height,
+      round,
+      value: anotherValue(random),
+      validRound: -1,
+      proof: [],
+    } as const;
+    return [encodeMessage(proposal, before), encodeMessage(message, before)];
+  };
 
 export class TendermintDevice extends Device<ChainChange, MemoryChain, TendermintDriver> {
   hash(value: Uint8Array): string {
@@ -62,8 +66,14 @@ export class TendermintWorld extends ByzantineWorld<
     const cast = drawCast(drawn, random, random.below(4) > 0);
     // The host that lets a newcomer in says whom it believes.
     const group = { voters: cast.voters };
-    const kind = tendermint(hash, () => group.voters);
-    super(cast, kind, (...parts) => new TendermintDevice(...parts), tamper, trace);
+    const kind = tendermint(hash, () => group.voters, cast);
+    super(
+      cast,
+      kind,
+      (...parts) => new TendermintDevice(...parts),
+      tamperAs(memberOf(cast.twins[0] ?? 0, 0)),
+      trace,
+    );
     this.logs = new HeightChecker(
       group.voters,
       ({ index }) => !cast.twins.includes(index),

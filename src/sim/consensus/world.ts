@@ -112,10 +112,10 @@ export abstract class GroupWorld<
     return Array.from({ length: this.plan.founders }, (_, index) => memberOf(index, 0));
   }
   /** For the first time, by anybody. `changes`: who the members are. */
-  protected committed(index: number, data: Uint8Array, changes: boolean): void {
+  protected committed(index: number, data: Uint8Array, changes: boolean, author?: MemberId): void {
     this.counts.commits++;
     if (changes) this.counts.changes++;
-    this.oracle.committed(index, data);
+    this.oracle.committed(index, data, author);
   }
 
   /** What the next leader is asked in the moment it begins to lead. */
@@ -149,6 +149,9 @@ export abstract class GroupWorld<
   /** Where what is sent to this member arrives: one that lies may run in two places. */
   protected placesOf(to: MemberId, _from: number): readonly (D | undefined)[] {
     return [this.devices[deviceOf(to)]];
+  }
+  protected lies(_member: MemberId): boolean {
+    return false;
   }
   protected onStoreLost(device: D): void {
     must(false, 'no store is thought lost that is not', () => `of ${device.member}`);
@@ -327,6 +330,7 @@ export abstract class GroupWorld<
         return;
       }
       case 'refused':
+        must(this.lies(effect.from), 'no honest member is accused', () => `${effect.from}: ${effect.reason}`);
         return;
       case 'store-lost':
         this.onStoreLost(device);

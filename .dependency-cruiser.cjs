@@ -126,6 +126,16 @@ module.exports = {
       'Replication copies bytes: it shares member ids with consensus, and the Merkle tree with sync.',
     ),
     mayImport(
+      'gossip',
+      [src('base', 'membership'), '^src/sync/(merkle-[a-z]+|crypto)\\.ts$'],
+      'The entry point for membership and Merkle trees outside a space.',
+    ),
+    mayImport(
+      'consistency',
+      [src('sim/histories', 'sim/schedulers')],
+      'The entry point for checkers and schedulers, which need no simulator.',
+    ),
+    mayImport(
       'sync',
       [src('base', 'clocks', 'crdt'), npm('@noble/(hashes|curves)')],
       'Sync carries batches: from crdt it needs the types of operations, and hashing behind the Crypto port.',
@@ -398,7 +408,7 @@ module.exports = {
         src('base', 'clocks', 'crdt', 'membership', 'consensus', 'sync', 'net', 'storage', 'replica', 'sim'),
         // What the app does for bookings, and what it tells people: the Lab has no words of its own for that.
         src('experiment', 'bookings'),
-        src('replication'),
+        src('replication', 'gossip'),
         '^src/(ui/pill-words|loom/timeline)\\.ts$',
       ],
       'The Lab runs the production code on the simulator.',

@@ -31,6 +31,8 @@ const LIBRARIES = [
 /** Built apart: it is handed an open space, from a page or from Node. */
 const WORKSPACE = ['workspace/index'];
 const NODE_LIBRARIES = ['space/node', 'space/testing'];
+/** Built apart, so that what they share with a space does not split its chunks. */
+const HANDBOOK = ['gossip/index', 'consistency/index'];
 
 /** Native, or the user's own: an editor that is there twice does not work. */
 const NOT_BUNDLED = ['classic-level', 'node-datachannel', 'react', /^@codemirror\//, /^@lezer\//];
@@ -114,6 +116,7 @@ const entriesOf = names => Object.fromEntries(names.map(name => [name, `src/${na
 export async function bundleLibraries(outDir) {
   await bundle(entriesOf(LIBRARIES), outDir, { shared: 'shared', forNode: false });
   await bundle(entriesOf(WORKSPACE), outDir, { shared: 'workspace', forNode: false });
+  await bundle(entriesOf(HANDBOOK), outDir, { shared: 'handbook', forNode: false });
   await bundle(entriesOf(YJS.libraries), outDir, { shared: 'yjs', forNode: false, peers: YJS.peers });
 }
 
@@ -133,7 +136,7 @@ export async function buildDeclarations(outDir) {
     const { ok, output } = await run(binOf('typescript-7', 'tsc'), args);
     if (!ok) throw new Error(output);
   }
-  tidyDeclarations(outDir, [...LIBRARIES, ...WORKSPACE, ...YJS.libraries, ...NODE_LIBRARIES]);
+  tidyDeclarations(outDir, [...LIBRARIES, ...WORKSPACE, ...HANDBOOK, ...YJS.libraries, ...NODE_LIBRARIES]);
 }
 
 /**

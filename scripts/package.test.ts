@@ -270,6 +270,8 @@ describe('its libraries', () => {
     'src/consensus/README.md',
     'src/consensus/commit/README.md',
     'src/replication/README.md',
+    'src/gossip/README.md',
+    'src/consistency/README.md',
   ];
   const examples = pages.flatMap(page =>
     examplesOf(page).map((code, at) => ({ name: `${page}, example ${String(at + 1)}`, code })),

@@ -5,6 +5,8 @@ import { modules, systems } from './handbook.ts';
 import { search } from './search.ts';
 
 const rows = modules.flatMap(({ id }) => systems[id]);
+/** Faults and theorems. Every other row names an algorithm, and needs an import. */
+const concepts = ['Eight fallacies', 'Omission', 'Network partition', 'FLP', 'CAP'];
 
 // stories.test.ts runs each experiment, and checks that its text names its terms.
 test.each(rows)(
@@ -14,6 +16,7 @@ test.each(rows)(
     expect([source, tested].filter(path => !existsSync(`src/${path}`))).toEqual([]);
     expect(tested).toMatch(/\.test\.ts$/);
     expect(search(stories, term!)[0]?.terms).toContain(term);
+    expect(exported === undefined).toBe(concepts.includes(term!));
     if (exported === undefined) return;
     const [entry, name] = exported.replace('peerloom/', '').split(' ');
     const indexes = [`src/${entry}/index.ts`, ...(entry === 'space' ? ['src/space/store/exports.ts'] : [])];
@@ -27,7 +30,7 @@ test('docs/handbook.md has these rows; `npx vitest run handbook -u` writes them'
   const link = (path: string) => `[${path.split('/').at(-1)}](../src/${path})`;
   const tables = modules.map(({ id, name }, at) => {
     const lines = systems[id].map(([term, guarantee, inApp, source, tested, exported]) => {
-      const imported = exported?.replace(/(.+) (.+)/, '`$2` from `$1`') ?? 'internal';
+      const imported = exported?.replace(/(.+) (.+)/, '`$2` from `$1`') ?? 'not an algorithm';
       return `| ${term} | ${guarantee} | ${inApp} | ${imported} | ${link(source)}, [test](../src/${tested}) | \`${search(stories, term)[0]?.id}\` |`;
     });
     return [

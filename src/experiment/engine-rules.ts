@@ -15,14 +15,24 @@ export interface GroupRules {
   readonly twins?: readonly [DeviceIndex, DeviceIndex];
   /** Where members should wait for times that chance draws, all wait equally long. */
   readonly withoutChance?: true;
+  /** PBFT takes a checkpoint every third request, so that a short run shows one. */
+  readonly earlyCheckpoints?: true;
 }
 
 const isWithoutChance = 1;
 const hasTwins = 2;
+const hasEarlyCheckpoints = 4;
 
-export function writeGroup(writer: Writer, { engine, twins, withoutChance }: GroupRules): void {
+export function writeGroup(
+  writer: Writer,
+  { engine, twins, withoutChance, earlyCheckpoints }: GroupRules,
+): void {
   writer.byte(engineNames.indexOf(engine));
-  writer.byte((withoutChance === true ? isWithoutChance : 0) + (twins === undefined ? 0 : hasTwins));
+  writer.byte(
+    (withoutChance === true ? isWithoutChance : 0) +
+      (twins === undefined ? 0 : hasTwins) +
+      (earlyCheckpoints ? hasEarlyCheckpoints : 0),
+  );
   for (const twin of twins ?? []) writer.byte(twin);
 }
 export function readGroup(reader: Reader): GroupRules {
@@ -31,6 +41,7 @@ export function readGroup(reader: Reader): GroupRules {
   return {
     engine,
     ...((more & isWithoutChance) === 0 ? {} : { withoutChance: true }),
+    ...((more & hasEarlyCheckpoints) === 0 ? {} : { earlyCheckpoints: true }),
     ...((more & hasTwins) === 0 ? {} : { twins: [reader.byte(), reader.byte()] }),
   };
 }

@@ -138,12 +138,13 @@ function protocolIn({ name, settings }: Fields): ProtocolRules {
     ),
   };
 }
-function groupIn({ engine, twins, withoutChance }: Fields, devices: number): GroupRules {
+function groupIn({ engine, twins, withoutChance, earlyCheckpoints }: Fields, devices: number): GroupRules {
   const [one, other] = twins === undefined ? [] : devicesIn(twins, devices);
   const pair = one === undefined || other === undefined ? undefined : ([one, other] as const);
   return {
     engine: oneOf(engine, engineNames, 'The engine'),
     ...(withoutChance === true ? { withoutChance } : {}),
+    ...(earlyCheckpoints === true ? { earlyCheckpoints } : {}),
     ...(pair === undefined ? {} : { twins: pair }),
   };
 }

@@ -128,8 +128,12 @@ export interface Knowledge {
   readonly lastWritten: string | undefined;
   /** By place, who has it in this device's state machine. */
   readonly owners?: Readonly<Record<string, string>>;
-  /** Its Merkle tree, where a disk is restored: the root's hash, and those of its sixteen children. */
-  readonly merkle?: { readonly root: string; readonly children: readonly string[] };
+  /** Its Merkle tree, where a disk is restored: the root's hash, those of its sixteen children, and the edits' hashes below them. */
+  readonly merkle?: {
+    readonly root: string;
+    readonly children: readonly string[];
+    readonly leaves: readonly string[];
+  };
   /** Of a group alone: in the words of its engine. */
   readonly own?: OwnWords;
 }
@@ -174,7 +178,10 @@ export interface Work {
 /** A sentence, from this moment on. */
 export interface Verdict {
   readonly atMs: number;
+  /** Safety. */
   readonly holds: boolean;
+  /** Progress has stopped. */
+  readonly isBlocked?: boolean;
   readonly words: string;
   /** What shows it: both who were told *confirmed*. */
   readonly shownBy: readonly { readonly device: DeviceIndex; readonly atMs: number }[];

@@ -1,7 +1,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { stories } from './experiments/stories.ts';
-import { modules, systems } from './handbook.ts';
+import { aliases, modules, systems } from './handbook.ts';
 import { search } from './search.ts';
 
 const rows = modules.flatMap(({ id }) => systems[id]);
@@ -25,6 +25,10 @@ test.each(rows)(
     );
   },
 );
+
+test.each(Object.entries(aliases))('%s is found by its other names', (term, names) => {
+  for (const name of names) expect(search(stories, name).flatMap(({ terms }) => terms)).toContain(term);
+});
 
 test('docs/handbook.md has these rows; `npx vitest run handbook -u` writes them', async () => {
   const link = (path: string) => `[${path.split('/').at(-1)}](../src/${path})`;

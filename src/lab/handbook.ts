@@ -17,6 +17,34 @@ export const modules = [
 ] as const;
 export type ModuleId = (typeof modules)[number]['id'];
 
+/** Abbreviations, other names and well-known systems by which the search finds a term. */
+export const aliases: Readonly<Record<string, readonly string[]>> = {
+  'Two-phase commit': ['2PC', 'XA', 'atomic commit'],
+  'Three-phase commit': ['3PC'],
+  'Try-confirm-cancel': ['TCC'],
+  'Two-phase locking': ['2PL', 'waits-for graph', 'pessimistic'],
+  'Serializable snapshot isolation': ['SSI', 'optimistic'],
+  'Snapshot isolation': ['MVCC', 'multiversion concurrency control'],
+  Serializable: ['serializability'],
+  Linearizable: ['linearizability', 'strong consistency'],
+  'Hybrid logical clock': ['HLC'],
+  'Interval tree clock': ['ITC'],
+  'Dotted version vector': ['DVV'],
+  'Happened-before': ['happens-before', 'causality'],
+  TrueTime: ['Spanner'],
+  'Session guarantees': ['read-your-writes', 'monotonic reads', 'monotonic writes', 'writes follow reads'],
+  'Network partition': ['split-brain'],
+  'Fencing token': ['split-brain', 'Chubby'],
+  'R + W > N': ['Dynamo', 'Cassandra', 'leaderless'],
+  'Hinted handoff': ['Dynamo', 'Riak', 'ring'],
+  'Synchronous replication': ['primary-backup', 'leader-follower'],
+  'Basic Paxos': ['ballot', 'prepare', 'promise'],
+  Raft: ['etcd', 'state machine replication'],
+  Byzantine: ['BFT', '3f + 1'],
+  'LWW-Register': ['last-writer-wins'],
+  'Idempotent requests': ['idempotency', 'exactly-once', 'at-least-once'],
+};
+
 /** Paths are below `src/`. `exported` is `ENTRY NAME`, where a program can import the system. */
 export type System = readonly [
   term: string,
@@ -56,6 +84,8 @@ export const systems: Readonly<Record<ModuleId, readonly System[]>> = {
       'consensus/multi-paxos/paxos.ts', 'consensus/multi-paxos/engine.test.ts', 'peerloom/consensus MultiPaxosDriver'],
     ['Raft', 'One log; committed entries are never lost or reordered.', 'Bookings.',
       'consensus/raft/raft.ts', 'consensus/raft/raft.test.ts', 'peerloom/consensus Raft'],
+    ['Log matching', 'Logs that share an entry are equal up to it.', 'Bookings.',
+      'consensus/raft/follower.ts', 'consensus/raft/raft.test.ts', 'peerloom/consensus Raft'],
     ['Election restriction', 'A leader has every committed entry.', 'Bookings.',
       'consensus/raft/election.ts', 'consensus/raft/raft.test.ts', 'peerloom/consensus Raft'],
     ['Zab', 'One log, in the order of each primary.', 'Library only.',

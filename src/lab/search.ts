@@ -1,12 +1,13 @@
-/** Finds experiments by any word of their title, subtitle, module or terms. */
-import { modules } from './handbook.ts';
+/** Finds experiments by any word of their title, subtitle, module, terms or their aliases. */
+import { aliases, modules } from './handbook.ts';
 import type { Listing } from './story.ts';
 
 /** "2P-Set", "2p set" and "R+W>N" should all be found, so only letters and digits count. */
 const wordsOf = (text: string): readonly string[] => text.toLowerCase().match(/[\p{L}\p{N}]+/gu) ?? [];
 
 /** 0: no match. An exact term beats a match in the title, which beats any other. */
-function scoreOf({ title, subtitle, module, terms }: Listing, query: readonly string[]): number {
+function scoreOf({ title, subtitle, module, terms: own }: Listing, query: readonly string[]): number {
+  const terms = own.flatMap(term => [term, ...(aliases[term] ?? [])]);
   const has = (...texts: readonly string[]): boolean => {
     const words = [...texts.flatMap(wordsOf), ...texts.map(text => wordsOf(text).join(''))];
     return query.every(part => words.some(word => word.startsWith(part)));

@@ -62,6 +62,8 @@ export type PanelItem = Block | Comparison | { readonly type: 'logs' | 'clocks' 
 export interface View {
   /** The kinds of messages that are shown at first. */
   readonly kinds?: readonly MessageKind[];
+  /** The panel takes the centre, and the map the margin. */
+  readonly isPictureCentral?: true;
   /** Hides leaders and followers, where consensus is not the subject. */
   readonly hidesRoles?: true;
   readonly badges?: (timeline: Timeline, ms: number, device: DeviceIndex) => readonly Badge[];
@@ -73,6 +75,8 @@ export interface Control {
   readonly setting: string;
   readonly label: string;
   readonly options: readonly (string | number)[];
+  /** Another setting, which this one may not exceed. */
+  readonly atMost?: string;
 }
 
 export interface Question {

@@ -10,6 +10,8 @@ import { Labels, type Box } from './labels.ts';
 import { bookingWords, deviceOf, wordsOf } from './words.ts';
 
 const barPx = 17;
+/** Of a protocol's request. A booking, in contrast, is a state that lasts. */
+const isAnswer = ({ label, state }: Booking): boolean => label !== undefined && state !== 'wished';
 export const smallDownPx = 13;
 
 export class LoomPicture {
@@ -236,13 +238,18 @@ function drawBookings(
     context.lineWidth = isWrong ? 2.4 : 1.2;
     context.setLineDash(state === 'wished' || state === 'held' ? [4, 3] : []);
     context.beginPath();
-    context.roundRect(from, y, width, barPx, 4);
+    // Overlapping bars mean concurrent requests. So a request's bar ends at its answer, which is a tick.
+    context.roundRect(from, y, isAnswer(booking) ? 1 : width, barPx, 4);
     context.fill();
     context.stroke();
     context.fillStyle = colours.of('ink-2');
     // A later bar of the same device is drawn over this one.
     const next = timeline.bars.find((bar, n) => n > at && bar.device === device && bar.fromMs <= seenMs);
-    const room = Math.min(width, next === undefined ? Infinity : scale.xOf(next.fromMs) - from) - 9;
+    const room =
+      Math.min(
+        isAnswer(booking) ? scene.width - from : width,
+        next === undefined ? Infinity : scale.xOf(next.fromMs) - from,
+      ) - 9;
     const choices =
       booking.label === undefined
         ? [`${place} ${bookingWords[state]}`, bookingWords[state]]
@@ -251,7 +258,14 @@ function drawBookings(
     for (let shift = 0; shift < room; shift += 12) {
       const label = fitting(context, labels, choices, from + 6 + shift, y + barPx / 2, room - shift);
       if (label === undefined) continue;
-      context.fillText(label, from + 6 + shift, y + barPx / 2 + 0.5);
+      context.setLineDash([]);
+      haloedText(
+        context,
+        label,
+        from + 6 + shift,
+        y + barPx / 2 + 0.5,
+        colours.of(isAnswer(booking) ? 'shade' : 'sheet'),
+      );
       break;
     }
   }
@@ -331,7 +345,7 @@ function drawOther(
   context.lineWidth = 1;
   context.textAlign = 'left';
   context.font = `400 10.5px ${colours.ui}`;
-  for (const { device, place, state, fromMs, untilMs } of bars) {
+  for (const { device, place, state, fromMs, untilMs } of bars.filter(bar => !isAnswer(bar))) {
     if (untilMs <= other.fromMs) continue;
     const y = rowOf(device, scene) + 15;
     const [from, to] = [

@@ -97,6 +97,7 @@ export const story: Story = {
     },
   ],
   controls: [{ setting: 'mode', label: 'Replication', options: ['chain', 'craq'] }],
+  view: { isPictureCentral: true },
   experiment: replicated('ask-the-tail', ['Ana', 'Bo', 'Cleo', 'Master'], { mode: 'chain' }, 7500, [
     ask(1000, ana, 'write 1'),
     ...Array.from({ length: 12 }, (_, at) => ask(2000 + 150 * at, at % 3, 'read')),

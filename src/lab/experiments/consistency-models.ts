@@ -109,6 +109,7 @@ export const story: Story = {
         'Causal and those below it, if the session stays on its device. The models above need one order, which needs coordination.',
     },
   ],
+  view: { isPictureCentral: true },
   experiment: {
     version: 1,
     seed: 'consistency-models',

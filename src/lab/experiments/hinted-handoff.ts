@@ -102,6 +102,7 @@ export const story: Story = {
     },
   ],
   controls: [{ setting: 'mode', label: 'Quorum', options: ['sloppy', 'strict'] }],
+  view: { isPictureCentral: true },
   experiment: replicated(
     'hinted-handoff',
     ['Ana', 'Bo', 'Cleo', 'Dov', 'Eli', 'Fay'],

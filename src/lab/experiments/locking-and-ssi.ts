@@ -66,7 +66,7 @@ export const story: Story = {
       '**Two-phase locking** is pessimistic: it makes conflicts wait. **Serializable snapshot isolation** is optimistic: it lets them run, and aborts some that would have been harmless.',
     paper:
       'Eswaran and others, *The Notions of Consistency and Predicate Locks*, 1976; Cahill, Röhm and Fekete, *Serializable Isolation for Snapshot Databases*, 2008.',
-    usedIn: 'In the simulator only. A space’s store checks a transaction’s reads when it commits.',
+    usedIn: 'In the library only. A space’s store checks a transaction’s reads when it commits.',
     source: 'src/sim/schedulers/two-phase-locking.ts',
   },
   tries: [
@@ -102,6 +102,7 @@ export const story: Story = {
     },
   ],
   controls: [{ setting: 'scheduler', label: 'Scheduler', options: ['2PL', 'SSI', 'snapshot'] }],
+  view: { isPictureCentral: true },
   experiment: {
     version: 1,
     seed: 'locking-and-ssi',

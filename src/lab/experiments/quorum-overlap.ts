@@ -114,7 +114,12 @@ export const story: Story = {
         'While a write is under way, one read may reach a home that has it, and a later read two that do not.',
     },
   ],
-  controls: ['n', 'r', 'w'].map(setting => ({ setting, label: setting.toUpperCase(), options: sizes })),
+  controls: ['n', 'r', 'w'].map(setting => ({
+    setting,
+    label: setting.toUpperCase(),
+    options: sizes,
+    ...(setting !== 'n' && { atMost: 'n' }),
+  })),
   view: {
     panel: (timeline, ms) => {
       const isRow = timeline.recording.experiment.rules.protocol?.settings.picture === 'requests';

@@ -9,6 +9,7 @@ import { story as counters } from './counters.ts';
 import { story as crashRecovery } from './crash-recovery.ts';
 import { story as eightBeliefs } from './eight-beliefs.ts';
 import { story as epochBegins } from './epoch-begins.ts';
+import { story as figure8 } from './figure-8.ts';
 import { story as fourFailures } from './four-failures.ts';
 import { story as gossip } from './gossip.ts';
 import { story as hintedHandoff } from './hinted-handoff.ts';
@@ -17,6 +18,7 @@ import { story as intervalTreeClocks } from './interval-tree-clocks.ts';
 import { story as leaderGoesHome } from './leader-goes-home.ts';
 import { story as leaderLease } from './leader-lease.ts';
 import { story as lockingAndSsi } from './locking-and-ssi.ts';
+import { story as logRepair } from './log-repair.ts';
 import { story as logoot } from './logoot.ts';
 import { story as noLeader } from './no-leader.ts';
 import { story as oneLies } from './one-lies.ts';
@@ -49,6 +51,8 @@ export const stories: readonly Story[] = [
   fourFailures,
   youAreTheNetwork,
   noLeader,
+  logRepair,
+  figure8,
   shortLog,
   epochBegins,
   oneLies,

@@ -81,6 +81,7 @@ export const story: Story = {
       answer: 'Two concurrent moves of one folder would then insert it twice.',
     },
   ],
+  view: { isPictureCentral: true },
   experiment: {
     version: 1,
     seed: 'tree-moves',

@@ -122,7 +122,10 @@ export const story: Story = {
     {
       words: 'all three are blocked, and name the Agent',
       isSo: ({ verdicts }) =>
-        verdicts.some(({ words }) => words === 'Blocked: Boat, Cabin and Train, waiting for Agent.'),
+        verdicts.some(
+          ({ words, isBlocked }) =>
+            isBlocked === true && words === 'Blocked: Boat, Cabin and Train, waiting for Agent.',
+        ),
     },
     endsWith(/^All have committed/),
   ],

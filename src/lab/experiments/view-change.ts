@@ -12,17 +12,29 @@ const decides =
 /** The primary crashes halfway through a request, and the next view inherits it. */
 export const story: Story = {
   id: 'view-change',
-  title: 'PBFT: view change',
+  title: 'PBFT: three phases and the view change',
   subtitle: 'What the next primary owes',
   module: 'consensus',
-  terms: ['PBFT', 'View change', 'Prepared certificate'],
+  terms: ['PBFT', 'View change', 'Prepared certificate', 'Checkpoint'],
   goal: 'Name PBFT’s three phases, and explain how a view change keeps whatever may have been decided.',
   setup: [
     {
-      atMs: 2290,
-      text: 'In *PBFT* one member is primary: **Ana**. She gives a request a number (pre-prepare). Then all vote twice, prepare and commit, and each vote needs three of four.',
-      highlight: /^(pre-prepare|prepare|commit) #2/,
-      sinceMs: 2150,
+      atMs: 2223,
+      text: 'In *PBFT* one member is primary: **Ana**. In phase one, *pre-prepare*, she gives a request the next number, and tells all backups.',
+      highlight: /^pre-prepare #2/,
+      sinceMs: 2100,
+    },
+    {
+      atMs: 2260,
+      text: 'In phase two, *prepare*, each backup tells everybody what it was given. Three matching signatures of four show that Ana gave this number to no other request.',
+      highlight: /^prepare #2/,
+      sinceMs: 2100,
+    },
+    {
+      atMs: 2340,
+      text: 'In phase three, *commit*, each says that it holds those signatures. After three commits the request is decided: any later primary will hear of it.',
+      highlight: /^commit #2/,
+      sinceMs: 2100,
     },
     {
       atMs: 3055,
@@ -71,6 +83,12 @@ export const story: Story = {
       text: 'The cabin is decided in view 1. The view change has cost a timeout and two message delays. Bo stays primary for as long as he serves requests.',
       highlight: /^commit/,
     },
+    {
+      atMs: 5000,
+      text: 'Every few numbers each signs a hash of its state: a *checkpoint*. With three signatures it is stable. Votes up to it are dropped, and the watermarks, between which a primary may assign numbers, move up.',
+      highlight: /^checkpoint/,
+      sinceMs: 4585,
+    },
   ],
   concept: {
     called:
@@ -108,11 +126,15 @@ export const story: Story = {
   view: {
     kinds: ['vote', 'log'],
     panel: (timeline, ms) => [
-      byDevice(timeline, ms, { title: 'Each replica’s state', columns: ['view', 'next number'] }, ({ own }) =>
-        ['view', 'next'].map(name => {
-          const text = own?.lines.find(({ word }) => word === name)?.value ?? '';
-          return { text, tone: text.includes(' prepared') ? 'lit' : undefined };
-        }),
+      byDevice(
+        timeline,
+        ms,
+        { title: 'Each replica’s state', columns: ['view', 'next number', 'watermarks'] },
+        ({ own }) =>
+          ['view', 'next', 'watermarks'].map(name => {
+            const text = own?.lines.find(({ word }) => word === name)?.value ?? '';
+            return { text, tone: text.includes(' prepared') ? 'lit' : undefined };
+          }),
       ),
       { type: 'logs' },
     ],
@@ -121,7 +143,7 @@ export const story: Story = {
     version: 1,
     seed: 'view-change',
     devices: ['Ana', 'Bo', 'Cleo', 'Dov'],
-    rules: { group: { engine: 'pbft' } },
+    rules: { group: { engine: 'pbft', earlyCheckpoints: true } },
     text: '',
     places: ['boat', 'cabin'],
     forMs: 6500,

@@ -123,13 +123,23 @@ export function merkleTrees(
   ms: number,
   devices: readonly [DeviceIndex, DeviceIndex],
 ): GraphBlock {
-  const trees = devices.map(device => timeline.knowledge(device, ms)?.merkle ?? { root: '', children: [] });
+  const trees = devices.map(
+    device => timeline.knowledge(device, ms)?.merkle ?? { root: '', children: [], leaves: [] },
+  );
   const toneOf = (hashOf: (tree: (typeof trees)[number]) => string | undefined) =>
     new Set(trees.map(hashOf)).size > 1 ? ('broken' as const) : ('muted' as const);
+  const branchOf = (leaf: string): number => Number.parseInt(leaf.charAt(0), 16);
+  const isShared = (leaf: string): number => Number(trees.every(({ leaves }) => leaves.includes(leaf)));
+  /** The edits in the branches that differ. Eight fit, and those that one side lacks go first. */
+  const opened = [...new Set(trees.flatMap(({ leaves }) => leaves))]
+    .filter(leaf => toneOf(tree => tree.children[branchOf(leaf)]) === 'broken')
+    .sort((a, b) => isShared(a) - isShared(b))
+    .slice(0, 8)
+    .sort();
   const nodes: GraphBlock['nodes'][number][] = [];
   const edges: GraphBlock['edges'][number][] = [];
-  for (const [at, { root, children }] of trees.entries()) {
-    const [rootY, childY] = at === 0 ? [12, 62] : [138, 88];
+  for (const [at, { root, children, leaves }] of trees.entries()) {
+    const [rootY, childY, leafY] = at === 0 ? [12, 54, 94] : [206, 164, 124];
     const from =
       nodes.push({
         text: `${timeline.nameOf(devices[at])}: root ${root}`,
@@ -145,14 +155,20 @@ export function merkleTrees(
         tone,
       });
     }
+    for (const [column, text] of opened.entries()) {
+      if (!leaves.includes(text)) continue;
+      const tone = toneOf(tree => tree.leaves.find(leaf => leaf === text));
+      const to = nodes.push({ text, x: (300 * (column + 0.5)) / opened.length, y: leafY, tone }) - 1;
+      edges.push({ from: children.length > 0 ? from + 1 + branchOf(text) : from, to, tone });
+    }
   }
   return {
     type: 'graph',
     title: 'Merkle trees',
-    height: 150,
+    height: 218,
     nodes,
     edges,
-    note: 'Red: the hashes differ. A small tree is one bucket, without branches.',
+    note: 'Red: the hashes differ. Only those branches are opened, and up to eight of their edits shown. A small tree is one bucket, without branches.',
   };
 }
 

@@ -103,6 +103,7 @@ export const story: Story = {
   view: {
     kinds: ['text'],
     hidesRoles: true,
+    isPictureCentral: true,
     badges: (timeline, ms, device) => {
       const known = timeline.knowledge(device, ms);
       return [

@@ -91,6 +91,7 @@ export const story: Story = {
   controls: [
     { setting: 'isolation', label: 'Isolation', options: ['snapshot', 'serializable', 'read-committed'] },
   ],
+  view: { isPictureCentral: true },
   experiment: {
     version: 1,
     seed: 'write-skew',

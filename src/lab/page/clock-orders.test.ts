@@ -25,7 +25,7 @@ const shown = (clock: (typeof clockNames)[number]) =>
 test('a wall clock puts an answer before its question; the others do not, and only the vector leaves open what is', () => {
   expect(Object.fromEntries(clockNames.map(clock => [clock, shown(clock)]))).toEqual({
     'wall clock': ['and 1 7.0 wrong', 'then 2 8.0', 'then 0 65.0'],
-    Lamport: ['and 0 1', 'and 2 1', 'then 1 2'],
+    Lamport: ['and 0 1', 'then 2 1', 'then 1 2'],
     hybrid: ['and 2 8.0', 'then 0 65.0', 'then 1 65.0 + 1'],
     vector: ['and 2 0·0·1', 'and 0 1·0·0', 'then 1 1·1·0'],
   });

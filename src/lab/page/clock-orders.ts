@@ -52,16 +52,17 @@ function byVector(writings: readonly Writing[]): readonly Writing[] {
 }
 
 export function placedBy(clock: ClockName, writings: readonly Writing[]): readonly Placed[] {
-  const order = clock === 'vector' ? byVector(writings) : writings.toSorted(compare[clock]);
+  const order =
+    clock === 'vector'
+      ? byVector(writings)
+      : writings.toSorted((a, b) => compare[clock](a, b) || a.device - b.device);
   return order.map((writing, at) => {
     const before = order[at - 1];
     return {
       writing,
       stamp: stampOf[clock](writing),
       isWrong: order.slice(at + 1).some(later => hadRead(writing, later)),
-      isAfter:
-        before !== undefined &&
-        (clock === 'vector' ? hadRead(writing, before) : compare[clock](before, writing) < 0),
+      isAfter: before !== undefined && (clock !== 'vector' || hadRead(writing, before)),
     };
   });
 }

@@ -50,7 +50,12 @@ export class Guide {
     const reached = this.scenes.findLastIndex(scene => isShown(scene) && scene.atMs <= stage.ms);
     const at = reached === -1 ? this.scenes.findIndex(isShown) : reached;
     this.trying = at === -1 ? story.tries.find(isShown) : undefined;
-    this.at = this.trying === undefined ? Math.max(0, at) : this.scenes.length;
+    // After a control was changed no scene is shown exactly, but the steps and the moment are a scene's.
+    const near = this.scenes.findIndex(
+      ({ atMs, change }) =>
+        atMs === stage.ms && isSame(changed(story.experiment, change).steps, stage.experiment.steps),
+    );
+    this.at = this.trying === undefined ? Math.max(0, at === -1 ? near : at) : this.scenes.length;
     this.#expected = changed(story.experiment, (this.trying ?? this.scene)?.change);
   }
 
@@ -74,6 +79,13 @@ export class Guide {
       };
     return this.#compared.differs;
   }
+  /** More than a control was changed, so Next would discard the visitor's work. */
+  get hasOwnSteps(): boolean {
+    return (
+      this.isModified &&
+      !isSame({ ...this.stage.experiment, forMs: 0, rules: 0 }, { ...this.#expected, forMs: 0, rules: 0 })
+    );
+  }
   isOwn(step: Step): boolean {
     return !this.#expected.steps.some(planned => planned.atMs === step.atMs && isSame(planned, step));
   }
@@ -96,7 +108,7 @@ export class Guide {
   }
   /** Next and Back. They do nothing where they would discard the visitor's own steps. */
   move(direction: 1 | -1): void {
-    if (this.isModified) return;
+    if (this.hasOwnSteps) return;
     if (this.trying === undefined) this.go(this.at + direction);
     else if (direction === -1) this.go(this.at);
   }

@@ -129,7 +129,8 @@ export class LabClocks extends LitElement {
         )}
       </dl>
       <p class="legend">
-        → earlier by this clock. ? concurrent. Red: ordered before an edit that its author had read.
+        → earlier by this clock; ties go by device. ? concurrent. Red: ordered before an edit that its author
+        had read.
       </p>`;
   }
 }

@@ -70,9 +70,20 @@ test('a control changes a setting of the protocol, and a device offers its reque
   await open('gossip', 300);
   await userEvent.selectOptions(page.getByRole('combobox', { name: 'Fan-out' }), '4');
   await expect.poll(() => played.at(-1)?.rules.protocol?.settings).toEqual({ fanout: 4 });
+  await expect.element(page.getByRole('button', { name: 'Next', exact: true })).toBeVisible();
   await userEvent.click(page.getByRole('button', { name: /^Bo / }));
   await userEvent.click(page.getByRole('button', { name: 'start a rumour', exact: true }));
   await expect
     .poll(() => played.at(-1)?.steps[0])
     .toEqual({ atMs: 300, type: 'ask', device: 1, request: 'start a rumour' });
+});
+
+test('R and W cannot exceed N, and follow it down', async () => {
+  await open('quorum-overlap', 1499);
+  const control = (name: string) => page.getByRole('combobox', { name, exact: true });
+  await expect.element(control('R').getByRole('option', { name: '4' })).toBeDisabled();
+  await userEvent.selectOptions(control('R'), '3');
+  await expect.poll(() => played.at(-1)?.rules.protocol?.settings).toMatchObject({ r: 3 });
+  await userEvent.selectOptions(control('N'), '2');
+  await expect.poll(() => played.at(-1)?.rules.protocol?.settings).toMatchObject({ n: 2, r: 2, w: 1 });
 });

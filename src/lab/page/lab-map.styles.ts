@@ -318,10 +318,21 @@ export const styles = css`
     display: inline;
   }
   /* Where there is room for one, what a user was told; the ring says who leads. */
-  .below .role:has(~ .booking),
-  .below:not(.middle) .badge:has(~ .booking),
+  .ground:not(.protocol) .below .role:has(~ .booking),
+  .ground:not(.protocol) .below:not(.middle) .badge:has(~ .booking),
+  .crowd .below .badge:has(~ .booking),
   .below:not(.middle) .role:has(~ .badge ~ .badge) {
     display: none;
+  }
+  /* A protocol's roles and badges are its lesson, so they share lines instead. */
+  .protocol:not(.crowd) .below .says {
+    flex-flow: row wrap;
+    gap: 0 4px;
+    align-items: baseline;
+    justify-content: center;
+  }
+  .protocol .below .booking {
+    margin-top: 2px;
   }
   .below .booking {
     max-width: none;

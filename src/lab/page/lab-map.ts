@@ -269,7 +269,7 @@ export class LabMap extends LitElement {
       return one !== undefined && other !== undefined && one !== other;
     };
     return html`<div
-      class="ground ${timeline.devices.length > crowdMin ? 'crowd' : ''} ${this.highlighted.length > 0 ? 'highlights' : ''}"
+      class="ground ${timeline.recording.frames ? 'protocol' : ''} ${timeline.devices.length > crowdMin ? 'crowd' : ''} ${this.highlighted.length > 0 ? 'highlights' : ''}"
       @pointerdown=${(event: PointerEvent) => this.#down(event)}
       @pointermove=${(event: PointerEvent) => this.#move(event)}
       @pointerup=${(event: PointerEvent) => this.#up(event)}

@@ -164,6 +164,22 @@ export const styles = css`
       grid-template-columns: 276px minmax(0, 1fr) 300px;
     }
   }
+  @media (min-width: 1200px) and (min-height: 500px) {
+    .picture-central {
+      grid-template-areas: 'story aside map' 'story loom loom';
+      grid-template-columns: 336px minmax(0, 1fr) 380px;
+    }
+    .picture-central aside {
+      border-right: 1px solid var(--line);
+      border-left: 0;
+    }
+    .picture-central .tools {
+      justify-content: end;
+    }
+    .picture-central .tools p {
+      display: none;
+    }
+  }
 
   /* A phone: the map stays, the story goes by under it; turned, the Loom alone. */
   @media (max-width: 699px) {

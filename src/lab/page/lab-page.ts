@@ -36,7 +36,7 @@ import type { LabLink } from './lab-link.ts';
 import type { LabShare, ShownPicture } from './lab-share.ts';
 import { styles } from './lab-page.styles.ts';
 import { OpenedPlays } from './opened-plays.ts';
-import { prose } from './prose.ts';
+import { verdictLine } from './verdict-line.ts';
 import { Related } from '../../loom/related.ts';
 import { Stage, type Play } from './stage.ts';
 import type { Stand } from './worlds.ts';
@@ -283,10 +283,7 @@ export class LabPage extends LitElement {
       return html`<p class="verdict broken" role="status">
         ${icons.warning}<span>This could not be run: ${failure}</span>
       </p>`;
-    if (verdict === undefined) return html`<p class="verdict"></p>`;
-    return html`<p class="verdict ${verdict.holds ? 'safe' : 'broken'}" role="status">
-      ${verdict.holds ? icons.check : icons.warning}<span>${prose(verdict.words)}</span>
-    </p>`;
+    return verdict === undefined ? html`<p class="verdict"></p>` : verdictLine(verdict);
   }
 
   #asTable(picture: Picture): TemplateResult {
@@ -397,6 +394,7 @@ export class LabPage extends LitElement {
     const following = inOrder[inOrder.findIndex(({ id }) => id === guide?.story.id) + 1];
     return html`${this.#head(stage)}
       <main
+        class=${this.#view.isPictureCentral ? 'picture-central' : ''}
         aria-busy=${stage?.isWaiting === false ? 'false' : 'true'}
         @step-taken=${({ detail }: CustomEvent<Action>) => stage?.act(detail)}
         @rules-chosen=${({ detail }: CustomEvent<Rules>) => stage?.playBy(detail)}

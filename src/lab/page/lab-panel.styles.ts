@@ -2,10 +2,22 @@ import { css } from 'lit';
 
 export const styles = css`
   :host {
-    display: grid;
+    display: flex;
+    flex-wrap: wrap;
     gap: 16px;
     font-size: 14px;
     line-height: 19px;
+  }
+  :host > * {
+    flex: 1 1 100%;
+    min-width: 0;
+  }
+  /* In the centre of the page, a drawing grows and the next block stands beside it. */
+  :host > :is(.graph, .chart) {
+    flex: 3 1 390px;
+  }
+  :host > :is(.graph, .chart) + section {
+    flex: 1 1 200px;
   }
   h2 {
     margin-bottom: 4px;
@@ -119,9 +131,9 @@ export const styles = css`
   tr:has([aria-pressed='true']) {
     background: var(--thread-soft);
   }
-  .bars {
+  div.bars {
     display: grid;
-    grid-template-columns: auto minmax(80px, 1fr) auto;
+    grid-template-columns: auto minmax(60px, 1fr) auto;
     gap: 3px 8px;
     align-items: center;
   }
@@ -160,7 +172,7 @@ export const styles = css`
   svg {
     display: block;
     width: 100%;
-    max-width: 360px;
+    max-height: max(260px, 42vh);
   }
   text {
     font: 400 11.5px var(--ui);

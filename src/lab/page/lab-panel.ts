@@ -74,17 +74,22 @@ export class LabPanel extends LitElement {
     </table>`;
   }
 
-  #control({ setting, label, options }: Control): TemplateResult {
+  #control({ setting, label, options, atMost }: Control): TemplateResult {
     const { experiment } = this.timeline.recording;
+    const before = experiment.rules.protocol?.settings ?? {};
     const choose = (event: Event): void => {
       const value = options[(event.currentTarget as HTMLSelectElement).selectedIndex];
-      if (value !== undefined)
-        tell(this, 'rules-chosen', changed(experiment, { settings: { [setting]: value } }).rules);
+      if (value === undefined) return;
+      const settings = { [setting]: value };
+      for (const other of this.controls)
+        if (other.atMost === setting)
+          settings[other.setting] = Math.min(Number(value), Number(before[other.setting]));
+      tell(this, 'rules-chosen', changed(experiment, { settings }).rules);
     };
-    const current = experiment.rules.protocol?.settings[setting];
+    const [current, most] = [before[setting], atMost === undefined ? Infinity : Number(before[atMost])];
     return html`<label
       >${label}<select @change=${choose}>
-        ${options.map(option => html`<option .selected=${option === current}>${option}</option>`)}
+        ${options.map(option => html`<option .selected=${option === current} ?disabled=${Number(option) > most}>${option}</option>`)}
       </select></label
     >`;
   }
@@ -95,7 +100,7 @@ export class LabPanel extends LitElement {
       { title, note }: { title: string; note?: string | undefined },
       body: TemplateResult,
     ): TemplateResult =>
-      html`<section>
+      html`<section class=${item.type}>
         <h2>${title}</h2>
         ${body}${note === undefined ? nothing : html`<p class="note">${note}</p>`}
       </section>`;

@@ -135,7 +135,7 @@ export class LabStory extends LitElement {
   }
 
   override render(): TemplateResult {
-    const { story, isModified } = this.guide;
+    const { story, isModified, hasOwnSteps } = this.guide;
     const at = modules.findIndex(({ id }) => id === story.module);
     return html`<article>
       <header>
@@ -143,7 +143,13 @@ export class LabStory extends LitElement {
         <h1>${story.title}</h1>
         <p class="subtitle">${story.subtitle}</p>
       </header>
-      ${isModified ? this.#own() : this.#told()}
+      ${hasOwnSteps ? this.#own() : this.#told()}
+      ${
+        isModified && !hasOwnSteps
+          ? html`<p class="aside">The picture shows your settings. Next returns to the story’s.</p>
+              <button type="button" class="button" @click=${() => this.guide.startOver()}>Start over</button>`
+          : nothing
+      }
     </article>`;
   }
 }

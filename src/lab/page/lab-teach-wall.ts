@@ -1,8 +1,7 @@
 /** The Lab on a projector: one scene, its picture and the time, in letters that the last row can read. */
-import { LitElement, html, nothing, type TemplateResult } from 'lit';
+import { LitElement, html, type TemplateResult } from 'lit';
 import { customElement, property } from 'lit/decorators.js';
 import { base, tones } from '../../ui/base.styles.ts';
-import { icons } from '../../ui/icons.ts';
 import { SizeController } from '../../loom/size-controller.ts';
 import { secondsOf } from '../../loom/words.ts';
 import type { View } from '../story.ts';
@@ -12,6 +11,7 @@ import './lab-panel.ts';
 import { styles } from './lab-teach-wall.styles.ts';
 import { prose } from './prose.ts';
 import { paces, type Play } from './stage.ts';
+import { verdictLine } from './verdict-line.ts';
 
 /** The map and the panel are drawn for a screen of this height, and enlarged. */
 const drawnHeightPx = 550;
@@ -29,7 +29,7 @@ export class LabTeachWall extends LitElement {
   #text(): TemplateResult {
     const { guide } = this;
     const { story, scene, trying, isAnswered } = guide;
-    if (guide.isModified)
+    if (guide.hasOwnSteps)
       return html`<p>
         This run differs from the story.
         <button type="button" class="link" @click=${() => guide.startOver()}>Start over</button>
@@ -93,7 +93,7 @@ export class LabTeachWall extends LitElement {
     const scale = Math.max(1, this.#sized.size.height / drawnHeightPx);
     const enlarged = `width: ${(100 / scale).toFixed(2)}%; height: ${(100 / scale).toFixed(2)}%; transform: scale(${scale.toFixed(3)})`;
     return html`<section class="says" aria-label="The story" aria-live="polite">
-        <h1>${guide.story.title}</h1>
+        <h1>${guide.story.title}${guide.isModified && !guide.hasOwnSteps ? ', with your settings' : ''}</h1>
         ${this.#text()}
       </section>
       <div class="map">
@@ -118,10 +118,7 @@ export class LabTeachWall extends LitElement {
           ></lab-panel>
         </div>
       </div>
-      <p class="verdict ${verdict?.holds === false ? 'broken' : 'safe'}" role="status">
-        ${verdict === undefined ? nothing : html`${verdict.holds ? icons.check : icons.warning}<span>${prose(verdict.words)}</span>`}
-      </p>
-      ${this.#time()}`;
+      ${verdictLine(verdict)} ${this.#time()}`;
   }
 }
 

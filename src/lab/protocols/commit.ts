@@ -120,7 +120,7 @@ export const protocol: Protocol<Uint8Array> = setup => {
         words = `Blocked: ${list(blocked.map(device => names[device] ?? ''))}, waiting for ${blockersOf(blocked[0] ?? 0)}.`;
       else if (ended > 0 && ended === participants.length)
         words = committed.length > 0 ? 'All have committed.' : 'All have aborted.';
-      return { holds: true, words };
+      return { holds: true, isBlocked: blocked.length > 0, words };
     },
   };
 };

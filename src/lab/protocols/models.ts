@@ -2,7 +2,7 @@
  * A store that serves whichever version a request names, so that a visitor can make any history.
  * The checker of consistency levels judges it against every model of the map.
  */
-import type { Block, Span } from '../../experiment/picture.ts';
+import type { Block } from '../../experiment/picture.ts';
 import { checkLevel, type LevelVerdict } from '../../sim/histories/transactions/axioms.ts';
 import type { MicroOperation, RecordedTransaction } from '../../sim/histories/transactions/history.ts';
 import { models, separations, type Model, type Separation } from '../experiments/model-map.ts';
@@ -152,14 +152,17 @@ export const protocol: Protocol<Message> = setup => {
     note: 'An arrow leads to a weaker model. Struck out: violated. Left: transactions; right: single operations.',
   });
   const sessions = (): Block => ({
-    type: 'table',
-    title: 'The history (r x0: reads version 0 of x)',
-    rows: setup.names.flatMap((text, device) => {
-      const own = history
-        .filter(({ process }) => process === device)
-        .map((one): Span => ({ text: `[${one.text}] ` }));
-      return own.length === 0 ? [] : [{ head: { text, device }, cells: [own] }];
-    }),
+    type: 'bars',
+    title: 'The history, in real time',
+    range: [history[0]?.invoked ?? 0, history.at(-1)?.returned ?? 1],
+    rows: history.map(({ process: device, text, invoked = 0, returned = 0 }) => ({
+      label: setup.names[device] ?? '',
+      device,
+      text,
+      from: invoked,
+      to: returned,
+    })),
+    note: 'r x0 reads version 0 of x.',
   });
   return {
     install: device => (device === server ? serve : client),

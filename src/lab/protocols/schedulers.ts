@@ -2,7 +2,7 @@
  * The first device is a database under one of three schedulers. The others are doctors, each of whom
  * goes off call only after reading that another is on call. A doctor is off once their list has an element.
  */
-import type { Span } from '../../experiment/picture.ts';
+import type { GraphBlock, Span } from '../../experiment/picture.ts';
 import { checkTransactions, violations } from '../../sim/histories/transactions/check.ts';
 import type { Scheduled } from '../../sim/schedulers/scheduler.ts';
 import { Session, type Operation } from '../../sim/schedulers/session.ts';
@@ -34,6 +34,9 @@ export const protocol: Protocol<Message> = setup => {
   const doctors = names.slice(1);
   const schedule: { readonly from: number; readonly step: Span }[] = [];
   let waiting: { readonly from: number; readonly call: Call }[] = [];
+  /** Edges of the waits-for graph, by transaction. A deadlock stays in the picture until the next wait. */
+  const waitsFor = new Map<string, readonly string[]>();
+  let deadlock: typeof waitsFor | undefined;
   let [transactions, lastAbort] = [0, ''];
   const isOff = (doctor: string): boolean =>
     session.history.some(
@@ -45,10 +48,14 @@ export const protocol: Protocol<Message> = setup => {
     const run = (from: number, call: Call, isNew: boolean): boolean => {
       const result = session.step(call.id, call.operation);
       if (result.type === 'wait') {
+        waitsFor.set(call.id, result.holders);
+        if (isNew) deadlock = undefined;
         if (isNew) schedule.push({ from, step: { text: `${wordsOf(call)}: waits`, tone: 'waiting' } });
         return false;
       }
       const isAbort = result.type === 'abort';
+      if (isAbort && result.reason === 'deadlock') deadlock = new Map(waitsFor).set(call.id, result.others);
+      waitsFor.delete(call.id);
       if (isAbort) lastAbort = `${names[from] ?? ''} was aborted: ${reasonOf(result)}.`;
       schedule.push({
         from,
@@ -121,9 +128,38 @@ export const protocol: Protocol<Message> = setup => {
     };
   }
 
+  function waitsForGraph(): GraphBlock {
+    const indexOf = (id: string): number => doctors.indexOf(id.slice(0, id.lastIndexOf(' ')));
+    return {
+      type: 'graph',
+      title: deadlock ? 'The waits-for graph at the deadlock' : 'The waits-for graph',
+      height: 90,
+      hasArrows: true,
+      nodes: doctors.map((text, at) => {
+        const angle = (2 * Math.PI * at) / doctors.length;
+        return {
+          text,
+          device: at + 1,
+          x: Math.round(150 - 100 * Math.cos(angle)),
+          y: Math.round(45 + 34 * Math.sin(angle)),
+        };
+      }),
+      edges: [...(deadlock ?? waitsFor)].flatMap(([id, holders]) =>
+        holders.map(holder => ({
+          from: indexOf(id),
+          to: indexOf(holder),
+          text: `waits for ${doctors[indexOf(holder)] ?? ''}’s lock`,
+          tone: deadlock ? 'broken' : 'waiting',
+        })),
+      ),
+      note: 'A cycle is a deadlock.',
+    };
+  }
+
   return {
     install: device => (device === database ? serve : doctor),
     panel: () => [
+      ...(name === '2PL' ? [waitsForGraph()] : []),
       {
         type: 'table',
         title: 'The schedule at the database',

@@ -46,6 +46,7 @@ const shortHash = (tree: Subtree | undefined): string =>
 const merkleOf = (tree: Subtree): NonNullable<Knowledge['merkle']> => ({
   root: shortHash(tree),
   children: tree.count > bucketKeysMax ? tree.children().map(shortHash) : [],
+  leaves: Array.from(tree.keys(), key => key.slice(0, 4)),
 });
 
 export class KnowledgeLog implements SyncChecker {

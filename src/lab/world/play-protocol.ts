@@ -123,11 +123,11 @@ class ProtocolWorld<Message> implements PlayedEngine, Clients {
       this.frames.push({ atMs, blocks: JSON.parse(panel) as readonly Block[] });
       this.#lastPanel = panel;
     }
-    const { holds, words } = this.#run.verdict();
+    const { holds, isBlocked, words } = this.#run.verdict();
     const last = this.verdicts.at(-1);
     if (last?.holds === holds && last.words === words) return;
     if (last?.atMs === atMs) this.verdicts.pop();
-    this.verdicts.push({ atMs, holds, words, shownBy: [] });
+    this.verdicts.push({ atMs, holds, words, shownBy: [], ...(isBlocked && { isBlocked }) });
   }
 
   /** A device shows its latest request, and then the answer to it. */

@@ -26,7 +26,7 @@ import { Pages } from './verdicts/pages.ts';
 import { truths, type Truth } from './truths.ts';
 import { verdictsOf } from './verdicts/verdicts.ts';
 import { Wires } from './wires.ts';
-import { Writings } from './writings.ts';
+import { withStamps, Writings } from './writings.ts';
 
 /** By then somebody leads, or nobody can. */
 const leaderWithinMs = 10_000;
@@ -220,7 +220,7 @@ export class Playing {
       beginsMs: this.#beginsMs,
       endsMs,
       messages: messages.finish(),
-      knots: knots.all,
+      knots: withStamps(knots.all, experiment, writings.all),
       writings: writings.all,
       bookings: this.#bookings.finish(endsMs),
       faults: this.#steps.finish(endsMs),

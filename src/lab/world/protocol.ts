@@ -68,7 +68,7 @@ export interface Run<Message> {
   install(device: DeviceIndex): (host: Host<Message>) => Process<Message>;
   /** Is copied into the recording whenever it differs, so it should not change with time alone. */
   panel(): readonly Block[];
-  verdict(): { readonly holds: boolean; readonly words: Prose };
+  verdict(): { readonly holds: boolean; readonly isBlocked?: boolean; readonly words: Prose };
 }
 
 export type Protocol<Message = unknown> = (setup: Setup) => Run<Message>;

@@ -10,6 +10,7 @@ import { protocol as leaderLease } from '../protocols/leader-lease.ts';
 import { protocol as logoot } from '../protocols/logoot.ts';
 import { protocol as models } from '../protocols/models.ts';
 import { protocol as outbox } from '../protocols/outbox.ts';
+import { protocol as raftLog } from '../protocols/raft-log.ts';
 import { protocol as replication } from '../protocols/replication.ts';
 import { protocol as schedulers } from '../protocols/schedulers.ts';
 import { protocol as sets } from '../protocols/sets.ts';
@@ -30,6 +31,7 @@ export const protocols: Readonly<Record<string, Protocol>> = {
   'interval-tree-clocks': intervalTreeClocks,
   'leader-lease': leaderLease,
   logoot,
+  'raft-log': raftLog,
   schedulers,
   replication,
   sets,

@@ -13,8 +13,8 @@ import type { SyncChecker } from '../../sim/checker.ts';
 import { epochMs } from '../../sim/device-clock.ts';
 import type { ReplicaProcess } from '../../sim/sync/replica-process.ts';
 import type { World } from '../../sim/sync/world.ts';
-import type { DeviceIndex } from '../../experiment/experiment.ts';
-import type { Writing } from '../../experiment/recording.ts';
+import type { DeviceIndex, Experiment } from '../../experiment/experiment.ts';
+import type { Knot, Writing } from '../../experiment/recording.ts';
 import type { Cast } from './cast.ts';
 
 interface Clocks {
@@ -106,4 +106,19 @@ export class Writings implements SyncChecker {
     }
     return counts;
   }
+}
+
+/** Where a wall clock is wrong, each edit on the timeline shows its Lamport time and its vector. */
+export function withStamps(
+  knots: readonly Knot[],
+  { steps }: Experiment,
+  writings: readonly Writing[],
+): readonly Knot[] {
+  if (!steps.some(({ type }) => type === 'clock')) return knots;
+  return knots.map(knot => {
+    const edit =
+      knot.kind === 'writes' &&
+      writings.find(({ device, atMs }) => device === knot.device && atMs >= knot.atMs);
+    return edit ? { ...knot, label: `Lamport ${edit.lamport}, [${edit.vector.join(' ')}]` } : knot;
+  });
 }

@@ -40,7 +40,13 @@ export const caspaxos: PlayedEngine = {
     if (!voters.includes(id)) return undefined;
     const disk = new MemoryRegisters();
     return (host, random) =>
-      new RegisterMember(new Registers({ id, members: voters, random }, disk), disk, voters, host, nameOf);
+      new RegisterMember(
+        new Registers({ id, members: voters, random, mode: 'classic' }, disk),
+        disk,
+        voters,
+        host,
+        nameOf,
+      );
   },
   saidIn: (bytes, nameOf) => {
     const decoded = decodeMessage(bytes);

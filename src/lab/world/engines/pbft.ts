@@ -24,6 +24,16 @@ export const pbft: PlayedEngine = {
   },
 };
 
+export const pbftWithEarlyCheckpoints: PlayedEngine = {
+  ...pbft,
+  store(id, voters, nameOf) {
+    const kind = kindOf(hash, voters);
+    const run: typeof kind.run = (config, ...rest) =>
+      kind.run({ ...config, snapshotEveryEntries: 3 }, ...rest);
+    return storeOnALog({ kind: { ...kind, founded, run }, see, sign: signingAs(id, nameOf) }, id, voters);
+  },
+};
+
 function markOf(
   { id, view, primary, isChangingView, height }: PbftDriver,
   last: ReturnType<PbftDriver['decision']>,

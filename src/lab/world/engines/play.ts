@@ -5,6 +5,7 @@ import type { Recording, Verdict } from '../../../experiment/recording.ts';
 import { judgeBookings } from '../verdicts/bookings.ts';
 import type { Played } from '../verdicts/verdicts.ts';
 import { engines } from './engines.ts';
+import { pbftWithEarlyCheckpoints } from './pbft.ts';
 import { People } from './people.ts';
 import { runGroup } from './run.ts';
 
@@ -12,7 +13,9 @@ export function playGroup(experiment: Experiment): Recording {
   const { devices, rules } = experiment;
   assert(rules.group !== undefined, 'the experiment names a consensus engine');
   const twins: readonly DeviceIndex[] = rules.group.twins ?? [];
-  const played = runGroup(experiment, engines[rules.group.engine], group => new People(group, devices));
+  const { engine: name, earlyCheckpoints } = rules.group;
+  const engine = name === 'pbft' && earlyCheckpoints ? pbftWithEarlyCheckpoints : engines[name];
+  const played = runGroup(experiment, engine, group => new People(group, devices));
   // What a liar's users are told is worth nothing.
   const honest = played.bookings.filter(({ device }) => !twins.includes(device));
   return { ...played, verdicts: withEvidence(judgeBookings({ ...played, bookings: honest }), played, twins) };

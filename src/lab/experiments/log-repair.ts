@@ -1,0 +1,130 @@
+import type { Story } from '../story.ts';
+import { ask } from './ask.ts';
+import { endsWith, isEver } from './expectations.ts';
+
+const [ana, bo, cleo] = [0, 1, 2];
+
+/** A deposed leader has the longest log, loses the election, and is repaired. */
+export const story: Story = {
+  id: 'log-repair',
+  title: 'Raft: log replication and repair',
+  subtitle: 'The longest log loses',
+  module: 'consensus',
+  terms: ['Raft', 'Log replication', 'Log matching', 'Election restriction'],
+  goal: 'Say which of two logs is more up to date, and repair a diverged log by the consistency check.',
+  setup: [
+    {
+      atMs: 2300,
+      text: '*Log replication*: **Ana** leads in term 2, and appends x. Each append names the index and term of the entry before it. A follower stores it only if it has that entry.',
+      highlight: /^append/,
+      sinceMs: 2000,
+    },
+    {
+      atMs: 2800,
+      text: 'Once a majority has x, it is committed. That check gives *log matching*: two logs with the same term at one index are equal up to there.',
+      highlight: /^stored/,
+      sinceMs: 2200,
+    },
+    {
+      atMs: 5900,
+      text: 'Ana is cut off, and appends y and z, which reach nobody. **Bo** is elected in term 3, and commits his own entry at #4. The logs have diverged.',
+    },
+  ],
+  question: 'Bo crashes. Ana returns with the longest log, and stands. Does Cleo vote for her?',
+  answers: [
+    {
+      words: 'Yes. Her log is longer.',
+      isRight: false,
+      reply: 'Then she would overwrite the committed entry at #4.',
+    },
+    {
+      words: 'No. Her last entry is older.',
+      isRight: true,
+      reply: 'The last term counts first, and the length only breaks a tie.',
+    },
+    {
+      words: 'Yes, if her term is higher.',
+      isRight: false,
+      reply: 'That makes Cleo consider her. The logs decide.',
+    },
+  ],
+  explanation: [
+    {
+      atMs: 8100,
+      text: 'Ana’s log ends in term 2, and Cleo’s in term 3, so Cleo refuses. By this *election restriction*, every leader has all committed entries.',
+      highlight: /^(vote|no)/,
+      sinceMs: 7500,
+    },
+    {
+      atMs: 9400,
+      text: '**Cleo** is elected, and sends her new entry, to follow #4 of term 3. Ana’s #4 is of term 2, so she reports a mismatch.',
+      highlight: /^(append|mismatch)/,
+      sinceMs: 8900,
+      isKey: true,
+    },
+    {
+      atMs: 9850,
+      text: 'Cleo steps back to #3, where the logs match. Ana deletes everything after it, and takes Cleo’s #4.',
+      highlight: /^(append|stored)/,
+    },
+    {
+      atMs: 11_500,
+      text: 'The two logs are equal again. Nobody was ever told that y or z had succeeded, so no promise is broken.',
+    },
+  ],
+  concept: {
+    called:
+      'This is Raft’s **log replication**. A leader never changes its own entries; it makes the followers’ logs match.',
+    paper:
+      'Ongaro and Ousterhout, *In Search of an Understandable Consensus Algorithm*, 2014, sections 5.3 and 5.4.1.',
+    usedIn: 'Bookings and the store.',
+    source: 'src/consensus/raft/follower.ts',
+  },
+  tries: [
+    {
+      title: 'Let Bo never stand',
+      text: 'No entry of a later term exists. What becomes of y and z?',
+      atMs: 3000,
+      change: { drop: step => step.type === 'ask' && step.device !== ana },
+      expect: endsWith(/^Committed up to #5.*none/),
+    },
+  ],
+  questions: [
+    {
+      asks: 'Why is it enough to compare one entry?',
+      answer:
+        'A term has one leader, who writes each index once. And the follower stored that entry after the same check.',
+    },
+  ],
+  view: { isPictureCentral: true },
+  experiment: {
+    version: 1,
+    seed: 'log-repair',
+    devices: ['Ana', 'Bo', 'Cleo'],
+    rules: { protocol: { name: 'raft-log', settings: {} } },
+    text: '',
+    places: [],
+    forMs: 12_000,
+    steps: [
+      ask(300, ana, 'stand'),
+      ask(2000, ana, 'write x'),
+      { atMs: 3200, type: 'part', groups: [[ana], [bo, cleo]] },
+      ask(3400, ana, 'write y'),
+      ask(3700, ana, 'write z'),
+      ask(4200, bo, 'stand'),
+      { atMs: 5950, type: 'heal' },
+      { atMs: 6100, type: 'kill', device: bo },
+      ask(7500, ana, 'stand'),
+      ask(8500, cleo, 'stand'),
+    ],
+    story: 'log-repair',
+  },
+  mustHappen: [
+    {
+      words: 'Ana does not lead again',
+      isSo: recording => !isEver({ device: ana, kind: 'leads', fromMs: 3000 })(recording),
+    },
+    endsWith(/^Committed up to #5.*: #4 of term 2, #5 of term 2\.$/),
+  ],
+  hash: '0',
+};

@@ -143,7 +143,7 @@ export abstract class ByzantineWorld<
       this.logs.sends(device, frame);
       if (afterMs === 0) super.send(device, to, frame);
       else
-        this.elsewhere(afterMs, () => {
+        this.schedule(afterMs, () => {
           super.send(device, to, frame);
         });
     }

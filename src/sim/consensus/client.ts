@@ -32,7 +32,7 @@ export interface ClientWorld<D> {
   unique(): number;
   later(device: D, ms: number, run: () => void): void;
   /** Beyond the device: it happens whatever becomes of it. */
-  elsewhere(ms: number, run: () => void): void;
+  schedule(ms: number, run: () => void): void;
   request(device: D, command: Command, done: (outcome: Outcome) => void): void;
   read(device: D, done: () => void): void;
   say(device: D, what: () => string): void;
@@ -247,7 +247,7 @@ export class Client<D extends ClientDevice> {
     // It looked, and then it takes a while, in which the tab may be paused.
     this.#world.later(this.#device, this.#random.below(60), () => {
       const travelsMs = this.#random.below(4) === 0 ? this.#random.below(6000) : 20;
-      this.#world.elsewhere(travelsMs, () => this.#world.operations.writes(lock, token));
+      this.#world.schedule(travelsMs, () => this.#world.operations.writes(lock, token));
     });
     if (this.#random.below(3) === 0) {
       const guarded = { type: 'holds', lock, token } as const;

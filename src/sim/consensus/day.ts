@@ -93,7 +93,7 @@ class DayOf implements CalmPlay {
       this.#begin(device);
       if (!this.#isAlwaysOn(device)) this.#lives(device);
     }
-    this.world.elsewhere(1000, () => this.#second());
+    this.world.schedule(1000, () => this.#second());
   }
   end(): void {
     const slow = this.#failovers.filter(ms => ms > failoverMaxMs).length;
@@ -125,12 +125,12 @@ class DayOf implements CalmPlay {
   }
   #lives(device: RaftDevice): void {
     // A median of eight minutes is a mean of 1.4427 times as much.
-    this.world.elsewhere(waitOf(this.#random, 1.4427 * medianLifeMs), () => this.#ends(device));
+    this.world.schedule(waitOf(this.#random, 1.4427 * medianLifeMs), () => this.#ends(device));
   }
   #ends(device: RaftDevice): void {
     const { devices, nowMs } = this.world;
     if (devices.filter(({ isUp }) => isUp).length <= upLeast) {
-      this.world.elsewhere(5000, () => this.#ends(device));
+      this.world.schedule(5000, () => this.#ends(device));
       return;
     }
     const led = device.driver?.isLeader === true && this.world.leader === device;
@@ -139,7 +139,7 @@ class DayOf implements CalmPlay {
     this.#changedMs.set(device, nowMs);
     if (led && configuration !== undefined && this.#isVisibleMajority(configuration.incoming))
       this.#leaderGoneMs ??= nowMs;
-    this.world.elsewhere(waitOf(this.#random, this.#day.absenceMs), () => {
+    this.world.schedule(waitOf(this.#random, this.#day.absenceMs), () => {
       this.world.start(device);
       this.#begin(device);
       this.#lives(device);
@@ -153,7 +153,7 @@ class DayOf implements CalmPlay {
   }
 
   #second(): void {
-    this.world.elsewhere(1000, () => this.#second());
+    this.world.schedule(1000, () => this.#second());
     if (this.world.nowMs > warmUpMs) this.#probe();
     const { leader } = this.world;
     if (leader?.driver === undefined) return;
@@ -183,7 +183,7 @@ class DayOf implements CalmPlay {
     const { life } = device;
     this.counts.locksAsked++;
     let isOver = false;
-    world.elsewhere(patienceMs, () => {
+    world.schedule(patienceMs, () => {
       // A person who closed the tab meanwhile does not count.
       if (!isOver && device.life !== life) this.counts.locksAsked--;
       isOver = true;

@@ -4,7 +4,7 @@ import type { EngineDriver, EngineDriverConfig } from '../../consensus/driver/dr
 import type { Engine } from '../../consensus/engine.ts';
 import type { MemberId } from '../../consensus/member.ts';
 import type { Signing } from '../../consensus/bft/outside.ts';
-import type { GroupClock } from './clock.ts';
+import { BaseDevice } from '../generic/device.ts';
 import type { GroupPlan } from './plan.ts';
 
 /** Members of one device: another store is another member. */
@@ -15,32 +15,15 @@ export const deviceOf = (member: MemberId): number => (member - 1) % membersOfDe
 /** Some engines ask for signatures. */
 export type AnyDriver<Change> = EngineDriver<Change, Engine<Change>, Signing>;
 
-export class Device<Change, Disk, Driver extends AnyDriver<Change>> {
-  readonly index: number;
-  readonly clock: GroupClock;
-  member: MemberId;
-  /** What is on it for good. */
-  disk: Disk;
+export class Device<Change, Disk, Driver extends AnyDriver<Change>> extends BaseDevice<Disk> {
   driver: Driver | undefined = undefined;
   client: { stop(): void } | undefined = undefined;
-  /** Counts starts, so that what was meant for an earlier one is known. */
-  life = 0;
   #stores = 0;
   writing: { readonly token: number; readonly changes: readonly Change[] } | undefined = undefined;
-  asleep = false;
-  /** What came while it slept. */
-  readonly deferred: (() => void)[] = [];
-  slowDiskUntilMs = 0;
   hiddenUntilMs = 0;
   /** The last era it was seen to lead in. */
   ledEra = 0;
 
-  constructor(index: number, clock: GroupClock, disk: Disk) {
-    this.index = index;
-    this.clock = clock;
-    this.member = memberOf(index, 0);
-    this.disk = disk;
-  }
   get isUp(): boolean {
     return this.driver !== undefined;
   }
@@ -56,13 +39,11 @@ export class Device<Change, Disk, Driver extends AnyDriver<Change>> {
       ...(plan.messageBytesMax === undefined ? {} : { messageBytesMax: plan.messageBytesMax }),
     };
   }
-  stop(): void {
+  override stop(): void {
     this.driver = undefined;
     this.client = undefined;
     this.writing = undefined;
-    this.deferred.length = 0;
-    this.asleep = false;
-    this.clock.goOn();
+    super.stop();
   }
   /** All that was stored is gone, and the member with it: it comes back as another. */
   loseStore(disk: Disk): void {

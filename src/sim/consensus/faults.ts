@@ -7,7 +7,7 @@ import type { GroupWorld } from './world.ts';
 
 export function scheduleFaults(world: GroupWorld): void {
   for (const fault of world.plan.faults)
-    world.elsewhere(fault.atMs, () => {
+    world.schedule(fault.atMs, () => {
       if (world.isCalm) return;
       world.counts.faults++;
       inflict(world, fault);
@@ -33,7 +33,7 @@ function inflict(world: GroupWorld, fault: GroupFault): void {
     case 'crash':
       if (!device.isUp) return;
       world.kill(device, fault.keepsWrite);
-      world.elsewhere(fault.downMs, () => world.start(device));
+      world.schedule(fault.downMs, () => world.start(device));
       return;
     case 'sleep':
       world.sleep(device, fault.forMs, fault.stops);
@@ -53,12 +53,12 @@ function inflict(world: GroupWorld, fault: GroupFault): void {
     case 'lose-store':
       if (!world.mayLose(device)) return;
       world.loseStore(device);
-      world.elsewhere(500, () => world.start(device));
+      world.schedule(500, () => world.start(device));
       return;
     case 'copy-store':
       if (fault.of === fault.device || !world.mayLose(device)) return;
       world.loseStore(device, world.devices[fault.of]);
-      world.elsewhere(500, () => world.start(device));
+      world.schedule(500, () => world.start(device));
       return;
     default:
       world.inflict(fault, device);
@@ -78,7 +78,7 @@ export function leadersGo(world: GroupWorld): void {
     world.cut(leader.index, index, world.nowMs + 4 * electionMs);
     world.cut(index, leader.index, world.nowMs + 4 * electionMs);
   }
-  world.elsewhere(4 * electionMs, () => {
+  world.schedule(4 * electionMs, () => {
     const next = world.leader;
     if (next !== undefined && next !== leader && !world.isCalm) world.sleep(next, 4 * electionMs, false);
   });

@@ -56,7 +56,7 @@ export class MultiPaxosWorld extends GroupWorld<SlotChange, MemorySlots, MultiPa
     this.did(leader, effects);
     // The group's host adds it again.
     if (result.ok && fault.kind === 'readd')
-      this.elsewhere(this.electionMs, () => {
+      this.schedule(this.electionMs, () => {
         const next = this.leader;
         if (next !== undefined && !next.asleep && !this.isCalm)
           this.#change({ ...fault, kind: 'add-voter' }, next);

@@ -40,7 +40,7 @@ export function inflictOnRaft(world: RaftWorld, fault: GroupFault, device: RaftD
     case 'priority':
       setPriority(device, fault.priority);
       world.say(device, () => `has priority ${fault.priority} for ${fault.forMs}`);
-      world.elsewhere(fault.forMs, () => {
+      world.schedule(fault.forMs, () => {
         setPriority(device, undefined);
       });
       return;
@@ -154,7 +154,7 @@ function committedOn(disk: MemoryLogStorage): {
  * operator would wait for.
  */
 function addAgain(world: RaftWorld, device: RaftDevice, empties: boolean, untilMs: number): void {
-  world.elsewhere(empties ? pollMs : world.electionMs / 2, () => {
+  world.schedule(empties ? pollMs : world.electionMs / 2, () => {
     const { leader } = world;
     if (world.isCalm || !device.isUp) return;
     if (empties && !clearStore(world, device)) {
@@ -178,13 +178,13 @@ function leaves(
   { device: how, atMs }: GroupFault & { device: number },
   leader: RaftDevice,
 ): void {
-  world.elsewhere(Math.floor(atMs) % leavesWithinMs, () => {
+  world.schedule(Math.floor(atMs) % leavesWithinMs, () => {
     if (world.isCalm || !leader.isUp) return;
     const forMs = 3 * world.electionMs;
     if (how % 2 === 0) world.sleep(leader, forMs, false);
     else {
       world.kill(leader, true);
-      world.elsewhere(forMs, () => world.start(leader));
+      world.schedule(forMs, () => world.start(leader));
     }
   });
 }

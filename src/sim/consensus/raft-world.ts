@@ -101,7 +101,7 @@ export class RaftWorld extends GroupWorld<LogChange, MemoryLogStorage, Driver, R
   protected override onStoreLost(device: RaftDevice): void {
     if (!device.cleared) super.onStoreLost(device);
     // As its interface would: it comes back as another member.
-    this.elsewhere(0, () => {
+    this.schedule(0, () => {
       if (!device.cleared) return;
       this.loseStore(device);
       this.start(device);

@@ -92,7 +92,7 @@ class Visits implements CalmPlay {
     const { world } = this;
     const device = world.devices[index] as RaftDevice;
     const at = (atMs: number, run: () => void): void =>
-      world.elsewhere(atMs, () => {
+      world.schedule(atMs, () => {
         if (!this.#isMeeting) run();
       });
     this.counts.visits++;
@@ -124,7 +124,7 @@ class Visits implements CalmPlay {
     if (device.driver?.isLeader === true) this.world.did(device, device.driver.handOver());
   }
   #attends(device: RaftDevice, life: number): void {
-    this.world.elsewhere(attendanceStepMinutes * minuteMs, () => {
+    this.world.schedule(attendanceStepMinutes * minuteMs, () => {
       if (device.life !== life || !device.isUp) return;
       const person = this.#personOf(device);
       person.attendance = attendedOnceMore(person.attendance, this.world.nowMs);
@@ -139,9 +139,9 @@ class Visits implements CalmPlay {
     const again = (): void => {
       if (world.leader !== undefined) this.#governor.govern(world.leader);
       this.#isGoverning = world.devices.some(({ isUp }) => isUp);
-      if (this.#isGoverning) world.elsewhere(governsEveryMs, again);
+      if (this.#isGoverning) world.schedule(governsEveryMs, again);
     };
-    world.elsewhere(governsEveryMs, again);
+    world.schedule(governsEveryMs, again);
   }
 
   // ── Wishes ────────────────────────────────────────────────────────────────────────────────────────────────

@@ -7,27 +7,23 @@
  * extends this one: engines.ts names them.
  */
 import { assertNever } from '../../base/assert.ts';
-import { SeededRandom } from '../../base/random.ts';
 import type { EngineDriverConfig, EngineKind } from '../../consensus/driver/driver.ts';
 import type { EngineDriverEffect, Outcome } from '../../consensus/driver/effects.ts';
 import type { MemberId } from '../../consensus/member.ts';
 import type { Command } from '../../consensus/machine/commands.ts';
 import type { Signing } from '../../consensus/bft/outside.ts';
 import { must } from '../checker.ts';
-import { EventHeap } from '../event-heap.ts';
-import { TraceHash } from '../trace-hash.ts';
+import { BaseWorld } from '../generic/base-world.ts';
 import { Client, type ClientWorld } from './client.ts';
 import { GroupClock } from './clock.ts';
 import { noCounts } from './counts.ts';
 import { deviceOf, memberOf, type AnyDriver, type Device } from './device.ts';
-import { Links } from './links.ts';
 import { Operations } from './operations.ts';
 import { Oracle } from './oracle.ts';
 import type { GroupFault, GroupPlan } from './plan.ts';
 
 /** A tab in the background: its timers come once a second. */
 const hiddenTimerMs = 1000;
-const slowDiskMs = [300, 4000] as const;
 /** A write that stalls: longer than an election timeout, at times than several. */
 const stallMs = [1000, 10_000] as const;
 /** One machine after the other, byte for byte with the oracle's. */
@@ -58,28 +54,23 @@ export abstract class GroupWorld<
   Disk = unknown,
   Driver extends AnyDriver<Change> = AnyDriver<Change>,
   D extends Device<Change, Disk, Driver> = Device<Change, Disk, Driver>,
-> implements ClientWorld<D> {
+>
+  extends BaseWorld<D>
+  implements ClientWorld<D>
+{
   readonly plan: GroupPlan;
   readonly kind: EngineKind<Change, Disk, Driver>;
   readonly devices: readonly D[];
   readonly oracle = new Oracle();
   abstract readonly logs: EngineChecker<D, Change>;
   readonly operations: Operations;
-  readonly hash = new TraceHash();
   readonly counts = noCounts();
-  nowMs = 0;
-  isCalm = false;
   /** How much longer than elsewhere what is to happen in the end may take. */
   readonly slowness: number = 1;
   #ofNextLeader: { ask(device: D): void } | undefined = undefined;
-  readonly #heap = new EventHeap();
-  readonly #random: SeededRandom;
-  readonly #links: Links;
-  readonly #disks: SeededRandom;
   readonly #asked = new Map<D, Map<string, (outcome: Outcome | undefined) => void>>();
   /** What was committed anywhere when a read was asked for. */
   readonly #reads = new Map<string, number>();
-  readonly #trace: ((line: string) => void) | undefined;
   #lanes = 0;
   #unique = 0;
 
@@ -90,12 +81,9 @@ export abstract class GroupWorld<
     device: (index: number, clock: GroupClock, disk: Disk) => D,
     trace?: (line: string) => void,
   ) {
+    super(`world ${plan.seed}`, trace);
     this.plan = plan;
     this.kind = kind;
-    this.#trace = trace;
-    this.#random = new SeededRandom(`world ${plan.seed}`);
-    this.#links = new Links(plan, this.#random.split('network'));
-    this.#disks = this.#random.split('disks');
     const { founders } = this;
     this.devices = Array.from({ length: plan.devices }, (_, index) => {
       const clock = new GroupClock(() => this.nowMs, plan.rates[index] ?? 1);
@@ -105,7 +93,7 @@ export abstract class GroupWorld<
   }
   protected begin(): void {
     for (const device of this.devices) this.start(device);
-    this.#heap.push(compareEveryMs, () => this.#compare(0));
+    this.schedule(compareEveryMs, () => this.#compare(0));
   }
 
   protected get founders(): readonly MemberId[] {
@@ -173,41 +161,12 @@ export abstract class GroupWorld<
   unique(): number {
     return ++this.#unique;
   }
-  say(device: D | undefined, what: () => string): void {
-    this.#trace?.(
-      `${(this.nowMs / 1000).toFixed(3)} ${device === undefined ? '-' : String(device.member)} ${what()}`,
-    );
-  }
-
-  run(untilMs: number): void {
-    while (this.#heap.nextMs <= untilMs) {
-      const event = this.#heap.pop();
-      if (event === undefined) break;
-      this.nowMs = event.atMs;
-      this.counts.events++;
-      event.run();
-    }
-    this.nowMs = Math.max(this.nowMs, untilMs);
-  }
-  elsewhere(ms: number, run: () => void): void {
-    this.#heap.push(this.nowMs + ms, run);
-  }
-  /** On this device, in this life of it; when it sleeps, as soon as it wakes. */
-  later(device: D, ms: number, run: () => void): void {
-    const { life } = device;
-    const now = (): void => {
-      if (device.life !== life || !device.isUp) return;
-      if (device.asleep) device.deferred.push(now);
-      else run();
-    };
-    this.elsewhere(ms, now);
-  }
 
   // ── Devices ───────────────────────────────────────────────────────────────────────────────────────────────
 
   start(device: D): void {
     if (device.isUp) return;
-    const driver = this.member(device, device.begin(this.plan, this.#random));
+    const driver = this.member(device, device.begin(this.plan, this.random));
     device.driver = driver;
     this.counts.restarts++;
     this.say(device, () => `starts, applied ${driver.machine.index}`);
@@ -217,7 +176,7 @@ export abstract class GroupWorld<
       device.client = new Client<D>(
         this,
         device,
-        this.#random.split(`client ${device.index}/${device.life}`),
+        this.random.split(`client ${device.index}/${device.life}`),
         ++this.#lanes,
       );
     this.#tickLater(device, driver);
@@ -241,23 +200,6 @@ export abstract class GroupWorld<
       () =>
         `has ${copied === undefined ? 'lost its store' : `a copy of ${copied.member}`}, and is another member`,
     );
-  }
-  sleep(device: D, forMs: number, stops: boolean): void {
-    if (!device.isUp || device.asleep) return;
-    device.asleep = true;
-    if (stops) device.clock.stop();
-    const { life } = device;
-    this.say(device, () => `sleeps for ${forMs}`);
-    this.elsewhere(forMs, () => {
-      if (device.life === life) this.wake(device);
-    });
-  }
-  wake(device: D): void {
-    if (!device.asleep) return;
-    device.asleep = false;
-    device.clock.goOn();
-    this.say(device, () => 'wakes');
-    for (const run of device.deferred.splice(0)) run();
   }
   #tickLater(device: D, driver: Driver): void {
     const dueMs = Math.max(0, device.clock.timeOf(driver.nextTickMs) - this.nowMs);
@@ -287,16 +229,14 @@ export abstract class GroupWorld<
       case 'persist': {
         const { token, changes } = effect;
         device.writing = { token, changes };
-        const { stalls, diskMs } = this.plan;
+        const { stalls } = this.plan;
         const hangs =
-          !this.isCalm && stalls?.device === device.index && this.#disks.fraction() < stalls.share;
-        const slow = this.nowMs < device.slowDiskUntilMs;
-        const [least, most] = hangs ? stallMs : slow ? slowDiskMs : diskMs;
-        this.later(device, least + this.#disks.below(most - least + 1), () => {
+          !this.isCalm && stalls?.device === device.index && this.diskRandom.fraction() < stalls.share;
+        this.later(device, this.writeMs(device, hangs ? stallMs : undefined), () => {
           this.#toDisk(device, changes);
           device.writing = undefined;
           // Between the disk and the tab there is a moment, too.
-          this.later(device, this.#disks.below(3), () => {
+          this.later(device, this.diskRandom.below(3), () => {
             if (device.driver !== undefined) this.did(device, device.driver.persisted(token));
           });
         });
@@ -377,18 +317,19 @@ export abstract class GroupWorld<
   // ── Network ───────────────────────────────────────────────────────────────────────────────────────────────
 
   cut(from: number, to: number, untilMs: number): void {
-    this.#links.cut(from, to, untilMs);
+    const links = (this.cutUntilMs[from] ??= []);
+    links[to] = Math.max(untilMs, links[to] ?? 0);
   }
   heal(): void {
-    this.#links.heal();
+    this.cutUntilMs.length = 0;
   }
   protected send({ index, member }: D, to: MemberId, bytes: Uint8Array): void {
     for (const place of this.placesOf(to, index))
-      for (const delayMs of this.#links.delays(index, place?.index ?? deviceOf(to), this.nowMs, this.isCalm))
-        this.elsewhere(delayMs, () => this.#arrive(index, member, place, to, bytes));
+      for (const delayMs of this.delaysMs(index, place?.index ?? deviceOf(to)))
+        this.schedule(delayMs, () => this.#arrive(index, member, place, to, bytes));
   }
   #arrive(index: number, from: MemberId, device: D | undefined, to: MemberId, bytes: Uint8Array): void {
-    if (device?.member !== to || this.#links.isCut(index, device.index, this.nowMs)) return;
+    if (device?.member !== to || this.isLinkCut(index, device.index)) return;
     const { driver, life } = device;
     if (driver === undefined) return;
     if (device.asleep) {
@@ -399,9 +340,7 @@ export abstract class GroupWorld<
         });
       return;
     }
-    this.counts.messages++;
-    this.hash.time(this.nowMs);
-    this.hash.bytes(bytes);
+    this.countDelivery(bytes);
     this.did(device, driver.receive(from, bytes));
   }
 
@@ -409,7 +348,7 @@ export abstract class GroupWorld<
 
   #compare(turn: number): void {
     this.oracle.compare(this.devices[turn % this.devices.length] as D);
-    this.elsewhere(compareEveryMs, () => this.#compare(turn + 1));
+    this.schedule(compareEveryMs, () => this.#compare(turn + 1));
   }
   get leader(): D | undefined {
     let best: D | undefined;

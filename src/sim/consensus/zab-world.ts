@@ -51,7 +51,7 @@ export class ZabWorld extends GroupWorld<HistoryChange, History, ZabDriver> {
     this.did(leader, effects);
     // The group's host adds it again.
     if (result.ok && fault.kind === 'readd')
-      this.elsewhere(this.electionMs, () => {
+      this.schedule(this.electionMs, () => {
         const next = this.leader;
         if (next !== undefined && !next.asleep && !this.isCalm)
           this.#change({ ...fault, kind: 'add-voter' }, next);

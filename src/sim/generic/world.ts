@@ -3,12 +3,10 @@
  * and disks, a network, and the faults of a plan. It is synchronous and knows no platform, so it
  * runs in a Worker too. ../README.md shows how to put a protocol on it.
  */
-import { SeededRandom } from '../../base/random.ts';
 import type { MemberId } from '../../consensus/member.ts';
 import { violationOf, type Outcome } from '../checker.ts';
 import { GroupClock } from '../consensus/clock.ts';
-import { EventHeap } from '../event-heap.ts';
-import { TraceHash } from '../trace-hash.ts';
+import { BaseWorld } from './base-world.ts';
 import { Device } from './device.ts';
 import type { Fault, Plan } from './plan.ts';
 import type {
@@ -22,62 +20,36 @@ import type {
   WorldOptions,
 } from './protocol.ts';
 
-/** The longest extra delay of a late message. */
-const lateMs = 6000;
-const slowDiskMs = [300, 4000] as const;
-
-export class World<P extends Process, D> {
+export class World<P extends Process, D> extends BaseWorld<Device<P, D>> {
   /** May be replaced during a run, to change latency, loss or disk speed. */
   plan: Plan;
   readonly devices: readonly Device<P, D>[];
   readonly members: readonly MemberId[];
-  /** Split it by name for each client or other concern. */
-  readonly random: SeededRandom;
-  readonly hash = new TraceHash();
   readonly counts = { events: 0, messages: 0, writes: 0, faults: 0, crashes: 0, restarts: 0, operations: 0 };
-  /** True time. */
-  nowMs = 0;
-  /** After `heal`: no more faults, loss or late messages. */
-  isCalm = false;
   readonly #protocol: Protocol<P, D>;
   readonly #options: WorldOptions;
-  readonly #heap = new EventHeap();
-  readonly #network: SeededRandom;
-  readonly #disks: SeededRandom;
-  /** For each directed link, until when it is cut. */
-  readonly #cutUntilMs: number[];
   #hasBegun = false;
   #requests = 0;
   #messages = 0;
 
   /** Processes start with the first `run`, so the protocol's hooks may refer to the world. */
   constructor(plan: Plan, protocol: Protocol<P, D>, options: WorldOptions = {}) {
+    super(`${protocol.name} ${plan.seed}`, options.trace);
     this.plan = plan;
     this.#protocol = protocol;
     this.#options = options;
-    this.random = new SeededRandom(`${protocol.name} ${plan.seed}`);
-    this.#network = this.random.split('network');
-    this.#disks = this.random.split('disks');
     this.devices = Array.from({ length: plan.devices }, (_, index) => {
       const clock = new GroupClock(() => this.nowMs, plan.rates[index] ?? 1);
       return new Device<P, D>(index, clock, protocol.newDisk(index + 1));
     });
     this.members = this.devices.map(({ member }) => member);
-    this.#cutUntilMs = Array.from({ length: plan.devices * plan.devices }, () => 0);
   }
 
   // ── Time ──────────────────────────────────────────────────────────────────────────────────────
 
-  run(untilMs: number): void {
+  override run(untilMs: number): void {
     if (!this.#hasBegun) this.#begin();
-    while (this.#heap.nextMs <= untilMs) {
-      const event = this.#heap.pop();
-      if (event === undefined) break;
-      this.nowMs = event.atMs;
-      this.counts.events++;
-      event.run();
-    }
-    this.nowMs = Math.max(this.nowMs, untilMs);
+    super.run(untilMs);
   }
   #begin(): void {
     this.#hasBegun = true;
@@ -97,24 +69,6 @@ export class World<P extends Process, D> {
       this.say(undefined, () => `VIOLATION ${violation.invariant}: ${violation.message}`);
     const { plan, nowMs: atMs, hash } = this;
     return { seed: plan.seed, violation, atMs, counts: { ...this.counts, ...counts }, hash: hash.toString() };
-  }
-  /** Runs in `ms` of true time, whatever happens to the devices. */
-  schedule(ms: number, run: () => void): void {
-    this.#heap.push(this.nowMs + ms, run);
-  }
-  /** Runs in `ms` unless the device's process has crashed by then; if it sleeps, when it wakes. */
-  later(device: Device<P, D>, ms: number, run: () => void): void {
-    const { life } = device;
-    const now = (): void => {
-      if (device.life !== life || device.process === undefined) return;
-      if (device.asleep) device.deferred.push(now);
-      else run();
-    };
-    this.schedule(ms, now);
-  }
-  /** Adds a line to the trace, if there is one. */
-  say(device: Device<P, D> | undefined, what: () => string): void {
-    this.#options.trace?.(`${(this.nowMs / 1000).toFixed(3)} ${device?.member ?? '-'} ${what()}`);
   }
   #report(event: WorldEvent): void {
     this.#options.watch?.(event, this.nowMs);
@@ -141,19 +95,16 @@ export class World<P extends Process, D> {
     device.stop();
     this.#report({ type: 'crashed', member: device.member });
   }
-  wake(device: Device<P, D>): void {
-    if (!device.asleep) return;
-    device.asleep = false;
-    device.clock.goOn();
-    this.#report({ type: 'woke', member: device.member });
-    for (const run of device.deferred.splice(0)) run();
+  override wake(device: Device<P, D>): void {
+    if (device.asleep) this.#report({ type: 'woke', member: device.member });
+    super.wake(device);
   }
   /** Cuts the link in one direction; with `forMs` 0, restores it. */
   cut(from: MemberId, to: MemberId, forMs: number): void {
-    this.#cutUntilMs[(from - 1) * this.devices.length + to - 1] = this.nowMs + forMs;
+    (this.cutUntilMs[from - 1] ??= [])[to - 1] = this.nowMs + forMs;
   }
   isCut(from: MemberId, to: MemberId): boolean {
-    return (this.#cutUntilMs[(from - 1) * this.devices.length + to - 1] ?? 0) > this.nowMs;
+    return this.isLinkCut(from - 1, to - 1);
   }
 
   /** Applies a fault now, whatever its `atMs`. */
@@ -183,21 +134,15 @@ export class World<P extends Process, D> {
       this.schedule(fault.downMs, () => {
         this.start(device);
       });
-    } else if (fault.type === 'sleep' && !device.asleep) {
-      device.asleep = true;
-      if (fault.stops) device.clock.stop();
-      const { life } = device;
-      this.schedule(fault.forMs, () => {
-        if (device.life === life) this.wake(device);
-      });
-    } else if (fault.type === 'slow-disk') device.slowDiskUntilMs = this.nowMs + fault.forMs;
+    } else if (fault.type === 'sleep' && !device.asleep) this.sleep(device, fault.forMs, fault.stops);
+    else if (fault.type === 'slow-disk') device.slowDiskUntilMs = this.nowMs + fault.forMs;
     else return false;
     return true;
   }
   /** Ends all faults for good. Dead devices stay dead. */
   heal(): void {
     this.isCalm = true;
-    this.#cutUntilMs.fill(0);
+    this.cutUntilMs.length = 0;
     this.say(undefined, () => 'heals');
     this.#report({ type: 'healed' });
     for (const device of this.devices) {
@@ -259,30 +204,21 @@ export class World<P extends Process, D> {
       this.#report({ type: 'persisted', member: device.member });
     };
     device.finishWrite = write;
-    const [least, most] = this.nowMs < device.slowDiskUntilMs ? slowDiskMs : this.plan.diskMs;
-    this.later(device, least + this.#disks.below(most - least + 1), () => {
+    this.later(device, this.writeMs(device), () => {
       write();
       this.input(device, process => process.persisted(token));
     });
   }
 
-  #chance(share: number): boolean {
-    return !this.isCalm && this.#network.fraction() < share;
-  }
   #send(from: MemberId, to: MemberId, bytes: Uint8Array): void {
-    const random = this.#network;
-    const { latencyMs, loss, duplicates, late } = this.plan;
-    const [least, most] = latencyMs;
-    const reason = this.isCut(from, to) ? 'partition' : this.#chance(loss) ? 'loss' : undefined;
-    for (let copies = reason === undefined && this.#chance(duplicates) ? 2 : 1; copies > 0; copies--) {
+    const delays = this.delaysMs(from - 1, to - 1);
+    for (const delayMs of delays.length > 0 ? delays : [undefined]) {
       const id = ++this.#messages;
       this.#report({ type: 'sent', id, from, to, bytes });
-      if (reason !== undefined) {
-        this.#report({ type: 'dropped', id, reason });
+      if (delayMs === undefined) {
+        this.#report({ type: 'dropped', id, reason: this.isCut(from, to) ? 'partition' : 'loss' });
         return;
       }
-      let delayMs = least + random.below(most - least + 1) + random.fraction();
-      if (this.#chance(late)) delayMs += random.below(lateMs);
       this.schedule(delayMs + (this.#protocol.extraLatencyMs?.(from, to) ?? 0), () => {
         this.#arrive(id, from, to, bytes);
       });
@@ -295,9 +231,7 @@ export class World<P extends Process, D> {
       return;
     }
     this.later(device, 0, () => {
-      this.counts.messages++;
-      this.hash.time(this.nowMs);
-      this.hash.bytes(bytes);
+      this.countDelivery(bytes);
       this.#report({ type: 'delivered', id });
       this.input(device, process => process.receive(from, bytes));
     });

@@ -253,7 +253,7 @@ function drawBookings(
     const choices =
       booking.label === undefined
         ? [`${place} ${bookingWords[state]}`, bookingWords[state]]
-        : [booking.label, place];
+        : [booking.label, isAnswer(booking) ? booking.words : place];
     // It makes way for an event that lies on the bar.
     for (let shift = 0; shift < room; shift += 12) {
       const label = fitting(context, labels, choices, from + 6 + shift, y + barPx / 2, room - shift);

@@ -121,6 +121,7 @@ export const story: Story = {
       ask(5000, ana, 'stand'),
       ...links(betweenAppendsMs, 'cut', ana, cleo),
       { atMs: 7200, type: 'kill', device: ana },
+      ...links(7200, 'whole', ana, cleo, dov, eli),
       { atMs: 7300, type: 'start', device: eli },
       ask(7500, eli, 'stand'),
       ask(8300, eli, 'stand'),

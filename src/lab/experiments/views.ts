@@ -136,6 +136,7 @@ export function merkleTrees(
     .sort((a, b) => isShared(a) - isShared(b))
     .slice(0, 8)
     .sort();
+  const leftmost = Math.min(20 + 18.5 * branchOf(opened[0] ?? '0'), 317 - 37 * opened.length);
   const nodes: GraphBlock['nodes'][number][] = [];
   const edges: GraphBlock['edges'][number][] = [];
   for (const [at, { root, children, leaves }] of trees.entries()) {
@@ -158,7 +159,7 @@ export function merkleTrees(
     for (const [column, text] of opened.entries()) {
       if (!leaves.includes(text)) continue;
       const tone = toneOf(tree => tree.leaves.find(leaf => leaf === text));
-      const to = nodes.push({ text, x: (300 * (column + 0.5)) / opened.length, y: leafY, tone }) - 1;
+      const to = nodes.push({ text, x: leftmost + 37 * column, y: leafY, tone }) - 1;
       edges.push({ from: children.length > 0 ? from + 1 + branchOf(text) : from, to, tone });
     }
   }

@@ -249,6 +249,7 @@ export const styles = css`
     line-height: 15px;
   }
   .highlights .state,
+  .protocol.crowd.highlights .booking,
   .crowd .told {
     display: none;
   }
@@ -321,7 +322,7 @@ export const styles = css`
   .ground:not(.protocol) .below .role:has(~ .booking),
   .ground:not(.protocol) .below:not(.middle) .badge:has(~ .booking),
   .crowd .below .badge:has(~ .booking),
-  .below:not(.middle) .role:has(~ .badge ~ .badge) {
+  .ground:not(.protocol) .below:not(.middle) .role:has(~ .badge ~ .badge) {
     display: none;
   }
   /* A protocol's roles and badges are its lesson, so they share lines instead. */

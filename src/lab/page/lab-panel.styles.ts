@@ -13,10 +13,10 @@ export const styles = css`
     min-width: 0;
   }
   /* In the centre of the page, a drawing grows and the next block stands beside it. */
-  :host > :is(.graph, .chart) {
+  :host > .tall {
     flex: 3 1 390px;
   }
-  :host > :is(.graph, .chart) + section {
+  :host > .tall + section {
     flex: 1 1 200px;
   }
   h2 {
@@ -131,7 +131,7 @@ export const styles = css`
   tr:has([aria-pressed='true']) {
     background: var(--thread-soft);
   }
-  div.bars {
+  .bars {
     display: grid;
     grid-template-columns: auto minmax(60px, 1fr) auto;
     gap: 3px 8px;

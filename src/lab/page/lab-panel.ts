@@ -100,7 +100,9 @@ export class LabPanel extends LitElement {
       { title, note }: { title: string; note?: string | undefined },
       body: TemplateResult,
     ): TemplateResult =>
-      html`<section class=${item.type}>
+      html`<section
+        class=${item.type === 'chart' || (item.type === 'graph' && item.height >= 80) ? 'tall' : ''}
+      >
         <h2>${title}</h2>
         ${body}${note === undefined ? nothing : html`<p class="note">${note}</p>`}
       </section>`;

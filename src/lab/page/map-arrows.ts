@@ -42,10 +42,13 @@ export function arrowsOf(
   const texts: TemplateResult[] = [];
   const lines = arrows.map(
     ({ message: { from: device, isLost, words: text }, at, aside, degrees, from, to }) => {
-      const label = labelShares
-        .map(share => at(isLost ? 0.8 * share : share, lanePx + 9))
-        .map(({ x, y }) => ({
-          x: x - 3 * text.length * (1 - Math.max(-1, Math.min(1, 2.5 * aside.x))),
+      // On its own side of the link if there is room, and otherwise across it.
+      const label = [1, -1]
+        .flatMap(side =>
+          labelShares.map(share => ({ side, ...at(isLost ? 0.8 * share : share, lanePx + side * 9) })),
+        )
+        .map(({ side, x, y }) => ({
+          x: x - 3 * text.length * (1 - Math.max(-1, Math.min(1, 2.5 * side * aside.x))),
           y: y + 4,
           text,
         }))

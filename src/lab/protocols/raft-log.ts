@@ -153,7 +153,7 @@ export const protocol: Protocol<Uint8Array> = setup => {
       height: 24 + 25 * names.length,
       nodes,
       edges,
-      note: '“t2 x” is the write of x in term 2. A new leader first appends an empty entry. Bold frame: committed. Struck out: conflicts with the leader’s log.',
+      note: '“t2 x” is the write of x in term 2. A new leader first appends an empty entry. Filled blue: committed. Struck out: conflicts with the latest leader’s log.',
     };
   }
 

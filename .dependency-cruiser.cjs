@@ -126,6 +126,15 @@ module.exports = {
       'Replication copies bytes: it shares member ids with consensus, and the Merkle tree with sync.',
     ),
     mayImport(
+      'cluster',
+      [
+        src('base', 'clocks', 'consensus', 'replication'),
+        '^src/(crdt/value|sync/crypto|net/webrtc/ed25519|space/(space|runtime/platform))\\.ts$',
+        '/record-store\\.ts$',
+      ],
+      'The host runs the cores on a space that it is handed, and has storage of its own.',
+    ),
+    mayImport(
       'gossip',
       [src('base', 'membership'), '^src/sync/(merkle-[a-z]+|crypto)\\.ts$'],
       'The entry point for membership and Merkle trees outside a space.',
@@ -164,7 +173,7 @@ module.exports = {
       comment:
         'A port does not know its adapters: they are the edge, and only who opens a space puts them together.',
       severity: 'error',
-      from: { path: '^src/', pathNot: [TEST, ADAPTERS, '^src/(app|space|workspace)/'] },
+      from: { path: '^src/', pathNot: [TEST, ADAPTERS, '^src/(app|space|workspace|cluster)/'] },
       to: { path: ADAPTERS },
     },
     mayImport(

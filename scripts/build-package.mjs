@@ -30,9 +30,9 @@ const LIBRARIES = [
 ];
 /** Built apart: it is handed an open space, from a page or from Node. */
 const WORKSPACE = ['workspace/index'];
-const NODE_LIBRARIES = ['space/node', 'space/testing'];
+const NODE_LIBRARIES = ['space/node', 'space/testing', 'cluster/node'];
 /** Built apart, so that what they share with a space does not split its chunks. */
-const HANDBOOK = ['gossip/index', 'consistency/index'];
+const HANDBOOK = ['cluster/index', 'gossip/index', 'consistency/index'];
 
 /** Native, or the user's own: an editor that is there twice does not work. */
 const NOT_BUNDLED = ['classic-level', 'node-datachannel', 'react', /^@codemirror\//, /^@lezer\//];

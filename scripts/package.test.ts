@@ -92,7 +92,9 @@ test('nothing of Node is in a library but in what is for Node', () => {
   expect(scripts).toContain(join('crdt', 'index.js'));
   const imports = new RegExp(`(?:from|import) ?["'](?:node:.*|${builtinModules.join('|')})["']`);
   const withNode = scripts.filter(name => imports.test(readFileSync(join(library, name), 'utf8')));
-  expect(withNode.filter(name => !/^(?:space.(?:node|testing)\.js$|node-)/.test(name))).toEqual([]);
+  expect(withNode.filter(name => !/^(?:(?:space|cluster).(?:node|testing)\.js$|node-)/.test(name))).toEqual(
+    [],
+  );
 });
 
 test('peerloom/codemirror can be imported in Node, as server-side rendering does', async () => {
@@ -289,13 +291,26 @@ describe('its libraries', () => {
     expect(complaints).toEqual(examples.map(() => []));
   });
 
-  test.each(examples)('$name says what it says there', async ({ code }) => {
+  test.each(['cluster', 'true-time'])('examples/%s.ts says what it says there, and ends', async name => {
+    const natives = ['classic-level', 'node-datachannel'];
+    for (const one of natives)
+      symlinkSync(join(ROOT, 'node_modules', one), join(home, 'node_modules', one), 'junction');
+    try {
+      await expectOutput(readFileSync(join(ROOT, 'examples', `${name}.ts`), 'utf8'), 1);
+    } finally {
+      for (const one of natives) rmSync(join(home, 'node_modules', one));
+    }
+  });
+
+  test.each(examples)('$name says what it says there', ({ code }) => expectOutput(code, 3));
+
+  async function expectOutput(code: string, linesMin: number): Promise<void> {
     const file = join(home, 'example.mjs');
     const options = { target: ts.ScriptTarget.ES2023, module: ts.ModuleKind.ESNext };
     writeFileSync(file, ts.transpileModule(code, { compilerOptions: options }).outputText);
     const { stdout } = await runFile(process.execPath, [file], { cwd: home });
     const shown = [...code.matchAll(/console\.log\(.*\); \/\/ (.*)/g)].map(([, says = '']) => says);
-    expect(shown.length).toBeGreaterThan(2);
+    expect(shown.length).toBeGreaterThanOrEqual(linesMin);
     expect(stdout.trim().split('\n').sort()).toEqual(shown.sort());
-  });
+  }
 });

@@ -12,7 +12,7 @@ import type { ReplicaId } from '../base/ids.ts';
 export type LinkId = string;
 export type Lane = 'control' | 'data';
 
-/** Messages that begin with e0 to ef are not for the replica: files (src/blobs), and ef for transient ones. */
+/** Messages that begin with e0 to ef are not for the replica: files, clusters (ed), and transient ones (ef). */
 export const isFileMessage = (bytes: Uint8Array): boolean => (bytes[0] ?? 0) >> 4 === 0xe;
 
 export type TransportEvent =

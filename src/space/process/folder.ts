@@ -75,6 +75,7 @@ export async function openFolder(
     };
     const disk: Disk = {
       ...storeDisk(store, device),
+      dataDir,
       readKeyring: () => Promise.resolve(keyring.keyring),
       updateKeyring: change => keyring.keep(change),
       markFounded: () => founder.clear(),

@@ -48,6 +48,8 @@ export type Seat = Pick<GroupConfig, 'stored' | 'seat'>;
 export interface Disk extends Pick<Store, 'load' | 'scrub'> {
   /** No two open replicas of a device have the same one. */
   readonly slot: number;
+  /** In Node, the device's folder. */
+  readonly dataDir?: string;
   /** Signs and stores. Never rejects. */
   commit(commit: Keep): Promise<Committed>;
   /** What the disk has now: other tabs write there too. */

@@ -1,0 +1,19 @@
+/** The library `peerloom/cluster` in a browser. Begin with docs/cluster.md. */
+import type { Space } from '../space/space.ts';
+import { openRecordStore } from '../storage/indexeddb/record-store.ts';
+import type { Cluster, ClusterOptions, ProtocolName } from './api.ts';
+import { environmentOf } from './environment.ts';
+import { join } from './join.ts';
+
+export type * from './api.ts';
+export { ClusterFailure } from './failure.ts';
+export type { ClusterFailureReason } from './failure.ts';
+export { protocolNames } from './join.ts';
+
+/** Runs one member of a cluster. The first time, it waits until all members have called it. */
+export async function joinCluster<Protocol extends ProtocolName>(
+  space: Space,
+  options: ClusterOptions<Protocol>,
+): Promise<Cluster<Protocol>> {
+  return join(environmentOf(space), options, name => openRecordStore(`peerloom-cluster-${name}`));
+}

@@ -1,0 +1,32 @@
+/** Keys and values between programs and cores. */
+import { utf8 } from '../base/bytes.ts';
+import { decode, Writer } from '../base/codec.ts';
+import { readValue, writeValue, type Value } from '../crdt/value.ts';
+import { keyBytesMax } from '../replication/wire.ts';
+
+/** All siblings of a key must fit into one message. */
+const valueBytesMax = 16_000;
+
+export function checkedKey(key: unknown): string {
+  if (typeof key !== 'string' || /\p{Surrogate}/u.test(key))
+    throw new TypeError('a key must be a well-formed string');
+  const { length } = utf8(key);
+  if (length < 1 || length > keyBytesMax)
+    throw new RangeError(`a key has 1 to ${keyBytesMax} bytes; got ${length}`);
+  return key;
+}
+
+export function encodeValue(value: Value): Uint8Array {
+  const writer = new Writer();
+  writeValue(writer, value);
+  const bytes = writer.finish();
+  if (bytes.length > valueBytesMax)
+    throw new RangeError(`a value has at most ${valueBytesMax} bytes; got ${bytes.length}`);
+  return bytes;
+}
+
+/** Bytes that are no value, which only a faulty member writes, read as themselves. */
+export function decodeValue(bytes: Uint8Array): Value {
+  const decoded = decode(bytes.slice(), reader => readValue(reader));
+  return decoded.ok ? decoded.value : bytes.slice();
+}

@@ -44,7 +44,7 @@ export class Host {
     this.store = store;
     this.#header = headerOf(name);
     this.members = Array.from({ length: size }, (_, at) => at + 1);
-    const fresh = {
+    const fresh: StoredRoster = {
       settings: hashOf([
         environment.spaceId,
         name,

@@ -130,7 +130,9 @@ export function commitStore(host: Host, phases: 2 | 3): CommitStore {
   };
   return {
     putAll,
-    put: async (key, value, options) => void (await putAll({ [checkedKey(key)]: value }, options)),
+    async put(key, value, options) {
+      await putAll({ [checkedKey(key)]: value }, options);
+    },
     async get(key, options) {
       const version = (await versionsOf(key, host.deadline(options))).at(-1);
       return version && decodeValue(version.value);

@@ -49,7 +49,7 @@ export function replicatedLog<Change, Saved, Disk extends { stored(): Saved }>(
   };
   const core = kind.run(config, journal.state, clock.monotonicMs());
   const signer = core instanceof BftDriver ? (core as BftDriver<Change>) : undefined;
-  const runner: Runner<EngineDriverEffect<Change, Signing>> = new Runner(host, {
+  const runner = new Runner<EngineDriverEffect<Change, Signing>>(host, {
     address: id,
     core,
     journal,

@@ -1,6 +1,6 @@
 /** The protocols that copy: the quorum store, and the four modes of primary-backup. */
 import { compareBytes } from '../../base/bytes.ts';
-import type { ReplicaAsk } from '../../replication/primary-backup/host.ts';
+import type { ReplicaRequest } from '../../replication/primary-backup/host.ts';
 import { ViewMaster } from '../../replication/primary-backup/master.ts';
 import { PrimaryBackup } from '../../replication/primary-backup/primary-backup.ts';
 import {
@@ -10,7 +10,7 @@ import {
   type StoredView,
 } from '../../replication/primary-backup/storage.ts';
 import type { Mode } from '../../replication/primary-backup/view.ts';
-import type { QuorumAsk } from '../../replication/quorum/host.ts';
+import type { QuorumRequest } from '../../replication/quorum/host.ts';
 import { QuorumStore } from '../../replication/quorum/quorum-store.ts';
 import {
   MemoryQuorumStorage,
@@ -39,7 +39,7 @@ export function quorumStore(host: Host): SiblingStore {
   });
   const core = new QuorumStore({ id, members, clock, n, r, w, timeoutMs: 5 * timeoutMs }, journal.state);
   const runner = new Runner(host, { address: id, core, journal });
-  async function call(what: QuorumAsk & { type: 'read' | 'write' }, signal: AbortSignal) {
+  async function call(what: QuorumRequest & { type: 'read' | 'write' }, signal: AbortSignal) {
     const outcome = await runner.call(what.type, signal, request => ({
       request,
       effects: core.ask(request, what),
@@ -85,7 +85,7 @@ export function primaryBackup(host: Host, mode: Mode): KeyValueStore {
   });
   const core = new PrimaryBackup({ ...group, id, mode, timeoutMs: 5 * timeoutMs }, journal.state);
   const runner = new Runner(host, { address: id, core, journal });
-  async function call(what: ReplicaAsk & { type: 'read' | 'write' }, signal: AbortSignal) {
+  async function call(what: ReplicaRequest & { type: 'read' | 'write' }, signal: AbortSignal) {
     const outcome = await runner.call(what.type, signal, request => ({
       request,
       effects: core.ask(request, what),

@@ -376,8 +376,11 @@ test.each(['monotonic', 'wall'] as const)(
   '[DRIVE18] a leader reads under its lease without messages, until the %s clock shows a pause',
   hand => {
     const paused = { monotonic: 0, wall: 0 };
-    const drivers: DriversOf<LogChange, MemoryLogStorage, Driver> = new DriversOf(
-      { ...raft, run: (config, disk, nowMs) => new Driver({ ...config, leaseClock }, disk.stored(), nowMs) },
+    const drivers = new DriversOf<LogChange, MemoryLogStorage, Driver>(
+      {
+        ...raft,
+        run: (config, disk, nowMs): Driver => new Driver({ ...config, leaseClock }, disk.stored(), nowMs),
+      },
       [],
     );
     const leaseClock = {

@@ -139,5 +139,5 @@ export const story: Story = {
     },
     endsWith(/^Committed up to #3.*#2 of term 2/),
   ],
-  hash: '0',
+  hash: 'e3717ba9f5d651ac',
 };

@@ -114,5 +114,5 @@ export const story: Story = {
       },
     },
   ],
-  hash: '21b2b87e62bbd489',
+  hash: '0ce70e122f360377',
 };

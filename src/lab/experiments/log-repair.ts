@@ -126,5 +126,5 @@ export const story: Story = {
     },
     endsWith(/^Committed up to #5.*: #4 of term 2, #5 of term 2\.$/),
   ],
-  hash: '0',
+  hash: 'fbb91577c180685d',
 };

@@ -91,5 +91,5 @@ export const story: Story = {
   mustHappen: [
     endsWith(/^All agree\. Logoot: “(?![^”]*(bread|milk))[^”]+”\. RGA: “Bring bread\. I have milk\.”/),
   ],
-  hash: '4c09e25498edc680',
+  hash: '79fa0d88d9c98c24',
 };

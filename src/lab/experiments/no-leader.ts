@@ -150,5 +150,5 @@ export const story: Story = {
       isSo: ({ verdicts }) => verdicts.at(-1)?.words === 'One owner at every moment.',
     },
   ],
-  hash: '79728b416f91b000',
+  hash: 'f717d037351300f9',
 };

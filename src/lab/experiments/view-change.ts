@@ -168,5 +168,5 @@ export const story: Story = {
       isSo: recording => endsTold(cleo, 'confirmed')(recording) && neverTold(cleo, 'refused')(recording),
     },
   ],
-  hash: 'b930a2292ee36ce0',
+  hash: 'e00c8f9d89f28d6a',
 };

@@ -161,5 +161,5 @@ export const story: Story = {
       isSo: ({ verdicts }) => verdicts.at(-1)?.words === 'One owner at every moment.',
     },
   ],
-  hash: 'b8c9afa08675680e',
+  hash: 'bca29462ef5da5ab',
 };

@@ -15,6 +15,7 @@ export const deviceOf = (member: MemberId): number => (member - 1) % membersOfDe
 /** Some engines ask for signatures. */
 export type AnyDriver<Change> = EngineDriver<Change, Engine<Change>, Signing>;
 
+// oxlint-disable-next-line typescript/no-unnecessary-type-parameters -- the world both sets and reads the field
 export class Device<Change, Disk, Driver extends AnyDriver<Change>> extends BaseDevice<Disk> {
   driver: Driver | undefined = undefined;
   client: { stop(): void } | undefined = undefined;

@@ -31,6 +31,7 @@ export abstract class BaseDevice<Disk = unknown> {
   }
 }
 
+// oxlint-disable-next-line typescript/no-unnecessary-type-parameters -- the world both sets and reads the field
 export class Device<P, D> extends BaseDevice<D> {
   process: P | undefined = undefined;
   /** Crash-stop: it never starts again, not even after healing. */

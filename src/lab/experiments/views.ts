@@ -169,7 +169,7 @@ export function merkleTrees(
     height: 218,
     nodes,
     edges,
-    note: 'Red: the hashes differ. Only those branches are opened, and up to eight of their edits shown. A small tree is one bucket, without branches.',
+    note: 'Red: the hashes differ. Only those branches are opened, and up to eight of their edits shown. A small tree has no branches. An edit enters the tree once it is on disk, a moment after the vector counts it.',
   };
 }
 

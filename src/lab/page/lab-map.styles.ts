@@ -333,7 +333,9 @@ export const styles = css`
     justify-content: center;
   }
   .protocol .below .booking {
+    max-width: 140px;
     margin-top: 2px;
+    white-space: normal;
   }
   .below .booking {
     max-width: none;

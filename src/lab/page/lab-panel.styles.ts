@@ -19,6 +19,10 @@ export const styles = css`
   :host > .tall + section {
     flex: 1 1 200px;
   }
+  :host > .tall:has(+ .tall),
+  :host > .tall + .tall {
+    flex: 1 1 280px;
+  }
   h2 {
     margin-bottom: 4px;
     font: 600 14px/20px var(--ui);

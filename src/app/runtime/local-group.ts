@@ -8,10 +8,8 @@ import type { Replica } from '../../replica/replica.ts';
 import { load, whenLoaded } from '../chunks.ts';
 import type { PersonBook } from '../people/person-book.ts';
 import type { GroupSession } from '../session/group-session.ts';
-import { DecidedWishes } from '../../bookings/decided-wishes.ts';
-import { KnownDecisions } from '../../bookings/known-decisions.ts';
 import type { SpaceRuntime } from '../../space/runtime/space-runtime.ts';
-import type { BookingService, GroupService, Takeover } from './agreement.ts';
+import type { BookingService, DecidedWishes, GroupService, KnownDecisions, Takeover } from './agreement.ts';
 
 /** A place that takes longer to arrive is handed back (src/bookings/places-alike.ts). */
 const takenWithinMs = 30_000;
@@ -26,8 +24,8 @@ export class LocalGroup implements GroupSession {
   readonly #own: readonly DeviceId[];
   readonly #subscribers = new Set<() => void>();
   readonly #heldUntilMs = new Map<string, number>();
-  readonly #decided: DecidedWishes;
-  readonly #known: KnownDecisions;
+  #decided: DecidedWishes | undefined;
+  #known: KnownDecisions | undefined;
   #group: GroupService | undefined;
   #bookings: BookingService | undefined;
   #takeover: Takeover | undefined;
@@ -46,16 +44,6 @@ export class LocalGroup implements GroupSession {
         this.#persons = undefined;
         this.#notify();
       },
-    });
-    this.#decided = new DecidedWishes(
-      () => this.#replica.group,
-      () => this.#lookSoon(),
-    );
-    this.#known = new KnownDecisions({
-      decided: this.#decided,
-      group: () => this.#replica.group,
-      record: () => this.#group?.decisions.record,
-      desk: () => this.#bookings?.desk,
     });
   }
 
@@ -76,6 +64,16 @@ export class LocalGroup implements GroupSession {
   #join(): Promise<GroupService> {
     return (this.#joining ??= whenLoaded('agreement').then(code => {
       const runtime = this.#runtime;
+      this.#decided = new code.DecidedWishes(
+        () => this.#replica.group,
+        () => this.#lookSoon(),
+      );
+      this.#known = new code.KnownDecisions({
+        decided: this.#decided,
+        group: () => this.#replica.group,
+        record: () => this.#group?.decisions.record,
+        desk: () => this.#bookings?.desk,
+      });
       const group = (this.#group = new code.GroupService(runtime));
       this.#bookings = new code.BookingService(runtime, group);
       this.#takeover = new code.Takeover(runtime, group, this.#bookings);
@@ -95,7 +93,7 @@ export class LocalGroup implements GroupSession {
    * outlives a crash.
    */
   wish(wish: string): WishState | undefined {
-    return this.#known.wish(wish);
+    return this.#known?.wish(wish);
   }
   #lookSoon(): void {
     this.#soon ??= setTimeout(() => {
@@ -107,7 +105,7 @@ export class LocalGroup implements GroupSession {
     return this.#replica.group?.machine?.hasRoom(resource) ?? true;
   }
   owners(resource: string): ReadonlyMap<number, string> {
-    return this.#known.owners(resource);
+    return this.#known?.owners(resource) ?? new Map();
   }
   take(resource: string, done: (wish: string | undefined) => void): void {
     const { client } = this;
@@ -131,7 +129,7 @@ export class LocalGroup implements GroupSession {
     return untilMs;
   }
   agreed(wish: string): number {
-    return this.#decided.agreed(wish);
+    return this.#decided?.agreed(wish) ?? 0;
   }
   view(): GroupView | undefined {
     return this.#replica.group?.view();

@@ -1,9 +1,8 @@
 import { expect, onTestFinished, test } from 'vitest';
-import { Doc } from 'yjs';
 import { SpaceClosed, type Space } from '../node.ts';
 import { soon, useSpaces } from '../spaces.testing.ts';
 import { TestNetwork } from '../testing.ts';
-import { PeerloomProvider } from '../yjs.ts';
+import { awarenessOf } from '../yjs.ts';
 
 const { open } = useSpaces();
 
@@ -49,16 +48,14 @@ test('a newcomer sees the presence state of others, and messages reach one peer 
   expect(() => cy.messages.send('chat', 1)).toThrow(SpaceClosed);
 }, 1120_000);
 
-/** Members stand in a line, and each has links only to those within `reach` places. */
-async function expectEveryoneReached(
-  size: number,
-  reach: number,
-  openAt: (device: string, link?: string) => Promise<Space>,
-): Promise<void> {
+test('presence, awareness and messages reach members in a line, who have links only to the next', async () => {
+  const network = new TestNetwork();
+  onTestFinished(() => network.close());
+  const size = 4;
   const patience = { timeout: 20_000, interval: 250 };
   const spaces: Space[] = [];
   for (let at = 0; at < size; at++) {
-    const space = await openAt(String(at), spaces[0]?.link);
+    const space = await network.open(String(at));
     space.presence.setState(at);
     spaces.push(space);
   }
@@ -67,14 +64,15 @@ async function expectEveryoneReached(
   await expect.poll(() => counts(Number.isInteger), patience).toEqual(new Set([size - 1]));
   for (const [at, space] of spaces.entries())
     for (const { id, state } of space.presence.others())
-      if (Math.abs(Number(state) - at) > reach) space.network.setLink(id, false);
+      if (Math.abs(Number(state) - at) > 1) space.network.setLink(id, false);
   const [first, last] = [spaces[0]!, spaces.at(-1)!];
   const to = first.presence.others().find(({ state }) => state === size - 1)!.id;
 
-  const rooms = spaces.map(space => new PeerloomProvider('room', new Doc(), { space }).awareness);
-  for (const { presence } of spaces) presence.setState('moved');
+  const rooms = spaces.map(awarenessOf);
+  onTestFinished(() => rooms.forEach(room => room.destroy()));
+  for (const { presence } of spaces) presence.setState({ moved: true });
   const aware = () => new Set(rooms.map(room => room.getStates().size));
-  await expect.poll(() => counts(state => state === 'moved'), patience).toEqual(new Set([size - 1]));
+  await expect.poll(() => counts(state => typeof state === 'object'), patience).toEqual(new Set([size - 1]));
   await expect.poll(aware, patience).toEqual(new Set([size]));
 
   const inboxes = spaces.slice(1).map(inboxOf);
@@ -86,18 +84,6 @@ async function expectEveryoneReached(
     .toEqual([...inboxes.slice(1).map(() => all), [['Someone', 'one'], ...all]]);
 
   await last.close();
-  rooms.pop();
+  rooms.pop()?.destroy();
   await expect.poll(aware, patience).toEqual(new Set([size - 1]));
-}
-
-test('presence, awareness and messages reach members without a link', { timeout: 240_000 }, async () => {
-  const network = new TestNetwork();
-  onTestFinished(() => network.close());
-  await expectEveryoneReached(4, 1, device => network.open(device));
-});
-
-test('they reach everyone in a space of 32, over WebRTC', { tags: 'slow', timeout: 600_000 }, async () => {
-  await expectEveryoneReached(32, Infinity, (device, link) =>
-    open(device, { store: false, ...(link === undefined ? {} : { link }) }),
-  );
-});
+}, 240_000);

@@ -398,7 +398,14 @@ export const styles = css`
       font-size: 12px;
       line-height: 15px;
     }
-    .crowd .role,
+    /* No room to show it, but a screen reader still says it. */
+    .crowd .role {
+      position: absolute;
+      width: 1px;
+      height: 1px;
+      overflow: hidden;
+      clip-path: inset(50%);
+    }
     .crowd .badge strong,
     .crowd .said text,
     .crowd .booking strong,

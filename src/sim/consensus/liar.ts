@@ -94,8 +94,8 @@ export function withForgedRequests(
   random: SeededRandom,
 ): Uint8Array | undefined {
   const items = decodeValue(value);
-  if (!items.ok || !items.value.some(({ item }) => item.author) || random.below(6) > 0) return undefined;
-  const way = random.below(3);
+  if (!items.ok || !items.value.some(({ item }) => item.author) || random.below(3) > 0) return undefined;
+  const way = random.below(4) % 3;
   return encodeValue(
     items.value.map(({ item, bytes }) => {
       const entry = item.type === 'command' && item.author?.by !== liar ? decodeEntry(item.data) : undefined;

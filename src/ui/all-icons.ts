@@ -6,6 +6,10 @@ import { icon, icons as first } from './icons.ts';
 
 export const icons = {
   ...first,
+  network: icon(
+    svg`<circle cx="5" cy="6" r="2.4"/><circle cx="19" cy="6" r="2.4"/><circle cx="12" cy="19" r="2.4"/><path d="M7.4 6h9.2"/><path d="m6.2 8.2 4.7 8.6"/><path d="m17.8 8.2-4.7 8.6"/>`,
+  ),
+  command: icon(svg`<path d="M15 6v12a3 3 0 1 0 3-3H6a3 3 0 1 0 3 3V6a3 3 0 1 0-3 3h12a3 3 0 1 0-3-3"/>`),
   online: icon(
     svg`<path d="M12 20h.01"/><path d="M2 8.82a15 15 0 0 1 20 0"/><path d="M5 12.859a10 10 0 0 1 14 0"/><path d="M8.5 16.429a5 5 0 0 1 7 0"/>`,
   ),

@@ -32,11 +32,7 @@ export const icons = {
     svg`<rect width="13" height="13" x="8" y="8" rx="2"/><path d="M4.5 16A1.5 1.5 0 0 1 3 14.5v-10A1.5 1.5 0 0 1 4.5 3h10A1.5 1.5 0 0 1 16 4.5"/>`,
   ),
   check: icon(svg`<path d="M20 6 9 17l-5-5"/>`),
-  network: icon(
-    svg`<circle cx="5" cy="6" r="2.4"/><circle cx="19" cy="6" r="2.4"/><circle cx="12" cy="19" r="2.4"/><path d="M7.4 6h9.2"/><path d="m6.2 8.2 4.7 8.6"/><path d="m17.8 8.2-4.7 8.6"/>`,
-  ),
   menu: icon(svg`<path d="M4 6h16"/><path d="M4 12h16"/><path d="M4 18h16"/>`),
-  command: icon(svg`<path d="M15 6v12a3 3 0 1 0 3-3H6a3 3 0 1 0 3 3V6a3 3 0 1 0-3 3h12a3 3 0 1 0-3-3"/>`),
 } as const;
 
 export type IconName = keyof typeof icons;

@@ -9,6 +9,7 @@ import type { MailboxSession, MailboxView } from '../session/mailbox-session.ts'
 import type { SpaceShelf } from '../session/shelf-session.ts';
 import { pageServers } from '../session/page-servers.ts';
 import { markNews } from '../session/space-news.ts';
+import { askWhileSending } from './before-unload.ts';
 import { setVisitMark, visitMarkOf } from './visit-marks.ts';
 import { mailboxWords, withMailbox } from './words.ts';
 import './ws-delivery.ts';
@@ -31,6 +32,7 @@ export class LocalMailbox extends MailboxService implements MailboxSession {
     this.#names = names;
     this.#shelf = shelf;
     names.mailbox = this;
+    askWhileSending(this, runtime.stopped);
     runtime.documents.valuesOf(fileListIdOf(runtime.spaceId)).subscribe(() => (this.#fileNames = undefined));
     const noteStatus = (): void => {
       if (this.status.isOn) setVisitMark(runtime.spaceId, '');

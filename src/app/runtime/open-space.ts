@@ -10,7 +10,7 @@ import { isEmpty } from '../../storage/store.ts';
 import { nobleCrypto } from '../../sync/crypto.ts';
 import { keysFirst, letIn } from '../../ui/keys-first.ts';
 import { adapters, load } from '../chunks.ts';
-import { askBeforeUnload } from './before-unload.ts';
+import { askWhileUnsaved } from './before-unload.ts';
 import { carriedKeys, reloadIfDisconnected } from './disconnected.ts';
 import type { Gathered } from './gather.ts';
 import { LocalSession } from './local-session.ts';
@@ -88,7 +88,7 @@ async function open(gathered: Gathered): Promise<LocalSession> {
       reopen(session);
     },
   });
-  askBeforeUnload(session);
+  askWhileUnsaved(session);
   reloadIfDisconnected(session, gathered.slot.number);
   meeting.opened({ session, changed: nextChange(session), named, isFounder });
   meeting.mesh.subscribe(event => {

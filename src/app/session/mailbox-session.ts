@@ -14,8 +14,6 @@ export interface MailboxSession extends Mailbox {
   readonly view: MailboxView;
   /** Like `sync`, but it waits only some seconds. */
   catchUp(): Promise<void>;
-  /** It is on and answers, and has yet to acknowledge changes that were made here. */
-  readonly isSending: boolean;
   /** The names of the attached files, which a mailbox does not carry. */
   readonly filesLeftOut: readonly string[];
   /** For the last device of a space. False if the server still has changes of it. */

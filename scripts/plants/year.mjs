@@ -25,8 +25,12 @@ export const yearPlants = [
     '!isLockPending && !isLockRefused',
     'true',
   ]),
-  plant('overflow-unseen', 'a full mailbox looks complete to the others', PROMISES, [
-    ' && !isIncomplete',
+  plant('overflow-unseen', 'a full mailbox looks complete to the others', MAILBOX, [
+    'exchange?.isIncomplete === true ||',
+    '',
+  ]),
+  plant('key-without-lock', 'a device whose log lacks its lock promises guests everything', MAILBOX, [
+    ' || lacksLock',
     '',
   ]),
   plant('guests-assumed', 'a removal does not warn that the mailbox was not fetched', PROMISES, [

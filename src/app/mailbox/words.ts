@@ -64,7 +64,7 @@ export function mailboxWords(
     return {
       tone: 'waiting',
       strong: 'Someone’s changes are missing.',
-      rest: 'The mailbox was full when they sent them. They arrive once its host makes room and they come back, or when you’re online together. Yours are in the mailbox.',
+      rest: 'The mailbox was full, or doesn’t have them. They arrive when their author is back and it has room, or when you’re online together. Yours are in the mailbox.',
     };
   if (isCurrent && files.length > 0)
     return {
@@ -109,7 +109,7 @@ export function withMailbox(
       icon: 'warning',
       tone: 'waiting',
       word: 'Saved',
-      detail: `${devices}; the mailbox was too full for others`,
+      detail: `${devices}; the mailbox is missing others’ changes`,
     };
   if (isCurrent)
     return { icon: 'kept', tone: 'safe', word: 'Saved', detail: `${devices}, and in the mailbox` };

@@ -18,7 +18,7 @@ export interface MailboxStatus {
   readonly hasLooked: boolean;
   /** The last fetch has brought everything that the mailbox held. */
   readonly isFetched: boolean;
-  /** Another device has changes for which the mailbox had no room, and they are not here. */
+  /** Changes of another device are known to be missing: the mailbox had no room, or a lock builds on them. */
   readonly isIncomplete: boolean;
   /** Why the last exchange did not finish. It is tried again. */
   readonly failure: MailboxFailure | undefined;

@@ -383,6 +383,8 @@ export class MailboxService implements Mailbox, Service {
     const { handover, exchange } = (this.#opened?.replica === replica ? this.#opened : undefined) ?? {};
     const isHandedOver = (handover?.state ?? 'pending') !== 'pending' || replica.isReader;
     const wasEverOn = this.#entry !== undefined;
+    // A key can arrive without the changes that its lock builds on. A guest then gets no lock, and reads nothing.
+    const lacksLock = replica.gate?.access.locks.some(({ batch }) => !replica.has(batch.id)) === true;
     return {
       isOn,
       wasEverOn,
@@ -392,7 +394,7 @@ export class MailboxService implements Mailbox, Service {
       hasLooked: this.#isFirstFetchDone,
       failure,
       isFetched: this.#isFetched,
-      isIncomplete: exchange?.isIncomplete === true,
+      isIncomplete: exchange?.isIncomplete === true || lacksLock,
       isLockRefused: handover?.state === 'refused',
       isLockPending: !isHandedOver && wasEverOn && replica.gate !== undefined && this.#isOffered !== false,
       hasLeftovers: handover?.hasLeftovers === true,

@@ -142,7 +142,7 @@ async function visits({ ana, bo, cy, world }: Club): Promise<string> {
     if (action === 4 && ana.runtime.state === 'running' && locksLeft-- > 0) void lock(ana, bo, cy);
     await world.sleep(random.below([50, 500, 5000][random.below(3)]!));
   }
-  for (const device of devices) await device.runtime.close();
+  for (const { runtime } of devices) if (runtime.state !== 'closed') await runtime.close();
   await world.sleep(30 * 24 * 3_600_000);
   world.network.links.partition([]);
   for (const device of devices) await ensureOpen(device);

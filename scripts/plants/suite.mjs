@@ -28,10 +28,10 @@ export function testFound(plants, where, find, fast = 1) {
 export function testScenario(scenario, fast = 0) {
   let plain;
   afterAll(async () => (await plain)?.remove());
-  const range = { scenario, from: 0, seeds: plantedSeeds, minutes: plantedMinutesOf(scenario), processes: 1 };
+  const range = { scenario, seeds: plantedSeeds, minutes: plantedMinutesOf(scenario), processes: 1 };
   const find = async plant => {
     const { script } = await (plain ??= bundleSim());
-    expect((await findPlant(plant, script, range)).broken).toBeDefined();
+    expect((await findPlant(plant, script, { ...range, from: plant.fromSeed ?? 0 })).broken).toBeDefined();
   };
   testFound(plantsOf(scenario), 'by the simulator', find, fast);
 }

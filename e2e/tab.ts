@@ -47,7 +47,16 @@ export function countBeats(tab: Tab): Promise<void> {
       globalThis.beats.count++;
       for (const { state } of session.status().peers) globalThis.beats.peerStates.add(state);
     };
-    session.runtime.use({ tick });
+    if (Object.hasOwn(session, 'runtime')) session.runtime.use({ tick });
+    else {
+      // In a tab of c81ba9bf or earlier, the session itself ticks.
+      const released = session as unknown as { tick: () => void };
+      const ownTick = released.tick.bind(session);
+      released.tick = () => {
+        ownTick();
+        tick();
+      };
+    }
   }, null);
 }
 

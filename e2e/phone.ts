@@ -15,7 +15,8 @@ import type { TransportEvent } from '../src/net/transport.ts';
 import { Group } from '../src/replica/group/group.ts';
 import { MemoryStore } from '../src/storage/memory-store.ts';
 import { nobleCrypto } from '../src/sync/crypto.ts';
-import { hallWordsOf, setHallWord } from '../src/app/session/hall-word.ts';
+import { hallField, hallFieldsOf } from '../src/app/session/hall-presence.ts';
+import { readHallWords } from '../src/app/session/hall-word.ts';
 
 const lookEveryMs = 250;
 const traits = {
@@ -90,8 +91,8 @@ export class Phone {
     driver.join(host => new Group(host, { stored, seat: 0, isFounder: false, traits, random }));
     const hall = new Hall({
       nowMs: () => performance.now(),
-      words: () => hallWordsOf(replica),
-      say: word => setHallWord(driver, word),
+      words: () => readHallWords(hallFieldsOf(replica)),
+      say: word => driver.setPresenceField(hallField, word),
       keepTo: company => {
         for (const switched of levers.keepTo(company)) driver.step({ type: 'link-switched', ...switched });
       },

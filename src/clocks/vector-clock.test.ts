@@ -5,15 +5,8 @@ import { decode, Writer } from '../base/codec.ts';
 import type { ReplicaId } from '../base/ids.ts';
 import { clockEntriesMax, counterMax } from '../base/limits.ts';
 import { nobleCrypto } from '../sync/crypto.ts';
-import {
-  countAhead,
-  covers,
-  mergeInto,
-  readClock,
-  stateHash,
-  writeClock,
-  type VectorClock,
-} from './vector-clock.ts';
+import { countAhead, covers, mergeInto, readClock, writeClock, type VectorClock } from './vector-clock.ts';
+import { stateHash } from './state-hash.ts';
 
 const root = new Uint8Array(32);
 const replica = (digit: string) => digit.repeat(32) as ReplicaId;

@@ -4,11 +4,9 @@
  * number. Logs have no gaps, so comparing two clocks shows in one round exactly what each side
  * lacks.
  */
-import { utf8 } from '../base/bytes.ts';
 import type { Reader, Writer } from '../base/codec.ts';
 import { idBytes, type ReplicaId } from '../base/ids.ts';
-import { clockEntriesMax, clockToldMax, counterMax } from '../base/limits.ts';
-import type { Crypto } from '../base/ports.ts';
+import { clockEntriesMax, counterMax } from '../base/limits.ts';
 
 export type ReadonlyVectorClock = ReadonlyMap<ReplicaId, number>;
 export type VectorClock = Map<ReplicaId, number>;
@@ -34,7 +32,7 @@ export function mergeInto(clock: VectorClock, other: ReadonlyVectorClock): void 
 }
 
 /** The logs of which anything is known, ascending. */
-function knownIn(clock: ReadonlyVectorClock): ReplicaId[] {
+export function knownIn(clock: ReadonlyVectorClock): ReplicaId[] {
   const known: ReplicaId[] = [];
   for (const [replicaId, count] of clock) if (count > 0) known.push(replicaId);
   return known.length > 1 ? known.sort() : known;
@@ -60,16 +58,4 @@ export function readClock(reader: Reader): VectorClock {
     if (!reader.looks) clock.set(replicaId, count);
   }
   return clock;
-}
-
-/**
- * 8 bytes that differ if the clocks do, or if `root` does. `root` is 32 bytes that stand for the
- * content that the clock counts. A heartbeat carries these 8 bytes instead of both.
- */
-export function stateHash(crypto: Crypto, clock: ReadonlyVectorClock, root: Uint8Array): Uint8Array {
-  // The root alone is enough then. Reading ten thousand entries once a second would be most of what
-  // a silent tab does.
-  if (clock.size > clockToldMax) return crypto.hashParts('peerloom/state/root', [root]).slice(0, 8);
-  const text = knownIn(clock).map(replicaId => `${replicaId}:${String(clock.get(replicaId) ?? 0)}`);
-  return crypto.hashParts('peerloom/state', [utf8(text.join()), root]).slice(0, 8);
 }

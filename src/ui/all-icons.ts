@@ -6,6 +6,7 @@ import { icon, icons as first } from './icons.ts';
 
 export const icons = {
   ...first,
+  check: icon(svg`<path d="M20 6 9 17l-5-5"/>`),
   network: icon(
     svg`<circle cx="5" cy="6" r="2.4"/><circle cx="19" cy="6" r="2.4"/><circle cx="12" cy="19" r="2.4"/><path d="M7.4 6h9.2"/><path d="m6.2 8.2 4.7 8.6"/><path d="m17.8 8.2-4.7 8.6"/>`,
   ),

@@ -31,7 +31,6 @@ export const icons = {
   copy: icon(
     svg`<rect width="13" height="13" x="8" y="8" rx="2"/><path d="M4.5 16A1.5 1.5 0 0 1 3 14.5v-10A1.5 1.5 0 0 1 4.5 3h10A1.5 1.5 0 0 1 16 4.5"/>`,
   ),
-  check: icon(svg`<path d="M20 6 9 17l-5-5"/>`),
   menu: icon(svg`<path d="M4 6h16"/><path d="M4 12h16"/><path d="M4 18h16"/>`),
 } as const;
 

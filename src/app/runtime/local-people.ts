@@ -7,7 +7,7 @@ import { NamesService } from '../../space/services/names.ts';
 import type { MetDevice, MetStore } from '../../storage/indexeddb/met-store.ts';
 import { clearerColour } from '../people/first-profile.ts';
 import { MetBook } from '../people/met-book.ts';
-import { hallWordOf } from '../session/hall-word.ts';
+import { isLecturing } from '../session/hall-presence.ts';
 import type { Person } from '../session/space-session.ts';
 
 /** Changes that arrive this soon after opening are catch-up, and are not highlighted with their author. */
@@ -59,7 +59,7 @@ export class LocalPeople {
       const profile = this.#profileOf(replicaId) ?? met ?? strangerOf(replicaId);
       const presence = replica.presenceOf(replicaId);
       const [away, isProtected] = [presence?.away === true, presence?.protected === true];
-      const lectures = hallWordOf(replica, replicaId)?.type === 'lectures';
+      const lectures = isLecturing(replica, replicaId);
       return { replicaId, profile, self: false, away, isProtected, lectures };
     });
     return [{ replicaId: replica.replicaId, profile: own, self: true }, ...peers];

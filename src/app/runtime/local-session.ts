@@ -36,7 +36,7 @@ import type { Upkeep } from './upkeep.ts';
 import type { Watched } from '../../space/until.ts';
 import { LocalPeople, type PeopleContext } from './local-people.ts';
 import { StatusUpdates } from './status-updates.ts';
-import { hallWordsOf, setHallWord } from '../session/hall-word.ts';
+import { hallField, hallFieldsOf } from '../session/hall-presence.ts';
 
 /** What the app knows about the space beside its runtime. */
 export interface SessionContext extends PeopleContext {
@@ -65,8 +65,8 @@ export class LocalSession implements SpaceSession {
   readonly catalogue: ValuesSession;
   readonly network: NetworkLevers;
   readonly hall: HallSession = {
-    words: () => hallWordsOf(this.replica),
-    say: word => setHallWord(this.runtime.driver, word),
+    words: () => hallFieldsOf(this.replica),
+    say: word => this.runtime.driver.setPresenceField(hallField, word),
     keepTo: company => {
       for (const switched of this.network.keepTo(company))
         this.runtime.driver.step({ type: 'link-switched', ...switched });

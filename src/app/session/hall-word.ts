@@ -5,8 +5,6 @@
  * it leave it out.
  */
 import { isId, type ReplicaId } from '../../base/ids.ts';
-import type { ReplicaDriver } from '../../replica/replica-driver.ts';
-import type { ReplicaView } from '../../replica/replica-view.ts';
 
 /** Those who sit in row `fromRow` or behind it hear only each other, for so long. */
 export interface Parting {
@@ -25,21 +23,10 @@ export const rowsMax = 60;
 /** Nobody is apart for longer, whatever a lecturer says: a cut must end by itself. */
 export const partedSMax = 600;
 
-const field = 'hall';
-
-export const setHallWord = (driver: ReplicaDriver, word: HallWord | undefined): void =>
-  driver.setPresenceField(field, word);
-
-export const hallWordOf = (replica: ReplicaView, peer: ReplicaId): HallWord | undefined =>
-  readHallWord(replica.presenceFieldOf(peer, field));
-
-/** Has an entry for every peer whose presence is known. */
-export function hallWordsOf(replica: ReplicaView): ReadonlyMap<ReplicaId, HallWord | undefined> {
-  const present = replica
-    .status()
-    .peers.filter(({ replicaId }) => replica.presenceOf(replicaId) !== undefined);
-  return new Map(present.map(({ replicaId }) => [replicaId, hallWordOf(replica, replicaId)]));
-}
+export const readHallWords = (
+  fields: ReadonlyMap<ReplicaId, unknown>,
+): ReadonlyMap<ReplicaId, HallWord | undefined> =>
+  new Map([...fields].map(([peer, value]) => [peer, readHallWord(value)]));
 
 /** Undefined for whatever has another form. */
 export function readHallWord(value: unknown): HallWord | undefined {

@@ -71,7 +71,8 @@ export interface NetworkSession {
 
 /** What a lecture needs: network/hall/hall.ts. */
 export interface HallSession {
-  words(): ReadonlyMap<ReplicaId, HallWord | undefined>;
+  /** As peers have sent them: see `readHallWords`. */
+  words(): ReadonlyMap<ReplicaId, unknown>;
   say(word: HallWord | undefined): void;
   keepTo(company: ReadonlySet<ReplicaId> | undefined): void;
 }

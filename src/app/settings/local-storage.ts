@@ -12,6 +12,9 @@ import { storageManager } from '../../storage/indexeddb/storage-manager.ts';
 /** After the first edit. Nobody is asked anything in the middle of a word. */
 const askAfterMs = 1500;
 
+const spaceFiles = () => import('../files/space-files.ts');
+const carriedFile = () => import('../files/carried-file.ts');
+
 export class LocalStorage implements StorageSession {
   readonly wasCleared: boolean;
   /** A lock replaces the replica and the keys. */
@@ -53,27 +56,19 @@ export class LocalStorage implements StorageSession {
   }
 
   async wholeSpace(): Promise<Blob> {
-    const { toBackup } = await import('../files/space-files.ts');
-    return toBackup(this.#files());
+    return (await spaceFiles()).toBackup(this.#files());
   }
   async changesFor(device: DeviceId): Promise<Blob> {
-    const { toFileFor } = await import('../files/space-files.ts');
-    return toFileFor(this.#files(), device);
+    return (await spaceFiles()).toFileFor(this.#files(), device);
   }
   async take(file: Blob): Promise<TakenFile> {
-    const { takeFile } = await import('../files/space-files.ts');
-    return takeFile(this.#files, file);
+    return (await spaceFiles()).takeFile(this.#files, file);
   }
 
   async carry(file: Blob, text: string): Promise<CarriedFile> {
-    const { carryFile } = await import('../files/carried-file.ts');
-    return carryFile(this.#files(), file, text);
+    return (await carriedFile()).carryFile(this.#files(), file, text);
   }
   takeCarried(): Promise<TakenFile> | undefined {
-    return isFileCarried() ? this.#takeCarried() : undefined;
-  }
-  async #takeCarried(): Promise<TakenFile> {
-    const { takeCarried } = await import('../files/carried-file.ts');
-    return takeCarried(this.#files);
+    return isFileCarried() ? carriedFile().then(code => code.takeCarried(this.#files)) : undefined;
   }
 }

@@ -5,7 +5,7 @@
 import { LitElement, html, nothing, type TemplateResult } from 'lit';
 import { customElement, property } from 'lit/decorators.js';
 import { base } from '../../ui/base.styles.ts';
-import { icons } from '../../ui/icons.ts';
+import { icons } from '../../ui/all-icons.ts';
 import { modules } from '../handbook.ts';
 import type { Listing } from '../story.ts';
 import type { Guide } from './guide.ts';

@@ -1,6 +1,6 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import type { Verdict } from '../../experiment/recording.ts';
-import { icons } from '../../ui/icons.ts';
+import { icons } from '../../ui/all-icons.ts';
 import { prose } from './prose.ts';
 
 /** Safety and progress are separate claims: a blocked protocol is safe, and gets no tick. */

@@ -1,7 +1,7 @@
 /** What a replica says on its links, with the test as its peer. */
 import { describe, expect, test } from 'vitest';
 import type { ReplicaId } from '../../base/ids.ts';
-import { stateHash } from '../../clocks/vector-clock.ts';
+import { stateHash } from '../../clocks/state-hash.ts';
 import { nobleCrypto } from '../../sync/crypto.ts';
 import { decodeSyncMessage, protocolVersion, type SyncMessage } from '../../sync/messages.ts';
 import { graceMs } from './requests.ts';

@@ -78,6 +78,7 @@ export class SpaceLocks implements Locks {
   #inputs: readonly unknown[] = [];
   #hasWrittenLink = false;
   #isMoving = false;
+  #greeted = new Set<string>();
   #isClosed = false;
 
   /** `held`: with which the driver's replica was opened. */
@@ -293,9 +294,14 @@ export class SpaceLocks implements Locks {
   get isShutOut(): boolean {
     return this.#next.leftOut !== undefined;
   }
-  /** Announces the latest locks to a session in this device's own room. */
-  greet(session: string): void {
-    this.#rooms.greetInOwnRoom(session);
+  /** A removed device ends its links, and passes the lock on to everybody in the room. */
+  unlinkIfShutOut(): void {
+    if (!this.isShutOut) return;
+    const { platform, driver } = this.#host;
+    const { mesh } = platform.network;
+    for (const session of mesh.present) if (!this.#greeted.has(session)) this.#rooms.greetInOwnRoom(session);
+    this.#greeted = new Set(mesh.present);
+    for (const { linkId } of [...driver.replica.links]) mesh.drop(linkId, 'removed');
   }
   /** The latest first. Locks hold the keys before them, so a device that joined later has them too (LOCK18). */
   earlierKeys(): EarlierKey[] {

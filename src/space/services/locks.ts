@@ -20,7 +20,6 @@ export class LocksService implements Locks, Service {
   readonly #runtime: SpaceRuntime;
   readonly #options: RuntimeOptions;
   readonly #subscribers = new Set<() => void>();
-  #greeted = new Set<string>();
   #isOnline = false;
   /** Settles once all news so far has been handed over. */
   #news: Promise<void> | undefined;
@@ -143,14 +142,8 @@ export class LocksService implements Locks, Service {
     if (this.loaded?.isShutOut === true) throw new Error('this device was removed from the space');
     return this.#runtime.platform.device.sign(message);
   }
-  /** Once removed, it ends its links and passes the lock on to everybody in the room. */
   tick(): void {
-    if (this.loaded?.isShutOut !== true) return;
-    const { platform, replica } = this.#runtime;
-    const { mesh } = platform.network;
-    for (const session of mesh.present) if (!this.#greeted.has(session)) this.loaded.greet(session);
-    this.#greeted = new Set(mesh.present);
-    for (const { linkId } of [...replica.links]) mesh.drop(linkId, 'removed');
+    this.loaded?.unlinkIfShutOut();
   }
   /** For something that may bring news of a lock. */
   holdLinksUntil(done: Promise<unknown>): void {

@@ -6,7 +6,7 @@
 import { LitElement, html, nothing, type TemplateResult } from 'lit';
 import { customElement, property, query } from 'lit/decorators.js';
 import type { ReplicaId } from '../../../base/ids.ts';
-import { rowsMax } from '../../session/hall-word.ts';
+import { readHallWords, rowsMax } from '../../session/hall-word.ts';
 import { nameOf } from '../../../ui/names.ts';
 import type { SpaceSession } from '../../session/space-session.ts';
 import { base } from '../../../ui/base.styles.ts';
@@ -30,7 +30,7 @@ export class WsHall extends LitElement {
   readonly #following = new Following<SpaceSession>(this, session => {
     const hall = (this.#hall = new Hall({
       nowMs: () => performance.now(),
-      words: () => session.hall.words(),
+      words: () => readHallWords(session.hall.words()),
       say: word => session.hall.say(word),
       keepTo: company => session.hall.keepTo(company),
     }));

@@ -4,6 +4,7 @@
  */
 import { LitElement, html, nothing, type TemplateResult } from 'lit';
 import { customElement, property, query, state } from 'lit/decorators.js';
+import { readHallWords } from '../../session/hall-word.ts';
 import type { ReplicaId } from '../../../base/ids.ts';
 import '../../people/ws-avatar.ts';
 import { nameOf } from '../../../ui/names.ts';
@@ -65,7 +66,7 @@ export class WsWall extends LitElement {
     const reached = session.status().peers.filter(({ state }) => state !== 'gone');
     this.places = placesIn(
       {
-        ...{ people, lecturer, words: session.hall.words(), parting: hall.parted?.parting },
+        ...{ people, lecturer, words: readHallWords(session.hall.words()), parting: hall.parted?.parting },
         reached: new Set(reached.map(({ replicaId }) => replicaId)),
       },
       this.places,

@@ -19,9 +19,11 @@ import { Document, timeMax, type DocumentOptions } from './document.ts';
 import { inCausalOrder, type Dated } from './causal-order.ts';
 import { leavingCounter } from './decode-for.ts';
 import { historyVersion, lookAtHistory } from './history-look.ts';
-import { leafKind, type LeafOp } from './kinds.ts';
+import type { LeafOp } from './kinds.ts';
 import type { DocumentBatch, EditEntry, Entry } from './messages.ts';
 import { readReplicaId } from '../state-codec.ts';
+import { joiningOf } from './text-history.ts';
+import './with-history.ts';
 
 /** `undefined` if the document has not kept all of its history. */
 export function encodeDocumentHistory(document: Document): Uint8Array<ArrayBuffer> | undefined {
@@ -134,12 +136,12 @@ function writeLog(
  * by entry, so that older ones can keep it.
  */
 function isJoined(entry: Entry | undefined): boolean {
-  return entry?.type === 'edit' && leafKind(entry.container.kind)?.history !== undefined;
+  return entry?.type === 'edit' && joiningOf(entry.container.kind) !== undefined;
 }
 
 function encodeSegment({ first, entries }: Segment, replicaId: ReplicaId): Uint8Array {
   const [entry] = entries as [Entry];
-  const history = leafKind(entry.container.kind)?.history;
+  const history = joiningOf(entry.container.kind);
   if (entry.type === 'unread' || history === undefined) return encodeEntry(entry, replicaId, first);
   const ops = history.join(entries.flatMap(each => (each as EditEntry).ops as readonly LeafOp[]));
   return encodeEntry({ ...entry, ops }, replicaId, first);
@@ -217,7 +219,7 @@ function readSegments(
     if (!entry.ok) reader.fail(entry.reason);
     else if (size === 1) entries.push(entry.value);
     else {
-      const history = leafKind(container.kind)?.history;
+      const history = joiningOf(container.kind);
       if (history === undefined || entry.value.type === 'unread')
         return reader.fail('entries that cannot be told apart');
       const lists = history.split(entry.value.ops as readonly LeafOp[], own);

@@ -12,7 +12,7 @@ import { decodeEntry } from './batch-codec.ts';
 import { lookAtRuns, type RunsCursor } from './columns.ts';
 import { nameRow, readContainerTable, type ContainerRows } from './container-table.ts';
 import { timeMax } from './document.ts';
-import { leafKind } from './kinds.ts';
+import { joiningOf } from './text-history.ts';
 
 export const historyVersion = 1;
 
@@ -104,7 +104,7 @@ class HistoryLook {
       const bytes = reader.varBytes(reader.left);
       const entry = decodeEntry(container, sum, bytes, this.#replicas[author] as ReplicaId, first);
       if (!entry.ok) return reader.fail(entry.reason);
-      const isJoined = leafKind(container.kind)?.history !== undefined && entry.value.type === 'edit';
+      const isJoined = joiningOf(container.kind) !== undefined && entry.value.type === 'edit';
       if (size > 1 && !isJoined) reader.fail('entries that cannot be told apart');
       first += sum;
     }

@@ -38,18 +38,6 @@ export interface Kind<Value, Op extends { readonly id: OpId }, Change> {
     counters: number,
   ) => Decoded<readonly Op[]>;
   /**
-   * Present if the operations of many entries are saved as one list, and split again at the given
-   * counters.
-   */
-  readonly history?: {
-    readonly join: (ops: readonly Op[]) => readonly Op[];
-    /** `undefined` if an operation cannot be split there. */
-    readonly split: (
-      ops: readonly Op[],
-      counters: readonly number[],
-    ) => readonly (readonly Op[])[] | undefined;
-  };
-  /**
    * Canonical: equal values have equal bytes. `replicas`: those of the document that contains it.
    */
   readonly encode: (value: Value, replicas?: Replicas) => Uint8Array;

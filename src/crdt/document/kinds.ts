@@ -57,7 +57,6 @@ import type { TreeChange, TreeOp } from '../tree/messages.ts';
 import { decodeTree, encodeTree } from '../tree/state-codec.ts';
 import { Tree } from '../tree/tree.ts';
 import type { Kind } from './kind.ts';
-import { joinForHistory, splitForHistory } from './text-history.ts';
 
 /**
  * Marks go first: one that reaches to the end of the text would include what is written there
@@ -95,7 +94,6 @@ export const textKind: Kind<Text, TextOp, TextChange | MarkChange> = {
   clear: clearText,
   countersOf: lengthOf,
   join: mergeOps,
-  history: { join: joinForHistory, split: splitForHistory },
   encodeOps: encodeTextOps,
   decodeOps: decodeTextOps,
   encode: text => encodeTextState(text),

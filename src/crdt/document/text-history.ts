@@ -8,8 +8,20 @@ import { assert } from '../../base/assert.ts';
 import type { DeleteOp, InsertOp, TextOp } from '../text/messages.ts';
 import { lengthOf } from '../text/op-log.ts';
 import { isChained } from '../text/validate.ts';
+import { textKind, type LeafOp } from './kinds.ts';
 
-export function joinForHistory(ops: readonly TextOp[]): readonly TextOp[] {
+interface Joining {
+  join(ops: readonly LeafOp[]): readonly LeafOp[];
+  /** `undefined` if an operation cannot be split there. */
+  split(ops: readonly LeafOp[], counters: readonly number[]): readonly (readonly LeafOp[])[] | undefined;
+}
+
+const ofText: Joining = { join: joinForHistory, split: splitForHistory };
+
+/** Defined if this kind's operations of many entries are saved as one list, and split again at their counters. */
+export const joiningOf = (kind: number): Joining | undefined => (kind === textKind.code ? ofText : undefined);
+
+function joinForHistory(ops: readonly TextOp[]): readonly TextOp[] {
   const joined: TextOp[] = [];
   /** The texts of the operation that is being joined. They are concatenated once, at its end. */
   let texts: string[] = [];
@@ -52,7 +64,7 @@ export function joinForHistory(ops: readonly TextOp[]): readonly TextOp[] {
  * Splits `ops`, which use counters without gaps, into lists that use `counters` each. `undefined`
  * if that would split anything but an insert or a delete.
  */
-export function splitForHistory(
+function splitForHistory(
   ops: readonly TextOp[],
   counters: readonly number[],
 ): readonly (readonly TextOp[])[] | undefined {

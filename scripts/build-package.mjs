@@ -68,6 +68,8 @@ function chunksOfSpace(input) {
 async function bundle(entries, outDir, { shared, forNode, peers = [] }) {
   const { build } = await import('vite');
   const input = Object.fromEntries(Object.entries(entries).map(([name, file]) => [name, join(ROOT, file)]));
+  // Otherwise a chunk exports every limit that another one reads.
+  const optimization = { inlineConst: { mode: /** @type {const} */ ('all'), pass: 3 } };
   await build({
     root: ROOT,
     configFile: false,
@@ -75,7 +77,7 @@ async function bundle(entries, outDir, { shared, forNode, peers = [] }) {
     publicDir: false,
     plugins: forNode ? [] : [slimSimplePeer, hashesOfCurvesApart],
     // The Worker is inlined as a string, which the user's bundler cannot minify.
-    worker: { rolldownOptions: { output: { minify: true } } },
+    worker: { rolldownOptions: { optimization, output: { minify: true } } },
     ssr: { noExternal: true, external: NOT_BUNDLED.filter(name => typeof name === 'string') },
     build: {
       // A build for servers asks Node for its modules wherever a package can do without.
@@ -88,6 +90,7 @@ async function bundle(entries, outDir, { shared, forNode, peers = [] }) {
       rolldownOptions: {
         input,
         preserveEntrySignatures: 'allow-extension',
+        optimization,
         // ws asks for the last two and does without.
         external: [...NOT_BUNDLED, ...peers, 'bufferutil', 'utf-8-validate'],
         output: {

@@ -8,6 +8,8 @@ import { ROOT } from '../run.mjs';
 
 const SHIMS = join(ROOT, 'scripts', 'build', 'simple-peer-shims');
 const SOURCE = /\/node_modules\/simple-peer\/index\.js$/;
+/** The methods that send audio and video. A link has only data channels. */
+const MEDIA = /^ {2}(?:add|replace|remove)(?:Stream|Track) \([^]*?^ {2}\}$/gm;
 
 /** @type {import('vite').Plugin} */
 export const slimSimplePeer = {
@@ -20,5 +22,13 @@ export const slimSimplePeer = {
       if (id.startsWith('simple-peer/')) return this.resolve('simple-peer/index.js', importer);
       return SOURCE.test(importer) ? join(SHIMS, `${id}.cjs`) : null;
     },
+  },
+  // The shim of `debug` prints nothing, so the minifier may drop these calls with their texts.
+  transform: {
+    filter: { id: SOURCE },
+    handler: code => ({
+      code: code.replace(MEDIA, '').replaceAll('this._debug(', '/* @__PURE__ */ this._debug('),
+      map: null,
+    }),
   },
 };

@@ -4,13 +4,13 @@
  */
 import {
   hasPiece,
-  isWhole,
   type CopyChange,
   type CopyRecord,
   type FileId,
   type UpdateResult,
 } from '../storage/file-store.ts';
-import { hashIn } from './layout.ts';
+import { isWhole } from '../storage/whole-copy.ts';
+import { hashIn } from './manifest.ts';
 import type { NodeContext } from './ports.ts';
 
 type Answer<Value> = (value: Value) => void;

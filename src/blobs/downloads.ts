@@ -6,7 +6,8 @@
  * once. That is the pipeline of chain replication (van Renesse and Schneider 2004) without its reads.
  */
 import type { LinkId } from '../net/transport.ts';
-import { isWhole, type FileId } from '../storage/file-store.ts';
+import type { FileId } from '../storage/file-store.ts';
+import { isWhole } from '../storage/whole-copy.ts';
 import { AskWindow } from './ask-window.ts';
 import type { Copies } from './copies.ts';
 import { Download, type Want } from './download.ts';

@@ -5,11 +5,13 @@
 import { assertNever } from '../base/assert.ts';
 import type { DeviceId } from '../base/ids.ts';
 import type { LinkId } from '../net/transport.ts';
-import { isWhole, type CopyRecord, type FileId, type UpdateResult } from '../storage/file-store.ts';
+import type { CopyRecord, FileId, UpdateResult } from '../storage/file-store.ts';
+import { isWhole } from '../storage/whole-copy.ts';
 import { Copies } from './copies.ts';
 import { Downloads } from './downloads.ts';
 import { decodeFileMessage, encodeFileMessage } from './messages.ts';
-import { activeDevices, copiesForSafety, defaultPolicy, type FileList } from './placement.ts';
+import type { FileList } from './placement.ts';
+import { activeDevices, copiesForSafety, defaultPolicy } from './policy.ts';
 import { Planner } from './planner.ts';
 import { reachableFrom, type FileConfig, type FilePeer, type FilePorts, type NodeContext } from './ports.ts';
 import { Releases, type ReleaseOutcome } from './releases.ts';

@@ -3,11 +3,9 @@
  * file's id is the SHA-256 of the manifest, so every piece can be verified from the id alone, and
  * the manifest travels like any other piece. See docs/protocols/files.md.
  */
-import { toHex } from '../base/bytes.ts';
-import { Writer } from '../base/codec.ts';
 
-const hashBytes = 32;
-const sizeBytes = 8;
+export const hashBytes = 32;
+export const sizeBytes = 8;
 
 /** The manifest of such a file has 8 MB, and is held in memory. */
 export const fileBytesMax = 64e9;
@@ -41,17 +39,3 @@ export class Layout {
 
 /** Part of the format: another piece size gives other ids. The simulator uses small pieces. */
 export const standardLayout = new Layout(256 * 1024, 17);
-
-export function encodeManifest(size: number, hashes: readonly Uint8Array[]): Uint8Array<ArrayBuffer> {
-  const header = new Uint8Array(sizeBytes);
-  new DataView(header.buffer).setBigUint64(0, BigInt(size));
-  const writer = new Writer().bytes(header);
-  for (const hash of hashes) writer.bytes(hash);
-  return writer.finish();
-}
-
-/** The hash of a data piece, in hex. */
-export function hashIn(manifest: Uint8Array, index: number): string {
-  const at = sizeBytes + (index - 1) * hashBytes;
-  return toHex(manifest.subarray(at, at + hashBytes));
-}

@@ -7,6 +7,7 @@
  */
 import type { DeviceId } from '../base/ids.ts';
 import type { FileId } from '../storage/file-store.ts';
+import { copiesWanted } from './policy.ts';
 
 export interface FilePolicy {
   /** How many copies to keep. */
@@ -14,7 +15,6 @@ export interface FilePolicy {
   /** When a file counts as safe: asynchronous, quorum or synchronous replication. */
   readonly safe: 'device' | 'two' | 'all';
 }
-export const defaultPolicy: FilePolicy = { copies: 3, safe: 'two' };
 
 /**
  * What a device says about one file. `held` is a promise to keep it. The others pass its turn as a
@@ -42,23 +42,6 @@ export interface FileList {
   readonly files: ReadonlyMap<FileId, ListedFile>;
   readonly devices: ReadonlyMap<DeviceId, ListedDevice>;
 }
-
-export const dayMs = 86_400_000;
-/** A device that has not run for longer is no home, so its copies are made again elsewhere. */
-const absentDaysMax = 14;
-
-export function activeDevices({ devices }: FileList, wallMs: number): DeviceId[] {
-  const since = Math.floor(wallMs / dayMs) - absentDaysMax;
-  return [...devices].flatMap(([device, { seenDay }]) => (seenDay >= since ? [device] : []));
-}
-
-/** N among `devices` active devices. Never below 2: a single copy is not replication. */
-export const copiesWanted = ({ copies }: FilePolicy, devices: number): number =>
-  Math.max(2, Math.min(devices, copies === 'all' ? Infinity : copies));
-
-/** W: with this many copies a file counts as safe. */
-export const copiesForSafety = (policy: FilePolicy, devices: number): number =>
-  ({ device: 1, two: 2, all: copiesWanted(policy, devices) })[policy.safe];
 
 /** Both ids are hashes already, so mixing 32 bits of each is enough (MurmurHash3's finalizer). */
 function weight(id: FileId, device: DeviceId): number {

@@ -4,10 +4,12 @@
  * It keeps no state that matters, so a crash at any point only delays it.
  */
 import type { DeviceId } from '../base/ids.ts';
-import { isWhole, type CopyRecord, type FileId } from '../storage/file-store.ts';
+import type { CopyRecord, FileId } from '../storage/file-store.ts';
+import { isWhole } from '../storage/whole-copy.ts';
 import type { Copies } from './copies.ts';
 import type { Want } from './download.ts';
-import { activeDevices, copiesWanted, dayMs, place, ranked } from './placement.ts';
+import { place, ranked } from './placement.ts';
+import { activeDevices, copiesWanted, dayMs } from './policy.ts';
 import type { Claim, ListedFile, Placement } from './placement.ts';
 import { reachableFrom, type NodeContext } from './ports.ts';
 import type { Releases } from './releases.ts';

@@ -1,5 +1,5 @@
 /** Times and rates that callers of a `FileNode` need too, before its code is loaded. */
-import { dayMs } from './placement.ts';
+import { dayMs } from './policy.ts';
 
 /** How often `FileNode.tick` is to be called. */
 export const tickEveryMs = 250;

@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest';
 import { signalBytesMax } from '../base/limits.ts';
 import { SeededRandom } from '../base/random.ts';
-import { anyone, decodePasted, encodePasted } from './pasted.ts';
+import { decodePasted, encodePasted } from './pasted.ts';
+import { anyone } from './anyone.ts';
 
 const pasted = {
   from: 'ab'.repeat(16),

@@ -14,7 +14,6 @@ import { signalBytesMax } from '../base/limits.ts';
 import type { LinkId } from './transport.ts';
 
 const pastedVersion = 1;
-export const anyone: LinkId = '0'.repeat(2 * idBytes);
 
 export interface Pasted {
   readonly from: LinkId;

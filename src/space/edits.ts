@@ -131,3 +131,7 @@ export class Edits {
     this.#depth--;
   }
 }
+
+export function checkFunction(what: string, value: unknown): void {
+  if (typeof value !== 'function') throw new TypeError(`${what} must be a function; got ${typeof value}`);
+}

@@ -7,7 +7,7 @@ import { TransactionTooLarge } from '../replica/documents/documents.ts';
 import type { Changed, ValuesSession } from './documents.ts';
 import type { Edits, Subscriber } from './edits.ts';
 import { SpaceText } from './space-text.ts';
-import { checkFunction } from './store/checks.ts';
+import { checkFunction } from './edits.ts';
 import { SnapshotCache } from './values/snapshot.ts';
 import type { ListAt, MapAt, NameOf, SetAt, Snapshot, TreeAt } from './values/typed.ts';
 import { UndoStacks } from './values/undo.ts';

@@ -5,7 +5,8 @@
  * The shortest script of characters would reuse stray letters of unrelated words, and merge into
  * nonsense. So lines are compared first, then the words of changed lines (Myers 1986).
  */
-import { diffArrays } from 'diff';
+// The package's index would bring all its other diffs along.
+import { diffArrays } from 'diff/lib/diff/array.js';
 import type { TextChange } from '../crdt/text/messages.ts';
 import { changesBetween } from '../replica/documents/changes-between.ts';
 

@@ -6,6 +6,7 @@
  * transaction.
  */
 import type { DeviceId } from '../base/ids.ts';
+import { isWhole } from './whole-copy.ts';
 
 /** 64 hex digits: SHA-256 of the file's manifest. */
 export type FileId = string;
@@ -81,9 +82,6 @@ export interface FileStore<Content = unknown> {
 
 export const hasPiece = (record: CopyRecord | undefined, index: number): boolean =>
   ((record?.bitmap[index >> 3] ?? 0) & (1 << (index & 7))) !== 0;
-
-export const isWhole = (record: CopyRecord | undefined): boolean =>
-  record?.state === 'held' || record?.state === 'leaving';
 
 function withPiece(record: CopyRecord, index: number, isStored: boolean): CopyRecord {
   if (hasPiece(record, index) === isStored) return record;

@@ -8,6 +8,7 @@ import { SealedSignals } from '../../net/webrtc/sealed-signals.ts';
 import type { Room } from '../../space/runtime/platform.ts';
 import type { EarlySockets } from './early-sockets.ts';
 import { followServers, type OpenedSpace } from './space-servers.ts';
+import { PastedLinks } from '../../net/webrtc/pasted-links.ts';
 
 export type LinksConfig = Omit<MeshConfig, 'platform' | 'signals' | 'self' | 'identity' | 'note'> & {
   /** No link comes up, and notes wait, until the space is open. */
@@ -26,6 +27,7 @@ export async function makeMesh({ signaling, sockets, space, room, ...config }: L
     openSocket: (url: string, first: string) => sockets.take(url, first),
   };
   const mesh = new Mesh({
+    pasted: ports => new PastedLinks(ports),
     ...config,
     platform,
     signals,

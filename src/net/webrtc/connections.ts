@@ -9,12 +9,12 @@ import type { ReplicaId } from '../../base/ids.ts';
 import { linksMax } from '../../base/limits.ts';
 import type { Counters } from '../../base/trace.ts';
 import type { Dialer, DialStep } from '../dialer.ts';
-import { anyone } from '../pasted.ts';
+import { anyone } from '../anyone.ts';
 import { askToDial, isKeyShare, readSignalData, type Signal } from '../signals.ts';
 import type { Lane, LinkId } from '../transport.ts';
 import type { Carrier, CarrierEvents } from './carrier.ts';
 import type { MeshConfig } from './mesh-config.ts';
-import { PastedLinks, type DirectLink, type Meeting } from './pasted-links.ts';
+import type { DirectLink, Meeting, PastedLinks } from './pasted-links.ts';
 import { PeerLink } from './peer-link.ts';
 import { ProvenLink, type ProvenLinkEvents } from './proven-link.ts';
 import type { RelayedCarrier } from './relay/relayed-carrier.ts';
@@ -35,7 +35,7 @@ export interface ConnectionEvents {
 }
 
 export class Connections {
-  readonly pasted: PastedLinks;
+  readonly pasted: PastedLinks | undefined;
   readonly #config: MeshConfig;
   readonly #dialer: Dialer;
   readonly #room: Room;
@@ -58,7 +58,7 @@ export class Connections {
     this.#room = room;
     this.#refusals = refusals;
     this.#events = events;
-    this.pasted = new PastedLinks({
+    this.pasted = config.pasted?.({
       self,
       signals: config.signals,
       make: meeting => this.#make(meeting, () => undefined),
@@ -101,7 +101,7 @@ export class Connections {
 
   /** Dials whom it is time to dial, directly or through the server. */
   dialDue(nowMs: number): void {
-    this.pasted.tick();
+    this.pasted?.tick();
     if (this.#room.isOnline) for (const step of this.#dialer.due(nowMs)) this.#take(step);
     const unreached = this.#dialer.unreached().filter(peer => this.#links.get(peer)?.carrier.hasWay !== true);
     this.#relayed.tick(nowMs, unreached);
@@ -112,7 +112,7 @@ export class Connections {
   }
 
   close(): void {
-    this.pasted.close();
+    this.pasted?.close();
     this.#relayed.close();
     for (const link of [...this.#links.values()]) link.close('closed');
   }

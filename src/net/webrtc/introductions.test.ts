@@ -8,6 +8,7 @@ import { Mesh } from './mesh.ts';
 import { browserPlatform } from './platform.ts';
 import { SealedSignals } from './sealed-signals.ts';
 import { newIdentity, newSpace, type Space } from './space.testing.ts';
+import { PastedLinks } from './pasted-links.ts';
 
 class End {
   readonly mesh: Mesh;
@@ -35,6 +36,7 @@ async function enter(space: Space): Promise<End> {
   const seed = opened.length + 1;
   const end = new End(
     new Mesh({
+      pasted: ports => new PastedLinks(ports),
       platform: browserPlatform,
       signalingUrls: ['ws://in.page/signal'],
       topic: space.topic,

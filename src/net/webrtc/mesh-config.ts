@@ -5,6 +5,7 @@ import type { Platform } from './platform.ts';
 import type { LinkIdentity } from './proven-link.ts';
 import type { RelayConfig } from './relayed-links.ts';
 import type { SealedSignals } from './sealed-signals.ts';
+import type { PastedLinks, PastedPorts } from './pasted-links.ts';
 
 export interface MeshConfig {
   readonly platform: Platform;
@@ -25,6 +26,8 @@ export interface MeshConfig {
   readonly note?: (from: LinkId, text: string) => void;
   /** Without it no link goes through the server. */
   readonly relay?: RelayConfig;
+  /** Without it no link can be made from pasted texts. */
+  readonly pasted?: (ports: PastedPorts) => PastedLinks;
   /**
    * Our session's id, 32 hex digits. It decides who dials whom. Only tests set it; otherwise it is
    * drawn.

@@ -7,6 +7,7 @@
  * room.ts knows who can be dialled, and connections.ts makes the links. This file has what passes
  * on them, and the levers.
  */
+import { assert } from '../../base/assert.ts';
 import { toHex } from '../../base/bytes.ts';
 import type { ReplicaId } from '../../base/ids.ts';
 import { Counters } from '../../base/trace.ts';
@@ -19,6 +20,7 @@ import type { Lane, LinkId, SendResult, Transport, TransportEvent } from '../tra
 import { Connections, type Route } from './connections.ts';
 import type { MeshConfig } from './mesh-config.ts';
 import { Room } from './room.ts';
+import type { PastedLinks } from './pasted-links.ts';
 
 export type { Route } from './connections.ts';
 export type { MeshConfig, OutboxCarrier } from './mesh-config.ts';
@@ -175,20 +177,25 @@ export class Mesh implements Transport {
 
   // ── Without a server ───────────────────────────────────────────────────────────────────────────
 
+  get #pasted(): PastedLinks {
+    const { pasted } = this.#connections;
+    assert(pasted !== undefined, 'this mesh was made without pasted links');
+    return pasted;
+  }
   /**
    * A text for a person who has the space's link: an offer to connect. Undefined if none can be
    * made.
    */
   offerText(): Promise<string | undefined> {
-    return this.#connections.pasted.offer();
+    return this.#pasted.offer();
   }
   /** The answer to an offer that we were given, to give back. */
   answerText(offer: string): Promise<PastedText> {
-    return this.#connections.pasted.answer(offer);
+    return this.#pasted.answer(offer);
   }
   /** Takes the answer to our last offer. */
   acceptText(answer: string): Promise<PastedDone> {
-    return this.#connections.pasted.accept(answer);
+    return this.#pasted.accept(answer);
   }
 
   // ── Levers ─────────────────────────────────────────────────────────────────────────────────────

@@ -6,7 +6,8 @@
 import { toHex } from '../../base/bytes.ts';
 import type { Random } from '../../base/ports.ts';
 import type { SpaceKeys } from '../../base/space-keys.ts';
-import { anyone, decodePasted, encodePasted } from '../pasted.ts';
+import { decodePasted, encodePasted } from '../pasted.ts';
+import { anyone } from '../anyone.ts';
 import { isNote } from '../signals.ts';
 import type { LinkId } from '../transport.ts';
 import { MeetingPoints } from './meeting-points.ts';

@@ -5,13 +5,13 @@
  */
 import { toHex } from '../../base/bytes.ts';
 import {
-  anyone,
   decodePasted,
   encodePasted,
   type PastedDone,
   type PastedRefusal,
   type PastedText,
 } from '../pasted.ts';
+import { anyone } from '../anyone.ts';
 import { isNote, type Signal, type SignalData } from '../signals.ts';
 import type { LinkId } from '../transport.ts';
 import type { PeerLink } from './peer-link.ts';

@@ -1,7 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import type { DeviceId } from '../../base/ids.ts';
 import { Layout, standardLayout } from '../../blobs/layout.ts';
-import { dayMs, defaultPolicy, ranked } from '../../blobs/placement.ts';
+import { ranked } from '../../blobs/placement.ts';
+import { dayMs, defaultPolicy } from '../../blobs/policy.ts';
 import type { ReleaseOutcome } from '../../blobs/releases.ts';
 import { calmPlan } from '../generic/plan.ts';
 import { FileWorld, type FileDevice, type FileSetup, type FileWatcher } from './world.ts';

@@ -3,23 +3,18 @@
  * WebCrypto, a `FileStore`, and the list of files in the log. Nothing is opened, written or sent
  * until the space has a file.
  */
-import { toHex } from '../../base/bytes.ts';
-import type { DeviceId, ReplicaId } from '../../base/ids.ts';
-import type { FileNode } from '../../blobs/file-node.ts';
-import { standardLayout } from '../../blobs/layout.ts';
-import { dayMs } from '../../blobs/placement.ts';
-import type { FilePeer, FilePorts } from '../../blobs/ports.ts';
+import type { DeviceId } from '../../base/ids.ts';
 import { tickEveryMs } from '../../blobs/timing.ts';
 import type { Document } from '../../crdt/document/document.ts';
 import { isFileMessage, type LinkId, type Transport } from '../../net/transport.ts';
 import type { ReplicaDriver } from '../../replica/replica-driver.ts';
-import type { PeerStatus } from '../../replica/status.ts';
 import type { FileStore } from '../../storage/file-store.ts';
 import { isolated, SpaceClosed } from '../edits.ts';
 import type { System } from '../runtime/platform.ts';
 import { FileFailure } from './failure.ts';
-import { readFileList, writeClaims, writeDevice, type NamedFileList } from './file-list.ts';
+import { readFileList, type NamedFileList } from './file-list.ts';
 import { hasFiles } from './list-id.ts';
+import type { Running } from './running.ts';
 
 /** @internal */
 export interface FileHost {
@@ -43,18 +38,11 @@ export interface FileHost {
 
 /** @internal */
 export interface FileEngine {
-  readonly FileNode: typeof FileNode;
-  readonly sha256: (bytes: Uint8Array) => Promise<Uint8Array>;
+  readonly Running: typeof Running;
   readonly openStore: () => Promise<FileStore<Blob>>;
 }
 
-/** @internal */
-export interface Running {
-  readonly node: FileNode;
-  readonly store: FileStore<Blob>;
-}
-
-const measureEveryMs = 5000;
+const startEveryMs = 5000;
 /** After the last event, ticks go on at full rate for this long: new links and stand-ins take a moment. */
 const awakeMs = 6000;
 /** Then only retries and expiry are left, which are in no hurry. */
@@ -68,12 +56,8 @@ export class FileDriver {
   readonly #ends: (() => void)[] = [];
   #starting: Promise<Running> | undefined;
   #list: NamedFileList | undefined;
-  /** The list that the node has. */
-  #given: NamedFileList | undefined;
   #writers = '';
-  #freeBytes = 0;
-  #measuredMs = -Infinity;
-  #announcedDay = 0;
+  #startedMs = -Infinity;
   #cancelTimer: (() => void) | undefined;
   #tickDueMs = Infinity;
   #wokenMs = -Infinity;
@@ -171,53 +155,14 @@ export class FileDriver {
         throw error;
       }));
   }
-  async #start({ FileNode, openStore, sha256 }: FileEngine): Promise<Running> {
-    const store = await openStore();
-    const [records] = await Promise.all([store.load(), this.measure(store)]);
-    const config = { layout: standardLayout, device: this.device, bytesMax: this.host.bytesMax ?? Infinity };
-    const node = new FileNode(config, this.#portsOf(store, sha256), records);
+  async #start(engine: FileEngine): Promise<Running> {
+    const running = await engine.Running.start(this, await engine.openStore());
+    const { node, store } = running;
     store.watch({ changed: id => node.refresh(id), elected: () => node.elect() });
-    this.running = { node, store };
+    this.running = running;
     this.changed();
     this.#tick();
-    return this.running;
-  }
-  async measure(store: FileStore): Promise<void> {
-    this.#measuredMs = this.nowMs;
-    this.#freeBytes = await store.freeBytes().catch(() => Infinity);
-  }
-
-  #portsOf(store: FileStore, sha256: FileEngine['sha256']): FilePorts {
-    const { mesh, list, driver, isProtected, system } = this.host;
-    return {
-      clock: system.clock,
-      random: system.random,
-      send: (link, bytes) => void mesh.send(link, 'data', bytes),
-      dial: devices => {
-        for (const { deviceId, state, session } of driver.replica.members())
-          if (state === 'alive' && devices.includes(deviceId)) mesh.dial(session);
-      },
-      hash: (bytes, answer) => void sha256(bytes).then(hash => answer(toHex(hash))),
-      read: (id, index, answer) =>
-        void store.read(id, index).then(
-          piece => answer(piece ?? 'missing'),
-          () => answer('failed'),
-        ),
-      update: (id, change, answer) =>
-        void store.update(id, change).then(result => {
-          if (change.type === 'piece') this.#freeBytes -= change.bytes.length;
-          else if (change.type !== 'read') this.#measuredMs = -Infinity;
-          answer(result);
-        }),
-      publish: claims => {
-        const { device } = this;
-        if (device !== undefined && !this.isClosed)
-          list.transact(document => writeClaims(document, device, claims));
-      },
-      freeBytes: () => this.#freeBytes,
-      isProtected,
-      changed: () => this.changed(),
-    };
+    return running;
   }
 
   #tick(): void {
@@ -228,9 +173,9 @@ export class FileDriver {
     const { removedDevices, isReader } = this.host.driver.replica;
     const writers = `${String(isReader)} ${removedDevices.join()}`;
     if (writers !== this.#writers) [this.#writers, this.#list, this.#isChanged] = [writers, undefined, true];
-    if (this.running !== undefined) this.#drive(this.running);
-    else if (hasFiles(this.host.list.document) && this.nowMs - this.#measuredMs > measureEveryMs) {
-      this.#measuredMs = this.nowMs;
+    if (this.running !== undefined) this.running.tick();
+    else if (hasFiles(this.host.list.document) && this.nowMs - this.#startedMs > startEveryMs) {
+      this.#startedMs = this.nowMs;
       // Whoever asks for a file hears of the failure.
       this.start().catch(() => undefined);
     }
@@ -241,50 +186,6 @@ export class FileDriver {
     if (!this.#isChanged) return;
     this.#isChanged = false;
     for (const notify of [...this.#subscribers]) isolated(notify);
-  }
-  #drive({ node, store }: Running): void {
-    if (this.nowMs - this.#measuredMs > measureEveryMs) void this.measure(store);
-    const { peers } = this.host.driver.replica.status();
-    const links = this.#links(peers);
-    // Only in company, so that it never shows as a change that is still to be sent.
-    if (links.length > 0 && this.list.files.size > 0) this.announce();
-    node.setDevice(this.device);
-    if (this.#given !== this.list) node.setList((this.#given = this.list));
-    const distant = peers.flatMap(({ state, deviceId }) =>
-      state === 'through' && deviceId !== undefined && this.list.devices.has(deviceId) ? [deviceId] : [],
-    );
-    node.setLinks(links, distant);
-    node.tick();
-  }
-
-  /** Lists this device as one that keeps files, once a day. */
-  announce(): void {
-    const { device } = this;
-    const seenDay = Math.floor(this.wallMs / dayMs);
-    if (device === undefined || seenDay === this.#announcedDay) return;
-    this.#announcedDay = seenDay;
-    const isAlwaysOn = this.host.isAlwaysOn === true;
-    const listed = this.list.devices.get(device);
-    if (listed?.seenDay !== seenDay || listed.isAlwaysOn !== isAlwaysOn)
-      this.host.list.transact(document => writeDevice(document, device, { seenDay, isAlwaysOn }));
-  }
-
-  #links(peers: readonly PeerStatus[]): FilePeer[] {
-    const { driver, mesh } = this.host;
-    return peers.flatMap(({ replicaId, state }) => {
-      const link = state === 'connected' || state === 'silent' ? driver.replica.linkOf(replicaId) : undefined;
-      const route = link === undefined ? undefined : mesh.routeOf(link);
-      if (link === undefined || route === undefined) return [];
-      return [{ link, device: this.#writerOf(replicaId), isRelayed: route !== 'direct' }];
-    });
-  }
-  /** The handshake has proven the replica, and its certificate names the device. */
-  #writerOf(replicaId: ReplicaId): DeviceId | undefined {
-    const { replica } = this.host.driver;
-    const key = replica.keyOf(replicaId);
-    return key === undefined || replica.gate?.mayWrite(key) === false
-      ? undefined
-      : replica.deviceOf(replicaId);
   }
 
   async close(): Promise<void> {

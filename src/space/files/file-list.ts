@@ -5,7 +5,7 @@
 import { isBatchId as isHash, isId, type DeviceId } from '../../base/ids.ts';
 import { plainLine } from '../../base/plain-line.ts';
 import { fileBytesMax } from '../../blobs/layout.ts';
-import { defaultPolicy } from '../../blobs/placement.ts';
+import { defaultPolicy } from '../../blobs/policy.ts';
 import type { Claim, FileList, FilePolicy, ListedDevice, ListedFile } from '../../blobs/placement.ts';
 import type { Document } from '../../crdt/document/document.ts';
 import type { Value } from '../../crdt/value.ts';
@@ -96,21 +96,4 @@ export function writeDeleted(document: Document, id: FileId, deletedMs: number |
   const deleted = document.map('deleted');
   if (deletedMs !== undefined) deleted.set(id, deletedMs);
   else if (deleted.has(id)) deleted.delete(id);
-}
-export function writeClaims(
-  document: Document,
-  device: DeviceId,
-  claims: ReadonlyMap<FileId, Claim | undefined>,
-): void {
-  const map = document.map('claims');
-  for (const [id, claim] of claims)
-    if (claim === undefined) map.delete(`${id}/${device}`);
-    else map.set(`${id}/${device}`, claim);
-}
-export function writeDevice(
-  document: Document,
-  device: DeviceId,
-  { seenDay, isAlwaysOn }: ListedDevice,
-): void {
-  document.map('devices').set(device, [seenDay, isAlwaysOn]);
 }

@@ -1,14 +1,11 @@
 /** `space.files`: files of any kind, kept on several devices. See docs/files.md. */
 import { fileBytesMax } from '../../blobs/layout.ts';
-import type { StoreOutcome } from '../../blobs/copies.ts';
 import type { FilePolicy } from '../../blobs/placement.ts';
-import { isWhole } from '../../storage/file-store.ts';
 import { fileIdIn } from './address.ts';
 import { FileFailure } from './failure.ts';
 import { FileDriver, type FileHost } from './file-driver.ts';
-import { isCopies, isSafe, writeClaims, writeDeleted, writeFile, type FileEntry } from './file-list.ts';
-import { eachPiece, hashFile } from './hashing.ts';
-import { checkRoom, edit, SpaceFile, updated, type FileOptions } from './space-file.ts';
+import { isCopies, isSafe, type FileEntry } from './file-list.ts';
+import { edit, SpaceFile, type FileOptions } from './space-file.ts';
 
 export interface AddOptions extends FileOptions {
   /** By default the name of a `File`. */
@@ -16,9 +13,6 @@ export interface AddOptions extends FileOptions {
   /** Called with a number from 0 to 1 while the file is read and stored here. */
   readonly onProgress?: (share: number) => void;
 }
-
-/** Of the time that adding takes, about this much is hashing. */
-const hashingShare = 0.2;
 
 export class Files {
   readonly #driver: FileDriver;
@@ -33,63 +27,17 @@ export class Files {
    * Resolves once this device's disk has the file; `kept()` waits for others. Adding the same
    * content again returns the same file, and repairs or restores it. Rejects with `FileFailure`.
    */
-  async add(content: Blob, { name, signal, onProgress }: AddOptions = {}): Promise<SpaceFile> {
+  async add(content: Blob, options: AddOptions = {}): Promise<SpaceFile> {
     if (!(content instanceof Blob))
       throw new TypeError('files.add() takes a Blob or a File; wrap bytes in new Blob([bytes])');
     const driver = this.#driver;
-    const { size, type } = content;
+    const { size } = content;
     // Throws on a reader.
     edit(driver, () => undefined);
     if (size > fileBytesMax)
       throw new FileFailure('too-large', { neededBytes: size, freeBytes: fileBytesMax });
     const running = await driver.start();
-    const { copies } = running.node;
-    await checkRoom(driver, running, size);
-    let done = 0;
-    const progress = (bytes: number, share: number): void =>
-      onProgress?.(Math.min(1, (done += (share * bytes) / size)));
-    const unreadable = (cause: unknown): never => {
-      signal?.throwIfAborted();
-      throw cause instanceof FileFailure ? cause : new FileFailure('unreadable', { cause });
-    };
-    const { id, manifest } = await hashFile(content, signal, bytes => progress(bytes, hashingShare)).catch(
-      unreadable,
-    );
-    const store = async (index: number, bytes: Uint8Array): Promise<void> => {
-      const outcome = await new Promise<StoreOutcome>(answer => copies.store(id, index, bytes, answer));
-      const reasons = {
-        full: 'no-room',
-        corrupt: 'unreadable',
-        failed: 'disk',
-        refused: 'cancelled',
-      } as const;
-      if (outcome !== 'done') throw new FileFailure(reasons[outcome]);
-      if (index > 0) progress(bytes.length, 1 - hashingShare);
-    };
-    const isIntact = await new Promise<boolean>(answer => copies.verify(id, answer));
-    await updated(answer => copies.begin(id, size, { isPinned: true }, answer));
-    try {
-      if (!isIntact || !isWhole(copies.records.get(id))) {
-        await store(0, manifest);
-        await eachPiece(content, store, signal);
-      }
-      signal?.throwIfAborted();
-    } catch (error) {
-      await new Promise(answer => copies.update(id, { type: 'abandon', declines: false }, answer));
-      unreadable(error);
-    }
-    const fileName = name ?? ('name' in content && typeof content.name === 'string' ? content.name : '');
-    const { device, list } = driver;
-    const entry = { id, size, type, name: fileName, addedBy: device, addedMs: this.#driver.wallMs };
-    const listed = list.files.get(id);
-    edit(driver, document => {
-      if (listed?.size !== size || listed.deletedMs !== undefined) writeFile(document, entry);
-      writeDeleted(document, id, undefined);
-      if (device !== undefined && listed?.claims.get(device) !== 'held')
-        writeClaims(document, device, new Map([[id, 'held']]));
-    });
-    driver.announce();
-    return this.#fileOf({ ...entry, deletedMs: undefined, claims: new Map() });
+    return this.#fileOf(await running.transfers.add(driver, running, content, options));
   }
 
   /** By id or by address. Undefined if the list does not have it, or not yet. */

@@ -1,6 +1,7 @@
 /** Reads a file piece by piece, so that memory does not grow with its size. */
 import { toHex } from '../../base/bytes.ts';
-import { encodeManifest, standardLayout as layout } from '../../blobs/layout.ts';
+import { standardLayout as layout } from '../../blobs/layout.ts';
+import { encodeManifest } from '../../blobs/manifest.ts';
 import type { FileId } from '../../storage/file-store.ts';
 
 /** WebCrypto is four times as fast as hashing in JavaScript, and does not block the page. */

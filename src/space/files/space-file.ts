@@ -1,16 +1,17 @@
 /** One file of a space: where its copies are, and what can be done with it. */
 import type { DeviceId } from '../../base/ids.ts';
 import { standardLayout } from '../../blobs/layout.ts';
-import { activeDevices, copiesForSafety, copiesWanted } from '../../blobs/placement.ts';
+import { activeDevices, copiesForSafety, copiesWanted } from '../../blobs/policy.ts';
 import type { ReleaseOutcome } from '../../blobs/releases.ts';
 import { deletedKeptMs, relayedBytesPerS } from '../../blobs/timing.ts';
 import type { Document } from '../../crdt/document/document.ts';
-import { isWhole, type CopyRecord, type UpdateResult } from '../../storage/file-store.ts';
+import type { CopyRecord } from '../../storage/file-store.ts';
+import { isWhole } from '../../storage/whole-copy.ts';
 import { SpaceClosed } from '../edits.ts';
 import { ReadOnly } from '../read-only.ts';
 import { fileAddressOf } from './address.ts';
 import { FileFailure } from './failure.ts';
-import type { FileDriver, Running } from './file-driver.ts';
+import type { FileDriver } from './file-driver.ts';
 import { writeDeleted, type FileEntry } from './file-list.ts';
 
 export interface FileStatus {
@@ -52,23 +53,6 @@ export function edit(driver: FileDriver, edits: (document: Document) => void): v
   if (driver.isClosed) throw new SpaceClosed();
   if (driver.device === undefined) throw new ReadOnly();
   driver.host.list.transact(edits);
-}
-
-/** @internal */
-export async function checkRoom(
-  driver: FileDriver,
-  { node, store }: Running,
-  neededBytes: number,
-): Promise<void> {
-  await driver.measure(store);
-  const freeBytes = node.roomBytes();
-  if (neededBytes > freeBytes) throw new FileFailure('no-room', { neededBytes, freeBytes });
-}
-
-/** @internal */
-export async function updated(call: (answer: (result: UpdateResult) => void) => void): Promise<void> {
-  const { type } = await new Promise(call);
-  if (type === 'full' || type === 'failed') throw new FileFailure(type === 'full' ? 'no-room' : 'disk');
 }
 
 export class SpaceFile {
@@ -181,30 +165,10 @@ export class SpaceFile {
    * piece, and repairs what is damaged; it waits for as long as that takes. From then on the copy
    * stays until `freeUpSpace()`. Aborting stops the wait, and `cancel()` the transfer.
    */
-  async blob({ signal }: FileOptions = {}): Promise<Blob> {
+  async blob(options: FileOptions = {}): Promise<Blob> {
     const driver = this.#driver;
     const running = await driver.start();
-    const { node, store } = running;
-    for (;;) {
-      signal?.throwIfAborted();
-      const wasHere = isWhole(this.#record);
-      if (!wasHere && this.isDeleted) throw new FileFailure('deleted');
-      if ((this.#record?.stored ?? 0) === 0) await checkRoom(driver, running, this.size);
-      // A full disk must not keep anybody from reading what is on it.
-      await updated(answer => node.fetch(this.id, this.size, answer)).catch((error: unknown) => {
-        if (!wasHere) throw error;
-      });
-      await driver.until(() => {
-        if (isWhole(this.#record)) return true;
-        if (this.isDeleted) throw new FileFailure('deleted');
-        if (this.#record?.state === 'declined') throw new FileFailure('cancelled');
-        if (this.#record === undefined) throw new FileFailure('no-room');
-        return undefined;
-      }, signal);
-      if (await new Promise<boolean>(answer => node.copies.verify(this.id, answer)))
-        return store.blob(this.id);
-      if (isWhole(this.#record)) throw driver.isClosed ? new SpaceClosed() : new FileFailure('disk');
-    }
+    return running.transfers.read(driver, running, this, options);
   }
 
   /** Resolves once `copies` devices have promised to keep the file; by default, once it is safe. */
@@ -221,8 +185,8 @@ export class SpaceFile {
 
   /** Stops the transfer to this device. The file is not fetched again until `blob()` asks for it. */
   async cancel(): Promise<void> {
-    const { node } = await this.#driver.start();
-    await updated(answer => node.cancel(this.id, this.size, answer));
+    const running = await this.#driver.start();
+    await running.transfers.cancel(running, this);
   }
 
   /** Drops the local copy, if enough other devices confirm theirs now. */

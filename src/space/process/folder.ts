@@ -1,9 +1,8 @@
 /** Opens a runtime in Node, with a folder as its disk: for the library and for always-on copies. */
 import { join } from 'node:path';
 import type { LockedLink } from '../../base/space-keys.ts';
-import { FileNode } from '../../blobs/file-node.ts';
 import { nodePlatform } from '../../net/node-webrtc/node-platform.ts';
-import { sha256 } from '../files/hashing.ts';
+import { Running } from '../files/running.ts';
 import { spaceIdOf } from '../locks/opening.ts';
 import { newSecret } from '../new-secret.ts';
 import type { Disk, LazyAdapters } from '../runtime/platform.ts';
@@ -107,8 +106,7 @@ const adaptersIn = (dataDir: string): LazyAdapters => ({
   mailbox: spaceId => Promise.resolve(webMailbox(mailboxNotesIn(dataDir, spaceId))),
   files: spaceId =>
     Promise.resolve({
-      FileNode,
-      sha256,
+      Running,
       openStore: () => FolderFileStore.open(join(dataDir, 'attachments', spaceId)),
     }),
 });

@@ -1,9 +1,6 @@
 /** Checks of a program's arguments, which name the mistake. */
 import { ttlMsMax } from '../../base/limits.ts';
 
-export function checkFunction(what: string, value: unknown): void {
-  if (typeof value !== 'function') throw new TypeError(`${what} must be a function; got ${typeof value}`);
-}
 export function checkOneOf(option: string, value: string | undefined, allowed: readonly string[]): void {
   if (value !== undefined && !allowed.includes(value))
     throw new TypeError(`${option} must be one of ${allowed.join(', ')}; got ${JSON.stringify(value)}`);

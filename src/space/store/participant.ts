@@ -2,8 +2,8 @@ import type { Value } from '../../crdt/value.ts';
 import type { BarrierPhase } from '../../replica/store/barrier.ts';
 import { checkedId } from '../../replica/store/keys.ts';
 import { expireReservations, participate, type Resource } from '../../replica/store/participant.ts';
-import { isolated } from '../edits.ts';
-import { checkFunction, checkWhole, leaseMsOf } from './checks.ts';
+import { checkFunction, isolated } from '../edits.ts';
+import { checkWhole, leaseMsOf } from './checks.ts';
 import type { StoreConnection, WaitOptions } from './connection.ts';
 
 /**

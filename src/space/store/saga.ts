@@ -25,7 +25,8 @@ import {
   type SagaRecord,
   type SagaStatus,
 } from '../../replica/store/saga-state.ts';
-import { checkFunction, checkWhole, leaseMsOf } from './checks.ts';
+import { checkWhole, leaseMsOf } from './checks.ts';
+import { checkFunction } from '../edits.ts';
 import type { StoreConnection, WaitOptions } from './connection.ts';
 import { withDeadline } from './deadline.ts';
 import { StepRefused } from './failure.ts';

@@ -28,8 +28,8 @@ import {
   type StoreWatcher,
 } from '../../replica/store/watch.ts';
 import { newSession } from '../../sync/session-token.ts';
-import { isolated } from '../edits.ts';
-import { checkFunction, checkOneOf, checkWhole, leaseMsOf } from './checks.ts';
+import { checkFunction, isolated } from '../edits.ts';
+import { checkOneOf, checkWhole, leaseMsOf } from './checks.ts';
 import { unwrap, type StoreConnection, type WaitOptions } from './connection.ts';
 import { withDeadline } from './deadline.ts';
 import { StoreLock } from './lock.ts';

@@ -45,7 +45,9 @@ test('32 members with six links each all reach each other, around four more that
     return { transient, heard };
   };
   const members = ids.flatMap((id, at) => (at % 9 === 0 ? [] : memberAt(id, at)));
-  await vi.advanceTimersByTimeAsync(700);
+  await vi.advanceTimersByTimeAsync(300);
+  await vi.dynamicImportSettled();
+  await vi.advanceTimersByTimeAsync(400);
   for (const { transient } of members)
     expect([...transient.statesOf('t')].filter(([id, state]) => id === state)).toHaveLength(31);
 

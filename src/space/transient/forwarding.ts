@@ -10,7 +10,8 @@ import { equalBytes } from '../../base/bytes.ts';
 import type { ReplicaId } from '../../base/ids.ts';
 import type { Overlay } from './overlay.ts';
 import { messagesPerSecond, receivedBurst, TokenBucket } from './rates.ts';
-import { decodeEnvelope, encodeEnvelope, signedPartOf, type Envelope } from './wire.ts';
+import { decodeEnvelope, encodeEnvelope, signedPartOf } from './envelope.ts';
+import type { Envelope } from './wire.ts';
 
 /** Of the envelopes of one neighbour that wait to be verified. */
 const verifyingBytesMax = 4 * 1024 * 1024;

@@ -46,7 +46,7 @@ test('a newcomer sees the presence state of others, and messages reach one peer 
   await cy.close();
   await expect.poll(() => idOf('cy'), soon).toBeUndefined();
   expect(() => cy.messages.send('chat', 1)).toThrow(SpaceClosed);
-}, 1120_000);
+}, 120_000);
 
 test('presence, awareness and messages reach members in a line, who have links only to the next', async () => {
   const network = new TestNetwork();

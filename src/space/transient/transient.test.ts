@@ -6,14 +6,8 @@ import { decodeFileMessage } from '../../blobs/messages.ts';
 import type { Value } from '../../crdt/value.ts';
 import { isFileMessage, type SendResult, type TransportEvent } from '../../net/transport.ts';
 import { Transient } from './transient.ts';
-import {
-  decodePacket,
-  encodeEnvelope,
-  encodePacket,
-  encodeValue,
-  signedPartOf,
-  type Packet,
-} from './wire.ts';
+import { decodePacket, encodePacket, encodeValue, type Packet } from './wire.ts';
+import { encodeEnvelope, signedPartOf } from './envelope.ts';
 
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());

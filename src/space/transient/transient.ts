@@ -9,7 +9,7 @@ import type { Value } from '../../crdt/value.ts';
 import type { LinkId, Transport } from '../../net/transport.ts';
 import type { Link } from '../../replica/peers/peers.ts';
 import { isolated, SpaceClosed } from '../edits.ts';
-import { Forwarding } from './forwarding.ts';
+import type { Forwarding } from './forwarding.ts';
 import type { Overlay } from './overlay.ts';
 import { burst, messagesPerSecond, receivedBurst, Throttle, TokenBucket } from './rates.ts';
 import {
@@ -101,7 +101,7 @@ export class Transient {
     for (const notify of [...this.#watchers]) if (this.#watchers.has(notify)) isolated(notify);
   });
   readonly #ends: (() => void)[];
-  readonly #forwarding: Forwarding;
+  #forwarding: Promise<Forwarding> | undefined;
   readonly #following = new Throttle(forwardedGapMs, () => this.#followMembers());
   /** The last states of the members that forward theirs. */
   readonly #forwarded = new Map<ReplicaId, { readonly session: string; states: States }>();
@@ -113,14 +113,6 @@ export class Transient {
 
   constructor(host: TransientHost) {
     this.#host = host;
-    this.#forwarding = new Forwarding({
-      overlay: host.overlay,
-      deliver: envelope => this.#envelopeCame(envelope),
-      sendToNeighbours: (bytes, except) => {
-        for (const [{ linkId }, { id, isReady }] of this.#neighbours)
-          if (isReady && !except.has(id)) host.mesh.send(linkId, 'data', bytes);
-      },
-    });
     this.#ends = [
       host.driver.subscribe(() => this.#followLinks()),
       host.mesh.subscribe(event => {
@@ -143,7 +135,7 @@ export class Transient {
       if (isReady && (to ?? id) === id && this.#host.mesh.send(linkId, 'data', bytes).ok) sent.push(id);
     const distant = this.#distant().filter(({ id }) => (to ?? id) === id);
     const sessions = distant.map(({ session }) => session);
-    if (sessions.length > 0) this.#forwarding.send(bytes, sessions);
+    if (sessions.length > 0) this.#forward(forwarding => forwarding.send(bytes, sessions));
     return [...sent, ...distant.map(({ id }) => id)];
   }
   listen(listener: Listener): () => void {
@@ -197,6 +189,23 @@ export class Transient {
     this.#neighbours.clear();
     this.#listeners.clear();
     this.#watchers.clear();
+  }
+
+  /** Loads the code on first use. If that fails, this packet is lost and the next one tries again. */
+  #forward(use: (forwarding: Forwarding) => void): void {
+    const host = this.#host;
+    this.#forwarding ??= import('./forwarding.ts').then(
+      code =>
+        new code.Forwarding({
+          overlay: host.overlay,
+          deliver: envelope => this.#envelopeCame(envelope),
+          sendToNeighbours: (bytes, except) => {
+            for (const [{ linkId }, { id, isReady }] of this.#neighbours)
+              if (isReady && !except.has(id)) host.mesh.send(linkId, 'data', bytes);
+          },
+        }),
+    );
+    this.#forwarding.then(use, () => (this.#forwarding = undefined));
   }
 
   #followLinks(): void {
@@ -253,7 +262,9 @@ export class Transient {
       audience === repeat.audience ? Math.min(repeatMs.most, 2 * repeat.pauseMs) : repeatMs.first;
     this.#repeat = { audience, pauseMs, atMs: nowMs + pauseMs };
     if (audience !== '')
-      this.#forwarding.send(encodePacket({ type: 'states', states: this.#sentStates() }), []);
+      this.#forward(forwarding =>
+        forwarding.send(encodePacket({ type: 'states', states: this.#sentStates() }), []),
+      );
   }
 
   #sentStates(): Map<string, Uint8Array> {
@@ -282,7 +293,7 @@ export class Transient {
     const neighbour = [...this.#neighbours].find(([link]) => link.linkId === linkId)?.[1];
     if (neighbour === undefined) return;
     if (isEnvelope(bytes)) {
-      this.#forwarding.receive(neighbour.id, bytes);
+      this.#forward(forwarding => forwarding.receive(neighbour.id, bytes));
       return;
     }
     const decoded = decodePacket(bytes);

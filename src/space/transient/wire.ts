@@ -1,11 +1,10 @@
 /** Transient messages and shared states on a link's data lane. See docs/protocols/transient.md. */
-import { concatBytes, utf8 } from '../../base/bytes.ts';
 import { decode, Writer, type Decoded, type Reader } from '../../base/codec.ts';
-import { idBytes, type ReplicaId } from '../../base/ids.ts';
+import type { ReplicaId } from '../../base/ids.ts';
 import { immutable, readValue, writeValue, type Value } from '../../crdt/value.ts';
 
 /** In the range that the drivers keep from the replica, and that the file protocol ignores. */
-const tag = 0xef;
+export const tag = 0xef;
 const kinds = ['message', 'states', 'ask'] as const;
 
 /** Of an encoded message, and of all states of one peer together. It fits into one frame. */
@@ -59,39 +58,6 @@ export interface Envelope {
   readonly signature: Uint8Array;
 }
 
-const envelopeKind = 3;
-const signatureBytes = 64;
-const recipientsMax = 1024;
+export const envelopeKind = 3;
 
 export const isEnvelope = (bytes: Uint8Array): boolean => bytes[1] === envelopeKind;
-export const signedPartOf = (envelope: Uint8Array): Uint8Array =>
-  concatBytes(utf8('peerloom/transient'), envelope.subarray(0, -signatureBytes));
-
-/** Ends with room for the signature. */
-export function encodeEnvelope(
-  { from, session, sequence, to }: Omit<Envelope, 'packet' | 'signature'>,
-  packet: Uint8Array,
-): Uint8Array {
-  const writer = new Writer()
-    .byte(tag)
-    .byte(envelopeKind)
-    .id(from)
-    .id(session)
-    .varUint(sequence)
-    .varUint(to.length);
-  for (const recipient of to) writer.id(recipient);
-  return writer.varBytes(packet).bytes(new Uint8Array(signatureBytes)).finish();
-}
-
-export const decodeEnvelope = (bytes: Uint8Array): Decoded<Envelope> =>
-  decode(bytes, reader => {
-    if (reader.byte() !== tag || reader.byte() !== envelopeKind) reader.fail('not an envelope');
-    return {
-      from: reader.id(idBytes) as ReplicaId,
-      session: reader.id(idBytes),
-      sequence: reader.varUint(),
-      to: Array.from({ length: reader.varUint(recipientsMax) }, () => reader.id(idBytes)),
-      packet: reader.varBytes(transientBytesMax),
-      signature: reader.bytes(signatureBytes),
-    };
-  });

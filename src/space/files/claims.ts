@@ -1,0 +1,24 @@
+/** What a device writes of itself into the list of files. */
+import type { DeviceId } from '../../base/ids.ts';
+import type { Claim, ListedDevice } from '../../blobs/placement.ts';
+import type { Document } from '../../crdt/document/document.ts';
+import type { FileId } from '../../storage/file-store.ts';
+
+export function writeClaims(
+  document: Document,
+  device: DeviceId,
+  claims: ReadonlyMap<FileId, Claim | undefined>,
+): void {
+  const map = document.map('claims');
+  for (const [id, claim] of claims)
+    if (claim === undefined) map.delete(`${id}/${device}`);
+    else map.set(`${id}/${device}`, claim);
+}
+
+export function writeDevice(
+  document: Document,
+  device: DeviceId,
+  { seenDay, isAlwaysOn }: ListedDevice,
+): void {
+  document.map('devices').set(device, [seenDay, isAlwaysOn]);
+}

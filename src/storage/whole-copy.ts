@@ -1,0 +1,4 @@
+import type { CopyRecord } from './file-store.ts';
+
+export const isWhole = (record: CopyRecord | undefined): boolean =>
+  record?.state === 'held' || record?.state === 'leaving';

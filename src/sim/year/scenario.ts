@@ -59,7 +59,7 @@ export const yearScenario: AsyncScenario = {
     ...fromSeeds(0, 'write', 'share', 'invite'),
     ...fromSeeds(20, ...features, 'expiries', 'canCloseChecks', 'removalChecks', 'goneChecks'),
   },
-  swarm: { seeds: 16, minutes: 0, seedsBelow: 60 },
+  swarm: { seeds: 16, minutes: 0, seedsBelow: 34 },
   run: async (seed, _minutes, trace) => {
     const outcome = await runYear(planYear(seed));
     for (const line of outcome.story) trace?.(line);

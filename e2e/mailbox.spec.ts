@@ -298,7 +298,7 @@ test('a second tab, a reload, a host that is away or loses everything, and a ful
   await expect(delivery(bo)).not.toContainText('You can close');
 });
 
-test('closing asks until the mailbox has what was typed, and Share names the files that it lacks @slow', async ({
+test('closing asks until the mailbox has what was typed, and Share names the files that it lacks', async ({
   browser,
   startServer,
   folder,
@@ -307,24 +307,25 @@ test('closing asks until the mailbox has what was typed, and Share names the fil
   const { page } = ana;
   await ana.type('One. ');
   await shareWithMailbox(ana);
-  const answers = Promise.withResolvers<undefined>();
-  await page.route('**/mailbox', route => answers.promise.then(() => route.continue()));
+  let release = (): void => undefined;
+  const released = new Promise<void>(resolve => (release = resolve));
+  await page.route('**/mailbox', route => released.then(() => route.continue()));
   await ana.append('Two.');
   await ana.kept();
   const [dialog] = await Promise.all([page.waitForEvent('dialog'), page.close({ runBeforeUnload: true })]);
   expect(dialog.type()).toBe('beforeunload');
   await dialog.dismiss();
-  answers.resolve(undefined);
+  release();
+  await expect.poll(() => ana.asksBeforeClosing()).toBe(false);
 
   await attach(ana, sample('plan.pdf', 5000));
   await button(ana, 'Share').click();
   await expect(delivery(ana)).toContainText(
     'Others get “plan.pdf” only while a device that has it is online',
   );
-  await expect.poll(() => ana.asksBeforeClosing()).toBe(false);
 });
 
-test('[MAIL14] removing the only copy of a space empties its mailbox, or says that it could not @slow', async ({
+test('[MAIL14] removing the only copy of a space empties its mailbox, or says that it could not', async ({
   browser,
   startServer,
   folder,

@@ -150,7 +150,7 @@ function tidyDeclarations(folder, names) {
   const needed = new Set(names.map(name => join(folder, `${name}.d.ts`)));
   for (const file of needed) {
     const text = readFileSync(file, 'utf8');
-    const named = text.replaceAll(/(from|import\() ?'(\.[^']*)\.ts'/g, (_import, word, path) => {
+    const named = text.replaceAll(/(from|import\(?) ?'(\.[^']*)\.ts'/g, (_import, word, path) => {
       needed.add(join(dirname(file), `${path}.d.ts`));
       return `${word} '${path}.js'`;
     });

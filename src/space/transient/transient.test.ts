@@ -145,6 +145,7 @@ test('a forwarded packet counts once, in order, if it is signed, for us, and its
     envelope(6, encodePacket(state('here'))),
   ])
     receive(bytes);
+  await vi.dynamicImportSettled();
   await vi.advanceTimersByTimeAsync(0);
   expect([heard, transient.statesOf('t').get(cy)]).toEqual([['first', 'second'], 'here']);
   present.pop();

@@ -186,7 +186,7 @@ module.exports = {
     ),
     mayImport(
       'blobs',
-      [src('base'), '^src/(net/transport|storage/file-store)\\.ts$'],
+      [src('base'), '^src/(net/transport|storage/(file-store|whole-copy))\\.ts$'],
       'Files are placed and moved beside the replica: their rules know no batch and no document.',
     ),
     mayImport(
@@ -300,7 +300,7 @@ module.exports = {
           'net/webrtc',
           'storage/indexeddb',
         ),
-        '^src/(net/transport|storage/(store|file-store|failpoints)|sync/batch|sync/crypto|sync/session-token|vault/link)\\.ts$',
+        '^src/(net/transport|storage/(store|file-store|whole-copy|failpoints)|sync/batch|sync/crypto|sync/session-token|vault/link)\\.ts$',
         '^src/consensus/machine/(client-transaction|machine)\\.ts$',
         npm('(@types/)?react'),
         npm('diff'),
@@ -314,7 +314,7 @@ module.exports = {
       'space/process',
       [
         src('base', 'replica', 'net/webrtc', 'net/node-webrtc', 'space/(locks|runtime|web)'),
-        '^src/(space/(open-failure|new-secret|files/hashing)|blobs/(file-node|layout))\\.ts$',
+        '^src/(space/(open-failure|new-secret|files/running)|blobs/layout)\\.ts$',
         '^src/storage/[^/]+\\.ts$',
         '^src/(net/transport|sync/crypto|clocks/vector-clock)\\.ts$',
         npm('classic-level'),

@@ -132,6 +132,7 @@ test('a forwarded packet counts once, in order, if it is signed, for us, and its
     return bytes;
   };
   receive(envelope(1, message('of a stranger')));
+  await vi.dynamicImportSettled();
   present.push(cy);
   for (const bytes of [
     envelope(3, message('badly signed')).fill(0, -8),
@@ -145,7 +146,6 @@ test('a forwarded packet counts once, in order, if it is signed, for us, and its
     envelope(6, encodePacket(state('here'))),
   ])
     receive(bytes);
-  await vi.dynamicImportSettled();
   await vi.advanceTimersByTimeAsync(0);
   expect([heard, transient.statesOf('t').get(cy)]).toEqual([['first', 'second'], 'here']);
   present.pop();

@@ -8,6 +8,7 @@ import type { ReplicaId } from '../../base/ids.ts';
 import type { LinkId, TransportEvent } from '../../net/transport.ts';
 import type { Room } from '../runtime/platform.ts';
 import type { RoomMesh } from '../runtime/renewable-mesh.ts';
+import { fullMeshMax } from '../../base/limits.ts';
 
 interface End {
   readonly device: string;
@@ -18,7 +19,7 @@ interface End {
   /** Each link has a token, by which a message of an earlier link is recognised. */
   readonly links: Map<End, object>;
   readonly cut: Set<LinkId>;
-  /** A link that was dropped is made again when either end dials, or at its next tick. */
+  /** A link that was dropped is made again when either end dials, or in a full mesh at its next tick. */
   readonly dropped: Set<LinkId>;
   isOnline: boolean;
 }
@@ -70,8 +71,13 @@ export class MemoryNetwork {
         return () => void end.listeners.delete(notify);
       },
       drop: linkId => change(() => end.dropped.add(linkId)),
-      dial: linkId => change(() => end.dropped.delete(linkId)),
-      tick: () => change(() => end.dropped.clear()),
+      dial: linkId =>
+        change(() => [end.dropped.delete(linkId), this.#ends.get(linkId)?.dropped.delete(session)]),
+      tick: () => {
+        const room = () => [...this.#ends.values()].filter(one => one.topic === topic && one.isOnline);
+        if (end.dropped.size > 0 && (end.links.size === 0 || room().length <= fullMeshMax))
+          change(() => end.dropped.clear());
+      },
       setOnline: online => change(() => (end.isOnline = online)),
       setLink: (linkId, on) => change(() => (on ? end.cut.delete(linkId) : end.cut.add(linkId))),
       close: () => {

@@ -87,3 +87,27 @@ test('presence, awareness and messages reach members in a line, who have links o
   rooms.pop()?.destroy();
   await expect.poll(aware, patience).toEqual(new Set([size - 1]));
 }, 240_000);
+
+test(
+  'presence, awareness and messages reach everyone in a space of 32',
+  { tags: 'slow', timeout: 300_000 },
+  async () => {
+    const network = new TestNetwork();
+    onTestFinished(() => network.close());
+    const spaces: Space[] = [];
+    for (let at = 0; at < 32; at++) spaces.push(await network.open(String(at)));
+    const patient = { timeout: 120_000, interval: 1000 };
+    const inboxes = spaces.map(inboxOf);
+    const awareness = spaces.map(space => awarenessOf(space));
+    for (const [at, space] of spaces.entries()) {
+      space.presence.setState(at);
+      awareness[at]?.setLocalState({ at });
+    }
+    const seenBy = (space: Space) =>
+      space.presence.others().filter(({ state }) => Number.isInteger(state)).length;
+    await expect.poll(() => Math.min(...spaces.map(seenBy)), patient).toBe(31);
+    await expect.poll(() => Math.min(...awareness.map(one => one.getStates().size)), patient).toBe(32);
+    for (const space of spaces) expect(space.messages.send('chat', 'hello')).toHaveLength(31);
+    await expect.poll(() => inboxes.map(({ length }) => length), patient).toEqual(spaces.map(() => 31));
+  },
+);

@@ -242,7 +242,7 @@ export class Transient {
   /** The members that can be reached only through others. */
   #distant(): { readonly id: ReplicaId; readonly session: string }[] {
     const { overlay } = this.#host;
-    const linked = new Set([...this.#neighbours.values()].map(({ id }) => id));
+    const linked = new Set([...this.#neighbours.values()].flatMap(({ id, isReady }) => (isReady ? id : [])));
     return [...(this.#isConnected ? overlay.presentIds() : [])].flatMap(id => {
       const session = overlay.memberOf(id)?.session;
       return linked.has(id) || session === undefined ? [] : [{ id, session }];

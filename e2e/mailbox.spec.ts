@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import type { BrowserContext } from '@playwright/test';
 import { createSignalingServer } from '../signaling-server/server.ts';
 import { askToRemove, button, come, pressAndFollow, takeLink } from './access-screens.ts';
-import { attach, sample } from './attached.ts';
+import { attach, downloads, sample } from './attached.ts';
 import { Booker } from './booking.ts';
 import { lockStateOf, lockWithout } from './locked.ts';
 import { freePort } from './server.ts';
@@ -303,10 +303,11 @@ test('closing asks until the mailbox has what was typed, and Share names the fil
   startServer,
   folder,
 }) => {
-  const ana = await come(browser, (await startServer(['--mailboxes', folder])).url, 'Ana');
+  const server = await startServer(['--mailboxes', folder, '--limit', 'mailboxFileMegabytes=1']);
+  const ana = await come(browser, server.url, 'Ana');
   const { page } = ana;
   await ana.type('One. ');
-  await shareWithMailbox(ana);
+  const link = await shareWithMailbox(ana);
   let release = (): void => undefined;
   const released = new Promise<void>(resolve => (release = resolve));
   await page.route('**/mailbox', route => released.then(() => route.continue()));
@@ -318,11 +319,60 @@ test('closing asks until the mailbox has what was typed, and Share names the fil
   release();
   await expect.poll(() => ana.asksBeforeClosing()).toBe(false);
 
-  await attach(ana, sample('plan.pdf', 5000));
+  const plan = sample('plan.pdf', 900_000);
+  await attach(ana, plan, sample('film.mp4', 1_100_000));
   await button(ana, 'Share').click();
   await expect(delivery(ana)).toContainText(
-    'Others get “plan.pdf” only while a device that has it is online',
+    'Others get “film.mp4” (too large) only while a device that has it is online',
   );
+  await expect(delivery(ana)).not.toContainText('You can close');
+  await leave(ana);
+  await downloads(await come(browser, link, 'Bo'), plan);
+});
+
+test('the first Share asks about the mailbox: closing it means yes, and no is remembered', async ({
+  browser,
+  startServer,
+  folder,
+}) => {
+  const { url } = await startServer(['--mailboxes', folder]);
+  for (const declines of [false, true]) {
+    const ana = await come(browser, url, 'Ana');
+    await button(ana, 'Share').click();
+    await expect(delivery(ana)).toContainText('Keep this space available while you’re away?');
+    if (declines) await button(ana, 'No').click();
+    await takeLink(ana);
+    await button(ana, 'Share').click();
+    await expect(delivery(ana)).toContainText(declines ? 'only while you or another' : 'You can close');
+    await expect(delivery(ana)).not.toContainText('Keep this space available');
+  }
+});
+
+test('[LOCK24] Review shows what a removed device wrote later, and undoes it', async ({
+  browser,
+  server,
+}) => {
+  const ana = await come(browser, server.url, 'Ana');
+  await ana.type('Club notes');
+  await button(ana, 'Share').click();
+  const link = await takeLink(ana);
+  const [bo, eli] = [await come(browser, link, 'Bo'), await come(browser, link, 'Eli')];
+  for (const one of [bo, eli]) await one.shows('Club notes');
+  await askToRemove(ana, 'Eli');
+  const setOnline = (on: boolean) =>
+    ana.page.evaluate(isOn => globalThis.peerloom?.session.setNetwork(isOn), on);
+  await setOnline(false);
+  await pressAndFollow(ana, 'Remove Eli');
+  await eli.page.evaluate(() => globalThis.peerloom?.session.page.replace(0, 10, 'Milk'));
+  await bo.shows('Milk');
+  await bo.append('!');
+  await setOnline(true);
+  await ana.shows('Milk!');
+  await button(ana, 'Review').click();
+  const entry = ana.page.getByRole('listitem').filter({ hasText: 'Eli was removed' });
+  await expect(entry).toContainText('Club notes Milk');
+  await entry.getByRole('button', { name: 'Undo' }).click();
+  await expect.poll(() => bo.text()).toMatch(/^(!Club notes|Club notes!)$/);
 });
 
 test('[MAIL14] removing the only copy of a space empties its mailbox, or says that it could not', async ({

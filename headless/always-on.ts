@@ -64,7 +64,7 @@ export class AlwaysOn {
     runtime.use(observer);
     const started = runtime.start();
     if (!offline) {
-      const mailbox = (names.mailbox = new MailboxService(runtime));
+      const mailbox = (names.mailbox = new MailboxService(runtime, { files: () => peer.files }));
       // A removal may have been left there while this copy was down.
       runtime.locks.holdLinksUntil(mailbox.catchUp());
     }

@@ -41,6 +41,7 @@ export interface ServerLimits {
   readonly mailboxMegabytes: number;
   readonly mailboxMegabytesPerAddress: number;
   readonly mailboxMegabytesInAll: number;
+  readonly mailboxFileMegabytes: number;
   readonly mailboxBytesBurst: number;
   readonly mailboxBytesPerSecond: number;
   readonly mailboxBufferedBytes: number;

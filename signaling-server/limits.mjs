@@ -119,6 +119,8 @@ export const defaultLimits = Object.freeze({
 
   /** One mailbox: half a million keystrokes, or some hundred pictures. */
   mailboxMegabytes: 128,
+  /** One attached file. Devices keep to this; the host cannot tell files apart. */
+  mailboxFileMegabytes: 25,
   /** What one address has uploaded, over all mailboxes: mailboxes cost nothing to make. */
   mailboxMegabytesPerAddress: 512,
   /** What the operator's disk has to hold at most. */

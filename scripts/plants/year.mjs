@@ -35,4 +35,47 @@ export const yearPlants = [
     'src/space/locks/space-locks.ts',
     ['return this.#next.leftOut !== undefined;', 'return false;'],
   ),
+  plant('files-left-out', 0, 'a device may close although the mailbox lacks its files', PROMISES, [
+    'status.filesLeftOut.length === 0',
+    'true',
+  ]),
+  plant('claims-never-age', 0, 'a lost device counts as a copy for good', 'src/blobs/policy.ts', [
+    'claimDaysMax = 30',
+    'claimDaysMax = 3000',
+  ]),
+  plant(
+    'claims-not-withdrawn',
+    0,
+    'a device that removed the space still counts as a copy',
+    'src/space/files/withdraw-claims.ts',
+    ['if (device === undefined) return;', 'if (device !== null) return;'],
+  ),
+  plant(
+    'later-epoch-ignored',
+    0,
+    'a decider goes on after it has fetched a later epoch',
+    'src/space/services/decisions.ts',
+    ['this.record.laterEpoch()', 'undefined'],
+  ),
+  plant(
+    'three-voters',
+    0,
+    'one meeting of three ends booking through the mailbox',
+    'src/space/services/bookings.ts',
+    ['setMeetsRarely(this.usesMailbox)', 'setMeetsRarely(false)'],
+  ),
+  plant(
+    'waits-for-removed',
+    0,
+    'bookings wait for a decider that was removed',
+    'src/space/services/takeover.ts',
+    ["? 'removed' :", '? undefined :'],
+  ),
+  plant(
+    'no-lineage',
+    0,
+    'an absent member ignores the offer of somebody who joined later',
+    'src/space/locks/lock-context.ts',
+    ['bytes instanceof Uint8Array', 'false'],
+  ),
 ];

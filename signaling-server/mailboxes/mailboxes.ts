@@ -11,6 +11,7 @@ import { mailboxNameOf } from '../../src/mailbox/keys.ts';
 import {
   decodeRequest,
   encodeAnswer,
+  fileLimitHeader,
   partIdOf,
   requestBytesMax,
   signedPut,
@@ -62,6 +63,7 @@ export interface Folder extends Omit<MailboxFolder, 'sweep'> {
 export class Mailboxes implements MailboxHost {
   readonly #folder: Folder;
   readonly #wallMs: () => number;
+  readonly #verify: typeof verifyEd25519;
   readonly #parts: MailboxParts;
   readonly #rate: TokenBuckets;
   /** The last put under way in each mailbox. */
@@ -72,11 +74,12 @@ export class Mailboxes implements MailboxHost {
   #bufferedBytes = 0;
   #sweeping: NodeJS.Timeout | undefined;
 
-  constructor(folder: Folder, parts: MailboxParts, wallMs = () => Date.now()) {
+  constructor(folder: Folder, parts: MailboxParts, wallMs = () => Date.now(), isSigned = verifyEd25519) {
     const { mailboxBytesBurst: burst, mailboxBytesPerSecond: perSecond, addresses } = parts.limits;
     this.#folder = folder;
     this.#parts = parts;
     this.#wallMs = wallMs;
+    this.#verify = isSigned;
     this.#rate = new TokenBuckets({ burst, perSecond }, addresses);
   }
 
@@ -113,6 +116,8 @@ export class Mailboxes implements MailboxHost {
     response.writeHead(answer.type === 'refused' ? statuses[answer.reason] : 200, {
       'content-type': 'application/octet-stream',
       'content-length': body.length,
+      [fileLimitHeader]: Math.floor(limits.mailboxFileMegabytes * megabyte),
+      'access-control-expose-headers': fileLimitHeader,
     });
     response.end(body);
     await closed;
@@ -154,7 +159,8 @@ export class Mailboxes implements MailboxHost {
     const name = mailboxNameOf(hashing, value.token);
     if (value.type === 'fetch') return this.#fetch(name, value, spend);
     const id = partIdOf(hashing, value.owner, value.bytes);
-    if (!isSigned(value, id)) return refused('signature');
+    if (!this.#verify(fromHex(value.owner), signedPut(value, id), value.signature))
+      return refused('signature');
     return this.#inTurn(name, () => this.#put(name, value, id, address));
   }
 
@@ -244,9 +250,8 @@ async function bodyOf(message: IncomingMessage, bytesMax: number): Promise<Uint8
   return Buffer.concat(chunks);
 }
 
-function isSigned(put: Put, id: string): boolean {
-  const owner = fromHex(put.owner);
+function verifyEd25519(owner: Uint8Array, message: Uint8Array, signature: Uint8Array): boolean {
   if (isWeakKey(owner)) return false;
   const jwk = { kty: 'OKP', crv: 'Ed25519', x: Buffer.from(owner).toString('base64url') };
-  return verify(null, signedPut(put, id), createPublicKey({ key: jwk, format: 'jwk' }), put.signature);
+  return verify(null, message, createPublicKey({ key: jwk, format: 'jwk' }), signature);
 }

@@ -45,7 +45,7 @@ export class FileNode {
     };
     this.#context = context;
     this.copies = new Copies(context, records, (id, before, isOwn) => this.#recordChanged(id, before, isOwn));
-    this.#downloads = new Downloads(context, this.copies, id => this.#diskFull(id));
+    this.#downloads = new Downloads(context, this.copies, id => this.diskFull(id));
     this.#uploads = new Uploads(context, this.copies, id => this.#downloads.get(id)?.source !== undefined);
     this.#releases = new Releases(context, this.copies);
     this.#planner = new Planner(context, this.copies, this.#releases);
@@ -166,7 +166,7 @@ export class FileNode {
     this.#context.ports.changed();
   }
   /** The log needs the room more than half a file does. */
-  #diskFull(id: FileId): void {
+  diskFull(id: FileId): void {
     const { writeFailures } = this.#planner;
     const nowMs = this.#context.nowMs();
     if (!writeFailures.isDue(id, nowMs)) return;
@@ -211,6 +211,16 @@ export class FileNode {
   /** Files that should be here and do not fit. */
   get tooLarge(): ReadonlySet<FileId> {
     return this.#planner.tooLarge;
+  }
+  /** This device wants the file for itself, and no peer supplies it. */
+  lacksSource(id: FileId): boolean {
+    const download = this.#downloads.get(id);
+    if (download === undefined || download.source !== undefined || isWhole(this.copies.records.get(id)))
+      return false;
+    return download.want.isUrgent || download.want.hintFor === undefined;
+  }
+  get isElected(): boolean {
+    return this.#planner.isElected;
   }
   /** Undefined unless this tab wants the file. `source` is undefined while it waits for one. */
   downloadOf(id: FileId): { readonly source: FilePeer | undefined } | undefined {

@@ -8,8 +8,11 @@ export const dayMs = 86_400_000;
 /** A device that has not run for longer is no home, so its copies are made again elsewhere. */
 const absentDaysMax = 14;
 
-export function activeDevices({ devices }: FileList, wallMs: number): DeviceId[] {
-  const since = Math.floor(wallMs / dayMs) - absentDaysMax;
+/** After this long, its copies no longer count: it may be lost, or its browser cleared. */
+export const claimDaysMax = 30;
+
+export function activeDevices({ devices }: FileList, wallMs: number, daysMax = absentDaysMax): DeviceId[] {
+  const since = Math.floor(wallMs / dayMs) - daysMax;
   return [...devices].flatMap(([device, { seenDay }]) => (seenDay >= since ? [device] : []));
 }
 

@@ -1,6 +1,6 @@
 /**
- * Places that two epochs confirmed to two people. Only members of the epoch that lost know of them
- * (`GroupView.conflicts`). They write it into the sheet, so that the other owner is told too.
+ * Places that two epochs confirmed to two people. The evidence is in a member of the losing epoch or in
+ * the decision record, and does not last. Whoever has it writes the conflict into the sheet.
  */
 import type { DocumentId } from '../base/ids.ts';
 import type { Document } from '../crdt/document/document.ts';
@@ -32,11 +32,15 @@ export function conflictsIn(
   ownersOf: (resource: string) => ReadonlyMap<number, string> | undefined,
 ): Conflicts {
   if (noted(document).keys().length === 0) return known;
-  const told = readWishes(document, documentId).flatMap(({ name: wish, resource, isWithdrawn }) => {
+  const wishes = readWishes(document, documentId);
+  const told = wishes.flatMap(({ name: wish, resource, isWithdrawn }) => {
     const value = noted(document).get(wish);
-    const [place, owner] = Array.isArray(value) ? (value as readonly unknown[]) : [];
-    if (typeof place !== 'number' || typeof owner !== 'string' || owner === wish || isWithdrawn) return [];
-    const isOpen = ownersOf(resource)?.get(place) === owner && !known.some(one => one.wish === wish);
+    const [place, winner] = Array.isArray(value) ? (value as readonly unknown[]) : [];
+    if (typeof place !== 'number' || isWithdrawn || known.some(one => one.wish === wish)) return [];
+    const owner = ownersOf(resource)?.get(place) ?? wish;
+    // A third epoch may have displaced the winner too.
+    const isOpen =
+      owner !== wish && (owner === winner || wishes.some(one => one.name === winner && !one.isWithdrawn));
     return isOpen ? [{ wish, resource, place, owner }] : [];
   });
   return [...known, ...told];

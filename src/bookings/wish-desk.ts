@@ -56,12 +56,12 @@ export interface Asker {
   isHere(device: DeviceId): boolean;
   /** The place that an earlier epoch confirmed for a wish, by the decider's record. */
   placeBefore?(wish: string): number | undefined;
+  /** The conflicts that the decider's record shows. */
+  conflicts?(): GroupView['conflicts'];
   /** The devices that a lock has removed, once all that they wrote before it is here. */
   removed?(): readonly DeviceId[];
   /** Milliseconds since 1970. Nobody moves up from the waiting list of a slot that is over. */
   wallMs?(): number;
-  /** A sheet has changed, and no group is known. */
-  withoutGroup?(): void;
 }
 
 export const isAmong = (peers: SyncStatus['peers'], device: DeviceId): boolean =>
@@ -92,7 +92,7 @@ export class WishDesk {
   readonly #alike = new PlacesAlike();
   /** When what others want was first seen here. */
   readonly #seenMs = new Map<string, number>();
-  #epoch = 0;
+  #epoch = '';
   /** By wish, until when it is left alone: for as long as it is being asked for. */
   readonly #busy = new Map<string, number>();
   readonly #unsubscribe: () => void;
@@ -120,8 +120,9 @@ export class WishDesk {
   #look(): void {
     const client = this.#client();
     const view = this.#asker.group.view();
-    const isNew = view !== undefined && view.epoch !== this.#epoch;
-    this.#epoch = view?.epoch ?? this.#epoch;
+    const epoch = [view?.epoch, view?.founderKey, view?.lockedCharterId].join();
+    const isNew = epoch !== this.#epoch;
+    this.#epoch = epoch;
     const sheets = this.#sheets.list();
     for (const { documentId } of sheets) {
       const sheet = this.#following.get(documentId) ?? this.#follow(documentId);
@@ -132,10 +133,12 @@ export class WishDesk {
       if (client !== undefined && view?.decides === true)
         for (const step of moveUp(sheet.values.document, documentId, client, this.#asker.wallMs?.() ?? 0))
           sheet.values.transact(step);
-      const conflicts = unnoted(sheet.values.document, view?.conflicts ?? []);
+      const conflicts = unnoted(sheet.values.document, [
+        ...(view?.conflicts ?? []),
+        ...(this.#asker.conflicts?.() ?? []),
+      ]);
       if (conflicts.length > 0) sheet.values.transact(document => noteConflicts(document, conflicts));
     }
-    if (view?.state === 'none') this.#asker.withoutGroup?.();
     const shown = new Set(sheets.flatMap(({ documentId, isShown }) => (isShown ? [documentId] : [])));
     if (client !== undefined) this.#alike.look(client, this.#timers.nowMs(), id => shown.has(id));
     if (client !== undefined && view?.decides === true)
@@ -181,6 +184,13 @@ export class WishDesk {
         return had !== undefined && had <= placesOf(wish.resource) ? [wish.resource] : [];
       }),
     );
+    /** Places that are being given up. A request for one of them would be refused a moment too early. */
+    const leaving = new Set(
+      wishes.flatMap(({ name, resource, isWithdrawn }) => {
+        const state = isWithdrawn ? client.wish(name) : undefined;
+        return state?.type === 'confirmed' ? `${resource} ${String(state.place)}` : [];
+      }),
+    );
     const isOpen = (wish: Wish): boolean => {
       const had = placeBefore(wish);
       const { name, resource, place } = wish;
@@ -193,6 +203,7 @@ export class WishDesk {
       // Of what was deleted nothing more is asked, nor where it would be refused for good.
       if (isWished && (wish.isWithdrawn || !isBookable(wish))) return true;
       if (notYet.has(name)) return true;
+      if (isWished && leaving.has(`${resource} ${String(had ?? place)}`)) return true;
       const busyMs = this.#busy.get(name) ?? 0;
       if (busyMs > nowMs && busyMs < Infinity) return true;
       const wanted = `${resource} ${String(place)}`;
@@ -284,12 +295,12 @@ export class WishDesk {
       .list()
       .flatMap(({ documentId }) => readWishes(this.#sheets.valuesOf(documentId).document, documentId));
   }
-  /** Whether this device, or one that is here, waits for a decision. */
-  isAwaited(stateOf: (wish: string) => WishState | undefined): boolean {
+  /** Whether this device or one that is here waits for a decision; with `byAnybody`, also one that is away. */
+  isAwaited(stateOf: (wish: string) => WishState | undefined, byAnybody = false): boolean {
     return this.wishes().some(wish => {
       const state = stateOf(wish.name);
       const isHere = wish.deviceId === this.#asker.deviceId || this.#asker.isHere(wish.deviceId);
-      return isHere && isToDo(wish, state) && !(wish.isWithdrawn && state === undefined);
+      return (byAnybody || isHere) && isToDo(wish, state) && !(wish.isWithdrawn && state === undefined);
     });
   }
   #again(name: string): void {

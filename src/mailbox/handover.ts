@@ -8,6 +8,7 @@ import type { Batch } from '../sync/batch.ts';
 import { mailboxKeysOf } from './keys.ts';
 import { failureOf, isFull, putPart } from './parts.ts';
 import { wait, type MailboxFailure, type MailboxPorts, type Steps } from './ports.ts';
+import { FileParts } from './file-parts.ts';
 
 export interface EarlierKey {
   readonly storageKey: Uint8Array;
@@ -73,6 +74,8 @@ export class Handover {
     const own = reply.parts.filter(part => part.owner === owner);
     const isThere = own.length > 0 && own.every(({ isLock }) => isLock);
     if (isThere && (this.#refreshed.has(name) || !isExpected)) return 'unchanged';
+    const failure = isThere ? undefined : yield* new FileParts(ports, keys).withdraw();
+    if (failure !== undefined) return failure;
     let left = mailboxLockBytesMax - lockOverheadBytes;
     const fitting = records.filter(({ bytes }) => (left -= bytes.length) >= 0);
     const put = yield* putPart(ports, keys, fitting, {

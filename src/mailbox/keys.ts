@@ -20,6 +20,10 @@ export function mailboxKeysOf(crypto: Crypto, storageKey: Uint8Array): MailboxKe
   return { token, name: mailboxNameOf(crypto, token), sealing };
 }
 
+/** Attached files have a mailbox of their own: they cannot crowd out changes, and released devices never fetch them. */
+export const fileMailboxKeysOf = (crypto: Crypto, { sealing }: MailboxKeys): MailboxKeys =>
+  mailboxKeysOf(crypto, crypto.hmacSha256(sealing, utf8('peerloom/mailbox-files/v1')));
+
 export function mailboxNameOf(crypto: Pick<Crypto, 'sha256'>, token: Uint8Array): string {
   return toHex(crypto.sha256(token));
 }

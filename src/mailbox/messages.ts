@@ -23,6 +23,9 @@ const listedMax = 2 * mailboxPartsMax;
 export const requestBytesMax = mailboxPartBytesMax + listedMax * partIdBytes + 256;
 export const answerBytesMax = mailboxPageBytesMax + listedMax * 64;
 
+/** The HTTP header with the host's limit for one attached file, in bytes. */
+export const fileLimitHeader = 'peerloom-file-limit';
+
 /** A part as the host lists it. */
 export interface Part {
   /** `partIdOf`, in hex. */

@@ -22,8 +22,7 @@ export function* putPart(
   clock?: ReadonlyVectorClock,
 ): Steps<Part | MailboxFailure> {
   const { crypto, spaceId, deviceKey } = ports;
-  const key = yield* wait(ports.uploadKey(keys.name));
-  const { owner } = key;
+  const { owner } = yield* wait(ports.uploadKey(keys.name));
   const runs = runsOf(batches);
   const backup = {
     spaceId,
@@ -36,7 +35,18 @@ export function* putPart(
     yield* wait(ports.signAsDevice(vouchedMessage(crypto, keys, owner))),
     yield* wait(ports.seal(keys.sealing, backup)),
   );
-  const id = partIdOf(crypto, owner, bytes);
+  return yield* putBytes(ports, keys, bytes, terms);
+}
+
+export function* putBytes(
+  ports: MailboxPorts,
+  keys: MailboxKeys,
+  bytes: Uint8Array,
+  terms: Pick<Put, 'isLock' | 'replaces' | 'seenLocks'>,
+): Steps<Part | MailboxFailure> {
+  const key = yield* wait(ports.uploadKey(keys.name));
+  const { owner } = key;
+  const id = partIdOf(ports.crypto, owner, bytes);
   const put = { type: 'put', token: keys.token, owner, bytes, ...terms } as const;
   const signature = yield* wait(key.sign(signedPut(put, id)));
   const reply = yield* wait(ports.request({ ...put, signature }));

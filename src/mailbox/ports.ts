@@ -21,7 +21,10 @@ export function* wait<T>(value: Later<T>): Steps<T> {
 /** `not-offered`: the server keeps no mailboxes. `locked`: a lock has replaced the key of this one. */
 export type MailboxFailure = Refusal | 'unreachable' | 'not-offered' | 'locked';
 
-export type Reply = Answer | { readonly type: 'refused'; readonly reason: MailboxFailure };
+/** `fileBytesMax`: the host's limit for one attached file, if it names one. */
+export type Reply =
+  | (Answer & { readonly fileBytesMax?: number })
+  | { readonly type: 'refused'; readonly reason: MailboxFailure };
 
 /** What an exchange reads of a `Replica`. */
 export interface Log {

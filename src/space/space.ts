@@ -137,7 +137,10 @@ export class Space {
       if (connectionCode) space.#connection = new connectionCode.StoreConnection(runtime);
       if (storeCode && space.#connection) space.#store = new storeCode.Store(space.#connection);
       if (mailboxCode)
-        names.mailbox = space.#mailbox = new mailboxCode.MailboxService(runtime, { isOnByDefault: true });
+        names.mailbox = space.#mailbox = new mailboxCode.MailboxService(runtime, {
+          isOnByDefault: true,
+          files: () => space.#files,
+        });
       if (runtime.mustReopen) space.#ended();
       return space;
     } catch (error) {

@@ -7,9 +7,16 @@ import { additionsOf } from './additions.ts';
 
 const opened = new WeakMap<SpaceSession, Files>();
 
-/** This device holds files that are not safe yet by the space's setting. */
-const holdsUnsafe = (files: Files): boolean =>
-  files.list().some(({ status }) => !status.isSafe && status.holders.some(({ isSelf }) => isSelf));
+/** This device holds files that nobody has made safe yet, and that no mailbox will deliver. */
+const holdsUnsafe = (files: Files, { mailbox }: SpaceSession): boolean =>
+  files
+    .list()
+    .some(
+      ({ id, status: { holders, silentHolders, needed } }) =>
+        holders.length + silentHolders.length < needed &&
+        holders.some(({ isSelf }) => isSelf) &&
+        (mailbox?.status.isOn !== true || mailbox.status.filesLeftOut.some(file => file.id === id)),
+    );
 
 export function filesOf(session: SpaceSession, runtime: SpaceRuntime): Files {
   const known = opened.get(session);
@@ -18,7 +25,7 @@ export function filesOf(session: SpaceSession, runtime: SpaceRuntime): Files {
   opened.set(session, files);
   addEventListener('beforeunload', event => {
     if (runtime.state === 'closed') return;
-    if (additionsOf(session).isBusy || holdsUnsafe(files)) event.preventDefault();
+    if (additionsOf(session).isBusy || holdsUnsafe(files, session)) event.preventDefault();
   });
   return files;
 }

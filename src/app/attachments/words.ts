@@ -64,16 +64,20 @@ const deviceName = (session: SpaceSession, device: string): string =>
 /** Where the copies are, and whether that is enough. */
 export function copiesSentence(
   session: SpaceSession,
-  { holders, needed, isSafe, keptFor }: FileStatus,
+  { holders, needed, isSafe, keptFor, silentHolders }: FileStatus,
 ): string {
-  if (holders.length === 0) return 'No device of this space is known to have it';
+  const silent =
+    silentHolders.length === 0
+      ? ''
+      : `. ${listOf(silentHolders.map(device => deviceName(session, device)))} had it over a month ago`;
+  if (holders.length === 0) return `No device of this space is known to have it${silent}`;
   const names = holders.map(({ deviceId, isSelf, isReachable }) =>
     isSelf ? 'this device' : deviceName(session, deviceId) + (isReachable ? '' : ' (away)'),
   );
   const where = names.length > 5 ? listOf(names) : new Intl.ListFormat('en-GB').format(names);
   const hint = keptFor === undefined ? '' : `. Kept here until ${deviceName(session, keptFor)} has it`;
   if (isSafe) return `Safe: on ${where}${hint}`;
-  return `Not safe yet: ${holders.length === 1 ? 'only ' : ''}on ${where}, ${String(holders.length)} of ${String(needed)}${hint}`;
+  return `Not safe yet: ${holders.length === 1 ? 'only ' : ''}on ${where}, ${String(holders.length)} of ${String(needed)}${hint}${silent}`;
 }
 
 /** What happens on this device; empty if nothing does. */

@@ -98,9 +98,11 @@ export async function takeFile(
     patienceMs,
     opened: backup => (opened = backup),
   });
+  // The file came with its link, and the mailbox may have been quicker.
+  const isRestore = taken.added > 0 || linkKey !== undefined;
   // A vault's lock file, which is news only to a device without a lock.
   if (opened?.clock.size === 0 && replica.gate === undefined) await follow(files, opened);
-  else if (opened?.since.size === 0 && taken.added > 0 && lockFiles.length === 0) restored();
+  else if (opened?.since.size === 0 && isRestore && lockFiles.length === 0) restored();
   if (opened !== undefined || linkKey === undefined) return taken;
   // Only its locks for now: under the old key, the rest could reach a device that they remove.
   const newer = await openBackup(nobleCrypto, linkKey, bytes);

@@ -212,6 +212,8 @@ export const words = {
       `${name ?? 'You'} changed who has access to this space.`,
       `${out.length === 0 ? '' : `No longer in it: ${listOf(out)}. `}${isHandedOver ? 'Earlier links have stopped working; make a new link in Share.' : 'The mailbox hasn’t confirmed this yet, so earlier links may still work, and members who are away may not hear of it.'}`,
     ],
+    leftoversOpen:
+      'One exception: an earlier link still opens what absent or removed members had sent to the mailbox, until that is withdrawn or expires.',
     leftovers:
       'The server still holds what absent or removed members sent before, encrypted for the earlier link, until it is withdrawn or expires.',
   },

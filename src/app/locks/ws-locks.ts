@@ -102,7 +102,12 @@ export class WsLocks extends LitElement {
     const went = news.went.filter(id => !lock.devices.some(({ deviceId }) => deviceId === id));
     const isOffer = lock.offeredMs === lock.wallMs && went.length > 0;
     const { isLockHandedOver = true, hasLeftovers = false } = this.view?.mailbox ?? {};
-    const notes = [isOffer && words.leftMayConfirm, hasLeftovers && !lock.keepsLink && words.leftovers];
+    const notes = [
+      isOffer && words.leftMayConfirm,
+      hasLeftovers &&
+        !lock.keepsLink &&
+        (lock.offeredMs === undefined ? words.leftovers : words.leftoversOpen),
+    ];
     return line(
       lock.keepsLink ? words.readingOn(who) : words.changed(who, namesOf(session, went), isLockHandedOver),
       this.#button(all.close, () => (this.news = keepNews(session, { ...news, isRead: true }))),

@@ -1,6 +1,4 @@
 /** The mailbox of the space that is open in this tab. */
-import { readFileList } from '../../space/files/file-list.ts';
-import { fileListIdOf } from '../../space/files/list-id.ts';
 import { promisesOf } from '../../space/mailbox/promises.ts';
 import type { SpaceRuntime } from '../../space/runtime/space-runtime.ts';
 import { MailboxService } from '../../space/services/mailbox.ts';
@@ -13,27 +11,31 @@ import { askWhileSending } from './before-unload.ts';
 import { setVisitMark, visitMarkOf } from './visit-marks.ts';
 import { mailboxWords, withMailbox } from './words.ts';
 import './ws-delivery.ts';
+import type { SpaceSession } from '../session/space-session.ts';
 
 export { tabMailbox } from '../../space/tab/tab-mailbox.ts';
 
 /** The device's other spaces are looked after this long after opening, and then so often. */
 const othersMs = { first: 3000, every: 120_000 };
 
+/** In the root of the catalogue: the first Share was answered with no. */
+const declinedKey = 'mailboxDeclined';
+
 export class LocalMailbox extends MailboxService implements MailboxSession {
   readonly #runtime: SpaceRuntime;
   readonly #names: NamesService;
+  readonly #catalogue: SpaceSession['catalogue'];
   readonly #shelf: SpaceShelf;
-  #fileNames: readonly string[] | undefined;
 
-  constructor(runtime: SpaceRuntime, names: NamesService, shelf: SpaceShelf, changed: () => void) {
+  constructor(runtime: SpaceRuntime, names: NamesService, session: SpaceSession, changed: () => void) {
     // The page's policy allows no request to a server that only a link names.
-    super(runtime, { servers: pageServers() });
+    super(runtime, { servers: pageServers(), files: () => session.files?.() });
     this.#runtime = runtime;
     this.#names = names;
-    this.#shelf = shelf;
+    this.#shelf = session.shelf;
+    this.#catalogue = session.catalogue;
     names.mailbox = this;
     askWhileSending(this, runtime.stopped);
-    runtime.documents.valuesOf(fileListIdOf(runtime.spaceId)).subscribe(() => (this.#fileNames = undefined));
     const noteStatus = (): void => {
       if (this.status.isOn) setVisitMark(runtime.spaceId, '');
       changed();
@@ -67,19 +69,18 @@ export class LocalMailbox extends MailboxService implements MailboxSession {
     );
   }
 
-  get filesLeftOut(): readonly string[] {
-    const { documents, spaceId } = this.#runtime;
-    const namesIn = () => [
-      ...readFileList(documents.valuesOf(fileListIdOf(spaceId)).document, () => true).files.values(),
-    ];
-    return (this.#fileNames ??= namesIn().flatMap(({ name, deletedMs }) =>
-      deletedMs === undefined ? name : [],
-    ));
+  get isUndecided(): boolean {
+    const [{ isOffered, wasEverOn }, { locks, replica }] = [this.status, this.#runtime];
+    if (isOffered !== true || wasEverOn || this.#catalogue.document.root.has(declinedKey)) return false;
+    return locks.state.isFounder && replica.status().devices.length === 0;
+  }
+  decline(): void {
+    this.#catalogue.transact(({ root }) => root.set(declinedKey, true));
   }
 
   get view(): MailboxView {
     const { status } = this;
-    const { tone, strong, rest } = mailboxWords(status, this.#runtime.replica.isReader, this.filesLeftOut);
+    const { tone, strong, rest } = mailboxWords(status, this.#runtime.replica.isReader);
     return {
       ...status,
       ...promisesOf(status),

@@ -1,12 +1,17 @@
 /** What the app says of a space's mailbox. Pure. */
 import type { SyncStatus } from '../../replica/status.ts';
-import type { MailboxFailure, MailboxStatus } from '../../space/mailbox/mailbox.ts';
+import type { FileLeftOut, MailboxFailure, MailboxStatus } from '../../space/mailbox/mailbox.ts';
 import { promisesOf } from '../../space/mailbox/promises.ts';
 import { onDevices, type PillWords, type Tone } from '../../ui/pill-words.ts';
 import { listOf } from '../../ui/quantities.ts';
 
 export const words = {
   label: 'Use a mailbox',
+  question: 'Keep this space available while you’re away?',
+  byDefault:
+    'With a mailbox, guests can open the link at any time. It’s switched on when you copy the link or close this, unless you choose No.',
+  yes: 'Yes',
+  no: 'No',
   host: 'The server keeps your changes, encrypted, until the others pick them up. Its host sees addresses, times and sizes, but no words or names.',
   onlyWhileOpen: 'They can open it only while you or another member has this space open.',
   lockRefused:
@@ -47,18 +52,22 @@ export interface MailboxWords {
 
 const fileNamesMax = 3;
 
-function filesSentence(names: readonly string[]): string {
-  const more = names.length > fileNamesMax ? [`${String(names.length - fileNamesMax)} more`] : [];
-  return `Others get ${listOf([...names.slice(0, fileNamesMax).map(name => `“${name}”`), ...more])} only while a device that has ${names.length === 1 ? 'it' : 'them'} is online.`;
+const fileReasons: Readonly<Record<FileLeftOut['reason'], string>> = {
+  sending: 'being sent',
+  'too-large': 'too large',
+  'no-room': 'no room',
+  'not-here': 'not on this device',
+};
+
+function filesSentence(files: readonly FileLeftOut[]): string {
+  const named = files.slice(0, fileNamesMax).map(({ name, reason }) => `“${name}” (${fileReasons[reason]})`);
+  const more = files.length > fileNamesMax ? [`${String(files.length - fileNamesMax)} more`] : [];
+  return `Others get ${listOf([...named, ...more])} only while a device that has ${files.length === 1 ? 'it' : 'them'} is online.`;
 }
 
-/** Of a mailbox that is on. `files`: the names of those that it does not carry. */
-export function mailboxWords(
-  status: MailboxStatus,
-  isReader: boolean,
-  files: readonly string[],
-): MailboxWords {
-  const { isCurrent, isIncomplete, failure } = status;
+/** Of a mailbox that is on. */
+export function mailboxWords(status: MailboxStatus, isReader: boolean): MailboxWords {
+  const { isCurrent, isIncomplete, failure, filesLeftOut: files } = status;
   const trouble = failure === undefined ? '' : failures[failure][1];
   if (isCurrent && isIncomplete)
     return {
@@ -69,7 +78,7 @@ export function mailboxWords(
   if (isCurrent && files.length > 0)
     return {
       tone: 'waiting',
-      strong: 'Documents are in the mailbox, but attached files aren’t.',
+      strong: 'Documents are in the mailbox, but not every attached file is.',
       rest: `${filesSentence(files)} ${trouble}`.trim(),
     };
   if (isCurrent)

@@ -35,6 +35,10 @@ const styles = css`
   b {
     font-weight: 600;
   }
+  .answers {
+    display: flex;
+    gap: 8px;
+  }
   .switch {
     padding-top: 4px;
     border-top: 1px solid var(--line);
@@ -77,12 +81,18 @@ export class WsDelivery extends LitElement {
     if (this.#following.follow(this.mailbox) || changed.has('occasion')) void this.mailbox.sync();
   }
 
+  /** Answers the question with yes, if it is on the screen. */
+  takeDefault(): void {
+    if (this.renderRoot.querySelector('#question') !== null && this.mailbox?.isUndecided === true)
+      this.mailbox.setOn(true);
+  }
+
   override render(): TemplateResult | typeof nothing {
     const { mailbox, view } = this;
     if (mailbox === undefined || view === undefined) return nothing;
     const { status } = mailbox;
     const { tone, strong, rest }: MailboxWords = status.isOn
-      ? mailboxWords(status, view.isReader, mailbox.filesLeftOut)
+      ? mailboxWords(status, view.isReader)
       : { tone: 'calm', strong: words.onlyWhileOpen, rest: copiesWords(view) };
     const icon =
       tone === 'safe'
@@ -100,15 +110,30 @@ export class WsDelivery extends LitElement {
   }
 
   #switch(mailbox: MailboxSession): TemplateResult {
-    return html`<div class="switch">
-      <ws-switch
-        labelled
-        label=${words.label}
-        .checked=${live(mailbox.status.isOn)}
-        @change=${(event: Event) => mailbox.setOn((event.currentTarget as WsSwitch).checked)}
-      ></ws-switch>
-      <p>${words.host}</p>
-    </div>`;
+    const decline = (): void => {
+      mailbox.decline();
+      this.requestUpdate();
+    };
+    return html`${
+        mailbox.isUndecided
+          ? html`<p><b id="question">${words.question}</b> ${words.byDefault}</p>
+              <div class="answers" role="group" aria-labelledby="question">
+                <button type="button" class="button primary" @click=${() => this.takeDefault()}>
+                  ${words.yes}
+                </button>
+                <button type="button" class="button" @click=${decline}>${words.no}</button>
+              </div>`
+          : nothing
+      }
+      <div class="switch">
+        <ws-switch
+          labelled
+          label=${words.label}
+          .checked=${live(mailbox.status.isOn)}
+          @change=${(event: Event) => mailbox.setOn((event.currentTarget as WsSwitch).checked)}
+        ></ws-switch>
+        <p>${words.host}</p>
+      </div>`;
   }
 }
 

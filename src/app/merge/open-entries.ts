@@ -31,7 +31,7 @@ export function openEntries(session: Session, entries: readonly ReviewEntry[]): 
 }
 
 function covers(other: ReviewEntry, entry: ReviewEntry, isEarlier: boolean): boolean {
-  if (entry.type === 'notice') return false;
+  if (entry.type === 'notice' || entry.type === 'late-edit') return false;
   if (other.text === entry.text) return isEarlier;
   const isSameAuthor =
     entry.author === undefined || other.author === undefined || entry.author === other.author;
@@ -58,6 +58,7 @@ function isOpen(session: Session, entry: ReviewEntry): boolean {
         session.catalogue.document.map('documents').map(documentId).get('removed') === true
       );
     case 'notice':
+    case 'late-edit':
       return true;
     default:
       return assertNever(type);

@@ -38,6 +38,11 @@ export const words = {
     discard: 'Discard',
     leaveDeleted: 'Leave it deleted',
     seen: 'Got it',
+    late: (name: string): string =>
+      `${name} was removed, and this change still arrived through someone who hadn’t heard of that.`,
+    lateElsewhere: 'Names, notes, comments or files',
+    undo: 'Undo',
+    keep: 'Keep',
   },
   deletedPage: 'A page that was deleted',
   nothingHere: 'There’s no text here now.',

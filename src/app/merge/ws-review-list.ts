@@ -53,6 +53,8 @@ export function sentenceOf(session: SpaceSession, { type, target, text, author }
       return isMoved(session, target) ? words.moved(title) : words.deleted(name, title);
     case 'notice':
       return `${name} ${text}`;
+    case 'late-edit':
+      return words.late(name);
     default:
       return assertNever(type);
   }
@@ -110,6 +112,25 @@ export class WsReviewList extends LitElement {
     this.#close(entry);
   }
 
+  #lateEdit(entry: ReviewEntry): TemplateResult {
+    const [{ documentId }, [removed = '', added = '']] = [entry.target, entry.text.split('\n')];
+    const undo = async (): Promise<void> => {
+      await (await import('./late-edits.ts')).undoLateEdit(this.session, entry);
+      this.#close(entry);
+    };
+    return html`<li>
+      <div>
+        <p class="place">${documentId === undefined ? words.lateElsewhere : this.titleOf(documentId)}</p>
+        <p class="words">${removed && html`<del>${removed}</del>`} ${added && html`<ins>${added}</ins>`}</p>
+        <p class="sum">${sentenceOf(this.session, entry)}</p>
+      </div>
+      <div class="acts">
+        <button type="button" class="link" @click=${() => void undo()}>${words.undo}</button>
+        <button type="button" class="link" @click=${() => this.#close(entry)}>${words.keep}</button>
+      </div>
+    </li>`;
+  }
+
   #close(entry: ReviewEntry): void {
     this.session.catalogue.transact(catalogue => closeEntry(catalogue, entry));
     tell(this, 'entry-closed');
@@ -120,7 +141,7 @@ export class WsReviewList extends LitElement {
       ${repeat(
         this.entries,
         ({ key }) => key,
-        entry => this.#entry(entry),
+        entry => (entry.type === 'late-edit' ? this.#lateEdit(entry) : this.#entry(entry)),
       )}
     </ul>`;
   }

@@ -6,6 +6,7 @@ import type { Command, Version } from '../../consensus/machine/commands.ts';
 import { signEd25519 } from '../../net/webrtc/ed25519.ts';
 import { nobleCrypto } from '../../sync/crypto.ts';
 import { PersonBook } from './person-book.ts';
+import { Document } from '../../crdt/document/document.ts';
 
 const spaceId = 'ab'.repeat(16) as SpaceId;
 /** What the group has agreed on. */
@@ -46,7 +47,19 @@ async function device(): Promise<Device> {
   const { privateKey, publicKey } = await crypto.subtle.generateKey('Ed25519', false, ['sign', 'verify']);
   const deviceKey = new Uint8Array(await crypto.subtle.exportKey('raw', publicKey));
   const sign = (message: Uint8Array) => signEd25519(privateKey, message);
-  const book = new PersonBook(client as never, { spaceId, deviceKey, sign }, () => undefined);
+  const randomBytes = (length: number) => crypto.getRandomValues(new Uint8Array(length));
+  // Each has its own, as beside a released version, which reads only the store.
+  const document = new Document(
+    { replicaId: spaceId as never, counter: { next: 0 }, stamp: () => ({ wallMs: ++revision, logical: 0 }) },
+    { history: false },
+  );
+  const catalogue = { document, transact: (edits: (one: Document) => void) => edits(document) };
+  const book = new PersonBook(
+    client as never,
+    catalogue,
+    { spaceId, deviceKey, sign, randomBytes },
+    () => undefined,
+  );
   return { id: deviceIdOf(nobleCrypto, deviceKey), key: toHex(deviceKey), book };
 }
 let [phone, laptop, founder]: Device[] = [];

@@ -121,8 +121,7 @@ export class WsPerson extends LitElement {
         if (group?.persons?.ours.includes(question.device) === true)
           return [title, html`<p role="status">${same.confirmed}</p>`, same.close, undefined];
         if (!this.waits) return [title, html`<p>${same.about}</p>`, same.no, same.yes];
-        const next = group?.view()?.decides === true ? same.nextNow : same.nextLater;
-        return [title, html`<p role="status">${next}</p>`, same.close, undefined];
+        return [title, html`<p role="status">${same.next}</p>`, same.close, undefined];
       }
       case 'lost': {
         const isOurs = this.session?.group.persons?.ours.includes(question.device) === true;

@@ -3,5 +3,5 @@ export { DecidedWishes } from '../../bookings/decided-wishes.ts';
 export { KnownDecisions } from '../../bookings/known-decisions.ts';
 export { BookingService } from '../../space/services/bookings.ts';
 export { GroupService } from '../../space/services/group.ts';
-export { setRestored } from './restored.ts';
-export { Takeover } from './takeover.ts';
+export { restoreMarkOf, setRestored } from './restored.ts';
+export { Takeover } from '../../space/services/takeover.ts';

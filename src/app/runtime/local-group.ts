@@ -10,6 +10,7 @@ import type { PersonBook } from '../people/person-book.ts';
 import type { GroupSession } from '../session/group-session.ts';
 import type { SpaceRuntime } from '../../space/runtime/space-runtime.ts';
 import type { BookingService, DecidedWishes, GroupService, KnownDecisions, Takeover } from './agreement.ts';
+import type { ValuesSession } from '../session/document-session.ts';
 
 /** A place that takes longer to arrive is handed back (src/bookings/places-alike.ts). */
 const takenWithinMs = 30_000;
@@ -21,6 +22,7 @@ const storedSoonMs = 50;
 export class LocalGroup implements GroupSession {
   readonly #runtime: SpaceRuntime;
   readonly #sessionChanged: () => void;
+  readonly #catalogue: ValuesSession;
   readonly #own: readonly DeviceId[];
   readonly #subscribers = new Set<() => void>();
   readonly #heldUntilMs = new Map<string, number>();
@@ -35,8 +37,9 @@ export class LocalGroup implements GroupSession {
   #isNotifying = false;
   #soon: ReturnType<typeof setTimeout> | undefined;
 
-  constructor(runtime: SpaceRuntime, sessionChanged: () => void) {
+  constructor(runtime: SpaceRuntime, catalogue: ValuesSession, sessionChanged: () => void) {
     this.#runtime = runtime;
+    this.#catalogue = catalogue;
     this.#own = [runtime.replica.deviceId];
     this.#sessionChanged = sessionChanged;
     runtime.use({
@@ -76,9 +79,10 @@ export class LocalGroup implements GroupSession {
       });
       const group = (this.#group = new code.GroupService(runtime));
       this.#bookings = new code.BookingService(runtime, group);
-      this.#takeover = new code.Takeover(runtime, group, this.#bookings);
-      group.subscribe(() => this.#notify());
-      runtime.documents.valuesOf(group.decisions.record.documentId).subscribe(() => this.#notify());
+      this.#takeover = new code.Takeover(runtime, group, this.#bookings, code.restoreMarkOf(runtime.spaceId));
+      for (const source of [group, runtime.documents.valuesOf(group.decisions.record.documentId)])
+        source.subscribe(() => this.#notify());
+      this.#catalogue.subscribe(() => queueMicrotask(() => this.#lookForPersons()));
       this.#notify();
       return group;
     }));
@@ -144,7 +148,6 @@ export class LocalGroup implements GroupSession {
     this.#isNotifying = true;
     queueMicrotask(() => {
       this.#isNotifying = false;
-      this.#takeover?.update();
       this.#lookForPersons();
       for (const subscriber of this.#subscribers) subscriber();
     });
@@ -156,7 +159,6 @@ export class LocalGroup implements GroupSession {
   /** The whole space has come from a backup or a vault. */
   async restored(): Promise<void> {
     (await load.agreement()).setRestored(this.#runtime.spaceId, true);
-    this.#bookings?.desk?.look();
     this.#notify();
     this.#sessionChanged();
   }
@@ -169,10 +171,15 @@ export class LocalGroup implements GroupSession {
     const { client } = await this.#join();
     const { PersonBook } = await load.persons();
     const { platform, spaceId } = this.#runtime;
-    this.#persons ??= new PersonBook(client, { ...platform.device, spaceId }, () => {
-      this.#sessionChanged();
-      this.#notify();
-    });
+    this.#persons ??= new PersonBook(
+      client,
+      this.#catalogue,
+      { randomBytes: platform.randomBytes, ...platform.device, spaceId },
+      () => {
+        this.#sessionChanged();
+        this.#notify();
+      },
+    );
     await this.#persons.look(this.view()?.founderKey, this.#replica.gate?.access.writers);
     return this.#persons;
   }
@@ -180,7 +187,10 @@ export class LocalGroup implements GroupSession {
     const founderKey = this.view()?.founderKey;
     this.#isFounder = founderKey === toHex(this.#runtime.platform.device.deviceKey);
     if (this.#persons !== undefined) void this.#persons.look(founderKey, this.#replica.gate?.access.writers);
-    else if (this.client?.peekRange(personAndReleaseKeys, 1).length === 1)
+    else if (
+      this.client?.peekRange(personAndReleaseKeys, 1).length === 1 ||
+      this.#catalogue.document.keys().some(key => key.startsWith('person'))
+    )
       // If the chunk does not load, devices are shown without persons; the next change retries.
       this.loadPersons().catch(() => undefined);
   }

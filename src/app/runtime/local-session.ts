@@ -111,7 +111,7 @@ export class LocalSession implements SpaceSession {
     this.#documents = runtime.use(new LocalDocuments(spaceId, documents, author => this.writerOf(author)));
     this.page = this.pageOf(this.firstPage);
     this.catalogue = this.valuesOf(catalogueIdOf(nobleCrypto, spaceId));
-    this.group = new LocalGroup(runtime, changed);
+    this.group = new LocalGroup(runtime, this.catalogue, changed);
     this.network = new NetworkLevers(this, mesh, this.trace);
     this.storage = new LocalStorage(
       () => {
@@ -343,7 +343,7 @@ export class LocalSession implements SpaceSession {
   /** If the first attempt fails, this resolves, and the mailbox arrives with a later one. */
   async loadMailbox(): Promise<void> {
     const use = ({ LocalMailbox }: Awaited<ReturnType<typeof load.mailbox>>): void => {
-      this.mailbox ??= new LocalMailbox(this.runtime, this.#people.names, this.shelf, this.#updates.request);
+      this.mailbox ??= new LocalMailbox(this.runtime, this.#people.names, this, this.#updates.request);
     };
     await load.mailbox().then(use, () => void whenLoaded('mailbox').then(use));
   }

@@ -4,24 +4,32 @@
  * mark is in `localStorage`, where all tabs see it, or else lasts as long as the tab.
  */
 import type { SpaceId } from '../../base/ids.ts';
+import type { RestoreMark } from '../../space/services/takeover.ts';
 
 const keyOf = (spaceId: SpaceId): string => `peerloom restored ${spaceId}`;
-const unstored = new Set<SpaceId>();
+const unstored = new Map<SpaceId, number>();
 
-export function isRestored(spaceId: SpaceId): boolean {
+/** When, in milliseconds since 1970. The mark of a released version has no time. */
+function restoredMsOf(spaceId: SpaceId): number | undefined {
   try {
-    return unstored.has(spaceId) || localStorage.getItem(keyOf(spaceId)) !== null;
+    const mark = unstored.get(spaceId) ?? localStorage.getItem(keyOf(spaceId));
+    return mark === null ? undefined : Number(mark) || Infinity;
   } catch {
-    return false;
+    return undefined;
   }
 }
 
 export function setRestored(spaceId: SpaceId, restored: boolean): void {
   unstored.delete(spaceId);
   try {
-    if (restored) localStorage.setItem(keyOf(spaceId), '');
+    if (restored) localStorage.setItem(keyOf(spaceId), String(Date.now()));
     else localStorage.removeItem(keyOf(spaceId));
   } catch {
-    if (restored) unstored.add(spaceId);
+    if (restored) unstored.set(spaceId, Date.now());
   }
 }
+
+export const restoreMarkOf = (spaceId: SpaceId): RestoreMark => ({
+  wallMs: () => restoredMsOf(spaceId),
+  clear: () => setRestored(spaceId, false),
+});

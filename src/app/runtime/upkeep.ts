@@ -16,6 +16,7 @@ import { PersonCopies } from '../../workspace/model/person-copies.ts';
 import type { Replica } from '../../replica/replica.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import type { LocalGroup } from './local-group.ts';
+import { cutOf } from '../../space/locks/lock-context.ts';
 
 /** The log is searched once it has been quiet for this long, … */
 const quietMs = 500;
@@ -64,6 +65,7 @@ export class Upkeep {
       replica.status().peers.every(({ state, ahead }) => state !== 'connected' || ahead === 0);
     if ((!isQuiet && nowMs - this.#waitingSinceMs < patienceMs) || !this.#search()) return;
     this.#searchedLength = length;
+    this.#reviewLateEdits().catch(console.error);
     this.#waitingSinceMs = undefined;
   }
 
@@ -93,6 +95,18 @@ export class Upkeep {
     this.#searched = now;
     keepChoice(this.#searchedKey, JSON.stringify([[...now.clock], now.frontier]));
     return true;
+  }
+
+  async #reviewLateEdits(): Promise<void> {
+    const { replica, catalogue } = this.#session;
+    for (const device of replica.removedDevices) {
+      const late = cutOf(replica, catalogue.document, device)?.late ?? 0;
+      // Only one device need read the whole log for them.
+      const key = `late/${device}/${String(late)}`;
+      if (!(late > 0) || catalogue.document.root.gSet('reviewed').has(key)) continue;
+      await (await import('../merge/late-edits.ts')).reviewLateEdits(this.#session, device, late);
+      catalogue.transact(({ root }) => root.gSet('reviewed').add(key));
+    }
   }
 
   #keepPersons(): void {

@@ -14,8 +14,9 @@ export interface MailboxSession extends Mailbox {
   readonly view: MailboxView;
   /** Like `sync`, but it waits only some seconds. */
   catchUp(): Promise<void>;
-  /** The names of the attached files, which a mailbox does not carry. */
-  readonly filesLeftOut: readonly string[];
+  /** The host offers a mailbox, the space is about to be shared for the first time, and nobody has chosen. */
+  readonly isUndecided: boolean;
+  decline(): void;
   /** For the last device of a space. False if the server still has changes of it. */
   withdraw(): Promise<boolean>;
 }

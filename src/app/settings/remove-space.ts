@@ -6,6 +6,7 @@ import { filesIfAny } from '../attachments/entrance.ts';
 import { appRoot } from '../session/app-root.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { readCatalogue } from '../../workspace/model/catalogue.ts';
+import { withdrawClaims } from '../../space/files/withdraw-claims.ts';
 
 const words = {
   title: 'Remove this space from this device?',
@@ -13,6 +14,7 @@ const words = {
   unsent: (changes: number): string =>
     `${changesOf(changes)} made here reached no other device, and will be lost.`,
   files: (names: readonly string[]): string => `No other device has ${listOf(names)}, which will be lost.`,
+  copies: 'Others stop counting its copies of files when they hear of this, or after 30 days.',
   unsure: 'No other device is online, so this may be the last copy.',
   others: 'The others keep their copies. To come back, you need the link from one of them.',
   decides: 'This device confirms bookings. Without it, new ones may have to wait until another takes over.',
@@ -38,13 +40,16 @@ function warningsOf(session: SpaceSession): string[] {
 /** Resolves to why it was not removed, or to nothing if the person kept it. Otherwise the page leaves. */
 export async function removeSpace(session: SpaceSession): Promise<string> {
   const { spaceId } = session;
-  const files = (await filesIfAny(session))?.list() ?? [];
+  const attached = await filesIfAny(session);
+  const files = attached?.list() ?? [];
   const onlyHere = files.filter(
     ({ status: { holders } }) => holders.length === 1 && holders[0]?.deviceId === session.deviceId,
   );
   const lost = onlyHere.length === 0 ? [] : [words.files(onlyHere.map(({ name }) => `“${name}”`))];
   const isLast = session.status().devices.length === 0;
-  const text = [...lost, ...warningsOf(session)].join(' ');
+  const text = [...lost, ...warningsOf(session), ...(files.length > 0 && !isLast ? [words.copies] : [])].join(
+    ' ',
+  );
   if (!(await ask({ title: words.title, text, no: words.no, yes: 'Remove it' }))) return '';
   const { held = [] } = await navigator.locks.query();
   const tabs = held.filter(({ name = '' }) => new RegExp(`^peerloom/${spaceId}/\\d+$`).test(name));
@@ -54,6 +59,7 @@ export async function removeSpace(session: SpaceSession): Promise<string> {
     const question = { title: words.staysTitle, text: words.stays, no: words.no, yes: 'Remove it anyway' };
     if ((await session.mailbox?.withdraw()) === false && !(await ask(question))) return '';
   }
+  if (attached !== undefined && !isLast) await withdrawClaims(attached, session.mailbox);
   const { documents, removed } = readCatalogue(session.catalogue.document, session.firstPage);
   session.close();
   await forgetSpace(

@@ -80,7 +80,12 @@ export class WsShare extends LitElement {
     input.scrollLeft = 0;
   }
 
+  readonly #linkTaken = (): void => {
+    if (this.session?.mailbox !== undefined) this.renderRoot.querySelector('ws-delivery')?.takeDefault();
+  };
+
   async #copy(): Promise<void> {
+    this.#linkTaken();
     try {
       await navigator.clipboard.writeText(this.#href);
       this.copied = 'copied';
@@ -102,7 +107,12 @@ export class WsShare extends LitElement {
 
   override render(): TemplateResult {
     // oxlint-disable-next-line lit-a11y/click-events-have-key-events -- Escape closes a dialog already
-    return html`<dialog aria-labelledby="title" @click=${(event: MouseEvent) => this.#clicked(event)}>
+    return html`<dialog
+      aria-labelledby="title"
+      @close=${this.#linkTaken}
+      @copy=${this.#linkTaken}
+      @click=${(event: MouseEvent) => this.#clicked(event)}
+    >
       ${this.opened === 0 ? nothing : this.#body()}
     </dialog>`;
   }
@@ -112,6 +122,7 @@ export class WsShare extends LitElement {
     return 'share' in navigator && matchMedia('(pointer: coarse)').matches;
   }
   #send(): void {
+    this.#linkTaken();
     // Rejected if the person thinks better of it.
     navigator.share({ url: this.#href }).catch(() => undefined);
   }

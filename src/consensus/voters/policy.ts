@@ -92,19 +92,22 @@ export class VoterPolicy {
 
   /**
    * What the leader should propose now, if anything. `isPending`: its log has a change that is not
-   * applied.
+   * applied. `meetsRarely`: members reach each other through a mailbox (VOTE11).
    */
   decide(
     nowMs: number,
     configuration: Configuration,
     candidates: readonly Candidate[],
     isPending: boolean,
+    meetsRarely = false,
   ): ConfigurationChange | undefined {
     const known = new Map(candidates.map(candidate => [candidate.member, candidate]));
     this.#observe(nowMs, configuration, known);
     if (isPending || isJoint(configuration)) return undefined;
     return (
-      (this.#bounds.areVotersFixed === true ? undefined : this.#vote(nowMs, configuration, known)) ??
+      (this.#bounds.areVotersFixed === true
+        ? undefined
+        : this.#vote(nowMs, configuration, known, meetsRarely)) ??
       this.#forget(nowMs, configuration) ??
       this.#learn(configuration, candidates)
     );
@@ -134,6 +137,7 @@ export class VoterPolicy {
     nowMs: number,
     { incoming, learners }: Configuration,
     known: ReadonlyMap<MemberId, Candidate>,
+    meetsRarely: boolean,
   ): ConfigurationChange | undefined {
     const own = known.get(this.#self);
     if (own === undefined || !incoming.includes(own.member)) return undefined;
@@ -149,7 +153,11 @@ export class VoterPolicy {
     // A newcomer may replace a voter that has gone without being stable first: a new leader has not
     // known anybody for long.
     const stableMs = there.length < incoming.length ? 0 : this.#bounds.stableMs;
-    const wanted = wantedOf(own, [...there, ...this.#standBys(nowMs - stableMs, learners, there, known)]);
+    const wanted = wantedOf(
+      own,
+      [...there, ...this.#standBys(nowMs - stableMs, learners, there, known)],
+      meetsRarely,
+    );
     const stay = new Set(wanted.map(({ member }) => member));
     const changes = [
       ...incoming
@@ -212,10 +220,10 @@ export class VoterPolicy {
  * Chooses among all who could vote now. Ourselves come first, then the current voters, then the
  * others, those who are there most first.
  */
-function wantedOf(own: Candidate, there: readonly Candidate[]): readonly Candidate[] {
+function wantedOf(own: Candidate, there: readonly Candidate[], meetsRarely: boolean): readonly Candidate[] {
   const alwaysOn = there.filter(({ isAlwaysOn }) => isAlwaysOn);
   const may = alwaysOn.length > 0 ? alwaysOn : there;
-  if (may.length >= votersMax) return may.slice(0, votersMax);
+  if ((meetsRarely ? alwaysOn : may).length >= votersMax) return may.slice(0, votersMax);
   const keeper = may.includes(own) ? own : may[0];
   const heir = may.filter(other => keeper !== undefined && takesOver(other, keeper)).sort(longer)[0];
   return [heir ?? keeper ?? own];

@@ -7,31 +7,29 @@
  * that is, so an entry is a multi-value register and readers rank its siblings. A member overwrites
  * an entry only if its own state is later and differs, so a new epoch rewrites only what it changes.
  */
-import { decisionRecordIdOf, type DocumentId, type SpaceId } from '../../base/ids.ts';
-import { counterMax, placesMax } from '../../base/limits.ts';
+import { decisionRecordIdOf, type DeviceId, type DocumentId, type SpaceId } from '../../base/ids.ts';
 import type { Crypto } from '../../base/ports.ts';
 import type { Decision } from '../../consensus/machine/bookings.ts';
 import type { WishState } from '../../consensus/machine/commands.ts';
 import type { Document } from '../../crdt/document/document.ts';
-import type { Value } from '../../crdt/value.ts';
 import type { Gate } from '../locks/gate.ts';
 import type { Group } from './group.ts';
 import { locksHashOf } from './writers.ts';
+import type { Conflict } from '../../consensus/voters/epoch.ts';
+import {
+  decodeDeciders,
+  decodeEntry,
+  encodeDeciders,
+  encodeEntry,
+  isSame,
+  nameLengthMax,
+  placeIn,
+  type Deciders,
+  type Entry,
+  type Position,
+} from './decision-entries.ts';
+import type { LaterEpoch } from './view.ts';
 
-/** Where in the history of a space's groups a state was read. */
-interface Position {
-  /** Of the charter; empty before the first lock. */
-  readonly locksHash: string;
-  readonly epoch: number;
-  /** The first digits of the key that signed the charter. */
-  readonly signer: string;
-  readonly member: number;
-  readonly index: number;
-}
-interface Entry extends Decision, Position {
-  /** When the leader recorded it, by its clock. Absent if another member did, or an older version. */
-  readonly wallMs?: number | undefined;
-}
 /** The entries of one resource that are later than a member's state. */
 interface Later {
   readonly wishes: ReadonlySet<string>;
@@ -47,9 +45,11 @@ export interface RecordHost {
   transact(documentId: DocumentId, edits: (document: Document) => void): unknown;
 }
 
+/** Beside the names of wishes. */
+const decidersKey = 'peerloom/deciders';
+/** A removed device may have written the highest epoch there is. */
+const epochsMax = 2 ** 32;
 const signerDigits = 16;
-/** UTF-16 units of a wish's or a resource's name; those of sheets have fewer than 150. */
-const nameLengthMax = 200;
 /** Entries per transaction, which keeps it far below its limit. */
 const entriesAtOnce = 200;
 /**
@@ -69,7 +69,14 @@ export class DecisionRecord {
   readonly #stale = new Set<string>();
   readonly #entries = new Map<string, Entry>();
   readonly #byResource = new Map<string, Map<string, Entry>>();
-  #locks: { readonly first: unknown; readonly hash: string } = { first: undefined, hash: '' };
+  /** By wish: a confirmation that a concurrent entry outranks. */
+  readonly #outranked = new Map<string, Entry>();
+  #deciders: Deciders | undefined;
+  #latest: Position | undefined;
+  #lock: unknown;
+  /** By `locksHash`. A later lock ranks higher, and an unknown one as 1. */
+  #lockRanks = new Map<string, number>();
+  #conflicts: readonly Conflict[] | undefined;
   /** The member's state for which `#later` and `#isComplete` hold. */
   #state: { readonly machine: unknown; readonly index: number | undefined } | undefined;
   readonly #later = new Map<string, Later>();
@@ -128,6 +135,63 @@ export class DecisionRecord {
     return entry?.state.type === 'confirmed' && !this.#isLater(entry) ? entry.state.place : undefined;
   }
 
+  /** Places that some epoch has confirmed to one wish, and that another has now. */
+  conflicts(): readonly Conflict[] {
+    this.#read();
+    if (this.#conflicts !== undefined) return this.#conflicts;
+    const machine = this.#host.replica.group?.machine;
+    const recorded = [...this.#entries.values(), ...this.#outranked.values()].flatMap(
+      ({ wish, resource, state }) =>
+        state.type === 'confirmed' ? { wish, resource, place: state.place } : [],
+    );
+    return (this.#conflicts = [...recorded, ...(machine?.confirmed() ?? [])].flatMap(
+      ({ wish, resource, place }) => {
+        const owner = this.#laterOf(resource).owners.get(place) ?? machine?.owner(resource, place) ?? wish;
+        const isLost =
+          owner !== wish && ((this.wish(wish) ?? machine?.wish(wish))?.type ?? 'taken') === 'taken';
+        return isLost ? { wish, resource, place, owner } : [];
+      },
+    ));
+  }
+
+  /** The latest recorded epoch, if it outranks this member's own. */
+  laterEpoch(): LaterEpoch | undefined {
+    this.#read();
+    const [latest, own] = [this.#latest, this.#epoch];
+    if (latest === undefined || own === undefined || this.#compareEpochs(latest, own) <= 0) return undefined;
+    return { epoch: latest.epoch % epochsMax, deciders: this.#latestDeciders?.devices ?? [] };
+  }
+  get #latestDeciders(): Deciders | undefined {
+    const deciders = this.#deciders;
+    return deciders && this.#compareEpochs(deciders, this.#latest ?? deciders) === 0 ? deciders : undefined;
+  }
+  /**
+   * Whether a lock has removed too many voters of the latest recorded epoch. Where they are not recorded,
+   * its signer stands for them. Undefined if the record is empty, or this member knows better.
+   */
+  areDecidersRemoved(removed: readonly DeviceId[]): boolean | undefined {
+    this.#read();
+    const [latest, devices, { gate }] = [this.#latest, this.#latestDeciders?.devices, this.#host.replica];
+    if (latest === undefined || gate === undefined || !this.#isLater(latest)) return undefined;
+    if (devices === undefined) return ![...gate.access.writers].some(key => key.startsWith(latest.signer));
+    return 2 * devices.filter(device => !removed.includes(device)).length <= devices.length;
+  }
+  /** For the leader. `isImplied`: they are what an empty record means, the founder alone. */
+  writeDeciders(devices: readonly DeviceId[], isImplied: boolean): void {
+    this.#read();
+    const [known, own] = [this.#deciders, this.#position];
+    if (own === undefined || (known === undefined ? isImplied : this.#isLater(known))) return;
+    if (
+      known !== undefined &&
+      this.#compareEpochs(known, own) === 0 &&
+      String(known.devices) === String(devices)
+    )
+      return;
+    this.#host.transact(this.documentId, ({ root }) =>
+      root.mvRegister(decidersKey).set(encodeDeciders({ ...own, devices })),
+    );
+  }
+
   /** When a leader last recorded a decision. That shows it alive to those who never meet it. */
   lastDecidedMs(nowWallMs: number): number | undefined {
     this.#read();
@@ -144,7 +208,7 @@ export class DecisionRecord {
     const decisions = [...this.#entries.values()].sort(this.#compare).reverse();
     // Each lock begins an epoch, up to two higher (renewal.ts), whether or not it decides anything.
     const locks = this.#host.replica.gate?.access.locks[0]?.older.length ?? 0;
-    return { decisions, epochBefore: ((decisions[0]?.epoch ?? 1) % 2 ** 32) + 2 * locks };
+    return { decisions, epochBefore: ((this.#latest?.epoch ?? 1) % epochsMax) + 2 * locks };
   }
 
   /**
@@ -182,20 +246,23 @@ export class DecisionRecord {
 
   /** Undefined unless this replica has a group's state. */
   get #position(): Position | undefined {
+    const position = this.#epoch;
+    return position?.index === 0 ? undefined : position;
+  }
+  get #epoch(): Position | undefined {
     const { charter, machine } = this.#host.replica.group ?? {};
-    if (charter === undefined || machine === undefined || machine.index === 0) return undefined;
+    if (charter === undefined || machine === undefined) return undefined;
     const { epoch, signer, member } = charter.record;
     const { locksHash = '' } = charter;
     return { locksHash, epoch, signer: signer.slice(0, signerDigits), member, index: machine.index };
   }
-  readonly #isLater = (entry: Entry): boolean => {
+  readonly #isLater = (entry: Position): boolean => {
     const own = this.#position;
     return own === undefined || this.#compare(entry, own) > 0;
   };
   /** As charters rank (LOCK12, `compareEpochs`), and then by index. */
   readonly #compare = (a: Position, b: Position): number => {
-    const standing = ({ locksHash }: Position): number =>
-      locksHash === this.#locks.hash ? 2 : Number(locksHash !== '');
+    const standing = ({ locksHash }: Position): number => this.#lockRanks.get(locksHash) ?? 1;
     return (
       standing(a) - standing(b) ||
       a.epoch - b.epoch ||
@@ -205,72 +272,62 @@ export class DecisionRecord {
     );
   };
 
+  #compareEpochs(a: Position, b: Position): number {
+    return this.#compare({ ...a, index: b.index }, b);
+  }
+
   #read(): void {
     const { replica } = this.#host;
     const [document, { gate }] = [replica.document(this.documentId), replica];
-    if (document !== this.#document || gate?.access.locks[0] !== this.#locks.first) {
+    if (document !== this.#document || gate?.access.locks[0] !== this.#lock) {
       if (document !== this.#document)
         document.subscribe(({ changes }) => {
           for (const { path } of changes) if (path[0] !== undefined) this.#stale.add(path[0]);
         });
       this.#document = document;
-      this.#locks = { first: gate?.access.locks[0], hash: locksHashOf({ crypto: this.#crypto, gate }) ?? '' };
-      for (const wish of [...this.#entries.keys(), ...document.keys()]) this.#stale.add(wish);
+      this.#lock = gate?.access.locks[0];
+      this.#lockRanks = lockRanksOf(this.#crypto, gate);
+      for (const wish of [decidersKey, ...this.#entries.keys(), ...document.keys()]) this.#stale.add(wish);
     }
     const machine = replica.group?.machine;
     if (this.#stale.size > 0 || this.#state?.machine !== machine || this.#state?.index !== machine?.index) {
       this.#state = { machine, index: machine?.index };
       this.#later.clear();
+      this.#conflicts = undefined;
       this.#isComplete = false;
     }
+    if (this.#stale.size === 0) return;
     for (const wish of this.#stale) {
       this.#byResource.get(this.#entries.get(wish)?.resource ?? '')?.delete(wish);
       this.#entries.delete(wish);
       const siblings = document.root.mvRegister(wish).values();
-      const entry = siblings
-        .flatMap(value => decodeEntry(wish, value) ?? [])
-        .sort(this.#compare)
-        .at(-1);
+      const ranked = siblings.flatMap(value => decodeEntry(wish, value) ?? []).sort(this.#compare);
+      const [entry, outranked] = [ranked.pop(), ranked.findLast(({ state }) => state.type === 'confirmed')];
+      if (outranked === undefined) this.#outranked.delete(wish);
+      else this.#outranked.set(wish, outranked);
       if (entry === undefined) continue;
       this.#entries.set(wish, entry);
       const alike = this.#byResource.get(entry.resource) ?? new Map<string, Entry>();
       this.#byResource.set(entry.resource, alike.set(wish, entry));
     }
     this.#stale.clear();
+    const deciders = document.root
+      .mvRegister(decidersKey)
+      .values()
+      .flatMap(value => decodeDeciders(value) ?? []);
+    this.#latest = this.#deciders = deciders.sort(this.#compare).at(-1);
+    for (const entry of this.#entries.values())
+      if (this.#latest === undefined || this.#compare(entry, this.#latest) > 0) this.#latest = entry;
   }
 }
 
-const placeIn = (state: WishState): number => ('place' in state ? state.place : 0);
-const isSame = (a: WishState, b: WishState): boolean => a.type === b.type && placeIn(a) === placeIn(b);
-
-const version = 1;
-
-function encodeEntry({ state, resource, locksHash, epoch, signer, member, index, wallMs }: Entry): Value {
-  const entry = [version, state.type, resource, placeIn(state), locksHash, epoch, signer, member, index];
-  return wallMs === undefined ? entry : [...entry, wallMs];
+function lockRanksOf(crypto: Crypto, gate: Gate | undefined): Map<string, number> {
+  const ranks = new Map([['', 0]]);
+  for (const lock of gate?.records ?? [])
+    if (lock.type === 'lock')
+      ranks.set(
+        locksHashOf({ crypto, gate: { access: { locks: [lock], writers: new Set() } } }) ?? '',
+        1 + lock.older.length,
+      );
+  return ranks.set(locksHashOf({ crypto, gate }) ?? '', Number.MAX_SAFE_INTEGER);
 }
-
-/** Any writer can put anything there. */
-function decodeEntry(wish: string, value: Value): Entry | undefined {
-  if (!Array.isArray(value) || value[0] !== version || !isName(wish)) return undefined;
-  const [, type, resource, place, locksHash, epoch, signer, member, index, at] = value as readonly unknown[];
-  if (!isName(resource) || !isName(locksHash) || !isName(signer)) return undefined;
-  if (!isCount(place) || !isCount(epoch) || !isCount(member) || !isCount(index)) return undefined;
-  const entry = {
-    wish,
-    resource,
-    locksHash,
-    epoch,
-    signer,
-    member,
-    index,
-    wallMs: isCount(at) ? at : undefined,
-  };
-  if (type === 'taken' || type === 'cancelled' || type === 'expired') return { ...entry, state: { type } };
-  const isPlace = place >= 1 && place <= placesMax;
-  return type === 'confirmed' && isPlace ? { ...entry, state: { type, place } } : undefined;
-}
-const isName = (value: unknown): value is string =>
-  typeof value === 'string' && value.length <= nameLengthMax;
-const isCount = (value: unknown): value is number =>
-  Number.isInteger(value) && (value as number) >= 0 && (value as number) <= counterMax;

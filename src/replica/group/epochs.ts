@@ -134,7 +134,10 @@ export class Epochs {
       term = Math.max(term, known.term);
     const log = { ...stored, hardState: { ...stored.hardState, term } };
     const recovered = recover([{ log }], {
-      before: old === undefined ? seat.charter.record.epoch : this.#renewal.epochBefore(old),
+      before: Math.max(
+        this.#local.supersededBy?.epoch ?? 0,
+        old === undefined ? seat.charter.record.epoch : this.#renewal.epochBefore(old),
+      ),
       signer: toHex(this.#host.deviceKey),
       member,
     });

@@ -60,7 +60,7 @@ export class GroupReceiver {
         this.#local.driver === undefined
       )
         return;
-      if (!this.#local.isPaused) this.#local.run(this.#local.driver.receive(known.member, message.bytes));
+      if (!this.#local.isStopped) this.#local.run(this.#local.driver.receive(known.member, message.bytes));
     }
   }
 }

@@ -17,7 +17,7 @@ import type { Charter } from './charter.ts';
 import type { GroupConfig, GroupHost } from './config.ts';
 import { Leadership } from './leadership.ts';
 import type { PlacesInHand } from './places-in-hand.ts';
-import type { GroupView, RecoveryRefusal } from './view.ts';
+import type { GroupView, LaterEpoch, RecoveryRefusal } from './view.ts';
 import { rankOf } from './writers.ts';
 import { Epochs } from './epochs.ts';
 import { groupPartsOf, type GroupParts } from './group-parts.ts';
@@ -78,7 +78,7 @@ export class Group {
    * there is no group, or too many requests are pending.
    */
   request(command: Command, number: number): boolean {
-    if (this.#local.driver === undefined || this.#local.isPaused) return false;
+    if (this.#local.driver === undefined || this.#local.isStopped) return false;
     const { request, effects } = this.#local.driver.request(command);
     const isAsked = this.#local.questions.requested(request, number);
     this.#local.run(effects);
@@ -86,7 +86,7 @@ export class Group {
   }
   /** Starts a linearizable read. A `readable` event with `number` follows once `machine` is current. */
   read(number: number): boolean {
-    if (this.#local.driver === undefined || this.#local.isPaused) return false;
+    if (this.#local.driver === undefined || this.#local.isStopped) return false;
     const { read, effects } = this.#local.driver.read();
     const isAsked = this.#local.questions.reading(read, number);
     this.#local.run(effects);
@@ -98,7 +98,7 @@ export class Group {
    * them, or the member is not running.
    */
   get inHand(): PlacesInHand | undefined {
-    return this.#local.driver === undefined || this.#local.driver.isFrozen || this.#local.isPaused
+    return this.#local.driver === undefined || this.#local.driver.isFrozen || this.#local.isStopped
       ? undefined
       : this.#parts.firstSeat?.places;
   }
@@ -125,6 +125,19 @@ export class Group {
   setPaused(isPaused: boolean): void {
     this.#local.isPaused = isPaused;
     this.#local.notifyIfChanged();
+  }
+
+  /** The decision record shows an epoch that outranks ours, or no longer does (AGREE33). */
+  supersede(later: LaterEpoch | undefined): void {
+    this.#local.supersededBy = later;
+    this.#local.notifyIfChanged();
+  }
+  get supersededBy(): LaterEpoch | undefined {
+    return this.#local.supersededBy;
+  }
+  /** Members reach each other through a mailbox, so one device votes (VOTE11). */
+  setMeetsRarely(meetsRarely: boolean): void {
+    this.#leadership.meetsRarely = meetsRarely;
   }
 
   // ── Epochs ────────────────────────────────────────────────────────────────────────────────────────────────
@@ -177,7 +190,7 @@ export class Group {
     return this.#host.clock.monotonicMs();
   }
   nextDueMs(): number {
-    const tickMs = (this.#local.isPaused ? undefined : this.#local.driver?.nextTickMs) ?? Infinity;
+    const tickMs = (this.#local.isStopped ? undefined : this.#local.driver?.nextTickMs) ?? Infinity;
     // The replica's own ticks come as often as Raft's, so a timer is needed only if one is late.
     const slackMs = this.#host.coalesces === true ? this.#parts.tuning.tickMs : 0;
     return Math.min(tickMs + slackMs, this.#local.writes.dueMs);
@@ -194,6 +207,13 @@ export class Group {
     this.#parts.relay.tick();
     if (this.#local.isPaused) return;
     if (this.#parts.doubles.isThere) this.copied();
+    if (!this.#local.isStopped) this.#advance(nowMs);
+    this.#sendStanding();
+    const charter = this.#local.announcedCharter;
+    if (charter !== undefined) this.#parts.sender.charterAgain(charter, this.#local.charterId);
+    this.#local.notifyIfChanged();
+  }
+  #advance(nowMs: number): void {
     this.#local.driver?.setPriority(this.#local.priority);
     this.#local.carryOut(this.#local.driver?.pass(nowMs) ?? []);
     this.#epochs.renew(nowMs);
@@ -201,10 +221,6 @@ export class Group {
       this.#lead(nowMs, this.#local.driver);
     if (this.#local.driver !== undefined)
       this.#local.carryOut(this.#parts.firstSeat?.pass(nowMs, this.#local.driver) ?? []);
-    this.#sendStanding();
-    const charter = this.#local.announcedCharter;
-    if (charter !== undefined) this.#parts.sender.charterAgain(charter, this.#local.charterId);
-    this.#local.notifyIfChanged();
   }
   #sendStanding(): void {
     this.#parts.sender.standing(this.#local.standing(), this.#local.announcedCharter);

@@ -27,6 +27,7 @@ export function writtenDeviceOf(machine: Machine, member: MemberId): DeviceId | 
 }
 
 export class Leadership {
+  meetsRarely = false;
   readonly #knownMembers: KnownMembers;
   readonly #bounds: PolicyBounds;
   #policy: { readonly term: number; readonly policy: VoterPolicy } | undefined;
@@ -54,7 +55,13 @@ export class Leadership {
     const isPending = driver
       .logEntries(applied + 1, lastIndex + 1)
       .some(({ type }) => type === 'configuration');
-    const change = this.#policy.policy.decide(nowMs, driver.configuration, candidates, isPending);
+    const change = this.#policy.policy.decide(
+      nowMs,
+      driver.configuration,
+      candidates,
+      isPending,
+      this.meetsRarely,
+    );
     const effects = change === undefined ? [] : driver.proposeChange(change).effects;
     return [
       ...effects,

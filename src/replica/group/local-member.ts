@@ -12,7 +12,7 @@ import type { Standing } from './messages.ts';
 import { Questions } from './questions.ts';
 import { readSeat, SeatWriter, withoutLocked, type Seat } from './rows.ts';
 import { nowhere } from './group-sender.ts';
-import { shownRole, viewOf, type GroupView } from './view.ts';
+import { shownRole, supersededView, viewOf, type GroupView, type LaterEpoch } from './view.ts';
 import { RowQueue } from './row-queue.ts';
 import type { GroupParts } from './group-parts.ts';
 
@@ -24,6 +24,8 @@ export class LocalMember {
   /** The disk had no trace of a member in this seat. */
   readonly isNew: boolean;
   isPaused = false;
+  /** Until this member is replaced. */
+  supersededBy: LaterEpoch | undefined;
   readonly #parts: GroupParts;
   readonly #host: GroupHost;
   readonly #writer: SeatWriter;
@@ -60,6 +62,10 @@ export class LocalMember {
   get driver(): Driver | undefined {
     return this.#driver;
   }
+  /** It decides nothing and has no vote, and keeps its state. */
+  get isStopped(): boolean {
+    return this.isPaused || this.supersededBy !== undefined;
+  }
   /** The member's election priority. */
   get priority(): number {
     return this.#parts.attention.priority(this.#host.clock.monotonicMs(), this.#driver, this.#charterId);
@@ -71,13 +77,14 @@ export class LocalMember {
   }
   view(): GroupView {
     const view = viewOf(this.#host, this.#driver, this.#seat, this.#parts.knownMembers, this.#charterId);
-    return this.isPaused ? { ...view, decides: false, isPaused: true } : view;
+    if (this.isPaused) return { ...view, decides: false, isPaused: true };
+    return this.supersededBy === undefined ? view : supersededView(view, this.supersededBy);
   }
 
   /** Replaces the member. The new driver starts once `seat` is on disk. */
   replace(seat: Seat): void {
     this.questions.giveUp();
-    this.#driver = undefined;
+    this.#driver = this.supersededBy = undefined;
     this.#isIdUnique = true;
     this.#seat = seat;
     this.#charterId = charterIdOf(this.#host.crypto, seat.charter);
@@ -141,8 +148,8 @@ export class LocalMember {
     const status = driver?.status();
     const nonce = this.#seat?.nonce ?? this.firstNonce;
     const traits = { ...this.#parts.config.traits, isVisible: this.#parts.attention.isVisible };
-    // A member announces no role until its seat is on disk.
-    if (driver === undefined || status === undefined)
+    // A member announces no role until its seat is on disk, and none in an epoch that has ended.
+    if (driver === undefined || status === undefined || this.supersededBy !== undefined)
       return { nonce, traits, charterId: undefined, role: 'none', term: 0, leaderId: 0, ...nowhere };
     const { term, leaderId, commitIndex, lastIndex } = status;
     const [applied, lastTerm] = [driver.machine.index, lastTermOf(driver.stored())];
@@ -212,6 +219,7 @@ export class LocalMember {
     const { term, leaderId, commitIndex, role } = status ?? {};
     const summary = [
       this.isPaused,
+      this.supersededBy?.epoch,
       this.#charterId,
       role,
       term,

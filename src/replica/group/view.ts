@@ -73,6 +73,35 @@ export interface GroupView {
   readonly conflicts: readonly Conflict[];
 }
 
+/** An epoch that is known only from the decision record. `deciders` is empty if the record lacks them. */
+export interface LaterEpoch {
+  readonly epoch: number;
+  readonly deciders: readonly DeviceId[];
+}
+
+/** The view of a member that waits for a later epoch (AGREE33). */
+export function supersededView(view: GroupView, { deciders }: LaterEpoch): GroupView {
+  const away = {
+    member: 0,
+    replicaId: undefined,
+    isSelf: false,
+    isReachable: false,
+    isAlwaysOn: false,
+    applied: undefined,
+  };
+  const voters = deciders.map(deviceId => ({ ...away, deviceId }));
+  return {
+    ...view,
+    state: 'waiting',
+    role: 'none',
+    leader: undefined,
+    voters,
+    reachable: 0,
+    majority: majorityOf(voters.length),
+    decides: false,
+  };
+}
+
 /** Why a group cannot be begun anew here. */
 export type RecoveryRefusal =
   /** A majority is there: nothing is lost. */

@@ -87,8 +87,6 @@ export function drawLocks(seed: string, minutes: number): LocksPlan {
     ...plan,
     nodes,
     strangers: [],
-    // Pipelined commits are left to the swarms of sync.
-    pipelines: false,
     core: undefined,
     faults: [...drawn.filter(({ harm }) => !leftOut.includes(harm.type)), ...story.faults],
     parts,

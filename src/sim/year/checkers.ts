@@ -1,10 +1,11 @@
 /** Tests what a member's screen promises against the whole world. */
 import type { DeviceId } from '../../base/ids.ts';
 import { MailboxService } from '../../space/services/mailbox.ts';
-import { must } from '../checker.ts';
+import { must, Violation } from '../checker.ts';
 import { VirtualDevice } from './device.ts';
 import { wordsOf, type Member } from './member.ts';
 import type { VirtualWorld } from './world.ts';
+import { useFiles } from '../../space/services/files.ts';
 
 /** Time for a removed device to end its links. */
 const unlinkMs = 2000;
@@ -17,6 +18,7 @@ interface Uploads {
 }
 
 export class Checkers {
+  isFounderReplaced = false;
   readonly #world: VirtualWorld;
   readonly #count: (name: string) => void;
   readonly #uploads = new WeakMap<object, Uploads>();
@@ -35,10 +37,24 @@ export class Checkers {
   }
 
   /** What a new device gets by this link from the host alone. It leaves no trace. */
-  async #wordsBy(link: string): Promise<string[]> {
+  async #wordsBy(link: string, fileIds: readonly string[] = []): Promise<string[]> {
     const guest = Object.assign(new VirtualDevice(this.#world, 'Guest', link), { isProbe: true });
-    const mailbox = new MailboxService(await guest.open(), { isUnattended: true });
+    const files = useFiles(await guest.open());
+    const mailbox = new MailboxService(guest.runtime, { isUnattended: true, files: () => files });
     await mailbox.sync();
+    const patience = new AbortController();
+    const cancel = this.#world.system.after(20_000, () => patience.abort());
+    const blobs = await Promise.all(
+      fileIds.map(async id =>
+        files
+          .get(id)
+          ?.blob(patience)
+          .catch(() => undefined),
+      ),
+    );
+    cancel();
+    if (blobs.length > 0) this.#count('fileChecks');
+    must(!blobs.includes(undefined), 'a guest gets everything', () => 'a guest cannot get an attached file');
     await guest.runtime.stop();
     return wordsOf(guest);
   }
@@ -57,7 +73,10 @@ export class Checkers {
       'a full mailbox does not look complete',
       () => `${name} lacks ${String(refused)}`,
     );
-    const got = await this.#wordsBy(link);
+    const got = await this.#wordsBy(
+      link,
+      member.files.list().map(({ id }) => id),
+    );
     const missing = words.filter(word => !got.includes(word));
     must(
       missing.length === 0,
@@ -83,7 +102,8 @@ export class Checkers {
         () => `${name} has synced, but ${other.name} would not find the lock`,
       );
     }
-    if (this.#world.host.isDown) return;
+    // Anybody can make an offer, so it does not stop a guest. The screen names what is left.
+    if (this.#world.host.isDown || (this.isFounderReplaced && mailbox.status.hasLeftovers)) return;
     const got = await this.#wordsBy(endedLink);
     must(
       got.length === 0,
@@ -115,7 +135,9 @@ export class Checkers {
     for (const member of all) {
       const { isOpen, name, runtime } = member;
       must(!runtime.mustReopen, 'a space reopens in place', () => name);
-      if (!isOpen || !runtime.locks.isRemoved) continue;
+      // An offer removes nobody who has not accepted it.
+      const { leftOut, founder } = runtime.locks.state;
+      if (!isOpen || leftOut === undefined || leftOut.deviceId !== founder) continue;
       if (!this.#removedMs.has(member)) this.#removedMs.set(member, nowMs);
       if (member.isFull || nowMs - (this.#removedMs.get(member) ?? nowMs) < unlinkMs) continue;
       must(
@@ -126,11 +148,35 @@ export class Checkers {
     }
   }
 
-  /** Everybody has been online together for a while. */
-  convergence(founder: Member, all: readonly Member[]): void {
+  /** Repeats `check` until it passes. After `withinMs` its violation counts. */
+  async eventually(withinMs: number, check: () => Promise<void>): Promise<void> {
+    for (const endMs = this.#world.nowMs + withinMs; ;) {
+      await this.#world.sleep(4000);
+      try {
+        await check();
+        return;
+      } catch (error) {
+        if (!(error instanceof Violation) || this.#world.nowMs > endMs) throw error;
+      }
+    }
+  }
+
+  async persons(paired: readonly (readonly [Member, Member])[], staying: readonly Member[]): Promise<void> {
+    for (const member of paired.length > 0 ? staying : []) await member.answerPairing();
+    for (const [a, b] of paired.filter(pair => pair.every(one => staying.includes(one)))) {
+      this.#count('pairChecks');
+      for (const { name, persons } of staying)
+        must(
+          persons.of(a.runtime.replica.deviceId).includes(b.runtime.replica.deviceId),
+          'paired devices are one person',
+          () => `${name} does not know that of ${a.name} and ${b.name}`,
+        );
+    }
+  }
+
+  convergence(founder: Member, staying: readonly Member[]): void {
     const text = founder.page.text();
-    for (const { name, page, runtime, saved } of all) {
-      if (founder.runtime.replica.gate?.mayWrite(runtime.platform.device.deviceKey) === false) continue;
+    for (const { name, page, saved } of staying) {
       must(
         page.text() === text,
         'those who stay have the same',

@@ -1,22 +1,38 @@
-/** Runs the steps of a plan on real runtimes. The first member is the founder. */
+/** Runs the steps of a plan on real runtimes. */
 import { assertNever } from '../../base/assert.ts';
 import { within } from '../../space/until.ts';
 import { Checkers } from './checkers.ts';
 import { Member } from './member.ts';
-import type { Step, YearPlan } from './plan.ts';
+import { features, pairOf, type Step, type YearPlan } from './plan.ts';
 import type { VirtualWorld } from './world.ts';
+import { feedBatches } from '../../space/backup/take-backup.ts';
+import { readWholeLog } from '../../space/backup/whole-log.ts';
+import { Attachments } from './attachments.ts';
+import { Bookings } from './bookings.ts';
 
 const people = 'Ana Bo Cy Dev Eli Fay Gus Hal Ida Jo Kim Lou'.split(' ');
 const dayMs = 24 * 3_600_000;
+
+interface Backup {
+  readonly link: string;
+  readonly batches: readonly Uint8Array[];
+}
 
 export class Club {
   readonly counts: Record<string, number> = {};
   /** A sentence for each step that has begun. */
   readonly story: string[] = [];
-  readonly founder: Member;
+  /** Who makes the locks. */
+  founder: Member;
   readonly #world: VirtualWorld;
   readonly #plan: YearPlan;
   readonly #checkers: Checkers;
+  readonly #attachments: Attachments;
+  readonly #bookings: Bookings;
+  readonly #backups = new Map<Member, Backup>();
+  readonly #paired: (readonly [Member, Member])[] = [];
+  /** The features that were used since everybody was last away. */
+  readonly #recent = new Set<string>();
   readonly #members: Member[];
   readonly #endedLinks: string[] = [];
   readonly #roomyMegabytes: number;
@@ -26,7 +42,10 @@ export class Club {
   constructor(world: VirtualWorld, plan: YearPlan) {
     this.#world = world;
     this.#plan = plan;
-    this.#checkers = new Checkers(world, name => this.#count(name));
+    const count = (name: string): void => this.#count(name);
+    this.#checkers = new Checkers(world, count);
+    this.#attachments = new Attachments(world, count);
+    this.#bookings = new Bookings(world, count);
     this.founder = new Member(world, 'Ana');
     this.#members = [this.founder];
     this.#roomyMegabytes = world.host.limits.mailboxMegabytes;
@@ -36,25 +55,43 @@ export class Club {
     this.counts[name] = (this.counts[name] ?? 0) + 1;
   }
 
+  #countStep({ kind }: Step): void {
+    this.#count(kind);
+    if (this.#recent.has(kind) || !features.some(feature => feature === kind)) return;
+    for (const other of this.#recent) this.#count(pairOf(kind, other));
+    this.#recent.add(kind);
+  }
+
   async run(): Promise<void> {
     const [world, members] = [this.#world, this.#members];
     await this.#found(this.founder);
+    await this.#bookings.addSheet(this.founder);
     for (const step of this.#plan.steps) {
       const announce = (sentence: string): void => {
-        this.#count(step.kind);
+        this.#countStep(step);
         this.story.push(`day ${String(Math.floor(world.nowMs / dayMs))}: ${sentence}`);
       };
       await this.#step(step, members[step.who % members.length] ?? this.founder, announce);
       await world.sleep(step.pauseMs);
       this.#checkers.afterStep(members);
+      this.#attachments.afterStep(members);
+      this.#bookings.afterStep(members);
+      const open = members.filter(({ isOpen }) => isOpen).sort((a, b) => b.usedMs - a.usedMs);
+      for (const { runtime } of open.slice(this.#plan.togetherMax)) await runtime.stop();
     }
     await this.#everybodyLeaves(1);
     world.host.limits.mailboxMegabytes = this.#roomyMegabytes;
+    this.story.push('then they visit one at a time');
+    await this.#bookings.throughMailbox(this.founder, members);
     this.story.push('then everybody meets');
     for (const member of members) await member.visit();
+    const staying = () => members.filter(member => this.founder.mayWrite(member));
     // Old rooms are visited in turn.
-    await world.sleep(30_000 + 15_000 * Math.max(0, this.#endedLinks.length - 3));
-    this.#checkers.convergence(this.founder, members);
+    await this.#checkers.eventually(60_000 + 15_000 * this.#endedLinks.length, async () => {
+      await this.#checkers.persons(this.#paired, staying());
+      this.#checkers.convergence(this.founder, staying());
+      this.#bookings.convergence(staying());
+    });
   }
 
   async #found(founder: Member): Promise<void> {
@@ -82,9 +119,8 @@ export class Club {
         if (this.#joined >= this.#plan.peopleMax) return;
         const guestName = people[this.#joined++] ?? '';
         announce(`${name} invites ${guestName}`);
-        const guest = new Member(this.#world, guestName, await this.#share(member, choice));
-        await guest.visit();
-        return void this.#members.push(guest);
+        await this.#join(guestName, await this.#share(member, choice));
+        return;
       }
       case 'leave':
       case 'crash':
@@ -98,7 +134,7 @@ export class Club {
       case 'remove':
       case 'renew': {
         const removed = kind === 'remove' && member !== this.founder ? member : undefined;
-        announce(removed ? `Ana removes ${name}` : 'Ana makes a new link');
+        announce(`${this.founder.name} ${removed ? `removes ${name}` : 'makes a new link'}`);
         return this.#lock(removed, choice);
       }
       case 'switchMailbox':
@@ -118,8 +154,58 @@ export class Club {
       case 'loseDevice':
         if (member === this.founder || this.#members.length <= 3) return;
         announce(`${name}’s device is lost`);
-        this.#members.splice(this.#members.indexOf(member), 1);
-        return member.crash();
+        return this.#lose(member);
+      case 'removeSpace':
+        if (member === this.founder || this.#members.length <= 3) return;
+        announce(`${name} removes the space from the device`);
+        await this.#attachments.withdraw(member);
+        return this.#lose(member);
+      case 'attach':
+        announce(`${name} attaches a file`);
+        return this.#attachments.attach(member, choice);
+      case 'book':
+        announce(`${name} books`);
+        return this.#bookings.book(member, choice);
+      case 'cancel':
+        announce(`${name} cancels a booking`);
+        return this.#bookings.cancel(member);
+      case 'takeOver':
+        await member.visit();
+        await this.#world.sleep(1000);
+        if (!this.#bookings.takeOver(member)) return;
+        announce(`${name} takes over confirming bookings, and books`);
+        await this.#bookings.book(member, choice);
+        return this.#world.sleep(4000);
+      case 'meet':
+        announce('three meet for a minute, and leave together');
+        for (const one of this.#members.slice(3)) await one.runtime.stop();
+        for (const one of this.#members.slice(0, 3)) await one.visit();
+        await this.#world.sleep(50_000);
+        this.#bookings.afterStep(this.#members);
+        await Promise.all(this.#members.map(({ runtime }) => runtime.stop()));
+        return;
+      case 'pair': {
+        const other = this.#members[choice % this.#members.length] ?? member;
+        if (other === member || member.isFull) return;
+        announce(`${name} says that ${other.name}’s device is the same person’s`);
+        await member.visit();
+        await member.persons.ask(other.runtime.replica.deviceId);
+        await this.#world.sleep(1000);
+        if (member.runtime.replica.status().keeping.type === 'kept') this.#paired.push([member, other]);
+        if (other.isOpen) await other.answerPairing();
+        return;
+      }
+      case 'backUp':
+        announce(`${name} makes a backup`);
+        await this.#backUp(member);
+        return;
+      case 'restore':
+        announce(`${name}’s device is lost, and its backup is restored`);
+        return this.#restore(member, choice);
+      case 'replaceFounder':
+        if (member === this.founder || !(await this.#canSucceed(member))) return;
+        announce(`${name} goes on without ${this.founder.name}`);
+        return this.#succeed(member, choice);
       case 'hostDown':
         host.isDown = !host.isDown;
         announce(`mailboxes are ${host.isDown ? 'down' : 'back'}`);
@@ -141,7 +227,65 @@ export class Club {
     }
   }
 
+  async #join(name: string, link: string): Promise<Member> {
+    const member = new Member(this.#world, name, link);
+    await member.visit();
+    this.#members.push(member);
+    return member;
+  }
+  async #lose(member: Member): Promise<void> {
+    this.#members.splice(this.#members.indexOf(member), 1);
+    this.#attachments.lost(member);
+    this.#bookings.lost(member);
+    await member.crash();
+  }
+
+  async #backUp(member: Member): Promise<Backup> {
+    await member.visit();
+    const { runtime } = member;
+    const link = runtime.locks.shareLink();
+    await this.#world.sleep(1000);
+    await readWholeLog(runtime.driver, runtime.replica).catch(() => undefined);
+    const backup = { link, batches: [...runtime.replica.batchesBeyond(new Map())] };
+    this.#backups.set(member, backup);
+    return backup;
+  }
+  async #restore(original: Member, choice: number): Promise<void> {
+    const isFounder = original === this.founder;
+    if (isFounder) original.isFull = false;
+    const { link, batches } = this.#backups.get(original) ?? (await this.#backUp(original));
+    await original.crash();
+    const restored = await this.#join(`${original.name}′`, link);
+    const { driver, replica } = restored.runtime;
+    await feedBatches(
+      { driver, replica, run: effects => replica === driver.replica && driver.run(effects) },
+      batches,
+    );
+    restored.restoredMs = this.#world.system.clock.wallMs();
+    this.#bookings.restored(original, restored);
+    if (!isFounder) await this.#lose(original);
+    // Otherwise the founder finds the device again.
+    else if (await this.#canSucceed(restored)) await this.#succeed(restored, choice);
+  }
+
+  /** The club has one line of locks at a time: `locks` simulates rival ones. */
+  async #canSucceed(member: Member): Promise<boolean> {
+    await member.visit();
+    await this.#world.sleep(2000);
+    const { role, isMoving, leftOut } = member.runtime.locks.state;
+    const isCurrent = member.mailboxName === this.founder.mailboxName && !isMoving && leftOut === undefined;
+    return isCurrent && role === 'writer' && !member.isFull && Bookings.hasSheet(member);
+  }
+  async #succeed(successor: Member, choice: number): Promise<void> {
+    const former = this.founder;
+    await this.#lose(former);
+    this.founder = successor;
+    this.#checkers.isFounderReplaced = true;
+    await this.#lock(former, choice);
+  }
+
   async #everybodyLeaves(days: number): Promise<void> {
+    this.#recent.clear();
     const { host } = this.#world;
     for (const member of this.#members) await member.runtime.stop();
     await this.#world.sleep(days * dayMs);

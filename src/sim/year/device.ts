@@ -1,5 +1,5 @@
 /** A device in a virtual world: its keys, its disk, and a platform for each run. */
-import { fromHex, toHex } from '../../base/bytes.ts';
+import { concatBytes, fromHex, toHex } from '../../base/bytes.ts';
 import { firstPageIdOf, type BatchId } from '../../base/ids.ts';
 import { foundedSecret, type SpaceLink } from '../../base/space-keys.ts';
 import { documentEngine } from '../../replica/documents/document-engine.ts';
@@ -7,7 +7,6 @@ import { PeerNetwork } from '../../replica/peers/peer-network.ts';
 import { portsOf } from '../mailbox/visit.ts';
 import { MemoryStore } from '../../storage/memory-store.ts';
 import { nobleCrypto } from '../../sync/crypto.ts';
-import { nobleCurves } from '../../sync/locks/noble-curves.ts';
 import { spaceIdOf } from '../../space/locks/opening.ts';
 import type { MailboxAdapter } from '../../space/mailbox/ports.ts';
 import * as locks from '../../space/web/space-locks.ts';
@@ -18,17 +17,32 @@ import { storeDisk } from '../../space/runtime/store-disk.ts';
 import type { TextSession } from '../../space/documents.ts';
 import { invitationOf } from '../../space/link.ts';
 import type { VirtualWorld } from './world.ts';
+import { hashCurves } from '../locks/curves.ts';
+import { isSignedBy, signatureOf } from '../signer.ts';
+import { VirtualFileStore } from './file-store.ts';
+import { CommitQueue } from '../../replica/disk/commit-queue.ts';
+import type { Committed, Keep } from '../../replica/replica-driver.ts';
 
 /** Each way. */
 const requestMs = 20;
 
 const unsupported = (): never => {
-  throw new Error('a virtual world has no sockets and no attached files');
+  throw new Error('a virtual world has no sockets');
 };
+
+/** Real curves would take a third of a seed's time. */
+const ciphers = { crypto: nobleCrypto, curves: hashCurves(nobleCrypto) };
+const signerOf = (key: Uint8Array) => (message: Uint8Array) => Promise.resolve(signatureOf(key, message));
+class SpaceLocks extends locks.SpaceLocks {
+  constructor(...[held, host]: ConstructorParameters<typeof locks.SpaceLocks>) {
+    super(held, host, ciphers);
+  }
+}
 
 export class VirtualDevice {
   readonly name: string;
   readonly store = new MemoryStore();
+  readonly fileStore = new VirtualFileStore(() => this.isFull);
   /** Of the last `open`. */
   runtime!: SpaceRuntime;
   commitMs = 2;
@@ -37,7 +51,7 @@ export class VirtualDevice {
   /** It meets nobody and uploads nothing. */
   isProbe = false;
   readonly #link: SpaceLink;
-  readonly #world: VirtualWorld;
+  protected readonly world: VirtualWorld;
   readonly #device: Device;
   readonly #disk: Disk;
   #isFounder: boolean;
@@ -47,14 +61,16 @@ export class VirtualDevice {
   /** Without a link, it founds a space. */
   constructor(world: VirtualWorld, name: string, link?: string) {
     const { randomBytes } = world.system;
-    const [{ publicKey: deviceKey, sign }, sealing] = [
-      world.signatures.signerOf(randomBytes(32)),
-      randomBytes(32),
-    ];
-    const agree = (theirs: Uint8Array) => Promise.resolve(nobleCurves.agree(sealing, theirs));
+    const [deviceKey, sealing] = [randomBytes(32), randomBytes(32)];
+    const agree = (theirs: Uint8Array) => Promise.resolve(ciphers.curves.agree(sealing, theirs));
     this.name = name;
-    this.#world = world;
-    this.#device = { deviceKey, sealingKey: nobleCurves.sealingKeyOf(sealing), sign, agree };
+    this.world = world;
+    this.#device = {
+      deviceKey,
+      sealingKey: ciphers.curves.sealingKeyOf(sealing),
+      sign: signerOf(deviceKey),
+      agree,
+    };
     this.#disk = storeDisk(this.store, this.#device);
     this.#isFounder = link === undefined;
     this.#link =
@@ -105,16 +121,17 @@ export class VirtualDevice {
   }
 
   #platform(): Platform {
-    const world = this.#world;
+    const { world } = this;
     const { system } = world;
     const mesh = new RenewableMesh(system);
+    let tickMs = 250;
     return {
       ...system,
       device: this.#device,
       verify: ({ deviceKey, message, signature }, answer) =>
-        void system.after(1, () => answer(world.signatures.verify(deviceKey, message, signature))),
+        void system.after(1, () => answer(isSignedBy(deviceKey, message, signature))),
       disk: this.#slowDisk(),
-      commits: { coalesces: true },
+      commits: { coalesces: true, pipelines: true },
       network: {
         mesh,
         canMeet: true,
@@ -127,12 +144,13 @@ export class VirtualDevice {
       },
       scheduler: {
         idle: run => void system.after(1, run),
+        setSlowTicks: isSlow => (tickMs = isSlow ? 500 : 250),
         startTicks: tick => {
           const next = (): void => {
-            cancel = system.after(250, next);
+            cancel = system.after(tickMs, next);
             tick();
           };
-          let cancel = system.after(250, next);
+          let cancel = system.after(tickMs, next);
           return () => cancel();
         },
       },
@@ -142,8 +160,14 @@ export class VirtualDevice {
         traits: () => ({ isAlwaysOn: false, isInstalled: false, isMobile: false }),
       },
       load: {
-        locks: () => Promise.resolve({ ...locks, enterOldRoom: world.network.enterOldRoom }),
-        files: unsupported,
+        locks: () =>
+          Promise.resolve({
+            ...locks,
+            SpaceLocks,
+            gateOf: (held, key) => locks.gateOf(held, key, ciphers),
+            enterOldRoom: world.network.enterOldRoom,
+          }),
+        files: () => Promise.resolve(this.fileStore.engine()),
         mailbox: () => Promise.resolve(this.#mailbox()),
       },
     };
@@ -151,14 +175,29 @@ export class VirtualDevice {
 
   #slowDisk(): Disk {
     let isClosed = false;
+    const write = async (commit: Keep): Promise<Committed> => {
+      await this.world.sleep(this.commitMs);
+      if (!isClosed && !this.isFull) return this.#disk.commit(commit);
+      return { result: { ok: false, reason: 'full', cause: 'ENOSPC' }, signature: undefined, sent: [] };
+    };
+    const queue = new CommitQueue<Keep & { answer(committed: Committed): void }>(
+      {
+        write: ([commit], done) =>
+          void write(commit).then(committed => {
+            commit.answer(committed);
+            done(committed.result);
+          }),
+        refuse: (commit, result) => commit.answer({ result, signature: undefined, sent: [] }),
+      },
+      1,
+    );
     return {
       ...this.#disk,
-      load: () => this.store.load().finally(() => this.#world.sleep(this.loadMs)),
-      commit: async commit => {
-        await this.#world.sleep(this.commitMs);
-        if (!isClosed && !this.isFull) return this.#disk.commit(commit);
-        return { result: { ok: false, reason: 'full', cause: 'ENOSPC' }, signature: undefined, sent: [] };
-      },
+      load: () => this.store.load().finally(() => this.world.sleep(this.loadMs)),
+      commit: commit =>
+        commit.follows === undefined
+          ? write(commit)
+          : new Promise(answer => queue.add({ ...commit, answer })),
       markFounded: () => (this.#isFounder = false),
       close: cleanEnd => {
         [isClosed, this.#cleanEnd] = [true, cleanEnd];
@@ -168,13 +207,15 @@ export class VirtualDevice {
   }
 
   #mailbox(): MailboxAdapter {
-    const world = this.#world;
-    const { host, signatures, system } = world;
+    const { world } = this;
+    const { host, system } = world;
     const standIns = portsOf(this.#device.deviceKey, unsupported);
     return {
       seal: (key, backup) => standIns.seal(key, backup),
       open: (key, file) => standIns.open(key, file),
-      verify: signatures.verify,
+      verify: isSignedBy,
+      cipher: (operation, key, bytes) =>
+        Promise.resolve(operation === 'encrypt' ? concatBytes(key, bytes) : bytes.slice(key.length)),
       request: async (_server, request, signal) => {
         if (signal.aborted || (this.isProbe && request.type === 'put'))
           return { type: 'refused', reason: 'unreachable' };
@@ -186,9 +227,8 @@ export class VirtualDevice {
         update: change => Promise.resolve((this.#notes = change(this.#notes))),
       },
       newUploadKey: (seed = system.randomBytes(32)) =>
-        Promise.resolve({ owner: toHex(signatures.signerOf(seed).publicKey), secret: toHex(seed) }),
-      importUploadKey: ({ owner, secret }) =>
-        Promise.resolve({ owner, sign: signatures.signerOf(fromHex(secret)).sign }),
+        Promise.resolve({ owner: toHex(seed), secret: toHex(seed) }),
+      importUploadKey: ({ owner, secret }) => Promise.resolve({ owner, sign: signerOf(fromHex(secret)) }),
     };
   }
 }

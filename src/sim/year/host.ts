@@ -6,6 +6,7 @@ import { defaultLimits } from '../../../signaling-server/limits.mjs';
 import type { Clock } from '../../base/ports.ts';
 import { decodeAnswer, encodeAnswer, encodeRequest, type Request } from '../../mailbox/messages.ts';
 import type { Reply } from '../../mailbox/ports.ts';
+import { isSignedBy } from '../signer.ts';
 
 interface Mailbox {
   readonly parts: Map<string, { readonly part: StoredPart; readonly bytes: Uint8Array }>;
@@ -17,12 +18,14 @@ export class VirtualHost {
   readonly folder = new Map<string, Mailbox>();
   readonly limits = { ...defaultLimits };
   readonly mailboxes: Mailboxes;
+  /** Simulated files have up to 1,000 bytes. */
+  fileBytesMax = 970;
   isDown = false;
   expired = 0;
 
   constructor(clock: Clock) {
     const parts = { limits: this.limits, metrics: new Metrics(), nowMs: () => clock.monotonicMs() };
-    this.mailboxes = new Mailboxes(this.#folderOn(clock), parts, () => clock.wallMs());
+    this.mailboxes = new Mailboxes(this.#folderOn(clock), parts, () => clock.wallMs(), isSignedBy);
   }
 
   partsOf(name: string): StoredPart[] {
@@ -34,7 +37,9 @@ export class VirtualHost {
     const answer = decodeAnswer(
       encodeAnswer(await this.mailboxes.answer(encodeRequest(request), address, () => true)),
     );
-    return answer.ok ? answer.value : { type: 'refused', reason: 'malformed' };
+    return answer.ok
+      ? { ...answer.value, fileBytesMax: this.fileBytesMax }
+      : { type: 'refused', reason: 'malformed' };
   }
 
   #folderOn(clock: Clock): Folder {

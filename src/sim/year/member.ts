@@ -6,11 +6,27 @@ import { MailboxService } from '../../space/services/mailbox.ts';
 import { NamesService } from '../../space/services/names.ts';
 import { nobleCrypto } from '../../sync/crypto.ts';
 import { VirtualDevice } from './device.ts';
+import { catalogueIdOf } from '../../base/ids.ts';
+import { DecidedWishes } from '../../bookings/decided-wishes.ts';
+import { KnownDecisions } from '../../bookings/known-decisions.ts';
+import type { ValuesSession } from '../../space/documents.ts';
+import type { Files } from '../../space/files/files.ts';
+import { BookingService } from '../../space/services/bookings.ts';
+import { useFiles } from '../../space/services/files.ts';
+import { Takeover } from '../../space/services/takeover.ts';
+import { PersonBook } from '../../workspace/model/person-book.ts';
+import { isSignedBy } from '../signer.ts';
 
 export const wordsOf = ({ page }: VirtualDevice): string[] => page.text().match(/<\d+>/g) ?? [];
 
 export class Member extends VirtualDevice {
   mailbox!: MailboxService;
+  files!: Files;
+  decisions!: KnownDecisions;
+  takeover!: Takeover;
+  persons!: PersonBook;
+  restoredMs: number | undefined;
+  usedMs = 0;
   isOpen = false;
   /** The host has lost its folder during this visit. */
   hasOutlivedFolder = false;
@@ -22,25 +38,70 @@ export class Member extends VirtualDevice {
   get mailboxName(): string {
     return mailboxKeysOf(nobleCrypto, this.runtime.keys.storage).name;
   }
+  get catalogue(): ValuesSession {
+    return this.runtime.documents.valuesOf(catalogueIdOf(nobleCrypto, this.runtime.spaceId));
+  }
+  /** As far as this device knows. */
+  mayWrite({ runtime }: Member): boolean {
+    return this.runtime.replica.gate?.mayWrite(runtime.platform.device.deviceKey) !== false;
+  }
   get promises(): Promises {
     return promisesOf(this.mailbox.status);
   }
 
   async visit(): Promise<void> {
+    this.usedMs = this.world.nowMs;
     if (this.isOpen) return;
     const runtime = await this.open();
     const names = new NamesService(runtime);
-    names.mailbox = this.mailbox = new MailboxService(runtime);
+    const files = (this.files = useFiles(runtime));
+    names.mailbox = this.mailbox = new MailboxService(runtime, { files: () => files });
     names.setName(this.name);
-    new GroupService(runtime);
+    this.#joinGroup();
     [this.isOpen, this.hasOutlivedFolder, this.#unsaved] = [true, false, []];
     runtime.use({
       tick: () => {
+        if (runtime.locks.loaded?.state.offer !== undefined) runtime.locks.answer(true);
         if (this.#unsaved.length > 0 && runtime.replica.status().keeping.type === 'kept')
           this.saved.push(...this.#unsaved.splice(0));
       },
       close: () => void (this.isOpen = false),
     });
+  }
+
+  #joinGroup(): void {
+    const { runtime } = this;
+    const group = new GroupService(runtime);
+    const bookings = new BookingService(runtime, group);
+    const member = () => runtime.replica.group;
+    this.decisions = new KnownDecisions({
+      group: member,
+      decided: new DecidedWishes(member, () => undefined),
+      record: () => group.decisions.record,
+      desk: () => bookings.desk,
+    });
+    this.takeover = new Takeover(runtime, group, bookings, {
+      wallMs: () => this.restoredMs,
+      clear: () => (this.restoredMs = undefined),
+    });
+    const { device, randomBytes } = runtime.platform;
+    const verify = (...signed: Parameters<typeof isSignedBy>) => Promise.resolve(isSignedBy(...signed));
+    this.persons = new PersonBook(
+      group.client,
+      this.catalogue,
+      { ...device, spaceId: runtime.spaceId, randomBytes, verify },
+      () => undefined,
+    );
+  }
+
+  /** Opens People, and says yes to a device that asks whether it is the same person's. */
+  async answerPairing(): Promise<void> {
+    const { gate, group } = this.runtime.replica;
+    for (;;) {
+      await this.persons.look(group?.view().founderKey, gate?.access.writers);
+      if (this.persons.asker === undefined) return;
+      await this.persons.answer(true);
+    }
   }
 
   write(word: string): void {

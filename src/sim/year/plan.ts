@@ -2,7 +2,7 @@
 import { SeededRandom } from '../../base/random.ts';
 
 /** How often each is picked, relative to the others. */
-const always = { write: 10, share: 6, leave: 8, away: 4, invite: 2 };
+const always = { write: 6, share: 4, leave: 9, away: 7, invite: 2 };
 /** A seed has only some of these, so that a common fault does not hide a rare one (Groce et al., Swarm Testing). */
 const sometimes = {
   remove: 1,
@@ -16,10 +16,25 @@ const sometimes = {
   hostFull: 1,
   hostLosesFolder: 1,
   scratchSpace: 1,
+  attach: 2,
+  book: 5,
+  cancel: 1,
+  meet: 1,
+  pair: 1,
+  backUp: 1,
+  restore: 1,
+  takeOver: 3,
+  replaceFounder: 1,
+  removeSpace: 1,
 };
+
+const stepsPerYear = 80;
 
 export type Feature = keyof typeof sometimes;
 export const features = Object.keys(sometimes) as Feature[];
+
+export const pairOf = (a: string, b: string): string => [a, b].sort().join('+');
+export const pairs = features.flatMap((a, at) => features.slice(at + 1).map(b => pairOf(a, b)));
 
 export interface Step {
   readonly kind: keyof typeof always | Feature;
@@ -33,6 +48,8 @@ export interface Step {
 export interface YearPlan {
   readonly seed: string;
   readonly peopleMax: number;
+  /** Beyond this many open tabs, the least recently used one closes. */
+  readonly togetherMax: number;
   readonly steps: readonly Step[];
 }
 
@@ -43,17 +60,24 @@ export function planYear(seed: string): YearPlan {
     ...Object.entries(sometimes).filter(() => random.below(2) === 0),
   ];
   const kinds = weights.flatMap(([kind, weight]) => Array<Step['kind']>(weight).fill(kind as Step['kind']));
+  const peopleMax = 3 + random.below(10);
+  const founding = random.below(10) === 0 ? peopleMax - 1 : 2;
   const steps: Step[] = [];
-  for (let days = 0; days < 365;) {
-    const kind = steps.length < 2 ? 'invite' : (kinds[random.below(kinds.length)] ?? 'write');
+  let days = 0;
+  while (steps.length < stepsPerYear) {
+    const kind = steps.length < founding ? 'invite' : (kinds[random.below(kinds.length)] ?? 'write');
     const choice = kind === 'away' ? 1 + random.below(random.below(4) === 0 ? 150 : 14) : random.below(1000);
     if (kind === 'away') days += choice;
     steps.push({
       kind,
       choice,
       who: random.below(27_720),
-      pauseMs: random.below([50, 1000, 5000, 30_000][random.below(4)] ?? 1),
+      pauseMs: random.below([50, 50, 1000, 1000, 5000, 5000, 5000, 30_000][random.below(8)] ?? 1),
     });
   }
-  return { seed, peopleMax: 3 + random.below(10), steps };
+  // The absences add up to a year.
+  const stretched = steps.map(step =>
+    step.kind === 'away' ? { ...step, choice: Math.ceil((365 * step.choice) / days) } : step,
+  );
+  return { seed, peopleMax, togetherMax: 1 + random.below(4), steps: stretched };
 }

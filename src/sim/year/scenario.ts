@@ -3,7 +3,7 @@ import { violationOf, type Outcome } from '../checker.ts';
 import { fromSeeds, type AsyncScenario, type Shrunk } from '../scenario.ts';
 import { TraceHash } from '../trace-hash.ts';
 import { Club } from './club.ts';
-import { features, planYear, type YearPlan } from './plan.ts';
+import { features, pairs, planYear, type YearPlan } from './plan.ts';
 import { VirtualWorld } from './world.ts';
 
 const runsMax = 300;
@@ -58,6 +58,8 @@ export const yearScenario: AsyncScenario = {
   needs: {
     ...fromSeeds(0, 'write', 'share', 'invite'),
     ...fromSeeds(20, ...features, 'expiries', 'canCloseChecks', 'removalChecks', 'goneChecks'),
+    ...fromSeeds(100, 'safeChecks', 'fileChecks', 'fenceChecks', 'conflictChecks', 'pairChecks'),
+    ...fromSeeds(500, ...pairs),
   },
   swarm: { seeds: 16, minutes: 0, seedsBelow: 34 },
   run: async (seed, _minutes, trace) => {

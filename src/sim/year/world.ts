@@ -2,23 +2,24 @@
  * Virtual time for code that uses promises. Every port answers from memory, so once the microtasks
  * have run, nothing happens before the next timer. A seed decides all keys and delays.
  */
-import { setImmediate as microtasksDone } from 'node:timers/promises';
+import { nextTick } from 'node:process';
 import { SeededRandom } from '../../base/random.ts';
 import type { System } from '../../space/runtime/platform.ts';
 import { must } from '../checker.ts';
 import { EventHeap } from '../event-heap.ts';
 import { VirtualHost } from './host.ts';
 import { VirtualNetwork } from './network.ts';
-import { Signatures } from './signer.ts';
 
 const eventsMax = 2_000_000;
+
+/** Node empties the microtask queue before it runs a tick that a microtask has asked for. */
+const microtasksDone = (): Promise<void> => new Promise(resolve => nextTick(resolve));
 
 export class VirtualWorld {
   readonly random: SeededRandom;
   readonly system: System;
   readonly network: VirtualNetwork;
   readonly host: VirtualHost;
-  readonly signatures = new Signatures();
   nowMs = 0;
   events = 0;
   readonly #timers = new EventHeap();
@@ -48,7 +49,7 @@ export class VirtualWorld {
     const settled = new AbortController();
     const outcome = story().finally(() => settled.abort());
     outcome.catch(() => undefined);
-    await microtasksDone();
+    await Promise.resolve().then(microtasksDone);
     while (!settled.signal.aborted) {
       const event = this.#timers.pop();
       must(event !== undefined && ++this.events < eventsMax, 'every wait ends', () => 'the story is stuck');

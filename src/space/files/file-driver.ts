@@ -38,7 +38,7 @@ export interface FileHost {
 
 /** @internal */
 export interface FileEngine {
-  readonly Running: typeof Running;
+  readonly Running: Pick<typeof Running, 'start'>;
   readonly openStore: () => Promise<FileStore<Blob>>;
 }
 

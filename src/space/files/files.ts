@@ -15,12 +15,13 @@ export interface AddOptions extends FileOptions {
 }
 
 export class Files {
-  readonly #driver: FileDriver;
+  /** @internal */
+  readonly driver: FileDriver;
   readonly #files = new Map<string, SpaceFile>();
 
   /** @internal */
   constructor(host: FileHost) {
-    this.#driver = new FileDriver(host);
+    this.driver = new FileDriver(host);
   }
 
   /**
@@ -30,7 +31,7 @@ export class Files {
   async add(content: Blob, options: AddOptions = {}): Promise<SpaceFile> {
     if (!(content instanceof Blob))
       throw new TypeError('files.add() takes a Blob or a File; wrap bytes in new Blob([bytes])');
-    const driver = this.#driver;
+    const driver = this.driver;
     const { size } = content;
     // Throws on a reader.
     edit(driver, () => undefined);
@@ -42,32 +43,32 @@ export class Files {
 
   /** By id or by address. Undefined if the list does not have it, or not yet. */
   get(id: string): SpaceFile | undefined {
-    const entry = this.#driver.list.files.get(fileIdIn(id) ?? id);
+    const entry = this.driver.list.files.get(fileIdIn(id) ?? id);
     return entry && this.#fileOf(entry);
   }
   /** Newest first. With `deleted`, those that can still be restored instead. */
   list({ deleted = false }: { readonly deleted?: boolean } = {}): SpaceFile[] {
-    return [...this.#driver.list.files.values()]
+    return [...this.driver.list.files.values()]
       .sort((a, b) => b.addedMs - a.addedMs || (a.id < b.id ? -1 : 1))
       .map(entry => this.#fileOf(entry))
-      .filter(file => (deleted ? (file.restorableUntilMs ?? 0) > this.#driver.wallMs : !file.isDeleted));
+      .filter(file => (deleted ? (file.restorableUntilMs ?? 0) > this.driver.wallMs : !file.isDeleted));
   }
   #fileOf(entry: FileEntry): SpaceFile {
-    const file = this.#files.get(entry.id) ?? new SpaceFile(this.#driver, entry);
+    const file = this.#files.get(entry.id) ?? new SpaceFile(this.driver, entry);
     this.#files.set(entry.id, file);
     return file;
   }
 
   /** One setting for the whole space. */
   get policy(): FilePolicy {
-    return this.#driver.list.policy;
+    return this.driver.list.policy;
   }
   setPolicy({ copies, safe }: Partial<FilePolicy>): void {
     if (copies !== undefined && !isCopies(copies))
       throw new RangeError(`copies is 2, 3 or 'all'; got ${String(copies)}`);
     if (safe !== undefined && !isSafe(safe))
       throw new RangeError(`safe is 'device', 'two' or 'all'; got ${String(safe)}`);
-    edit(this.#driver, ({ root }) => {
+    edit(this.driver, ({ root }) => {
       if (copies !== undefined) root.set('copies', copies);
       if (safe !== undefined) root.set('safe', safe);
     });
@@ -75,7 +76,7 @@ export class Files {
 
   /** Called when the list, the policy or any file's status may have changed. Returns a function that stops this. */
   subscribe(notify: () => void): () => void {
-    return this.#driver.subscribe(notify);
+    return this.driver.subscribe(notify);
   }
 
   /**
@@ -83,17 +84,17 @@ export class Files {
    * @internal
    */
   async ready(): Promise<void> {
-    await this.#driver.start();
+    await this.driver.start();
   }
   /**
    * Some files that this device should keep do not fit.
    * @internal
    */
   get lacksRoom(): boolean {
-    return (this.#driver.running?.node.tooLarge.size ?? 0) > 0;
+    return (this.driver.running?.node.tooLarge.size ?? 0) > 0;
   }
   /** @internal */
   close(): Promise<void> {
-    return this.#driver.close();
+    return this.driver.close();
   }
 }

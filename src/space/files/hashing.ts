@@ -31,13 +31,14 @@ export async function hashFile(
   blob: Blob,
   signal?: AbortSignal,
   hashed?: (bytes: number) => void,
+  hash = sha256,
 ): Promise<{ readonly id: FileId; readonly manifest: Uint8Array }> {
   const hashes: Uint8Array[] = [];
   const hashPiece = async (index: number, bytes: Uint8Array): Promise<void> => {
-    hashes[index - 1] = await sha256(bytes);
+    hashes[index - 1] = await hash(bytes);
     hashed?.(bytes.length);
   };
   await eachPiece(blob, hashPiece, signal);
   const manifest = encodeManifest(blob.size, hashes);
-  return { id: toHex(await sha256(manifest)), manifest };
+  return { id: toHex(await hash(manifest)), manifest };
 }

@@ -21,6 +21,7 @@ const freeBytesOf = (store: FileStore): Promise<number> => store.freeBytes().cat
 export class Running {
   readonly node: FileNode;
   readonly store: FileStore<Blob>;
+  readonly hash: typeof sha256;
   readonly transfers = { add, cancel, read };
   readonly #files: FileDriver;
   /** The list that the node has. */
@@ -29,12 +30,13 @@ export class Running {
   #measuredMs: number;
   #announcedDay = 0;
 
-  static async start(files: FileDriver, store: FileStore<Blob>): Promise<Running> {
-    return new Running(files, store, ...(await Promise.all([store.load(), freeBytesOf(store)])));
+  static async start(files: FileDriver, store: FileStore<Blob>, hash = sha256): Promise<Running> {
+    return new Running(files, store, hash, ...(await Promise.all([store.load(), freeBytesOf(store)])));
   }
   private constructor(
     files: FileDriver,
     store: FileStore<Blob>,
+    hash: typeof sha256,
     records: Awaited<ReturnType<FileStore['load']>>,
     freeBytes: number,
   ) {
@@ -42,6 +44,7 @@ export class Running {
     this.#measuredMs = files.nowMs;
     this.#files = files;
     this.store = store;
+    this.hash = hash;
     const config = {
       layout: standardLayout,
       device: files.device,
@@ -65,7 +68,7 @@ export class Running {
         for (const { deviceId, state, session } of driver.replica.members())
           if (state === 'alive' && devices.includes(deviceId)) mesh.dial(session);
       },
-      hash: (bytes, answer) => void sha256(bytes).then(hash => answer(toHex(hash))),
+      hash: (bytes, answer) => void this.hash(bytes).then(hash => answer(toHex(hash))),
       read: (id, index, answer) =>
         void store.read(id, index).then(
           piece => answer(piece ?? 'missing'),
@@ -110,7 +113,7 @@ export class Running {
   announce(): void {
     const { device } = this.#files;
     const seenDay = Math.floor(this.#files.wallMs / dayMs);
-    if (device === undefined || seenDay === this.#announcedDay) return;
+    if (device === undefined || seenDay === this.#announcedDay || this.#files.isClosed) return;
     this.#announcedDay = seenDay;
     const isAlwaysOn = this.#files.host.isAlwaysOn === true;
     const listed = this.#files.list.devices.get(device);

@@ -1,7 +1,7 @@
 /** One file of a space: where its copies are, and what can be done with it. */
 import type { DeviceId } from '../../base/ids.ts';
 import { standardLayout } from '../../blobs/layout.ts';
-import { activeDevices, copiesForSafety, copiesWanted } from '../../blobs/policy.ts';
+import { activeDevices, claimDaysMax, copiesForSafety, copiesWanted } from '../../blobs/policy.ts';
 import type { ReleaseOutcome } from '../../blobs/releases.ts';
 import { deletedKeptMs, relayedBytesPerS } from '../../blobs/timing.ts';
 import type { Document } from '../../crdt/document/document.ts';
@@ -27,12 +27,14 @@ export interface FileStatus {
   readonly isRelayed: boolean;
   /** A piece of the local copy failed its hash, and is being fetched again. */
   readonly isRepairing: boolean;
-  /** The devices that have promised to keep it. Readers never count. */
+  /** The devices that have promised to keep it, and were heard of in the last 30 days. Readers never count. */
   readonly holders: readonly {
     readonly deviceId: string;
     readonly isSelf: boolean;
     readonly isReachable: boolean;
   }[];
+  /** Those that have promised it, and were not heard of for longer. */
+  readonly silentHolders: readonly string[];
   /** If the local copy is a stand-in's: the absent device that it is kept for. */
   readonly keptFor: string | undefined;
   /** How many copies the space aims at, and how many make the file safe. */
@@ -110,7 +112,9 @@ export class SpaceFile {
     const record = this.#record;
     const isHere = isWhole(record);
     const reachable = running?.node.reachable ?? new Set([device]);
-    const others = [...claims].flatMap(([one, claim]) => (claim === 'held' && one !== device ? [one] : []));
+    const claimed = [...claims].flatMap(([one, claim]) => (claim === 'held' && one !== device ? [one] : []));
+    const recent = [...reachable, ...activeDevices(list, this.#driver.wallMs, claimDaysMax)];
+    const others = claimed.filter(one => recent.includes(one));
     const hasOwn = running === undefined && device !== undefined ? claims.get(device) === 'held' : isHere;
     const holders: DeviceId[] = hasOwn && device !== undefined ? [device, ...others] : others;
     const devices = activeDevices(list, this.#driver.wallMs).length;
@@ -132,6 +136,7 @@ export class SpaceFile {
         isSelf: deviceId === device,
         isReachable: reachable.has(deviceId),
       })),
+      silentHolders: claimed.filter(one => !recent.includes(one)),
       keptFor:
         record?.hintFor !== undefined && claims.get(record.hintFor) !== 'held' ? record.hintFor : undefined,
       wanted: copiesWanted(list.policy, devices),

@@ -43,9 +43,12 @@ export async function add(
     signal?.throwIfAborted();
     throw cause instanceof FileFailure ? cause : new FileFailure('unreadable', { cause });
   };
-  const { id, manifest } = await hashFile(content, signal, bytes => progress(bytes, hashingShare)).catch(
-    unreadable,
-  );
+  const { id, manifest } = await hashFile(
+    content,
+    signal,
+    bytes => progress(bytes, hashingShare),
+    running.hash,
+  ).catch(unreadable);
   const store = async (index: number, bytes: Uint8Array): Promise<void> => {
     const outcome = await new Promise<StoreOutcome>(answer => copies.store(id, index, bytes, answer));
     const reasons = {

@@ -11,7 +11,7 @@ import { nobleCrypto } from '../../sync/crypto.ts';
 import type { LockChain } from '../../sync/locks/access.ts';
 import { bytesIn } from '../../sync/locks/keyring.ts';
 import { decodeNote, encodeNote, Notes, type Note } from '../../sync/locks/notes.ts';
-import type { Receipt } from '../../sync/locks/records.ts';
+import type { LockRecord } from '../../sync/locks/records.ts';
 import type { System } from '../runtime/platform.ts';
 
 /** For this long an old link is told what has happened. */
@@ -32,7 +32,7 @@ export interface OldRoomsContext {
   readonly servers: Servers;
   /** The locks of the founder whom the device follows. */
   readonly line: () => LockChain;
-  readonly acceptances: () => readonly Receipt[];
+  readonly acceptances: () => readonly LockRecord[];
   readonly isHeard: (id: BatchId) => boolean;
   readonly heard: (locks: readonly Uint8Array[]) => void;
   /** In the device's own room. */

@@ -44,7 +44,11 @@ export function keysOf({ spaceId, secret, keyring }: SpaceCredentials): SpaceKey
 }
 
 /** Undefined while the device follows no lock. */
-export function gateOf({ spaceId, keyring }: SpaceCredentials, deviceKey: Uint8Array): Gate | undefined {
+export function gateOf(
+  { spaceId, keyring }: SpaceCredentials,
+  deviceKey: Uint8Array,
+  using = ciphers,
+): Gate | undefined {
   const key = keyring?.key;
-  return keyring && key && new Gate({ ...ciphers, spaceId, deviceKey, keyring: { ...keyring, key } });
+  return keyring && key && new Gate({ ...using, spaceId, deviceKey, keyring: { ...keyring, key } });
 }

@@ -12,7 +12,7 @@ import { readWholeLog } from '../backup/whole-log.ts';
 import { newLock, writersIn } from '../../replica/locks/new-lock.ts';
 import type { ReplicaDriver, Shown } from '../../replica/replica-driver.ts';
 import { nobleCrypto } from '../../sync/crypto.ts';
-import { idsOf, rootOf } from '../../sync/locks/access.ts';
+import { accessOf, idsOf, rootOf } from '../../sync/locks/access.ts';
 import { HeardRecords, newsOf } from '../../sync/locks/heard.ts';
 import {
   bytesIn,
@@ -26,7 +26,7 @@ import {
   withRecords,
 } from '../../sync/locks/keyring.ts';
 import { isKeyOf, linkKeyOf, lockChanceBytes } from '../../sync/locks/lock-keys.ts';
-import { encodeRecord, lockKeyBytes, type Receipt } from '../../sync/locks/records.ts';
+import { encodeRecord, lockKeyBytes, type LockRecord, type Receipt } from '../../sync/locks/records.ts';
 import {
   acceptancesOf,
   firstOf,
@@ -46,6 +46,7 @@ import type { Candidate, Locks, LockState, NewLock } from './locks.ts';
 import { tellOlderTabs } from './older-tabs.ts';
 import { OldRooms, recentRooms, type EnterOldRoom } from './old-rooms.ts';
 import { ciphers, keysOf, type SpaceCredentials } from './opening.ts';
+import { lineageIn, writeCuts, writeLineage } from './lock-context.ts';
 
 export interface LocksHost {
   readonly driver: ReplicaDriver;
@@ -65,6 +66,7 @@ const retryMs = 2000;
 
 export class SpaceLocks implements Locks {
   readonly #host: LocksHost;
+  readonly #ciphers: typeof ciphers;
   readonly #rooms: OldRooms;
   readonly #heard: HeardRecords;
   readonly #subscribers = new Set<() => void>();
@@ -82,18 +84,19 @@ export class SpaceLocks implements Locks {
   #isClosed = false;
 
   /** `held`: with which the driver's replica was opened. */
-  constructor(held: SpaceCredentials, host: LocksHost) {
+  constructor(held: SpaceCredentials, host: LocksHost, using = ciphers) {
+    this.#ciphers = using;
     const { network } = host.platform;
     this.#host = host;
     this.#held = held;
     this.#keyring = held.keyring ?? emptyKeyring;
-    this.#heard = new HeardRecords(ciphers, held.spaceId);
+    this.#heard = new HeardRecords(this.#ciphers, held.spaceId);
     this.#rooms = new OldRooms({
       system: host.platform,
       enter: host.enterOldRoom,
       servers: network.servers,
       line: () => this.#next.line,
-      acceptances: () => this.#acceptances,
+      acceptances: () => this.#evidence,
       isHeard: id => this.#heard.has(id),
       heard: locks => this.hear(locks),
       send: (to, text) => network.mesh.sendNote(to, text),
@@ -159,7 +162,7 @@ export class SpaceLocks implements Locks {
     if (gate === undefined || this.#hasWrittenLink) return true;
     if (!gate.access.writers.has(this.#holder.device)) return !gate.isReader;
     const { ownSeed } = this.#keyring;
-    return ownSeed !== undefined && gate.access.links.has(linkKeyOf(ciphers, bytesIn(ownSeed)));
+    return ownSeed !== undefined && gate.access.links.has(linkKeyOf(this.#ciphers, bytesIn(ownSeed)));
   }
   /** The seed of this device's editing link. The first call makes the link. */
   #ownSeed(): Uint8Array {
@@ -167,7 +170,7 @@ export class SpaceLocks implements Locks {
     if (ownSeed !== this.#keyring.ownSeed) this.#change(keyring => ({ ownSeed, ...keyring }));
     const { driver } = this.#host;
     const { locks = [], links } = driver.replica.gate?.access ?? {};
-    const link = linkKeyOf(ciphers, bytesIn(ownSeed));
+    const link = linkKeyOf(this.#ciphers, bytesIn(ownSeed));
     if (links?.has(link) === false && !this.#hasWrittenLink)
       driver.record(encodeRecord({ type: 'link', signer: this.#holder.device, under: idsOf(locks), link }));
     this.#hasWrittenLink = true;
@@ -211,7 +214,12 @@ export class SpaceLocks implements Locks {
       storageKeys: [...(replica.gate?.olderKeys() ?? []), keysOf(held).storage],
       keptSecret: keepsLink && replica.gate === undefined ? held.secret : undefined,
     };
-    driver.record(newLock(ciphers, wish, platform.randomBytes(lockChanceBytes)));
+    const gone = writersIn(replica)
+      .map(({ deviceKey }) => deviceOf(deviceKey))
+      .filter(id => id !== replica.deviceId && !stay.includes(id));
+    writeCuts(driver, held.spaceId, gone);
+    if (!this.state.isFounder) writeLineage(driver, held.spaceId, this.#next.line, this.#holder.device);
+    driver.record(newLock(this.#ciphers, wish, platform.randomBytes(lockChanceBytes)));
     // The lock is in the log now, and cannot be refused any more. The device follows it like any
     // other once the disk has it; if the disk refuses, the status says so and it is tried again.
     const isRefused = () => replica.status().keeping.type === 'not-kept';
@@ -312,14 +320,13 @@ export class SpaceLocks implements Locks {
     const rooms = new Map(
       this.#keyring.rooms.map(room => [toHex(spaceKeysOf(nobleCrypto, bytesIn(room.secret)).storage), room]),
     );
+    const evidence = this.#evidence;
     const keys = new Map(driver.replica.gate?.olderKeys().map(key => [toHex(key), key]));
     return [...keys].reverse().map(([hex, storageKey]) => {
       const room = rooms.get(hex);
       // The later locks come first, in case not all fit.
       const next = line.findIndex(one => room && isKeyOf(nobleCrypto, one, bytesIn(room.secret))) + 1;
-      const records = [...line.slice(next), ...line.slice(0, next), ...this.#acceptances].map(
-        ({ batch }) => batch,
-      );
+      const records = [...line.slice(next), ...line.slice(0, next), ...evidence].map(({ batch }) => batch);
       return { storageKey, records, isExpected: isAnyMissing || recent.some(one => one === room) };
     });
   }
@@ -338,13 +345,22 @@ export class SpaceLocks implements Locks {
 
   get #holder(): Holder {
     const { platform, driver } = this.#host;
+    const [{ gate }, { admissions }] = [driver.replica, this.#heard];
+    const access =
+      gate && admissions.length > 0
+        ? accessOf([...gate.records, ...admissions], gate.access.locks)
+        : gate?.access;
     return {
       crypto: nobleCrypto,
       device: toHex(platform.device.deviceKey),
       firstSecret: this.#held.secret,
       keyring: this.#keyring,
-      writers: driver.replica.gate?.access.writers,
+      writers: access?.writers,
     };
+  }
+  /** What a device under another root needs, to judge our locks. */
+  get #evidence(): LockRecord[] {
+    return [...this.#acceptances, ...lineageIn(this.#host.driver.replica, this.#held.spaceId)];
   }
   #isOpen(): boolean {
     return !this.#isClosed && !this.#host.driver.isClosed;

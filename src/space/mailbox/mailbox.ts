@@ -3,6 +3,13 @@ import type { MailboxFailure } from '../../mailbox/ports.ts';
 
 export type { MailboxFailure };
 
+export interface FileLeftOut {
+  readonly id: string;
+  readonly name: string;
+  /** `not-here`: only a device that has the file can upload it. */
+  readonly reason: 'sending' | 'too-large' | 'no-room' | 'not-here';
+}
+
 export interface MailboxStatus {
   /** The space uses a mailbox. Any writer can switch that, for all members. */
   readonly isOn: boolean;
@@ -10,8 +17,10 @@ export interface MailboxStatus {
   readonly wasEverOn: boolean;
   /** One of the space's servers keeps mailboxes; undefined until one has answered. */
   readonly isOffered: boolean | undefined;
-  /** The mailbox has acknowledged everything that is here. */
+  /** The mailbox has acknowledged all changes that are here, and no file is being sent. */
   readonly isCurrent: boolean;
+  /** While it is on: the attached files that it lacks. */
+  readonly filesLeftOut: readonly FileLeftOut[];
   /** The first fetch from the mailbox has ended, successfully or not. */
   readonly isFirstFetchDone: boolean;
   /** The earlier name of `isFirstFetchDone`. */

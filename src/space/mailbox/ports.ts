@@ -10,6 +10,8 @@ import type { NotesAdapter } from './notes.ts';
 
 /** The platform's part of a mailbox. */
 export interface MailboxAdapter extends NotesAdapter, Pick<MailboxPorts, 'verify' | 'seal' | 'open'> {
+  /** AES-GCM for a key that is used for one plaintext only. Decrypting rejects if a byte has changed. */
+  cipher(operation: 'encrypt' | 'decrypt', key: Uint8Array, bytes: Uint8Array): Promise<Uint8Array>;
   /** `server`: the address of its signaling socket. Never rejects. */
   request(server: string, request: Request, signal: AbortSignal): Promise<Reply>;
 }

@@ -2,7 +2,7 @@
 import type { MailboxStatus } from './mailbox.ts';
 
 export interface Promises {
-  /** A guest gets all documents from the mailbox alone, and it is not known to lack anybody's changes. */
+  /** A guest gets all documents and files from the mailbox alone, and it is not known to lack anybody's changes. */
   readonly canClose: boolean;
   /** Absent members find the latest lock in their mailbox, and a link that it has ended opens nothing there. */
   readonly isLockHandedOver: boolean;
@@ -14,7 +14,7 @@ export function promisesOf(status: MailboxStatus): Promises {
   const { isCurrent, isFetched, isIncomplete, isLockPending, isLockRefused, isOffered, wasEverOn, failure } =
     status;
   return {
-    canClose: isCurrent && failure === undefined && !isIncomplete,
+    canClose: isCurrent && failure === undefined && !isIncomplete && status.filesLeftOut.length === 0,
     isLockHandedOver: !isLockPending && !isLockRefused,
     areGuestsKnown: isFetched || !wasEverOn || isOffered === false,
   };

@@ -5,12 +5,15 @@ import { nobleCrypto } from '../../sync/crypto.ts';
 import type { Service } from '../runtime/service.ts';
 import type { SpaceRuntime } from '../runtime/space-runtime.ts';
 import type { GroupService } from './group.ts';
+import { mailboxEntryOf } from '../mailbox/entry.ts';
 
 export class BookingService implements Service {
   /** Undefined on a reader. */
   desk: WishDesk | undefined;
-  /** Called when a sheet has changed and no group is known. */
-  onNoGroup: (() => void) | undefined;
+  #sheets: Sheets | undefined;
+  /** The sheets or the group have changed since the deciders were recorded. */
+  #isChanged = true;
+  readonly #catalogue: ReturnType<Sheets['valuesOf']>;
   readonly #runtime: SpaceRuntime;
   readonly #group: GroupService;
   readonly #timers = new Set<() => void>();
@@ -18,13 +21,15 @@ export class BookingService implements Service {
   constructor(runtime: SpaceRuntime, group: GroupService) {
     this.#runtime = runtime;
     this.#group = group;
+    this.#catalogue = runtime.documents.valuesOf(catalogueIdOf(nobleCrypto, runtime.spaceId));
+    for (const source of [group, this.#catalogue]) source.subscribe(() => (this.#isChanged = true));
     group.subscribe(() => this.desk?.look());
     runtime.documents.valuesOf(group.decisions.record.documentId).subscribe(() => this.desk?.look());
     runtime.use(this).attach();
   }
 
   attach(): void {
-    const { documents, driver, platform, replica, spaceId } = this.#runtime;
+    const { documents, driver, platform, replica } = this.#runtime;
     const { client, decisions, tuning } = this.#group;
     if (replica.isReader || driver.isClosed) return;
     const asker: Asker = {
@@ -38,9 +43,9 @@ export class BookingService implements Service {
         const hasLocks = replica.gate?.access.locks.every(({ batch }) => replica.has(batch.id));
         return hasLocks === true ? replica.removedDevices : [];
       },
-      withoutGroup: () => this.onNoGroup?.(),
+      conflicts: () => decisions.record.conflicts(),
     };
-    const sheets = sheetsOf(documents.valuesOf(catalogueIdOf(nobleCrypto, spaceId)), documents);
+    const sheets = (this.#sheets = sheetsOf(this.#catalogue, documents));
     this.desk = new WishDesk(sheets, asker, () => client, {
       nowMs: () => platform.clock.monotonicMs(),
       after: (ms, run) => {
@@ -53,6 +58,20 @@ export class BookingService implements Service {
         this.#timers.add(cancel);
       },
     });
+  }
+  get usesMailbox(): boolean {
+    return typeof mailboxEntryOf(this.#catalogue.document) === 'string';
+  }
+  tick(): void {
+    const { group, deviceId } = this.#runtime.replica;
+    if (!this.#isChanged || group === undefined) return;
+    this.#isChanged = false;
+    group.setMeetsRarely(this.usesMailbox);
+    const { role, voters, epoch, isPaused } = group.view();
+    if (role !== 'leader' || isPaused || this.#sheets?.list().length === 0) return;
+    const devices = voters.flatMap(voter => voter.deviceId ?? []);
+    const isFounder = epoch === 1 && group.charter?.record.member === voters[0]?.member;
+    this.#group.decisions.record.writeDeciders(devices, isFounder && String(devices) === deviceId);
   }
   detach(): void {
     this.close();

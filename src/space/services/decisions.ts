@@ -1,4 +1,7 @@
-/** Keeps the decision record up to date with the group's state (AGREE31 in src/replica/group/SPEC.md). */
+/**
+ * Keeps the decision record up to date with the group's state, and stops a member whose epoch has ended
+ * by that record (AGREE31 and AGREE33 in src/replica/group/SPEC.md).
+ */
 import { DecisionRecord } from '../../replica/group/decision-record.ts';
 import type { Shown } from '../../replica/replica-driver.ts';
 import { nobleCrypto } from '../../sync/crypto.ts';
@@ -31,7 +34,10 @@ export class DecisionService implements Service {
     const { driver, platform } = this.#runtime;
     const nowMs = platform.clock.monotonicMs();
     this.#isQueued = false;
-    if (!driver.isClosed)
-      this.#dueMs = nowMs + (this.record.write(nowMs, platform.clock.wallMs()) ?? Infinity);
+    if (driver.isClosed) return;
+    const later = this.record.laterEpoch();
+    if (JSON.stringify(later) !== JSON.stringify(driver.replica.group?.supersededBy))
+      driver.withGroup(group => group.supersede(later));
+    this.#dueMs = nowMs + (this.record.write(nowMs, platform.clock.wallMs()) ?? Infinity);
   }
 }

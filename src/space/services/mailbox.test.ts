@@ -1,38 +1,8 @@
 /** What the mailbox promises, one story each. The `year` scenario searches their combinations. */
 import { expect, test } from 'vitest';
 import { Member } from '../../sim/year/member.ts';
-import { VirtualWorld } from '../../sim/year/world.ts';
-
-const dayMs = 24 * 3_600_000;
-
-/** Ana, Bo and Eli have met, and the mailbox is on. Only Ana, the founder, is open. */
-function inClub(story: (club: Record<'ana' | 'bo' | 'eli', Member>, world: VirtualWorld) => Promise<void>) {
-  const world = new VirtualWorld(1);
-  return world.run(async () => {
-    const ana = new Member(world, 'Ana');
-    await ana.visit();
-    ana.append('#');
-    ana.mailbox.setOn(true);
-    const link = ana.runtime.locks.shareLink();
-    const [bo, eli] = [new Member(world, 'Bo', link), new Member(world, 'Eli', link)];
-    await Promise.all([bo.visit(), eli.visit()]);
-    await world.sleep(15_000);
-    await Promise.all([bo.runtime.close(), eli.runtime.close()]);
-    await story({ ana, bo, eli }, world);
-  });
-}
-async function visit(world: VirtualWorld, member: Member, text = ''): Promise<void> {
-  await member.visit();
-  await world.sleep(5000);
-  if (text !== '') member.append(text);
-  await world.sleep(5000);
-  await member.runtime.close();
-}
-async function keepOnly(world: VirtualWorld, { runtime }: Member, staying: Member): Promise<void> {
-  const stay = [staying.runtime.replica.deviceId];
-  expect(await runtime.locks.lock({ stay, name: 'Ana' })).toEqual({ ok: true });
-  await world.sleep(5000);
-}
+import { dayMs, inClub, keepOnly, visit } from './club.testing.ts';
+import { MemoryBlob } from '../../sim/year/file-store.ts';
 
 test.each([0, 200])('[MAIL10] a removal outlives a folder that is lost after %i days', days =>
   inClub(async ({ ana, bo, eli }, world) => {
@@ -106,4 +76,52 @@ test('[LOCK22] a device that knows of its removal passes the lock on, and none o
     await bo.visit();
     await world.sleep(20_000);
     expect([bo.page.text(), bo.mailboxName]).toEqual(['#', ana.mailboxName]);
+  }));
+
+const contentOf = (bytes: number) => new MemoryBlob(Uint8Array.from({ length: bytes }, (_, at) => at % 251));
+
+test('[MAIL15] a guest gets a file from the mailbox alone, also after a crash in mid-upload and after a lock', () =>
+  inClub(async ({ ana, bo }, world) => {
+    const stored = () =>
+      [...world.host.folder.keys()]
+        .flatMap(name => world.host.partsOf(name))
+        .filter(({ size }) => size > 100_000).length;
+    world.host.fileBytesMax = Infinity;
+    const { id } = await ana.files.add(contentOf(1_500_000));
+    while (stored() < 2) await world.sleep(10);
+    expect([ana.promises.canClose, ana.mailbox.isSending]).toEqual([false, true]);
+    await ana.crash();
+    await ana.visit();
+    await world.sleep(10_000);
+    expect([ana.promises.canClose, stored()]).toEqual([true, 6]);
+    await keepOnly(world, ana, bo);
+    const guest = new Member(world, 'Guest', ana.runtime.locks.shareLink());
+    await ana.runtime.close();
+    expect(stored()).toBe(6);
+    await guest.visit();
+    await guest.mailbox.sync();
+    expect((await guest.files.get(id)?.blob())?.size).toBe(1_500_000);
+    guest.files.get(id)?.delete();
+    await guest.runtime.close();
+    await visit(world, ana);
+    expect(stored()).toBe(0);
+  }));
+
+test('[MAIL15] files that are too large or do not fit are named, and keep nothing else out', () =>
+  inClub(async ({ ana }, world) => {
+    world.host.fileBytesMax = 1_400_000;
+    world.host.limits.mailboxMegabytes = 1;
+    for (const bytes of [1_500_000, 1_200_000])
+      await ana.files.add(contentOf(bytes), { name: String(bytes) });
+    await world.sleep(10_000);
+    await ana.files.add(contentOf(900_000));
+    await world.sleep(10_000);
+    expect(ana.mailbox.status).toMatchObject({
+      isCurrent: true,
+      filesLeftOut: [
+        { name: '1200000', reason: 'no-room' },
+        { name: '1500000', reason: 'too-large' },
+      ],
+    });
+    expect(ana.promises.canClose).toBe(false);
   }));

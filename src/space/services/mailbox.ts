@@ -19,9 +19,8 @@ import type { HostEvent } from '../runtime/platform.ts';
 import type { Service } from '../runtime/service.ts';
 import type { SpaceRuntime } from '../runtime/space-runtime.ts';
 import { until, within } from '../until.ts';
-
-/** In the root of the catalogue: the server's address while it is on, false once it was switched off. */
-const entryKey = 'mailbox';
+import { mailboxEntryOf, mailboxKey } from '../mailbox/entry.ts';
+import { MailboxFiles, type FilesSource } from '../mailbox/mailbox-files.ts';
 
 /** Own changes are uploaded after a pause this long, so that the host does not see the rhythm of typing. */
 const quietMs = 2000;
@@ -45,6 +44,7 @@ interface Opened {
   readonly keys: MailboxKeys;
   readonly exchange: Exchange;
   readonly handover: Handover;
+  readonly files: MailboxFiles;
 }
 
 export interface MailboxOptions {
@@ -54,6 +54,8 @@ export interface MailboxOptions {
   readonly isUnattended?: boolean;
   /** Switches it on unless somebody has decided. That decision may be waiting in the mailbox. */
   readonly isOnByDefault?: boolean;
+  /** Without it, no attached file is uploaded or fetched. */
+  readonly files?: FilesSource;
 }
 
 export class MailboxService implements Mailbox, Service {
@@ -87,7 +89,13 @@ export class MailboxService implements Mailbox, Service {
   constructor(runtime: SpaceRuntime, options: MailboxOptions = {}) {
     const servers = runtime.platform.network.servers.urls;
     this.#runtime = runtime;
-    this.#options = { servers, isUnattended: false, isOnByDefault: false, ...options };
+    this.#options = {
+      servers,
+      isUnattended: false,
+      isOnByDefault: false,
+      files: () => undefined,
+      ...options,
+    };
     this.#quietMs = runtime.platform.host.traits().isMobile ? mobileQuietMs : quietMs;
     this.#catalogue = catalogueIdOf(nobleCrypto, runtime.spaceId);
     this.#status = this.#derive();
@@ -115,7 +123,7 @@ export class MailboxService implements Mailbox, Service {
     const entry = isOn && (this.#server ?? servers[0] ?? '');
     if (isOn === this.#isOn || this.#isClosed || driver.replica.isReader) return;
     this.#isSigningOff = !isOn;
-    driver.transact(this.#catalogue, ({ root }) => root.set(entryKey, entry));
+    driver.transact(this.#catalogue, ({ root }) => root.set(mailboxKey, entry));
     this.#updateStatus();
     void this.sync();
   }
@@ -146,13 +154,14 @@ export class MailboxService implements Mailbox, Service {
   holds(clock: ReadonlyVectorClock): boolean {
     const opened = this.#opened;
     if (opened?.replica !== this.#runtime.replica || opened.handover.state === 'pending') return false;
+    if (!opened.files.isDelivered(own => opened.exchange.holds(own))) return false;
     return this.#failure !== 'not-offered' && this.#failure !== 'locked' && opened.exchange.holds(clock);
   }
 
   /** The mailbox is on and answers, and has yet to acknowledge changes that were made here. */
   get isSending(): boolean {
     const { clock, isBatching, isOnline, replicaId } = this.#runtime.replica;
-    if (!this.#uploads || !isOnline || this.#failure !== undefined) return false;
+    if (!this.#uploads || !isOnline || this.#status.failure !== undefined) return false;
     return isBatching || !this.holds(new Map([[replicaId, clock.get(replicaId) ?? 0]]));
   }
 
@@ -166,9 +175,10 @@ export class MailboxService implements Mailbox, Service {
       await this.#inTurn(async () => {
         const failure = await this.#exchange();
         const { isLockPending, isLockRefused, hasLeftovers, isFetched } = this.#derive();
-        const exchange =
-          isFetched && !(isLockPending || isLockRefused || hasLeftovers) ? this.#opened?.exchange : undefined;
-        isGone = exchange !== undefined && (await run(exchange.withdraw()));
+        const opened =
+          isFetched && !(isLockPending || isLockRefused || hasLeftovers) ? this.#opened : undefined;
+        isGone =
+          opened !== undefined && (await run(opened.exchange.withdraw())) && (await opened.files.withdraw());
         if (isGone) this.close();
         return failure;
       });
@@ -207,10 +217,13 @@ export class MailboxService implements Mailbox, Service {
     );
     const { isCurrent, isLockPending } = this.#status;
     if (isLockPending || (!isCurrent && (this.#uploads || this.#options.isOnByDefault))) await this.catchUp();
+    if (this.#isFetched && this.isSending && this.#opened?.files.isDelivered(() => false) === false)
+      await within(runtime.platform, catchUpMs, runtime.driver, () => !this.isSending);
     this.close();
   }
   close(): void {
     this.#closing.abort();
+    this.#opened?.files.close();
     this.#cancelTimer?.();
   }
 
@@ -220,7 +233,7 @@ export class MailboxService implements Mailbox, Service {
     return this.#closing.signal.aborted || this.#runtime.driver.isClosed;
   }
   get #entry(): unknown {
-    return this.#runtime.replica.document(this.#catalogue).root.get(entryKey);
+    return mailboxEntryOf(this.#runtime.replica.document(this.#catalogue));
   }
   get #isOn(): boolean {
     return typeof this.#entry === 'string';
@@ -312,6 +325,10 @@ export class MailboxService implements Mailbox, Service {
       if (failure === 'unseen-lock')
         failure = (await this.#fetch(exchange)) ?? (await run(exchange.upload()));
     }
+    if (this.#isFetched && this.#isOn) {
+      const unlisted = await opened.files.refresh(!this.#options.isUnattended);
+      failure ??= unlisted;
+    }
     if (!driver.isClosed) await this.#notes?.keepSummaries(keys.name, exchange.summaries);
     return failure;
   }
@@ -328,7 +345,18 @@ export class MailboxService implements Mailbox, Service {
       uploadKey: name => notes.uploadKey(name),
     });
     const exchange = new Exchange(ports, replica, keys, await notes.summaries(keys.name));
-    return (this.#opened = { replica, keys, exchange, handover: new Handover(ports) });
+    this.#opened?.files.close();
+    const files = new MailboxFiles(
+      runtime,
+      { ...ports, cipher: (...args) => adapter.cipher(...args) },
+      keys,
+      {
+        source: this.#options.files,
+        isOn: () => this.#isOn && !this.#isClosed && runtime.replica === replica && replica.isOnline,
+        changed: () => this.#updateStatus(),
+      },
+    );
+    return (this.#opened = { replica, keys, exchange, files, handover: new Handover(ports) });
   }
 
   /**
@@ -379,17 +407,22 @@ export class MailboxService implements Mailbox, Service {
   }
 
   #derive(): MailboxStatus {
-    const [{ replica }, isOn, failure] = [this.#runtime, this.#isOn, this.#failure];
-    const { handover, exchange } = (this.#opened?.replica === replica ? this.#opened : undefined) ?? {};
+    const [{ replica }, isOn] = [this.#runtime, this.#isOn];
+    const { handover, exchange, files } =
+      (this.#opened?.replica === replica ? this.#opened : undefined) ?? {};
+    const failure = this.#failure ?? files?.failure;
     const isHandedOver = (handover?.state ?? 'pending') !== 'pending' || replica.isReader;
     const wasEverOn = this.#entry !== undefined;
     // A key can arrive without the changes that its lock builds on. A guest then gets no lock, and reads nothing.
     const lacksLock = replica.gate?.access.locks.some(({ batch }) => !replica.has(batch.id)) === true;
+    const filesLeftOut = (isOn ? files?.leftOut : undefined) ?? [];
+    const isSent = this.#holdsAll && !filesLeftOut.some(({ reason }) => reason === 'sending');
     return {
       isOn,
+      filesLeftOut,
       wasEverOn,
       isOffered: this.#isOffered,
-      isCurrent: isOn && this.#holdsAll && isHandedOver && failure !== 'not-offered' && failure !== 'locked',
+      isCurrent: isOn && isSent && isHandedOver && failure !== 'not-offered' && failure !== 'locked',
       isFirstFetchDone: this.#isFirstFetchDone,
       hasLooked: this.#isFirstFetchDone,
       failure,

@@ -1,6 +1,12 @@
 /** One request to a server's mailboxes, by `fetch`. Never rejects. */
 import { concatBytes } from '../../base/bytes.ts';
-import { answerBytesMax, decodeAnswer, encodeRequest, type Request } from '../../mailbox/messages.ts';
+import {
+  answerBytesMax,
+  decodeAnswer,
+  encodeRequest,
+  fileLimitHeader,
+  type Request,
+} from '../../mailbox/messages.ts';
 import type { MailboxFailure, Reply } from '../../mailbox/ports.ts';
 
 /** A request ends if nothing arrives for this long. A page of parts takes minutes on a slow line. */
@@ -32,7 +38,10 @@ export async function requestOf(server: string, request: Request, closing: Abort
     const { signal } = stop;
     const response = await fetch(url, { method: 'POST', body, keepalive, redirect: 'error', signal });
     const answer = decodeAnswer(await bodyOf(response, progressed));
-    return answer.ok ? answer.value : { type: 'refused', reason: failureOf(response) };
+    const fileBytesMax = parseInt(response.headers.get(fileLimitHeader) ?? '', 10);
+    return answer.ok
+      ? { ...answer.value, ...(fileBytesMax >= 0 && { fileBytesMax }) }
+      : { type: 'refused', reason: failureOf(response) };
   } catch {
     return { type: 'refused', reason: 'unreachable' };
   } finally {

@@ -18,6 +18,12 @@ export function webMailbox(notes: MailboxAdapter['notes']): MailboxAdapter {
       const opened = await openBackup(nobleCrypto, key, file);
       return opened.ok ? opened.backup : undefined;
     },
+    cipher: async (operation, key, bytes) => {
+      const imported = await subtle.importKey('raw', new Uint8Array(key), 'AES-GCM', false, [operation]);
+      return new Uint8Array(
+        await subtle[operation]({ name: 'AES-GCM', iv: new Uint8Array(12) }, imported, new Uint8Array(bytes)),
+      );
+    },
     newUploadKey: async () => {
       const pair = await subtle.generateKey('Ed25519', true, ['sign']);
       return {

@@ -21,6 +21,8 @@ export class HeardRecords {
   readonly #locks = new Map<BatchId, Lock>();
   /** One for each signer and lock. */
   readonly #receipts = new Map<string, Receipt>();
+  /** Links and entries. They may show that the signer of an offer is a writer. */
+  readonly #admissions = new Map<string, LockRecord>();
 
   constructor(ciphers: Ciphers, spaceId: SpaceId) {
     this.#ciphers = ciphers;
@@ -32,6 +34,9 @@ export class HeardRecords {
   }
   get receipts(): Receipt[] {
     return [...this.#receipts.values()];
+  }
+  get admissions(): LockRecord[] {
+    return [...this.#admissions.values()];
   }
   has(id: BatchId): boolean {
     return this.#locks.has(id);
@@ -53,6 +58,11 @@ export class HeardRecords {
     let isNews = false;
     for (const bytes of batches) {
       const record = decodeRecord(this.#ciphers.crypto, this.#spaceId, bytes);
+      const isAdmission = record?.type === 'link' || record?.type === 'entry';
+      if (isAdmission && !this.#admissions.has(record.batch.id) && isSigned(this.#ciphers.curves, record)) {
+        this.#admissions.set(record.batch.id, record);
+        isNews = true;
+      }
       if (record === undefined || !isNew(record) || !isSigned(this.#ciphers.curves, record)) continue;
       this.add(record);
       isNews = true;
@@ -62,7 +72,7 @@ export class HeardRecords {
 
   /** Drops the oldest beyond the limit, except those that are `needed`. */
   trim(needed: readonly LockRecord[]): void {
-    for (const records of [this.#locks, this.#receipts] as Map<string, LockRecord>[])
+    for (const records of [this.#locks, this.#receipts, this.#admissions] as Map<string, LockRecord>[])
       for (const [key, record] of records)
         if (records.size > lockRecordsMax && !needed.includes(record)) records.delete(key);
   }

@@ -7,7 +7,7 @@ import { decode, Writer } from '../../base/codec.ts';
 import type { BatchId } from '../../base/ids.ts';
 import { locksAtOnceMax, noteBytesMax, roomPeersMax } from '../../base/limits.ts';
 import { idsOf, inForce, upTo, type LockChain } from './access.ts';
-import { readIds, writeIds, type Receipt } from './records.ts';
+import { readIds, writeIds, type LockRecord } from './records.ts';
 
 const version = 1;
 
@@ -51,10 +51,10 @@ export class Notes {
   }
 
   /**
-   * `line`: ours, with what the note has added to it. `acceptances` go to a device that follows
+   * `line`: ours, with what the note has added to it. `acceptances`, and the lineage among them, go to a device that follows
    * none of these locks.
    */
-  answers(session: string, note: Note, line: LockChain, acceptances: readonly Receipt[] = []): Note[] {
+  answers(session: string, note: Note, line: LockChain, acceptances: readonly LockRecord[] = []): Note[] {
     if (note.greets) this.#told.delete(session);
     const told = this.#toldTo(session);
     const theirs = upTo(line, note.have);

@@ -1,7 +1,7 @@
 /**
- * Which devices belong to one person, for counting votes. The signed statements live in the group's
- * store, which readers and restored devices lack. So members copy them into the catalogue, and every
- * device derives persons from those copies. A copy counts only if its signatures hold.
+ * Which devices belong to one person, from the signed statements in the catalogue. Released versions
+ * write them only into the group's store, so members copy those. A statement counts only if its
+ * signatures hold.
  */
 import { fromHex } from '../../base/bytes.ts';
 import { deviceIdOf, type DeviceId, type SpaceId } from '../../base/ids.ts';
@@ -18,6 +18,22 @@ type Statement = ConstructorParameters<typeof Persons>[0][number];
 function isFinal(value: Uint8Array): boolean {
   const record = decodePersonRecord(value);
   return record.ok && (record.value.statement.type !== 'same' || record.value.signatures.length > 1);
+}
+
+/** By key, so that all devices break ties between revisions alike. */
+export function statementsIn({ document }: Pick<Values, 'document'>): Statement[] {
+  const copies = document.map('persons');
+  return copies
+    .keys()
+    .toSorted()
+    .slice(0, personRecordsMax)
+    .flatMap((key): Statement[] => {
+      const copy = copies.get(key);
+      const [value, createdRevision] = Array.isArray(copy) ? (copy as readonly Value[]) : [];
+      return value instanceof Uint8Array && typeof createdRevision === 'number'
+        ? [{ key, value, createdRevision }]
+        : [];
+    });
 }
 
 export class PersonCopies {
@@ -46,18 +62,10 @@ export class PersonCopies {
 
   /** Derives persons again if the copies, the founder or the writers have changed. True if it did. */
   async read(founderKey: string | undefined, writers: Readable['writers']): Promise<boolean> {
-    const copies = this.#catalogue.document.map('persons');
-    const keys = copies.keys().slice(0, personRecordsMax);
-    const inputs = [founderKey, writers?.size, ...keys].join();
-    if (keys.length === 0 || inputs === this.#inputs) return false;
+    const statements = statementsIn(this.#catalogue);
+    const inputs = [founderKey, writers?.size, ...statements.map(({ key }) => key)].join();
+    if (statements.length === 0 || inputs === this.#inputs) return false;
     this.#inputs = inputs;
-    const statements = keys.flatMap((key): Statement[] => {
-      const copy = copies.get(key);
-      const [value, createdRevision] = Array.isArray(copy) ? (copy as readonly Value[]) : [];
-      return value instanceof Uint8Array && typeof createdRevision === 'number'
-        ? [{ key, value, createdRevision }]
-        : [];
-    });
     const founder = founderKey === undefined ? undefined : deviceIdOf(nobleCrypto, fromHex(founderKey));
     const readable = { crypto: nobleCrypto, spaceId: this.#spaceId, writers };
     const persons = await checked(holds => new Persons(statements, founder, { ...readable, holds }));

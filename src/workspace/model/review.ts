@@ -27,6 +27,8 @@ const entryTypes = [
   'deletion',
   /** `author` changed what the device `to` had booked or voted for; `text` says how. */
   'notice',
+  /** `author` wrote it after being removed. `text`: a line of what was deleted, and one of what was added. */
+  'late-edit',
 ] as const;
 
 export interface ReviewEntry {

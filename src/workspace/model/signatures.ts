@@ -5,7 +5,7 @@ import type { Signed } from '../../replica/group/person-records.ts';
 import type { Readable } from '../../replica/group/persons.ts';
 
 /** Reads twice: to learn which signatures there are, and then knowing which of them hold. */
-export async function checked<T>(read: (holds: Readable['holds']) => T): Promise<T> {
+export async function checked<T>(read: (holds: Readable['holds']) => T, verify = verifyEd25519): Promise<T> {
   const found = new Map<string, Signed>();
   const nameOf = ({ deviceKey, message, signature }: Signed): string =>
     [deviceKey, message, signature].map(toHex).join();
@@ -16,7 +16,7 @@ export async function checked<T>(read: (holds: Readable['holds']) => T): Promise
   const holding = new Set<string>();
   await Promise.all(
     [...found].map(async ([name, { deviceKey, message, signature }]) => {
-      if (await verifyEd25519(deviceKey, message, signature)) holding.add(name);
+      if (await verify(deviceKey, message, signature)) holding.add(name);
     }),
   );
   return read(signed => holding.has(nameOf(signed)));

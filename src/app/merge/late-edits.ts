@@ -1,0 +1,56 @@
+/** Review's entries for what a removed device wrote after its removal. Loaded only if there is any. */
+import type { DeviceId } from '../../base/ids.ts';
+import type { Replica } from '../../replica/replica.ts';
+import { readWholeLog } from '../../space/backup/whole-log.ts';
+import { lateEditsOf, type LateEdit } from '../../space/locks/late-edits.ts';
+import type { Watched } from '../../space/until.ts';
+import { addToReview, closeEntry, readReview, type ReviewEntry } from '../../workspace/model/review.ts';
+import type { SpaceSession } from '../session/space-session.ts';
+
+const shownMax = 600;
+
+async function read(session: SpaceSession, device: DeviceId): Promise<LateEdit[]> {
+  const { driver, replica } = session as SpaceSession & {
+    readonly driver: Watched;
+    readonly replica: Replica;
+  };
+  await readWholeLog(driver, replica);
+  return lateEditsOf(replica, session.spaceId, session.catalogue.document, device);
+}
+const prefixOf = (device: DeviceId, { documentId }: LateEdit): string => `late/${device}/${documentId}/`;
+
+function lineOf(words: readonly string[]): string {
+  const letters = Array.from([...new Set(words)].join(' · ').replace(/\s+/g, ' ').trim());
+  return letters.slice(0, shownMax).join('') + (letters.length > shownMax ? '…' : '');
+}
+
+/** `batches`: how many late ones there are. More of them replace the earlier entries. */
+export async function reviewLateEdits(
+  session: SpaceSession,
+  author: DeviceId,
+  batches: number,
+): Promise<void> {
+  for (const edit of await read(session, author))
+    session.catalogue.transact(catalogue => {
+      const [{ documentId }, prefix] = [edit, prefixOf(author, edit)];
+      const isListed = documentId === session.firstPage || catalogue.map('documents').has(documentId);
+      const text = [edit.removed, edit.added].map(lineOf).join('\n');
+      for (const entry of readReview(catalogue))
+        if (entry.key.startsWith(prefix) && Number(entry.key.slice(prefix.length)) < batches)
+          closeEntry(catalogue, entry);
+      addToReview(catalogue, {
+        key: prefix + String(batches),
+        type: 'late-edit',
+        target: isListed ? { documentId } : {},
+        text,
+        author,
+      });
+    });
+}
+
+export async function undoLateEdit(session: SpaceSession, { key, author }: ReviewEntry): Promise<void> {
+  const edit = author && (await read(session, author)).find(one => key.startsWith(prefixOf(author, one)));
+  if (edit === undefined) return;
+  session.pageOf(edit.documentId).takeBack(edit.text, true);
+  for (const undo of edit.undo) session.valuesOf(edit.documentId).transact(undo);
+}

@@ -1,0 +1,84 @@
+/**
+ * The mailbox for a space's attached files (MAIL15): one part for each encrypted piece. The host cannot
+ * tell which file a part belongs to. The log says that (`src/space/mailbox/mailbox-files.ts`).
+ */
+import { utf8 } from '../base/bytes.ts';
+import { fileMailboxKeysOf, type MailboxKeys } from './keys.ts';
+import { partIdOf, type Part } from './messages.ts';
+import { failureOf, putBytes } from './parts.ts';
+import { wait, type MailboxFailure, type MailboxPorts, type Steps } from './ports.ts';
+
+/** Parts are deleted by replacing them with this. No piece is as short. */
+const placeholder = new Uint8Array(1);
+
+export class FileParts {
+  readonly keys: MailboxKeys;
+  /** As the host last listed them, with our changes since. */
+  listed = new Map<string, Part>();
+  /** The default is for released hosts, which name no limit. */
+  fileBytesMax = 25 * 1024 * 1024;
+  readonly #ports: MailboxPorts;
+  /** Our uploads, in order. A listing that was under way may lack the latest. */
+  readonly #added: Part[] = [];
+
+  /** `keys`: of the space's mailbox for changes. */
+  constructor(ports: MailboxPorts, keys: MailboxKeys) {
+    this.#ports = ports;
+    this.keys = fileMailboxKeysOf(ports.crypto, keys);
+  }
+
+  /** A file's id determines its pieces, so each key encrypts one plaintext, and a repeated upload is the same part. */
+  keyOf(fileId: string, index: number): Uint8Array {
+    return this.#ports.crypto.hmacSha256(
+      this.keys.sealing,
+      utf8(`peerloom/mailbox-piece/v1/${fileId}/${String(index)}`),
+    );
+  }
+
+  /** Lists the parts, and returns the bytes of those of `wanted` that fit into one answer. */
+  *fetch(wanted: readonly string[], isVisit = false): Steps<Map<string, Uint8Array> | MailboxFailure> {
+    const [wantsBytes, { token }, { length }] = [wanted.length > 0, this.keys, this.#added];
+    const known = wantsBytes ? [...this.listed.keys()].filter(id => !wanted.includes(id)) : [];
+    const reply = yield* wait(this.#ports.request({ type: 'fetch', token, isVisit, wantsBytes, known }));
+    if (reply.type !== 'parts') return failureOf(reply);
+    const parts = [...reply.parts.map(({ bytes: _, ...part }) => part), ...this.#added.slice(length)];
+    this.listed = new Map(parts.map(part => [part.id, part]));
+    this.fileBytesMax = reply.fileBytesMax ?? this.fileBytesMax;
+    return new Map(
+      reply.parts.flatMap(({ id, bytes }) => (bytes === undefined ? [] : [[id, bytes] as const])),
+    );
+  }
+
+  *add(sealed: Uint8Array): Steps<Part | MailboxFailure> {
+    if (!(yield* wait(this.#ports.isKeyCurrent()))) return 'locked';
+    const { owner } = yield* wait(this.#ports.uploadKey(this.keys.name));
+    return this.listed.get(partIdOf(this.#ports.crypto, owner, sealed)) ?? (yield* this.#put(sealed, []));
+  }
+
+  /** Deletes this device's listed parts, except `kept`. */
+  *prune(kept: ReadonlySet<string>): Steps<MailboxFailure | undefined> {
+    const unused = [...this.listed.values()].filter(
+      ({ id, size }) => size > placeholder.length && !kept.has(id),
+    );
+    if (unused.length === 0) return undefined;
+    const { owner } = yield* wait(this.#ports.uploadKey(this.keys.name));
+    const own = unused.flatMap(part => (part.owner === owner ? part.id : []));
+    const put = own.length === 0 ? undefined : yield* this.#put(placeholder, own);
+    return typeof put === 'string' ? put : undefined;
+  }
+  *withdraw(): Steps<MailboxFailure | undefined> {
+    const fetched = yield* this.fetch([]);
+    return typeof fetched === 'string' ? fetched : yield* this.prune(new Set());
+  }
+
+  *#put(bytes: Uint8Array, replaces: readonly string[]): Steps<Part | MailboxFailure> {
+    // Lock parts mean nothing here, and must not block uploads.
+    const seenLocks = [...this.listed.values()].flatMap(({ id, isLock }) => (isLock ? id : []));
+    const part = yield* putBytes(this.#ports, this.keys, bytes, { isLock: false, replaces, seenLocks });
+    if (typeof part === 'string') return part;
+    for (const id of replaces) this.listed.delete(id);
+    this.listed.set(part.id, part);
+    this.#added.push(part);
+    return part;
+  }
+}

@@ -1,0 +1,83 @@
+/** The values in the decision record (docs/protocols/agreement.md). */
+import { isId, type DeviceId } from '../../base/ids.ts';
+import { counterMax, placesMax } from '../../base/limits.ts';
+import type { Decision } from '../../consensus/machine/bookings.ts';
+import type { WishState } from '../../consensus/machine/commands.ts';
+import type { Value } from '../../crdt/value.ts';
+
+/** Where in the history of a space's groups a state was read. */
+export interface Position {
+  /** Of the charter; empty before the first lock. */
+  readonly locksHash: string;
+  readonly epoch: number;
+  /** The first digits of the key that signed the charter. */
+  readonly signer: string;
+  readonly member: number;
+  readonly index: number;
+}
+export interface Entry extends Decision, Position {
+  /** When the leader recorded it, by its clock. Absent if another member did, or an older version. */
+  readonly wallMs?: number | undefined;
+}
+/** The devices that vote. */
+export interface Deciders extends Position {
+  readonly devices: readonly DeviceId[];
+}
+
+/** UTF-16 units of a wish's or a resource's name; those of sheets have fewer than 150. */
+export const nameLengthMax = 200;
+
+export const placeIn = (state: WishState): number => ('place' in state ? state.place : 0);
+export const isSame = (a: WishState, b: WishState): boolean => a.type === b.type && placeIn(a) === placeIn(b);
+
+const version = 1;
+
+export function encodeEntry({
+  state,
+  resource,
+  locksHash,
+  epoch,
+  signer,
+  member,
+  index,
+  wallMs,
+}: Entry): Value {
+  const entry = [version, state.type, resource, placeIn(state), locksHash, epoch, signer, member, index];
+  return wallMs === undefined ? entry : [...entry, wallMs];
+}
+
+/** Any writer can put anything there. */
+export function decodeEntry(wish: string, value: Value): Entry | undefined {
+  if (!Array.isArray(value) || value[0] !== version || !isName(wish)) return undefined;
+  const [, type, resource, place, locksHash, epoch, signer, member, index, at] = value as readonly unknown[];
+  if (!isName(resource) || !isName(locksHash) || !isName(signer)) return undefined;
+  if (!isCount(place) || !isCount(epoch) || !isCount(member) || !isCount(index)) return undefined;
+  const entry = {
+    wish,
+    resource,
+    locksHash,
+    epoch,
+    signer,
+    member,
+    index,
+    wallMs: isCount(at) ? at : undefined,
+  };
+  if (type === 'taken' || type === 'cancelled' || type === 'expired') return { ...entry, state: { type } };
+  const isPlace = place >= 1 && place <= placesMax;
+  return type === 'confirmed' && isPlace ? { ...entry, state: { type, place } } : undefined;
+}
+
+export function encodeDeciders({ devices, locksHash, epoch, signer, member, index }: Deciders): Value {
+  return [version, 'deciders', devices.join(' '), 0, locksHash, epoch, signer, member, index];
+}
+/** It has the form of an entry, with a type that released versions skip. */
+export function decodeDeciders(value: Value): Deciders | undefined {
+  if (!Array.isArray(value) || value[1] !== 'deciders') return undefined;
+  const entry = decodeEntry('', (value as Value[]).with(1, 'taken'));
+  return entry && { ...entry, devices: entry.resource.split(' ').filter(isId) as DeviceId[] };
+}
+
+const isName = (value: unknown): value is string =>
+  typeof value === 'string' && value.length <= nameLengthMax;
+const isCount = (value: unknown): value is number =>
+  Number.isInteger(value) && (value as number) >= 0 && (value as number) <= counterMax;

@@ -1,0 +1,219 @@
+/** The club's booking sheet, and what "Confirmed" must mean. */
+import type { DocumentId } from '../../base/ids.ts';
+import {
+  addBookable,
+  addWish,
+  readBookables,
+  readWishes,
+  withdrawWish,
+} from '../../bookings/booking-sheet.ts';
+import { conflictsIn } from '../../bookings/conflicts.ts';
+import { covers, type ReadonlyVectorClock } from '../../clocks/vector-clock.ts';
+import type { Charter } from '../../replica/group/charter.ts';
+import { addDocument } from '../../workspace/model/catalogue.ts';
+import { must } from '../checker.ts';
+import type { Member } from './member.ts';
+import type { VirtualWorld } from './world.ts';
+
+const sheetId = '5e'.repeat(16) as DocumentId;
+/** The last is kept for `throughMailbox`. */
+const seats = 400;
+const visitMs = 20_000;
+
+const sheetOf = ({ runtime }: Member) => runtime.documents.valuesOf(sheetId);
+const hallOf = (member: Member) => readBookables(sheetOf(member).document, sheetId)[0];
+
+interface Booking {
+  readonly member: Member;
+  readonly wish: string;
+  readonly place: number;
+  wasConfirmed: boolean;
+}
+
+export class Bookings {
+  readonly #world: VirtualWorld;
+  readonly #count: (name: string) => void;
+  readonly #all: Booking[] = [];
+  /** The places of which a booking was cancelled. */
+  readonly #cancelled = new Set<number>();
+  /** Epochs that have confirmed something, each with the clock of its leader then. */
+  readonly #epochs = new Map<Charter, ReadonlyVectorClock>();
+  readonly #lostVoters = new Set<Member>();
+  readonly #restored = new Map<Member, Member>();
+  /** Then three devices may have come to vote. */
+  #wasMailboxOff = false;
+
+  constructor(world: VirtualWorld, count: (name: string) => void) {
+    this.#world = world;
+    this.#count = count;
+  }
+
+  static hasSheet(member: Member): boolean {
+    return hallOf(member) !== undefined;
+  }
+  async addSheet(founder: Member): Promise<void> {
+    founder.catalogue.transact(document => addDocument(document, sheetId, 'bookings', 'Concert'));
+    sheetOf(founder).transact(document =>
+      addBookable(document, { title: 'Hall', kind: 'seats', places: seats }),
+    );
+    await this.#world.sleep(3000);
+  }
+
+  /** One of the first two seats that look free. */
+  async book(member: Member, choice: number): Promise<void> {
+    await member.visit();
+    const owners = member.decisions.owners(hallOf(member)?.resource ?? '');
+    let place = 1 + (choice % 2);
+    while (owners.has(place)) place += 2;
+    this.#request(member, place);
+  }
+  #request(member: Member, place: number): void {
+    const [bookable, { clock, randomBytes }] = [hallOf(member), this.#world.system];
+    const author = { deviceId: member.runtime.replica.deviceId, who: member.name, colour: 1 };
+    if (bookable !== undefined)
+      sheetOf(member).transact(document => {
+        const wish = addWish(document, {
+          ...author,
+          bookable,
+          place,
+          wallMs: clock.wallMs(),
+          random: randomBytes(8),
+        });
+        this.#all.push({ member, wish, place, wasConfirmed: false });
+      });
+  }
+  async cancel(member: Member): Promise<void> {
+    const booking = this.#all.find(one => one.member === member && !this.#cancelled.has(one.place));
+    if (booking === undefined) return;
+    await member.visit();
+    this.#cancelled.add(booking.place);
+    sheetOf(member).transact(document => withdrawWish(document, booking.wish));
+  }
+  /** Sooner than the app offers it, so the earlier decider is often still at work. */
+  takeOver(member: Member): boolean {
+    return Bookings.hasSheet(member) && member.takeover.recover() === undefined;
+  }
+  lost(member: Member): void {
+    if (member.runtime.replica.group?.view().voters.some(({ isSelf }) => isSelf) === true)
+      this.#lostVoters.add(member);
+  }
+  restored(original: Member, restored: Member): void {
+    this.#restored.set(original, restored);
+  }
+
+  afterStep(all: readonly Member[]): void {
+    for (const booking of this.#all) {
+      const { member, wish } = booking;
+      if (booking.wasConfirmed || !member.isOpen || member.decisions.wish(wish)?.type !== 'confirmed')
+        continue;
+      booking.wasConfirmed = true;
+      const { clock, group, isBatching } = member.runtime.replica;
+      const isDecidedHere = group?.view().role === 'leader' && group.machine?.wish(wish) !== undefined;
+      if (group?.charter !== undefined && isDecidedHere && !isBatching && !member.isFull)
+        this.#epochs.set(group.charter, new Map(clock));
+    }
+    for (const { isOpen, mailbox, name, runtime } of all) {
+      const { clock, group } = runtime.replica;
+      if (!isOpen || group?.charter === undefined) continue;
+      const { decides, epoch } = group.view();
+      this.#wasMailboxOff ||= mailbox.status.wasEverOn && !mailbox.status.isOn;
+      for (const [{ locksHash, record }, news] of this.#epochs) {
+        if (locksHash !== group.charter.locksHash || record.epoch <= epoch || !covers(clock, news)) continue;
+        this.#count('fenceChecks');
+        must(
+          !decides,
+          'a decider stops at a later epoch',
+          () => `${name} has fetched epoch ${String(record.epoch)}, and decides`,
+        );
+      }
+    }
+  }
+
+  /** Nobody meets. A request must get its answer, unless it takes a person to give up a lost device. */
+  async throughMailbox(founder: Member, all: readonly Member[]): Promise<void> {
+    await founder.visit();
+    await founder.mailbox.sync();
+    founder.mailbox.setOn(true);
+    this.#request(founder, seats);
+    const isAnswered = (): boolean => founder.decisions.wish(this.#all.at(-1)?.wish ?? '') !== undefined;
+    const others = all.filter(member => member !== founder);
+    for (let round = 0; ; round++) {
+      for (let ms = 0; ms < visitMs && !isAnswered(); ms += 2000) await this.#world.sleep(2000);
+      if (isAnswered()) return;
+      must(
+        round < 4,
+        'bookings go through the mailbox',
+        () => `${founder.name} has no answer, and all have visited`,
+      );
+      await founder.runtime.close();
+      for (const member of others) {
+        await member.visit();
+        await this.#world.sleep(visitMs);
+        await member.runtime.close();
+      }
+      await founder.visit();
+      await founder.mailbox.sync();
+      founder.mailbox.setOn(true);
+      if (round > 0 && this.#needsPerson(founder, all)) this.takeOver(founder);
+    }
+  }
+  #needsPerson(founder: Member, all: readonly Member[]): boolean {
+    const needsMeeting = all.some(
+      ({ runtime }) =>
+        (runtime.replica.group?.view().protection?.type ?? 'alone') !== 'alone' ||
+        runtime.replica.group?.view().isChanging,
+    );
+    // A restored device that has met a member asks its person first.
+    const hasHeir = (lost: Member): boolean =>
+      all.some(
+        one =>
+          one === this.#restored.get(lost) &&
+          founder.mayWrite(one) &&
+          one.runtime.replica.group?.charter === undefined,
+      );
+    return (
+      (this.#wasMailboxOff && needsMeeting) ||
+      [...this.#lostVoters].some(lost => founder.mayWrite(lost) && !hasHeir(lost))
+    );
+  }
+
+  convergence(staying: readonly Member[]): void {
+    const [first] = staying;
+    const resource = (first && hallOf(first)?.resource) ?? '';
+    const ownersOn = (member: Member | undefined): string =>
+      String([...(member?.decisions.owners(resource) ?? [])].sort(([a], [b]) => a - b));
+    for (const member of staying)
+      must(
+        ownersOn(member) === ownersOn(first),
+        'all see the same bookings',
+        () => `${member.name} and ${String(first?.name)} differ`,
+      );
+    // A full disk may have lost a request.
+    const stored = new Set(first && readWishes(sheetOf(first).document, sheetId).map(({ name }) => name));
+    for (const { member, wish, place, wasConfirmed } of this.#all) {
+      const owner = member.decisions.owners(resource).get(place);
+      if (
+        !wasConfirmed ||
+        owner === wish ||
+        !staying.includes(member) ||
+        this.#cancelled.has(place) ||
+        !stored.has(wish)
+      )
+        continue;
+      this.#count('conflictChecks');
+      const rival = staying.filter(one =>
+        this.#all.some(other => other.wish === owner && other.member === one),
+      );
+      for (const one of [member, ...rival]) {
+        const known = one.runtime.replica.group?.view().conflicts ?? [];
+        const shown = conflictsIn(sheetOf(one).document, sheetId, known, name => one.decisions.owners(name));
+        must(
+          shown.some(conflict => conflict.wish === wish),
+          'confirmed once, or both see the conflict',
+          () =>
+            `${member.name} has lost seat ${String(place)} to ${String(owner)}, and ${one.name} sees nothing`,
+        );
+      }
+    }
+  }
+}

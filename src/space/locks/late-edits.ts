@@ -1,0 +1,131 @@
+/**
+ * The edits of a removed device that its lock did not know. They count if a member has built on them
+ * (LOCK2), so they cannot be left out. They can be undone by new edits (LOCK24).
+ */
+import {
+  decisionRecordIdOf,
+  type BatchId,
+  type DeviceId,
+  type DocumentId,
+  type SpaceId,
+} from '../../base/ids.ts';
+import type { Document } from '../../crdt/document/document.ts';
+import { cellsOf, isSameValue, type Cell } from '../../crdt/undo/cells.ts';
+import type { TextEdit } from '../../crdt/undo/text-edit.ts';
+import type { Value } from '../../crdt/value.ts';
+import { TextTimeline } from '../../replica/documents/text-timeline.ts';
+import type { Replica } from '../../replica/replica.ts';
+import { documentSection, type Batch } from '../../sync/batch.ts';
+import { nobleCrypto } from '../../sync/crypto.ts';
+import { cutOf } from './lock-context.ts';
+
+/** What devices write by themselves, and bookings, which are released on their sheet. */
+const automatic = /^(claims|devices|mailbox|review.*|person.*|lineage|removedAt|wishes|answers|conflicts)$/;
+
+export interface LateEdit {
+  readonly documentId: DocumentId;
+  readonly added: readonly string[];
+  readonly removed: readonly string[];
+  /** For `takeBack` of the document's text. */
+  readonly text: TextEdit;
+  /** One transaction each, for the values that nobody has changed since. */
+  readonly undo: readonly ((document: Document) => void)[];
+}
+
+/** One for each document. The whole log must be in memory. */
+export function lateEditsOf(
+  replica: Replica,
+  spaceId: SpaceId,
+  catalogue: Document,
+  device: DeviceId,
+): LateEdit[] {
+  const known = cutOf(replica, catalogue, device)?.known;
+  const batches = [...replica.delivered].filter(batch => batch !== undefined);
+  const late = batches.filter(
+    ({ replicaId, sequence }) =>
+      known && replica.deviceOf(replicaId) === device && sequence >= (known.get(replicaId) ?? 0),
+  );
+  const lateIds = new Set(late.map(({ id }) => id));
+  const documentIds = new Set(late.flatMap(sectionsOf).map(({ documentId }) => documentId));
+  documentIds.delete(decisionRecordIdOf(nobleCrypto, spaceId));
+  return [...documentIds].flatMap(documentId => {
+    const { inserted, deleted } = textChanges(replica, documentId, lateIds);
+    const values = valueChanges(replica, documentId, batches, lateIds);
+    if (inserted.length + deleted.length + values.length === 0) return [];
+    const words = (texts: typeof inserted, side: 'before' | 'after'): string[] =>
+      [texts.map(({ text }) => text).join(''), ...values.map(one => one.cell.wordsOf(one[side]))].filter(
+        one => one.trim() !== '',
+      );
+    return {
+      documentId,
+      added: words(inserted, 'after'),
+      removed: words(deleted, 'before'),
+      text: {
+        inserted: inserted.map(({ id, text }) => ({ target: id, length: text.length })),
+        deleted,
+        marked: [],
+      },
+      undo: values.map(
+        ({ cell, before }) =>
+          document =>
+            cell.write(document, before),
+      ),
+    };
+  });
+}
+
+const sectionsOf = ({ body }: Batch) => (body.type === 'operations' ? body.sections : []);
+
+function textChanges(replica: Replica, documentId: DocumentId, late: ReadonlySet<BatchId>) {
+  const timeline = new TextTimeline(replica.text(documentId), documentId, replica);
+  const theirs = timeline.moments().map(moment => ({ ...moment, texts: [] }));
+  const stretches = timeline.merge({ fork: 0, mine: theirs.filter(({ id }) => !late.has(id)), theirs });
+  return {
+    inserted: stretches.filter(one => one.theirs && !one.mine),
+    deleted: stretches.filter(one => one.mine && !one.theirs),
+  };
+}
+
+/** Replays the document, and compares it before and after each run of late batches. */
+function valueChanges(
+  replica: Replica,
+  documentId: DocumentId,
+  batches: readonly Batch[],
+  late: ReadonlySet<BatchId>,
+) {
+  const scratch = replica.inspect(({ delivery }) => delivery.newDocuments());
+  const read = () => cellsOf(scratch.document(documentId), key => !automatic.test(key));
+  const changes = new Map<string, { cell: Cell; before: Value | undefined; after: Value | undefined }>();
+  let start: Map<string, Cell> | undefined;
+  const endRun = (): void => {
+    if (start === undefined) return;
+    const end = read();
+    for (const [key, cell] of new Map([...end, ...start])) {
+      const [before, after, earlier] = [start.get(key)?.value, end.get(key)?.value, changes.get(key)];
+      const continues = earlier !== undefined && isSameValue(earlier.after, before);
+      if (!isSameValue(before, after))
+        changes.set(key, continues ? { ...earlier, after } : { cell, before, after });
+    }
+    start = undefined;
+  };
+  const ignore = (): void => undefined;
+  for (const batch of batches) {
+    const sections = sectionsOf(batch).filter(
+      one => one.documentId === documentId && one.kind === documentSection,
+    );
+    if (sections.length === 0) continue;
+    if (late.has(batch.id)) start ??= read();
+    else endRun();
+    scratch.apply(
+      { ...batch, body: { type: 'operations', firstCounter: 0, sections } },
+      ignore,
+      ignore,
+      replica.readingOf(batch),
+    );
+  }
+  endRun();
+  const now = read();
+  return [...changes].flatMap(([key, change]) =>
+    isSameValue(now.get(key)?.value, change.after) && !isSameValue(change.before, change.after) ? change : [],
+  );
+}

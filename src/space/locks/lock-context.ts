@@ -1,0 +1,73 @@
+/** What the signer of a lock writes into the catalogue just before it (docs/protocols/locks.md). */
+import { catalogueIdOf, type DeviceId, type ReplicaId, type SpaceId } from '../../base/ids.ts';
+import type { Document } from '../../crdt/document/document.ts';
+import type { ReplicaDriver } from '../../replica/replica-driver.ts';
+import type { Replica } from '../../replica/replica.ts';
+import { nobleCrypto } from '../../sync/crypto.ts';
+import type { Access, LockChain } from '../../sync/locks/access.ts';
+import { decodeRecord, type LockRecord, type PublicKey } from '../../sync/locks/records.ts';
+
+/** By batch id: the locks of earlier roots, and the records by which the signer of the next root came in. */
+const lineageMap = 'lineage';
+/** By removed device: each of its logs, with the length that the signer knew. */
+export const cutsMap = 'removedAt';
+
+/** An absent member ignores an offer unless it can tell that its signer may write (LOCK23). */
+export function writeLineage(
+  driver: ReplicaDriver,
+  spaceId: SpaceId,
+  line: LockChain,
+  signer: PublicKey,
+): void {
+  const access = driver.replica.gate?.access;
+  for (const { batch } of [...line, ...(access ? admissionOf(access, signer) : [])])
+    driver.transact(catalogueIdOf(nobleCrypto, spaceId), document =>
+      document.map(lineageMap).set(batch.id, batch.bytes.slice()),
+    );
+}
+function admissionOf({ entries, links }: Access, device: PublicKey): LockRecord[] {
+  const entry = entries.find(({ signer }) => signer === device);
+  const link = entry && links.get(entry.link);
+  if (entry === undefined || link === undefined) return [];
+  const rest = {
+    links,
+    entries: entries.filter(one => one !== entry),
+    locks: [],
+    writers: new Set<string>(),
+  };
+  return [...admissionOf(rest, link.signer), link, entry];
+}
+
+/** Unverified, the oldest first. */
+export function lineageIn(replica: Replica, spaceId: SpaceId): LockRecord[] {
+  const map = replica.document(catalogueIdOf(nobleCrypto, spaceId)).map(lineageMap);
+  return map
+    .keys()
+    .flatMap(key => {
+      const bytes = map.get(key);
+      return (bytes instanceof Uint8Array ? decodeRecord(nobleCrypto, spaceId, bytes) : undefined) ?? [];
+    })
+    .sort((a, b) => a.batch.stamp.wallMs - b.batch.stamp.wallMs);
+}
+
+const logsOf = (replica: Replica, device: string) =>
+  [...replica.clock].filter(([log]) => replica.deviceOf(log) === device);
+
+export function writeCuts(driver: ReplicaDriver, spaceId: SpaceId, removed: readonly DeviceId[]): void {
+  for (const device of removed)
+    driver.transact(catalogueIdOf(nobleCrypto, spaceId), document =>
+      document.map(cutsMap).set(device, logsOf(driver.replica, device)),
+    );
+}
+
+/** How many batches of each log of `device` were known at its removal, and how many have come since. */
+export function cutOf(replica: Replica, catalogue: Document, device: DeviceId) {
+  const value = catalogue.map(cutsMap).get(device);
+  if (!Array.isArray(value) || !value.every(Array.isArray)) return undefined;
+  const known = new Map(value as [ReplicaId, number][]);
+  const late = logsOf(replica, device).reduce(
+    (sum, [log, count]) => sum + Math.max(0, count - (known.get(log) ?? 0)),
+    0,
+  );
+  return { known, late };
+}

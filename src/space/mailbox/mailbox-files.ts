@@ -1,0 +1,276 @@
+/**
+ * Moves attached files through the mailbox of one key (MAIL15). A device that has uploaded a file writes
+ * the ids of its parts into the list of files. So the host's listing shows which files are there, and
+ * only a writer's upload counts. Transfers run beside the exchange of changes, and never delay it.
+ */
+import { fromHex, toHex } from '../../base/bytes.ts';
+import type { StoreOutcome } from '../../blobs/copies.ts';
+import { standardLayout } from '../../blobs/layout.ts';
+import type { ReadonlyVectorClock } from '../../clocks/vector-clock.ts';
+import { FileParts } from '../../mailbox/file-parts.ts';
+import type { MailboxKeys } from '../../mailbox/keys.ts';
+import { isFull } from '../../mailbox/parts.ts';
+import type { MailboxFailure, MailboxPorts } from '../../mailbox/ports.ts';
+import { hasPiece, type FileId } from '../../storage/file-store.ts';
+import { isWhole } from '../../storage/whole-copy.ts';
+import type { ValuesSession } from '../documents.ts';
+import { readFileList, type FileEntry } from '../files/file-list.ts';
+import type { Files } from '../files/files.ts';
+import { fileListIdOf, hasFiles } from '../files/list-id.ts';
+import type { Running } from '../files/running.ts';
+import type { SpaceRuntime } from '../runtime/space-runtime.ts';
+import { until } from '../until.ts';
+import type { FileLeftOut } from './mailbox.ts';
+import { run, type MailboxAdapter } from './ports.ts';
+
+/** Called only in a space that has files. */
+export type FilesSource = () => Files | Promise<Files> | undefined;
+type Ports = MailboxPorts & Pick<MailboxAdapter, 'cipher'>;
+
+interface Owner {
+  readonly source: FilesSource;
+  /** The mailbox is on, under this key, and the device is online. */
+  isOn(): boolean;
+  changed(): void;
+}
+
+/** In the list of files, under `file/device`: the ids of the parts, in the order of the pieces. */
+const uploadsMap = 'mailbox';
+/** Holders that are online together leave a file to one of them, until the listing has stood still for this long. */
+const leftToOtherMs = 20_000;
+/** After a file did not fit, or did not decrypt. */
+const retryMs = 600_000;
+/** What is fetched is stored after this many, so a slow line makes progress. */
+const piecesAtOnce = 4;
+
+export class MailboxFiles {
+  /** Why the last transfer has failed. The next `refresh` tries again. */
+  failure: MailboxFailure | undefined;
+  readonly #runtime: SpaceRuntime;
+  readonly #ports: Ports;
+  readonly #parts: FileParts;
+  readonly #owner: Owner;
+  readonly #list: ValuesSession;
+  readonly #ends: (() => void)[];
+  readonly #retryAtMs = new Map<FileId, number>();
+  #running: Running | undefined;
+  #files: readonly (FileEntry & { readonly uploads: readonly string[][] })[] | undefined;
+  #leftOut: readonly FileLeftOut[] | undefined;
+  #activeMs = 0;
+  #working: Promise<void> | undefined;
+  #isStopped = false;
+  /** Our log up to the entry of our last upload. */
+  #published: ReadonlyVectorClock | undefined;
+
+  constructor(runtime: SpaceRuntime, ports: Ports, keys: MailboxKeys, owner: Owner) {
+    this.#runtime = runtime;
+    this.#ports = ports;
+    this.#parts = new FileParts(ports, keys);
+    this.#owner = owner;
+    this.#list = runtime.documents.valuesOf(fileListIdOf(runtime.spaceId));
+    const changed = (): void => {
+      this.#files = this.#leftOut = undefined;
+      this.#activeMs = this.#nowMs;
+    };
+    this.#ends = [this.#list.subscribe(changed)];
+    changed();
+  }
+
+  get leftOut(): readonly FileLeftOut[] {
+    return (this.#leftOut ??= this.#all.flatMap(file => {
+      const { id, name } = file;
+      return this.#partsOf(file) === undefined ? { id, name, reason: this.#reasonFor(file) } : [];
+    }));
+  }
+  /** No file is being sent, and the mailbox `holds` the entries of those that were. */
+  isDelivered(holds: (clock: ReadonlyVectorClock) => boolean): boolean {
+    if (this.#owner.isOn() && this.leftOut.some(({ reason }) => reason === 'sending')) return false;
+    return this.#published === undefined || holds(this.#published);
+  }
+
+  /** Call it after each fetch of changes. Resolves once the parts are listed; transfers go on after that. */
+  async refresh(isVisit: boolean): Promise<MailboxFailure | undefined> {
+    if (!hasFiles(this.#list.document)) return undefined;
+    const { size } = this.#parts.listed;
+    const fetched = await run(this.#parts.fetch([], isVisit));
+    if (typeof fetched === 'string') return fetched;
+    if (this.#parts.listed.size !== size) this.#activeMs = this.#nowMs;
+    this.#running ??= await this.#start().catch(() => undefined);
+    if (this.#isOn) this.#running?.announce();
+    this.failure = undefined;
+    this.#wake();
+    return undefined;
+  }
+  async #start(): Promise<Running | undefined> {
+    const files = await this.#owner.source();
+    const running = await files?.driver.start();
+    if (files !== undefined) this.#ends.push(files.subscribe(() => this.#wake()));
+    return running;
+  }
+
+  /** Takes this device's files off the server. False if that fails. */
+  async withdraw(): Promise<boolean> {
+    if (!hasFiles(this.#list.document)) return true;
+    this.#isStopped = true;
+    await this.#working;
+    return (this.#isStopped = (await run(this.#parts.withdraw())) === undefined);
+  }
+  close(): void {
+    this.#isStopped = true;
+    for (const end of this.#ends.splice(0)) end();
+  }
+
+  get #nowMs(): number {
+    return this.#runtime.platform.clock.monotonicMs();
+  }
+  get #isOn(): boolean {
+    return !this.#isStopped && this.#owner.isOn();
+  }
+  #isDue(id: FileId): boolean {
+    return this.#nowMs >= (this.#retryAtMs.get(id) ?? 0);
+  }
+
+  /** The files that are not deleted, the smallest first. */
+  get #all() {
+    if (this.#files !== undefined) return this.#files;
+    const { document } = this.#list;
+    const [map, uploads] = [document.map(uploadsMap), new Map<FileId, string[][]>()];
+    for (const key of map.keys()) {
+      const [[id = ''], value] = [key.split('/'), map.get(key)];
+      if (value instanceof Uint8Array)
+        uploads.set(id, [...(uploads.get(id) ?? []), toHex(value).match(/.{32}/g) ?? []]);
+    }
+    return (this.#files = [...readFileList(document, () => true).files.values()]
+      .flatMap(file => (file.deletedMs === undefined ? { ...file, uploads: uploads.get(file.id) ?? [] } : []))
+      .sort((a, b) => a.size - b.size));
+  }
+  /** Undefined unless the host lists all parts of an upload. */
+  #partsOf({
+    size,
+    uploads,
+  }: {
+    readonly size: number;
+    readonly uploads: readonly string[][];
+  }): string[] | undefined {
+    return uploads.find(
+      ids => ids.length === standardLayout.piecesOf(size) && ids.every(id => this.#parts.listed.has(id)),
+    );
+  }
+  #reasonFor({ id, size, claims }: FileEntry): FileLeftOut['reason'] {
+    const { deviceId, isReader } = this.#runtime.replica;
+    const records = this.#running?.node.copies.records;
+    if (size > this.#parts.fileBytesMax) return 'too-large';
+    if (isReader || !(records === undefined ? claims.get(deviceId) === 'held' : isWhole(records.get(id))))
+      return 'not-here';
+    return this.#isDue(id) ? 'sending' : 'no-room';
+  }
+
+  #wake(): void {
+    const changed = (): void => {
+      this.#leftOut = undefined;
+      this.#owner.changed();
+    };
+    changed();
+    if (this.#running === undefined || this.failure !== undefined) return;
+    this.#working ??= this.#work(this.#running)
+      .catch(() => 'unreachable' as const)
+      .then(failure => {
+        [this.failure, this.#working] = [failure, undefined];
+        changed();
+      });
+  }
+  async #work(running: Running): Promise<MailboxFailure | undefined> {
+    const { node } = running;
+    while (this.#isOn) {
+      const wanted = this.#all.find(
+        file => node.lacksSource(file.id) && this.#isDue(file.id) && this.#partsOf(file),
+      );
+      const unsent = this.#all.filter(file => !this.#partsOf(file) && this.#reasonFor(file) === 'sending');
+      const own = node.isElected ? unsent.find(file => this.#isOurTurn(running, file)) : undefined;
+      let failure;
+      if (wanted !== undefined) failure = await this.#download(running, wanted, this.#partsOf(wanted) ?? []);
+      else if (own !== undefined) failure = await this.#upload(running, own);
+      // An interrupted upload keeps its parts, and continues from them.
+      else return node.isElected && unsent.length === 0 ? this.#prune() : undefined;
+      if (failure !== undefined) return failure;
+    }
+    return undefined;
+  }
+  #isOurTurn({ node }: Running, { addedBy, claims }: FileEntry): boolean {
+    const { deviceId } = this.#runtime.replica;
+    const holders = [...node.reachable].filter(
+      one => one === deviceId || (one && claims.get(one) === 'held'),
+    );
+    const first = holders.includes(addedBy) ? addedBy : holders.map(String).sort()[0];
+    return first === deviceId || this.#nowMs - this.#activeMs > leftToOtherMs;
+  }
+
+  async #upload({ node }: Running, file: FileEntry): Promise<MailboxFailure | undefined> {
+    const [{ id, size }, { driver, replica }] = [file, this.#runtime];
+    // Another device may have uploaded it since the last listing.
+    const fetched = await run(this.#parts.fetch([]));
+    if (typeof fetched === 'string') return fetched;
+    if (this.#all.some(one => one.id === id && this.#partsOf(one))) return undefined;
+    let ids = '';
+    for (let index = 0; index < standardLayout.piecesOf(size) && this.#isOn; index++) {
+      const piece = await new Promise<Uint8Array | undefined>(answer => node.copies.read(id, index, answer));
+      const part =
+        piece &&
+        (await run(
+          this.#parts.add(await this.#ports.cipher('encrypt', this.#parts.keyOf(id, index), piece)),
+        ));
+      if (typeof part === 'object') ids += part.id;
+      else if (part !== undefined && !isFull(part) && part !== 'too-large') return part;
+      else {
+        this.#retryAtMs.set(id, this.#nowMs + retryMs);
+        return this.#prune();
+      }
+    }
+    const key = `${id}/${replica.deviceId}`;
+    const before = this.#list.document.map(uploadsMap).get(key);
+    if (!this.#isOn || (before instanceof Uint8Array && toHex(before) === ids)) return undefined;
+    this.#published = new Map([[replica.replicaId, Infinity]]);
+    this.#list.transact(document => document.map(uploadsMap).set(key, fromHex(ids)));
+    this.#files = undefined;
+    await until(driver, () => !driver.replica.isBatching);
+    this.#published = new Map([[replica.replicaId, replica.clock.get(replica.replicaId) ?? 0]]);
+    return undefined;
+  }
+
+  /** Frees the room of deleted files and of uploads that did not fit. */
+  #prune(): Promise<MailboxFailure | undefined> {
+    return run(this.#parts.prune(new Set(this.#all.flatMap(({ uploads }) => uploads.flat()))));
+  }
+
+  /** Fetches the next few pieces. Storing them checks their hashes. */
+  async #download(
+    { node }: Running,
+    { id, size }: FileEntry,
+    parts: readonly string[],
+  ): Promise<MailboxFailure | undefined> {
+    const { copies } = node;
+    if (!copies.records.has(id))
+      await new Promise(answer => copies.begin(id, size, { isPinned: false }, answer));
+    const missing = [...parts.entries()]
+      .filter(([index]) => !hasPiece(copies.records.get(id), index))
+      .slice(0, piecesAtOnce);
+    const fetched = await run(this.#parts.fetch(missing.map(([, part]) => part)));
+    if (typeof fetched === 'string') return fetched;
+    if (missing.length === 0) this.#retryAtMs.set(id, this.#nowMs + retryMs);
+    for (const [index, part] of missing) {
+      const sealed = fetched.get(part);
+      if (sealed === undefined) return this.#parts.listed.has(part) ? 'unreachable' : undefined;
+      const piece = await this.#ports
+        .cipher('decrypt', this.#parts.keyOf(id, index), sealed)
+        .catch(() => undefined);
+      const outcome =
+        piece && (await new Promise<StoreOutcome>(answer => copies.store(id, index, piece, answer)));
+      if (outcome === 'done') continue;
+      if (outcome === 'full') node.diskFull(id);
+      // A cancelled download may be asked for again at once.
+      this.#retryAtMs.set(id, this.#nowMs + (outcome === 'refused' || outcome === 'full' ? 1000 : retryMs));
+      break;
+    }
+    return undefined;
+  }
+}

@@ -1,0 +1,147 @@
+/** Bookings, files, persons and locks among members who are never online together. */
+import { expect, test } from 'vitest';
+import type { DocumentId } from '../../base/ids.ts';
+import { addBookable, addWish, readBookables } from '../../bookings/booking-sheet.ts';
+import { conflictsIn } from '../../bookings/conflicts.ts';
+import { MemoryBlob } from '../../sim/year/file-store.ts';
+import { Member } from '../../sim/year/member.ts';
+import type { VirtualWorld } from '../../sim/year/world.ts';
+import { addDocument } from '../../workspace/model/catalogue.ts';
+import { withdrawClaims } from '../files/withdraw-claims.ts';
+import { lateEditsOf } from '../locks/late-edits.ts';
+import { dayMs, inClub, keepOnly, visit } from './club.testing.ts';
+
+const sheetId = 'ab'.repeat(16) as DocumentId;
+const sheetOf = ({ runtime }: Member) => runtime.documents.valuesOf(sheetId);
+const idOf = ({ runtime }: Member) => runtime.replica.deviceId;
+
+function addSheet(member: Member): void {
+  member.catalogue.transact(document => addDocument(document, sheetId, 'bookings', ''));
+  sheetOf(member).transact(document => addBookable(document, { title: 'Hall', kind: 'seats', places: 9 }));
+}
+/** Returns a function that reads the request's state. */
+async function book(world: VirtualWorld, member: Member, place: number) {
+  await member.visit();
+  await world.sleep(2000);
+  const request = { deviceId: idOf(member), who: '', colour: 1, place, random: world.system.randomBytes(8) };
+  let wish = '';
+  sheetOf(member).transact(
+    document => (wish = addWish(document, { ...request, bookable: readBookables(document, sheetId)[0]! })),
+  );
+  await world.sleep(16_000);
+  await member.runtime.close();
+  return () => member.decisions.wish(wish)?.type;
+}
+
+test('[AGREE33] a decider stops once it has fetched a takeover, and both see what it confirmed before that', () =>
+  inClub(async ({ ana, bo }, world) => {
+    addSheet(ana);
+    await ana.runtime.close();
+    await bo.visit();
+    expect(bo.takeover.recover()).toBeUndefined();
+    const his = await book(world, bo, 1);
+    await ana.visit();
+    ana.runtime.setOnline(false);
+    const hers = await book(world, ana, 1);
+    expect([his(), hers()]).toEqual(['confirmed', 'confirmed']);
+    const later = await book(world, ana, 2);
+    expect(later()).toBeUndefined();
+    for (const one of [bo, ana]) {
+      await visit(world, one);
+      expect(
+        conflictsIn(sheetOf(one).document, sheetId, [], name => one.decisions.owners(name)),
+      ).toHaveLength(1);
+    }
+    expect([his(), hers(), later()]).toEqual(['confirmed', 'taken', 'confirmed']);
+  }));
+
+test('[VOTE11] one meeting of three does not end booking through the mailbox', () =>
+  inClub(async ({ ana, bo, eli }, world) => {
+    addSheet(ana);
+    await Promise.all([bo.visit(), eli.visit()]);
+    await world.sleep(60_000);
+    await Promise.all([ana, bo, eli].map(one => one.crash()));
+    const state = await book(world, bo, 1);
+    for (const one of [ana, bo]) await visit(world, one);
+    expect(state()).toBe('confirmed');
+  }));
+
+test('[AGREE34] [LOCK23] a guest who has met nobody goes on without the founder, confirms bookings, and is followed', () =>
+  inClub(async ({ ana, bo }, world) => {
+    addSheet(ana);
+    await keepOnly(world, ana, bo);
+    await visit(world, bo);
+    const cy = new Member(world, 'Cy', ana.runtime.locks.shareLink());
+    await book(world, ana, 1);
+    await cy.visit();
+    await world.sleep(3000);
+    await keepOnly(world, cy, bo);
+    expect([(await book(world, cy, 1))(), (await book(world, cy, 2))()]).toEqual(['taken', 'confirmed']);
+    await visit(world, bo);
+    expect(bo.mailboxName).toBe(cy.mailboxName);
+  }));
+
+test('[AGREE22] two devices become one person through the mailbox, without the decider', () =>
+  inClub(async ({ ana, bo, eli }, world) => {
+    await ana.runtime.close();
+    await bo.visit();
+    await bo.persons.ask(idOf(eli));
+    for (const one of [bo, eli, bo]) {
+      await one.visit();
+      await world.sleep(1000);
+      await one.answerPairing();
+      await one.runtime.close();
+    }
+    expect(bo.persons.ours).toEqual([idOf(bo), idOf(eli)]);
+  }));
+
+test.each(['withdraws', 'falls silent'])('a file is no longer safe when its other holder %s', what =>
+  inClub(async ({ ana, bo }, world) => {
+    const { id } = await ana.files.add(new MemoryBlob(new Uint8Array(9)));
+    await bo.visit();
+    await world.sleep(10_000);
+    expect(ana.files.get(id)?.status.isSafe).toBe(true);
+    await ana.runtime.close();
+    if (what === 'withdraws') await withdrawClaims(bo.files, bo.mailbox);
+    await bo.crash();
+    if (what !== 'withdraws') await world.sleep(32 * dayMs);
+    await visit(world, ana);
+    expect(ana.files.get(id)?.status.isSafe).toBe(false);
+  }),
+);
+
+test('[LOCK24] what a removed device wrote later can be undone, and what others wrote on top stays', () =>
+  inClub(async ({ ana, bo, eli }, world) => {
+    addSheet(ana);
+    await visit(world, eli, ' notes');
+    world.host.isDown = true;
+    await keepOnly(world, ana, bo);
+    await ana.runtime.close();
+    await eli.visit();
+    eli.page.write([{ from: 0, to: 7, insert: 'Milk' }]);
+    sheetOf(eli).transact(document => {
+      document.tree('bookables').delete(readBookables(document, sheetId)[0]!.id);
+      addBookable(document, { title: 'Sofa', kind: 'slot', places: 1 });
+      document.root.set('limit', 1);
+    });
+    await visit(world, bo, '!');
+    await ana.visit();
+    await visit(world, bo);
+    expect(ana.page.text()).toBe('Milk!');
+    const { replica, spaceId, documents } = ana.runtime;
+    const edits = lateEditsOf(replica, spaceId, ana.catalogue.document, idOf(eli));
+    expect(edits.map(({ removed, added }) => [removed[0], added[0]])).toEqual([
+      ['# notes', 'Milk'],
+      ['Hall', 'Sofa'],
+    ]);
+    for (const { documentId, text, undo } of edits) {
+      documents.textOf(documentId).takeBack(text, false);
+      for (const step of undo) documents.valuesOf(documentId).transact(step);
+    }
+    const { document } = sheetOf(ana);
+    expect([ana.page.text().replace('!', ''), ana.page.text().length]).toEqual(['# notes', 8]);
+    expect([readBookables(document, sheetId).map(({ title }) => title), document.root.get('limit')]).toEqual([
+      ['Hall'],
+      undefined,
+    ]);
+  }));

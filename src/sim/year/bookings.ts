@@ -154,6 +154,7 @@ export class Bookings {
       await founder.visit();
       await founder.mailbox.sync();
       founder.mailbox.setOn(true);
+      await this.#world.sleep(2000);
       if (round > 0 && this.#needsPerson(founder, all)) this.takeOver(founder);
     }
   }

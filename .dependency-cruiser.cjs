@@ -58,6 +58,7 @@ const APP_ORDER = [
   'locks',
   'vault',
   'mailbox',
+  'safety',
   'offline',
   // What composes them: the session on a real replica, and the frame around the screens.
   'runtime',
@@ -400,10 +401,10 @@ module.exports = {
           'crdt',
           'net/webrtc',
           'storage/indexeddb',
-          'space/(runtime|services|tab|web|locks|backup|codemirror|files)',
+          'space/(runtime|services|tab|web|locks|recovery|backup|codemirror|files)',
         ),
         src('ui', 'bookings', 'workspace/(model|export)'),
-        '^src/space/(documents|new-secret|until)\\.ts$',
+        '^src/space/(documents|link|new-secret|until)\\.ts$',
         // main.ts hands these to the replica or reads them from it; they are ports and forms, never protocols.
         '^src/(net/transport|net/condition|net/framed-links|net/ice|net/join|net/pasted|net/signaling|storage/store|sync/crypto|sync/session-token|clocks/vector-clock)\\.ts$',
         src('vault', 'space/vault', 'mailbox', 'space/mailbox'),

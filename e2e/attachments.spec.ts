@@ -222,6 +222,7 @@ test('files are dropped and pasted; sound plays in place, HTML and SVG only down
   await files.getByText('Deleted (1)').click();
   await expect(boxOf(ana, 'Logo.svg')).toContainText('It can be restored for 30 more days');
   await files.getByRole('button', { name: 'Restore Logo.svg' }).click();
+  await files.getByText('Advanced').click();
   await files.getByLabel('A file is safe once').selectOption('This device');
   await expect(boxOf(ana, 'Logo.svg')).toContainText('Safe: on this device');
   expect(await asksBeforeClosing(ana)).toBe(false);

@@ -104,7 +104,7 @@ export const lockPlants = [
     ],
   ),
   plant('lock7-only-before', 'only `before` is looked at, not who has signed', access, [
-    'if (follows && lock.signer === first.signer)',
+    'if (follows && isByAdmin(lock, [...line.values()]))',
     'if (follows)',
   ]),
   plant('lock7-signer-believed', 'a lock is by the signer that it names', records, [

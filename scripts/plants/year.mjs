@@ -78,4 +78,25 @@ export const yearPlants = [
     'src/space/locks/lock-context.ts',
     ['bytes instanceof Uint8Array', 'false'],
   ),
+  plant(
+    'rival-root-readmits',
+    0,
+    'following another admin’s root lets a removed device back in',
+    'src/space/locks/rivals.ts',
+    ['writers?.has(key) === false', 'false'],
+  ),
+  plant(
+    'pointer-not-renewed',
+    0,
+    'a recovery code keeps the link from before a lock',
+    'src/space/recovery/codes.ts',
+    ['under === this.#under && ', ''],
+  ),
+  plant(
+    'code-outlives-removal',
+    0,
+    'a removed person’s recovery code gets the new key',
+    'src/space/recovery/codes.ts',
+    ['writers.has(device) === false', 'writers.size === 0'],
+  ),
 ];

@@ -165,10 +165,13 @@ export class Exchange {
 
   // ── Uploading ─────────────────────────────────────────────────────────────────────────────────────────────
 
-  /** Uploads what the disk has and the mailbox lacked at the last fetch. */
-  *upload(): Steps<MailboxFailure | undefined> {
+  /** Uploads what the disk has and the mailbox lacked at the last fetch; with `upTo`, nothing later than that. */
+  *upload(upTo?: ReadonlyVectorClock): Steps<MailboxFailure | undefined> {
     const { owner } = yield* wait(this.#ports.uploadKey(this.#keys.name));
-    const parts = inParts(yield* this.#select(this.#reliableRuns(), false));
+    const lacking = yield* this.#select(this.#reliableRuns(), false);
+    const parts = inParts(
+      upTo ? lacking.filter(({ replicaId, sequence }) => sequence < (upTo.get(replicaId) ?? 0)) : lacking,
+    );
     // A first part reserves the room for a lock.
     if (parts.length === 0 && !this.#parts.some(part => part.owner === owner)) parts.push([]);
     for (const batches of parts) {

@@ -5,10 +5,11 @@
  */
 import { mailboxLockBytesMax } from '../base/limits.ts';
 import type { Batch } from '../sync/batch.ts';
-import { mailboxKeysOf } from './keys.ts';
-import { failureOf, isFull, putPart } from './parts.ts';
+import { mailboxKeysOf, type MailboxKeys } from './keys.ts';
+import { failureOf, isFull, openPart, putPart } from './parts.ts';
 import { wait, type MailboxFailure, type MailboxPorts, type Steps } from './ports.ts';
 import { FileParts } from './file-parts.ts';
+import type { Part } from './messages.ts';
 
 export interface EarlierKey {
   readonly storageKey: Uint8Array;
@@ -16,6 +17,8 @@ export interface EarlierKey {
   readonly records: readonly Batch[];
   /** Somebody may still come with this key, so the lock is left even in an empty mailbox. */
   readonly isExpected: boolean;
+  /** Another admin may have left a lock there that this device does not know (LOCK28). */
+  readonly mayHaveRivals: boolean;
 }
 
 /** What a lock part needs beside its batches, with room for their clocks. */
@@ -29,6 +32,7 @@ export class Handover {
   readonly #refreshed = new Set<string>();
   /** The mailboxes that hold changes which only their absent uploaders can withdraw. */
   readonly #withLeftovers = new Set<string>();
+  readonly #readLocks = new Set<string>();
 
   constructor(ports: MailboxPorts) {
     this.#ports = ports;
@@ -58,7 +62,25 @@ export class Handover {
     if (!isRefused) this.state = 'done';
   }
 
-  *#leaveIn({ storageKey, records, isExpected }: EarlierKey): Steps<MailboxFailure | 'unchanged' | 'stored'> {
+  *#hearLocks(keys: MailboxKeys, parts: readonly Part[]): Steps<void> {
+    const known = parts.flatMap(({ id, isLock }) => (isLock && !this.#readLocks.has(id) ? [] : id));
+    if (known.length === parts.length) return;
+    const reply = yield* wait(
+      this.#ports.request({ type: 'fetch', token: keys.token, isVisit: false, wantsBytes: true, known }),
+    );
+    for (const { id, owner, isLock, bytes } of reply.type === 'parts' ? reply.parts : []) {
+      if (bytes === undefined || !isLock) continue;
+      this.#readLocks.add(id);
+      yield* wait(this.#ports.hearLocks((yield* openPart(this.#ports, keys, owner, bytes)).batches));
+    }
+  }
+
+  *#leaveIn({
+    storageKey,
+    records,
+    isExpected,
+    mayHaveRivals,
+  }: EarlierKey): Steps<MailboxFailure | 'unchanged' | 'stored'> {
     const ports = this.#ports;
     const keys = mailboxKeysOf(ports.crypto, storageKey);
     const { name, token } = keys;
@@ -66,6 +88,7 @@ export class Handover {
       ports.request({ type: 'fetch', token, isVisit: false, wantsBytes: false, known: [] }),
     );
     if (reply.type !== 'parts') return failureOf(reply);
+    if (mayHaveRivals) yield* this.#hearLocks(keys, reply.parts);
     const data = reply.parts.filter(({ isLock }) => !isLock);
     this.#withLeftovers.delete(name);
     if (data.length === 0 && !isExpected) return 'unchanged';
@@ -85,6 +108,7 @@ export class Handover {
     });
     if (typeof put === 'string') return put;
     this.#refreshed.add(name);
+    this.#readLocks.add(put.id);
     return 'stored';
   }
 }

@@ -17,6 +17,7 @@ export const words = {
   find: 'Find a file by name',
   more: (count: number): string => `Show ${String(count)} more`,
   deletedTitle: (count: number): string => `Deleted (${String(count)})`,
+  advanced: 'Advanced',
   setting: 'Copies in this space',
   copies: 'Keep each file on',
   copiesOptions: [

@@ -141,9 +141,13 @@ class WsFiles extends LitElement {
         <summary>${words.deletedTitle(deleted.length)}</summary>
         ${this.#list(deleted)}
       </details>
-      <h3>${words.setting}</h3>
-      ${this.#choice(files, 'copies', words.copiesOptions)} ${this.#choice(files, 'safe', words.safeOptions)}
-      <p class="quiet">${words.aboutSafe[files.policy.safe]}</p>
+      <details>
+        <summary>${words.advanced}</summary>
+        <h3>${words.setting}</h3>
+        ${this.#choice(files, 'copies', words.copiesOptions)}
+        ${this.#choice(files, 'safe', words.safeOptions)}
+        <p class="quiet">${words.aboutSafe[files.policy.safe]}</p>
+      </details>
       <p class="quiet">${words.notInBackups}</p>`;
   }
 

@@ -135,10 +135,19 @@ export const words = {
     busy: 'Changing access…',
   },
 
+  admin: {
+    title: (name: string): string => `Make ${name} an admin?`,
+    about: (name: string): string =>
+      `${name} can then remove people, you included, end links and make other admins. It ends only when ${name} is removed.`,
+    yes: 'Make an admin',
+    done: (name: string): string => `${name} is an admin, as soon as this change reaches them.`,
+    refused: 'That didn’t work: access to this space has just changed.',
+  },
+
   notFounder: {
     title: (founder: string): string => `Only ${founder} can do this`,
     about: (founder: string): string =>
-      `Only the device that started this space can remove people and end links. Ask ${founder} to do it there.`,
+      `Only an admin’s device can remove people and end links. Ask ${founder} to do it there.`,
     lost: 'If that device is lost for good, you can go on without it. Each of the others is asked whether they go along.',
     without: (founder: string | undefined): string =>
       `Go on without ${founder === undefined ? 'that' : `${founder}’s`} device…`,
@@ -200,7 +209,7 @@ export const words = {
     goAlong: 'Go along?',
     without: (names: readonly string[]): string => `Without: ${names.join(', ')}.`,
     caution: (name: string): string =>
-      `Anyone here can ask this, under any name, so check with ${name} first. If you go along, only that device can remove people, and those left out get no more of your changes.`,
+      `Anyone here can ask this, under any name, so check with ${name} first. If you go along, that device decides who can remove people, and those left out get no more of your changes.`,
     yes: 'Go along',
     no: 'Not me',
     /** `name`: undefined if this device did it. */

@@ -17,6 +17,7 @@ import { knownName } from './names.ts';
 import { makeLock } from './new-lock.ts';
 import { words as all } from './words.ts';
 import { styles } from './ws-access.styles.ts';
+import { isAdmin } from './admins.ts';
 
 const words = all.access;
 
@@ -84,21 +85,21 @@ export class WsAccess extends LitElement {
     const { locks, hasFailed } = this.#locks;
     const says = (text: string): TemplateResult => html`<p>${text}</p>`;
     if (locks === undefined) return hasFailed && this.#link === '' ? says(all.failed) : nothing;
-    const { leftOut, lock, isFounder, founder, role } = locks.state;
+    const { leftOut, lock, founder, role } = locks.state;
+    const mayLock = isAdmin(session, locks.state);
     if (leftOut !== undefined) return says(words.leftOut(nameOf(leftOut.name)));
     if (this.#link !== '') return nothing;
     if (lock?.isSeveral === true) return says(words.several);
     if (session.awaitedSince !== undefined || role !== 'writer') return says(words.notYet);
     if (this.#isUnchosen) return says(words.choose);
-    if (!isFounder && founder !== undefined)
-      return says(words.ask(knownName(session, founder) ?? all.founder));
+    if (!mayLock && founder !== undefined) return says(words.ask(knownName(session, founder) ?? all.founder));
     const allow = (): void => {
-      if (isFounder) void this.#allowReading(session, locks);
+      if (mayLock) void this.#allowReading(session, locks);
       else tell(this, 'lock-asked', { type: 'reading' });
     };
     return html`${says(words.needsLock)}
       <button type="button" class="button primary" aria-disabled=${this.isLocking} @click=${allow}>
-        ${this.isLocking ? all.newLock.busy : isFounder ? words.allow : words.allowAsOffer}
+        ${this.isLocking ? all.newLock.busy : mayLock ? words.allow : words.allowAsOffer}
       </button>
       <p class="failure">${this.failure}</p>`;
   }

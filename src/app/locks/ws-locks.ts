@@ -19,6 +19,7 @@ import { styles } from './ws-locks.styles.ts';
 import './ws-new-lock.ts';
 import './ws-unshared.ts';
 import type { LockQuestion, WsNewLock } from './ws-new-lock.ts';
+import { askToMakeAdmin, type AdminQuestion } from './admins.ts';
 
 const words = all.notices;
 /** A link is mostly confirmed with the first device that is met. */
@@ -55,7 +56,8 @@ export class WsLocks extends LitElement {
     });
   }
 
-  async #ask(question: LockQuestion): Promise<void> {
+  async #ask(question: LockQuestion | AdminQuestion): Promise<void> {
+    if (question.type === 'admin') return this.session && askToMakeAdmin(this, this.session, question);
     await this.updateComplete;
     await this.dialog.ask(question);
   }

@@ -1,6 +1,6 @@
 /**
- * The dialog for a new lock: what it does, what it cannot, and who stays. On a device that is not
- * the founder's it first says so; going on from there makes an offer.
+ * The dialog for a new lock: what it does, what it cannot, and who stays. On a device that is no
+ * admin it first says so; going on from there makes an offer.
  */
 import { LitElement, html, nothing, type TemplateResult } from 'lit';
 import { customElement, property, query, state } from 'lit/decorators.js';
@@ -15,7 +15,7 @@ import { Following } from '../../ui/following.ts';
 import { tell } from '../../ui/tell.ts';
 import { filesIfAny } from '../attachments/entrance.ts';
 import { load } from '../chunks.ts';
-import { knownName } from './names.ts';
+import { knownName, namesOf } from './names.ts';
 import { factsOf, listedOf } from './device-facts.ts';
 import { makeLock } from './new-lock.ts';
 import {
@@ -29,6 +29,7 @@ import {
 import { words as all } from './words.ts';
 import { styles } from './ws-new-lock.styles.ts';
 import { showModal } from '../../ui/back.ts';
+import { isAdmin, type AdminQuestion } from './admins.ts';
 
 const words = all.newLock;
 
@@ -78,9 +79,9 @@ export class WsNewLock extends LitElement {
     if (session === undefined || locks === undefined || this.step === 'locking') return;
     const asked = { session, locks, question };
     this.asked = asked;
-    const { isFounder, founder, role } = locks.state;
+    const { founder, role } = locks.state;
     const isAlone = role === 'entering' && session.group.isRestored;
-    if (isFounder || isAlone || (founder === undefined && question.type !== 'remove'))
+    if (isAdmin(session, locks.state) || isAlone || (founder === undefined && question.type !== 'remove'))
       void this.#choose(asked);
     else this.step = 'not-founder';
     await this.updateComplete;
@@ -194,12 +195,13 @@ export class WsNewLock extends LitElement {
     const { founder } = locks.state;
     const name = knownName(session, founder);
     const isOld = founder === undefined;
+    const admins = locks.state.admins && namesOf(session, locks.state.admins).join(' or ');
     const goOn = (): void => {
       void this.#choose(asked);
       this.dialog.focus();
     };
-    return html`<h2 id="title">${isOld ? said.oldTitle : said.title(name ?? all.founder)}</h2>
-      <p id="about">${isOld ? said.old : said.about(name ?? all.founder)}</p>
+    return html`<h2 id="title">${isOld ? said.oldTitle : said.title(admins ?? name ?? all.founder)}</h2>
+      <p id="about">${isOld ? said.old : said.about(admins ?? name ?? all.founder)}</p>
       ${isOld ? nothing : html`<p class="quiet">${said.lost}</p>`}
       <div class="choices">
         <button type="button" class="button ${isOld ? '' : 'quiet'}" @click=${goOn}>
@@ -213,7 +215,8 @@ export class WsNewLock extends LitElement {
     const { session, locks, question } = asked;
     const { rows } = this;
     const [staying, open] = [this.#those(true), this.#those(undefined)];
-    const { isFounder } = locks.state;
+    const removesAdmin = this.#those(false).some(one => locks.state.admins?.includes(one));
+    const isFollowed = locks.state.isFounder || (isAdmin(session, locks.state) && !removesAdmin);
     const lost = lostFounder(asked);
     const [title, about, yes] = wordsOf(question);
     const isLocking = this.step === 'locking';
@@ -235,7 +238,7 @@ export class WsNewLock extends LitElement {
         ${lost === undefined ? title : all.notFounder.withoutTitle(knownName(session, lost))}
       </h2>
       <p id="about">${about}</p>
-      ${isFounder ? nothing : html`<p>${words.offer} ${hasCopy ? words.offerCopy : ''}</p>`}
+      ${isFollowed ? nothing : html`<p>${words.offer} ${hasCopy ? words.offerCopy : ''}</p>`}
       <fieldset ?disabled=${isLocking}>
         <legend>${words.stays}</legend>
         <div class="devices">
@@ -265,7 +268,7 @@ export class WsNewLock extends LitElement {
           ?disabled=${isLocking || rows === undefined || keepsRemoved || open.length > 0}
           @click=${() => void this.#lock(asked)}
         >
-          <span>${isFounder ? yes : words.offerYes}</span>
+          <span>${isFollowed ? yes : words.offerYes}</span>
         </button>
       </div>`;
   }
@@ -299,8 +302,8 @@ export class WsNewLock extends LitElement {
 }
 
 /** The founder's device, if the lock is made without it. */
-function lostFounder({ locks: { state } }: Asked): DeviceId | undefined {
-  return state.isFounder ? undefined : state.founder;
+function lostFounder({ session, locks: { state } }: Asked): DeviceId | undefined {
+  return isAdmin(session, state) ? undefined : state.founder;
 }
 
 function wordsOf(question: LockQuestion): readonly [title: string, about: string, yes: string] {
@@ -323,6 +326,6 @@ declare global {
   }
   interface HTMLElementEventMap {
     /** Load the locks' screens before telling it. */
-    'lock-asked': CustomEvent<LockQuestion>;
+    'lock-asked': CustomEvent<LockQuestion | AdminQuestion>;
   }
 }

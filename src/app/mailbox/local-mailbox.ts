@@ -42,6 +42,12 @@ export class LocalMailbox extends MailboxService implements MailboxSession {
     };
     this.subscribe(noteStatus);
     noteStatus();
+    // People shows the admins, also before the first lock.
+    const loadAdmins = (): void => {
+      if (session.catalogue.document.root.has('grants')) runtime.locks.load().catch(console.warn);
+    };
+    session.catalogue.subscribe(loadAdmins);
+    loadAdmins();
     markNews(runtime.spaceId, false);
     void this.sync().then(() => this.#visitOthersIn(othersMs.first));
   }

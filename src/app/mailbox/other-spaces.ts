@@ -8,24 +8,21 @@ import { mailboxKeysOf } from '../../mailbox/keys.ts';
 import type { Replica } from '../../replica/replica.ts';
 import type { Network } from '../../space/runtime/platform.ts';
 import { RenewableMesh } from '../../space/runtime/renewable-mesh.ts';
-import { SpaceRuntime } from '../../space/runtime/space-runtime.ts';
+import type { SpaceRuntime } from '../../space/runtime/space-runtime.ts';
 import { MailboxService } from '../../space/services/mailbox.ts';
-import { Courier } from '../../space/tab/courier.ts';
-import workerUrl from '../../space/tab/courier.worker.ts?worker&url';
-import { claimSlot, type Slot } from '../../space/tab/slot.ts';
-import { openTabPlatform, readSpace } from '../../space/tab/tab-platform.ts';
+import { claimSlot } from '../../space/tab/slot.ts';
+import { readSpace } from '../../space/tab/tab-platform.ts';
 import { until, within } from '../../space/until.ts';
 import { requestOf } from '../../space/web/mailbox-http.ts';
 import { webSystem } from '../../space/web/system.ts';
-import { publicKeysOf } from '../../storage/indexeddb/device-keys.ts';
 import { ProfileStore, type SpaceRecord } from '../../storage/indexeddb/profile-store.ts';
 import { isEmpty } from '../../storage/store.ts';
 import { nobleCrypto } from '../../sync/crypto.ts';
-import { scriptUrl } from '../../ui/trusted.ts';
-import { adapters, load } from '../chunks.ts';
+import { load } from '../chunks.ts';
 import { pageServers } from '../session/page-servers.ts';
 import { markNews } from '../session/space-news.ts';
 import { setVisitMark, visitMarkOf } from './visit-marks.ts';
+import { openUnseen } from './unseen-space.ts';
 
 /** A visit that is still changing keys after this long gives up, and the next tries again. */
 const rekeyWithinMs = 10_000;
@@ -66,10 +63,15 @@ async function visitIfDue(profiles: ProfileStore, record: SpaceRecord): Promise<
   const slot = await claimSlot(spaceId);
   try {
     if (slot?.number !== 0) return;
-    const runtime = await open(profiles, (await profiles.space(spaceId)) ?? record, slot);
-    const partIds = runtime && (await exchange(runtime).finally(() => runtime.close()));
-    if (partIds !== undefined && runtime?.replica.status().whole === true)
-      setVisitMark(spaceId, markOf(partIds));
+    const stored = await readSpace(spaceId, 'resume');
+    // A copy that the browser has lost is for its person to see.
+    if (isEmpty(stored)) return;
+    const runtime = await openUnseen(
+      { profiles, record: (await profiles.space(spaceId)) ?? record, slot, stored },
+      noNetwork,
+    );
+    const partIds = await exchange(runtime).finally(() => runtime.close());
+    if (partIds !== undefined && runtime.replica.status().whole) setVisitMark(spaceId, markOf(partIds));
   } finally {
     slot?.release();
   }
@@ -84,32 +86,6 @@ async function partIdsOf(record: SpaceRecord): Promise<string[]> {
     if (reply.type === 'parts' && reply.parts.length > 0) return reply.parts.map(({ id }) => id);
   }
   return [];
-}
-
-async function open(
-  profiles: ProfileStore,
-  record: SpaceRecord,
-  slot: Slot,
-): Promise<SpaceRuntime | undefined> {
-  const [{ documentEngine }, keys, profile, stored] = await Promise.all([
-    load.documentEngine(),
-    profiles.deviceKeys(),
-    profiles.profile(),
-    readSpace(record.spaceId, 'resume'),
-  ]);
-  // A copy that the browser has lost is for its person to see.
-  if (isEmpty(stored) || profile === undefined) return undefined;
-  const storage = { profiles, keys, device: await publicKeysOf(keys), record, slot, stored };
-  const courier = new Courier(() => new Worker(scriptUrl(workerUrl), { type: 'module' }));
-  courier.begin();
-  return SpaceRuntime.open(
-    await openTabPlatform(storage, { courier, network: noNetwork(), load: adapters }),
-    {
-      profile,
-      replica: { documents: documentEngine },
-      reopensInPlace: reason => reason === 'key-changed',
-    },
-  );
 }
 
 /** Resolves with the mailbox's parts, if nothing is left to do. */

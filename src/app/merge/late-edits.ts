@@ -1,19 +1,15 @@
 /** Review's entries for what a removed device wrote after its removal. Loaded only if there is any. */
 import type { DeviceId } from '../../base/ids.ts';
-import type { Replica } from '../../replica/replica.ts';
 import { readWholeLog } from '../../space/backup/whole-log.ts';
 import { lateEditsOf, type LateEdit } from '../../space/locks/late-edits.ts';
-import type { Watched } from '../../space/until.ts';
 import { addToReview, closeEntry, readReview, type ReviewEntry } from '../../workspace/model/review.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 
 const shownMax = 600;
 
 async function read(session: SpaceSession, device: DeviceId): Promise<LateEdit[]> {
-  const { driver, replica } = session as SpaceSession & {
-    readonly driver: Watched;
-    readonly replica: Replica;
-  };
+  if (session.runtime === undefined) return [];
+  const { driver, replica } = session.runtime;
   await readWholeLog(driver, replica);
   return lateEditsOf(replica, session.spaceId, session.catalogue.document, device);
 }

@@ -4,7 +4,8 @@ export const words = {
   same: {
     title: (name: string): string => `Is ${name}’s device yours, too?`,
     confirmed: 'Yes. Both devices are yours.',
-    about: 'Then you can cancel on one device what you booked on the other.',
+    about:
+      'Then you can cancel on one device what you booked on the other. If one can remove people, both can.',
     next: 'Now open Peerloom on that device and press Yes.',
     close: 'Close',
     no: 'No',
@@ -31,7 +32,7 @@ export const words = {
   asked: {
     label: 'Is this you, too?',
     /** After the name of the device. */
-    says: 'asks from another device: Are you the same person? If so, you can cancel on one device what you booked on the other.',
+    says: 'asks from another device: Are you the same person? If so, you can cancel on one device what you booked on the other. If one can remove people, both can.',
     no: 'No',
     yes: 'Yes, that’s me',
   },

@@ -14,6 +14,8 @@ export const words = {
   follow: 'Follow',
   following: 'Following',
   followOne: (name: string): string => `Follow ${name}`,
+  makeAdmin: 'Make an admin…',
+  admin: 'Admin ·',
   isMe: 'This is me too…',
   isLost: 'This device is lost…',
   looking: 'Looking for the others…',

@@ -93,6 +93,7 @@ export class WsPeople extends LitElement {
               <p class="name">${name}</p>`
       }
       <p class="line ${best?.state ?? 'gone'}">
+        ${this.view?.lock?.admins?.includes(device.key as DeviceId) === true ? words.admin : nothing}
         ${reads(device, this.view?.lock) ? words.standing.reads(isGone(device)) : this.#line(device)}
       </p>
       <div class="acts">${this.#follow(device, name)} ${this.#menu(device, name)}</div>
@@ -121,18 +122,24 @@ export class WsPeople extends LitElement {
   #menu(device: DeviceView, name: string): TemplateResult | typeof nothing {
     const { key, isOurs, canTakeOut } = device;
     if (this.view?.isReader === true) return nothing;
-    const remove = async (): Promise<void> => {
+    const ask = async (type: 'remove' | 'admin'): Promise<void> => {
       await load.locks();
-      tell(this, 'lock-asked', { type: 'remove', device: key as DeviceId, name });
+      tell(this, 'lock-asked', { type, device: key as DeviceId, name });
     };
     const item = (label: string, type: 'same' | 'lost') => ({
       label,
       run: () => tell(this, 'person-asked', { type, device: key as DeviceId, name }),
     });
+    const { isFounder, admins = [] } = this.session?.runtime?.locks.state ?? {};
+    const canPromote =
+      (isFounder === true || admins.some(one => one === this.session?.deviceId)) &&
+      !admins.includes(key as DeviceId) &&
+      !reads(device, this.view?.lock);
     const items = [
+      ...(canPromote ? [{ label: words.makeAdmin, run: () => void ask('admin') }] : []),
       ...(isOurs || reads(device, this.view?.lock) ? [] : [item(words.isMe, 'same')]),
       ...(canTakeOut ? [item(words.isLost, 'lost')] : []),
-      { label: words.standing.remove, removes: true, run: () => void remove() },
+      { label: words.standing.remove, removes: true, run: () => void ask('remove') },
     ];
     return html`<ws-menu label=${words.more(name)} .items=${items}>${icons.more}</ws-menu>`;
   }

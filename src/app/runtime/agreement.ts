@@ -1,7 +1,147 @@
-/** The part of the space's group that is loaded once people can write on the page: one chunk. */
-export { DecidedWishes } from '../../bookings/decided-wishes.ts';
-export { KnownDecisions } from '../../bookings/known-decisions.ts';
-export { BookingService } from '../../space/services/bookings.ts';
-export { GroupService } from '../../space/services/group.ts';
-export { restoreMarkOf, setRestored } from './restored.ts';
-export { Takeover } from '../../space/services/takeover.ts';
+/** The services behind `LocalGroup`, once their code is loaded. */
+import { toHex } from '../../base/bytes.ts';
+import type { DeviceId } from '../../base/ids.ts';
+import { DecidedWishes } from '../../bookings/decided-wishes.ts';
+import { KnownDecisions } from '../../bookings/known-decisions.ts';
+import type { GroupClient } from '../../replica/group/client.ts';
+import { personAndReleaseKeys } from '../../replica/group/person-keys.ts';
+import type { SpaceRuntime } from '../../space/runtime/space-runtime.ts';
+import { BookingService } from '../../space/services/bookings.ts';
+import { GroupService } from '../../space/services/group.ts';
+import { Takeover } from '../../space/services/takeover.ts';
+import { load } from '../chunks.ts';
+import type { PersonBook } from '../people/person-book.ts';
+import type { ValuesSession } from '../session/document-session.ts';
+import { restoreMarkOf, setRestored } from '../session/restored.ts';
+
+/** A place that takes longer to arrive is handed back (src/bookings/places-alike.ts). */
+const takenWithinMs = 30_000;
+/** A decision is on the disk a moment later. */
+const storedSoonMs = 50;
+
+export class JoinedGroup {
+  readonly group: GroupService;
+  readonly decided: DecidedWishes;
+  readonly known: KnownDecisions;
+  readonly takeover: Takeover;
+  persons: PersonBook | undefined;
+  readonly #runtime: SpaceRuntime;
+  readonly #catalogue: ValuesSession;
+  readonly #subscribers: Iterable<() => void>;
+  readonly #sessionChanged: () => void;
+  readonly #heldUntilMs = new Map<string, number>();
+  #founderKey: string | undefined;
+  #isNotifying = false;
+  #soon: ReturnType<typeof setTimeout> | undefined;
+
+  constructor(
+    runtime: SpaceRuntime,
+    catalogue: ValuesSession,
+    subscribers: Iterable<() => void>,
+    sessionChanged: () => void,
+  ) {
+    this.#runtime = runtime;
+    this.#catalogue = catalogue;
+    this.#subscribers = subscribers;
+    this.#sessionChanged = sessionChanged;
+    const member = () => runtime.replica.group;
+    const group = (this.group = new GroupService(runtime));
+    const [bookings, { record }] = [new BookingService(runtime, group), group.decisions];
+    this.decided = new DecidedWishes(member, () => this.#notifySoon());
+    this.known = new KnownDecisions({
+      decided: this.decided,
+      group: member,
+      record: () => record,
+      desk: () => bookings.desk,
+    });
+    this.takeover = new Takeover(runtime, group, bookings, restoreMarkOf(runtime.spaceId));
+    for (const source of [group, runtime.documents.valuesOf(record.documentId)])
+      source.subscribe(() => this.#notify());
+    catalogue.subscribe(() => queueMicrotask(() => this.#lookForPersons()));
+    runtime.use({
+      attach: () => {
+        this.persons = undefined;
+        this.#notify();
+      },
+    });
+    this.#notify();
+  }
+
+  /** Undefined on a reader. */
+  get client(): GroupClient | undefined {
+    return this.#runtime.replica.isReader ? undefined : this.group.client;
+  }
+  take(resource: string, done: (wish: string | undefined) => void): void {
+    const startedMs = performance.now();
+    this.group.client.take(resource, wish =>
+      done(performance.now() - startedMs < takenWithinMs ? wish : undefined),
+    );
+  }
+  heldUntilMs(wish: string): number | undefined {
+    const written = this.client?.heldUntilMs(wish);
+    if (written !== undefined) return written;
+    const forMs = this.#runtime.replica.group?.machine?.reservedForMs(wish);
+    if (forMs === undefined) return undefined;
+    // Computed once: the time left arrives in steps, but a time that people see should stand still.
+    const untilMs = this.#heldUntilMs.get(wish) ?? Date.now() + forMs;
+    this.#heldUntilMs.set(wish, untilMs);
+    return untilMs;
+  }
+  restored(): void {
+    setRestored(this.#runtime.spaceId, true);
+    this.#changed();
+  }
+
+  async loadPersons(): Promise<PersonBook | undefined> {
+    const [{ client }, { platform, spaceId }] = [this, this.#runtime];
+    if (client === undefined) return undefined;
+    const { PersonBook } = await load.persons();
+    this.persons ??= new PersonBook(
+      client,
+      this.#catalogue,
+      { ...platform.device, randomBytes: platform.randomBytes, spaceId },
+      () => this.#changed(),
+    );
+    await this.persons.look(this.#founderKey, this.#runtime.replica.gate?.access.writers);
+    return this.persons;
+  }
+  #lookForPersons(): void {
+    const { gate, group } = this.#runtime.replica;
+    const { root } = this.#catalogue.document;
+    this.#founderKey = group?.view().founderKey;
+    if (this.persons !== undefined) void this.persons.look(this.#founderKey, gate?.access.writers);
+    else if (
+      root.has('persons') ||
+      root.has('personQuestions') ||
+      this.client?.peekRange(personAndReleaseKeys, 1).length === 1
+    )
+      // If the chunk does not load, devices are shown without persons; the next change retries.
+      this.loadPersons().catch(() => undefined);
+  }
+  /** Where nobody has said whose devices are whose, the founder may release what others have. */
+  canRelease(device: DeviceId): boolean {
+    return (
+      this.persons?.canRelease(device) ?? this.#founderKey === toHex(this.#runtime.platform.device.deviceKey)
+    );
+  }
+
+  #changed(): void {
+    this.#sessionChanged();
+    this.#notify();
+  }
+  #notifySoon(): void {
+    this.#soon ??= setTimeout(() => {
+      this.#soon = undefined;
+      this.#notify();
+    }, storedSoonMs);
+  }
+  #notify(): void {
+    if (this.#isNotifying) return;
+    this.#isNotifying = true;
+    queueMicrotask(() => {
+      this.#isNotifying = false;
+      this.#lookForPersons();
+      for (const subscriber of this.#subscribers) subscriber();
+    });
+  }
+}

@@ -165,7 +165,7 @@ async function keysFor(
  */
 async function recordOf(route: Route | undefined, profiles: ProfileStore): Promise<SpaceRecord | undefined> {
   const spaces = await profiles.spaces();
-  if (route === undefined) return spaces[0];
+  if (route === undefined || location.hash.includes('/add/')) return spaces[0];
   const named = spaces.find(({ spaceId }) => isRouteOf(route, spaceId));
   if (named === undefined) throw new OpenFailure(route.type === 'document' ? 'not-here' : 'no-spaces');
   return named;

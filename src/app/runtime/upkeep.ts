@@ -120,6 +120,12 @@ export class Upkeep {
       .read(group.view()?.founderKey ?? access?.locks[0]?.signer, access?.writers)
       .then(isChanged => {
         if (isChanged) this.#changed();
+        if (isChanged) this.#shareRights().catch(console.error);
       });
+  }
+  /** An admin's own devices are admins. */
+  async #shareRights(): Promise<void> {
+    for (const device of this.persons.pairedWith(this.#session.deviceId))
+      await (await this.#session.locks()).addAdmin(device);
   }
 }

@@ -1,6 +1,6 @@
 /**
  * The current place, as the address bar shows it: `#/SPACE/DOCUMENT`, `#/home`, `#/settings` or, of
- * the settings, `#/settings/connection`.
+ * the settings, `#/settings/connection` and `#/settings/add/SECRET`, which adds this device to a person.
  * Like an invitation it stands behind the `#`, so that no server learns which document of which
  * space someone reads. A route names the space by the beginning of its id, which the device looks
  * up; no route contains the space's secret.
@@ -17,7 +17,7 @@ const spaceDigits = 12;
 /** `fragment` comes without its `#`. Undefined: it is no route, and perhaps an invitation. */
 export function parseRoute(fragment: string): Route | undefined {
   if (fragment === '/home') return { type: 'home' };
-  if (fragment === '/settings' || fragment === '/settings/connection') return { type: 'settings' };
+  if (/^\/settings(\/connection|\/add\/\w*)?$/.test(fragment)) return { type: 'settings' };
   const [empty, space, documentId, ...rest] = fragment.split('/');
   if (empty !== '' || space === undefined || documentId === undefined || rest.length > 0) return undefined;
   if (!/^[0-9a-f]{12}$/.test(space) || !isId(documentId)) return undefined;

@@ -18,6 +18,7 @@ import type { PastedTexts, NetworkSession, HallSession } from './network-session
 import type { StorageSession } from './storage-session.ts';
 import type { GroupSession } from './group-session.ts';
 import type { MergedPage, Merge } from './merge-session.ts';
+import type { SpaceRuntime } from '../../space/runtime/space-runtime.ts';
 
 /** One tab, ours included, as people see it. */
 export interface Person {
@@ -142,5 +143,7 @@ export interface SpaceSession {
   readonly mailbox?: MailboxSession | undefined;
   /** Loads its code, and looks into it. Never rejects. */
   loadMailbox?(): Promise<void>;
+  /** For features that run services of their own. */
+  readonly runtime?: SpaceRuntime;
   close(): void;
 }

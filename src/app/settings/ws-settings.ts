@@ -144,6 +144,10 @@ export class WsSettings extends LitElement {
     return html`<div class="sheet">
       <h2>${words.title}</h2>
       ${this.#profile(view.profile)} ${this.#themes()}
+      <section aria-labelledby="safety">
+        <h3 id="safety">${words.safety}</h3>
+        <ws-safety .session=${session} .view=${view}></ws-safety>
+      </section>
       <section aria-labelledby="backup">
         <h3 id="backup">${words.backup}</h3>
         <ws-storage .session=${session}></ws-storage>

@@ -55,6 +55,9 @@ export class PlainLocks implements Locks {
     this.show({ isMoving: true });
     return Promise.resolve({ ok: true });
   }
+  addAdmin(): Promise<boolean> {
+    return Promise.resolve(false);
+  }
   goOnSeparately(): void {
     this.show({ leftBehind: undefined });
   }

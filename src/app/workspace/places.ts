@@ -34,5 +34,6 @@ export function shownPlace(place: ScreenContext): TemplateResult {
 function settings({ session, status }: ScreenContext): TemplateResult {
   // The settings come with the tools.
   preload('tools', 'doctor', 'vault');
+  import('../safety/ws-safety.ts').catch(console.error);
   return html`<ws-settings .session=${session} .view=${status}></ws-settings>`;
 }

@@ -22,6 +22,7 @@ import './ws-shortcuts.ts';
 import type { WsExport } from '../files/ws-export.ts';
 import type { WsPalette } from './ws-palette.ts';
 import type { WsShortcuts } from './ws-shortcuts.ts';
+import { watchOwnCode } from '../safety/own-code.ts';
 
 /** Whether the target is a place where people write. */
 function isText(target: EventTarget | undefined): boolean {
@@ -63,6 +64,7 @@ export class WsTools extends LitElement {
   protected override updated(changed: PropertyValues<this>): void {
     if (!changed.has('session')) return;
     void this.session?.loadMailbox?.();
+    if (this.session?.runtime !== undefined) watchOwnCode(this.session.runtime, this);
     if (this.session !== undefined) watchVault(this.session, words => tell(this, 'remark-made', words));
     this.session?.storage.takeCarried()?.then(
       taken => tell(this, 'remark-made', takenSentence(taken)),

@@ -49,6 +49,7 @@ export interface RecordHost {
 const decidersKey = 'peerloom/deciders';
 /** A removed device may have written the highest epoch there is. */
 const epochsMax = 2 ** 32;
+const inForceRank = Number.MAX_SAFE_INTEGER;
 const signerDigits = 16;
 /** Entries per transaction, which keeps it far below its limit. */
 const entriesAtOnce = 200;
@@ -159,7 +160,16 @@ export class DecisionRecord {
     this.#read();
     const [latest, own] = [this.#latest, this.#epoch];
     if (latest === undefined || own === undefined || this.#compareEpochs(latest, own) <= 0) return undefined;
+    // Locks of earlier roots have no order here. Stopping by a guess could leave nobody who decides.
+    const [theirs, ours] = [latest, own].map(({ locksHash }) => this.#lockRanks.get(locksHash));
+    const isGuess = latest.locksHash !== own.locksHash && ours === undefined && theirs !== inForceRank;
+    if (isGuess && (theirs === undefined || latest.epoch <= own.epoch)) return undefined;
     return { epoch: latest.epoch % epochsMax, deciders: this.#latestDeciders?.devices ?? [] };
+  }
+  /** Undefined unless they are recorded. */
+  deciders(): readonly DeviceId[] | undefined {
+    this.#read();
+    return this.#latestDeciders?.devices;
   }
   get #latestDeciders(): Deciders | undefined {
     const deciders = this.#deciders;
@@ -323,11 +333,15 @@ export class DecisionRecord {
 
 function lockRanksOf(crypto: Crypto, gate: Gate | undefined): Map<string, number> {
   const ranks = new Map([['', 0]]);
-  for (const lock of gate?.records ?? [])
-    if (lock.type === 'lock')
-      ranks.set(
-        locksHashOf({ crypto, gate: { access: { locks: [lock], writers: new Set() } } }) ?? '',
-        1 + lock.older.length,
-      );
-  return ranks.set(locksHashOf({ crypto, gate }) ?? '', Number.MAX_SAFE_INTEGER);
+  const hashOf = (ids: readonly string[]): string =>
+    locksHashOf({
+      crypto,
+      gate: { access: { locks: ids.map(id => ({ signer: '', batch: { id } })), writers: new Set() } },
+    }) ?? '';
+  for (const lock of gate?.records ?? []) {
+    if (lock.type !== 'lock') continue;
+    ranks.set(hashOf([lock.batch.id]), 1 + lock.older.length);
+    if (lock.before.length > 1) ranks.set(hashOf(lock.before), 0.5 + lock.older.length);
+  }
+  return ranks.set(locksHashOf({ crypto, gate }) ?? '', inForceRank);
 }

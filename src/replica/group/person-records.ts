@@ -30,6 +30,11 @@ export type Statement =
   | { readonly type: 'released'; readonly wish: string; readonly who: string; readonly wallMs: number };
 const types = ['same', 'apart', 'released'] as const;
 
+/** A *same* whose nonce begins with this ties a device, its asker, to a recovery code. */
+export const codeNoncePrefix = 'c0dec0de';
+export const codeIn = (statement: Statement): DeviceId | undefined =>
+  statement.type === 'same' && statement.nonce.startsWith(codeNoncePrefix) ? statement.asked : undefined;
+
 export interface Signature {
   readonly deviceKey: Uint8Array;
   readonly signature: Uint8Array;

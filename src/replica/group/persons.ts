@@ -14,11 +14,12 @@
  * one that is not of the person does not begin to count when it is.
  */
 import { toHex } from '../../base/bytes.ts';
-import type { DeviceId, SpaceId } from '../../base/ids.ts';
+import { deviceIdOf, type DeviceId, type SpaceId } from '../../base/ids.ts';
 import type { Crypto } from '../../base/ports.ts';
 import type { Version } from '../../consensus/machine/commands.ts';
 import { personKeyOf } from './person-keys.ts';
 import {
+  codeIn,
   decodePersonRecord,
   messageOf,
   signersOf,
@@ -47,6 +48,8 @@ export type Question = Extract<Statement, { type: 'same' }> & { readonly id: str
 interface Thread {
   readonly id: string;
   readonly ends: readonly [DeviceId, DeviceId];
+  /** Its second end is a recovery code, and no device. */
+  readonly isToCode: boolean;
 }
 interface Cut {
   readonly device: DeviceId;
@@ -85,7 +88,8 @@ export class Persons {
       if (statement.type === 'apart' && by !== undefined) cuts.push({ ...statement, id, by, revision });
       if (statement.type !== 'same' || statement.asker === statement.asked) continue;
       const { asker, asked } = statement;
-      if (signers.has(asker) && signers.has(asked)) threads.push({ id, ends: [asker, asked] });
+      if (signers.has(asker) && signers.has(asked))
+        threads.push({ id, ends: [asker, asked], isToCode: codeIn(statement) !== undefined });
       else if (signers.has(asker)) questions.push({ ...statement, id });
     }
     this.questions = questions;
@@ -103,6 +107,13 @@ export class Persons {
   /** The devices of the person whose this one is; itself alone where nobody has said more. */
   of(device: DeviceId): readonly DeviceId[] {
     return this.#persons.get(device) ?? [device];
+  }
+  /** Those of its person that this very device has signed for. */
+  pairedWith(device: DeviceId): readonly DeviceId[] {
+    return this.of(device).filter(
+      other =>
+        other !== device && this.#threads.some(({ ends }) => ends.includes(device) && ends.includes(other)),
+    );
   }
   isSame(a: DeviceId, b: DeviceId): boolean {
     return this.of(a).includes(b);
@@ -131,7 +142,7 @@ export class Persons {
   #tiedTo(end: string): readonly DeviceId[] {
     const all = this.#tied.get(end);
     if (all === undefined) return [];
-    const devices = new Set(this.#threads.flatMap(({ ends }) => ends));
+    const devices = new Set(this.#threads.flatMap(({ ends, isToCode }) => (isToCode ? ends[0] : ends)));
     return [...devices].filter(device => all.has(device)).sort();
   }
   #cut({ id, device, ended, by }: Cut): void {
@@ -183,7 +194,10 @@ function readSigned(value: Uint8Array, readable: Readable): SignedStatement | un
   if (!decoded.ok) return undefined;
   const { statement, signatures } = decoded.value;
   const message = messageOf(crypto, spaceId, statement);
-  const counting = signatures.filter(({ deviceKey }) => writers?.has(toHex(deviceKey)) !== false);
+  const counting = signatures.filter(
+    ({ deviceKey }) =>
+      writers?.has(toHex(deviceKey)) !== false || deviceIdOf(crypto, deviceKey) === codeIn(statement),
+  );
   const signers = signersOf(crypto, message, counting, holds);
   return { id: statementIdOf(message), statement, signers };
 }

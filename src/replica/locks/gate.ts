@@ -15,6 +15,7 @@ import type { Batch, RecordBody } from '../../sync/batch.ts';
 import {
   accessOf,
   idsOf,
+  isByAdmin,
   isUnder,
   lineOf,
   rootOf,
@@ -254,7 +255,7 @@ export class Gate {
     if (record.type === 'lock') {
       if (record.before.length === 0) return rootOf(record) === rootIn(this.#secret);
       const isInLine = (id: BatchId) => this.#records.get(id)?.type === 'lock';
-      return record.signer === this.#line[0]?.signer && record.before.every(isInLine);
+      return isByAdmin(record, this.#line) && record.before.every(isInLine);
     }
     if (record.type === 'entry') return links.has(record.link);
     return writers.has(record.signer) && isUnder(record.under, locks);

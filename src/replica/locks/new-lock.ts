@@ -5,7 +5,7 @@ import { lockNameBytesMax, olderKeysMax } from '../../base/limits.ts';
 import type { RecordBody } from '../../sync/batch.ts';
 import { idsOf, inForce, type LockChain } from '../../sync/locks/access.ts';
 import { makeLock, type Ciphers } from '../../sync/locks/lock-keys.ts';
-import { encodeRecord, type PublicKey } from '../../sync/locks/records.ts';
+import { encodeRecord, type Grant, type PublicKey } from '../../sync/locks/records.ts';
 import type { Replica } from '../replica.ts';
 
 export interface Writer {
@@ -43,8 +43,11 @@ export interface LockWish {
   readonly name: string;
   /** The other devices that stay. */
   readonly stay: readonly Writer[];
-  /** The locks that the device follows. If another device signed them, this is a first lock. */
+  /** The locks that the device follows. Unless it is their founder or has `grants`, this is a first lock. */
   readonly line: LockChain;
+  /** Set for an admin; empty if the locks list it as one. */
+  readonly grants?: readonly Grant[] | undefined;
+  readonly admins?: readonly PublicKey[];
   /** Every storage key that the device knows, the present one last. */
   readonly storageKeys: readonly Uint8Array[];
   /** As `LockPlan` has it. */
@@ -53,14 +56,15 @@ export interface LockWish {
 
 /** `chance`: `lockChanceBytes` random bytes. */
 export function newLock(ciphers: Ciphers, wish: LockWish, chance: Uint8Array): RecordBody {
-  const { own, line } = wish;
+  const { own, line, grants, admins } = wish;
   const signer = toHex(own.deviceKey);
-  const before = line[0]?.signer === signer ? idsOf(inForce(line)) : [];
+  const before = line[0]?.signer === signer || grants !== undefined ? idsOf(inForce(line)) : [];
   const older = new Map(wish.storageKeys.map(key => [toHex(key), key]));
   const plan = {
     signer,
     name: textUpTo(wish.name, lockNameBytesMax),
     before,
+    admins,
     devices: [
       { deviceKey: signer, sealingKey: own.sealingKey },
       ...wish.stay.filter(one => one.deviceKey !== signer),
@@ -68,5 +72,5 @@ export function newLock(ciphers: Ciphers, wish: LockWish, chance: Uint8Array): R
     older: [...older.values()].slice(-olderKeysMax),
     keptSecret: before.length === 0 ? wish.keptSecret : undefined,
   };
-  return encodeRecord(makeLock(ciphers, plan, chance));
+  return encodeRecord({ ...makeLock(ciphers, plan, chance), grants: grants ?? [] });
 }

@@ -9,6 +9,8 @@ import { feedBatches } from '../../space/backup/take-backup.ts';
 import { readWholeLog } from '../../space/backup/whole-log.ts';
 import { Attachments } from './attachments.ts';
 import { Bookings } from './bookings.ts';
+import { pairedDevice } from './newcomers.ts';
+import { Rights } from './rights.ts';
 
 const people = 'Ana Bo Cy Dev Eli Fay Gus Hal Ida Jo Kim Lou'.split(' ');
 const dayMs = 24 * 3_600_000;
@@ -29,6 +31,7 @@ export class Club {
   readonly #checkers: Checkers;
   readonly #attachments: Attachments;
   readonly #bookings: Bookings;
+  readonly #rights: Rights;
   readonly #backups = new Map<Member, Backup>();
   readonly #paired: (readonly [Member, Member])[] = [];
   /** The features that were used since everybody was last away. */
@@ -45,6 +48,7 @@ export class Club {
     const count = (name: string): void => this.#count(name);
     this.#checkers = new Checkers(world, count);
     this.#attachments = new Attachments(world, count);
+    this.#rights = new Rights(world, count);
     this.#bookings = new Bookings(world, count);
     this.founder = new Member(world, 'Ana');
     this.#members = [this.founder];
@@ -92,6 +96,7 @@ export class Club {
       this.#checkers.convergence(this.founder, staying());
       this.#bookings.convergence(staying());
     });
+    await this.#rights.endedCodes(this.founder);
   }
 
   async #found(founder: Member): Promise<void> {
@@ -203,9 +208,46 @@ export class Club {
         announce(`${name}’s device is lost, and its backup is restored`);
         return this.#restore(member, choice);
       case 'replaceFounder':
-        if (member === this.founder || !(await this.#canSucceed(member))) return;
+        if (member === this.founder || !(await this.#isCurrent(member))) return;
         announce(`${name} goes on without ${this.founder.name}`);
         return this.#succeed(member, choice);
+      case 'addDevice': {
+        if (this.#members.length > people.length || !(await this.#isCurrent(member))) return;
+        announce(`${name} adds a phone`);
+        const phone = await pairedDevice(this.#world, member);
+        if (phone === undefined) return;
+        this.#members.push(phone);
+        this.#paired.push([member, phone]);
+        return this.#world.sleep(1000);
+      }
+      case 'printCode':
+        announce(`${name} prints a recovery code`);
+        await this.#rights.printCode(member);
+        return;
+      case 'recover': {
+        if (!(await this.#isCurrent(member))) return;
+        announce(`${name}’s device is wiped if its recovery code is said to work`);
+        const device = await this.#rights.recover(member);
+        if (device === undefined) return;
+        this.#members.push(device);
+        if (member === this.founder) this.#handOver(device);
+        return this.#lose(member);
+      }
+      case 'twoAdmins': {
+        const { founder } = this;
+        if (member === founder || founder.isFull || !(await this.#isCurrent(member))) return;
+        const others = this.#members.filter(one => one !== member && one !== founder);
+        const gone = [others[choice % (others.length + 1)], others[(choice >> 3) % (others.length + 1)]];
+        announce(
+          `${founder.name} and ${name}, apart, remove ${gone.map(one => one?.name ?? 'nobody').join(' and ')}`,
+        );
+        const link = founder.runtime.locks.link('read');
+        if (!(await this.#rights.lockApart(founder, member, gone))) return;
+        if (link !== undefined) this.#endedLinks.push(link);
+        this.#handOver(choice % 2 === 0 ? founder : member);
+        // Two locks at once allow no link.
+        return this.#lock(undefined, choice);
+      }
       case 'hostDown':
         host.isDown = !host.isDown;
         announce(`mailboxes are ${host.isDown ? 'down' : 'back'}`);
@@ -265,11 +307,11 @@ export class Club {
     this.#bookings.restored(original, restored);
     if (!isFounder) await this.#lose(original);
     // Otherwise the founder finds the device again.
-    else if (await this.#canSucceed(restored)) await this.#succeed(restored, choice);
+    else if (await this.#isCurrent(restored)) await this.#succeed(restored, choice);
   }
 
-  /** The club has one line of locks at a time: `locks` simulates rival ones. */
-  async #canSucceed(member: Member): Promise<boolean> {
+  /** Whether it writes under the latest lock. */
+  async #isCurrent(member: Member): Promise<boolean> {
     await member.visit();
     await this.#world.sleep(2000);
     const { role, isMoving, leftOut } = member.runtime.locks.state;
@@ -279,9 +321,12 @@ export class Club {
   async #succeed(successor: Member, choice: number): Promise<void> {
     const former = this.founder;
     await this.#lose(former);
+    this.#handOver(successor);
+    await this.#lock(former, choice);
+  }
+  #handOver(successor: Member): void {
     this.founder = successor;
     this.#checkers.isFounderReplaced = true;
-    await this.#lock(former, choice);
   }
 
   async #everybodyLeaves(days: number): Promise<void> {
@@ -322,7 +367,7 @@ export class Club {
     this.#checkers.unseenGuests(founder, listed);
     const stay = listed.filter(deviceId => deviceId !== removed?.runtime.replica.deviceId);
     if (!(await locks.lock({ stay, name: founder.name })).ok) return;
-    this.#endedLinks.push(link);
+    if (link !== '') this.#endedLinks.push(link);
     await within(this.#world.system, 60_000, driver, () => !locks.state.isMoving);
     if (choice % 2 === 0) await this.#share(founder, this.#endedLinks.length - 1);
   }

@@ -31,7 +31,7 @@ const unsupported = (): never => {
 };
 
 /** Real curves would take a third of a seed's time. */
-const ciphers = { crypto: nobleCrypto, curves: hashCurves(nobleCrypto) };
+export const ciphers = { crypto: nobleCrypto, curves: hashCurves(nobleCrypto) };
 const signerOf = (key: Uint8Array) => (message: Uint8Array) => Promise.resolve(signatureOf(key, message));
 class SpaceLocks extends locks.SpaceLocks {
   constructor(...[held, host]: ConstructorParameters<typeof locks.SpaceLocks>) {
@@ -50,11 +50,11 @@ export class VirtualDevice {
   isFull = false;
   /** It meets nobody and uploads nothing. */
   isProbe = false;
-  readonly #link: SpaceLink;
+  #link: SpaceLink;
   protected readonly world: VirtualWorld;
-  readonly #device: Device;
+  readonly device: Device;
   readonly #disk: Disk;
-  #isFounder: boolean;
+  #isFounder = true;
   #cleanEnd: BatchId | undefined;
   #notes: string | undefined;
 
@@ -65,19 +65,20 @@ export class VirtualDevice {
     const agree = (theirs: Uint8Array) => Promise.resolve(ciphers.curves.agree(sealing, theirs));
     this.name = name;
     this.world = world;
-    this.#device = {
+    this.device = {
       deviceKey,
       sealingKey: ciphers.curves.sealingKeyOf(sealing),
       sign: signerOf(deviceKey),
       agree,
     };
-    this.#disk = storeDisk(this.store, this.#device);
-    this.#isFounder = link === undefined;
-    this.#link =
-      link === undefined
-        ? { secret: foundedSecret(nobleCrypto, deviceKey, randomBytes(16)) }
-        : invitationOf(link);
-    const { secret, locked } = this.#link;
+    this.#disk = storeDisk(this.store, this.device);
+    this.#link = { secret: foundedSecret(nobleCrypto, deviceKey, randomBytes(16)) };
+    if (link !== undefined) this.invite(link);
+  }
+  /** Before the first `open`. */
+  invite(link: string): void {
+    this.#isFounder = false;
+    const { secret, locked } = (this.#link = invitationOf(link));
     if (locked) void this.#disk.updateKeyring(() => locks.keyringWith(locked, secret, locked));
   }
 
@@ -127,7 +128,7 @@ export class VirtualDevice {
     let tickMs = 250;
     return {
       ...system,
-      device: this.#device,
+      device: this.device,
       verify: ({ deviceKey, message, signature }, answer) =>
         void system.after(1, () => answer(isSignedBy(deviceKey, message, signature))),
       disk: this.#slowDisk(),
@@ -209,7 +210,7 @@ export class VirtualDevice {
   #mailbox(): MailboxAdapter {
     const { world } = this;
     const { host, system } = world;
-    const standIns = portsOf(this.#device.deviceKey, unsupported);
+    const standIns = portsOf(this.device.deviceKey, unsupported);
     return {
       seal: (key, backup) => standIns.seal(key, backup),
       open: (key, file) => standIns.open(key, file),

@@ -26,6 +26,7 @@ export class Member extends VirtualDevice {
   takeover!: Takeover;
   persons!: PersonBook;
   restoredMs: number | undefined;
+  acceptsOffers = true;
   usedMs = 0;
   isOpen = false;
   /** The host has lost its folder during this visit. */
@@ -61,7 +62,7 @@ export class Member extends VirtualDevice {
     [this.isOpen, this.hasOutlivedFolder, this.#unsaved] = [true, false, []];
     runtime.use({
       tick: () => {
-        if (runtime.locks.loaded?.state.offer !== undefined) runtime.locks.answer(true);
+        if (this.acceptsOffers && runtime.locks.loaded?.state.offer !== undefined) runtime.locks.answer(true);
         if (this.#unsaved.length > 0 && runtime.replica.status().keeping.type === 'kept')
           this.saved.push(...this.#unsaved.splice(0));
       },

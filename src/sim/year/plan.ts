@@ -26,6 +26,10 @@ const sometimes = {
   takeOver: 3,
   replaceFounder: 1,
   removeSpace: 1,
+  addDevice: 1,
+  twoAdmins: 1,
+  printCode: 1,
+  recover: 1,
 };
 
 const stepsPerYear = 80;

@@ -58,7 +58,16 @@ export const yearScenario: AsyncScenario = {
   needs: {
     ...fromSeeds(0, 'write', 'share', 'invite'),
     ...fromSeeds(20, ...features, 'expiries', 'canCloseChecks', 'removalChecks', 'goneChecks'),
-    ...fromSeeds(100, 'safeChecks', 'fileChecks', 'fenceChecks', 'conflictChecks', 'pairChecks'),
+    ...fromSeeds(
+      100,
+      'safeChecks',
+      'fileChecks',
+      'fenceChecks',
+      'conflictChecks',
+      'pairChecks',
+      'recoveryChecks',
+      'rivalChecks',
+    ),
     ...fromSeeds(500, ...pairs),
   },
   swarm: { seeds: 16, minutes: 0, seedsBelow: 34 },

@@ -20,7 +20,8 @@ import { nobleCrypto } from '../../sync/crypto.ts';
 import { cutOf } from './lock-context.ts';
 
 /** What devices write by themselves, and bookings, which are released on their sheet. */
-const automatic = /^(claims|devices|mailbox|review.*|person.*|lineage|removedAt|wishes|answers|conflicts)$/;
+const automatic =
+  /^(claims|devices|mailbox|review.*|person.*|lineage|grants|recovery.*|removedAt|wishes|answers|conflicts)$/;
 
 export interface LateEdit {
   readonly documentId: DocumentId;

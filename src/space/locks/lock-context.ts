@@ -4,38 +4,24 @@ import type { Document } from '../../crdt/document/document.ts';
 import type { ReplicaDriver } from '../../replica/replica-driver.ts';
 import type { Replica } from '../../replica/replica.ts';
 import { nobleCrypto } from '../../sync/crypto.ts';
-import type { Access, LockChain } from '../../sync/locks/access.ts';
-import { decodeRecord, type LockRecord, type PublicKey } from '../../sync/locks/records.ts';
+import type { LockChain } from '../../sync/locks/access.ts';
+import { decodeRecord, type LockRecord } from '../../sync/locks/records.ts';
 
-/** By batch id: the locks of earlier roots, and the records by which the signer of the next root came in. */
+/** By batch id: the locks of earlier roots, and the records by which devices came in under the last of them. */
 const lineageMap = 'lineage';
 /** By removed device: each of its logs, with the length that the signer knew. */
 export const cutsMap = 'removedAt';
 
 /** An absent member ignores an offer unless it can tell that its signer may write (LOCK23). */
-export function writeLineage(
-  driver: ReplicaDriver,
-  spaceId: SpaceId,
-  line: LockChain,
-  signer: PublicKey,
-): void {
-  const access = driver.replica.gate?.access;
-  for (const { batch } of [...line, ...(access ? admissionOf(access, signer) : [])])
+export function writeLineage(driver: ReplicaDriver, spaceId: SpaceId, line: LockChain): void {
+  const { entries = [], links } = driver.replica.gate?.access ?? {};
+  for (const { batch } of new Set([
+    ...line,
+    ...entries.flatMap(entry => [links?.get(entry.link) ?? entry, entry]),
+  ]))
     driver.transact(catalogueIdOf(nobleCrypto, spaceId), document =>
       document.map(lineageMap).set(batch.id, batch.bytes.slice()),
     );
-}
-function admissionOf({ entries, links }: Access, device: PublicKey): LockRecord[] {
-  const entry = entries.find(({ signer }) => signer === device);
-  const link = entry && links.get(entry.link);
-  if (entry === undefined || link === undefined) return [];
-  const rest = {
-    links,
-    entries: entries.filter(one => one !== entry),
-    locks: [],
-    writers: new Set<string>(),
-  };
-  return [...admissionOf(rest, link.signer), link, entry];
 }
 
 /** Unverified, the oldest first. */

@@ -54,10 +54,12 @@ export interface LockState {
    * counts once the link is known.
    */
   readonly role: 'writer' | 'entering' | 'reader';
-  /** This device makes the locks, and the others follow unasked. Any other lock is an offer. */
+  /** This device makes locks, and the others follow unasked. A lock by no admin is an offer. */
   readonly isFounder: boolean;
   /** The device that does; undefined in an old space without a lock, or if it is not known yet. */
   readonly founder: DeviceId | undefined;
+  /** The devices that make locks, the founder among them. Undefined unless there is a second one. */
+  readonly admins?: readonly DeviceId[];
   /** Undefined if the space has no lock, or a newcomer has not got it yet. */
   readonly lock: LockInForce | undefined;
   readonly links: readonly EditingLink[];
@@ -119,10 +121,12 @@ export interface Locks {
   /** The other devices that may write now. Reads the whole log. */
   candidates(): Promise<readonly Candidate[]>;
   /**
-   * Signs a new lock, which ends every link made before. If this device is not the founder, it is an
-   * offer to the others. Afterwards the space opens again under the new key (`isMoving`).
+   * Signs a new lock, which ends every link made before. If this device is no admin, or removes one
+   * and is not the founder, it is an offer to the others. Afterwards the space opens again under the new key (`isMoving`).
    */
   lock(lock: NewLock): Promise<{ readonly ok: true } | { readonly ok: false; readonly reason: LockRefusal }>;
+  /** Lets a device make locks too, until it is removed. False unless this one is an admin and that one may write. */
+  addAdmin(deviceId: DeviceId): Promise<boolean>;
   /** Answers `state.offer`. A declined one is not offered again. */
   answer(goesAlong: boolean): void;
   /** Answers `state.leftBehind`: this device stays apart from them, and confirms bookings again. */

@@ -1,7 +1,7 @@
 /**
  * Tabs of a version without locks stay in the old room, and would only see the others leave. So the
  * last thing before a first lock is an entry of an unknown kind in the catalogue, which they list as
- * made by a newer version.
+ * made by a newer version. A lock by another admin does the same for versions without admins.
  */
 import { catalogueIdOf, lockNote, type SpaceId } from '../../base/ids.ts';
 import type { ReplicaDriver } from '../../replica/replica-driver.ts';
@@ -13,9 +13,14 @@ import { within } from '../until.ts';
 const patienceMs = 3000;
 
 /** Resolves when it has reached all who are linked, since their links are about to end. */
-export async function tellOlderTabs(system: System, driver: ReplicaDriver, spaceId: SpaceId): Promise<void> {
+export async function tellOlderTabs(
+  system: System,
+  driver: ReplicaDriver,
+  spaceId: SpaceId,
+  note = lockNote,
+): Promise<void> {
   driver.transact(catalogueIdOf(nobleCrypto, spaceId), document => {
-    const entry = document.map('documents').map(lockNote);
+    const entry = document.map('documents').map(note);
     entry.set('kind', 'lock');
     entry.set('title', 'Reload: access to this space has changed');
   });

@@ -5,11 +5,9 @@
  */
 import { toBase64Url, toHex } from '../../base/bytes.ts';
 import { isReplaced, type Keyring } from '../../base/keyring.ts';
-import { lockDevicesMax } from '../../base/limits.ts';
-import { encodeLinkFragment, spaceKeysOf } from '../../base/space-keys.ts';
+import { encodeLinkFragment } from '../../base/space-keys.ts';
 import type { EarlierKey } from '../../mailbox/handover.ts';
 import { readWholeLog } from '../backup/whole-log.ts';
-import { newLock, writersIn } from '../../replica/locks/new-lock.ts';
 import type { ReplicaDriver, Shown } from '../../replica/replica-driver.ts';
 import { nobleCrypto } from '../../sync/crypto.ts';
 import { accessOf, idsOf, rootOf } from '../../sync/locks/access.ts';
@@ -25,7 +23,7 @@ import {
   withoutInvitation,
   withRecords,
 } from '../../sync/locks/keyring.ts';
-import { isKeyOf, linkKeyOf, lockChanceBytes } from '../../sync/locks/lock-keys.ts';
+import { linkKeyOf } from '../../sync/locks/lock-keys.ts';
 import { encodeRecord, lockKeyBytes, type LockRecord, type Receipt } from '../../sync/locks/records.ts';
 import {
   acceptancesOf,
@@ -43,10 +41,15 @@ import { until } from '../until.ts';
 import { candidatesIn } from './candidates.ts';
 import { deviceOf, lockStateOf } from './lock-state.ts';
 import type { Candidate, Locks, LockState, NewLock } from './locks.ts';
-import { tellOlderTabs } from './older-tabs.ts';
-import { OldRooms, recentRooms, type EnterOldRoom } from './old-rooms.ts';
-import { ciphers, keysOf, type SpaceCredentials } from './opening.ts';
-import { lineageIn, writeCuts, writeLineage } from './lock-context.ts';
+import { OldRooms, type EnterOldRoom } from './old-rooms.ts';
+import { ciphers, type SpaceCredentials } from './opening.ts';
+import { lineageIn } from './lock-context.ts';
+import { Admins } from './admins.ts';
+import { Codes } from '../recovery/codes.ts';
+import { earlierKeysOf } from './earlier-keys.ts';
+import { mergedWith, readmits } from './rivals.ts';
+import { signLock, type Merged } from './sign-lock.ts';
+import type { DeviceId } from '../../base/ids.ts';
 
 export interface LocksHost {
   readonly driver: ReplicaDriver;
@@ -65,8 +68,10 @@ const pushedWithinMs = 300;
 const retryMs = 2000;
 
 export class SpaceLocks implements Locks {
+  readonly admins: Admins;
+  readonly codes: Codes;
   readonly #host: LocksHost;
-  readonly #ciphers: typeof ciphers;
+  readonly ciphers: typeof ciphers;
   readonly #rooms: OldRooms;
   readonly #heard: HeardRecords;
   readonly #subscribers = new Set<() => void>();
@@ -80,17 +85,18 @@ export class SpaceLocks implements Locks {
   #inputs: readonly unknown[] = [];
   #hasWrittenLink = false;
   #isMoving = false;
+  #isMerging = false;
   #greeted = new Set<string>();
   #isClosed = false;
 
   /** `held`: with which the driver's replica was opened. */
   constructor(held: SpaceCredentials, host: LocksHost, using = ciphers) {
-    this.#ciphers = using;
+    this.ciphers = using;
     const { network } = host.platform;
     this.#host = host;
     this.#held = held;
     this.#keyring = held.keyring ?? emptyKeyring;
-    this.#heard = new HeardRecords(this.#ciphers, held.spaceId);
+    this.#heard = new HeardRecords(this.ciphers, held.spaceId);
     this.#rooms = new OldRooms({
       system: host.platform,
       enter: host.enterOldRoom,
@@ -101,6 +107,15 @@ export class SpaceLocks implements Locks {
       heard: locks => this.hear(locks),
       send: (to, text) => network.mesh.sendNote(to, text),
     });
+    const context = {
+      ...host,
+      spaceId: held.spaceId,
+      ciphers: using,
+      firstSecret: held.secret,
+      line: () => this.#next.line,
+    };
+    this.admins = new Admins(context);
+    this.codes = new Codes(context, this);
     this.resume(held);
   }
 
@@ -127,12 +142,17 @@ export class SpaceLocks implements Locks {
       this.#next,
       this.#isMoving,
       this.#hasWrittenLink,
+      this.admins.all,
     ];
     if (this.#state !== undefined && inputs.every((input, at) => input === this.#inputs[at]))
       return this.#state;
     this.#inputs = inputs;
     const own = { isMoving: this.#isMoving, hasEditLink: this.#hasEditLink(), leftBehind: this.#leftBehind };
-    const state = lockStateOf(replica, this.#holder, this.#next, own);
+    const admins = [...this.admins.all.keys()].filter(key => !this.codes.isCode(key)).map(deviceOf);
+    const state = {
+      ...lockStateOf(replica, this.#holder, this.#next, own),
+      ...(admins.length > 1 && { admins }),
+    };
     if (this.#state === undefined || JSON.stringify(state) !== JSON.stringify(this.#state))
       this.#state = state;
     return this.#state;
@@ -162,7 +182,7 @@ export class SpaceLocks implements Locks {
     if (gate === undefined || this.#hasWrittenLink) return true;
     if (!gate.access.writers.has(this.#holder.device)) return !gate.isReader;
     const { ownSeed } = this.#keyring;
-    return ownSeed !== undefined && gate.access.links.has(linkKeyOf(this.#ciphers, bytesIn(ownSeed)));
+    return ownSeed !== undefined && gate.access.links.has(linkKeyOf(this.ciphers, bytesIn(ownSeed)));
   }
   /** The seed of this device's editing link. The first call makes the link. */
   #ownSeed(): Uint8Array {
@@ -170,7 +190,7 @@ export class SpaceLocks implements Locks {
     if (ownSeed !== this.#keyring.ownSeed) this.#change(keyring => ({ ownSeed, ...keyring }));
     const { driver } = this.#host;
     const { locks = [], links } = driver.replica.gate?.access ?? {};
-    const link = linkKeyOf(this.#ciphers, bytesIn(ownSeed));
+    const link = linkKeyOf(this.ciphers, bytesIn(ownSeed));
     if (links?.has(link) === false && !this.#hasWrittenLink)
       driver.record(encodeRecord({ type: 'link', signer: this.#holder.device, under: idsOf(locks), link }));
     this.#hasWrittenLink = true;
@@ -184,47 +204,22 @@ export class SpaceLocks implements Locks {
     return candidatesIn(replica, this.#held.spaceId, this.state.links);
   }
 
-  async lock({ stay, leave, name, keepsLink = false }: NewLock): ReturnType<Locks['lock']> {
-    const { driver, platform } = this.#host;
+  async lock(wanted: NewLock, merged?: Merged): ReturnType<Locks['lock']> {
     const held = this.#held;
-    const { replica } = driver;
-    await this.#host.catchUp?.();
-    const isRead = await readWholeLog(driver, replica).then(
-      () => true,
-      () => false,
-    );
-    // A device that is not in yet may have come from a backup, with nobody left to let it in (LOCK15).
-    if (replica.isReader || replica.gate?.access.locks.length === 0) return { ok: false, reason: 'reader' };
     const hasMoved = (): boolean => this.#isMoving || this.#isClosed || this.#held !== held;
-    if (hasMoved()) return { ok: false, reason: 'moving' };
-    if (!isRead || replica.status().keeping.type === 'not-kept') return { ok: false, reason: 'not-kept' };
-    const writers = writersIn(replica).filter(({ deviceKey }) => stay.includes(deviceOf(deviceKey)));
-    if (writers.length >= lockDevicesMax) return { ok: false, reason: 'too-many' };
-    if (replica.gate === undefined) await tellOlderTabs(platform, driver, held.spaceId);
-    if (hasMoved()) return { ok: false, reason: 'moving' };
-    // A device may have joined while the person chose, or just now.
-    const chosen = new Set([replica.deviceId, ...stay, ...(leave ?? [])]);
-    if (leave && writersIn(replica).some(({ deviceKey }) => !chosen.has(deviceOf(deviceKey))))
-      return { ok: false, reason: 'new-device' };
-    const wish = {
-      own: platform.device,
-      name,
-      stay: writers,
-      line: this.#next.line,
-      storageKeys: [...(replica.gate?.olderKeys() ?? []), keysOf(held).storage],
-      keptSecret: keepsLink && replica.gate === undefined ? held.secret : undefined,
-    };
-    const gone = writersIn(replica)
-      .map(({ deviceKey }) => deviceOf(deviceKey))
-      .filter(id => id !== replica.deviceId && !stay.includes(id));
-    writeCuts(driver, held.spaceId, gone);
-    if (!this.state.isFounder) writeLineage(driver, held.spaceId, this.#next.line, this.#holder.device);
-    driver.record(newLock(this.#ciphers, wish, platform.randomBytes(lockChanceBytes)));
-    // The lock is in the log now, and cannot be refused any more. The device follows it like any
-    // other once the disk has it; if the disk refuses, the status says so and it is tried again.
-    const isRefused = () => replica.status().keeping.type === 'not-kept';
-    await until(driver, () => hasMoved() || isRefused());
-    return { ok: true };
+    await this.#host.catchUp?.();
+    const refusal = hasMoved() ? 'moving' : await signLock(this, { ...wanted, held, hasMoved, merged });
+    return refusal === undefined ? { ok: true } : { ok: false, reason: refusal };
+  }
+
+  async addAdmin(deviceId: DeviceId): Promise<boolean> {
+    const { replica } = this.#host.driver;
+    const log = [...replica.clock.keys()].find(one => replica.deviceOf(one) === deviceId);
+    const key = log && replica.keyOf(log);
+    const isAdded =
+      key !== undefined && replica.gate?.mayWrite(key) !== false && (await this.admins.grant(toHex(key)));
+    this.#tell();
+    return isAdded;
   }
 
   answer(goesAlong: boolean): void {
@@ -302,8 +297,12 @@ export class SpaceLocks implements Locks {
   get isShutOut(): boolean {
     return this.#next.leftOut !== undefined;
   }
+  tick(): void {
+    this.#unlinkIfShutOut();
+    this.codes.tick();
+  }
   /** A removed device ends its links, and passes the lock on to everybody in the room. */
-  unlinkIfShutOut(): void {
+  #unlinkIfShutOut(): void {
     if (!this.isShutOut) return;
     const { platform, driver } = this.#host;
     const { mesh } = platform.network;
@@ -311,24 +310,8 @@ export class SpaceLocks implements Locks {
     this.#greeted = new Set(mesh.present);
     for (const { linkId } of [...driver.replica.links]) mesh.drop(linkId, 'removed');
   }
-  /** The latest first. Locks hold the keys before them, so a device that joined later has them too (LOCK18). */
   earlierKeys(): EarlierKey[] {
-    const [{ line }, { driver, platform }, { lock }] = [this.#next, this.#host, this.state];
-    if (lock === undefined) return [];
-    const isAnyMissing = lock.devices.some(({ hasLock }) => !hasLock);
-    const recent = recentRooms(this.#keyring, lock.keepsLink, platform.clock.wallMs());
-    const rooms = new Map(
-      this.#keyring.rooms.map(room => [toHex(spaceKeysOf(nobleCrypto, bytesIn(room.secret)).storage), room]),
-    );
-    const evidence = this.#evidence;
-    const keys = new Map(driver.replica.gate?.olderKeys().map(key => [toHex(key), key]));
-    return [...keys].reverse().map(([hex, storageKey]) => {
-      const room = rooms.get(hex);
-      // The later locks come first, in case not all fit.
-      const next = line.findIndex(one => room && isKeyOf(nobleCrypto, one, bytesIn(room.secret))) + 1;
-      const records = [...line.slice(next), ...line.slice(0, next), ...evidence].map(({ batch }) => batch);
-      return { storageKey, records, isExpected: isAnyMissing || recent.some(one => one === room) };
-    });
+    return earlierKeysOf(this.admins.context, this.#keyring, this.state.lock, this.#evidence);
   }
   answerPasted(offer: string): Promise<string | undefined> {
     return this.#rooms.answerPasted(offer);
@@ -338,6 +321,7 @@ export class SpaceLocks implements Locks {
   }
   close(): void {
     this.#isClosed = true;
+    this.codes.close();
     this.#rooms.close();
   }
 
@@ -371,15 +355,24 @@ export class SpaceLocks implements Locks {
     const { driver, trustsLinks } = this.#host;
     this.#keepRecords();
     const { locks, receipts } = this.#heard;
-    const next = (this.#next = successionOf(this.#holder, locks));
+    const { offer, follow, ...rest } = successionOf(this.#holder, locks);
+    const isOpenTo = (way: LockTransition): boolean =>
+      this.admins.isOwn || !readmits(driver.replica, this.#holder, way);
+    const next: Succession = (this.#next = {
+      ...rest,
+      ...(offer && isOpenTo(offer) && { offer }),
+      ...(follow && isOpenTo(follow) && { follow }),
+    });
     const leftBehind = (this.#leftBehind = leftBehindOf(this.#holder, locks, receipts));
     const news = newsOf(next, leftBehind);
     this.#heard.trim([...next.line, ...news]);
     // Not within the step that brought the news.
     queueMicrotask(() => driver.pauseGroup(this.#leftBehind?.acceptance !== undefined));
     if (next.isInvitationOld === true) this.#change(withoutInvitation);
-    const way =
-      next.follow ?? (trustsLinks === true && next.offer?.key !== undefined ? next.offer : undefined);
+    const isTrusted =
+      next.offer !== undefined &&
+      (next.offer.key !== undefined || this.admins.all.has(firstOf(next.offer.line).signer));
+    const way = next.follow ?? (trustsLinks === true && isTrusted ? next.offer : undefined);
     if (way !== undefined) void this.#follow(way);
     else {
       this.#keepRecords();
@@ -432,6 +425,7 @@ export class SpaceLocks implements Locks {
 
   async #follow(way: LockTransition): Promise<void> {
     if (this.#isMoving) return;
+    if (readmits(this.#host.driver.replica, this.#holder, way)) return this.#merge(way);
     this.#isMoving = true;
     const holder = this.#holder;
     const { clock, device } = this.#host.platform;
@@ -448,6 +442,15 @@ export class SpaceLocks implements Locks {
     await this.#leave((keyring = emptyKeyring) =>
       withMove(keyring, move, holder.firstSecret, clock.wallMs()),
     );
+  }
+
+  async #merge(way: LockTransition): Promise<void> {
+    if (this.#isMerging) return;
+    this.#isMerging = true;
+    const merged = await mergedWith(this.#host.platform.device, this.#holder, way);
+    if (merged !== undefined)
+      await this.lock({ stay: merged.stay.map(deviceOf), name: this.state.lock?.name ?? '' }, merged);
+    this.#isMerging = false;
   }
 
   /** From here on nothing leaves under the old key. What was typed is kept under it first (LOCK10). */

@@ -7,6 +7,7 @@ import type { Shown } from '../../replica/replica-driver.ts';
 import { nobleCrypto } from '../../sync/crypto.ts';
 import type { Service } from '../runtime/service.ts';
 import type { SpaceRuntime } from '../runtime/space-runtime.ts';
+import type { DeviceId } from '../../base/ids.ts';
 
 export class DecisionService implements Service {
   readonly record: DecisionRecord;
@@ -40,4 +41,9 @@ export class DecisionService implements Service {
       driver.withGroup(group => group.supersede(later));
     this.#dueMs = nowMs + (this.record.write(nowMs, platform.clock.wallMs()) ?? Infinity);
   }
+}
+
+/** By the record, for a runtime without a member. */
+export function decidersOf({ driver, locks, spaceId }: SpaceRuntime): readonly (DeviceId | undefined)[] {
+  return new DecisionRecord(nobleCrypto, spaceId, driver).deciders() ?? [locks.state.founder];
 }

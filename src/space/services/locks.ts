@@ -116,6 +116,9 @@ export class LocksService implements Locks, Service {
   async lock(lock: NewLock): ReturnType<Locks['lock']> {
     return (await this.load()).lock(lock);
   }
+  async addAdmin(deviceId: Parameters<Locks['addAdmin']>[0]): Promise<boolean> {
+    return (await this.load()).addAdmin(deviceId);
+  }
   answer(goesAlong: boolean): void {
     this.loaded?.answer(goesAlong);
   }
@@ -143,7 +146,7 @@ export class LocksService implements Locks, Service {
     return this.#runtime.platform.device.sign(message);
   }
   tick(): void {
-    this.loaded?.unlinkIfShutOut();
+    this.loaded?.tick();
   }
   /** For something that may bring news of a lock. */
   holdLinksUntil(done: Promise<unknown>): void {

@@ -125,3 +125,13 @@ test('[MAIL15] files that are too large or do not fit are named, and keep nothin
     });
     expect(ana.promises.canClose).toBe(false);
   }));
+
+test('[MAIL12] switching off while offline reaches the mailbox at a later visit, and later edits do not', () =>
+  inClub(async ({ ana, bo }, world) => {
+    ana.runtime.setOnline(false);
+    ana.mailbox.setOn(false);
+    await visit(world, ana, 'private');
+    await visit(world, ana);
+    await visit(world, bo);
+    expect([bo.mailbox.status.isOn, bo.page.text()]).toEqual([false, '#']);
+  }));

@@ -19,8 +19,9 @@ import type { HostEvent } from '../runtime/platform.ts';
 import type { Service } from '../runtime/service.ts';
 import type { SpaceRuntime } from '../runtime/space-runtime.ts';
 import { until, within } from '../until.ts';
-import { mailboxEntryOf, mailboxKey } from '../mailbox/entry.ts';
+import { mailboxEntryOf, switchedOffAt, writeMailboxEntry } from '../mailbox/entry.ts';
 import { MailboxFiles, type FilesSource } from '../mailbox/mailbox-files.ts';
+import type { MailboxPorts } from '../../mailbox/ports.ts';
 
 /** Own changes are uploaded after a pause this long, so that the host does not see the rhythm of typing. */
 const quietMs = 2000;
@@ -45,6 +46,7 @@ interface Opened {
   readonly exchange: Exchange;
   readonly handover: Handover;
   readonly files: MailboxFiles;
+  readonly ports: MailboxPorts;
 }
 
 export interface MailboxOptions {
@@ -123,7 +125,7 @@ export class MailboxService implements Mailbox, Service {
     const entry = isOn && (this.#server ?? servers[0] ?? '');
     if (isOn === this.#isOn || this.#isClosed || driver.replica.isReader) return;
     this.#isSigningOff = !isOn;
-    driver.transact(this.#catalogue, ({ root }) => root.set(mailboxKey, entry));
+    driver.transact(this.#catalogue, catalogue => writeMailboxEntry(catalogue, entry, driver.replica));
     this.#updateStatus();
     void this.sync();
   }
@@ -311,7 +313,7 @@ export class MailboxService implements Mailbox, Service {
     this.#isFetched &&= driver.replica.isOnline;
     if (!driver.replica.isOnline) return 'unreachable';
     const opened = await this.#open();
-    const { replica, exchange, keys } = opened;
+    const [{ replica, exchange, keys }, checksAll] = [opened, this.#checksAll];
     let failure = await this.#fetch(exchange);
     this.#isFetched = failure === undefined;
     if (failure === undefined && this.#options.isOnByDefault && this.#entry === undefined) this.setOn(true);
@@ -325,9 +327,19 @@ export class MailboxService implements Mailbox, Service {
       if (failure === 'unseen-lock')
         failure = (await this.#fetch(exchange)) ?? (await run(exchange.upload()));
     }
+    const offAt =
+      failure === undefined && !replica.isReader
+        ? switchedOffAt(replica.document(this.#catalogue), replica)
+        : undefined;
+    if (offAt !== undefined && exchange.covered > 0 && !exchange.holds(offAt))
+      failure = await run(exchange.upload(offAt));
     if (this.#isFetched && this.#isOn) {
       const unlisted = await opened.files.refresh(!this.#options.isUnattended);
       failure ??= unlisted;
+    }
+    if (replica.document(this.#catalogue).root.has('recovery')) {
+      const { codes } = await this.#runtime.locks.load();
+      if (this.#isFetched) await codes.deposit(opened.ports, checksAll);
     }
     if (!driver.isClosed) await this.#notes?.keepSummaries(keys.name, exchange.summaries);
     return failure;
@@ -356,7 +368,7 @@ export class MailboxService implements Mailbox, Service {
         changed: () => this.#updateStatus(),
       },
     );
-    return (this.#opened = { replica, keys, exchange, files, handover: new Handover(ports) });
+    return (this.#opened = { replica, keys, exchange, files, ports, handover: new Handover(ports) });
   }
 
   /**

@@ -69,7 +69,7 @@ export class Takeover implements Service {
   /** A member with current state renews the group by itself (AGREE28). This is for a lock's signer without it. */
   #replacesRemoved(): boolean {
     const { locks, replica } = this.#runtime;
-    if (replica.gate === undefined || !locks.state.isFounder || replica.removedDevices.length === 0)
+    if (locks.loaded?.state.lock?.deviceId !== replica.deviceId || replica.removedDevices.length === 0)
       return false;
     const areRemoved = this.#group.decisions.record.areDecidersRemoved(replica.removedDevices);
     return areRemoved ?? (!this.#hasState && this.#isAwaited(true));

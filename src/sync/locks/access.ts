@@ -23,7 +23,7 @@ export function rootOf({ batch }: Lock): Root {
 /** The locks of one founder, each after those before it. */
 export type LockChain = readonly Lock[];
 
-/** The locks that count: the first lock of this root, and what its signer has made after it. */
+/** The locks that count: the first lock of this root, and what admins have made after it. */
 export function lineOf(records: Iterable<LockRecord>, root: Root): LockChain {
   const locks = [...records].filter(record => record.type === 'lock').sort(byId);
   const first = locks.find(lock => lock.before.length === 0 && rootOf(lock) === root);
@@ -33,13 +33,28 @@ export function lineOf(records: Iterable<LockRecord>, root: Root): LockChain {
     size = line.size;
     for (const lock of locks) {
       const follows = lock.before.length > 0 && lock.before.every(id => line.has(id));
-      if (follows && lock.signer === first.signer) line.set(lock.batch.id, lock);
+      if (follows && isByAdmin(lock, [...line.values()])) line.set(lock.batch.id, lock);
     }
   }
   return [...line.values()];
 }
 
-/** Those that are before no other, by id: one, unless the founder signed two at once. */
+type Authorized = Pick<Lock, 'signer' | 'grants' | 'before'>;
+
+/** The key on whose authority it is signed. */
+export const authorityOf = ({ signer, grants }: Authorized): PublicKey => grants?.[0]?.issuer ?? signer;
+
+export const adminsIn = ({ devices }: Lock): PublicKey[] =>
+  devices.flatMap(({ deviceKey, place }) => (place === 'writer' ? [] : deviceKey));
+
+/** For a lock after the first (LOCK25). */
+export function isByAdmin(lock: Authorized, line: LockChain): boolean {
+  const authority = authorityOf(lock);
+  if (authority === line[0]?.signer) return true;
+  return lock.before.every(id => line.some(one => one.batch.id === id && adminsIn(one).includes(authority)));
+}
+
+/** Those that are before no other, by id: one, unless two were signed at once. */
 export function inForce(line: LockChain): readonly Lock[] {
   const before = new Set(line.flatMap(lock => lock.before));
   return line.filter(({ batch }) => !before.has(batch.id)).sort(byId);
@@ -63,13 +78,15 @@ export interface Access {
 }
 
 /**
- * The founder may write, and so may those on the list of every lock, and those who entered by a link
+ * The signer of all locks may write, and so may those on the list of every lock, and those who entered by a link
  * made under exactly these locks. Links and entries are judged from the lists outwards, so nobody
  * comes in by a link of their own. `locks`: by id.
  */
 export function accessOf(records: Iterable<LockRecord>, locks: readonly Lock[]): Access {
   const [first, ...others] = locks;
-  const writers = new Set<PublicKey>(first && [first.signer]);
+  const writers = new Set<PublicKey>(
+    first && others.every(lock => lock.signer === first.signer) ? [first.signer] : [],
+  );
   for (const { deviceKey } of first?.devices ?? [])
     if (others.every(lock => isListed(lock, deviceKey))) writers.add(deviceKey);
   const links = new Map<PublicKey, Link | Lock>();

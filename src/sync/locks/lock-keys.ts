@@ -30,6 +30,8 @@ export interface LockPlan {
   readonly before: readonly BatchId[];
   /** Who stays, the signer included. */
   readonly devices: readonly { readonly deviceKey: PublicKey; readonly sealingKey: Uint8Array }[];
+  /** Those of them, beside the signer, that are admins. */
+  readonly admins?: readonly PublicKey[] | undefined;
   readonly older: readonly Uint8Array[];
   /** The secret from before a first lock, if its link is to stay good. */
   readonly keptSecret: Uint8Array | undefined;
@@ -51,7 +53,8 @@ export function makeLock({ crypto, curves }: Ciphers, plan: LockPlan, chance: Ui
     ephemeral,
     devices: plan.devices.map(({ deviceKey, sealingKey }) => ({
       deviceKey,
-      place: deviceKey === signer ? 'founder' : 'writer',
+      place:
+        deviceKey === signer ? 'founder' : plan.admins?.includes(deviceKey) === true ? 'owner' : 'writer',
       sealed: xor(key, padOf(crypto, curves.agree(ephemeralSecret, sealingKey), ephemeral, deviceKey)),
     })),
     older: plan.older.map((storage, at) => xor(storage, olderPadOf(crypto, key, at))),

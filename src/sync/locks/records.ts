@@ -27,7 +27,7 @@ export type PublicKey = string;
 export const lockKeyBytes = 16;
 const keyBytes = 32;
 
-/** Owners are reserved: they are read as writers. */
+/** `founder`: the lock's signer. `owner`: another admin, which released versions read as a writer. */
 const places = ['founder', 'owner', 'writer'] as const;
 
 export interface Listed {
@@ -36,6 +36,14 @@ export interface Listed {
   /** The lock's key, sealed to this device. */
   readonly sealed: Uint8Array;
 }
+
+/** `issuer`'s signature over `grantMessage` for the next issuer of a chain, or for its holder. */
+export interface Grant {
+  readonly issuer: PublicKey;
+  readonly signature: Uint8Array;
+}
+const grantBytes = keyBytes + signatureBytes;
+export const grantsMax = 16;
 
 export interface LockFields {
   readonly type: 'lock';
@@ -52,6 +60,8 @@ export interface LockFields {
   readonly older: readonly Uint8Array[];
   /** The link from before a first lock stays good: its public half, and the key sealed to it. */
   readonly keptLink: { readonly link: PublicKey; readonly sealed: Uint8Array } | undefined;
+  /** Only if the signer has become an admin since the locks before. */
+  readonly grants?: readonly Grant[];
 }
 /** An editing link that a writer has made. */
 interface LinkFields {
@@ -100,6 +110,16 @@ function writeLock(writer: Writer, lock: LockFields): void {
   writer.varUint(lock.older.length);
   for (const key of lock.older) writer.bytes(key);
   if (lock.keptLink !== undefined) writer.id(lock.keptLink.link).bytes(lock.keptLink.sealed);
+  writeGrants(writer, lock.grants ?? []);
+}
+
+export function writeGrants(writer: Writer, grants: readonly Grant[]): void {
+  for (const { issuer, signature } of grants) writer.id(issuer).bytes(signature);
+}
+/** Up to the end of the bytes. */
+export function readGrants(reader: Reader): Grant[] {
+  const length = Math.min(grantsMax, Math.floor(reader.left / grantBytes));
+  return Array.from({ length }, () => ({ issuer: readKey(reader), signature: reader.bytes(signatureBytes) }));
 }
 
 export function writeIds(writer: Writer, ids: readonly BatchId[]): void {
@@ -146,9 +166,10 @@ function readLock(signer: PublicKey, reader: Reader): LockFields {
     sealed: reader.bytes(lockKeyBytes),
   }));
   const older = readSome(reader, olderKeysMax, () => reader.bytes(keyBytes));
-  const keepsLink = before.length === 0 && reader.left > 0;
+  const keepsLink = before.length === 0 && reader.left % grantBytes > 0;
   const keptLink = keepsLink ? { link: readKey(reader), sealed: reader.bytes(lockKeyBytes) } : undefined;
-  return { type: 'lock', signer, before, name, keyHash, ephemeral, devices, older, keptLink };
+  const grants = reader.left > 0 && { grants: readGrants(reader) };
+  return { type: 'lock', signer, before, name, keyHash, ephemeral, devices, older, keptLink, ...grants };
 }
 
 function readKey(reader: Reader): PublicKey {
@@ -166,10 +187,28 @@ export function entryMessage(spaceId: SpaceId, deviceKey: PublicKey): Uint8Array
   return concatBytes(utf8('peerloom/entry/v1'), fromHex(spaceId), fromHex(deviceKey));
 }
 
-/** Whether its signer has signed it, and an entry's link too. */
+export function grantMessage(spaceId: SpaceId, under: readonly BatchId[], holder: PublicKey): Uint8Array {
+  return concatBytes(utf8('peerloom/grant/v1'), ...[spaceId, holder, ...under].map(fromHex));
+}
+export function areGrantsSigned(
+  curves: Curves,
+  spaceId: SpaceId,
+  { grants = [], before, signer }: Pick<LockFields, 'grants' | 'before' | 'signer'>,
+): boolean {
+  return grants.every(({ issuer, signature }, at) =>
+    curves.verify(
+      fromHex(issuer),
+      grantMessage(spaceId, before, grants[at + 1]?.issuer ?? signer),
+      signature,
+    ),
+  );
+}
+
+/** Whether its signer has signed it, and so have an entry's link and the issuers of a lock's grants. */
 export function isSigned(curves: Curves, record: LockRecord): boolean {
   const { batch, signer } = record;
   if (!curves.verify(fromHex(signer), signedMessage(batch.id), batch.signature)) return false;
+  if (record.type === 'lock') return areGrantsSigned(curves, batch.spaceId, record);
   if (record.type !== 'entry') return true;
   return curves.verify(fromHex(record.link), entryMessage(batch.spaceId, signer), record.proof);
 }

@@ -9,7 +9,18 @@ import { fromHex } from '../../base/bytes.ts';
 import type { Key, Keyring } from '../../base/keyring.ts';
 import type { Crypto } from '../../base/ports.ts';
 import { isFounderOf } from '../../base/space-keys.ts';
-import { idsOf, inForce, isListed, isUnder, lineOf, rootOf, upTo, type LockChain } from './access.ts';
+import {
+  adminsIn,
+  authorityOf,
+  idsOf,
+  inForce,
+  isListed,
+  isUnder,
+  lineOf,
+  rootOf,
+  upTo,
+  type LockChain,
+} from './access.ts';
 import { bytesIn, keyOf, type Move } from './keyring.ts';
 import { isKeyOf, keptSeedOf, keyForDevice, keyForLink, rootIn, secretOf } from './lock-keys.ts';
 import type { Listed, Lock, LockRecord, PublicKey, Receipt } from './records.ts';
@@ -107,7 +118,7 @@ export function isFounders({ crypto, firstSecret }: Holder, [first]: LockChain):
   return (
     first !== undefined &&
     firstSecret !== undefined &&
-    isFounderOf(crypto, firstSecret, fromHex(first.signer))
+    isFounderOf(crypto, firstSecret, fromHex(authorityOf(first)))
   );
 }
 
@@ -115,7 +126,7 @@ function ownLineAmong({ crypto, keyring, firstSecret }: Holder, lines: readonly 
   const root = keyring.key && rootIn(bytesIn(keyring.key.secret));
   const isOwn = (first: Lock): boolean =>
     root === undefined
-      ? firstSecret !== undefined && isFounderOf(crypto, firstSecret, fromHex(first.signer))
+      ? firstSecret !== undefined && isFounderOf(crypto, firstSecret, fromHex(authorityOf(first)))
       : rootOf(first) === root;
   return lines.find(line => isOwn(firstOf(line))) ?? [];
 }
@@ -146,7 +157,18 @@ function linesBeside(
     if (first.signer !== device && writers?.has(first.signer) === false) return false;
     // Each lock holds the keys before it, so one with fewer is from a time that we have left.
     if (first.older.length < (ours?.older.length ?? 0)) return false;
-    return first.signer !== ours?.signer || !undoes(inForce(line), inForce(own));
+    // Otherwise two admins could each go over to the other's root (LOCK28).
+    const isRival =
+      ours !== undefined &&
+      ours.signer !== first.signer &&
+      adminsIn(ours).includes(first.signer) &&
+      adminsIn(first).includes(ours.signer);
+    if (isRival && latestFirst(first, ours) > 0) return false;
+    return (
+      first.signer !== ours?.signer ||
+      first.older.length > ours.older.length ||
+      !undoes(inForce(line), inForce(own))
+    );
   });
 }
 
@@ -158,7 +180,9 @@ function amongOthers(holder: Holder, own: LockChain, lines: readonly LockChain[]
     const [first, locks] = [firstOf(line), inForce(line)];
     const elsewhere = locks.find(lock => !admits(holder, lock, locks));
     const isTrusted = first.signer === device || first.signer === ours?.signer;
-    if (elsewhere !== undefined) found = { elsewhere, ...found };
+    const isFoundersNext = first.signer === ours?.signer && first.older.length > ours.older.length;
+    if (elsewhere !== undefined)
+      found = { elsewhere, ...(isFoundersNext && { leftOut: elsewhere }), ...found };
     else if (!isTrusted) found = { offer: { line, locks }, ...found };
     else if (ours === undefined || latestFirst(first, ours) < 0) return { follow: { line, locks } };
   }

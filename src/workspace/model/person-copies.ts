@@ -52,6 +52,10 @@ export class PersonCopies {
     return this.#persons?.of(deviceId) ?? [deviceId];
   }
 
+  pairedWith(deviceId: DeviceId): readonly DeviceId[] {
+    return this.#persons?.pairedWith(deviceId) ?? [];
+  }
+
   /** Copies the statements of the group's store that the catalogue lacks. */
   copy(statements: readonly Statement[]): void {
     const copies = this.#catalogue.document.map('persons');

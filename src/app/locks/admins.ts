@@ -1,0 +1,28 @@
+import type { DeviceId } from '../../base/ids.ts';
+import type { LockState } from '../../space/locks/locks.ts';
+import { ask } from '../../ui/ask.ts';
+import { tell } from '../../ui/tell.ts';
+import type { SpaceSession } from '../session/space-session.ts';
+import { words } from './words.ts';
+
+export interface AdminQuestion {
+  readonly type: 'admin';
+  readonly device: DeviceId;
+  readonly name: string;
+}
+
+export const isAdmin = ({ deviceId }: SpaceSession, { isFounder, admins }: LockState): boolean =>
+  isFounder || admins?.includes(deviceId) === true;
+
+/** For all devices of that person. */
+export async function askToMakeAdmin(
+  host: HTMLElement,
+  session: SpaceSession,
+  { device, name }: AdminQuestion,
+): Promise<void> {
+  const { title, about, yes, done, refused } = words.admin;
+  if (!(await ask({ title: title(name), text: about(name), yes, no: words.cancel }))) return;
+  const locks = await session.locks();
+  const added = await Promise.all(session.devicesOfPerson(device).map(one => locks.addAdmin(one)));
+  tell(host, 'remark-made', added.includes(true) ? done(name) : refused);
+}

@@ -1,0 +1,33 @@
+/** Opens a space of this device that no screen shows. */
+import type { Network } from '../../space/runtime/platform.ts';
+import { SpaceRuntime } from '../../space/runtime/space-runtime.ts';
+import { Courier } from '../../space/tab/courier.ts';
+import workerUrl from '../../space/tab/courier.worker.ts?worker&url';
+import { openTabPlatform, type TabStorage } from '../../space/tab/tab-platform.ts';
+import { publicKeysOf } from '../../storage/indexeddb/device-keys.ts';
+import { scriptUrl } from '../../ui/trusted.ts';
+import { adapters, load } from '../chunks.ts';
+import { firstProfile } from '../people/first-profile.ts';
+
+/** The runtime has not started yet. */
+export async function openUnseen(
+  storage: Omit<TabStorage, 'keys' | 'device'>,
+  networkOf: (courier: Courier) => Network,
+): Promise<SpaceRuntime> {
+  const { profiles } = storage;
+  const [{ documentEngine }, keys, profile = firstProfile()] = await Promise.all([
+    load.documentEngine(),
+    profiles.deviceKeys(),
+    profiles.profile(),
+  ]);
+  const device = await publicKeysOf(keys);
+  const courier = new Courier(() => new Worker(scriptUrl(workerUrl), { type: 'module' }));
+  courier.begin();
+  return SpaceRuntime.open(
+    await openTabPlatform(
+      { ...storage, keys, device },
+      { courier, network: networkOf(courier), load: adapters },
+    ),
+    { profile, replica: { documents: documentEngine }, reopensInPlace: reason => reason === 'key-changed' },
+  );
+}

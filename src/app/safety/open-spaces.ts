@@ -1,0 +1,105 @@
+/** Runs several spaces of this device at once, with links and mailboxes, while one task needs them. */
+import { catalogueIdOf, firstPageIdOf, type SpaceId } from '../../base/ids.ts';
+import { browserPlatform } from '../../net/webrtc/platform.ts';
+import { invitationOf } from '../../space/link.ts';
+import { keyringWith, spaceIdOf } from '../../space/locks/opening.ts';
+import type { Mailbox } from '../../space/mailbox/mailbox.ts';
+import type { SpaceRuntime } from '../../space/runtime/space-runtime.ts';
+import { MailboxService } from '../../space/services/mailbox.ts';
+import { NamesService } from '../../space/services/names.ts';
+import { claimSlot } from '../../space/tab/slot.ts';
+import { readSpace } from '../../space/tab/tab-platform.ts';
+import { until } from '../../space/until.ts';
+import { webNetwork } from '../../space/web/network.ts';
+import { ProfileStore } from '../../storage/indexeddb/profile-store.ts';
+import { nobleCrypto } from '../../sync/crypto.ts';
+import { readCatalogue } from '../../workspace/model/catalogue.ts';
+import { titleOf } from '../../workspace/model/titles.ts';
+import { openUnseen } from '../mailbox/unseen-space.ts';
+import { pageServers } from '../session/page-servers.ts';
+import { documentHref } from '../session/route.ts';
+import type { SpaceSession } from '../session/space-session.ts';
+
+export interface OpenSpace {
+  readonly runtime: SpaceRuntime;
+  readonly mailbox: Mailbox | undefined;
+  /** Undefined for the space on the screen, which writes its name itself. */
+  readonly names?: NamesService;
+}
+
+export class OpenSpaces {
+  readonly #profiles = ProfileStore.open();
+  readonly #shown: OpenSpace;
+  readonly #opened = new Map<SpaceId, Promise<OpenSpace>>();
+  readonly #signal: AbortSignal;
+
+  /** `signal` closes all but the space on the screen. */
+  constructor({ mailbox }: SpaceSession, runtime: SpaceRuntime, signal: AbortSignal) {
+    this.#shown = { runtime, mailbox };
+    this.#signal = signal;
+    const close = async (): Promise<void> => {
+      await Promise.allSettled([...this.#opened.keys()].map(spaceId => this.#close(spaceId)));
+      (await this.#profiles).close();
+    };
+    signal.addEventListener('abort', () => void close());
+  }
+
+  async open(spaceId: SpaceId): Promise<OpenSpace> {
+    this.#signal.throwIfAborted();
+    if (spaceId === this.#shown.runtime.spaceId) return this.#shown;
+    const opening = this.#opened.get(spaceId) ?? this.#open(spaceId);
+    this.#opened.set(spaceId, opening);
+    return opening;
+  }
+  /** As if the link were opened on this device. */
+  async join(link: string): Promise<OpenSpace> {
+    const [profiles, { secret, locked }] = [await this.#profiles, invitationOf(link)];
+    const spaceId = spaceIdOf({ secret, locked });
+    await this.#close(spaceId);
+    if (locked) await profiles.keepKeyring(spaceId, held => keyringWith(held, secret, locked));
+    await profiles.keepSpace({ spaceId, ...(locked === undefined && { secret }), openedMs: Date.now() });
+    return this.open(spaceId);
+  }
+
+  /** Waits for the disk, and names the space in the device's list. */
+  async shelve({ runtime, mailbox }: OpenSpace): Promise<{ readonly name: string; readonly href: string }> {
+    const { driver, spaceId } = runtime;
+    if (!(await until(driver, () => runtime.replica.status().whole, this.#signal)))
+      throw new Error('it was not saved');
+    await mailbox?.sync();
+    const lastDocument = firstPageIdOf(nobleCrypto, spaceId);
+    const catalogue = readCatalogue(
+      runtime.replica.document(catalogueIdOf(nobleCrypto, spaceId)),
+      lastDocument,
+    );
+    const name = catalogue.name || titleOf(runtime.documents.textOf(lastDocument).start(1000).split('\n'));
+    await (
+      await this.#profiles
+    ).keepPlace(spaceId, { lastDocument, name, documents: catalogue.documents.length });
+    return { name, href: documentHref(spaceId, lastDocument) };
+  }
+
+  async #open(spaceId: SpaceId): Promise<OpenSpace> {
+    const profiles = await this.#profiles;
+    const record = await profiles.space(spaceId);
+    const slot = record && (await claimSlot(spaceId));
+    if (record === undefined || slot === undefined)
+      throw new Error('a space is open in too many tabs, or was removed');
+    const runtime = await openUnseen(
+      { profiles, record, slot, stored: await readSpace(spaceId, 'resume') },
+      outbox => webNetwork({ webRtc: browserPlatform, signalingUrls: pageServers(), outbox }),
+    );
+    const names = new NamesService(runtime);
+    await runtime.start();
+    const mailbox = (names.mailbox = new MailboxService(runtime));
+    // A lock may be waiting there.
+    await mailbox.catchUp();
+    await until(runtime.driver, () => !runtime.locks.state.isMoving, this.#signal);
+    return { runtime, mailbox, names };
+  }
+  async #close(spaceId: SpaceId): Promise<void> {
+    const opening = this.#opened.get(spaceId);
+    this.#opened.delete(spaceId);
+    await (await opening)?.runtime.close();
+  }
+}

@@ -1,0 +1,139 @@
+/** Who may make locks: those that the locks in force list as admins, and the holders of grants (LOCK25). */
+import { fromHex, toBase64Url, toHex } from '../../base/bytes.ts';
+import { decode, Writer } from '../../base/codec.ts';
+import { catalogueIdOf, type DocumentId, type SpaceId } from '../../base/ids.ts';
+import { isFounderOf } from '../../base/space-keys.ts';
+import type { Document } from '../../crdt/document/document.ts';
+import type { Value } from '../../crdt/value.ts';
+import type { ReplicaDriver } from '../../replica/replica-driver.ts';
+import {
+  adminsIn,
+  authorityOf,
+  idsOf,
+  inForce,
+  isByAdmin,
+  isUnder,
+  type LockChain,
+} from '../../sync/locks/access.ts';
+import type { Ciphers } from '../../sync/locks/lock-keys.ts';
+import {
+  areGrantsSigned,
+  grantMessage,
+  grantsMax,
+  readGrants,
+  readIds,
+  writeGrants,
+  writeIds,
+  type Grant,
+  type Lock,
+  type PublicKey,
+} from '../../sync/locks/records.ts';
+import type { Device, Platform } from '../runtime/platform.ts';
+import { bytesIn } from '../../sync/locks/keyring.ts';
+
+export interface AccessContext {
+  readonly driver: ReplicaDriver;
+  readonly platform: Platform;
+  readonly spaceId: SpaceId;
+  readonly ciphers: Ciphers;
+  readonly firstSecret: Uint8Array | undefined;
+  readonly line: () => LockChain;
+}
+
+/** In the catalogue, by the holder's key: the ids of the locks in force then, and the chain of grants. */
+const grantsMap = 'grants';
+
+type Chain = Required<Pick<Lock, 'signer' | 'before' | 'grants'>>;
+
+export class Admins {
+  readonly context: AccessContext;
+  readonly catalogueId: DocumentId;
+  readonly #device: PublicKey;
+  readonly #verified = new Map<string, Chain | undefined>();
+  #all = new Map<PublicKey, readonly Grant[]>();
+  #inputs: readonly unknown[] = [];
+
+  constructor(context: AccessContext) {
+    this.context = context;
+    this.catalogueId = catalogueIdOf(context.ciphers.crypto, context.spaceId);
+    this.#device = toHex(context.platform.device.deviceKey);
+  }
+
+  get catalogue(): Document {
+    return this.context.driver.replica.document(this.catalogueId);
+  }
+  get isOwn(): boolean {
+    return this.all.has(this.#device);
+  }
+
+  /** Devices and recovery codes, each with the grants that its locks must carry. The same map until that changes. */
+  get all(): ReadonlyMap<PublicKey, readonly Grant[]> {
+    const [line, map] = [this.context.line(), this.catalogue.map(grantsMap)];
+    const inputs = [line, ...map.keys().map(key => map.get(key))];
+    if (inputs.length === this.#inputs.length && inputs.every((one, at) => one === this.#inputs[at]))
+      return this.#all;
+    const locks = inForce(line);
+    const chains = this.#chains().filter(({ before }) => isUnder(before, locks));
+    const listed = [this.#device, ...chains.map(authorityOf), ...locks.flatMap(adminsIn)]
+      .map((signer): Chain => ({ signer, before: idsOf(locks), grants: [] }))
+      .filter(chain => this.#isAuthorized(chain));
+    this.#inputs = inputs;
+    return (this.#all = new Map([...chains, ...listed].map(({ signer, grants }) => [signer, grants])));
+  }
+  /** Every key that could sign a lock under this root, beside an earlier one if need be (LOCK26). */
+  get ever(): PublicKey[] {
+    return [
+      ...this.all.keys(),
+      ...this.context.line().flatMap(adminsIn),
+      ...this.#chains().map(({ signer }) => signer),
+    ];
+  }
+
+  /** False unless `issuer` is an admin. */
+  async grant(
+    holder: PublicKey,
+    issuer: Pick<Device, 'deviceKey' | 'sign'> = this.context.platform.device,
+  ): Promise<boolean> {
+    const { driver, spaceId } = this.context;
+    const [chain, under] = [this.all.get(toHex(issuer.deviceKey)), idsOf(inForce(this.context.line()))];
+    if (chain === undefined || chain.length >= grantsMax) return false;
+    if (this.all.has(holder)) return true;
+    const signature = await issuer.sign(grantMessage(spaceId, under, holder));
+    const writer = new Writer();
+    writeIds(writer, under);
+    writeGrants(writer, [...chain, { issuer: toHex(issuer.deviceKey), signature }]);
+    if (!driver.isClosed)
+      driver.transact(this.catalogueId, document =>
+        document.map(grantsMap).set(holder, toBase64Url(writer.finish())),
+      );
+    return this.all.has(holder);
+  }
+
+  #isAuthorized(chain: Chain): boolean {
+    const [{ ciphers, driver, firstSecret }, line] = [this.context, this.context.line()];
+    if (chain.before.length > 0)
+      return chain.before.every(id => idsOf(line).includes(id)) && isByAdmin(chain, line);
+    if (line.length > 0 || driver.replica.gate !== undefined || firstSecret === undefined) return false;
+    return isFounderOf(ciphers.crypto, firstSecret, fromHex(authorityOf(chain)));
+  }
+  #chains(): Chain[] {
+    const map = this.catalogue.map(grantsMap);
+    return map.keys().flatMap(holder => {
+      const chain = this.#read(holder, map.get(holder));
+      return chain !== undefined && this.#isAuthorized(chain) ? chain : [];
+    });
+  }
+  #read(signer: string, value: Value | undefined): Chain | undefined {
+    if (typeof value !== 'string' || !/^[0-9a-f]{64}$/.test(signer)) return undefined;
+    if (!this.#verified.has(signer + value)) {
+      const read = decode(bytesIn(value), reader => ({
+        signer,
+        before: readIds(reader),
+        grants: readGrants(reader),
+      }));
+      const holds = read.ok && areGrantsSigned(this.context.ciphers.curves, this.context.spaceId, read.value);
+      this.#verified.set(signer + value, holds ? read.value : undefined);
+    }
+    return this.#verified.get(signer + value);
+  }
+}

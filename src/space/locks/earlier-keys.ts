@@ -1,0 +1,42 @@
+import { toHex } from '../../base/bytes.ts';
+import type { Keyring } from '../../base/keyring.ts';
+import { spaceKeysOf } from '../../base/space-keys.ts';
+import type { EarlierKey } from '../../mailbox/handover.ts';
+import { nobleCrypto } from '../../sync/crypto.ts';
+import { adminsIn } from '../../sync/locks/access.ts';
+import { bytesIn } from '../../sync/locks/keyring.ts';
+import { isKeyOf } from '../../sync/locks/lock-keys.ts';
+import type { LockRecord } from '../../sync/locks/records.ts';
+import type { AccessContext } from './admins.ts';
+import type { LockInForce } from './locks.ts';
+import { recentRooms } from './old-rooms.ts';
+
+/** The latest first. Locks hold the keys before them, so a device that joined later has them too (LOCK18). */
+export function earlierKeysOf(
+  context: AccessContext,
+  keyring: Keyring,
+  lock: LockInForce | undefined,
+  evidence: readonly LockRecord[],
+): EarlierKey[] {
+  const [{ driver, platform }, line] = [context, context.line()];
+  const mayHaveRivals = line.some(one => adminsIn(one).length > 1);
+  if (lock === undefined) return [];
+  const isAnyMissing = lock.devices.some(({ hasLock }) => !hasLock);
+  const recent = recentRooms(keyring, lock.keepsLink, platform.clock.wallMs());
+  const rooms = new Map(
+    keyring.rooms.map(room => [toHex(spaceKeysOf(nobleCrypto, bytesIn(room.secret)).storage), room]),
+  );
+  const keys = new Map(driver.replica.gate?.olderKeys().map(key => [toHex(key), key]));
+  return [...keys].reverse().map(([hex, storageKey]) => {
+    const room = rooms.get(hex);
+    // The later locks come first, in case not all fit.
+    const next = line.findIndex(one => room && isKeyOf(nobleCrypto, one, bytesIn(room.secret))) + 1;
+    const records = [...line.slice(next), ...line.slice(0, next), ...evidence].map(({ batch }) => batch);
+    return {
+      storageKey,
+      records,
+      mayHaveRivals,
+      isExpected: isAnyMissing || recent.some(one => one === room),
+    };
+  });
+}

@@ -1,0 +1,44 @@
+/**
+ * A new root that was made without knowing of a removal here (LOCK27). Locks under one root intersect
+ * by themselves. Two roots do not, so an admin signs their intersection as a third.
+ */
+import { spaceKeysOf } from '../../base/space-keys.ts';
+import type { Replica } from '../../replica/replica.ts';
+import { accessOf, rootOf } from '../../sync/locks/access.ts';
+import { bytesIn } from '../../sync/locks/keyring.ts';
+import { isKeyOf, olderKeysOf, rootIn } from '../../sync/locks/lock-keys.ts';
+import { firstOf, moveOf, type Holder, type LockTransition } from '../../sync/locks/succession.ts';
+import type { Device } from '../runtime/platform.ts';
+import { deviceOf } from './lock-state.ts';
+import type { Merged } from './sign-lock.ts';
+
+export function readmits(
+  { gate, removedDevices }: Replica,
+  { keyring, writers }: Holder,
+  way: LockTransition,
+): boolean {
+  // Opening a link is a person's decision to join that side.
+  if (gate === undefined || way.key !== undefined) return false;
+  if (rootOf(firstOf(way.line)) === rootIn(bytesIn(keyring.key?.secret ?? ''))) return false;
+  const listed = accessOf([], way.locks).writers;
+  if (!gate.access.locks.some(({ signer }) => listed.has(signer))) return false;
+  return [...listed].some(key => writers?.has(key) === false && removedDevices.includes(deviceOf(key)));
+}
+
+/** Undefined if the other root holds no key for this device. */
+export async function mergedWith(
+  device: Device,
+  holder: Holder,
+  way: LockTransition,
+): Promise<Merged | undefined> {
+  const move = moveOf(holder, way, await Promise.all(way.locks.map(lock => device.agree(lock.ephemeral))));
+  if (move === undefined) return undefined;
+  const [{ crypto }, secret] = [holder, bytesIn(move.key.secret)];
+  const older = way.locks.flatMap(lock =>
+    isKeyOf(crypto, lock, secret) ? olderKeysOf(crypto, lock, secret) : [],
+  );
+  return {
+    stay: [...accessOf([], way.locks).writers],
+    storageKeys: [...older, spaceKeysOf(crypto, secret).storage],
+  };
+}

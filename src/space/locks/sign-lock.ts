@@ -1,0 +1,77 @@
+/** Writes a new lock into the log. The device then follows it like any other. */
+import { toHex } from '../../base/bytes.ts';
+import { adminNote } from '../../base/ids.ts';
+import { lockDevicesMax } from '../../base/limits.ts';
+import { newLock, writersIn } from '../../replica/locks/new-lock.ts';
+import { lockChanceBytes } from '../../sync/locks/lock-keys.ts';
+import type { PublicKey } from '../../sync/locks/records.ts';
+import { readWholeLog } from '../backup/whole-log.ts';
+import type { Codes } from '../recovery/codes.ts';
+import { until } from '../until.ts';
+import type { Admins } from './admins.ts';
+import { writeCuts, writeLineage } from './lock-context.ts';
+import { deviceOf } from './lock-state.ts';
+import type { LockRefusal, LockState, NewLock } from './locks.ts';
+import { tellOlderTabs } from './older-tabs.ts';
+import { keysOf, type SpaceCredentials } from './opening.ts';
+
+/** What a lock takes over from a rival root. */
+export interface Merged {
+  readonly stay: readonly PublicKey[];
+  readonly storageKeys: readonly Uint8Array[];
+}
+
+interface Request extends NewLock {
+  readonly held: SpaceCredentials;
+  readonly hasMoved: () => boolean;
+  readonly merged: Merged | undefined;
+}
+
+export async function signLock(
+  { admins, codes, state }: { readonly admins: Admins; readonly codes: Codes; readonly state: LockState },
+  { stay, leave, name, keepsLink = false, held, hasMoved, merged }: Request,
+): Promise<LockRefusal | undefined> {
+  const { ciphers, driver, platform, spaceId } = admins.context;
+  const [{ replica }, signer] = [driver, toHex(platform.device.deviceKey)];
+  const isRefused = (): boolean => replica.status().keeping.type === 'not-kept';
+  const isRead = await readWholeLog(driver, replica).then(
+    () => true,
+    () => false,
+  );
+  // A device that is not in yet may have come from a backup, with nobody left to let it in (LOCK15).
+  if (replica.isReader || replica.gate?.access.locks.length === 0) return 'reader';
+  if (hasMoved()) return 'moving';
+  if (!isRead || isRefused()) return 'not-kept';
+  const writers = writersIn(replica).filter(({ deviceKey }) => stay.includes(deviceOf(deviceKey)));
+  if (writers.length >= lockDevicesMax) return 'too-many';
+  if (admins.isOwn && !state.isFounder) await tellOlderTabs(platform, driver, spaceId, adminNote);
+  else if (replica.gate === undefined) await tellOlderTabs(platform, driver, spaceId);
+  if (hasMoved()) return 'moving';
+  // A device may have joined while the person chose, or just now.
+  const gone = writersIn(replica)
+    .map(({ deviceKey }) => deviceOf(deviceKey))
+    .filter(id => id !== replica.deviceId && !stay.includes(id));
+  if (leave && gone.some(id => !leave.includes(id))) return 'new-device';
+
+  const staying = new Set([signer, ...writers.map(({ deviceKey }) => deviceKey)]);
+  for (const { key } of codes.all().filter(({ device }) => staying.has(device))) staying.add(key.signingKey);
+  const grants =
+    merged === undefined && admins.ever.every(key => staying.has(key)) ? admins.all.get(signer) : undefined;
+  const line = admins.context.line();
+  writeCuts(driver, spaceId, gone);
+  if (grants === undefined) writeLineage(driver, spaceId, line);
+  const wish = {
+    own: platform.device,
+    name,
+    stay: writers,
+    grants,
+    admins: admins.isOwn ? [...admins.all.keys()] : [],
+    line: grants === undefined ? [] : line,
+    storageKeys: [...(merged?.storageKeys ?? []), ...(replica.gate?.olderKeys() ?? []), keysOf(held).storage],
+    keptSecret: keepsLink && replica.gate === undefined ? held.secret : undefined,
+  };
+  driver.record(newLock(ciphers, wish, platform.randomBytes(lockChanceBytes)));
+  // It cannot be refused any more. If the disk refuses it, the status says so and it is tried again.
+  await until(driver, () => hasMoved() || isRefused());
+  return undefined;
+}

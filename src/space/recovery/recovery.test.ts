@@ -1,0 +1,195 @@
+/** Admins, added devices and recovery codes, on whole runtimes in virtual time. */
+import { expect, test } from 'vitest';
+import { toHex } from '../../base/bytes.ts';
+import { newLock } from '../../replica/locks/new-lock.ts';
+import { ciphers } from '../../sim/year/device.ts';
+import { Member } from '../../sim/year/member.ts';
+import { claim, linkBy, pairedDevice } from '../../sim/year/newcomers.ts';
+import type { VirtualWorld } from '../../sim/year/world.ts';
+import { inClub, visit } from '../services/club.testing.ts';
+import { formatCode, parseCode, recoveryCodeOf } from './code.ts';
+
+const idOf = ({ runtime }: Member) => runtime.replica.deviceId;
+const rootOf = ({ runtime }: Member) => runtime.replica.gate?.records[0]?.batch.id;
+
+async function remove(world: VirtualWorld, admin: Member, ...gone: Member[]): Promise<void> {
+  await admin.visit();
+  const { locks } = admin.runtime;
+  const stay = (await locks.candidates())
+    .map(({ deviceId }) => deviceId)
+    .filter(id => !gone.map(idOf).includes(id));
+  expect(await locks.lock({ stay, name: admin.name })).toEqual({ ok: true });
+  await world.sleep(8000);
+}
+async function printCode(
+  world: VirtualWorld,
+  { runtime }: Member,
+  ...replaced: ReturnType<typeof recoveryCodeOf>[]
+) {
+  const code = recoveryCodeOf(ciphers, world.system.randomBytes(16));
+  await (
+    await runtime.locks.load()
+  ).codes.register(
+    code.key,
+    replaced.map(({ key }) => key),
+  );
+  await world.sleep(5000);
+  return code;
+}
+
+test.each([false, true])(
+  '[LOCK25] an admin’s lock is followed unasked (after an earlier lock: %s)',
+  hasLock =>
+    inClub(async ({ ana, bo, eli }, world) => {
+      ana.acceptsOffers = false;
+      if (hasLock) await remove(world, ana);
+      await bo.visit();
+      await world.sleep(5000);
+      expect(await bo.runtime.locks.addAdmin(idOf(eli))).toBe(false);
+      expect(await ana.runtime.locks.addAdmin(idOf(bo))).toBe(true);
+      await ana.runtime.close();
+      await remove(world, bo, eli);
+      await remove(world, bo);
+      await visit(world, ana);
+      expect([ana.mailboxName, ana.mayWrite(eli)]).toEqual([bo.mailboxName, false]);
+      expect(ana.runtime.locks.state.admins?.toSorted()).toEqual([ana, bo].map(idOf).sort());
+    }),
+);
+
+test.each(['no grant', 'a made-up grant', 'the rights of a removed admin'])(
+  '[LOCK25] [LOCK26] a lock with %s moves nobody',
+  kind =>
+    inClub(async ({ ana, eli }, world) => {
+      if (kind.includes('removed')) await ana.runtime.locks.addAdmin(idOf(eli));
+      await remove(world, ana);
+      await eli.visit();
+      await world.sleep(5000);
+      eli.runtime.setOnline(false);
+      if (kind.includes('removed')) await remove(world, ana, eli);
+      const [before, { replica, driver, locks }] = [ana.mailboxName, eli.runtime];
+      const grants = kind.includes('made-up')
+        ? [{ issuer: toHex(ana.device.deviceKey), signature: new Uint8Array(64) }]
+        : [];
+      const wish = {
+        own: eli.device,
+        name: '',
+        stay: [],
+        storageKeys: [],
+        grants,
+        line: (await locks.load()).admins.context.line(),
+      };
+      driver.record(newLock(ciphers, wish, world.system.randomBytes(48)));
+      await world.sleep(100);
+      ana.runtime.locks.loaded?.hear([...replica.batchesBeyond(new Map())]);
+      await world.sleep(2000);
+      expect([ana.mailboxName, ana.runtime.locks.isRemoved]).toEqual([before, false]);
+    }),
+);
+
+test.each(
+  [false, true].flatMap(hasLock => ['', 'Eli', 'Dev', 'Eli Dev'].map(admins => [hasLock, admins] as const)),
+)(
+  '[LOCK27] [LOCK28] two admins remove while apart, and both removals hold (locked: %s; also admins: %s)',
+  (hasLock, admins) =>
+    inClub(async ({ ana, bo, eli }, world) => {
+      const [cy, dev] = ['Cy', 'Dev'].map(name => new Member(world, name, ana.runtime.locks.shareLink())) as [
+        Member,
+        Member,
+      ];
+      for (const one of [cy, dev]) await visit(world, one);
+      for (const one of [bo, eli, dev])
+        if (one === bo || admins.includes(one.name)) await ana.runtime.locks.addAdmin(idOf(one));
+      if (hasLock) await remove(world, ana);
+      await visit(world, bo);
+      world.host.isDown = true;
+      await remove(world, ana, eli);
+      await ana.runtime.close();
+      await remove(world, bo, dev);
+      await visit(world, cy);
+      await bo.runtime.close();
+      world.host.isDown = false;
+      for (const one of [ana, cy, bo, ana, cy, bo, ana, cy]) {
+        await visit(world, one);
+        expect(one.mayWrite(one === ana ? eli : dev)).toBe(false);
+      }
+      for (const one of [ana, bo, cy])
+        expect([one.mailboxName, one.mayWrite(eli), one.mayWrite(dev)]).toEqual([
+          ana.mailboxName,
+          false,
+          false,
+        ]);
+    }),
+);
+
+test('[LOCK29] a device is added only if both confirm, and is then the same person with the same rights', () =>
+  inClub(async ({ ana, bo, eli }, world) => {
+    for (const refuses of [false, true])
+      await expect(pairedDevice(world, ana, (_, isNew) => isNew !== refuses)).rejects.toMatchObject({
+        reason: 'declined',
+      });
+    expect(ana.runtime.locks.state.admins).toBeUndefined();
+    const numbers = new Set<string>();
+    const phone = (await pairedDevice(world, ana, number => numbers.add(number).size === 1))!;
+    await world.sleep(3000);
+    await phone.answerPairing();
+    expect(phone.persons.ours).toEqual([phone, ana].map(idOf));
+    await remove(world, phone, eli);
+    bo.acceptsOffers = false;
+    await visit(world, bo);
+    expect(bo.mayWrite(eli)).toBe(false);
+  }));
+
+test.each(['the mailbox', 'a member'])(
+  '[LOCK31] five locks later, a code brings the founder back from %s',
+  source =>
+    inClub(async ({ ana, bo, eli }, world) => {
+      const code = await printCode(world, ana);
+      for (let locks = 0; locks < 5; locks++) await remove(world, ana);
+      await visit(world, bo);
+      await ana.crash();
+      bo.acceptsOffers = false;
+      world.host.isDown = source === 'a member';
+      if (world.host.isDown) await bo.visit();
+      const laptop = new Member(world, 'Laptop', await linkBy(world, code, ana, 5000));
+      await laptop.visit();
+      expect(await claim(world, laptop, code)).toBe(true);
+      await laptop.answerPairing();
+      expect([laptop.page.text(), laptop.persons.ours]).toEqual(['#', [laptop, ana].map(idOf)]);
+      await remove(world, laptop, eli);
+      await visit(world, bo);
+      expect([bo.mailboxName, bo.mayWrite(eli)]).toEqual([laptop.mailboxName, false]);
+    }),
+);
+
+test('[LOCK30] [LOCK26] the code of a removed person, and a replaced one, get no later key', () =>
+  inClub(async ({ ana, eli }, world) => {
+    await remove(world, ana);
+    await eli.visit();
+    await world.sleep(5000);
+    const [his, old, root] = [await printCode(world, eli), await printCode(world, ana), rootOf(ana)];
+    const current = await printCode(world, ana, old);
+    await remove(world, ana, eli);
+    expect(rootOf(ana)).not.toBe(root);
+    for (const code of [his, old, current]) {
+      const device = new Member(world, 'New', await linkBy(world, code, ana));
+      await device.visit();
+      expect([await claim(world, device, code), device.mailboxName === ana.mailboxName]).toEqual([
+        code === current,
+        code === current,
+      ]);
+    }
+  }));
+
+test('a code may be typed loosely, and a wrong character is noticed', () => {
+  const secret = Uint8Array.from({ length: 16 }, (_, at) => at);
+  const text = formatCode(secret, 'example.org/club');
+  expect(parseCode(` ${text.toLowerCase().replaceAll('-', ' ').replace('0', 'O')} `)).toEqual({
+    secret,
+    address: 'example.org/club',
+  });
+  expect([text.replace('2', '3'), text.slice(1), ''].map(parseCode)).toEqual([
+    undefined,
+    undefined,
+    undefined,
+  ]);
+});

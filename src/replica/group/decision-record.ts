@@ -117,8 +117,10 @@ export class DecisionRecord {
   #laterOf(resource: string): Later {
     let later = this.#later.get(resource);
     if (later !== undefined) return later;
+    // The state of an epoch that has ended hides no entry.
+    const isSuperseded = this.laterEpoch() !== undefined;
     const entries = [...(this.#byResource.get(resource)?.values() ?? [])]
-      .filter(this.#isLater)
+      .filter(entry => isSuperseded || this.#isLater(entry))
       .sort(this.#compare);
     const confirmed = entries.filter(({ state }) => state.type === 'confirmed');
     later = {

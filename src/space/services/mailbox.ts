@@ -425,8 +425,11 @@ export class MailboxService implements Mailbox, Service {
     const failure = this.#failure ?? files?.failure;
     const isHandedOver = (handover?.state ?? 'pending') !== 'pending' || replica.isReader;
     const wasEverOn = this.#entry !== undefined;
-    // A key can arrive without the changes that its lock builds on. A guest then gets no lock, and reads nothing.
-    const lacksLock = replica.gate?.access.locks.some(({ batch }) => !replica.has(batch.id)) === true;
+    // Records can arrive ahead of the log, or never. A guest who lacks them ignores the changes that they admit.
+    const { locks = [], links, entries = [] } = replica.gate?.access ?? {};
+    const lacksLock =
+      [...locks, ...(links?.values() ?? []), ...entries].some(({ batch }) => !replica.has(batch.id)) ||
+      this.#runtime.locks.loaded?.state.role === 'entering';
     const filesLeftOut = (isOn ? files?.leftOut : undefined) ?? [];
     const isSent = this.#holdsAll && !filesLeftOut.some(({ reason }) => reason === 'sending');
     return {

@@ -42,6 +42,7 @@ export class Bookings {
   readonly #restored = new Map<Member, Member>();
   /** Then three devices may have come to vote. */
   #wasMailboxOff = false;
+  #leaderlessChecks = 0;
 
   constructor(world: VirtualWorld, count: (name: string) => void) {
     this.#world = world;
@@ -180,6 +181,10 @@ export class Bookings {
 
   convergence(staying: readonly Member[]): void {
     const [first] = staying;
+    // Two epochs are reconciled by a decider. If that is lost, it takes a person.
+    const isLeaderless =
+      this.#lostVoters.size > 0 && !staying.some(({ runtime }) => runtime.replica.group?.view().decides);
+    if (isLeaderless && ++this.#leaderlessChecks === 5) staying.some(member => this.takeOver(member));
     const resource = (first && hallOf(first)?.resource) ?? '';
     const ownersOn = (member: Member | undefined): string =>
       String([...(member?.decisions.owners(resource) ?? [])].sort(([a], [b]) => a - b));

@@ -38,7 +38,7 @@ const { values } = parseArgs({
     'per-batch': { type: 'string', default: '100' },
     cards: { type: 'string', default: '1000' },
     cpus: { type: 'string' },
-    only: { type: 'string', default: 'visit,page,board' },
+    only: { type: 'string', default: 'visit,page,table,board' },
   },
 });
 const runs = wholeOption('runs', values.runs);
@@ -59,6 +59,7 @@ async function compare(
   measure: string,
   limit: number,
   sides: readonly [ours: () => Promise<number>, bare: () => Promise<number>],
+  other = 'bare page',
 ): Promise<void> {
   const figures: [number[], number[]] = [[], []];
   let failed: string | undefined;
@@ -71,9 +72,9 @@ async function compare(
     failed = errorMessage(error);
   }
   const ours = rowOf({ subject, measure, library: 'peerloom', unit: 'ms' }, figures[0], failed);
-  const bare = rowOf({ subject, measure, library: 'bare page', unit: 'ms' }, figures[1], failed);
+  const bare = rowOf({ subject, measure, library: other, unit: 'ms' }, figures[1], failed);
   rows.push(ours, bare);
-  const target = targetOf(`${subject}, ${measure} ÷ bare page`, ours, bare, limit);
+  const target = targetOf(`${subject}, ${measure} ÷ ${other}`, ours, bare, limit);
   if (target !== undefined) targets.push(target);
 }
 
@@ -102,6 +103,26 @@ async function comparePages(ours: Profile, bare: Profile): Promise<void> {
   }
 }
 
+/** A key in the middle of a table beside a key in plain text, both in the app. */
+async function compareTable(table: Profile, plain: Profile): Promise<void> {
+  const lines = Array.from({ length: 200 }, (_, n) => `| Item ${n} | **${n}.50** | Ana | in May |`);
+  const text = `# Costs\n\n| What | Cost | Who | When |\n| --- | --- | --- | --- |\n${lines.join('\n')}\n`;
+  const side = (profile: Profile, insert: string, position: number) => async () => {
+    await profile.write([{ from: 0, to: 0, insert }], perBatch);
+    const ms = await p95(profile.type(keys, false, position));
+    if ((await profile.text())?.slice(position, position + keys) !== 'a'.repeat(keys))
+      throw new Error('the keys went elsewhere');
+    return ms;
+  };
+  await compare(
+    'a table of 200 rows',
+    'key p95',
+    2,
+    [side(table, text, text.indexOf('Item 100')), side(plain, 'a', 0)],
+    'plain text',
+  );
+}
+
 warnWhenBusy();
 await buildApp();
 const site = await serveBare();
@@ -122,6 +143,8 @@ try {
       () => p95(moveCards(browser, url, cards, movingSeconds)),
       () => p95(bare.frames(60 * movingSeconds)),
     ]);
+  if (wanted.includes('table'))
+    await compareTable(await Profile.open(browser, url), await Profile.open(browser, url));
   if (wanted.includes('page')) await comparePages(await Profile.open(browser, url), bare);
 } finally {
   await browser.close();

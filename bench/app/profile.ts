@@ -133,13 +133,16 @@ export class Profile {
    * From each of `keys` keydowns until it was drawn, in ms. `isAlwaysDrawn`: something is drawn in every
    * frame, as where others write, so that a key waits for the next one.
    */
-  async type(keys: number, isAlwaysDrawn = false): Promise<readonly number[]> {
-    await this.#page.evaluate(isOn => {
-      const { appRecorder } = globalThis as unknown as InPage;
-      appRecorder.focusAt(0);
-      appRecorder.start();
-      appRecorder.keepDrawing(isOn);
-    }, isAlwaysDrawn);
+  async type(keys: number, isAlwaysDrawn = false, position = 0): Promise<readonly number[]> {
+    await this.#page.evaluate(
+      ({ isOn, position }) => {
+        const { appRecorder } = globalThis as unknown as InPage;
+        appRecorder.focusAt(position);
+        appRecorder.start();
+        appRecorder.keepDrawing(isOn);
+      },
+      { isOn: isAlwaysDrawn, position },
+    );
     for (let key = 0; key < keys; key++) {
       await this.#page.keyboard.press('a');
       await wait(keyIntervalMs);

@@ -38,6 +38,8 @@ import { draftOf, storeDraft } from '../../ui/drafts.ts';
 import { draftField, submitDraft } from '../../ui/field.ts';
 import { commentDraftId, type Draft } from './comment-drafts.ts';
 import '../people/ws-avatar.ts';
+import '../people/ws-mentions.ts';
+import { DirectoryController } from '../people/directory.ts';
 
 interface Placed extends CommentThread {
   /** Undefined if nothing of its text is left. */
@@ -62,14 +64,13 @@ export class WsComments extends LitElement {
   @property({ attribute: false }) documentId: DocumentId | undefined;
   @property({ attribute: false }) page: PageSession | undefined;
   @property({ attribute: false }) values: ValuesSession | undefined;
-  @property({ attribute: false }) session:
-    | Pick<SpaceSession, 'writerOf' | 'profile' | 'isReader'>
-    | undefined;
+  @property({ attribute: false }) session: SpaceSession | undefined;
   @property({ attribute: false }) draft: Draft | undefined;
   /** The thread that is open. */
   @property({ attribute: false }) thread: string | undefined;
   @state() private resolvedShown = false;
   readonly #controller = new ValuesController(this);
+  readonly #people = new DirectoryController(this);
   #timer: number | undefined;
   /** The places of the threads when they were last drawn. */
   #places = '';
@@ -187,6 +188,7 @@ export class WsComments extends LitElement {
         lengthMax: commentLengthMax,
         isMultiline: true,
       })}
+      <ws-mentions .session=${this.session}></ws-mentions>
       <div class="actions">
         <button type="submit" class="button primary">${action}</button>
         <button type="button" class="button quiet" @click=${cancel}>${words.cancel}</button>
@@ -215,7 +217,7 @@ export class WsComments extends LitElement {
             </button>`
           : nothing
       }
-      <p class="words">${withMentions(comment.text)}</p>
+      <p class="words">${withMentions(comment.text, this.#people.directory)}</p>
     </li>`;
   }
 
@@ -275,6 +277,7 @@ export class WsComments extends LitElement {
   }
 
   override render(): TemplateResult {
+    if (this.session !== undefined) this.#people.follow(this.session);
     const threads = this.#threads();
     this.#places = placesOf(threads);
     // A thread stays where it is while a reply is being written, even if someone resolves it.

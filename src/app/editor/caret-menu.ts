@@ -1,18 +1,20 @@
 /**
- * A list under the caret that opens with a few typed letters: `/` for blocks, `[[` for pages. These
+ * A list under the caret that opens with a few typed letters: `/` for blocks, `[[` for pages, `@`
+ * for people. A button can open one without letters. The
  * letters are typed like any text, so others see them and undo removes them. People who meant just
  * them go on writing: the menu filters by what follows, and closes when nothing fits.
  */
 import { Facet, Prec, StateEffect, StateField, type EditorState, type Extension } from '@codemirror/state';
 import { EditorView, ViewPlugin, keymap, type Command, type ViewUpdate } from '@codemirror/view';
+import { cellKeys, focusCaret } from './preview/cell-editor.ts';
+import { caretCell } from './preview/tables.ts';
 
 export interface Choice {
   readonly label: string;
   /** Said behind the label, more quietly. */
   readonly hint?: string;
-  readonly insert: string;
-  /** Where the caret goes, counted from the end of the inserted text. */
-  readonly back?: number;
+  /** Replaces the typed letters. */
+  readonly insert?: string;
   /** Runs after that. */
   readonly run?: (view: EditorView) => void;
 }
@@ -30,8 +32,10 @@ export interface MenuSource {
 
 export const menuSource = Facet.define<MenuSource>();
 
+type Menu = Omit<MenuSource, 'opensAfter'>;
+
 interface Open {
-  readonly source: MenuSource;
+  readonly source: Menu;
   readonly from: number;
   readonly found: readonly Choice[];
   readonly chosen: number;
@@ -39,12 +43,21 @@ interface Open {
 
 const choose = StateEffect.define<number>();
 const close = StateEffect.define();
+const show = StateEffect.define<Menu>();
+
+/** Opens a menu at the caret, or closes it if it is open. */
+export function toggleMenu(view: EditorView, source: Omit<Menu, 'opening'>): void {
+  const isOpen = view.state.field(menu)?.source.name === source.name;
+  focusCaret(view);
+  view.dispatch({ effects: isOpen ? close.of(null) : show.of({ ...source, opening: '' }) });
+}
 
 /** The menu for the text between its opening, at `from`, and the caret. */
-function openFor(state: EditorState, source: MenuSource, from: number, chosen: number): Open | null {
+function openFor(state: EditorState, source: Menu, from: number, chosen: number): Open | null {
   const { main } = state.selection;
   const begin = from + source.opening.length;
-  if (!main.empty || main.head < begin || main.head > state.doc.lineAt(from).to) return null;
+  if ((!main.empty && source.opening !== '') || main.head < begin || main.head > state.doc.lineAt(from).to)
+    return null;
   if (state.sliceDoc(from, begin) !== source.opening) return null;
   const found = source.choices(state, state.sliceDoc(begin, main.head).toLowerCase());
   return found.length === 0 ? null : { source, from, found, chosen: Math.min(chosen, found.length - 1) };
@@ -61,6 +74,11 @@ function opened(state: EditorState): Open | null {
   return source === undefined ? null : openFor(state, source, head - source.opening.length, 0);
 }
 
+const ariaOf = (chosen: number) => ({
+  'aria-controls': 'caret-menu',
+  'aria-activedescendant': `caret-menu-${String(chosen)}`,
+});
+
 const menu = StateField.define<Open | null>({
   // Somebody may have typed its letters before this code was here.
   create: state => (state.doc.length === 0 ? null : opened(state)),
@@ -68,25 +86,20 @@ const menu = StateField.define<Open | null>({
     const { state } = transaction;
     for (const effect of transaction.effects) {
       if (effect.is(close)) return null;
+      if (effect.is(show)) return openFor(state, effect.value, state.selection.main.head, 0);
       if (effect.is(choose) && open !== null) return { ...open, chosen: effect.value };
     }
-    if (open !== null)
-      return openFor(
-        state,
-        open.source,
-        transaction.changes.mapPos(open.from, 1),
-        transaction.docChanged ? 0 : open.chosen,
-      );
-    return transaction.isUserEvent('input.type') ? opened(state) : null;
+    const isTyped = transaction.isUserEvent('input.type');
+    if (open === null) return isTyped ? opened(state) : null;
+    if (!transaction.docChanged && state.selection.eq(transaction.startState.selection)) return open;
+    const hasLetters = open.source.opening !== '';
+    if (!hasLetters && !transaction.docChanged) return null;
+    const from = transaction.changes.mapPos(open.from, hasLetters ? 1 : -1);
+    // Others' typing leaves the choice where it is.
+    return openFor(state, open.source, from, transaction.selection === undefined ? open.chosen : 0);
   },
   provide: field =>
-    EditorView.contentAttributes.from(
-      field,
-      open => () =>
-        open === null
-          ? null
-          : { 'aria-controls': 'caret-menu', 'aria-activedescendant': `caret-menu-${String(open.chosen)}` },
-    ),
+    EditorView.contentAttributes.from(field, open => () => (open === null ? null : ariaOf(open.chosen))),
 });
 
 /**
@@ -101,17 +114,28 @@ const list = ViewPlugin.fromClass(
     constructor(view: EditorView) {
       this.#view = view;
       this.#show(view.state.field(menu));
+      view.dom.addEventListener('focusout', this.#left);
     }
+    readonly #left = ({ relatedTarget }: FocusEvent): void => {
+      const view = this.#view;
+      if (this.#dom === undefined || view.dom.contains(relatedTarget as Node | null)) return;
+      queueMicrotask(() => view.dom.matches(':focus-within') || dismiss(view));
+    };
     update(update: ViewUpdate): void {
       const open = update.state.field(menu);
       if (open !== update.startState.field(menu, false)) this.#show(open);
     }
     destroy(): void {
+      this.#view.dom.removeEventListener('focusout', this.#left);
       this.#dom?.remove();
     }
     #show(open: Open | null): void {
       this.#dom?.remove();
       this.#dom = open === null ? undefined : this.#draw(open);
+      const field = this.#view.contentDOM.querySelector('.md-table-box input');
+      for (const [name, value] of Object.entries(ariaOf(open?.chosen ?? 0)))
+        if (open === null) field?.removeAttribute(name);
+        else field?.setAttribute(name, value);
     }
 
     #draw(open: Open): HTMLElement {
@@ -132,19 +156,28 @@ const list = ViewPlugin.fromClass(
           hint.textContent = choice.hint;
           item.append(hint);
         }
-        item.addEventListener('mousedown', event => {
-          event.preventDefault();
-          insert(view, open, choice);
-        });
+        item.addEventListener('click', () => insert(view, open, choice));
         dom.append(item);
       });
+      dom.addEventListener('mousedown', event => event.preventDefault());
       view.dom.append(dom);
       view.requestMeasure({
-        read: () => ({ opening: view.coordsAtPos(open.from), page: view.dom.getBoundingClientRect() }),
+        read: () => ({
+          opening:
+            view.contentDOM.querySelector('[data-open]')?.getBoundingClientRect() ??
+            view.coordsAtPos(open.from),
+          page: view.dom.getBoundingClientRect(),
+        }),
         write: ({ opening, page }) => {
           if (opening === null) return;
-          const below = opening.bottom + dom.offsetHeight < page.bottom;
-          const top = below ? opening.bottom : opening.top - dom.offsetHeight;
+          const bottom =
+            view.dom.querySelector('.cm-docked:not([hidden])')?.getBoundingClientRect().top ?? page.bottom;
+          const [above, below] = [opening.top - page.top, bottom - opening.bottom];
+          const isBelow = below > Math.min(above, dom.offsetHeight + 8);
+          // A note is lower than its menu, which then hangs out of it.
+          const room = Math.max(140, (isBelow ? below : above) - 12);
+          if (room < dom.offsetHeight) dom.style.maxHeight = `${String(room)}px`;
+          const top = isBelow ? opening.bottom : opening.top - dom.offsetHeight - 8;
           dom.style.left = `${String(Math.min(opening.left, page.right - dom.offsetWidth) - page.left)}px`;
           dom.style.top = `${String(top - page.top)}px`;
           dom.children[open.chosen]?.scrollIntoView({ block: 'nearest' });
@@ -155,16 +188,16 @@ const list = ViewPlugin.fromClass(
   },
 );
 
-function insert(view: EditorView, { from }: Open, { insert, back = 0, run }: Choice): void {
+function insert(view: EditorView, { from }: Open, { insert = '', run }: Choice): void {
   const { head } = view.state.selection.main;
-  view.dispatch({
+  const edit = {
     changes: { from, to: head, insert },
-    selection: { anchor: from + insert.length - back },
-    effects: close.of(null),
-    scrollIntoView: true,
+    selection: { anchor: from + insert.length },
+    scrollIntoView: caretCell(view.state) === undefined,
     userEvent: 'input',
-  });
-  view.focus();
+  };
+  view.dispatch({ effects: close.of(null) }, from === head && insert === '' ? {} : edit);
+  focusCaret(view);
   run?.(view);
 }
 
@@ -198,7 +231,7 @@ const look = EditorView.theme({
     zIndex: '300',
     width: '248px',
     maxWidth: '100%',
-    maxHeight: '280px',
+    maxHeight: '380px',
     margin: '4px 0',
     padding: '4px',
     overflowY: 'auto',
@@ -218,6 +251,11 @@ const look = EditorView.theme({
     overflowWrap: 'anywhere',
     cursor: 'pointer',
   },
+  '@media (pointer: coarse)': {
+    // Little height is left above a keyboard.
+    '.cm-menu': { display: 'grid', gridTemplateColumns: '1fr 1fr', width: '340px' },
+    '.cm-menu li': { paddingBlock: '12px' },
+  },
   '.cm-menu li[aria-selected=true]': { background: 'var(--thread-soft)' },
   '.cm-menu span': { flex: 'none', color: 'var(--ink-3)', fontFamily: 'var(--mono)', fontSize: '12px' },
 });
@@ -227,12 +265,14 @@ export const caretMenu: Extension = [
   list,
   look,
   Prec.highest(
-    keymap.of([
-      { key: 'ArrowDown', run: step(1) },
-      { key: 'ArrowUp', run: step(-1) },
-      { key: 'Enter', run: take },
-      { key: 'Tab', run: take },
-      { key: 'Escape', run: dismiss },
-    ]),
+    keymap.of(
+      [
+        { key: 'ArrowDown', run: step(1) },
+        { key: 'ArrowUp', run: step(-1) },
+        { key: 'Enter', run: take },
+        { key: 'Tab', run: take },
+        { key: 'Escape', run: dismiss },
+      ].map(binding => ({ ...binding, scope: `editor ${cellKeys}` })),
+    ),
   ),
 ];

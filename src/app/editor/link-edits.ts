@@ -3,36 +3,51 @@ import { syntaxTree } from '@codemirror/language';
 import type { EditorView } from '@codemirror/view';
 import type { SyntaxNode } from '@lezer/common';
 import { letGo } from './preview/touch.ts';
+import type { EditorState } from '@codemirror/state';
+import type { Stretch } from '../../space/codemirror/composition.ts';
+import { wordsFrom } from './block-marks.ts';
 
 /** The link around the selection. */
-export function linkAt({ state }: EditorView): SyntaxNode | undefined {
+export function linkAt({ state }: Pick<EditorView, 'state'>): SyntaxNode | undefined {
   const { from, to } = state.selection.main;
   let node: SyntaxNode | null = syntaxTree(state).resolveInner(from, 1);
   while (node !== null && (node.name !== 'Link' || node.to < to)) node = node.parent;
   return node ?? undefined;
 }
 
-/** Makes the selection a link, or gives its link this address. Without one, the words stay. */
-export function linkTo(view: EditorView, href: string, userEvent = 'input'): void {
+/** The words of the link around the selection, or else the selected words of its first line. */
+export function linkWords(state: EditorState): Stretch {
+  const [open, close] = linkAt({ state })?.getChildren('LinkMark') ?? [];
+  if (open && close) return { from: open.to, to: close.from };
+  const { main } = state.selection;
+  const line = state.doc.lineAt(main.from);
+  const from = Math.max(main.from, wordsFrom(state, line));
+  return { from, to: Math.max(from, Math.min(main.to, line.to)) };
+}
+
+/**
+ * Makes the selection a link, or gives its link this address. Without one, the words stay.
+ * `words`: Markdown that replaces them.
+ */
+export function linkTo(
+  view: Pick<EditorView, 'state' | 'dispatch'>,
+  href: string,
+  userEvent = 'input',
+  words?: string,
+): void {
   const { state } = view;
-  const { from, to } = state.selection.main;
+  const { from, to } = linkWords(state);
   const link = linkAt(view);
-  const [open, close] = link?.getChildren('LinkMark') ?? [];
   // A bracket in an address would end it.
   const address = href.replace(/[()]/g, one => (one === '(' ? '%28' : '%29'));
-  const changes =
-    link === undefined || open === undefined || close === undefined
-      ? href === ''
-        ? []
-        : [
-            { from, insert: '[' },
-            { from: to, insert: `](${address})` },
-          ]
-      : [
-          { from: open.from, to: open.to, insert: href === '' ? '' : '[' },
-          { from: close.from, to: link.to, insert: href === '' ? '' : `](${address})` },
-        ];
-  const set = state.changes(changes);
+  const set = state.changes([
+    { from: link?.from ?? from, to: from, insert: href === '' ? '' : '[' },
+    words === undefined ? [] : { from, to, insert: words },
+    { from: to, to: link?.to ?? to, insert: href === '' ? '' : `](${address})` },
+  ]);
   const selection = { anchor: set.mapPos(link?.to ?? to, 1) };
   view.dispatch({ changes: set, selection, effects: letGo.of(null), userEvent });
 }
+
+/** A name may have letters that mean something in Markdown. */
+export const asText = (name: string): string => name.replace(/[\\`*_~[\]<|]/g, '\\$&');

@@ -9,6 +9,7 @@ import type { DocumentId } from '../../base/ids.ts';
 import { addressOf } from '../images/image-shelf.ts';
 import { menuSource, type Choice } from './caret-menu.ts';
 import { side } from './theme.ts';
+import { asText } from './link-edits.ts';
 
 export interface LinkedDocument {
   readonly documentId: DocumentId;
@@ -21,9 +22,6 @@ const documents = Facet.define<() => readonly LinkedDocument[]>();
 
 /** More than anybody reads: a further letter finds the rest. */
 const choicesMax = 8;
-
-/** A name may have letters that mean something in Markdown. */
-const asText = (name: string): string => name.replace(/[\\`*_~[\]<]/g, '\\$&');
 
 function choices(state: EditorState, typed: string): Choice[] {
   // Who closes the brackets means them.

@@ -1,33 +1,16 @@
 /**
- * A small bar over what is selected: bold, italic, link, comment. Everything in it has a key or a
- * mark in Markdown; it is for people who know neither.
+ * The bar with the formatting buttons and the link form. With a mouse it floats over the selection, a
+ * link or a table. On a touch screen it sits above the keyboard for as long as the person writes.
  */
-import { html, nothing, render, svg, type TemplateResult } from 'lit';
-import { EditorView, ViewPlugin, type Command, type ViewUpdate } from '@codemirror/view';
-import { icon } from '../../ui/icons.ts';
-import { isApple, keyNames } from '../../ui/keys.ts';
-import { commentCommand, commentKey } from './comment-marks.ts';
-import { emphasize, isEmphasized, type Emphasis } from './emphasis.ts';
-import { linkAt, linkTo } from './link-edits.ts';
-import { safeHref } from '../../workspace/export/safe-href.ts';
+import { nothing, render } from 'lit';
+import { EditorView, ViewPlugin, type ViewUpdate } from '@codemirror/view';
+import { barButtons } from './bar-buttons.ts';
+import { linkAt } from './link-edits.ts';
+import { linkForm, linkFormAsked } from './link-form.ts';
+import { focusCaret } from './preview/cell-editor.ts';
+import { caretCell, elementOfCell } from './preview/tables.ts';
 
-const icons = {
-  bold: icon(svg`<path d="M6 12h9a4 4 0 0 1 0 8H7a1 1 0 0 1-1-1V5a1 1 0 0 1 1-1h7a4 4 0 0 1 0 8"/>`),
-  italic: icon(svg`<path d="M19 4h-9"/><path d="M14 20H5"/><path d="M15 4 9 20"/>`),
-  link: icon(
-    svg`<path d="M10 13a5 5 0 0 0 7.54.54l3-3a5 5 0 0 0-7.07-7.07l-1.72 1.71"/><path d="M14 11a5 5 0 0 0-7.54-.54l-3 3a5 5 0 0 0 7.07 7.07l1.71-1.71"/>`,
-  ),
-  comment: icon(svg`<path d="M21 15a2 2 0 0 1-2 2H7l-4 4V5a2 2 0 0 1 2-2h14a2 2 0 0 1 2 2z"/>`),
-};
-
-const withKey = (name: string, keys: string): string =>
-  `${name} (${keyNames(keys)
-    .flat()
-    .join(isApple ? '' : '+')})`;
-
-/** As people type addresses: without `https://`. */
-const hrefOf = (typed: string): string | undefined =>
-  safeHref(typed) ?? (/^[^\s/@:]+\.[^\s]+$/.test(typed) ? safeHref(`https://${typed}`) : undefined);
+const touchScreen = matchMedia('(pointer: coarse)');
 
 class Bar {
   readonly #view: EditorView;
@@ -35,13 +18,13 @@ class Bar {
   /** The person types an address. */
   #isLinking = false;
   #isPressed = false;
-  #isRefused = false;
+  #isLinkClicked = false;
   readonly #ended = new AbortController();
 
   constructor(view: EditorView) {
     this.#view = view;
     Object.assign(this.#dom, { className: 'cm-bar', role: 'toolbar', hidden: true });
-    this.#dom.ariaLabel = 'Selected text';
+    this.#dom.ariaLabel = 'Formatting';
     // Runs before the editor hears of the click, which would remove the selection.
     this.#dom.addEventListener('mousedown', event => {
       if (!(event.target instanceof HTMLInputElement)) event.preventDefault();
@@ -55,9 +38,20 @@ class Bar {
     view.contentDOM.addEventListener('pointerdown', () => this.#press(true), { signal });
     for (const type of ['pointerup', 'pointercancel'])
       window.addEventListener(type, () => this.#press(false), { signal });
+    // The focus may be in a cell, of which CodeMirror knows nothing.
+    for (const type of ['focusin', 'focusout'])
+      view.contentDOM.addEventListener(type, () => queueMicrotask(() => this.#draw()), { signal });
+    for (const type of ['resize', 'scroll'])
+      visualViewport?.addEventListener(type, () => this.scrolled(), { signal });
+    this.#draw();
   }
-  update({ selectionSet, focusChanged, docChanged, geometryChanged }: ViewUpdate): void {
-    if (selectionSet || focusChanged || docChanged || geometryChanged) this.#draw();
+  update({ selectionSet, focusChanged, docChanged, geometryChanged, transactions }: ViewUpdate): void {
+    if (selectionSet)
+      this.#isLinkClicked =
+        transactions.some(one => one.isUserEvent('select.pointer')) && linkAt(this.#view) !== undefined;
+    if (transactions.some(({ effects }) => effects.some(effect => effect.is(linkFormAsked))))
+      queueMicrotask(() => this.#beginLinking());
+    else if (selectionSet || focusChanged || docChanged || geometryChanged) this.#draw();
   }
   destroy(): void {
     this.#ended.abort();
@@ -74,97 +68,41 @@ class Bar {
   }
 
   get #isShown(): boolean {
-    const { state, hasFocus } = this.#view;
-    if (state.selection.main.empty || state.readOnly || this.#isPressed) return false;
-    return hasFocus || this.#isLinking;
+    const { state, contentDOM, root } = this.#view;
+    if (state.readOnly || this.#isLinking) return !state.readOnly;
+    const isWanted =
+      touchScreen.matches ||
+      caretCell(state) !== undefined ||
+      (!this.#isPressed && (!state.selection.main.empty || this.#isLinkClicked));
+    return isWanted && contentDOM.contains(root.activeElement);
   }
 
   #draw(): void {
     const isShown = this.#isShown;
     if (!isShown) this.#isLinking = false;
     if (!isShown && this.#dom.hidden) return;
-    render(isShown ? (this.#isLinking ? this.#address() : this.#buttons()) : nothing, this.#dom);
+    this.#dom.classList.toggle('cm-docked', touchScreen.matches);
+    if (!this.#isLinking) render(isShown ? barButtons(this.#view, touchScreen.matches) : nothing, this.#dom);
     if (isShown) this.#place();
     else this.#dom.hidden = true;
   }
 
-  #buttons(): TemplateResult {
-    const view = this.#view;
-    const { state } = view;
-    const comment = state.facet(commentCommand);
-    const button = (name: string, picture: TemplateResult, run: () => void, isOn?: boolean): TemplateResult =>
-      html`<button
-        type="button"
-        tabindex="-1"
-        title=${name}
-        aria-label=${name.replace(/ \(.*/, '')}
-        aria-pressed=${isOn ?? nothing}
-        @click=${run}
-      >
-        ${picture}
-      </button>`;
-    const emphasis = (kind: Emphasis, name: string, keys: string): TemplateResult =>
-      button(
-        withKey(name, keys),
-        icons[kind],
-        () => emphasize(kind)(view),
-        isEmphasized(state, state.selection.main, kind),
-      );
-    const run = (command: Command) => () => void command(view);
-    return html`${emphasis('bold', 'Bold', '$mod+B')} ${emphasis('italic', 'Italic', '$mod+I')}
-    ${button('Link', icons.link, () => this.#beginLinking(), linkAt(view) !== undefined)}
-    ${comment === undefined ? nothing : button(withKey('Comment', commentKey), icons.comment, run(comment))}`;
-  }
-
-  #address(): TemplateResult {
-    const view = this.#view;
-    const url = linkAt(view)?.getChild('URL');
-    return html`<form
-      @submit=${(event: SubmitEvent) => {
-        event.preventDefault();
-        this.#link();
-      }}
-    >
-      <input
-        type="text"
-        inputmode="url"
-        aria-label="Address of the link"
-        placeholder="Paste an address"
-        autocomplete="off"
-        spellcheck="false"
-        aria-invalid=${this.#isRefused}
-        .defaultValue=${url ? view.state.sliceDoc(url.from, url.to) : ''}
-        @keydown=${(event: KeyboardEvent) => {
-          if (event.key !== 'Escape') return;
-          event.stopPropagation();
-          this.#endLinking(true);
-        }}
-      />
-      <button type="submit">Link</button>
-    </form>`;
-  }
   #beginLinking(): void {
     this.#isLinking = true;
-    this.#isRefused = false;
+    render(
+      linkForm(this.#view, () => this.#endLinking(true)),
+      this.#dom,
+    );
+    this.#dom.hidden = false;
     this.#draw();
     const field = this.#dom.querySelector('input');
-    field?.focus();
+    field?.focus({ preventScroll: true });
     field?.select();
-  }
-  #link(): void {
-    const typed = this.#dom.querySelector('input')?.value.trim() ?? '';
-    const href = typed === '' ? '' : hrefOf(typed);
-    this.#isRefused = href === undefined;
-    if (href === undefined) this.#draw();
-    else {
-      this.#endLinking(true);
-      linkTo(this.#view, href);
-    }
   }
   #endLinking(goesBack: boolean): void {
     if (!this.#isLinking) return;
     this.#isLinking = false;
-    if (goesBack) this.#view.focus();
+    if (goesBack) focusCaret(this.#view);
     // The editor may be drawing just now.
     queueMicrotask(() => this.#draw());
   }
@@ -173,16 +111,30 @@ class Bar {
     this.#view.requestMeasure({
       key: this,
       read: view => {
-        const { from, to } = view.state.selection.main;
-        const [start, end] = [view.coordsAtPos(from, 1), view.coordsAtPos(to, -1)];
+        if (!this.#isShown) return undefined;
         const page = view.dom.getBoundingClientRect();
         const { width, height } = this.#measured();
+        if (touchScreen.matches) {
+          // Safari lays its keyboard over the page, and shrinks only the visual viewport.
+          const visible =
+            visualViewport === null ? innerHeight : visualViewport.offsetTop + visualViewport.height;
+          return { top: Math.min(page.bottom, visible) - height - page.top, left: 0 };
+        }
+        const cell = caretCell(view.state);
+        const box = cell && elementOfCell(view, cell)?.closest('.md-table-box');
+        if (box) {
+          // Above the table and at the end of the line, where it covers no cell.
+          const { top, right, bottom } = box.getBoundingClientRect();
+          const left = right - parseFloat(getComputedStyle(box).paddingRight) - width - page.left;
+          if (bottom < page.top || top > page.bottom) return undefined;
+          return { top: Math.max(0, top - height - page.top), left: Math.max(0, left) };
+        }
+        const { from, to } = view.state.selection.main;
+        const [start, end] = [view.coordsAtPos(from, 1), view.coordsAtPos(to, -1)];
         if ((start ?? end) === null || (end?.bottom ?? 0) < page.top || (start?.top ?? 0) > page.bottom)
           return undefined;
-        // On a phone, the system's own menu is above the selection.
-        const isFinger = matchMedia('(pointer: coarse)').matches;
         const above = (start?.top ?? page.top) - height - gap;
-        const isAbove = above >= page.top && !isFinger;
+        const isAbove = above >= page.top;
         const top = isAbove ? above : Math.min((end?.bottom ?? page.top) + gap, page.bottom - height - gap);
         const isOneLine = start !== null && end !== null && end.top < start.bottom;
         const middle = isOneLine ? (start.left + end.left) / 2 : (isAbove ? start : end)?.left;
@@ -216,6 +168,9 @@ const look = EditorView.theme({
     zIndex: '200',
     display: 'flex',
     gap: '2px',
+    maxWidth: '100%',
+    overflowX: 'auto',
+    scrollbarWidth: 'none',
     padding: '3px',
     border: '1px solid var(--line)',
     borderRadius: 'var(--radius-2)',
@@ -224,10 +179,17 @@ const look = EditorView.theme({
     font: '400 14px/20px var(--ui)',
   },
   '.cm-bar[hidden]': { display: 'none' },
-  '.cm-bar form': { display: 'flex', gap: '2px' },
+  '.cm-bar.cm-docked': { width: '100%', gap: '0', borderWidth: '1px 0 0', borderRadius: '0' },
+  '.cm-bar form': { display: 'grid', flex: '1', gap: '6px', padding: '6px' },
+  '.cm-bar label': { display: 'grid', gridTemplateColumns: '64px 1fr', alignItems: 'center' },
+  '.cm-bar form p': { display: 'flex', justifyContent: 'end', gap: '4px', margin: '0' },
+  '.cm-bar [role=alert]': { color: 'var(--broken)' },
+  '.cm-bar [role=alert]:empty': { display: 'none' },
+  '.cm-bar [type=submit]': { color: 'var(--thread)' },
   '.cm-bar button': {
     display: 'grid',
     placeItems: 'center',
+    flex: 'none',
     minWidth: '32px',
     height: '30px',
     padding: '0 7px',
@@ -241,14 +203,14 @@ const look = EditorView.theme({
   '.cm-bar button:hover': { background: 'var(--line-soft)', color: 'var(--ink)' },
   '.cm-bar button[aria-pressed=true]': { background: 'var(--thread-soft)', color: 'var(--thread)' },
   '.cm-bar input': {
-    width: '208px',
+    minWidth: '220px',
     height: '30px',
     padding: '0 8px',
-    border: '0',
+    border: '1px solid var(--line-control)',
     background: 'none',
     color: 'var(--ink)',
     font: 'inherit',
-    outline: '2px solid var(--thread)',
+    outlineColor: 'var(--thread)',
     outlineOffset: '-2px',
     borderRadius: 'var(--radius)',
   },
@@ -262,7 +224,10 @@ const look = EditorView.theme({
     strokeLinecap: 'round',
     strokeLinejoin: 'round',
   },
-  '@media (pointer: coarse)': { '.cm-bar button': { minWidth: '44px', height: '44px' } },
+  '@media (pointer: coarse)': {
+    '.cm-bar button': { minWidth: '44px', height: '44px' },
+    '.cm-bar input': { height: '44px', fontSize: '16px' },
+  },
 });
 
 export const selectionBar = [
@@ -274,4 +239,5 @@ export const selectionBar = [
     },
   }),
   look,
+  EditorView.scrollMargins.of(() => (touchScreen.matches ? { bottom: 64 } : null)),
 ];

@@ -1,51 +1,98 @@
-/** What `/` at the beginning of a line offers: the blocks of Markdown, by name. */
+/** What can be inserted, by name. `/` at the beginning of a line offers it, and so do "+" and Alt+F10. */
 import type { EditorState, Extension } from '@codemirror/state';
-import type { EditorView } from '@codemirror/view';
+import { keymap, type EditorView } from '@codemirror/view';
 import { attachFiles, chooseAttachments } from './attaching.ts';
-import { menuSource, type Choice } from './caret-menu.ts';
+import { menuSource, toggleMenu, type Choice } from './caret-menu.ts';
 import { chooseImage } from './choose-image.ts';
+import { lineMarks, setLineStyle, type LineStyle } from './line-styles.ts';
+import { askForLink } from './link-form.ts';
+import { insertTable } from './table-edits.ts';
 
-interface Block extends Omit<Choice, 'run'> {
-  /** What it runs instead of writing something; undefined: it cannot be offered now. */
-  readonly runIn?: (state: EditorState) => ((view: EditorView) => void) | undefined;
+/** What people also call the entries. */
+const synonyms: Readonly<Record<string, string>> = {
+  Text: 'paragraph normal plain',
+  Heading: 'title header h1 heading 1',
+  Subheading: 'subtitle h2 heading 2',
+  'Small heading': 'h3 heading 3',
+  Checklist: 'todo to-do to do tasks checkbox tick',
+  List: 'bullets bulleted list bullet list points unordered ul',
+  'Numbered list': 'numbers ordered ol',
+  Quote: 'blockquote quotation citation',
+  Table: 'grid columns rows spreadsheet',
+  Link: 'url hyperlink website address',
+  Picture: 'photo image img screenshot camera',
+  File: 'attachment upload pdf video audio',
+  Code: 'snippet monospace',
+  Line: 'divider separator horizontal rule hr',
+};
+
+const styles = (Object.keys(lineMarks) as LineStyle[]).map((label): Choice => ({
+  label,
+  run: view => view.dispatch(setLineStyle(view.state, label)),
+}));
+const link: Choice = { label: 'Link', run: askForLink };
+
+/** Writes a block with the caret between its two parts. Dashes directly below words would make a heading. */
+const block =
+  (before: string, after = '') =>
+  (view: EditorView): void => {
+    const { doc, selection } = view.state;
+    const { to, text, number } = doc.lineAt(selection.main.head);
+    const lead = text.trim() !== '' ? '\n\n' : number > 1 && doc.line(number - 1).length > 0 ? '\n' : '';
+    view.dispatch({
+      changes: { from: to, insert: lead + before + after },
+      selection: { anchor: to + lead.length + before.length },
+      scrollIntoView: true,
+      userEvent: 'input',
+    });
+  };
+
+function blocks(state: EditorState): Choice[] {
+  const picture = state.facet(chooseImage);
+  return [
+    ...styles.slice(1),
+    { label: 'Table', run: view => view.dispatch(insertTable(view.state)) },
+    link,
+    ...(picture ? [{ label: 'Picture', run: picture }] : []),
+    ...(state.facet(attachFiles) ? [{ label: 'File', run: chooseAttachments }] : []),
+    { label: 'Code', run: block('```\n', '\n```') },
+    { label: 'Line', run: block('---\n') },
+    ...styles.slice(0, 1),
+  ];
 }
 
-const blocks: readonly Block[] = [
-  { label: 'Heading', hint: '#', insert: '# ' },
-  { label: 'Subheading', hint: '##', insert: '## ' },
-  { label: 'Small heading', hint: '###', insert: '### ' },
-  { label: 'Checklist', hint: '- [ ]', insert: '- [ ] ' },
-  { label: 'List', hint: '-', insert: '- ' },
-  { label: 'Numbered list', hint: '1.', insert: '1. ' },
-  { label: 'Quote', hint: '>', insert: '> ' },
-  { label: 'Table', hint: '| |', insert: '| A | B |\n| --- | --- |\n|  |  |', back: 6 },
-  { label: 'Code', hint: '```', insert: '```\n\n```', back: 4 },
-  { label: 'Line', hint: '---', insert: '---\n' },
-  { label: 'Picture', hint: '![ ]', insert: '', runIn: state => state.facet(chooseImage) },
-  {
-    label: 'File',
-    hint: '[ ]( )',
-    insert: '',
-    runIn: state => state.facet(attachFiles) && chooseAttachments,
-  },
-];
-
-function choices(state: EditorState, typed: string): Choice[] {
-  const fits = (label: string): boolean =>
-    label
-      .toLowerCase()
-      .split(' ')
-      .some((_, n, words) => words.slice(n).join(' ').startsWith(typed));
-  return blocks.flatMap(({ runIn, ...block }) => {
-    const run = runIn?.(state);
-    if (!fits(block.label) || (runIn !== undefined && run === undefined)) return [];
-    return [run === undefined ? block : { ...block, run }];
-  });
-}
-
-export const slashMenu: Extension = menuSource.of({
-  opening: '/',
-  opensAfter: line => line.trim() === '/',
+export const insertMenu = {
   name: 'Insert',
-  choices,
-});
+  choices(state: EditorState, typed: string): Choice[] {
+    const fits = (names = ''): boolean => ` ${names.toLowerCase()}`.includes(` ${typed}`);
+    const all = blocks(state);
+    return [
+      ...new Set([
+        ...all.filter(({ label }) => fits(label)),
+        ...all.filter(({ label }) => fits(synonyms[label])),
+      ]),
+    ];
+  },
+};
+
+export const styleMenu = {
+  name: 'Text style',
+  choices: (_state: EditorState, typed: string): Choice[] => (typed === '' ? [...styles, link] : []),
+};
+
+export const slashMenu: Extension = [
+  menuSource.of({
+    ...insertMenu,
+    opening: '/',
+    opensAfter: line => /^\s*(?:(?:[-*+]|\d+[.)]) (?:\[.\] )?)?\/$/.test(line),
+  }),
+  keymap.of([
+    {
+      key: 'Alt-F10',
+      run(view) {
+        if (!view.state.readOnly) toggleMenu(view, view.state.selection.main.empty ? insertMenu : styleMenu);
+        return true;
+      },
+    },
+  ]),
+];

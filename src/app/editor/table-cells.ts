@@ -1,38 +1,80 @@
-/** The cells of a table that is being written: Tab goes from one to the next. */
-import type { EditorState } from '@codemirror/state';
+/** Where the cells of a table are in its Markdown. */
+import type { EditorState, Line, Text } from '@codemirror/state';
+import type { Stretch } from '../../space/codemirror/composition.ts';
 
-/** For each cell in this row of `| a | b |`: where its text ends, and where the cell begins. */
-function cellsOf(text: string, start: number): { readonly from: number; readonly end: number }[] {
-  // There is nothing to write between `:---:`.
-  if (/^[\s>|:-]*-[\s|:-]*$/.test(text)) return [];
-  const bars = [...text.matchAll(/(?<!\\)\|/g)].map(({ index }) => index);
+/** The offsets of the pipes that are not escaped. */
+export const pipesIn = (line: string): number[] =>
+  [...line.matchAll(/\\.|\|/g)].filter(([found]) => found === '|').map(({ index }) => index);
+
+/** `from` and `to` enclose the text without its padding. */
+export interface CellText extends Stretch {
+  /** Just after the opening pipe. */
+  readonly start: number;
+}
+
+export function cellsIn(line: string, offset = 0): CellText[] {
+  const pipes = pipesIn(line);
   const edges = [
-    ...(/^[\s>]*\|/.test(text) ? [] : [-1]),
-    ...bars,
-    ...(/\|\s*$/.test(text) ? [] : [text.length]),
+    ...(/^[\s>]*\|/.test(line) ? [] : [-1]),
+    ...pipes,
+    ...(line.trimEnd().length - 1 === pipes.at(-1) ? [] : [line.length]),
   ];
-  return edges.slice(0, -1).map((bar, n) => {
-    const written = text.slice(bar + 1, edges[n + 1]).trimEnd();
-    const isBlank = written === '' && text.charAt(bar + 1) === ' ';
-    return { from: start + bar + 1, end: start + bar + 1 + written.length + (isBlank ? 1 : 0) };
+  return edges.slice(1).map((end, n) => {
+    const start = (edges[n] ?? 0) + 1;
+    const text = line.slice(start, end);
+    const from = offset + start + (text.trim() === '' ? Math.min(1, text.length) : text.search(/\S/));
+    return { start: offset + start, from, to: from + text.trim().length };
   });
 }
 
-/**
- * The place behind the text of the cell after, or before, the one at `at`, in a table from `from`
- * to `to`. If there is none, `at`.
- */
+export const textsIn = (line: string): string[] => cellsIn(line).map(({ from, to }) => line.slice(from, to));
+
+/** The line of dashes below the head. */
+export const isDelimiterRow = (line: string): boolean => line.includes('-') && /^[\s>|:-]*$/.test(line);
+
+/** Row 0 is the head. The line of dashes is no row. */
+export interface Cell {
+  readonly table: Stretch;
+  readonly row: number;
+  readonly column: number;
+  readonly rows: number;
+  readonly columns: number;
+}
+
+export const rowLine = (doc: Text, table: Stretch, row: number): Line =>
+  doc.line(doc.lineAt(table.from).number + (row === 0 ? 0 : row + 1));
+
+export function cellIn(doc: Text, table: Stretch, at: number): Cell {
+  const [head, line] = [doc.lineAt(table.from), doc.lineAt(at)];
+  const columns = cellsIn(head.text).length;
+  const column = cellsIn(line.text, line.from).findLastIndex(({ start }) => start <= at);
+  return {
+    table,
+    row: Math.max(0, line.number - head.number - 1),
+    column: Math.max(0, Math.min(column, columns - 1)),
+    rows: doc.lineAt(table.to).number - head.number,
+    columns,
+  };
+}
+
+/** Undefined if the row is too short to have this cell. */
+export function textOfCell(doc: Text, { table, row, column }: Cell): CellText | undefined {
+  const { text, from } = rowLine(doc, table, row);
+  return cellsIn(text, from)[column];
+}
+
+/** In a table that is shown as Markdown: the end of the next or previous cell, or `at` if there is none. */
 export function besideCell(
   { doc }: EditorState,
-  { from, to }: { readonly from: number; readonly to: number },
+  { from, to }: Stretch,
   at: number,
   forward: boolean,
 ): number {
   const cells = [];
   for (let line = doc.lineAt(from); ; line = doc.line(line.number + 1)) {
-    cells.push(...cellsOf(line.text, line.from));
+    if (!isDelimiterRow(line.text)) cells.push(...cellsIn(line.text, line.from));
     if (line.to >= to) break;
   }
-  const here = cells.findLastIndex(cell => cell.from <= at);
-  return cells[here + (forward ? 1 : -1)]?.end ?? at;
+  const here = cells.findLastIndex(cell => cell.start <= at);
+  return cells[here + (forward ? 1 : -1)]?.to ?? at;
 }

@@ -2,7 +2,7 @@
  * The page's editor on a note: Markdown, links, checklists and carets, without comments or
  * pictures. It comes with the editor's chunk; until then the element shows its children.
  */
-import { EditorState, Prec } from '@codemirror/state';
+import { EditorState, Prec, StateEffect } from '@codemirror/state';
 import { EditorView } from '@codemirror/view';
 import { css, LitElement } from 'lit';
 import { customElement, property } from 'lit/decorators.js';
@@ -18,11 +18,15 @@ import { markdown } from './markdown.ts';
 import { preview } from './preview/preview.ts';
 import { restingCaret } from './caret.ts';
 import { editorExtensions } from './setup.ts';
+import { load } from '../chunks.ts';
+import type { SpaceSession } from '../session/space-session.ts';
 
 const small = Prec.high(
   EditorView.theme({
     '.cm-scroller': { fontFamily: 'var(--ui)', fontSize: '15px', lineHeight: '24px' },
     '.cm-content': { padding: '6px 0', minHeight: '100px' },
+    // Room for the toolbar.
+    '@media (pointer: coarse)': { '.cm-content': { paddingBottom: '56px' } },
     '.md-h1, .md-h2, .md-h3': { fontSize: '17px', lineHeight: '24px' },
   }),
 );
@@ -39,6 +43,7 @@ export class WsNote extends LitElement implements Attaching {
   `;
 
   @property({ attribute: false }) note!: Note<PageSession>;
+  @property({ attribute: false }) session: SpaceSession | undefined;
   @property() label = '';
   #close: (() => void) | undefined;
   #view: EditorView | undefined;
@@ -76,6 +81,10 @@ export class WsNote extends LitElement implements Attaching {
       dispatchTransactions: reportTo(page),
     });
     this.#view = view;
+    load.writingAids().then(
+      ({ formatting }) => view.dispatch({ effects: StateEffect.appendConfig.of(formatting(this.session)) }),
+      (error: unknown) => console.error(error),
+    );
     // Escape closes the dialog around a note, so it cannot also be the way out of the editor.
     view.setTabFocusMode(true);
     let isEdited = false;

@@ -49,7 +49,7 @@ export class Finder {
     this.#session = session;
   }
 
-  /** Only comments need names. */
+  /** Only comments and mentions need names. */
   get #directory(): Directory {
     return (this.#listed ??= directoryOf(this.#session));
   }
@@ -58,7 +58,8 @@ export class Finder {
     return device !== undefined && this.#session.devicesOfPerson(this.#session.deviceId).includes(device);
   }
   #mentions(text: string): number[] {
-    return mentionsOf(this.#session.profile().name, text);
+    if (!text.includes('@')) return [];
+    return mentionsOf(this.#session.profile().name, text, this.#directory, this.#session.deviceId);
   }
 
   /** One container's operations in another person's batch. */

@@ -1,7 +1,7 @@
 import { afterEach, expect, test, vi } from 'vitest';
-import type { DocumentId } from '../../base/ids.ts';
+import type { DeviceId, DocumentId } from '../../base/ids.ts';
 import { addBookable, addWish, readBookings } from '../../bookings/booking-sheet.ts';
-import { mentionsOf } from '../../ui/mentions.ts';
+import { handleOf, mentionsOf } from '../../ui/mentions.ts';
 import { beginThread, reply } from '../comments/comments.ts';
 import { addCard, addColumn, assign, boardTree, readBoard } from '../../workspace/model/board.ts';
 import { addComment } from '../../workspace/model/card-comments.ts';
@@ -120,4 +120,16 @@ test('a name is matched as text, in any script', () => {
     mentionsOf('Ирина К', '@ирина @Иринаа'),
     mentionsOf('', '@'),
   ]).toEqual([[3], [0], []]);
+});
+
+test('a mention reaches one person, and no namesake', () => {
+  const all = ['Sam Hill', 'Sam Wood', 'Ana', 'Ana Lopez', 'Kim', 'Kim', 'Bo Li'].map((name, at) => ({
+    name,
+    deviceId: String(at).repeat(32) as DeviceId,
+  }));
+  const people = { everyone: () => all, devicesOf: (id: DeviceId) => [id] };
+  const reached = (text: string) =>
+    all.filter(({ name, deviceId }) => mentionsOf(name, text, people, deviceId).length > 0);
+  for (const person of all) expect(reached(`@${handleOf(person, all)} please`)).toEqual([person]);
+  expect(['@Sam pay', '@bo pay', '@everyone'].map(reached)).toEqual([[], [all[6]], all]);
 });

@@ -6,7 +6,7 @@
 import type { SyntaxNode } from '@lezer/common';
 import { language } from '../editor/markdown.ts';
 import { appendInline, appendLines, noteSign, type Source } from '../editor/preview/inline.ts';
-import { tableElement } from '../editor/preview/tables.ts';
+import { tableElement } from '../editor/preview/table-dom.ts';
 import { footnoteName } from '../editor/syntax/footnotes.ts';
 import { definitionsOf } from '../editor/syntax/link-targets.ts';
 

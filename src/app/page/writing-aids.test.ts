@@ -122,3 +122,29 @@ test('a search finds what the editor has not drawn, counts, and replaces all of 
   await eventually(() => expect(host.querySelector('[role=search]')).toBeNull());
   expect(view.hasFocus).toBe(true);
 });
+
+test('the slash menu knows the usual words', async () => {
+  const { page } = open('');
+  await userEvent.keyboard('/todo{Enter}a{Enter}/bullet{Enter}b{Enter}/h2{Enter}c{Enter}/divider{Enter}');
+  expect(page.text()).toBe('- [ ] a\n- b\n## c\n\n---\n');
+});
+
+test('the bar makes lines a list and text again, and its form changes and removes a link', async () => {
+  const { page, view } = open('[one](https://a.example)\n# two');
+  const press = async (name: string): Promise<void> => {
+    await eventually(() => expect(button(view, name)).not.toBeNull());
+    await userEvent.click(button(view, name));
+  };
+  view.dispatch({ selection: { anchor: 0, head: view.state.doc.length } });
+  await press('List');
+  expect(page.text()).toBe('- [one](https://a.example)\n- two');
+  await press('List');
+  view.dispatch({ selection: { anchor: 2 }, userEvent: 'select.pointer' });
+  await press('Edit link');
+  await userEvent.keyboard('b.example{Tab}first{Enter}');
+  expect(page.text()).toBe('[first](https://b.example/)\ntwo');
+  view.dispatch({ selection: { anchor: 2 }, userEvent: 'select.pointer' });
+  await press('Edit link');
+  await userEvent.keyboard('{Tab}{Tab}{Enter}');
+  expect(page.text()).toBe('first\ntwo');
+});

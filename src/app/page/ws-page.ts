@@ -18,10 +18,11 @@ import type { ImageShelf } from '../images/image-shelf.ts';
 import type { PageSession, ValuesSession } from '../session/document-session.ts';
 import { afterFirstPicture } from '../../ui/after-frame.ts';
 import type { ListedDocument } from '../documents/documents-controller.ts';
-import type { PageNotes, Session } from './page-notes.ts';
+import type { PageNotes } from './page-notes.ts';
 import { writtenBy } from './written-by.ts';
 import { styles } from './ws-page.styles.ts';
 import type { WsReading } from './ws-reading.ts';
+import type { SpaceSession } from '../session/space-session.ts';
 
 @customElement('ws-page')
 export class WsPage extends LitElement {
@@ -31,7 +32,7 @@ export class WsPage extends LitElement {
   /** The comments beside the page. */
   @property({ attribute: false }) values: ValuesSession | undefined;
   /** The space: its pictures, and its other pages. */
-  @property({ attribute: false }) session: Session | undefined;
+  @property({ attribute: false }) session: SpaceSession | undefined;
   /** What a page can link to. */
   @property({ attribute: false }) documents: readonly ListedDocument[] = [];
   @state() private editor: 'loading' | 'ready' | 'failed' | 'none' = 'loading';
@@ -187,19 +188,16 @@ export class WsPage extends LitElement {
     preload('reading');
     const { page, session } = this;
     try {
-      const { writingAids, showLinks, PageNotes, hrefIn } = await load.writingAids();
+      const { aid } = await load.writingAids();
       if (opening !== this.#opening || page === undefined || session === undefined) return;
-      const documents = (): readonly ListedDocument[] => this.documents;
-      this.#open?.extend(writingAids({ documents, hrefOf: hrefIn(session) }));
-      this.#notes = new PageNotes({
-        session,
-        page,
-        documents,
-        showWriters: words => this.#showWriters(words),
-        showLinks: from => {
-          if (this.view !== undefined) showLinks(this.view, from);
-        },
-      });
+      this.#notes =
+        this.#open &&
+        aid(this.#open, {
+          session,
+          page,
+          documents: () => this.documents,
+          showWriters: words => this.#showWriters(words),
+        });
     } catch (error) {
       console.error(error);
     }

@@ -220,6 +220,8 @@ export const localKeys: readonly {
     keys: [
       { keys: '/', does: 'Insert a block, at the beginning of a line' },
       { keys: '[ [', does: 'Link to another document' },
+      { keys: '@', does: 'Mention someone' },
+      { keys: 'Alt+F10', does: 'Text styles, lists and links' },
       { keys: '$mod+B', does: 'Bold' },
       { keys: '$mod+I', does: 'Italic' },
       { keys: '$mod+Enter', does: 'Tick or untick a box' },
@@ -229,6 +231,16 @@ export const localKeys: readonly {
       { keys: isApple ? '$mod+Shift+Z' : '$mod+Shift+Z $mod+Y', does: 'Redo' },
       { keys: 'Shift+F2', does: 'Comment on the selection' },
       { keys: '$mod+Click $mod+Enter', does: 'Open a link' },
+    ],
+  },
+  {
+    place: 'In a table',
+    keys: [
+      { keys: 'Tab Shift+Tab', does: 'Next cell, and back' },
+      { keys: 'Alt+F10', does: 'Add, move or delete a row or column' },
+      { keys: '$mod+Enter', does: 'Add a row below' },
+      { keys: 'Alt+ArrowUp Alt+ArrowDown', does: 'Move the row' },
+      { keys: 'Escape', does: 'Leave the table' },
     ],
   },
   {

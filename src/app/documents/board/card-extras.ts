@@ -21,6 +21,7 @@ import {
 } from '../../../workspace/model/card-comments.ts';
 import { moveToBoard, type CardRef } from './moves.ts';
 import { words as all } from './words.ts';
+import '../../people/ws-mentions.ts';
 
 const words = all.opened;
 
@@ -55,7 +56,7 @@ export function commentsOf(
                 ${words.remove}
               </button>
             </p>
-            <p dir="auto">${withMentions(comment.text)}</p>
+            <p dir="auto">${withMentions(comment.text, directory)}</p>
           </li>`,
       )}
     </ul>
@@ -65,6 +66,7 @@ export function commentsOf(
         placeholder: words.commentLike,
         lengthMax: cardCommentLengthMax,
       })}
+      <ws-mentions .session=${editing.session}></ws-mentions>
       <button class="button">${words.send}</button>
     </form>
   </section>`;

@@ -259,16 +259,20 @@ export class WsBoard extends DocumentScreen {
         @dragstart=${(event: DragEvent) => this.#dragStart(event, card)}
         @dragend=${() => this.#dragEnd()}
       >
-        <p class="title">
+        <p class="title" dir="auto">
           ${
             mover
-              ? html`<span class="mover" title=${words.movedBy(nameOf(mover.name))} aria-hidden="true"
+              ? html`<span
+                  class="mover"
+                  dir="auto"
+                  title=${words.movedBy(nameOf(mover.name))}
+                  aria-hidden="true"
                   >${nameOf(mover.name)}</span
                 >`
               : nothing
           }${card.title || words.untitled}
         </p>
-        ${card.note === '' ? nothing : html`<p class="note">${withoutMarks(card.note)}</p>`}
+        ${card.note === '' ? nothing : html`<p class="note" dir="auto">${withoutMarks(card.note)}</p>`}
         ${
           card.tags.length + card.people.length + facts.length === 0
             ? nothing

@@ -166,7 +166,9 @@ export class WsCard extends LitElement {
               </div>`
             : keyed(
                 note.id,
-                html`<ws-note class="note" label=${words.note} .note=${note}><p>${card.note}</p></ws-note>`,
+                html`<ws-note class="note" label=${words.note} .note=${note} .session=${editing.session}
+                  ><p>${card.note}</p></ws-note
+                >`,
               )
         }
       </div>

@@ -1,179 +1,321 @@
 /**
- * Edits one cell of a drawn table. The cell gets a field of its own, and each keystroke becomes the
- * smallest change of the page's text, so it merges like any other. The editor's caret stays outside
- * the table, which is why the table stays drawn.
+ * Edits the cell that holds the editor's selection, in a field that covers it. Each keystroke becomes
+ * the smallest change of the page's text, and the field's selection is mirrored into the editor's. So
+ * undo, formatting and menus work in a cell as they do elsewhere.
  */
-import { runScopeHandlers, type EditorView } from '@codemirror/view';
+import { ChangeSet, Transaction, type Extension } from '@codemirror/state';
+import { EditorView, ViewPlugin, runScopeHandlers, type ViewUpdate } from '@codemirror/view';
 import { changesBetween } from '../../../replica/documents/changes-between.ts';
+import { cleanText } from '../../documents/markdown-files.ts';
+import { rowLine, textOfCell, textsIn, type Cell } from '../table-cells.ts';
+import { addRow, completeRow, fillCells, goTo, leaveTable, moveRow, type TableEdit } from '../table-edits.ts';
+import { caretCell, cellAt, elementOfCell, redrawAround } from './tables.ts';
 
-/** The text of each cell of a row, without its padding. */
-function cellsIn(line: string): { from: number; to: number }[] {
-  const pipes = [...line.matchAll(/\\.|\|/g)].filter(([found]) => found === '|').map(({ index }) => index);
-  const edges = [
-    ...(/^\s*\|/.test(line) ? [] : [-1]),
-    ...pipes,
-    ...(line.trimEnd().length - 1 === pipes.at(-1) ? [] : [line.length]),
-  ];
-  return edges.slice(1).map((end, n) => {
-    const start = (edges[n] ?? 0) + 1;
-    const text = line.slice(start, end);
-    const from = start + (text.trim() === '' ? Math.min(1, text.length) : text.search(/\S/));
-    return { from, to: from + text.trim().length };
-  });
+/** The scope of key bindings that also work in a cell. */
+export const cellKeys = 'cell';
+
+const toMarkdown = (value: string): string =>
+  value.replace(/\\[^]|\|/g, found => (found === '|' ? '\\|' : found === '\\|' ? '\\\\\\|' : found));
+const fromMarkdown = (text: string): string => text.replaceAll('\\|', '|');
+const difference = (before: string, after: string): ChangeSet =>
+  ChangeSet.of(changesBetween(before, after), before.length);
+
+/** As spreadsheets copy them: tabs between cells, and quotes around a cell that has a line break. */
+function copiedCells(text: string): string[][] {
+  const rows: string[][] = [[]];
+  for (const [, quoted, bare = '', end] of text
+    .replace(/\n?$/, '\n')
+    .matchAll(/(?:"((?:[^"]|"")*)"|([^\t\n]*))([\t\n])/g)) {
+    const value = (quoted?.replaceAll('""', '"') ?? bare).replace(/\s+/g, ' ').trim();
+    rows.at(-1)?.push(/^https?:[^\s|\\]+$/.test(value) ? value : value.replace(/[\\`*_~[\]<|]/g, '\\$&'));
+    if (end === '\n') rows.push([]);
+  }
+  return rows.slice(0, -1);
 }
 
-/** Row 0 is the head. The line of dashes is no row. */
-const lineOfRow = (row: number): number => (row === 0 ? 0 : row + 1);
+/** Moves by cells in reading order. Past the last one it adds a row if it `grows`, and otherwise leaves. */
+const step =
+  (by: number, grows = false): TableEdit =>
+  (state, cell) => {
+    const next = cell.row * cell.columns + cell.column + by;
+    const [row, column] = [Math.floor(next / cell.columns), next % cell.columns];
+    if (next >= 0 && row < cell.rows) return goTo(state, { ...cell, row, column });
+    return next > 0 && grows ? addRow(1)(state, { ...cell, column }) : leaveTable(next > 0)(state, cell);
+  };
 
-export class CellEditor {
+/** Where the caret's cell is after someone else has moved its row or column, which rewrites them. */
+function movedCell({ startState, state, changes }: ViewUpdate): Cell | undefined {
+  const was = caretCell(startState);
+  const text = was && textOfCell(startState.doc, was);
+  if (!was || !text || changes.mapPos(Math.max(0, text.start - 1), 1) < changes.mapPos(text.start, -1))
+    return undefined;
+  const now = cellAt(state, changes.mapPos(was.table.from, 1));
+  if (now === undefined) return undefined;
+  const line = rowLine(startState.doc, was.table, was.row).text;
+  const heading = textsIn(rowLine(startState.doc, was.table, 0).text)[was.column];
+  const lines = state.sliceDoc(now.table.from, now.table.to).split('\n').toSpliced(1, 1);
+  const find = (all: readonly unknown[], wanted: unknown, at: number): number =>
+    all[at] !== wanted && all.includes(wanted) ? all.indexOf(wanted) : Math.min(at, all.length - 1);
+  return {
+    ...now,
+    row: find(lines, line, was.row),
+    column: find(textsIn(lines[0] ?? ''), heading, was.column),
+  };
+}
+
+class CellEditor {
   readonly #view: EditorView;
-  readonly #box: HTMLElement;
-  readonly #draw: (text: string) => void;
   readonly #input = document.createElement('input');
-  #lines: string[];
-  /** Undefined: no cell is open. */
-  #at: { row: number; column: number } | undefined;
+  /** The Markdown that the field stands for. */
+  #known = '';
+  /** During a composition the field must not change, so others' edits of the cell wait here. */
+  #held: { readonly changes: ChangeSet; readonly text: string } | undefined;
   #isWriting = false;
-  #isMoving = false;
+  #hadFocus = false;
 
-  /** `draw`: fills `box` with the table of this text. */
-  constructor(view: EditorView, box: HTMLElement, text: string, draw: (text: string) => void) {
-    [this.#view, this.#box, this.#lines, this.#draw] = [view, box, text.split('\n'), draw];
-    const input = this.#input;
-    input.dir = 'auto';
-    input.enterKeyHint = 'next';
-    input.style.cssText =
-      'field-sizing:content;min-width:100%;max-width:60vw;padding:0;border:0;outline:0;background:none;color:inherit;font:inherit;text-align:inherit';
+  constructor(view: EditorView) {
+    this.#view = view;
+    const input = Object.assign(this.#input, { dir: 'auto', enterKeyHint: 'next' });
     input.addEventListener('input', () => this.#write());
     input.addEventListener('keydown', event => this.#key(event));
-    // The field stays the active element if only the window has lost the focus.
-    input.addEventListener('blur', () =>
-      queueMicrotask(() => {
-        if (this.#isMoving || (input.getRootNode() as Document).activeElement === input) return;
-        this.#at = undefined;
-        this.#draw(this.#lines.join('\n'));
-      }),
-    );
-  }
-
-  get #columns(): number {
-    return cellsIn(this.#lines[0] ?? '').length;
-  }
-  #textAt(row: number, column: number): string {
-    const line = this.#lines[lineOfRow(row)] ?? '';
-    const { from = 0, to = 0 } = cellsIn(line)[column] ?? {};
-    return line.slice(from, to).replaceAll('\\|', '|');
-  }
-
-  open(row: number, column: number, value = this.#textAt(row, column), caret = value.length): void {
-    const input = this.#input;
-    this.#draw(this.#lines.join('\n'));
-    const cell = this.#box.querySelector('table')?.rows[row]?.cells[column];
-    this.#at = cell && { row, column };
-    if (cell === undefined) return;
-    cell.style.cssText = `min-width:max(5em,${String(cell.clientWidth)}px);box-sizing:border-box;box-shadow:inset 0 0 0 2px var(--thread)`;
-    cell.replaceChildren(input);
-    input.ariaLabel =
-      row === 0
-        ? `Heading of column ${String(column + 1)}`
-        : `${this.#textAt(0, column)}, row ${String(row)}`;
-    input.value = value;
-    input.focus();
-    input.setSelectionRange(caret, caret);
-  }
-
-  /** The table's text has changed. False if no cell is open, and the table can simply be drawn anew. */
-  changed(text: string): boolean {
-    const [at, before] = [this.#at, this.#lines];
-    if (at === undefined) return false;
-    const was = this.#textAt(at.row, at.column);
-    this.#lines = text.split('\n');
-    if (this.#isWriting) return true;
-    // Someone may have added or removed a row above.
-    const line = before[lineOfRow(at.row)] ?? '';
-    const moved = at.row === 0 || before.length === this.#lines.length ? -1 : this.#lines.indexOf(line, 2);
-    const row = moved === -1 ? at.row : moved - 1;
-    const now = this.#textAt(row, at.column);
-    const [change] = changesBetween(was, now);
-    const caret = this.#input.selectionStart ?? 0;
-    const shift = change !== undefined && change.from < caret ? now.length - was.length : 0;
-    // Spaces that were typed last are not in the text yet.
-    const value = now + this.#input.value.slice(this.#input.value.trimEnd().length);
-    this.#at = { row, column: at.column };
-    this.#isMoving = true;
-    queueMicrotask(() => {
-      this.#isMoving = false;
-      this.open(row, at.column, value, Math.max(0, caret + shift));
+    input.addEventListener('paste', event => this.#paste(event));
+    for (const type of ['select', 'selectionchange', 'pointerup', 'keyup'])
+      input.addEventListener(type, () => this.#select());
+    input.addEventListener('beforeinput', event => {
+      if (event.inputType !== 'historyUndo' && event.inputType !== 'historyRedo') return;
+      event.preventDefault();
+      revert(view, event.inputType);
     });
+    input.addEventListener('compositionstart', () => {
+      this.#held = { changes: ChangeSet.empty(this.#known.length), text: this.#known };
+    });
+    input.addEventListener('compositionend', () => {
+      const isStale = this.#held?.changes.empty === false;
+      this.#held = undefined;
+      if (isStale) queueMicrotask(() => this.#hasFocus && this.open());
+    });
+    // The field stays the active element if only the window has lost the focus.
+    input.addEventListener('blur', () => queueMicrotask(() => this.#hasFocus || this.#close()));
+  }
+
+  get #hasFocus(): boolean {
+    return this.#view.root.activeElement === this.#input;
+  }
+
+  update(): void {
+    this.#hadFocus = this.#hasFocus;
+  }
+
+  /** Runs once the update is drawn. */
+  updated(update: ViewUpdate): void {
+    const { view, transactions } = update;
+    if (this.#isWriting || (!update.docChanged && !update.selectionSet)) return;
+    const isRemote = transactions.every(one => one.annotation(Transaction.remote) === true);
+    const moved = isRemote && this.#hadFocus ? movedCell(update) : undefined;
+    const anchor = moved && textOfCell(view.state.doc, moved)?.to;
+    if (anchor !== undefined) view.dispatch({ selection: { anchor }, userEvent: 'input.table' });
+    else if (caretCell(view.state) === undefined) {
+      if (this.#hadFocus) view.focus();
+    } else if (this.#hadFocus || view.hasFocus || transactions.some(one => one.isUserEvent('input.table'))) {
+      if (!isRemote) this.#held = undefined;
+      if (this.open() && !isRemote) this.#input.scrollIntoView({ block: 'nearest', inline: 'nearest' });
+    }
+  }
+
+  /** Shows the selection in the field. False if it is in no cell. */
+  open(): boolean {
+    const [view, input] = [this.#view, this.#input];
+    const { doc, selection, readOnly } = view.state;
+    const cell = caretCell(view.state);
+    const [element, range] = [cell && elementOfCell(view, cell), cell && textOfCell(doc, cell)];
+    if (!cell || !element || !range || readOnly) return false;
+    const text = doc.sliceString(range.from, range.to);
+    if (input.parentElement !== element) {
+      this.#close();
+      element.toggleAttribute('data-open', true);
+      element.append(input);
+    }
+    const column = `column ${String(cell.column + 1)}`;
+    const heading = textsIn(rowLine(doc, cell.table, 0).text)[cell.column] ?? '';
+    input.ariaLabel =
+      cell.row === 0 ? `Heading of ${column}` : `${heading || column}, row ${String(cell.row)}`;
+    if (this.#held !== undefined)
+      this.#held = { changes: this.#held.changes.compose(difference(this.#held.text, text)), text };
+    else {
+      // Spaces at the end are padding in Markdown, but the person may be about to type on after them.
+      const spaces = input.value.slice(input.value.trimEnd().length);
+      const isAfterSpaces =
+        selection.main.from >= range.to && spaces !== '' && input.selectionStart === input.value.length;
+      const value =
+        fromMarkdown(text) +
+        (isAfterSpaces || (selection.main.from > range.to && input.value !== '') ? spaces || ' ' : '');
+      if (input.value !== value) input.value = value;
+      this.#known = text;
+      const offset = (at: number): number =>
+        at >= range.to ? value.length : fromMarkdown(text.slice(0, Math.max(0, at - range.from))).length;
+      const { from, to, head } = selection.main;
+      input.setSelectionRange(offset(from), offset(to), head < to ? 'backward' : 'forward');
+    }
+    input.focus({ preventScroll: true });
+    this.#fit();
     return true;
   }
 
-  #startOf(line: number): number {
-    return this.#lines
-      .slice(0, line)
-      .reduce((sum, { length }) => sum + length + 1, this.#view.posAtDOM(this.#box));
+  /** Widens the column in steps, since each step lays out the whole table. */
+  #fit(): void {
+    const style = this.#input.parentElement?.style;
+    const width = `min(${String(6 * Math.ceil(this.#input.value.length / 6))}ch + 24px, 320px, 70vw)`;
+    if (this.#input.value.length > 6) style?.setProperty('min-width', width);
   }
-  #replace(line: number, text: string): void {
-    const start = this.#startOf(line);
-    const changes = changesBetween(this.#lines[line] ?? '', text).map(({ from, to, insert }) => ({
-      from: start + from,
-      to: start + to,
-      insert,
-    }));
+
+  #close(): void {
+    const element = this.#input.parentElement;
+    this.#held = undefined;
+    this.#input.remove();
+    this.#input.value = '';
+    if (element === null) return;
+    element.removeAttribute('data-open');
+    element.style.minWidth = '';
+    redrawAround(this.#view, element);
+  }
+
+  /** The field's selection, for a cell whose text begins at `from`. */
+  #selection(from: number): { anchor: number; head: number } {
+    const { value, selectionStart, selectionEnd, selectionDirection } = this.#input;
+    const [start = 0, end = 0] = [selectionStart, selectionEnd].map(at => {
+      const offset = Math.min(toMarkdown(value.slice(0, at ?? 0).trimStart()).length, this.#known.length);
+      return from + (this.#held?.changes.mapPos(offset) ?? offset);
+    });
+    return selectionDirection === 'backward' ? { anchor: end, head: start } : { anchor: start, head: end };
+  }
+
+  #dispatch(spec: Parameters<EditorView['dispatch']>[0]): void {
     this.#isWriting = true;
     try {
-      if (changes.length > 0) this.#view.dispatch({ changes });
+      this.#view.dispatch(spec);
     } finally {
       this.#isWriting = false;
     }
   }
 
+  #select(): void {
+    const { state } = this.#view;
+    const cell = caretCell(state);
+    const range = cell && textOfCell(state.doc, cell);
+    if (range === undefined || !this.#hasFocus) return;
+    const [selection, { anchor, head }] = [this.#selection(range.from), state.selection.main];
+    if (selection.anchor !== anchor || selection.head !== head) this.#dispatch({ selection });
+  }
+
   #write(): void {
-    if (this.#at === undefined) return;
-    const [index, { column }] = [lineOfRow(this.#at.row), this.#at];
-    const line = (): string => this.#lines[index] ?? '';
-    // Without outer pipes an emptied cell would vanish, and a short row lacks the cell.
-    if (!/^\s*\|/.test(line())) this.#replace(index, `| ${line()}`);
-    if (!/[^\\]\|\s*$/.test(line())) this.#replace(index, `${line()} |`);
-    this.#replace(index, line() + '  |'.repeat(Math.max(0, column + 1 - cellsIn(line()).length)));
-    const cell = cellsIn(line())[column];
+    const view = this.#view;
+    const cell = caretCell(view.state);
     if (cell === undefined) return;
-    const text = this.#input.value
-      .trim()
-      .replace(/(\\*)\|/g, (_, slashes: string) => `${slashes}${slashes.length % 2 ? '\\' : ''}\\|`);
-    const padding = text.endsWith('\\') && line()[cell.to] === '|' ? ' ' : '';
-    this.#replace(index, line().slice(0, cell.from) + text + padding + line().slice(cell.to));
+    // Without outer pipes, an emptied cell would vanish.
+    const completion = view.state.changes(completeRow(rowLine(view.state.doc, cell.table, cell.row), 0));
+    if (!completion.empty) this.#dispatch({ changes: completion });
+    const range = textOfCell(view.state.doc, cell);
+    if (range === undefined) return;
+    const text = toMarkdown(this.#input.value.trim());
+    const [own, held] = [difference(this.#known, text), this.#held?.changes];
+    const mapped = held === undefined ? own : own.map(held, true);
+    const changes: { from: number; to?: number; insert: string }[] = [];
+    mapped.iterChanges((from, to, _from, _to, insert) =>
+      changes.push({ from: range.from + from, to: range.from + to, insert: insert.toString() }),
+    );
+    if (text.endsWith('\\') && view.state.sliceDoc(range.to, range.to + 1) === '|')
+      changes.push({ from: range.to, insert: ' ' });
+    this.#known = text;
+    this.#held = held && {
+      changes: held.map(own),
+      text: mapped.apply(view.state.doc.slice(range.from, range.to)).toString(),
+    };
+    this.#dispatch({ changes, selection: this.#selection(range.from), userEvent: 'input.type.cell' });
+    this.#fit();
+    // A table that has grown too large is shown as text.
+    if (!this.#input.isConnected) focusCaret(view);
+  }
+
+  /** A space at the end of the field is not in the text yet. Marks that are typed next belong after it. */
+  #writeSpace(): void {
+    const { value, selectionStart } = this.#input;
+    if (selectionStart === value.length && /\S $/.test(value))
+      this.#dispatch(this.#view.state.replaceSelection(' '));
+  }
+
+  #paste(event: ClipboardEvent): void {
+    const text = cleanText(event.clipboardData?.getData('text/plain') ?? '');
+    if (!/\t|\n./.test(text)) return;
+    event.preventDefault();
+    editTable(this.#view, fillCells(copiedCells(text)));
   }
 
   #key(event: KeyboardEvent): void {
-    const { key, shiftKey } = event;
-    if (this.#at === undefined || event.isComposing) return;
-    const columns = this.#columns;
-    const steps: Record<string, number> = {
-      Tab: shiftKey ? -1 : 1,
-      Enter: columns,
-      ArrowDown: columns,
-      ArrowUp: -columns,
-    };
-    const step = steps[key];
-    const next = this.#at.row * columns + this.#at.column + (step ?? 0);
-    const isBeyond = next >= (this.#lines.length - 1) * columns;
-    if ((event.ctrlKey || event.metaKey) && /^[zy]$/i.test(key))
-      runScopeHandlers(this.#view, event, 'editor');
-    else if (step === undefined && key !== 'Escape') return;
-    else if (key === 'Escape' || next < 0 || (isBeyond && key === 'ArrowDown')) this.#leave(next < 0);
-    else {
-      const last = this.#lines.length - 1;
-      if (isBeyond) this.#replace(last, `${this.#lines[last] ?? ''}\n|${'  |'.repeat(columns)}`);
-      this.open(Math.floor(next / columns), next % columns);
+    const view = this.#view;
+    const cell = caretCell(view.state);
+    if (cell === undefined || event.isComposing) return;
+    this.#select();
+    const isEditorKey =
+      event.key === 'F2' || ((event.ctrlKey || event.metaKey) && /^[zybi]$/i.test(event.key));
+    if (isEditorKey && /[bi]/i.test(event.key)) this.#writeSpace();
+    if (!runScopeHandlers(view, event, isEditorKey ? 'editor' : cellKeys)) {
+      const edit = this.#editOf(event, cell);
+      if (edit === undefined) return;
+      editTable(view, edit);
     }
     event.preventDefault();
     event.stopPropagation();
   }
 
-  #leave(isUp: boolean): void {
-    const anchor = isUp ? this.#startOf(0) - 1 : this.#startOf(this.#lines.length);
-    if (anchor >= 0 && anchor <= this.#view.state.doc.length) this.#view.dispatch({ selection: { anchor } });
-    this.#view.focus();
+  #editOf(
+    { key, shiftKey, altKey, ctrlKey, metaKey }: KeyboardEvent,
+    { columns }: Cell,
+  ): TableEdit | undefined {
+    if (ctrlKey || metaKey) {
+      if (key !== 'Home' && key !== 'End') return key === 'Enter' ? addRow(1) : undefined;
+      return ({ doc }) => ({ selection: { anchor: key === 'End' ? doc.length : 0 }, scrollIntoView: true });
+    }
+    if (key === 'Escape') return leaveTable(true);
+    if (key === 'Tab' || key === 'Enter')
+      return step((key === 'Tab' ? 1 : columns) * (shiftKey ? -1 : 1), !shiftKey);
+    if (shiftKey || !key.startsWith('Arrow')) return undefined;
+    const by = key === 'ArrowUp' || key === 'ArrowLeft' ? -1 : 1;
+    if (key === 'ArrowUp' || key === 'ArrowDown') return altKey ? moveRow(by) : step(by * columns);
+    const input = this.#input;
+    const along = (element: Element | null): number => (element?.matches(':dir(rtl)') === true ? -by : by);
+    const isAtEdge =
+      along(input) < 0 ? input.selectionEnd === 0 : input.selectionStart === input.value.length;
+    return isAtEdge && !altKey ? step(along(input.closest('table'))) : undefined;
   }
 }
+
+const plugin = ViewPlugin.fromClass(CellEditor, {
+  eventObservers: {
+    focus(_event, view) {
+      // A click focuses the editor before it moves the selection.
+      if (caretCell(view.state) !== undefined) setTimeout(() => view.hasFocus && this.open());
+    },
+  },
+});
+
+/** Like `view.focus()`, also for a caret in a cell. */
+export function focusCaret(view: EditorView): void {
+  if (view.plugin(plugin)?.open() !== true) view.focus();
+}
+
+export function editTable(view: EditorView, edit: TableEdit): void {
+  const cell = caretCell(view.state);
+  const spec = cell && edit(view.state, cell);
+  if (spec !== undefined) view.dispatch(spec);
+}
+
+/** Undoes or redoes, in the way that the browser's own menu asks the editor to. */
+export function revert(view: EditorView, inputType: 'historyUndo' | 'historyRedo'): void {
+  view.contentDOM.dispatchEvent(new InputEvent('beforeinput', { inputType, cancelable: true }));
+}
+
+export const cellEditor: Extension = [
+  plugin,
+  EditorView.updateListener.of(update => update.view.plugin(plugin)?.updated(update)),
+  EditorView.editorAttributes.of(({ state }) => (caretCell(state) ? { class: 'cm-in-cell' } : null)),
+];

@@ -248,7 +248,7 @@ const table = `before
 
 after`;
 
-test('a table is shown as a table until the caret comes into it', async () => {
+test('a table is shown as a table, also when the caret comes into it', async () => {
   const { root, view, lines } = open(table);
   const cells = () => [...root.querySelectorAll('th, td')].map(cell => cell.textContent);
   expect(cells()).toEqual([
@@ -262,6 +262,8 @@ test('a table is shown as a table until the caret comes into it', async () => {
   view.focus();
   view.dispatch({ selection: { anchor: 0 } });
   await userEvent.keyboard('{ArrowDown}{ArrowDown}');
+  await eventually(() => expect(document.activeElement?.ariaLabel).toBe('Heading of column 1'));
+  view.dispatch({ selection: { anchor: table.indexOf('Fri') }, userEvent: 'select.search' });
   await eventually(() => expect(root.querySelector('table')).toBeNull());
   expect(lines()).toContain('| Fri | 11:42 | [Mika](https://example.org) |');
   view.dispatch({ selection: { anchor: 0 } });
@@ -270,7 +272,6 @@ test('a table is shown as a table until the caret comes into it', async () => {
 
 async function openCell(text: string, at: number) {
   const opened = open(text);
-  await import('./cell-editor.ts');
   await userEvent.click(opened.root.querySelectorAll('td')[at]!);
   const cells = () =>
     [...opened.root.querySelectorAll('td')].map(

@@ -8,11 +8,19 @@ import { hiddenMarks } from './marks.ts';
 import { tables } from './tables.ts';
 import { previewTheme } from './theme.ts';
 import { touched } from './touch.ts';
+import { cellEditor } from './cell-editor.ts';
 
 export { ImageShelf } from '../../images/image-shelf.ts';
 
 /** Draws Markdown in its formatted form. */
-export const preview: Extension = [touched, hiddenMarks, caretBesideBullets, tables, previewTheme];
+export const preview: Extension = [
+  touched,
+  hiddenMarks,
+  caretBesideBullets,
+  tables,
+  cellEditor,
+  previewTheme,
+];
 
 /** Takes what is pasted or dropped, and shows pictures. */
 export function intake(taker: PictureTaker): Extension {

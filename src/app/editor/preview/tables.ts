@@ -1,12 +1,21 @@
 /**
- * Shows tables as tables while nobody writes in them, and what is no part of the page's words as a
- * small sign. A click edits a cell in place (`cell-editor.ts`); the caret brings up the text.
- * CodeMirror must know a change of the
- * page's height before it draws. So these decorations are a field of the state, and do not depend on
- * what is visible.
+ * Draws tables as tables, and what is no part of the page's words as a small sign. A caret in a drawn
+ * table opens its cell (`cell-editor.ts`). A table shows its Markdown only while someone types that
+ * Markdown, or a search has stopped in it.
+ *
+ * CodeMirror must know a change of the page's height before it draws. So these decorations are a
+ * field of the state, and do not depend on what is visible.
  */
 import { syntaxTree } from '@codemirror/language';
-import { Prec, RangeSet, StateField, type EditorState, type Extension, type Range } from '@codemirror/state';
+import {
+  EditorState,
+  Prec,
+  RangeSet,
+  StateField,
+  Transaction,
+  type Extension,
+  type Range,
+} from '@codemirror/state';
 import {
   EditorView,
   WidgetType,
@@ -16,79 +25,18 @@ import {
   type DecorationSet,
 } from '@codemirror/view';
 import type { SyntaxNode, Tree } from '@lezer/common';
-import { language } from '../markdown.ts';
+import type { Stretch } from '../../../space/codemirror/composition.ts';
 import { replaceLines } from '../replacements.ts';
 import { definitionsOf } from '../syntax/link-targets.ts';
+import { cellIn, type Cell } from '../table-cells.ts';
+import { goTo } from '../table-edits.ts';
 import { asideOf } from './asides.ts';
-import type { CellEditor } from './cell-editor.ts';
-import { appendInline, type Source } from './inline.ts';
+import { TableDom } from './table-dom.ts';
 import { touchedRanges } from './touch.ts';
 
-/**
- * A larger table is shown as its text: otherwise all of it would be laid out, and nobody reads
- * that.
- */
-const unitsMax = 20_000;
-const cellsInEditorMax = 1000;
-
-interface Cell {
-  /** Undefined: it is empty. */
-  readonly node: SyntaxNode | undefined;
-  readonly align: string;
-}
-
-/** Rows of cells; the first row is the head. Undefined if the table should not be drawn. */
-function rowsOf(table: SyntaxNode, text: string, cellsMax: number): readonly (readonly Cell[])[] | undefined {
-  const delimiter = table.getChild('TableDelimiter');
-  const aligns = (delimiter === null ? '' : text.slice(delimiter.from, delimiter.to))
-    .replace(/^\s*\||\|\s*$/g, '')
-    .split('|')
-    .map(one => (/^\s*:?-*:\s*$/.test(one) ? (one.trim().startsWith(':') ? 'center' : 'right') : 'left'));
-  const nodes = [...table.getChildren('TableHeader'), ...table.getChildren('TableRow')];
-  if (nodes.length * aligns.length > cellsMax) return undefined;
-  return nodes.map(row => {
-    // An empty cell has no node, so the pipes say which column a cell is in.
-    const cells: SyntaxNode[] = [];
-    let column = row.firstChild?.name === 'TableDelimiter' ? -1 : 0;
-    for (let child = row.firstChild; child !== null; child = child.nextSibling)
-      if (child.name === 'TableCell') cells[column] = child;
-      else column++;
-    return aligns.map((align, n) => ({ node: cells[n], align }));
-  });
-}
-
-/** Each cell says in `data-at` where its text begins. */
-function tableOf([head = [], ...body]: readonly (readonly Cell[])[], source: Source): HTMLTableElement {
-  const table = document.createElement('table');
-  const row = (cells: readonly Cell[], tag: 'th' | 'td'): HTMLTableRowElement => {
-    const line = document.createElement('tr');
-    for (let n = 0; n < head.length; n++) {
-      const cell = document.createElement(tag);
-      const known = cells[n];
-      cell.dir = 'auto';
-      cell.className = `md-${(known ?? head[n])?.align ?? 'left'}`;
-      if (known?.node !== undefined) {
-        cell.dataset.at = String(known.node.from);
-        appendInline(cell, known.node, source);
-      }
-      line.append(cell);
-    }
-    return line;
-  };
-  table.createTHead().append(row(head, 'th'));
-  table.createTBody().append(...body.map(cells => row(cells, 'td')));
-  return table;
-}
-
-/** Undefined if the table has more than `cellsMax` cells. */
-export function tableElement(
-  node: SyntaxNode,
-  source: Source,
-  cellsMax: number,
-): HTMLTableElement | undefined {
-  const rows = rowsOf(node, source.text, cellsMax);
-  return rows && tableOf(rows, source);
-}
+/** A larger table is shown as its text, because all of a drawn one is laid out. */
+const unitsMax = 60_000;
+const cellsMax = 4000;
 
 /**
  * A table that is wider than the page scrolls. People without a pointer can reach it by Tab, scroll
@@ -102,68 +50,82 @@ function reachable(box: HTMLElement, label: string): void {
     else box.removeAttribute(name);
 }
 
-/** Loaded once a table is drawn: a phone shows its keyboard only for a field focused during the tap. */
-let Editor: typeof CellEditor | undefined;
-const loadEditor = () => import('./cell-editor.ts').then(loaded => (Editor = loaded.CellEditor));
-const editors = new WeakMap<HTMLElement, CellEditor>();
-
-/** Undefined if the text is no table, or too large a one. */
-function draw(box: HTMLElement, text: string, { state }: EditorView): HTMLTableElement | undefined {
-  const node = language.parser.parse(text).topNode.getChild('Table');
-  const definitions = () => definitionsOf(syntaxTree(state), (from, to) => state.sliceDoc(from, to));
-  const table = node === null ? undefined : tableElement(node, { text, definitions }, cellsInEditorMax);
-  box.replaceChildren(table ?? text);
-  return table;
-}
+const doms = new WeakMap<Element, TableDom>();
 
 class Table extends WidgetType {
   readonly #text: string;
-  constructor(text: string) {
+  readonly #caret: Cell | undefined;
+  constructor(text: string, caret: Cell | undefined) {
     super();
-    this.#text = text;
+    [this.#text, this.#caret] = [text, caret];
   }
   override eq(other: Table): boolean {
     return other.#text === this.#text;
   }
   override get estimatedHeight(): number {
-    return 38 * (this.#text.split('\n').length - 1) + 16;
+    return 36 * (this.#text.split('\n').length - 1) + 16;
   }
   override toDOM(view: EditorView): HTMLElement {
     const box = document.createElement('div');
     box.className = 'md-table-box';
-    const table = draw(box, this.#text, view);
-    if (table === undefined) return box;
-    loadEditor().catch(() => undefined);
-    box.addEventListener('mousedown', event => this.#point(event, view, box));
-    const columns = [...table.querySelectorAll('th')].map(cell => cell.textContent).join(', ');
-    new ResizeObserver(() => reachable(box, `Table: ${columns.slice(0, 100)}`)).observe(box);
+    const dom = new TableDom(box, () =>
+      definitionsOf(syntaxTree(view.state), (from, to) => view.state.sliceDoc(from, to)),
+    );
+    doms.set(box, dom);
+    dom.draw(this.#text);
+    box.addEventListener('mousedown', event => point(event, view, box));
+    new ResizeObserver(() => {
+      const columns = [...box.querySelectorAll('th')].map(cell => cell.textContent).join(', ');
+      reachable(box, `Table: ${columns.slice(0, 100)}`);
+    }).observe(box);
     return box;
+  }
+  override updateDOM(box: HTMLElement, view: EditorView): boolean {
+    // CodeMirror offers the element of any table. The one with the open cell keeps its own.
+    const open = view.contentDOM.querySelector('[data-open]');
+    if (open !== null && box.contains(open) !== (this.#caret !== undefined)) return false;
+    doms.get(box)?.draw(this.#text, this.#caret);
+    return true;
+  }
+  override coordsAt(box: HTMLElement): DOMRect | null {
+    return box.querySelector('[data-open]')?.getBoundingClientRect() ?? null;
   }
   override ignoreEvent(): boolean {
     return true;
   }
+}
 
-  override updateDOM(box: HTMLElement): boolean {
-    return editors.get(box)?.changed(this.#text) === true;
-  }
+/** A click puts the caret into the cell, or follows a link. */
+function point(event: MouseEvent, view: EditorView, box: HTMLElement): void {
+  if (!(event.target instanceof Element) || event.target.closest('a, input, button') !== null) return;
+  const element = event.target.closest<HTMLTableCellElement>('th, td');
+  const first = cellAt(view.state, view.posAtDOM(box));
+  if (element === null || first === undefined || view.state.readOnly) return;
+  event.preventDefault();
+  const row = (element.parentElement as HTMLTableRowElement).rowIndex;
+  view.dispatch(goTo(view.state, { ...first, row, column: element.cellIndex }));
+}
 
-  /** A click edits the cell, or follows a link. Without the cell editor it puts the caret into the text. */
-  #point(event: MouseEvent, view: EditorView, box: HTMLElement): void {
-    if (!(event.target instanceof Element) || event.button !== 0 || event.target.closest('a, input') !== null)
-      return;
-    event.preventDefault();
-    const cell = event.target.closest<HTMLTableCellElement>('th, td');
-    if (cell !== null && Editor !== undefined && !view.state.readOnly) {
-      const editor =
-        editors.get(box) ?? new Editor(view, box, this.#text, text => void draw(box, text, view));
-      editors.set(box, editor);
-      editor.open((cell.parentElement as HTMLTableRowElement).rowIndex, cell.cellIndex);
-      return;
-    }
-    const anchor = view.posAtDOM(box) + Number(cell?.dataset.at ?? 0);
-    view.dispatch({ selection: { anchor: Math.min(anchor, view.state.doc.length) } });
-    view.focus();
-  }
+/** The cell at this position, if it is in a drawn table. */
+export function cellAt(state: EditorState, at: number): Cell | undefined {
+  const table = state.field(field, false)?.tables.find(({ from, to }) => from <= at && at <= to);
+  return table && cellIn(state.doc, table, at);
+}
+
+/** The cell that holds the selection. */
+export const caretCell = (state: EditorState): Cell | undefined => state.field(field, false)?.caret;
+
+/** Undefined while its table is out of sight. */
+export function elementOfCell(view: EditorView, { table, row, column }: Cell): HTMLElement | undefined {
+  const box = [...view.contentDOM.children].find(one => doms.has(one) && view.posAtDOM(one) === table.from);
+  return box?.querySelector('table')?.rows[row]?.cells[column];
+}
+
+/** Brings a cell up to date after its field has gone. */
+export function redrawAround(view: EditorView, element: Element): void {
+  const box = element.closest('.md-table-box');
+  const cell = box?.isConnected === true ? cellAt(view.state, view.posAtDOM(box)) : undefined;
+  if (box && cell) doms.get(box)?.draw(view.state.sliceDoc(cell.table.from, cell.table.to));
 }
 
 const drawn = new Set(['Table', 'FrontMatter', 'CommentBlock']);
@@ -181,45 +143,105 @@ function drawnIn(tree: Tree): SyntaxNode[] {
   return found;
 }
 
-function build(state: EditorState, tables: readonly SyntaxNode[]): DecorationSet {
-  const placed: Range<Decoration>[] = [];
-  const touched = touchedRanges({ state });
-  for (const { name, from, to } of tables) {
-    if (to > state.doc.length || (name === 'Table' && to - from > unitsMax)) continue;
-    const start = state.doc.lineAt(from).from;
-    const end = state.doc.lineAt(to).to;
-    if (start !== from || touched.some(range => range.from <= end && range.to >= start)) continue;
-    const text = state.sliceDoc(start, end);
-    const widget = name === 'Table' ? new Table(text) : asideOf(name, text);
-    if (widget !== undefined) placed.push(replaceLines(state.doc, start, end, widget));
-  }
-  return RangeSet.of(placed);
-}
-
 interface Known {
   readonly tree: Tree;
-  readonly tables: readonly SyntaxNode[];
+  readonly nodes: readonly SyntaxNode[];
+  /** Those that are drawn. */
+  readonly tables: readonly Stretch[];
+  readonly caret: Cell | undefined;
+  /** The table that holds the selection is shown as Markdown. */
+  readonly isSource: boolean;
   readonly decorations: DecorationSet;
 }
 
-function known(state: EditorState): Known {
-  const tree = syntaxTree(state);
-  const tables = drawnIn(tree);
-  return { tree, tables, decorations: build(state, tables) };
+function build(state: EditorState, nodes: readonly SyntaxNode[], wantsSource: boolean): Known {
+  const {
+    doc,
+    selection: { main },
+  } = state;
+  const placed: Range<Decoration>[] = [];
+  const tables: Stretch[] = [];
+  let caret: Cell | undefined;
+  let isSource = false;
+  for (const { name, from, to: end } of nodes) {
+    if (end > doc.length || doc.lineAt(from).from !== from) continue;
+    const { to } = doc.lineAt(end);
+    if (name !== 'Table') {
+      const isTouched = touchedRanges({ state }).some(range => range.from <= to && range.to >= from);
+      const widget = isTouched ? undefined : asideOf(name, doc.sliceString(from, to));
+      if (widget !== undefined) placed.push(replaceLines(doc, from, to, widget));
+      continue;
+    }
+    const isInside = from <= main.from && main.to <= to;
+    const cell = cellIn(doc, { from, to }, isInside ? main.from : from);
+    if (to - from > unitsMax || cell.rows * cell.columns > cellsMax) continue;
+    if (isInside && wantsSource) isSource = true;
+    else {
+      if (isInside && main.to <= doc.lineAt(main.from).to) caret = cell;
+      tables.push(cell.table);
+      placed.push(
+        replaceLines(doc, from, to, new Table(doc.sliceString(from, to), cell === caret ? cell : undefined)),
+      );
+    }
+  }
+  return { tree: syntaxTree(state), nodes, tables, caret, isSource, decorations: RangeSet.of(placed) };
 }
 
+const isTyped = (transaction: Transaction): boolean =>
+  transaction.isUserEvent('input.type') && !transaction.isUserEvent('input.type.cell');
+
 const field = StateField.define<Known>({
-  create: known,
+  create: state => build(state, drawnIn(syntaxTree(state)), false),
   update(before, transaction) {
-    const { state } = transaction;
-    if (syntaxTree(state) !== before.tree) return known(state);
-    const { startState } = transaction;
-    if (before.tables.length === 0 || touchedRanges({ state }) === touchedRanges({ state: startState }))
-      return before;
-    return { ...before, decorations: build(state, before.tables) };
+    const { state, startState, selection } = transaction;
+    const tree = syntaxTree(state);
+    const isStill =
+      selection === undefined && touchedRanges({ state }) === touchedRanges({ state: startState });
+    if (tree === before.tree && (before.nodes.length === 0 || isStill)) return before;
+    const wantsSource =
+      (before.isSource && transaction.annotation(Transaction.userEvent) !== 'input.table') ||
+      isTyped(transaction) ||
+      transaction.isUserEvent('select.search');
+    return build(state, tree === before.tree ? before.nodes : drawnIn(tree), wantsSource);
   },
   provide: self => EditorView.decorations.from(self, value => value.decorations),
 });
+
+/** Markdown reads words directly below a table as a row, so they move down a line. A pipe does begin a row. */
+const apartFromTables = EditorState.transactionFilter.of(transaction => {
+  if (!transaction.docChanged || !transaction.isUserEvent('input')) return transaction;
+  const { startState, changes, newDoc } = transaction;
+  const { head } = startState.selection.main;
+  const tables = startState.field(field, false)?.tables ?? [];
+  const isBelow = tables.some(({ to }) => to + 1 === head);
+  if ((!isBelow && !tables.some(({ from }) => from - 1 === head)) || startState.doc.lineAt(head).length > 0)
+    return transaction;
+  const line = newDoc.lineAt(changes.mapPos(head, isBelow ? -1 : 1));
+  if (!/^[^|]/.test(line.text)) return transaction;
+  // Above a table, a list item or a quote would swallow it.
+  return [transaction, { changes: { from: isBelow ? line.from : line.to, insert: '\n' }, sequential: true }];
+});
+
+/** Deleting the line break beside a table would join text to it. The caret goes into the table instead. */
+const stopAtTable =
+  (forward: boolean): Command =>
+  view => {
+    const { state } = view;
+    const { head, empty } = state.selection.main;
+    const line = state.doc.lineAt(head);
+    if (!empty || head !== (forward ? line.to : line.from)) return false;
+    const isBlank = (at: number): boolean =>
+      at < 0 || at > state.doc.length || state.doc.lineAt(at).length === 0;
+    const step = forward ? 1 : -1;
+    const cell =
+      line.length > 0
+        ? cellAt(state, head + (isBlank(head + step) ? 2 * step : step))
+        : isBlank(head - step)
+          ? undefined
+          : cellAt(state, head + step);
+    if (cell !== undefined) view.dispatch(goTo(state, cell));
+    return cell !== undefined;
+  };
 
 /** If a table is in its way, the caret goes into it; otherwise it would skip it. */
 const enter =
@@ -235,7 +257,8 @@ const enter =
     });
     const anchor = forward ? crossed[0] : crossed.at(-1);
     if (anchor === undefined) return false;
-    view.dispatch({ selection: { anchor }, scrollIntoView: true });
+    const cell = cellAt(view.state, anchor);
+    view.dispatch(cell ? goTo(view.state, cell) : { selection: { anchor }, scrollIntoView: true });
     return true;
   };
 
@@ -243,7 +266,9 @@ const keys = Prec.high(
   keymap.of([
     { key: 'ArrowDown', run: enter(true) },
     { key: 'ArrowUp', run: enter(false) },
+    { key: 'Backspace', run: stopAtTable(false) },
+    { key: 'Delete', run: stopAtTable(true) },
   ]),
 );
 
-export const tables: Extension = [field, keys];
+export const tables: Extension = [field, keys, apartFromTables];

@@ -1,0 +1,69 @@
+/** Makes lines headings, list items, quotes or plain text. */
+import { syntaxTree } from '@codemirror/language';
+import {
+  EditorSelection,
+  type ChangeSpec,
+  type EditorState,
+  type Line,
+  type TransactionSpec,
+} from '@codemirror/state';
+import { wordsFrom } from './block-marks.ts';
+import { letGo } from './preview/touch.ts';
+
+export const lineMarks = {
+  Text: '',
+  Heading: '# ',
+  Subheading: '## ',
+  'Small heading': '### ',
+  Checklist: '- [ ] ',
+  List: '- ',
+  'Numbered list': '1. ',
+  Quote: '> ',
+} as const;
+export type LineStyle = keyof typeof lineMarks;
+
+const patterns: readonly (readonly [RegExp, LineStyle])[] = [
+  [/###/, 'Small heading'],
+  [/##/, 'Subheading'],
+  [/#/, 'Heading'],
+  [/\[/, 'Checklist'],
+  [/\d/, 'Numbered list'],
+  [/[-*+]/, 'List'],
+  [/>/, 'Quote'],
+];
+
+export function lineStyleOf(
+  state: EditorState,
+  line = state.doc.lineAt(state.selection.main.from),
+): LineStyle {
+  const marks = state.sliceDoc(line.from, wordsFrom(state, line));
+  return patterns.find(([pattern]) => pattern.test(marks))?.[1] ?? 'Text';
+}
+
+function isProse(state: EditorState, { from }: Line): boolean {
+  const cursor = syntaxTree(state).cursorAt(from, 1);
+  do if (/^(?:Table|FencedCode|CodeBlock|FrontMatter|HorizontalRule)$/.test(cursor.name)) return false;
+  while (cursor.parent());
+  return true;
+}
+
+/** Gives the selected lines this style. Tables, code and the empty lines between paragraphs are skipped. */
+export function setLineStyle(state: EditorState, style: LineStyle): TransactionSpec {
+  const {
+    doc,
+    selection: { main },
+  } = state;
+  const [first, last] = [doc.lineAt(main.from).number, doc.lineAt(Math.max(main.from, main.to - 1)).number];
+  const specs: ChangeSpec[] = [];
+  for (let number = first; number <= last; number++) {
+    const line = doc.line(number);
+    const was = lineStyleOf(state, line);
+    if (was === style || (line.length === 0 && first < last) || !isProse(state, line)) continue;
+    // An item keeps its depth in another kind of list.
+    const indent = [was, style].every(one => /list/i.test(one)) ? line.text.search(/\S/) : 0;
+    specs.push({ from: line.from + indent, to: wordsFrom(state, line), insert: lineMarks[style] });
+  }
+  const changes = state.changes(specs);
+  const selection = EditorSelection.single(changes.mapPos(main.anchor, 1), changes.mapPos(main.head, 1));
+  return { changes, selection, effects: letGo.of(null), scrollIntoView: true, userEvent: 'input' };
+}

@@ -1,0 +1,69 @@
+/** The form in which a link is made, changed and removed. */
+import { StateEffect } from '@codemirror/state';
+import type { EditorView } from '@codemirror/view';
+import { html, nothing, type TemplateResult } from 'lit';
+import { safeHref } from '../../workspace/export/safe-href.ts';
+import { asText, linkAt, linkTo, linkWords } from './link-edits.ts';
+
+export const linkFormAsked = StateEffect.define();
+export const askForLink = (view: EditorView): void => view.dispatch({ effects: linkFormAsked.of(null) });
+
+/** As people type addresses: without `https://`. */
+const hrefOf = (typed: string): string | undefined =>
+  safeHref(typed) ?? (/^[^\s/@:]+\.[^\s]+$/.test(typed) ? safeHref(`https://${typed}`) : undefined);
+
+export function linkForm(view: EditorView, close: () => void): TemplateResult {
+  const { state } = view;
+  const url = linkAt(view)?.getChild('URL');
+  const address = url ? state.sliceDoc(url.from, url.to) : '';
+  const { from, to } = linkWords(state);
+  const words = state.sliceDoc(from, to).replace(/\\([^\w\s])/g, '$1');
+  const write = (href: string, newWords?: string): void => {
+    close();
+    linkTo(view, href, 'input', newWords);
+  };
+  const submit = (event: SubmitEvent): void => {
+    event.preventDefault();
+    const form = event.currentTarget as HTMLFormElement;
+    const [typed = '', text = ''] = [...form.querySelectorAll('input')].map(({ value }) => value.trim());
+    // A link to a document of this space has an address that nobody could type.
+    const href = typed === '' || typed === address ? typed : hrefOf(typed);
+    if (href === undefined) {
+      form.querySelector('input')?.setAttribute('aria-invalid', 'true');
+      form.querySelector('[role=alert]')?.replaceChildren('Enter an address such as example.org');
+    } else write(href, text !== '' && text === words.trim() ? undefined : asText(text || typed));
+  };
+  const key = (event: KeyboardEvent): void => {
+    if (event.key !== 'Escape') return;
+    event.preventDefault();
+    event.stopPropagation();
+    close();
+  };
+  return html`<form @submit=${submit} @keydown=${key}>
+    <label
+      >Address<input
+        type="text"
+        inputmode="url"
+        aria-label="Address of the link"
+        placeholder="Paste an address"
+        autocomplete="off"
+        autocapitalize="off"
+        spellcheck="false"
+        .defaultValue=${address}
+    /></label>
+    <label
+      >Text<input
+        type="text"
+        dir="auto"
+        aria-label="Text of the link"
+        autocomplete="off"
+        .defaultValue=${words}
+    /></label>
+    <div role="alert"></div>
+    <p>
+      ${url ? html`<button type="button" @click=${() => write('')}>Remove link</button>` : nothing}
+      <button type="button" @click=${close}>Cancel</button>
+      <button type="submit">${url ? 'Save' : 'Link'}</button>
+    </p>
+  </form>`;
+}

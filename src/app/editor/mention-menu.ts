@@ -1,0 +1,12 @@
+/** `@` at the beginning of a word suggests people. */
+import type { Extension } from '@codemirror/state';
+import type { MentionChoice } from '../people/mention-choices.ts';
+import { menuSource } from './caret-menu.ts';
+
+export const mentionMenu = (people: (typed: string) => readonly MentionChoice[]): Extension =>
+  menuSource.of({
+    opening: '@',
+    opensAfter: line => !/[\p{L}\p{N}]@$/u.test(line),
+    name: 'People',
+    choices: (_state, typed) => people(typed),
+  });

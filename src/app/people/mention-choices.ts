@@ -1,0 +1,37 @@
+/** The people that `@` suggests. */
+import { handleOf } from '../../ui/mentions.ts';
+import type { SpaceSession } from '../session/space-session.ts';
+import { directoryOf } from './directory.ts';
+
+export interface MentionChoice {
+  readonly label: string;
+  /** Helps to tell namesakes apart. */
+  readonly hint: string;
+  readonly insert: string;
+}
+
+const choicesMax = 8;
+
+/** `typed`: what follows the `@`, in small letters. A name that is typed out needs no suggestion. */
+export function peopleToMention(session: SpaceSession, typed: string): MentionChoice[] {
+  const directory = directoryOf(session);
+  const all = directory.everyone();
+  const here = session
+    .status()
+    .peers.flatMap(({ state, deviceId }) =>
+      state === 'connected' && deviceId ? [directory.personOf(deviceId)] : [],
+    );
+  const self = directory.personOf(session.deviceId);
+  const found = all
+    .toSorted(
+      (a, b) => Number(a.deviceId === self) - Number(b.deviceId === self) || a.name.localeCompare(b.name),
+    )
+    .map(person => ({
+      label: handleOf(person, all),
+      hint: person.deviceId === self ? 'you' : here.includes(person.deviceId) ? 'online' : '',
+    }))
+    .concat({ label: 'everyone', hint: '' })
+    .filter(({ label }) => ` ${label.toLowerCase()}`.includes(` ${typed}`));
+  if (found.length === 1 && found[0]?.label.toLowerCase() === typed) return [];
+  return found.slice(0, choicesMax).map(choice => ({ ...choice, insert: `@${choice.label} ` }));
+}

@@ -180,8 +180,8 @@ export class ReplicaDriver {
     this.run(this.replica.leave());
   }
 
-  edit(documentId: DocumentId, changes: readonly TextChange[], isApart = false): void {
-    this.run(this.replica.edit(documentId, changes, isApart));
+  edit(documentId: DocumentId, changes: readonly TextChange[], isApart = false, isUntracked?: boolean): void {
+    this.run(this.replica.edit(documentId, changes, isApart, isUntracked));
   }
   closeSeam(seam: Seam): void {
     this.run(this.replica.closeSeam(seam));

@@ -58,11 +58,16 @@ export class Replica extends ReplicaView {
    * Applies a local edit at once. Each change refers to the text after the previous one. `isApart`
    * makes it a separate undo step.
    */
-  edit(documentId: DocumentId, changes: readonly TextChange[], isApart = false): readonly Effect[] {
+  edit(
+    documentId: DocumentId,
+    changes: readonly TextChange[],
+    isApart = false,
+    isUntracked?: boolean,
+  ): readonly Effect[] {
     if (this.isReader) return [];
     const caret = this.#parts.carets.ownIn(documentId);
     const nowMs = this.#parts.config.clock.monotonicMs();
-    this.#parts.delivery.documents.edit(documentId, changes, nowMs, isApart);
+    this.#parts.delivery.documents.edit(documentId, changes, nowMs, isApart, isUntracked);
     if (caret !== undefined) this.#parts.carets.ownTyped(caret, changes);
     return this.#edited();
   }
@@ -74,7 +79,7 @@ export class Replica extends ReplicaView {
   closeSeam({ documentId, at, before, insert }: Seam): readonly Effect[] {
     if (this.isReader) return [];
     const caret = this.#parts.carets.ownIn(documentId);
-    this.#parts.delivery.documents.insertBefore(documentId, before ?? at, insert);
+    this.#parts.delivery.documents.insertBefore(documentId, before, insert);
     if (caret !== undefined) this.#parts.carets.ownTyped(caret, [{ from: at, to: at, insert }]);
     return this.#edited();
   }

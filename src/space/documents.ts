@@ -96,19 +96,15 @@ export class TextSession {
     this.#wrote(changes);
   }
   /** An edit that the editor does not show yet, but will. */
-  write(changes: readonly TextChange[]): void {
+  write(changes: readonly TextChange[], isUntracked?: boolean): void {
     if (this.isReadOnly) return;
-    this.#driver.edit(this.documentId, changes);
+    this.#driver.edit(this.documentId, changes, false, isUntracked);
     this.tell(changes, undefined);
     this.#wrote(changes);
   }
   /** The same for text that nobody typed here, which undo therefore leaves alone. */
   insertUntracked(at: number, insert: string): void {
-    if (this.isReadOnly) return;
-    this.#driver.closeSeam({ documentId: this.documentId, at, insert });
-    const changes = [{ from: at, to: at, insert }];
-    this.tell(changes, undefined);
-    this.#wrote(changes);
+    this.write([{ from: at, to: at, insert }], true);
   }
   /** Like `write`, as one change that spares what both have at their ends. */
   replace(from: number, to: number, insert: string): void {

@@ -97,6 +97,20 @@ function placeOf(stretches: readonly ApartStretch[]): MergePlace {
   };
 }
 
+/**
+ * Whether taking back one side would only break the page: the place is one cell of a whole column, or
+ * both sides changed nothing but marks, or made the same replacement. text/merge-texts.ts merges those.
+ */
+export function isStructural({ sides, stretches }: MergePlace): boolean {
+  const textOf = (texts: readonly KnownText[]): string => texts.map(({ text }) => text).join('');
+  const edits = [...sides.values()].map(({ inserted, deleted }) => textOf([...deleted, ...inserted]));
+  if (edits.some(text => /^\|[^\n]*$/.test(text))) return true;
+  const isSame = new Set(edits).size === 1 && stretches.some(one => sideOf(one) === 'together');
+  return (
+    edits.length > 1 && (isSame || edits.every(text => /^(?:[ *_~#>[\]-]|\d\. |\]\(\S*\))+$/.test(text)))
+  );
+}
+
 const lastOf = ({ id, text }: KnownText): KnownText['id'] => ({
   ...id,
   counter: id.counter + text.length - 1,

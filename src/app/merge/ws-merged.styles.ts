@@ -143,7 +143,41 @@ export const styles = css`
     --c: var(--waiting);
     overflow-wrap: anywhere;
   }
-  em {
+  li.conflict {
+    grid-template-columns: minmax(0, 1fr);
+    gap: 8px;
+  }
+  .versions {
+    display: grid;
+    grid-template-columns: repeat(auto-fit, minmax(240px, 1fr));
+    gap: 12px;
+  }
+  .version {
+    display: grid;
+    grid-template-rows: auto 1fr auto;
+    gap: 8px;
+    padding: 8px 14px 14px;
+    border: 1px solid var(--line);
+    border-radius: var(--radius-2);
+  }
+  .version .words {
+    overflow-x: auto;
+  }
+  .version .button {
+    justify-self: start;
+  }
+  table {
+    border-collapse: collapse;
+    font: 400 15px/22px var(--ui);
+    overflow-wrap: normal;
+  }
+  th,
+  td {
+    padding: 4px 12px;
+    border: 1px solid var(--line);
+    text-align: start;
+  }
+  .words > em {
     color: var(--ink-2);
   }
   ins {
@@ -174,6 +208,12 @@ export const styles = css`
     /* The picture shrinks, and they with it. */
     text {
       font-size: 14px;
+    }
+  }
+  /* Above the editor's toolbar. */
+  @media (pointer: coarse) {
+    .line {
+      bottom: 60px;
     }
   }
   @media (pointer: coarse), (max-width: 699px) {

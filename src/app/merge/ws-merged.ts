@@ -19,6 +19,7 @@ import { nameOf } from '../../ui/names.ts';
 import { actsOf, otherName, type MergeAct } from './merge-acts.ts';
 import {
   doing,
+  isStructural,
   isWhole,
   piecesOf,
   placesOf,
@@ -41,6 +42,10 @@ import type { DocumentsView } from '../documents/documents-controller.ts';
 import { isNoteOf } from '../../workspace/model/note-ids.ts';
 import type { ReviewEntry } from '../../workspace/model/review.ts';
 import { entriesFor, sentenceOf } from './ws-review-list.ts';
+import { conflictItem } from './conflict-list.ts';
+import { markConflicts } from './conflict-marks.ts';
+import { openConflicts, resolveConflict, type Conflict } from './conflicts.ts';
+import { withoutBlockMarks } from './formatted.ts';
 
 /** The editor of a page that was just opened appears a moment after the page. */
 const editorAfterMs = 300;
@@ -75,6 +80,9 @@ export class WsMerged extends LitElement {
   /** By place and side: the edit that brings back exactly what a press here took away. */
   readonly #back = new Map<string, TextEdit>();
   #entries: readonly ReviewEntry[] = [];
+  #conflicts: readonly Conflict[] = [];
+  /** The keys of places that are or were listed as conflicts, and so are not listed a second time. */
+  readonly #inConflict = new Set<string>();
   /** The entries that were open when the line was dismissed. A reload shows them again. */
   #dismissedEntries = new Set<string>();
   /** Its line has done its work. Marks in the text stay until they are decided. */
@@ -98,12 +106,42 @@ export class WsMerged extends LitElement {
     this.#entries = this.session === undefined ? [] : entriesFor(this.session);
     if (changed.has('merge') && this.merge !== undefined) this.#read();
     else if (changed.has('shown')) this.#timer = window.setTimeout(() => this.#mark(false), editorAfterMs);
+    this.#readConflicts();
+  }
+
+  #readConflicts(): void {
+    const { session } = this;
+    if (session === undefined || session.isReader) return;
+    this.#conflicts = openConflicts(session).filter(({ documentId }) => this.#titleOf(documentId) !== '');
+    const known = this.#inConflict.size;
+    for (const { documentId, from, to } of this.#conflicts)
+      for (const { key, anchor } of this.pages.find(page => page.documentId === documentId)?.places ?? []) {
+        const place = session.pageOf(documentId).placeOf(anchor);
+        if (place !== undefined && place.from <= to && from <= place.to) this.#inConflict.add(key);
+      }
+    const view = this.editor();
+    if (view === undefined) return;
+    if (this.#inConflict.size > known) markBoth(view, this.#both());
+    markConflicts(
+      view,
+      this.#conflicts.filter(({ documentId }) => documentId === this.shown),
+      key => void this.#show(true, key),
+    );
+  }
+
+  /** Everything that calls for a decision. */
+  get #undecided(): readonly { readonly key: string }[] {
+    return [...this.#conflicts, ...this.#entries];
   }
 
   /** A place shows the text as it is now, no matter who changes it. */
   #listen(): void {
     this.#end?.();
+    // An editor reports its first line when it opens, and then needs its marks.
+    const opened = (): void => this.requestUpdate();
+    document.addEventListener('first-line-changed', opened);
     const ends = [
+      () => document.removeEventListener('first-line-changed', opened),
       this.session?.catalogue.subscribe(() => this.requestUpdate()),
       this.session?.subscribeDocuments(() => {
         if (this.open) this.requestUpdate();
@@ -130,15 +168,18 @@ export class WsMerged extends LitElement {
       );
     this.pages = session.mergedPages().map(({ documentId, text }) => ({
       documentId,
-      places: placesOf(text).map((place, n) => ({
-        ...place,
-        key: `${documentId} ${String(n)}`,
-        documentId,
-        other: nameOfOthers(place),
-      })),
+      places: placesOf(text)
+        .filter(place => !isStructural(place))
+        .map((place, n) => ({
+          ...place,
+          key: `${documentId} ${String(n)}`,
+          documentId,
+          other: nameOfOthers(place),
+        })),
     }));
     this.kept = new Set();
     this.#back.clear();
+    this.#inConflict.clear();
     this.#mark(true);
   }
 
@@ -151,7 +192,7 @@ export class WsMerged extends LitElement {
     if (session === undefined || shown === undefined || this.dismissed === this.merge) return [];
     const page = session.pageOf(shown);
     return this.#shownPlaces
-      .filter(({ sides, key }) => sides.size > 1 && !this.kept.has(key))
+      .filter(({ sides, key }) => sides.size > 1 && !this.kept.has(key) && !this.#inConflict.has(key))
       .filter(({ sides }) => [...sides.values()].every(edit => stands(edit, page)))
       .flatMap(({ key, anchor }) => {
         const place = page.placeOf(anchor);
@@ -186,7 +227,9 @@ export class WsMerged extends LitElement {
     await this.updateComplete;
     if (!open) return;
     const place =
-      key === undefined ? null : this.renderRoot.querySelector<HTMLElement>(`[data-key="${key}"]`);
+      key === undefined
+        ? null
+        : this.renderRoot.querySelector<HTMLElement>(`[data-key="${CSS.escape(key)}"]`);
     place?.scrollIntoView({ block: 'center' });
     (place ?? this.renderRoot.querySelector<HTMLElement>('h2'))?.focus();
   }
@@ -231,7 +274,7 @@ export class WsMerged extends LitElement {
 
   #dismiss(): void {
     this.dismissed = this.merge;
-    this.#dismissedEntries = new Set(this.#entries.map(({ key }) => key));
+    this.#dismissedEntries = new Set(this.#undecided.map(({ key }) => key));
     this.requestUpdate();
     const view = this.editor();
     if (view !== undefined) markBoth(view, []);
@@ -241,13 +284,13 @@ export class WsMerged extends LitElement {
   /** What the line at the foot says; empty if there is no news. */
   #line(): string {
     const { merge, session } = this;
-    const [first, second] = this.#entries;
+    const [first] = this.#entries;
     const isTold = merge === this.dismissed || merge === this.#reviewed;
     const back = merge === undefined || isTold ? '' : words.back(this.#others(merge));
-    if (session === undefined || this.#entries.every(({ key }) => this.#dismissedEntries.has(key)))
+    if (session === undefined || this.#undecided.every(({ key }) => this.#dismissedEntries.has(key)))
       return back;
-    const isOneNotice = first?.type === 'notice' && second === undefined;
-    return `${back} ${isOneNotice ? sentenceOf(session, first) : words.open(this.#entries.length)}`.trim();
+    const isOneNotice = first?.type === 'notice' && this.#undecided.length === 1;
+    return `${back} ${isOneNotice ? sentenceOf(session, first) : words.open(this.#undecided.length)}`.trim();
   }
 
   override render(): TemplateResult | typeof nothing {
@@ -301,7 +344,7 @@ export class WsMerged extends LitElement {
         ${merge && session && lanes(merge, session.profile())} ${this.#list(merge !== undefined)}
         ${this.#pagesWritten.map(page => this.#page(page))}
         ${
-          merge === undefined || merge.others === 0 || this.#entries.length > 0
+          merge === undefined || merge.others === 0 || this.#undecided.length > 0
             ? nothing
             : html`<p class="sum">${words.elsewhere(merge.others)}</p>`
         }
@@ -310,17 +353,24 @@ export class WsMerged extends LitElement {
   }
 
   #summary(merge: Merge | undefined): string {
-    const { length } = this.#entries;
+    const { length } = this.#undecided;
     if (merge === undefined) return length === 0 ? words.nothingOpen : words.open(length);
     const sum = words.sum(merge.mine, merge.theirs, apartWords(merge.joinedMs - merge.partedMs));
     return `${sum} ${length === 0 ? this.#lossWords(merge) : words.open(length)}`;
   }
 
   #list(hasHeading: boolean): TemplateResult | typeof nothing {
-    if (this.#entries.length === 0) return nothing;
+    if (this.#undecided.length === 0) return nothing;
     const { documents = [], removed = [] } = this.documents ?? {};
     const all = [...documents, ...removed];
     return html`${hasHeading ? html`<h3>${words.openHeading}</h3>` : nothing}
+      ${
+        this.#conflicts.length === 0
+          ? nothing
+          : html`<ul>
+              ${this.#conflicts.map(conflict => this.#conflict(conflict))}
+            </ul>`
+      }
       <ws-review-list
         .session=${this.session}
         .entries=${this.#entries}
@@ -329,22 +379,42 @@ export class WsMerged extends LitElement {
       ></ws-review-list>`;
   }
 
+  #conflict(conflict: Conflict): TemplateResult | undefined {
+    const { session } = this;
+    return (
+      session &&
+      conflictItem(
+        session,
+        conflict,
+        id => this.#titleOf(id),
+        text => {
+          resolveConflict(session, conflict.key, text);
+          this.renderRoot.querySelector('h2')?.focus();
+        },
+      )
+    );
+  }
+
   /** True at any time, even after someone has removed another's words. */
   #lossWords({ others }: Merge): string {
-    const isAllThere = this.#pagesWritten.every(({ documentId, places }) => {
-      const page = this.session?.pageOf(documentId);
-      return (
-        this.#titleOf(documentId) !== '' &&
-        page !== undefined &&
-        places.every(({ sides }) => [...sides.values()].every(edit => isWhole(edit, page)))
-      );
-    });
+    const isAllThere = this.pages
+      .filter(({ places }) => places.length > 0)
+      .every(({ documentId, places }) => {
+        const page = this.session?.pageOf(documentId);
+        return (
+          this.#titleOf(documentId) !== '' &&
+          page !== undefined &&
+          places.every(({ sides }) => [...sides.values()].every(edit => isWhole(edit, page)))
+        );
+      });
     if (!isAllThere) return words.someRemoved;
     return others === 0 ? words.nothingLost : words.pagesWhole;
   }
 
   get #pagesWritten(): readonly Page[] {
-    return this.pages.filter(({ places }) => places.length > 0);
+    return this.pages
+      .map(page => ({ ...page, places: page.places.filter(({ key }) => !this.#inConflict.has(key)) }))
+      .filter(({ places }) => places.length > 0);
   }
 
   #page({ documentId, places }: Page): TemplateResult {
@@ -379,12 +449,12 @@ export class WsMerged extends LitElement {
     return said === undefined ? button : html`<p class="said">${said} ${button}</p>`;
   }
 
-  #piece({ type, text }: MergePiece, { other }: Place): TemplateResult | string {
+  #piece({ type, text: markdown }: MergePiece, { other }: Place): TemplateResult | string {
+    const text = withoutBlockMarks(markdown);
     const { merge, session } = this;
     switch (type) {
       case 'kept':
-        // Marks of quotes are not words.
-        return text.replace(/^(?:> ?)+/gm, '');
+        return text;
       case 'removed':
         return html`<del>${text}</del>`;
       case 'mine':

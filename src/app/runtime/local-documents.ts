@@ -107,6 +107,7 @@ export class LocalDocuments {
         if (shown() === undefined) text.replace(from, to, insert);
       },
       insertUntracked: (at, insert) => text.insertUntracked(at, insert),
+      writeUntracked: changes => text.write(changes, true),
       revert: which => {
         if (shown() !== undefined) return [];
         resume();

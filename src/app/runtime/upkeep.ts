@@ -17,6 +17,7 @@ import type { Replica } from '../../replica/replica.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import type { LocalGroup } from './local-group.ts';
 import { cutOf } from '../../space/locks/lock-context.ts';
+import { mergeTexts } from '../merge/text/merge-texts.ts';
 
 /** The log is searched once it has been quiet for this long, … */
 const quietMs = 500;
@@ -79,6 +80,7 @@ export class Upkeep {
       replica.past();
       return false;
     }
+    if (!mergeTexts(session, window, this.#searched.clock.size === 0)) return false;
     const found = lossesIn(loggedEditsOf(window), {
       catalogueId: this.#catalogueId,
       document: documentId => replica.document(documentId),

@@ -85,6 +85,8 @@ export interface PageSession extends BoundText {
   replace(from: number, to: number, insert: string): void;
   /** The same for text that nobody typed here, which undo therefore leaves alone. */
   insertUntracked(at: number, insert: string): void;
+  /** Any changes of that kind, as one edit. */
+  writeUntracked(changes: readonly TextChange[]): void;
   /**
    * Reverts what is still in effect of anybody's edit, and notifies subscribers. Returns the
    * inverse edit, or undefined if nothing changed. `isUndoable` puts it on the undo stack.

@@ -198,10 +198,16 @@ export class Documents {
 
   /**
    * `nowMs`: edits that follow closely are undone together (src/crdt/undo/SPEC.md), except one that
-   * is `isApart`.
+   * is `isApart`. No undo takes back one that `isUntracked`.
    */
-  edit(documentId: DocumentId, changes: readonly TextChange[], nowMs: number, isApart = false): void {
-    const undo = this.#undoOf(documentId);
+  edit(
+    documentId: DocumentId,
+    changes: readonly TextChange[],
+    nowMs: number,
+    isApart = false,
+    isUntracked?: boolean,
+  ): void {
+    const undo = isUntracked ? new TextUndo(this.text(documentId)) : this.#undoOf(documentId);
     if (isApart) undo.closeGroup();
     for (const { from, to, insert } of changes) {
       if (to > from) this.#note(documentId, undo.localDelete(from, to - from, nowMs));
@@ -211,13 +217,9 @@ export class Documents {
     if (isApart) undo.closeGroup();
   }
 
-  /** Inserts text that no person typed, before a character or an index, so no undo takes it back. */
-  insertBefore(documentId: DocumentId, place: OpId | number, insert: string): void {
-    const text = this.text(documentId);
-    this.#note(
-      documentId,
-      typeof place === 'number' ? text.localInsert(place, insert) : text.localInsertBefore(place, insert),
-    );
+  /** Inserts text that no person typed, before a character, so no undo takes it back. */
+  insertBefore(documentId: DocumentId, id: OpId, insert: string): void {
+    this.#note(documentId, this.text(documentId).localInsertBefore(id, insert));
   }
 
   /**

@@ -24,8 +24,8 @@ export const seamPatienceMs = 3000;
 export interface Seam {
   readonly documentId: DocumentId;
   readonly at: number;
-  /** The character that the seam stands before; without it, the text goes in at `at`. */
-  readonly before?: OpId;
+  /** The character that the seam stands before. */
+  readonly before: OpId;
   /** The line breaks that are missing there. */
   readonly insert: string;
 }

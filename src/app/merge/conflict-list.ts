@@ -1,0 +1,45 @@
+/** The conflicts in Review: each version whole, with its author and a button that picks it. */
+import { html, type TemplateResult } from 'lit';
+import type { DocumentId } from '../../base/ids.ts';
+import { nameOf } from '../../ui/names.ts';
+import { nameOfDevice } from '../people/device-name.ts';
+import type { SpaceSession } from '../session/space-session.ts';
+import type { Conflict, ConflictVersion } from './conflicts.ts';
+import { versionInPlace } from './formatted.ts';
+import { words as all } from './words.ts';
+
+const words = all.conflicts;
+
+export function conflictItem(
+  session: SpaceSession,
+  { key, documentId, from, to, versions }: Conflict,
+  titleOf: (id: DocumentId) => string,
+  resolve: (text?: string) => void,
+): TemplateResult {
+  const page = session.pageOf(documentId).text();
+  const version = ({ author, text }: ConflictVersion): TemplateResult => {
+    const isOwn = author !== undefined && session.devicesOfPerson(session.deviceId).includes(author);
+    const name = nameOf((author && nameOfDevice(session, author)) ?? '');
+    return html`<div class="version">
+      <p class="sum">${words.by(isOwn ? words.self(name) : name, text.trim() === '')}</p>
+      <div class="words" dir="auto">${versionInPlace(page, from, to, text)}</div>
+      <button type="button" class="button" @click=${() => resolve(text)}>
+        ${words.keep(isOwn ? undefined : name)}
+      </button>
+    </div>`;
+  };
+  return html`<li class="conflict" data-key=${key} tabindex="-1">
+    <p class="place">${words.place(titleOf(documentId))}</p>
+    <div class="versions">${versions.map(version)}</div>
+    <div class="acts">
+      <button
+        type="button"
+        class="link"
+        @click=${() => resolve([...new Set(versions.map(({ text }) => text))].filter(Boolean).join(' / '))}
+      >
+        ${words.keepAll(versions.length)}
+      </button>
+      <button type="button" class="link" @click=${() => resolve()}>${words.leave}</button>
+    </div>
+  </li>`;
+}

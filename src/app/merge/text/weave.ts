@@ -1,0 +1,149 @@
+/**
+ * A **weave**, as in SCCS: the characters of a few lines in order, deleted ones included, each with the
+ * edits that inserted and deleted it. Any author's view of those lines can be read from it.
+ */
+import type { ReplicaId } from '../../../base/ids.ts';
+import type { OpId } from '../../../crdt/context.ts';
+import type { TextOp } from '../../../crdt/text/messages.ts';
+import { knows, type Clock } from '../../../replica/log/concurrent-batches.ts';
+
+/** What one batch did to one text. */
+export interface Edit {
+  readonly replicaId: ReplicaId;
+  readonly clock: Clock;
+  /** Rises in the order of delivery. */
+  readonly order: number;
+  readonly ops: readonly TextOp[];
+}
+
+/** One UTF-16 unit. */
+export interface Char {
+  readonly id: OpId;
+  text: string;
+  /** Its position in the present text, or where it would be. */
+  readonly at: number;
+  readonly isShown: boolean;
+  /** Undefined if it is older than all edits that are looked at. */
+  insertedBy?: Edit;
+  readonly deletedBy: Edit[];
+}
+
+/** Says which edits a view of the text includes. */
+export type Version = (edit: Edit) => boolean;
+
+export const after =
+  (last: Edit | undefined): Version =>
+  edit =>
+    last !== undefined && knows(last.clock, edit.clock);
+
+export const isIn = (version: Version, { insertedBy, deletedBy }: Char): boolean =>
+  (insertedBy === undefined || version(insertedBy)) && !deletedBy.some(version);
+export const viewOf = (chars: readonly Char[], version: Version): Char[] =>
+  chars.filter(char => isIn(version, char));
+export const shownOf = (chars: readonly Char[]): Char[] => chars.filter(({ isShown }) => isShown);
+export const textOf = (chars: readonly Char[]): string => chars.map(({ text }) => text).join('');
+export const isBlank = ({ text }: Char): boolean => text.trim() === '';
+
+/** In the order of delivery. */
+export const editsOf = (chars: readonly Char[]): Edit[] =>
+  [...new Set(chars.flatMap(({ insertedBy, deletedBy }) => deletedBy.concat(insertedBy ?? [])))].sort(
+    (a, b) => a.order - b.order,
+  );
+
+export interface Part {
+  /** The separator before it. */
+  readonly lead: Char | undefined;
+  readonly chars: Char[];
+}
+
+export function split(chars: readonly Char[], isSeparator: (char: Char) => boolean): Part[] {
+  const parts: Part[] = [{ lead: undefined, chars: [] }];
+  for (const char of chars)
+    if (isSeparator(char)) parts.push({ lead: char, chars: [] });
+    else parts.at(-1)?.chars.push(char);
+  return parts;
+}
+export const linesOf = (chars: readonly Char[]): Part[] => split(chars, ({ text }) => text === '\n');
+
+/**
+ * The **rounds** of concurrent work among edits in the order of delivery. Each edit of a round is
+ * concurrent with another one of it, and knows all earlier rounds.
+ */
+export function roundsOf(edits: readonly Edit[]): Edit[][] {
+  const rounds: { readonly from: number; readonly tips: Map<number, Clock> }[] = [];
+  for (const [at, { clock }] of edits.entries()) {
+    let round = { from: at, tips: new Map([[clock.chain, clock]]) };
+    for (
+      let last = rounds.at(-1);
+      last && [...last.tips.values()].some(tip => !knows(clock, tip));
+      last = rounds.at(-1)
+    ) {
+      round = { from: last.from, tips: new Map([...last.tips, ...round.tips]) };
+      rounds.pop();
+    }
+    rounds.push(round);
+  }
+  return rounds
+    .map(({ from }, at) => edits.slice(from, rounds[at + 1]?.from))
+    .filter(({ length }) => length > 1);
+}
+
+/** One author of a round. The version has what they knew at its beginning, and their own edits since. */
+export interface Side {
+  readonly replicaId: ReplicaId;
+  readonly version: Version;
+}
+
+/** An author whose work another one went on from is no side. `base` is what all sides knew. */
+export function sidesOf(round: readonly Edit[]): { readonly base: Version; readonly sides: readonly Side[] } {
+  const authors = new Map<number, { readonly first: Edit; readonly last: Edit }>();
+  for (const edit of round)
+    authors.set(edit.clock.chain, { first: authors.get(edit.clock.chain)?.first ?? edit, last: edit });
+  const all = [...authors.values()];
+  const rivals = all.filter(one => !all.some(other => other !== one && after(other.first)(one.last)));
+  return {
+    base: edit => rivals.every(({ first }) => after(first)(edit)),
+    sides: rivals
+      .map(({ first }): Side => ({
+        replicaId: first.replicaId,
+        version: edit => edit.clock.chain === first.clock.chain || after(first)(edit),
+      }))
+      .sort((a, b) => (a.replicaId < b.replicaId ? -1 : 1)),
+  };
+}
+
+/**
+ * Changes to the present text. Several devices may make them at once. Deletions are idempotent.
+ * Insertions are then there twice, which the next round sees as the same edit by two authors, and
+ * repairs by deleting all copies but the first.
+ */
+export class Repair {
+  readonly deleted = new Set<Char>();
+  readonly inserted = new Map<number, string>();
+  /** What an author wrote that has no place any more. */
+  readonly displaced: {
+    readonly char: Char;
+    readonly text: string;
+    readonly reason: 'deleted' | 'changed';
+  }[] = [];
+
+  delete(chars: readonly Char[]): void {
+    for (const char of shownOf(chars)) this.deleted.add(char);
+  }
+  insert(at: number, text: string): void {
+    if (text !== '') this.inserted.set(at, (this.inserted.get(at) ?? '') + text);
+  }
+  /** Makes shown characters read `text`: by deletions alone if possible, and otherwise anew at `at`. */
+  rewrite(chars: readonly Char[], text: string, at: number): void {
+    let matched = 0;
+    const surplus = chars.filter((char, n) => {
+      // The two halves of a character stay or go together.
+      const whole = /[\ud800-\udbff]/.test(char.text) ? textOf(chars.slice(n, n + 2)) : char.text;
+      const isKept = text.startsWith(whole, matched);
+      if (isKept) matched++;
+      return !isKept;
+    });
+    this.delete(matched === text.length ? surplus : chars);
+    if (matched < text.length) this.insert(at, text);
+  }
+}

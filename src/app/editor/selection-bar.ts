@@ -24,7 +24,6 @@ class Bar {
   constructor(view: EditorView) {
     this.#view = view;
     Object.assign(this.#dom, { className: 'cm-bar', role: 'toolbar', hidden: true });
-    this.#dom.ariaLabel = 'Formatting';
     // Runs before the editor hears of the click, which would remove the selection.
     this.#dom.addEventListener('mousedown', event => {
       if (!(event.target instanceof HTMLInputElement)) event.preventDefault();
@@ -81,6 +80,7 @@ class Bar {
     const isShown = this.#isShown;
     if (!isShown) this.#isLinking = false;
     if (!isShown && this.#dom.hidden) return;
+    this.#dom.ariaLabel = this.#view.state.selection.main.empty ? 'Formatting' : 'Selected text';
     this.#dom.classList.toggle('cm-docked', touchScreen.matches);
     if (!this.#isLinking) render(isShown ? barButtons(this.#view, touchScreen.matches) : nothing, this.#dom);
     if (isShown) this.#place();

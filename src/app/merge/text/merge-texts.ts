@@ -5,7 +5,6 @@
 import type { DocumentId, ReplicaId } from '../../../base/ids.ts';
 import { windowOf } from '../../../replica/log/concurrent-batches.ts';
 import type { Replica } from '../../../replica/replica.ts';
-import type { Batch } from '../../../sync/batch.ts';
 import { keyOf } from '../../../ui/values.ts';
 import { addToReview } from '../../../workspace/model/review.ts';
 import type { SpaceSession } from '../../session/space-session.ts';
@@ -16,6 +15,7 @@ import { editsIn, isUndo, weavesOf, type Weave } from './read-weaves.ts';
 import { replacementsIn, type Replacement } from './replacements.ts';
 import { repairTables } from './tables.ts';
 import { Repair, editsOf, roundsOf, shownOf, sidesOf, split, textOf, type Char } from './weave.ts';
+import type { Batches } from '../../../replica/documents/text-ops.ts';
 
 type Session = SpaceSession & { readonly replica: Replica };
 
@@ -74,7 +74,7 @@ function examine({ chars, isCode }: Weave, repair: Repair): Replacement[] {
  * One side's edits may arrive in parts. A window then lacks the earlier parts, which would pass for
  * text that all sides knew. This adds what is concurrent with the window's older batches.
  */
-function widened(window: readonly Batch[], { clock, delivered, frontier }: Replica): readonly Batch[] {
+function widened(window: Batches, { clock, delivered, frontier }: Replica): Batches {
   const [ids, before] = [new Set(window.map(({ id }) => id)), new Map(clock)];
   for (const { replicaId, sequence } of window)
     before.set(replicaId, Math.min(sequence, before.get(replicaId) ?? 0));
@@ -126,7 +126,7 @@ function apply(session: Session, documentId: DocumentId, weaves: readonly Weave[
 }
 
 /** `window`: from `windowOf`. False if it has to be called again later, and has changed nothing. */
-export function mergeTexts(session: Session, window: readonly Batch[], isFirst: boolean): boolean {
+export function mergeTexts(session: Session, window: Batches, isFirst: boolean): boolean {
   const { replica } = session;
   const batches = widened(isFirst ? window.slice(-firstBatchesMax) : window, replica);
   const texts = [...editsIn(batches, replica)].map(

@@ -1,43 +1,24 @@
 /** Finds the lines and tables that were edited concurrently, and reads their weaves from the text and the log. */
 import type { DocumentId } from '../../../base/ids.ts';
 import type { OpId } from '../../../crdt/context.ts';
-import { decodeTextOps } from '../../../crdt/text/codec.ts';
 import type { TextOp } from '../../../crdt/text/messages.ts';
 import type { Text } from '../../../crdt/text/text.ts';
 import { clocksOf } from '../../../replica/log/concurrent-batches.ts';
-import { renamed } from '../../../replica/log/renaming.ts';
 import type { Replica } from '../../../replica/replica.ts';
-import { textSection, type Batch } from '../../../sync/batch.ts';
 import { pipesIn } from '../../editor/table-cells.ts';
 import { roundsOf, type Char, type Edit } from './weave.ts';
+import { textOpsIn, type Batches } from '../../../replica/documents/text-ops.ts';
 
 export type Log = Pick<Replica, 'delivered' | 'readingOf' | 'past'>;
 
 /** A longer run of edited lines is left as it merged. */
 const weaveUnitsMax = 100_000;
 
-function opsIn(batch: Batch, log: Log): Map<DocumentId, TextOp[]> {
-  const found = new Map<DocumentId, TextOp[]>();
-  if (batch.body.type !== 'operations') return found;
-  const reading = log.readingOf(batch);
-  let counter = batch.body.firstCounter;
-  for (const { kind, documentId, operations, counters } of batch.body.sections) {
-    const read =
-      kind === textSection
-        ? decodeTextOps(operations, reading?.author ?? batch.replicaId, counter)
-        : undefined;
-    counter += counters;
-    const ops = read?.ok === true ? (reading ? renamed(read.value, reading) : read.value) : undefined;
-    if (ops !== undefined) found.set(documentId, (found.get(documentId) ?? []).concat(ops));
-  }
-  return found;
-}
-
-export function editsIn(window: readonly Batch[], log: Log): ReadonlyMap<DocumentId, readonly Edit[]> {
+export function editsIn(window: Batches, log: Log): ReadonlyMap<DocumentId, readonly Edit[]> {
   const texts = new Map<DocumentId, Edit[]>();
   const clocks = clocksOf(window);
   for (const [order, batch] of window.entries())
-    for (const [documentId, ops] of opsIn(batch, log)) {
+    for (const [documentId, ops] of textOpsIn(batch, log)) {
       const [edits, clock] = [texts.get(documentId) ?? [], clocks[order]];
       if (clock !== undefined) edits.push({ replicaId: batch.replicaId, clock, order, ops });
       texts.set(documentId, edits);
@@ -206,7 +187,7 @@ function readDeleted(chars: readonly Char[], log: Log, note: (op: TextOp) => voi
     const [wanted = [], { body }] = [missing.get(author), batch];
     const isHere = (): boolean =>
       body.type === 'operations' && (wanted.at(-1)?.id.counter ?? -1) >= body.firstCounter;
-    if (isHere()) for (const op of [...opsIn(batch, log).values()].flat()) note(op);
+    if (isHere()) for (const op of [...textOpsIn(batch, log).values()].flat()) note(op);
     while (isHere()) wanted.pop();
     if (wanted.length === 0) missing.delete(author);
   }

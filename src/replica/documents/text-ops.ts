@@ -1,0 +1,29 @@
+/** A batch's operations on each text, under the ids that they have after any fork. */
+import type { DocumentId } from '../../base/ids.ts';
+import { decodeTextOps } from '../../crdt/text/codec.ts';
+import type { TextOp } from '../../crdt/text/messages.ts';
+import { textSection, type Batch } from '../../sync/batch.ts';
+import { renamed } from '../log/renaming.ts';
+import type { Reading } from '../../sync/pasts.ts';
+
+export type Batches = readonly Batch[];
+
+export function textOpsIn(
+  batch: Batch,
+  log: { readingOf(batch: Batch): Reading | undefined },
+): Map<DocumentId, TextOp[]> {
+  const found = new Map<DocumentId, TextOp[]>();
+  if (batch.body.type !== 'operations') return found;
+  const reading = log.readingOf(batch);
+  let counter = batch.body.firstCounter;
+  for (const { kind, documentId, operations, counters } of batch.body.sections) {
+    const read =
+      kind === textSection
+        ? decodeTextOps(operations, reading?.author ?? batch.replicaId, counter)
+        : undefined;
+    counter += counters;
+    const ops = read?.ok === true ? (reading ? renamed(read.value, reading) : read.value) : undefined;
+    if (ops !== undefined) found.set(documentId, (found.get(documentId) ?? []).concat(ops));
+  }
+  return found;
+}

@@ -109,6 +109,7 @@ async function compareTable(table: Profile, plain: Profile): Promise<void> {
   const text = `# Costs\n\n| What | Cost | Who | When |\n| --- | --- | --- | --- |\n${lines.join('\n')}\n`;
   const side = (profile: Profile, insert: string, position: number) => async () => {
     await profile.write([{ from: 0, to: 0, insert }], perBatch);
+    await profile.reopen(insert);
     const ms = await p95(profile.type(keys, false, position));
     if ((await profile.text())?.slice(position, position + keys) !== 'a'.repeat(keys))
       throw new Error('the keys went elsewhere');

@@ -11,7 +11,7 @@ import { storageManager } from './storage-manager.ts';
 
 interface Schema extends DBSchema {
   records: { key: FileId; value: CopyRecord };
-  pieces: { key: [FileId, number]; value: Blob };
+  pieces: { key: [FileId, number]; value: Blob | Uint8Array<ArrayBuffer> };
 }
 
 /** The quota is shared with the log: a film must leave room for a keystroke. */
@@ -22,7 +22,10 @@ export class IndexedDbFileStore implements FileStore<Blob> {
   readonly #tabs: BroadcastChannel;
   readonly #closed = new AbortController();
 
-  private constructor(connection: Connection<Schema>) {
+  readonly #takesBlobs: boolean;
+
+  private constructor(connection: Connection<Schema>, takesBlobs: boolean) {
+    this.#takesBlobs = takesBlobs;
     this.#connection = connection;
     this.#tabs = new BroadcastChannel(connection.name);
   }
@@ -34,7 +37,7 @@ export class IndexedDbFileStore implements FileStore<Blob> {
         db.createObjectStore('pieces');
       },
     });
-    return new IndexedDbFileStore(connection);
+    return new IndexedDbFileStore(connection, await canStoreBlobs(connection));
   }
 
   load(): Promise<CopyRecord[]> {
@@ -60,7 +63,10 @@ export class IndexedDbFileStore implements FileStore<Blob> {
         const { record, erases } = applied;
         await Promise.all([
           change.type === 'piece' &&
-            pieces.put(new Blob([change.bytes as Uint8Array<ArrayBuffer>]), [id, change.index]),
+            pieces.put(
+              this.#takesBlobs ? new Blob([change.bytes as Uint8Array<ArrayBuffer>]) : change.bytes.slice(),
+              [id, change.index],
+            ),
           erases === true && pieces.delete(piecesOf(id, 0)),
           record === undefined ? records.delete(id) : records.put(record),
           transaction.done,
@@ -78,6 +84,7 @@ export class IndexedDbFileStore implements FileStore<Blob> {
 
   async read(id: FileId, index: number): Promise<Uint8Array | undefined> {
     const piece = await this.#connection.use(database => database.get('pieces', [id, index]));
+    if (piece instanceof Uint8Array) return piece;
     // The browser keeps each Blob in a file, which may be gone or cut short.
     return piece?.arrayBuffer().then(
       buffer => new Uint8Array(buffer),
@@ -115,3 +122,22 @@ export class IndexedDbFileStore implements FileStore<Blob> {
 }
 
 const piecesOf = (id: FileId, first: number): IDBKeyRange => IDBKeyRange.bound([id, first], [id, Infinity]);
+
+/** WebKit's private windows refuse a Blob (WebKit bug 156347). Pieces are plain bytes there. */
+function canStoreBlobs(connection: Connection<Schema>): Promise<boolean> {
+  return connection.use(async database => {
+    const { store, done } = database.transaction('pieces', 'readwrite', { durability: 'relaxed' });
+    const key: [FileId, number] = ['', 0];
+    try {
+      await Promise.all([
+        done,
+        Promise.resolve()
+          .then(() => store.put(new Blob(['?']), key))
+          .then(() => store.delete(key)),
+      ]);
+      return true;
+    } catch (error) {
+      return error instanceof DOMException && error.name === 'QuotaExceededError';
+    }
+  });
+}

@@ -24,12 +24,17 @@ interface ExtendableEvent {
 interface WorkerEvents {
   install: ExtendableEvent;
   activate: ExtendableEvent;
+  notificationclick: ExtendableEvent & { readonly notification: Notification };
   message: ExtendableEvent & MessageEvent<{ readonly type?: string } | null>;
   fetch: ExtendableEvent & { readonly request: Request; respondWith(response: Promise<Response>): void };
 }
 const worker = globalThis as unknown as {
   readonly registration: ServiceWorkerRegistration;
-  readonly clients: { claim(): Promise<void> };
+  readonly clients: {
+    claim(): Promise<void>;
+    matchAll(): Promise<{ url: string; focus(): Promise<unknown>; postMessage(message: unknown): void }[]>;
+    openWindow(url: string): Promise<unknown>;
+  };
   skipWaiting(): Promise<void>;
   addEventListener<Type extends keyof WorkerEvents>(
     type: Type,
@@ -133,6 +138,20 @@ worker.addEventListener('message', event => {
     )
     .finally(() => (filling = undefined));
   event.waitUntil(filling.then(isComplete => event.ports[0]?.postMessage(isComplete)));
+});
+
+/** A tab of the notification's space goes to its place. Without one, its document is opened. */
+async function showNotified({ tag, data }: Notification): Promise<void> {
+  const route = typeof data === 'string' ? data : '';
+  const space = route.slice(0, route.lastIndexOf('/') + 1);
+  const tab = (await worker.clients.matchAll()).find(({ url }) => url.includes(space));
+  tab?.postMessage({ notified: tag });
+  await (tab?.focus() ?? worker.clients.openWindow(scope + route));
+}
+
+worker.addEventListener('notificationclick', event => {
+  event.notification.close();
+  event.waitUntil(showNotified(event.notification));
 });
 
 worker.addEventListener('fetch', event => {

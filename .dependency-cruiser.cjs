@@ -411,12 +411,12 @@ module.exports = {
         // For spreadsheets.
         npm('(@types/)?papaparse'),
         '^write-excel-file/sync$',
-        npm('(temporal-polyfill|ical.js)'),
+        npm('(temporal-polyfill|ical.js|chrono-node|windows-iana)'),
         npm('(lit|lit-html|lit-element|@lit|@lit-labs|@codemirror|@lezer|@fontsource-variable|qr)'),
         npm('(minisearch|tinykeys|micromark[-a-z]*|dompurify|fflate|(@types/)?papaparse|yaml)'),
         npm('(hast-util-(from-dom|to-mdast)|mdast-util-(gfm|to-markdown))'),
         // Readers of other programs' files.
-        npm('(mammoth|read-excel-file|modern-tar|@rgrove/parse-xml|@zip.js)'),
+        npm('(mammoth|numfmt|modern-tar|@rgrove/parse-xml|@zip.js)'),
         '^node_modules/@noble/hashes/legacy\\.js$',
         '\\.(css|svg)$',
       ],

@@ -8,6 +8,7 @@ import { labBeside } from './lab.config.ts';
 import { chunkRetry } from './scripts/build/chunk-retry.ts';
 import { hashesOfCurvesApart } from './scripts/build/hashes-of-curves-apart.mjs';
 import { serviceWorker } from './scripts/build/service-worker.ts';
+import { slimMammoth } from './scripts/build/slim-mammoth.ts';
 import { slimSimplePeer } from './scripts/build/slim-simple-peer.mjs';
 
 /** What a style sheet in a template is written with for people, and the page can do without: its comments and its indents. */
@@ -101,6 +102,8 @@ const shellBesideEntry: Plugin = {
     handler: (_html, { bundle = {} }) =>
       Object.keys(bundle)
         .filter(name => /^assets\/(?:shell|rolldown-runtime|document-engine)-/.test(name))
+        // A Worker's own runtime is among the assets.
+        .filter(name => name.endsWith('.css') || bundle[name]?.type === 'chunk')
         .map(name => ({
           tag: 'link',
           attrs: { rel: name.endsWith('.css') ? 'stylesheet' : 'modulepreload', href: `./${name}` },
@@ -127,7 +130,7 @@ const preloadsWhenCached: Plugin = {
     handler: (html, { bundle = {} }) => {
       const links = ['first', 'rolldown-runtime', 'shell', 'document-engine', 'editor']
         .flatMap(chunk => Object.keys(bundle).filter(name => name.startsWith(`assets/${chunk}-`)))
-        .filter(name => name.endsWith('.js'))
+        .filter(name => bundle[name]?.type === 'chunk')
         .map(name => `<link rel="preload" as="script" crossorigin href="./${name}">`);
       return html.replace('<script type="module"', `<!--cached ${links.join('')}-->$&`);
     },
@@ -196,7 +199,7 @@ export default defineConfig({
       },
     },
   },
-  worker: { format: 'es' },
+  worker: { format: 'es', plugins: () => [slimMammoth()] },
   plugins: [
     ...pagePlugins,
     plainTemplates,

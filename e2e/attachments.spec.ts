@@ -58,8 +58,8 @@ test('a file outlives its sender: a third device gets it from the second, beside
     await ana.shows('Trip');
     const tickets = sample('Tickets.pdf', 3 * MB);
     await attach(ana, tickets);
-    await expect(boxOf(ana, tickets.name)).toContainText('Not safe yet: only on this device');
-    await expect(ana.page.getByRole('button', { name: 'Files 1 not safe yet' })).toBeVisible();
+    await expect(boxOf(ana, tickets.name)).toContainText('Only on this device');
+    await expect(ana.page.getByRole('button', { name: 'Files 1 to be copied' })).toBeVisible();
     expect(await asksBeforeClosing(ana)).toBe(true);
     await old.countBeats();
     const refusedBefore = await old.refused('replica');
@@ -263,12 +263,12 @@ test('a card takes a file, and a reader fetches it but never counts; removing a 
   );
   await ana.page.keyboard.press('Escape');
   await worksUnder(ana, await lockWithout(ana, [bo]));
-  await expect(boxOf(ana, minutes.name)).toContainText('Not safe yet: only on this device');
+  await expect(boxOf(ana, minutes.name)).toContainText('Only on this device');
   await expect(boxOf(ana, 'Only.bin')).toContainText('No device of this space is known to have it');
 
   const reader = await open(browser, await linkOf(ana, 'read'), 'Rae');
   await downloads(reader, minutes);
-  await expect(boxOf(reader, minutes.name)).toContainText('Not safe yet: only on Ana');
+  await expect(boxOf(reader, minutes.name)).toContainText('Only on Ana');
 
   await ana.page.getByRole('button', { name: 'New document' }).click();
   await ana.page.getByRole('menuitem', { name: 'Board' }).click();

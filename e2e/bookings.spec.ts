@@ -88,7 +88,7 @@ test(
     await expect(bo.deciding).toContainText('Ana’s device confirms bookings. While it’s offline');
     await bo.writer.switchNetwork(false);
     await bo.book('Table 4');
-    await expect(bo.wish('Table 4')).toHaveText('Requested. Waiting for Ana’s device');
+    await expect(bo.wish('Table 4')).toHaveText('Requested. Waiting for Ana');
     await bo.writer.kept();
     const link = bo.page.url();
     const context = bo.page.context();
@@ -202,10 +202,10 @@ test('seats and tickets, by keyboard, on a phone as well', async ({ browser, ser
   await bo.go('Concert');
   await expect(bo.page.getByRole('button', { name: 'Seat 3, Ana’s' })).toBeVisible();
   for (let n = 1; n <= 2; n++) {
-    await bo.page.getByRole('button', { name: 'Take one: Raffle' }).tap();
+    await bo.page.getByRole('button', { name: 'Sign up: Raffle' }).tap();
     await expect(bo.wish('Raffle').filter({ hasText: `No. ${String(n)}. Confirmed` })).toHaveCount(1);
   }
-  await expect(page.getByRole('button', { name: 'Take one: Raffle' })).toBeDisabled();
+  await expect(page.getByRole('button', { name: 'Sign up: Raffle' })).toBeDisabled();
   const width = await bo.page.evaluate(() => document.documentElement.scrollWidth);
   expect(width).toBeLessThanOrEqual(390);
   expect(errorsOf([ana, bo])).toEqual([]);
@@ -226,11 +226,11 @@ test('a ticket that a device has in hand is certain at once while nobody else is
   for (const one of [ana, bo])
     await expect(one.bookable('Lantern').locator('.left')).toHaveText('11 of 12 left, 1 on other devices');
   await bo.writer.switchNetwork(false);
-  const take = bo.page.getByRole('button', { name: 'Take one: Lantern' });
+  const take = bo.page.getByRole('button', { name: 'Sign up: Lantern' });
   await take.click();
   await expect(bo.wish('Lantern')).toHaveText(/Confirmed/);
   await take.click();
-  await expect(bo.wish('Lantern').last()).toHaveText(/^Requested\. Waiting for Ana’s device/);
+  await expect(bo.wish('Lantern').last()).toHaveText(/^Requested\. Waiting for Ana/);
   await bo.writer.switchNetwork(true);
   await expect(bo.wish('Lantern')).toHaveText([/Confirmed/, /Confirmed/]);
   await expect(ana.page.locator('ws-bookings .foot')).toContainText('2 bookings');

@@ -92,10 +92,10 @@ test('renaming a booked slot asks first, tells its owner wherever they are, and 
   await ana.page.keyboard.press('Enter');
   await expect(ana.page.getByRole('dialog')).toContainText('Ben has booked it.');
   await ana.page.getByRole('button', { name: 'Rename it' }).click();
-  await expect(
-    ben.page.getByText('Ana renamed “Monday”, which you booked. It is now “Friday”.'),
-  ).toBeVisible();
-  await ben.page.goBack();
+  await ben.page.getByRole('button', { name: /^What’s new/ }).click();
+  await ben.page
+    .getByRole('button', { name: 'Ana renamed “Monday”, which you booked. It is now “Friday”.' })
+    .click();
   await expect(ben.bookable('Friday')).toContainText('This was “Monday” when you booked it. Ana renamed it.');
   expect(errorsOf([ana, ben])).toEqual([]);
 });

@@ -107,6 +107,7 @@ test('with no two browsers open at once, a guest reads, votes and books, and lat
   await bo.page.keyboard.press('Escape');
   await bo.book('Boat');
   await expect(bo.wish('Boat')).toHaveText(/^Requested\. Waiting for/);
+  await bo.page.getByText('How bookings work').click();
   await expect(bo.page.getByText('Requests and answers wait in the mailbox')).toBeVisible();
   await leave(bo.writer);
 

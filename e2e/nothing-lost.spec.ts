@@ -172,6 +172,8 @@ for (const kind of documentKinds)
       await page.evaluate(hash => (location.hash = hash), hash);
       await expect(page).toHaveTitle(await ana.page.title());
       await main(page).getByRole('textbox').first().waitFor();
+      const edit = main(page).getByRole('button', { name: 'Edit', exact: true, pressed: false });
+      if (await edit.isVisible()) await edit.click();
     }
 
     for (let round = 0; round < rounds; round++) {

@@ -75,6 +75,7 @@ test(
         .selectOption(writer === minority[1] ? 'Doing' : 'Done');
       await page.keyboard.press('Escape');
       await rail.getByRole('link', { name: 'Which harbour?' }).click();
+      if (writer !== ana) await page.getByRole('button', { name: 'Edit', exact: true }).click();
       await page.getByRole('textbox', { name: 'Add an answer' }).fill('Neither');
       await page.keyboard.press('Enter');
       await page.getByRole('button', { name: writer === minority[1] ? /^North, / : /^South, / }).click();

@@ -123,7 +123,7 @@ test('a club plans a date, books, waits, assigns cards, and finds what is new af
     '2038-04-10T16:00 2038-04-10T18:00',
   ]);
   await look(ana, 'poll-closed');
-  await button(ana, 'Make it a slot…').click();
+  await button(ana, 'Open sign-up…').click();
   await ana.getByRole('spinbutton', { name: 'Places' }).fill('2');
   await look(ana, 'to-slot');
   await button(ana, 'Add slot').click();
@@ -147,7 +147,7 @@ test('a club plans a date, books, waits, assigns cards, and finds what is new af
   const slot = 'Sat 13 Mar 2038, 09:00–10:00 (Berlin)';
   await boBooks.book(slot);
   await expect(lines(bo).first()).toContainText('Confirmed');
-  await button(bo, /^Take one: /).click();
+  await button(bo, /^Sign up: /).click();
   await expect(ana.getByRole('list', { name: 'Who has one' })).toContainText('Bo');
   await choose(ana, 'Sheet options', 'Limit per person…');
   await ana.getByRole('spinbutton', { name: 'Bookings per person' }).fill('2');
@@ -176,8 +176,9 @@ test('a club plans a date, books, waits, assigns cards, and finds what is new af
   }
   await button(ana, 'Next week').click();
   await expect(ana.getByRole('group', { name: 'Sat 20 Mar 2038' }).getByRole('button')).toHaveCount(2);
+  await button(cleo, 'Edit').click();
   await button(cleo, 'Dates…').click();
-  await cleo.getByRole('checkbox', { name: 'Repeat every week' }).check();
+  await cleo.getByRole('checkbox', { name: 'Repeat' }).check();
   await look(cleo, 'series-phone');
   await button(cleo, 'Cancel').click();
 
@@ -428,7 +429,7 @@ test('removing a space names the files that only this device has, and deletes th
   const ana = await Writer.open(await browser.newContext(), server.url, 'Ana');
   const { page } = ana;
   await attach(ana, sample('plan.pdf', 5000));
-  await expect(page.getByRole('button', { name: 'Files 1 not safe yet' })).toBeVisible();
+  await expect(page.getByRole('button', { name: 'Files 1 to be copied' })).toBeVisible();
   const spaceId = await page.evaluate(() => String(globalThis.peerloom?.session.spaceId));
   await page.getByRole('link', { name: 'Settings' }).click();
   await button(page, 'Remove this space from this device…').click();

@@ -38,7 +38,7 @@ test('by keyboard alone: documents are made, searched, and opened at the place t
   await page.keyboard.press('Enter');
   await command(page, 'date poll');
   await expect(page.getByRole('textbox', { name: 'Name of the poll' })).toHaveValue('When can you meet?');
-  await expect(page.locator('ws-poll .ballot')).toHaveCount(6);
+  await expect(page.getByRole('button', { name: /^If need be: / })).toHaveCount(6);
 
   await page.keyboard.press('ControlOrMeta+Shift+f');
   await expect(search(page)).toBeFocused();
@@ -98,10 +98,10 @@ test('the search finds every card, a comment that has followed its words, and wh
 
   await command(page, 'new booking');
   await page.getByRole('textbox', { name: 'Add what can be booked' }).fill('Minibus');
-  await page.getByRole('combobox', { name: 'How it is booked' }).selectOption({ label: 'Tickets' });
+  await page.getByRole('combobox', { name: 'How it is booked' }).selectOption({ label: 'Places' });
   await page.getByRole('spinbutton', { name: 'How many' }).fill('1');
   await page.keyboard.press('Enter');
-  const take = page.getByRole('button', { name: 'Take one: Minibus' });
+  const take = page.getByRole('button', { name: 'Sign up: Minibus' });
   const colour = () => take.evaluate(button => getComputedStyle(button).color);
   const enabled = await colour();
   await take.click();

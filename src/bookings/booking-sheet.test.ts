@@ -183,8 +183,8 @@ test('a wish says what is true of it: asked, confirmed by how many, taken by who
   expect(words({ type: 'confirmed', place: 1 }, three(3))).toBe('Confirmed');
   expect(words({ type: 'taken' }, three(3), 'Bo')).toBe('Taken by Bo');
   expect(words({ type: 'taken' }, three(3))).toBe('Taken');
-  expect(words(undefined, three(1))).toBe('Requested. Waiting for Bo’s or Cleo’s device');
-  expect(words(undefined, undefined)).toBe('Requested. Waiting for the device that started this space');
+  expect(words(undefined, three(1))).toBe('Requested. Waiting for Bo or Cleo');
+  expect(words(undefined, undefined)).toBe('Requested. Waiting for the person who started this space');
   // Who leads is being found out; a majority is there.
   expect(words(undefined, { ...three(3), decides: false })).toBe('Requesting…');
   const withdrawn = { ...wish, isWithdrawn: true };
@@ -201,10 +201,10 @@ test('who has to come is called by name, and only as many as are needed', () => 
     const voters = [member(1, true, true), ...away.map(n => member(n, false))];
     return nextWords({ ...three(1), voters, majority }, nameOf);
   };
-  expect(next(2, 2)).toBe('Bo’s device');
-  expect(next(3, 2, 3)).toBe('Bo’s and Cleo’s devices');
-  expect(next(2, 2, 2)).toBe('one of Bo’s devices');
-  expect(next(3, 2, 3, 4)).toBe('2 of Bo’s, Cleo’s and Someone’s devices');
+  expect(next(2, 2)).toBe('Bo');
+  expect(next(3, 2, 3)).toBe('Bo and Cleo');
+  expect(next(2, 2, 2)).toBe('Bo');
+  expect(next(3, 2, 3, 4)).toBe('2 of Bo, Cleo and Someone');
 });
 
 test('those who decide are away since the one was met who would do', () => {
@@ -247,7 +247,7 @@ test('it says who decides, and what there is no spare for', () => {
   expect(words(three(3))).toBe('3 devices confirm bookings together. Any one of them can be offline.');
   expect(words(three(2))).toContain('Cleo is offline now.');
   expect(words(three(1))).toBe(
-    'Bo’s and Cleo’s devices are offline, so new bookings wait. They’re confirmed when one of them is back.',
+    'Bo and Cleo are offline, so new bookings wait. They’re confirmed when one of them is back.',
   );
   const alone = { type: 'alone', decides: 1 } as const;
   const one = { ...three(1), voters: [member(1, true, true)], majority: 1, protection: alone };
@@ -257,7 +257,7 @@ test('it says who decides, and what there is no spare for', () => {
     'All of them have to be online.',
   );
   expect(words({ ...three(1), state: 'none' })).toContain(
-    'New bookings wait for the device that started this space.',
+    'New bookings are confirmed when the person who started this space next opens Peerloom.',
   );
 });
 

@@ -15,7 +15,7 @@ import type { OpId } from '../crdt/context.ts';
 import type { Document } from '../crdt/document/document.ts';
 import type { Value } from '../crdt/value.ts';
 import type { WishState } from '../replica/group/client.ts';
-import { byTime, decodeSpan, encodeSpan, type Dated } from '../ui/time-span.ts';
+import { byTime, decodeSpan, encodeSpan, type Dated, groupTwins } from '../ui/time-span.ts';
 import { cleanTitle, keyOf } from '../ui/values.ts';
 
 /** Places of one thing: a hall's seats. What is drawn as a button each must stay drawable. */
@@ -36,6 +36,10 @@ export interface Bookable {
   readonly resource: string;
   /** Undefined: it is only text. */
   readonly when?: Dated | undefined;
+  /** Hidden nodes for the same thing at the same time (`twins.ts`). */
+  readonly twins?: readonly OpId[] | undefined;
+  /** The resources of its twins that show too, since they were asked for. */
+  readonly rivals?: readonly string[];
   /** Of a slot that the group knows as one seat of another bookable (`dated-slots.ts`). */
   readonly pool?: { readonly key: string; readonly resource: string; readonly place: number } | undefined;
 }
@@ -87,6 +91,12 @@ function placesOf(value: Value | undefined): number {
 
 /** The sheet as people see it: in the order of time, and with each pooled slot as a slot of its own. */
 export function readBookings(document: Document, documentId: DocumentId): BookingSheet {
+  const sheet = readSlots(document, documentId);
+  return { ...sheet, bookables: withoutTwins(sheet).sort(byTime) };
+}
+
+/** With all twins, in the stored order. */
+export function readSlots(document: Document, documentId: DocumentId): BookingSheet {
   const tree = nodes(document);
   const bookables = tree
     .children()
@@ -101,17 +111,27 @@ export function readBookings(document: Document, documentId: DocumentId): Bookin
     const resource = pooled.get(seatOf(wish));
     return resource === undefined ? wish : { ...wish, resource, place: 1 };
   });
-  return { bookables: withoutTwins(bookables, wishes).sort(byTime), deleted, wishes };
+  return { bookables, deleted, wishes };
 }
 
 /** Two people may add the same date while apart. One of the two shows, or each that someone has asked for. */
-function withoutTwins(bookables: readonly Bookable[], wishes: readonly Wish[]): Bookable[] {
+function withoutTwins({ bookables, wishes }: BookingSheet): Bookable[] {
   const wished = new Set(wishes.map(({ resource }) => resource));
-  const sameOf = ({ title, kind, when }: Bookable): string => `${kind} ${String(when?.startMs)} ${title}`;
-  const shown = new Set(bookables.filter(one => one.when && wished.has(one.resource)).map(sameOf));
-  return bookables.filter(one => {
-    if (one.when === undefined || wished.has(one.resource)) return true;
-    return !shown.has(sameOf(one)) && shown.add(sameOf(one));
+  const standing = new Set(wishes.flatMap(({ resource, isWithdrawn }) => (isWithdrawn ? [] : resource)));
+  return groupTwins(bookables).flatMap(all => {
+    if (all.length === 1) return all;
+    const shown = all.filter(({ resource }) => standing.has(resource));
+    if (shown.length === 0)
+      shown.push(
+        all.find(({ resource }) => wished.has(resource)) ??
+          all.reduce((a, b) => (b.places > a.places ? b : a)),
+      );
+    const twins = all.filter(one => !shown.includes(one)).map(({ id }) => id);
+    return shown.map(one => ({
+      ...one,
+      twins,
+      rivals: shown.flatMap(other => (other === one ? [] : other.resource)),
+    }));
   });
 }
 
@@ -189,6 +209,20 @@ export function readWishes(document: Document, documentId: DocumentId): readonly
   });
 }
 
+/** Those for one slot or, without one, all. */
+export function wishesFor(
+  document: Document,
+  documentId: DocumentId,
+  node: OpId | undefined,
+): readonly Wish[] {
+  const wishes = readWishes(document, documentId);
+  if (node === undefined) return wishes;
+  const { pool, resource } = readBookable(document, documentId, node);
+  return wishes.filter(wish =>
+    pool ? wish.resource === pool.resource && wish.place === pool.place : wish.resource === resource,
+  );
+}
+
 /** The earliest first, as far as clocks can tell. One that does not say when comes before all. */
 export const earlier = (a: Wish, b: Wish): number =>
   (a.wallMs ?? 0) - (b.wallMs ?? 0) || (a.name < b.name ? -1 : 1);
@@ -249,13 +283,17 @@ export function addWish(
   const { random } = wish;
   const name = typeof random === 'string' ? random : `${wish.deviceId}.${toHex(random.subarray(0, 8))}`;
   const entry = document.map('wishes').map(name);
-  const { key, pool } = wish.bookable;
-  entry.set('for', pool?.key ?? key);
-  entry.set('place', pool?.place ?? wish.place);
+  pointWish(document, name, wish.bookable, wish.place);
   entry.set('who', [wish.who, wish.colour]);
   if (wish.wallMs !== undefined) entry.set('at', wish.wallMs);
   if (wish.isHeld === true) entry.set('held', true);
   return name;
+}
+
+export function pointWish(document: Document, name: string, { key, pool }: Bookable, place: number): void {
+  const entry = document.map('wishes').map(name);
+  entry.set('for', pool?.key ?? key);
+  entry.set('place', pool?.place ?? place);
 }
 
 /** Makes new holds the parts of one booking. To be called in the transaction that adds them. */

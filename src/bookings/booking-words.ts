@@ -99,22 +99,21 @@ const canDecide = (group: GroupView | undefined): boolean =>
     group.voters.length > 0 &&
     group.reachable >= group.majority);
 
-/** Whose device has to come online for a decision: `Ana’s device`, `Ana’s or Bo’s device`. */
+/** Who has to come online for a decision: `Ana`, `Ana or Bo`. `founder`: who started the space. */
 export function nextWords(
   group: GroupView | undefined,
   nameOfDevice: (deviceId: DeviceId) => string | undefined,
+  founder = 'the person who started this space',
 ): string {
-  if (group === undefined || group.state === 'none') return 'the device that started this space';
+  if (group === undefined || group.state === 'none') return founder;
   const missing = group.voters.filter(({ isReachable }) => !isReachable);
   const needed = group.majority - group.reachable;
-  if (missing.length === 0 || needed <= 0) return 'the device that confirms bookings';
+  if (missing.length === 0 || needed <= 0) return 'whoever confirms bookings';
   const owners = [
-    ...new Set(missing.map(({ deviceId }) => `${nameOf((deviceId && nameOfDevice(deviceId)) ?? '')}’s`)),
+    ...new Set(missing.map(({ deviceId }) => nameOf((deviceId && nameOfDevice(deviceId)) ?? ''))),
   ];
-  if (missing.length === 1) return `${listed(owners)} device`;
-  if (needed === missing.length) return `${listed(owners)} devices`;
-  if (needed > 1) return `${String(needed)} of ${listed(owners)} devices`;
-  return owners.length === 1 ? `one of ${listed(owners)} devices` : `${listed(owners, 'or')} device`;
+  if (needed >= owners.length) return listed(owners);
+  return needed > 1 ? `${String(needed)} of ${listed(owners)}` : listed(owners, 'or');
 }
 
 /**
@@ -135,6 +134,7 @@ export function decidingWords(
   group: GroupView | undefined,
   nameOfDevice: (deviceId: DeviceId) => string | undefined,
   needsLink: (deviceId: DeviceId) => boolean = () => false,
+  founder?: string,
 ): DecidingWords {
   const name = (deviceId: DeviceId | undefined): string => nameOf((deviceId && nameOfDevice(deviceId)) ?? '');
   if (group === undefined) return { tone: 'calm', sentence: 'Connecting…', detail: '' };
@@ -158,8 +158,8 @@ export function decidingWords(
   if (state === 'none' || state === 'waiting' || voters.length === 0 || protection === undefined)
     return {
       tone: 'waiting',
-      sentence: `New bookings wait for ${state === 'none' ? nextWords(group, nameOfDevice) : 'the devices that confirm them'}.`,
-      detail: 'They’re confirmed as soon as it’s online.',
+      sentence: `New bookings are confirmed when ${nextWords(group, nameOfDevice, founder)} next opens Peerloom.`,
+      detail: '',
     };
   const missing = voters.filter(({ isReachable }) => !isReachable).map(({ deviceId }) => name(deviceId));
   if (reachable < majority) return waitingWords(missing, majority - reachable);
@@ -193,10 +193,10 @@ export function decidingWords(
 /** `needed`: so many of the missing ones have to come. */
 function waitingWords(missing: readonly string[], needed: number): DecidingWords {
   const [only] = missing;
-  const isOne = missing.length === 1;
-  const whose = listed([...new Set(missing)].map(name => `${name}’s`));
+  const isOne = new Set(missing).size === 1;
+  const whose = listed([...new Set(missing)]);
   const back = isOne
-    ? 'it’s back'
+    ? `${whose} next opens Peerloom`
     : needed === missing.length
       ? 'they’re back'
       : needed === 1
@@ -207,7 +207,7 @@ function waitingWords(missing: readonly string[], needed: number): DecidingWords
     sentence:
       only === undefined
         ? 'New bookings wait.'
-        : `${whose} ${isOne ? 'device is' : 'devices are'} offline, so new bookings wait.`,
+        : `${whose} ${isOne ? 'is' : 'are'} offline, so new bookings wait.`,
     detail: `They’re confirmed when ${back}.`,
   };
 }

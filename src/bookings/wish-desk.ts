@@ -25,6 +25,7 @@ import { PlacesAlike } from './places-alike.ts';
 import { jointBookings, nextStep } from './together.ts';
 import { moveUp } from './waiting-list.ts';
 import type { GroupView } from '../replica/group/view.ts';
+import { TwinRequests } from './twins.ts';
 
 interface Values {
   readonly document: Document;
@@ -73,6 +74,8 @@ const againMs = 2000;
 const othersAfterMs = 5000;
 /** A newcomer gets thousands of documents one by one. Sheets are looked for so much later. */
 const sheetsSoonMs = 100;
+/** The group answers before the documents have synced. A request for a date waits so long for a twin. */
+const catchUpMs = 5000;
 
 interface Sheet {
   readonly values: Values;
@@ -80,6 +83,8 @@ interface Sheet {
   wishes: readonly Wish[] | undefined;
   /** The joint bookings that have not ended. Read with `wishes`. */
   joint: readonly (readonly Wish[])[];
+  /** Read with `wishes`, if there are any. */
+  twins?: TwinRequests | undefined;
   readonly end: () => void;
 }
 
@@ -97,6 +102,8 @@ export class WishDesk {
   readonly #busy = new Map<string, number>();
   readonly #unsubscribe: () => void;
   #isLooking = false;
+  /** Since when the leader has been in reach. */
+  #ledSinceMs: number | undefined;
 
   constructor(sheets: Sheets, asker: Asker, client: () => GroupClient | undefined, timers: Timers) {
     this.#sheets = sheets;
@@ -123,6 +130,8 @@ export class WishDesk {
     const epoch = [view?.epoch, view?.founderKey, view?.lockedCharterId].join();
     const isNew = epoch !== this.#epoch;
     this.#epoch = epoch;
+    this.#ledSinceMs =
+      view?.leader?.isReachable === true ? (this.#ledSinceMs ?? this.#timers.nowMs()) : undefined;
     const sheets = this.#sheets.list();
     for (const { documentId } of sheets) {
       const sheet = this.#following.get(documentId) ?? this.#follow(documentId);
@@ -170,6 +179,7 @@ export class WishDesk {
     const before = new Set<string>();
     const wishes = sheet.wishes ?? readWishes(document, documentId).toSorted(earlier);
     if (sheet.wishes === undefined) sheet.joint = jointBookings(wishes);
+    if (sheet.wishes === undefined && wishes.length > 0) sheet.twins = new TwinRequests(document, documentId);
     const isBookable = ({ place, resource }: Wish): boolean =>
       place <= placesOf(resource) && client.hasRoom(resource);
     const { notYet, marks } = this.#coordinate(client, sheet, isBookable, nowMs);
@@ -191,7 +201,9 @@ export class WishDesk {
         return state?.type === 'confirmed' ? `${resource} ${String(state.place)}` : [];
       }),
     );
-    const isOpen = (wish: Wish): boolean => {
+    const isOpen = (stored: Wish): boolean => {
+      const wish =
+        (placeBefore(stored) === undefined ? sheet.twins?.route(stored, client) : undefined) ?? stored;
       const had = placeBefore(wish);
       const { name, resource, place } = wish;
       const state = client.wish(name);
@@ -210,11 +222,14 @@ export class WishDesk {
       const isFirst = !isWished || had !== undefined || !(before.has(wanted) || inherited.has(resource));
       if (isWished) before.add(wanted);
       const waits = isOthers && had === undefined && this.#isLeftToThem(wish, nowMs);
+      if (isLed && isWished && sheet.twins?.dated.has(name) === true && this.#isCatchingUp(nowMs))
+        return true;
       if (isLed && isFirst && !waits && busyMs <= nowMs)
         this.#ask(client, sheet.values, { ...wish, place: had ?? place }, placesOf(resource));
       return true;
     };
     sheet.wishes = wishes.filter(isOpen);
+    if (isLed) marks.push(...(sheet.twins?.corrections(client) ?? []));
     if (marks.length > 0) sheet.values.transact(edited => marks.forEach(mark => mark(edited)));
   }
   /** Moves each joint booking on: returns the parts not to be asked for now, and the changes to the sheet. */
@@ -237,6 +252,12 @@ export class WishDesk {
       return true;
     });
     return { notYet, marks };
+  }
+  #isCatchingUp(nowMs: number): boolean {
+    const leftMs = (this.#ledSinceMs ?? nowMs) + catchUpMs - nowMs;
+    if (leftMs <= 0 || this.#asker.group.view()?.role === 'leader') return false;
+    this.#timers.after(leftMs, () => this.look());
+    return true;
   }
   #isLeftToThem({ name, isWanted, isWithdrawn }: Wish, nowMs: number): boolean {
     const wanted = [name, isWanted, isWithdrawn].join();

@@ -1,6 +1,6 @@
 /** A modal question with two answers, and perhaps some fields to fill in. */
 import { LitElement, css, html, type TemplateResult } from 'lit';
-import { customElement, property } from 'lit/decorators.js';
+import { customElement, property, state } from 'lit/decorators.js';
 import { showModal } from './back.ts';
 import { base } from './base.styles.ts';
 import { dialogStyles } from './dialog.styles.ts';
@@ -14,6 +14,9 @@ export interface Question {
   readonly yes: string;
 }
 
+/** Returns what is wrong with the fields. The dialog then stays open. */
+type Check = (form: FormData) => string | undefined;
+
 @customElement('ws-question')
 class WsQuestion extends LitElement {
   static override styles = [
@@ -21,6 +24,20 @@ class WsQuestion extends LitElement {
     dialogStyles,
     formStyles,
     css`
+      .fields > .whole {
+        flex-basis: 100%;
+        margin: 0;
+      }
+      .fields > .half {
+        flex-basis: 40%;
+      }
+      .fields .tick input {
+        min-height: 0;
+      }
+      [role='alert'] {
+        margin-top: 12px;
+        color: var(--broken);
+      }
       dialog {
         overflow-wrap: anywhere;
       }
@@ -29,6 +46,8 @@ class WsQuestion extends LitElement {
 
   @property({ attribute: false }) question: Question | undefined;
   @property({ attribute: false }) fields: TemplateResult | undefined;
+  check: Check | undefined;
+  @state() private problem: string | undefined;
   answered: (form: FormData | undefined) => void = () => undefined;
 
   protected override firstUpdated(): void {
@@ -48,8 +67,15 @@ class WsQuestion extends LitElement {
     >
       <h2 id="title">${title}</h2>
       <p id="text">${text}</p>
-      <form method="dialog">
+      <form
+        method="dialog"
+        @submit=${(event: SubmitEvent) => {
+          this.problem = this.check?.(new FormData(event.currentTarget as HTMLFormElement));
+          if (this.problem !== undefined) event.preventDefault();
+        }}
+      >
         ${this.fields && html`<div class="fields">${this.fields}</div>`}
+        ${this.problem && html`<p role="alert">${this.problem}</p>`}
         <div class="choices">
           <button
             type="button"
@@ -74,10 +100,15 @@ export async function ask(question: Question | undefined): Promise<boolean> {
 }
 
 /** `fields`: labels around named controls. Resolves to their values, or undefined if the person declined. */
-export function askFor(question: Question, fields?: TemplateResult): Promise<FormData | undefined> {
+export function askFor(
+  question: Question,
+  fields?: TemplateResult,
+  check?: Check,
+): Promise<FormData | undefined> {
   const element = new WsQuestion();
   element.question = question;
   element.fields = fields;
+  element.check = check;
   document.body.append(element);
   return new Promise(resolve => {
     element.answered = form => {

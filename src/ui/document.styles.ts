@@ -27,6 +27,19 @@ export const documentStyles = css`
     font: 600 32px/40px var(--read);
     letter-spacing: -0.012em;
   }
+  .top {
+    display: flex;
+    align-items: center;
+    gap: 8px;
+  }
+  .top .name {
+    flex: 1;
+    min-width: 0;
+  }
+  .top [aria-pressed='true'] {
+    border-color: var(--thread);
+    background: var(--thread-soft);
+  }
   .name::placeholder {
     color: var(--ink-3);
     opacity: 1;
@@ -166,7 +179,7 @@ export const documentStyles = css`
   }
   @media (max-width: 699px) {
     .sheet {
-      padding-bottom: 64px;
+      padding-block: 24px 64px;
     }
     .name {
       font-size: 27px;

@@ -81,14 +81,19 @@ export interface ShownSpan extends Pick<WallTime, 'date' | 'day'> {
 }
 
 /** The span as someone in `viewer`'s zone reads it. */
-export function showSpan({ startMs, endMs, zone, isAllDay }: TimeSpan, viewer: string): ShownSpan {
+export function showSpan(
+  { startMs, endMs, zone, isAllDay }: TimeSpan,
+  viewer: string,
+  dayOf = (wall: WallTime): string => wall.day,
+): ShownSpan {
   const where = isAllDay ? zone : viewer;
-  const { date, day, time } = wallTime(startMs, where);
+  const first = wallTime(startMs, where);
+  const [{ date, time }, day] = [first, dayOf(first)];
   const last = wallTime(Math.max(startMs, endMs - 1), where);
   if (isAllDay)
-    return { date, day, hours: last.date === date ? 'All day' : `Until ${last.day}`, elsewhere: '' };
+    return { date, day, hours: last.date === date ? 'All day' : `Until ${dayOf(last)}`, elsewhere: '' };
   const end = wallTime(endMs, where);
-  const hours = last.date === date ? `${time}–${end.time}` : `${time} to ${end.day}, ${end.time}`;
+  const hours = last.date === date ? `${time}–${end.time}` : `${time} to ${dayOf(end)}, ${end.time}`;
   const there = zone === viewer ? undefined : wallTime(startMs, zone);
   if (there === undefined || (there.date === date && there.time === time))
     return { date, day, hours, elsewhere: '' };
@@ -130,3 +135,21 @@ export function decodeSpan(value: Value | undefined, title: string): Dated | und
 /** Sorts items without a time first, in their order, and the others by time. */
 export const byTime = (a: { readonly when?: TimeSpan | undefined }, b: typeof a): number =>
   (a.when?.startMs ?? -1) - (b.when?.startMs ?? -1);
+
+/** Equal for the same thing at the same time, in whichever zone each was added. */
+export function identityOf({ startMs, endMs, zone, isAllDay, label }: Dated): string {
+  const times = isAllDay ? [startMs, endMs].map(atMs => wallTime(atMs, zone).date) : [startMs, endMs];
+  return [...times, label.normalize('NFKC').toLowerCase().replace(/\s/g, '')].join();
+}
+
+/** Groups twins: dated items with one identity. Every other item is a group of its own. */
+export function groupTwins<T extends { readonly when?: Dated | undefined }>(
+  items: readonly T[],
+): [T, ...T[]][] {
+  const groups = new Map<unknown, [T, ...T[]]>();
+  for (const item of items) {
+    const identity = item.when ? identityOf(item.when) : item;
+    if (groups.get(identity)?.push(item) === undefined) groups.set(identity, [item]);
+  }
+  return [...groups.values()];
+}

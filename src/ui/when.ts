@@ -9,11 +9,17 @@ import { clockDriftMaxMs } from '../base/limits.ts';
 
 const dayMs = 24 * 60 * 60 * 1000;
 
+/** The browser's language. Every English is written as the app's own: the day before the month. */
+export function dateLanguage(): string {
+  const { language = 'en' } = (globalThis as { navigator?: { language?: string } }).navigator ?? {};
+  return /^(?!en)[a-z]{2,3}(?:-\w+)*$/.test(language) ? language : 'en-GB';
+}
+
 /** `18:40`, if the day is known. */
 export const clockOf = (at: Date): string =>
   at.toLocaleTimeString('en-GB', { hour: '2-digit', minute: '2-digit' });
 const dateOf = (at: Date): string =>
-  at.toLocaleDateString('en-GB', { day: 'numeric', month: 'long', year: 'numeric' });
+  at.toLocaleDateString(dateLanguage(), { day: 'numeric', month: 'long', year: 'numeric' });
 
 /** How many midnights lie between the two times; negative if `atMs` is ahead of now. */
 function daysBetween(atMs: number, nowMs: number): number {
@@ -29,7 +35,7 @@ function dayName(atMs: number, nowMs: number): string | undefined {
   const [at, now] = [new Date(atMs), new Date(nowMs)];
   if (days === 0) return 'today';
   if (days < 0 || days > 6 || at.getFullYear() !== now.getFullYear()) return undefined;
-  return days === 1 ? 'yesterday' : at.toLocaleDateString('en-GB', { weekday: 'long' });
+  return days === 1 ? 'yesterday' : at.toLocaleDateString(dateLanguage(), { weekday: 'long' });
 }
 
 /** `today`, `Tuesday`, `3 November 2026`. */

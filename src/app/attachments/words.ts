@@ -78,7 +78,9 @@ export function copiesSentence(
   const where = names.length > 5 ? listOf(names) : new Intl.ListFormat('en-GB').format(names);
   const hint = keptFor === undefined ? '' : `. Kept here until ${deviceName(session, keptFor)} has it`;
   if (isSafe) return `Safe: on ${where}${hint}`;
-  return `Not safe yet: ${holders.length === 1 ? 'only ' : ''}on ${where}, ${String(holders.length)} of ${String(needed)}${hint}${silent}`;
+  if (!holders.some(({ isSelf, isReachable }) => isSelf || isReachable))
+    return `Available when ${holders.map(({ deviceId }) => deviceName(session, deviceId)).join(' or ')} is online`;
+  return `Only on ${where} so far, ${String(holders.length)} of ${String(needed)} copies${hint}`;
 }
 
 /** What happens on this device; empty if nothing does. */

@@ -20,6 +20,7 @@ import {
   words,
 } from './words.ts';
 import { styles } from './ws-file.styles.ts';
+import { organiseItems } from './organise.ts';
 
 /** A larger file is verified and shown only when somebody asks. */
 const shownAtOnceBytesMax = 32e6;
@@ -113,6 +114,7 @@ export class WsFile extends LitElement {
     if (this.#files.session?.isReader === true) return items;
     return [
       ...items,
+      ...(this.#files.session ? organiseItems(this.#files.session, file.id) : []),
       { label: words.copyLink, run: () => void this.#say(file, '', copy) },
       { label: words.delete, removes: true, run: () => file.delete() },
     ];

@@ -71,7 +71,7 @@ class WsFiles extends LitElement {
   ];
 
   session!: SpaceSession;
-  @state() private sought = '';
+  @state() sought = '';
   @state() private shownMax = pageLength;
   readonly #files = new FilesController(this);
 
@@ -134,6 +134,7 @@ class WsFiles extends LitElement {
         aria-label=${words.find}
         placeholder=${words.find}
         ?hidden=${all.length < searchFrom && this.sought === ''}
+        .value=${this.sought}
         @input=${seek}
       />
       ${this.#list(all)}
@@ -171,7 +172,7 @@ class WsFiles extends LitElement {
   }
 }
 
-export function showFiles(session: SpaceSession): void {
+export function showFiles(session: SpaceSession, sought = ''): void {
   if (document.querySelector('ws-files') === null)
-    document.body.append(Object.assign(new WsFiles(), { session }));
+    document.body.append(Object.assign(new WsFiles(), { session, sought }));
 }

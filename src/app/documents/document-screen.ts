@@ -24,6 +24,7 @@ import { editingOf, type Editing } from './editing.ts';
 import { deleterOf } from '../../workspace/model/edits.ts';
 import type { DocumentElement, Items } from './kind.ts';
 import { ValuesController } from './values-controller.ts';
+import { keepChoice, keptChoice } from '../../ui/kept-choice.ts';
 
 const noticeMs = 10_000;
 const deletedShown = 50;
@@ -43,6 +44,10 @@ export abstract class DocumentScreen extends LitElement implements DocumentEleme
   readonly #values = new ValuesController(this, (changes, author) => this.changed(changes, author));
   #noticed: Editing['lastDeleted'];
   #asksName = false;
+  /** The person's own choice, by the button Edit. */
+  @state() private wantsToEdit: boolean | undefined;
+  /** The controls that change the document itself are shown. */
+  protected isOrganising = true;
 
   constructor() {
     super();
@@ -72,12 +77,52 @@ export abstract class DocumentScreen extends LitElement implements DocumentEleme
     const { editing } = this;
     this.#people.follow(this.session);
     this.#values.follow(editing.values);
+    this.isOrganising = !this.isReader && (this.wantsToEdit ?? this.#isOrganiser());
     if (editing.lastDeleted === this.#noticed) return;
     const noticed = (this.#noticed = editing.lastDeleted);
     setTimeout(() => {
       if (editing.lastDeleted === noticed) this.#hideNotice();
     }, noticeMs);
   }
+  get #editKey(): string {
+    return `peerloom/edit/${this.session.spaceId}/${this.documentId}`;
+  }
+  /** Whoever has added something, is about to, or left Edit on. */
+  #isOrganiser(): boolean {
+    const { replica, deviceId } = this.session;
+    if (replica === undefined || this.items.agreed === undefined || draftOf(`${this.documentId}/new`) !== '')
+      return true;
+    if (keptChoice(this.#editKey) === 'on') return true;
+    const authors = new Set(
+      this.editing.values.document
+        .tree(this.items.tree)
+        .children()
+        .map(({ replicaId }) => replicaId),
+    );
+    const own: readonly unknown[] = this.session.devicesOfPerson(deviceId);
+    return (
+      authors.size === 0 ||
+      [...authors].some(
+        author =>
+          author === this.editing.values.document.context.replicaId || own.includes(replica.deviceOf(author)),
+      )
+    );
+  }
+  protected editToggle(): TemplateResult {
+    return html`<button
+      type="button"
+      class="button"
+      ?hidden=${this.isReader}
+      aria-pressed=${this.isOrganising ? 'true' : 'false'}
+      @click=${() => {
+        this.wantsToEdit = !this.isOrganising;
+        keepChoice(this.#editKey, this.wantsToEdit ? 'on' : '');
+      }}
+    >
+      ${words.edit}
+    </button>`;
+  }
+
   #hideNotice(): void {
     this.editing.lastDeleted = undefined;
     this.requestUpdate();
@@ -107,7 +152,7 @@ export abstract class DocumentScreen extends LitElement implements DocumentEleme
       label,
       className: 'name',
       placeholder: this.isReader ? words.untitled : placeholder,
-      isReadOnly: this.isReader,
+      isReadOnly: !this.isOrganising,
       entered: () => this.renderRoot.querySelector<HTMLElement>('.add')?.focus(),
     });
   }

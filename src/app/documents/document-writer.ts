@@ -25,6 +25,7 @@ import type { ValuesSession } from '../session/document-session.ts';
 import type { Content, IncomingCard, Seat } from './incoming.ts';
 import { cardOf, wholeNoteOf } from './list-limits.ts';
 import { answerOf, lineOf, type ListItem } from './list.ts';
+import { descriptionLengthMax } from '../../workspace/model/date-poll.ts';
 
 /** What a page takes in one go, in UTF-16 units: some milliseconds. */
 const pieceUnits = 64 * 1024;
@@ -169,6 +170,8 @@ export async function writeContent(
     case 'poll':
       values.transact(document => {
         beginPoll(document, content.by, []);
+        if (content.description)
+          document.root.set('description', content.description.slice(0, descriptionLengthMax));
         if (content.several) setSeveral(document, true);
       });
       await addAll(values, content.answers, (document, { title, count, when }) => {

@@ -16,7 +16,7 @@ import {
   type DocumentKind,
 } from '../../workspace/model/catalogue.ts';
 import { isReadable } from './absence.ts';
-import { contentOf, kinds, untitledOf } from './by-kind.ts';
+import { kinds, untitledOf } from './by-kind.ts';
 import { LiveCatalogue } from '../../workspace/model/live-catalogue.ts';
 import type { Template } from './templates.ts';
 import { frameWords } from '../session/frame-words.ts';
@@ -28,6 +28,7 @@ import type { SpaceSession } from '../session/space-session.ts';
 import { titleOf, titleUnits } from '../../workspace/model/titles.ts';
 import { afterFrame } from '../../ui/after-frame.ts';
 import { Following } from '../../ui/following.ts';
+import { tell } from '../../ui/tell.ts';
 
 interface Moved {
   readonly documentId: DocumentId;
@@ -86,7 +87,7 @@ const othersSoonMs = 100;
 
 export class DocumentsController {
   view: DocumentsView | undefined;
-  readonly #host: ReactiveControllerHost;
+  readonly #host: ReactiveControllerHost & HTMLElement;
   readonly #following: Following<SpaceSession>;
   /** The document in the address bar; undefined if the address names none. */
   #currentId: DocumentId | undefined;
@@ -318,32 +319,15 @@ export class DocumentsController {
 
   /** Makes a document, fills it with what its kind begins with, and goes there. */
   async create(kind: DocumentKind): Promise<void> {
-    const content = await kinds[kind].content();
+    const content = await kinds[kind]
+      .content()
+      .catch(() => void tell(this.#host, 'remark-made', frameWords.unloaded));
     const session = this.#session;
-    if (session === undefined) return;
+    if (session === undefined || content === undefined) return;
     const documentId = newDocumentId(crypto.getRandomValues(new Uint8Array(16)));
     content.begin(session.valuesOf(documentId));
     session.catalogue.transact(document => addDocument(document, documentId, kind, ''));
     this.open(documentId);
-  }
-
-  /** Puts a copy behind the document, and goes there. */
-  async duplicate(documentId: DocumentId): Promise<void> {
-    const { documents = [] } = this.view ?? {};
-    const at = documents.findIndex(one => one.documentId === documentId);
-    const original = documents[at];
-    const content = await contentOf(original?.kind ?? 'unknown');
-    const session = this.#session;
-    if (session === undefined || content === undefined || original === undefined) return;
-    if (original.kind === 'unknown') return;
-    const copy = newDocumentId(crypto.getRandomValues(new Uint8Array(16)));
-    content.copy(session, documentId, copy);
-    const { kind, shown } = original;
-    // A page without a title goes by its first line.
-    const title = kind === 'page' && original.title === '' ? '' : `${shown} (copy)`;
-    session.catalogue.transact(document => addDocument(document, copy, kind, title));
-    this.#place(copy, documents[at + 1]?.documentId);
-    this.open(copy);
   }
 
   open(documentId: DocumentId): void {

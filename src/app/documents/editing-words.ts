@@ -5,6 +5,7 @@ import { quoted } from '../../workspace/model/agreed.ts';
 /** `verb`: "booked" or "voted for". */
 export const words = {
   you: 'you',
+  edit: 'Edit',
   affected: (names: string, count: number, verb: string): string =>
     `${names} ${count === 1 ? 'has' : 'have'} ${verb} it.`,
   rename: (from: string, to: string): Question => ({

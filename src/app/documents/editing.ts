@@ -18,6 +18,7 @@ import { restoreNode, trashNode, type Edit } from '../../workspace/model/edits.t
 import type { Items } from './kind.ts';
 import type { Target } from '../../workspace/model/review.ts';
 import { storedTitle } from './stored-title.ts';
+import type { Value } from '../../crdt/value.ts';
 
 /** Does something and returns its inverse; undefined if it changed nothing. */
 export type Step = () => Step | undefined;
@@ -44,6 +45,8 @@ export class Editing {
   readonly #steps: Record<'undo' | 'redo', Step[]> = { undo: [], redo: [] };
   /** The typing that the top of the undo stack takes back. */
   #typing: Typing | undefined;
+  /** Collects the inverses during `asOneStep`. */
+  #group: Step[] | undefined;
 
   constructor(session: SpaceSession, documentId: DocumentId, items: Items) {
     this.session = session;
@@ -65,10 +68,22 @@ export class Editing {
   /** Makes an action that was just done undoable. */
   record(inverse: Step | undefined, typing?: Typing): void {
     if (inverse === undefined) return;
+    if (this.#group?.unshift(inverse) !== undefined) return;
     if (this.#steps.undo.push(inverse) > stepsMax) this.#steps.undo.shift();
     this.#steps.redo = [];
     this.#typing = typing;
     this.lastDeleted = undefined;
+  }
+
+  /** All that `act` does is undone together. */
+  asOneStep(act: () => void): void {
+    const group: Step[] = (this.#group = []);
+    try {
+      act();
+    } finally {
+      this.#group = undefined;
+      if (group.length > 0) this.record(sequence(group));
+    }
   }
 
   stepOf(edit: Edit): Step {
@@ -112,13 +127,19 @@ export class Editing {
     if (added.length > 0) this.record(sequence(added.toReversed().map(id => this.#deleting(id))));
   }
 
-  async delete(node: OpId): Promise<void> {
-    const title = this.#titleOf(node);
-    const question = this.question(node, words.delete(title));
+  delete(node: OpId): Promise<void> {
+    return this.deleteAll([node], this.#titleOf(node));
+  }
+  async deleteAll(nodes: readonly OpId[], title: string): Promise<void> {
+    const question = this.question(nodes, words.delete(title));
     if (question !== undefined && !(await ask(question))) return;
-    const inverse = this.#deleting(node)();
+    if (this.remove(nodes)) this.lastDeleted = { title };
+  }
+  /** Deletes without asking. False if all were gone already. */
+  remove(nodes: readonly OpId[]): boolean {
+    const inverse = sequence(nodes.map(node => this.#deleting(node)))();
     this.record(inverse);
-    if (inverse !== undefined) this.lastDeleted = { title };
+    return inverse !== undefined;
   }
 
   restore(node: OpId): void {
@@ -169,20 +190,36 @@ export class Editing {
     };
   }
 
+  /** Changes a title together with the time that it names, so that a merge keeps or loses both. */
+  retitle(node: OpId, title: string, when: Value | undefined): void {
+    const from = this.#titleOf(node);
+    this.record(this.#renaming(node, from, title, from, when)());
+  }
+
   /** Does nothing unless the title is `from`. `agreedTo`: the title before the typing began. */
-  #renaming(node: OpId | undefined, from: string, text: string, agreedTo = from): Step {
+  #renaming(node: OpId | undefined, from: string, text: string, agreedTo = from, when?: Value): Step {
     return () => {
       const stored = storedTitle(this.session, this.#target(node));
       const to = cleanTitle(text);
       if (stored.read() !== from || from === to) return undefined;
-      stored.write(to, { before: from, previous: from });
       const parties = this.#parties(node);
+      const tree = this.values.document.tree(this.items.tree);
+      const former = node && when !== undefined ? tree.get(node, 'when') : undefined;
+      if (node === undefined || when === undefined) stored.write(to, { before: from, previous: from });
+      else
+        this.values.transact(() => {
+          tree.set(node, 'title', to);
+          tree.set(node, 'when', when);
+        });
       if (parties.length > 0 && agreedTo !== '') {
         const rename = { node, from: agreedTo, to, by: selfOf(this.session) };
         this.values.transact(document => recordRename(document, rename, parties, directoryOf(this.session)));
-        this.tell(node, notices.renamed(agreedTo, to, this.items.agreed?.verb));
+        this.tell(
+          node,
+          notices[when === undefined ? 'renamed' : 'changed'](agreedTo, to, this.items.agreed?.verb),
+        );
       }
-      return this.#renaming(node, to, from);
+      return this.#renaming(node, to, from, to, former);
     };
   }
 
@@ -196,8 +233,15 @@ export class Editing {
   // ── What others agreed to ──────────────────────────────────────────────────────────────────────
 
   /** Completes a question with who is affected. Undefined if nobody else is. */
-  question(node: OpId | undefined, question: Question): Question | undefined {
-    const names = [...new Set(this.#others(node).map(({ name }) => name))];
+  question(nodes: OpId | readonly OpId[] | undefined, question: Question): Question | undefined {
+    const names = [
+      ...new Set(
+        [nodes]
+          .flat()
+          .flatMap(node => this.#others(node))
+          .map(({ name }) => name),
+      ),
+    ];
     if (names.length === 0 || this.items.agreed === undefined) return undefined;
     const affected = words.affected(listOf(names), names.length, this.items.agreed.verb);
     return { ...question, text: `${affected} ${question.text}` };

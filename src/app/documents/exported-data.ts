@@ -69,11 +69,22 @@ function readDocument(values: Values): readonly ExportedDocument[] {
     case 'poll': {
       const answers = listOf(values.answers).map(valuesOf);
       const by = values.by === 'tally' ? 'tally' : 'votes';
-      const votes = answers.map(answer => [textOf(answer.title), textsOf(answer.votes)] as const);
+      const votes = answers.map(
+        answer =>
+          [
+            textOf(answer.title),
+            [
+              ...textsOf(answer.votes),
+              ...textsOf(answer.ifNeedBe).map(name => `${name} (if need be)`),
+              ...textsOf(answer.no).map(name => `${name} (no)`),
+            ],
+          ] as const,
+      );
       const content = {
         kind: 'poll',
         by,
         several: values.several === true,
+        ...(typeof values.description === 'string' && { description: values.description }),
         answers: answers.map(answer => ({
           title: textOf(answer.title),
           count: countIn(answer.count),
@@ -112,6 +123,7 @@ function boardIn(values: Values): ExportedDocument['content'] {
           tags: textsOf(card.tags),
           people: textsOf(card.people),
           ...(typeof card.due === 'string' && { due: card.due }),
+          ...(card.done === true && { isDone: true }),
           ...(card.archived === true && { isArchived: true }),
           ...(Array.isArray(card.comments) && {
             comments: card.comments.map(valuesOf).map(({ name, at, text }) => ({

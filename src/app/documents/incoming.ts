@@ -58,6 +58,7 @@ export type Content =
       readonly kind: 'poll';
       readonly by: 'votes' | 'tally';
       readonly several: boolean;
+      readonly description?: string;
       readonly answers: readonly { readonly title: string; readonly count: number; readonly when?: Dated }[];
     }
   | { readonly kind: 'bookings'; readonly bookables: readonly Seat[] };
@@ -68,6 +69,7 @@ export interface IncomingCard {
   readonly tags: readonly string[];
   readonly people: readonly string[];
   readonly due?: string;
+  readonly isDone?: boolean;
   readonly isArchived?: boolean;
   readonly comments?: readonly { readonly name: string; readonly wallMs: number; readonly text: string }[];
 }

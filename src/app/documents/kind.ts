@@ -51,6 +51,17 @@ export interface Items {
   };
 }
 
+/** Something that lies ahead for this person. */
+export interface Upcoming {
+  /** As in `partsOf`. */
+  readonly key: string;
+  /** Empty: the document itself. */
+  readonly title: string;
+  readonly state: string;
+  /** Orders the list. */
+  readonly atMs: number;
+}
+
 export interface Content {
   readonly items?: Items;
   /** Fills a new document. */
@@ -59,6 +70,9 @@ export interface Content {
   copy(session: SpaceSession, from: DocumentId, to: DocumentId): void;
   /** `title`: its name. */
   asMarkdown(session: SpaceSession, documentId: DocumentId, title: string): string;
+  /** The Markdown to print, if that differs. */
+  asPaper?(session: SpaceSession, documentId: DocumentId, title: string): string;
+  upcoming?(session: SpaceSession, documentId: DocumentId): readonly Upcoming[];
   /**
    * Its tables, the most detailed one last: programs get only that one. Undefined: it is no document
    * of rows.

@@ -5,7 +5,7 @@
 import { examples } from './examples.ts';
 import { withoutMarkers } from './list-markers.ts';
 import { cleanText } from './markdown-files.ts';
-import { guessLayout, type Layout, type Role } from './table-layout.ts';
+import { guessLayout, type Layout, type Role, isEvident } from './table-layout.ts';
 import { parseRows, type ParsedRows } from './table-rows.ts';
 
 /** A longer table in a file is refused. */
@@ -34,6 +34,8 @@ export interface List {
   readonly items: readonly ListItem[];
   /** Sentences about what was left out, or read in a way that may surprise. */
   readonly remarks: readonly string[];
+  /** The cells, if their layout was guessed. */
+  readonly guessed?: ParsedRows;
 }
 
 /** A table that was copied from a chat may still stand in the marks for code. */
@@ -55,7 +57,7 @@ export function listOfText(source: string): List {
   if (hasCells && rows.length === 1 && !layout.roles.includes('skip')) return listOfLines(rows[0] ?? []);
   if (!hasCells && !(layout.header === 0 && rows.length > 1 && rows.every(row => row.length > 1)))
     return listOfLines(withoutMarkers(text.split('\n')));
-  const list = listOfRows(table, layout);
+  const list = { ...listOfRows(table, layout), ...(!isEvident(rows, layout) && { guessed: table }) };
   const above = rows.slice(0, layout.header + 1).map(textOfRow);
   return above.length === 0
     ? list

@@ -14,6 +14,12 @@ export interface Layout {
   readonly skipped: readonly number[];
 }
 
+export interface TablePreview {
+  readonly name: string;
+  readonly rows: Rows;
+  readonly guess: Layout;
+}
+
 /** A title may take this many rows above the header. */
 export const headerRowMax = 10;
 const sampleRows = 200;
@@ -34,7 +40,7 @@ const names = {
 
 /** Columns that are common, and never the title. */
 const otherNames =
-  /^(?:#|(?:.+[ _])?id|key|n[or]\.?|pos\.?|type|typ|tipo|kind|priority|priorität|date|datum|fecha|due(?: date)?|price|preis|prix|precio|done)$/i;
+  /^(?:#|(?:.+[ _])?id|key|n[or]\.?|pos\.?|type|typ|tipo|kind|priority|priorität|date|day|time|zeit|uhrzeit|datum|fecha|due(?: date)?|price|preis|prix|precio|done)$/i;
 const totalNames =
   /^(?:(?:grand |sub-? ?)?totals?|total général|sous-total|sum|(?:zwischen|gesamt)?summe|(?:ins)?gesamt|ergebnis|somme|suma|totale|totaal|razem|итого|всего|合計|合计|总计)(?: ?\(.*\))? ?:?$/i;
 const unit =
@@ -47,7 +53,10 @@ export const roleOfName = (name: string): Role | undefined =>
 const isKnown = (name: string): boolean => roleOfName(name) !== undefined || otherNames.test(name);
 /** A number, an amount or a date. */
 const isValue = (cell: string): boolean =>
-  /\p{Nd}/u.test(cell) && /^[\p{Nd}\s.,:;/%€$£¥'’+()−-]+$/u.test(cell.replace(/\b(?:[A-Z]{3}|kg|h)\b/, ''));
+  /\p{Nd}/u.test(cell) &&
+  /^[\p{Nd}\s.,:;/%€$£¥'’+()−-]+$/u.test(
+    cell.replace(/\b(?:[A-Z]{3}|kg|h)\b/, '').replace(/(?<=\d)\s?(?:[ap]\.?m\b\.?|uhr|h|to|–)/gi, ''),
+  );
 
 const filled = (row: readonly string[] = []): string[] => row.filter(Boolean);
 const column = (rows: Rows, at: number): string[] => filled(rows.map(row => row[at] ?? ''));
@@ -131,7 +140,8 @@ export function guessLayout(rows: Rows, header = guessHeader(rows)): Layout {
 export function isEvident(rows: Rows, { header, roles, skipped }: Layout): boolean {
   const head = rows[0] ?? [];
   const title = head[roles.indexOf('title')] ?? '';
-  const isNamed = names.title.test(title) || /^content$/i.test(title);
+  const isSchedule = head.length > 1 && head.every(name => /^(?:day|date|time)$/i.test(name));
+  const isNamed = isSchedule || names.title.test(title) || /^content$/i.test(title);
   return (
     rows.length === 0 || (header === 0 && skipped.length === 0 && isNamed && roles.length <= head.length)
   );

@@ -21,11 +21,13 @@ export const takesLists =
     const field = event.currentTarget as HTMLElement;
     load()
       .then(async lists => {
-        const list = lists.listOfText(text);
-        if (list.items.length > lists.rowsMax) {
+        const pasted = lists.listOfText(text);
+        if (pasted.items.length > lists.rowsMax) {
           tell(field, 'remark-made', 'A list can have at most 10,000 rows. Paste it in parts.');
           return;
         }
+        const list = await lists.confirmed(field, pasted);
+        if (list === undefined) return;
         const { items, cuts } = lists.fitItems(kind, list.items);
         await add(items, lists);
         const remarks = [...cuts, ...list.remarks];

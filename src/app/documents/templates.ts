@@ -3,7 +3,8 @@ import type { DocumentId } from '../../base/ids.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { addCard, beginBoard, readBoard } from '../../workspace/model/board.ts';
 import type { DocumentKind } from '../../workspace/model/catalogue.ts';
-import { beginPoll, setSeveral } from '../../workspace/model/poll.ts';
+import { beginPoll, setSeveral, addAnswer } from '../../workspace/model/poll.ts';
+import { spanText, viewerZone } from '../../ui/time-span.ts';
 
 export interface Template {
   readonly id: string;
@@ -105,13 +106,17 @@ export const templates: readonly Template[] = [
     about: 'The next six weekend days to choose from',
     kind: 'poll',
     begin: (session, documentId, now) => {
-      const dayName = new Intl.DateTimeFormat(undefined, { weekday: 'long', day: 'numeric', month: 'long' });
       session.valuesOf(documentId).transact(document => {
-        beginPoll(
-          document,
-          'votes',
-          nextWeekendDays(now, 6).map(day => dayName.format(day)),
-        );
+        beginPoll(document, 'votes', []);
+        for (const day of nextWeekendDays(now, 6)) {
+          const span = {
+            startMs: new Date(day).setHours(0),
+            endMs: new Date(day).setHours(24),
+            zone: viewerZone(),
+            isAllDay: true,
+          };
+          addAnswer(document, spanText(span), span);
+        }
         setSeveral(document, true);
       });
       return 'When can you meet?';

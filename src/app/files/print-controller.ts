@@ -35,10 +35,12 @@ export class PrintController implements ReactiveController {
   hostConnected(): void {
     addEventListener('beforeprint', this.#before);
     addEventListener('afterprint', this.#after);
+    document.body.addEventListener('print-asked', this.#asked);
   }
   hostDisconnected(): void {
     removeEventListener('beforeprint', this.#before);
     removeEventListener('afterprint', this.#after);
+    document.body.removeEventListener('print-asked', this.#asked);
   }
   hostUpdated(): void {
     const kind = this.#shown()?.document.kind;
@@ -51,19 +53,19 @@ export class PrintController implements ReactiveController {
     });
   }
 
-  async #prepare(): Promise<void> {
-    const kind = this.#shown()?.document.kind;
+  async #prepare(shown = this.#shown()): Promise<void> {
+    const kind = shown?.document.kind;
     if (kind === undefined || kind === this.#ready?.kind) return;
     const [paper, content] = await Promise.all([load.paper(), contentOf(kind)]);
     this.#ready = { kind, paper, content };
   }
-  #layOut(): void {
-    const shown = this.#shown();
+  #layOut(shown = this.#shown()): void {
     const { kind, paper, content } = this.#ready ?? {};
     if (shown === undefined || content === undefined || kind !== shown.document.kind) return;
     paper?.layOut(shown.session, shown.document, content);
   }
 
+  readonly #asked = ({ detail }: CustomEvent<Printed>): void => void this.print(detail).catch(console.error);
   readonly #before = (): void => {
     if (!this.#isLaidOut) this.#layOut();
   };
@@ -72,11 +74,17 @@ export class PrintController implements ReactiveController {
     this.#ready?.paper.clearSheet();
   };
 
-  async print(): Promise<void> {
-    await this.#prepare();
-    this.#layOut();
+  async print(shown = this.#shown()): Promise<void> {
+    await this.#prepare(shown);
+    this.#layOut(shown);
     await this.#ready?.paper.decoded();
     this.#isLaidOut = true;
     print();
+  }
+}
+
+declare global {
+  interface HTMLElementEventMap {
+    'print-asked': CustomEvent<Printed>;
   }
 }

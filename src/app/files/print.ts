@@ -16,9 +16,10 @@ let sheet: HTMLElement | undefined;
 
 export function layOut(session: SpaceSession, { documentId, shown }: ListedDocument, content: Content): void {
   clearSheet();
-  const markdown = content.asMarkdown(session, documentId, shown);
+  const markdown =
+    content.asPaper?.(session, documentId, shown) ?? content.asMarkdown(session, documentId, shown);
   sheet = document.createElement('article');
-  sheet.className = 'print-sheet';
+  sheet.className = 'asPaper' in content ? 'print-sheet grid' : 'print-sheet';
   sheet.append(fragmentOf(markdown, new ImageShelf(session)));
   document.body.append(sheet);
 }

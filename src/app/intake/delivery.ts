@@ -17,7 +17,13 @@ import { examples } from '../documents/examples.ts';
 import { addFolder, foldersTree, moveInto, rowsOf } from '../../workspace/model/folders.ts';
 import { fitContent } from '../documents/list-limits.ts';
 import { listOfRows } from '../documents/list.ts';
-import { guessLayout, isEvident, type Layout, type Rows } from '../documents/table-layout.ts';
+import {
+  guessLayout,
+  isEvident,
+  type Layout,
+  type Rows,
+  type TablePreview,
+} from '../documents/table-layout.ts';
 import { keyOf, titleLengthMax } from '../../ui/values.ts';
 import { titleOf } from '../../workspace/model/titles.ts';
 import { ImageShelf } from '../images/image-shelf.ts';
@@ -80,12 +86,6 @@ export type Stage =
   | { readonly type: 'reading'; readonly done: number; readonly all: number }
   | { readonly type: 'asking'; readonly path: string; readonly readings: readonly Reading[] }
   | { readonly type: 'writing' | 'rows' | 'attaching'; readonly done: number; readonly all: number };
-
-export interface TablePreview {
-  readonly name: string;
-  readonly rows: Rows;
-  readonly guess: Layout;
-}
 
 export interface DeliveryOptions {
   readonly session: SpaceSession;

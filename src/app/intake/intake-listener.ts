@@ -11,7 +11,7 @@ export function listenForFiles(space: LitElement): void {
       .then(() => space.renderRoot.querySelector('ws-intake')?.take(detail))
       .catch((error: unknown) => {
         console.error(error);
-        tell(space, 'remark-made', frameWords.intakeFailed);
+        tell(space, 'remark-made', frameWords.unloaded);
       });
   });
 }

@@ -109,8 +109,8 @@ export class Reader {
     const sheets = await (await loaded(import('./formats/excel.ts'))).readExcel(bytes);
     if (sheets.length === 0) throw new Refusal('empty');
     const folder = [...header.folder, { key: header.path, title: titleOfFile(header.path) }];
-    return sheets.map(({ name, csv }) =>
-      tableOf(sheets.length === 1 ? header : { ...header, title: name, folder }, csv),
+    return sheets.map(({ name, csv, flaws }) =>
+      tableOf(withFlaws(sheets.length === 1 ? header : { ...header, title: name, folder }, flaws), csv),
     );
   }
 

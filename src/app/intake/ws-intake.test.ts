@@ -92,6 +92,10 @@ test('a copied list becomes cards and answers, and one line stays a line', async
   expect(paste(answer.element(), '- North\n- South')).toBe(false);
   const answers = () => readPoll(session.valuesOf(pollId).document).answers.map(({ title }) => title);
   await eventually(() => expect(answers()).toEqual(['North', 'South']));
+  paste(answer.element(), 'East\tfar\nWest\tnear');
+  await page.getByRole('checkbox', { name: 'Add row 1' }).click();
+  await page.getByRole('button', { name: 'Add 1 row' }).click();
+  await eventually(() => expect(answers()).toEqual(['North', 'South', 'West, near']));
   await userEvent.keyboard('{Escape}');
 });
 

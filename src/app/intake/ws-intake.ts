@@ -18,7 +18,6 @@ import {
   type OpenList,
   type Outcome,
   type Stage,
-  type TablePreview,
 } from './delivery.ts';
 import type { BroughtFiles } from './entrance.ts';
 import { kindOfFile } from './file-kinds.ts';
@@ -26,9 +25,9 @@ import { extensionOf } from '../documents/file-names.ts';
 import { filesIn } from './folders.ts';
 import type { Brought, LeftOut, Reason } from '../documents/incoming.ts';
 import { flawSentence, kindWords, outcomeSentence, reasons, words } from './words.ts';
-import type { Layout } from '../documents/table-layout.ts';
-import { tablePreview } from './table-preview.ts';
-import { styles } from './ws-intake.styles.ts';
+import type { Layout, TablePreview } from '../documents/table-layout.ts';
+import { tablePreview } from '../documents/table-preview.ts';
+import { styles } from '../documents/import-panel.styles.ts';
 
 /** The list of documents has the rest. */
 const linesMax = 200;

@@ -23,6 +23,7 @@ import {
   type Origin,
   type RegisterWrite,
 } from '../../replica/documents/concurrent-edits.ts';
+import { registerFields } from '../../workspace/model/fields.ts';
 
 export interface LogContext {
   readonly catalogueId: DocumentId;
@@ -35,7 +36,7 @@ interface Write extends RegisterWrite {
 }
 interface Register {
   readonly target: Target;
-  readonly type: 'title' | 'note';
+  readonly type: 'title' | 'note' | 'value';
   /** In the order of delivery. */
   readonly writes: Write[];
 }
@@ -120,13 +121,20 @@ class Edits {
     for (const entry of entries) {
       if (documentId === this.#catalogueId) this.#readCatalogue(entry, origin);
       else if (entry.container.kind === treeKind.code) this.#readTree(entry, work);
-      else readKeys(entry, work.keys);
+      else {
+        readKeys(entry, work.keys);
+        this.#readRoot(entry, work);
+      }
     }
     if (this.deletions.length === deletions) this.workOn(documentId).push(work);
   }
 
   #readTree({ container, ops }: EditEntry, work: Work): void {
     const { documentId, keys } = work;
+    const setOf = (node: OpId, key: string) =>
+      (ops as readonly TreeOp[])
+        .filter(op => op.type === 'set')
+        .findLast(op => op.key === key && keyOf(op.node) === keyOf(node));
     for (const op of ops as readonly TreeOp[]) {
       if (op.type !== 'set' && typeof op.parent !== 'string') keys.add(keyOf(op.parent));
       if (op.type === 'create') continue;
@@ -134,8 +142,20 @@ class Edits {
       const target = { documentId, node: { tree: container.key, id: op.node } };
       if (op.type === 'move') {
         if (op.parent === 'trash') this.deletions.push({ ...work, id: op.id, target });
-      } else if (op.key === 'title' || op.key === 'note') this.#write(target, op.key, work, op, op.value);
+      } else if (registerFields.has(op.key)) {
+        const title = op.key === 'when' ? setOf(op.node, 'title')?.value : null;
+        this.#write(target, 'value', work, op, JSON.stringify([op.key, op.value, title]), op.key);
+      } else if (op.key === 'title' || op.key === 'note')
+        // A title that was written with its time is offered with that.
+        this.#write(target, op.key, work, op, setOf(op.node, 'when') ? '' : op.value);
     }
+  }
+
+  #readRoot({ container, ops }: EditEntry, work: Work): void {
+    const [key = ''] = pathOf(container);
+    if (container.kind !== registerKind.code || !registerFields.has(key)) return;
+    for (const op of stampedWrites(ops))
+      this.#write({ documentId: work.documentId }, 'value', work, op, JSON.stringify([key, op.value]), key);
   }
 
   #readCatalogue({ container, ops }: EditEntry, origin: Origin): void {
@@ -148,10 +168,8 @@ class Edits {
     if (container.kind !== registerKind.code) return;
     const [first, documentId, key] = pathOf(container) as [string, DocumentId?, string?];
     const target = first === 'documents' && documentId !== undefined ? { documentId } : undefined;
-    for (const { id, value: stamped } of ops as readonly MVSetOp[]) {
-      const [wallMs, logical, value] = Array.isArray(stamped) ? (stamped as readonly Value[]) : [];
-      if (typeof wallMs !== 'number' || typeof logical !== 'number') continue;
-      const op = { id, stamp: { wallMs, logical } };
+    for (const op of stampedWrites(ops)) {
+      const { id, value } = op;
       if (first === 'name') this.#write({}, 'title', origin, op, value);
       if (target === undefined) continue;
       if (key === 'title') {
@@ -168,13 +186,22 @@ class Edits {
     { clock, replicaId }: Origin,
     { id, stamp }: Pick<Write, 'id' | 'stamp'>,
     value: Value | undefined,
+    field: string = type,
   ): void {
-    const key = `${targetKey(target)} ${type}`;
+    const key = `${targetKey(target)} ${field}`;
     const register = this.registers.get(key) ?? { target, type, writes: [] };
     this.registers.set(key, register);
     register.writes.push({ clock, replicaId, id, stamp, text: typeof value === 'string' ? value : '' });
   }
 }
+
+const stampedWrites = (ops: EditEntry['ops']) =>
+  (ops as readonly MVSetOp[]).flatMap(({ id, value: stamped }) => {
+    const [wallMs, logical, value] = Array.isArray(stamped) ? (stamped as readonly Value[]) : [];
+    return typeof wallMs === 'number' && typeof logical === 'number'
+      ? [{ id, stamp: { wallMs, logical }, value }]
+      : [];
+  });
 
 /** Tags, people and counts are stored under a node's key; ballots and wishes have it as a value. */
 function readKeys({ container, ops }: EditEntry, keys: Set<string>): void {

@@ -6,6 +6,7 @@ import { storedTitle } from '../documents/stored-title.ts';
 import { targetKey, type ReviewEntry } from '../../workspace/model/review.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { isPartOf } from '../../workspace/model/is-part-of.ts';
+import { lostValueOf } from './lost-value.ts';
 
 type Session = Pick<SpaceSession, 'catalogue' | 'valuesOf' | 'pageOf' | 'subscribeDocuments'>;
 
@@ -51,6 +52,8 @@ function isOpen(session: Session, entry: ReviewEntry): boolean {
       return cleanTitle(text) !== storedTitle(session, target).read();
     case 'note':
       return noteOf(session, entry)?.lacks(text) === true;
+    case 'value':
+      return lostValueOf(session, entry) !== undefined;
     case 'deletion':
       if (node !== undefined) return spot?.parent === 'trash';
       return (

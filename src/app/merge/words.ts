@@ -37,7 +37,8 @@ export const words = {
     restore: 'Restore',
     discard: 'Discard',
     leaveDeleted: 'Leave it deleted',
-    seen: 'Got it',
+    value: (name: string, field: string, title: string, now: string): string =>
+      `${name} set the ${field} of “${title}” to this while someone else changed it too. It is now “${now}”.`,
     late: (name: string): string =>
       `${name} was removed, and this change still arrived through someone who hadn’t heard of that.`,
     lateElsewhere: 'Names, notes, comments or files',

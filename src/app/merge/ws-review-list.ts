@@ -1,4 +1,4 @@
-/** The entries of Review that call for a decision: what a merge hid, and notices for this person. */
+/** The entries of Review that call for a decision: what a merge hid. Notices are in What's new. */
 import { LitElement, html, nothing, type PropertyValues, type TemplateResult } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
 import { repeat } from 'lit/directives/repeat.js';
@@ -18,6 +18,7 @@ import type { SpaceSession } from '../session/space-session.ts';
 import { noteOf, openEntries } from './open-entries.ts';
 import { words as all } from './words.ts';
 import { styles } from './ws-merged.styles.ts';
+import { lostValueOf } from './lost-value.ts';
 
 const words = all.entries;
 
@@ -26,7 +27,7 @@ export function entriesFor(session: SpaceSession): readonly ReviewEntry[] {
   if (session.isReader) return [];
   const own = session.devicesOfPerson(session.deviceId);
   const entries = readReview(session.catalogue.document).filter(
-    ({ to }) => to === undefined || own.includes(to),
+    ({ type, to }) => type !== 'notice' && (to === undefined || own.includes(to)),
   );
   return openEntries(session, entries);
 }
@@ -39,7 +40,8 @@ const isMoved = (session: SpaceSession, { documentId, node }: ReviewEntry['targe
   ) === 'string';
 
 /** What happened, in one sentence. */
-export function sentenceOf(session: SpaceSession, { type, target, text, author }: ReviewEntry): string {
+export function sentenceOf(session: SpaceSession, entry: ReviewEntry): string {
+  const { type, target, text, author } = entry;
   const isOwn = author !== undefined && session.devicesOfPerson(session.deviceId).includes(author);
   const name = isOwn ? all.you : nameOf((author && nameOfDevice(session, author)) ?? '');
   const title = storedTitle(session, target).read();
@@ -49,6 +51,10 @@ export function sentenceOf(session: SpaceSession, { type, target, text, author }
       return words.overwritten(name, title);
     case 'note':
       return words.note(name, title);
+    case 'value': {
+      const { field = '', now = '' } = lostValueOf(session, entry) ?? {};
+      return words.value(name, field, title, now);
+    }
     case 'deletion':
       return isMoved(session, target) ? words.moved(title) : words.deleted(name, title);
     case 'notice':
@@ -101,7 +107,9 @@ export class WsReviewList extends LitElement {
     const { documentId, node } = target;
     const editing = await this.#editingOf(entry);
     if (type === 'note') noteOf(session, entry)?.restore(text);
-    else if (type !== 'deletion') {
+    else if (type === 'value') {
+      if (editing) lostValueOf(session, entry)?.restore(editing);
+    } else if (type !== 'deletion') {
       const title = editing?.title(node?.id) ?? storedTitle(session, target);
       const typing = { before: title.read(), previous: title.read() };
       if ((await title.confirmation?.(text, typing)?.()) === false) return;
@@ -147,7 +155,8 @@ export class WsReviewList extends LitElement {
   }
 
   #entry(entry: ReviewEntry): TemplateResult {
-    const { type, target, text } = entry;
+    const { type, target } = entry;
+    const { lost: text = entry.text, canRestore = true } = lostValueOf(this.session, entry) ?? {};
     const unlisted = target.node?.tree === foldersTree ? words.folder : undefined;
     const place =
       target.documentId === undefined ? words.space : (unlisted ?? this.titleOf(target.documentId));
@@ -156,7 +165,7 @@ export class WsReviewList extends LitElement {
     return html`<li>
       <div>
         <p class="place">${place}</p>
-        ${type === 'deletion' || type === 'notice' ? nothing : html`<p class="words"><ins>${text}</ins></p>`}
+        ${type === 'deletion' ? nothing : html`<p class="words"><ins>${text}</ins></p>`}
         ${this.contents.get(entry.key)?.map(line => html`<p class="words">${line}</p>`)}
         <p class="sum">${sentenceOf(this.session, entry)}</p>
       </div>
@@ -164,14 +173,14 @@ export class WsReviewList extends LitElement {
         <button
           type="button"
           class="link"
-          ?hidden=${type === 'notice'}
+          ?hidden=${!canRestore}
           aria-label="${words.restore} ${subject}"
           @click=${() => void this.#restore(entry)}
         >
           ${words.restore}
         </button>
         <button type="button" class="link" @click=${() => this.#close(entry)}>
-          ${type === 'notice' ? words.seen : type === 'deletion' ? words.leaveDeleted : words.discard}
+          ${type === 'deletion' ? words.leaveDeleted : words.discard}
         </button>
       </div>
     </li>`;

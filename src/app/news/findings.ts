@@ -7,7 +7,7 @@ import type { Value } from '../../crdt/value.ts';
 import { mentionsOf } from '../../ui/mentions.ts';
 import { keyOf } from '../../ui/values.ts';
 import { readThreads } from '../comments/comments.ts';
-import { boardTree, cardReader } from '../../workspace/model/board.ts';
+import { boardTree, cardReader, type Card } from '../../workspace/model/board.ts';
 import { cardCommentsMap, decodeCardComment, readComments } from '../../workspace/model/card-comments.ts';
 import type { CatalogueEntry } from '../../workspace/model/catalogue.ts';
 import { nodeOf } from '../../workspace/model/edits.ts';
@@ -16,11 +16,28 @@ import { noteIdOf } from '../../workspace/model/notes.ts';
 import { decodePerson, type Directory } from '../../workspace/model/people.ts';
 import { directoryOf } from '../people/directory.ts';
 import type { SpaceSession } from '../session/space-session.ts';
+import { readResult } from '../../workspace/model/date-poll.ts';
+import { registerFields, cardFields, describe } from '../../workspace/model/fields.ts';
+import { readReview } from '../../workspace/model/review.ts';
+import { shownTitle } from '../documents/dates/local-dates.ts';
+import type { TreeOp } from '../../crdt/tree/messages.ts';
+import { treeKind } from '../../crdt/document/kinds.ts';
 
 export interface NewsEntry {
   /** The same whenever the same thing is found. */
   readonly id: string;
-  readonly type: 'assigned' | 'mention' | 'reply' | 'comment' | 'poll' | 'confirmed' | 'moved-up' | 'refused';
+  readonly type:
+    | 'assigned'
+    | 'mention'
+    | 'reply'
+    | 'comment'
+    | 'poll'
+    | 'confirmed'
+    | 'moved-up'
+    | 'refused'
+    | 'closed'
+    | 'changed'
+    | 'notice';
   readonly documentId: DocumentId;
   /** Of a card, a thread or a slot; empty for the document itself. */
   readonly key: string;
@@ -73,6 +90,14 @@ export class Finder {
           ? [{ ...writing, id: key, type: 'poll', documentId: key as DocumentId, key: '', text: '' }]
           : [];
       }
+      if (map === 'closed' || map === 'winner') {
+        const { closedBy, winner } = readResult(this.#session.valuesOf(documentId).document, this.#directory);
+        const id = `${documentId} closed ${winner?.key ?? ''}`;
+        return closedBy === undefined
+          ? []
+          : [{ ...found, id, type: 'closed', text: winner ? shownTitle(winner) : '' }];
+      }
+      if (map === boardTree && container.kind === treeKind.code) return this.#cardChange(op as TreeOp, found);
       if (
         map === 'people' &&
         op.type === 'add' &&
@@ -94,6 +119,39 @@ export class Finder {
     });
   }
 
+  /** Someone changed a field of a card that is assigned to this person. */
+  #cardChange(op: TreeOp, found: Omit<NewsEntry, 'id' | 'type' | 'text'>): NewsEntry[] {
+    if (op.type !== 'set' || !registerFields.has(op.key)) return [];
+    const key = keyOf(op.node);
+    const card = this.#card(found.documentId, key);
+    if (card?.isMine !== true) return [];
+    const text = [
+      card.title,
+      ...describe<Card>(cardFields, { ...card, note: '', tags: [], people: [], comments: [] }),
+    ].join(' · ');
+    return [{ ...found, key, id: keyOf(op.id), type: 'changed', text }];
+  }
+
+  /** What others did to this person's bookings and votes. These are stored in the space until they are dismissed. */
+  notices(): NewsEntry[] {
+    return readReview(this.#session.catalogue.document).flatMap(
+      ({ key, type, target: { documentId, node }, text, author, to }) =>
+        type === 'notice' && documentId && this.isOwn(to)
+          ? [
+              {
+                id: key,
+                type,
+                documentId,
+                key: node ? keyOf(node.id) : '',
+                by: author,
+                text,
+                wallMs: Date.now(),
+              },
+            ]
+          : [],
+    );
+  }
+
   #said(text: string, isInvolved: boolean): Pick<NewsEntry, 'type' | 'text'> {
     return {
       type: this.#mentions(text).length > 0 ? 'mention' : isInvolved ? 'reply' : 'comment',
@@ -105,9 +163,9 @@ export class Finder {
     const { document } = this.#session.valuesOf(documentId);
     const id = nodeOf(key);
     if (id === undefined || document.tree(boardTree).spotOf(id) === undefined) return undefined;
-    const { title, people } = cardReader(document)(id);
+    const card = cardReader(document)(id);
     const comments = readComments(document, id, this.#directory);
-    return { title, comments, isMine: people.some(({ deviceId }) => this.isOwn(deviceId)) };
+    return { ...card, comments, isMine: card.people.some(({ deviceId }) => this.isOwn(deviceId)) };
   }
 
   #cardComment(value: Value, found: Omit<NewsEntry, 'id' | 'type' | 'text'>): NewsEntry[] {

@@ -13,6 +13,7 @@ import { noteIdPrefix } from '../../workspace/model/note-ids.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { Finder, type NewsEntry } from './findings.ts';
 import { openingOf, type Opening } from './opening.ts';
+import { closeEntry } from '../../workspace/model/review.ts';
 
 type Batch = Parameters<typeof loggedEditsOf>[0][number];
 
@@ -41,6 +42,13 @@ export function newsOf(session: SpaceSession, opening?: Opening): News {
 
 const isComment = ({ type, key }: NewsEntry): boolean =>
   key !== '' && ['comment', 'reply', 'mention'].includes(type);
+
+/** A change of a card says nothing more than a later change does, or an assignment that is still unseen. */
+const isCovered = ({ type, key }: NewsEntry, at: number, entries: readonly NewsEntry[]): boolean =>
+  type === 'changed' &&
+  entries.some(
+    (other, n) => other.key === key && (other.type === 'assigned' || (other.type === type && n > at)),
+  );
 
 export class News {
   readonly #session: SpaceSession;
@@ -129,11 +137,15 @@ export class News {
   }
   dismiss(isSeen: (entry: NewsEntry) => boolean): void {
     this.#load();
+    for (const { id } of this.entries.filter(
+      entry => entry.type === 'notice' && isSeen(entry) && !this.#session.isReader,
+    ))
+      this.#session.catalogue.transact(catalogue => closeEntry(catalogue, { key: id, type: 'notice' }));
     this.#change({ entries: this.entries.filter(entry => !isSeen(entry)) });
   }
   dismissAll(): void {
-    this.#load();
-    this.#change({ entries: [], changed: [] });
+    this.dismiss(() => true);
+    this.#change({ changed: [] });
   }
 
   scan(): void {
@@ -160,10 +172,18 @@ export class News {
         else found.push(entry);
       }
     if (watched !== undefined) changed.delete(noteIdPrefix(watched));
-    const fresh = found.filter(({ id }) => !known.has(id) && known.add(id));
-    const entries = [...this.entries, ...fresh].filter(
-      ({ type, documentId }) => type !== 'poll' || documentId !== watched,
-    );
+    const notices = finder.notices().slice(-entriesMax);
+    const isAmong = (entry: NewsEntry, others: readonly NewsEntry[]): boolean =>
+      others.some(({ id, text }) => id === entry.id && text === entry.text);
+    const fresh = [
+      ...found.filter(({ id }) => !known.has(id) && known.add(id)),
+      ...notices.filter(one => !isAmong(one, this.entries)),
+    ];
+    const entries = [...this.entries, ...fresh]
+      .filter((entry, at, every) =>
+        entry.type === 'notice' ? isAmong(entry, notices) : !isCovered(entry, at, every),
+      )
+      .filter(({ type, documentId }) => (type !== 'poll' && type !== 'closed') || documentId !== watched);
     this.#change(
       {
         clock: unseen.clock,

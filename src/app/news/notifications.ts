@@ -12,8 +12,12 @@ export async function setNotifying(isOn: boolean): Promise<void> {
   if (isOn) await Notification.requestPermission();
 }
 
-/** `tag`: two tabs that find the same thing show one notification. */
-export function notify(title: string, options: { body: string; tag: string }, clicked: () => void): void {
+/** `tag`: two tabs that find the same thing show one notification. `data`: the route of its document. */
+export function notify(
+  title: string,
+  options: { body: string; tag: string; data: string },
+  clicked: () => void,
+): void {
   if (!notifies() || document.hasFocus()) return;
   try {
     new Notification(title, options).addEventListener('click', () => {

@@ -13,6 +13,12 @@ export const styles = css`
     color: var(--thread);
     font-weight: 600;
   }
+  .plain {
+    justify-content: start;
+    gap: 8px;
+    color: var(--ink-2);
+    font-weight: 400;
+  }
   .open:hover,
   li button:hover {
     background: var(--line-soft);

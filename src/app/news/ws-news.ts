@@ -19,10 +19,16 @@ import { newsOf, type News } from './news.ts';
 import { canNotify, notifies, notify, setNotifying } from './notifications.ts';
 import { words } from './words.ts';
 import { styles } from './ws-news.styles.ts';
+import { showComingUp } from './ws-coming-up.ts';
+import { frameWords } from '../session/frame-words.ts';
+import { documentHref } from '../session/route.ts';
+import { isDrawnName } from '../people/first-profile.ts';
+import { askFor } from '../../ui/ask.ts';
+import { nameLengthMax } from '../../base/limits.ts';
 
 export { newsOf };
 
-const urgent: readonly NewsEntry['type'][] = ['mention', 'confirmed', 'moved-up', 'refused'];
+const urgent: readonly NewsEntry['type'][] = ['mention', 'confirmed', 'moved-up', 'refused', 'notice'];
 
 @customElement('ws-news')
 export class WsNews extends LitElement {
@@ -32,6 +38,7 @@ export class WsNews extends LitElement {
   @property({ attribute: false }) view!: DocumentsView;
   @state() private isOpen = false;
   @state() private isBlocked = false;
+  @state() private asksName = false;
   @query('dialog') private dialog!: HTMLDialogElement;
   readonly #following = new Following<News>(this, news => {
     const ended = new AbortController();
@@ -40,10 +47,27 @@ export class WsNews extends LitElement {
       ({ detail }) => news.readIn(this.view.current.documentId, detail),
       ended,
     );
+    if ('serviceWorker' in navigator)
+      navigator.serviceWorker.addEventListener(
+        'message',
+        ({ data }: MessageEvent<{ notified?: string } | null>) => {
+          const entry = news.entries.find(({ id }) => id === data?.notified);
+          if (entry) this.#goTo(entry);
+        },
+        ended,
+      );
+    ended.signal.addEventListener(
+      'abort',
+      this.session.subscribe(() => (this.asksName = this.#needsName())),
+    );
     const unsubscribe = news.subscribe(fresh => {
       this.requestUpdate();
       for (const entry of fresh.filter(({ type }) => urgent.includes(type)))
-        notify(this.#sentence(entry), { body: entry.text, tag: entry.id }, () => this.#goTo(entry));
+        notify(
+          this.#sentence(entry),
+          { body: entry.text, tag: entry.id, data: documentHref(this.session.spaceId, entry.documentId) },
+          () => this.#goTo(entry),
+        );
     });
     return () => {
       ended.abort();
@@ -58,6 +82,7 @@ export class WsNews extends LitElement {
   protected override willUpdate(): void {
     const { current, atHome, atSettings } = this.view;
     this.#following.follow(this.#news);
+    this.asksName = this.#needsName();
     this.#news.show(atHome || atSettings ? undefined : current.documentId);
   }
 
@@ -78,6 +103,31 @@ export class WsNews extends LitElement {
       document.kind === 'page' ? Math.min(at, this.session.pageOf(document.documentId).text().length) : 0;
     this.dialog.close();
     tell(this, 'place-chosen', { document, key, from, to: from, opens: true });
+  }
+
+  #needsName(): boolean {
+    const { session } = this;
+    return (
+      !session.isReader &&
+      isDrawnName(session.profile().name) &&
+      session.met().size + session.people().length > 0
+    );
+  }
+  async #askName(): Promise<void> {
+    const { session } = this;
+    const form = await askFor(
+      words.nameQuestion(session.profile().name),
+      html`<label
+        >${words.name}<input name="name" required pattern=".*\\S.*" maxlength=${nameLengthMax}
+      /></label>`,
+    );
+    if (form) session.setProfile({ ...session.profile(), name: (form.get('name') as string).trim() });
+  }
+  #showComingUp(): void {
+    showComingUp(this.session, this.view.documents).then(
+      chosen => chosen && this.#leave(chosen.document, chosen.key),
+      () => tell(this, 'remark-made', frameWords.unloaded),
+    );
   }
 
   async #open(): Promise<void> {
@@ -104,6 +154,17 @@ export class WsNews extends LitElement {
         @click=${() => void this.#open()}
       >
         ${words.title} <span>${entries.length || nothing}</span>
+      </button>
+      <button type="button" class="open" ?hidden=${!this.asksName} @click=${() => void this.#askName()}>
+        ${words.introduce}
+      </button>
+      <button
+        type="button"
+        class="open plain"
+        ?hidden=${this.view.documents.every(({ kind }) => kind === 'page')}
+        @click=${() => this.#showComingUp()}
+      >
+        ${icons.bookings}${words.comingUp}
       </button>
       <dialog aria-label=${words.title} @close=${() => (this.isOpen = this.dialog.open)}>
         ${this.isOpen ? this.#list(entries, changed) : nothing}

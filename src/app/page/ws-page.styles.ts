@@ -17,6 +17,7 @@ export const styles = css`
   .read {
     position: absolute;
     inset: 4px 8px auto auto;
+    box-shadow: inset 0 0 0 1px var(--line);
     z-index: 2;
     background: var(--sheet);
     font-weight: 400;

@@ -15,5 +15,5 @@ export const frameWords = {
   besideFailed: 'The panels didn’t load. Your page is safe on this device.',
   networkFailed: 'The network view didn’t load.',
   tryAgain: 'Try again',
-  intakeFailed: 'What reads files didn’t load. Add them again.',
+  unloaded: 'That part of Peerloom didn’t load. Check your connection, reload the page and try again.',
 } as const;

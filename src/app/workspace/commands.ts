@@ -68,7 +68,7 @@ const table = [
     section: 'New',
     icon: 'upload',
     menu: 'new',
-    short: 'From files…',
+    short: 'Import…',
     also: 'import open markdown csv zip notion obsidian',
   },
   {
@@ -76,8 +76,7 @@ const table = [
     label: 'Documents from a folder…',
     section: 'New',
     icon: 'upload',
-    menu: 'new',
-    short: 'From a folder…',
+
     also: 'import open obsidian vault',
   },
 
@@ -98,7 +97,15 @@ const table = [
     also: 'reading view edit',
   },
   { id: 'rename', label: 'Rename', section: 'This document', icon: 'rename', keys: 'F2', menu: 'document' },
-  { id: 'print', label: 'Print', section: 'This document', icon: 'print', keys: '$mod+P', also: 'paper pdf' },
+  {
+    id: 'print',
+    label: 'Print',
+    section: 'This document',
+    icon: 'print',
+    keys: '$mod+P',
+    menu: 'document',
+    also: 'paper pdf',
+  },
   {
     id: 'export',
     label: 'Export…',

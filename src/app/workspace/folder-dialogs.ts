@@ -1,17 +1,35 @@
 /** The questions that the rail asks about folders and the trash. Loaded with the first. */
 import { html } from 'lit';
-import type { DocumentId } from '../../base/ids.ts';
+import { type DocumentId, newDocumentId } from '../../base/ids.ts';
 import type { OpId } from '../../crdt/context.ts';
 import { ask, askFor } from '../../ui/ask.ts';
 import { countOf } from '../../ui/quantities.ts';
 import { titleLengthMax } from '../../ui/values.ts';
-import { addFolder, foldersTree, moveInto, purge, rowsOf } from '../../workspace/model/folders.ts';
+import {
+  addFolder,
+  foldersTree,
+  moveInto,
+  purge,
+  rowsOf,
+  type Folder,
+} from '../../workspace/model/folders.ts';
 import type { ValuesSession } from '../session/document-session.ts';
+import { documentKinds, kinds } from '../documents/by-kind.ts';
+import { addDocument } from '../../workspace/model/catalogue.ts';
+import { documentHref } from '../session/route.ts';
+import type { SpaceSession } from '../session/space-session.ts';
 
 const words = {
   create: { title: 'New folder', text: 'Everyone in this space sees it.', no: 'Cancel', yes: 'Create' },
   move: (title: string) => ({ title: 'Move to folder', text: title, no: 'Cancel', yes: 'Move' }),
   name: 'Name of the folder',
+  here: (folder: string) => ({
+    title: 'New here',
+    text: `In the folder “${folder}”.`,
+    no: 'Cancel',
+    yes: 'Create',
+  }),
+  kind: 'Kind',
   folder: 'Folder',
   top: 'No folder',
   empty: (count: number) => ({
@@ -22,7 +40,7 @@ const words = {
   }),
 } as const;
 
-async function askNewFolder(catalogue: ValuesSession): Promise<void> {
+async function askNewFolder(catalogue: ValuesSession, parent?: OpId): Promise<void> {
   const form = await askFor(
     words.create,
     html`<label
@@ -30,7 +48,7 @@ async function askNewFolder(catalogue: ValuesSession): Promise<void> {
     /></label>`,
   );
   if (form !== undefined)
-    catalogue.transact(document => void addFolder(document, form.get('name') as string));
+    catalogue.transact(document => void addFolder(document, form.get('name') as string, parent));
 }
 
 /** `current`: the key of the folder that it is in. */
@@ -64,4 +82,29 @@ async function askToEmpty(catalogue: ValuesSession, removed: readonly DocumentId
   for (const documentId of removed) catalogue.transact(document => purge(document, documentId));
 }
 
-export const folderDialogs = { askNewFolder, askToMove, askToEmpty };
+async function askNewHere(session: SpaceSession, folder: Folder): Promise<void> {
+  const form = await askFor(
+    words.here(folder.title),
+    html`<label
+      >${words.kind}<select name="kind">
+        ${documentKinds.map(kind => html`<option value=${kind} ?selected=${kind === documentKinds[0]}>${kinds[kind].name}</option>`)}
+        <option>${words.folder}</option>
+      </select></label
+    >`,
+  );
+  if (form === undefined) return;
+  const kind = documentKinds.find(one => one === form.get('kind'));
+  if (kind === undefined) {
+    await askNewFolder(session.catalogue, folder.id);
+    return;
+  }
+  const documentId = newDocumentId(crypto.getRandomValues(new Uint8Array(16)));
+  (await kinds[kind].content()).begin(session.valuesOf(documentId));
+  session.catalogue.transact(catalogue => {
+    addDocument(catalogue, documentId, kind, '');
+    moveInto(catalogue, documentId, folder.id);
+  });
+  location.hash = documentHref(session.spaceId, documentId);
+}
+
+export const folderDialogs = { askNewHere, askNewFolder, askToMove, askToEmpty };

@@ -20,8 +20,19 @@ import {
 import type { SpaceSession } from '../session/space-session.ts';
 import type { folderDialogs } from './folder-dialogs.ts';
 import { words } from './words.ts';
+import { listedFiles, fileListOf, moveFile } from '../attachments/listed-files.ts';
+import { tell } from '../../ui/tell.ts';
+import { frameWords } from '../session/frame-words.ts';
 
-export type RailRow = Row<ListedDocument>;
+export type RailRow =
+  | Row<ListedDocument>
+  | {
+      readonly fileName: string;
+      readonly depth: number;
+      readonly parent: Folder;
+      readonly folder?: undefined;
+      readonly document?: undefined;
+    };
 
 /** Deeper folders are not indented further. */
 export const indentOf = ({ depth }: RailRow): string =>
@@ -33,7 +44,7 @@ export class FoldersController {
   readonly #host: LitElement;
   readonly #following: Following<SpaceSession>;
   #documents: readonly ListedDocument[] | undefined;
-  #all: readonly RailRow[] = [];
+  #all: readonly Row<ListedDocument>[] = [];
   #shown: readonly RailRow[] = [];
   #renaming: string | undefined;
 
@@ -44,9 +55,14 @@ export class FoldersController {
       // A newcomer gets thousands of documents one by one, and those come with the view.
       const isOurs = ({ path }: { path: readonly string[] }) =>
         path[0] === foldersTree || /^(?:folder|purged)$/.test(path[2] ?? '');
-      return catalogue.subscribe(
+      const stopFiles = fileListOf(session).subscribe(() => this.hasFolders && this.#changed());
+      const stop = catalogue.subscribe(
         changes => (changes.length === 0 || changes.some(isOurs)) && this.#changed(),
       );
+      return () => {
+        stop();
+        stopFiles();
+      };
     });
   }
   #changed(): void {
@@ -74,11 +90,20 @@ export class FoldersController {
     this.#documents = documents;
     this.#all = rowsOf(session.catalogue.document, documents);
     const hiding = new Set(this.#closed);
-    this.#shown = this.#all.filter(({ folder, parent }) => {
-      const isHidden = parent !== undefined && hiding.has(parent.key);
-      if (isHidden && folder) hiding.add(folder.key);
-      return !isHidden;
-    });
+    const files = this.hasFolders ? listedFiles(session) : [];
+    const filesIn = ({ folder, depth }: RailRow): RailRow[] =>
+      folder
+        ? files
+            .filter(file => file.folder === folder.key)
+            .map(({ name }) => ({ fileName: name, parent: folder, depth: depth + 1 }))
+        : [];
+    this.#shown = this.#all
+      .flatMap(row => [row, ...filesIn(row)])
+      .filter(({ folder, parent }) => {
+        const isHidden = parent !== undefined && hiding.has(parent.key);
+        if (isHidden && folder) hiding.add(folder.key);
+        return !isHidden;
+      });
     return this.#shown;
   }
   get hasFolders(): boolean {
@@ -98,7 +123,7 @@ export class FoldersController {
     const catalogue = this.#following.target?.catalogue;
     import('./folder-dialogs.ts')
       .then(({ folderDialogs: dialogs }) => catalogue && run(dialogs, catalogue))
-      .catch((error: unknown) => console.error(error));
+      .catch(() => tell(this.#host, 'remark-made', frameWords.unloaded));
   }
   moveItem(what: DocumentId | OpId, title: string, parent: Folder | undefined): MenuItem {
     return {
@@ -134,12 +159,23 @@ export class FoldersController {
     }
     const isOpen = !this.#closed.includes(key);
     const items = (): MenuItem[] => [
+      {
+        label: words.rail.newHere,
+        run: () => {
+          this.#setOpen(folder, true);
+          this.ask(({ askNewHere }) => askNewHere(session, folder));
+        },
+      },
       { label: words.rail.renameFolder, run: () => void this.#rename(key) },
       this.moveItem(id, title, row.parent),
       {
         label: words.rail.deleteFolder,
         removes: true,
-        run: () => catalogue.transact(document => deleteFolder(document, folder, this.#all)),
+        run: () => {
+          for (const file of listedFiles(session))
+            if (file.folder === key) moveFile(session, file.id, row.parent?.key);
+          catalogue.transact(document => deleteFolder(document, folder, this.#all));
+        },
       },
     ];
     return html`<button

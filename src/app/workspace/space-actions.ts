@@ -43,7 +43,7 @@ export function actionsOf(parts: SpaceParts, on: ListedDocument | undefined): Co
     import: () => void load.beside().then(() => rail().chooseFiles()),
     'import-folder': () => void load.beside().then(() => rail().chooseFolder()),
     read: page === null ? undefined : () => void page.read(),
-    duplicate: document && (() => void documents.duplicate(document.documentId)),
+    duplicate: document && (() => void load.beside().then(() => rail().duplicate(document))),
     rename: document && inRail(() => void rail().rename(document.documentId)),
     'move-up': move(-1),
     'move-down': move(1),

@@ -9,6 +9,16 @@ import { load } from '../chunks.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { words } from './words.ts';
 import { styles } from './ws-rail.styles.ts';
+import { tell } from '../../ui/tell.ts';
+import { frameWords } from '../session/frame-words.ts';
+
+/** `name`: shows only files of that name. */
+export function openFiles(host: HTMLElement, session: SpaceSession, name?: string): void {
+  load.attachments().then(
+    ({ showFiles }) => showFiles(session, name),
+    () => tell(host, 'remark-made', frameWords.unloaded),
+  );
+}
 
 @customElement('ws-files-item')
 export class WsFilesItem extends LitElement {
@@ -52,9 +62,12 @@ export class WsFilesItem extends LitElement {
   override render(): TemplateResult | typeof nothing {
     const { session, unsafe } = this;
     if (session?.files === undefined) return nothing;
-    const open = (): void =>
-      void load.attachments().then(({ showFiles }) => showFiles(session), console.error);
-    return html`<button type="button" class="item home" aria-haspopup="dialog" @click=${open}>
+    return html`<button
+      type="button"
+      class="item home"
+      aria-haspopup="dialog"
+      @click=${() => openFiles(this, session)}
+    >
       ${icons.disk}<span class="title">${words.rail.attached}</span>
       ${unsafe === 0 ? nothing : html`<small>${words.rail.unsafe(unsafe)}</small>`}
     </button>`;

@@ -57,6 +57,14 @@ export const styles = css`
   .templates .icon {
     color: var(--ink-3);
   }
+  form {
+    align-items: end;
+    margin-bottom: 24px;
+  }
+  form p {
+    flex-basis: 100%;
+    color: var(--broken);
+  }
   .rows {
     margin: 4px -8px 16px;
   }

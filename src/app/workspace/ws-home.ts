@@ -12,18 +12,22 @@ import { dayOf } from '../../ui/when.ts';
 import { words } from './words.ts';
 import { styles } from './ws-home.styles.ts';
 import { kindOf } from '../../workspace/model/catalogue.ts';
+import { addressOfInvitation } from '../sharing/pasted-invitation.ts';
+import { formStyles } from '../../ui/form.styles.ts';
 
 /** How many documents, from all spaces, are shown as recent. */
 const recentMax = 6;
 
 @customElement('ws-home')
 export class WsHome extends LitElement {
-  static override styles = [base, styles];
+  static override styles = [base, formStyles, styles];
 
   @property({ attribute: false }) shelf: SpaceShelf | undefined;
   /** Templates make documents in the open space. */
   @property({ attribute: false }) isReader = false;
   @state() private spaces: readonly ListedSpace[] = [];
+
+  @state() private isRefused = false;
 
   constructor() {
     super();
@@ -57,6 +61,15 @@ export class WsHome extends LitElement {
     </li>`;
   }
 
+  #join(event: SubmitEvent): void {
+    event.preventDefault();
+    const address = addressOfInvitation(
+      new FormData(event.currentTarget as HTMLFormElement).get('link') as string,
+    );
+    this.isRefused = address === undefined;
+    if (address !== undefined) location.assign(address);
+  }
+
   override render(): TemplateResult {
     return html`<div class="sheet">
       <h2>${words.home.title}</h2>
@@ -70,6 +83,18 @@ export class WsHome extends LitElement {
           </button>
         </li>
       </ul>
+      <form class="fields" @submit=${(event: SubmitEvent) => this.#join(event)}>
+        <label
+          >${words.home.invitation}<input
+            name="link"
+            required
+            autocomplete="off"
+            autocapitalize="off"
+            spellcheck="false"
+        /></label>
+        <button class="button">${words.home.join}</button>
+        ${this.isRefused ? html`<p role="alert">${words.home.noInvitation}</p>` : nothing}
+      </form>
       ${this.#recent()} ${this.isReader ? nothing : this.#templates()}
     </div>`;
   }

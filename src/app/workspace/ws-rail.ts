@@ -20,7 +20,6 @@ import { tell } from '../../ui/tell.ts';
 import { words } from './words.ts';
 import { styles } from './ws-rail.styles.ts';
 import '../../ui/ws-menu.ts';
-import './ws-files-item.ts';
 import './ws-search.ts';
 import type { MenuItem } from '../../ui/ws-menu.ts';
 import type { WsSearch } from './ws-search.ts';
@@ -28,6 +27,9 @@ import { field, type StoredText } from '../../ui/field.ts';
 import { load } from '../chunks.ts';
 import { storedTitle } from '../documents/stored-title.ts';
 import { titleOf } from '../../workspace/model/titles.ts';
+import { openFiles } from './ws-files-item.ts';
+import { duplicate } from './duplicate.ts';
+import { frameWords } from '../session/frame-words.ts';
 
 /** The type of a dragged document, so that nothing else is taken for one. */
 const dragType = 'application/x-peerloom-document';
@@ -77,6 +79,12 @@ export class WsRail extends LitElement {
   searchFor(words?: string): void {
     if (words === undefined) this.search.focus();
     else this.search.searchFor(words);
+  }
+  duplicate(document: ListedDocument): void {
+    if (this.session)
+      duplicate(this.session, document, this.view?.documents ?? []).catch(() =>
+        tell(this, 'remark-made', frameWords.unloaded),
+      );
   }
   chooseFiles(): void {
     this.fileInput.click();
@@ -137,11 +145,22 @@ export class WsRail extends LitElement {
     );
   }
 
+  #actionsOn(document?: ListedDocument): CommandActions {
+    const { session } = this;
+    return {
+      ...this.actions(document),
+      print:
+        session &&
+        document &&
+        (() => void load.tools().then(() => tell(this, 'print-asked', { session, document }))),
+    };
+  }
+
   /** A document that was moved keeps the focus. */
   #run(id: CommandId, document: ListedDocument): void {
     const step = id === 'move-up' ? -1 : id === 'move-down' ? 1 : 0;
     if (step !== 0 && this.#folders.hasFolders) this.#moveInFolder(document, step);
-    else this.actions(document)[id]?.();
+    else this.#actionsOn(document)[id]?.();
     if (step !== 0) void this.#focusOn(document);
   }
   /** Its neighbours in the list are not those in the order of all documents. */
@@ -172,7 +191,7 @@ export class WsRail extends LitElement {
 
   /** Without a document: the commands that make something. With one: the commands for it. */
   #menu(document?: ListedDocument): readonly MenuItem[] {
-    const actions = this.actions(document);
+    const actions = this.#actionsOn(document);
     const menu = document === undefined ? 'new' : 'document';
     return commands
       .filter(command => command.menu === menu && (!this.#isReader || command.id in actions))
@@ -251,10 +270,21 @@ export class WsRail extends LitElement {
     const shown = atHome || atSettings ? undefined : current.documentId;
     return repeat(
       this.#rows.drawn(rows.length, kept),
-      at => rows[at]?.document?.documentId ?? rows[at]?.folder?.key,
+      at => rows[at]?.document?.documentId ?? rows[at]?.folder?.key ?? at,
       at => {
         const row = rows[at];
         if (row === undefined) return nothing;
+        if ('fileName' in row)
+          return html`<li aria-level=${row.depth + 1} aria-posinset=${at + 1} aria-setsize=${rows.length}>
+            <button
+              type="button"
+              class="item"
+              .style=${indentOf(row)}
+              @click=${() => this.session && openFiles(this, this.session, row.fileName)}
+            >
+              ${icons.disk}<span class="title">${row.fileName}</span>
+            </button>
+          </li>`;
         const { document, folder, depth } = row;
         if (folder !== undefined)
           return html`<li

@@ -15,6 +15,8 @@ import { tell } from '../../ui/tell.ts';
 import { isApple, keyNames } from '../../ui/keys.ts';
 import { words } from './words.ts';
 import { styles } from './ws-search.styles.ts';
+import { listedFiles } from '../attachments/listed-files.ts';
+import { openFiles } from './ws-files-item.ts';
 
 /** A place in a document. */
 export interface SearchLocation {
@@ -33,6 +35,8 @@ const followMs = 700;
 /** Results shown at first, and added by each press of the button below them. */
 const pageSize = 50;
 
+const folded = (text: string): string => text.normalize('NFKD').replace(/\p{M}/gu, '').toLowerCase();
+
 @customElement('ws-search')
 export class WsSearch extends LitElement {
   static override styles = [base, styles];
@@ -41,6 +45,8 @@ export class WsSearch extends LitElement {
   @property({ attribute: false }) view: DocumentsView | undefined;
   @state() private typed = '';
   @state() private findings: Findings | undefined;
+  /** The names of the files that match. */
+  #files: readonly string[] = [];
   @state() private failed = false;
   @query('input') private input!: HTMLInputElement;
   #search: Promise<SpaceSearch> | undefined;
@@ -92,6 +98,7 @@ export class WsSearch extends LitElement {
     const { session, typed } = this;
     if (typed === '' || session === undefined) {
       this.findings = undefined;
+      this.#files = [];
       return;
     }
     try {
@@ -102,7 +109,15 @@ export class WsSearch extends LitElement {
       if (asked !== this.#asked) return;
       this.#search ??= SpaceSearch.open(session, () => this.#follow());
       const findings = await (await this.#search).find(typed, this.view?.documents ?? [], this.#limit);
-      if (asked === this.#asked) this.findings = findings;
+      if (asked !== this.#asked) return;
+      this.#files = listedFiles(session)
+        .map(({ name }) => name)
+        .filter(name =>
+          folded(typed)
+            .split(/\s+/)
+            .every(word => folded(name).includes(word)),
+        );
+      this.findings = findings;
       this.failed = false;
     } catch (error) {
       console.error(error);
@@ -163,11 +178,33 @@ export class WsSearch extends LitElement {
         }
       </label>
       ${this.typed === '' ? this.#commands() : nothing}
-      <p class=${this.findings?.total === 0 || this.failed ? 'said' : 'sr-only'} role="status">
+      <p
+        class=${(this.findings?.total === 0 && this.#files.length === 0) || this.failed ? 'said' : 'sr-only'}
+        role="status"
+      >
         ${this.#said()}
       </p>
       ${this.#found()}
+      ${
+        this.#files.length === 0
+          ? nothing
+          : html`<ul>
+              ${this.#files.map(name => this.#file(name))}
+            </ul>`
+      }
     </search>`;
+  }
+
+  #file(name: string): TemplateResult {
+    const open = (event: Event): void => {
+      event.preventDefault();
+      if (this.session) openFiles(this, this.session, name);
+    };
+    return html`<li>
+      <a href=${this.view?.current.href ?? ''} @click=${open}
+        ><span class="title">${icons.disk}<span>${name}</span></span></a
+      >
+    </li>`;
   }
 
   #found(): TemplateResult | typeof nothing {
@@ -209,7 +246,7 @@ export class WsSearch extends LitElement {
   #said(): string {
     if (this.failed) return words.search.failed;
     if (this.findings === undefined) return '';
-    const { total } = this.findings;
+    const total = this.findings.total + this.#files.length;
     return total === 0 ? words.search.nothing(this.typed) : words.search.found(total);
   }
 

@@ -1,7 +1,10 @@
 /** A board as Markdown and as a table. */
 import { literal, literalLines } from './literal.ts';
 import type { Table } from './tables.ts';
-import type { Board } from '../model/board.ts';
+import type { Board, Card } from '../model/board.ts';
+import { cardFields, columnsOf, describe } from '../model/fields.ts';
+
+const { Note, Comments, Tags: _tags, People: _people, ...stateFields } = cardFields;
 
 export function boardAsMarkdown(name: string, { columns }: Board): string {
   const lines = [`# ${literal(name)}`];
@@ -9,30 +12,27 @@ export function boardAsMarkdown(name: string, { columns }: Board): string {
     lines.push('', `## ${literal(title) || 'Untitled column'}`, '');
     for (const card of cards) {
       const people = card.people.map(person => literal(person.name));
-      const state = [
-        ...(card.due === undefined ? [] : [`due ${card.due}`]),
-        ...(card.isArchived ? ['archived'] : []),
-      ];
+      const state = describe(stateFields, card).map(text =>
+        literal(text.toLowerCase().replace(/: yes$|:/, '')),
+      );
       const about = [...card.tags.map(literal), ...people, ...state].join(', ');
       lines.push(`- ${literal(card.title) || 'Untitled'}${about === '' ? '' : ` (${about})`}`);
-      if (card.note.trim() === '') continue;
+      const text = [Note(card), Comments(card)].filter(Boolean).join('\n\n');
+      if (text.trim() === '') continue;
       lines.push('');
       // A note may have many thousand lines.
-      for (const line of literalLines(card.note)) lines.push(line === '' ? '' : `  ${line}`);
+      for (const line of literalLines(text)) lines.push(line === '' ? '' : `  ${line}`);
     }
   }
   return `${lines.join('\n')}\n`;
 }
 
 export function boardTables({ columns }: Board): readonly [cards: Table] {
-  const rows = columns.flatMap(column =>
-    column.cards.map(({ title, note, tags, people }) => [
-      column.title,
-      title,
-      note,
-      tags.join(', '),
-      people.map(({ name }) => name).join(', '),
-    ]),
+  const { head, cells } = columnsOf<Card>(
+    cardFields,
+    columns.flatMap(({ cards }) => cards),
+    ['Note', 'Tags', 'People'],
   );
-  return [{ name: 'Cards', head: ['Column', 'Card', 'Note', 'Tags', 'People'], rows }];
+  const rows = columns.flatMap(({ title, cards }) => cards.map(card => [title, card.title, ...cells(card)]));
+  return [{ name: 'Cards', head: ['Column', 'Card', ...head], rows }];
 }

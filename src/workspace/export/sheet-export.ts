@@ -9,12 +9,16 @@ import {
   type BookingSheet,
   type Decisions,
 } from '../../bookings/booking-sheet.ts';
+import { type SlotFacts, slotFields, describe } from '../model/fields.ts';
+
+const { Places: _places, 'Booked by': _booked, ...openFields } = slotFields;
 
 /** `confirmed`: who has which place for good, in order. */
 export function bookingsAsMarkdown(
   name: string,
   { bookables, wishes }: Pick<BookingSheet, 'bookables' | 'wishes'>,
   confirmed: (bookable: Bookable) => ReadonlyMap<number, string>,
+  factsOf?: (slot: Bookable) => SlotFacts,
 ): string {
   const who = new Map(wishes.map(wish => [wish.name, literal(wish.who)]));
   const lines = bookables.map(bookable => {
@@ -24,8 +28,9 @@ export function bookingsAsMarkdown(
       const owner = who.get(wish) ?? 'Someone';
       return kind === 'slot' ? owner : `${String(place)} ${owner}`;
     });
+    const open = factsOf ? describe(openFields, factsOf(bookable)).map(text => `\n  - ${literal(text)}`) : [];
     const of = kind === 'slot' ? '' : ` (${String(owners.length)} of ${String(places)})`;
-    return `- ${literal(title) || 'Untitled'}${of}${said.length === 0 ? '' : `: ${said.join(', ')}`}`;
+    return `- ${literal(title) || 'Untitled'}${of}${said.length === 0 ? '' : `: ${said.join(', ')}`}${open.join('')}`;
   });
   return `${[`# ${literal(name)}`, '', ...lines].join('\n')}\n`;
 }
@@ -64,7 +69,11 @@ export function takingsOf(group: Decisions, { wishes }: BookingSheet, bookable: 
 }
 
 /** How much is free, and who has what. */
-export function sheetTables(sheet: BookingSheet, group: Decisions): readonly [free: Table, bookings: Table] {
+export function sheetTables(
+  sheet: BookingSheet,
+  group: Decisions,
+  factsOf?: (slot: Bookable) => SlotFacts,
+): readonly [free: Table, bookings: Table] {
   const all = sheet.bookables.map(bookable => ({ bookable, takings: takingsOf(group, sheet, bookable) }));
   const states = { confirmed: 'Confirmed', held: 'Held, not confirmed' };
   return [
@@ -80,15 +89,25 @@ export function sheetTables(sheet: BookingSheet, group: Decisions): readonly [fr
     {
       name: 'Bookings',
       head: ['What', 'Place', 'Name', 'Status', 'Requested'],
-      rows: all.flatMap(({ takings }) =>
-        takings.map(({ title, place, name, state, wallMs }) => [
+      rows: all.flatMap(({ bookable, takings }) => [
+        ...takings.map(({ title, place, name, state, wallMs }) => [
           title,
           place,
           name,
           states[state],
           wallMs === undefined ? undefined : new Date(wallMs),
         ]),
-      ),
+        ...(factsOf?.(bookable).requested ?? [])
+          .filter(name => !takings.some(one => one.name === name && one.state === 'held'))
+          .map(name => [bookable.title, undefined, name, 'Requested', undefined]),
+        ...(factsOf?.(bookable).waiting ?? []).map(name => [
+          bookable.title,
+          undefined,
+          name,
+          'Waiting list',
+          undefined,
+        ]),
+      ]),
     },
   ];
 }

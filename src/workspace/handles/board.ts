@@ -26,6 +26,7 @@ import {
   readBoard,
   setCardValue,
   type Board,
+  withComments,
 } from '../model/board.ts';
 import { addComment, cardCommentLengthMax, readComments } from '../model/card-comments.ts';
 import { isLive, nodeOf } from '../model/edits.ts';
@@ -144,11 +145,11 @@ export class BoardHandle extends DocumentHandle<BoardSnapshot> {
   }
 
   toMarkdown(): string {
-    return boardAsMarkdown(this.title, this.#board());
+    return boardAsMarkdown(this.title, withComments(this.document, this.#board(), this.context.directory()));
   }
   /** One row for each card. */
   toCSV(): string {
-    return csvOf(boardTables(this.#board())[0]);
+    return csvOf(boardTables(withComments(this.document, this.#board(), this.context.directory()))[0]);
   }
 
   /** @internal */

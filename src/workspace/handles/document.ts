@@ -25,6 +25,7 @@ export const shownTitle = (context: WorkspaceContext, { documentId, kind, title 
 
 /** @internal */
 export interface Item {
+  readonly twins?: readonly OpId[] | undefined;
   readonly id: OpId;
   readonly title: string;
 }
@@ -154,18 +155,20 @@ export abstract class DocumentHandle<Snapshot> {
     recordAgreed(this.document, undefined, partyId, this.#storedTitle);
   }
   /** @internal */
-  protected renameItem(tree: string, { id, title: from }: Item, title: string): void {
+  protected renameItem(tree: string, { id, title: from, twins = [] }: Item, title: string): void {
     checkText('title', title);
     this.run(() => {
-      this.transact(document => document.tree(tree).set(id, 'title', cleanTitle(title)));
+      for (const node of [id, ...twins])
+        this.transact(document => document.tree(tree).set(node, 'title', cleanTitle(title)));
       this.#reportRename({ tree, id }, from, cleanTitle(title));
     });
   }
   /** @internal */
-  protected deleteItem(tree: string, { id, title }: Item): void {
+  protected deleteItem(tree: string, { id, title, twins = [] }: Item): void {
     const { parties, verb } = this.commitments(keyOf(id));
     this.run(() => {
-      this.transact(document => trashNode(document.tree(tree), id, this.context.self));
+      for (const node of [id, ...twins])
+        this.transact(document => trashNode(document.tree(tree), node, this.context.self));
       this.#notify({ tree, id }, parties, notices.deleted(title, verb));
     });
   }

@@ -13,17 +13,24 @@ import {
 } from '../arguments.ts';
 import { csvOf } from '../export/csv.ts';
 import { pollAsMarkdown, pollTables } from '../export/poll-export.ts';
-import { readClosing, readRespondents, replies, reply, setClosed } from '../model/date-poll.ts';
+import {
+  readClosing,
+  readRespondents,
+  replies,
+  reply,
+  setClosed,
+  partiesOf,
+  readResult,
+} from '../model/date-poll.ts';
 import {
   addAnswer,
   changeRules,
   count,
-  partiesOf,
   pollTree,
   readBallots,
-  readPoll,
   type Answer,
   type Poll,
+  twinKeys,
 } from '../model/poll.ts';
 import { DocumentHandle, type Commitments } from './document.ts';
 
@@ -87,8 +94,8 @@ export class PollHandle extends DocumentHandle<PollSnapshot> {
 
   /** Null withdraws the vote. If only one answer is allowed, it replaces the earlier vote. Idempotent. */
   vote(answer: string, choice: 'yes' | 'maybe' | 'no' | null = 'yes'): void {
-    const { several, answers } = this.#openPoll('votes');
-    const chosen = pick('answer', answers, answer);
+    const { several } = this.#openPoll('votes');
+    const chosen = this.#answer(answer);
     checkOneOf('choice', choice, chosen.when ? [...replies, null] : ['yes', null]);
     const [self, directory] = [this.context.self, this.context.directory()];
     this.transact(document => {
@@ -139,12 +146,12 @@ export class PollHandle extends DocumentHandle<PollSnapshot> {
   protected override commitments(key: string | undefined): Commitments {
     return {
       verb: 'voted for',
-      parties: partiesOf(readBallots(this.document, this.context.directory()), key),
+      parties: partiesOf(readRespondents(this.document, this.context.directory()), key),
     };
   }
 
   #poll(): Poll {
-    return readPoll(this.document, this.context.directory());
+    return readResult(this.document, this.context.directory());
   }
   #chosenBy(deviceId: DeviceId): string[] {
     const directory = this.context.directory();
@@ -153,7 +160,7 @@ export class PollHandle extends DocumentHandle<PollSnapshot> {
     );
   }
   #answer(reference: string): Answer {
-    return pick('answer', this.#poll().answers, reference);
+    return pick('answer', this.#poll().answers, twinKeys(this.document).get(reference) ?? reference);
   }
   get #isClosed(): boolean {
     return readClosing(this.document, [], this.context.directory()) !== undefined;

@@ -60,6 +60,8 @@ const agreedTo = (verb = ''): string => `, which you ${verb}.`;
 export const notices = {
   renamed: (from: string, to: string, verb?: string): string =>
     `renamed ${quoted(from)}${agreedTo(verb)} It is now ${quoted(to)}.`,
+  changed: (from: string, to: string, verb?: string): string =>
+    `changed ${quoted(from)}${agreedTo(verb)} It is now ${quoted(to)}.`,
   deleted: (title: string, verb?: string): string => `deleted ${quoted(title)}${agreedTo(verb)}`,
   restored: (title: string, verb?: string): string => `restored ${quoted(title)}${agreedTo(verb)}`,
 };

@@ -5,11 +5,11 @@
  */
 import type { DeviceId, DocumentId } from '../../base/ids.ts';
 import type { BookingSheet, Decisions } from '../../bookings/booking-sheet.ts';
-import { isWaiting, readWaiters, type Waiter } from '../../bookings/waiting-list.ts';
+import type { Waiter } from '../../bookings/waiting-list.ts';
 import type { Document } from '../../crdt/document/document.ts';
 import type { Directory } from './people.ts';
 import type { Edit } from './edits.ts';
-import { isPast, isOpen } from './sheet.ts';
+import { isPast, isOpen, waitersIn } from './sheet.ts';
 
 /** Bookings per person on this sheet; 0: no limit. */
 export function limitOf(document: Document): number {
@@ -42,13 +42,10 @@ export function allowanceOf(
   group: Decisions,
   { deviceId: self, directory }: { readonly deviceId: DeviceId; readonly directory: Directory },
 ): Allowance {
-  const waiters = readWaiters(document, documentId)
-    .filter(waiter => isWaiting(document, waiter, group))
-    .map(waiter => ({
-      ...waiter,
-      who: directory.resolve({ ...waiter, name: waiter.who }).name,
-      isMine: directory.isSame(waiter.deviceId, self),
-    }));
+  const waiters = waitersIn(document, documentId, group, directory).map(waiter => ({
+    ...waiter,
+    isMine: directory.isSame(waiter.deviceId, self),
+  }));
   const waiting = new Map<string, typeof waiters>();
   for (const waiter of waiters)
     waiting.set(waiter.resource, [...(waiting.get(waiter.resource) ?? []), waiter]);

@@ -13,9 +13,9 @@ import type { Document } from '../../crdt/document/document.ts';
 import type { Value } from '../../crdt/value.ts';
 import { cleanTitle, keyOf, textValue } from '../../ui/values.ts';
 import { Directory, encodePerson, personIn, type StoredPerson } from './people.ts';
-import { isLive, moveNode, setMember, together, type Edit } from './edits.ts';
+import { isLive, moveNode, setMember, together, type Edit, setValue } from './edits.ts';
 import { noteLengthMax } from './notes.ts';
-import { cardCommentsMap } from './card-comments.ts';
+import { cardCommentsMap, readComments, type CardComment } from './card-comments.ts';
 
 export const boardTree = 'board';
 export const defaultColumns = ['To do', 'Doing', 'Done'] as const;
@@ -30,9 +30,13 @@ export interface Card {
   readonly people: readonly StoredPerson[];
   /** A day, such as `2027-01-02`: the same in every time zone. */
   readonly due?: string | undefined;
+  /** Its due date is met. */
+  readonly isDone?: boolean | undefined;
   /** Hidden from its column. Older versions still show it there. */
   readonly isArchived?: boolean | undefined;
   readonly commentCount?: number;
+  /** Only after `withComments`. */
+  readonly comments?: readonly CardComment[];
 }
 
 export interface Column {
@@ -62,14 +66,15 @@ export function cardReader(document: Document, context?: BoardContext): (id: OpI
   const tree = nodes(document);
   const [tagsOf, peopleOf] = [setsIn(document, 'tags'), setsIn(document, 'people')];
   const withText = new Set(document.map('notes').keys());
-  const withComments = new Set(document.map(cardCommentsMap).keys());
+  const commented = new Set(document.map(cardCommentsMap).keys());
   const directory = context?.directory ?? new Directory();
   return id => {
     const [key, due] = [keyOf(id), tree.get(id, 'due')];
     return {
       ...(isDay(due) && { due }),
+      ...(tree.get(id, 'done') === true && { isDone: true }),
       ...(tree.get(id, 'archived') === true && { isArchived: true }),
-      ...(withComments.has(key) && { commentCount: document.map(cardCommentsMap).list(key).length }),
+      ...(commented.has(key) && { commentCount: document.map(cardCommentsMap).list(key).length }),
       id,
       key,
       title: cleanTitle(tree.get(id, 'title')),
@@ -121,7 +126,7 @@ function setsIn(document: Document, name: 'tags' | 'people'): (card: string) => 
 }
 
 function saysSame(a: Card, b: Card): boolean {
-  if (a.title !== b.title || a.note !== b.note || a.due !== b.due) return false;
+  if (a.title !== b.title || a.note !== b.note || a.due !== b.due || a.isDone !== b.isDone) return false;
   if (a.isArchived !== b.isArchived || a.commentCount !== b.commentCount) return false;
   const plain = a.tags.length + b.tags.length + a.people.length + b.people.length === 0;
   return plain || JSON.stringify([a.tags, a.people]) === JSON.stringify([b.tags, b.people]);
@@ -150,23 +155,25 @@ export const moveCard = (card: OpId, column: OpId, index: number): Edit =>
 export const moveColumn = (column: OpId, index: number): Edit =>
   moveNode(boardTree, column, { parent: 'root', index });
 
-/** Null clears it. `expected`: changes it only if it still is that. */
-export const setCardValue =
-  (card: OpId, key: 'due' | 'archived', value: Value, expected?: Value): Edit =>
-  document => {
-    const before = nodes(document).get(card, key) ?? null;
-    if (before === value || (expected !== undefined && before !== expected)) return undefined;
-    nodes(document).set(card, key, value);
-    return setCardValue(card, key, before, value);
-  };
+/** Null clears it. */
+export const setCardValue = (id: OpId, key: 'due' | 'done' | 'archived', value: Value): Edit =>
+  setValue({ tree: boardTree, id }, key, value);
 
 /** Gives a new card all but its title and comments. The note becomes a text when someone opens it. */
 export function fillCard(
   document: Document,
   id: OpId,
-  { note, tags, people, due, isArchived }: Pick<Card, 'note' | 'tags' | 'people' | 'due' | 'isArchived'>,
+  {
+    note,
+    tags,
+    people,
+    due,
+    isDone,
+    isArchived,
+  }: Pick<Card, 'isDone' | 'note' | 'tags' | 'people' | 'due' | 'isArchived'>,
 ): void {
   if (isDay(due)) nodes(document).set(id, 'due', due);
+  if (isDone === true) nodes(document).set(id, 'done', true);
   if (isArchived === true) nodes(document).set(id, 'archived', true);
   if (note !== '') nodes(document).set(id, 'note', note.slice(0, noteLengthMax));
   changeTags(id, [], tags)(document);
@@ -198,3 +205,11 @@ export function assign(card: OpId, person: StoredPerson, isAssigned: boolean, di
         .map(value => setMember(setOf, value, false)),
     )(document);
 }
+
+/** Each card gets its `comments`, for export and search. */
+export const withComments = (document: Document, { columns }: Board, directory: Directory): Board => ({
+  columns: columns.map(column => ({
+    ...column,
+    cards: column.cards.map(card => ({ ...card, comments: readComments(document, card.id, directory) })),
+  })),
+});

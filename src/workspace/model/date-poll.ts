@@ -10,11 +10,16 @@ import { isId, type DeviceId } from '../../base/ids.ts';
 import type { Document } from '../../crdt/document/document.ts';
 import type { Value } from '../../crdt/value.ts';
 import { decodePerson, encodePerson, personIn, type Directory, type PersonRef } from './people.ts';
-import { setMember, together, type Edit } from './edits.ts';
-import { ballotOf, readBallots, type Answer } from './poll.ts';
+import { setMember, together, type Edit, setValue } from './edits.ts';
+import { ballotOf, readBallots, type Answer, twinKeys, readPoll, type Poll } from './poll.ts';
+import type { AnswerFacts } from './fields.ts';
+import type { Party } from './agreed.ts';
+import { textValue } from '../../ui/values.ts';
 
 export const replies = ['yes', 'maybe', 'no'] as const;
 export type Reply = (typeof replies)[number];
+export const replyNames = { yes: 'Yes', maybe: 'If need be', no: 'No' } as const;
+export const descriptionLengthMax = 2000;
 
 /** One person's column of the grid. */
 export interface Respondent extends PersonRef {
@@ -27,6 +32,7 @@ const repliesOf = (document: Document, deviceId: string) => document.map('replie
 /** If a person's devices disagree, the more willing reply counts. */
 export function readRespondents(document: Document, directory: Directory): readonly Respondent[] {
   const people = new Map<DeviceId, PersonRef & { replies: Map<string, Reply> }>();
+  const shown = twinKeys(document);
   const note = (voter: PersonRef, key: string, reply: Reply): void => {
     const id = directory.personOf(voter.deviceId);
     const person = people.get(id) ?? { ...voter, replies: new Map<string, Reply>() };
@@ -41,7 +47,7 @@ export function readRespondents(document: Document, directory: Directory): reado
     const voter = directory.resolve({ deviceId, name: name || 'Someone', colour });
     for (const key of repliesOf(document, deviceId).keys()) {
       const reply = repliesOf(document, deviceId).get(key);
-      if (reply === 'maybe' || reply === 'no') note(voter, key, reply);
+      if (reply === 'maybe' || reply === 'no') note(voter, shown.get(key) ?? key, reply);
     }
   }
   return [...people.values()].sort((a, b) => a.name.localeCompare(b.name));
@@ -61,10 +67,12 @@ export const reply =
   (voter: PersonRef, answer: string, given: Reply | undefined, directory: Directory): Edit =>
   document => {
     document.map('names').set(voter.deviceId, [voter.name, voter.colour]);
+    const twins = [...twinKeys(document)].flatMap(([twin, shown]) => (shown === answer ? twin : []));
     return together(
       directory.devicesOf(voter.deviceId).flatMap(device => {
         const own = device === voter.deviceId ? given : undefined;
         return [
+          ...twins.flatMap(twin => [setMember(ballotOf(device), twin, false), setReply(device, twin, null)]),
           setMember(ballotOf(device), answer, own === 'yes'),
           setReply(device, answer, own === 'yes' ? null : (own ?? null)),
         ];
@@ -99,7 +107,8 @@ export const setClosed =
     if (Array.isArray(document.root.get('closed')) === isClosed) return undefined;
     const seen = readRespondents(document, directory).map(one => `${one.deviceId} ${signatureOf(one)}`);
     document.root.set('closed', isClosed ? [encodePerson(by), ...seen] : null);
-    return setClosed(by, !isClosed, directory);
+    const restoreWinner = isClosed ? undefined : setValue(undefined, 'winner', null)(document);
+    return together([setClosed(by, !isClosed, directory), ...(restoreWinner ? [restoreWinner] : [])]);
   };
 
 export interface Closing {
@@ -121,3 +130,66 @@ export function readClosing(
   );
   return { by: personIn(by, directory).name, late: late.map(({ name }) => name) };
 }
+
+/** Also closes the poll. */
+export const chooseWinner = (by: PersonRef, answer: string, directory: Directory): Edit =>
+  together([setClosed(by, true, directory), setValue(undefined, 'winner', answer)]);
+
+/** A poll with all its replies and its outcome. */
+export interface PollResult extends Poll {
+  readonly description?: string;
+  readonly people?: readonly Respondent[];
+  readonly closedBy?: string | undefined;
+  /** Of a closed poll: the answer that was chosen, or else the only best one. */
+  readonly winner?: Answer | undefined;
+}
+
+export function readResult(document: Document, directory: Directory): Required<PollResult> {
+  const [poll, people] = [readPoll(document, directory), readRespondents(document, directory)];
+  const closedBy = readClosing(document, [], directory)?.by;
+  const description = textValue(document.root.get('description'), descriptionLengthMax);
+  if (closedBy === undefined) return { ...poll, description, people, closedBy, winner: undefined };
+  const stored = textValue(document.root.get('winner'), 100);
+  const chosen = twinKeys(document).get(stored) ?? stored;
+  const best = leadersOf({ ...poll, people });
+  return {
+    ...poll,
+    description,
+    people,
+    closedBy,
+    winner: poll.answers.find(({ key }) => key === chosen) ?? (best.length === 1 ? best[0] : undefined),
+  };
+}
+
+/** The best answers, by the votes that count. */
+export const leadersOf = ({ by, answers, undecided, people = [] }: PollResult): readonly Answer[] =>
+  by === 'tally'
+    ? []
+    : bestOf(
+        answers,
+        undecided.length === 0
+          ? people
+          : people.filter(one => [...one.replies.values()].filter(given => given === 'yes').length < 2),
+      );
+
+/** Without `voters`, as for a deleted answer, every yes counts. */
+export function answerFacts(
+  { people = [], winner }: PollResult,
+  { key, count, voters }: Pick<Answer, 'key' | 'count'> & Partial<Answer>,
+): AnswerFacts {
+  const namesOf = (given: Reply): string[] =>
+    people.filter(one => one.replies.get(key) === given).map(({ name }) => name);
+  return {
+    yes: voters?.map(({ name }) => name) ?? namesOf('yes'),
+    maybe: namesOf('maybe'),
+    no: namesOf('no'),
+    count,
+    isWinner: winner?.key === key,
+  };
+}
+
+/** Those who gave any reply to the answer with this key or, without one, to any answer. */
+export const partiesOf = (people: readonly Respondent[], key: string | undefined): Party[] =>
+  people
+    .filter(one => key === undefined || one.replies.has(key))
+    .map(({ deviceId, name }) => ({ id: deviceId, deviceId, name }));

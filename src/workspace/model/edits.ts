@@ -106,3 +106,20 @@ export function restoreNode(tree: DocumentTree, node: OpId, isNested: boolean): 
   });
   return true;
 }
+
+type TreeNode = { readonly tree: string; readonly id: OpId } | undefined;
+
+/** A value of a node or, without one, of the document. */
+export const valueOf = (document: Document, node: TreeNode, key: string): Value =>
+  (node ? document.tree(node.tree).get(node.id, key) : document.root.get(key)) ?? null;
+
+/** For strings, numbers and flags; null clears one. `expected`: changes it only if it still is that. */
+export const setValue =
+  (node: TreeNode, key: string, value: Value, expected?: Value): Edit =>
+  document => {
+    const before = valueOf(document, node, key);
+    if (before === value || (expected !== undefined && before !== expected)) return undefined;
+    if (node) document.tree(node.tree).set(node.id, key, value);
+    else document.root.set(key, value);
+    return setValue(node, key, before, value);
+  };

@@ -12,11 +12,10 @@ import { isId, type DeviceId } from '../../base/ids.ts';
 import type { OpId } from '../../crdt/context.ts';
 import type { Document } from '../../crdt/document/document.ts';
 import type { Value } from '../../crdt/value.ts';
-import { byTime, decodeSpan, encodeSpan, type Dated, type TimeSpan } from '../../ui/time-span.ts';
+import { byTime, decodeSpan, encodeSpan, type Dated, type TimeSpan, groupTwins } from '../../ui/time-span.ts';
 import { cleanTitle, keyOf } from '../../ui/values.ts';
 import { decodePerson, Directory, encodePerson, personIn, type PersonRef } from './people.ts';
 import { setMember, together, type Edit } from './edits.ts';
-import type { Party } from './agreed.ts';
 
 export const pollTree = 'answers';
 
@@ -26,6 +25,8 @@ export interface Answer {
   readonly title: string;
   /** Undefined: it is only text. */
   readonly when?: Dated | undefined;
+  /** Hidden nodes with the same date. Their votes count here. */
+  readonly twins?: readonly OpId[];
   /** Those whose vote counts. */
   readonly voters: readonly PersonRef[];
   /** The count of the tally. */
@@ -57,10 +58,28 @@ const chosenBy = (document: Document, deviceId: string): string[] =>
     .values()
     .filter(value => typeof value === 'string');
 
+/** The same date, added by two people while apart, is one answer: the first of its group. */
+function answerGroups(document: Document) {
+  const tree = nodes(document);
+  return groupTwins(
+    tree.children().map(id => {
+      const title = cleanTitle(tree.get(id, 'title'));
+      const when = decodeSpan(tree.get(id, 'when'), title);
+      return { id, key: keyOf(id), title, ...(when && { when }) };
+    }),
+  );
+}
+/** For the key of each hidden twin, that of the answer which shows. */
+export const twinKeys = (document: Document): ReadonlyMap<string, string> =>
+  new Map(
+    answerGroups(document).flatMap(([first, ...twins]) => twins.map(({ key }) => [key, first.key] as const)),
+  );
+
 /** One for each device that has chosen something. */
 export function readBallots(document: Document, directory: Directory): Ballot[] {
+  const shown = twinKeys(document);
   return (document.map('ballots').keys().filter(isId) as DeviceId[]).flatMap(deviceId => {
-    const chosen = chosenBy(document, deviceId);
+    const chosen = [...new Set(chosenBy(document, deviceId).map(key => shown.get(key) ?? key))];
     const { name, colour } = decodePerson(document.map('names').get(deviceId));
     const voter = directory.resolve({ deviceId, name: name || 'Someone', colour });
     return chosen.length === 0 ? [] : [{ voter, chosen }];
@@ -83,19 +102,15 @@ export function readPoll(document: Document, directory = new Directory()): Poll 
     if (several || chosen.length === 1) for (const key of chosen) voters.get(key)?.push(voter);
   const counts = document.map('counts');
   const counted = new Set(counts.keys());
-  const answers = ids.map((id): Answer => {
-    const key = keyOf(id);
-    const title = cleanTitle(tree.get(id, 'title'));
-    const when = decodeSpan(tree.get(id, 'when'), title);
-    return {
-      id,
-      key,
-      title,
-      ...(when && { when }),
-      voters: voters.get(key) ?? [],
-      count: counted.has(key) ? counts.counter(key).value : 0,
-    };
-  });
+  const answers = answerGroups(document).map(([first, ...twins]): Answer => ({
+    ...first,
+    ...(twins.length > 0 && { twins: twins.map(({ id }) => id) }),
+    voters: voters.get(first.key) ?? [],
+    count: [first, ...twins].reduce(
+      (sum, { key }) => sum + (counted.has(key) ? counts.counter(key).value : 0),
+      0,
+    ),
+  }));
   const by = document.root.get('by') === 'tally' ? 'tally' : 'votes';
   return { by, several, answers: answers.sort(byTime), voted: byPerson.size - undecided.length, undecided };
 }
@@ -157,9 +172,12 @@ export const vote =
   document => {
     const several = document.root.get('several') === true;
     const live = new Set(nodes(document).children().map(keyOf));
+    const shown = twinKeys(document);
     const held = directory
       .devicesOf(voter.deviceId)
-      .flatMap(device => chosenBy(document, device).map(key => ({ device, key })));
+      .flatMap(device =>
+        chosenBy(document, device).map(stored => ({ device, stored, key: shown.get(stored) ?? stored })),
+      );
     const has = held.some(({ key }) => key === answer);
     const takesBack = has && (several || held.every(({ key }) => key === answer || !live.has(key)));
     const removed = held.filter(({ key }) => (takesBack ? key === answer : !several && key !== answer));
@@ -167,7 +185,7 @@ export const vote =
     if (JSON.stringify(document.map('names').get(voter.deviceId)) !== JSON.stringify(name))
       document.map('names').set(voter.deviceId, name);
     return together([
-      ...removed.map(({ device, key }) => setMember(ballotOf(device), key, false)),
+      ...removed.map(({ device, stored }) => setMember(ballotOf(device), stored, false)),
       ...(has ? [] : [setMember(ballotOf(voter.deviceId), answer, true)]),
     ])(document);
   };
@@ -180,9 +198,3 @@ export const count =
     counter.add(amount);
     return count(answer, amount > 0 ? -1 : 1);
   };
-
-/** Those who chose the answer with this key or, without one, any answer. */
-export const partiesOf = (ballots: readonly Ballot[], key: string | undefined): Party[] =>
-  ballots
-    .filter(({ chosen }) => key === undefined || chosen.includes(key))
-    .map(({ voter: { deviceId, name } }) => ({ id: deviceId, deviceId, name }));

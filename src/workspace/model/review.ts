@@ -23,6 +23,8 @@ const entryTypes = [
   'shortened-title',
   /** `text` is a note of an older version that lost to a concurrent one. */
   'note',
+  /** `text` is the JSON of `[key, value, title]` of a field that lost to a concurrent write. */
+  'value',
   /** `author` worked on the target while someone else deleted it. */
   'deletion',
   /** `author` changed what the device `to` had booked or voted for; `text` says how. */
@@ -61,7 +63,7 @@ export function addToReview(catalogue: Document, entry: ReviewEntry): void {
   entries.set(key, [type, documentId, node?.tree ?? null, node ? keyOf(node.id) : null, text, author, to]);
 }
 
-export function closeEntry(catalogue: Document, { key, type }: ReviewEntry): void {
+export function closeEntry(catalogue: Document, { key, type }: Pick<ReviewEntry, 'key' | 'type'>): void {
   catalogue.map('review').delete(key);
   // A device that reads the log later finds the same loss again.
   if (type !== 'notice') catalogue.root.gSet('reviewed').add(key);

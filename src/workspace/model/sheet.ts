@@ -7,6 +7,8 @@ import {
   type Wish,
   type Bookable,
   type Decisions,
+  confirmedOf,
+  shownState,
 } from '../../bookings/booking-sheet.ts';
 import type { Party } from './agreed.ts';
 import { resourcesIn } from '../../bookings/dated-slots.ts';
@@ -15,6 +17,8 @@ import type { Values } from './session.ts';
 import { deleterOf } from './edits.ts';
 import type { Directory } from './people.ts';
 import type { Document } from '../../crdt/document/document.ts';
+import { isWaiting, readWaiters, type Waiter } from '../../bookings/waiting-list.ts';
+import type { SlotFacts } from './fields.ts';
 
 /** With people's present names. */
 export function readSheet(document: Document, documentId: DocumentId, directory: Directory): BookingSheet {
@@ -61,4 +65,34 @@ export function resourcesUsed(
   return [...documents, ...removed]
     .filter(({ kind }) => kind === 'bookings')
     .reduce((sum, { documentId }) => sum + resourcesIn(session.valuesOf(documentId).document), 0);
+}
+
+/** Those who are still in line, with their present names. */
+export const waitersIn = (
+  document: Document,
+  documentId: DocumentId,
+  group: Decisions,
+  directory: Directory,
+): Waiter[] =>
+  readWaiters(document, documentId)
+    .filter(waiter => isWaiting(document, waiter, group))
+    .map(waiter => ({ ...waiter, who: directory.resolve({ ...waiter, name: waiter.who }).name }));
+
+/** Returns a reader of who has, asks for and waits for a slot. */
+export function slotFacts(
+  { wishes }: BookingSheet,
+  waiters: readonly Waiter[],
+  group: Decisions,
+): (slot: Bookable) => SlotFacts {
+  const named = new Map(wishes.map(wish => [wish.name, wish]));
+  const open = wishes.filter(wish => isOpen(wish, group) && shownState(group, wish)?.type !== 'confirmed');
+  return slot => {
+    const namesOf = (all: readonly (Wish | Waiter)[]) =>
+      all.filter(({ resource }) => resource === slot.resource).map(({ who }) => who);
+    const booked = [...confirmedOf(group, slot, name => named.get(name))].map(
+      ([place, name]) =>
+        `${slot.kind === 'seats' ? `${String(place)} ` : ''}${named.get(name)?.who ?? 'Someone'}`,
+    );
+    return { places: slot.places, booked, requested: namesOf(open), waiting: namesOf(waiters) };
+  };
 }

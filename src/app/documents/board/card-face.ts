@@ -2,8 +2,11 @@
 import { fileLinks } from '../../../space/files/address.ts';
 import { html, nothing, type TemplateResult } from 'lit';
 import { viewerZone, wallTime } from '../../../ui/time-span.ts';
-import type { Board, Card } from '../../../workspace/model/board.ts';
+import { type Board, type Card, boardTree } from '../../../workspace/model/board.ts';
 import { words } from './words.ts';
+import { dayText } from '../dates/local-dates.ts';
+import type { Document } from '../../../crdt/document/document.ts';
+import { cleanTitle } from '../../../ui/values.ts';
 
 /** The face of a card shows its note as plain text. */
 export const withoutMarks = (note: string): string =>
@@ -15,14 +18,32 @@ export const withoutMarks = (note: string): string =>
 
 const zone = viewerZone();
 
-/** Its due date, and how many comments it has. */
-export function factsOf({ due, commentCount = 0 }: Card): { readonly said: string; readonly tone: string }[] {
-  const comments = commentCount === 0 ? [] : [{ said: words.comments(commentCount), tone: '' }];
-  if (due === undefined) return comments;
-  const today = wallTime(Date.now(), zone).date;
-  const day = wallTime(Date.parse(due), 'UTC').day.replace(` ${today.slice(0, 4)}`, '');
-  return [{ said: words.due(day, due < today), tone: due <= today ? 'pressing' : '' }, ...comments];
+const doneColumn = /^\P{L}*(?:done|finished|completed?|erledigt|fertig|terminé|fait|hecho)\P{L}*$/iu;
+
+interface Fact {
+  readonly said: string;
+  readonly tone: string;
 }
+
+/** A date is met if the card is marked as done, or is in a column that says so. */
+export function dueOf(document: Document, { id, due, isDone = false }: Card): Fact | undefined {
+  if (due === undefined) return undefined;
+  const tree = document.tree(boardTree);
+  const column = tree.spotOf(id)?.parent;
+  const today = wallTime(Date.now(), zone).date;
+  const day = dayText(due).replace(new RegExp(`(?<!de) ${today.slice(0, 4)}$`), '');
+  if (isDone || (typeof column === 'object' && doneColumn.test(cleanTitle(tree.get(column, 'title')))))
+    return { said: words.met(day), tone: 'met' };
+  if (due < today) return { said: words.due(day, true), tone: 'pressing overdue' };
+  return { said: words.due(due === today ? 'today' : day, false), tone: due === today ? 'pressing' : '' };
+}
+
+/** Its due date, and how many comments it has. */
+export const factsOf = (document: Document, card: Card): Fact[] =>
+  [
+    dueOf(document, card) ?? [],
+    card.commentCount ? { said: words.comments(card.commentCount), tone: '' } : [],
+  ].flat();
 
 export function archivedOf({ columns }: Board, open: (card: Card) => void): TemplateResult | typeof nothing {
   const archived = columns.flatMap(({ cards }) => cards.filter(({ isArchived }) => isArchived));

@@ -12,21 +12,21 @@ import {
   defaultColumns,
   type Board,
   type Card,
+  withComments,
+  isSamePerson,
 } from '../../../workspace/model/board.ts';
-import { directoryOf } from '../../people/directory.ts';
-import { readComments } from '../../../workspace/model/card-comments.ts';
+import { directoryOf, selfOf } from '../../people/directory.ts';
 import { contextOf } from './items.ts';
 import { boardAsMarkdown, boardTables } from '../../../workspace/export/board-export.ts';
+import { cardFields, searchable } from '../../../workspace/model/fields.ts';
+import { dueOf } from './card-face.ts';
+import type { Upcoming } from '../kind.ts';
 
 export { items } from './items.ts';
 
-const boardOf = (session: SpaceSession, documentId: DocumentId): Board =>
-  readBoard(session.valuesOf(documentId).document, undefined, contextOf(session, documentId));
-
-function commentReader(session: SpaceSession, documentId: DocumentId) {
-  const directory = directoryOf(session);
-  return ({ id, commentCount }: Card) =>
-    commentCount === undefined ? [] : readComments(session.valuesOf(documentId).document, id, directory);
+function boardOf(session: SpaceSession, documentId: DocumentId): Board {
+  const [{ document }, context] = [session.valuesOf(documentId), contextOf(session, documentId)];
+  return withComments(document, readBoard(document, undefined, context), context.directory);
 }
 
 export function begin(values: ValuesSession): void {
@@ -53,7 +53,6 @@ export const asTables = (session: SpaceSession, documentId: DocumentId): readonl
   boardTables(boardOf(session, documentId));
 
 export function asJson(session: SpaceSession, documentId: DocumentId): Readonly<Record<string, unknown>> {
-  const commentsOf = commentReader(session, documentId);
   const columns = boardOf(session, documentId).columns.map(column => ({
     title: column.title,
     cards: column.cards.map(card => ({
@@ -62,9 +61,10 @@ export function asJson(session: SpaceSession, documentId: DocumentId): Readonly<
       tags: card.tags,
       people: card.people.map(({ name }) => name),
       ...(card.due !== undefined && { due: card.due }),
+      ...(card.isDone === true && { done: true }),
       ...(card.isArchived === true && { archived: true }),
       ...(card.commentCount !== undefined && {
-        comments: commentsOf(card).map(({ by, wallMs, text }) => ({
+        comments: card.comments?.map(({ by, wallMs, text }) => ({
           name: by.name,
           at: new Date(wallMs).toISOString(),
           text,
@@ -76,21 +76,31 @@ export function asJson(session: SpaceSession, documentId: DocumentId): Readonly<
 }
 
 export function partsOf(session: SpaceSession, documentId: DocumentId): Part[] {
-  const commentsOf = commentReader(session, documentId);
   return boardOf(session, documentId).columns.flatMap(({ key, title, cards }) => [
     { key, from: 0, text: title },
     ...cards.map(card => ({
       key: card.key,
       from: 0,
-      text: [
-        card.title,
-        ...card.tags,
-        ...card.people.map(({ name }) => name),
-        card.note,
-        ...commentsOf(card).map(({ text }) => text),
-      ]
-        .filter(part => part !== '')
-        .join(' · '),
+      text: [card.title, ...searchable<Card>(cardFields, card)].join(' · '),
     })),
   ]);
+}
+
+/** Cards with a due date that are this person's, or nobody's. */
+export function upcoming(session: SpaceSession, documentId: DocumentId): Upcoming[] {
+  const [{ document }, self, directory] = [
+    session.valuesOf(documentId),
+    selfOf(session),
+    directoryOf(session),
+  ];
+  return readBoard(document)
+    .columns.flatMap(({ cards }) => cards)
+    .flatMap(card => {
+      const { key, title, people, due = '', isArchived = false } = card;
+      const state = dueOf(document, card);
+      const isMine = people.length === 0 || people.some(one => isSamePerson(one, self, directory));
+      return state && state.tone !== 'met' && isMine && !isArchived
+        ? { key, title, state: state.said, atMs: Date.parse(`${due}T00:00`) }
+        : [];
+    });
 }

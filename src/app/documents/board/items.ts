@@ -10,6 +10,7 @@ import { storedTitle } from '../stored-title.ts';
 import { readComments } from '../../../workspace/model/card-comments.ts';
 import { boardTree, cardReader, type BoardContext, type Card } from '../../../workspace/model/board.ts';
 import { words } from './words.ts';
+import { cardFields, searchable } from '../../../workspace/model/fields.ts';
 
 export const contextOf = (
   session: SpaceSession,
@@ -32,13 +33,12 @@ export const items: Items = {
     const inside = [...document.tree(boardTree).walk(node)].map(({ id }) => cardOf(id));
     const draft = draftOf(cardDraftId(documentId, node));
     const movedTo = document.tree(boardTree).get(node, 'movedTo');
-    const detailsOf = ({ id, key, tags, people, note, due = '' }: Card): string[] => [
-      ...tags,
-      ...people.map(({ name }) => name),
-      due,
-      note,
-      ...readComments(document, id, context.directory).map(({ text }) => text),
-      draftOf(`${documentId}/${key}/comment`),
+    const detailsOf = (card: Card): string[] => [
+      ...searchable<Card>(cardFields, {
+        ...card,
+        comments: readComments(document, card.id, context.directory),
+      }),
+      draftOf(`${documentId}/${card.key}/comment`),
     ];
     return [
       typeof movedTo === 'string' && isId(movedTo)

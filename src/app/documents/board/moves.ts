@@ -56,6 +56,8 @@ function contentOf(session: SpaceSession, { documentId, id }: CardRef) {
     due,
     isArchived,
     comments.map(({ text }) => text),
+    // Only if set, so that the hashes of earlier moves still match.
+    ...(card.isDone === true ? ['done'] : []),
   ];
   return {
     ...card,

@@ -24,6 +24,7 @@ export const words = {
   movedBy: (name: string): string => `${name} moved this`,
 
   due: (day: string, isOver: boolean): string => `${isOver ? 'Was due' : 'Due'} ${day}`,
+  met: (day: string): string => `Done · ${day}`,
   comments: (count: number): string => countOf(count, 'comment'),
   archived: (count: number): string => `Archived (${String(count)})`,
   movedTo: (board: string): string => `Moved to ${board === '' ? 'another board' : `“${board}”`}`,
@@ -62,6 +63,7 @@ export const words = {
     delete: 'Delete card',
     moved: 'Someone moved this card to another board.',
     due: 'Due',
+    done: 'Done',
     comments: 'Comments',
     comment: 'Comment',
     commentLike: 'Write a comment; @name tells someone',

@@ -6,7 +6,7 @@ export const styles = css`
     flex-wrap: wrap;
     align-items: center;
     gap: 8px;
-    margin: 4px 0 0 -8px;
+    margin: 8px 0 0;
     color: var(--ink-2);
     font-size: 14px;
   }
@@ -21,6 +21,13 @@ export const styles = css`
   .fact.pressing {
     color: var(--waiting);
     font-weight: 600;
+  }
+  .fact.overdue {
+    color: var(--broken);
+  }
+  .filter ws-menu {
+    border: 1px solid var(--line-control);
+    border-radius: var(--radius);
   }
   .archive button {
     flex: 1;

@@ -231,7 +231,7 @@ export class WsBoard extends DocumentScreen {
   }
 
   #card(card: Card, mover: Profile | undefined, isHeld: boolean, dropHere: boolean): TemplateResult {
-    const facts = factsOf(card);
+    const facts = factsOf(this.editing.values.document, card);
     const about = [
       card.title || words.untitled,
       ...card.tags,

@@ -172,4 +172,10 @@ export const styles = css`
       min-height: 44px;
     }
   }
+  .row input.done {
+    flex: none;
+    width: 20px;
+    margin: 0;
+    accent-color: var(--thread);
+  }
 `;

@@ -200,6 +200,15 @@ export class WsCard extends LitElement {
           }}
         />
       </label>
+      <label class="row" ?hidden=${card.due === undefined}
+        ><span>${words.done}</span>
+        <input
+          class="done"
+          type="checkbox"
+          ?disabled=${isReader}
+          .checked=${live(card.isDone === true)}
+          @change=${() => editing.apply(setCardValue(id, 'done', card.isDone !== true))}
+      /></label>
       ${commentsOf(editing, id, this.directory, isReader)}
       <div class="foot" ?hidden=${isReader}>
         <button type="button" class="button quiet" @click=${() => chooseFiles(files => this.#attach(files))}>

@@ -82,8 +82,5 @@ export function addForm(
           />`
     }
     <button type="submit" class="button">${words.add.add}</button>
-    <button type="button" class="button" @click=${() => void askSlots(host, editing, usual)}>
-      ${words.add.dates}
-    </button>
   </form>`;
 }

@@ -2,7 +2,7 @@
 import { resourcesMax } from '../../../base/limits.ts';
 import { placesMax, readBookings } from '../../../bookings/booking-sheet.ts';
 import { fitOf, slotEdits } from '../../../bookings/dated-slots.ts';
-import { datedTitle, type Dated } from '../../../ui/time-span.ts';
+import { type Dated, identityOf } from '../../../ui/time-span.ts';
 import type { SpaceSession } from '../../session/space-session.ts';
 import { readCatalogue } from '../../../workspace/model/catalogue.ts';
 import { resourcesUsed } from '../../../workspace/model/sheet.ts';
@@ -16,10 +16,9 @@ const usedIn = (session: SpaceSession): number =>
 /** One undo step. Dates that the sheet has already are left out. */
 export function addSlots(editing: Editing, dates: readonly Dated[], places: number): Promise<void> {
   const { session, values, documentId } = editing;
-  const sameOf = (when: Dated): string => `${String(when.startMs)} ${datedTitle(when)}`;
   const { bookables } = readBookings(values.document, documentId);
-  const known = new Set(bookables.flatMap(({ when }) => (when ? [sameOf(when)] : [])));
-  const fresh = dates.filter(when => !known.has(sameOf(when)));
+  const known = new Set(bookables.flatMap(({ when }) => (when ? [identityOf(when)] : [])));
+  const fresh = dates.filter(when => !known.has(identityOf(when)));
   const isPooled = fitOf(usedIn(session), fresh.length, places) === 'pooled';
   return editing.addAll(() => slotEdits(fresh, places, isPooled).forEach(edit => values.transact(edit)));
 }
@@ -34,6 +33,7 @@ export async function askSlots(
   const used = usedIn(editing.session);
   const answer = await chooseDates(host, {
     lines,
+    existing: readBookings(editing.values.document, editing.documentId).bookables,
     places: { usual, max: placesMax },
     warning: (count, places) =>
       ({

@@ -50,17 +50,27 @@ export const agendaStyles = css`
     min-width: 44px;
     font-size: 20px;
   }
+  .sheet:has(.week) {
+    max-width: none;
+  }
   .week {
-    display: grid;
-    grid-template-columns: repeat(7, minmax(0, 1fr));
-    gap: 4px;
+    display: flex;
+    flex-wrap: wrap;
+    align-items: start;
+    gap: 12px;
   }
   .week > div {
-    display: flex;
-    flex-direction: column;
+    display: grid;
+    flex: var(--columns) 1 calc(var(--columns) * 96px);
+    grid-template-columns: repeat(var(--columns), minmax(0, 1fr));
+    gap: 4px;
+  }
+  .week > div > div {
+    display: grid;
     gap: 4px;
   }
   .week h3 {
+    grid-column: 1 / -1;
     padding-bottom: 4px;
     border-bottom: 1px solid var(--line);
     color: var(--ink-3);
@@ -97,15 +107,8 @@ export const agendaStyles = css`
     box-shadow: 0 0 0 2px var(--thread);
   }
   @media (max-width: 699px) {
-    .week {
-      grid-template-columns: 1fr;
-    }
     .week > div {
-      flex-flow: row wrap;
-    }
-    .week h3 {
       flex-basis: 100%;
-      padding-top: 4px;
     }
   }
 `;

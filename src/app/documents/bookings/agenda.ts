@@ -6,11 +6,12 @@ import { html, nothing, type LitElement, type TemplateResult } from 'lit';
 import { repeat } from 'lit/directives/repeat.js';
 import type { Bookable } from '../../../bookings/booking-sheet.ts';
 import { bundled } from '../../../ui/bundles.ts';
-import { showSpan, viewerZone, wallTime, type ShownSpan, type TimeSpan } from '../../../ui/time-span.ts';
+import { viewerZone, wallTime, type ShownSpan, type TimeSpan } from '../../../ui/time-span.ts';
 import { reportUnloaded } from '../dates/dates.ts';
 import type { weekOf } from '../dates/series.ts';
 import { words } from './words.ts';
 import { isPast } from '../../../workspace/model/sheet.ts';
+import { localSpan, dayText } from '../dates/local-dates.ts';
 
 const zone = viewerZone();
 
@@ -18,7 +19,7 @@ const zone = viewerZone();
 const shownSpans = new Map<string, ShownSpan>();
 function shownOf(when: TimeSpan): ShownSpan {
   const key = [when.startMs, when.endMs, when.zone, when.isAllDay].join();
-  const shown = shownSpans.get(key) ?? showSpan(when, zone);
+  const shown = shownSpans.get(key) ?? localSpan(when, zone);
   shownSpans.set(key, shown);
   return shown;
 }
@@ -51,6 +52,9 @@ function daysOf(bookables: readonly Bookable[]): Map<string, Day> {
 }
 
 export interface AgendaView {
+  /** Shown beside the choice of view. */
+  readonly tools?: unknown;
+  readonly isMine?: (bookable: Bookable) => boolean;
   readonly line: (bookable: Bookable) => unknown;
   /** One word or two for a cell of the week. */
   readonly brief: (bookable: Bookable) => { readonly said: string; readonly state: 'free' | 'mine' | 'gone' };
@@ -59,6 +63,7 @@ export interface AgendaView {
 export class Agenda {
   readonly #host: LitElement;
   #showsPast = false;
+  #isMineOnly = false;
   /** Undefined: the list is shown. */
   #week: { readonly days: readonly string[]; readonly weekOf: typeof weekOf } | undefined;
   #chosen: string | undefined;
@@ -70,6 +75,7 @@ export class Agenda {
   /** Makes sure that the next update draws this line. */
   include(bookable: Bookable): void {
     this.#week = undefined;
+    this.#isMineOnly = false;
     this.#showsPast ||= isPast(bookable);
     this.#host.requestUpdate();
   }
@@ -84,7 +90,9 @@ export class Agenda {
     }
   }
 
-  render(bookables: readonly Bookable[], view: AgendaView): TemplateResult {
+  render(all: readonly Bookable[], view: AgendaView): TemplateResult {
+    const hasDates = all.some(({ when }) => when !== undefined);
+    const bookables = this.#isMineOnly && hasDates && view.isMine ? all.filter(view.isMine) : all;
     const nowMs = Date.now();
     const dated = bookables.filter(({ when }) => when !== undefined);
     const texts = bundled(
@@ -92,7 +100,7 @@ export class Agenda {
       58,
       view.line,
     );
-    if (dated.length === 0) return html`<div class="bookables">${texts}</div>`;
+
     const coming = dated.filter(one => !isPast(one, nowMs));
     const past = dated.filter(one => isPast(one, nowMs));
     const next = coming[0]?.when;
@@ -103,19 +111,43 @@ export class Agenda {
     const toWeek = () => void this.#showWeek((next ? shownOf(next) : wallTime(nowMs, zone)).date);
     const isWeek = this.#week !== undefined;
     return html`<div class="bookables">
-      ${texts}
       <div class="views">
-        <span
-          >${dated.some(({ when }) => when && shownOf(when).elsewhere !== '') ? words.agenda.ownTime(zone) : nothing}</span
-        >
-        <button type="button" class="button quiet" aria-pressed=${isWeek ? 'false' : 'true'} @click=${toList}>
-          ${words.agenda.list}
-        </button>
-        <button type="button" class="button quiet" aria-pressed=${isWeek ? 'true' : 'false'} @click=${toWeek}>
-          ${words.agenda.week}
-        </button>
+        ${view.tools}<span></span>
+        <div ?hidden=${!hasDates}>
+          <button
+            type="button"
+            class="button quiet"
+            ?hidden=${!view.isMine}
+            aria-pressed=${this.#isMineOnly ? 'true' : 'false'}
+            @click=${() => {
+              this.#isMineOnly = !this.#isMineOnly;
+              this.#host.requestUpdate();
+            }}
+          >
+            ${words.agenda.mine}
+          </button>
+          <button
+            type="button"
+            class="button quiet"
+            aria-pressed=${isWeek ? 'false' : 'true'}
+            @click=${toList}
+          >
+            ${words.agenda.list}
+          </button>
+          <button
+            type="button"
+            class="button quiet"
+            aria-pressed=${isWeek ? 'true' : 'false'}
+            @click=${toWeek}
+          >
+            ${words.agenda.week}
+          </button>
+        </div>
       </div>
-      ${this.#week ? this.#grid(this.#week.days, dated, view) : html`${this.#past(past, view)}${list(coming, view)}`}
+      ${dated.some(({ when }) => when && shownOf(when).elsewhere !== '') ? html`<p class="promise">${words.agenda.ownTime(zone)}</p>` : nothing}
+      ${hasDates && bookables.length === 0 ? html`<p class="promise">${words.agenda.noneMine}</p>` : nothing}
+      ${texts}
+      ${this.#week && hasDates ? this.#grid(this.#week.days, dated, view) : html`${this.#past(past, view)}${list(coming, view)}`}
     </div>`;
   }
 
@@ -134,7 +166,7 @@ export class Agenda {
   #grid(week: readonly string[], dated: readonly Bookable[], view: AgendaView): TemplateResult {
     const days = daysOf(dated);
     const [monday = '', sunday = ''] = [week[0], week.at(-1)];
-    const nameOf = (date: string): string => wallTime(Date.parse(date), 'UTC').day;
+    const busy = week.flatMap(date => days.get(date) ?? []);
     const chosen = week.flatMap(date => days.get(date)?.lines ?? []).find(({ key }) => key === this.#chosen);
     const turn = (weeks: number, label: string, sign: string) =>
       html`<button
@@ -165,17 +197,11 @@ export class Agenda {
     };
     return html`<div class="turn">
         ${turn(-1, words.agenda.before, '‹')}
-        <h2 aria-live="polite">${nameOf(monday).slice(4)} – ${nameOf(sunday).slice(4)}</h2>
+        <h2 aria-live="polite">${dayText(monday)} – ${dayText(sunday)}</h2>
         ${turn(1, words.agenda.after, '›')}
       </div>
       <div class="week">
-        ${week.map(
-          date =>
-            html`<div role="group" aria-label=${nameOf(date)}>
-              <h3>${nameOf(date).split(' ', 2).join(' ')}</h3>
-              ${days.get(date)?.lines.map(cell)}
-            </div>`,
-        )}
+        ${busy.length === 0 ? html`<p class="promise">${words.agenda.empty}</p>` : busy.map(day => dayGrid(day, cell))}
       </div>
       ${chosen && list([chosen], view)}`;
   }
@@ -191,3 +217,19 @@ const list = (bookables: readonly Bookable[], { line }: AgendaView): unknown =>
         ${bundled(lines, 58, line)}
       </div>`,
   );
+
+/** More names than these are no courts or rooms, and share one column. */
+const columnsMax = 6;
+
+/** A column for each name, such as a court, and a row for each start. */
+function dayGrid({ name, lines }: Day, cell: (bookable: Bookable) => TemplateResult): TemplateResult {
+  const labels = [...new Set(lines.map(({ when }) => when?.label ?? ''))].sort((a, b) =>
+    a.localeCompare(b, undefined, { numeric: true }),
+  );
+  const starts = [...new Set(lines.map(({ when }) => when?.startMs))];
+  const columns = labels.length <= columnsMax && starts.length < lines.length ? labels : [undefined];
+  return html`<div role="group" aria-label=${name} .style=${`--columns: ${String(columns.length)}`}>
+    <h3>${name}</h3>
+    ${starts.map(start => columns.map(label => html`<div>${lines.filter(({ when }) => when?.startMs === start && (label === undefined || when?.label === label)).map(cell)}</div>`))}
+  </div>`;
+}

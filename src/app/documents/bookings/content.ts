@@ -3,18 +3,23 @@ import type { Part } from '../search-parts.ts';
 import type { SpaceSession } from '../../session/space-session.ts';
 import { words } from './words.ts';
 import { literal } from '../../../workspace/export/literal.ts';
-import type { Table } from '../../../workspace/export/tables.ts';
-import { addBookable, confirmedOf } from '../../../bookings/booking-sheet.ts';
+import { type Table, markdownTable } from '../../../workspace/export/tables.ts';
+import { addBookable, confirmedOf, shownState } from '../../../bookings/booking-sheet.ts';
 import { slotEdits } from '../../../bookings/dated-slots.ts';
 import { spanAsJson } from '../dates/json.ts';
 import { askedWords, requestsOf, seatOf } from './requests.ts';
-import { sheetOf } from './items.ts';
+import { sheetOf, factsOn, waitersOn } from './items.ts';
 import {
   bookingsAsMarkdown,
   type Taking,
   takingsOf,
   sheetTables,
 } from '../../../workspace/export/sheet-export.ts';
+import { slotFields, searchable, columnsOf } from '../../../workspace/model/fields.ts';
+import { shownTitle } from '../dates/local-dates.ts';
+import type { Upcoming } from '../kind.ts';
+import { isOpen, isPast } from '../../../workspace/model/sheet.ts';
+import { limitOf, setLimit } from '../../../workspace/model/allowance.ts';
 
 export { items } from './items.ts';
 
@@ -25,6 +30,7 @@ export function begin(): void {
 export function copy(session: SpaceSession, from: DocumentId, to: DocumentId): void {
   const { bookables } = sheetOf(session, from);
   const values = session.valuesOf(to);
+  values.transact(setLimit(limitOf(session.valuesOf(from).document)));
   const pooled = bookables.flatMap(({ pool, when }) => (pool && when) ?? []);
   for (const one of bookables)
     if (!one.pool || !one.when) values.transact(document => void addBookable(document, one));
@@ -40,8 +46,11 @@ export function asMarkdown(session: SpaceSession, documentId: DocumentId, title:
     return `${[`# ${literal(title)}`, '', ...lines].join('\n')}\n`;
   }
   const wished = new Map(sheet.wishes.map(wish => [wish.name, wish]));
-  return bookingsAsMarkdown(title, sheet, bookable =>
-    confirmedOf(session.group, bookable, name => wished.get(name)),
+  return bookingsAsMarkdown(
+    title,
+    sheet,
+    bookable => confirmedOf(session.group, bookable, name => wished.get(name)),
+    factsOn(session, documentId, sheet),
   );
 }
 export function asTables(session: SpaceSession, documentId: DocumentId): readonly Table[] {
@@ -52,12 +61,17 @@ export function asTables(session: SpaceSession, documentId: DocumentId): readonl
       return [bookable.title, seatOf(bookable, wish), wish.who, asked];
     }),
   );
-  const [free, bookings] = sheetTables(sheet, session.group);
+  const [free, bookings] = sheetTables(
+    sheet,
+    session.group,
+    session.isReader ? undefined : factsOn(session, documentId, sheet),
+  );
   return [free, ...(session.isReader ? [{ ...words.reader.table, rows: requests }] : []), bookings];
 }
 
 export function asJson(session: SpaceSession, documentId: DocumentId): Readonly<Record<string, unknown>> {
   const sheet = sheetOf(session, documentId);
+  const factsOf = factsOn(session, documentId, sheet);
   const bookings = requestsOf(sheet, session.group).map(({ bookable, wishes }) => {
     const { title, kind, places } = bookable;
     const takings = takingsOf(session.group, sheet, bookable);
@@ -72,14 +86,71 @@ export function asJson(session: SpaceSession, documentId: DocumentId): Readonly<
     const requests = wishes.map(wish => ({ place: seatOf(bookable, wish), name: wish.who }));
     // A reader does not learn what is held: those are among the requests.
     const open = session.isReader ? { requests } : { held: those('held') };
-    return { title, kind, places, ...spanAsJson(bookable.when), confirmed: those('confirmed'), ...open };
+    const { requested, waiting } = factsOf(bookable);
+    return {
+      title,
+      kind,
+      places,
+      ...spanAsJson(bookable.when),
+      confirmed: those('confirmed'),
+      ...open,
+      ...(requested.length > 0 && !session.isReader && { requested }),
+      ...(waiting.length > 0 && { waiting }),
+    };
   });
   return { bookings };
 }
 
 export function partsOf(session: SpaceSession, documentId: DocumentId): Part[] {
-  return requestsOf(sheetOf(session, documentId), session.group).map(({ bookable, owners, wishes }) => {
-    const names = new Set([...owners, ...wishes].map(({ who }) => who));
-    return { key: bookable.key, from: 0, text: [bookable.title, ...names].join(' · ') };
+  const sheet = sheetOf(session, documentId);
+  const factsOf = factsOn(session, documentId, sheet);
+  return sheet.bookables.map(slot => ({
+    key: slot.key,
+    from: 0,
+    text: [slot.title, ...searchable(slotFields, factsOf(slot))].join(' · '),
+  }));
+}
+
+/** A grid, in which a free slot has an empty cell to write in. */
+export function asPaper(session: SpaceSession, documentId: DocumentId, title: string): string {
+  const sheet = sheetOf(session, documentId);
+  const factsOf = factsOn(session, documentId, sheet);
+  const { head, cells } = columnsOf(slotFields, sheet.bookables.map(factsOf), ['Booked by']);
+  const rows = sheet.bookables.map(slot => [shownTitle(slot), ...cells(factsOf(slot))]);
+  const limit = limitOf(session.valuesOf(documentId).document);
+  return [
+    `# ${literal(title)}`,
+    limit === 0 ? '' : words.limit.line(limit, limit),
+    '',
+    ...markdownTable({ head: ['What', ...head], rows }),
+  ].join('\n');
+}
+
+/** This person's bookings, requests and places in line. Those without a date come last. */
+export function upcoming(session: SpaceSession, documentId: DocumentId): Upcoming[] {
+  const [{ bookables, wishes }, { group }] = [sheetOf(session, documentId), session];
+  const own = session.devicesOfPerson(session.deviceId);
+  const claims = [
+    ...waitersOn(session, documentId).map(one => ({ ...one, state: words.states.waiting })),
+    ...wishes
+      .filter(wish => isOpen(wish, group))
+      .map(one => ({
+        ...one,
+        state: words.states[shownState(group, one)?.type === 'confirmed' ? 'confirmed' : 'requested'],
+      })),
+  ];
+  const states = new Map(
+    claims.filter(({ deviceId }) => own.includes(deviceId)).map(({ resource, state }) => [resource, state]),
+  );
+  return bookables.flatMap(slot => {
+    const state = states.get(slot.resource);
+    return state === undefined || isPast(slot)
+      ? []
+      : {
+          key: slot.key,
+          title: shownTitle(slot),
+          state,
+          atMs: slot.when?.startMs ?? Number.MAX_SAFE_INTEGER,
+        };
   });
 }

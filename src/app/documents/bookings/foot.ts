@@ -1,9 +1,8 @@
-/** The foot of a sheet: its count, its options, and, folded away, how bookings are confirmed. */
+/** The foot of a sheet: its count and, folded away, how bookings are confirmed. */
 import { html, nothing, type LitElement, type TemplateResult } from 'lit';
 import type { DeviceId } from '../../../base/ids.ts';
 import { placesMax, type BookingSheet } from '../../../bookings/booking-sheet.ts';
 import { decidingWords, wouldCopyHelp, type DecidingWords } from '../../../bookings/booking-words.ts';
-import { icons } from '../../../ui/all-icons.ts';
 import { askFor } from '../../../ui/ask.ts';
 import type { MenuItem } from '../../../ui/ws-menu.ts';
 import { nameOfDevice } from '../../people/device-name.ts';
@@ -16,6 +15,15 @@ import { calendarItems } from './calendar.ts';
 import type { Wishes } from './line.ts';
 import { awaySinceMs, quietSinceMs, takeOverFrom } from './take-over.ts';
 import { words } from './words.ts';
+import { throughMailbox } from './through-mailbox.ts';
+
+/** Only a device that has never met the group needs it. The code that knows is loaded for the next update. */
+export function founderName(session: SpaceSession): string | undefined {
+  if (session.group.view()?.state !== 'none') return undefined;
+  const state = session.lockState();
+  if (state === undefined) session.locks().catch(() => undefined);
+  return state?.founder && nameOfDevice(session, state.founder);
+}
 
 /** `isUrgent`: it changes what a click does, so it stands above the sheet. */
 export function decidingOf(session: SpaceSession): DecidingWords & { readonly isUrgent: boolean } {
@@ -23,7 +31,7 @@ export function decidingOf(session: SpaceSession): DecidingWords & { readonly is
   const view = group.view();
   if (group.isRestored && view?.state === 'none') return { tone: 'calm', ...words.restored, isUrgent: true };
   const nameOf = (deviceId: DeviceId) => nameOfDevice(session, deviceId);
-  const said = decidingWords(view, nameOf, deviceId => needsLink(session, deviceId));
+  const said = decidingWords(view, nameOf, deviceId => needsLink(session, deviceId), founderName(session));
   const isUrgent = said.tone === 'waiting';
   const isOffline = isUrgent && view?.isPaused !== true && session.status().pill.type === 'offline';
   return { ...said, ...(isOffline && words.offline), isUrgent };
@@ -48,8 +56,9 @@ export const optionsOf = (
   editing: Editing,
   sheet: BookingSheet,
   wishes: Wishes,
+  isOrganising: boolean,
 ): MenuItem[] => [
-  { label: words.limit.menu, run: () => void askLimit(editing) },
+  ...(isOrganising ? [{ label: words.limit.menu, run: () => void askLimit(editing) }] : []),
   ...calendarItems(host, editing.session, editing.title().read(), sheet, wishes),
 ];
 
@@ -59,7 +68,6 @@ export function footOf(
   sheet: BookingSheet,
   wishes: Wishes,
   deciding: ReturnType<typeof decidingOf>,
-  options: () => MenuItem[],
 ): TemplateResult {
   const { session } = editing;
   const { group } = session;
@@ -77,11 +85,10 @@ export function footOf(
   return html`<div class="foot">
     <div class="sum">
       <span>${words.booked(booked)}</span>
-      <ws-menu label=${words.options} .items=${options}>${icons.settings}</ws-menu>
     </div>
     <details class="how">
       <summary>${words.how}</summary>
-      ${deciding.isUrgent ? nothing : decidingLine(deciding)}
+      ${deciding.isUrgent ? nothing : decidingLine(deciding)} ${throughMailbox(session, view)}
       <p>${words.enforced}</p>
       ${wouldCopyHelp(view) ? html`<p>${words.alwaysOn} <a href=${settingsHref}>${words.settings}</a>.</p>` : nothing}
       ${booked === 0 ? nothing : html`<p>${words.howToRelease}</p>`}

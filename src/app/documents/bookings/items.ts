@@ -1,12 +1,14 @@
 import type { DocumentId } from '../../../base/ids.ts';
-import { sheetTree, type BookingSheet } from '../../../bookings/booking-sheet.ts';
+import { sheetTree, type BookingSheet, wishesFor } from '../../../bookings/booking-sheet.ts';
 import { keyOf } from '../../../ui/values.ts';
 import { directoryOf } from '../../people/directory.ts';
 import type { SpaceSession } from '../../session/space-session.ts';
 import type { Party } from '../../../workspace/model/agreed.ts';
 import type { Items } from '../kind.ts';
 import { words } from './words.ts';
-import { readSheet, partiesOf } from '../../../workspace/model/sheet.ts';
+import { readSheet, partiesOf, slotFacts, waitersIn } from '../../../workspace/model/sheet.ts';
+import { slotFields, describe } from '../../../workspace/model/fields.ts';
+import { nodeOf } from '../../../workspace/model/edits.ts';
 
 /** The sheet, with people's present names. */
 export function sheetOf(
@@ -17,19 +19,33 @@ export function sheetOf(
   return readSheet(session.valuesOf(documentId).document, documentId, directory);
 }
 
+export const waitersOn = (session: SpaceSession, documentId: DocumentId) =>
+  waitersIn(session.valuesOf(documentId).document, documentId, session.group, directoryOf(session));
+
+export const factsOn = (session: SpaceSession, documentId: DocumentId, sheet: BookingSheet) =>
+  slotFacts(sheet, waitersOn(session, documentId), session.group);
+
+/** Reads no other slots, since a series asks for each of its own. */
 function parties(session: SpaceSession, documentId: DocumentId, key: string | undefined): Party[] {
-  const { wishes } = sheetOf(session, documentId);
-  return partiesOf(
-    wishes.filter(({ resource }) => key === undefined || resource.endsWith(`/${key}`)),
-    session.group,
+  const [{ document }, directory] = [session.valuesOf(documentId), directoryOf(session)];
+  const waiters = waitersIn(document, documentId, session.group, directory).filter(
+    ({ resource }) => key === undefined || resource.endsWith(`/${key}`),
   );
+  return [
+    ...partiesOf(wishesFor(document, documentId, nodeOf(key)), session.group).map(party => ({
+      ...party,
+      name: directory.resolve({ ...party, colour: 1 }).name,
+    })),
+    ...waiters.map(({ name, deviceId, who }) => ({ id: name, deviceId, name: who })),
+  ];
 }
 
 export const items: Items = {
   tree: sheetTree,
   agreed: { verb: words.verb, parties },
   contents(session, documentId, node) {
-    const names = new Set(parties(session, documentId, keyOf(node)).map(({ name }) => name));
-    return names.size === 0 ? [] : [words.bookedBy([...names])];
+    const sheet = sheetOf(session, documentId);
+    const slot = [...sheet.deleted, ...sheet.bookables].find(({ key }) => key === keyOf(node));
+    return slot ? describe(slotFields, factsOn(session, documentId, sheet)(slot)) : [];
   },
 };

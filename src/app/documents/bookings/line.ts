@@ -101,6 +101,14 @@ export class Wishes {
     return confirmedOf(group, bookable, name => this.#named.get(name));
   }
 
+  /** Who has booked a twin of it, if it is booked too. */
+  clashesWith(bookable: Bookable, group: GroupSession): readonly string[] {
+    if (bookable.rivals === undefined || this.confirmedOf(bookable, group).size === 0) return [];
+    return bookable.rivals
+      .flatMap(resource => this.#bookables.get(resource) ?? [])
+      .flatMap(twin => [...this.confirmedOf(twin, group).values()].flatMap(name => this.whoOf(name) ?? []));
+  }
+
   /** Since when someone waits for an answer. */
   waitingSinceMs(group: GroupSession | undefined): number | undefined {
     for (const wish of this.#named.values())
@@ -146,7 +154,20 @@ export class Wishes {
       asked: own
         .filter(wish => isOpen(wish, group) && !isOver(wish.name, group, view))
         .map(({ place }) => place),
-      wishes: own.flatMap(wish => this.#wordsOf(wish, group, view, next)),
+      // A refusal is out of date once the person has moved up.
+      wishes: own
+        .filter(
+          ({ name, place }) =>
+            group?.wish(name)?.type !== 'taken' ||
+            !owners.some(
+              one =>
+                one.isMine &&
+                (one.place === place ||
+                  ((this.#named.get(one.name)?.wallMs ?? 0) > (this.#named.get(name)?.wallMs ?? 0) &&
+                    place === 0)),
+            ),
+        )
+        .flatMap(wish => this.#wordsOf(wish, group, view, next)),
       others: [...(group?.tracesOf(all) ?? []), ...this.#othersOf(all, bookable, group, view)],
     };
   }

@@ -19,7 +19,7 @@ export const words = {
     title: 'Add what can be booked',
     placeholder: 'Add a time, a room, a table…',
     kind: 'How it is booked',
-    kinds: { slot: 'One booking', seats: 'Numbered seats', tickets: 'Tickets' },
+    kinds: { slot: 'One booking', seats: 'Numbered seats', tickets: 'Places' },
     howMany: 'How many',
     add: 'Add',
     dates: 'Dates…',
@@ -33,6 +33,9 @@ export const words = {
   agenda: {
     list: 'List',
     week: 'Week',
+    mine: 'Mine',
+    noneMine: 'You have no bookings here.',
+    empty: 'Nothing this week.',
     before: 'Previous week',
     after: 'Next week',
     free: 'Free',
@@ -70,11 +73,15 @@ export const words = {
   more: (title: string): string => `${title}: more`,
   hold: 'Hold it for now',
   holdOne: 'Hold one for now',
-  rename: 'Rename',
+
   bookable: 'What can be booked',
   onePlaceMore: 'Add one more',
   release: 'Release…',
-  delete: 'Delete',
+  placesFixed: (title: string, places: number): string =>
+    `People have booked “${title}”, so it keeps its ${countOf(places, 'place')}. Delete it and add it again, or ask them to cancel first.`,
+  clash: (names: string): string =>
+    `Clash: this time was added twice, and is also booked by ${names}. One of you should cancel.`,
+  states: { confirmed: 'Confirmed', requested: 'Requested', waiting: 'On the waiting list' },
 
   yours: 'Yours',
   heldForYou: 'Held for you',
@@ -112,8 +119,8 @@ export const words = {
 
   left: (left: number, all: number, elsewhere: number): string =>
     `${String(left)} of ${String(all)} left${elsewhere === 0 ? '' : `, ${String(elsewhere)} on other devices`}`,
-  take: 'Take one',
-  takeOne: (title: string): string => `Take one: ${title}`,
+  take: 'Sign up',
+  takeOne: (title: string): string => `Sign up: ${title}`,
   full: 'Limit reached',
 
   reader: {

@@ -24,7 +24,7 @@ export const styles = css`
     line-height: 20px;
   }
   .bookables {
-    margin: 20px 0 4px;
+    margin: 12px 0 4px;
   }
   .bookables ul {
     display: flex;
@@ -57,6 +57,9 @@ export const styles = css`
     overflow-wrap: anywhere;
     font-size: 15px;
     line-height: 20px;
+  }
+  .book:enabled {
+    color: var(--thread);
   }
   .owner {
     display: flex;

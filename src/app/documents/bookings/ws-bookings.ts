@@ -10,10 +10,10 @@ import type { DeviceId } from '../../../base/ids.ts';
 import type { Document } from '../../../crdt/document/document.ts';
 import { addForm } from './add-form.ts';
 import { Agenda, titleOf } from './agenda.ts';
-import { isPast, partiesOf } from '../../../workspace/model/sheet.ts';
+import { isPast, partiesOf, isOpen } from '../../../workspace/model/sheet.ts';
 import { agendaStyles } from './agenda.styles.ts';
 import { allowanceOf } from '../../../workspace/model/allowance.ts';
-import { decidingLine, decidingOf, footOf, optionsOf } from './foot.ts';
+import { decidingLine, decidingOf, footOf, optionsOf, founderName } from './foot.ts';
 import { holdersOf, joinButton, joinItems, waitersOf, type Standing } from './people-of-line.ts';
 import { conflictsOf } from './take-over.ts';
 import { listed, nextWords, noRoomWords, type WishWords } from '../../../bookings/booking-words.ts';
@@ -34,7 +34,6 @@ import {
   type BookingSheet,
 } from '../../../bookings/booking-sheet.ts';
 import { briefOf, readersSheet } from './readers-sheet.ts';
-import { throughMailbox } from './through-mailbox.ts';
 import { Selection, type Chosen } from './selection.ts';
 import { deletedOf } from './deleting.ts';
 import { Wishes, type Line, type OwnWish } from './line.ts';
@@ -57,6 +56,9 @@ import type { Edit } from '../../../workspace/model/edits.ts';
 import { items, sheetOf } from './items.ts';
 import '../../people/ws-avatar.ts';
 import '../../../ui/ws-menu.ts';
+import { editItems } from '../dates/dates.ts';
+import { placesOf } from './places.ts';
+import { askSlots } from './add-slots.ts';
 
 const acts: Readonly<Record<WishWords['actions'][number], (document: Document, wish: string) => void>> = {
   confirm: confirmWish,
@@ -82,7 +84,7 @@ export class WsBookings extends DocumentScreen {
   readonly #deciding = new GroupController(this);
   readonly #selection = new Selection(this);
   readonly #agenda = new Agenda(this);
-  readonly #options = () => optionsOf(this, this.editing, this.#sheet, this.#wishes);
+  readonly #options = () => optionsOf(this, this.editing, this.#sheet, this.#wishes, this.isOrganising);
 
   private get group(): GroupSession {
     return this.session.group;
@@ -177,7 +179,7 @@ export class WsBookings extends DocumentScreen {
     const { bookable, owners, hasRoom } = line;
     const { kind, places } = bookable;
     const releasable = owners.filter(({ isReleasable }) => isReleasable);
-    const entries = [
+    const entries = () => [
       // Of numbered places any that is free; which, is said when it is held.
       {
         label: kind === 'slot' ? words.hold : words.holdOne,
@@ -185,8 +187,8 @@ export class WsBookings extends DocumentScreen {
         run: () => this.#wish(bookable, kind === 'slot' ? 1 : 0, true),
       },
       ...joinItems(this.editing, line, standing),
-      { label: words.rename, run: () => void this.rename(bookable.id) },
-      ...(kind === 'slot' || places >= placesMax
+
+      ...(kind === 'slot' || places >= placesMax || !this.isOrganising
         ? []
         : [
             {
@@ -197,11 +199,19 @@ export class WsBookings extends DocumentScreen {
       ...(releasable.length === 0
         ? []
         : [{ label: words.release, run: () => this.#release(bookable, releasable) }]),
-      {
-        label: words.delete,
-        removes: true,
-        run: () => void this.editing.delete(bookable.id),
-      },
+      ...(this.isOrganising
+        ? editItems(
+            this,
+            {
+              editing: this.editing,
+              item: bookable,
+              items: this.#sheet.bookables,
+              nameLabel: words.bookable,
+              places: placesOf(this.editing, bookable),
+            },
+            () => void this.rename(bookable.id),
+          )
+        : []),
     ];
     return html`<ws-menu label=${words.more(bookable.title)} .items=${entries}>${icons.more}</ws-menu>`;
   }
@@ -224,7 +234,7 @@ export class WsBookings extends DocumentScreen {
     if (asked.length > 0 || isAwaited || isPast(bookable)) return nothing;
     return html`<button
       type="button"
-      class="button primary"
+      class="button book"
       aria-label=${words.bookOne(bookable.title)}
       ?disabled=${!hasRoom}
       @click=${() => this.#wish(bookable, 1)}
@@ -267,7 +277,7 @@ export class WsBookings extends DocumentScreen {
     return html`<span class="left">${words.left(left, bookable.places, kept)}</span>
       <button
         type="button"
-        class="button primary"
+        class="button book"
         aria-label=${words.takeOne(bookable.title)}
         ?disabled=${left === 0 || !hasRoom}
         @click=${() => this.#take(bookable)}
@@ -339,18 +349,26 @@ export class WsBookings extends DocumentScreen {
   #traces(bookable?: Bookable): readonly string[] {
     const wishes = bookable === undefined ? this.#sheet.wishes : this.#wishes.for(bookable);
     const { document } = this.editing.values;
+    const clashing = bookable ? this.#wishes.clashesWith(bookable, this.group) : [];
     return tracesOf(
       document,
       bookable ?? { title: this.name },
       partiesOf(wishes, this.group),
       words.verb,
       this.viewer,
-    );
+    ).concat(clashing.length > 0 ? words.clash(listed(clashing)) : []);
   }
 
   override render(): TemplateResult {
-    const title = html`${this.titleField(words.sheetName, words.placeholder)}
-    ${this.#traces().map(trace => html`<p class="trace">${trace}</p>`)}`;
+    const hasOptions =
+      this.isOrganising || (!this.isReader && this.#sheet.bookables.some(({ when }) => when));
+    const title = html`<div class="top">
+        ${this.titleField(words.sheetName, words.placeholder)}${this.editToggle()}
+        <ws-menu ?hidden=${!hasOptions} label=${words.options} .items=${this.#options}
+          >${icons.settings}</ws-menu
+        >
+      </div>
+      ${this.#traces().map(trace => html`<p class="trace">${trace}</p>`)}`;
     if (this.isReader) return readersSheet(title, this.#sheet, this.group, this.#agenda);
     const { editing, group, documentId } = this;
     const { document } = editing.values;
@@ -360,18 +378,26 @@ export class WsBookings extends DocumentScreen {
     const conflicts = conflictsIn(document, documentId, view?.conflicts ?? [], resource =>
       group.owners(resource),
     );
-    const next = nextWords(view, deviceId => nameOfDevice(this.session, deviceId));
+    const next = nextWords(view, deviceId => nameOfDevice(this.session, deviceId), founderName(this.session));
     const { limit, left, over, waiting } = allowanceOf(document, documentId, this.#sheet, group, this.viewer);
     const lineOf = (bookable: Bookable): Line => this.#wishes.lineOf(bookable, group, view, next);
     return html`<div class="sheet">
       ${title}
       <div role="status">${deciding.isUrgent ? decidingLine(deciding) : nothing}</div>
-      ${throughMailbox(this.session, view)}
+
       ${limit === 0 ? nothing : html`<p class="promise">${words.limit.line(limit, left)}</p>`}
       ${over.map(({ who, count }) => html`<p class="trace">${words.limit.over(who, count)}</p>`)}
       ${this.namePrompt(words.bookAs, bookables.length > 0)}
       ${group.hasRoom('') ? nothing : html`<p class="full">${noRoomWords}</p>`}
       ${this.#agenda.render(bookables, {
+        tools: this.isOrganising
+          ? html`<button type="button" class="button" @click=${() => void askSlots(this, editing, 1)}>
+              ${words.add.dates}
+            </button>`
+          : undefined,
+        isMine: bookable =>
+          this.#wishes.for(bookable).some(wish => this.#wishes.isMine(wish.name) && isOpen(wish, group)) ||
+          waiting.get(bookable.resource)?.some(({ isMine }) => isMine) === true,
         brief: bookable => briefOf(bookable, lineOf(bookable).owners),
         line: bookable => {
           const [line, traces] = [lineOf(bookable), this.#traces(bookable)];
@@ -388,10 +414,10 @@ export class WsBookings extends DocumentScreen {
         },
       })}
       ${this.#selection.bar(bookables, left, chosen => editing.apply(this.#asking(chosen)))}
-      ${addForm(this, editing, this.kind, kind => (this.kind = kind))}
+      ${this.isOrganising ? addForm(this, editing, this.kind, kind => (this.kind = kind)) : nothing}
       ${deletedOf(this.#sheet, this.#wishes, group, editing)}
       ${conflictsOf(conflicts, conflicts.length === 0 ? [] : readBookables(document, documentId), name => this.#wishes.whoOf(name))}
-      ${footOf(this, editing, this.#sheet, this.#wishes, deciding, this.#options)} ${this.deletedItems()}
+      ${footOf(this, editing, this.#sheet, this.#wishes, deciding)} ${this.deletedItems()}
     </div>`;
   }
 }

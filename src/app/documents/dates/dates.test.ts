@@ -2,8 +2,9 @@ import { describe, expect, test } from 'vitest';
 import { datedTitle, decodeSpan, encodeSpan, showSpan, type Dated } from '../../../ui/time-span.ts';
 import { readCalendar, writeCalendar } from './icalendar.ts';
 import { spanAsJson, spanInJson } from './json.ts';
-import { areDates, orderIn, parseDates, parseSeries } from './parse.ts';
+import { areDates, orderIn, parseDates } from './parse.ts';
 import { expandSeries, weekOf, type Series } from './series.ts';
+import { parseSeries } from './sentence.ts';
 
 const zone = 'Europe/Berlin';
 const today = '2027-01-01';
@@ -99,7 +100,7 @@ test.each([
 
 describe('a pasted list', () => {
   const titles = (lines: string[], order: 'day-first' | 'month-first' = 'day-first') =>
-    parseDates(lines, order, zone, '2027-02-10').map(datedTitle);
+    parseDates(lines, order, zone, '2027-02-10').dates.map(datedTitle);
 
   test('is read in the usual forms, and other words become the label', () => {
     expect(
@@ -153,7 +154,7 @@ test('a stored time comes back with its label, also through JSON, and a damaged 
 describe('a calendar file', () => {
   const file = (...lines: string[]) => ['BEGIN:VCALENDAR', ...lines, 'END:VCALENDAR'].join('\r\n');
   const event = (...lines: string[]) => ['BEGIN:VEVENT', 'UID:a', ...lines, 'END:VEVENT'];
-  const starts = (text: string) => readCalendar(text, zone, today).map(({ startMs }) => iso(startMs));
+  const starts = (text: string) => readCalendar(text, zone, today).dates.map(({ startMs }) => iso(startMs));
 
   test('reads back as it was written', () => {
     const label = 'Tea, cake; \\ and 🎂 '.repeat(6).trim();
@@ -162,7 +163,7 @@ describe('a calendar file', () => {
       spans.map((span, at) => ({ ...span, uid: String(at), summary: label })),
       0,
     );
-    expect(readCalendar(written, zone, today)).toEqual(spans.map(span => ({ ...span, label })));
+    expect(readCalendar(written, zone, today).dates).toEqual(spans.map(span => ({ ...span, label })));
   });
   test('a repeating event follows its own zone, without what was left out, moved or cancelled', () => {
     const at = (name: string, day: string) => `${name};TZID=America/New_York:202703${day}T090000`;

@@ -4,16 +4,25 @@ import { tell } from '../../../ui/tell.ts';
 import type {} from '../../status/remark-controller.ts';
 import type { CalendarEvent } from './icalendar.ts';
 import type { DatesAnswer, DatesRequest } from './ws-dates.ts';
+import { scopesOf, type Scheduled } from './scopes.ts';
+import type { EditRequest } from './edit-dates.ts';
+import type { MenuItem } from '../../../ui/ws-menu.ts';
+import { frameWords } from '../../session/frame-words.ts';
+
+const month = '(?:jan|ene|f[eé][bv]|m[aä]r|a[pvb]r|ma[iy]|jui?[nl]|aug|ago|aoû|sep|o[ck]t|nov|d[eéi][cz])';
+const datePattern = new RegExp(
+  String.raw`\p{Nd}(?:/\p{Nd}|\.\d+\.|-\d+-\d)|\d\S* ?(?:of |de )?${month}|\b${month}\S* \d|\btomorrow\b.*\d`,
+  'iu',
+);
 
 /** A cheap test for text that may name dates, so that other text loads nothing and waits for nothing. */
 export const mayBeDates = (lines: readonly string[]): boolean =>
-  lines.length === 1
-    ? /\bevery \w/i.test(lines[0] ?? '')
-    : lines.every(line => /\d[-/.]\d|jan|feb|mar|apr|may|ju[nl]|aug|sep|oct|nov|dec/i.test(line));
+  (lines.length === 1 && /\bevery \w/i.test(lines[0] ?? '')) ||
+  2 * lines.filter(line => datePattern.test(line)).length >= lines.length;
 
 export function reportUnloaded(host: HTMLElement, error: unknown): void {
   console.error(error);
-  tell(host, 'remark-made', 'That part of Peerloom didn’t load. Check your connection and try again.');
+  tell(host, 'remark-made', frameWords.unloaded);
 }
 
 /** If the dialog cannot be loaded, typed text stays text. */
@@ -32,4 +41,31 @@ export function downloadCalendar(host: HTMLElement, name: string, events: readon
       saveFile(`${name}.ics`, new Blob([writeCalendar(events, Date.now())], { type: 'text/calendar' })),
     (error: unknown) => reportUnloaded(host, error),
   );
+}
+
+/** An organiser's menu for a slot or an answer. `renameText`: renames one without a date, in place. */
+export function editItems<Item extends Scheduled>(
+  host: HTMLElement,
+  request: EditRequest<Item>,
+  renameText: () => void,
+): MenuItem[] {
+  const { editing, item, items, places } = request;
+  const load = () => import('./edit-dates.ts');
+  const failed = (error: unknown): void => reportUnloaded(host, error);
+  const edit = (isNameOnly: boolean) => () =>
+    void load().then(({ editItem }) => editItem({ ...request, isNameOnly }), failed);
+  const endSeries = () =>
+    void load().then(({ deleteFollowing }) => deleteFollowing(editing, item, items), failed);
+  return [
+    ...((item.when ?? places) ? [{ label: 'Edit…', run: edit(false) }] : []),
+    { label: 'Rename', run: item.when ? edit(true) : renameText },
+    {
+      label: 'Delete',
+      removes: true,
+      run: () => void editing.deleteAll([item.id, ...(item.twins ?? [])], item.title),
+    },
+    ...(scopesOf(item, items).length > 1
+      ? [{ label: 'Remove this and following…', removes: true, run: endSeries }]
+      : []),
+  ];
 }

@@ -1,10 +1,13 @@
 /** Reads and writes iCalendar files (RFC 5545) with ical.js. */
 import ICAL from 'ical.js';
 import { Temporal } from 'temporal-polyfill';
-import { wallTime, type Dated, type TimeSpan } from '../../../ui/time-span.ts';
+import { wallTime, type Dated, type TimeSpan, groupTwins } from '../../../ui/time-span.ts';
 import { cleanTitle } from '../../../ui/values.ts';
-import { DateError, datesMax, spanOf } from './series.ts';
+import { DateError, datesMax } from './series.ts';
 import { words } from './words.ts';
+import { CalendarZones } from './calendar-zones.ts';
+import { occurrencesOf } from './recurrence.ts';
+import type { Reading } from './parse.ts';
 
 export interface CalendarEvent extends TimeSpan {
   /** The same in every file, so that a calendar updates the event instead of adding it again. */
@@ -35,95 +38,90 @@ export function writeCalendar(events: readonly CalendarEvent[], nowMs: number): 
   return `${calendar.toString()}\r\n`;
 }
 
-/**
- * ical.js searches for ever if a rule has no next date, such as daily on 30 February. It calls this
- * method once for each candidate, so that is where the search is bounded.
- */
-const candidatesMax = 50_000;
-let candidates = 0;
-const { prototype } = ICAL.RecurIterator;
-// oxlint-disable-next-line typescript/unbound-method -- it is called with its `this` below
-const check = prototype.check_contracting_rules;
-prototype.check_contracting_rules = function (this: ICAL.RecurIterator) {
-  if (++candidates > candidatesMax) throw new DateError(words.errors.endlessRule);
-  return check.call(this);
-};
+/** Lines that say nothing about dates are dropped, so that a fault in one of them costs nothing. */
+const eventLine =
+  /^(?:UID|SUMMARY|STATUS|SEQUENCE|DTSTART|DTEND|DURATION|RRULE|RDATE|EXDATE|RECURRENCE-ID)[;:].*[^:;\s]/gim;
 
-/**
- * The events of a file. Repeating ones are expanded from `today`, and for a year if they have no
- * end. `zone`: for times that name none, or one that is not an IANA zone.
- */
-export function readCalendar(text: string, zone: string, today: string): Dated[] {
-  candidates = 0;
+const blocksOf = (text: string, name: string): string[] =>
+  text.split(new RegExp(`^BEGIN:${name}`, 'im')).slice(1);
+
+/** Each component is parsed alone, so that a damaged one does not take the others with it. */
+function eventOf(block: string): ICAL.Component {
+  const end = block.search(/^END:VEVENT/im);
+  if (end < 0) throw new DateError(words.errors.damagedEvent);
+  const lines =
+    block
+      .slice(0, end)
+      .replace(/^BEGIN:VALARM[^]*?^END:VALARM/gim, '')
+      .match(eventLine) ?? [];
+  return ICAL.Component.fromString(['BEGIN:VEVENT', ...lines, 'END:VEVENT'].join('\n'));
+}
+function zoneOf(block: string): ICAL.Component[] {
   try {
-    const parsed = ICAL.parse(text.replace(/^\ufeff/, '')) as unknown[];
-    const calendars = (typeof parsed[0] === 'string' ? [parsed] : parsed) as unknown[][];
-    const dates: Dated[] = [];
-    for (const calendar of calendars)
-      for (const date of datesOf(new ICAL.Component(calendar), zone, today))
-        if (dates.push(date) > datesMax) throw new DateError(words.errors.tooMany(datesMax));
-    if (dates.length === 0) throw new DateError(words.errors.noEvents);
-    return dates.sort((a, b) => a.startMs - b.startMs);
-  } catch (cause) {
-    throw cause instanceof DateError ? cause : new DateError(words.errors.notCalendar, { cause });
+    return [
+      ICAL.Component.fromString(
+        `BEGIN:VTIMEZONE${block.slice(0, block.search(/^END:VTIMEZONE/im))}END:VTIMEZONE`,
+      ),
+    ];
+  } catch {
+    // The events that need it are named.
+    return [];
   }
 }
 
-function* datesOf(calendar: ICAL.Component, zone: string, today: string): Generator<Dated> {
-  const components = calendar.getAllSubcomponents('vevent').filter(one => one.hasProperty('dtstart'));
-  const [changed, uidOf] = [
-    components.filter(one => one.hasProperty('recurrence-id')),
-    (one: ICAL.Component) => one.getFirstPropertyValue('uid'),
-  ];
-  const series = new Set(components.filter(one => !changed.includes(one)).map(uidOf));
-  const horizon = Temporal.PlainDate.from(today).add({ years: 1 }).toString();
-  for (const component of components) {
-    const isChange = changed.includes(component);
-    if (isChange && series.has(uidOf(component))) continue;
-    const exceptions = isChange ? [] : changed.filter(one => uidOf(one) === uidOf(component));
-    const event = new ICAL.Event(component, { exceptions });
-    if (!event.isRecurring()) {
-      yield* datedOf(event, event.startDate, event.endDate, zone);
-      continue;
+/**
+ * The events of a file from `firstDay` to `lastDay`, which may be empty. An event that cannot be read
+ * is skipped and named. `zone`: for times that name none.
+ */
+export function readCalendar(source: string, zone: string, firstDay: string, lastDay = ''): Reading {
+  const text = source.replace(/\r+\n?/g, '\n').replace(/\n[ \t]/g, '');
+  if (!/BEGIN:V(?:CALENDAR|EVENT)/i.test(text)) throw new DateError(words.errors.notCalendar);
+  if (firstDay.length !== 10 || lastDay.length > 10) throw new DateError(words.errors.noDay);
+  const midnight = (day: string) => Temporal.PlainDate.from(day).toZonedDateTime(zone);
+  const period = {
+    from: midnight(firstDay),
+    to: lastDay === '' ? undefined : midnight(lastDay).add({ days: 1 }),
+  };
+  const zones = new CalendarZones(blocksOf(text, 'VTIMEZONE').flatMap(zoneOf), zone);
+  const [remarks, cut, all]: [string[], string[], Dated[]] = [[], [], []];
+  const attempt = (name: string, read: () => void): void => {
+    try {
+      read();
+    } catch (error) {
+      remarks.push(
+        words.leftOut(`“${name}”. ${error instanceof DateError ? error.message : words.errors.damagedEvent}`),
+      );
     }
-    const rules = component.getAllProperties('rrule').map(rule => rule.getFirstValue() as ICAL.Recur);
-    const isEndless = rules.some(rule => !rule.isFinite());
-    const iterator = event.iterator();
-    for (let next; (next = iterator.next() as ICAL.Time | undefined);) {
-      const day = next.toString().slice(0, 10);
-      if (isEndless && day > horizon) break;
-      if (day < today) continue;
-      const { item, startDate, endDate } = event.getOccurrenceDetails(next);
-      yield* datedOf(item, startDate, endDate, zone);
-    }
+  };
+  const series = new Map<unknown, { name: string; events: ICAL.Component[] }>();
+  for (const block of blocksOf(text, 'VEVENT')) {
+    const name = cleanTitle(/^SUMMARY[^:\n]*:(.*)/im.exec(block)?.[1]?.replaceAll('\\', '')) || 'Untitled';
+    attempt(name, () => {
+      const event = eventOf(block);
+      const uid = event.getFirstPropertyValue('uid') ?? event;
+      if (series.get(uid)?.events.push(event) === undefined) series.set(uid, { name, events: [event] });
+    });
   }
+  for (const { name, events } of series.values())
+    for (const related of withoutReusedUid(events))
+      attempt(name, () => {
+        const { dates, isCut } = occurrencesOf(related, zones, period);
+        all.push(...dates);
+        if (isCut) cut.push(name);
+      });
+  if (all.length === 0) throw new DateError(remarks[0] ?? words.errors.noEvents);
+  const dates = groupTwins(all.map(when => ({ when })))
+    .map(([{ when }]) => when)
+    .sort((a, b) => a.startMs - b.startMs);
+  if (cut.length > 0) remarks.unshift(words.cut(cut));
+  if (dates.length > datesMax) remarks.unshift(words.firstOnly(datesMax));
+  return { dates: dates.slice(0, datesMax), remarks };
 }
 
-function datedOf(
-  { component, summary }: ICAL.Event,
-  start: ICAL.Time,
-  end: ICAL.Time,
-  zone: string,
-): Dated[] {
-  if (component.getFirstPropertyValue('status') === 'CANCELLED') return [];
-  const tzidOf = (name: string) => component.getFirstProperty(name)?.getFirstParameter('tzid');
-  const from = zonedOf(start, tzidOf('dtstart'), zone);
-  const to = zonedOf(end, tzidOf('dtend') ?? tzidOf('dtstart'), zone);
-  const last =
-    Temporal.ZonedDateTime.compare(to, from) > 0 ? to : from.add(start.isDate ? { days: 1 } : { hours: 1 });
-  return [{ ...spanOf(from, last, start.isDate), label: cleanTitle(summary) }];
-}
-
-/** The browser's rules for an IANA zone are newer than those in a file, and many files have none. */
-function zonedOf(time: ICAL.Time, tzid: string | undefined, zone: string): Temporal.ZonedDateTime {
-  const { year, month, day, hour, minute } = time;
-  const wall = Temporal.PlainDateTime.from({ year, month, day, hour, minute });
-  const isFloating = time.zone === ICAL.Timezone.localTimezone;
-  if (time.isDate || (isFloating && tzid === undefined)) return wall.toZonedDateTime(zone);
-  try {
-    if (tzid !== undefined) return wall.toZonedDateTime(tzid);
-  } catch (cause) {
-    if (isFloating) throw new DateError(words.errors.unknownZone(tzid ?? ''), { cause });
-  }
-  return Temporal.Instant.fromEpochMilliseconds(time.toUnixTime() * 1000).toZonedDateTimeISO(zone);
+/** Some programs give all events one UID. Without a differing SEQUENCE they are not revisions. */
+function withoutReusedUid(events: ICAL.Component[]): ICAL.Component[][] {
+  const sequences = new Set(events.map(one => one.getFirstPropertyValue('sequence') ?? 0));
+  return sequences.size > 1 || events.some(one => one.hasProperty('recurrence-id'))
+    ? [events]
+    : events.map(one => [one]);
 }

@@ -1,118 +1,177 @@
 /**
- * Reads dates that people write in English: one sentence for a series, or one date a line. Whatever
- * is read is shown before it is added, and what could mean two dates is asked about.
+ * Reads typed dates, one a line, with chrono. Words that it does not understand become the label,
+ * which the dialog points out. A date that contradicts itself is refused.
  */
+import { casual as german } from 'chrono-node/de';
+import { casual as american, GB as british, type ParsedResult } from 'chrono-node/en';
+import { casual as spanish } from 'chrono-node/es';
+import { casual as french } from 'chrono-node/fr';
 import { Temporal } from 'temporal-polyfill';
-import { monthNames, type Dated } from '../../../ui/time-span.ts';
-import { DateError, datesMax, slotsOn, type Series } from './series.ts';
+import type { Dated } from '../../../ui/time-span.ts';
+import { hoursIn, readHours, type HalfDay, type Hours } from './hours.ts';
+import { DateError, datesMax, spanOver } from './series.ts';
 import { words } from './words.ts';
-
-const anyOf = (names: readonly string[]): string =>
-  names.map(name => `${name}|${name.slice(0, 3)}`).join('|');
-const indexIn = (names: readonly string[], name: string): number =>
-  names.findIndex(one => one.slice(0, 3).toLowerCase() === name.slice(0, 3).toLowerCase()) + 1;
-
-const month = `(${anyOf(monthNames)}|sept)\\b\\.?`;
-const weekday = `\\b(${anyOf(words.weekdays)}|tues|thurs)s?\\b`;
-const dayNumber = String.raw`(\d{1,2})(?:st|nd|rd|th|\.)?`;
-const year = String.raw`(?:,? (\d{4})\b)?`;
-const clock = String.raw`\b(\d{1,2})(?:[:.](\d\d))?(?::\d\d)? ?([ap]m)?\b`;
-const pattern = (source: string): RegExp => new RegExp(source, 'i');
 
 /** Which of the two numbers in `3/4` is the day. */
 export type DateOrder = 'day-first' | 'month-first';
 
-interface WrittenDate {
-  readonly text: string;
-  readonly year: number | undefined;
-  /** Day and month; if `isAmbiguous`, in the order in which they were written. */
-  readonly numbers: readonly [number, number];
-  readonly isAmbiguous: boolean;
+const lineLengthMax = 400;
+const numericDate = /\b\d{4}[-/.]\d\d?[-/.]\d\d?\b|\b\d\d?-\d\d?-\d{4}|\b\d\d?\.\d\d?\.\d*/g;
+
+export const normalised = (line: string): string =>
+  line
+    .slice(0, lineLengthMax)
+    .normalize('NFKC')
+    .replace(/[٠-٩۰-۹]/g, digit => String(digit.charCodeAt(0) % 16))
+    .replace(/[–—−]/g, '-')
+    .replace(/\s+/g, ' ')
+    .replace(/(?<=\d ?)([ap])\. ?m\b\.?/gi, '$1m')
+    .replace(/(?<=\d) (?:in the (?:afternoon|evening))/gi, 'pm')
+    .replace(/(?<=\d) in the morning/gi, 'am')
+    .replace(/\b(?:12 )?(?:noon|midday)\b/gi, '12pm')
+    .replace(/\b(?:12 )?midnight\b/gi, '12am')
+    .replace(/(?<=\d)T(?=\d)/, ' ');
+
+export const tidy = (rest: string): string =>
+  rest.replace(/\s+/g, ' ').replace(/^[ ,.:;·-]+|[ ,.:;·-]+$/g, '');
+
+export interface Days {
+  readonly first: Temporal.PlainDate;
+  readonly last: Temporal.PlainDate;
+  /** The text around them. */
+  readonly rest: string;
+  /** Monday is 1. */
+  readonly weekday: number | undefined;
 }
 
-function dateIn(line: string): WrittenDate | undefined {
-  const found = (text: string, y: string | undefined, a: number, b: number, isAmbiguous = false) => ({
-    text,
-    year: y === undefined ? undefined : Number(y.length === 2 ? `20${y}` : y),
-    numbers: [a, b] as const,
-    isAmbiguous,
-  });
-  let m = /\b(\d{4})[-/](\d\d?)[-/](\d\d?)(?:T|\b)/.exec(line);
-  if (m) return found(m[0], m[1], Number(m[3]), Number(m[2]));
-  m = pattern(`(?<![\\d:])${dayNumber} (?:of )?${month}${year}`).exec(line);
-  if (m) return found(m[0], m[3], Number(m[1]), indexIn(monthNames, m[2] ?? ''));
-  m = pattern(`\\b${month} ${dayNumber}(?![\\d:])${year}`).exec(line);
-  if (m) return found(m[0], m[3], Number(m[2]), indexIn(monthNames, m[1] ?? ''));
-  m = /\b(\d\d?)\.(\d\d?)\.(\d{4}|\d\d\b)?/.exec(line);
-  if (m) return found(m[0], m[3], Number(m[1]), Number(m[2]));
-  m = /\b(\d\d?)\/(\d\d?)(?:\/(\d{4}|\d\d))?\b/.exec(line);
-  return m ? found(m[0], m[3], Number(m[1]), Number(m[2]), true) : undefined;
-}
-
-/** Without a year: the next such day, today included. */
-function dayOf(written: WrittenDate, order: DateOrder, today: string): Temporal.PlainDate {
-  const [a, b] = written.numbers;
-  const fields = written.isAmbiguous && order === 'month-first' ? { day: b, month: a } : { day: a, month: b };
-  const now = Temporal.PlainDate.from(today);
-  try {
-    const hasPassed = Temporal.PlainDate.compare(now.with(fields), now) < 0;
-    const inYear = written.year ?? now.year + Number(hasPassed);
-    return Temporal.PlainDate.from({ ...fields, year: inYear }, { overflow: 'reject' });
-  } catch (cause) {
-    throw new DateError(words.errors.noSuchDate(written.text), { cause });
+/** Without a year: the next such day, today included. `unit`: with `month`, a month alone is all its days. */
+export function daysIn(
+  written: string,
+  order: DateOrder,
+  today: string,
+  unit: 'day' | 'month' = 'day',
+): Days | undefined {
+  const isDotted = /\b\d\d?\.\d\d?\./.test(written);
+  const text = written.replace(/\b(\d\d?)\.(\d\d?)\.(?!\d)/g, '$1/$2');
+  const now = new Date(`${today}T00:00`);
+  const parsers = [order === 'day-first' || isDotted ? british : american, german, french, spanish];
+  let best: ParsedResult | undefined;
+  for (const parser of /\p{L}/u.test(text) ? parsers : parsers.slice(0, 1)) {
+    const found = parser
+      .parse(text, now, { forwardDate: true })
+      .find(({ start }) => start.isCertain(unit) && !start.isCertain('hour'));
+    if (tidy(found?.text ?? '').length > tidy(best?.text ?? '').length) best = found;
+    if (tidy(best?.text ?? '') === tidy(text)) break;
   }
+  if (best === undefined) return undefined;
+  const { start, end } = best;
+  const dayOf = (parts: typeof start) =>
+    Temporal.PlainDate.from({
+      year: parts.get('year') ?? 0,
+      month: parts.get('month') ?? 1,
+      day: parts.get('day') ?? 1,
+    });
+  const first = dayOf(start);
+  return {
+    first,
+    last: start.isCertain('day') ? dayOf(end ?? start) : first.with({ day: first.daysInMonth }),
+    rest: text.replace(best.text, ' '),
+    weekday: start.isCertain('weekday') ? (((start.get('weekday') ?? 0) + 6) % 7) + 1 : undefined,
+  };
 }
 
-function timeOf(text: string, hours = '', minutes = '00', half?: string): string {
-  const hour = half === undefined ? Number(hours) : (Number(hours) % 12) + (/p/i.test(half) ? 12 : 0);
-  if (Number(hours) > (half ? 12 : 24) || Number(minutes) > 59)
-    throw new DateError(words.errors.noSuchTime(text.trim()));
-  return `${String(hour % 24).padStart(2, '0')}:${minutes}`;
-}
-
-/** A number alone is a time only after "at", or in a range. */
-function timesIn(line: string): { text: string; from: string; to: string } {
-  let m = pattern(`(?:from )?${clock} ?(?:-|–|to|until) ?${clock}`).exec(line);
-  if (m) {
-    const to = timeOf(m[0], m[4], m[5], m[6]);
-    // In "2-4pm" both are in the afternoon, and in "9-5pm" only the second is.
-    const alike = Number(m[1]) > 12 ? to : timeOf(m[0], m[1], m[2], m[3] ?? m[6]);
-    return { text: m[0], from: alike < to ? alike : timeOf(m[0], m[1], m[2], m[3]), to };
+/** The hours are the first candidate whose removal leaves a day. */
+function split(written: string, order: DateOrder, today: string) {
+  const line = normalised(written);
+  const candidates = hoursIn(line.replace(numericDate, date => '#'.repeat(date.length)));
+  const without = (text: string, match: RegExpExecArray | undefined): string =>
+    match
+      ? text.slice(0, match.index) + ' '.repeat(match[0].length) + text.slice(match.index + match[0].length)
+      : text;
+  const [start, end] = candidates;
+  // "3 April 18:00 - 4 April 12:00"
+  if (start && end && start[4] === undefined && end[4] === undefined) {
+    const days = daysIn(tidy(without(without(line, start), end)), order, today);
+    if (days && !days.first.equals(days.last)) return { days, start, end };
   }
-  m = pattern(`(?:\\bat |(?=\\b\\d\\d?(?:[:.]\\d\\d| ?[ap]m\\b)))${clock}`).exec(line);
-  return m ? { text: m[0], from: timeOf(m[0], m[1], m[2], m[3]), to: '' } : { text: '', from: '', to: '' };
+  for (const match of [...candidates, undefined]) {
+    const days = daysIn(without(line, match).replace(/ +/g, ' '), order, today);
+    if (days !== undefined) return { days, start: match, end: undefined };
+  }
+  return undefined;
 }
 
-const tidy = (rest: string): string => rest.replace(/\s+/g, ' ').replace(/^[ ,.:;·–-]+|[ ,.:;·–-]+$/g, '');
-
-/** Whether every line has a date. */
-export const areDates = (lines: readonly string[]): boolean =>
-  lines.length > 0 && lines.every(line => dateIn(line) !== undefined);
+/** Whether at least half of the first lines have a date. */
+export function areDates(lines: readonly string[], today = '2000-01-01'): boolean {
+  const sample = lines.slice(0, 20);
+  return (
+    sample.length > 0 && 2 * sample.filter(line => split(line, 'day-first', today)).length >= sample.length
+  );
+}
 
 /** The order that the list itself settles, as `25/4` does; otherwise the first date that could mean two days. */
-export function orderIn(lines: readonly string[]): DateOrder | WrittenDate {
-  const written = lines.flatMap(line => dateIn(line) ?? []).filter(({ isAmbiguous }) => isAmbiguous);
+export function orderIn(
+  lines: readonly string[],
+): DateOrder | { readonly text: string; readonly numbers: readonly [number, number] } {
+  const written = lines.flatMap(line => {
+    const [text, a, b] =
+      /(?<![\d/-])(\d\d?)(?:\/|-(?=\d\d?-\d{4}))(\d\d?)(?:[/-]\d{2,4})?\b/.exec(normalised(line)) ?? [];
+    return text === undefined ? [] : [{ text, numbers: [Number(a), Number(b)] as const }];
+  });
   if (written.some(({ numbers: [a] }) => a > 12)) return 'day-first';
   if (written.some(({ numbers: [, b] }) => b > 12)) return 'month-first';
   return written.find(({ numbers: [a, b] }) => a !== b) ?? 'day-first';
 }
 
-/** What a line says beside its date and time becomes the label. */
-export function parseDates(lines: readonly string[], order: DateOrder, zone: string, today: string): Dated[] {
+export interface Reading {
+  readonly dates: readonly Dated[];
+  /** Sentences about what was skipped or not understood. */
+  readonly remarks: readonly string[];
+  /** The earliest hours that could be in either half of the day. */
+  readonly ambiguous?: Hours | undefined;
+}
+
+/** Skips and names a line that cannot be read. Throws if that leaves none. */
+export function parseDates(
+  lines: readonly string[],
+  order: DateOrder,
+  zone: string,
+  today: string,
+  half?: HalfDay,
+): Reading {
   if (lines.length > datesMax) throw new DateError(words.errors.tooMany(datesMax));
-  return lines.flatMap(line => {
-    const written = dateIn(line);
-    if (written === undefined) throw new DateError(words.errors.noSuchDate(line));
-    const isUtc = /T[\d:]+Z\b/.test(line);
-    if (/T[\d:]+[+-]\d\d:?\d\d/.test(line) || isUtc) return [withOffset(line, zone)];
-    const [before = '', ...after] = line.split(written.text);
-    const rest = `${before.replace(pattern(`${weekday}[., ]*$`), '')} ${after.join(' ')}`;
-    const { text, from, to } = timesIn(rest);
-    const label = tidy(rest.replace(text, ''));
-    const spans = slotsOn(dayOf(written, order, today), { from, to, minutes: 0, zone });
-    if (spans.length === 0) throw new DateError(words.errors.noSuchTime(line));
-    return spans.map(span => ({ ...span, label }));
+  let ambiguous: Hours | undefined;
+  const read = (line: string): Dated => {
+    if (/T[\d:.]+(?:Z\b|[+-]\d\d:?\d\d)/.test(line)) return withOffset(line, zone);
+    const { days, start, end } = split(line, order, today) ?? {};
+    if (days === undefined) throw new DateError(words.errors.noSuchDate(line));
+    const { first, last, rest, weekday = first.dayOfWeek } = days;
+    if (weekday !== first.dayOfWeek)
+      throw new DateError(words.errors.otherWeekday(line, words.weekdays[first.dayOfWeek - 1] ?? ''));
+    const hours = readHours(start, half);
+    if (hours.isAmbiguous && hours.from < (ambiguous?.from ?? '24')) ambiguous = hours;
+    return {
+      ...spanOver(first, last, { from: hours.from, to: end ? readHours(end).from : hours.to, zone }),
+      label: tidy(rest),
+    };
+  };
+  const problems: string[] = [];
+  const dates = lines.flatMap(line => {
+    try {
+      return read(line);
+    } catch (error) {
+      if (!(error instanceof DateError)) throw error;
+      problems.push(error.message);
+      return [];
+    }
   });
+  if (dates.length === 0) throw new DateError(problems[0]);
+  const labels = [...new Set(dates.flatMap(({ label }) => label || []))];
+  return {
+    dates,
+    ambiguous,
+    remarks: [...(labels.length > 0 ? [words.asName(labels)] : []), ...problems.map(words.leftOut)],
+  };
 }
 
 /** A timestamp such as `2027-04-03T10:00+02:00` names its instant, whatever zone is chosen. */
@@ -125,64 +184,4 @@ function withOffset(line: string, zone: string): Dated {
   } catch (cause) {
     throw new DateError(words.errors.noSuchDate(text), { cause });
   }
-}
-
-/**
- * Reads "Every Saturday from 9 to 17, each hour, until June". The last day is empty if the sentence
- * names none, or one that is ambiguous. Undefined: it is no such sentence.
- */
-export function parseSeries(
-  sentence: string,
-  today: string,
-): (Omit<Series, 'zone'> & { readonly label: string }) | undefined {
-  const days = pattern(`\\bevery (?:day\\b|weekday\\b|weekend\\b|(?:${weekday}(?:, | and | & )?)+)`).exec(
-    sentence,
-  );
-  if (days === null) return undefined;
-  let rest = sentence.slice(days.index + days[0].length);
-  const take = (source: string): RegExpExecArray | null => {
-    const match = pattern(source).exec(rest);
-    rest = rest.replace(match?.[0] ?? '', ' ');
-    return match;
-  };
-  const step = take(String.raw`\b(?:each|every) (half (?:an )?|\d+ ?)?(hour|h\b|min)\w*`);
-  const amount = step?.[1] === undefined ? 1 : Number(step[1]) || 0.5;
-  // "until 17:00" ends the day, not the series.
-  const until = take(
-    String.raw`\b(?:until|till|through) (?!\d\d?(?:[:.]\d\d)? ?(?:[ap]m|,|$|until))(.+?)(?= from | at |, \D|$)`,
-  );
-  const { from, to } = timesIn(rest);
-  const named = [...days[0].matchAll(new RegExp(weekday, 'gi'))].map(([name]) =>
-    indexIn(words.weekdays, name),
-  );
-  const group = /weekday/i.test(days[0])
-    ? [1, 2, 3, 4, 5]
-    : /weekend/i.test(days[0])
-      ? [6, 7]
-      : [1, 2, 3, 4, 5, 6, 7];
-  return {
-    label: tidy(sentence.slice(0, days.index)),
-    firstDay: today,
-    lastDay: lastDayIn(until?.[1] ?? '', today),
-    weekdays: named.length > 0 ? named : group,
-    from,
-    to,
-    minutes: step ? Math.round(amount * (/^h/i.test(step[2] ?? '') ? 60 : 1)) : 0,
-  };
-}
-
-/** A month alone means its last day. */
-function lastDayIn(text: string, today: string): string {
-  const written = dateIn(text);
-  const order = orderIn([text]);
-  if (written !== undefined) return typeof order === 'string' ? dayOf(written, order, today).toString() : '';
-  const [, name, inYear] = pattern(`\\b${month}${year}`).exec(text) ?? [];
-  if (name === undefined) return '';
-  const [now, number] = [Temporal.PlainDate.from(today), indexIn(monthNames, name)];
-  const first = now.with({
-    day: 1,
-    month: number,
-    year: Number(inYear ?? now.year + Number(number < now.month)),
-  });
-  return first.with({ day: first.daysInMonth }).toString();
 }

@@ -11,10 +11,14 @@ export class DateError extends Error {
 /** Dates that are added in one go. */
 export const datesMax = 2000;
 
+/** The last three are monthly: in the first day's week of the month, in the last week, or on its date. */
+export const repeats = ['weekly', 'fortnightly', 'nth-weekday', 'last-weekday', 'monthly'] as const;
+
 /** Days are `2027-01-02` and times `09:00`, as form controls have them. */
 export interface Series {
   readonly firstDay: string;
   readonly lastDay: string;
+  readonly repeat?: (typeof repeats)[number];
   /** Monday is 1. Empty: every day. */
   readonly weekdays: readonly number[];
   /** Empty: all day. */
@@ -41,8 +45,16 @@ export function expandSeries(series: Series): TimeSpan[] {
   const [first, last] = [Temporal.PlainDate.from(series.firstDay), Temporal.PlainDate.from(series.lastDay)];
   if (Temporal.PlainDate.compare(first, last) > 0) throw new DateError(words.errors.backwards);
   const spans: TimeSpan[] = [];
+  const { repeat, weekdays } = series;
+  /** Of the week of the first date. */
+  let monday: Temporal.PlainDate | undefined;
   for (let day = first; Temporal.PlainDate.compare(day, last) <= 0; day = day.add({ days: 1 })) {
-    if (series.weekdays.length > 0 && !series.weekdays.includes(day.dayOfWeek)) continue;
+    if (repeat !== 'monthly' && weekdays.length > 0 && !weekdays.includes(day.dayOfWeek)) continue;
+    monday ??= day.subtract({ days: day.dayOfWeek - 1 });
+    if (repeat === 'fortnightly' && monday.until(day).days % 14 >= 7) continue;
+    if (repeat === 'nth-weekday' && Math.ceil(day.day / 7) !== Math.ceil(first.day / 7)) continue;
+    if (repeat === 'last-weekday' && day.day + 7 <= day.daysInMonth) continue;
+    if (repeat === 'monthly' && day.day !== Math.min(first.day, day.daysInMonth)) continue;
     const slots = slotsOn(day, series);
     if (slots.length === 0 && spans.length === 0) throw new DateError(words.errors.tooShort);
     if (spans.push(...slots) > datesMax) throw new DateError(words.errors.tooMany(datesMax));
@@ -52,7 +64,7 @@ export function expandSeries(series: Series): TimeSpan[] {
 }
 
 /** The day's first and last time are on the wall clock, and slots last their real length in between. */
-export function slotsOn(
+function slotsOn(
   day: Temporal.PlainDate,
   { from, to, minutes, zone: timeZone }: Pick<Series, 'from' | 'to' | 'minutes' | 'zone'>,
 ): TimeSpan[] {
@@ -70,6 +82,40 @@ export function slotsOn(
     slots.push(spanOf(start, end));
     start = end;
   }
+}
+
+/** One span, which may last several days. */
+export function spanOver(
+  firstDay: Temporal.PlainDate | string,
+  lastDay: Temporal.PlainDate | string,
+  hours: Pick<Series, 'from' | 'to' | 'zone'>,
+): TimeSpan {
+  if ([firstDay, lastDay].some(day => day.toString().length !== 10)) throw new DateError(words.errors.year);
+  const [first, last] = [Temporal.PlainDate.from(firstDay), Temporal.PlainDate.from(lastDay)];
+  if (Temporal.PlainDate.compare(first, last) > 0) throw new DateError(words.errors.backwards);
+  const { from, to, zone: timeZone } = hours;
+  const [span] = slotsOn(first, { ...hours, minutes: 0 });
+  if (span === undefined) throw new DateError(words.errors.noSuchTime(from));
+  if (first.equals(last)) return span;
+  const end =
+    from === '' || to === ''
+      ? last.add({ days: 1 }).toZonedDateTime(timeZone)
+      : last.toZonedDateTime({ timeZone, plainTime: to });
+  return { ...span, endMs: spanOf(end, end).endMs };
+}
+
+/** Moves `span` on the wall clock as far as `before` was moved to `after`. */
+export function movedAlike(span: TimeSpan, before: TimeSpan, after: TimeSpan): TimeSpan {
+  const moved = (edge: 'startMs' | 'endMs') => {
+    const wallOf = (one: TimeSpan) =>
+      Temporal.Instant.fromEpochMilliseconds(one[edge]).toZonedDateTimeISO(after.zone).toPlainDateTime();
+    return wallOf(span)
+      .add(wallOf(before).until(wallOf(after)))
+      .toZonedDateTime(after.zone);
+  };
+  const result = spanOf(moved('startMs'), moved('endMs'), after.isAllDay);
+  if (result.endMs <= result.startMs) throw new DateError(words.errors.tooShort);
+  return result;
 }
 
 export const todayIn = (zone: string): string => Temporal.Now.plainDateISO(zone).toString();

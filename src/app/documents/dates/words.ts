@@ -1,5 +1,6 @@
 /** What the dialog for dates says. */
 import { countOf } from '../../../ui/quantities.ts';
+import { examples } from '../examples.ts';
 
 export const words = {
   weekdays: ['Monday', 'Tuesday', 'Wednesday', 'Thursday', 'Friday', 'Saturday', 'Sunday'],
@@ -12,10 +13,36 @@ export const words = {
   to: 'To',
   length: 'Length of each',
   lengthOf: (minutes: number): string => {
-    if (minutes === 0) return 'The whole time';
+    if (minutes === 0) return 'Undivided';
     return minutes % 60 === 0 ? countOf(minutes / 60, 'hour') : countOf(minutes, 'minute');
   },
-  repeat: 'Repeat every week',
+  repeat: 'Repeat',
+  howOften: 'How often',
+  repeats: {
+    weekly: 'Every week',
+    fortnightly: 'Every two weeks',
+    'nth-weekday': 'Monthly, same week',
+    'last-weekday': 'Monthly, last week',
+    monthly: 'Monthly, same date',
+  },
+  endDay: 'Until (optional)',
+  joined: 'Days in a row are one date',
+  monthBefore: 'Previous month',
+  monthAfter: 'Next month',
+  skip: 'Skip some days…',
+  halves: { am: 'Morning', pm: 'Afternoon or evening' },
+  asName: (texts: readonly string[]): string =>
+    `Not read as a date or time, and kept as the name: ${examples(texts)}.`,
+  ignored: (text: string): string => `Not understood, and ignored: “${text}”.`,
+  leftOut: (why: string): string => `Left out: ${why}`,
+  cut: (names: readonly string[]): string =>
+    `Added for one year: ${examples(names)}. Choose a last day for more.`,
+  firstOnly: (most: number): string =>
+    `These are the first ${most.toLocaleString('en')} dates. Choose a later first day for the rest.`,
+  known: (count: number): string =>
+    `${countOf(count, 'date')} ${count === 1 ? 'is' : 'are'} already there. To change one, choose Edit… in its menu.`,
+  past: (count: number): string => `${countOf(count, 'date')} ${count === 1 ? 'is' : 'are'} in the past.`,
+  overnight: 'This runs past midnight, into the next day.',
   days: 'Days',
   zone: 'Time zone',
   places: 'Places in each',
@@ -25,6 +52,19 @@ export const words = {
   add: (count: number): string => (count === 0 ? 'Add' : `Add ${countOf(count, 'date')}`),
   asText: 'Add as text',
   cancel: 'Cancel',
+  edit: {
+    question: { title: 'Edit', no: 'Cancel', yes: 'Save' },
+    sure: {
+      title: 'Change it for them?',
+      text: 'They’ll be told, and what it was stays visible.',
+      no: 'Keep it',
+      yes: 'Change it',
+    },
+    delete: { title: 'Delete a series', no: 'Cancel', yes: 'Delete' },
+    places: 'Places',
+    scope: 'Which dates',
+    taken: (title: string): string => `“${title}” is already there.`,
+  },
   errors: {
     noDay: 'Choose the first and the last day.',
     backwards: 'The last day is before the first.',
@@ -39,7 +79,12 @@ export const words = {
     chooseOrder: 'Choose one of the two to see the dates.',
     notCalendar: 'This isn’t a calendar file (.ics), or it’s damaged.',
     tooLarge: 'This file is larger than 5 MB. Export a shorter period.',
-    noEvents: 'This calendar file has no events, or only repeating ones that are over.',
+    noEvents: 'This calendar file has no events in this period.',
+    damagedEvent: 'Its dates can’t be read.',
+    noStart: 'It has no start.',
+    pick: 'Tap the days to offer.',
+    otherWeekday: (text: string, weekday: string): string =>
+      `“${text}” falls on a ${weekday}. Correct the weekday or the date.`,
     endlessRule: 'An event in this file repeats too often, or on a day that never comes.',
     unknownZone: (name: string): string => `This file uses the time zone “${name}” without defining it.`,
   },

@@ -2,30 +2,50 @@
  * The dialog that makes dates for a sheet or a poll: from a form, which a sentence may have filled in,
  * from a pasted list, or from a calendar file. It shows the result before anything is added.
  */
-import { LitElement, css, html, nothing, type TemplateResult } from 'lit';
+import { LitElement, css, html, nothing, type TemplateResult, type PropertyValues } from 'lit';
 import { customElement, query, state } from 'lit/decorators.js';
 import { guard } from 'lit/directives/guard.js';
 import { showModal } from '../../../ui/back.ts';
 import { base } from '../../../ui/base.styles.ts';
 import { dialogStyles } from '../../../ui/dialog.styles.ts';
 import { formStyles } from '../../../ui/form.styles.ts';
-import { datedTitle, monthNames, viewerZone, type Dated } from '../../../ui/time-span.ts';
-import { areDates, orderIn, parseDates, parseSeries, type DateOrder } from './parse.ts';
-import { DateError, expandSeries, todayIn, weekOf, type Series } from './series.ts';
+import { monthNames, viewerZone, type Dated, identityOf, wallTime } from '../../../ui/time-span.ts';
+import { areDates, orderIn, parseDates, type Reading, type DateOrder } from './parse.ts';
+import {
+  DateError,
+  expandSeries,
+  todayIn,
+  weekOf,
+  type Series,
+  repeats as allRepeats,
+  spanOver,
+} from './series.ts';
 import { words } from './words.ts';
+import { parseSeries, type Sentence } from './sentence.ts';
+import type { HalfDay } from './hours.ts';
+import { dayText, localTitle } from './local-dates.ts';
+import { keyed } from 'lit/directives/keyed.js';
+import './ws-month.ts';
 
 export interface DatesRequest {
   /** What was typed or pasted, a line each. Absent: the dialog begins with an empty form. */
   readonly lines?: readonly string[] | undefined;
   /** Absent: it does not ask how many places each date has. */
   readonly places?: { readonly usual: number; readonly max: number };
+  /** What is there already, and is not added again. */
+  readonly existing?: readonly { readonly when?: Dated | undefined }[];
+  /** Days are tapped in a month. */
+  readonly hasMonth?: boolean;
   readonly warning?: (count: number, places: number) => string | undefined;
 }
 /** `text`: the lines are no dates, or the person wants them as they are. Undefined: cancelled. */
 export type DatesAnswer = { readonly dates: readonly Dated[]; readonly places: number } | 'text' | undefined;
 
-type Form = Series & { readonly label: string; readonly places: number };
+type Form = Series & { readonly label: string; readonly places: number; readonly endDay: string };
 
+const dayMs = 86_400_000;
+/** An ambiguous time before this one has no likelier half of the day. */
+const morningFrom = '08:00';
 const fileBytesMax = 5_000_000;
 const lengths = [0, 15, 20, 30, 45, 60, 90, 120, 180];
 
@@ -44,6 +64,18 @@ class WsDates extends LitElement {
         font-size: 14px;
         overflow-wrap: anywhere;
       }
+      .skipped {
+        max-height: 180px;
+        overflow-y: auto;
+      }
+      summary {
+        padding: 8px 0;
+        font-size: 14px;
+        cursor: pointer;
+      }
+      .fields > label:has(select, [type='date']) {
+        flex-basis: 150px;
+      }
       .warning {
         margin-top: 8px;
         padding-left: 10px;
@@ -60,7 +92,15 @@ class WsDates extends LitElement {
   @state() form!: Form;
   @state() repeats = false;
   /** Where the dates come from, if not from the form. */
-  @state() source: ((zone: string, today: string) => Dated[]) | undefined;
+  @state() source: ((form: Form) => Reading) | undefined;
+  @state() sentence: Sentence | undefined;
+  @state() half: HalfDay | undefined;
+  @state() private picked: readonly string[] = [];
+  @state() private joinsDays = false;
+  @state() private skipped: readonly string[] = [];
+  @state() private isSkipping = false;
+  /** The dates, or why there are none. */
+  #reading: Reading | string = '';
   /** The person's answer about a date such as 3/4. */
   @state() order: DateOrder | undefined;
   /** That date. */
@@ -73,18 +113,64 @@ class WsDates extends LitElement {
     showModal(this.dialog);
   }
 
-  /** The dates, or why there are none. */
-  #dates(): readonly Dated[] | string {
-    const { form, source } = this;
+  protected override willUpdate(changed: PropertyValues): void {
+    if (this.hasUpdated && changed.size === 1 && (changed.has('skipped') || changed.has('isSkipping')))
+      return;
     try {
-      if (source !== undefined) return source(form.zone, todayIn(form.zone));
-      if (this.repeats && form.weekdays.length === 0) return words.errors.noWeekdays;
-      const series = this.repeats ? form : { ...form, lastDay: form.firstDay, weekdays: [] };
-      return expandSeries(series).map(span => ({ ...span, label: form.label }));
+      this.#reading = this.source?.(this.form) ?? {
+        dates: this.#spans().map(span => ({ ...span, label: this.form.label })),
+        remarks: [
+          ...(this.sentence?.ignored ? [words.ignored(this.sentence.ignored)] : []),
+          ...(this.form.to > '00:00' && this.form.to <= this.form.from ? [words.overnight] : []),
+        ],
+        ambiguous: this.sentence?.ambiguous,
+      };
     } catch (error) {
-      if (error instanceof DateError) return error.message;
-      throw error;
+      if (!(error instanceof DateError)) throw error;
+      this.#reading = error.message;
     }
+  }
+
+  #spans(): ReturnType<typeof expandSeries> {
+    const { form } = this;
+    if (this.repeats && form.repeat !== 'monthly' && form.weekdays.length === 0)
+      throw new DateError(words.errors.noWeekdays);
+    if (this.repeats) return expandSeries(form);
+    const runs: [string, string][] = this.request.hasMonth
+      ? []
+      : [[form.firstDay, form.endDay || form.firstDay]];
+    for (const day of this.picked.toSorted()) {
+      const run = runs.at(-1);
+      if (this.joinsDays && run && Date.parse(day) - Date.parse(run[1]) === dayMs) run[1] = day;
+      else runs.push([day, day]);
+    }
+    if (runs.length === 0) throw new DateError(words.errors.pick);
+    return runs.flatMap(([firstDay, lastDay]) =>
+      firstDay === lastDay
+        ? expandSeries({ ...form, firstDay, lastDay, repeat: 'weekly', weekdays: [] })
+        : spanOver(firstDay, lastDay, form),
+    );
+  }
+
+  /** What would be added, and what there is to say about it. */
+  #result(): Reading | string {
+    const reading = this.#reading;
+    if (typeof reading === 'string') return reading;
+    if (this.half === undefined && (reading.ambiguous?.from ?? morningFrom) < morningFrom)
+      return words.errors.chooseOrder;
+    const wanted = reading.dates.filter(
+      one => this.skipped.length === 0 || !this.skipped.includes(dayOf(one)),
+    );
+    const known = new Set(this.request.existing?.map(({ when }) => when && identityOf(when)));
+    const dates = wanted.filter(one => !known.has(identityOf(one)) && known.add(identityOf(one)));
+    const past = dates.filter(({ endMs }) => endMs < Date.now() - dayMs).length;
+    const remarks = [
+      ...reading.remarks,
+      dates.length < wanted.length ? words.known(wanted.length - dates.length) : '',
+      past > 0 ? words.past(past) : '',
+      this.request.warning?.(dates.length, this.form.places) ?? '',
+    ];
+    return { dates, remarks: remarks.filter(Boolean) };
   }
 
   async #readFile(): Promise<void> {
@@ -93,9 +179,9 @@ class WsDates extends LitElement {
     const { readCalendar } = await import('./icalendar.ts');
     const text = file.size > fileBytesMax ? undefined : await file.text();
     this.fileInput.value = '';
-    this.source = (zone, today) => {
+    this.source = ({ zone, firstDay, lastDay }) => {
       if (text === undefined) throw new DateError(words.errors.tooLarge);
-      return readCalendar(text, zone, today);
+      return readCalendar(text, zone, firstDay, lastDay);
     };
   }
 
@@ -108,7 +194,7 @@ class WsDates extends LitElement {
   }
 
   #input(
-    name: 'label' | 'firstDay' | 'lastDay' | 'from' | 'to',
+    name: 'label' | 'firstDay' | 'lastDay' | 'endDay' | 'from' | 'to',
     type: string,
     label: string,
   ): TemplateResult {
@@ -130,10 +216,11 @@ class WsDates extends LitElement {
   #series(): TemplateResult {
     const { repeats } = this;
     const { minutes, weekdays } = this.form;
-    const toggled = (day: number) =>
-      weekdays.includes(day) ? weekdays.filter(one => one !== day) : [...weekdays, day];
-    return html`<div class="fields">
-        ${this.#input('firstDay', 'date', repeats ? words.firstDay : words.date)}
+    const hasMonth = this.request.hasMonth === true && !repeats;
+    return html`${hasMonth ? this.#month() : nothing}
+      <div class="fields">
+        ${hasMonth ? nothing : this.#input('firstDay', 'date', repeats ? words.firstDay : words.date)}
+        ${hasMonth || repeats ? nothing : this.#input('endDay', 'date', words.endDay)}
         ${this.#input('label', 'text', words.label)}
       </div>
       <div class="fields">
@@ -149,16 +236,71 @@ class WsDates extends LitElement {
       <fieldset aria-label=${words.days}>
         <p>${tick('checkbox', words.repeat, repeats, () => this.#setRepeating(!repeats))}</p>
         ${
-          repeats
-            ? words.weekdays.map((name, at) =>
-                tick('checkbox', name.slice(0, 3), weekdays.includes(at + 1), () =>
-                  this.#set({ weekdays: toggled(at + 1) }),
+          repeats && this.form.repeat !== 'monthly'
+            ? weekOf('2001-01-01').map((day, at) =>
+                tick('checkbox', dayText(day, { weekday: 'short' }), weekdays.includes(at + 1), () =>
+                  this.#set({ weekdays: toggled(weekdays, at + 1) }),
                 ),
               )
             : nothing
         }
       </fieldset>
-      ${repeats ? html`<div class="fields">${this.#input('lastDay', 'date', words.lastDay)}</div>` : nothing}`;
+      ${repeats ? html`<div class="fields">${this.#howOften()}${this.#input('lastDay', 'date', words.lastDay)}</div>` : nothing}`;
+  }
+
+  #howOften(): TemplateResult {
+    return html`<label
+      >${words.howOften}<select
+        @change=${(event: Event) => this.#set({ repeat: valueOf(event) as (typeof allRepeats)[number] })}
+      >
+        ${allRepeats.map(one => html`<option value=${one} ?selected=${one === this.form.repeat}>${words.repeats[one]}</option>`)}
+      </select></label
+    >`;
+  }
+
+  #month(): TemplateResult {
+    return html`<ws-month
+        .today=${todayIn(this.form.zone)}
+        .chosen=${this.picked}
+        .toggle=${(day: string) => (this.picked = toggled(this.picked, day))}
+      ></ws-month>
+      ${tick('checkbox', words.joined, this.joinsDays, () => (this.joinsDays = !this.joinsDays))}`;
+  }
+
+  #period(): TemplateResult {
+    return html`<div class="fields">
+      ${this.#input('firstDay', 'date', words.firstDay)}${this.#input('lastDay', 'date', words.lastDay)}
+    </div>`;
+  }
+
+  #skipping(): TemplateResult | typeof nothing {
+    if (
+      typeof this.#reading === 'string' ||
+      (this.skipped.length === 0 && !this.repeats && this.source === undefined)
+    )
+      return nothing;
+    const days = this.isSkipping ? [...new Set(this.#reading.dates.map(dayOf))] : [];
+    return html`<details @toggle=${() => (this.isSkipping = true)}>
+      <summary>${words.skip}</summary>
+      <div class="skipped">
+        ${days.map(day => tick('checkbox', dayText(day), !this.skipped.includes(day), () => (this.skipped = toggled(this.skipped, day))))}
+      </div>
+    </details>`;
+  }
+
+  #halfQuestion(): TemplateResult | typeof nothing {
+    const hours = typeof this.#reading === 'string' ? this.sentence?.ambiguous : this.#reading.ambiguous;
+    if (hours === undefined) return nothing;
+    const chosen = this.half ?? (hours.from < morningFrom ? undefined : 'am');
+    const choose = (half: HalfDay): void => {
+      this.half = half;
+      const { from, to } = seriesIn(this.request.lines ?? [], todayIn(this.form.zone), half) ?? this.form;
+      this.#set({ from, to });
+    };
+    return html`<fieldset>
+      <legend>${words.whichOrder(`“${hours.text}”`)}</legend>
+      ${(['am', 'pm'] as const).map(half => tick('radio', words.halves[half], half === chosen, () => choose(half), 'half'))}
+    </fieldset>`;
   }
 
   #orderQuestion(): TemplateResult | typeof nothing {
@@ -180,30 +322,33 @@ class WsDates extends LitElement {
     </fieldset>`;
   }
 
-  #preview(dates: readonly Dated[] | string): TemplateResult {
-    if (typeof dates === 'string') return html`<p>${dates}</p>`;
+  #preview(result: Reading | string): TemplateResult {
+    if (typeof result === 'string') return html`<p>${result}</p>`;
+    const { dates, remarks } = result;
     const shown = dates.length > 4 ? [...dates.slice(0, 2), undefined, dates.at(-1)] : dates;
-    const warning = this.request.warning?.(dates.length, this.form.places);
+
     return html`<strong>${words.count(dates.length)}</strong>
       <ul>
-        ${shown.map(one => html`<li>${one === undefined ? '…' : datedTitle(one)}</li>`)}
+        ${shown.map(one => html`<li>${one === undefined ? '…' : localTitle(one)}</li>`)}
       </ul>
-      ${warning === undefined ? nothing : html`<p class="warning">${warning}</p>`}`;
+      ${remarks.map(remark => html`<p class="warning">${remark}</p>`)}`;
   }
 
   override render(): TemplateResult {
-    const dates = this.#dates();
-    const count = typeof dates === 'string' ? 0 : dates.length;
+    const result = this.#result();
+    const dates = typeof result === 'string' ? [] : result.dates;
+    const count = dates.length;
     const { zone, places } = this.form;
     const { places: offered, lines } = this.request;
     const submit = (event: Event): void => {
       event.preventDefault();
-      if (typeof dates !== 'string') this.#close({ dates, places });
+      if (count > 0) this.#close({ dates, places });
     };
     return html`<dialog aria-labelledby="title" @close=${() => this.answered(this.#answer)}>
       <h2 id="title">${words.title}</h2>
       <form @submit=${submit}>
-        ${this.source === undefined ? this.#series() : this.#orderQuestion()}
+        ${this.source === undefined ? keyed(this.half, this.#series()) : lines ? this.#orderQuestion() : this.#period()}
+        ${this.#halfQuestion()}
         <div class="fields">
           <label
             >${words.zone}<select @change=${(event: Event) => this.#set({ zone: valueOf(event) })}>
@@ -228,7 +373,8 @@ class WsDates extends LitElement {
             /></label>`
           }
         </div>
-        <div class="preview" role="status">${this.#preview(dates)}</div>
+        <div class="preview" role="status">${this.#preview(result)}</div>
+        ${this.#skipping()}
         <input type="file" accept=".ics,text/calendar" hidden @change=${() => void this.#readFile()} />
         <div class="choices">
           <button
@@ -248,14 +394,28 @@ class WsDates extends LitElement {
 
 const valueOf = ({ currentTarget }: Event): string => (currentTarget as HTMLInputElement).value;
 
-const tick = (type: 'checkbox' | 'radio', label: string, isOn: boolean, changed: () => void) =>
+const toggled = <T>(all: readonly T[], one: T): T[] =>
+  all.includes(one) ? all.filter(other => other !== one) : [...all, one];
+const dayOf = ({ startMs, zone }: Dated): string => wallTime(startMs, zone).date;
+
+const tick = (
+  type: 'checkbox' | 'radio',
+  label: string,
+  isOn: boolean,
+  changed: () => void,
+  name: string = type,
+) =>
   html`<label class="tick"
-    ><input type=${type} name=${type} .checked=${isOn} @change=${changed} />${label}</label
+    ><input type=${type} name=${name} .checked=${isOn} @change=${changed} />${label}</label
   >`;
 
-function seriesIn([sentence, ...more]: readonly string[], today: string): ReturnType<typeof parseSeries> {
+function seriesIn(
+  [sentence, ...more]: readonly string[],
+  today: string,
+  half?: HalfDay,
+): Sentence | undefined {
   try {
-    return sentence === undefined || more.length > 0 ? undefined : parseSeries(sentence, today);
+    return sentence === undefined || more.length > 0 ? undefined : parseSeries(sentence, today, half);
   } catch (error) {
     // A sentence with an impossible date or time is only text.
     if (error instanceof DateError) return undefined;
@@ -270,18 +430,19 @@ export function askDates(request: DatesRequest): Promise<DatesAnswer> {
   const series = seriesIn(lines ?? [], today);
   const element = new WsDates();
   if (lines !== undefined && series === undefined) {
-    if (lines.length < 2 || !areDates(lines)) return Promise.resolve('text');
+    if (!areDates(lines, today)) return Promise.resolve('text');
     const order = orderIn(lines);
     if (typeof order === 'string') element.order = order;
     else element.ambiguous = order;
-    element.source = (inZone, day) => {
+    element.source = form => {
       if (element.order === undefined) throw new DateError(words.errors.chooseOrder);
-      return parseDates(lines, element.order, inZone, day);
+      return parseDates(lines, element.order, form.zone, today, element.half);
     };
   }
   const blank = { label: '', firstDay: today, lastDay: '', weekdays: [], from: '', to: '', minutes: 0 };
   element.request = request;
-  element.form = { ...(series ?? blank), zone, places: places?.usual ?? 1 };
+  element.sentence = series;
+  element.form = { ...(series ?? blank), endDay: '', zone, places: places?.usual ?? 1 };
   element.repeats = series !== undefined;
   document.body.append(element);
   return new Promise(resolve => {

@@ -4,25 +4,30 @@ import type { SpaceSession } from '../../session/space-session.ts';
 import type { ValuesSession } from '../../session/document-session.ts';
 import { directoryOf } from '../../people/directory.ts';
 import type { Table } from '../../../workspace/export/tables.ts';
-import { addAnswer, beginPoll, readPoll, setSeveral, type Poll } from '../../../workspace/model/poll.ts';
+import { addAnswer, beginPoll, setSeveral } from '../../../workspace/model/poll.ts';
 import { spanAsJson } from '../dates/json.ts';
-import { readRespondents } from '../../../workspace/model/date-poll.ts';
-import { pollAsMarkdown, pollTables } from '../../../workspace/export/poll-export.ts';
+import { readResult, answerFacts } from '../../../workspace/model/date-poll.ts';
+import { pollAsMarkdown, pollTables, pollAsGrid } from '../../../workspace/export/poll-export.ts';
+import { answerFields, searchable } from '../../../workspace/model/fields.ts';
+import { shownTitle } from '../dates/local-dates.ts';
+import type { Upcoming } from '../kind.ts';
+import { words } from './words.ts';
 
 export { items } from './items.ts';
 
-const pollOf = (session: SpaceSession, documentId: DocumentId): Poll =>
-  readPoll(session.valuesOf(documentId).document, directoryOf(session));
+const pollOf = (session: SpaceSession, documentId: DocumentId) =>
+  readResult(session.valuesOf(documentId).document, directoryOf(session));
 
 export function begin(values: ValuesSession): void {
   values.transact(document => beginPoll(document, 'votes', []));
 }
 
 export function copy(session: SpaceSession, from: DocumentId, to: DocumentId): void {
-  const { by, several, answers } = pollOf(session, from);
+  const { by, several, answers, description } = pollOf(session, from);
   session.valuesOf(to).transact(document => {
     beginPoll(document, by, []);
     for (const { title, when } of answers) addAnswer(document, title, when);
+    if (description !== '') document.root.set('description', description);
     if (several) setSeveral(document, true);
   });
 }
@@ -35,16 +40,18 @@ export const asTables = (session: SpaceSession, documentId: DocumentId): readonl
   pollTables(pollOf(session, documentId));
 
 export function asJson(session: SpaceSession, documentId: DocumentId): Readonly<Record<string, unknown>> {
-  const { by, several, answers } = pollOf(session, documentId);
-  const people = readRespondents(session.valuesOf(documentId).document, directoryOf(session));
+  const { by, several, answers, people, description, closedBy, winner } = pollOf(session, documentId);
   const those = (key: string, reply: string) =>
     people.filter(one => one.replies.get(key) === reply).map(({ name }) => name);
   return {
     by,
     several,
+    ...(description !== '' && { description }),
+    ...(closedBy !== undefined && { closedBy }),
     answers: answers.map(({ key, title, when, voters, count }) => ({
       title,
       ...spanAsJson(when),
+      ...(key === winner?.key && { chosen: true }),
       ...(by === 'tally' ? { count } : { votes: voters.map(({ name }) => name) }),
       ...(when && { ifNeedBe: those(key, 'maybe'), no: those(key, 'no') }),
     })),
@@ -52,5 +59,29 @@ export function asJson(session: SpaceSession, documentId: DocumentId): Readonly<
 }
 
 export function partsOf(session: SpaceSession, documentId: DocumentId): Part[] {
-  return pollOf(session, documentId).answers.map(({ key, title }) => ({ key, from: 0, text: title }));
+  const poll = pollOf(session, documentId);
+  const parts = poll.answers.map(answer => ({
+    key: answer.key,
+    from: 0,
+    text: [answer.title, ...searchable(answerFields, answerFacts(poll, answer))].join(' · '),
+  }));
+  return poll.description === '' ? parts : [{ key: '', from: 0, text: poll.description }, ...parts];
+}
+
+export const asPaper = (session: SpaceSession, documentId: DocumentId, title: string): string =>
+  pollAsGrid(title, pollOf(session, documentId), shownTitle);
+
+/** The poll while it lacks this person's answer, and then its chosen date. */
+export function upcoming(session: SpaceSession, documentId: DocumentId): Upcoming[] {
+  const { by, answers, people, closedBy, winner } = pollOf(session, documentId);
+  if (winner?.when && winner.when.endMs > Date.now())
+    return [
+      { key: winner.key, title: shownTitle(winner), state: words.closing.chosen, atMs: winner.when.startMs },
+    ];
+  const own = people.find(({ deviceId }) => session.devicesOfPerson(session.deviceId).includes(deviceId));
+  const open = answers.filter(({ when }) => (when?.endMs ?? Infinity) > Date.now());
+  const isAsked = by === 'votes' && closedBy === undefined && !session.isReader && open.length > 0;
+  return isAsked && !open.some(({ key }) => own?.replies.has(key))
+    ? [{ key: '', title: '', state: words.unanswered, atMs: 0 }]
+    : [];
 }

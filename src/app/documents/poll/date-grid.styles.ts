@@ -119,4 +119,31 @@ export const gridStyles = css`
       height: 44px;
     }
   }
+  .description {
+    width: 100%;
+    margin-top: 8px;
+    padding: 4px 0;
+    border: 0;
+    background: none;
+    color: var(--ink);
+    font-size: 16px;
+  }
+  .description::placeholder {
+    color: var(--ink-3);
+    opacity: 1;
+  }
+  .swipe {
+    display: none;
+    color: var(--ink-2);
+    font-size: 13px;
+    text-align: end;
+  }
+  @media (max-width: 699px) {
+    .swipe {
+      display: block;
+    }
+    .description {
+      min-height: 44px;
+    }
+  }
 `;

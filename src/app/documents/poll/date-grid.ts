@@ -2,7 +2,7 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import { repeat } from 'lit/directives/repeat.js';
 import { icons } from '../../../ui/all-icons.ts';
-import { showSpan, viewerZone } from '../../../ui/time-span.ts';
+import { viewerZone } from '../../../ui/time-span.ts';
 import {
   bestOf,
   countOfReply,
@@ -12,6 +12,7 @@ import {
 } from '../../../workspace/model/date-poll.ts';
 import type { Answer } from '../../../workspace/model/poll.ts';
 import { words } from './words.ts';
+import { localSpan, shownTitle } from '../dates/local-dates.ts';
 
 export interface Grid {
   readonly answers: readonly Answer[];
@@ -28,16 +29,9 @@ export interface Grid {
 const signs = { yes: icons.check, maybe: html`(${icons.check})`, no: icons.close };
 const zone = viewerZone();
 
-/** The date in the viewer's zone, as one line. */
-export function dateOf({ when, title }: Answer): string {
-  if (when === undefined) return title || words.untitled;
-  const { day, hours } = showSpan(when, zone);
-  return [when.label, day, hours].filter(Boolean).join(', ');
-}
-
 function headOf({ when, title }: Answer): TemplateResult {
   if (when === undefined) return html`${title || words.untitled}`;
-  const { day, hours, elsewhere } = showSpan(when, zone);
+  const { day, hours, elsewhere } = localSpan(when, zone);
   return html`${day} <small>${[hours, when.label].filter(Boolean).join(' · ')}</small>
     <small>${elsewhere}</small>`;
 }
@@ -52,7 +46,7 @@ export function dateGrid({ answers, people, own, reply, renamed, menu, traces }:
         type="button"
         class="reply ${one}"
         title=${words.dates.replies[one]}
-        aria-label="${words.dates.replies[one]}: ${dateOf(answer)}"
+        aria-label="${words.dates.replies[one]}: ${shownTitle(answer)}"
         aria-pressed=${isGiven ? 'true' : 'false'}
         @click=${() => reply?.(answer, isGiven ? undefined : one)}
       >
@@ -77,18 +71,19 @@ export function dateGrid({ answers, people, own, reply, renamed, menu, traces }:
     </tr>`;
   };
   return html`<div class="grid" role="region" aria-label=${words.dates.grid} tabindex="0">
-    <table>
-      <thead>
-        <tr>
-          <th scope="col">${words.dates.date}</th>
-          ${reply && html`<th scope="col">${words.dates.you}</th>`}
-          ${others.map(({ name }) => html`<th scope="col">${name}</th>`)}
-          <td></td>
-        </tr>
-      </thead>
-      <tbody>
-        ${repeat(answers, ({ key }) => key, row)}
-      </tbody>
-    </table>
-  </div>`;
+      <table>
+        <thead>
+          <tr>
+            <th scope="col">${words.dates.date}</th>
+            ${reply && html`<th scope="col">${words.dates.you}</th>`}
+            ${others.map(({ name }) => html`<th scope="col">${name}</th>`)}
+            <td></td>
+          </tr>
+        </thead>
+        <tbody>
+          ${repeat(answers, ({ key }) => key, row)}
+        </tbody>
+      </table>
+    </div>
+    ${others.length > (reply ? 1 : 3) ? html`<p class="swipe">${words.dates.swipe(others.length)}</p>` : nothing}`;
 }

@@ -5,10 +5,10 @@ import type { Directory } from '../../../workspace/model/people.ts';
 import type { SpaceSession } from '../../session/space-session.ts';
 import { downloadCalendar, reportUnloaded } from '../dates/dates.ts';
 import type { Editing } from '../editing.ts';
-import { dateOf } from './date-grid.ts';
 import type { Closing, Respondent } from '../../../workspace/model/date-poll.ts';
 import type { Answer } from '../../../workspace/model/poll.ts';
 import { words } from './words.ts';
+import { shownTitle } from '../dates/local-dates.ts';
 
 /** None for an answer that is only text. */
 export function dateItems(host: HTMLElement, editing: Editing, { when, key }: Answer): MenuItem[] {
@@ -35,14 +35,17 @@ export function closedPanel(
   editing: Editing,
   { by, late }: Closing,
   best: readonly Answer[],
+  /** Undefined: this person is not editing the poll. */
+  choose: ((answer: Answer) => MenuItem) | undefined,
 ): TemplateResult {
   return html`<section class="closed" aria-label=${words.closing.result}>
     <p>${words.closing.closedBy(by)} ${late.length === 0 ? nothing : words.closing.late(late)}</p>
+    ${best.length > 1 ? html`<p>${words.closing.tie}</p>` : nothing}
     ${best.slice(0, bestShown).map(
       answer =>
         html`<div>
-          <strong>${dateOf(answer)}</strong>
-          ${dateItems(host, editing, answer).map(
+          <strong>${shownTitle(answer)}</strong>
+          ${(best.length === 1 ? dateItems(host, editing, answer) : choose ? [choose(answer)] : []).map(
             ({ label, run }) => html`<button type="button" class="button" @click=${run}>${label}</button>`,
           )}
         </div>`,

@@ -1,5 +1,6 @@
 /** What a poll says. */
 import { countOf, listOf } from '../../../ui/quantities.ts';
+import { replyNames } from '../../../workspace/model/date-poll.ts';
 
 export const words = {
   pollName: 'Name of the poll',
@@ -12,8 +13,7 @@ export const words = {
   addAnswer: 'Add an answer',
   addFirst: 'Add the first answer',
   more: (title: string): string => `${title}: more`,
-  rename: 'Rename',
-  delete: 'Delete',
+
   answerWith: (title: string, votes: number, names: string): string =>
     `${title}, ${countOf(votes, 'vote')}${names === '' ? '' : `: ${names}`}`,
   less: (title: string): string => `One less: ${title}`,
@@ -27,16 +27,18 @@ export const words = {
     grid: 'Who can make which date',
     date: 'Date',
     you: 'You',
-    replies: { yes: 'Yes', maybe: 'If need be', no: 'No' },
+    replies: replyNames,
     sum: (yes: number, maybe: number, isBest: boolean): string =>
-      `${isBest ? 'Best: ' : ''}${String(yes)} yes${maybe === 0 ? '' : `, ${String(maybe)} if need be`}`,
+      `${isBest ? 'Best: ' : ''}${[yes > 0 && `${String(yes)} yes`, maybe > 0 && `${String(maybe)} if need be`].filter(Boolean).join(', ')}`,
+    swipe: (count: number): string =>
+      `Swipe the table for the answers of ${countOf(count, 'person', 'people')} →`,
     answered: (count: number): string => `${countOf(count, 'person', 'people')} answered`,
     tooMany: (most: number): string => `More than ${String(most)} dates are hard to answer. Consider fewer.`,
     calendar: 'Add to calendar',
-    toSlot: 'Make it a slot…',
+    toSlot: 'Open sign-up…',
   },
   toSlot: {
-    question: { title: 'Make it a slot', no: 'Cancel', yes: 'Add slot' },
+    question: { title: 'Open sign-up', no: 'Cancel', yes: 'Add slot' },
     sheet: 'Booking sheet',
     newSheet: 'A new sheet',
     places: 'Places',
@@ -45,6 +47,9 @@ export const words = {
     close: 'Close poll',
     reopen: 'Reopen poll',
     result: 'Result',
+    choose: 'Choose as the result',
+    chosen: 'Chosen',
+    tie: 'It’s a tie, and none is chosen yet.',
     closedBy: (name: string): string => `${name} closed this poll.`,
     late: (names: readonly string[]): string =>
       `Answers of ${listOf(names)} arrived after that, and are counted.`,
@@ -53,9 +58,9 @@ export const words = {
   options: 'Poll options',
   voteAs: 'Vote under the name',
   verb: 'voted for',
-  votesOf: (count: number, names: readonly string[]): string =>
-    `${countOf(count, 'vote')}: ${names.join(', ')}`,
-  counted: (count: number): string => `Counted: ${String(count)}`,
+  unanswered: 'Waiting for your answer',
+  description: 'Description',
+  describe: 'Add a description',
 
   /** For each change of the rules: its menu item, what it does to the votes, and its trace. */
   rules: {

@@ -10,7 +10,7 @@ import { ask } from '../../../ui/ask.ts';
 import { base, hues } from '../../../ui/base.styles.ts';
 import { bundled } from '../../../ui/bundles.ts';
 import { documentStyles } from '../../../ui/document.styles.ts';
-import { draftField } from '../../../ui/field.ts';
+import { draftField, field } from '../../../ui/field.ts';
 import { nameOf } from '../../../ui/names.ts';
 import type { MenuItem } from '../../../ui/ws-menu.ts';
 import { selfOf } from '../../people/directory.ts';
@@ -20,34 +20,34 @@ import { tracesOf } from '../rename-traces.ts';
 import { DocumentScreen } from '../document-screen.ts';
 import type { Step } from '../editing.ts';
 import { takesLists } from '../takes-lists.ts';
-import type { Edit } from '../../../workspace/model/edits.ts';
+import { type Edit, setValue } from '../../../workspace/model/edits.ts';
 import { datedTitle } from '../../../ui/time-span.ts';
-import { chooseDates, mayBeDates } from '../dates/dates.ts';
+import { chooseDates, mayBeDates, editItems } from '../dates/dates.ts';
 import { dateGrid } from './date-grid.ts';
 import { gridStyles } from './date-grid.styles.ts';
 import {
-  bestOf,
   readClosing,
-  readRespondents,
   reply,
   setClosed,
   type Respondent,
+  partiesOf,
+  readResult,
+  leadersOf,
+  chooseWinner,
+  descriptionLengthMax,
 } from '../../../workspace/model/date-poll.ts';
 import { closedPanel, dateItems, missingLine } from './outcome.ts';
 import { items } from './items.ts';
 import {
-  partiesOf,
   addAnswer,
   changeRules,
   count,
-  readBallots,
   readPoll,
   readRuleChanges,
   ruleChanges,
   setSeveral,
   vote,
   type Answer,
-  type Ballot,
   type Poll,
   type RuleChange,
 } from '../../../workspace/model/poll.ts';
@@ -55,6 +55,9 @@ import { words } from './words.ts';
 import { styles } from './ws-poll.styles.ts';
 import '../../../ui/ws-menu.ts';
 import '../../people/ws-avatar.ts';
+import { textValue } from '../../../ui/values.ts';
+import { storeDraft } from '../../../ui/drafts.ts';
+import { addToReview } from '../../../workspace/model/review.ts';
 
 const ruleChangesShown = 3;
 /** More faces would push the count away, so the rest are shown as a number. */
@@ -91,20 +94,65 @@ export class WsPoll extends DocumentScreen {
   });
 
   /** Dates make it a poll with several choices. */
-  async #addDates(lines?: readonly string[]): Promise<'text' | undefined> {
+  async #addDates(lines?: readonly string[]): Promise<'added' | 'text' | undefined> {
     const warning = (dates: number) => (dates > datesAdvised ? words.dates.tooMany(datesAdvised) : undefined);
-    const answer = await chooseDates(this, { lines, warning });
+    const answer = await chooseDates(this, {
+      lines,
+      warning,
+      hasMonth: true,
+      existing: readPoll(this.editing.values.document).answers,
+    });
     if (typeof answer !== 'object') return answer;
     const { editing } = this;
-    const { answers, several, voted } = readPoll(editing.values.document);
-    const known = new Set(answers.map(({ title }) => title));
+    const { several, voted } = readPoll(editing.values.document);
+
     if (!several && voted > 0) this.#changing('several')();
     else if (!several) editing.values.transact(document => setSeveral(document, true));
     await editing.addAll(() => {
-      for (const when of answer.dates.filter(one => !known.has(datedTitle(one))))
+      for (const when of answer.dates)
         editing.values.transact(document => void addAnswer(document, datedTitle(when), when));
     });
-    return undefined;
+    return 'added';
+  }
+
+  async #addTyped(title: string): Promise<void> {
+    const outcome = mayBeDates([title]) ? await this.#addDates([title]) : 'text';
+    if (outcome === 'text') this.editing.add(values => addAnswer(values, title));
+    if (outcome === undefined) storeDraft(`${this.documentId}/new`, title);
+    this.requestUpdate();
+  }
+
+  readonly #choose = ({ key }: Answer): MenuItem => ({
+    label: words.closing.choose,
+    run: () => this.editing.apply(chooseWinner(selfOf(this.session), key, this.viewer.directory)),
+  });
+
+  #description(text: string): unknown {
+    const { editing } = this;
+    if (text === '' && !this.isOrganising) return nothing;
+    return field(
+      {
+        id: `${this.documentId}/description`,
+        read: () => textValue(editing.values.document.root.get('description'), descriptionLengthMax),
+        overwrites: lost =>
+          this.session.catalogue.transact(catalogue =>
+            addToReview(catalogue, {
+              key: `typed ${crypto.randomUUID()}`,
+              type: 'value',
+              target: { documentId: this.documentId },
+              text: JSON.stringify(['description', lost]),
+            }),
+          ),
+        write: (typed, typing) => editing.apply(setValue(undefined, 'description', typed), typing),
+      },
+      {
+        label: words.description,
+        className: 'description',
+        placeholder: words.describe,
+        lengthMax: descriptionLengthMax,
+        isReadOnly: !this.isOrganising,
+      },
+    );
   }
 
   #vote({ id, title }: Answer, edit: (voter: PersonRef) => Edit): void {
@@ -142,10 +190,23 @@ export class WsPoll extends DocumentScreen {
   #menu(answer: Answer): TemplateResult {
     const entries = () => [
       ...dateItems(this, this.editing, answer),
-      { label: words.rename, run: () => void this.rename(answer.id) },
-      { label: words.delete, removes: true, run: () => void this.editing.delete(answer.id) },
+      ...(this.isOrganising
+        ? editItems(
+            this,
+            {
+              editing: this.editing,
+              item: answer,
+              items: readPoll(this.editing.values.document).answers,
+              nameLabel: words.answer,
+            },
+            () => void this.rename(answer.id),
+          ).toSpliced(answer.when ? 2 : 1, 0, this.#choose(answer))
+        : []),
     ];
-    return html`<ws-menu ?hidden=${this.isReader} label=${words.more(answer.title)} .items=${entries}
+    return html`<ws-menu
+      ?hidden=${this.isReader || (!this.isOrganising && !answer.when)}
+      label=${words.more(answer.title)}
+      .items=${entries}
       >${icons.more}</ws-menu
     >`;
   }
@@ -188,11 +249,20 @@ export class WsPoll extends DocumentScreen {
   }
 
   /** Draws an answer again only if its content has changed. */
-  #guarded(answer: Answer, poll: Poll, ballots: readonly Ballot[]): unknown {
+  #guarded(answer: Answer, poll: Poll, people: readonly Respondent[]): unknown {
     const { by, several, voted } = poll;
     const isRenamed = this.isRenaming(answer.key);
-    const traces = this.#traces(answer, ballots, answer.key);
-    const said = JSON.stringify([answer, by, several, voted, isRenamed, traces, this.#isFixed]);
+    const traces = this.#traces(answer, people, answer.key);
+    const said = JSON.stringify([
+      answer,
+      by,
+      several,
+      voted,
+      isRenamed,
+      traces,
+      this.#isFixed,
+      this.isOrganising,
+    ]);
     return guard(
       [said, this.viewer.directory],
       () =>
@@ -211,10 +281,10 @@ export class WsPoll extends DocumentScreen {
 
   #traces(
     subject: Parameters<typeof tracesOf>[1],
-    ballots: readonly Ballot[],
+    people: readonly Respondent[],
     key?: string,
   ): readonly string[] {
-    return tracesOf(this.editing.values.document, subject, partiesOf(ballots, key), words.verb, this.viewer);
+    return tracesOf(this.editing.values.document, subject, partiesOf(people, key), words.verb, this.viewer);
   }
 
   #counter(answer: Answer): TemplateResult {
@@ -246,27 +316,28 @@ export class WsPoll extends DocumentScreen {
   override render(): TemplateResult {
     const { document } = this.editing.values;
     const { directory } = this.viewer;
-    const [poll, ballots] = [readPoll(document, directory), readBallots(document, directory)];
+    const poll = readResult(document, directory);
     const live = new Set(poll.answers.map(({ key }) => key));
-    const all = readRespondents(document, directory);
+    const all = poll.people;
     const people = all.filter(({ replies }) => [...replies.keys()].some(key => live.has(key)));
     const closing = readClosing(document, all, directory);
     this.#isClosed = closing !== undefined;
     const hasDates = isDatePoll(poll);
     const promise = poll.by === 'tally' ? words.byTally : poll.several ? words.byVotesSeveral : words.byVotes;
     return html`<div class="sheet">
-      ${this.titleField(words.pollName, words.placeholder)}
+      <div class="top">${this.titleField(words.pollName, words.placeholder)}${this.editToggle()}</div>
+      ${this.#description(poll.description)}
       <p class="promise" ?hidden=${this.#isFixed}>${hasDates ? words.dates.promise : promise}</p>
-      ${this.#traces({ title: this.name }, ballots).map(trace => html`<p class="trace">${trace}</p>`)}
-      ${closing && closedPanel(this, this.editing, closing, hasDates ? bestOf(poll.answers, people) : [])}
+      ${this.#traces({ title: this.name }, people).map(trace => html`<p class="trace">${trace}</p>`)}
+      ${closing && closedPanel(this, this.editing, closing, poll.winner ? [poll.winner] : leadersOf(poll), this.isOrganising ? this.#choose : undefined)}
       ${
         hasDates
-          ? this.#grid(poll, people, ballots)
+          ? this.#grid(poll, people)
           : html`<div class="answers">
-              ${bundled(poll.answers, 56, answer => this.#guarded(answer, poll, ballots))}
+              ${bundled(poll.answers, 56, answer => this.#guarded(answer, poll, people))}
             </div>`
       }
-      ${this.#isFixed ? nothing : this.#adding(poll)}
+      ${this.#isFixed || !this.isOrganising ? nothing : this.#adding(poll)}
       ${poll.by === 'votes' ? missingLine(this.session, people, directory) : nothing}
       ${this.namePrompt(words.voteAs, this.hasVoted)}
       ${this.#uncounted(poll).map(said => html`<p class="undecided">${said}</p>`)}
@@ -277,7 +348,7 @@ export class WsPoll extends DocumentScreen {
     </div>`;
   }
 
-  #grid({ answers }: Poll, people: readonly Respondent[], ballots: readonly Ballot[]): TemplateResult {
+  #grid({ answers }: Poll, people: readonly Respondent[]): TemplateResult {
     return dateGrid({
       answers,
       people,
@@ -288,7 +359,7 @@ export class WsPoll extends DocumentScreen {
             this.#vote(answer, voter => reply(voter, answer.key, given, this.viewer.directory)),
       renamed: ({ id, key }) => (this.isRenaming(key) ? this.renameField(id, words.answer) : undefined),
       menu: answer => this.#menu(answer),
-      traces: answer => this.#traces(answer, ballots, answer.key),
+      traces: answer => this.#traces(answer, people, answer.key),
     });
   }
 
@@ -302,7 +373,7 @@ export class WsPoll extends DocumentScreen {
           placeholder: answers.length === 0 ? words.addFirst : words.addAnswer,
           pasted: this.#takesAnswers,
         },
-        title => this.editing.add(values => addAnswer(values, title)),
+        title => void this.#addTyped(title),
       )}
       <button type="button" class="button" ?hidden=${by === 'tally'} @click=${() => void this.#addDates()}>
         ${words.dates.add}
@@ -332,7 +403,7 @@ export class WsPoll extends DocumentScreen {
       <span role="status"
         >${isDatePoll(poll) ? words.dates.answered(answered) : by === 'votes' ? votes : ''}</span
       >
-      <ws-menu ?hidden=${this.isReader} label=${words.options} .items=${this.#options(poll)}
+      <ws-menu ?hidden=${!this.isOrganising} label=${words.options} .items=${this.#options(poll)}
         >${icons.settings}</ws-menu
       >
     </div>`;
@@ -345,7 +416,7 @@ export class WsPoll extends DocumentScreen {
     });
     return [
       { ...item(poll.several ? 'single' : 'several'), disabled: poll.by === 'tally' },
-      item(ruleChanges[poll.by]),
+      ...(poll.by === 'votes' && poll.answers.some(({ when }) => when) ? [] : [item(ruleChanges[poll.by])]),
       {
         label: this.#isClosed ? words.closing.reopen : words.closing.close,
         run: () =>

@@ -3,28 +3,39 @@
  * its resources by their MD5.
  */
 import { md5 } from '@noble/hashes/legacy.js';
-import { XmlElement, parseXml } from '@rgrove/parse-xml';
+import { type XmlElement, parseXml } from '@rgrove/parse-xml';
 import { toHex } from '../../../base/bytes.ts';
 import { titleOfFile } from '../../documents/file-names.ts';
 import type { Flaw, IncomingFolder } from '../../documents/incoming.ts';
 import { freeName } from '../../documents/markdown-files.ts';
 import { Refusal, memberOf, type Member } from '../member.ts';
 import { addressOf, frontMatterWith, resourceOf, type Resource } from './notes.ts';
+import { escaped, select } from './xml.ts';
 
-const childrenOf = (parent: XmlElement | undefined, name: string): XmlElement[] =>
-  (parent?.children ?? []).filter(child => child instanceof XmlElement).filter(child => child.name === name);
 const textIn = (parent: XmlElement | undefined, name: string): string =>
-  childrenOf(parent, name)[0]?.text.trim() ?? '';
-const escaped = (text: string): string => text.replace(/[&<>"]/g, mark => `&#${String(mark.charCodeAt(0))};`);
+  select(parent, name)[0]?.text.trim() ?? '';
 
-function resourcesOf(note: XmlElement, path: string): Map<string, Resource> {
-  const resources = new Map<string, Resource>();
-  for (const resource of childrenOf(note, 'resource')) {
-    const binary = atob(textIn(resource, 'data'));
+function decoded(base64: string): Uint8Array<ArrayBuffer> | undefined {
+  try {
+    const binary = atob(base64);
     const bytes = new Uint8Array(binary.length);
     for (let at = 0; at < bytes.length; at++) bytes[at] = binary.charCodeAt(at);
+    return bytes;
+  } catch {
+    return undefined;
+  }
+}
+
+function resourcesOf(note: XmlElement, path: string, flaws: Flaw[]): Map<string, Resource> {
+  const resources = new Map<string, Resource>();
+  for (const resource of select(note, 'resource')) {
     const [, subtype = 'bin'] = /\/(\w+)/.exec(textIn(resource, 'mime')) ?? [];
-    const name = textIn(childrenOf(resource, 'resource-attributes')[0], 'file-name') || `File.${subtype}`;
+    const name = textIn(select(resource, 'resource-attributes')[0], 'file-name') || `File.${subtype}`;
+    const bytes = decoded(textIn(resource, 'data'));
+    if (bytes === undefined) {
+      flaws.push({ type: 'skipped', what: `the damaged file “${name}”` });
+      continue;
+    }
     const hash = toHex(md5(bytes));
     if (bytes.length > 0) resources.set(hash, resourceOf(path, hash, name, bytes));
   }
@@ -49,7 +60,7 @@ function htmlOf(
   files: ReadonlyMap<string, string>,
 ): string {
   const unused = new Map(resources);
-  const tasks = childrenOf(note, 'task').map(task => {
+  const tasks = select(note, 'task').map(task => {
     const due = textIn(task, 'dueDate').replace(/^(\d{4})(\d\d)(\d\d).*/, ' (due $1-$2-$3)');
     return `<li>${box(textIn(task, 'taskStatus') === 'completed')}${escaped(textIn(task, 'title') + due)}</li>`;
   });
@@ -93,7 +104,7 @@ export function readEvernote(bytes: Uint8Array, path: string, parent: IncomingFo
   if (root?.name !== 'en-export') throw new Refusal('other-program');
   const folder = [...parent, { key: path, title: titleOfFile(path) }];
   const taken = new Map<string, number>();
-  const notes = childrenOf(root, 'note').map(note => {
+  const notes = select(root, 'note').map(note => {
     const title = textIn(note, 'title') || 'Untitled';
     return { note, title, file: freeName(title, 'html', taken) };
   });
@@ -101,14 +112,14 @@ export function readEvernote(bytes: Uint8Array, path: string, parent: IncomingFo
   const files = new Map(notes.map(({ title, file }) => [title, file]));
   const members = new Map<string, Member>();
   for (const { note, title, file } of notes) {
-    const resources = resourcesOf(note, path);
-    for (const { member } of resources.values()) members.set(member.path, member);
     const flaws: Flaw[] = textIn(note, 'content').includes('<en-crypt')
       ? [{ type: 'skipped', what: 'encrypted text' }]
       : [];
+    const resources = resourcesOf(note, path, flaws);
+    for (const { member } of resources.values()) members.set(member.path, member);
     const frontMatter = frontMatterWith({
-      tags: childrenOf(note, 'tag').map(({ text }) => text),
-      source: textIn(childrenOf(note, 'note-attributes')[0], 'source-url'),
+      tags: select(note, 'tag').map(({ text }) => text),
+      source: textIn(select(note, 'note-attributes')[0], 'source-url'),
     });
     const member = memberOf(`${path}/${file}`, htmlOf(note, resources, files));
     members.set(member.path, { ...member, kind: 'html', title, folder, frontMatter, flaws });

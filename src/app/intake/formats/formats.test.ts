@@ -75,5 +75,5 @@ test('a percentage of Excel stays one', async () => {
   parts['xl/worksheets/sheet1.xml'] = strToU8(
     '<worksheet><sheetData><row r="1"><c r="A1"><v>0.25</v></c><c r="B1" s="1"><v>0.25</v></c><c r="C1" s="2" t="n"><f>7/100</f><v>7.0000000000000007E-2</v></c><c r="D1" s="3"><v>5</v></c></row></sheetData></worksheet>',
   );
-  expect((await readExcel(zipSync(parts)))[0]?.csv).toBe('sep=,\n0.25,25%,7%,5');
+  expect((await readExcel(zipSync(parts)))[0]?.csv).toBe('sep=,\n0.25,25%,7.0%,5%');
 });

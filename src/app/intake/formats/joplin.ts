@@ -7,7 +7,7 @@ import { unpackTar } from 'modern-tar';
 import { folderDepthMax } from '../../documents/file-names.ts';
 import type { IncomingFolder } from '../../documents/incoming.ts';
 import { cleanText, freeName } from '../../documents/markdown-files.ts';
-import { Refusal, memberOf, type Member } from '../member.ts';
+import { Refusal, memberOf, type Member, reasonOf } from '../member.ts';
 import { addressOf, frontMatterWith, resourceOf } from './notes.ts';
 
 const types = { note: '1', notebook: '2', resource: '4', tag: '5', noteTag: '6' } as const;
@@ -40,24 +40,33 @@ export async function readJoplin(
   // A tar file ends with two blocks of zeros. One that was cut between two entries looks whole otherwise.
   if (bytes.length < 1024 || bytes.subarray(-1024).some(byte => byte !== 0)) throw new Refusal('damaged');
   const items: Item[] = [];
+  const members: Member[] = [];
+  let refusal: Refusal | undefined;
   const blobs = new Map<string, Uint8Array<ArrayBuffer>>();
   for (const { header, data } of await unpackTar(bytes, { strict: true })) {
     const [, resources, id] = /^(?:\.\/)?(resources[/\\])?(\w+)(?:\.[^/]*)?$/.exec(header.name) ?? [];
     if (data === undefined || id === undefined) continue;
     if (resources !== undefined) blobs.set(id, data);
-    else if (header.name.endsWith('.md')) items.push(itemOf(data));
+    else if (header.name.endsWith('.md'))
+      try {
+        items.push(itemOf(data));
+      } catch (error) {
+        const reason = (refusal = new Refusal(reasonOf(error)));
+        // The summary names a member that cannot be read.
+        members.push({ path: `${path}/${id}.md`, size: 0, read: () => Promise.reject(reason) });
+      }
   }
   const ofType = (type: string): Map<string, Item> =>
     new Map(items.filter(({ get }) => get('type_') === type).map(item => [item.id, item]));
   const [notes, notebooks, tags] = [ofType(types.note), ofType(types.notebook), ofType(types.tag)];
-  if (notes.size === 0) throw new Refusal('empty');
+  if (notes.size === 0) throw refusal ?? new Refusal('empty');
 
   const folderOf = (item: Item, depth = 0): IncomingFolder => {
     const notebook = notebooks.get(item.get('parent_id'));
     if (notebook === undefined || depth >= folderDepthMax) return parent;
     return [...folderOf(notebook, depth + 1), { key: `${path}/${notebook.id}`, title: notebook.title }];
   };
-  const members: Member[] = [];
+
   const addresses = new Map<string, string>();
   for (const { id, title, get } of ofType(types.resource).values()) {
     const [blob, name, extension] = [

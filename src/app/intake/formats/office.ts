@@ -1,5 +1,5 @@
 /**
- * The zip container of `.docx` and `.xlsx`. Their libraries unzip without checking CRCs or sizes, so
+ * The zip container of `.docx` and `.xlsx`. mammoth unzips without checking CRCs or sizes, so
  * the parts are checked here and handed on uncompressed.
  */
 import { strFromU8, strToU8, zipSync } from 'fflate';
@@ -16,6 +16,7 @@ export interface OfficeFile {
   readonly zip: (path?: RegExp, rewrite?: (xml: string) => string) => Uint8Array<ArrayBuffer>;
   /** The text of the parts whose paths match. */
   readonly xml: (path: RegExp) => string[];
+  readonly part: (path: string) => string | undefined;
 }
 
 export async function openOfficeFile(bytes: Uint8Array<ArrayBuffer>): Promise<OfficeFile> {
@@ -39,6 +40,11 @@ export async function openOfficeFile(bytes: Uint8Array<ArrayBuffer>): Promise<Of
         ),
         { level: 0 },
       ),
+    part: path => {
+      const [, part] =
+        parts.find(([name]) => name.replaceAll('\\', '/').toLowerCase() === path.toLowerCase()) ?? [];
+      return part && new TextDecoder(part[0] === 0xff ? 'utf-16le' : 'utf-8').decode(part);
+    },
     xml: path => parts.filter(([name]) => path.test(name)).map(([, part]) => new TextDecoder().decode(part)),
   };
 }

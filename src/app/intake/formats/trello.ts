@@ -82,6 +82,7 @@ export function readTrello(board: Values): { title: string; content: BoardConten
         .flatMap(id => members.get(id) ?? [])
         .map(one => textOf(one.fullName) || textOf(one.username)),
       ...(due !== undefined && { due }),
+      ...(card.dueComplete === true && { isDone: true }),
       ...((isListClosed || card.closed === true) && { isArchived: true }),
       comments: (comments.get(card.id) ?? [])
         .map(({ memberCreator, date, data }) => ({

@@ -2,6 +2,7 @@
 import mammoth from 'mammoth';
 import type { Flaw } from '../../documents/incoming.ts';
 import { openOfficeFile } from './office.ts';
+import { WordDisplay, withNumbers } from './word-display.ts';
 
 const styleMap = [
   "p[style-name='Title'] => h1:fresh",
@@ -21,15 +22,22 @@ const skipped: readonly (readonly [what: string, parts: RegExp, sign: RegExp])[]
 
 export async function readWord(bytes: Uint8Array<ArrayBuffer>): Promise<{ html: string; flaws: Flaw[] }> {
   const { zip, xml } = await openOfficeFile(bytes);
+  const display = new WordDisplay(xml(/^word\/styles\d*\.xml$/)[0], xml(/^word\/numbering\d*\.xml$/)[0]);
   const { value } = await mammoth.convertToHtml(
-    { arrayBuffer: zip().buffer },
+    {
+      arrayBuffer: zip(/^word\/(?:document|footnotes|endnotes|comments)\d*\.xml$/, part =>
+        display.rewrite(part),
+      ).buffer,
+    },
     { styleMap, includeEmbeddedStyleMap: false },
   );
   return {
     // The arrows lead back from a footnote, which links within a page cannot do here.
-    html: value.replace(/ ?<a href="#(?:footnote|endnote|comment)-ref-[^"]*">↑<\/a>/g, ''),
+    html: withNumbers(value).replace(/ ?<a href="#(?:footnote|endnote|comment)-ref-[^"]*">↑<\/a>/g, ''),
     flaws: skipped
       .filter(([, parts, sign]) => xml(parts).some(part => sign.test(part)))
-      .map(([what]) => ({ type: 'skipped', what })),
+      .map(([what]) => what)
+      .concat(display.hasHiddenText ? ['hidden text'] : [])
+      .map(what => ({ type: 'skipped', what })),
   };
 }

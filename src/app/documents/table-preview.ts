@@ -2,9 +2,7 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import { live } from 'lit/directives/live.js';
 import { countOf } from '../../ui/quantities.ts';
-import { guessLayout, headerRowMax, type Layout, type Role } from '../documents/table-layout.ts';
-import type { TablePreview } from './delivery.ts';
-import { words } from './words.ts';
+import { guessLayout, headerRowMax, type Layout, type Role, type TablePreview } from './table-layout.ts';
 
 const roleNames: Readonly<Record<Role, string>> = {
   title: 'Title',
@@ -105,7 +103,7 @@ export function tablePreview(props: Props): TemplateResult {
       </table>
     </div>
     <div class="actions">
-      <button type="button" class="button quiet" @click=${stop}>${words.stop}</button>
+      <button type="button" class="button quiet" @click=${stop}>Stop</button>
       ${hasMore ? html`<button type="button" class="button" @click=${() => accept(layout, true)}>Add, and don’t ask again</button>` : nothing}
       <button type="button" class="button primary" @click=${() => accept(layout, false)}>
         Add ${countOf(rows.length - header - 1 - skipped.length, 'row')}

@@ -1,0 +1,145 @@
+/** What an organiser does on the second try. With PEERLOOM_SHOTS=DIR each screen is saved there. */
+import { join } from 'node:path';
+import type { Page } from '@playwright/test';
+import { attach, sample } from './attached.ts';
+import { axeSource, faultsOf } from './axe.ts';
+import { Booker } from './booking.ts';
+import { expect, test } from './test.ts';
+import { Writer } from './writer.ts';
+
+const options = { timezoneId: 'Europe/Berlin', reducedMotion: 'reduce', serviceWorkers: 'block' } as const;
+const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name, exact: true });
+async function choose(page: Page, menu: string | RegExp, item: string): Promise<void> {
+  await button(page, menu).click();
+  await page.getByRole('menuitem', { name: item }).click();
+}
+async function look(page: Page, name: string): Promise<void> {
+  if (await page.evaluate(() => !('axe' in globalThis))) await page.evaluate(axeSource);
+  expect.soft(await faultsOf(page, name)).toEqual([]);
+  const folder = process.env.PEERLOOM_SHOTS;
+  if (folder === undefined) return;
+  for (const [colorScheme, width] of [
+    ['dark', 390],
+    ['light', 1280],
+  ] as const) {
+    await page.emulateMedia({ colorScheme });
+    await page.setViewportSize({ width, height: 844 });
+    await page.screenshot({ path: join(folder, `${name}-${colorScheme}.png`) });
+  }
+}
+
+test('a series is corrected, printed and deleted, and a tie is settled', async ({ browser, server }) => {
+  const ana = new Booker(await Writer.open(await browser.newContext(options), server.url, 'Ana'), 'Ana');
+  const { page } = ana;
+  await ana.makeSheet('Hall');
+  for (const court of ['East', 'West']) {
+    await ana.offer(`${court} every other Saturday 6 to 8, from 13 March 2038 until 10 April 2038, if dry`);
+    await page.getByRole('radio', { name: 'Afternoon or evening' }).check();
+    await expect(page.getByText('ignored: “if dry”')).toBeVisible();
+    if (court === 'East') await look(page, 'sentence');
+    await button(page, 'Add 3 dates').click();
+    await expect(ana.bookable(court)).toHaveCount(3);
+  }
+  await ana.book('East, Sat 27 Mar');
+  await choose(page, /^East, Sat 27 Mar.*more/, 'Edit…');
+  await page.getByLabel('From', { exact: true }).fill('17:00');
+  await page.getByRole('spinbutton', { name: 'Places' }).fill('4');
+  await page.getByRole('radio', { name: /following Saturday/ }).check();
+  await look(page, 'edit');
+  await button(page, 'Save').click();
+  await expect(ana.bookable('East')).toContainText([
+    /18:00–20:00/,
+    /17:00–20:00[^]*of 4[^]*Confirmed/,
+    /17:00–20:00[^]*of 4/,
+  ]);
+  await choose(page, /^West, Sat 27 Mar.*more/, 'Remove this and following');
+  await button(page, 'Delete').click();
+  await expect(ana.bookable('West')).toHaveCount(1);
+  await button(page, 'Undo').click();
+  await expect(ana.bookable('West')).toHaveCount(3);
+  await look(page, 'sheet');
+  await page.evaluate(() => (globalThis.print = () => undefined));
+  await choose(page, 'Hall: more', 'Print');
+  await expect(page.locator('.print-sheet tr', { hasText: 'Ana' })).toContainText('17:00–20:00');
+  await button(page, 'Week').click();
+  await button(page, 'Next week').waitFor();
+  await look(page, 'week');
+  await button(page, 'Mine').click();
+  await button(page, 'List').click();
+  await expect(ana.bookable(':00')).toHaveCount(1);
+
+  await choose(page, 'New document', 'Poll');
+  await page.getByRole('textbox', { name: 'Description' }).fill('In the boat house');
+  await button(page, 'Dates…').click();
+  await button(page, 'Next month').click();
+  for (const day of [/^\w+ 5 /, /^\w+ 6 /, /^\w+ 20 /]) await button(page, day).click();
+  await page.getByLabel('Days in a row').check();
+  await look(page, 'month');
+  await button(page, 'Add 2 dates').click();
+  await button(page, 'Coming up').click();
+  await expect(page.getByRole('dialog').getByRole('listitem')).toContainText([
+    'Waiting for your answer',
+    'Confirmed',
+  ]);
+  await look(page, 'coming-up');
+  await page.keyboard.press('Escape');
+  for (const yes of await button(page, /^Yes: /).all()) await yes.click();
+  await choose(page, 'Poll options', 'Close poll');
+  await look(page, 'tie');
+  await button(page, 'Choose as the result').last().click();
+  await expect(page.getByRole('region', { name: 'Result' }).locator('strong')).toHaveText(/ 20 /);
+  await button(page, 'Edit').click();
+  await expect(button(page, 'Poll options')).toBeHidden();
+  expect(ana.writer.errors).toEqual([]);
+});
+
+test('a file is renamed, filed and found; a pasted invitation opens; missing code is reported', async ({
+  browser,
+  server,
+}) => {
+  const context = await browser.newContext(options);
+  await context.addInitScript(() => {
+    // As in WebKit's private windows.
+    const put = Reflect.get(IDBObjectStore.prototype, 'put');
+    IDBObjectStore.prototype.put = function (value, key) {
+      if (value instanceof Blob) throw new DOMException('no Blob', 'UnknownError');
+      return put.call(this, value, key);
+    };
+  });
+  const ana = await Writer.open(context, server.url, 'Ana');
+  const { page } = ana;
+  await ana.type('# Plan\n');
+  await attach(ana, sample('scan.pdf', 5000));
+  await choose(page, 'New document', 'New folder…');
+  await page.getByLabel('Name of the folder').fill('Club');
+  await button(page, 'Create').click();
+  await choose(page, 'scan.pdf: more', 'Rename…');
+  await page.getByLabel('Name of the file').fill('Statutes');
+  await button(page, 'Rename').click();
+  await choose(page, 'Statutes.pdf: more', 'Move to folder…');
+  await page.getByRole('combobox', { name: 'Folder' }).selectOption('Club');
+  await button(page, 'Move').click();
+  await choose(page, 'Club: more', 'New here…');
+  await button(page, 'Create').click();
+  await choose(page, 'Untitled: more', 'Duplicate');
+  await expect(page.getByRole('listitem', { level: 2 })).toContainText([
+    'Statutes.pdf',
+    'Untitled',
+    'Untitled',
+  ]);
+  await context.route('**/assets/content-*', route => route.fulfill({ status: 404 }));
+  await choose(page, 'New document', 'Board');
+  await expect(page.getByText('That part of Peerloom didn’t load')).toBeVisible();
+  await context.unrouteAll();
+
+  const { page: app } = await Writer.open(await browser.newContext(options), server.url, 'Bo');
+  await app.getByRole('link', { name: 'Spaces' }).click();
+  await app.getByLabel('Paste an invitation').fill(`Join us: ${await ana.shareLink()}.`);
+  await look(app, 'invitation');
+  await button(app, 'Join').click();
+  await button(app, 'Statutes.pdf').waitFor();
+  await look(app, 'folder');
+  await app.getByRole('searchbox').fill('statutes');
+  await app.getByRole('link', { name: 'Statutes.pdf' }).click();
+  await expect(app.getByRole('dialog').getByRole('group', { name: 'Statutes.pdf' })).toBeVisible();
+});

@@ -1,0 +1,150 @@
+/** The dialogs that correct or delete one dated item, or it and those that follow it. */
+import { html, nothing, type TemplateResult } from 'lit';
+import { askFor, ask } from '../../../ui/ask.ts';
+import { countOf } from '../../../ui/quantities.ts';
+import { datedTitle, encodeSpan, identityOf, wallTime, type Dated } from '../../../ui/time-span.ts';
+import { cleanTitle } from '../../../ui/values.ts';
+import type { Editing } from '../editing.ts';
+import { scopesOf, type Scheduled } from './scopes.ts';
+import { DateError, movedAlike, spanOver } from './series.ts';
+import { words as all } from './words.ts';
+
+const words = all.edit;
+
+export interface EditRequest<Item extends Scheduled> {
+  readonly editing: Editing;
+  readonly item: Item;
+  /** All items of the document. */
+  readonly items: readonly Item[];
+  readonly nameLabel: string;
+  readonly isNameOnly?: boolean;
+  readonly places?: {
+    readonly now: number;
+    readonly max: number;
+    /** Why the item cannot have so many. */
+    readonly refusal: (item: Item, places: number) => string | undefined;
+    readonly set: (item: Item, places: number) => void;
+  };
+}
+
+const scopeField = (scopes: ReturnType<typeof scopesOf>): TemplateResult | typeof nothing =>
+  scopes.length < 2
+    ? nothing
+    : html`<fieldset class="whole" aria-label=${words.scope}>
+        ${scopes.map(
+          ({ label }, at) =>
+            html`<p>
+              <label class="tick"
+                ><input type="radio" name="scope" value=${at} ?checked=${at === 0} />${label}</label
+              >
+            </p>`,
+        )}
+      </fieldset>`;
+
+function formOf({ startMs, endMs, zone, isAllDay }: Dated) {
+  const [start, end] = [wallTime(startMs, zone), wallTime(endMs - Number(isAllDay), zone)];
+  const isOneDay = end.date === start.date || (!isAllDay && endMs - startMs < 86_400_000);
+  return {
+    date: start.date,
+    endDay: isOneDay ? '' : end.date,
+    from: isAllDay ? '' : start.time,
+    to: isAllDay ? '' : end.time,
+  };
+}
+
+export async function editItem<Item extends Scheduled>({
+  editing,
+  item,
+  items,
+  nameLabel,
+  isNameOnly = false,
+  places,
+}: EditRequest<Item>): Promise<void> {
+  const { when } = item;
+  const scopes = scopesOf(item, items);
+  const times = when && !isNameOnly ? formOf(when) : undefined;
+  const changesOf = (form: FormData) => {
+    const read = (name: string): string => (form.get(name) as string | null) ?? '';
+    const label = cleanTitle(read('name'));
+    const span =
+      when &&
+      times &&
+      spanOver(read('date'), read('endDay') || read('date'), {
+        from: read('from'),
+        to: read('to'),
+        zone: when.zone,
+      });
+    const chosen = scopes[Number(read('scope'))]?.items ?? [];
+    const count =
+      read('places') === '' || Number(read('places')) === places?.now ? undefined : Number(read('places'));
+    const taken = new Set(items.map(one => one.when && !chosen.includes(one) && identityOf(one.when)));
+    return chosen.map(one => {
+      const moved = one.when && { ...(span ? movedAlike(one.when, when, span) : one.when), label };
+      const title = moved ? datedTitle(moved) : label;
+      if (moved && title !== one.title && taken.has(identityOf(moved)))
+        throw new DateError(words.taken(title));
+      const refusal = count === undefined ? undefined : places?.refusal(one, count);
+      if (refusal !== undefined) throw new DateError(refusal);
+      return { before: one, after: { ...one, title, when: moved }, count };
+    });
+  };
+  const input = (name: 'date' | 'endDay' | 'from' | 'to', type: string) =>
+    html`<label class="half"
+      >${all[name]}<input name=${name} type=${type} ?required=${name === 'date'} value=${times?.[name] ?? ''}
+    /></label>`;
+  const form = await askFor(
+    { ...words.question, text: item.title },
+    html`<label class="whole"
+        >${nameLabel}<input name="name" ?required=${!when} value=${when?.label ?? item.title}
+      /></label>
+      ${times && [input('date', 'date'), input('endDay', 'date'), input('from', 'time'), input('to', 'time')]}
+      ${places && !isNameOnly ? html`<label>${words.places}<input name="places" type="number" required min="1" max=${places.max} value=${places.now} /></label>` : nothing}
+      ${scopeField(scopes)}`,
+    filled => {
+      try {
+        changesOf(filled);
+        return undefined;
+      } catch (error) {
+        if (error instanceof DateError) return error.message;
+        throw error;
+      }
+    },
+  );
+  if (form === undefined) return;
+  const changes = changesOf(form);
+  const retitled = changes.filter(({ before, after }) => before.title !== after.title);
+  if (
+    !(await ask(
+      editing.question(
+        retitled.map(({ before }) => before.id),
+        words.sure,
+      ),
+    ))
+  )
+    return;
+  editing.asOneStep(() => {
+    for (const {
+      after: { id, twins = [], title, when: moved },
+    } of retitled)
+      for (const node of [id, ...twins]) editing.retitle(node, title, moved && encodeSpan(moved));
+    for (const { after, count } of changes) if (count !== undefined) places?.set(after, count);
+  });
+}
+
+export async function deleteFollowing(
+  editing: Editing,
+  item: Scheduled,
+  items: readonly Scheduled[],
+): Promise<void> {
+  const scopes = scopesOf(item, items).slice(1);
+  const form = await askFor(
+    { ...words.delete, text: scopes.length === 1 ? `${item.title}. ${scopes[0]?.label ?? ''}` : item.title },
+    html`${scopeField(scopes)}`,
+  );
+  if (form === undefined) return;
+  const chosen = scopes[Number(form.get('scope'))]?.items ?? [];
+  await editing.deleteAll(
+    chosen.flatMap(({ id, twins = [] }) => [id, ...twins]),
+    countOf(chosen.length, 'date'),
+  );
+}

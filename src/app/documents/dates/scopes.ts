@@ -1,0 +1,43 @@
+/** A series is not stored. It is the later items of the same name, so it also holds for imported and older dates. */
+import type { OpId } from '../../../crdt/context.ts';
+import { countOf } from '../../../ui/quantities.ts';
+import { wallTime, type Dated } from '../../../ui/time-span.ts';
+import { dayText } from './local-dates.ts';
+
+export interface Scheduled {
+  readonly id: OpId;
+  readonly title: string;
+  readonly when?: Dated | undefined;
+  readonly twins?: readonly OpId[] | undefined;
+}
+
+/** The item alone, then ever larger series that begin with it. */
+export function scopesOf<Item extends Scheduled>(
+  item: Item,
+  all: readonly Item[],
+): { label: string; items: Item[] }[] {
+  const { when } = item;
+  const scopes = [{ label: 'Only this date', items: [item] }];
+  if (when === undefined) return scopes;
+  const wallOf = (one: Item) => wallTime(one.when?.startMs ?? 0, when.zone);
+  const { date, day, time } = wallOf(item);
+  const named = all.filter(
+    one =>
+      one.when?.label === when.label &&
+      one.when.isAllDay === when.isAllDay &&
+      one.when.startMs > when.startMs,
+  );
+  const timed = named.filter(one => wallOf(one).time === time);
+  const at = when.isAllDay ? '' : ` at ${time}`;
+  for (const [label, later] of [
+    [
+      `This and every following ${dayText(date, { weekday: 'long' })}${at}`,
+      timed.filter(one => wallOf(one).day.startsWith(day.slice(0, 3))),
+    ],
+    [`This and all following${at}`, timed],
+    [`This and all following${when.label && ` of ${when.label}`}, at any time`, named],
+  ] as const)
+    if (later.length >= (scopes.at(-1)?.items.length ?? 0))
+      scopes.push({ label: `${label} (${countOf(later.length + 1, 'date')})`, items: [item, ...later] });
+  return scopes;
+}

@@ -1,0 +1,65 @@
+import { expect, test, vi } from 'vitest';
+import { datedTitle, wallTime } from '../../../ui/time-span.ts';
+import { dayText } from './local-dates.ts';
+import { parseDates } from './parse.ts';
+import { parseSeries } from './sentence.ts';
+import { expandSeries } from './series.ts';
+
+const [zone, today] = ['Europe/Berlin', '2027-02-10'];
+const read = (...lines: string[]) => parseDates(lines, 'day-first', zone, today);
+
+test.each([
+  ['3 April 9 to 5', '09:00–17:00'],
+  ['3 April 2027 7:30 p.m.', '19:30–20:30'],
+  ['April 3 18-20', '18:00–20:00'],
+  ['3 April 9-5pm', '09:00–17:00'],
+  ['3 April 7pm-9', '19:00–21:00'],
+  ['3 April 10 to noon', '10:00–12:00'],
+  ['3 April 12-2', '12:00–14:00'],
+  ['3 April 8 to midnight', '20:00–00:00'],
+  ['18:00 3 April', '18:00–19:00'],
+  ['Sa 3. April 19 Uhr', '19:00–20:00'],
+  ['samedi 3 avril 19h30', '19:30–20:30'],
+  ['3.4. 18-20 Uhr', '18:00–20:00'],
+  ['3 de abril 18:00', '18:00–19:00'],
+  ['٣/٤/٢٠٢٧ ١٨:٠٠', '18:00–19:00'],
+  ['3 April between 2 and 4pm', '14:00–16:00'],
+  ['3 April 22-2', '22:00 to Sun 4 Apr 2027, 02:00'],
+  ['3 April 18:00 - 4 April 12:00', '18:00 to Sun 4 Apr 2027, 12:00'],
+])('“%s” is %s', (line, hours) => {
+  expect(read(line).dates.map(datedTitle)).toEqual([`Sat 3 Apr 2027, ${hours} (Berlin)`]);
+});
+
+test.each(['3-4 April 2027', 'April 3–4', '3 April to 4 April'])('“%s” is two days', line => {
+  expect(read(line).dates.map(datedTitle)).toEqual(['Sat 3 Apr 2027 to Sun 4 Apr 2027']);
+});
+
+test('what is not understood is named, and an early hour is asked about', () => {
+  const { dates, remarks, ambiguous } = read('3 April at 7 EST', 'Sat 4 April 2027', 'whenever');
+  expect([dates.length, ambiguous?.text]).toEqual([1, 'at 7']);
+  expect(remarks.join()).toMatch(/EST.*falls on a Sunday.*whenever/);
+  expect(parseSeries('Every Friday 7-9 until May except holidays', today, 'pm')).toMatchObject({
+    from: '19:00',
+    to: '21:00',
+    lastDay: '2027-05-31',
+    ignored: 'except holidays',
+  });
+});
+
+test.each([
+  ['Every Monday to Friday 18-19 until 15 February', '02-10 02-11 02-12 02-15'],
+  ['Every other Monday until March', '02-15 03-01 03-15 03-29'],
+  ['Every first Tuesday of the month until April', '03-02 04-06'],
+  ['Every last Friday from 1 March until April', '03-26 04-30'],
+])('“%s” is %s', (sentence, days) => {
+  const series = parseSeries(sentence, today)!;
+  const found = expandSeries({ ...series, zone }).map(({ startMs }) => wallTime(startMs, zone).date.slice(5));
+  expect([found.join(' '), series.ignored]).toEqual([days, '']);
+});
+
+test('a day is shown in the browser’s language, and stored in English', ({ onTestFinished }) => {
+  vi.stubGlobal('navigator', { language: 'de-DE' });
+  onTestFinished(() => void vi.unstubAllGlobals());
+  expect(dayText('2027-03-02')).toMatch(/^Di.* 2\. März 2027$/);
+  expect(read('2. März').dates.map(datedTitle)).toEqual(['Tue 2 Mar 2027']);
+});

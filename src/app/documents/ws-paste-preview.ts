@@ -1,0 +1,47 @@
+/** The preview of a table in a file, for cells that were pasted. */
+import { LitElement, html, type TemplateResult } from 'lit';
+import { customElement, state } from 'lit/decorators.js';
+import { base } from '../../ui/base.styles.ts';
+import type { Layout, Rows, TablePreview } from './table-layout.ts';
+import { tablePreview } from './table-preview.ts';
+import { styles } from './import-panel.styles.ts';
+
+@customElement('ws-paste-preview')
+class WsPastePreview extends LitElement {
+  static override styles = [base, styles];
+
+  table!: TablePreview;
+  answered!: (layout?: Layout) => void;
+  @state() layout!: Layout;
+
+  protected override firstUpdated(): void {
+    this.renderRoot.querySelector<HTMLElement>('.primary')?.focus();
+  }
+
+  override render(): TemplateResult {
+    const { table, layout, answered } = this;
+    return html`<section
+      class="preview"
+      aria-label=${table.name}
+      @keydown=${({ key }: KeyboardEvent) => key === 'Escape' && answered()}
+    >
+      ${tablePreview({ table, layout, hasMore: false, change: next => (this.layout = next), accept: answered, stop: () => answered() })}
+    </section>`;
+  }
+}
+
+/** Resolves to undefined if the person stops. */
+export function previewCells(field: HTMLElement, rows: Rows, guess: Layout): Promise<Layout | undefined> {
+  const element = Object.assign(new WsPastePreview(), {
+    table: { name: 'Pasted cells', rows, guess },
+    layout: guess,
+  });
+  document.body.append(element);
+  return new Promise(resolve => {
+    element.answered = layout => {
+      element.remove();
+      field.focus();
+      resolve(layout);
+    };
+  });
+}

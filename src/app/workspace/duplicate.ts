@@ -1,0 +1,27 @@
+import { newDocumentId } from '../../base/ids.ts';
+import { addDocument, placeDocument } from '../../workspace/model/catalogue.ts';
+import { moveInto, rowsOf } from '../../workspace/model/folders.ts';
+import { kinds } from '../documents/by-kind.ts';
+import type { ListedDocument } from '../documents/documents-controller.ts';
+import { documentHref } from '../session/route.ts';
+import type { SpaceSession } from '../session/space-session.ts';
+
+/** Puts a copy behind the document, in the same folder, and goes there. */
+export async function duplicate(
+  session: SpaceSession,
+  original: ListedDocument,
+  documents: readonly ListedDocument[],
+): Promise<void> {
+  const { documentId, kind, shown } = original;
+  if (kind === 'unknown') return;
+  const copy = newDocumentId(crypto.getRandomValues(new Uint8Array(16)));
+  (await kinds[kind].content()).copy(session, documentId, copy);
+  const next = documents[documents.findIndex(one => one.documentId === documentId) + 1];
+  session.catalogue.transact(catalogue => {
+    // A page without a title goes by its first line.
+    addDocument(catalogue, copy, kind, kind === 'page' && original.title === '' ? '' : `${shown} (copy)`);
+    placeDocument(catalogue, session.firstPage, copy, next?.documentId);
+    moveInto(catalogue, copy, rowsOf(catalogue, [original]).find(row => row.document)?.parent?.id);
+  });
+  location.hash = documentHref(session.spaceId, copy);
+}

@@ -1,0 +1,80 @@
+/**
+ * What a card, an answer and a slot hold beside their title. Search, print, export, the list of
+ * deleted items and Review all read these tables, so a new field is one line here.
+ */
+import type { Card } from './board.ts';
+
+/** By label: the field as text, which is empty if the item has none. */
+export type Fields<Item> = Readonly<Record<string, (item: Item) => string>>;
+
+const yesIf = (isSet: boolean | undefined): string => (isSet === true ? 'yes' : '');
+
+export const cardFields = {
+  Note: ({ note }) => note,
+  Tags: ({ tags }) => tags.join(', '),
+  People: ({ people }) => people.map(({ name }) => name).join(', '),
+  Due: ({ due = '' }) => due,
+  Done: ({ isDone }) => yesIf(isDone),
+  Archived: ({ isArchived }) => yesIf(isArchived),
+  Comments: ({ comments = [] }) => comments.map(({ by, text }) => `${by.name}: ${text}`).join('\n'),
+} satisfies Fields<Card>;
+
+export interface AnswerFacts extends Readonly<Record<'yes' | 'maybe' | 'no', readonly string[]>> {
+  readonly count: number;
+  readonly isWinner: boolean;
+}
+export const answerFields = {
+  Yes: ({ yes }) => yes.join(', '),
+  'If need be': ({ maybe }) => maybe.join(', '),
+  No: ({ no }) => no.join(', '),
+  Counted: ({ count }) => (count === 0 ? '' : String(count)),
+  Chosen: ({ isWinner }) => yesIf(isWinner),
+} satisfies Fields<AnswerFacts>;
+
+export interface SlotFacts extends Readonly<Record<'booked' | 'requested' | 'waiting', readonly string[]>> {
+  readonly places: number;
+}
+export const slotFields = {
+  Places: ({ places }) => (places === 1 ? '' : String(places)),
+  'Booked by': ({ booked }) => booked.join(', '),
+  'Requested by': ({ requested }) => requested.join(', '),
+  'Waiting list': ({ waiting }) => waiting.join(', '),
+} satisfies Fields<SlotFacts>;
+
+/** `Label: text` for each field that the item has. */
+export const describe = <Item>(fields: Fields<Item>, item: Item): string[] =>
+  Object.entries(fields).flatMap(([label, read]) => (read(item) === '' ? [] : `${label}: ${read(item)}`));
+
+/** The texts without their labels, which every item would match. A flag is its label. */
+export const searchable = <Item>(fields: Fields<Item>, item: Item): string[] =>
+  Object.entries(fields).flatMap(([label, read]) => (read(item) === 'yes' ? label : read(item) || []));
+
+/** A column for each field that some item has, and for those in `always`. */
+export function columnsOf<Item>(
+  fields: Fields<Item>,
+  items: readonly Item[],
+  always: readonly string[] = [],
+) {
+  const used = Object.entries(fields).filter(
+    ([label, read]) => always.includes(label) || items.some(item => read(item) !== ''),
+  );
+  return {
+    head: used.map(([label]) => label),
+    cells: (item: Item): string[] => used.map(([, read]) => read(item)),
+  };
+}
+
+/**
+ * The last-writer-wins values of items and of documents, by stored key, with what people call them.
+ * Review offers one that lost to a concurrent write, and What's new reports a change.
+ */
+export const registerFields: ReadonlyMap<string, string> = new Map([
+  ['due', 'due date'],
+  ['done', 'done mark'],
+  ['archived', 'archive mark'],
+  ['when', 'name or time'],
+  ['places', 'number of places'],
+  ['limit', 'limit per person'],
+  ['description', 'description'],
+  ['winner', 'chosen answer'],
+]);

@@ -83,7 +83,7 @@ test('the question, the Undo notice and the list of deleted items are accessible
   expect(await accessibilityFaults()).toEqual([]);
   await button('Delete it').click();
   await page.getByText('Deleted (1)').click();
-  await expect.element(page.getByText('1 vote: Bo')).toBeVisible();
+  await expect.element(page.getByText('Yes: Bo')).toBeVisible();
   expect(await accessibilityFaults()).toEqual([]);
 });
 

@@ -75,7 +75,7 @@ test('the rail, People and the palette have nothing that writes', async () => {
   ]);
   expect(controlsOf('ws-panel')).not.toContain('Ana: more');
   await page.getByRole('button', { name: 'Plan: more' }).click();
-  await expect.element(page.getByRole('menuitem')).toHaveTextContent('Export…');
+  await expect.element(page.getByRole('menu')).toHaveTextContent(/^Print Export…$/);
   await userEvent.keyboard('{Escape}');
   await page.getByRole('button', { name: 'Commands' }).click();
   await expect.element(page.getByRole('option', { name: 'Export…' })).toBeInTheDocument();

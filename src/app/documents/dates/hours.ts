@@ -15,7 +15,7 @@ export interface Hours {
   /** It could be twelve hours later, as "at 7" could. */
   readonly isAmbiguous: boolean;
 }
-export const noHours: Hours = { text: '', from: '', to: '', isAmbiguous: false };
+const noHours: Hours = { text: '', from: '', to: '', isAmbiguous: false };
 
 const lead = String.raw`(?:\b(?:from|at|between|um|von|ab|de|a las) |[à@] ?)?`;
 const clock = String.raw`(?<![\d:/]|\d\.)\b(\d\d?)(?:[:.h](\d\d))?(?::\d\d)?(?: ?([ap]m|uhr|h|o['’]clock))?\b(?![:/]\d|\.\d)`;

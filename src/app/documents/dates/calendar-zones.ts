@@ -67,7 +67,7 @@ export class CalendarZones {
     if (isDate || tzid === undefined) return wall.toZonedDateTime(this.#viewer);
     const zone = this.#resolve(tzid);
     if (zone === undefined) throw new DateError(words.errors.unknownZone(tzid));
-    if (typeof zone === 'string' && zone !== 'UTC') return wall.toZonedDateTime(zone);
+    if (typeof zone === 'string' && !zone.endsWith('UTC')) return wall.toZonedDateTime(zone);
     const seconds =
       typeof zone === 'string' ? 0 : zone.utcOffset(ICAL.Time.fromDateTimeString(wall.toString()));
     return wall.toZonedDateTime('UTC').subtract({ seconds }).withTimeZone(this.#viewer);

@@ -319,9 +319,9 @@ export class DocumentsController {
 
   /** Makes a document, fills it with what its kind begins with, and goes there. */
   async create(kind: DocumentKind): Promise<void> {
-    const content = await kinds[kind]
-      .content()
-      .catch(() => void tell(this.#host, 'remark-made', frameWords.unloaded));
+    const content = await kinds[kind].content().catch((): undefined => {
+      tell(this.#host, 'remark-made', frameWords.unloaded);
+    });
     const session = this.#session;
     if (session === undefined || content === undefined) return;
     const documentId = newDocumentId(crypto.getRandomValues(new Uint8Array(16)));

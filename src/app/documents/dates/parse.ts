@@ -75,7 +75,13 @@ export function daysIn(
   return {
     first,
     last: start.isCertain('day') ? dayOf(end ?? start) : first.with({ day: first.daysInMonth }),
-    rest: text.replace(best.text, ' '),
+    // A zone after the date is not applied, so it is among the words that were not understood.
+    rest: text.replace(
+      start.isCertain('timezoneOffset')
+        ? best.text.replace(/ \(?(?:[a-z]{2,4}|(?:gmt|utc)?[+-][\d:]+)\)? *$/i, '')
+        : best.text,
+      ' ',
+    ),
     weekday: start.isCertain('weekday') ? (((start.get('weekday') ?? 0) + 6) % 7) + 1 : undefined,
   };
 }

@@ -71,11 +71,7 @@ function formatsOf(styles: Element): string[] {
     const id = Number(attributes.numFmtId ?? 0);
     // These dates follow the computer's settings, which the file does not have.
     const isLocal = id === 14 || (id >= 27 && id <= 31) || (id >= 50 && id <= 58);
-    return (
-      custom.get(id) ??
-      (isLocal ? 'yyyy-mm-dd' : id === 22 ? 'yyyy-mm-dd hh:mm' : getFormatFromId(id)) ??
-      'General'
-    );
+    return custom.get(id) ?? (isLocal ? 'yyyy-mm-dd' : id === 22 ? 'yyyy-mm-dd hh:mm' : getFormatFromId(id));
   });
 }
 

@@ -147,7 +147,7 @@ module.exports = {
     ),
     mayImport(
       'sync',
-      [src('base', 'clocks', 'crdt'), npm('@noble/(hashes|curves)')],
+      [src('base', 'clocks', 'crdt'), npm('@noble/(hashes|curves)'), npm('fflate')],
       'Sync carries batches: from crdt it needs the types of operations, and hashing behind the Crypto port.',
     ),
     {
@@ -197,14 +197,14 @@ module.exports = {
     ),
     mayImport(
       'mailbox',
-      [src('base', 'clocks'), '^src/sync/(backup|batch|delivery-order)\\.ts$'],
+      [src('base', 'clocks'), '^src/sync/(backup|batch|delivery-order|packs/(items|key))\\.ts$'],
       'The rules of a mailbox, for its host and for devices: they know batches, and no document or link.',
     ),
     {
       name: 'runtime-uses-only-its-platform',
       comment: 'The runtime and its services also run in virtual time, so they import no adapter.',
       severity: 'error',
-      from: { path: src('space/(runtime|services|locks|mailbox|files)'), pathNot: [TEST] },
+      from: { path: src('space/(runtime|services|locks|mailbox|files|history)'), pathNot: [TEST] },
       to: { path: [ADAPTERS, src('space/(tab|process|web)')], dependencyTypesNot: ['type-only'] },
     },
     {
@@ -213,7 +213,11 @@ module.exports = {
       severity: 'error',
       from: {
         // The Worker fills signatures into the driver's commits.
-        pathNot: [TEST, src('replica', 'sim', 'space/runtime'), '^src/space/tab/courier\\.worker\\.ts$'],
+        pathNot: [
+          TEST,
+          src('replica', 'sim', 'space/(runtime|history)'),
+          '^src/space/tab/courier\\.worker\\.ts$',
+        ],
       },
       to: {
         path: '^src/(replica/(replica|replica-driver|open-replica)|space/runtime/platform-driver)\\.ts$',
@@ -313,11 +317,11 @@ module.exports = {
           'mailbox',
           'replica',
           'crdt',
-          'sync/locks',
+          'sync/(locks|packs)',
           'net/webrtc',
           'storage/indexeddb',
         ),
-        '^src/(net/transport|storage/(store|file-store|whole-copy|failpoints)|sync/batch|sync/crypto|sync/session-token|vault/link)\\.ts$',
+        '^src/(net/transport|storage/(store|file-store|whole-copy|failpoints)|sync/(batch|certificate|messages)|sync/crypto|sync/session-token|vault/link)\\.ts$',
         '^src/consensus/machine/(client-transaction|machine)\\.ts$',
         npm('(@types/)?react'),
         npm('diff'),
@@ -344,7 +348,7 @@ module.exports = {
       comment: 'The Yjs provider is handed an open space, from a page or from Node.',
       severity: 'error',
       from: { path: '^src/space/yjs', pathNot: [TEST] },
-      to: { pathNot: [src('base', 'crdt', 'space'), npm('(yjs|y-protocols)')] },
+      to: { pathNot: [src('base', 'crdt', 'space'), '^src/sync/crypto\\.ts$', npm('(yjs|y-protocols)')] },
     },
     {
       name: 'space-codemirror-imports',
@@ -406,7 +410,7 @@ module.exports = {
         src('ui', 'bookings', 'workspace/(model|export)'),
         '^src/space/(documents|link|new-secret|until)\\.ts$',
         // main.ts hands these to the replica or reads them from it; they are ports and forms, never protocols.
-        '^src/(net/transport|net/condition|net/framed-links|net/ice|net/join|net/pasted|net/signaling|storage/store|sync/crypto|sync/session-token|clocks/vector-clock)\\.ts$',
+        '^src/(net/transport|net/condition|net/framed-links|net/ice|net/join|net/pasted|net/signaling|storage/store|sync/crypto|sync/packs/key|sync/session-token|clocks/vector-clock)\\.ts$',
         src('vault', 'space/vault', 'mailbox', 'space/mailbox'),
         // For spreadsheets.
         npm('(@types/)?papaparse'),

@@ -188,7 +188,10 @@ export default defineConfig({
             { name: 'peer-network', test: /\/src\/replica\/peers\/peer-network\.ts$/ },
             { name: 'agreement', test: /\/src\/app\/runtime\/agreement\.ts$/ },
             { name: 'editor', test: /\/src\/app\/editor\/(?:editor|preview\/preview)\.ts$/ },
-            { name: 'document-engine', test: /\/src\/replica\/documents\/document-engine\.ts$/ },
+            {
+              name: 'document-engine',
+              test: /\/src\/replica\/(?:documents\/document-engine|resume-replica)\.ts$/,
+            },
           ],
         },
         // The preloads go by this name: whichever chunk carries CodeMirror's view is the editor.

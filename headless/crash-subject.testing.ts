@@ -12,10 +12,7 @@
  * Arguments: the folder, what happens (`none`, `kill`, `full`), at which point, at which visit to
  * that point, a seed, and a planted bug.
  */
-import { writeSync } from 'node:fs';
 import { join } from 'node:path';
-import process from 'node:process';
-import { utf8 } from '../src/base/bytes.ts';
 import { firstPageIdOf } from '../src/base/ids.ts';
 import { SeededRandom } from '../src/base/random.ts';
 import { spaceKeysOf } from '../src/base/space-keys.ts';
@@ -24,11 +21,11 @@ import { isGossip } from '../src/membership/codec.ts';
 import type { TransportEvent } from '../src/net/transport.ts';
 import { PeerNetwork } from '../src/replica/peers/peer-network.ts';
 import { documentEngine } from '../src/replica/documents/document-engine.ts';
-import { openReplica, resumeReplica } from '../src/replica/open-replica.ts';
+import { openReplica } from '../src/replica/open-replica.ts';
+import { resumeReplica } from '../src/replica/resume-replica.ts';
 import type { Replica } from '../src/replica/replica.ts';
-import type { StoragePoint } from '../src/storage/failpoints.ts';
 import { MemoryStore } from '../src/storage/memory-store.ts';
-import type { Store } from '../src/storage/store.ts';
+import type { PackReader, Store } from '../src/storage/store.ts';
 import { decodeBatch } from '../src/sync/batch.ts';
 import { nobleCrypto } from '../src/sync/crypto.ts';
 import { decodeSyncMessage } from '../src/sync/messages.ts';
@@ -39,42 +36,9 @@ import { signEd25519 } from '../src/net/webrtc/ed25519.ts';
 import { processPlatform } from '../src/space/process/process-platform.ts';
 import { PlatformDriver } from '../src/space/runtime/platform-driver.ts';
 import { storeDisk } from '../src/space/runtime/store-disk.ts';
+import { counts, folder, plant, reach, say, seed } from './failpoints.testing.ts';
 
-const [, , folder = '', action = 'none', point = '', times = '1', seed = '1', plant = ''] = process.argv;
 const edits = 36;
-/** A full disk stays full for this many tries. */
-const fullFor = 3;
-
-/** Writes the whole line, even if the parent reads slowly and the pipe is full. */
-function say(line: object): void {
-  const bytes = utf8(`${JSON.stringify(line)}\n`);
-  for (let at = 0; at < bytes.length;) {
-    try {
-      at += writeSync(1, bytes, at);
-    } catch (error) {
-      if (!(error instanceof Error && 'code' in error && error.code === 'EAGAIN')) throw error;
-    }
-  }
-}
-const counts: Partial<Record<StoragePoint, number>> = {};
-
-function diskFull(): Error {
-  return Object.assign(new Error('No space left on device'), { code: 'ENOSPC' });
-}
-
-function reach(at: StoragePoint): Promise<void> {
-  const count = (counts[at] = (counts[at] ?? 0) + 1);
-  const first = Number(times);
-  // The points after a failed commit are reached only if a commit fails.
-  const follows = /^commit\.(failed|reopen)/.test(point) && at === 'commit.strict' && count % 4 === 2;
-  if (follows || (action === 'full' && at === point && count >= first && count < first + fullFor))
-    return Promise.reject(diskFull());
-  if (action === 'kill' && at === point && count === first) {
-    process.kill(process.pid, 'SIGKILL');
-    return new Promise(() => undefined);
-  }
-  return Promise.resolve();
-}
 
 /** Two ends in one process. `passes` sees everything that passes. */
 class Wire {
@@ -124,7 +88,7 @@ function tellPromises(replica: Replica, bytes: Uint8Array): void {
 }
 
 /** Says that it has kept what it has not. A checker that does not notice this notices nothing. */
-function hasty(store: Store): Store {
+function hasty(store: Store & PackReader): Store & PackReader {
   return committingThrough(store, transaction => {
     setTimeout(() => void store.commit(transaction), 20);
     return Promise.resolve({ ok: true });
@@ -141,7 +105,13 @@ const [session, farSession] = ['5'.repeat(32), 'f'.repeat(32)];
 const wait = (ms: number) => new Promise(resolve => setTimeout(resolve, ms));
 
 /** The runtime's own driver and disk, with their failpoints. */
-function drive(replica: Replica, mesh: Wire, store: Store, key: CryptoKey, points?: typeof reach) {
+function drive(
+  replica: Replica,
+  mesh: Wire,
+  store: Store & PackReader,
+  key: CryptoKey,
+  points?: typeof reach,
+) {
   const device = { sign: (message: Uint8Array) => signEd25519(key, message) };
   const platform = {
     ...processPlatform(true, points),

@@ -16,7 +16,7 @@ import { storeDisk } from '../src/space/runtime/store-disk.ts';
 import { webDevice } from '../src/space/web/device.ts';
 import { webNetwork } from '../src/space/web/network.ts';
 import * as locks from '../src/space/web/space-locks.ts';
-import type { Store } from '../src/storage/store.ts';
+import type { PackReader, Store } from '../src/storage/store.ts';
 import type { Mesh } from '../src/net/webrtc/mesh.ts';
 import { webSystem } from '../src/space/web/system.ts';
 
@@ -28,7 +28,7 @@ export interface MemberPlace {
   readonly secret: Uint8Array;
   readonly signalingUrl: string;
   readonly seed: number;
-  readonly store: Store;
+  readonly store: Store & PackReader;
   readonly shown: (effect: Shown) => void;
   /** Whether the replica hears an event of the mesh. */
   readonly hears?: (event: TransportEvent) => boolean;

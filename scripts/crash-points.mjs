@@ -22,7 +22,9 @@ export function pointsOf(source = readFileSync(join(ROOT, 'src/storage/failpoint
 
 /** Where something is written, or a file made. */
 const FULL =
-  /^(device\.(written|synced|renamed)|store\.opening|commit\.(strict|relaxed|snapshot)(-done)?|commit\.reopen)/;
+  /^(device\.(written|synced|renamed)|store\.opening|commit\.(strict|relaxed|snapshot|pack|compact)(-done)?|commit\.reopen)/;
+/** Packing and compacting take a whole runtime. */
+const subjectOf = point => (/^commit\.(pack|compact)/.test(point) ? 'packing-subject' : 'crash-subject');
 /** A folder is used this often, so that what is loaded is more than one run's. */
 const RUNS_A_FOLDER = 20;
 
@@ -96,15 +98,19 @@ export async function crashPoints({
   plant = '',
   say = () => undefined,
 }) {
-  const { script, remove } = await bundle('headless/crash-subject.testing.ts', 'peerloom-crash', undefined, [
-    'classic-level',
-  ]);
+  const subjects = new Map();
+  for (const name of new Set(points.map(subjectOf)))
+    subjects.set(
+      name,
+      await bundle(`headless/${name}.testing.ts`, `peerloom-${name}`, undefined, ['classic-level']),
+    );
   const root = mkdtempSync(join(tmpdir(), 'peerloom-crash-'));
   const rows = [];
   const violations = [];
   let folders = 0;
   /** All that is to happen at one point. */
   const strike = async point => {
+    const { script } = subjects.get(subjectOf(point));
     for (const [action, strikes] of [
       ['kill', kills],
       ['full', FULL.test(point) ? fulls : 0],
@@ -112,8 +118,8 @@ export async function crashPoints({
       if (strikes === 0) continue;
       const row = { point, action, runs: 0, struck: 0, promised: 0, violations: 0 };
       const where = `${point} ${action}`;
-      // Device keys are made once a folder.
-      const runsEach = point.startsWith('device.') ? 1 : RUNS_A_FOLDER;
+      // Device keys are made once a folder, and a space is compacted once.
+      const runsEach = /^(device\.|commit\.compact)/.test(point) ? 1 : RUNS_A_FOLDER;
       // A run that nothing happens to tells how often it comes by.
       let folder = join(root, String(folders++));
       let promises = new Promises();
@@ -160,7 +166,7 @@ export async function crashPoints({
     await Promise.all(Array.from({ length: atOnce }, strikeOn));
   } finally {
     rmSync(root, { recursive: true, force: true });
-    remove();
+    for (const { remove } of subjects.values()) remove();
   }
   return { rows, violations };
 }

@@ -24,7 +24,7 @@ import { groupBackend } from '../../src/replica/store/backend.ts';
 import { StoreSession } from '../../src/replica/store/session.ts';
 import { Transactor } from '../../src/replica/store/transactor.ts';
 import { webSystem } from '../../src/space/web/system.ts';
-import type { Store } from '../../src/storage/store.ts';
+import type { PackReader, Store } from '../../src/storage/store.ts';
 import { openMember, type OpenMember } from '../../headless/open-member.ts';
 import { errorMessage } from '../../src/base/errors.ts';
 
@@ -51,7 +51,7 @@ interface Written {
   readonly tookMs: number;
 }
 /** What goes through it strictly is timed. */
-function timed(store: LevelStore, written: Written[]): Store {
+function timed(store: LevelStore, written: Written[]): Store & PackReader {
   return committingThrough(store, async transaction => {
     const fromMs = performance.now();
     const result = await store.commit(transaction);
@@ -64,7 +64,7 @@ async function openVoter(
   secret: Uint8Array,
   signalingUrl: string,
   seed: number,
-  store: Store,
+  store: Store & PackReader,
 ): Promise<Voter> {
   const linkIds: LinkId[] = [];
   const member = await openMember({

@@ -53,7 +53,7 @@ export const lockPlants = [
     'src/replica/disk/loader.ts',
     ['config.gate?.open(decoded) ?? decoded', '(config.gate?.open(decoded), decoded)'],
   ),
-  plant('lock3-old-snapshot', 'a snapshot from before the lock is opened', 'src/replica/open-replica.ts', [
+  plant('lock3-old-snapshot', 'a snapshot from before the lock is opened', 'src/replica/resume-replica.ts', [
     'if (String(keyHash) !== String(gate?.keyHash)) return undefined;',
     '',
   ]),

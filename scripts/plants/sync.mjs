@@ -97,7 +97,7 @@ export const plants = [
     'sync',
     'a batch that comes a second time is delivered a second time',
     'src/replica/log/inbox.ts',
-    ['else if ((log.has(batch.id) && !isLost(batch.id)) || log.isWaiting(batch.id)) return;', ''],
+    ['else if ((log.has(batch.id, batch) && !isLost(batch)) || log.isWaiting(batch.id)) return;', ''],
     [
       'const expected = admission ===',
       "if (admission === 'known') this.#delivered(batch);\n    const expected = admission ===",
@@ -246,7 +246,7 @@ export const plants = [
     'snapshot-without-what-came-since',
     'storage',
     'what was kept after the snapshot is counted and not shown',
-    'src/replica/disk/loader.ts',
+    'src/replica/resume-replica.ts',
     ['for (const batch of resumed.since) ', 'for (const batch of resumed.since.slice(1)) '],
   ),
   plant(

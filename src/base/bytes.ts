@@ -39,7 +39,13 @@ export function idAt(bytes: Uint8Array, at: number, length: number): string {
     while (n < length && hexByte(seen, n) === bytes[at + n]) n++;
     if (n === length) return seen;
   }
-  return (seenHex[slot] = toHex(bytes.subarray(at, at + length)));
+  // In one piece: a string that was joined from 32 is slow to read and to hash.
+  const codes = new Array<number>(2 * length);
+  for (let n = 0; n < codes.length; n++) {
+    const digit = ((bytes[at + (n >> 1)] ?? 0) >> (n & 1 ? 0 : 4)) & 15;
+    codes[n] = digit + (digit < 10 ? 0x30 : 0x57);
+  }
+  return (seenHex[slot] = String.fromCharCode(...codes));
 }
 
 export function equalBytes(a: Uint8Array, b: Uint8Array): boolean {

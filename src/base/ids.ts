@@ -88,6 +88,8 @@ export function decisionRecordIdOf(crypto: Crypto, spaceId: SpaceId): DocumentId
 export const lockNote = '10c'.padEnd(32, '0') as DocumentId;
 /** The same, for versions that know locks but no admins. */
 export const adminNote = '10d'.padEnd(32, '0') as DocumentId;
+/** The same for versions without packs, in a compacted space. */
+export const compactionNote = '10e'.padEnd(32, '0') as DocumentId;
 
 /** `random`: 16 bytes. Two documents that are made at once are two, no matter who makes them. */
 export function newDocumentId(random: Uint8Array): DocumentId {

@@ -424,3 +424,15 @@ export const lockRecordsMax = 1024;
  */
 export const asideBatchesMax = 131_072;
 export const asideBytesMax = 64 * 1024 * 1024;
+
+/** Batches in one pack. All of them may have to wait for an earlier pack: see `waitingBatchesMax`. */
+export const packBatchesMax = 2048;
+/** Hash chains in one pack. Each costs a signature check, and twenty bytes of the pack's key. */
+export const packRunsMax = 128;
+/**
+ * What a pack may inflate to, as columns and again as batches. It leaves room for the largest batch,
+ * and a pack of that size still fits into a message and a mailbox part.
+ */
+export const packInflatedBytesMax = 640 * 1024;
+/** Packs that may wait to be checked. Their bytes have the same limit as those of single batches. */
+export const packsQueuedMax = 1024;

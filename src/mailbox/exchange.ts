@@ -10,7 +10,7 @@ import { equalBytes, fromHex, toHex } from '../base/bytes.ts';
 import type { BatchId } from '../base/ids.ts';
 import { mailboxPartsMax } from '../base/limits.ts';
 import { covers, type ReadonlyVectorClock } from '../clocks/vector-clock.ts';
-import { decodeBatch, signedMessage, type Batch } from '../sync/batch.ts';
+import { decodeBatch, isPack, isSigned, signedMessage, type Batch } from '../sync/batch.ts';
 import {
   coverageByChain,
   coverageByNumber,
@@ -21,8 +21,10 @@ import {
 } from './coverage.ts';
 import type { MailboxKeys } from './keys.ts';
 import { partIdOf, type Part } from './messages.ts';
-import { failureOf, isFull, openPart, putPart } from './parts.ts';
+import { batchesIn, failureOf, isFull, openPart, putPart } from './parts.ts';
 import { wait, type Log, type MailboxFailure, type MailboxPorts, type Steps } from './ports.ts';
+import type { Item } from '../sync/packs/items.ts';
+import { rangesOf } from '../sync/packs/key.ts';
 
 /** The verified batches of a part, and the device that vouches for it. */
 export interface Summary {
@@ -33,6 +35,8 @@ export interface Summary {
 /** A part of which some batches are not in the log. */
 interface Unsettled {
   readonly batches: readonly Batch[];
+  /** `runs`: what the pack has proved to hold of the log. */
+  readonly packs: { readonly bytes: Uint8Array; runs: readonly Run[]; isSettled: boolean }[];
   /** How often the replica has refused all that it could have taken. */
   refusals: number;
 }
@@ -42,6 +46,10 @@ const partBytesTarget = 256 * 1024;
 /** A device merges its small parts when it has this many. */
 export const compactAtParts = 16;
 const refusalsMax = 3;
+/** Merging reads a part's batches, and older ones than this are not in memory. */
+const mergedBatchesMax = 1024;
+/** A batch outside a pack has more bytes than this. */
+const plainBytesMin = 128;
 
 export class Exchange {
   readonly #ports: MailboxPorts;
@@ -53,6 +61,8 @@ export class Exchange {
   readonly #unsettled = new Map<string, Unsettled>();
   /** By part: what a device had when the mailbox refused its upload for lack of room (MAIL13). */
   readonly #overflows = new Map<string, { readonly device: string; readonly clock: ReadonlyVectorClock }>();
+  /** Our parts that packing would not shrink. */
+  readonly #dense = new Set<string>();
   #covered = 0;
 
   /** `noted`: the `summaries` of an earlier exchange. The log must have been read from its disk. */
@@ -110,7 +120,7 @@ export class Exchange {
       }
       const hasLocks = this.#parts.some(({ isLock }) => isLock);
       if (hasLocks && !(yield* wait(this.#ports.isKeyCurrent()))) return 'locked';
-      yield* this.#settle();
+      for (let hasMore = true; hasMore;) hasMore = yield* this.#settle();
       if (!isProgress || !this.#parts.some(isUnread)) break;
     }
     this.#count();
@@ -131,35 +141,58 @@ export class Exchange {
     else if (isLock) yield* wait(this.#ports.hearLocks(batches));
     else {
       const decoded = batches.map(batch => decodeBatch(this.#ports.crypto, batch));
-      this.#unsettled.set(id, { batches: decoded.flatMap(one => (one.ok ? one.value : [])), refusals: 0 });
+      const packs = batches.filter(isPack).map(pack => ({ bytes: pack, runs: [], isSettled: false }));
+      this.#unsettled.set(id, {
+        packs,
+        batches: decoded.flatMap(one => (one.ok ? one.value : [])),
+        refusals: 0,
+      });
     }
     this.#summaries.set(id, { device, runs: [] });
   }
 
-  /** Hands the replica what it lacks, and notes of each part what has proved genuine. */
-  *#settle(): Steps<void> {
+  /**
+   * Hands the replica what it lacks, and notes of each part what has proved genuine.
+   * True if another round may get further: packs and single batches can build on each other.
+   */
+  *#settle(): Steps<boolean> {
     const log = this.#log;
     const open = [...this.#unsettled].filter(([, { refusals }]) => refusals < refusalsMax);
-    if (open.length === 0) return;
-    const lacking = open.flatMap(([, { batches }]) => batches.filter(({ id }) => !log.has(id)));
-    const offered = new Set(inCausalOrder(lacking, id => log.has(id)));
+    if (open.length === 0) return false;
+    const before = log.delivered.length;
+    const packs = open.flatMap(([, part]) => part.packs.filter(({ isSettled }) => !isSettled));
+    for (const pack of packs) yield* this.#takePack(pack);
+    const lacking = open.flatMap(([, { batches }]) => batches.filter(batch => !log.has(batch.id, batch)));
+    const lackingIds = new Set(lacking.map(({ id }) => id));
+    const offered = new Set(inCausalOrder(lacking, id => !lackingIds.has(id) && log.has(id)));
     if (offered.size > 0) yield* wait(this.#ports.take([...offered].map(({ bytes }) => bytes)));
     const ours = this.#inMemory();
     for (const [id, part] of open) {
       const genuine: Batch[] = [];
       for (const batch of part.batches) if (yield* this.#isGenuine(batch, ours)) genuine.push(batch);
-      this.#summaries.set(id, { device: this.#summaries.get(id)?.device ?? '', runs: runsOf(genuine) });
+      const runs = [...runsOf(genuine), ...part.packs.flatMap(pack => pack.runs)];
+      this.#summaries.set(id, { device: this.#summaries.get(id)?.device ?? '', runs });
       const isOffered = (batch: Batch): boolean => offered.has(batch);
-      if (part.batches.every(batch => log.has(batch.id))) this.#unsettled.delete(id);
+      if (part.packs.every(pack => pack.isSettled) && part.batches.every(batch => log.has(batch.id, batch)))
+        this.#unsettled.delete(id);
       else if (part.batches.some(isOffered) && !genuine.some(isOffered)) part.refusals++;
     }
+    return packs.length > 0 && log.delivered.length > before;
+  }
+
+  *#takePack(pack: Unsettled['packs'][number]): Steps<void> {
+    const { proven = [], count = 0 } = (yield* wait(this.#ports.takePack?.(pack.bytes))) ?? {};
+    const held = proven.filter(batch => this.#log.has(batch.id, batch));
+    [pack.runs, pack.isSettled] = [runsOf(held), held.length === count];
   }
 
   /** An id does not cover the signature, so a copy of a batch that we have may still be useless to others. */
-  *#isGenuine({ id, replicaId, signature }: Batch, ours: ReadonlyMap<BatchId, Batch>): Steps<boolean> {
+  *#isGenuine(batch: Batch, ours: ReadonlyMap<BatchId, Batch>): Steps<boolean> {
+    const { id, replicaId, signature } = batch;
+    if (!isSigned(batch)) return false;
     const own = ours.get(id);
     if (own !== undefined && equalBytes(own.signature, signature)) return true;
-    const key = this.#log.has(id) ? this.#log.keyOf(replicaId) : undefined;
+    const key = this.#log.has(id, batch) ? this.#log.keyOf(replicaId) : undefined;
     return key !== undefined && (yield* wait(this.#ports.verify(key, signedMessage(id), signature)));
   }
 
@@ -169,9 +202,7 @@ export class Exchange {
   *upload(upTo?: ReadonlyVectorClock): Steps<MailboxFailure | undefined> {
     const { owner } = yield* wait(this.#ports.uploadKey(this.#keys.name));
     const lacking = yield* this.#select(this.#reliableRuns(), false);
-    const parts = inParts(
-      upTo ? lacking.filter(({ replicaId, sequence }) => sequence < (upTo.get(replicaId) ?? 0)) : lacking,
-    );
+    const parts = inParts(this.#itemsOf(upTo ? lacking.filter(batch => isWithin(upTo, batch)) : lacking));
     // A first part reserves the room for a lock.
     if (parts.length === 0 && !this.#parts.some(part => part.owner === owner)) parts.push([]);
     for (const batches of parts) {
@@ -209,27 +240,63 @@ export class Exchange {
   *compact(): Steps<MailboxFailure | undefined> {
     const { owner } = yield* wait(this.#ports.uploadKey(this.#keys.name));
     const summaries = new Map(this.summaries);
+    const failure = yield* this.#repack(
+      this.#parts.filter(part => part.owner === owner && summaries.has(part.id)),
+    );
+    if (failure !== undefined) return failure;
     const small = this.#parts
       .filter(part => part.owner === owner && part.size < partBytesTarget / 2 && summaries.has(part.id))
+      .filter(({ id }) => this.#batchCountOf(id) < mergedBatchesMax)
       .sort((a, b) => a.size - b.size);
     if (small.length < compactAtParts) return undefined;
     let left = partBytesTarget;
     const merged = small.filter(({ size }) => (left -= size) >= 0).map(({ id }) => id);
-    const runs = merged.flatMap(id => summaries.get(id)?.runs ?? []);
-    const batches = yield* this.#select(runs, true);
+    const items = yield* this.#contentsOf(merged);
+    return items && sizeOf(items) <= 2 * partBytesTarget ? yield* this.#put(items, merged) : undefined;
+  }
+
+  /** In a compacted space, replaces each of our parts of single batches by one of packs. */
+  *#repack(own: readonly Part[]): Steps<MailboxFailure | undefined> {
+    for (const { id, size } of this.#ports.packer?.() ? own : []) {
+      const count = this.#batchCountOf(id);
+      if (count < 4 * compactAtParts || size < count * plainBytesMin || this.#dense.has(id)) continue;
+      const items = yield* this.#contentsOf([id]);
+      if (items === undefined || 2 * sizeOf(items) > size) this.#dense.add(id);
+      else {
+        const failure = yield* this.#put(items, [id]);
+        if (failure !== undefined) return failure;
+      }
+    }
+    return undefined;
+  }
+
+  #batchCountOf(partId: string): number {
+    return coverageByNumber(this.#summaries.get(partId)?.runs ?? []).count;
+  }
+
+  /** All that these parts hold, from the log. Undefined if some of it cannot be had. */
+  *#contentsOf(partIds: readonly string[]): Steps<(Batch | Item)[] | undefined> {
+    const runs = partIds.flatMap(id => this.#summaries.get(id)?.runs ?? []);
+    const items = this.#itemsOf(yield* this.#select(runs, true));
+    const batches = batchesIn(items);
     const ids = new Set(batches.map(({ id }) => id));
     const isWhole =
       batches.length === this.#coverageOf(runs).count && runs.every(({ last }) => ids.has(last));
-    return isWhole ? yield* this.#put(batches, merged) : undefined;
+    return isWhole ? items : undefined;
+  }
+
+  /** Until the space is compacted, a batch waits for its signature. */
+  #itemsOf(batches: readonly Batch[]): (Batch | Item)[] {
+    return this.#ports.packer?.()?.itemsOf(batches) ?? batches.filter(isSigned);
   }
 
   /** The batches are chosen before the key is checked, so none is from after a lock. */
-  *#put(batches: readonly Batch[], replaces: readonly string[]): Steps<MailboxFailure | undefined> {
+  *#put(batches: readonly (Batch | Item)[], replaces: readonly string[]): Steps<MailboxFailure | undefined> {
     if (!(yield* wait(this.#ports.isKeyCurrent()))) return 'locked';
     const seenLocks = this.#parts.flatMap(({ id, isLock }) => (isLock && this.#summaries.has(id) ? id : []));
     const part = yield* putPart(this.#ports, this.#keys, batches, { isLock: false, replaces, seenLocks });
     if (typeof part === 'string') return part;
-    this.#summaries.set(part.id, { device: this.#device, runs: runsOf(batches) });
+    this.#summaries.set(part.id, { device: this.#device, runs: runsOf(batchesIn(batches)) });
     this.#listed([...this.#parts.filter(({ id }) => !replaces.includes(id)), part]);
     return undefined;
   }
@@ -239,19 +306,21 @@ export class Exchange {
     const { delivered } = this.#log;
     const find = (): { batches: Batch[]; isAll: boolean } => {
       const coverage = this.#coverageOf(runs);
-      const batches = [...this.#inMemory().values()].filter(batch => coverage.has(batch) === isIn);
+      const batches: Batch[] = [];
+      for (const batch of delivered) if (batch && coverage.has(batch) === isIn) batches.push(batch);
       return {
         batches,
         isAll: batches.length === (isIn ? coverage.count : delivered.length - coverage.count),
       };
     };
     let found = find();
+    while (!found.isAll && (yield* wait(this.#ports.readFurther?.())) === true) found = find();
     if (!found.isAll) {
       yield* wait(this.#ports.readLog());
       found = find();
     }
-    const durable = new Set(this.#log.batchesBeyond(new Map()));
-    return found.batches.filter(({ bytes }) => durable.has(bytes));
+    const wanted = new Set(found.batches);
+    return wanted.size === 0 ? [] : [...this.#log.storedBeyond(new Map())].filter(batch => wanted.has(batch));
   }
 
   // ── What the mailbox holds ────────────────────────────────────────────────────────────────────────────────
@@ -291,8 +360,18 @@ export class Exchange {
   }
 }
 
-function inParts(batches: readonly Batch[]): Batch[][] {
-  const parts: Batch[][] = [];
+/** An unsigned batch takes its whole pack along, which must hold nothing later either. */
+function isWithin(clock: ReadonlyVectorClock, batch: Batch): boolean {
+  const alone = { replicaId: batch.replicaId, from: batch.sequence, count: 1 };
+  const ranges = batch.pack === undefined || isSigned(batch) ? [alone] : rangesOf(batch.pack.key);
+  return ranges.every(({ replicaId, from, count }) => from + count <= (clock.get(replicaId) ?? 0));
+}
+
+const sizeOf = (items: readonly (Batch | Item)[]): number =>
+  items.reduce((sum, { bytes }) => sum + bytes.length, 0);
+
+function inParts(batches: readonly (Batch | Item)[]): (Batch | Item)[][] {
+  const parts: (Batch | Item)[][] = [];
   let left = 0;
   for (const batch of batches) {
     if (batch.bytes.length > left) {

@@ -7,28 +7,32 @@ import { runsOf } from './coverage.ts';
 import { maskDeviceKey, vouchedMessage, voucherBytes, type MailboxKeys } from './keys.ts';
 import { partIdOf, signedPut, type Part, type Put } from './messages.ts';
 import { wait, type MailboxFailure, type MailboxPorts, type Reply, type Steps } from './ports.ts';
+import type { Item } from '../sync/packs/items.ts';
 
 export const failureOf = (reply: Reply): MailboxFailure =>
   reply.type === 'refused' ? reply.reason : 'malformed';
 
 export const isFull = (failure: MailboxFailure): boolean => failure.endsWith('-full');
 
+export const batchesIn = (items: readonly (Batch | Item)[]): Batch[] =>
+  items.flatMap(item => ('batches' in item ? item.batches : item));
+
 /** Returns the part once the host has it. `clock`: only for an overflow note. */
 export function* putPart(
   ports: MailboxPorts,
   keys: MailboxKeys,
-  batches: readonly Batch[],
+  items: readonly (Batch | Item)[],
   terms: Pick<Put, 'isLock' | 'replaces' | 'seenLocks'>,
   clock?: ReadonlyVectorClock,
 ): Steps<Part | MailboxFailure> {
   const { crypto, spaceId, deviceKey } = ports;
   const { owner } = yield* wait(ports.uploadKey(keys.name));
-  const runs = runsOf(batches);
+  const runs = runsOf(batchesIn(items));
   const backup = {
     spaceId,
     since: new Map(runs.flatMap(({ replicaId, from }) => (from > 0 ? [[replicaId, from] as const] : []))),
     clock: clock ?? new Map(runs.map(({ replicaId, to }) => [replicaId, to])),
-    batches: batches.map(({ bytes }) => bytes),
+    batches: items.map(({ bytes }) => bytes),
   };
   const bytes = concatBytes(
     maskDeviceKey(crypto, keys, owner, deviceKey),

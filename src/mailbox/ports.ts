@@ -9,6 +9,8 @@ import type { ReadonlyVectorClock } from '../clocks/vector-clock.ts';
 import type { Backup } from '../sync/backup.ts';
 import type { Deliveries } from '../sync/delivery-order.ts';
 import type { Answer, Refusal, Request } from './messages.ts';
+import type { Batch } from '../sync/batch.ts';
+import type { Item, TakenPack } from '../sync/packs/items.ts';
 
 export type Later<T> = T | PromiseLike<T>;
 export type Steps<T> = Generator<unknown, T, unknown>;
@@ -32,10 +34,10 @@ export interface Log {
   readonly forkedDevices: ReadonlySet<DeviceId>;
   readonly gate: { mayWrite(deviceKey: Uint8Array): boolean } | undefined;
   readonly durableClock: ReadonlyVectorClock;
-  has(id: BatchId): boolean;
+  has(id: BatchId, batch?: Batch): boolean;
   lacks(clock: ReadonlyVectorClock): number;
   keyOf(replicaId: ReplicaId): Uint8Array | undefined;
-  batchesBeyond(clock: ReadonlyVectorClock): Iterable<Uint8Array>;
+  storedBeyond(clock: ReadonlyVectorClock): Iterable<Batch>;
 }
 
 /** An Ed25519 key of this device for one mailbox alone. */
@@ -59,6 +61,12 @@ export interface MailboxPorts {
   request(request: Request): Later<Reply>;
   /** Hands batches to the replica, and waits until it has checked them all. */
   take(batches: readonly Uint8Array[]): Later<unknown>;
+  /** The same for one pack. Undefined if the replica refuses it. */
+  takePack?(bytes: Uint8Array): Later<TakenPack | undefined>;
+  /** Undefined until the space is compacted: so long, versions without packs can read the mailbox. */
+  packer?(): { itemsOf(batches: readonly Batch[]): Item[] } | undefined;
+  /** Brings more of the log's end into memory. False if there is no more to be had that way. */
+  readFurther?(): Later<boolean>;
   /** Brings the whole log into memory, as far as the disk gives it back. */
   readLog(): Later<unknown>;
   /** Untrusted bytes that claim to be locks. */

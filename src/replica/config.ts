@@ -62,6 +62,8 @@ export interface ReplicaConfig {
    * since a busy page hears the answers late.
    */
   readonly pipelines?: boolean;
+  /** Its owner gives it a `History` once the log is long, or a pack has come. Peers may then send packs. */
+  readonly packs?: boolean;
   /** Trace events are built only if somebody listens. */
   readonly traced?: boolean;
 }

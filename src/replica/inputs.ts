@@ -11,7 +11,8 @@ export function handleInput(parts: Parts, view: ReplicaView, input: Input): void
       tick(parts, view);
       break;
     case 'closing':
-      if (!loader.isReading && !loader.isRefuted && !parts.delivery.isOutdated)
+      if (parts.history !== undefined) parts.history.tick(true);
+      else if (!loader.isReading && !loader.isRefuted && !parts.delivery.isOutdated)
         commits.snapshot(parts.delivery.documents, true);
       break;
     case 'idle':
@@ -24,7 +25,8 @@ export function handleInput(parts: Parts, view: ReplicaView, input: Input): void
       if (loader.snapshotProof?.answered(input.token, input.step) === true) break;
       if (parts.readBack.answered(input.token, input.step)) break;
       if (peerNetwork?.exchange.answers.answered(input.token, input.step) === true) break;
-      commits.scrubber.answered(input.token, input.step, parts.config.clock.monotonicMs());
+      if (parts.history === undefined)
+        commits.scrubber.answered(input.token, input.step, parts.config.clock.monotonicMs());
       output.emit({ type: 'status-changed' });
       break;
     case 'verified':
@@ -88,10 +90,11 @@ function tick(parts: Parts, view: ReplicaView): void {
   loader.snapshotProof?.begin();
   peerNetwork?.members.tick();
   if (view.isBatching) own.grow();
-  if (!loader.isReading) commits.scrub();
-  if (view.verification.type === 'verified' && !delivery.isOutdated) {
+  if (parts.history !== undefined) parts.history.tick();
+  else if (!loader.isReading) commits.scrub();
+  if (parts.history === undefined && view.verification.type === 'verified' && !delivery.isOutdated) {
     commits.snapshot(delivery.documents);
-    parts.forget();
+    if (parts.config.packs !== true) parts.forget();
   }
   view.group?.tick();
 }

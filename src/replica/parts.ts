@@ -19,15 +19,16 @@ import type { Input, Token } from './effects.ts';
 import { FreshBatches } from './full-copies.ts';
 import { JoinedGroup } from './joined-group.ts';
 import { WriteQueue } from './disk/write-queue.ts';
-import { Loader, type ResumedSpace } from './disk/loader.ts';
+import { Loader } from './disk/loader.ts';
 import { outputOf, type Output } from './output.ts';
 import { OwnLog } from './log/own-log.ts';
 import type { Profile } from './peers/profile.ts';
-import { readRecords } from './disk/snapshot-proof.ts';
-import { ReadBack } from './disk/read-back.ts';
+import { ReadBack, readRecords } from './disk/read-back.ts';
 import { Inbox } from './log/inbox.ts';
 import { Admission } from './locks/admission.ts';
 import { decodeStored } from './disk/stored-batches.ts';
+import type { History, Past } from './history/history.ts';
+import type { Batch } from '../sync/batch.ts';
 
 interface Connection {
   isOnline: boolean;
@@ -35,6 +36,9 @@ interface Connection {
   /** Sessions that run on a copy of our store. */
   readonly copies: Set<LinkId>;
 }
+
+/** Fills a new replica from a snapshot or from packs, in place of `Loader.load`. */
+export type Restore = (parts: Parts) => void;
 
 export class Parts {
   readonly config: ReplicaConfig;
@@ -54,8 +58,8 @@ export class Parts {
   readonly readBack: ReadBack;
   readonly joined: JoinedGroup = new JoinedGroup(this);
   readonly connection: Connection = { isOnline: true, signaling: 'connecting', copies: new Set() };
-  /** Whether the saved documents could be read. */
-  readonly isReadable: boolean;
+  /** Once the log is long. It replaces `readBack`, the scrub and the Merkle tree of the write queue. */
+  history: History | undefined;
   /** Joined before there is a link, or never. */
   #peerNetwork: PeerNetwork | undefined;
   #isOpen = false;
@@ -67,7 +71,7 @@ export class Parts {
   readonly #early = new Map<LinkId, ReplicaId | undefined>();
   #earlyBatches: Uint8Array[] = [];
 
-  constructor(config: ReplicaConfig, stored: StoredSpace, from: ResumedSpace | undefined) {
+  constructor(config: ReplicaConfig, stored: StoredSpace, restore: Restore | undefined) {
     const { replicaId, crypto, device, clock, gate } = config;
     this.config = config;
     this.output = outputOf(
@@ -95,6 +99,7 @@ export class Parts {
       isOwn: batch => this.own.has(batch),
       nameOf: batch => this.log.nameOf(batch),
       regain: id => this.log.delivered.regain(id),
+      history: () => this.history,
       coalesces: config.coalesces,
       pipelines: config.pipelines,
     });
@@ -104,7 +109,7 @@ export class Parts {
       config,
       log,
       deviceKeyOf: author => devices.keyOf(author) ?? gate?.keyOf(author),
-      isLost: id => this.commits.scrubber.isLost(id),
+      isLost: batch => this.#isLost(batch),
       forged: ({ batch, from: peer }) => this.#peerNetwork?.exchange.forged(batch, peer),
       ...output,
     });
@@ -127,7 +132,7 @@ export class Parts {
       documents: () => this.delivery.documents,
       resumed: () => this.loader.resumed,
       certify: batch => this.delivery.certify(batch),
-      isHere: from => this.readBack.past(from, clock.monotonicMs()) === 'here',
+      isHere: from => this.past(from) === 'here',
     });
     const { own } = this;
     this.delivery = new Delivery({
@@ -150,11 +155,9 @@ export class Parts {
       own,
       delivery,
       commits,
-      read: () => this.#read(),
-      refuted: () => this.#askToReopen(),
     });
-    if (from === undefined) this.loader.load(stored);
-    this.isReadable = from === undefined || this.loader.resume(stored, from);
+    if (restore === undefined) this.loader.load(stored);
+    else restore(this);
     const isKnown = (this.loader.ends.clock.get(replicaId) ?? 0) > 0 && devices.known > 1;
     if (config.uncleanStop === true && isKnown && !log.forked.has(replicaId)) own.recovery.ask();
   }
@@ -174,6 +177,8 @@ export class Parts {
       recordsCame: batches => this.takeRecords(batches),
       acknowledged: (peer, clock) => this.delivery.acknowledged(peer, clock),
       agreed,
+      history: () => this.history,
+      isUnpacking: peer => this.inbox.packs.some(({ from }) => from === peer),
       verifyingBytes: () => this.inbox.verifyingBytes,
       damaged: records => this.commits.scrubber.found(records),
       // Under a lock nobody shows unsigned words, or asks for them: a reader could make them up.
@@ -227,7 +232,7 @@ export class Parts {
     if (this.config.gate?.hear(batches) === true && !this.loader.isReading) this.admission.release();
   }
   /** The log behind a snapshot is here: what waited for it goes on. */
-  #read(): void {
+  logRead(): void {
     this.admission.release();
     for (const [linkId, replicaId] of this.#early)
       this.#peerNetwork?.exchange.linkTable.up(linkId, replicaId);
@@ -241,10 +246,18 @@ export class Parts {
     const { scrubber } = this.commits;
     for (const received of this.inbox.verified(token, holds)) {
       const { batch } = received;
-      if (scrubber.isLost(batch.id) && this.log.has(batch.id)) scrubber.gaveBack(batch);
+      if (this.#isLost(batch) && this.log.has(batch.id)) scrubber.gaveBack(batch);
       else this.admission.admit(received);
     }
     this.#peerNetwork?.exchange.verifiedSome();
+  }
+
+  #isLost(batch: Batch): boolean {
+    return this.history?.isLost(batch) ?? this.commits.scrubber.isLost(batch.id);
+  }
+
+  past(from: number): Past {
+    return this.history?.past(from) ?? this.readBack.past(from, this.config.clock.monotonicMs());
   }
 
   /** Drops from memory what the disk has and nobody needs here. */
@@ -262,7 +275,7 @@ export class Parts {
     if (own !== undefined) this.admission.signed(own);
     this.own.grow();
     this.delivery.release();
-    this.#askToReopen();
+    this.askToReopen();
     this.output.emit({ type: 'status-changed' });
   }
 
@@ -271,7 +284,7 @@ export class Parts {
    * the proof and everything typed here, the app opens us again. The new replica shows the log, or
    * has a name of its own.
    */
-  #askToReopen(): void {
+  askToReopen(): void {
     const { loader, delivery, writeQueue, own } = this;
     if (this.#askedToReopen || delivery.documents.hasPending || writeQueue.ownUnkept > 0) return;
     if (loader.isRefuted ? writeQueue.isDroppingSnapshot : !own.isElsewhere) return;

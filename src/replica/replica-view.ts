@@ -17,7 +17,7 @@ import type { OwnLogState } from './log/own-log.ts';
 import type { PresenceState } from './peers/presence.ts';
 import type { Link } from './peers/peers.ts';
 import type { Verification } from './disk/snapshot-proof.ts';
-import type { Past } from './disk/read-back.ts';
+import type { Past } from './history/history.ts';
 import type { InboxUsage } from './log/inbox.ts';
 import type { Gate } from './locks/gate.ts';
 import type { Parts } from './parts.ts';
@@ -90,7 +90,7 @@ export class ReplicaView {
    */
   past(from = 0): Past {
     if (this.verification.type === 'reading') return 'reading';
-    return this.#parts.readBack.past(from, this.#parts.config.clock.monotonicMs());
+    return this.#parts.past(from);
   }
   /** The other members that are present or left recently. */
   members(): Iterable<Member> {
@@ -153,8 +153,8 @@ export class ReplicaView {
     return this.#parts.log.countLacked(clock);
   }
   /** Whether this batch is part of the documents here. */
-  has(id: BatchId): boolean {
-    return this.#parts.loader.ends.has(id);
+  has(id: BatchId, batch?: Batch): boolean {
+    return this.#parts.loader.ends.has(id, batch);
   }
   /** Read-only access for lazily loaded code that should not add to the size of this class. */
   inspect<Value>(read: (parts: Parts) => Value): Value {
@@ -167,8 +167,9 @@ export class ReplicaView {
 
   /** The Merkle root over the ids of what the disk holds: equal roots, equal batches. */
   get durableRoot(): Uint8Array {
-    return this.durableTree.hash();
+    return this.#parts.history?.summary.root() ?? this.durableTree.hash();
   }
+  /** Not maintained for a long log. */
   get durableTree(): Subtree {
     return this.#parts.writeQueue.held.root;
   }
@@ -212,7 +213,7 @@ export class ReplicaView {
     return this.#parts.devices.copiesOf(
       this.#parts.log.nameOf(batch),
       batch.sequence,
-      this.#parts.writeQueue.held.has(id),
+      this.#parts.writeQueue.has(id),
     );
   }
   /** The clock that a device has acknowledged since we opened. */
@@ -227,17 +228,22 @@ export class ReplicaView {
   }
 
   /**
-   * What the disk holds and `clock` lacks, signed, in an order that meets every dependency. It
+   * What the disk holds and `clock` lacks, in an order that meets every dependency. It
    * covers only what is in memory, so ask `past` first.
    */
-  *batchesBeyond(clock: ReadonlyMap<ReplicaId, number>): Iterable<Uint8Array> {
+  *storedBeyond(clock: ReadonlyVectorClock): Iterable<Batch> {
     for (const batch of this.#parts.log.delivered) {
       if (batch === undefined) continue;
       // Each branch of a forked log has its own name in clocks.
       const name = this.#parts.log.nameOf(batch);
       const durable = batch.sequence < (this.#parts.writeQueue.durable.get(name) ?? 0);
-      if (durable && batch.sequence >= (clock.get(name) ?? 0)) yield batch.bytes;
+      if (durable && batch.sequence >= (clock.get(name) ?? 0)) yield batch;
     }
+  }
+  /** The same as signed batches and packs, for a file. */
+  batchesBeyond(clock: ReadonlyVectorClock): Iterable<Uint8Array> {
+    const batches = [...this.storedBeyond(clock)];
+    return this.#parts.history?.export(batches) ?? batches.map(({ bytes }) => bytes);
   }
 
   /** The last batch written here. Record it at a clean shutdown to detect a lost tail later. */

@@ -20,9 +20,8 @@ import type { Group } from './group/group.ts';
 import type { PeerNetwork } from './peers/peer-network.ts';
 import type { ReplicaConfig } from './config.ts';
 import type { Effect, Input } from './effects.ts';
-import type { ResumedSpace } from './disk/loader.ts';
 import type { Profile } from './peers/profile.ts';
-import { Parts } from './parts.ts';
+import { Parts, type Restore } from './parts.ts';
 import type { Seam } from './documents/seams.ts';
 import { handleInput } from './inputs.ts';
 import { ReplicaView } from './replica-view.ts';
@@ -30,17 +29,10 @@ import { ReplicaView } from './replica-view.ts';
 export class Replica extends ReplicaView {
   readonly #parts: Parts;
 
-  /** `from`: a snapshot. `stored` then holds only the batches after it, and the rest is read later. */
-  constructor(config: ReplicaConfig, stored: StoredSpace, from?: ResumedSpace) {
-    const parts = new Parts(config, stored, from);
+  constructor(config: ReplicaConfig, stored: StoredSpace, restore?: Restore) {
+    const parts = new Parts(config, stored, restore);
     super(parts);
     this.#parts = parts;
-  }
-
-  /** Undefined if the saved documents cannot be read. */
-  static resume(config: ReplicaConfig, stored: StoredSpace, from: ResumedSpace): Replica | undefined {
-    const replica = new Replica(config, stored, from);
-    return replica.#parts.isReadable ? replica : undefined;
   }
 
   step(input: Input): readonly Effect[] {

@@ -23,7 +23,7 @@ export function statusFactsOf(
     durable: writeQueue.durable,
     isHeld: writeQueue.unkeptCount === 0,
     settled: devices.settled,
-    lost: commits.scrubber.lost.length,
+    lost: commits.scrubber.lost.length + (parts.history?.lostCount ?? 0),
     takenBack: config.takenBack ?? 0,
     devices: devices.owners,
     otherDevices: devices.others,

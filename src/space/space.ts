@@ -278,6 +278,14 @@ export class Space {
     return whenDelivered(this.runtime, devices, mailbox ? this.#mailbox : undefined, signal);
   }
 
+  /**
+   * Makes every device drop the signatures inside packs, which are most of a long history's bytes.
+   * Versions without packs must then update. Rejects unless this device founded the space.
+   */
+  async compact(): Promise<void> {
+    return (await this.runtime.history()).compact();
+  }
+
   /** Frozen, and the same object until something in it changes. */
   get status(): SpaceStatus {
     const sync = this.runtime.replica.status();

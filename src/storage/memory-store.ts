@@ -1,5 +1,5 @@
 /** The Store port in memory: for tests and the simulator. Nothing is shared, nothing survives. */
-import { toHex } from '../base/bytes.ts';
+import { fromHex, toHex } from '../base/bytes.ts';
 import {
   batchKeyBytes,
   encodeHead,
@@ -13,9 +13,18 @@ import {
   rowKeyBytes,
   sealRecord,
   snapshotKeyBytes,
-  type RecordKind,
+  type AnyRecordKind,
 } from './records.ts';
-import type { BatchKey, CommitResult, ScrubStep, Store, StoredSpace, StoreTransaction } from './store.ts';
+import type {
+  BatchKey,
+  CommitResult,
+  ScrubStep,
+  PackReader,
+  Store,
+  StoredSpace,
+  StoreTransaction,
+} from './store.ts';
+import { openPack } from './pack-records.ts';
 
 interface Row {
   readonly key: Uint8Array;
@@ -34,14 +43,15 @@ function inOrder(rows: Rows, after?: Uint8Array): Row[] {
     .map(([, row]) => row);
 }
 
-export class MemoryStore implements Store {
+export class MemoryStore implements PackReader, Store, PackReader {
   /** The raw rows, for tests that damage them. */
-  readonly rows: Readonly<Record<RecordKind, Rows>> = {
+  readonly rows: Readonly<Record<AnyRecordKind, Rows>> = {
     batch: new Map(),
     head: new Map(),
     outbox: new Map(),
     snapshot: new Map(),
     agreement: new Map(),
+    pack: new Map(),
   };
   #closed = false;
 
@@ -72,8 +82,16 @@ export class MemoryStore implements Store {
     return Promise.resolve({ ok: true, whole, damaged, next: last && readBatchKey(last.key) });
   }
 
+  packKeys(): Promise<string[]> {
+    return Promise.resolve([...this.rows.pack.keys()].sort());
+  }
+  readPacks(keys: readonly string[]): Promise<(Uint8Array | undefined)[]> {
+    return Promise.resolve(keys.map(key => openPack(key, this.rows.pack.get(key)?.record)));
+  }
+
   #findRest(): FoundRecords {
     const found = new FoundRecords();
+    found.packKeys([...this.rows.pack.keys()].sort());
     for (const { key, record } of inOrder(this.rows.head)) found.head(readHeadKey(key), record);
     for (const { key, record } of inOrder(this.rows.outbox)) found.outboxRow(readRowKey(key), record);
     found.snapshotRecord([...this.rows.snapshot.values()][0]?.record);
@@ -91,10 +109,17 @@ export class MemoryStore implements Store {
     else if (snapshot !== undefined) this.#put('snapshot', snapshotKeyBytes, encodeSnapshot(snapshot));
     for (const key of forgotten ?? []) this.rows.agreement.delete(toHex(key));
     for (const { key, value } of agreement ?? []) this.#put('agreement', key, value);
+    this.#commitPacks(transaction);
     return Promise.resolve({ ok: true });
   }
 
-  #put(kind: RecordKind, key: Uint8Array, value?: Uint8Array): void {
+  #commitPacks({ packs = [], packed = [], droppedPacks = [] }: StoreTransaction): void {
+    for (const { key, bytes } of packs) this.#put('pack', fromHex(key), bytes);
+    for (const batch of packed) this.rows.batch.delete(toHex(batchKeyBytes(batch)));
+    for (const key of droppedPacks) this.rows.pack.delete(key);
+  }
+
+  #put(kind: AnyRecordKind, key: Uint8Array, value?: Uint8Array): void {
     this.rows[kind].set(toHex(key), { key, record: sealRecord(kind, key, value) });
   }
 

@@ -31,6 +31,8 @@ const headerBytes = 9;
 
 export const recordKinds = ['batch', 'head', 'outbox', 'agreement', 'snapshot'] as const;
 export type RecordKind = (typeof recordKinds)[number];
+/** Only the stores of long logs have packs. */
+export type AnyRecordKind = RecordKind | 'pack';
 
 /** Bytes that sort like the keys. */
 export function batchKeyBytes({ replicaId, sequence, batchId }: BatchKey): Uint8Array<ArrayBuffer> {
@@ -69,22 +71,16 @@ export function readBatchKey(bytes: Uint8Array): BatchKey | undefined {
   return row && { ...row, batchId };
 }
 
-const kindSums: Readonly<Record<RecordKind, number>> = {
-  batch: crc32c(utf8('batch')),
-  head: crc32c(utf8('head')),
-  outbox: crc32c(utf8('outbox')),
-  snapshot: crc32c(utf8('snapshot')),
-  agreement: crc32c(utf8('agreement')),
-};
+const kindSums = Object.fromEntries([...recordKinds, 'pack'].map(kind => [kind, crc32c(utf8(kind))]));
 
-function sumOf(kind: RecordKind, key: Uint8Array, record: Uint8Array): number {
+function sumOf(kind: AnyRecordKind, key: Uint8Array, record: Uint8Array): number {
   const before = crc32c(key, kindSums[kind]);
   return crc32c(record.subarray(headerBytes), crc32c(record.subarray(0, 5), before));
 }
 
 /** `value` in the form that is stored under `key`, in newly allocated bytes. */
 export function sealRecord(
-  kind: RecordKind,
+  kind: AnyRecordKind,
   key: Uint8Array,
   value: Uint8Array = new Uint8Array(),
 ): Uint8Array<ArrayBuffer> {
@@ -102,7 +98,7 @@ type OpenedRecord =
   | { readonly ok: false; readonly reason: 'short' | 'version' | 'length' | 'checksum' };
 
 /** The value, as a view, if the record is what was stored under this key. */
-export function openRecord(kind: RecordKind, key: Uint8Array, record: Uint8Array): OpenedRecord {
+export function openRecord(kind: AnyRecordKind, key: Uint8Array, record: Uint8Array): OpenedRecord {
   if (record.length < headerBytes) return { ok: false, reason: 'short' };
   if (record[0] !== recordVersion) return { ok: false, reason: 'version' };
   const view = new DataView(record.buffer, record.byteOffset, headerBytes);
@@ -160,6 +156,11 @@ export class FoundRecords implements StoredSpace {
   readonly agreement: AgreementRow[] = [];
   readonly damaged: DamagedRecord[] = [];
   snapshot: Snapshot | undefined;
+  packs: readonly string[] | undefined;
+
+  packKeys(keys: readonly string[]): void {
+    if (keys.length > 0) this.packs = keys;
+  }
 
   batch(key: BatchKey | undefined, record: Uint8Array): void {
     const opened = key && openRecord('batch', batchKeyBytes(key), record);
@@ -181,8 +182,8 @@ export class FoundRecords implements StoredSpace {
 
   /** Everything except the snapshot. */
   get log(): StoredSpace {
-    const { batches, heads, outbox, agreement, damaged } = this;
-    return { batches, heads, outbox, agreement, damaged, snapshot: undefined };
+    const { batches, heads, outbox, agreement, damaged, packs } = this;
+    return { batches, heads, outbox, agreement, damaged, packs, snapshot: undefined };
   }
 
   /** Undefined if there is none. */

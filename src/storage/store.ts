@@ -85,6 +85,8 @@ export interface StoredSpace {
   readonly snapshot: Snapshot | undefined;
   /** By key, ascending. */
   readonly agreement: readonly AgreementRow[];
+  /** The keys of all packs, whose batches are not among `batches`. Undefined if there are none. */
+  readonly packs?: readonly string[] | undefined;
   /** What is missing or incomplete above, because its record is damaged. */
   readonly damaged: readonly DamagedRecord[];
 }
@@ -112,6 +114,11 @@ export interface StoreTransaction {
   readonly agreement?: readonly AgreementRow[];
   /** Keys of the group's rows to remove. */
   readonly forgotten?: readonly Uint8Array[];
+  /** Packs, and their inner signatures. To a store, a key is any hex string. */
+  readonly packs?: readonly { readonly key: string; readonly bytes: Uint8Array }[];
+  /** Batches to remove: one of `packs` holds them. */
+  readonly packed?: readonly BatchKey[];
+  readonly droppedPacks?: readonly string[];
   readonly durability: 'strict' | 'relaxed';
 }
 
@@ -146,6 +153,13 @@ export interface Store {
   close(): void;
 }
 
-export function isEmpty({ batches, heads, snapshot, damaged }: StoredSpace): boolean {
-  return batches.length + heads.length + damaged.length === 0 && snapshot === undefined;
+/** Apart from `Store`, since only a long log needs it. Both reject if the disk does not answer. */
+export interface PackReader {
+  packKeys(): Promise<readonly string[]>;
+  /** Undefined for one that is missing or damaged. */
+  readPacks(keys: readonly string[]): Promise<readonly (Uint8Array | undefined)[]>;
+}
+
+export function isEmpty({ batches, heads, snapshot, damaged, packs }: StoredSpace): boolean {
+  return batches.length + heads.length + damaged.length === 0 && (snapshot ?? packs) === undefined;
 }

@@ -62,7 +62,8 @@ test('[SYNC43] a file that is no backup, of a later version, of another space or
   expect(reason(file)).toBe('ok');
   expect(reason(file.subarray(1))).toBe('not-a-backup');
   expect(reason(new Uint8Array())).toBe('not-a-backup');
-  expect(reason(file.with(16, 2))).toBe('newer-version');
+  expect(reason(file.with(16, 2))).toBe('ok');
+  expect(reason(file.with(16, 3))).toBe('newer-version');
   expect(reason(file, new Uint8Array(32))).toBe('another-space');
   expect(reason(file.subarray(0, headerBytes + 15))).toBe('short');
 });

@@ -16,7 +16,8 @@ import type { Crypto } from '../base/ports.ts';
 import { readClock, writeClock, type ReadonlyVectorClock } from '../clocks/vector-clock.ts';
 
 const magic = utf8('peerloom-backup\n');
-const fileVersion = 1;
+/** A file that holds a pack has the second, so that earlier versions say that it is too new. */
+const fileVersions = [1, 2];
 const keyIdBytes = 16;
 export const saltBytes = 32;
 export const headerBytes = magic.length + 1 + keyIdBytes + saltBytes;
@@ -33,7 +34,7 @@ export interface Backup {
   readonly since: ReadonlyVectorClock;
   /** What the reader has after that. */
   readonly clock: ReadonlyVectorClock;
-  /** Signed, in an order that meets every dependency. */
+  /** Signed batches and packs, in an order that meets every dependency. */
   readonly batches: readonly Uint8Array[];
 }
 
@@ -85,8 +86,9 @@ export function encodeFileHeader(
   crypto: Crypto,
   storageKey: Uint8Array,
   salt: Uint8Array,
+  hasPacks = false,
 ): Uint8Array<ArrayBuffer> {
-  return concatBytes(magic, Uint8Array.of(fileVersion), keyIdOf(crypto, storageKey), salt);
+  return concatBytes(magic, Uint8Array.of(hasPacks ? 2 : 1), keyIdOf(crypto, storageKey), salt);
 }
 
 export interface SealedChunk {
@@ -110,7 +112,7 @@ export type DecodedFile =
 
 export function decodeFile(crypto: Crypto, storageKey: Uint8Array, file: Uint8Array): DecodedFile {
   if (magic.some((byte, at) => file[at] !== byte)) return { ok: false, reason: 'not-a-backup' };
-  if (file[magic.length] !== fileVersion) return { ok: false, reason: 'newer-version' };
+  if (!fileVersions.includes(file[magic.length] ?? 0)) return { ok: false, reason: 'newer-version' };
   if (file.length < headerBytes + tagBytes) return { ok: false, reason: 'short' };
   const keyId = keyIdOf(crypto, storageKey);
   if (keyId.some((byte, at) => file[magic.length + 1 + at] !== byte))

@@ -105,8 +105,9 @@ export class BatchLog {
   get forked(): ReadonlyMap<ReplicaId, number> {
     return this.#branches.forked;
   }
-  has(id: BatchId): boolean {
-    return this.placeOf(id) !== undefined;
+  /** `batch`: as in `DeliveryOrder.placeOf`. */
+  has(id: BatchId, batch?: Batch): boolean {
+    return !this.#waiting.has(id) && this.delivered.placeOf(id, batch) !== undefined;
   }
   isWaiting(id: BatchId): boolean {
     return this.#waiting.has(id);
@@ -256,7 +257,7 @@ export class BatchLog {
   }
 
   /** The delivered batches that nothing depends on yet. */
-  get frontier(): Iterable<BatchId> {
+  get frontier(): Set<BatchId> {
     return this.#frontier;
   }
 
@@ -313,12 +314,19 @@ export class BatchLog {
     this.#loading = false;
   }
 
+  /** Adds a log as a checkpoint has it. */
+  resume(replicaId: ReplicaId, places: Branch['places'], tail: LogTail): void {
+    Object.assign(this.#branches.begin({ replicaId, sequence: 0, id: tail.id }, undefined), { places, tail });
+    this.#clock.set(replicaId, places.length);
+  }
+
   #holdsBack(batch: Batch, spot: Spot): boolean {
-    return !this.#loading && this.#hooks.holdsBack?.(batch, spot.type === 'split') === true;
+    if (this.#loading) return spot.type === 'split' && !this.delivered.isWhole;
+    return this.#hooks.holdsBack?.(batch, spot.type === 'split') === true;
   }
 
   #judge(batch: Batch): Spot | Exclude<Admission, 'delivered' | 'overflow'> {
-    if (this.has(batch.id) || this.#waiting.has(batch.id)) return 'known';
+    if (this.has(batch.id, batch) || this.#waiting.has(batch.id)) return 'known';
     return this.#judgeWaiting(batch);
   }
 

@@ -44,7 +44,21 @@ export interface Batch extends BatchHeader {
   readonly signature: Uint8Array;
   /** The whole batch as it travels and is stored, signature included. */
   readonly bytes: Uint8Array;
+  /** The pack that it came in. Its signature may then be zero, and only the pack is stored. */
+  pack?: Pack;
 }
+
+/** False for a batch from inside a pack whose signatures are not here. */
+export const isSigned = ({ signature }: Batch): boolean => signature.some(byte => byte !== 0);
+
+/** Many batches in one piece (`packs/pack.ts`). */
+export interface Pack {
+  readonly key: string;
+  readonly bytes: Uint8Array;
+}
+/** A pack can stand wherever a batch can, and has this in place of the version. */
+export const packTag = 0x50;
+export const isPack = (bytes: Uint8Array): boolean => bytes[0] === packTag;
 
 /** What the device vouches for in the first batch of a log. */
 export interface Certificate {
@@ -101,7 +115,7 @@ export interface RecordBody {
   readonly kind: number;
   readonly bytes: Uint8Array;
 }
-export const recordKinds = { lock: 2, link: 3, entry: 4, receipt: 5, name: 6 } as const;
+export const recordKinds = { lock: 2, link: 3, entry: 4, receipt: 5, name: 6, compaction: 7 } as const;
 
 export type Body = Certificate | Operations | RecordBody | UnknownBody;
 
@@ -142,7 +156,7 @@ function readBody(kind: number, reader: Reader): Body {
     return { type: 'operations', firstCounter, sections };
   }
   const bytes = reader.bytes(reader.left);
-  if (kind <= recordKinds.name) return { type: 'record', kind, bytes };
+  if (kind <= recordKinds.compaction) return { type: 'record', kind, bytes };
   return { type: 'unknown', kind };
 }
 

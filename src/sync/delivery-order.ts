@@ -7,17 +7,19 @@ import type { BatchId } from '../base/ids.ts';
 import type { Batch } from './batch.ts';
 import type { Branches } from './branches.ts';
 import type { MerkleTree } from './merkle-tree.ts';
-import { Shelved, type Delivered, type Known } from './shelved.ts';
+import { Shelved, type Shelf, type Delivered, type Known } from './shelved.ts';
 
 /** Batches in the order of delivery, read like an array. Undefined entries are on the disk only. */
 export interface Deliveries extends Iterable<Batch | undefined> {
   readonly length: number;
+  /** As in `DeliveryOrder`. */
+  readonly heldFrom?: number;
   at(place: number): Batch | undefined;
 }
 
 export class DeliveryOrder implements Deliveries {
   readonly #branches: Branches;
-  readonly #shelved: Shelved;
+  #shelved: Shelf;
   /** The batches in memory, by place. */
   readonly #batches = new Map<number, Batch>();
   /** The places of those, and of batches that the disk has lost. */
@@ -45,8 +47,9 @@ export class DeliveryOrder implements Deliveries {
     this.#places.set(batch.id, this.#length);
     this.#batches.set(this.#length++, batch);
   }
-  placeOf(id: BatchId): number | undefined {
-    return this.#places.get(id) ?? this.#shelved.placeOf(id);
+  /** `batch`: the one with this id, if it is at hand. In a long log that saves a search. */
+  placeOf(id: BatchId, batch?: Batch): number | undefined {
+    return this.#places.get(id) ?? (this.isWhole ? undefined : this.#shelved.placeOf(id, batch));
   }
   /** Undefined if memory does not have it. */
   get(id: BatchId): Batch | undefined {
@@ -56,7 +59,9 @@ export class DeliveryOrder implements Deliveries {
   /** What is known of a batch, by its id, wherever it is. */
   find(id: BatchId): Known | undefined {
     const place = this.placeOf(id);
-    return place === undefined ? undefined : { ...this.known(place), id };
+    if (place === undefined) return undefined;
+    const { replicaId, incarnation, sequence, length } = this.known(place);
+    return { replicaId, incarnation, sequence, length, id };
   }
   /** The same by its place, which must exist. */
   known(place: number): Delivered {
@@ -67,10 +72,16 @@ export class DeliveryOrder implements Deliveries {
   }
   /** The id of a batch. If memory has dropped the batch, this searches all ids. */
   idAt(place: number): BatchId | undefined {
-    return this.#batches.get(place)?.id ?? this.#shelved.idAt(place);
+    return this.#batches.get(place)?.id ?? this.#shelved.idAt?.(place);
   }
 
   // ── What only the disk has ────────────────────────────────────────────────────────────────────
+
+  /** Only before anything was dropped. A shelf that is not empty becomes the beginning of an empty log. */
+  useShelf(shelf: Shelf): void {
+    this.#shelved = shelf;
+    this.#length += this.#heldFrom = shelf.size;
+  }
 
   /** From this place on, everything is in memory. */
   get heldFrom(): number {
@@ -98,7 +109,7 @@ export class DeliveryOrder implements Deliveries {
   /** What was dropped is here again, in any order. */
   putBack(batches: readonly Batch[]): void {
     for (const batch of batches) {
-      const place = this.placeOf(batch.id);
+      const place = this.placeOf(batch.id, batch);
       if (place === undefined || this.#batches.has(place)) continue;
       this.#batches.set(place, batch);
       this.#places.set(batch.id, place);
@@ -121,7 +132,7 @@ export class DeliveryOrder implements Deliveries {
   regain(id: BatchId): void {
     const place = this.#places.get(id);
     if (place === undefined) return;
-    this.#shelved.place(id, place);
+    this.#shelved.place?.(id, place);
     if (!this.#batches.has(place)) this.#places.delete(id);
   }
 }

@@ -28,6 +28,12 @@ export interface Delivered {
 /** The same, for a batch that was asked for by id. */
 export type Known = Delivered & { readonly id: BatchId };
 
+/** `Shelved`, or the index of a long log, which has no tree and no whole ids. */
+export interface Shelf
+  extends Pick<Shelved, 'size' | 'add' | 'at'>, Partial<Pick<Shelved, 'idAt' | 'place'>> {
+  placeOf(id: BatchId, batch?: Batch): number | undefined;
+}
+
 const half = 2 ** 16;
 const lengthUnit = 16;
 

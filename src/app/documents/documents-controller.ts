@@ -4,7 +4,7 @@
  * returns to the same one.
  */
 import type { ReactiveControllerHost } from 'lit';
-import { lockNote, newDocumentId, type DocumentId } from '../../base/ids.ts';
+import { compactionNote, lockNote, newDocumentId, type DocumentId } from '../../base/ids.ts';
 import {
   addDocument,
   placeDocument,
@@ -179,7 +179,8 @@ export class DocumentsController {
     this.#atSettings = route?.type === 'settings';
     if (route?.type === 'document' && session.spaceId.startsWith(route.space))
       // An older tab that was told to reload comes back with the address of that note.
-      this.#currentId = route.documentId === lockNote ? undefined : route.documentId;
+      this.#currentId =
+        route.documentId === lockNote || route.documentId === compactionNote ? undefined : route.documentId;
     else if (route === undefined) this.#currentId = undefined;
     this.read();
   }

@@ -14,6 +14,7 @@ import type { SpaceSession } from '../session/space-session.ts';
 import { Finder, type NewsEntry } from './findings.ts';
 import { openingOf, type Opening } from './opening.ts';
 import { closeEntry } from '../../workspace/model/review.ts';
+import { readFurther } from '../../replica/history/read-further.ts';
 
 type Batch = Parameters<typeof loggedEditsOf>[0][number];
 
@@ -232,7 +233,7 @@ export class News {
       // A newcomer need not read the whole history to learn that it is old.
       if (batch === undefined && (batches.at(-1)?.stamp.wallMs ?? Infinity) < this.#state.sinceMs) break;
       if (batch === undefined) {
-        replica.past();
+        readFurther(replica);
         this.#scanSoon();
         return undefined;
       }

@@ -7,12 +7,13 @@ import { fromBase64Url, toBase64Url } from '../../base/bytes.ts';
 import { signEd25519 } from '../../net/webrtc/ed25519.ts';
 import { decodeUnsaved, signingOf, unsavedOf, type Unsaved } from '../../replica/disk/unsaved.ts';
 import { tryClaimSlot } from '../../space/tab/slot.ts';
-import type { StoredBatch, StoredSpace } from '../../storage/store.ts';
+import type { StoredBatch, StoredSpace, StoreTransaction } from '../../storage/store.ts';
 import { nobleCrypto } from '../../sync/crypto.ts';
 import { appRoot } from '../session/app-root.ts';
 import { carriedKeys, carriedPrefixOf, isDisconnected } from './disconnected.ts';
 import { OpenFailure, type Gathered } from './gather.ts';
 import type { LocalSession } from './local-session.ts';
+import { isInRange, rangesOf } from '../../sync/packs/key.ts';
 
 /** The store tries a new connection every two seconds. It gets one chance before the page reloads. */
 const reconnectWithinMs = 3000;
@@ -29,7 +30,11 @@ interface Carried {
   readonly deviceKey: string;
   readonly received: readonly string[];
   readonly own: readonly string[];
+  /** By key, the packs that received batches came in. Those batches are not in `received`. */
+  readonly packs?: Readonly<Record<string, string>>;
 }
+
+type Decoded = Unsaved & Required<Pick<StoreTransaction, 'packs'>>;
 
 /** Reloads the page unless the store reconnects first, in which case this resolves. */
 export async function reloadToReconnect(session: LocalSession, slot: number): Promise<void> {
@@ -68,7 +73,13 @@ function carry({ replica }: LocalSession, key: string): boolean {
   const carried: Carried = {
     version: 1,
     deviceKey: toBase64Url(deviceKey),
-    received: encoded(received),
+    received: encoded(received.filter(({ pack }) => pack === undefined)),
+    packs: Object.fromEntries(
+      [...new Set(received.flatMap(({ pack }) => pack ?? []))].map(({ key, bytes }) => [
+        key,
+        toBase64Url(bytes),
+      ]),
+    ),
     own: encoded(own),
   };
   try {
@@ -99,7 +110,7 @@ export async function storeCarried(gathered: Gathered, deviceKey: Uint8Array): P
 }
 
 /** Undefined if it is damaged, of a later version, or of keys that the browser has lost. */
-function decodeCarried(text: string | null, deviceKey: Uint8Array): Unsaved | undefined {
+function decodeCarried(text: string | null, deviceKey: Uint8Array): Decoded | undefined {
   const decode = (batches: readonly string[]) =>
     decodeUnsaved(
       nobleCrypto,
@@ -108,18 +119,25 @@ function decodeCarried(text: string | null, deviceKey: Uint8Array): Unsaved | un
   try {
     const carried = JSON.parse(text ?? '') as Omit<Carried, 'version'> & { readonly version: number };
     if (carried.version !== 1 || carried.deviceKey !== toBase64Url(deviceKey)) return undefined;
-    return { received: decode(carried.received), own: decode(carried.own) };
+    const packs = Object.entries(carried.packs ?? {}).map(([key, text]) => ({
+      key,
+      bytes: fromBase64Url(text) ?? new Uint8Array(),
+    }));
+    return { packs, received: decode(carried.received), own: decode(carried.own) };
   } catch {
     return undefined;
   }
 }
 
 /** False if the disk has lost what they build on. They wait until peers have brought that back. */
-async function store({ store, keys }: Gathered, { received, own }: Unsaved): Promise<boolean> {
+async function store({ store, keys }: Gathered, { received, own, packs }: Decoded): Promise<boolean> {
   const [first, last] = [own[0], own.at(-1)];
   if (first === undefined || last === undefined) return true;
-  const { batches, heads } = await store.load();
-  if (first.previous !== undefined && !batches.some(({ batchId }) => batchId === first.previous))
+  const { batches, heads, packs: packKeys = [] } = await store.load();
+  const isPacked = packKeys
+    .flatMap(rangesOf)
+    .some(range => range.replicaId === first.replicaId && isInRange(range, first.sequence - 1));
+  if (first.previous !== undefined && !isPacked && !batches.some(({ batchId }) => batchId === first.previous))
     return false;
   for (const { message, fill } of own.map(signingOf))
     fill(await signEd25519(keys.signing.privateKey, message));
@@ -129,6 +147,7 @@ async function store({ store, keys }: Gathered, { received, own }: Unsaved): Pro
   const continues = end === first.previous || own.some(({ id }) => id === end);
   const result = await store.commit({
     batches: [...received, ...own].map(storedOf),
+    packs,
     heads: continues ? [{ replicaId, sequence, batchId }] : [],
     outbox: own.filter(batch => batch.sequence > 0).map(batch => ({ replicaId, sequence: batch.sequence })),
     durability: 'strict',

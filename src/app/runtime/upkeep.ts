@@ -18,6 +18,7 @@ import type { SpaceSession } from '../session/space-session.ts';
 import type { LocalGroup } from './local-group.ts';
 import { cutOf } from '../../space/locks/lock-context.ts';
 import { mergeTexts } from '../merge/text/merge-texts.ts';
+import { readFurther } from '../../replica/history/read-further.ts';
 
 /** The log is searched once it has been quiet for this long, … */
 const quietMs = 500;
@@ -77,7 +78,7 @@ export class Upkeep {
     const now = { clock: new Map(replica.clock), frontier: [...replica.frontier] };
     const window = windowOf(replica.delivered, now.clock, this.#searched);
     if (window === undefined) {
-      replica.past();
+      readFurther(replica);
       return false;
     }
     if (!mergeTexts(session, window, this.#searched.clock.size === 0)) return false;

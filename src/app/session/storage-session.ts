@@ -32,7 +32,17 @@ export type TakenFile =
  */
 export type CarriedFile = 'on-its-way' | 'no-link' | 'other-link' | 'newer-link-open';
 
+export interface Compaction {
+  /** This device founded the space. */
+  readonly mayCompact: boolean;
+  /** What compacting would save on each device. */
+  readonly signatureBytes: number;
+  compact(): Promise<void>;
+}
+
 export interface StorageSession {
+  /** Undefined while the history is short. */
+  compaction?(): Compaction | undefined;
   read(): Promise<StorageReading>;
   /** Asks the browser to protect it. False if the browser refuses. */
   protect(): Promise<boolean>;

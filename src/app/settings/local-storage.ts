@@ -4,7 +4,13 @@
  * sight, and some ask the person.
  */
 import type { DeviceId } from '../../base/ids.ts';
-import type { CarriedFile, StorageReading, StorageSession, TakenFile } from '../session/storage-session.ts';
+import type {
+  CarriedFile,
+  Compaction,
+  StorageReading,
+  StorageSession,
+  TakenFile,
+} from '../session/storage-session.ts';
 import { isFileCarried } from '../files/carried-key.ts';
 import type { SpaceFiles } from '../files/space-files.ts';
 import { storageManager } from '../../storage/indexeddb/storage-manager.ts';
@@ -40,6 +46,10 @@ export class LocalStorage implements StorageSession {
   async read(): Promise<StorageReading> {
     const { usage = 0, quota = 0 } = await storageManager().estimate();
     return { usedBytes: usage, quotaBytes: quota, isProtected: this.isProtected };
+  }
+
+  compaction(): Compaction | undefined {
+    return this.#files().replica.inspect(({ history }) => history);
   }
 
   async protect(): Promise<boolean> {

@@ -62,6 +62,10 @@ export const storageWords = {
   granted: 'The browser will keep it.',
   refused: 'The browser didn’t agree. It does so sooner for apps you install or use often.',
   remove: 'Remove this space from this device…',
+  compactOffer: (bytes: number): string =>
+    `Compacting saves about ${bytesOf(bytes)} on every device. All history stays. Anyone on an older version of Peerloom will have to update, and you can’t undo it.`,
+  compact: 'Compact this space',
+  compacted: 'Compacted. The other devices follow when they next sync.',
   backUp: 'Back up this space',
   restore: 'Restore from a file',
   savedAs: (name: string, bytes: number): string => `Saved as ${name}, ${bytesOf(bytes)}.`,

@@ -76,3 +76,24 @@ test('a backup offers its link, and one of another space asks for that space’s
   expect(carry).toHaveBeenCalledWith(expect.any(File), 'https://example.org/s#abc');
   vi.restoreAllMocks();
 });
+
+test('compacting is offered to the founder once it saves 2 MB', async () => {
+  const button = page.getByRole('button', { name: 'Compact this space' });
+  const compact = vi.fn(() => Promise.resolve());
+  const isOffered = async (mayCompact: boolean, signatureBytes: number) => {
+    Object.assign(element.session?.storage ?? {}, {
+      compaction: () => ({ mayCompact, signatureBytes, compact }),
+    });
+    element.requestUpdate();
+    await element.updateComplete;
+    return button.query() !== null;
+  };
+  expect([await isOffered(true, 1e6), await isOffered(false, 3e6), await isOffered(true, 3e6)]).toEqual([
+    false,
+    false,
+    true,
+  ]);
+  await button.click();
+  await expect.element(page.getByText('Compacted.')).toBeVisible();
+  expect(compact).toHaveBeenCalledOnce();
+});

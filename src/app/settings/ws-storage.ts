@@ -24,6 +24,8 @@ import { errorMessage } from '../../base/errors.ts';
 const isSafari = (): boolean =>
   navigator.vendor.startsWith('Apple') && !matchMedia('(display-mode: standalone)').matches;
 
+const compactionOfferedBytes = 2_000_000;
+
 type NameOf = (space: string, day: string) => string;
 
 @customElement('ws-storage')
@@ -166,6 +168,18 @@ export class WsStorage extends LitElement {
       </ul>`;
   }
 
+  #compaction(session: SpaceSession): TemplateResult | typeof nothing {
+    const compaction = session.storage.compaction?.();
+    if (compaction?.mayCompact !== true || compaction.signatureBytes < compactionOfferedBytes) return nothing;
+    const compact = () => void this.#do(() => compaction.compact().then(() => words.compacted));
+    return html`<p>${words.compactOffer(compaction.signatureBytes)}</p>
+      <div class="actions">
+        <button type="button" class="button" ?disabled=${this.busy} @click=${compact}>
+          ${words.compact}
+        </button>
+      </div>`;
+  }
+
   override render(): TemplateResult | typeof nothing {
     const { session, reading } = this;
     if (session === undefined) return nothing;
@@ -205,7 +219,7 @@ export class WsStorage extends LitElement {
       <p class="said" role="status">${this.said}</p>
       ${this.#linkOf(session)}
       <p class="quiet">${words.aboutBackup}</p>
-      ${this.#carried(session)}
+      ${this.#carried(session)} ${this.#compaction(session)}
       <div class="actions">
         <button type="button" class="button" @click=${() => void this.#remove(session)}>
           ${words.remove}

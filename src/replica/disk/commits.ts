@@ -47,7 +47,7 @@ export class Commits {
       {
         delivered: log.delivered,
         held: () => writeQueue.held.size,
-        holds: batchId => writeQueue.held.has(batchId),
+        holds: batchId => log.has(batchId) && writeQueue.has(batchId),
         lose: batchId => {
           log.delivered.lose(batchId);
           writeQueue.lose(batchId);

@@ -11,12 +11,15 @@ import type { BatchKey, DamagedRecord, ScrubStep, StoredBatch } from '../../stor
 import type { BatchLog } from '../../sync/batch-log.ts';
 import type { Batch } from '../../sync/batch.ts';
 import type { Token } from '../effects.ts';
+import type { Past } from '../history/history.ts';
 
 /**
  * This many of the latest batches stay in memory, for newcomers, for gossip and for peers that were
  * away for a moment.
  */
 export const recentBatches = 4096;
+/** Records in one read: about five milliseconds to read, hash and put in their places. */
+export const readRecords = 100;
 /** People who look back click here and there. */
 export const recalledForMs = 60_000;
 /** What could not be read is tried again after this. */
@@ -29,12 +32,6 @@ const beginning: BatchKey = {
   sequence: 0,
   batchId: '0'.repeat(64) as BatchId,
 };
-
-/**
- * The log from some place on. `damaged`: in memory, except what is lost. `failed`: the disk does
- * not give it back, and is asked again.
- */
-export type Past = 'here' | 'reading' | 'damaged' | 'failed';
 
 export interface ReadBackContext {
   readonly log: BatchLog;

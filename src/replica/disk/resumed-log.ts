@@ -7,7 +7,8 @@ import type { BatchId, ReplicaId } from '../../base/ids.ts';
 import type { ReadonlyVectorClock, VectorClock } from '../../clocks/vector-clock.ts';
 import type { Snapshot } from '../../storage/store.ts';
 import type { Batch } from '../../sync/batch.ts';
-import { hasPrefixOf, type SpaceState } from './snapshot.ts';
+import { hasPrefixOf } from './decode-snapshot.ts';
+import type { SpaceState } from './snapshot.ts';
 
 interface End {
   readonly id: BatchId;
@@ -100,7 +101,7 @@ export class ResumedLog {
   }
 
   /** As `BatchLog.frontier`. */
-  get frontier(): Iterable<BatchId> {
+  get frontier(): Set<BatchId> {
     return this.#frontier;
   }
 

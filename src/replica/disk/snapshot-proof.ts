@@ -18,8 +18,6 @@ import type { DocumentId, ReplicaId } from '../../base/ids.ts';
 import type { Documents, SavedDocuments } from '../documents/documents.ts';
 import type { Token } from '../effects.ts';
 
-/** Records in one slice: about five milliseconds to read, hash and put in their places. */
-export const readRecords = 100;
 /** Bytes of operations in one slice: replaying them takes about as long. */
 const replayBytes = 4096;
 

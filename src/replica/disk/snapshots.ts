@@ -61,8 +61,8 @@ export class Snapshots {
     this.#at = 0;
   }
 
-  /** `documents`: what the log says, with nothing pending. */
-  tick(documents: Documents, nowMs: number, isClosing = false): void {
+  /** `documents`: what the log says, with nothing pending. `encode`: for a checkpoint. */
+  tick(documents: Documents, nowMs: number, isClosing = false, encode = encodeSpaceState): void {
     const { log, writeQueue } = this.#context;
     const count = log.delivered.length;
     const fresh = count - this.#at;
@@ -79,7 +79,7 @@ export class Snapshots {
     // The rest at the next tick.
     if (!isClosing && !documents.saveSome()) return;
     const { writer, incarnation, keyHash } = this.#context;
-    const state = encodeSpaceState({
+    const state = encode({
       keyHash,
       writer,
       incarnation,

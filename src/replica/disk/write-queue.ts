@@ -16,6 +16,8 @@ import type { Split } from '../../sync/batch-log.ts';
 import type { Batch } from '../../sync/batch.ts';
 import type { MerkleTree } from '../../sync/merkle-tree.ts';
 import type { Known } from '../../sync/shelved.ts';
+import { rowRanges } from '../../storage/row-ranges.ts';
+import type { History } from '../history/history.ts';
 
 /**
  * The longest wait. Others' typing arrives two to four times a second, and is acknowledged soon
@@ -58,6 +60,8 @@ export interface WriteQueueContext {
   readonly nameOf: (batch: Batch) => ReplicaId;
   /** The disk holds it again. */
   readonly regain: (id: BatchId) => void;
+  /** Takes the place of `held`. */
+  readonly history?: () => History | undefined;
   readonly coalesces?: boolean | undefined;
   readonly pipelines?: boolean | undefined;
 }
@@ -237,18 +241,27 @@ export class WriteQueue {
     this.#headRewrite = undefined;
     this.#snapshot = undefined;
     const last = own.at(-1) ?? headRewrite;
+    const all = [...rewrites.values(), ...batches];
+    const packs = [...new Set(all.map(({ pack }) => pack))].filter(pack => pack !== undefined);
     return {
-      batches: [...rewrites.values(), ...batches].map(({ replicaId, sequence, id, bytes }) => ({
-        replicaId,
-        sequence,
-        batchId: id,
-        bytes,
-      })),
+      ...(packs.length > 0 && { packs }),
+      batches: all
+        .filter(({ pack }) => pack === undefined)
+        .map(({ replicaId, sequence, id, bytes }) => ({
+          replicaId,
+          sequence,
+          batchId: id,
+          bytes,
+        })),
       heads:
         last === undefined ? [] : [{ replicaId: last.replicaId, sequence: last.sequence, batchId: last.id }],
       // The certificate is not something a person wrote, and waits for nobody.
       outbox: [
         ...unsettled,
+        // Packing leaves only the first row of a log, so the next takes the place of those that go.
+        ...rowRanges(this.#log.history?.() && settled)
+          .filter(({ replicaId, to }) => to < (this.durable.get(replicaId) ?? 0))
+          .map(({ replicaId, to }) => ({ replicaId, sequence: to })),
         ...own
           .filter(batch => batch.sequence > 0)
           .map(({ replicaId, sequence }) => ({ replicaId, sequence })),
@@ -263,10 +276,17 @@ export class WriteQueue {
   holds(batch: Batch): void {
     const name = this.#log.nameOf(batch);
     this.durable.set(name, Math.max(this.durable.get(name) ?? 0, batch.sequence + 1));
-    if (!this.held.add(batch.id)) return;
+    const history = this.#log.history?.();
+    if (history !== undefined) history.stored(batch);
+    else if (!this.held.add(batch.id)) return;
     if (batch.previous !== undefined) this.heads.delete(batch.previous);
     for (const dependency of batch.dependencies) this.heads.delete(dependency);
     this.heads.add(batch.id);
+  }
+
+  /** Whether the disk holds this delivered batch. */
+  has(id: BatchId): boolean {
+    return this.#log.history?.() ? this.unkept.every(batch => batch.id !== id) : this.held.has(id);
   }
 
   /** The disk has lost it, and nobody here has it. */
@@ -291,7 +311,10 @@ export class WriteQueue {
   /** The oldest transaction in flight is on the disk: returns its batches, now durable. */
   committed(nowMs: number): readonly Batch[] {
     const { batches = [], rewrites } = this.#inFlight.shift() ?? {};
-    for (const batchId of rewrites?.keys() ?? []) if (this.held.add(batchId)) this.#log.regain(batchId);
+    for (const batch of rewrites?.values() ?? []) {
+      this.#log.history?.()?.stored(batch, true);
+      if (this.held.add(batch.id)) this.#log.regain(batch.id);
+    }
     this.#failure = undefined;
     for (const batch of batches) this.holds(batch);
     if (this.#unkept.some(batch => this.#log.isOwn(batch))) this.#schedule(nowMs);

@@ -9,10 +9,11 @@
  */
 import type { BatchId, ReplicaId } from '../../base/ids.ts';
 import type { BatchLog } from '../../sync/batch-log.ts';
-import { decodeBatch, signedMessage, type Batch } from '../../sync/batch.ts';
+import { decodeBatch, isPack, signedMessage, type Batch } from '../../sync/batch.ts';
 import { certificateHolds } from '../../sync/certificate.ts';
 import type { ReplicaConfig } from '../config.ts';
 import type { Effect, Token } from '../effects.ts';
+import { packsQueuedMax } from '../../base/limits.ts';
 
 /** Bytes whose signatures may be under way before further batches are dropped. */
 export const verifyingBytesMax = 8 * 1024 * 1024;
@@ -21,6 +22,9 @@ export const verifyingBytesMax = 8 * 1024 * 1024;
  * never come.
  */
 export const uncertifiedBytesMax = 2 * 1024 * 1024;
+
+/** For flow control, a pack counts as this much more than its bytes. */
+const packWeightBytes = 96 * 1024;
 
 export interface InboxContext {
   readonly config: ReplicaConfig;
@@ -31,7 +35,7 @@ export interface InboxContext {
   readonly emit: (effect: Effect) => void;
   readonly refuse: (reason: string, from: ReplicaId) => void;
   /** The log knows it, but neither disk nor memory has it any more. */
-  readonly isLost: (id: BatchId) => boolean;
+  readonly isLost: (batch: Batch) => boolean;
   /** Its signature does not hold. */
   readonly forged: (received: Received) => void;
 }
@@ -63,6 +67,8 @@ interface Group {
 }
 
 export class Inbox {
+  /** The replica's `History` takes them from here, the oldest first. */
+  readonly packs: { readonly bytes: Uint8Array; readonly from: ReplicaId }[] = [];
   readonly #context: InboxContext;
   readonly #verifying = new Map<Token, { readonly received: Received; readonly group: Group }>();
   #verifyingBytes = 0;
@@ -75,18 +81,30 @@ export class Inbox {
   }
 
   get verifyingBytes(): number {
-    return this.#verifyingBytes;
+    return this.packs.reduce((sum, { bytes }) => sum + bytes.length + packWeightBytes, this.#verifyingBytes);
+  }
+  /** No single batch is being checked. */
+  get isIdle(): boolean {
+    return this.#verifyingBytes === 0;
   }
   get uncertifiedBytes(): number {
     return this.#uncertifiedBytes;
   }
 
   /**
-   * Takes the batches of one message. Returns what each says it is; undefined for a malformed one.
+   * Takes the batches of one message. Returns what each says it is; undefined for a pack or a
+   * malformed one.
    */
   receive(batches: readonly Uint8Array[], from: ReplicaId): readonly (Batch | undefined)[] {
     const group: Group = { left: 0, sound: [] };
     return batches.map(bytes => {
+      if (isPack(bytes) && this.#context.config.packs === true) {
+        const { length } = this.packs;
+        if (length < packsQueuedMax && this.verifyingBytes - length * packWeightBytes < verifyingBytesMax)
+          this.packs.push({ bytes: bytes.slice(), from });
+        else this.#context.refuse('batch: overflow', from);
+        return undefined;
+      }
       // The channel owns the frame's buffer, so we keep a copy of this batch alone.
       const decoded = decodeBatch(this.#context.config.crypto, bytes.slice());
       if (decoded.ok) this.#examine(decoded.value, from, group);
@@ -128,7 +146,7 @@ export class Inbox {
   #examine(batch: Batch, from: ReplicaId, group: Group): void {
     const { config, log, refuse, isLost } = this.#context;
     if (batch.spaceId !== config.keys.spaceId) refuse('batch: another space', from);
-    else if ((log.has(batch.id) && !isLost(batch.id)) || log.isWaiting(batch.id)) return;
+    else if ((log.has(batch.id, batch) && !isLost(batch)) || log.isWaiting(batch.id)) return;
     else if (config.gate?.isAside(batch.id) === true) return;
     else if (this.#verifyingBytes + batch.bytes.length > verifyingBytesMax) refuse('batch: overflow', from);
     else if (

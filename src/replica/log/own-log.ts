@@ -141,7 +141,7 @@ export class OwnLog {
 
   /** Whether it belongs to this log and this disk wrote it. */
   has(batch: Batch): boolean {
-    return this.#isOurs(batch) && !this.recovery.tookBack(batch.id);
+    return batch.pack === undefined && this.#isOurs(batch) && !this.recovery.tookBack(batch.id);
   }
   #isOurs(batch: Batch): boolean {
     return batch.replicaId === this.#replicaId && this.#context.log.nameOf(batch) === this.#name;
@@ -213,12 +213,14 @@ export class OwnLog {
    * proof.
    */
   get isElsewhere(): boolean {
-    const { held } = this.#context.writeQueue;
+    const { writeQueue } = this.#context;
     const isForkKept = this.#context.log
       .proofsOfForks()
-      .some(proof => proof.every(({ replicaId, id }) => replicaId === this.#replicaId && held.has(id)));
+      .some(proof => proof.every(({ replicaId, id }) => replicaId === this.#replicaId && writeQueue.has(id)));
     const { takenBack, isRecovering } = this.recovery;
-    return isForkKept || (!isRecovering && takenBack.size > 0 && [...takenBack].every(id => held.has(id)));
+    return (
+      isForkKept || (!isRecovering && takenBack.size > 0 && [...takenBack].every(id => writeQueue.has(id)))
+    );
   }
 
   /**
@@ -229,7 +231,7 @@ export class OwnLog {
     if (author !== this.#replicaId) return;
     const { writeQueue, config } = this.#context;
     const last = this.#lastBatch;
-    if (last !== undefined && writeQueue.held.has(last.id))
+    if (last !== undefined && writeQueue.has(last.id))
       writeQueue.rewriteHead(last, config.clock.monotonicMs());
   }
 }

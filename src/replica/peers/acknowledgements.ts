@@ -27,6 +27,7 @@ import type { Requests } from './requests.ts';
 import type { Comparison } from './comparison.ts';
 import { AcknowledgementsDue } from './due-messages.ts';
 import type { Link, PeerRecord } from './peers.ts';
+import type { DiskSummary, History } from '../history/history.ts';
 
 /**
  * Clocks differ anyway while somebody writes, so this many heartbeats pass before they are
@@ -54,6 +55,7 @@ export interface AcknowledgementsContext {
   readonly upByPeer: ReadonlyMap<ReplicaId, Link>;
   /** The ids of what `durable` covers. */
   readonly held: MerkleTree;
+  readonly history?: () => History | undefined;
   /** Of those, the ones that no other builds on. */
   readonly heads: ReadonlySet<BatchId>;
   readonly requests: Requests;
@@ -75,6 +77,17 @@ export class Acknowledgements {
 
   constructor(context: AcknowledgementsContext) {
     this.#context = context;
+  }
+
+  get #summary(): DiskSummary | undefined {
+    return this.#context.history?.()?.summary;
+  }
+  /** What we acknowledge. */
+  get #clock(): ReadonlyVectorClock {
+    return this.#summary?.clock ?? this.#context.durable;
+  }
+  get #count(): number {
+    return this.#summary?.count ?? this.#context.held.size;
   }
 
   nextDueMs(): number {
@@ -118,6 +131,7 @@ export class Acknowledgements {
 
   /** Our durable clock and the root over what it covers, in eight bytes, for a heartbeat. */
   hash(): Uint8Array {
+    if (this.#summary !== undefined) return this.#summary.hash();
     const { crypto, durable, held } = this.#context;
     const root = held.root.hash();
     if (this.#hash === undefined || !equalBytes(this.#hash.root, root))
@@ -130,18 +144,18 @@ export class Acknowledgements {
     const { durable, comparison, log, send } = this.#context;
     const root = comparison.root();
     if (durable.size <= clockToldMax) {
-      const clock = log.seals.fold(durable, link.clock);
+      const clock = log.seals.fold(this.#clock, link.clock);
       send(link, lane, { type: 'clock', partial: false, asks, clock, root });
       return;
     }
-    const { heads, held } = this.#context;
-    const yours = (link.peer && durable.get(link.peer)) ?? 0;
-    const told = heads.size > headsToldMax ? [] : [...heads];
-    send(link, lane, { type: 'heads', asks, count: held.size, yours, root, heads: told });
+    const { heads } = this.#context;
+    const yours = (link.peer && this.#clock.get(link.peer)) ?? 0;
+    const told = heads.size > headsToldMax || this.#clock !== durable ? [] : [...heads];
+    send(link, lane, { type: 'heads', asks, count: this.#count, yours, root, heads: told });
   }
 
   #sayEntries(link: Link, names: Iterable<ReplicaId>, isRoutine = false): void {
-    const { durable, send } = this.#context;
+    const [{ send }, durable] = [this.#context, this.#clock];
     let clock: VectorClock = new Map();
     const say = (): void => {
       const routine = isRoutine ? [...clock.keys()].join() : undefined;
@@ -196,7 +210,7 @@ export class Acknowledgements {
     const { asks, count, yours, root, heads } = message;
     if (asks) this.sayClock(link, false, 'control');
     link.clock.counts(count);
-    const isSame = equalBytes(root, comparison.root());
+    const isSame = comparison.isRoot(root);
     const missing = isSame ? undefined : missingBelow(log, heads, count);
     if (isSame) this.#agrees(link, peer);
     else {
@@ -234,7 +248,7 @@ export class Acknowledgements {
 
   /** A heartbeat carried the hash of the peer's durable clock and root. */
   hashCame(link: Link, peer: ReplicaId, hash: Uint8Array): void {
-    if (equalBytes(hash, this.hash())) this.#agrees(link, peer);
+    if (this.#summary?.isHash(hash) ?? equalBytes(hash, this.hash())) this.#agrees(link, peer);
     else this.#disagrees(link);
   }
 
@@ -245,9 +259,8 @@ export class Acknowledgements {
    */
   #agrees(link: Link, peer: ReplicaId): void {
     link.disagreements = 0;
-    const { held } = this.#context;
-    if (link.clock.hasFirst(held.size)) return;
-    link.clock.mergeFirst(held.size);
+    if (link.clock.hasFirst(this.#count)) return;
+    link.clock.mergeFirst(this.#count);
     this.#note(link, peer, link.clock);
   }
 

@@ -17,7 +17,7 @@ import type { Link } from './peers.ts';
 /** Batches are packed into messages of about this size. */
 const packBytes = 60 * 1024;
 /** Answers to one peer that may wait for the disk: twice as many as it asks for ahead. */
-const waitingMax = 16;
+export const waitingMax = 16;
 
 /** Sorts before every batch with a number. */
 const firstId = '0'.repeat(64) as BatchId;
@@ -111,13 +111,13 @@ export class Answers {
 
   #hand({ link, places, given }: Gift, found: Found): void {
     if (this.#context.links.get(link.linkId) !== link) return;
-    for (const batches of packsOf(places.flatMap(place => found.get(place) ?? [])))
+    for (const batches of inMessages(places.flatMap(place => found.get(place) ?? [])))
       this.#context.sendData(link, { type: 'batches', batches });
     if (found.size === places.length) given();
   }
 }
 
-export function packsOf(batches: readonly Uint8Array[]): Uint8Array[][] {
+export function inMessages(batches: readonly Uint8Array[]): Uint8Array[][] {
   const packs: Uint8Array[][] = [];
   let packed = Infinity;
   for (const bytes of batches) {

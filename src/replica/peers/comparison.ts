@@ -19,6 +19,7 @@ import { answerWalk, beginDifferent, keysOf, shortOf } from '../../sync/merkle-w
 import { rootBytes, type SyncMessage } from '../../sync/messages.ts';
 import { requestTimeoutMs } from './requests.ts';
 import type { Link } from './peers.ts';
+import type { History } from '../history/history.ts';
 
 /**
  * While walks on a link find something, they begin at most this often. While they find nothing,
@@ -42,6 +43,8 @@ export interface ComparisonContext {
   readonly durable: ReadonlyVectorClock;
   /** The ids of what `durable` covers. */
   readonly held: MerkleTree;
+  readonly history?: () => History | undefined;
+  readonly isUnpacking?: (peer: ReplicaId | undefined) => boolean;
   readonly upByPeer: ReadonlyMap<ReplicaId, Link>;
   readonly nowMs: () => number;
   readonly sendData: (link: Link, message: SyncMessage) => void;
@@ -77,7 +80,18 @@ export class Comparison {
 
   /** The first bytes of our root, which we say beside a whole clock. */
   root(): Uint8Array {
-    return this.#context.held.root.hash().subarray(0, rootBytes);
+    return (this.#context.history?.()?.summary.root() ?? this.#context.held.root.hash()).subarray(
+      0,
+      rootBytes,
+    );
+  }
+  isRoot(root: Uint8Array): boolean {
+    return this.#context.history?.()?.summary.isRoot(root) ?? toHex(this.root()) === toHex(root);
+  }
+  /** Undefined while the tree of a long log is being built. A later walk finds it ready. */
+  #tree(): MerkleTree | undefined {
+    const history = this.#context.history?.();
+    return history === undefined ? this.#context.held : history.summary.tree();
   }
 
   tick(nowMs: number): void {
@@ -96,7 +110,7 @@ export class Comparison {
     const { durable, replicaId } = this.#context;
     if (this.#isStuck()) this.#begin(link);
     if (replicaId > peer || !covers(clock, durable) || !covers(durable, clock)) return;
-    if (toHex(this.root()) !== toHex(root)) this.#begin(link);
+    if (!this.isRoot(root)) this.#begin(link);
   }
 
   /**
@@ -125,17 +139,21 @@ export class Comparison {
 
   #begin(link: Link): void {
     const nowMs = this.#context.nowMs();
+    // What we lack has come, and waits for the code that reads packs.
+    if (this.#context.isUnpacking?.(link.peer) === true && !this.#context.history?.()) return;
     const walks = this.#walks.get(link) ?? { nextMs: -Infinity, everyMs: walkEveryMs / 2 };
-    if (nowMs < walks.nextMs || this.#fetching.has(link)) return;
+    const held = this.#tree();
+    if (held === undefined || nowMs < walks.nextMs || this.#fetching.has(link)) return;
     const everyMs = Math.min(walkEveryMsMax, 2 * walks.everyMs);
     this.#walks.set(link, { nextMs: nowMs + everyMs, everyMs });
-    this.#context.sendData(link, { type: 'merkle', items: beginDifferent(this.#context.held) });
+    this.#context.sendData(link, { type: 'merkle', items: beginDifferent(held) });
   }
 
   /** One step of a walk, ours or theirs. */
   step(link: Link, items: readonly MerkleItem[]): void {
     if (items.length === 0) return;
-    const { held, sendData } = this.#context;
+    const [{ sendData }, held] = [this.#context, this.#tree()];
+    if (held === undefined) return;
     const answer = answerWalk(held, items);
     sendData(link, { type: 'merkle', items: answer.items });
     this.#fetch(link, answer.lacks);
@@ -179,7 +197,8 @@ export class Comparison {
    * comes first.
    */
   give(link: Link, keys: readonly Short[]): void {
-    const { log, held } = this.#context;
+    const [{ log }, held] = [this.#context, this.#tree()];
+    if (held === undefined) return;
     const wanted = keysOf(held, keys)
       .flatMap(key => log.placeOf(key as BatchId) ?? [])
       .sort((a, b) => a - b);

@@ -51,7 +51,7 @@ export class DeviceNames {
   }
 
   #note(deviceId: DeviceId, { body, replicaId, stamp: { wallMs } }: Batch): void {
-    if (body.type !== 'record') return;
+    if (body.type !== 'record' || body.kind > recordKinds.name) return;
     if (body.kind !== recordKinds.name) {
       this.rekeyedMs.set(deviceId, Math.max(wallMs, this.rekeyedMs.get(deviceId) ?? 0));
       return;

@@ -13,6 +13,7 @@ import type { Effect, Token } from '../effects.ts';
 import type { LinkTableContext } from './link-table.ts';
 import type { Link } from './peers.ts';
 import type { Presence } from './presence.ts';
+import type { History } from '../history/history.ts';
 
 export interface ExchangeContext {
   readonly replicaId: ReplicaId;
@@ -25,6 +26,10 @@ export interface ExchangeContext {
   readonly held: MerkleTree;
   /** Of those, the ones that no other builds on. */
   readonly heads: ReadonlySet<BatchId>;
+  /** Takes the place of `held` once the log is long. */
+  readonly history?: () => History | undefined;
+  /** Packs of this peer are still being checked. */
+  readonly isUnpacking?: (peer: ReplicaId | undefined) => boolean;
   readonly presence: Presence;
   /** As in `ReplicaConfig`. */
   readonly coalesces: boolean;

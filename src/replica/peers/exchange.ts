@@ -21,7 +21,7 @@ import { Requests } from './requests.ts';
 import { WallClocks } from './wall-clocks.ts';
 import { Comparison } from './comparison.ts';
 import type { Push, Token } from '../effects.ts';
-import { Answers, packsOf } from './answers.ts';
+import { Answers, inMessages } from './answers.ts';
 import { LinkTable } from './link-table.ts';
 import { PreviewExchange } from './preview.ts';
 import type { Link } from './peers.ts';
@@ -29,6 +29,7 @@ import { Bundler } from './bundler.ts';
 import type { ExchangeContext, Send } from './exchange-context.ts';
 import { PresenceExchange } from './presence-exchange.ts';
 import { Pushes } from './pushes.ts';
+import { signaturesMessage } from '../history/history.ts';
 
 export class Exchange {
   readonly #context: ExchangeContext;
@@ -49,7 +50,7 @@ export class Exchange {
       ...context,
       sendHello: (link, hello) => this.#send(link, 'data', hello),
       greet: link => {
-        for (const batches of packsOf(context.records().map(({ batch }) => batch.bytes)))
+        for (const batches of inMessages(context.records().map(({ batch }) => batch.bytes)))
           this.#send(link, 'data', { type: 'records', batches });
         this.#acknowledgements.sayClock(link, true);
         this.looking.greeted(link);
@@ -84,7 +85,8 @@ export class Exchange {
       },
     });
     this.answers = new Answers({ ...parts, sendData });
-    const give = this.answers.give.bind(this.answers);
+    const give = (link: Link, places: readonly number[], given = (): void => undefined): void =>
+      (context.history?.() ?? this.answers).give(link, places, given);
     this.#comparison = new Comparison({ ...parts, sendData, give });
     this.#requests = new Requests({
       ...parts,
@@ -169,6 +171,10 @@ export class Exchange {
       this.linkTable.touch(link);
       // Control may overtake the hello. We can drop what it says: it comes again.
       if (link.peer !== undefined) this.#context.members.message(link.peer, bytes);
+      return;
+    }
+    if (bytes[0] === signaturesMessage && link.peer !== undefined) {
+      this.#context.history?.()?.message(link, bytes);
       return;
     }
     const decoded = decodeSyncMessage(bytes);
@@ -262,14 +268,14 @@ export class Exchange {
     if (batch === undefined) return;
     if (batch.replicaId === peer) this.#wallClocks.stamped(link, batch.stamp.wallMs);
     this.#comparison.came(link, batch.id);
-    this.pushes.broadcast.came(peer, batch.id, !log.has(batch.id) && !log.isWaiting(batch.id));
+    this.pushes.broadcast.came(peer, batch.id, !log.has(batch.id, batch) && !log.isWaiting(batch.id));
   }
 
   // ── Events of the replica ────────────────────────────────────────────────────────────────────────────────
 
   /** The signature of a pushed batch is valid. */
   admitted(batch: Batch, from: ReplicaId): void {
-    this.pushes.broadcast.admitted(batch, from);
+    if (batch.pack === undefined) this.pushes.broadcast.admitted(batch, from);
   }
   forged(batch: Batch, from: ReplicaId): void {
     this.pushes.broadcast.forged(batch.id, from);

@@ -24,6 +24,7 @@ import type { ReplicaId } from '../../base/ids.ts';
 import { noticesMax } from '../../base/limits.ts';
 import { noticeMessage, type Notice } from '../../sync/notice.ts';
 import type { Effect, Token } from '../effects.ts';
+import type { History } from '../history/history.ts';
 
 /**
  * The time between two notices of ours. A caret that is dragged about is said once a second, and
@@ -58,6 +59,7 @@ export interface NoticesContext {
   send(peer: ReplicaId, notices: readonly Notice[]): void;
   /** A hash of what our disk holds. */
   stateHash(): Uint8Array;
+  readonly history?: () => History | undefined;
   presence(): Uint8Array;
   presenceCame(of: ReplicaId, update: Uint8Array, isNewSession: boolean): void;
   /** The peer's disk holds everything that ours does. */
@@ -248,7 +250,11 @@ export class Notices {
   }
 
   #compare({ replicaId, stateHash }: Notice): void {
-    if (replicaId !== this.#context.replicaId && equalBytes(stateHash, this.#context.stateHash()))
+    if (
+      replicaId !== this.#context.replicaId &&
+      (this.#context.history?.()?.summary.isHash(stateHash) ??
+        equalBytes(stateHash, this.#context.stateHash()))
+    )
       this.#context.agrees(replicaId);
   }
 }

@@ -30,6 +30,8 @@ export interface PeerNetworkHost extends Pick<
   | 'verifyingBytes'
   | 'damaged'
   | 'textOf'
+  | 'history'
+  | 'isUnpacking'
 > {
   readonly config: ReplicaConfig;
   readonly refusals: Counters;
@@ -47,7 +49,7 @@ export class PeerNetwork {
     const { config, log, writeQueue, emit } = host;
     const { replicaId, session, crypto, clock } = config;
     this.#replicaId = replicaId;
-    this.presence = new Presence(replicaId, config.coalesces);
+    this.presence = new Presence(replicaId, config.coalesces, config.packs);
     this.members = new Members({
       ...host,
       // Membership asks once for each round of heartbeats.

@@ -57,6 +57,8 @@ export interface Link {
   toldAheadMs: number;
   /** How far its last request was answered, in our order of delivery. */
   servedTo: number;
+  /** Replaces fields of our presence on this link. */
+  presence?: object;
   /** It has asked for a look: `preview.ts`. */
   looked: boolean;
 }

@@ -50,7 +50,7 @@ export class PresenceExchange {
       },
       agrees: peer => {
         const all = new HeldClock(context.log);
-        all.mergeFirst(context.held.size);
+        all.mergeFirst(context.history?.()?.summary.count ?? context.held.size);
         context.acknowledged(peer, all);
       },
     });
@@ -101,7 +101,7 @@ export class PresenceExchange {
    * what comes before.
    */
   sendTo(link: Link, lane: Lane = 'data'): void {
-    const update = this.#context.presence.update(this.#context.wallMs());
+    const update = this.#context.presence.update(this.#context.wallMs(), link.presence);
     this.#send(link, lane, { type: 'presence', update });
   }
 }

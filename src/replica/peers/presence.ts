@@ -39,16 +39,16 @@ function clientIdOf(replicaId: ReplicaId): number {
 export class Presence {
   readonly #ownId: ReplicaId;
   readonly #awareness: Awareness;
-  readonly #announced: { readonly bundles?: true };
+  readonly #announced: { readonly bundles?: true; readonly packs?: true };
   /** What peers said of themselves, parsed at most once per peer. */
   readonly #parsed = new Map<
     ReplicaId,
     { readonly state: unknown; readonly presence: PresenceState | undefined }
   >();
 
-  /** `bundles`: we announce that we take bundles (`bundler.ts`). */
-  constructor(ownId: ReplicaId, bundles = false) {
-    this.#announced = bundles ? { bundles } : {};
+  /** We announce whether we take `bundles` (`bundler.ts`) and `packs`. */
+  constructor(ownId: ReplicaId, bundles = false, packs = false) {
+    this.#announced = { ...(bundles && { bundles }), ...(packs && { packs }) };
     this.#ownId = ownId;
     const document = { clientID: clientIdOf(ownId), on: () => undefined, off: () => undefined };
     this.#awareness = new Awareness(document as unknown as ConstructorParameters<typeof Awareness>[0]);
@@ -65,11 +65,11 @@ export class Presence {
    * The update to send: our own state alone. `wallMs`: what our clock shows, for peers that get it
    * at once.
    */
-  update(wallMs?: number): Uint8Array {
+  update(wallMs?: number, fields?: object): Uint8Array {
     const own = clientIdOf(this.#ownId);
     const state = this.#awareness.getLocalState();
     if (wallMs === undefined || state === null) return encodeAwarenessUpdate(this.#awareness, [own]);
-    return encodeAwarenessUpdate(this.#awareness, [own], new Map([[own, { ...state, wallMs }]]));
+    return encodeAwarenessUpdate(this.#awareness, [own], new Map([[own, { ...state, ...fields, wallMs }]]));
   }
 
   /**

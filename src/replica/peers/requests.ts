@@ -46,6 +46,7 @@ export interface RequestsContext {
   /** This batch has come on this link, for whatever reason. */
   came(link: Link, id: BatchId): void;
   verifyingBytes(): number;
+  readonly isUnpacking?: (peer: ReplicaId | undefined) => boolean;
   /** Looks hash by hash for what differs: `comparison.ts`. */
   walk(link: Link): void;
 }
@@ -127,7 +128,7 @@ export class Requests {
     const request = this.#request?.linkId === link.linkId ? this.#request : undefined;
     for (const batch of this.#context.received(batches, peer)) {
       if (batch !== undefined) this.#context.came(link, batch.id);
-      const lacked = batch !== undefined && !this.#context.log.has(batch.id);
+      const lacked = batch !== undefined && !this.#context.log.has(batch.id, batch);
       if (request !== undefined && lacked && this.#isShown(link, batch))
         request.touchedMs = this.#context.nowMs();
     }
@@ -243,6 +244,10 @@ export class Requests {
 
   #ask(link: Link): void {
     if (this.#request !== undefined || this.lacks(link) === 0) return;
+    if (this.#context.isUnpacking?.(link.peer) === true) {
+      link.askAtMs = this.#context.nowMs() + graceMs;
+      return;
+    }
     // An earlier version cannot read a clock of so many logs.
     if (link.isWordy && this.#context.log.clock.size > clockToldMax) {
       this.#context.walk(link);

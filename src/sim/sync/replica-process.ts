@@ -23,7 +23,8 @@ import {
 } from '../../replica/replica-driver.ts';
 import { CommitQueue } from '../../replica/disk/commit-queue.ts';
 import type { Effect } from '../../replica/effects.ts';
-import { openReplica, resumeReplica } from '../../replica/open-replica.ts';
+import { openReplica } from '../../replica/open-replica.ts';
+import { resumeReplica } from '../../replica/resume-replica.ts';
 import type { Replica } from '../../replica/replica.ts';
 import type { Seams } from '../../replica/documents/seams.ts';
 import type { CommitResult } from '../../storage/store.ts';

@@ -13,6 +13,8 @@ import { pairedDevice } from './newcomers.ts';
 import { Rights } from './rights.ts';
 
 const people = 'Ana Bo Cy Dev Eli Fay Gus Hal Ida Jo Kim Lou'.split(' ');
+/** From this seed on, devices pack every few batches. In odd seeds the founder also compacts. */
+const packedSeedsFrom = 10_000;
 const dayMs = 24 * 3_600_000;
 
 interface Backup {
@@ -66,8 +68,24 @@ export class Club {
     this.#recent.add(kind);
   }
 
+  #compact(): void {
+    const { state, replica } = this.founder.runtime;
+    const history = replica.inspect(parts => parts.history);
+    if (state !== 'running' || history?.mayCompact !== true || history.isCompacted) return;
+    this.story.push(`${this.founder.name} compacts the space`);
+    // A crash or a full disk may interrupt it.
+    history.compact().then(
+      () => this.#count('compactions'),
+      () => this.#count('interruptedCompactions'),
+    );
+  }
+
   async run(): Promise<void> {
     const [world, members] = [this.#world, this.#members];
+    const { seed, steps } = this.#plan;
+    const packs = Number(seed) >= packedSeedsFrom;
+    const compactsAfter = packs && Number(seed) % 2 === 1 ? steps.slice(steps.length >> 2) : [];
+    if (packs) world.longLogBatches = 8;
     await this.#found(this.founder);
     await this.#bookings.addSheet(this.founder);
     for (const step of this.#plan.steps) {
@@ -76,6 +94,7 @@ export class Club {
         this.story.push(`day ${String(Math.floor(world.nowMs / dayMs))}: ${sentence}`);
       };
       await this.#step(step, members[step.who % members.length] ?? this.founder, announce);
+      if (compactsAfter.includes(step)) this.#compact();
       await world.sleep(step.pauseMs);
       this.#checkers.afterStep(members);
       this.#attachments.afterStep(members);

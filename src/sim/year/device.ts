@@ -194,6 +194,7 @@ export class VirtualDevice {
     );
     return {
       ...this.#disk,
+      longLogBatches: this.world.longLogBatches,
       load: () => this.store.load().finally(() => this.world.sleep(this.loadMs)),
       commit: commit =>
         commit.follows === undefined

@@ -9,6 +9,7 @@ import { must } from '../checker.ts';
 import { EventHeap } from '../event-heap.ts';
 import { VirtualHost } from './host.ts';
 import { VirtualNetwork } from './network.ts';
+import { longLogBatches } from '../../replica/history/history.ts';
 
 const eventsMax = 2_000_000;
 
@@ -20,6 +21,8 @@ export class VirtualWorld {
   readonly system: System;
   readonly network: VirtualNetwork;
   readonly host: VirtualHost;
+  /** For the devices that open from now on. Lower it to get packs from a few edits. */
+  longLogBatches = longLogBatches;
   nowMs = 0;
   events = 0;
   readonly #timers = new EventHeap();

@@ -12,6 +12,7 @@ import {
   type Backup,
   type FileRefusal,
 } from '../../sync/backup.ts';
+import { isPack } from '../../sync/batch.ts';
 
 /**
  * `seal`: a byte was changed, or chunks were left out, moved or cut off. `form`: a member sealed
@@ -29,7 +30,7 @@ export async function sealBackup(
   backup: Backup,
 ): Promise<Uint8Array<ArrayBuffer>> {
   const salt = crypto.getRandomValues(new Uint8Array(saltBytes));
-  const additionalData = encodeFileHeader(port, storageKey, salt);
+  const additionalData = encodeFileHeader(port, storageKey, salt, backup.batches.some(isPack));
   const key = await importedKey(fileKeyOf(port, storageKey, salt), 'encrypt');
   const parts: Uint8Array[] = [additionalData];
   for (const { nonce: iv, bytes } of chunksOf(encodeBackup(backup))) {

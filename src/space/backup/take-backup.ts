@@ -8,7 +8,7 @@ import { countAhead, covers, type ReadonlyVectorClock } from '../../clocks/vecto
 import { decodeBackupWithLocks } from './backup-with-locks.ts';
 import { isSealedWith, openBackup, type BackupRefusal } from './sealed-backup.ts';
 import type { Backup } from '../../sync/backup.ts';
-import { decodeBatch, recordKinds } from '../../sync/batch.ts';
+import { decodeBatch, isPack, recordKinds } from '../../sync/batch.ts';
 import { until, type Watched } from '../until.ts';
 
 export type { Backup };
@@ -91,7 +91,9 @@ export async function feedBatches<Effects>(
   for (let from = 0, to = 0; from < batches.length; from = to) {
     for (let bytes = 0; to < batches.length && bytes < bytesAtOnce; to++) bytes += batches[to]?.length ?? 0;
     run(replica.take(batches.slice(from, to)));
-    if (!(await until(driver, hasRoom)) || driver.isClosed) return;
+    // What follows a pack builds on it, and only some thousand batches may wait.
+    const isReady = batches.slice(from, to).some(isPack) ? () => replica.held.verifyingBytes === 0 : hasRoom;
+    if (!(await until(driver, isReady)) || driver.isClosed) return;
   }
 }
 

@@ -7,6 +7,7 @@ import { readWholeLog } from '../backup/whole-log.ts';
 import type { SpaceRuntime } from '../runtime/space-runtime.ts';
 import { until } from '../until.ts';
 import type { NotesAdapter } from './notes.ts';
+import { readFurther } from '../../replica/history/read-further.ts';
 
 /** The platform's part of a mailbox. */
 export interface MailboxAdapter extends NotesAdapter, Pick<MailboxPorts, 'verify' | 'seal' | 'open'> {
@@ -18,9 +19,11 @@ export interface MailboxAdapter extends NotesAdapter, Pick<MailboxPorts, 'verify
 
 /** For the runtime's current replica. */
 export function portsOf(
-  { driver, replica, locks, spaceId, platform: { device } }: SpaceRuntime,
+  runtime: SpaceRuntime,
   outside: Pick<MailboxPorts, 'verify' | 'seal' | 'open' | 'request' | 'uploadKey'>,
 ): MailboxPorts {
+  const { driver, replica, locks, spaceId } = runtime;
+  const { device } = runtime.platform;
   const isOpen = (): boolean => driver.replica === replica && !driver.isClosed;
   return {
     ...outside,
@@ -36,8 +39,22 @@ export function portsOf(
         },
       };
       if (!isOpen()) return;
+      // They stay in memory, where the exchange compares their signatures.
+      replica.past(replica.delivered.length);
       await feedBatches({ replica, driver: watched, run: effects => driver.run(effects) }, batches);
       await until(watched, () => replica.held.verifyingBytes === 0);
+    },
+    takePack: async bytes => {
+      const history = await runtime.history();
+      const taken = isOpen() ? await history.takePack(bytes) : undefined;
+      if (!isOpen()) throw new Error('the replica is closed');
+      return taken;
+    },
+    packer: () => replica.inspect(({ history }) => (history?.isCompacted === true ? history : undefined)),
+    readFurther: async () => {
+      const from = readFurther(replica);
+      await until(driver, () => !isOpen() || replica.past(from) !== 'reading');
+      return from > 0 && replica.past(from) === 'here';
     },
     readLog: () => readWholeLog(driver, driver.replica).catch(() => undefined),
     hearLocks: async records => (await locks.load()).hear(records),

@@ -15,7 +15,7 @@
 import { access, mkdir, readdir, rename } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { ClassicLevel } from 'classic-level';
-import { concatBytes } from '../../base/bytes.ts';
+import { concatBytes, fromHex, toHex } from '../../base/bytes.ts';
 import { batchIdBytes, type ReplicaId } from '../../base/ids.ts';
 import { counterMax } from '../../base/limits.ts';
 import {
@@ -30,30 +30,36 @@ import {
   rowKeyBytes,
   sealRecord,
   snapshotKeyBytes,
-  type RecordKind,
+  type AnyRecordKind,
 } from '../../storage/records.ts';
 import { nobodyThere, type Reach } from '../../storage/failpoints.ts';
 import type {
   BatchKey,
   CommitResult,
+  PackReader,
   ScrubStep,
   Snapshot,
   Store,
   StoredSpace,
   StoreTransaction,
 } from '../../storage/store.ts';
+import { openPack } from '../../storage/pack-records.ts';
 
 type Database = ClassicLevel<Uint8Array, Uint8Array>;
 
 /** One letter before each key says what kind of key it is. */
-const prefixes: Readonly<Record<RecordKind, number>> = {
+const prefixes: Readonly<Record<AnyRecordKind, number>> = {
   batch: 0x62,
   head: 0x68,
   outbox: 0x6f,
   agreement: 0x67,
   snapshot: 0x73,
+  pack: 0x70,
 };
-type Kind = RecordKind;
+/** Listing keys reads their values too, so each pack's key is also stored alone, under this letter. */
+const packListPrefix = 0x6c;
+const listed = (key: string): Uint8Array => concatBytes(Uint8Array.of(packListPrefix), fromHex(key));
+type Kind = AnyRecordKind;
 
 /** How many batches are read at once while opening: some megabytes of a large space. */
 const batchesAtOnce = 1000;
@@ -74,7 +80,7 @@ export class StoreBusy extends Error {
   override readonly name = 'StoreBusy';
 }
 
-export class LevelStore implements Store {
+export class LevelStore implements Store, PackReader {
   /** How often the files here could not be read at all, and were put aside. */
   readonly putAside: number;
   readonly #folder: string;
@@ -84,6 +90,8 @@ export class LevelStore implements Store {
   /** Commits, reads and closing run one after another. */
   #turn: Promise<unknown> = Promise.resolve();
   #closed = false;
+  /** About how much has been deleted or replaced since opening. */
+  #deletedBytes = 0;
 
   private constructor(folder: string, database: Database, putAside: number, reach: Reach) {
     this.#folder = folder;
@@ -119,6 +127,7 @@ export class LevelStore implements Store {
       const read = async (): Promise<FoundRecords> => {
         const found = await this.#findRest(await this.opened());
         await this.#reach('load.outbox');
+        found.packKeys(await packKeysOf(await this.opened()));
         for (const [key, record] of await rowsOf(await this.opened(), 'agreement', Infinity))
           found.agreementRow(key, record);
         if (resumes && found.snapshot !== undefined) {
@@ -166,6 +175,22 @@ export class LevelStore implements Store {
     });
   }
 
+  packKeys(): Promise<string[]> {
+    return this.#whileOpen(packKeysOf);
+  }
+  readPacks(keys: readonly string[]): Promise<(Uint8Array | undefined)[]> {
+    return this.#whileOpen(async database => {
+      const records = await database.getMany(keys.map(key => keyed('pack', fromHex(key))));
+      return keys.map((key, at) => openPack(key, records[at] && plain(records[at])));
+    });
+  }
+  #whileOpen<T>(read: (database: Database) => Promise<T>): Promise<T> {
+    return this.#inTurn(async () => {
+      if (this.#closed) throw new Error('the store is closed');
+      return read(await this.opened());
+    });
+  }
+
   async #findRest(database: Database): Promise<FoundRecords> {
     const found = new FoundRecords();
     for (const [key, record] of await rowsOf(database, 'head', Infinity))
@@ -193,15 +218,20 @@ export class LevelStore implements Store {
       ...(snapshot === null ? [{ type: 'del' as const, key: keyed('snapshot', snapshotKeyBytes) }] : []),
       ...(forgotten ?? []).map(key => ({ type: 'del' as const, key: keyed('agreement', key) })),
       ...(agreement ?? []).map(({ key, value }) => put('agreement', key, value)),
+      ...packWritesOf(change),
     ];
+    const point = pointOf(change);
     return this.#inTurn(async (): Promise<CommitResult> => {
       if (this.#closed) return { ok: false, reason: 'closed' };
       try {
         await this.#reach('commit.in-turn');
         const database = await this.opened();
-        await this.#reach(snapshot === undefined ? `commit.${durability}` : 'commit.snapshot');
+        await this.#reach(`commit.${point}`);
         await database.batch(writes, { sync: durability === 'strict' });
-        await this.#reach(snapshot === undefined ? `commit.${durability}-done` : 'commit.snapshot-done');
+        await this.#reach(`commit.${point}-done`);
+        this.#deletedBytes +=
+          (change.packed?.length ?? 0) * looseBytes + (change.snapshot?.state.length ?? 0);
+        if (point === 'compact') this.#deletedBytes = Infinity;
         return { ok: true };
       } catch (cause) {
         return this.#refused(cause);
@@ -246,11 +276,53 @@ export class LevelStore implements Store {
     return this.#inTurn(async () => {
       this.#closed = true;
       await this.#reach('close.begun');
+      if (this.#database !== undefined)
+        await reclaim(this.#database, this.#deletedBytes).catch(() => undefined);
       await this.#database?.close();
       this.#database = undefined;
       await this.#reach('close.done');
     });
   }
+}
+
+function pointOf({ packed, droppedPacks, snapshot, durability }: StoreTransaction) {
+  if (packed !== undefined) return 'pack';
+  if (droppedPacks !== undefined) return 'compact';
+  return snapshot === undefined ? durability : 'snapshot';
+}
+
+function packWritesOf({ packs = [], packed = [], droppedPacks = [] }: StoreTransaction) {
+  const removed = [
+    ...packed.map(batch => keyed('batch', batchKeyBytes(batch))),
+    ...droppedPacks.flatMap(key => [keyed('pack', fromHex(key)), listed(key)]),
+  ];
+  return [
+    ...packs.flatMap(({ key, bytes }) => [
+      {
+        type: 'put' as const,
+        key: keyed('pack', fromHex(key)),
+        value: sealRecord('pack', fromHex(key), bytes),
+      },
+      { type: 'put' as const, key: listed(key), value: new Uint8Array() },
+    ]),
+    ...removed.map(key => ({ type: 'del' as const, key })),
+  ];
+}
+
+async function packKeysOf(database: Database): Promise<string[]> {
+  const keys = await database.keys({ gt: listed(''), lt: Uint8Array.of(packListPrefix + 1) }).all();
+  return keys.map(key => toHex(key.subarray(1)));
+}
+
+/** A keystroke's batch, head and outbox row. */
+const looseBytes = 400;
+const reclaimedBytesMin = 512 * 1024;
+
+/** LevelDB frees deleted records only as more is written. This rewrites its files if that frees a good part. */
+async function reclaim(database: Database, deletedBytes: number): Promise<void> {
+  const all = [Uint8Array.of(0), Uint8Array.of(255)] as const;
+  if (deletedBytes > reclaimedBytesMin && 4 * deletedBytes > (await database.approximateSize(...all)))
+    await database.compactRange(...all);
 }
 
 async function openDatabase(folder: string): Promise<Database> {

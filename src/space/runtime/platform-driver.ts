@@ -52,10 +52,7 @@ export class PlatformDriver extends ReplicaDriver {
           this.failure = result.ok ? undefined : result;
           answer(committed);
         }),
-      keepRows: (transaction, answer) =>
-        this.#commit({ transaction, sign: undefined, linkIds: [], frame: undefined }, ({ result }) =>
-          answer(result),
-        ),
+      keepRows: (transaction, answer) => this.store(transaction, answer),
       scrub: (after, recordsMax, answer) => void disk.scrub(after, recordsMax).then(answer),
       isClear: linkId => mesh.isClear?.(linkId) === true,
       send: (linkId, lane, bytes) => void mesh.send(linkId, lane, bytes),
@@ -77,6 +74,13 @@ export class PlatformDriver extends ReplicaDriver {
     if (this.#commitsInFlight > 0) return false;
     const { whole, keeping } = this.replica.status();
     return whole || (keeping.type === 'kept' && this.failure !== undefined);
+  }
+
+  /** Commits outside the order of the replica's own transactions. */
+  store(transaction: StoreTransaction, answer: (result: CommitResult) => void): void {
+    this.#commit({ transaction, sign: undefined, linkIds: [], frame: undefined }, ({ result }) =>
+      answer(result),
+    );
   }
 
   #commit(commit: Keep, answer: (committed: Committed) => void): void {

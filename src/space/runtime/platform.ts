@@ -19,6 +19,8 @@ import type { SpaceCredentials } from '../locks/opening.ts';
 import type { MailboxAdapter } from '../mailbox/ports.ts';
 import type * as Locks from '../web/space-locks.ts';
 import type { RenewableMesh } from './renewable-mesh.ts';
+import type { resumeReplica } from '../../replica/resume-replica.ts';
+import type { HistoryEngine } from '../history/open.ts';
 
 export type LocksChunk = typeof Locks;
 
@@ -50,6 +52,11 @@ export interface Disk extends Pick<Store, 'load' | 'scrub'> {
   readonly slot: number;
   /** In Node, the device's folder. */
   readonly dataDir?: string;
+  /** A simulation lowers it, to get packs from a few edits. A multiple of 4. */
+  readonly longLogBatches?: number;
+  /** The code for snapshots, and for long logs. In a page each is a chunk, which may fail to load. */
+  loadResume(): Promise<{ readonly resumeReplica: typeof resumeReplica }>;
+  loadHistory(): Promise<HistoryEngine>;
   /** Signs and stores. Never rejects. */
   commit(commit: Keep): Promise<Committed>;
   /** What the disk has now: other tabs write there too. */

@@ -12,7 +12,7 @@ import { toHex } from '../../base/bytes.ts';
 import type { SpaceId } from '../../base/ids.ts';
 import { spaceKeysOf, type SpaceKeys } from '../../base/space-keys.ts';
 import type { ReplicaConfig } from '../../replica/config.ts';
-import { openReplica, resumeReplica } from '../../replica/open-replica.ts';
+import { openReplica } from '../../replica/open-replica.ts';
 import type { Profile } from '../../replica/peers/profile.ts';
 import type { Shown } from '../../replica/replica-driver.ts';
 import type { Replica } from '../../replica/replica.ts';
@@ -27,6 +27,9 @@ import { withJournal } from './journal.ts';
 import { PlatformDriver } from './platform-driver.ts';
 import type { HostEvent, InitialState, LocksChunk, OpenedPlatform, Platform, Seat } from './platform.ts';
 import type { ReopenReason, Service } from './service.ts';
+import { checkpointVersion, longLogBatches } from '../../replica/history/history.ts';
+import type { HistoryEngine } from '../history/open.ts';
+import { retry } from './retry.ts';
 
 export type RuntimeState = 'opening' | 'recovering' | 'running' | 'rekeying' | 'closed';
 
@@ -72,6 +75,8 @@ export class SpaceRuntime {
   #isTailInDoubt: boolean;
   /** The latest request to reopen. Earlier ones give up. */
   #reopening: { readonly reason: ReopenReason } | undefined;
+  #history: HistoryEngine | undefined;
+  #loadingHistory: Promise<unknown> | undefined;
   #closing: Promise<void> | undefined;
   #stopping: Promise<unknown> | undefined;
 
@@ -89,10 +94,21 @@ export class SpaceRuntime {
       };
       const resumes =
         options.replica.snapshots !== false && (!uncleanStop || options.prefersSnapshot === true);
-      const replica: Replica =
-        (resumes ? resumeReplica(config, stored, incarnationMin) : undefined) ??
-        openReplica(config, stored.snapshot ? await platform.disk.load() : stored, incarnationMin);
-      return new SpaceRuntime({ platform, initial }, options, { replica, config, chunk });
+      const { disk } = platform;
+      const { snapshot, packs } = stored;
+      const history =
+        packs || snapshot?.state[0] === checkpointVersion ? await disk.loadHistory() : undefined;
+      // Without that code, the log will do.
+      const resume =
+        !history && resumes && snapshot ? await disk.loadResume().catch(() => undefined) : undefined;
+      const resumed = history
+        ? await history.resume(platform, config, stored, incarnationMin)
+        : resume?.resumeReplica(config, stored, incarnationMin);
+      const whole = snapshot && !resumed ? await disk.load() : stored;
+      const replica: Replica = resumed ?? (await openerOf(platform, whole))(config, whole, incarnationMin);
+      const runtime = new SpaceRuntime({ platform, initial }, options, { replica, config, chunk });
+      if (history ?? whole.packs) await runtime.history();
+      return runtime;
     } catch (error) {
       await platform.disk.close(undefined);
       throw error;
@@ -117,6 +133,27 @@ export class SpaceRuntime {
     this.driver = new PlatformDriver(replica, platform, effect => this.#onEffect(effect));
     this.documents = this.use(new SpaceDocuments(this.driver, platform.clock));
     this.locks = this.use(new LocksService(this, chunk, options));
+    this.driver.subscribe(() => this.#runHistory());
+  }
+
+  /** Packs, checkpoints and compaction, for the current replica. Rejects if their code does not load. */
+  async history(): Promise<ReturnType<HistoryEngine['attach']>> {
+    this.#history ??= await this.platform.disk.loadHistory();
+    if (!(await until(this.driver, () => this.#mayBeginHistory))) throw new Error('the space is closed');
+    return this.#history.attach(this);
+  }
+  get #mayBeginHistory(): boolean {
+    return this.replica.inspect(
+      ({ history, loader }) => !!history || (!loader.isReading && !this.#reopening),
+    );
+  }
+  #runHistory(): void {
+    const { platform, replica } = this;
+    const isLong = replica.delivered.length >= (platform.disk.longLogBatches ?? longLogBatches);
+    if (this.#history !== undefined) {
+      if (this.#mayBeginHistory) this.#history.attach(this);
+    } else if (isLong || replica.inspect(({ inbox, history }) => history ?? inbox.packs[0]))
+      this.#loadingHistory ??= retry(() => this.history(), platform, this.stopped);
   }
 
   get state(): RuntimeState {
@@ -279,6 +316,7 @@ export class SpaceRuntime {
       if (keyring === undefined && request.reason === 'key-changed')
         throw new Error('the device no longer has this space');
       const chunk = keyring && (await platform.load.locks());
+      const open = await openerOf(platform, read, this.#history, journal);
       const isSuperseded = (): boolean => this.#reopening !== request;
       const isDue = (): boolean =>
         isSuperseded() || (driver.isAtRest && (request.reason === 'key-changed' || !locks.state.isMoving));
@@ -287,7 +325,7 @@ export class SpaceRuntime {
 
       const [stored, credentials] = [withJournal(read, journal), { ...this.#credentials, keyring }];
       const config = configOf(platform, this.#options, credentials, chunk);
-      const next = openReplica(config, stored, previous.incarnation);
+      const next = open(config, stored, previous.incarnation);
       if (this.#options.accepts?.(next, previous) === false) {
         this.requireReopen();
         return;
@@ -307,7 +345,11 @@ export class SpaceRuntime {
   /** A second replica that shows everything on the disk, including what locks exclude. It is only read. */
   async replayWithoutLocks(): Promise<Replica> {
     const stored = await this.platform.disk.load();
-    return openReplica({ ...this.#config, gate: undefined }, stored, this.replica.incarnation);
+    return (await openerOf(this.platform, stored))(
+      { ...this.#config, gate: undefined },
+      stored,
+      this.replica.incarnation,
+    );
   }
 
   // ── Closing ───────────────────────────────────────────────────────────────────────────────────────────────
@@ -369,6 +411,17 @@ export class SpaceRuntime {
   }
 }
 
+/** How to open everything that `read` and then `journal` hold. */
+async function openerOf(
+  platform: Platform,
+  read: StoredSpace,
+  loaded?: HistoryEngine,
+  journal: readonly StoreTransaction[] = [],
+): Promise<typeof openReplica> {
+  const history = loaded ?? (read.packs && (await platform.disk.loadHistory()));
+  return history?.opener(platform, read, journal) ?? openReplica;
+}
+
 const isTailInDoubt = ({ wasClosedCleanly, stored }: InitialState): boolean =>
   !wasClosedCleanly && !isEmpty(stored);
 
@@ -384,7 +437,7 @@ function configOf(
   chunk: LocksChunk | undefined,
 ): Config {
   return {
-    ...{ ...replica, ...commits, clock, random, crypto: nobleCrypto },
+    ...{ ...replica, ...commits, clock, random, crypto: nobleCrypto, packs: true },
     keys: chunk?.keysOf(credentials) ?? spaceKeysOf(nobleCrypto, credentials.secret ?? new Uint8Array()),
     gate: chunk?.gateOf(credentials, deviceKey),
     device: { deviceKey, sealingKey },

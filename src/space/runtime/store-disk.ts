@@ -2,11 +2,17 @@
 import type { Keyring } from '../../base/keyring.ts';
 import { fillIn } from '../../replica/replica-driver.ts';
 import { nobodyThere, type Reach } from '../../storage/failpoints.ts';
-import type { Store } from '../../storage/store.ts';
+import type { PackReader, Store } from '../../storage/store.ts';
 import type { Device, Disk } from './platform.ts';
+import { resumeReplica } from '../../replica/resume-replica.ts';
+import { HistoryEngine } from '../history/open.ts';
 
 /** The keyring is in memory: a disk that outlives its process overrides that. `reach`: for crash tests. */
-export function storeDisk(store: Store, device: Pick<Device, 'sign'>, reach: Reach = nobodyThere): Disk {
+export function storeDisk(
+  store: Store & PackReader,
+  device: Pick<Device, 'sign'>,
+  reach: Reach = nobodyThere,
+): Disk {
   let keyring: Keyring | undefined;
   const sign = async (message: Uint8Array): Promise<Uint8Array> => {
     await reach('sign.begun');
@@ -16,6 +22,8 @@ export function storeDisk(store: Store, device: Pick<Device, 'sign'>, reach: Rea
   };
   return {
     slot: 0,
+    loadResume: () => Promise.resolve({ resumeReplica }),
+    loadHistory: () => Promise.resolve(new HistoryEngine(store)),
     load: () => store.load(),
     scrub: (after, recordsMax) => store.scrub(after, recordsMax),
     commit: async commit => {

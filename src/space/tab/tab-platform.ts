@@ -97,6 +97,8 @@ export async function readSpace(spaceId: SpaceId, how: 'load' | 'resume'): Promi
 function diskOf({ profiles, slot, record: { spaceId } }: TabStorage, courier: Courier): Disk {
   return {
     slot: slot.number,
+    loadResume: () => import('../../replica/resume-replica.ts'),
+    loadHistory: async () => (await import('./tab-history.ts')).tabHistory(spaceId),
     load: () => readSpace(spaceId, 'load'),
     scrub: (after, recordsMax) => courier.scrub(after, recordsMax),
     commit: commit => courier.commit(commit),

@@ -47,6 +47,7 @@ export interface KeptSpace {
     readonly isBatching: boolean;
     readonly gate?: Pick<Gate, 'access' | 'olderKeys'> | undefined;
     past(): 'here' | 'reading' | 'damaged' | 'failed';
+    storedBeyond(clock: ReadonlyVectorClock): Iterable<unknown>;
     batchesBeyond(clock: ReadonlyVectorClock): Iterable<Uint8Array>;
   };
   readonly driver: Watched;
@@ -260,8 +261,7 @@ async function tidied(visit: Visit): Promise<Listing> {
 async function batchesSince(space: KeptSpace, since: ReadonlyVectorClock) {
   const { replica } = space;
   const now = () => ({ own: holdingOf(space), batches: [...replica.batchesBeyond(since)] });
-  const atHand = now();
-  if (atHand.batches.length === countAhead(atHand.own.clock, since)) return atHand;
+  if ([...replica.storedBeyond(since)].length === countAhead(holdingOf(space).clock, since)) return now();
   await readWholeLog(space.driver, replica);
   // A file with holes must not take the place of one without.
   if (replica.past() === 'damaged') throw new UnreadableLog('a part of the log is damaged');

@@ -220,3 +220,25 @@ test('a keystroke reads no list of an earlier visit', async () => {
   list.mockRestore();
   expect(names.size).toBe(1);
 });
+
+test('a long room opens from its merged state, and reads only the updates after it', async () => {
+  const first = await open('ana', { signaling: [] });
+  const options = { link: first.link, signaling: [] };
+  await first.space.runtime.history();
+  for (let key = 0; key < 600; key++) {
+    first.text.insert(key, 'a');
+    first.provider.flush();
+    if (key % 10 === 0) await first.space.token();
+  }
+  await first.space.close();
+  const second = await open('ana', options);
+  second.text.insert(0, 'b');
+  await second.space.close();
+
+  const space = await spaces.open('ana', { store: false, ...options });
+  const lists = space.document('yjs/room').map('updates');
+  const get = vi.spyOn(Object.getPrototypeOf(lists.list('any')) as ReturnType<typeof lists.list>, 'get');
+  expect(bind(space).shown()).toBe(`b${'a'.repeat(600)}`);
+  expect(get).toHaveBeenCalledOnce();
+  get.mockRestore();
+});

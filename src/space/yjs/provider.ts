@@ -6,6 +6,8 @@ import type { Space } from '../space.ts';
 import type { SpaceStatus } from '../status.ts';
 import { shareAwareness } from './awareness.ts';
 import { StoredDoc } from './stored-doc.ts';
+import { namedDocumentIdOf } from '../names.ts';
+import { nobleCrypto } from '../../sync/crypto.ts';
 
 export interface ProviderOptions {
   readonly space: Space;
@@ -76,6 +78,13 @@ export class PeerloomProvider {
       origin: this,
       isProvider: origin => origin instanceof PeerloomProvider && origin.#space === space,
       subdocument: guid => space.document(`yjs-subdoc/${JSON.stringify([roomName, guid])}`),
+      cacheOf: document => {
+        const { replica, spaceId } = space.runtime;
+        const id = namedDocumentIdOf(nobleCrypto, spaceId, document.name);
+        // A fork rebuilds the documents.
+        const history = replica.inspect(parts => (parts.log.forked.size === 0 ? parts.history : undefined));
+        return history && { bytes: history.caches.get(id), set: bytes => history.setCache(id, bytes) };
+      },
       edited: stored => this.#edited(stored),
       shrunk: () => this.#askToReopen(),
       failed: error => this.#fail(error),

@@ -2,9 +2,15 @@
 import { applyUpdate, Doc, encodeStateAsUpdate, mergeUpdates, transact } from 'yjs';
 import type { ChangeEvent, SpaceDocument } from '../space-document.ts';
 import { UpdateLog, writersIn } from './update-log.ts';
+import { Reader, Writer } from '../../base/codec.ts';
 
 /** `mergeUpdates` takes quadratic time in the number of its inputs. */
 const mergedAtOnceMax = 64;
+
+/** Opening applies at most about this many updates one by one. y-indexeddb has the same number. */
+const unmergedMax = 500;
+/** Merging takes as long as opening, so it waits for a pause. */
+const mergeAfterMs = 1000;
 
 function merge(updates: Uint8Array[]): Uint8Array {
   if (updates.length <= mergedAtOnceMax) return mergeUpdates(updates);
@@ -19,6 +25,10 @@ export interface StoredDocHost {
   /** Whether `origin` is any provider of this space. */
   isProvider(origin: unknown): boolean;
   subdocument(guid: string): SpaceDocument;
+  /** Bytes that this device keeps beside a document. Undefined while the space's log is short. */
+  cacheOf(
+    document: SpaceDocument,
+  ): { readonly bytes: Uint8Array | undefined; set(bytes: Uint8Array): void } | undefined;
   /** `stored` has edits to flush. */
   edited(stored: StoredDoc): void;
   /** Updates that were applied are no longer stored. */
@@ -34,6 +44,9 @@ export class StoredDoc {
   readonly #log: UpdateLog;
   readonly #children = new Map<Doc, StoredDoc>();
   readonly #pending: Uint8Array[] = [];
+  /** How many entries of the log the cache has merged. */
+  #mergedCount = 0;
+  #merging: ReturnType<typeof setTimeout> | undefined;
   /** Undefined until it is loaded. */
   #unsubscribe: (() => void) | undefined;
 
@@ -53,13 +66,42 @@ export class StoredDoc {
   load(): void {
     if (this.#unsubscribe !== undefined) return;
     this.#unsubscribe = this.#document.subscribe(event => this.#read(event));
-    this.#apply(this.#doc, this.#log.readNew());
+    this.#applyAll(this.#doc, this.#log);
+    this.#mergeSoon();
+  }
+
+  /** The cached state, and the updates after it. `log` must not have read anything. */
+  #applyAll(doc: Doc, log: UpdateLog): void {
+    const reader = new Reader(this.#host.cacheOf(this.#document)?.bytes ?? new Uint8Array());
+    const isUsable = reader.left > 0 && reader.byte() === Number(doc.gc);
+    if (isUsable) log.readPositions(reader);
+    this.#mergedCount = log.count;
+    this.#apply(doc, [...(isUsable ? [reader.bytes(reader.left)] : []), ...log.readNew()]);
+  }
+
+  #mergeSoon(): void {
+    if (this.#log.count - this.#mergedCount < unmergedMax) return;
+    clearTimeout(this.#merging);
+    this.#merging = setTimeout(() => this.#mergeIfDue(), mergeAfterMs);
+  }
+
+  /** From the stored updates, because the program's own `Y.Doc` may hold edits that were never stored. */
+  #mergeIfDue(): void {
+    const cache = this.#log.count - this.#mergedCount >= unmergedMax && this.#host.cacheOf(this.#document);
+    if (!cache) return;
+    const [scratch, log] = [new Doc({ gc: this.#doc.gc }), new UpdateLog(this.#document)];
+    this.#applyAll(scratch, log);
+    this.#mergedCount = this.#log.count;
+    const writer = new Writer().byte(Number(scratch.gc));
+    if (log.writePositions(writer)) cache.set(writer.bytes(encodeStateAsUpdate(scratch)).finish());
+    scratch.destroy();
   }
 
   flush(): void {
     if (this.#pending.length === 0) return;
     try {
       this.#log.append(merge(this.#pending.splice(0)));
+      this.#mergeSoon();
     } catch (error) {
       this.#host.failed(error);
     }
@@ -70,6 +112,8 @@ export class StoredDoc {
     this.#doc.off('subdocs', this.#subdocsChanged);
     this.#unsubscribe?.();
     this.flush();
+    clearTimeout(this.#merging);
+    this.#mergeIfDue();
     for (const child of this.#children.values()) child.close();
   }
 
@@ -108,7 +152,7 @@ export class StoredDoc {
   /** Finds what the `Y.Doc` held before it was given to us, and the space lacks. */
   #gatherUnstored(): void {
     const scratch = new Doc({ gc: this.#doc.gc });
-    this.#apply(scratch, new UpdateLog(this.#document).readNew());
+    this.#applyAll(scratch, new UpdateLog(this.#document));
     scratch.on('update', this.#updated);
     applyUpdate(scratch, encodeStateAsUpdate(this.#doc));
     scratch.destroy();
@@ -118,6 +162,7 @@ export class StoredDoc {
     const writers = writersIn(event);
     if (this.#log.hasShrunk(writers)) this.#host.shrunk();
     else this.#apply(this.#doc, this.#log.readNew(writers));
+    this.#mergeSoon();
   }
 
   #apply(doc: Doc, updates: readonly Uint8Array[]): void {

@@ -4,7 +4,7 @@
  * docs/protocols/transient.md.
  */
 import { concatBytes, toBase64Url } from '../../base/bytes.ts';
-import { decode, Writer } from '../../base/codec.ts';
+import { decode, Writer, type Reader } from '../../base/codec.ts';
 import type { Value } from '../../crdt/value.ts';
 import type { ChangeEvent, SpaceDocument } from '../space-document.ts';
 
@@ -45,9 +45,32 @@ export class UpdateLog {
   readonly #positions = new Map<string, Position>();
   /** A Lamport clock. Yjs accepts updates in any order, but needs quadratic time out of causal order. */
   #time = 0;
+  #count = 0;
 
   constructor(document: SpaceDocument) {
     this.#document = document;
+  }
+
+  /** How many entries have been read or written. */
+  get count(): number {
+    return this.#count;
+  }
+
+  /** Writes how far it has read. False in the middle of a large update. */
+  writePositions(writer: Writer): boolean {
+    writer.varUint(this.#time).varUint(this.#positions.size);
+    for (const [name, { count }] of this.#positions) writer.varString(name).varUint(count);
+    return [...this.#positions.values()].every(({ parts }) => parts.length === 0);
+  }
+  /** Skips what another instance had read. */
+  readPositions(reader: Reader): void {
+    this.#time = Math.max(this.#time, reader.varUint());
+    for (let left = reader.varUint(); left > 0; left--) {
+      const position = this.#positionOf(reader.varString(reader.left));
+      const skipped = Math.max(0, reader.varUint() - position.count);
+      position.count += skipped;
+      this.#count += skipped;
+    }
   }
 
   /** Whether entries that were read or written here are gone. */
@@ -66,6 +89,7 @@ export class UpdateLog {
       position.count++;
       try {
         this.#document.map('updates').list(this.#writer).push(entry.finish());
+        this.#count++;
       } catch (error) {
         position.count--;
         throw error;
@@ -80,6 +104,7 @@ export class UpdateLog {
     for (const writer of writers ?? lists.keys()) {
       const [list, position] = [lists.list(writer), this.#positionOf(writer)];
       for (const { length } = list; position.count < length; position.count++) {
+        this.#count++;
         const part = readPart(list.get(position.count));
         if (part === undefined) continue;
         position.parts.push(part.bytes);

@@ -30,6 +30,7 @@ import type {
   StoreTransaction,
 } from '../store.ts';
 import { Connection } from './connection.ts';
+import { rowRanges } from '../row-ranges.ts';
 
 /** Every value is a record under its checksum (records.ts). */
 interface SpaceSchema extends DBSchema {
@@ -39,16 +40,17 @@ interface SpaceSchema extends DBSchema {
   /** The keys are the rows' keys in hex. */
   agreement: { key: string; value: Uint8Array };
   snapshots: { key: typeof theSnapshot; value: Uint8Array };
+  packs: { key: string; value: Uint8Array };
 }
 const theSnapshot = 'latest';
-const allStores = ['batches', 'heads', 'outbox', 'agreement', 'snapshots'] as const;
+const allStores = ['batches', 'heads', 'outbox', 'agreement', 'snapshots', 'packs'] as const;
 type Stores = StoreNames<SpaceSchema>[];
 type Reading = IDBPTransaction<SpaceSchema, Stores>;
 type Writing = IDBPTransaction<SpaceSchema, Stores, 'readwrite'>;
 type Upgrading = IDBPTransaction<SpaceSchema, Stores, 'versionchange'>;
 
-/** Version 1 had bare values, 2 added records, 3 what the group writes, and 4 snapshots. */
-export const schemaVersion = 4;
+/** Version 1 had bare values, 2 added records, 3 what the group writes, 4 snapshots, and 5 packs. */
+export const schemaVersion = 5;
 
 export function databaseNameOf(spaceId: SpaceId): string {
   return `peerloom-space-${spaceId}`;
@@ -190,7 +192,8 @@ function writeAll(transaction: Writing, changes: readonly StoreTransaction[]): P
 function write(bare: IDBTransaction, change: StoreTransaction): void {
   const put = (store: Stores[number], key: IDBValidKey, record: Uint8Array): void =>
     void bare.objectStore(store).put(record, key);
-  const remove = (store: Stores[number], key: IDBValidKey): void => void bare.objectStore(store).delete(key);
+  const remove = (store: Stores[number], key: IDBValidKey | IDBKeyRange): void =>
+    void bare.objectStore(store).delete(key);
   for (const batch of change.batches ?? []) {
     const { replicaId, sequence, batchId, bytes } = batch;
     put('batches', [replicaId, sequence, batchId], sealRecord('batch', batchKeyBytes(batch), bytes));
@@ -198,7 +201,14 @@ function write(bare: IDBTransaction, change: StoreTransaction): void {
   for (const head of change.heads ?? []) put('heads', head.replicaId, headRecord(head));
   for (const row of change.outbox ?? [])
     put('outbox', [row.replicaId, row.sequence], sealRecord('outbox', rowKeyBytes(row)));
-  for (const row of change.settled ?? []) remove('outbox', [row.replicaId, row.sequence]);
+  // A newcomer acknowledges a whole history at once.
+  for (const { replicaId, from, to } of rowRanges(change.settled))
+    remove('outbox', IDBKeyRange.bound([replicaId, from], [replicaId, to - 1]));
+  for (const { key, bytes } of change.packs ?? []) put('packs', key, sealRecord('pack', fromHex(key), bytes));
+  change.packed?.forEach(({ replicaId, sequence, batchId }) =>
+    remove('batches', [replicaId, sequence, batchId]),
+  );
+  change.droppedPacks?.forEach(key => remove('packs', key));
   const { snapshot } = change;
   if (snapshot === null) remove('snapshots', theSnapshot);
   else if (snapshot !== undefined)
@@ -261,11 +271,13 @@ async function findRest(transaction: Reading, rowsOf: typeof allRows): Promise<F
 
 async function findAll(transaction: Reading, rowsOf: typeof allRows): Promise<FoundRecords> {
   const rows = transaction.objectStore('agreement');
-  const [found, keys, records] = await Promise.all([
+  const [found, keys, records, packs] = await Promise.all([
     findRest(transaction, rowsOf),
     rows.getAllKeys(),
     rows.getAll(),
+    transaction.objectStore('packs').getAllKeys(),
   ]);
+  found.packKeys(packs);
   for (const [i, key] of keys.entries()) found.agreementRow(fromHex(key), bytesOf(records[i]));
   return found;
 }

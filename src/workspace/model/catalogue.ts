@@ -11,7 +11,7 @@
  * Removing a document only sets a mark, which can be removed again: nobody loses words because
  * someone else tidied up.
  */
-import { adminNote, isId, lockNote, type DocumentId } from '../../base/ids.ts';
+import { adminNote, compactionNote, isId, lockNote, type DocumentId } from '../../base/ids.ts';
 import type { Document } from '../../crdt/document/document.ts';
 import type { DocumentMap } from '../../crdt/document/handles/map.ts';
 import type { Value } from '../../crdt/value.ts';
@@ -86,6 +86,7 @@ function idsIn(
   const known = new Set<Value>([firstPage, ...document.map('documents').keys().filter(isId)]);
   known.delete(lockNote);
   known.delete(adminNote);
+  known.delete(compactionNote);
   const places = new Set(document.list('order').toArray());
   const only = (ids: ReadonlySet<Value>, holds: (id: Value) => boolean) =>
     [...ids].filter(holds) as DocumentId[];

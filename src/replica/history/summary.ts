@@ -1,0 +1,128 @@
+/**
+ * What a replica with a long log tells peers about its disk (PACK5, PACK8).
+ *
+ * Updating a Merkle root takes the full ids of a bucket, which lie in up to sixteen packs. But the disk
+ * holds a causally closed set, so a hash of its heads identifies it just as well. The tree is built only
+ * to find where two sets differ, and for peers that know no other root.
+ */
+import { equalBytes, fromHex } from '../../base/bytes.ts';
+import { stateHash } from '../../clocks/state-hash.ts';
+import type { ReadonlyVectorClock } from '../../clocks/vector-clock.ts';
+import { MerkleTree } from '../../sync/merkle-tree.ts';
+import type { Parts } from '../parts.ts';
+import type { DiskSummary } from './history.ts';
+import type { PackDirectory } from './pack-directory.ts';
+
+/** A tree takes forty bytes a batch, so it is dropped once nobody has needed it for this long. */
+const treeIdleMs = 600_000;
+
+export interface SummaryContext {
+  readonly parts: Parts;
+  readonly directory: PackDirectory;
+  readonly isCompacted: () => boolean;
+  /** Packs are adding to the log. */
+  readonly isReceiving: () => boolean;
+  /** A linked peer compares Merkle roots only. */
+  readonly needsMerkleRoot: () => boolean;
+}
+
+interface Digest {
+  readonly root: Uint8Array;
+  readonly hash: Uint8Array;
+}
+
+export class Summary implements DiskSummary {
+  count = 0;
+  /** The ids of the first `count` batches. Its owner fills it. */
+  building: { readonly tree: MerkleTree; count: number } | undefined;
+  readonly #context: SummaryContext;
+  #treeUsedMs = 0;
+  #cache:
+    | { key: string; clock: ReadonlyVectorClock; heads: Digest; withheld?: Digest; merkle?: Digest }
+    | undefined;
+
+  constructor(context: SummaryContext) {
+    this.#context = context;
+  }
+
+  get clock(): ReadonlyVectorClock {
+    return this.#current.clock;
+  }
+  root(): Uint8Array {
+    return this.#announced.root;
+  }
+  hash(): Uint8Array {
+    return this.#announced.hash;
+  }
+  isRoot(root: Uint8Array): boolean {
+    return this.#matches(digest => equalBytes(digest.root.subarray(0, root.length), root));
+  }
+  isHash(hash: Uint8Array): boolean {
+    return this.#matches(digest => equalBytes(digest.hash, hash));
+  }
+
+  tree(): MerkleTree | undefined {
+    const { config } = this.#context.parts;
+    // While history is arriving, batches wait and roots differ for that reason alone.
+    if (!this.#context.isReceiving()) this.building ??= { tree: new MerkleTree(config.crypto), count: 0 };
+    this.#treeUsedMs = config.clock.monotonicMs();
+    return this.building?.count === this.count ? this.building.tree : undefined;
+  }
+
+  tick(nowMs: number): void {
+    if (this.building?.count !== this.count || this.#context.needsMerkleRoot()) this.#treeUsedMs = nowMs;
+    if (nowMs - this.#treeUsedMs > treeIdleMs) this.building = undefined;
+  }
+
+  #matches(test: (digest: Digest) => boolean): boolean {
+    return test(this.#current.heads) || (this.#merkle !== undefined && test(this.#merkle));
+  }
+
+  get #announced(): Digest {
+    const current = this.#current;
+    // A root that no set has, so that nobody concludes that we hold what they do.
+    if (current.clock !== this.#context.parts.writeQueue.durable)
+      return (current.withheld ??= this.#digest(new Uint8Array(32), current.clock));
+    return (this.#context.needsMerkleRoot() ? this.#merkle : undefined) ?? current.heads;
+  }
+
+  get #merkle(): Digest | undefined {
+    if (this.building?.count !== this.count) return undefined;
+    return (this.#current.merkle ??= this.#digest(this.building.tree.root.hash()));
+  }
+
+  get #current() {
+    const { parts, directory, isCompacted } = this.#context;
+    const key = [this.count, parts.log.splits, directory.version, isCompacted()].join();
+    if (this.#cache?.key !== key) {
+      const root = parts.config.crypto.hashParts(
+        'peerloom/heads',
+        [...parts.writeQueue.heads].sort().map(fromHex),
+      );
+      this.#cache = { key, clock: this.#signedClock(), heads: this.#digest(root) };
+    }
+    return this.#cache;
+  }
+
+  #digest(root: Uint8Array, clock: ReadonlyVectorClock = this.#context.parts.writeQueue.durable): Digest {
+    return { root, hash: stateHash(this.#context.parts.config.crypto, clock, root) };
+  }
+
+  /** Each log up to its first pack that lacks signatures. */
+  #signedClock(): ReadonlyVectorClock {
+    const { parts, directory, isCompacted } = this.#context;
+    const { durable } = parts.writeQueue;
+    if (directory.unsigned.size === 0 || isCompacted()) return durable;
+    const ends = new Map<string, number>();
+    for (const key of directory.unsigned)
+      for (const { replicaId, from } of directory.packs.get(key) ?? [])
+        ends.set(replicaId, Math.min(from, ends.get(replicaId) ?? Infinity));
+    const clock = new Map(durable);
+    for (const [name, count] of durable) {
+      const end = Math.min(count, ends.get(parts.log.authorOf(name)) ?? Infinity);
+      if (end > (parts.log.branchNamed(name)?.base ?? 0)) clock.set(name, end);
+      else clock.delete(name);
+    }
+    return clock;
+  }
+}

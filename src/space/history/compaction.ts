@@ -1,0 +1,51 @@
+/** Compacting a space: its founder signs a record, and every device then drops inner signatures (PACK9). */
+import { toHex } from '../../base/bytes.ts';
+import { catalogueIdOf, compactionNote } from '../../base/ids.ts';
+import { isFounderOf } from '../../base/space-keys.ts';
+import { recordKinds, type Batch } from '../../sync/batch.ts';
+import { signaturesKeyOf } from '../../sync/packs/key.ts';
+import { until } from '../until.ts';
+import type { Context } from './context.ts';
+
+export const isRecordOf = ({ body }: Batch, kind: keyof typeof recordKinds): boolean =>
+  body.type === 'record' && body.kind === recordKinds[kind];
+
+/** A device that has signed a lock that counts or, without a lock, the one that made the secret. */
+export function isFounder({ runtime, state }: Context, deviceKey: Uint8Array | undefined): boolean {
+  const [{ gate, crypto }, { secret }] = [state.parts.config, runtime.credentials];
+  if (deviceKey === undefined) return false;
+  if (gate !== undefined)
+    return gate.records.some(({ type, signer }) => type === 'lock' && signer === toHex(deviceKey));
+  return secret !== undefined && isFounderOf(crypto, secret, deviceKey);
+}
+
+/** Resolves once the record is stored, and this device's signatures are gone. */
+export async function compact(context: Context): Promise<void> {
+  const { runtime, state } = context;
+  const { driver, spaceId } = runtime;
+  if (!context.isOpen) throw new Error('the space is closed');
+  if (!isFounder(context, runtime.platform.device.deviceKey))
+    throw new Error('only the device that founded a space can compact it');
+  if (!state.isCompacted) {
+    // Versions without packs list this as a document that a newer version has made.
+    driver.transact(catalogueIdOf(state.parts.config.crypto, spaceId), document => {
+      const entry = document.map('documents').map(compactionNote);
+      entry.set('kind', 'lock');
+      entry.set('title', 'Reload to update: this space was compacted');
+    });
+    driver.record({ type: 'record', kind: recordKinds.compaction, bytes: new Uint8Array() });
+    await until(driver, () => state.isCompacted || driver.failure !== undefined || !context.isOpen);
+  }
+  if (!state.isCompacted)
+    throw new Error('the decision to compact is not stored yet', { cause: driver.failure?.cause });
+  await dropSignatures(context);
+}
+
+export async function dropSignatures(context: Context): Promise<boolean> {
+  const { log } = context.state;
+  await log.refresh();
+  const keys = [...log.directory.packs.keys()];
+  await context.commit({ droppedPacks: keys.map(signaturesKeyOf) });
+  for (const key of keys) log.directory.setSigned(key, false);
+  return false;
+}

@@ -1,0 +1,113 @@
+/** What the background jobs of a long log share. */
+import type { Summary } from '../../replica/history/summary.ts';
+import type { Parts } from '../../replica/parts.ts';
+import type { Link } from '../../replica/peers/peers.ts';
+import type { StoreTransaction } from '../../storage/store.ts';
+import { signedMessage, type Batch } from '../../sync/batch.ts';
+import type { SpaceRuntime } from '../runtime/space-runtime.ts';
+import type { StoredLog } from './stored-log.ts';
+import { joinChanges } from './join-changes.ts';
+
+/** After the disk has refused or failed. */
+const retryMs = 10_000;
+
+export interface SharedState {
+  readonly parts: Parts;
+  readonly log: StoredLog;
+  readonly summary: Summary;
+  /** `longLogBatches`, or less in a simulation. */
+  readonly unit: number;
+  readonly isCompacted: boolean;
+}
+
+export const linksOf = (parts: Parts): Link[] => [
+  ...(parts.peerNetwork?.exchange.linkTable.upByPeer.values() ?? []),
+];
+
+export const takesPacks = (parts: Parts, { peer }: Link): boolean =>
+  peer !== undefined && parts.peerNetwork?.presence.fieldOf(peer, 'packs') === true;
+
+/** Whether a log and a number may name two batches on this disk. */
+export const hasForks = ({ log, config }: Parts): boolean =>
+  log.forked.size > 0 || config.gate?.hasForkAside(name => log.clock.get(name) ?? 0) === true;
+
+export class Context {
+  readonly state: SharedState;
+  readonly runtime: SpaceRuntime;
+  /** By job: when it may run next. Infinite while it runs. */
+  readonly #dueMs = new Map<string, number>();
+
+  constructor(state: SharedState, runtime: SpaceRuntime) {
+    this.state = state;
+    this.runtime = runtime;
+  }
+
+  get nowMs(): number {
+    return this.runtime.platform.clock.monotonicMs();
+  }
+  /** False once the replica is closed or replaced. */
+  get isOpen(): boolean {
+    const { driver } = this.runtime;
+    return !driver.isClosed && driver.replica.inspect(parts => parts === this.state.parts);
+  }
+
+  /** Repeats `step` while it returns true, outside the replica's steps. Does nothing if the job is running. */
+  run(job: string, step: () => Promise<boolean>, restMs = 0): void {
+    if (this.nowMs < (this.#dueMs.get(job) ?? -Infinity)) return;
+    this.#dueMs.set(job, Infinity);
+    queueMicrotask(() => void this.#repeat(job, step, restMs));
+  }
+  async #repeat(job: string, step: () => Promise<boolean>, restMs: number): Promise<void> {
+    try {
+      for (let hasMore = true; hasMore && this.isOpen;) hasMore = await step();
+      this.#dueMs.set(job, this.nowMs + restMs);
+    } catch (error) {
+      this.state.parts.output.refusals.add(`${job}: ${String(error)}`);
+      this.#dueMs.set(job, this.nowMs + retryMs);
+    }
+  }
+
+  /** Carries out what a job has done to the replica. */
+  flush(): void {
+    if (!this.isOpen) return;
+    const { commits, output, peerNetwork } = this.state.parts;
+    peerNetwork?.exchange.looking.check();
+    commits.commit();
+    output.emit({ type: 'status-changed' });
+    this.runtime.driver.run(
+      output
+        .take()
+        .map(effect =>
+          effect.type === 'text-changed' ? { ...effect, changes: joinChanges(effect.changes) } : effect,
+        ),
+    );
+  }
+
+  send({ linkId }: Link, bytes: Uint8Array): void {
+    this.state.parts.output.emit({ type: 'send', linkId, lane: 'data', bytes });
+    this.flush();
+  }
+
+  idle(): Promise<void> {
+    return new Promise(resolve => this.runtime.platform.scheduler.idle(resolve));
+  }
+
+  verify(deviceKey: Uint8Array, { id, signature }: Pick<Batch, 'id' | 'signature'>): Promise<boolean> {
+    const message = signedMessage(id);
+    return new Promise(resolve =>
+      this.runtime.platform.verify({ type: 'verify', token: 0, deviceKey, signature, message }, resolve),
+    );
+  }
+
+  /** Rejects if the disk refuses, and then nothing has changed. */
+  commit(transaction: Omit<StoreTransaction, 'durability'>): Promise<void> {
+    return new Promise((resolve, reject) => {
+      if (!this.isOpen) throw new Error('the space is closed');
+      this.runtime.driver.store({ ...transaction, durability: 'strict' }, result => {
+        if (result.ok) resolve();
+        else reject(new Error(`the disk refuses: ${result.reason}`, { cause: result.cause }));
+        this.flush();
+      });
+    });
+  }
+}

@@ -1,0 +1,280 @@
+/** Long logs in virtual time, with packs of at most 32 batches. The rules are in SPEC.md. */
+import { expect, test } from 'vitest';
+import { VirtualDevice } from '../../sim/year/device.ts';
+import { VirtualWorld } from '../../sim/year/world.ts';
+import { isPack, isSigned, recordKinds, type Batch } from '../../sync/batch.ts';
+import { nobleCrypto } from '../../sync/crypto.ts';
+import { rangesOf } from '../../sync/packs/key.ts';
+import { encodePack } from '../../sync/packs/pack.ts';
+import { feedBatches } from '../backup/take-backup.ts';
+import { readWholeLog } from '../backup/whole-log.ts';
+import { MailboxService } from '../services/mailbox.ts';
+import { until } from '../until.ts';
+
+class Scene {
+  readonly world = new VirtualWorld(1);
+  readonly ana = new VirtualDevice(this.world, 'Ana');
+
+  async join(name: string, { isProbe = false } = {}): Promise<VirtualDevice> {
+    const device = new VirtualDevice(this.world, name, this.ana.runtime.locks.shareLink());
+    device.isProbe = isProbe;
+    await device.open();
+    return device;
+  }
+  async type(device: VirtualDevice, keys: number, letter = 'a'): Promise<void> {
+    for (let key = 0; key < keys; key++) {
+      device.append(letter);
+      await this.world.sleep(50);
+    }
+  }
+  settle(ms = 10_000): Promise<void> {
+    return this.world.sleep(ms);
+  }
+  isolate(...names: string[]): void {
+    this.world.network.links.partition(names.map(name => [name]));
+  }
+}
+
+const typed = 'a'.repeat(200);
+
+/** Ana has typed 200 keys alone. */
+function story(name: string, run: (scene: Scene, ana: VirtualDevice) => Promise<void>): void {
+  test(name, () => {
+    const scene = new Scene();
+    scene.world.longLogBatches = 16;
+    return scene.world.run(async () => {
+      await scene.ana.open();
+      await scene.type(scene.ana, typed.length);
+      await scene.settle();
+      await run(scene, scene.ana);
+    });
+  });
+}
+
+const packsOf = ({ store }: VirtualDevice) =>
+  [...store.rows.pack].filter(([key]) => rangesOf(key).length > 0);
+const signaturesOf = (device: VirtualDevice) => device.store.rows.pack.size - packsOf(device).length;
+const compact = async ({ runtime }: VirtualDevice) => (await runtime.history()).compact();
+const hasText = (device: VirtualDevice, text: string) =>
+  until(device.runtime.driver, () => device.page.text() === text);
+const lostOf = ({ runtime }: VirtualDevice) => runtime.replica.inspect(({ history }) => history?.lostCount);
+const take = ({ runtime: { replica, driver } }: VirtualDevice, items: Uint8Array[]) =>
+  feedBatches({ replica, driver, run: effects => driver.run(effects) }, items);
+async function reopen(device: VirtualDevice): Promise<void> {
+  await device.runtime.close();
+  await device.open();
+}
+async function logOf({ runtime: { driver, replica } }: VirtualDevice): Promise<Batch[]> {
+  await readWholeLog(driver, replica);
+  return [...replica.storedBeyond(new Map())];
+}
+
+story(
+  '[PACK4] packs replace records and outbox rows, and give back the same signed batches',
+  async (_, ana) => {
+    expect(ana.store.rows.batch.size).toBeLessThan(16);
+    expect(ana.store.rows.outbox.size).toBeLessThan(17);
+    const { pill } = ana.runtime.replica.status();
+    await reopen(ana);
+    expect(ana.runtime.replica.status().pill).toEqual(pill);
+    expect((await logOf(ana)).filter(isSigned)).toHaveLength(201);
+  },
+);
+
+story('[PACK4] a store of single records migrates through crashes and a full disk', async (scene, ana) => {
+  scene.world.longLogBatches = 1024;
+  await reopen(ana);
+  await scene.type(ana, 200);
+  scene.world.longLogBatches = 16;
+  ana.commitMs = 100;
+  for (let round = 0; ana.store.rows.batch.size >= 32; round++) {
+    await ana.crash();
+    await ana.open();
+    expect(ana.page.text()).toBe(typed + typed);
+    ana.isFull = round % 3 === 0;
+    await scene.settle(1600 + 37 * round);
+  }
+  expect((await logOf(ana)).filter(isSigned)).toHaveLength(401);
+});
+
+story(
+  '[PACK6] a space opens verified from its checkpoint, and takes edits that build on old batches',
+  async (scene, ana) => {
+    const bo = await scene.join('Bo');
+    await scene.settle();
+    scene.isolate('Bo');
+    bo.append('b');
+    await scene.type(ana, 200);
+    await reopen(ana);
+    expect(ana.runtime.replica.verification.type).toBe('verified');
+    expect(ana.runtime.replica.delivered.heldFrom).toBeGreaterThan(350);
+    scene.isolate();
+    await scene.settle();
+    expect(ana.page.text()).toHaveLength(401);
+    expect(bo.page.text()).toBe(ana.page.text());
+  },
+);
+
+story(
+  '[PACK5] a guest writes before it has inner signatures, and counts as a copy only after',
+  async (scene, ana) => {
+    const bo = await scene.join('Bo');
+    await hasText(bo, typed);
+    bo.append('b');
+    await hasText(ana, `${typed}b`);
+    await scene.settle(1000);
+    expect(signaturesOf(bo)).toBe(0);
+    expect(ana.runtime.replica.status().peers[0]?.behind).toBeGreaterThan(200);
+    await reopen(bo);
+    await scene.settle();
+    expect(ana.runtime.replica.status().peers).toMatchObject([{ behind: 0 }]);
+    expect((await logOf(bo)).every(isSigned)).toBe(true);
+    expect(ana.store.rows.outbox.size).toBe(0);
+  },
+);
+
+story('[PACK5] a guest without inner signatures passes the history on', async (scene, ana) => {
+  await hasText(await scene.join('Bo'), typed);
+  scene.isolate(ana.name);
+  const cy = await scene.join('Cy');
+  await scene.settle();
+  expect(cy.page.text()).toBe(typed);
+});
+
+story('[PACK1] a pack with a changed batch is refused whole', async (scene, ana) => {
+  const bo = await scene.join('Bo', { isProbe: true });
+  const forged = (await logOf(ana)).map((batch, at) =>
+    at === 50 ? { ...batch, stamp: { wallMs: 1, logical: 0 } } : batch,
+  );
+  await take(bo, [encodePack(nobleCrypto, forged).bytes]);
+  await scene.settle();
+  expect([bo.page.text(), packsOf(bo)]).toEqual(['', []]);
+});
+
+story('[PACK3] a peer that holds part of a pack stores only the rest', async (scene, ana) => {
+  const [bo, log] = [await scene.join('Bo', { isProbe: true }), await logOf(ana)];
+  await take(
+    bo,
+    log.slice(0, 5).map(({ bytes }) => bytes),
+  );
+  await hasText(bo, 'aaaa');
+  await take(bo, [encodePack(nobleCrypto, log).bytes]);
+  await reopen(bo);
+  expect(bo.page.text()).toBe(typed);
+  expect(packsOf(bo).flatMap(([key]) => rangesOf(key))).toMatchObject([{ from: 5, count: 196 }]);
+});
+
+story('[PACK2] what a lock cuts off a pack is proof, and is never shown', async (scene, ana) => {
+  const [bo, eli] = [await scene.join('Bo'), await scene.join('Eli')];
+  await compact(ana);
+  await scene.settle();
+  await scene.type(eli, 5, 'e');
+  await scene.settle(2000);
+  scene.isolate('Ana');
+  await scene.type(eli, 60, 'X');
+  await scene.settle();
+  await eli.runtime.close();
+  await ana.runtime.locks.lock({ stay: [bo.runtime.replica.deviceId], name: 'Ana' });
+  scene.isolate();
+  await scene.settle(30_000);
+  await reopen(bo);
+  scene.isolate('Ana');
+  const cy = await scene.join('Cy');
+  await scene.settle(30_000);
+  await reopen(cy);
+  expect([bo.page.text(), cy.page.text()]).toEqual([`${typed}eeeee`, `${typed}eeeee`]);
+  const stored = packsOf(cy).flatMap(([key]) => rangesOf(key));
+  expect(
+    stored.some(
+      ({ replicaId, from, count }) => from + count > (cy.runtime.replica.clock.get(replicaId) ?? 0),
+    ),
+  ).toBe(true);
+});
+
+for (const keys of [100, 60])
+  story(
+    `[PACK8] a fork inside compacted packs keeps both branches, of 100 and ${String(keys)} keys`,
+    async (scene, ana) => {
+      const bo = await scene.join('Bo');
+      await compact(ana);
+      await scene.settle();
+      const copy = Object.values(ana.store.rows).map(rows => [rows, [...rows]] as const);
+      await scene.type(ana, 100, 'x');
+      await scene.settle();
+      await Promise.all([ana.runtime.close(), reopen(bo)]);
+      for (const [rows, before] of copy) {
+        rows.clear();
+        for (const [key, row] of before) rows.set(key, row);
+      }
+      scene.isolate('Ana');
+      await ana.open();
+      await scene.type(ana, keys, 'y');
+      await scene.settle();
+      scene.isolate();
+      await scene.settle(60_000);
+      await reopen(bo);
+      const cy = await scene.join('Cy');
+      await scene.settle(30_000);
+      expect(ana.page.text()).toHaveLength(300 + keys);
+      expect([bo.page.text(), cy.page.text()]).toEqual([ana.page.text(), ana.page.text()]);
+    },
+  );
+
+for (const hasCheckpoint of [true, false])
+  story(
+    `[PACK7] a damaged pack is reported, and comes back from a peer (checkpoint: ${String(hasCheckpoint)})`,
+    async scene => {
+      const bo = await scene.join('Bo');
+      await scene.settle();
+      await bo.runtime.close();
+      packsOf(bo)
+        .find(([key]) => (rangesOf(key)[0]?.from ?? 0) === 32)?.[1]
+        .record.fill(7, 40, 44);
+      if (!hasCheckpoint) bo.store.rows.snapshot.clear();
+      scene.isolate('Bo');
+      await bo.open();
+      await scene.settle(150_000);
+      expect(lostOf(bo)).toBe(32);
+      scene.isolate();
+      await scene.settle(20_000);
+      expect(lostOf(bo)).toBe(0);
+      await reopen(bo);
+      expect((await logOf(bo)).filter(isSigned).length).toBe(bo.runtime.replica.delivered.length);
+      expect(bo.page.text()).toBe(typed);
+    },
+  );
+
+story('[PACK9] only the founder compacts, and then every device drops its signatures', async (scene, ana) => {
+  const bo = await scene.join('Bo');
+  await scene.settle();
+  await expect(compact(bo)).rejects.toThrow('only the device that founded');
+  bo.runtime.driver.record({ type: 'record', kind: recordKinds.compaction, bytes: new Uint8Array() });
+  await scene.settle();
+  expect([ana, bo].map(signaturesOf)).not.toContain(0);
+  await compact(ana);
+  const cy = await scene.join('Cy');
+  await scene.settle();
+  expect([ana, bo, cy].map(signaturesOf)).toEqual([0, 0, 0]);
+  expect(ana.runtime.replica.status().peers).toMatchObject([{ behind: 0 }, { behind: 0 }]);
+});
+
+story(
+  '[PACK10] backups and the mailbox hold single batches until the space is compacted, and then packs',
+  async (scene, ana) => {
+    const backup = async () => (await logOf(ana), [...ana.runtime.replica.batchesBeyond(new Map())]);
+    const mailbox = new MailboxService(ana.runtime, { isOnByDefault: true });
+    await scene.settle();
+    expect((await backup()).some(isPack)).toBe(false);
+    await compact(ana);
+    await scene.settle(90_000);
+    expect(mailbox.status.isCurrent).toBe(true);
+    const [bo, cy] = [await scene.join('Bo', { isProbe: true }), await scene.join('Cy', { isProbe: true })];
+    await new MailboxService(bo.runtime).sync();
+    await take(cy, await backup());
+    for (const guest of [bo, cy]) {
+      await reopen(guest);
+      expect(guest.page.text()).toBe(typed);
+      expect(guest.store.rows.batch.size).toBeLessThan(16);
+    }
+  },
+);

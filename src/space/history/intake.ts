@@ -1,0 +1,84 @@
+/** Checks the packs that peers and files bring, and hands their batches to the log (PACK1, PACK3). */
+import type { ReplicaId } from '../../base/ids.ts';
+import type { Batch } from '../../sync/batch.ts';
+import { certificateHolds } from '../../sync/certificate.ts';
+import { decodePack, encodePack, proofsIn, runsIn } from '../../sync/packs/pack.ts';
+import { within } from '../until.ts';
+import type { Context } from './context.ts';
+import type { TakenPack } from '../../sync/packs/items.ts';
+
+/** A certificate that came just before a pack may still be waiting for its own signature check. */
+const certificateWithinMs = 1000;
+
+/** Takes the oldest pack of the inbox. False if there is none. */
+export async function takeNextPack(context: Context): Promise<boolean> {
+  const { inbox, peerNetwork } = context.state.parts;
+  const [next] = inbox.packs;
+  if (next === undefined) return false;
+  await takePack(context, next.bytes, next.from).finally(() => inbox.packs.shift());
+  peerNetwork?.exchange.verifiedSome();
+  context.flush();
+  return true;
+}
+
+/** Undefined if it is refused. */
+export async function takePack(
+  context: Context,
+  bytes: Uint8Array,
+  from: ReplicaId,
+): Promise<TakenPack | undefined> {
+  const taken = await take(context, bytes, from);
+  if (typeof taken !== 'string') return taken;
+  context.state.parts.output.refuse(`pack: ${taken}`, from);
+  return undefined;
+}
+
+async function take(context: Context, bytes: Uint8Array, from: ReplicaId): Promise<TakenPack | string> {
+  const { parts } = context.state;
+  const { config, log, devices, admission, writeQueue, inbox } = parts;
+  const { crypto, keys, gate } = config;
+  const decoded = decodePack(crypto, bytes);
+  if (!decoded.ok) return decoded.reason;
+  const all = decoded.value;
+  if (all[0]?.spaceId !== keys.spaceId) return 'another space';
+
+  const certified = new Map<ReplicaId, Uint8Array>();
+  for (const batch of all) {
+    if (batch.body.type !== 'certificate') continue;
+    if (!certificateHolds(crypto, keys, batch, gate !== undefined)) return 'certificate';
+    certified.set(batch.replicaId, batch.body.deviceKey);
+  }
+  const keyOf = ({ replicaId }: Batch) =>
+    certified.get(replicaId) ?? devices.keyOf(replicaId) ?? gate?.keyOf(replicaId);
+  const proofs = proofsIn(all);
+  const { platform, driver } = context.runtime;
+  await within(platform, certificateWithinMs, driver, () => inbox.isIdle || proofs.every(keyOf));
+  // A log without a certificate may be that of a removed device. The rest is good without it.
+  const checked = proofs.filter(keyOf);
+  const holds = await Promise.all(checked.map(proof => context.verify(keyOf(proof) as Uint8Array, proof)));
+  if (holds.includes(false)) return 'signature';
+  if (!context.isOpen) return 'closed';
+
+  const proven = new Set(checked.map(({ replicaId }) => replicaId));
+  const isLost = (batch: Batch): boolean => parts.history?.isLost(batch) === true;
+  const isNews = (batch: Batch): boolean =>
+    proven.has(batch.replicaId) && (!log.has(batch.id, batch) || isLost(batch));
+  const batches = suffixesFrom(all, isNews);
+  // What is stored is trusted at the next opening, so it must hold nothing unproven.
+  const pack = batches.length > 0 && batches.length < all.length ? encodePack(crypto, batches) : undefined;
+  for (const batch of batches) {
+    if (pack !== undefined) batch.pack = pack;
+    if (isLost(batch)) writeQueue.rewrite(batch, context.nowMs);
+    else admission.admit({ batch, from });
+  }
+  return { proven: all.filter(({ replicaId }) => proven.has(replicaId)), count: all.length };
+}
+
+/** Each run from its first wanted batch on. The rest of the run is that batch's proof. */
+function suffixesFrom(batches: readonly Batch[], isWanted: (batch: Batch) => boolean): readonly Batch[] {
+  if (batches.every(isWanted)) return batches;
+  const kept = new Set(
+    runsIn(batches).flatMap(run => (run.some(isWanted) ? run.slice(run.findIndex(isWanted)) : [])),
+  );
+  return batches.filter(batch => kept.has(batch));
+}

@@ -1,0 +1,278 @@
+/** The history of one replica with a long log: its state, and when each background job runs. */
+import type { DocumentId } from '../../base/ids.ts';
+import { recalledForMs } from '../../replica/disk/read-back.ts';
+import { BatchIndex, indexKeyBytes } from '../../replica/history/batch-index.ts';
+import { encodeCheckpoint, isRecord } from '../../replica/history/checkpoint.ts';
+import { longLogBatches, type History, type Past } from '../../replica/history/history.ts';
+import type { PackDirectory } from '../../replica/history/pack-directory.ts';
+import { Summary } from '../../replica/history/summary.ts';
+import type { Parts } from '../../replica/parts.ts';
+import type { Link } from '../../replica/peers/peers.ts';
+import type { PackReader } from '../../storage/store.ts';
+import { isPack, signatureBytes, type Batch } from '../../sync/batch.ts';
+import { itemsOf, type Item, type TakenPack } from '../../sync/packs/items.ts';
+import type { Platform } from '../runtime/platform.ts';
+import type { SpaceRuntime } from '../runtime/space-runtime.ts';
+import { compact, dropSignatures, isFounder, isRecordOf } from './compaction.ts';
+import { Context, hasForks, linksOf, takesPacks } from './context.ts';
+import { takeNextPack, takePack } from './intake.ts';
+import { Packer } from './packer.ts';
+import { countLacked, Scrubber } from './scrubber.ts';
+import { Sender } from './sender.ts';
+import { Signatures } from './signatures.ts';
+import { span, StoredLog } from './stored-log.ts';
+
+/** Work that nobody waits for begins this long after opening, and after the last pack has come. */
+const backgroundAfterMs = 1500;
+const treeAfterMs = 5000;
+const repairEveryMs = 3000;
+/** In a file, fewer batches than this are not worth a pack. */
+const exportedPackMin = 8;
+
+function jobsOf(context: Context) {
+  const [packer, scrubber] = [new Packer(context), new Scrubber(context)];
+  return { context, packer, scrubber, sender: new Sender(context), signatures: new Signatures(context) };
+}
+
+export class LongHistory implements History {
+  readonly parts: Parts;
+  readonly log: StoredLog;
+  readonly summary: Summary;
+  readonly unit: number;
+  readonly index: BatchIndex;
+  readonly records: Batch[] = [];
+  readonly caches = new Map<DocumentId, Uint8Array>();
+  /** Undefined until it has started, which a replica that is only read never does. */
+  #jobs: ReturnType<typeof jobsOf> | undefined;
+  #compaction: { records: number; access: unknown; isCompacted: boolean } | undefined;
+  /** From which place on somebody wants the log in memory, and when they last asked. */
+  #wanted = { from: Infinity, atMs: -Infinity };
+  #recallFailure: 'damaged' | 'failed' | undefined;
+  /** When it started, or a pack last added to the log, which then had `#length` batches. */
+  #busyMs = 0;
+  #length = 0;
+
+  /** Takes over from a replica that has all its batches in memory, or none yet. */
+  constructor(parts: Parts, { disk, randomBytes }: Platform, reader: PackReader, directory: PackDirectory) {
+    this.parts = parts;
+    this.unit = disk.longLogBatches ?? longLogBatches;
+    this.index = new BatchIndex(parts.log, randomBytes(indexKeyBytes));
+    this.log = new StoredLog(
+      parts,
+      { ...reader, scrub: (after, count) => disk.scrub(after, count) },
+      directory,
+    );
+    this.summary = new Summary({
+      parts,
+      directory,
+      isCompacted: () => this.isCompacted,
+      isReceiving: () => parts.config.clock.monotonicMs() - this.#busyMs < treeAfterMs,
+      needsMerkleRoot: () =>
+        this.summary.count < this.unit || linksOf(parts).some(link => !takesPacks(parts, link)),
+    });
+    const { delivered } = parts.log;
+    delivered.useShelf(this.index);
+    for (const place of span(0, delivered.length - parts.writeQueue.unkeptCount))
+      this.stored(delivered.at(place) as Batch);
+    parts.history = this;
+  }
+
+  /** Called after every step of the replica. */
+  run(runtime: SpaceRuntime): void {
+    const isFirst = this.#jobs === undefined;
+    const { context, sender, signatures } = (this.#jobs ??= jobsOf(new Context(this, runtime)));
+    const hasPacks = this.parts.inbox.packs.length > 0;
+    const { delivered } = this.parts.log;
+    if (isFirst || (delivered.length > this.#length && delivered.at(-1)?.pack)) this.#busyMs = context.nowMs;
+    this.#length = delivered.length;
+    // Another tab may have packed before this history began.
+    if (isFirst) context.run('listing', () => this.log.refresh().then(() => false));
+    if (hasPacks) context.run('unpacking', () => takeNextPack(context));
+    if (sender.isDue) context.run('sending', () => sender.step());
+    if (signatures.requests.size > 0) context.run('sending signatures', () => signatures.answerNext());
+  }
+
+  tick(isClosing = false): void {
+    if (this.#jobs === undefined) return;
+    const { context, packer, scrubber, signatures } = this.#jobs;
+    const { parts, log, summary } = this;
+    const { packs, unsigned, damaged } = log.directory;
+    const { nowMs } = context;
+    if (nowMs - this.#wanted.atMs > recalledForMs) this.#wanted.from = Infinity;
+    // A snapshot of an earlier version is proven first, from batches that must stay where they are.
+    const isProven = (parts.loader.snapshotProof?.verification.type ?? 'verified') === 'verified';
+    const isPlain = isProven && !hasForks(parts);
+    const isCalm = nowMs - this.#busyMs >= backgroundAfterMs;
+    const { delivered } = parts.log;
+    if (isPlain)
+      delivered.letGo(Math.min(summary.count, this.#keptFrom, delivered.heldFrom + 32 * this.unit));
+    if (isPlain && (isCalm || isClosing)) this.#checkpoint(nowMs, isClosing);
+    if (isClosing || !isCalm) return;
+
+    summary.tick(nowMs);
+    log.dropCache();
+    if (delivered.heldFrom > this.#keptFrom && log.lost.size === 0)
+      context.run('reading', () => this.#recall());
+    if ((summary.building?.count ?? Infinity) < summary.count)
+      context.run('building the tree', () => this.#buildTree());
+    if (isPlain && packer.isDue) context.run('packing', () => packer.step());
+    if (nowMs >= scrubber.dueMs) context.run('scrubbing', () => scrubber.step());
+    if (log.lost.size + damaged.size > 0) context.run('repairing', () => scrubber.repair(), repairEveryMs);
+    if (this.isCompacted) {
+      if (packs.size > unsigned.size) context.run('compacting', () => dropSignatures(context));
+    } else if (unsigned.size > 0) {
+      if (this.#inheritsCompaction) context.run('compacting', () => this.compact().then(() => false));
+      else context.run('fetching signatures', () => signatures.fetchNext(), 500);
+    }
+  }
+
+  get #context(): Context {
+    return (this.#jobs as ReturnType<typeof jobsOf>).context;
+  }
+
+  // ── The disk ──────────────────────────────────────────────────────────────────────────────────────────────
+
+  stored(batch: Batch, isRepair = false): void {
+    const { log, summary } = this;
+    if (batch.pack !== undefined) log.directory.add(batch.pack.key, false);
+    if (isRepair) {
+      log.lost.delete(this.parts.log.delivered.placeOf(batch.id, batch) ?? -1);
+      summary.building?.tree.add(batch.id);
+      return;
+    }
+    this.index.add(batch);
+    if (isRecord(batch)) this.records.push(batch);
+    const place = summary.count++;
+    // Whole packs are added in idle time.
+    if (summary.building?.count !== place || batch.pack !== undefined) return;
+    summary.building.tree.add(batch.id);
+    summary.building.count++;
+  }
+
+  get lostCount(): number {
+    return [...this.log.directory.damaged].reduce(
+      (sum, key) => sum + countLacked(this, key),
+      this.log.lost.size,
+    );
+  }
+  isLost(batch: Batch): boolean {
+    return (
+      this.log.lost.size > 0 && this.log.lost.has(this.parts.log.delivered.placeOf(batch.id, batch) ?? -1)
+    );
+  }
+
+  setCache(documentId: DocumentId, bytes: Uint8Array): void {
+    this.caches.set(documentId, bytes);
+    this.parts.commits.snapshots.lost();
+  }
+
+  #checkpoint(nowMs: number, isClosing: boolean): void {
+    const { documents } = this.parts.delivery;
+    if (!documents.hasPending)
+      this.parts.commits.snapshots.tick(documents, nowMs, isClosing, state => encodeCheckpoint(state, this));
+  }
+
+  // ── Memory ────────────────────────────────────────────────────────────────────────────────────────────────
+
+  get #keptFrom(): number {
+    return Math.max(0, Math.min(this.#wanted.from, this.parts.log.delivered.length - 4 * this.unit));
+  }
+
+  past(from: number): Past {
+    const atMs = this.parts.config.clock.monotonicMs();
+    if (from <= this.#wanted.from) this.#wanted = { from, atMs };
+    if (this.parts.log.delivered.heldFrom <= from) return 'here';
+    if (this.#recallFailure === 'damaged' && this.log.lost.size === 0) this.#recallFailure = undefined;
+    this.#jobs?.context.run('reading', () => this.#recall(), this.#recallFailure === undefined ? 0 : 10_000);
+    return this.#recallFailure ?? 'reading';
+  }
+
+  async #recall(): Promise<boolean> {
+    const { delivered } = this.parts.log;
+    try {
+      for (let to = delivered.heldFrom; to > this.#keptFrom && this.#context.isOpen; to -= 2 * this.unit) {
+        delivered.putBack(await this.log.read(span(Math.max(this.#keptFrom, to - 2 * this.unit), to)));
+        this.#wanted.atMs = this.#context.nowMs;
+      }
+      this.#recallFailure =
+        delivered.heldFrom > this.#keptFrom && this.log.lost.size > 0 ? 'damaged' : undefined;
+      this.parts.delivery.release();
+      return false;
+    } catch (error) {
+      this.#recallFailure = 'failed';
+      throw error;
+    } finally {
+      this.#context.flush();
+    }
+  }
+
+  async #buildTree(): Promise<boolean> {
+    const { building, count } = this.summary;
+    if (building === undefined || building.count === count) return false;
+    const places = this.log.slice(span(building.count, Math.min(count, building.count + this.unit)));
+    await this.#context.idle();
+    for (const { id } of await this.log.read(places)) building.tree.add(id);
+    building.count += places.length;
+    return true;
+  }
+
+  // ── Peers and files ───────────────────────────────────────────────────────────────────────────────────────
+
+  give(link: Link, places: readonly number[], given: () => void): void {
+    this.#jobs?.sender.add({ link, places, given });
+  }
+  message(link: Link, bytes: Uint8Array): void {
+    this.#jobs?.signatures.message(link, bytes);
+  }
+
+  itemsOf(batches: readonly Batch[]): Item[] {
+    return itemsOf(this.parts.config.crypto, batches, this.isCompacted ? exportedPackMin : Infinity);
+  }
+  /** For a mailbox, which must know what each pack has proved to hold. */
+  takePack(bytes: Uint8Array): Promise<TakenPack | undefined> {
+    const context = this.#context;
+    return takePack(context, bytes, this.parts.config.replicaId).finally(() => context.flush());
+  }
+  /** Records are repeated outside their packs, since locks are read before anything else. */
+  export(batches: readonly Batch[]): Uint8Array[] {
+    return this.itemsOf(batches)
+      .flatMap(item => [
+        item,
+        ...(isPack(item.bytes) ? item.batches.filter(({ body }) => body.type === 'record') : []),
+      ])
+      .map(({ bytes }) => bytes);
+  }
+
+  // ── Compaction ────────────────────────────────────────────────────────────────────────────────────────────
+
+  get isCompacted(): boolean {
+    const { records, parts } = this;
+    const access = parts.config.gate?.access;
+    if (this.#jobs === undefined) return false;
+    if (this.#compaction?.records !== records.length || this.#compaction.access !== access) {
+      const isCompacted = records.some(
+        record =>
+          isRecordOf(record, 'compaction') && isFounder(this.#context, parts.devices.keyOf(record.replicaId)),
+      );
+      this.#compaction = { records: records.length, access, isCompacted };
+    }
+    return this.#compaction.isCompacted;
+  }
+  get mayCompact(): boolean {
+    return isFounder(this.#context, this.parts.config.device.deviceKey);
+  }
+  /** What compacting would save on each device. */
+  get signatureBytes(): number {
+    return this.isCompacted ? 0 : this.summary.count * signatureBytes;
+  }
+  compact(): Promise<void> {
+    return compact(this.#context);
+  }
+  /** Our lock has replaced a founder who had compacted. The signatures are gone, so we say it again. */
+  get #inheritsCompaction(): boolean {
+    const lock = this.records.findLastIndex(record => isRecordOf(record, 'lock'));
+    return (
+      this.records.some((record, at) => at < lock && isRecordOf(record, 'compaction')) && this.mayCompact
+    );
+  }
+}

@@ -1,0 +1,114 @@
+/** Opens a replica on a disk that has packs or a checkpoint. The entry point of this folder. */
+import type { ReplicaConfig } from '../../replica/config.ts';
+import { restoreCheckpoint } from '../../replica/history/checkpoint.ts';
+import { checkpointVersion } from '../../replica/history/history.ts';
+import { PackDirectory } from '../../replica/history/pack-directory.ts';
+import { openReplica } from '../../replica/open-replica.ts';
+import type { Parts } from '../../replica/parts.ts';
+import type { Replica } from '../../replica/replica.ts';
+import type { PackReader, Snapshot, StoredSpace, StoreTransaction } from '../../storage/store.ts';
+import type { Batch } from '../../sync/batch.ts';
+import { nobleCrypto } from '../../sync/crypto.ts';
+import { decodePack } from '../../sync/packs/pack.ts';
+import type { Platform } from '../runtime/platform.ts';
+import type { SpaceRuntime } from '../runtime/space-runtime.ts';
+import { LongHistory } from './long-history.ts';
+import { readPack } from './stored-log.ts';
+
+type Config = Omit<ReplicaConfig, 'replicaId' | 'incarnation'>;
+
+/** Leaves a replica's constructor. It never leaves this module. */
+class UnusableCheckpoint extends Error {}
+
+export class HistoryEngine {
+  readonly #reader: PackReader;
+
+  constructor(reader: PackReader) {
+    this.#reader = { packKeys: () => reader.packKeys(), readPacks: keys => reader.readPacks(keys) };
+  }
+
+  /** From the checkpoint and what has come since. Undefined if the whole log must be read instead. */
+  async resume(
+    platform: Platform,
+    config: Config,
+    stored: StoredSpace,
+    incarnationMin: number,
+  ): Promise<Replica | undefined> {
+    const { snapshot } = stored;
+    if (snapshot?.state[0] !== checkpointVersion || stored.damaged.length > 0) return undefined;
+    const { directory, packed } = await this.#unpack(stored, snapshot);
+    try {
+      return openReplica(config, stored, incarnationMin, parts => {
+        const history = new LongHistory(parts, platform, this.#reader, directory);
+        const logs = restoreCheckpoint(parts, snapshot.state, history);
+        if (logs === undefined) throw new UnusableCheckpoint();
+        history.summary.count = history.index.size;
+        const batches = batchesOf(parts, stored, packed);
+        parts.loader.replay(stored, config.gate?.open(batches, id => parts.log.has(id), logs) ?? batches);
+        // A fork, which renames what the checkpoint holds, or a gap.
+        if (parts.log.waitingCount > 0) throw new UnusableCheckpoint();
+      });
+    } catch (error) {
+      if (error instanceof UnusableCheckpoint) return undefined;
+      throw error;
+    }
+  }
+
+  /** Reads all packs of `read`. The result also takes those that `journal` has by the time of its call. */
+  async opener(
+    platform: Platform,
+    read: StoredSpace,
+    journal: readonly StoreTransaction[],
+  ): Promise<typeof openReplica> {
+    const { directory, packed } = await this.#unpack(read);
+    return (config, stored, incarnationMin) => {
+      // The batches of our own packs are in `stored` too, with their signatures.
+      const received = journal.filter(transaction => transaction.packed === undefined);
+      for (const { key, bytes } of received.flatMap(({ packs = [] }) => packs)) {
+        const batches = directory.packs.has(key) ? undefined : decodePack(nobleCrypto, bytes);
+        if (batches?.ok !== true) continue;
+        packed.push(...batches.value);
+        directory.add(key, false);
+      }
+      return openReplica(config, stored, incarnationMin, parts => {
+        new LongHistory(parts, platform, this.#reader, directory);
+        const batches = batchesOf(parts, stored, packed);
+        parts.loader.replay(stored, config.gate?.open(batches) ?? batches);
+      });
+    };
+  }
+
+  /** The history of the runtime's replica, which begins now if it had none. Its log must have been read. */
+  attach(runtime: SpaceRuntime): LongHistory {
+    const parts = runtime.replica.inspect(all => all);
+    // Its snapshot is no checkpoint.
+    if (parts.history === undefined) parts.commits.snapshots.lost();
+    const history =
+      (parts.history as LongHistory | undefined) ??
+      new LongHistory(parts, runtime.platform, this.#reader, new PackDirectory());
+    history.run(runtime);
+    return history;
+  }
+
+  async #unpack({ packs = [] }: StoredSpace, beyond?: Snapshot) {
+    const directory = new PackDirectory();
+    directory.merge(packs);
+    const unpacked: Batch[][] = [];
+    for (const [key, ranges] of directory.packs)
+      if (ranges.some(({ replicaId, from, count }) => from + count > (beyond?.clock.get(replicaId) ?? 0)))
+        unpacked.push(await readPack(nobleCrypto, this.#reader, directory, key));
+    // Any order will do. In this one, few batches have to wait.
+    unpacked.sort(([a], [b]) => (a?.stamp.wallMs ?? 0) - (b?.stamp.wallMs ?? 0));
+    return { directory, packed: unpacked.flat() };
+  }
+}
+
+function batchesOf(
+  { log, loader, admission }: Parts,
+  stored: StoredSpace,
+  packed: readonly Batch[],
+): Batch[] {
+  const batches = packed.filter(batch => !log.has(batch.id, batch));
+  for (const batch of batches) admission.found(batch);
+  return batches.concat(loader.decode(stored.batches));
+}

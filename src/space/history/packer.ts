@@ -1,0 +1,105 @@
+/** Replaces stored batches by packs, one transaction a pack (PACK4). This also migrates older stores. */
+import { assert } from '../../base/assert.ts';
+import { concatBytes } from '../../base/bytes.ts';
+import type { OutboxRow, StoreTransaction } from '../../storage/store.ts';
+import { isSigned, type Batch } from '../../sync/batch.ts';
+import { signaturesKeyOf } from '../../sync/packs/key.ts';
+import { countFitting, decodePack, encodePack } from '../../sync/packs/pack.ts';
+import type { Context } from './context.ts';
+
+/** Half a pack is enough once the log has not grown for this long. */
+const quietMs = 3000;
+
+export class Packer {
+  readonly #context: Context;
+  /** The places before `#next` that no pack holds. */
+  #loose: number[] = [];
+  #next: number;
+  #grownMs = 0;
+  /** What an earlier visit left is packed even if it is little. */
+  readonly #inherited: number;
+
+  constructor(context: Context) {
+    this.#context = context;
+    const { parts, log, summary } = context.state;
+    this.#next = this.#inherited = summary.count;
+    for (const name of parts.log.clock.keys())
+      this.#next = Math.min(this.#next, parts.log.placeIn(name, log.directory.firstLoose(name)));
+  }
+
+  get isDue(): boolean {
+    const { nowMs, state } = this.#context;
+    const { summary, unit, parts } = state;
+    // Tabs share the disk. The first gets a head start, so that they seldom pack the same batches.
+    const lag = parts.config.slot * (unit / 4);
+    for (; this.#next < summary.count && this.#loose.length < 2 * unit + lag; this.#next++) {
+      if (this.#isLoose(this.#next)) this.#loose.push(this.#next);
+      this.#grownMs = nowMs;
+    }
+    const isInherited = (this.#loose[unit / 4 + lag] ?? Infinity) < this.#inherited;
+    const count = this.#loose.length - lag;
+    return (
+      count >= 2 * unit ||
+      (nowMs - this.#grownMs >= quietMs * (1 + parts.config.slot) && (count >= unit || isInherited))
+    );
+  }
+
+  /** Makes one pack, if one is due. */
+  async step(): Promise<boolean> {
+    const context = this.#context;
+    const { log, parts, unit } = context.state;
+    const { crypto } = parts.config;
+    await log.refresh();
+    this.#loose = this.#loose.filter(place => this.#isLoose(place));
+    if (!this.isDue || context.runtime.state !== 'running') return false;
+    const places = log.slice(this.#loose.slice(0, 2 * unit));
+    const read = (await log.read(places)).filter(isSigned);
+    const batches = read.slice(0, countFitting(read));
+    if (batches.length === 0) {
+      // They are lost, or the first is too large.
+      this.#loose.splice(0, read.length === 0 ? places.length : 1);
+      return true;
+    }
+    await context.idle();
+    const pack = encodePack(crypto, batches);
+    await context.idle();
+    const unpacked = decodePack(crypto, pack.bytes);
+    assert(
+      unpacked.ok && batches.every(({ id }, at) => unpacked.value[at]?.id === id),
+      'a pack holds what it replaces',
+    );
+
+    const { isCompacted } = context.state;
+    const signatures = {
+      key: signaturesKeyOf(pack.key),
+      bytes: concatBytes(...batches.map(({ signature }) => signature)),
+    };
+    await context.commit({
+      packs: isCompacted ? [pack] : [pack, signatures],
+      packed: batches.map(({ replicaId, sequence, id }) => ({ replicaId, sequence, batchId: id })),
+      ...this.#thinOutbox(batches),
+    });
+    log.directory.add(pack.key, !isCompacted);
+    return true;
+  }
+
+  #isLoose(place: number): boolean {
+    const { log, parts } = this.#context.state;
+    return log.directory.keyAt(parts.log.at(place)) === undefined;
+  }
+
+  /** A person who writes alone has an outbox row for every batch. The first of each log says as much. */
+  #thinOutbox(batches: readonly Batch[]): Pick<StoreTransaction, 'outbox' | 'settled'> {
+    const { devices, log } = this.#context.state.parts;
+    const own = new Set(devices.ownReplicas);
+    const firsts = new Map<string, OutboxRow>();
+    const settled: OutboxRow[] = [];
+    for (const { replicaId, sequence } of batches) {
+      const first = Math.max(1, devices.settled.get(replicaId) ?? 1);
+      if (!own.has(replicaId) || log.forked.has(replicaId) || sequence <= first) continue;
+      firsts.set(replicaId, { replicaId, sequence: first });
+      settled.push({ replicaId, sequence });
+    }
+    return { outbox: [...firsts.values()], settled };
+  }
+}

@@ -1,0 +1,81 @@
+/** Reads a long log again, slowly, and asks peers for what the disk has lost (PACK7). */
+import type { ReplicaId } from '../../base/ids.ts';
+import { clockToldMax } from '../../base/limits.ts';
+import { scrubEveryMs, scrubRestMs } from '../../replica/disk/scrubber.ts';
+import { encodeSyncMessage } from '../../sync/messages.ts';
+import { rangesOf, signaturesKeyOf } from '../../sync/packs/key.ts';
+import { linksOf, type Context } from './context.ts';
+import { span } from './stored-log.ts';
+
+export class Scrubber {
+  dueMs: number;
+  readonly #context: Context;
+  /** Visits are shorter than a pass, so each begins somewhere else. */
+  #next: number;
+  #readInPass = 0;
+  #repairs = 0;
+
+  constructor(context: Context) {
+    this.#context = context;
+    this.dueMs = context.nowMs + scrubEveryMs;
+    this.#next =
+      Math.floor(context.runtime.platform.clock.wallMs()) % Math.max(1, context.state.summary.count);
+  }
+
+  async step(): Promise<boolean> {
+    const context = this.#context;
+    const { log, summary, unit } = context.state;
+    await context.idle();
+    if (this.#readInPass === 0) await this.#checkHeads();
+    const places = log.slice(span(this.#next, Math.min(summary.count, this.#next + unit)));
+    log.dropCache();
+    await log.readDisk(places);
+    this.#next = (this.#next + places.length) % Math.max(1, summary.count);
+    this.#readInPass += places.length;
+    if (this.#readInPass >= summary.count) this.#readInPass = 0;
+    this.dueMs = context.nowMs + (this.#readInPass === 0 ? scrubRestMs : scrubEveryMs);
+    return false;
+  }
+
+  async #checkHeads(): Promise<void> {
+    const { log, parts } = this.#context.state;
+    const step = await log.disk.scrub(undefined, 1);
+    for (const record of step.ok ? step.damaged : []) {
+      if (record.kind === 'head') parts.own.rewriteHead(record.replicaId);
+      if (record.kind === 'snapshot') parts.commits.snapshots.lost();
+    }
+  }
+
+  async repair(): Promise<boolean> {
+    const context = this.#context;
+    const { log, parts, summary } = context.state;
+    // A damaged pack is deleted only once the disk has all of its batches again.
+    for (const key of [...log.directory.damaged]) {
+      const places = rangesOf(key).flatMap(range => log.placesOf(range));
+      if (places.some(place => place >= summary.count || log.lost.has(place))) continue;
+      const found = await log.readDisk(places);
+      const isWhole = countLacked(context.state, key) === 0 && places.every(place => found.has(place));
+      if (!isWhole || !log.directory.damaged.has(key)) continue;
+      await context.commit({ droppedPacks: [key, signaturesKeyOf(key)] });
+      log.directory.damaged.delete(key);
+    }
+    const from = new Map<ReplicaId, number>();
+    for (const { replicaId, sequence } of [...log.lost].map(place => parts.log.at(place)))
+      if (from.size < clockToldMax) from.set(replicaId, Math.min(sequence, from.get(replicaId) ?? Infinity));
+    const links = linksOf(parts);
+    const link = links[this.#repairs++ % links.length];
+    if (link !== undefined && from.size > 0)
+      context.send(link, encodeSyncMessage({ type: 'lacking', goesOn: false, from }));
+    context.flush();
+    return false;
+  }
+}
+
+/** How many batches of this pack the log should have and does not. Sync brings them like any others. */
+export function countLacked({ parts: { log, config, devices } }: Context['state'], key: string): number {
+  return rangesOf(key).reduce((sum, { replicaId, from, count }) => {
+    const deviceKey = devices.keyOf(replicaId);
+    if (log.forked.has(replicaId) || (deviceKey && config.gate?.mayWrite(deviceKey)) === false) return sum;
+    return sum + Math.min(count, Math.max(0, from + count - (log.clock.get(replicaId) ?? 0)));
+  }, 0);
+}

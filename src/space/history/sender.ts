@@ -1,0 +1,117 @@
+/** Answers requests for history. A stored pack is sent as it is, so a newcomer costs us almost nothing. */
+import { inMessages, waitingMax } from '../../replica/peers/answers.ts';
+import type { Link } from '../../replica/peers/peers.ts';
+import { encodeSyncMessage } from '../../sync/messages.ts';
+import { itemsOf } from '../../sync/packs/items.ts';
+import { isSigned } from '../../sync/batch.ts';
+import { hasForks, linksOf, takesPacks, type Context } from './context.ts';
+
+interface Answer {
+  readonly link: Link;
+  readonly places: readonly number[];
+  readonly given: () => void;
+}
+
+export class Sender {
+  readonly #context: Context;
+  readonly #queue: Answer[] = [];
+  /** A pack reaches into the next answers, which need not send it again. */
+  readonly #progress = new WeakMap<Link, { readonly sent: Set<string>; last: number; atMs: number }>();
+
+  constructor(context: Context) {
+    this.#context = context;
+  }
+
+  get isDue(): boolean {
+    return this.#queue.length > 0;
+  }
+
+  add(answer: Answer): void {
+    if (this.#queue.filter(({ link }) => link === answer.link).length < waitingMax) this.#queue.push(answer);
+    else this.#context.state.parts.output.refuse('request: too many at once', answer.link.peer);
+  }
+
+  /** An answer that lacks a batch has no end, so the peer asks somebody else. */
+  async step(): Promise<boolean> {
+    const { parts } = this.#context.state;
+    const answer = this.#queue.shift();
+    if (answer === undefined) return false;
+    if (!linksOf(parts).includes(answer.link)) return true;
+    if (await (takesPacks(parts, answer.link) ? this.#sendPacked(answer) : this.#sendSigned(answer)))
+      answer.given();
+    this.#context.flush();
+    return true;
+  }
+
+  /** For versions without packs (PACK5). */
+  async #sendSigned({ link, places }: Answer): Promise<boolean> {
+    const batches = await this.#context.state.log.read(places);
+    const end = batches.findIndex(batch => !isSigned(batch));
+    this.#send(
+      link,
+      (end === -1 ? batches : batches.slice(0, end)).map(({ bytes }) => bytes),
+    );
+    if (end !== -1 && this.#context.state.isCompacted) this.#askToUpdate(link);
+    return end === -1 && batches.length === places.length;
+  }
+
+  /** No later batch can reach this peer, and our name is the only other text that it shows. */
+  #askToUpdate(link: Link): void {
+    const { carets, peerNetwork } = this.#context.state.parts;
+    if (link.presence !== undefined || peerNetwork === undefined) return;
+    link.presence = { name: 'Reload to update' };
+    peerNetwork.presence.set(carets.own);
+    peerNetwork.exchange.presence.sendTo(link);
+  }
+
+  async #sendPacked({ link, places }: Answer): Promise<boolean> {
+    const { parts, log, unit } = this.#context.state;
+    const sent = this.#sentOn(link, places);
+    // A few batches go with their signatures, which saves the peer a second request.
+    const packedMin = unit / 4;
+    const isForked = hasForks(parts);
+    const loose: number[] = [];
+    let missing = 0;
+    const sendLoose = async (): Promise<void> => {
+      const batches = await log.read(loose);
+      missing += loose.splice(0).length - batches.length;
+      this.#send(
+        link,
+        itemsOf(parts.config.crypto, batches, packedMin).map(({ bytes }) => bytes),
+      );
+    };
+    for (const place of places) {
+      const key = isForked ? undefined : log.directory.keyAt(parts.log.at(place));
+      if (key !== undefined && sent.has(key)) continue;
+      if (key === undefined || places.length < packedMin) {
+        loose.push(place);
+        continue;
+      }
+      await sendLoose();
+      const [pack] = await log.disk.readPacks([key]);
+      if (pack === undefined) {
+        log.directory.setDamaged(key);
+        loose.push(place);
+      } else {
+        sent.add(key);
+        this.#send(link, [pack]);
+      }
+    }
+    await sendLoose();
+    return missing === 0;
+  }
+
+  /** Begins anew if the peer asks for something again, or after a pause. */
+  #sentOn(link: Link, places: readonly number[]): Set<string> {
+    const [before, atMs] = [this.#progress.get(link), this.#context.nowMs];
+    const goesOn = before !== undefined && (places[0] ?? Infinity) > before.last && atMs - before.atMs < 3000;
+    const sent = goesOn ? before.sent : new Set<string>();
+    this.#progress.set(link, { sent, last: places.at(-1) ?? Infinity, atMs });
+    return sent;
+  }
+
+  #send(link: Link, items: readonly Uint8Array[]): void {
+    for (const batches of inMessages(items))
+      this.#context.send(link, encodeSyncMessage({ type: 'batches', batches }));
+  }
+}

@@ -1,0 +1,165 @@
+/**
+ * Moves inner signatures between peers, after the history itself has arrived (PACK5). Only versions
+ * without packs need them. Peers cut their packs differently, so a request names a run of one log.
+ */
+import { concatBytes } from '../../base/bytes.ts';
+import { decode, Writer } from '../../base/codec.ts';
+import { batchIdBytes, type BatchId } from '../../base/ids.ts';
+import { packBatchesMax } from '../../base/limits.ts';
+import { signaturesMessage } from '../../replica/history/history.ts';
+import type { Link } from '../../replica/peers/peers.ts';
+import { fillSignature, isSigned, signatureBytes, type Batch } from '../../sync/batch.ts';
+import { signaturesKeyOf } from '../../sync/packs/key.ts';
+import { runsIn } from '../../sync/packs/pack.ts';
+import { within } from '../until.ts';
+import { linksOf, takesPacks, type Context } from './context.ts';
+import { signatureAt } from './stored-log.ts';
+
+const answerWithinMs = 10_000;
+/** A pack whose signatures nobody had is asked for again after this, doubling up to the second value. */
+const retryMs = 2000;
+const retryMsMax = 300_000;
+/** In a tab, the Worker that checks them also stores what is typed. */
+const verifiedAtOnce = 128;
+
+/** The `count` batches of one log that end with `last`. */
+interface Request {
+  readonly last: BatchId;
+  readonly count: number;
+}
+
+const encodeMessage = ({ last, count }: Request, signatures: Uint8Array = new Uint8Array()): Uint8Array =>
+  new Writer().byte(signaturesMessage).id(last).varUint(count).bytes(signatures).finish();
+
+export class Signatures {
+  readonly #context: Context;
+  /** A peer asks for one run at a time. */
+  readonly requests = new Map<Link, Request>();
+  /** By link, then by pack. */
+  readonly #retries = new WeakMap<Link, Map<string, { readonly atMs: number; readonly afterMs: number }>>();
+  #asked: { readonly link: Link; readonly last: BatchId; answer?: Uint8Array } | undefined;
+
+  constructor(context: Context) {
+    this.#context = context;
+  }
+
+  /** A request has a count. Its answer has the count 0, and all of the signatures or none. */
+  message(link: Link, bytes: Uint8Array): void {
+    const read = decode(bytes.subarray(1), reader => ({
+      last: reader.id(batchIdBytes) as BatchId,
+      count: reader.varUint(packBatchesMax),
+      signatures: reader.bytes(reader.left),
+    }));
+    if (!read.ok) this.#context.state.parts.output.refuse(`signatures: ${read.reason}`, link.peer);
+    else if (read.value.count > 0) this.requests.set(link, read.value);
+    else if (this.#asked?.link === link && this.#asked.last === read.value.last)
+      this.#asked.answer = read.value.signatures.slice();
+  }
+
+  async answerNext(): Promise<boolean> {
+    for (const [link, request] of this.requests) {
+      this.requests.delete(link);
+      await this.#context.idle();
+      const run = await this.#runOf(request);
+      const signatures =
+        run.length === request.count && run.every(isSigned) ? run.map(one => one.signature) : [];
+      this.#context.send(link, encodeMessage({ ...request, count: 0 }, concatBytes(...signatures)));
+    }
+    return false;
+  }
+
+  async #runOf({ last, count }: Request): Promise<Batch[]> {
+    const { parts, log } = this.#context.state;
+    const run: Batch[] = [];
+    // This also follows the right branch of a fork, after which everything is in memory.
+    for (
+      let batch = parts.log.get(last);
+      batch && run.length < count;
+      batch = batch.previous && parts.log.get(batch.previous)
+    )
+      run.push(batch);
+    const end = parts.log.find(last);
+    if (run.length === count || end === undefined || end.sequence + 1 < count) return run.reverse();
+    return log.read(
+      log.slice(log.placesOf({ replicaId: end.replicaId, from: end.sequence + 1 - count, count })),
+    );
+  }
+
+  /** Completes one pack. False if there is none that a peer could be asked for now. */
+  async fetchNext(): Promise<boolean> {
+    const context = this.#context;
+    const { parts, log, isCompacted } = context.state;
+    if (isCompacted || parts.inbox.packs.length > 0) return false;
+    const links = linksOf(parts).filter(link => takesPacks(parts, link) && !link.silent);
+    for (const link of links.sort((a, b) => a.clock.behind - b.clock.behind)) {
+      const retries = this.#retries.get(link) ?? new Map<string, { atMs: number; afterMs: number }>();
+      this.#retries.set(link, retries);
+      const key = [...log.directory.unsigned].find(
+        one => (retries.get(one)?.atMs ?? -Infinity) <= context.nowMs,
+      );
+      if (key === undefined) continue;
+      if (await this.#complete(key, link)) return true;
+      const afterMs = Math.min(retryMsMax, 2 * (retries.get(key)?.afterMs ?? retryMs / 2));
+      retries.set(key, { atMs: context.nowMs + afterMs, afterMs });
+    }
+    return false;
+  }
+
+  async #complete(key: string, link: Link): Promise<boolean> {
+    const context = this.#context;
+    const { parts, log } = context.state;
+    await context.idle();
+    // Another tab may have stored them.
+    log.dropCache();
+    const batches = await log.unpack(key);
+    if (batches.length === 0) return true;
+    // What a lock has cut off is only proof, and is never sent alone.
+    const isCutOff = (batch: Batch): boolean =>
+      parts.config.gate !== undefined && !parts.log.has(batch.id, batch) && !parts.log.isWaiting(batch.id);
+    for (const run of runsIn(batches.filter(batch => !isCutOff(batch))))
+      if (!run.every(isSigned) && !(await this.#fetch(run, link))) return false;
+    await context.commit({
+      packs: [
+        { key: signaturesKeyOf(key), bytes: concatBytes(...batches.map(({ signature }) => signature)) },
+      ],
+    });
+    for (const batch of batches.filter(isSigned)) {
+      const inMemory = parts.log.get(batch.id);
+      if (inMemory !== undefined) fillSignature(inMemory.bytes, batch.signature);
+    }
+    log.dropCache();
+    log.directory.setSigned(key, true);
+    parts.peerNetwork?.exchange.keptOthers(batches);
+    context.flush();
+    return true;
+  }
+
+  /** Fills in those of the run's signatures that hold. */
+  async #fetch(run: readonly [Batch, ...Batch[]], link: Link): Promise<boolean> {
+    const context = this.#context;
+    const { devices, output } = context.state.parts;
+    const last = (run.at(-1) as Batch).id;
+    this.#asked = { link, last };
+    context.send(link, encodeMessage({ last, count: run.length }));
+    await within(
+      context.runtime.platform,
+      answerWithinMs,
+      context.runtime.driver,
+      () => this.#asked?.answer !== undefined,
+    );
+    const [{ answer }, deviceKey] = [this.#asked, devices.keyOf(run[0].replicaId)];
+    this.#asked = undefined;
+    if (answer?.length !== run.length * signatureBytes || deviceKey === undefined) return false;
+    for (let from = 0; from < run.length && context.isOpen; from += verifiedAtOnce) {
+      const some = run
+        .slice(from, from + verifiedAtOnce)
+        .map(({ id, bytes }, at) => ({ id, bytes, signature: signatureAt(answer, from + at) }));
+      if ((await Promise.all(some.map(one => context.verify(deviceKey, one)))).includes(false)) {
+        output.refuse('signatures: forged', link.peer);
+        return false;
+      }
+      for (const { bytes, signature } of some) fillSignature(bytes, signature);
+    }
+    return context.isOpen;
+  }
+}

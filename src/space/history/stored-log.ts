@@ -1,0 +1,152 @@
+/** Reads batches by their places in the order of delivery, from memory, packs or single records. */
+import type { BatchId } from '../../base/ids.ts';
+import type { Crypto } from '../../base/ports.ts';
+import { decodeStored } from '../../replica/disk/stored-batches.ts';
+import type { PackDirectory } from '../../replica/history/pack-directory.ts';
+import type { Parts } from '../../replica/parts.ts';
+import type { BatchKey, PackReader, Store } from '../../storage/store.ts';
+import { fillSignature, signatureBytes, type Batch } from '../../sync/batch.ts';
+import { signaturesKeyOf, type Range } from '../../sync/packs/key.ts';
+import { decodePack } from '../../sync/packs/pack.ts';
+
+export type HistoryDisk = PackReader & Pick<Store, 'scrub'>;
+
+const firstId = '0'.repeat(64) as BatchId;
+/** Bounds the memory of one read if the batches are pastes or pictures. */
+const sliceBytesMax = 4 * 1024 * 1024;
+
+export const span = (from: number, to: number): number[] =>
+  Array.from({ length: Math.max(0, to - from) }, (_, n) => from + n);
+
+export const signatureAt = (signatures: Uint8Array, at: number): Uint8Array =>
+  signatures.subarray(at * signatureBytes, (at + 1) * signatureBytes);
+
+/** With inner signatures if the disk has them. Empty if it is damaged, which `directory` is told. */
+export async function readPack(
+  crypto: Crypto,
+  disk: PackReader,
+  directory: PackDirectory,
+  key: string,
+): Promise<Batch[]> {
+  const [bytes, signatures] = await disk.readPacks([key, signaturesKeyOf(key)]);
+  const batches = bytes && decodePack(crypto, bytes);
+  if (batches?.ok !== true) {
+    directory.setDamaged(key);
+    return [];
+  }
+  if (signatures?.length !== batches.value.length * signatureBytes) directory.setSigned(key, false);
+  else
+    for (const [at, batch] of batches.value.entries())
+      fillSignature(batch.bytes, signatureAt(signatures, at));
+  return batches.value;
+}
+
+/** Every method rejects if the disk does not answer. */
+export class StoredLog {
+  readonly disk: HistoryDisk;
+  readonly directory: PackDirectory;
+  /** The places of batches that neither disk nor memory has. */
+  readonly lost = new Set<number>();
+  readonly #parts: Parts;
+  /** Consecutive reads share the pack at their boundary. */
+  readonly #cache = new Map<string, Batch[]>();
+
+  constructor(parts: Parts, disk: HistoryDisk, directory: PackDirectory) {
+    this.#parts = parts;
+    this.disk = disk;
+    this.directory = directory;
+  }
+
+  async refresh(): Promise<void> {
+    this.directory.merge(await this.disk.packKeys());
+  }
+  dropCache(): void {
+    this.#cache.clear();
+  }
+
+  async unpack(key: string): Promise<Batch[]> {
+    const batches =
+      this.#cache.get(key) ?? (await readPack(this.#parts.config.crypto, this.disk, this.directory, key));
+    if (batches.length > 0) this.#cache.set(key, batches);
+    for (const oldest of this.#cache.keys()) if (this.#cache.size > 3) this.#cache.delete(oldest);
+    return batches;
+  }
+
+  /** As many of the first `places` as one read should take. */
+  slice(places: readonly number[]): number[] {
+    let bytes = 0;
+    return places.filter(
+      (place, at) => (bytes += this.#parts.log.at(place).length) <= sliceBytesMax || at === 0,
+    );
+  }
+
+  /** The places of those batches that the log has. After a fork, only up to the fork. */
+  placesOf({ replicaId, from, count }: Range): number[] {
+    const places = this.#parts.log.branchNamed(replicaId)?.places;
+    return span(from, from + count).flatMap(sequence => places?.at(sequence) ?? []);
+  }
+
+  /** In the order of `places`, without those that are lost. */
+  async read(places: readonly number[]): Promise<Batch[]> {
+    const inMemory = places.map(place => this.#parts.log.delivered.at(place));
+    const found = await this.readDisk(places.filter((_, at) => inMemory[at] === undefined));
+    return places.flatMap((place, at) => inMemory[at] ?? found.get(place) ?? []);
+  }
+
+  /** What the disk lacks of these is written again from memory, or else counts as lost. */
+  async readDisk(places: readonly number[]): Promise<Map<number, Batch>> {
+    const { log, writeQueue, config } = this.#parts;
+    const found = new Map<number, Batch>();
+    const missing = (): number[] => places.filter(place => !found.has(place));
+    await this.#readPacks(places, found);
+    await this.#readRecords(missing(), found);
+    if (missing().length > 0) {
+      // The records may have been packed since we last looked.
+      await this.refresh();
+      await this.#readPacks(missing(), found);
+    }
+    for (const place of missing()) {
+      const batch = log.delivered.at(place);
+      if (batch === undefined) this.lost.add(place);
+      else writeQueue.rewrite(batch, config.clock.monotonicMs());
+    }
+    if (this.lost.size > 0) for (const place of found.keys()) this.lost.delete(place);
+    return found;
+  }
+
+  async #readPacks(places: readonly number[], found: Map<number, Batch>): Promise<void> {
+    const tried = new Set<string>();
+    for (const place of places)
+      for (const key of found.has(place) ? [] : this.directory.keysAt(this.#parts.log.at(place))) {
+        if (tried.has(key) || found.has(place)) continue;
+        tried.add(key);
+        this.#note(await this.unpack(key), found);
+      }
+  }
+
+  async #readRecords(places: readonly number[], found: Map<number, Batch>): Promise<void> {
+    const { log, config } = this.#parts;
+    const ranges = new Map<Range['replicaId'], { from: number; to: number }>();
+    for (const { replicaId, sequence } of places.map(place => log.at(place))) {
+      const { from = sequence, to = sequence } = ranges.get(replicaId) ?? {};
+      ranges.set(replicaId, { from: Math.min(from, sequence), to: Math.max(to, sequence) });
+    }
+    for (const [replicaId, { from, to }] of ranges) {
+      let after: BatchKey | undefined = { replicaId, sequence: from, batchId: firstId };
+      // A fork has several records with one number.
+      while (after?.replicaId === replicaId && after.sequence <= to) {
+        const step = await this.disk.scrub(after, Math.min(places.length, to - after.sequence) + 2);
+        if (!step.ok) throw new Error(`the disk cannot be read: ${step.reason}`);
+        this.#note(decodeStored(config, step.whole).batches, found);
+        after = step.next;
+      }
+    }
+  }
+
+  #note(batches: readonly Batch[], found: Map<number, Batch>): void {
+    for (const batch of batches) {
+      const place = this.#parts.log.delivered.placeOf(batch.id, batch);
+      if (place !== undefined) found.set(place, batch);
+    }
+  }
+}

@@ -1,0 +1,158 @@
+import fc from 'fast-check';
+import { deflateSync } from 'fflate';
+import { expect, test } from 'vitest';
+import { concatBytes, fromHex, toHex } from '../../base/bytes.ts';
+import { Reader, Writer } from '../../base/codec.ts';
+import type { BatchId, DocumentId, ReplicaId, SpaceId } from '../../base/ids.ts';
+import { packInflatedBytesMax } from '../../base/limits.ts';
+import { decodeBatch, encodeUnsigned, isSigned, type Batch } from '../batch.ts';
+import { nobleCrypto } from '../crypto.ts';
+import { columnsOf, writeColumn } from './columns.ts';
+import { countFitting, decodePack, encodePack, proofsIn } from './pack.ts';
+
+const hex = (n: number, bytes: number): string => n.toString(16).padStart(2 * bytes, '0');
+const signatureOf = (id: BatchId): Uint8Array => fromHex(id + id);
+const anyNumber = fc.oneof(fc.nat(300), fc.maxSafeNat());
+const step = fc.record({
+  log: fc.nat(2),
+  parents: fc.array(fc.nat(40), { maxLength: 3 }),
+  stamp: fc.record({ wallMs: anyNumber, logical: anyNumber }),
+  kind: fc.constantFrom(1, 1, 1, 1, 2, 900),
+  firstCounter: fc.nat(5),
+  sections: fc.array(fc.uint8Array({ maxLength: 140, size: 'medium' }), { maxLength: 2 }),
+  forks: fc.nat(12).map(n => n === 0),
+});
+type Step = typeof step extends fc.Arbitrary<infer Value> ? Value : never;
+
+function historyOf(steps: readonly Step[]): Batch[] {
+  const batches: Batch[] = [];
+  const lastOf = new Map<number, Batch>();
+  for (const { log, parents, stamp, kind, firstCounter, sections, forks } of steps) {
+    const [last, key] = [lastOf.get(log), new Uint8Array(32)];
+    const dependencies = [...new Set(parents.map(n => batches[n]?.id ?? (hex(n, 32) as BatchId)))].sort();
+    const ids = { spaceId: hex(1, 16) as SpaceId, replicaId: hex(log, 16) as ReplicaId, previous: last?.id };
+    const { id, unsigned } = encodeUnsigned(
+      nobleCrypto,
+      { ...ids, incarnation: log, sequence: (last?.sequence ?? -1) + 1, dependencies, stamp },
+      last === undefined
+        ? { type: 'certificate', deviceKey: key, sealingKey: key, proof: key, slot: 0 }
+        : kind === 1
+          ? {
+              type: 'operations',
+              firstCounter,
+              sections: sections.map((operations, at) => ({
+                documentId: hex(at + log, 16) as DocumentId,
+                kind,
+                counters: 1,
+                operations,
+              })),
+            }
+          : { type: 'record', kind, bytes: concatBytes(...sections) },
+    );
+    const batch = decodeBatch(nobleCrypto, concatBytes(unsigned, signatureOf(id)));
+    if (!batch.ok) throw new Error(batch.reason);
+    if (!forks) lastOf.set(log, batch.value);
+    if (batches.every(other => other.id !== id)) batches.push(batch.value);
+  }
+  return batches;
+}
+const history = fc
+  .tuple(fc.array(step, { minLength: 1, maxLength: 40, size: 'max' }), fc.nat())
+  .map(([steps, cut]) => {
+    const batches = historyOf(steps);
+    return batches.slice(cut % batches.length);
+  });
+const typing = (count: number, operations = (n: number) => Uint8Array.of(1, 0, 16, 97 + ((n * n) % 26))) =>
+  historyOf(
+    Array.from({ length: count }, (_, n) => ({
+      log: 0,
+      parents: [],
+      stamp: { wallMs: 200 * n + ((n * n) % 97), logical: 0 },
+      kind: 1,
+      firstCounter: n,
+      sections: [operations(n)],
+      forks: false,
+    })),
+  );
+
+const unsignedOf = (batches: readonly Batch[]) => batches.map(({ bytes }) => toHex(bytes.subarray(0, -64)));
+/** Empty if a replica would refuse it. */
+function accepted(bytes: Uint8Array): Batch[] {
+  const read = decodePack(nobleCrypto, bytes);
+  return read.ok && proofsIn(read.value).every(({ id, signature }) => toHex(signature) === id + id)
+    ? read.value
+    : [];
+}
+
+test('[PACK1] unpacking gives the same unsigned bytes, and records keep their signatures', () => {
+  fc.assert(
+    fc.property(history, batches => {
+      const pack = encodePack(nobleCrypto, batches);
+      const read = accepted(pack.bytes);
+      expect(unsignedOf(read)).toEqual(unsignedOf(batches));
+      expect(read.filter(({ body }) => body.type !== 'operations').every(isSigned)).toBe(true);
+      expect(read[0]?.pack?.key).toBe(pack.key);
+    }),
+  );
+});
+
+test('[PACK1] no change to a pack gets another batch accepted', () => {
+  fc.assert(
+    fc.property(
+      history,
+      fc.array(fc.tuple(fc.nat(), fc.nat(255)), { minLength: 2, maxLength: 2 }),
+      (batches, changes) => {
+        const { bytes } = encodePack(nobleCrypto, batches);
+        for (const [at, value] of changes) {
+          expect(unsignedOf(batches)).toEqual(
+            expect.arrayContaining(unsignedOf(accepted(bytes.with(at % bytes.length, value)))),
+          );
+          expect(accepted(bytes.subarray(0, at % bytes.length))).toEqual([]);
+        }
+      },
+    ),
+  );
+});
+
+/** Of a pack that begins a log, and has fewer than 128 batches. */
+const headerBytes = 38;
+
+test('[PACK1] the decoder survives any columns behind a valid compression', () => {
+  const batches = typing(12);
+  const { bytes } = encodePack(nobleCrypto, batches);
+  const next = columnsOf(new Reader(bytes.subarray(headerBytes)));
+  const columns = Array.from({ length: 6 }, next).map(column => [...column.bytes(column.left)]);
+  fc.assert(
+    fc.property(fc.nat(5), fc.nat(), fc.nat(2), fc.uint8Array({ maxLength: 9 }), (which, at, cut, put) => {
+      const writer = new Writer().bytes(bytes.subarray(0, headerBytes));
+      for (const [n, column] of columns.entries())
+        writeColumn(
+          writer,
+          Uint8Array.from(n === which ? column.toSpliced(at % column.length, cut, ...put) : column),
+        );
+      expect([[], unsignedOf(batches)]).toContainEqual(unsignedOf(accepted(writer.finish())));
+    }),
+    { numRuns: 400 },
+  );
+});
+
+test('[PACK1] a pack that inflates past the limit is refused, whatever it declares', () => {
+  const header = encodePack(nobleCrypto, typing(2)).bytes.subarray(0, headerBytes);
+  const bomb = deflateSync(new Uint8Array(8 * packInflatedBytesMax));
+  const declaring = (length: number) =>
+    decodePack(nobleCrypto, new Writer().bytes(header).varUint(length).varBytes(bomb).finish());
+  expect(declaring(8 * packInflatedBytesMax)).toEqual({ ok: false, reason: 'inflates past the limit' });
+  expect(declaring(100)).toEqual({ ok: false, reason: 'damaged column' });
+  const wide = typing(2000, () => new Uint8Array(200));
+  expect(decodePack(nobleCrypto, encodePack(nobleCrypto, wide).bytes)).toEqual({
+    ok: false,
+    reason: 'inflates past the limit',
+  });
+  expect(accepted(encodePack(nobleCrypto, wide.slice(0, countFitting(wide))).bytes).length).toBeGreaterThan(
+    1000,
+  );
+});
+
+test('a keystroke takes less than three bytes', () => {
+  expect(encodePack(nobleCrypto, typing(2048)).bytes.length).toBeLessThan(3 * 2048);
+});

@@ -7,8 +7,9 @@ import { join } from 'node:path';
 import { build, type Rolldown } from 'vite';
 import { ROOT } from './report.ts';
 
+/** With `PEERLOOM_BUILT=1`, the build that is there is measured. */
 export async function buildApp(): Promise<void> {
-  await build({ root: ROOT, logLevel: 'error' });
+  if (process.env.PEERLOOM_BUILT !== '1') await build({ root: ROOT, logLevel: 'error' });
 }
 
 /**

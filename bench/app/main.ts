@@ -35,7 +35,7 @@ const { values } = parseArgs({
     runs: { type: 'string', default: '5' },
     keys: { type: 'string', default: '100' },
     peers: { type: 'string', default: '5' },
-    'per-batch': { type: 'string', default: '100' },
+    'per-batch': { type: 'string', default: '1' },
     cards: { type: 'string', default: '1000' },
     cpus: { type: 'string' },
     only: { type: 'string', default: 'visit,page,table,board' },

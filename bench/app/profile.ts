@@ -6,6 +6,7 @@ import type { SpaceSession } from '../../src/app/session/space-session.ts';
 import type { TextChange } from '../../src/crdt/text/messages.ts';
 import { editorFinder, until } from '../browser.ts';
 import { patienceMs } from '../server.ts';
+import { fill } from '../age/fill.ts';
 
 const recorder = fileURLToPath(new URL('pages/recorder.js', import.meta.url));
 /** A person's quick typing. */
@@ -101,7 +102,11 @@ export class Profile {
 
   /** Replaces the text by `changes`, `perBatch` in a transaction, and waits until all is stored. */
   async write(changes: readonly TextChange[], perBatch: number): Promise<void> {
-    const all = [{ from: 0, to: (await this.text())?.length ?? 0, insert: '' }, ...changes];
+    const isGenerated = perBatch === 1 && changes.length > 1 && (await this.shareLink()) !== undefined;
+    const all = [
+      { from: 0, to: (await this.text())?.length ?? 0, insert: '' },
+      ...(isGenerated ? [] : changes),
+    ];
     const size = perBatch * sliceBatches;
     for (let at = 0; at < all.length; at += size)
       await this.#page.evaluate(
@@ -117,6 +122,7 @@ export class Profile {
         },
         { slice: all.slice(at, at + size), perBatch },
       );
+    if (isGenerated) await fill(this.#page, changes);
     await wait(snapshotMs);
   }
 

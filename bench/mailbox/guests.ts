@@ -23,7 +23,7 @@ interface EditorState {
   readonly readOnly: boolean;
 }
 
-const charactersPerBatch = 10;
+const charactersPerBatch = 1;
 /** What a guest loads after its text is over by then. */
 const settleMs = 500;
 

@@ -31,7 +31,7 @@ const { values } = parseArgs({
     trace: { type: 'string', default: join(conformance, 'traces', 'automerge-paper.json.gz') },
     runs: { type: 'string', default: '5' },
     browsers: { type: 'string', default: '1' },
-    'per-batch': { type: 'string', default: '100' },
+    'per-batch': { type: 'string', default: '1' },
     only: { type: 'string' },
   },
 });

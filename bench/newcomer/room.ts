@@ -11,6 +11,7 @@ import { patienceMs } from '../server.ts';
 import type { Trace } from '../text/traces.ts';
 import type { Contestant, Space } from '../typing/contestant.ts';
 import type { Letter } from '../letter.ts';
+import { fill } from '../age/fill.ts';
 
 /**
  * What the newcomer's time is measured with, and what each library's page offers to be written in.
@@ -95,6 +96,11 @@ export class Room {
     await this.#home.evaluate(() => {
       (globalThis as unknown as InPage).yWebrtc?.writeShort();
     });
+    this.#text = trace.end;
+    if (perBatch === 1 && this.library === 'peerloom') {
+      await fill(this.#home, changes);
+      return;
+    }
     const size = perBatch * sliceBatches;
     for (let at = 0; at < changes.length; at += size)
       await this.#home.evaluate(
@@ -111,7 +117,6 @@ export class Room {
         },
         { slice: changes.slice(at, at + size), perBatch },
       );
-    this.#text = trace.end;
   }
 
   /** A newcomer follows the link in a letter, reads, and goes. */

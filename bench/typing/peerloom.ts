@@ -15,6 +15,11 @@ interface Hook {
 
 export class Peerloom implements Contestant {
   readonly library = 'peerloom';
+  readonly #serverArgs: readonly string[];
+
+  constructor(serverArgs: readonly string[] = []) {
+    this.#serverArgs = serverArgs;
+  }
 
   async prepare(): Promise<void> {
     await buildApp();
@@ -22,7 +27,10 @@ export class Peerloom implements Contestant {
 
   async open(): Promise<Space> {
     const port = await freePort();
-    const server = await startServer(['--import', 'tsx', join('signaling-server', 'main.ts')], port);
+    const server = await startServer(
+      ['--import', 'tsx', join('signaling-server', 'main.ts'), ...this.#serverArgs],
+      port,
+    );
     let invitation: Promise<string> | undefined;
     return {
       firstUrl: `http://localhost:${port}/`,

@@ -1,0 +1,67 @@
+/** Gives an open page of the app a generated history. */
+import type { Page } from 'playwright';
+import { spaceKeysOf } from '../../src/base/space-keys.ts';
+import type { TextChange } from '../../src/crdt/text/messages.ts';
+import { invitationOf } from '../../src/space/link.ts';
+import type { SpaceSession } from '../../src/app/session/space-session.ts';
+import type { SpaceRuntime } from '../../src/space/runtime/space-runtime.ts';
+import { nobleCrypto } from '../../src/sync/crypto.ts';
+import { signaturesKeyOf } from '../../src/sync/packs/key.ts';
+import { generate } from './history.ts';
+
+export interface App {
+  readonly peerloom: { readonly session: SpaceSession & { readonly runtime: SpaceRuntime } };
+}
+
+const base64 = (bytes: Uint8Array): string => Buffer.from(bytes).toString('base64');
+
+/** Without `signsAll` the space must be compacted afterwards. Returns the text of the first page. */
+export async function fill(
+  page: Page,
+  changes: readonly TextChange[],
+  writers = 1,
+  signsAll = true,
+): Promise<string> {
+  await page.waitForFunction(() => 'peerloom' in globalThis);
+  const link = await page.evaluate(() => (globalThis as unknown as App).peerloom.session.shareLink());
+  const { packs, text } = generate(
+    spaceKeysOf(nobleCrypto, invitationOf(link).secret),
+    changes,
+    writers,
+    signsAll,
+  );
+  for (const { pack, signatures } of packs)
+    await page.evaluate(
+      async ({ key, encoded }) => {
+        const [pack = new Uint8Array(), bytes = pack] = encoded.map(one =>
+          (Uint8Array as unknown as { fromBase64(text: string): Uint8Array }).fromBase64(one),
+        );
+        const { runtime } = (globalThis as unknown as App).peerloom.session;
+        const history = await runtime.history();
+        if ((await history.takePack(pack)) === undefined) throw new Error('the page refuses a pack');
+        if (bytes.length === 0) return;
+        await new Promise(done =>
+          runtime.driver.store({ packs: [{ key, bytes }], durability: 'relaxed' }, done),
+        );
+      },
+      { key: signaturesKeyOf(pack.key), encoded: [pack.bytes, signatures].map(base64) },
+    );
+  await checkpointed(page);
+  // The signatures were stored behind the page's back.
+  await page.reload();
+  await page.waitForFunction(() => 'peerloom' in globalThis);
+  return text;
+}
+
+/** Resolves once the page's disk has everything, and a checkpoint of it. */
+export async function checkpointed(page: Page): Promise<void> {
+  const atRest = () =>
+    page.waitForFunction(
+      () => (globalThis as unknown as App).peerloom.session.runtime.driver.isAtRest,
+      null,
+      { polling: 100 },
+    );
+  await atRest();
+  await page.evaluate("peerloom.session.runtime.driver.step({ type: 'closing' })");
+  await atRest();
+}

@@ -1,0 +1,152 @@
+/** Generates what people's typing leaves in a store, one signed batch a key, much faster than typing it. */
+import { createHash, generateKeyPairSync, sign, type KeyObject } from 'node:crypto';
+import { concatBytes } from '../../src/base/bytes.ts';
+import {
+  firstPageIdOf,
+  replicaIdOf,
+  type BatchId,
+  type DocumentId,
+  type ReplicaId,
+} from '../../src/base/ids.ts';
+import { packBatchesMax } from '../../src/base/limits.ts';
+import type { Crypto } from '../../src/base/ports.ts';
+import { SeededRandom } from '../../src/base/random.ts';
+import type { SpaceKeys } from '../../src/base/space-keys.ts';
+import type { TextChange } from '../../src/crdt/text/messages.ts';
+import { documentEngine } from '../../src/replica/documents/document-engine.ts';
+import { Documents } from '../../src/replica/documents/documents.ts';
+import {
+  encodeUnsigned,
+  fillSignature,
+  signedMessage,
+  unsignedBatch,
+  type Batch,
+  type Certificate,
+  type Operations,
+  type Pack,
+} from '../../src/sync/batch.ts';
+import { certificateFor } from '../../src/sync/certificate.ts';
+import { nobleCrypto } from '../../src/sync/crypto.ts';
+import { countFitting, encodePack, proofsIn } from '../../src/sync/packs/pack.ts';
+import { namedDocumentIdOf } from '../../src/space/names.ts';
+import type { Trace } from '../text/traces.ts';
+
+const crypto: Crypto = { ...nobleCrypto, sha256: bytes => createHash('sha256').update(bytes).digest() };
+/** The second and third writer begin another document after this many keys. */
+const keysPerDocument = 4000;
+
+/** The first `count` keys of a trace. After its end, the text is deleted and typed again. */
+export function keysOf(trace: Trace, count = trace.patches): TextChange[] {
+  const once = trace.transactions.flatMap(({ patches }) =>
+    patches.map(([from, deleted, insert]) => ({ from, to: from + deleted, insert })),
+  );
+  return Array.from({ length: count }, (_, n) => {
+    const change = once[n % once.length] as TextChange;
+    return n > 0 && n % once.length === 0 ? { ...change, to: trace.end.length } : change;
+  });
+}
+
+class Typist {
+  readonly replicaId: ReplicaId;
+  readonly documents: Documents;
+  readonly certificate: Certificate;
+  readonly privateKey: KeyObject;
+  last: Batch | undefined;
+  readonly #keys: SpaceKeys;
+
+  constructor(keys: SpaceKeys) {
+    const signing = generateKeyPairSync('ed25519');
+    const raw = (key: KeyObject) => new Uint8Array(key.export({ format: 'der', type: 'spki' }).subarray(-32));
+    const device = {
+      deviceKey: raw(signing.publicKey),
+      sealingKey: raw(generateKeyPairSync('x25519').publicKey),
+    };
+    this.#keys = keys;
+    this.privateKey = signing.privateKey;
+    this.replicaId = replicaIdOf(crypto, device.deviceKey, keys.spaceId, 0, 0);
+    this.certificate = certificateFor(crypto, keys, this.replicaId, device, 0);
+    this.documents = new Documents(this.replicaId, documentEngine, {
+      stamp: () => ({ wallMs: 0, logical: 0 }),
+      forebears: () => [],
+    });
+  }
+
+  write(body: Certificate | Operations, dependencies: BatchId[], wallMs: number): Batch {
+    const { replicaId, last } = this;
+    const [sequence, stamp] = [(last?.sequence ?? -1) + 1, { wallMs, logical: 0 }];
+    const header = {
+      spaceId: this.#keys.spaceId,
+      replicaId,
+      incarnation: 0,
+      sequence,
+      previous: last?.id,
+      dependencies,
+      stamp,
+    };
+    const { id, unsigned } = encodeUnsigned(crypto, header, body);
+    return (this.last = unsignedBatch(id, header, body, unsigned));
+  }
+}
+
+export interface Generated {
+  readonly packs: readonly { readonly pack: Pack; readonly signatures: Uint8Array }[];
+  /** Of the first page. */
+  readonly text: string;
+}
+
+/**
+ * Each of `writers` types `changes`, at once: the first on the first page, the others over many
+ * documents. Keys are 60 to 315 ms apart, evenly spread, which is a byte that nothing can compress.
+ */
+export function generate(
+  keys: SpaceKeys,
+  changes: readonly TextChange[],
+  writers = 1,
+  signsAll = true,
+): Generated {
+  const random = new SeededRandom('age');
+  const typists = Array.from({ length: writers }, () => new Typist(keys));
+  const page = firstPageIdOf(crypto, keys.spaceId);
+  let wallMs = Date.UTC(2025, 0);
+  const due = typists.map(typist => typist.write(typist.certificate, [], wallMs));
+  const packs: Generated['packs'][number][] = [];
+  const cut = (): void => {
+    const batches = due.splice(0, countFitting(due));
+    for (const { id, bytes, replicaId } of signsAll ? batches : proofsIn(batches))
+      fillSignature(
+        bytes,
+        sign(
+          null,
+          signedMessage(id),
+          (typists.find(one => one.replicaId === replicaId) as Typist).privateKey,
+        ),
+      );
+    packs.push({
+      pack: encodePack(crypto, batches),
+      signatures: concatBytes(...(signsAll ? batches : []).map(one => one.signature)),
+    });
+  };
+  let other: DocumentId[] = [];
+  for (const [n, change] of changes.entries()) {
+    if (n % keysPerDocument === 0)
+      other = typists.map((_, at) => namedDocumentIdOf(crypto, keys.spaceId, `${at} ${n}`));
+    const seen = typists.map(({ last }) => (last as Batch).id);
+    wallMs += 60 + random.below(256);
+    for (const [at, typist] of typists.entries()) {
+      if (at === 0) typist.documents.edit(page, [change], wallMs);
+      else
+        typist.documents.edit(other[at] as DocumentId, [changes[n % keysPerDocument] as TextChange], wallMs);
+      while (typist.documents.hasPending)
+        due.push(
+          typist.write(
+            typist.documents.takePending(),
+            seen.toSpliced(at, 1).sort(),
+            wallMs + random.below(1 + 29 * at),
+          ),
+        );
+    }
+    if (due.length >= packBatchesMax) cut();
+  }
+  while (due.length > 0) cut();
+  return { packs, text: typists[0]?.documents.said(page) ?? '' };
+}

@@ -1,0 +1,147 @@
+/** What one space costs a guest, its owner and the disk. */
+import { setTimeout as wait } from 'node:timers/promises';
+import type { TextChange } from '../../src/crdt/text/messages.ts';
+import type { Contestant } from '../typing/contestant.ts';
+import { Device } from './device.ts';
+import { checkpointed, fill } from './fill.ts';
+
+export type Note = (measure: string, value: number) => void;
+
+export interface Plan {
+  readonly changes: readonly TextChange[];
+  readonly writers: number;
+  readonly runs: number;
+  /** Compacts at once, which spares generating a signature for each key. */
+  readonly isCompacted: boolean;
+  readonly hasMailbox: boolean;
+}
+
+const isVerified = "globalThis.peerloom?.session.status().verification.type === 'verified'";
+/** Background work that follows opening or compacting is over by then. */
+const settleMs = 4000;
+
+async function withDevice<Result>(use: (device: Device) => Promise<Result>): Promise<Result> {
+  const device = await Device.launch();
+  return use(device).finally(() => device.close());
+}
+
+async function arrive(guest: Device, link: string, text: string, hasAll = 'true'): Promise<number> {
+  await guest.open(link);
+  const ms = await guest.when(
+    `${hasAll} && editorState()?.doc.length === ${text.length} && !editorState().readOnly`,
+  );
+  if ((await guest.page.evaluate('editorState().doc.toString()')) !== text)
+    throw new Error('the guest reads another text');
+  return ms;
+}
+
+/** Reopens the owner's page, and types a letter for the guest. The text is the same again afterwards. */
+async function reopen(owner: Device, guest: Device, link: string, length: number, note: Note): Promise<void> {
+  await owner.open(link);
+  await owner.when('globalThis.peerloom && editorState()?.readOnly === false');
+  await owner.page.evaluate("peerloom.session.page.edit([{ from: 0, to: 0, insert: '!' }])");
+  const verified = owner.when(isVerified);
+  await guest.when(`editorState().doc.length === ${length + 1}`);
+  note('reopened, until an edit reaches a peer', await owner.page.evaluate('performance.now()'));
+  note('reopened, until verified', await verified);
+  await owner.page.evaluate("peerloom.session.page.edit([{ from: 0, to: 1, insert: '' }])");
+  await guest.when(`editorState().doc.length === ${length}`);
+}
+
+/** Returns the text of the first page. */
+export async function measurePeerloom(peerloom: Contestant, plan: Plan, note: Note): Promise<string> {
+  const { changes, writers, runs, isCompacted } = plan;
+  const space = await peerloom.open(2);
+  return withDevice(async owner => {
+    const compact = async (): Promise<void> => {
+      await owner.page.evaluate('peerloom.session.runtime.history().then(history => history.compact())');
+      await wait(settleMs);
+    };
+    await owner.page.goto(space.firstUrl);
+    await owner.when('globalThis.peerloom');
+    await owner.page.evaluate(
+      'peerloom.session.loadMailbox().then(() => peerloom.session.mailbox.setOn(false))',
+    );
+    // A single paste is made in the page, so that its space has no pack.
+    if (changes.length === 1)
+      await owner.page.evaluate(`peerloom.session.page.edit(${JSON.stringify(changes)})`);
+    const text =
+      changes.length === 1
+        ? (changes[0]?.insert ?? '')
+        : await fill(owner.page, changes, writers, !isCompacted);
+    const link = await space.urlFor(1, owner.page);
+    const hasAll = `${isVerified} && peerloom.session.replica.delivered.length >= ${changes.length * writers}`;
+    await (isCompacted ? compact() : wait(settleMs));
+    note('bytes on disk' + (isCompacted ? ', compacted' : ''), await owner.diskBytes());
+    note('bytes of heap', await owner.heapBytes());
+    for (let run = 1; run <= runs; run++)
+      await withDevice(async guest => {
+        note('a guest has all, and can write', await arrive(guest, link, text, hasAll));
+        const bytes = await guest.receivedBytes();
+        note('bytes downloaded until then', bytes);
+        if (run < runs) return;
+        await owner.when(
+          "peerloom.session.status().peers.some(peer => peer.state === 'connected' && peer.behind === 0)",
+        );
+        if (!isCompacted) {
+          note('a guest has the inner signatures', await guest.page.evaluate('performance.now()'));
+          note('bytes of inner signatures', (await guest.receivedBytes()) - bytes);
+        }
+        await checkpointed(guest.page);
+        await wait(settleMs);
+        for (let again = 0; again < Math.max(3, runs); again++)
+          await reopen(owner, guest, link, text.length, note);
+      });
+    if (!isCompacted) {
+      await compact();
+      note('bytes on disk, compacted', await owner.diskBytes());
+    }
+    if (plan.hasMailbox) await throughMailbox(owner, runs, note, guest => arrive(guest, link, text, hasAll));
+    return text;
+  }).finally(() => space.close());
+}
+
+async function throughMailbox(
+  owner: Device,
+  runs: number,
+  note: Note,
+  enter: (guest: Device) => Promise<number>,
+): Promise<void> {
+  await owner.page.evaluate(
+    'peerloom.session.loadMailbox().then(() => peerloom.session.mailbox.setOn(true))',
+  );
+  await owner.when('peerloom.session.mailbox.status.isCurrent');
+  await owner.page.goto('about:blank');
+  for (let run = 0; run < runs; run++)
+    await withDevice(async guest => {
+      note('a guest has all, by mailbox', await enter(guest));
+      note('bytes downloaded, by mailbox', await guest.receivedBytes());
+    });
+}
+
+/** Yjs merges keys, so a thousand a transaction leave the same document as one. */
+export async function measureYjs(
+  yWebrtc: Contestant,
+  { changes, runs }: Plan,
+  text: string,
+  note: Note,
+): Promise<void> {
+  const space = await yWebrtc.open(2);
+  await withDevice(async owner => {
+    await owner.page.goto(space.firstUrl);
+    await owner.when('globalThis.yWebrtc');
+    await owner.page.evaluate('yWebrtc.writeShort()');
+    for (let at = 0; at < changes.length; at += 1000)
+      await owner.page.evaluate(`yWebrtc.edit(${JSON.stringify(changes.slice(at, at + 1000))})`);
+    await wait(settleMs);
+    note('bytes on disk', await owner.diskBytes());
+    for (let run = 1; run <= runs; run++)
+      await withDevice(async guest => {
+        note(
+          'a guest has all, and can write',
+          await arrive(guest, await space.urlFor(run, owner.page), text),
+        );
+        note('bytes downloaded until then', await guest.receivedBytes());
+      });
+  }).finally(() => space.close());
+}

@@ -63,7 +63,7 @@ export interface AcknowledgementsContext {
   readonly nowMs: () => number;
   readonly send: (link: Link, lane: Lane, message: SyncMessage, routine?: string) => void;
   readonly coalesces: boolean;
-  readonly presence: Pick<Presence, 'takesBundles'>;
+  readonly presence: Pick<Presence, 'takesBundles' | 'fieldOf'>;
   readonly trace: (event: TraceEvent) => void;
   readonly acknowledged: (peer: ReplicaId, clock: ReadonlyVectorClock) => void;
 }
@@ -203,6 +203,14 @@ export class Acknowledgements {
     }
     this.#learned(link, peer, !message.partial);
     if (message.root !== undefined) comparison.clockCame(link, peer, clock, message.root);
+    if (message.root?.every(byte => byte === 0) === true) this.#askBeyondClock(link, peer);
+  }
+
+  /** The peer lacks inner signatures, and has packs that its clock does not show. */
+  #askBeyondClock(link: Link, peer: ReplicaId): void {
+    const { presence, log, send } = this.#context;
+    if (link.clock.ahead === 0 && presence.fieldOf(peer, 'packs') === true)
+      send(link, 'data', { type: 'request', goesOn: false, clock: log.clock });
   }
 
   headsCame(link: Link, peer: ReplicaId, message: Extract<SyncMessage, { type: 'heads' }>): void {

@@ -66,6 +66,8 @@ async function take(context: Context, bytes: Uint8Array, from: ReplicaId): Promi
   const batches = suffixesFrom(all, isNews);
   // What is stored is trusted at the next opening, so it must hold nothing unproven.
   const pack = batches.length > 0 && batches.length < all.length ? encodePack(crypto, batches) : undefined;
+  // As for any file: who may write is known before their batches are judged.
+  parts.takeRecords(checked.flatMap(proof => (proof.body.type === 'record' ? [proof.bytes] : [])));
   for (const batch of batches) {
     if (pack !== undefined) batch.pack = pack;
     if (isLost(batch)) writeQueue.rewrite(batch, context.nowMs);

@@ -161,6 +161,11 @@ export class Exchange {
     if (open.length === 0) return false;
     const before = log.delivered.length;
     const packs = open.flatMap(([, part]) => part.packs.filter(({ isSettled }) => !isSettled));
+    // Under a lock, packs count only once the records are known, and those may build on the packs.
+    const records = (packs.length === 0 ? [] : open)
+      .flatMap(([, { batches }]) => batches)
+      .filter(batch => batch.body.type !== 'operations' && !log.has(batch.id, batch));
+    if (records.length > 0) yield* wait(this.#ports.take(records.map(({ bytes }) => bytes)));
     for (const pack of packs) yield* this.#takePack(pack);
     const lacking = open.flatMap(([, { batches }]) => batches.filter(batch => !log.has(batch.id, batch)));
     const lackingIds = new Set(lacking.map(({ id }) => id));

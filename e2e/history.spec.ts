@@ -1,77 +1,95 @@
-/** Packs in real tabs: on one database, on links, and beside a version without them. */
-import { join } from 'node:path';
-import { createSignalingServer } from '../signaling-server/server.ts';
-import { freePort } from './server.ts';
+/**
+ * Looking back: every moment is what the page said then, no matter who wrote it, and what is
+ * restored travels as an edit.
+ */
 import { expect, test } from './test.ts';
-import { Writer } from './writer.ts';
+import { allEqual, Writer } from './writer.ts';
 
-const text = 'word '.repeat(230);
-
-/** One batch a key. */
-const typeQuickly = ({ page }: Writer) =>
-  page.evaluate(`(async () => {
-    const { page, driver, replica } = peerloom.session;
-    for (const [at, insert] of [...'${text}'].entries()) {
-      page.edit([{ from: at, to: at, insert }]);
-      await new Promise(done => { const stop = driver.subscribe(() => replica.status().keeping.type === 'kept' && done(stop())); });
-    }
-  })()`);
-const history = ({ page }: Writer, call: string) =>
-  page.evaluate(`peerloom.session.runtime.history().then(history => history.${call})`);
-const textOf = ({ page }: Writer) => page.evaluate('globalThis.peerloom?.session.page.text()');
-
-test('a tab of c81ba9bf gets all of a packed space from a guest, and is told once it is compacted', async ({
+test('scrubbing shows the recorded snapshots with their authors, and a restore travels', async ({
   browser,
-  startServer,
+  server,
 }) => {
-  test.slow();
-  const [port, earlierPort] = [await freePort(), await freePort()];
-  const [url, earlierUrl] = [`http://localhost:${String(port)}`, `http://localhost:${String(earlierPort)}`];
-  await startServer(['--origin', url, '--origin', earlierUrl], port);
-  const distDir = join(import.meta.dirname, 'released', 'c81ba9bf', 'app');
-  const app = await createSignalingServer({ distDir, port: earlierPort, also: [url.replace('http', 'ws')] });
-  const soon = { timeout: 60_000 };
-  try {
-    const profile = await browser.newContext();
-    const first = await Writer.open(profile, url, 'Ana');
-    const link = await first.shareLink();
-    await typeQuickly(first);
-    const second = await Writer.open(profile, link);
-    await expect.poll(() => history(first, 'log.directory.packs.size'), soon).toBeGreaterThan(0);
-    await first.page.close();
+  const ana = await Writer.open(await browser.newContext(), server.url, 'Ana');
+  await ana.type('First words.');
+  await ana.kept();
+  const link = await ana.shareLink();
+  const bo = await Writer.open(await browser.newContext(), link, 'Bo');
+  await allEqual([ana, bo], text => text === 'First words.');
+  await bo.append(' By Bo.');
+  await allEqual([ana, bo], text => text.endsWith(' By Bo.'));
+  await ana.append(' By Ana again.');
+  await allEqual([ana, bo], text => text.endsWith('again.'));
 
-    const guest = await Writer.open(await browser.newContext(), link, 'Bo');
-    await expect.poll(async () => (await second.status()).pill, soon).toMatchObject({ holding: 2, known: 2 });
-    await expect.poll(() => history(guest, 'log.directory.unsigned.size'), soon).toBe(0);
-    await second.page.close();
-    await guest.page.reload();
-    await guest.ready();
-    expect(await history(guest, 'log.directory.packs.size')).toBeGreaterThan(0);
+  const { page } = ana;
+  // Who wrote this, where the pointer rests.
+  // The whole line: what is fresh in it stands in spans of its own.
+  const words = ana.editor.locator('.cm-line').filter({ hasText: 'By Bo.' });
+  const by = async (text: string) => {
+    const box = await words.evaluate((line, text) => {
+      // Its letters may stand in several spans, as they came.
+      let left = line.textContent.indexOf(text);
+      const walker = document.createTreeWalker(line, NodeFilter.SHOW_TEXT);
+      for (let node = walker.nextNode(); node !== null; node = walker.nextNode()) {
+        const length = node.textContent?.length ?? 0;
+        if (left >= length || left < 0) {
+          left -= length;
+          continue;
+        }
+        const range = document.createRange();
+        range.setStart(node, left);
+        range.setEnd(node, left + 1);
+        const { x, y, width, height } = range.getBoundingClientRect();
+        return { x: x + width / 2, y: y + height / 2 };
+      }
+      throw new Error('not there');
+    }, text);
+    await page.mouse.move(box.x, box.y);
+    return page.getByRole('tooltip');
+  };
+  await expect(await by('By Bo')).toContainText('Bo, ');
+  // On how many devices it is, once their disks have said so.
+  await expect(async () => {
+    await page.mouse.move(5, 5);
+    await expect(await by('By Bo')).toContainText('on 2 of 2 devices', { timeout: 2000 });
+  }).toPass();
+  // Nobody asks about their own words.
+  await by('First');
+  await expect(page.getByRole('tooltip')).toHaveCount(0);
 
-    const before = await Writer.open(
-      await browser.newContext(),
-      `${earlierUrl}/s${new URL(link).hash}`,
-      'Cy',
-    );
-    await expect
-      .poll(async () => (await before.status()).peers, soon)
-      .toMatchObject([{ ahead: 0, behind: 0 }]);
-    expect(await textOf(before)).toBe(text);
-
-    const founder = await Writer.open(profile, link);
-    await history(founder, 'compact()');
-    await expect(before.page.getByText('Reload to update: this space was compacted')).toBeVisible(soon);
-    await before.append('end');
-    await expect.poll(() => textOf(founder), soon).toBe(`${text}end`);
-    await Promise.all([before.page.close(), guest.page.close()]);
-
-    await founder.page.reload();
-    await founder.ready();
-    const late = await (await browser.newContext()).newPage();
-    await late.goto(`${earlierUrl}/s${new URL(link).hash}`);
-    await expect.poll(() => late.locator('body').ariaSnapshot(), soon).toContain('Reload to update');
-    expect([...founder.errors, ...guest.errors]).toEqual([]);
-  } finally {
-    await app.close();
+  await page.getByRole('tab', { name: 'History' }).click();
+  const slider = page.getByRole('slider');
+  const stretches = page.getByRole('tabpanel').getByRole('listitem');
+  await expect(stretches).toHaveCount(3);
+  await expect(stretches.nth(1)).toContainText('Bo');
+  // As many moments here as batches that wrote: each key is in one, and none is empty.
+  const last = Number(await slider.getAttribute('max'));
+  const asItWas = page.getByRole('region', { name: 'The page as it was' });
+  const whole = 'First words. By Bo. By Ana again.';
+  const shown: string[] = [];
+  for (let moment = 1; moment < last; moment++) {
+    await slider.fill(String(moment));
+    const text = await asItWas.locator('.cm-content').evaluate(content => {
+      const copy = content.cloneNode(true) as HTMLElement;
+      for (const removed of copy.querySelectorAll('del')) removed.remove();
+      return copy.textContent;
+    });
+    shown.push(text);
   }
+  expect(shown.every((text, n) => whole.startsWith(text) && text.length > (shown[n - 1] ?? '').length)).toBe(
+    true,
+  );
+  expect(shown).toContain('First words.');
+  expect(shown).toContain('First words. By Bo.');
+
+  await stretches.nth(2).getByRole('button').click();
+  await expect(asItWas).toContainText('First words.');
+  await asItWas.getByRole('button', { name: 'Restore this version' }).click();
+  await allEqual([ana, bo], text => text === 'First words.');
+  await ana.shows('First words.');
+  await bo.shows('First words.');
+  // It is an edit like any other: nothing is lost by it, and one writes on.
+  await expect(stretches).toHaveCount(3);
+  await bo.append(' On.');
+  await allEqual([ana, bo], text => text === 'First words. On.');
+  expect([...ana.errors, ...bo.errors]).toEqual([]);
 });

@@ -154,6 +154,16 @@ const editorCompiledAhead: Plugin = {
   },
 };
 
+/** Small modules that several lazy chunks share, and that need only the shell. Each would be a request of its own. */
+const commonModules = [
+  'lit-html/directives/(?:live|guard|repeat)',
+  'src/ui/(?:(?:form|dialog|panel)\\.styles|save-file|back|ws-switch|mentions|ask)',
+  'src/app/(?:people/(?:device-name|directory)|session/space-news|vault/vault-watch|safety/own-code)',
+  'src/app/documents/(?:values-controller|stored-title)',
+  'src/workspace/model/(?:folders|people|edits)',
+  'src/(?:space/backup/whole-log|space/files/claims|replica/history/read-further|sync/packs/key)',
+];
+
 export default defineConfig({
   // One build serves any path (src/app/session/app-root.ts).
   base: './',
@@ -182,7 +192,7 @@ export default defineConfig({
           groups: [
             // The entry, and what links share with the shell: a guest's do not wait for it.
             { name: 'first', test: /\/src\/(?:app\/main|net\/frames|base\/weak-keys)\.ts$/, priority: 1 },
-            { name: 'shell', test: /\/src\/app\/start\.ts$/ },
+            { name: 'shell', test: /\/src\/(?:app\/start|replica\/group\/person-keys)\.ts$/ },
             { name: 'links', test: /\/src\/app\/runtime\/links\.ts$/ },
             // The network view reads the same messages later. In a chunk of their own they would be a round trip more for everybody.
             { name: 'peer-network', test: /\/src\/replica\/peers\/peer-network\.ts$/ },
@@ -192,6 +202,7 @@ export default defineConfig({
               name: 'document-engine',
               test: /\/src\/replica\/(?:documents\/document-engine|resume-replica)\.ts$/,
             },
+            { name: 'common', test: new RegExp(`/(?:${commonModules.join('|')})\\.[jt]s$`) },
           ],
         },
         // The preloads go by this name: whichever chunk carries CodeMirror's view is the editor.

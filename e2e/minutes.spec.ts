@@ -31,7 +31,7 @@ for (const way of ['mouse', 'touch', 'keyboard'] as const)
     await insert('Heading');
     await type('Minutes\nJobs');
     if (way === 'mouse') await editor.getByText('Jobs').dblclick({ position: { x: 9, y: 9 } });
-    await choose('Text style', 'Subheading');
+    await choose(`Text style: ${way === 'touch' ? 'Aa' : 'Text'}`, 'Subheading');
     await keyboard.press('End');
     await type('\n');
     await insert('Checklist');

@@ -51,8 +51,8 @@ export function barButtons(view: EditorView, isDocked: boolean): TemplateResult[
     >
       ${face}
     </button>`;
-  const menu = (source: typeof rowMenu, face: Face = `${source.name} ▾`) =>
-    button(withKey(source.name, 'Alt+F10'), face, () => toggleMenu(view, source));
+  const menu = (source: typeof rowMenu, face: Face = `${source.name} ▾`, name = source.name) =>
+    button(withKey(name, 'Alt+F10'), face, () => toggleMenu(view, source));
   const emphasis = (kind: Emphasis, name: string, keys: string) =>
     button(withKey(name, keys), icons[kind], emphasize(kind), isEmphasized(state, main, kind));
   const list = (style: LineStyle, face: Face) => {
@@ -61,11 +61,14 @@ export function barButtons(view: EditorView, isDocked: boolean): TemplateResult[
   };
   const isCell = caretCell(state) !== undefined;
   if (main.empty && !isDocked && !isCell) return [button('Edit link', 'Edit link', askForLink)];
+  const style = isDocked ? 'Aa' : lineStyleOf(state);
   const comment = main.empty ? undefined : state.facet(commentCommand);
   return [
     isDocked ? button('Undo', icons.undo, () => revert(view, 'historyUndo')) : [],
     isDocked && !isCell && main.empty ? menu(insertMenu, icons.insert) : [],
-    isCell ? [menu(rowMenu), menu(columnMenu)] : menu(styleMenu, isDocked ? 'Aa' : `${lineStyleOf(state)} ▾`),
+    isCell
+      ? [menu(rowMenu), menu(columnMenu)]
+      : menu(styleMenu, isDocked ? style : `${style} ▾`, `${styleMenu.name}: ${style}`),
     emphasis('bold', 'Bold', '$mod+B'),
     emphasis('italic', 'Italic', '$mod+I'),
     button('Link', icons.link, askForLink, linkAt(view) !== undefined),

@@ -90,9 +90,9 @@ test('a browser profile opens with its text, comment, cards, ballot and confirme
       return page.getByRole('main');
     };
     await expect((await open('Who brings what')).getByRole('button', { name: 'Two lanterns' })).toBeVisible();
-    await expect((await open('Which harbour?')).getByRole('button', { pressed: true })).toContainText(
-      'North',
-    );
+    await expect(
+      (await open('Which harbour?')).getByRole('button', { pressed: true, name: /vote/ }),
+    ).toContainText('North');
     const booked = (await open('Boat and cabins'))
       .getByRole('listitem')
       .filter({ hasText: 'Dinghy on Friday' });

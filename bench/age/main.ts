@@ -79,7 +79,7 @@ try {
     const changes = keysOf(trace, Math.ceil(keys / writers));
     const plan = { changes, writers, runs, isCompacted: isLong || values.compacted, hasMailbox: !isLong };
     const text = await measurePeerloom(peerloom, plan, noteFor(subject));
-    // y-webrtc sends a document as one message, and Chromium's data channels take no longer one.
+    // y-webrtc sends a document as one message, and Chromium's data channels limit its size.
     if (isLong || writers > 1 || values.alone) continue;
     await measureYjs(yWebrtc, plan, text, noteFor(subject, 'y-webrtc'));
     const pasted = {

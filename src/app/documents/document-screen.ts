@@ -87,7 +87,7 @@ export abstract class DocumentScreen extends LitElement implements DocumentEleme
   get #editKey(): string {
     return `peerloom/edit/${this.session.spaceId}/${this.documentId}`;
   }
-  /** Whoever has added something, is about to, or left Edit on. */
+  /** A user who has added something, is about to, or left Edit on. */
   #isOrganiser(): boolean {
     const { replica, deviceId } = this.session;
     if (replica === undefined || this.items.agreed === undefined || draftOf(`${this.documentId}/new`) !== '')

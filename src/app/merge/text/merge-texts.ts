@@ -40,7 +40,7 @@ function repairUndoneBoxes(chars: readonly Char[], repair: Repair): void {
 function examineUnit(chars: readonly Char[], isCell: boolean, repair: Repair): Replacement[] {
   const last = editsOf(matchesIn(chars, markup).flat()).at(-1);
   const rounds = roundsOf(editsOf(chars));
-  // Whoever changes marks after seeing the merge has left them as they should be.
+  // Marks edited after the merge was seen are deliberate.
   const round =
     rounds.find(one => last && one.includes(last)) ??
     rounds.find(one => one.every(({ order }) => order > (last?.order ?? -1)));

@@ -256,7 +256,7 @@ test('a card takes a file, and a reader fetches it but never counts; removing a 
   await has(ana, minutes.name);
   await slowDown(bo, 20_000);
   await attach(bo, sample('Only.bin', 5 * MB));
-  await expect(boxOf(ana, 'Only.bin')).toContainText('only on Bo');
+  await expect(boxOf(ana, 'Only.bin')).toContainText('Only on Bo so far');
   await askToRemove(ana, 'Bo');
   await expect(ana.page.getByRole('dialog')).toContainText(
     'Only devices that you leave out have “Only.bin”.',
@@ -330,7 +330,7 @@ test('Import attaches what it cannot read, Export includes it, and a backup hold
   );
   await bo.loaded();
   const files = await openFiles(bo);
-  await expect(boxOf(bo, lease.name)).toContainText('(away)');
+  await expect(boxOf(bo, lease.name)).toContainText('Available when another device is online');
   // The same content has the same id, so adding it again heals the old link.
   await choose(bo, () => files.getByRole('button', { name: 'Add files…' }).click(), [lease]);
   await has(bo, lease.name);

@@ -44,8 +44,10 @@ test('the leader is killed in the middle of a booking: one owner, and asking aga
   const all = await bookers(browser, server.url, five, { voters: 3, slots });
   let up = [...all];
   for (const [round, slot] of slots.slice(0, 2).entries()) {
-    // The voter that was killed before has been replaced.
-    await expect.poll(async () => (await up[0]?.group())?.reachable).toBe(3);
+    // The voter that was killed before has been replaced. During joint consensus it still counts, and
+    // a second loss would leave the earlier voters without a majority.
+    for (const one of up)
+      await expect.poll(() => one.group()).toMatchObject({ reachable: 3, isChanging: false });
     const leader = await leaderOf(up);
     up = up.filter(one => one !== leader);
     const [one, two] = up.slice(round) as [Booker, Booker];

@@ -81,3 +81,8 @@ export class Device {
     rmSync(this.#folder, { recursive: true, force: true, maxRetries: 5 });
   }
 }
+
+export async function withDevice<Result>(use: (device: Device) => Promise<Result>): Promise<Result> {
+  const device = await Device.launch();
+  return use(device).finally(() => device.close());
+}

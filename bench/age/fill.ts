@@ -1,13 +1,12 @@
 /** Gives an open page of the app a generated history. */
 import type { Page } from 'playwright';
 import { spaceKeysOf } from '../../src/base/space-keys.ts';
-import type { TextChange } from '../../src/crdt/text/messages.ts';
 import { invitationOf } from '../../src/space/link.ts';
 import type { SpaceSession } from '../../src/app/session/space-session.ts';
 import type { SpaceRuntime } from '../../src/space/runtime/space-runtime.ts';
 import { nobleCrypto } from '../../src/sync/crypto.ts';
 import { signaturesKeyOf } from '../../src/sync/packs/key.ts';
-import { generate } from './history.ts';
+import { generate, type Keystroke } from './history.ts';
 
 export interface App {
   readonly peerloom: { readonly session: SpaceSession & { readonly runtime: SpaceRuntime } };
@@ -18,7 +17,7 @@ const base64 = (bytes: Uint8Array): string => Buffer.from(bytes).toString('base6
 /** Without `signsAll` the space must be compacted afterwards. Returns the text of the first page. */
 export async function fill(
   page: Page,
-  changes: readonly TextChange[],
+  changes: readonly Keystroke[],
   writers = 1,
   signsAll = true,
 ): Promise<string> {

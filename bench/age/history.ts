@@ -12,6 +12,7 @@ import { packBatchesMax } from '../../src/base/limits.ts';
 import type { Crypto } from '../../src/base/ports.ts';
 import { SeededRandom } from '../../src/base/random.ts';
 import type { SpaceKeys } from '../../src/base/space-keys.ts';
+import type { Document } from '../../src/crdt/document/document.ts';
 import type { TextChange } from '../../src/crdt/text/messages.ts';
 import { documentEngine } from '../../src/replica/documents/document-engine.ts';
 import { Documents } from '../../src/replica/documents/documents.ts';
@@ -88,6 +89,9 @@ class Typist {
   }
 }
 
+/** A change of a page, or a transaction on the document of this name. */
+export type Keystroke = TextChange | { readonly name: string; readonly edit: (document: Document) => void };
+
 export interface Generated {
   readonly packs: readonly { readonly pack: Pack; readonly signatures: Uint8Array }[];
   /** Of the first page. */
@@ -100,7 +104,7 @@ export interface Generated {
  */
 export function generate(
   keys: SpaceKeys,
-  changes: readonly TextChange[],
+  changes: readonly Keystroke[],
   writers = 1,
   signsAll = true,
 ): Generated {
@@ -133,7 +137,9 @@ export function generate(
     const seen = typists.map(({ last }) => (last as Batch).id);
     wallMs += 60 + random.below(256);
     for (const [at, typist] of typists.entries()) {
-      if (at === 0) typist.documents.edit(page, [change], wallMs);
+      if ('edit' in change)
+        typist.documents.transact(namedDocumentIdOf(crypto, keys.spaceId, change.name), change.edit);
+      else if (at === 0) typist.documents.edit(page, [change], wallMs);
       else
         typist.documents.edit(other[at] as DocumentId, [changes[n % keysPerDocument] as TextChange], wallMs);
       while (typist.documents.hasPending)

@@ -2,7 +2,7 @@
 import { setTimeout as wait } from 'node:timers/promises';
 import type { TextChange } from '../../src/crdt/text/messages.ts';
 import type { Contestant } from '../typing/contestant.ts';
-import { Device } from './device.ts';
+import { withDevice, type Device } from './device.ts';
 import { checkpointed, fill } from './fill.ts';
 
 export type Note = (measure: string, value: number) => void;
@@ -19,11 +19,6 @@ export interface Plan {
 const isVerified = "globalThis.peerloom?.session.status().verification.type === 'verified'";
 /** Background work that follows opening or compacting is over by then. */
 const settleMs = 4000;
-
-async function withDevice<Result>(use: (device: Device) => Promise<Result>): Promise<Result> {
-  const device = await Device.launch();
-  return use(device).finally(() => device.close());
-}
 
 async function arrive(guest: Device, link: string, text: string, hasAll = 'true'): Promise<number> {
   await guest.open(link);

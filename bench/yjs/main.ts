@@ -1,76 +1,154 @@
 /**
- * Bytes and opening time of a `Y.Doc` in a space, in Node. Each update is on the disk before the
- * next is typed, as with a person, so each has a signed batch of its own.
+ * Bytes and opening time of a `Y.Doc` in a space, beside y-indexeddb, in Chromium. Each update has a
+ * signed batch of its own, as when a person types.
  */
-import { mkdtempSync, readdirSync, rmSync, statSync } from 'node:fs';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
-import type * as Y from 'yjs';
-import { openSpace } from '../../src/space/node.ts';
-import { PeerloomProvider } from '../../src/space/yjs.ts';
-
-// The provider's copy of Yjs. The bare name would find the one in bench/node_modules, and two do not mix.
-const yjsUrl = new URL('../../node_modules/yjs/dist/yjs.mjs', import.meta.url);
-const { Doc, encodeStateAsUpdate } = (await import(yjsUrl.href)) as typeof Y;
+import { build, preview, type InlineConfig } from 'vite';
+import { applyUpdate, Doc, encodeStateAsUpdate } from 'yjs';
+import { Writer } from '../../src/base/codec.ts';
+import { Device } from '../age/device.ts';
+import { fill } from '../age/fill.ts';
+import type { Keystroke } from '../age/history.ts';
+import {
+  conclude,
+  median,
+  ROOT,
+  rowOf,
+  warnWhenBusy,
+  wholeOption,
+  type Row,
+  type Target,
+} from '../report.ts';
+import { freePort } from '../server.ts';
 
 const { values } = parseArgs({
   options: {
     keys: { type: 'string', default: '100000' },
     'per-update': { type: 'string', default: '1,10' },
-    json: { type: 'boolean' },
+    runs: { type: 'string', default: '5' },
+    json: { type: 'boolean', default: false },
   },
 });
-const keys = Number(values.keys);
-
-const bytesIn = (folder: string): number =>
-  readdirSync(folder, { recursive: true, encoding: 'utf8' })
-    .map(name => statSync(join(folder, name)))
-    .reduce((sum, file) => sum + (file.isFile() ? file.size : 0), 0);
+const [keys, runs] = [wholeOption('keys', values.keys), wholeOption('runs', values.runs)];
+/** Both sides merge their updates at 500, so on average half as many are left. */
+const unmerged = 250;
 
 /** Every tenth key is a backspace, and the caret jumps every 200 keys. */
-async function type(folder: string, perUpdate: number) {
-  const space = await openSpace({ folder });
-  const doc = new Doc();
-  const provider = new PeerloomProvider('room', doc, { space, batchMs: 3_600_000 });
+function type(perUpdate: number): { updates: Uint8Array[]; typed: string } {
+  const [doc, updates] = [new Doc(), [] as Uint8Array[]];
   const text = doc.getText();
-  for (let [key, at] = [1, 0]; key <= keys; key++) {
-    if (key % 200 === 1) at = (key * 7919) % (text.length + 1);
-    if (key % 10 === 0) text.delete(--at, 1);
-    else text.insert(at++, String.fromCharCode(97 + ((key * key) % 26)));
-    if (key % perUpdate !== 0) continue;
-    provider.flush();
-    await space.token();
-  }
-  const { link } = space;
-  await space.close();
-  return { link, typed: text.toJSON(), yjsBytes: encodeStateAsUpdate(doc).length };
+  doc.on('update', update => updates.push(update));
+  let at = 0;
+  for (let first = 1; first <= keys; first += perUpdate)
+    doc.transact(() => {
+      for (let key = first; key < first + perUpdate && key <= keys; key++) {
+        if (key % 200 === 1) at = (key * 7919) % (text.length + 1);
+        if (key % 10 === 0) text.delete(--at, 1);
+        else text.insert(at++, String.fromCharCode(97 + ((key * key) % 26)));
+      }
+    });
+  return { updates, typed: text.toJSON() };
 }
 
-async function measure(folder: string, perUpdate: number) {
-  const { link, typed, yjsBytes } = await type(folder, perUpdate);
-  const [times, cpuTimes]: [number[], number[]] = [[], []];
-  for (let run = 0; run < 3; run++) {
-    const [startMs, startCpu] = [performance.now(), process.cpuUsage()];
-    const space = await openSpace({ folder, link });
-    const { doc } = new PeerloomProvider('room', new Doc(), { space });
-    if (doc.getText().toJSON() !== typed) throw new Error('the reopened text differs');
-    times.push(Math.round(performance.now() - startMs));
-    const { user, system } = process.cpuUsage(startCpu);
-    cpuTimes.push(Math.round((user + system) / 1000));
-    await space.close();
-  }
-  const [openMs, openCpuMs] = [times, cpuTimes].map(runs => runs.sort((a, b) => a - b)[1]);
-  return { keys, perUpdate, yjsBytes, diskBytes: bytesIn(folder), openMs, openCpuMs };
+/** What the provider stores for an update (docs/protocols/transient.md). */
+function keystrokeOf(update: Uint8Array, time: number): Keystroke {
+  const entry = new Writer()
+    .varUint(2 * time)
+    .bytes(update)
+    .finish();
+  return { name: 'yjs/room', edit: ({ root }) => root.map('updates').list('first-writer').push(entry) };
 }
 
-for (const perUpdate of values['per-update'].split(',').map(Number)) {
-  const folder = mkdtempSync(join(tmpdir(), 'peerloom-yjs-'));
+function stateOf(updates: readonly Uint8Array[]): Uint8Array {
+  const doc = new Doc();
+  doc.transact(() => updates.forEach(update => applyUpdate(doc, update)));
+  return encodeStateAsUpdate(doc);
+}
+
+/** Opens the document, applies `updates` and closes it. */
+async function visit(device: Device, url: string, updates: readonly Uint8Array[] = []) {
+  await device.open(url);
+  await device.when('globalThis.opened');
+  for (const update of updates)
+    await device.page.evaluate(`opened.apply('${Buffer.from(update).toString('base64')}')`);
+  return device.page.evaluate<[text: string, ms: number]>(
+    'opened.close().then(() => [opened.text, opened.ms])',
+  );
+}
+
+async function measure(url: string, perUpdate: number): Promise<{ rows: Row[]; target: Target }> {
+  const subject = `${keys} keys, ${perUpdate} an update`;
+  const { updates, typed } = type(perUpdate);
+  const [old, recent] = [updates.slice(0, -unmerged), updates.slice(-unmerged)];
+  const sideOf = async (library: string, text: string) => ({
+    library,
+    text,
+    url: `${url}?${library}`,
+    device: await Device.launch(),
+    times: [] as number[],
+  });
+  const sides = await Promise.all([
+    sideOf('peerloom', typed),
+    sideOf('empty-space', ''),
+    sideOf('y-indexeddb', typed),
+  ]);
+  const [full, empty, theirs] = sides;
   try {
-    const result = await measure(folder, perUpdate);
-    if (values.json === true) console.log(JSON.stringify(result));
-    else console.table([result]);
+    await full.device.open(full.url);
+    await fill(full.device.page, old.map(keystrokeOf));
+    await full.device.page.evaluate('opened.close()');
+    await visit(full.device, full.url, recent);
+    await visit(empty.device, empty.url);
+    await visit(theirs.device, theirs.url, [stateOf(old), ...recent]);
+    for (let run = 0; run < runs; run++)
+      for (const side of sides) {
+        const [text, ms] = await visit(side.device, side.url);
+        if (text !== side.text) throw new Error(`${side.library} reopens another text`);
+        side.times.push(ms);
+      }
+    const rows: Row[] = [];
+    for (const { library, device, times } of sides)
+      rows.push(
+        rowOf({ subject, library, measure: 'opening', unit: 'ms' }, times, undefined),
+        rowOf({ subject, library, measure: 'on disk', unit: 'bytes' }, [await device.diskBytes()], undefined),
+      );
+    const value = (median(full.times) - median(empty.times)) / median(theirs.times);
+    return {
+      rows,
+      target: { name: `added to opening ÷ y-indexeddb, ${subject}`, value, limit: 3, holds: value <= 3 },
+    };
   } finally {
-    rmSync(folder, { recursive: true });
+    await Promise.all(sides.map(({ device }) => device.close()));
   }
 }
+
+warnWhenBusy();
+const port = await freePort();
+const config: InlineConfig = {
+  configFile: false,
+  logLevel: 'error',
+  root: join(ROOT, 'bench', 'yjs', 'pages'),
+  // Two copies of Yjs do not mix.
+  resolve: { dedupe: ['yjs'] },
+  worker: { format: 'es' },
+  build: {
+    target: 'es2022',
+    outDir: join(ROOT, 'bench', 'node_modules', '.cache', 'yjs'),
+    emptyOutDir: true,
+  },
+  preview: { host: '127.0.0.1', port, strictPort: true, headers: { 'Cache-Control': 'max-age=3600' } },
+};
+await build(config);
+const pages = await preview(config);
+const results = [];
+try {
+  for (const perUpdate of values['per-update'].split(','))
+    results.push(await measure(`http://127.0.0.1:${port}/`, wholeOption('per-update', perUpdate)));
+} finally {
+  await pages.close();
+}
+conclude(
+  { suite: 'yjs', rows: results.flatMap(({ rows }) => rows), targets: results.map(({ target }) => target) },
+  values.json,
+);

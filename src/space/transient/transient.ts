@@ -105,8 +105,8 @@ export class Transient {
   readonly #following = new Throttle(forwardedGapMs, () => this.#followMembers());
   /** The last states of the members that forward theirs. */
   readonly #forwarded = new Map<ReplicaId, { readonly session: string; states: States }>();
-  /** When our states are forwarded next, and for whom they were last. Undefined until we have one. */
-  #repeat: { audience: string; atMs: number; pauseMs: number } | undefined;
+  /** When our states are forwarded next, and which sessions were present last time. Undefined until we have one. */
+  #repeat: { reached: Set<string | undefined>; atMs: number; pauseMs: number } | undefined;
   readonly #optional = new Map<string, Uint8Array>();
   #own = new Map<string, Uint8Array>();
   #isClosed = false;
@@ -157,7 +157,7 @@ export class Transient {
     if (value !== undefined && isOptional) this.#optional.set(topic, encodeValue(value));
     else this.#optional.delete(topic);
     if (this.#isClosed) return;
-    this.#repeat = { audience: '', atMs: 0, pauseMs: 0 };
+    this.#repeat = { reached: new Set(), atMs: 0, pauseMs: 0 };
     this.#following.request();
     for (const neighbour of this.#neighbours.values()) neighbour.due ??= 'states';
     this.#sending.request();
@@ -250,21 +250,26 @@ export class Transient {
   }
 
   #followMembers(): void {
+    const { overlay } = this.#host;
     for (const [id, { session }] of this.#forwarded) {
-      if (this.#host.overlay.memberOf(id)?.session === session) continue;
+      if (overlay.memberOf(id)?.session === session) continue;
       this.#forwarded.delete(id);
       this.#telling.request();
     }
     const [repeat, nowMs] = [this.#repeat, performance.now()];
-    const audience = String(this.#distant().map(({ session }) => session));
-    if (repeat === undefined || (audience === repeat.audience && nowMs < repeat.atMs)) return;
-    const pauseMs =
-      audience === repeat.audience ? Math.min(repeatMs.most, 2 * repeat.pauseMs) : repeatMs.first;
-    this.#repeat = { audience, pauseMs, atMs: nowMs + pauseMs };
-    if (audience !== '')
-      this.#forward(forwarding =>
-        forwarding.send(encodePacket({ type: 'states', states: this.#sentStates() }), []),
-      );
+    if (repeat === undefined) return;
+    // A flood reaches neighbours too. Flooding again whenever a link changes would overload a busy
+    // space, whose links then change more often.
+    const present = new Set([...overlay.presentIds()].map(id => overlay.memberOf(id)?.session));
+    for (const session of repeat.reached) if (!present.has(session)) repeat.reached.delete(session);
+    const distant = this.#distant();
+    const hasNewcomer = distant.some(({ session }) => !repeat.reached.has(session));
+    if (distant.length === 0 || (!hasNewcomer && nowMs < repeat.atMs)) return;
+    const pauseMs = hasNewcomer ? repeatMs.first : Math.min(repeatMs.most, 2 * repeat.pauseMs);
+    this.#repeat = { reached: present, pauseMs, atMs: nowMs + pauseMs };
+    this.#forward(forwarding =>
+      forwarding.send(encodePacket({ type: 'states', states: this.#sentStates() }), []),
+    );
   }
 
   #sentStates(): Map<string, Uint8Array> {

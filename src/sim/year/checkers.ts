@@ -59,11 +59,29 @@ export class Checkers {
     return wordsOf(guest);
   }
 
+  /** The mailbox has just refused an upload. A guest who lacks some of `saved` must be able to tell. */
+  async #overflowShows(link: string, saved: readonly string[]): Promise<void> {
+    const guest = Object.assign(new VirtualDevice(this.#world, 'Guest', link), { isProbe: true });
+    const { isIncomplete, isFetched } = await new MailboxService(await guest.open(), {
+      isUnattended: true,
+    }).sync();
+    await guest.runtime.stop();
+    this.#count('overflowChecks');
+    const lacked = saved.find(word => !wordsOf(guest).includes(word));
+    must(
+      lacked === undefined || isIncomplete || !isFetched,
+      'a full mailbox does not look complete',
+      () => `a guest lacks ${String(lacked)}`,
+    );
+  }
+
   /** Share was opened, and its exchange has just ended. `saved`: the member's words before that. */
   async canClose(member: Member, link: string, saved: readonly string[]): Promise<void> {
     const [{ name, mailbox, runtime }, uploads, words] = [member, this.#uploadsTo(member), wordsOf(member)];
-    if (mailbox.status.failure === 'mailbox-full' && uploads.members.has(member))
+    if (mailbox.status.failure === 'mailbox-full' && uploads.members.has(member)) {
       for (const word of saved) uploads.refused.add(word);
+      await this.#overflowShows(link, saved);
+    }
     if (!member.promises.canClose) return;
     if (runtime.locks.state.role === 'writer') uploads.members.add(member);
     this.#count('canCloseChecks');

@@ -1,10 +1,12 @@
 /** Packs in real tabs: on one database, on links, and beside a version without them. */
 import { join } from 'node:path';
+import { fill } from '../bench/age/fill.ts';
 import { createSignalingServer } from '../signaling-server/server.ts';
 import { freePort } from './server.ts';
 import { expect, test } from './test.ts';
 import { Writer } from './writer.ts';
 
+const distDir = join(import.meta.dirname, 'released', 'c81ba9bf', 'app');
 const text = 'word '.repeat(230);
 
 /** One batch a key. */
@@ -28,7 +30,6 @@ test('a tab of c81ba9bf gets all of a packed space from a guest, and is told onc
   const [port, earlierPort] = [await freePort(), await freePort()];
   const [url, earlierUrl] = [`http://localhost:${String(port)}`, `http://localhost:${String(earlierPort)}`];
   await startServer(['--origin', url, '--origin', earlierUrl], port);
-  const distDir = join(import.meta.dirname, 'released', 'c81ba9bf', 'app');
   const app = await createSignalingServer({ distDir, port: earlierPort, also: [url.replace('http', 'ws')] });
   const soon = { timeout: 60_000 };
   try {
@@ -74,4 +75,75 @@ test('a tab of c81ba9bf gets all of a packed space from a guest, and is told onc
   } finally {
     await app.close();
   }
+});
+
+test(
+  'a profile of c81ba9bf is packed, and its tab that is still open asks to be reloaded',
+  { tag: '@slow' },
+  async ({ browser, startServer }) => {
+    const port = await freePort();
+    const url = `http://localhost:${String(port)}`;
+    const profile = await browser.newContext({ serviceWorkers: 'block' });
+    const app = await createSignalingServer({ distDir, port });
+    const before = await Writer.open(profile, url);
+    await before.page.evaluate(`(async () => {
+    const { session } = peerloom;
+    for (const [at, insert] of [...'${text}'].entries()) {
+      session.page.edit([{ from: at, to: at, insert }]);
+      while (session.status().keeping.type !== 'kept') await new Promise(done => setTimeout(done));
+    }
+  })()`);
+    await app.close();
+    await startServer([], port);
+    const now = await Writer.open(profile, url);
+    await now.shows(text);
+    await expect.poll(() => history(now, 'log.directory.packs.size')).toBeGreaterThan(0);
+    await before.append('!');
+    await expect(before.page.getByText('A newer version of Peerloom is open in another tab')).toBeVisible();
+    await now.page.reload();
+    await now.shows(text);
+  },
+);
+
+test('a founder compacts in Settings, and guests get a long history without anybody reading it back', async ({
+  browser,
+  startServer,
+}, info) => {
+  test.slow();
+  const { url } = await startServer(['--mailboxes', info.outputPath('mailboxes')]);
+  const ana = await Writer.open(await browser.newContext(), url);
+  const keys = Array.from('one line of many\n'.repeat(1900), (insert, at) => ({ from: at, to: at, insert }));
+  const typed = await fill(ana.page, keys, 1, false);
+  const link = await ana.page.evaluate<string>('peerloom.session.shareLink()');
+  await ana.page.evaluate("location.hash = '#/settings'");
+  await ana.page.getByRole('button', { name: 'Compact this space' }).click();
+  await expect(ana.page.getByText('Compacted. The other devices follow')).toBeVisible();
+
+  const holdsOnlyTheEnd = async ({ page }: Writer): Promise<void> => {
+    // The search for Review is the last thing that follows a meeting.
+    const searched = "localStorage['peerloom/searched/' + peerloom.session.spaceId]";
+    await expect
+      .poll(() =>
+        page.evaluate(`[...peerloom.session.replica.frontier].every(id => ${searched}?.includes(id))`),
+      )
+      .toBe(true);
+    expect(await page.evaluate('peerloom.session.replica.delivered.heldFrom')).toBeGreaterThan(
+      keys.length - 5000,
+    );
+  };
+  const bo = await Writer.open(await browser.newContext(), link);
+  await bo.shows(typed);
+  for (const one of [bo, ana]) await holdsOnlyTheEnd(one);
+  await bo.page.close();
+
+  await ana.page.evaluate('peerloom.session.loadMailbox().then(() => peerloom.session.mailbox.setOn(true))');
+  await expect.poll(() => ana.page.evaluate('peerloom.session.mailbox.status.isCurrent')).toBe(true);
+  await ana.page.close();
+  const cy = await Writer.open(await browser.newContext(), link);
+  await cy.shows(typed);
+  await cy.append('end');
+  await expect(cy.pill).toContainText('and in the mailbox');
+  expect(await cy.text()).toBe(`${typed}end`);
+  await holdsOnlyTheEnd(cy);
+  expect([ana, bo, cy].flatMap(({ errors }) => errors)).toEqual([]);
 });

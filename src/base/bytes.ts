@@ -12,10 +12,12 @@ export function toHex(bytes: Uint8Array): string {
 export function hexByte(hex: string, n: number): number {
   return (hexDigit(hex.charCodeAt(2 * n)) << 4) | hexDigit(hex.charCodeAt(2 * n + 1));
 }
-/** `0`–`9` are 0x30 and up, `a`–`f` 0x61 and up. */
+/** `0`–`9` are 0x30 and up, `a`–`f` 0x61 and up. A branch would be mispredicted on hashes. */
 function hexDigit(code: number): number {
-  return code < 0x3a ? code - 0x30 : code - 0x57;
+  return (code & 15) + 9 * (code >> 6);
 }
+
+const digitCode = (digit: number): number => digit + 0x30 + 39 * ((digit + 6) >> 4);
 
 /** `hex` must have an even number of lower-case digits; callers check input from outside first. */
 export function fromHex(hex: string): Uint8Array<ArrayBuffer> {
@@ -25,6 +27,8 @@ export function fromHex(hex: string): Uint8Array<ArrayBuffer> {
 }
 
 const seenHex = new Array<string>(4096).fill('');
+/** Their bytes, 32 for each. Comparing these is several times faster than reading a string. */
+const seenBytes = new Uint8Array(32 * seenHex.length);
 
 /**
  * `length` bytes from `at` on, as `toHex` gives them. This is for ids, which occur again and again.
@@ -32,18 +36,20 @@ const seenHex = new Array<string>(4096).fill('');
  * need not hash it again.
  */
 export function idAt(bytes: Uint8Array, at: number, length: number): string {
+  if (length > 32) return toHex(bytes.subarray(at, at + length));
   const slot = (((bytes[at] ?? 0) << 8) | (bytes[at + 1] ?? 0)) & (seenHex.length - 1);
   const seen = seenHex[slot] ?? '';
   if (seen.length === 2 * length) {
     let n = 0;
-    while (n < length && hexByte(seen, n) === bytes[at + n]) n++;
+    while (n < length && seenBytes[32 * slot + n] === bytes[at + n]) n++;
     if (n === length) return seen;
   }
   // In one piece: a string that was joined from 32 is slow to read and to hash.
   const codes = new Array<number>(2 * length);
-  for (let n = 0; n < codes.length; n++) {
-    const digit = ((bytes[at + (n >> 1)] ?? 0) >> (n & 1 ? 0 : 4)) & 15;
-    codes[n] = digit + (digit < 10 ? 0x30 : 0x57);
+  for (let n = 0; n < length; n++) {
+    const byte = (seenBytes[32 * slot + n] = bytes[at + n] ?? 0);
+    codes[2 * n] = digitCode(byte >> 4);
+    codes[2 * n + 1] = digitCode(byte & 15);
   }
   return (seenHex[slot] = String.fromCharCode(...codes));
 }

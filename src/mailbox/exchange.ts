@@ -312,7 +312,7 @@ export class Exchange {
     const find = (): { batches: Batch[]; isAll: boolean } => {
       const coverage = this.#coverageOf(runs);
       const batches: Batch[] = [];
-      for (const batch of delivered) if (batch && coverage.has(batch) === isIn) batches.push(batch);
+      for (const batch of this.#inMemory().values()) if (coverage.has(batch) === isIn) batches.push(batch);
       return {
         batches,
         isAll: batches.length === (isIn ? coverage.count : delivered.length - coverage.count),
@@ -360,7 +360,9 @@ export class Exchange {
   }
   #inMemory(): Map<BatchId, Batch> {
     const batches = new Map<BatchId, Batch>();
-    for (const batch of this.#log.delivered) if (batch !== undefined) batches.set(batch.id, batch);
+    const { delivered } = this.#log;
+    for (const batch of delivered.inMemory?.() ?? delivered)
+      if (batch !== undefined) batches.set(batch.id, batch);
     return batches;
   }
 }

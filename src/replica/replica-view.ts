@@ -232,8 +232,7 @@ export class ReplicaView {
    * covers only what is in memory, so ask `past` first.
    */
   *storedBeyond(clock: ReadonlyVectorClock): Iterable<Batch> {
-    for (const batch of this.#parts.log.delivered) {
-      if (batch === undefined) continue;
+    for (const batch of this.#parts.log.delivered.inMemory()) {
       // Each branch of a forked log has its own name in clocks.
       const name = this.#parts.log.nameOf(batch);
       const durable = batch.sequence < (this.#parts.writeQueue.durable.get(name) ?? 0);

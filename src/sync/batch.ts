@@ -45,7 +45,7 @@ export interface Batch extends BatchHeader {
   /** The whole batch as it travels and is stored, signature included. */
   readonly bytes: Uint8Array;
   /** The pack that it came in. Its signature may then be zero, and only the pack is stored. */
-  pack?: Pack;
+  pack?: Pack | undefined;
 }
 
 /** False for a batch from inside a pack whose signatures are not here. */
@@ -253,6 +253,7 @@ export function decodeBatch(crypto: Crypto, bytes: Uint8Array): Decoded<Batch> {
       body,
       signature: bytes.subarray(unsigned.length),
       bytes,
+      pack: undefined,
     };
   });
 }

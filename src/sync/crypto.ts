@@ -9,12 +9,16 @@ import { concatBytes, utf8 } from '../base/bytes.ts';
 import { Writer } from '../base/codec.ts';
 import type { Crypto } from '../base/ports.ts';
 
+/** Making a hasher costs as much as hashing a keystroke's batch, so one is reset and used again. */
+const [blank, hasher] = [sha256.create(), sha256.create()];
+const digestOf = (bytes: Uint8Array): Uint8Array => blank._cloneInto(hasher).update(bytes).digest();
+
 export const nobleCrypto: Crypto = {
-  sha256: bytes => sha256(bytes),
+  sha256: digestOf,
   hashParts: (label, parts) => {
     const writer = new Writer().varBytes(utf8(label));
     for (const part of parts) writer.varBytes(part);
-    return sha256(writer.finish());
+    return digestOf(writer.finish());
   },
   hmacSha256: (key, message) => hmac(sha256, key, concatBytes(message)),
 };

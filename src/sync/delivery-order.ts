@@ -15,6 +15,7 @@ export interface Deliveries extends Iterable<Batch | undefined> {
   /** As in `DeliveryOrder`. */
   readonly heldFrom?: number;
   at(place: number): Batch | undefined;
+  inMemory?(): readonly Batch[];
 }
 
 export class DeliveryOrder implements Deliveries {
@@ -41,6 +42,14 @@ export class DeliveryOrder implements Deliveries {
   }
   *[Symbol.iterator](): Iterator<Batch | undefined> {
     for (let place = 0; place < this.#length; place++) yield this.#batches.get(place);
+  }
+
+  /** In the order of delivery. Unlike iterating, this costs nothing for what is only on the disk. */
+  inMemory(): Batch[] {
+    return Array.from(
+      Uint32Array.from(this.#batches.keys()).sort(),
+      place => this.#batches.get(place) as Batch,
+    );
   }
 
   push(batch: Batch): void {
@@ -95,12 +104,13 @@ export class DeliveryOrder implements Deliveries {
    * The disk has the first `count` batches, so memory drops them. If a log has parted, everything
    * stays, because the names in it are read again.
    */
-  letGo(count: number): void {
+  letGo(count: number, stays?: (batch: Batch) => boolean): void {
     if (this.#branches.forked.size > 0) return;
     for (; this.#heldFrom < count; this.#heldFrom++) {
       const batch = this.#batches.get(this.#heldFrom);
       if (batch === undefined) continue;
       if (this.#heldFrom === this.#shelved.size) this.#shelved.add(batch);
+      if (stays?.(batch) === true) continue;
       this.#places.delete(batch.id);
       this.#batches.delete(this.#heldFrom);
     }

@@ -24,18 +24,22 @@ const beginsChange = (before: Moment | undefined, { replicaId, wallMs }: Moment)
 export const changesIn = (batches: readonly Moment[]): number =>
   batches.filter((batch, at) => beginsChange(batches[at - 1], batch)).length;
 
+/** The status is read many times a second, also while memory holds a whole long log. */
+const countedMax = 4096;
+
 /**
  * The status with its numbers of batches turned into changes. What a device lacks is taken to be the
- * end of the log; of that, batches that memory has dropped are not counted.
+ * end of the log; of that, at most `countedMax` batches are counted.
  */
 export function countedInChanges(
   status: SyncStatus,
   replica: Pick<Replica, 'delivered' | 'deviceOf' | 'deviceId'>,
 ): SyncStatus {
   const { delivered } = replica;
+  const from = Math.max(0, delivered.length - countedMax);
   const latest = (count: number, isOwn = false): number => {
     const batches: Moment[] = [];
-    for (let at = delivered.length - 1; at >= 0 && batches.length < count; at--) {
+    for (let at = delivered.length - 1; at >= from && batches.length < count; at--) {
       const batch = delivered.at(at);
       if (batch === undefined) break;
       if (!isOwn || replica.deviceOf(batch.replicaId) === replica.deviceId)

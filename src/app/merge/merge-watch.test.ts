@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { Line } from '../../replica/line.testing.ts';
 import { peer } from '../testing/plain-status.ts';
 import { MergeWatch } from './merge-watch.ts';
@@ -30,4 +30,14 @@ test('a stretch apart that begins right after a first meeting is noticed', () =>
     partedMs: 10_500,
     lanes: { mine: { length: 1 }, theirs: { length: 1 } },
   });
+});
+
+test('a tab that wrote nothing while it was alone reads no history when it meets somebody', () => {
+  const [{ replica }] = new Line(5).ends;
+  const [watch, past] = [new MergeWatch(replica), vi.spyOn(replica, 'past')];
+  const pill = { type: 'together', holding: 2, known: 2, keeping: false, signaling: 'connected' } as const;
+  watch.note({ pill: { type: 'offline', changes: 0 }, peers: [] }, 0, 0);
+  for (const atMs of [10_000, 12_000]) watch.note({ pill, peers: [] }, atMs, atMs);
+  expect(watch.isSettling).toBe(false);
+  expect(past).not.toHaveBeenCalled();
 });

@@ -30,6 +30,9 @@ export class MergeWatch {
   #back: { readonly sinceMs: number; readonly wallMs: number } | undefined;
   /** Since `#parted`, a peer has had exactly what this tab had. */
   #wasLevel = false;
+  #needsWholePast = false;
+  /** How much of the log has been looked at, and this tab's last edit in it. */
+  #own = { read: 0, place: -1 };
   #grown = { count: 0, atMs: 0 };
 
   constructor(replica: Pick<Replica, 'replicaId' | 'delivered' | 'past'>) {
@@ -44,6 +47,7 @@ export class MergeWatch {
   /** Call it whenever the status may have changed, and often while `isSettling`. True: there is a new merge. */
   note({ pill, peers }: Pick<SyncStatus, 'pill' | 'peers'>, nowMs: number, wallMs: number): boolean {
     const { delivered } = this.#replica;
+    if (this.#back === undefined) this.#findOwnEdit();
     if (pill.type === 'offline' || pill.type === 'alone') {
       // A short meeting ends the stretch before it too, if it brought all and there was nothing to merge.
       if (this.#wasLevel && this.#divergence() === undefined) this.#parted = undefined;
@@ -53,7 +57,7 @@ export class MergeWatch {
       return false;
     }
     if (pill.type !== 'together' || this.#parted === undefined) return false;
-    const { wallMs: partedMs } = this.#parted;
+    const { fork, wallMs: partedMs } = this.#parted;
     this.#wasLevel ||= peers.some(
       ({ state, ahead, behind }) => state === 'connected' && ahead + behind === 0,
     );
@@ -64,15 +68,28 @@ export class MergeWatch {
       nowMs - this.#grown.atMs >= quietForMs &&
       peers.every(({ state, ahead }) => state !== 'connected' || ahead === 0);
     if (backMs < backForMs || (!isSettled && backMs < settledAfterMs)) return false;
-    // The screens that hear of a merge compare the whole past.
-    if (this.#replica.past() !== 'here') return false;
     const joinedMs = this.#back.wallMs;
-    const lanes = this.#divergence();
+    // Most meetings merge nothing, and must not read a long history from the disk.
+    const mayMerge = joinedMs - partedMs >= apartMinMs && this.#own.place >= fork;
+    if (mayMerge && this.#replica.past(this.#needsWholePast ? 0 : fork) !== 'here') return false;
+    const lanes = mayMerge ? this.#divergence() : undefined;
+    // The screens that hear of a merge compare the whole past.
+    this.#needsWholePast = lanes !== undefined && this.#replica.past() !== 'here';
+    if (this.#needsWholePast) return false;
     this.#parted = this.#back = undefined;
     this.#wasLevel = false;
-    if (joinedMs - partedMs < apartMinMs || lanes === undefined) return false;
+    if (lanes === undefined) return false;
     this.merge = { lanes, partedMs, joinedMs };
     return true;
+  }
+
+  #findOwnEdit(): void {
+    const { delivered, replicaId } = this.#replica;
+    for (let place = Math.max(this.#own.read, delivered.heldFrom ?? 0); place < delivered.length; place++) {
+      const batch = delivered.at(place);
+      if (batch?.replicaId === replicaId && batch.body.type === 'operations') this.#own.place = place;
+    }
+    this.#own.read = delivered.length;
   }
 
   /** Undefined unless both sides have written since they parted. */

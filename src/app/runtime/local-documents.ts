@@ -88,6 +88,9 @@ export class LocalDocuments {
       get isPreview() {
         return shown() !== undefined;
       },
+      get isUnpacking() {
+        return driver.replica.delivered.at(-1)?.pack !== undefined && !driver.replica.isBatching;
+      },
       get isFirstCopy() {
         const { delivered } = driver.replica;
         return isNewcomer && (delivered.at(delivered.length - 1)?.stamp.wallMs ?? 0) < performance.timeOrigin;

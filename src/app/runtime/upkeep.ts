@@ -6,7 +6,7 @@ import type { BatchId, DocumentId, ReplicaId } from '../../base/ids.ts';
 import { personKeys } from '../../replica/group/person-keys.ts';
 import { personRecordsMax } from '../../replica/group/persons.ts';
 import { loggedEditsOf } from '../../replica/documents/concurrent-edits.ts';
-import { windowOf, type Checkpoint } from '../../replica/log/concurrent-batches.ts';
+import { heldBatches, windowOf, type Checkpoint } from '../../replica/log/concurrent-batches.ts';
 import { keepChoice, keptChoice } from '../../ui/kept-choice.ts';
 import { repairAfterMerge } from '../documents/repairs.ts';
 import { addToReview, closeEntry, readReview } from '../../workspace/model/review.ts';
@@ -24,6 +24,8 @@ import { readFurther } from '../../replica/history/read-further.ts';
 const quietMs = 500;
 /** … or at the latest this long after it grew. */
 const patienceMs = 10_000;
+/** While history arrives in packs, the search waits for a pause this long. */
+const packsQuietMs = 3000;
 
 type Session = SpaceSession & { readonly replica: Replica; readonly group: LocalGroup };
 
@@ -38,6 +40,8 @@ export class Upkeep {
   #length = 0;
   #grownMs = 0;
   #waitingSinceMs: number | undefined;
+  /** The search needs the log in memory from this place on. */
+  #readingFrom: number | undefined;
   #personsInputs = '';
 
   /** `changed`: called when `persons` may answer differently. */
@@ -61,6 +65,8 @@ export class Upkeep {
     const { length } = replica.delivered;
     if (isReader || length === this.#searchedLength) return;
     if (length !== this.#length) [this.#length, this.#grownMs] = [length, nowMs];
+    if (replica.delivered.at(-1)?.pack !== undefined && nowMs - this.#grownMs < packsQuietMs) return;
+    if (this.#readingFrom !== undefined && replica.past(this.#readingFrom) !== 'here') return;
     this.#waitingSinceMs ??= nowMs;
     const isQuiet =
       nowMs - this.#grownMs >= quietMs &&
@@ -68,7 +74,7 @@ export class Upkeep {
     if ((!isQuiet && nowMs - this.#waitingSinceMs < patienceMs) || !this.#search()) return;
     this.#searchedLength = length;
     this.#reviewLateEdits().catch(console.error);
-    this.#waitingSinceMs = undefined;
+    this.#waitingSinceMs = this.#readingFrom = undefined;
   }
 
   /** False if older batches must be read from the disk first. */
@@ -76,12 +82,16 @@ export class Upkeep {
     const session = this.#session;
     const { replica, catalogue } = session;
     const now = { clock: new Map(replica.clock), frontier: [...replica.frontier] };
-    const window = windowOf(replica.delivered, now.clock, this.#searched);
+    const isFirst = this.#searched.clock.size === 0;
+    // A newcomer does not read old history from the disk: its authors' devices have searched it.
+    const window = isFirst
+      ? heldBatches(replica.delivered)
+      : windowOf(replica.delivered, now.clock, this.#searched);
     if (window === undefined) {
-      readFurther(replica);
+      this.#readingFrom = readFurther(replica);
       return false;
     }
-    if (!mergeTexts(session, window, this.#searched.clock.size === 0)) return false;
+    if (!mergeTexts(session, window, isFirst)) return false;
     const found = lossesIn(loggedEditsOf(window), {
       catalogueId: this.#catalogueId,
       document: documentId => replica.document(documentId),

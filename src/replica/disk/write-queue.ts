@@ -116,7 +116,8 @@ export class WriteQueue {
   }
   /** Own batches the disk has not confirmed. */
   get ownUnkept(): number {
-    return this.unkept.filter(batch => this.#log.isOwn(batch)).length;
+    const { isOwn } = this.#log;
+    return this.#inFlight.filter(({ own }) => own && isOwn(own)).length + this.#unkept.filter(isOwn).length;
   }
 
   /** Our own batch in the transaction that is answered next. A transaction has at most one. */
@@ -150,6 +151,11 @@ export class WriteQueue {
     else if (this.#log.coalesces === true)
       this.#burst = { firstMs: this.#burst?.firstMs ?? nowMs, lastMs: nowMs };
     else this.#schedule(nowMs + this.#gatherMs);
+  }
+  /** A pack is worth a transaction of its own, so it is due at once. */
+  addPacked(batch: Batch): void {
+    this.#unkept.push(batch);
+    this.#schedule(0);
   }
   settle(row: OutboxRow, nowMs: number): void {
     this.#unsettled = this.#unsettled.filter(again => !isSame(row, again));

@@ -39,6 +39,8 @@ export interface DiskSummary {
 
 export interface History {
   readonly summary: DiskSummary;
+  /** The stored batches that are no edits. They stay in memory. */
+  readonly records: readonly Batch[];
   readonly isCompacted: boolean;
   readonly mayCompact: boolean;
   readonly signatureBytes: number;

@@ -56,6 +56,12 @@ export function windowOf(
   return window.reverse();
 }
 
+/** The end of the log that is in memory. */
+export function heldBatches(delivered: Deliveries): readonly Batch[] {
+  const { heldFrom = 0, length } = delivered;
+  return Array.from({ length: length - heldFrom }, (_, n) => delivered.at(heldFrom + n) as Batch);
+}
+
 function newBatches(
   delivered: Deliveries,
   clock: Checkpoint['clock'],

@@ -22,6 +22,9 @@ import type { Output } from '../output.ts';
 import type { OwnLog } from './own-log.ts';
 import type { Arrival } from '../locks/gate.ts';
 
+/** A pack's thousands of batches would push everything else out of the trace, so only a sample goes in. */
+const isTraced = ({ pack, sequence }: Batch): boolean => pack === undefined || sequence % 256 === 0;
+
 export interface DeliveryContext {
   readonly config: ReplicaConfig;
   readonly output: Output;
@@ -72,7 +75,8 @@ export class Delivery {
   admit({ batch, from = this.#context.config.replicaId }: Arrival): void {
     const { log, output } = this.#context;
     const exchange = this.#context.peerNetwork()?.exchange;
-    output.trace({ type: 'batch-received', replicaId: batch.replicaId, sequence: batch.sequence, from });
+    if (isTraced(batch))
+      output.trace({ type: 'batch-received', replicaId: batch.replicaId, sequence: batch.sequence, from });
     const admission = log.admit(
       batch,
       delivered => this.#delivered(delivered),
@@ -100,9 +104,10 @@ export class Delivery {
     const { clock } = config;
     if (!stamps.observe(batch.stamp, clock.wallMs())) output.refusals.add('stamp in the future');
     this.#named(batch);
-    output.trace({ type: 'batch-delivered', replicaId: author, sequence });
+    if (isTraced(batch)) output.trace({ type: 'batch-delivered', replicaId: author, sequence });
     own.came(batch);
-    writeQueue.add(batch, clock.monotonicMs());
+    if (batch.pack === undefined) writeQueue.add(batch, clock.monotonicMs());
+    else writeQueue.addPacked(batch);
     // The rebuild applies all of them at once, later.
     if (this.#isOutdated) return;
     const caret = carets.of(author);

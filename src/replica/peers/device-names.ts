@@ -43,11 +43,22 @@ export class DeviceNames {
       [this.#replica, this.#read] = [replica, 0];
       this.countByLog.clear();
     }
-    for (const { delivered } = replica; this.#read < delivered.length; this.#read++) {
-      const batch = delivered.at(this.#read);
+    const take = (batch: Batch | undefined): void => {
       const deviceId = batch?.body.type === 'record' ? replica.deviceOf(batch.replicaId) : undefined;
       if (batch !== undefined && deviceId !== undefined) this.#note(deviceId, batch);
+    };
+    const {
+      history,
+      log: { delivered },
+    } = replica.inspect(parts => parts);
+    if (history !== undefined && this.#read < delivered.heldFrom) {
+      for (const record of history.records) {
+        const place = delivered.placeOf(record.id, record) ?? -1;
+        if (place >= this.#read && place < delivered.heldFrom) take(record);
+      }
+      this.#read = delivered.heldFrom;
     }
+    while (this.#read < delivered.length) take(delivered.at(this.#read++));
   }
 
   #note(deviceId: DeviceId, { body, replicaId, stamp: { wallMs } }: Batch): void {

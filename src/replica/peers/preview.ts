@@ -72,9 +72,10 @@ export class PreviewExchange {
     this.#context.sendData(link, { type: 'look', documentId: this.#wanted });
   }
 
-  /** The log has more than our own certificate. */
+  /** The log has more than our own certificate and name. */
   get #isBegun(): boolean {
-    return this.#context.log.delivered.length > 1;
+    const { delivered } = this.#context.log;
+    return delivered.length > (delivered.at(1)?.body.type === 'record' ? 2 : 1);
   }
 
   /** Until when the log waits for the words, if `lacked` of its batches are not here. */

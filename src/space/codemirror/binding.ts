@@ -3,7 +3,8 @@
  *
  * Positions are UTF-16 code units on both sides, and the editor must treat only `\n` as a line
  * break, so the two texts are equal unit for unit. Whatever a page sends is shown in the same
- * turn, except for what would cut a word that is being composed (held-changes.ts).
+ * turn, except for what would cut a word that is being composed (held-changes.ts), and for a long
+ * history while it arrives.
  */
 import {
   Annotation,
@@ -147,9 +148,20 @@ export function showHeld(page: BoundText, view: EditorView): void {
   if (held !== undefined) show(page, view, held.changes, held.author);
 }
 
+/** Drawing a page after each pack costs as much as unpacking it, so that waits for a pause this long. */
+const unpackedAfterMs = 200;
+
 /** Shows the edits and cursors of others, from the page. Returns a function that ends this. */
 export function showFrom(page: BoundText, view: EditorView): () => void {
-  const receive = (list: readonly TextChange[], author: Profile | undefined): void => {
+  let unpacking: ReturnType<typeof setTimeout> | undefined;
+  const receive = (
+    list: readonly TextChange[],
+    author: Profile | undefined,
+    isPack = page.isUnpacking,
+  ): void => {
+    const wasUnpacking = unpacking !== undefined;
+    clearTimeout(unpacking);
+    unpacking = undefined;
     // The view that replaces this one begins with everything that the page has.
     if (!view.state.facet(isBound)) return;
     const { doc } = view.state;
@@ -157,11 +169,16 @@ export function showFrom(page: BoundText, view: EditorView): () => void {
     const changes = composedChanges(list, before?.changes.newLength ?? doc.length);
     const composing = view.plugin(composition);
     const stretch = composing?.stretch;
-    if (before === undefined && stretch === undefined) {
-      show(page, view, changes, author);
+    const all = before?.changes.compose(changes) ?? changes;
+    if (isPack === true && !view.state.readOnly) {
+      show(page, view, view.state.changes(), undefined, { changes: all, author: undefined });
+      unpacking = setTimeout(() => receive([], author, false), unpackedAfterMs);
       return;
     }
-    const all = before?.changes.compose(changes) ?? changes;
+    if ((before === undefined || wasUnpacking) && stretch === undefined) {
+      show(page, view, all, author);
+      return;
+    }
     const [elsewhere, here] = splitAt(all, stretch ?? doc.lineAt(view.state.selection.main.head));
     const isOne = before === undefined || before.author?.colour === author?.colour;
     const held = here.empty ? undefined : { changes: here, author: isOne ? author : undefined };
@@ -177,9 +194,10 @@ export function showFrom(page: BoundText, view: EditorView): () => void {
     if (!cursorsChanged(view.state, cursors)) return;
     view.dispatch({ effects: setCursors.of(cursors), annotations: Transaction.remote.of(true) });
   };
-  const ends = [page.subscribe(receive), page.subscribeCursors(showCursors)];
+  const ends = [page.subscribe((list, author) => receive(list, author)), page.subscribeCursors(showCursors)];
   showCursors();
   return () => {
+    clearTimeout(unpacking);
     for (const end of ends) end();
   };
 }

@@ -19,6 +19,8 @@ export interface BoundText {
    * again.
    */
   readonly isPreview: boolean;
+  /** The latest changes came in a pack of old history, and more may follow at once. */
+  readonly isUnpacking?: boolean;
   /**
    * An edit that the editor already shows. Each change applies to the text after those before it.
    * `isApart`: undo takes it back alone, without what was typed just before or after it.

@@ -18,6 +18,8 @@ export interface SharedState {
   /** `longLogBatches`, or less in a simulation. */
   readonly unit: number;
   readonly isCompacted: boolean;
+  /** Drops stored batches that nobody needs in memory. */
+  trimMemory(): void;
 }
 
 export const linksOf = (parts: Parts): Link[] => [

@@ -1,5 +1,6 @@
 /** Checks the packs that peers and files bring, and hands their batches to the log (PACK1, PACK3). */
 import type { ReplicaId } from '../../base/ids.ts';
+import { packBatchesMax } from '../../base/limits.ts';
 import type { Batch } from '../../sync/batch.ts';
 import { certificateHolds } from '../../sync/certificate.ts';
 import { decodePack, encodePack, proofsIn, runsIn } from '../../sync/packs/pack.ts';
@@ -9,6 +10,8 @@ import type { TakenPack } from '../../sync/packs/items.ts';
 
 /** A certificate that came just before a pack may still be waiting for its own signature check. */
 const certificateWithinMs = 1000;
+/** A full disk only slows the intake. */
+const diskWithinMs = 200;
 
 /** Takes the oldest pack of the inbox. False if there is none. */
 export async function takeNextPack(context: Context): Promise<boolean> {
@@ -37,6 +40,10 @@ async function take(context: Context, bytes: Uint8Array, from: ReplicaId): Promi
   const { parts } = context.state;
   const { config, log, devices, admission, writeQueue, inbox } = parts;
   const { crypto, keys, gate } = config;
+  const { platform, driver } = context.runtime;
+  // Unpacking must not run ahead of the disk: memory would fill, and the page would get no turn.
+  await within(platform, diskWithinMs, driver, () => writeQueue.unkeptCount <= packBatchesMax);
+  context.state.trimMemory();
   const decoded = decodePack(crypto, bytes);
   if (!decoded.ok) return decoded.reason;
   const all = decoded.value;
@@ -51,7 +58,6 @@ async function take(context: Context, bytes: Uint8Array, from: ReplicaId): Promi
   const keyOf = ({ replicaId }: Batch) =>
     certified.get(replicaId) ?? devices.keyOf(replicaId) ?? gate?.keyOf(replicaId);
   const proofs = proofsIn(all);
-  const { platform, driver } = context.runtime;
   await within(platform, certificateWithinMs, driver, () => inbox.isIdle || proofs.every(keyOf));
   // A log without a certificate may be that of a removed device. The rest is good without it.
   const checked = proofs.filter(keyOf);

@@ -99,13 +99,10 @@ export class LongHistory implements History {
     const { packs, unsigned, damaged } = log.directory;
     const { nowMs } = context;
     if (nowMs - this.#wanted.atMs > recalledForMs) this.#wanted.from = Infinity;
-    // A snapshot of an earlier version is proven first, from batches that must stay where they are.
-    const isProven = (parts.loader.snapshotProof?.verification.type ?? 'verified') === 'verified';
-    const isPlain = isProven && !hasForks(parts);
+    const isPlain = this.#isPlain;
     const isCalm = nowMs - this.#busyMs >= backgroundAfterMs;
     const { delivered } = parts.log;
-    if (isPlain)
-      delivered.letGo(Math.min(summary.count, this.#keptFrom, delivered.heldFrom + 32 * this.unit));
+    this.trimMemory();
     if (isPlain && (isCalm || isClosing)) this.#checkpoint(nowMs, isClosing);
     if (isClosing || !isCalm) return;
 
@@ -124,6 +121,12 @@ export class LongHistory implements History {
       if (this.#inheritsCompaction) context.run('compacting', () => this.compact().then(() => false));
       else context.run('fetching signatures', () => signatures.fetchNext(), 500);
     }
+  }
+
+  /** A fork, or an earlier version's snapshot that is not yet proven, needs the batches where they are. */
+  get #isPlain(): boolean {
+    const { parts } = this;
+    return (parts.loader.snapshotProof?.verification.type ?? 'verified') === 'verified' && !hasForks(parts);
   }
 
   get #context(): Context {
@@ -176,6 +179,13 @@ export class LongHistory implements History {
 
   get #keptFrom(): number {
     return Math.max(0, Math.min(this.#wanted.from, this.parts.log.delivered.length - 4 * this.unit));
+  }
+
+  trimMemory(): void {
+    const { delivered } = this.parts.log;
+    const count = Math.min(this.summary.count, this.#keptFrom, delivered.heldFrom + 32 * this.unit);
+    // A guest's certificate comes before all history, which uploading it would otherwise read back.
+    if (this.#isPlain) delivered.letGo(count, ({ body, pack }) => body.type !== 'operations' && !pack);
   }
 
   past(from: number): Past {

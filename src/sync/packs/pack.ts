@@ -33,14 +33,12 @@ const noSignature = new Uint8Array(signatureBytes);
 /** The hash chains among `batches`, in the order of their first batches. */
 export function runsIn(batches: readonly Batch[]): [Batch, ...Batch[]][] {
   const runs: [Batch, ...Batch[]][] = [];
-  const byLast = new Map<BatchId | undefined, Batch[]>();
+  const byLog = new Map<ReplicaId, Batch[][]>();
   for (const batch of batches) {
-    const run = byLast.get(batch.previous);
-    if (run !== undefined && continues(run.at(-1) as Batch, batch)) {
-      byLast.delete(batch.previous);
-      byLast.set(batch.id, run);
-      run.push(batch);
-    } else byLast.set(batch.id, (runs[runs.length] = [batch]));
+    const ofLog = byLog.get(batch.replicaId) ?? [];
+    const run = ofLog.findLast(one => continues(one.at(-1) as Batch, batch));
+    if (run !== undefined) run.push(batch);
+    else byLog.set(batch.replicaId, [...ofLog, (runs[runs.length] = [batch])]);
   }
   return runs;
 }

@@ -19,7 +19,7 @@ import type { Batches } from '../../../replica/documents/text-ops.ts';
 
 type Session = SpaceSession & { readonly replica: Replica };
 
-/** A device's first search covers the whole log, whose older merges others have looked at. */
+/** A device's first search covers all that memory has, whose older merges others have looked at. */
 const firstBatchesMax = 500;
 
 /** Whatever may be a mark in some version. */

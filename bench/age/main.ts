@@ -77,7 +77,14 @@ try {
   for (const [keys, writers] of sizes.flatMap(size => teams.map(team => [size, team] as const))) {
     const [subject, isLong] = [subjectOf(keys, writers), keys > trace.patches];
     const changes = keysOf(trace, Math.ceil(keys / writers));
-    const plan = { changes, writers, runs, isCompacted: isLong || values.compacted, hasMailbox: !isLong };
+    // A guest of the longest history takes a minute, which varies little.
+    const plan = {
+      changes,
+      writers,
+      runs: isLong ? 1 : runs,
+      isCompacted: isLong || values.compacted,
+      hasMailbox: !isLong,
+    };
     const text = await measurePeerloom(peerloom, plan, noteFor(subject));
     // y-webrtc sends a document as one message, and Chromium's data channels limit its size.
     if (isLong || writers > 1 || values.alone) continue;

@@ -54,7 +54,9 @@ export async function findPlanted({ onPlant, ...range }) {
   const plain = await bundleSim();
   try {
     for (const plant of plantsOf(range.scenario)) {
-      results.push(await findPlant(plant, plain.script, range));
+      results.push(
+        await findPlant(plant, plain.script, { ...range, from: range.from || (plant.fromSeed ?? 0) }),
+      );
       onPlant(results.at(-1));
     }
   } finally {

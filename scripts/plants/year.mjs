@@ -5,19 +5,19 @@ const PROMISES = 'src/space/mailbox/promises.ts';
 const plant = (name, fromSeed, says, file, ...edits) => ({ name, area: 'year', fromSeed, says, file, edits });
 
 export const yearPlants = [
-  plant('handover-only-while-on', 0, 'no lock is left in a mailbox that was switched off', MAILBOX, [
+  plant('handover-only-while-on', 26, 'no lock is left in a mailbox that was switched off', MAILBOX, [
     'const earlier = locks.loaded?.earlierKeys() ?? [];',
     'const earlier = (this.#isOn && locks.loaded?.earlierKeys()) || [];',
   ]),
-  plant('handover-assumed', 97, 'links are said to have ended before the mailbox has the lock', PROMISES, [
+  plant('handover-assumed', 5, 'links are said to have ended before the mailbox has the lock', PROMISES, [
     '!isLockPending && !isLockRefused',
     'true',
   ]),
-  plant('overflow-unseen', 101, 'a full mailbox looks complete to the others', MAILBOX, [
+  plant('overflow-unseen', 536, 'a full mailbox looks complete to the others', MAILBOX, [
     'exchange?.isIncomplete === true ||',
     '',
   ]),
-  plant('key-without-lock', 22, 'a device whose log lacks its lock promises guests everything', MAILBOX, [
+  plant('key-without-lock', 309, 'a device whose log lacks its lock promises guests everything', MAILBOX, [
     ' || lacksLock',
     '',
   ]),
@@ -30,71 +30,71 @@ export const yearPlants = [
   ),
   plant(
     'removed-keeps-linking',
-    3,
+    0,
     'a device that knows of its removal still makes links',
     'src/space/locks/space-locks.ts',
     ['return this.#next.leftOut !== undefined;', 'return false;'],
   ),
-  plant('files-left-out', 0, 'a device may close although the mailbox lacks its files', PROMISES, [
+  plant('files-left-out', 1, 'a device may close although the mailbox lacks its files', PROMISES, [
     'status.filesLeftOut.length === 0',
     'true',
   ]),
-  plant('claims-never-age', 0, 'a lost device counts as a copy for good', 'src/blobs/policy.ts', [
+  plant('claims-never-age', 835, 'a lost device counts as a copy for good', 'src/blobs/policy.ts', [
     'claimDaysMax = 30',
     'claimDaysMax = 3000',
   ]),
   plant(
     'claims-not-withdrawn',
-    0,
+    32,
     'a device that removed the space still counts as a copy',
     'src/space/files/withdraw-claims.ts',
     ['if (device === undefined) return;', 'if (device !== null) return;'],
   ),
   plant(
     'later-epoch-ignored',
-    0,
+    4,
     'a decider goes on after it has fetched a later epoch',
     'src/space/services/decisions.ts',
     ['this.record.laterEpoch()', 'undefined'],
   ),
   plant(
     'three-voters',
-    0,
+    30,
     'one meeting of three ends booking through the mailbox',
     'src/space/services/bookings.ts',
     ['setMeetsRarely(this.usesMailbox)', 'setMeetsRarely(false)'],
   ),
   plant(
     'waits-for-removed',
-    0,
+    920,
     'bookings wait for a decider that was removed',
     'src/space/services/takeover.ts',
     ["? 'removed' :", '? undefined :'],
   ),
   plant(
     'no-lineage',
-    0,
+    12,
     'an absent member ignores the offer of somebody who joined later',
     'src/space/locks/lock-context.ts',
     ['bytes instanceof Uint8Array', 'false'],
   ),
   plant(
     'rival-root-readmits',
-    0,
+    9,
     'following another admin’s root lets a removed device back in',
     'src/space/locks/rivals.ts',
     ['writers?.has(key) === false', 'false'],
   ),
   plant(
     'pointer-not-renewed',
-    0,
+    7,
     'a recovery code keeps the link from before a lock',
     'src/space/recovery/codes.ts',
     ['under === this.#under && ', ''],
   ),
   plant(
     'code-outlives-removal',
-    0,
+    20,
     'a removed person’s recovery code gets the new key',
     'src/space/recovery/codes.ts',
     ['writers.has(device) === false', 'writers.size === 0'],

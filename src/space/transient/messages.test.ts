@@ -1,8 +1,9 @@
 import { expect, onTestFinished, test } from 'vitest';
+import { Doc } from 'yjs';
 import { SpaceClosed, type Space } from '../node.ts';
 import { soon, useSpaces } from '../spaces.testing.ts';
 import { TestNetwork } from '../testing.ts';
-import { awarenessOf } from '../yjs.ts';
+import { awarenessOf, PeerloomProvider } from '../yjs.ts';
 
 const { open } = useSpaces();
 
@@ -98,7 +99,7 @@ test(
     for (let at = 0; at < 32; at++) spaces.push(await network.open(String(at)));
     const patient = { timeout: 120_000, interval: 1000 };
     const inboxes = spaces.map(inboxOf);
-    const awareness = spaces.map(space => awarenessOf(space));
+    const awareness = spaces.map(space => new PeerloomProvider('room', new Doc(), { space }).awareness);
     for (const [at, space] of spaces.entries()) {
       space.presence.setState(at);
       awareness[at]?.setLocalState({ at });

@@ -28,7 +28,7 @@ const PARTS = {
   plants: options => inVitest(['--project=plants'], 12, options),
   browser: options => inVitest(['--project=browser'], 30, options),
   // One worker for each core: a test's pages and server fill one.
-  e2e: options => endToEnd('^(?!.*@alone)', ['--workers=100%'], 32, options),
+  e2e: options => endToEnd('^(?!.*@alone)', ['--workers=100%'], 42, options),
   'e2e-alone': options => endToEnd('^(?=.*@alone)', ['--output=test-results/alone'], 12, options),
 };
 

@@ -16,6 +16,7 @@ import { errorMessage } from '../base/errors.ts';
 let isOpen: ((route: Route) => boolean) | undefined;
 /** Once a space is open, it waits until everything is saved. */
 let reload = (): void => location.reload();
+let logLength = (): number => 0;
 
 /** Goes to the person's own spaces, away from what this tab was opened with. */
 const own = () => ({
@@ -61,7 +62,12 @@ export function start(root: HTMLElement, arrival: Arrival): void {
   addEventListener(chunkStuckEvent, () => shell.offerReload(root, () => reload()));
   afterOpening(() => {
     whenLoaded('offlineApp')
-      .then(({ registerServiceWorker }) => registerServiceWorker(apply => shell.showUpdate(root, apply)))
+      .then(({ registerServiceWorker }) =>
+        registerServiceWorker(
+          apply => shell.showUpdate(root, apply),
+          () => logLength(),
+        ),
+      )
       .catch((error: unknown) => console.warn('Peerloom will not load without its server:', error));
   });
 }
@@ -87,6 +93,7 @@ async function show(root: HTMLElement, arrival: Arrival): Promise<void> {
   const gathered = await arrival.space;
   const { spaceId } = gathered.spaceKeys;
   const session = await openSpace(gathered);
+  logLength = () => session.replica.delivered.length;
   reload = () => reopen(session);
   isOpen = candidate => isRouteOf(candidate, spaceId);
   // For the benchmark, the end-to-end tests, and curious people at the console.

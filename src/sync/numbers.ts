@@ -18,6 +18,14 @@ export class Numbers {
     if (this.#length === this.#numbers.length) this.#resize(this.#length + (this.#length >> 3) + 2);
     this.#numbers[this.#length++] = number;
   }
+  /** Appends `from` and the numbers after it, below `to`. */
+  pushRange(from: number, to: number): void {
+    const [offset, length] = [this.#length - from, this.#length + to - from];
+    if (length > this.#numbers.length) this.#resize(Math.max(length, this.#length + (this.#length >> 3)) + 2);
+    const numbers = this.#numbers;
+    for (let number = from; number < to; number++) numbers[offset + number] = number;
+    this.#length = length;
+  }
   /** How many are less than `number`, if they ascend. */
   countBelow(number: number): number {
     let [low, high] = [0, this.#length];

@@ -2,6 +2,7 @@
  * The service worker: with it the app itself loads without a server. A new version waits until the
  * person agrees.
  */
+import { packBatchesMax } from '../../base/limits.ts';
 import { fillCacheWhenIdle } from '../offline/fill-cache.ts';
 import { appRoot } from '../session/app-root.ts';
 import { askForNewerVersions } from './newer-version.ts';
@@ -22,10 +23,17 @@ const firstTimeAfterMs = 3_000;
 const agreedKey = 'peerloom:new-version';
 
 /** Calls `ready` with a function that applies the waiting version and reloads the page. */
-export async function registerServiceWorker(ready: (apply: () => void) => void): Promise<void> {
+export async function registerServiceWorker(
+  ready: (apply: () => void) => void,
+  logLength: () => number,
+): Promise<void> {
   if (!('serviceWorker' in navigator) || import.meta.env.DEV) return;
   const { serviceWorker } = navigator;
-  if (serviceWorker.controller === null) await new Promise(resolve => setTimeout(resolve, firstTimeAfterMs));
+  // The first installation would slow a guest whose history is still arriving.
+  for (let before = -Infinity; serviceWorker.controller === null && logLength() - before >= packBatchesMax;) {
+    before = logLength();
+    await new Promise(resolve => setTimeout(resolve, firstTimeAfterMs));
+  }
   const registration = await serviceWorker.register(scriptUrl(`${appRoot}sw.js`));
   let applying = sessionStorage.getItem(agreedKey) !== null;
   sessionStorage.removeItem(agreedKey);

@@ -98,11 +98,15 @@ export class BatchIndex implements Shelf {
     for (let place = 0; place < size;) {
       const head = reader.varUint(2 * sizeClasses * logs.length - 1);
       const [log, sizeClass] = [Math.floor((head >> 1) / sizeClasses), (head >> 1) % sizeClasses];
-      for (const end = place + (head % 2 === 0 ? 1 : reader.varUint(size - place)); place < end; place++) {
-        this.#logNumbers[place] = log;
-        this.#sizeClasses[place] = sizeClass;
-        places[log]?.push(place);
+      const end = place + (head % 2 === 0 ? 1 : reader.varUint(size - place));
+      places[log]?.pushRange(place, end);
+      // `fill` costs more than it saves for a single batch, which is the rule while several type.
+      if (head % 2 === 0) [this.#logNumbers[place], this.#sizeClasses[place]] = [log, sizeClass];
+      else {
+        this.#logNumbers.fill(log, place, end);
+        if (sizeClass > 0) this.#sizeClasses.fill(sizeClass, place, end);
       }
+      place = end;
     }
     return places;
   }

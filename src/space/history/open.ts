@@ -51,6 +51,9 @@ export class HistoryEngine {
     } catch (error) {
       if (error instanceof UnusableCheckpoint) return undefined;
       throw error;
+    } finally {
+      // The platform holds `stored` while the space is open, and a checkpoint has megabytes.
+      Object.assign(snapshot, { state: Uint8Array.of(checkpointVersion) });
     }
   }
 

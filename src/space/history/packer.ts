@@ -32,7 +32,9 @@ export class Packer {
     const { summary, unit, parts } = state;
     // Tabs share the disk. The first gets a head start, so that they seldom pack the same batches.
     const lag = parts.config.slot * (unit / 4);
-    for (; this.#next < summary.count && this.#loose.length < 2 * unit + lag; this.#next++) {
+    // One early loose batch must not make a single tick walk through the whole log.
+    const end = Math.min(summary.count, this.#next + 32 * unit);
+    for (; this.#next < end && this.#loose.length < 2 * unit + lag; this.#next++) {
       if (this.#isLoose(this.#next)) this.#loose.push(this.#next);
       this.#grownMs = nowMs;
     }

@@ -1,10 +1,10 @@
 /** The compression of a pack's columns: DEFLATE, after a transposition for operations. */
-import { deflateSync, Inflate } from 'fflate';
+import { deflateSync, Inflate, inflateSync } from 'fflate';
 import { Reader, Writer } from '../../base/codec.ts';
 import { packInflatedBytesMax } from '../../base/limits.ts';
 
-/** DEFLATE expands at most 1,032 times, so a bomb is stopped after about 2 MB. */
-const inflateStepBytes = 2048;
+/** DEFLATE expands at most 1,032 times, so a bomb is stopped after about 4 MB. */
+const inflateStepBytes = 4096;
 /** Longer operations are pastes or pictures, whose bytes do not line up. */
 const transposedBytesMax = 128;
 
@@ -24,20 +24,28 @@ export function columnsOf(reader: Reader): () => Reader {
 
 /** Undefined unless the result has exactly `length` bytes. */
 function inflate(deflated: Uint8Array, length: number): Uint8Array | undefined {
-  const column = new Uint8Array(length);
-  let filled = 0;
-  const inflater = new Inflate(piece => {
-    // Throws at the first piece that does not fit.
-    column.set(piece, filled);
-    filled += piece.length;
-  });
   try {
-    for (let at = 0; at < deflated.length; at += inflateStepBytes)
-      inflater.push(deflated.subarray(at, at + inflateStepBytes), at + inflateStepBytes >= deflated.length);
+    // Streaming allocates 160 kB for each column, and most have a few hundred bytes.
+    const column =
+      deflated.length <= inflateStepBytes
+        ? inflateSync(deflated, { out: new Uint8Array(length + 1) })
+        : inflateInSteps(deflated, new Uint8Array(length));
+    return column.length === length ? column : undefined;
   } catch {
     return undefined;
   }
-  return filled === length ? column : undefined;
+}
+
+/** Throws at the first piece that does not fit into `column`. */
+function inflateInSteps(deflated: Uint8Array, column: Uint8Array): Uint8Array {
+  let filled = 0;
+  const inflater = new Inflate(piece => {
+    column.set(piece, filled);
+    filled += piece.length;
+  });
+  for (let at = 0; at < deflated.length; at += inflateStepBytes)
+    inflater.push(deflated.subarray(at, at + inflateStepBytes), at + inflateStepBytes >= deflated.length);
+  return column.subarray(0, filled);
 }
 
 /** Operations of one length are nearly always of one form, so their n-th bytes resemble each other. */

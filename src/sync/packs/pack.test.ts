@@ -143,6 +143,11 @@ test('[PACK1] a pack that inflates past the limit is refused, whatever it declar
     decodePack(nobleCrypto, new Writer().bytes(header).varUint(length).varBytes(bomb).finish());
   expect(declaring(8 * packInflatedBytesMax)).toEqual({ ok: false, reason: 'inflates past the limit' });
   expect(declaring(100)).toEqual({ ok: false, reason: 'damaged column' });
+  const small = new Writer()
+    .bytes(header)
+    .varUint(100)
+    .varBytes(deflateSync(new Uint8Array(200_000)));
+  expect(decodePack(nobleCrypto, small.finish())).toEqual({ ok: false, reason: 'damaged column' });
   const wide = typing(2000, () => new Uint8Array(200));
   expect(decodePack(nobleCrypto, encodePack(nobleCrypto, wide).bytes)).toEqual({
     ok: false,

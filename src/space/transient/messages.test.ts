@@ -108,6 +108,12 @@ test(
       space.presence.others().filter(({ state }) => Number.isInteger(state)).length;
     await expect.poll(() => Math.min(...spaces.map(seenBy)), patient).toBe(31);
     await expect.poll(() => Math.min(...awareness.map(one => one.getStates().size)), patient).toBe(32);
+    // A message is lost with its link, so the overlay must have dropped its surplus links first.
+    let before = '';
+    const isSettled = () =>
+      before ===
+      (before = String(spaces.map(({ runtime }) => [...runtime.replica.links].map(({ linkId }) => linkId))));
+    await expect.poll(isSettled, { ...patient, interval: 10_000 }).toBe(true);
     for (const space of spaces) expect(space.messages.send('chat', 'hello')).toHaveLength(31);
     await expect.poll(() => inboxes.map(({ length }) => length), patient).toEqual(spaces.map(() => 31));
   },

@@ -87,9 +87,11 @@ const markdownParser = parser.configure([
   { props: [languageDataProp.add({ Document: data })] },
 ]);
 findFrontMatter(markdownParser);
+/** Every inline mark and address has one of these. Most cells of a table have none, and each key parses all cells. */
+const inlineSign = /[\n\\`*_~[\]<&:@]|www\./i;
 const parseInline = markdownParser.parseInline.bind(markdownParser);
 markdownParser.parseInline = (text, offset) =>
-  text.length > inlineUnitsMax ? [] : parseInline(text, offset);
+  text.length > inlineUnitsMax || !inlineSign.test(text) ? [] : parseInline(text, offset);
 
 export const language = new Language(data, markdownParser, [], 'markdown');
 

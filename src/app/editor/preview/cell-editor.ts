@@ -161,11 +161,11 @@ class CellEditor {
     return true;
   }
 
-  /** Widens the column in steps, since each step lays out the whole table. */
+  /** Widens the column in two steps only, since each step lays out the whole table. */
   #fit(): void {
-    const style = this.#input.parentElement?.style;
-    const width = `min(${String(6 * Math.ceil(this.#input.value.length / 6))}ch + 24px, 320px, 70vw)`;
-    if (this.#input.value.length > 6) style?.setProperty('min-width', width);
+    const { parentElement, value } = this.#input;
+    const width = value.length > 16 ? 'min(320px, 70vw)' : 'calc(16ch + 24px)';
+    if (value.length > 6) parentElement?.style.setProperty('min-width', width);
   }
 
   #close(): void {

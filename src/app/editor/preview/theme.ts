@@ -82,6 +82,8 @@ export const previewTheme = EditorView.theme({
     maskImage: 'none',
   },
   '.md-table-box table': {
+    // A paint layer of its own, which the browser reuses while a key changes only the open cell.
+    position: 'relative',
     borderCollapse: 'collapse',
     font: '400 15px/22px var(--ui)',
     fontFeatureSettings: '"tnum"',

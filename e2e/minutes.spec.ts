@@ -111,6 +111,14 @@ test('after a short split, a tick is there once, and both see competing values m
   const marks = [/150 \/ 180|180 \/ 150/, /Friday \/ Sunday|Sunday \/ Friday/];
   for (const { editor } of [ana, bo]) await expect(editor.getByRole('button')).toHaveText(marks);
   await expect(bo.editor.locator('td').last()).toHaveText(/^1[58]0 \/ 1[58]0$/, { useInnerText: true });
+  await bo.page.getByRole('button', { name: 'Read', exact: true }).click();
+  const versions = [/^1[58]0$/, /^1[58]0$/, /^(Fri|Sun)day$/, /^(Fri|Sun)day$/];
+  await expect(bo.page.locator('ws-reading mark')).toHaveText(versions);
+  await bo.page.evaluate(() => (globalThis.print = () => undefined));
+  await bo.page.keyboard.press('ControlOrMeta+p');
+  await expect(bo.page.locator('.print-sheet mark')).toHaveText(versions);
+  await expect(bo.page.locator('.print-sheet')).toContainText('Nobody has picked a version yet.');
+  await bo.page.keyboard.press('Escape');
   await bo.whole();
   await bo.page.reload();
   for (const { page, editor } of [ana, bo]) {

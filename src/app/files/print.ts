@@ -10,17 +10,28 @@ import { ImageShelf } from '../images/image-shelf.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import type { ListedDocument } from '../documents/documents-controller.ts';
 import { fragmentOf } from '../page/as-html.ts';
+import { withVersions } from '../merge/with-versions.ts';
 import './print.css';
 
 let sheet: HTMLElement | undefined;
 
-export function layOut(session: SpaceSession, { documentId, shown }: ListedDocument, content: Content): void {
+export function layOut(
+  session: SpaceSession,
+  { documentId, kind, shown }: ListedDocument,
+  content: Content,
+): void {
   clearSheet();
+  const page = kind === 'page' ? withVersions(session, session.pageOf(documentId)) : undefined;
   const markdown =
-    content.asPaper?.(session, documentId, shown) ?? content.asMarkdown(session, documentId, shown);
+    page?.text ??
+    content.asPaper?.(session, documentId, shown) ??
+    content.asMarkdown(session, documentId, shown);
   sheet = document.createElement('article');
   sheet.className = 'asPaper' in content ? 'print-sheet grid' : 'print-sheet';
   sheet.append(fragmentOf(markdown, new ImageShelf(session)));
+  page?.mark(sheet);
+  if (page?.legend)
+    sheet.append(Object.assign(document.createElement('small'), { textContent: page.legend }));
   document.body.append(sheet);
 }
 

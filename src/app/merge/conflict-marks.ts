@@ -5,7 +5,7 @@ import { shownStretch } from '../../space/codemirror/held-changes.ts';
 import { cellAt, elementOfCell } from '../editor/preview/tables.ts';
 import { touchedRanges } from '../editor/preview/touch.ts';
 import { textOfCell } from '../editor/table-cells.ts';
-import type { Conflict } from './conflicts.ts';
+import { versionTexts, type Conflict } from './conflicts.ts';
 import { inlineOf } from './formatted.ts';
 import { words } from './words.ts';
 import { replaceText } from '../editor/replacements.ts';
@@ -15,12 +15,12 @@ type Mark = Conflict & { readonly open: () => void };
 /** A longer place is only underlined. */
 const unitsMax = 80;
 
-function buttonOf({ versions, open }: Mark): HTMLElement {
+function buttonOf(mark: Mark): HTMLElement {
   const button = document.createElement('button');
   Object.assign(button, { type: 'button', className: 'cm-both cm-conflict', title: words.conflicts.mark });
-  for (const [at, text] of [...new Set(versions.map(one => one.text.trim()))].entries())
+  for (const [at, text] of versionTexts(mark).entries())
     button.append(at === 0 ? '' : ' / ', text === '' ? words.conflicts.deleted : inlineOf(text));
-  button.addEventListener('click', open);
+  button.addEventListener('click', mark.open);
   return button;
 }
 

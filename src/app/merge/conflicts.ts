@@ -27,6 +27,11 @@ export interface Conflict {
   readonly isSettled: boolean;
 }
 
+/** The different versions. An empty one is a deletion. */
+export const versionTexts = ({ versions }: Conflict): string[] => [
+  ...new Set(versions.map(({ text }) => text.trim())),
+];
+
 const type = 'replacement';
 /** An entry must fit into one transaction. */
 const unitsMax = 100_000;

@@ -47,6 +47,7 @@ export const words = {
   },
   conflicts: {
     mark: 'Changed by several people at once. Pick a version in Review.',
+    legend: 'Marked text was changed by several people at once. Nobody has picked a version yet.',
     deleted: '(deleted)',
     place: (title: string): string => `${title}: changed at the same time`,
     self: (name: string): string => `${name} (you)`,

@@ -13,7 +13,7 @@ import { writtenBy } from './written-by.ts';
 
 export type Session = Pick<
   SpaceSession,
-  'spaceId' | 'pageOf' | 'valuesOf' | 'subscribeDocuments' | 'subscribe' | 'isReader'
+  'spaceId' | 'catalogue' | 'pageOf' | 'valuesOf' | 'subscribeDocuments' | 'subscribe' | 'isReader'
 >;
 
 export const hrefIn =

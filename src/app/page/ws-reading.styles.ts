@@ -62,6 +62,11 @@ export const styles = css`
     font-size: 18px;
   }
   /* What was searched for, or what a comment is about. */
+  mark {
+    border-bottom: 2px dashed var(--waiting);
+    background: color-mix(in oklch, var(--waiting) 16%, transparent);
+    color: inherit;
+  }
   .marked {
     background: var(--thread-soft);
     box-shadow: 0 0 0 6px var(--thread-soft);

@@ -21,6 +21,7 @@ import { hrefIn, linkedFrom, type Session } from './page-notes.ts';
 import { writtenBy } from './written-by.ts';
 import { styles } from './ws-reading.styles.ts';
 import { placeOfThread } from '../comments/thread-place.ts';
+import { withVersions, type VersionedText } from '../merge/with-versions.ts';
 
 /** A pause in what others write. */
 const pauseMs = 1000;
@@ -44,6 +45,8 @@ export class WsReading extends LitElement {
   @state() private blocks: readonly Block[] = [];
   #shelf: ImageShelf | undefined;
   #ends: readonly (() => void)[] = [];
+  /** What `blocks` were made from. Their offsets are in this text. */
+  #shown: VersionedText | undefined;
   #timer: number | undefined;
   #waitsSinceMs: number | undefined;
 
@@ -60,6 +63,7 @@ export class WsReading extends LitElement {
     this.#shelf = shelf;
     this.#ends = [
       page.subscribe(() => this.#readSoon()),
+      session.catalogue.subscribe(() => this.#readSoon()),
       shelf.subscribe(() => this.#readSoon()),
       () => shelf.close(),
     ];
@@ -79,8 +83,11 @@ export class WsReading extends LitElement {
     this.#article?.focus({ preventScroll: true });
   }
 
+  #stored(at: number): number {
+    return this.#shown?.toStored(at) ?? at;
+  }
   #blockAt(at: number): Block | undefined {
-    return this.blocks.findLast(({ from }) => from <= at);
+    return this.blocks.findLast(({ from }) => this.#stored(from) <= at);
   }
   keepInSight(at: number): void {
     this.#blockAt(at)?.element.scrollIntoView({ block: 'nearest' });
@@ -115,7 +122,7 @@ export class WsReading extends LitElement {
   get place(): number {
     const top = this.getBoundingClientRect().top;
     const block = this.blocks.find(({ element }) => element.getBoundingClientRect().bottom > top + 8);
-    return block?.from ?? 0;
+    return this.#stored(block?.from ?? 0);
   }
 
   #readSoon(): void {
@@ -130,10 +137,12 @@ export class WsReading extends LitElement {
     this.#waitsSinceMs = undefined;
     const { page, session } = this;
     if (page === undefined || session === undefined) return;
-    const source = { text: page.text(), picture: this.#picture, file: fileElement, hrefOf: hrefIn(session) };
+    const { text, mark } = (this.#shown = withVersions(session, page));
+    const source = { text, picture: this.#picture, file: fileElement, hrefOf: hrefIn(session) };
     // A picture that was missing may have come.
     const whole = this.blocks.filter(({ element }) => element.querySelector('.missing') === null);
     this.blocks = blocksOf(source, whole);
+    for (const { element } of this.blocks) mark(element);
     if (!session.isReader) return;
     for (const { element } of this.blocks)
       for (const box of element.querySelectorAll('input')) box.disabled = true;
@@ -151,7 +160,7 @@ export class WsReading extends LitElement {
   #tick({ target }: Event): void {
     if (!(target instanceof HTMLInputElement)) return;
     const block = this.blocks.find(({ element }) => element.contains(target));
-    const at = (block?.from ?? 0) + Number(target.dataset.at);
+    const at = this.#stored((block?.from ?? 0) + Number(target.dataset.at));
     const { page } = this;
     if (block === undefined || page === undefined || page.isPreview) return;
     if (/^\[[ xX]\]$/.test(page.text().slice(at, at + 3)))
@@ -180,6 +189,7 @@ export class WsReading extends LitElement {
         ({ element }) => element,
         ({ element }, n) => (n === 0 && by !== '' ? title(element) : element),
       )}
+      ${this.#shown?.legend && html`<p class="by">${this.#shown.legend}</p>`}
       ${blocks.length === 0 ? html`<p class="by">${session.isReader ? 'Nothing of this page is here yet.' : 'Nothing is written on this page yet.'}</p>` : nothing}
       ${
         pages.length === 0

@@ -1,0 +1,44 @@
+import { expect, test } from 'vitest';
+import type { DocumentId } from '../../base/ids.ts';
+import { ImageShelf } from '../images/image-shelf.ts';
+import { fragmentOf } from '../page/as-html.ts';
+import { twoDevices } from '../testing/two-devices.ts';
+import { addConflict } from './conflicts.ts';
+import { withVersions } from './with-versions.ts';
+
+const pageId = 'e'.repeat(32) as DocumentId;
+
+test.each([
+  ['Pay **XX** now', ['150', '180'], 'Pay 150 / 180 now', ['150', '180']],
+  ['# XX', ['*May*', ''], 'May / (deleted)', ['May', '(deleted)']],
+  ['| a |\n| - |\n| XX |', ['1', '2', '2'], 'a1 / 2', ['1', '2']],
+  ['Run `XX`', ['a', 'b'], 'Run a / b', ['a', 'b']],
+  [
+    '[Map](XX)',
+    ['https://a.example', 'https://b.example'],
+    '[Map] (https://a.example / https://b.example)',
+    ['https://a.example', 'https://b.example'],
+  ],
+  ['- XX', ['a\n- b', 'c'], 'ab / c', ['a', 'b', 'c']],
+])(
+  'the conflict in %j shows as its versions, and later text keeps its offsets',
+  (source, texts, shown, marked) => {
+    const { ana } = twoDevices();
+    const page = ana.pageOf(pageId);
+    page.replace(0, 0, `${source}\n\nEnd`);
+    const { start, end } = page.anchorOf(source.indexOf('XX'), source.indexOf('XX') + 2);
+    addConflict(
+      ana,
+      pageId,
+      [start.id!, end.id!],
+      texts.map(text => ({ author: undefined, text })),
+    );
+    const { text, mark, toStored } = withVersions(ana, page);
+    const box = document.createElement('div');
+    box.append(fragmentOf(text, new ImageShelf(ana)));
+    mark(box);
+    expect(box.textContent).toBe(`${shown}End`);
+    expect([...box.querySelectorAll('mark')].map(one => one.textContent)).toEqual(marked);
+    expect(toStored(text.indexOf('End'))).toBe(page.text().indexOf('End'));
+  },
+);

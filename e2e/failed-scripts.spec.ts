@@ -98,6 +98,7 @@ test('a waiting guest gets the whole waiting screen once its parts load', async 
   const ends = [await outage(context, 'ws-waiting'), await outage(context, 'vault')];
   const bo = await Writer.open(context, link);
   for (const end of ends) await end();
+  await bo.page.getByText('I had this space before').click();
   await expect(bo.page.getByText('Fetch from a vault…')).toBeVisible();
 });
 

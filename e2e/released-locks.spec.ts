@@ -170,6 +170,7 @@ for (const { commit, origin, expected, hasMailboxes } of releases) {
     try {
       const writer = await Writer.open(await browser.newContext(tall), await linkOf('edit', server.url));
       const { page } = writer;
+      await page.getByText('I had this space before').click();
       await page.getByText('Fetch from a vault…').click();
       await page.getByRole('textbox', { name: 'Keep link of the vault' }).fill(keepLink);
       await page.getByRole('button', { name: 'Fetch', exact: true }).click();

@@ -95,6 +95,8 @@ async function setUp(server: AppServer, browser: Browser, text = 'Dig first.') {
 async function waiting(context: BrowserContext, link: string) {
   const writer = await Writer.open(context, link);
   const screen = writer.page.locator('ws-waiting');
+  await expect(screen).not.toContainText('vault');
+  await screen.getByText('I had this space before').click();
   await screen.getByText('Fetch from a vault…').click();
   const fetch = async (text: string): Promise<void> => {
     await screen.getByRole('textbox', { name: 'Keep link of the vault' }).fill(text);

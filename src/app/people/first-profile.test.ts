@@ -37,7 +37,8 @@ test('a colour that looks like another’s is changed, while there is a clearer 
 });
 
 test('a name that was drawn is known from one that was chosen', () => {
-  expect(isDrawnName(firstProfile().name)).toBe(true);
+  expect(firstProfile().name).toMatch(/^Guest \d+$/);
+  for (const name of [firstProfile().name, 'Cedar Shore']) expect(isDrawnName(name)).toBe(true);
   for (const name of ['Ana', 'Amber', 'Heather Hill', 'Linden Cove the third'])
     expect(isDrawnName(name)).toBe(false);
 });

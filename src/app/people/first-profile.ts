@@ -1,45 +1,16 @@
-/** A name and a colour are chosen already when one arrives, and can be changed in place. */
+/** A newcomer is a numbered guest until they give a name, and gets a colour that others do not have. */
 import type { Profile } from '../../replica/peers/profile.ts';
 
-const first = [
-  'Amber',
-  'Birch',
-  'Cedar',
-  'Clover',
-  'Coral',
-  'Fern',
-  'Hazel',
-  'Heron',
-  'Iris',
-  'Juniper',
-  'Lark',
-  'Linden',
-];
-const second = [
-  'Brook',
-  'Cove',
-  'Dale',
-  'Field',
-  'Harbour',
-  'Hill',
-  'Lane',
-  'Meadow',
-  'Pier',
-  'Ridge',
-  'Shore',
-  'Wood',
-];
+/** Earlier versions made up names, and stored profiles still have them. */
+const madeUp =
+  /^(?:Amber|Birch|Cedar|Clover|Coral|Fern|Hazel|Heron|Iris|Juniper|Lark|Linden) (?:Brook|Cove|Dale|Field|Harbour|Hill|Lane|Meadow|Pier|Ridge|Shore|Wood)$/;
 
-/** Nobody has chosen it: it is made of the words above. */
-export function isDrawnName(name: string): boolean {
-  const [a = '', b = '', ...more] = name.split(' ');
-  return more.length === 0 && first.includes(a) && second.includes(b);
-}
+/** Nobody has chosen it, so the app asks for a name. */
+export const isDrawnName = (name: string): boolean => /^Guest \d{3}$/.test(name) || madeUp.test(name);
 
 export function firstProfile(): Profile {
-  const [a = 0, b = 0, c = 0] = crypto.getRandomValues(new Uint8Array(3));
-  const name = `${first[a % first.length] ?? ''} ${second[b % second.length] ?? ''}`;
-  return { name, colour: 1 + (c % hueDegrees.length) };
+  const [number = 0, hue = 0] = crypto.getRandomValues(new Uint16Array(2));
+  return { name: `Guest ${String(100 + (number % 900))}`, colour: 1 + (hue % hueDegrees.length) };
 }
 
 /** Where the twelve hues stand on the colour wheel (ui/tokens.css). */

@@ -93,6 +93,7 @@ export const words = {
   joining: 'Joining',
   done: ': done',
   check: 'Check the connection',
+  returning: 'I had this space before',
   turnOn: 'Turn on the network',
   yourName: 'Meanwhile: what should others call you?',
 } as const;

@@ -32,6 +32,10 @@ export const styles = css`
   ws-vault-fetch {
     margin-top: 24px;
   }
+  .returning {
+    padding: 0;
+    text-decoration: underline;
+  }
   label {
     display: grid;
     gap: 4px;

@@ -24,6 +24,8 @@ export class WsWaiting extends LitElement {
   @property({ attribute: false }) session: SpaceSession | undefined;
   /** Nobody has chosen our name yet. The question stays while it is answered. */
   @state() private isUnnamed = false;
+  /** A newcomer has no vault, and is not shown the word. */
+  @state() private isReturning = false;
   @query('h2') private heading!: HTMLElement | null;
 
   protected override willUpdate(): void {
@@ -62,8 +64,16 @@ export class WsWaiting extends LitElement {
   }
 
   #vault(): TemplateResult {
-    preload('vault');
-    return html`<ws-vault-fetch .session=${this.session}></ws-vault-fetch>`;
+    if (this.isReturning) preload('vault');
+    return html`<button
+        type="button"
+        class="button quiet returning"
+        aria-expanded=${this.isReturning}
+        @click=${() => (this.isReturning = !this.isReturning)}
+      >
+        ${words.returning}
+      </button>
+      ${this.isReturning ? html`<ws-vault-fetch .session=${this.session}></ws-vault-fetch>` : nothing}`;
   }
 
   #paste(): TemplateResult {

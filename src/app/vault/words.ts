@@ -44,8 +44,9 @@ The keep link of its vault:
 
 ${keepLink}
 
-To get the space back, open the first link in any browser, choose “Fetch from a vault…”, and paste
-the second. Removing someone or making a new link changes both links: save them again then.
+To get the space back, open the first link in any browser, choose “I had this space before”, then
+“Fetch from a vault…”, and paste the second.
+Removing someone or making a new link changes both links: save them again then.
 
 Anyone who has the first link can get into the space. Don’t give it to the person who runs the vault.
 `,
@@ -67,13 +68,13 @@ Anyone who has the first link can get into the space. Don’t give it to the per
   stop: 'Stop using it',
   stopSure: 'Stop for everyone? The files stay there until the person who runs it deletes its folder.',
   stopYes: 'Yes, stop',
-  fetchFrom: 'Lost your own copy? Fetch from a vault…',
+  fetchFrom: 'Fetch from a vault…',
   keepLink: 'Keep link of the vault',
   fetchNow: 'Fetch',
   opened: {
     title: 'This is the keep link of a vault',
     reason:
-      'It opens no space. To run the vault, give it to peerloom-peer --vault. To get a space back from the vault, open the link of that space, choose “Fetch from a vault…”, and paste this link there.',
+      'It opens no space. To run the vault, give it to peerloom-peer --vault. To get a space back from the vault, open the link of that space, choose “I had this space before”, then “Fetch from a vault…”, and paste this link there.',
   },
 } as const;
 

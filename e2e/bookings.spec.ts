@@ -10,7 +10,7 @@ test('five devices, three of which decide, are split: the same slot booked on bo
 }) => {
   const all = await bookers(browser, server.url, five, { voters: 3, slots: ['Saturday 10:00'] });
   await expect(all[0]!.deciding).toContainText(
-    '3 devices confirm bookings together. Any one of them can be offline.',
+    /^\w+, \w+ and \w+ confirm bookings together\. Any one of them can be offline\./,
   );
   const [[ana, bo], [cleo, dev, eli]] = await sidesOf(all);
   const winner = cleo.name;
@@ -84,8 +84,10 @@ test(
       voters: 1,
       slots: ['Table 4', 'Table 5'],
     })) as [Booker, Booker];
-    await expect(ana.deciding).toContainText('This device confirms bookings.');
-    await expect(bo.deciding).toContainText('Ana’s device confirms bookings. While it’s offline');
+    await expect(ana.deciding).toContainText('You confirm bookings.');
+    await expect(bo.deciding).toContainText(
+      'Ana confirms bookings. It happens by itself while Ana is online',
+    );
     await bo.writer.switchNetwork(false);
     await bo.book('Table 4');
     await expect(bo.wish('Table 4')).toHaveText('Requested. Waiting for Ana');
@@ -108,7 +110,7 @@ test(
     await again.getByText('Is a device lost?').click();
     await again.getByRole('button', { name: 'They’re gone for good…' }).click();
     await again.getByRole('button', { name: 'Confirm here from now on' }).click();
-    await expect(again.locator('ws-bookings .deciding')).toContainText('This device confirms bookings.');
+    await expect(again.locator('ws-bookings .deciding')).toContainText('You confirm bookings.');
     await expect(again.locator('ws-bookings .wish .words')).toHaveText(/^Confirmed/);
     await again.getByRole('button', { name: 'Book Table 5' }).click();
     await expect(again.locator('ws-bookings .wish .words').last()).toHaveText(/^Confirmed/);
@@ -132,7 +134,7 @@ test(
     await second.getByRole('button', { name: 'Book Court 2' }).click();
     await expect(second.locator('ws-bookings .wish .words')).toHaveText('Confirmed');
     await expect(bo.bookable('Court 2').locator('.owner')).toHaveText(/Ana/);
-    await expect(second.locator('ws-bookings .deciding')).toContainText('This device confirms bookings.');
+    await expect(second.locator('ws-bookings .deciding')).toContainText('You confirm bookings.');
     expect(errorsOf([bo])).toEqual([]);
   },
 );

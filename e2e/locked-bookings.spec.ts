@@ -25,13 +25,13 @@ test('[AGREE28] Eli’s device decides and is removed: what was confirmed stays 
   await hide(true);
   await expect.poll(() => eli.leads()).toBe(true);
   await hide(false);
-  await expect(ana.deciding).toContainText('Eli’s device confirms bookings.');
+  await expect(ana.deciding).toContainText('Eli confirms bookings.');
   await ana.book('Table 4');
   await expect(ana.wish('Table 4')).toHaveText(/^Confirmed/);
 
   await lockWithout(ana.writer, [eli.writer]);
   await expect(ana.wish('Table 4')).toHaveText(/^Confirmed/);
-  await expect(ana.deciding).toContainText('This device confirms bookings.');
+  await expect(ana.deciding).toContainText('You confirm bookings.');
   await expect(ana.wish('Table 4')).toHaveText(/^Confirmed/);
 
   const link = await linkOf(ana.writer, 'edit');

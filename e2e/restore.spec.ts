@@ -94,7 +94,7 @@ test('remove someone, back up, lose every device: a fresh one has the bookings, 
 
   await bo.book('Friday');
   await expect(bo.wish('Friday')).toHaveText('Confirmed');
-  await expect(fresh.deciding).toContainText('This device confirms bookings.');
+  await expect(fresh.deciding).toContainText('You confirm bookings.');
   expect((await fresh.group())?.epoch).toBeGreaterThan(epoch);
   await expect(reader.bookable('Friday')).toContainText('Bo, confirmed');
   await button(bo.page, 'Cancel: Friday').click();
@@ -199,6 +199,7 @@ test('[VAULT13] the saved links of a vault survive turning on reading links, and
       [readLink, 'reader'],
     ] as const) {
       const fresh = await Writer.open(await browser.newContext(), link);
+      await fresh.page.getByText('I had this space before').click();
       await fresh.page.getByText('Fetch from a vault…').click();
       await fresh.page.getByRole('textbox', { name: 'Keep link of the vault' }).fill(saved);
       await button(fresh.page, 'Fetch').click();

@@ -244,15 +244,15 @@ test('it says who decides, and what there is no spare for', () => {
     const { sentence, detail } = decidingWords(view, nameOf);
     return `${sentence} ${detail}`;
   };
-  expect(words(three(3))).toBe('3 devices confirm bookings together. Any one of them can be offline.');
+  expect(words(three(3))).toBe('You, Bo and Cleo confirm bookings together. Any one of them can be offline.');
   expect(words(three(2))).toContain('Cleo is offline now.');
   expect(words(three(1))).toBe(
     'Bo and Cleo are offline, so new bookings wait. They’re confirmed when one of them is back.',
   );
   const alone = { type: 'alone', decides: 1 } as const;
   const one = { ...three(1), voters: [member(1, true, true)], majority: 1, protection: alone };
-  expect(words(one)).toContain('This device confirms bookings.');
-  expect(words({ ...one, voters: [member(2)] })).toContain('Bo’s device confirms bookings.');
+  expect(words(one)).toContain('You confirm bookings.');
+  expect(words({ ...one, voters: [member(2)] })).toContain('Bo confirms bookings.');
   expect(words({ ...three(2), protection: { type: 'unprotected' } })).toContain(
     'All of them have to be online.',
   );

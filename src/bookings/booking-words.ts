@@ -165,20 +165,27 @@ export function decidingWords(
   if (reachable < majority) return waitingWords(missing, majority - reachable);
   const offline =
     missing.length === 0 ? '' : ` ${listed(missing)} ${missing.length === 1 ? 'is' : 'are'} offline now.`;
-  const together = `${countOf(voters.length, 'device')} confirm bookings together.`;
+  const names = voters
+    .toSorted((a, b) => Number(b.isSelf) - Number(a.isSelf))
+    .map(({ deviceId, isSelf }) => (isSelf ? 'You' : name(deviceId)));
+  const people = [...new Set(names)];
+  // One person can have several votes.
+  const where = people.length < names.length ? `on ${countOf(names.length, 'device')}` : 'together';
+  const together = `${listed(people)} ${people.length === 1 ? 'confirms' : 'confirm'} bookings ${where}.`;
   switch (protection.type) {
     case 'alone': {
       const [only] = voters;
       return only?.isSelf === true
         ? {
             tone: 'calm',
-            sentence: 'This device confirms bookings.',
-            detail: 'While it’s offline, other people’s bookings wait.',
+            sentence: 'You confirm bookings.',
+            detail:
+              'It happens by itself while Peerloom is open here. Otherwise, other people’s bookings wait.',
           }
         : {
             tone: 'calm',
-            sentence: `${name(only?.deviceId)}’s device confirms bookings.`,
-            detail: 'While it’s offline, new bookings wait.',
+            sentence: `${name(only?.deviceId)} confirms bookings.`,
+            detail: `It happens by itself while ${name(only?.deviceId)} is online. Otherwise, new bookings wait.`,
           };
     }
     case 'unprotected':

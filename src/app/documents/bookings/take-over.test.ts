@@ -30,7 +30,7 @@ test('a mailbox is no voter: with three, the sheet says that two must still meet
         { voters: { length: voters }, majority } as GroupView,
       ),
     );
-  expect(said(true, 3, 2)).toContain('2 of these 3 devices must still be online at the same time');
+  expect(said(true, 3, 2)).toContain('2 of those 3 must still be online at the same time');
   expect(said(true, 1, 1)).toContain('you don’t have to be online at the same time');
   expect(said(false, 3, 2)).toBe('');
 });

@@ -52,6 +52,19 @@ test('a series is corrected, printed and deleted, and a tie is settled', async (
     /17:00–20:00[^]*of 4[^]*Confirmed/,
     /17:00–20:00[^]*of 4/,
   ]);
+  await button(page, /^Sign up: East, Sat 27 Mar/).click();
+  await expect(ana.bookable('East').nth(1).getByText('Confirmed')).toHaveCount(2);
+  await choose(page, /^East, Sat 27 Mar.*more/, 'Edit…');
+  await page.getByRole('spinbutton', { name: 'Places' }).fill('1');
+  await button(page, 'Save').click();
+  await expect(page.getByText('needs at least 2 places')).toBeVisible();
+  await look(page, 'fewer');
+  await page.getByRole('spinbutton', { name: 'Places' }).fill('3');
+  await button(page, 'Save').click();
+  await expect(ana.bookable('East').nth(1)).toContainText('1 of 3 left');
+  await button(page, /^Sign up: East, Sat 27 Mar/).click();
+  await expect(ana.bookable('East').nth(1)).toContainText('0 of 3 left');
+  await page.getByText('How bookings work').click();
   await choose(page, /^West, Sat 27 Mar.*more/, 'Remove this and following');
   await button(page, 'Delete').click();
   await expect(ana.bookable('West')).toHaveCount(1);
@@ -142,4 +155,44 @@ test('a file is renamed, filed and found; a pasted invitation opens; missing cod
   await app.getByRole('searchbox').fill('statutes');
   await app.getByRole('link', { name: 'Statutes.pdf' }).click();
   await expect(app.getByRole('dialog').getByRole('group', { name: 'Statutes.pdf' })).toBeVisible();
+});
+
+test('a slot that is moved onto an hour which someone else has added and booked is confirmed once', async ({
+  browser,
+  server,
+}) => {
+  const first = await Writer.open(await browser.newContext(options), server.url, 'Ana');
+  const link = await first.shareLink();
+  const ana = new Booker(first, 'Ana');
+  const add = async (booker: Booker, hours: string): Promise<void> => {
+    await booker.offer(`3 April 2038 ${hours}`);
+    await button(booker.page, 'Add 1 date').click();
+  };
+  await ana.makeSheet('Hall');
+  await add(ana, '17:00-20:00');
+  const second = await Writer.open(await browser.newContext(options), link, 'Bo');
+  const bo = new Booker(second, 'Bo');
+  await bo.go('Hall');
+  await expect(bo.bookable('17:00')).toBeVisible();
+  await second.switchNetwork(false);
+  await add(ana, '18:00-20:00');
+  await ana.book('Sat 3 Apr 2038, 18:00');
+  await expect(ana.bookable('18:00')).toContainText('Confirmed');
+  await button(bo.page, 'Edit').click();
+  await choose(bo.page, /17:00.*more/, 'Edit…');
+  await bo.page.getByLabel('From', { exact: true }).fill('18:00');
+  await button(bo.page, 'Save').click();
+  await bo.book('Sat 3 Apr 2038, 18:00');
+  await second.switchNetwork(true);
+  await expect(bo.bookable('18:00')).toContainText(['Taken by Ana']);
+  for (const booker of [ana, bo]) await expect(booker.bookable(':00')).toHaveCount(1);
+
+  // A booked slot that moves away leaves its hour free at once.
+  await choose(ana.page, /18:00.*more/, 'Edit…');
+  await ana.page.getByLabel('From', { exact: true }).fill('16:00');
+  await button(ana.page, 'Save').click();
+  await expect(bo.bookable('16:00')).toBeVisible();
+  await add(bo, '18:00-20:00');
+  await button(bo.page, /^Book .*18:00/).click();
+  await expect(bo.bookable('Confirmed')).toContainText('18:00');
 });

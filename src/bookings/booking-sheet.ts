@@ -15,7 +15,7 @@ import type { OpId } from '../crdt/context.ts';
 import type { Document } from '../crdt/document/document.ts';
 import type { Value } from '../crdt/value.ts';
 import type { WishState } from '../replica/group/client.ts';
-import { byTime, decodeSpan, encodeSpan, type Dated, groupTwins } from '../ui/time-span.ts';
+import { byTime, decodeSpan, encodeSpan, type Dated, groupDuplicates } from '../ui/time-span.ts';
 import { cleanTitle, keyOf } from '../ui/values.ts';
 
 /** Places of one thing: a hall's seats. What is drawn as a button each must stay drawable. */
@@ -36,9 +36,9 @@ export interface Bookable {
   readonly resource: string;
   /** Undefined: it is only text. */
   readonly when?: Dated | undefined;
-  /** Hidden nodes for the same thing at the same time (`twins.ts`). */
-  readonly twins?: readonly OpId[] | undefined;
-  /** The resources of its twins that show too, since they were asked for. */
+  /** Hidden nodes for the same thing at the same time (`date-claims.ts`). */
+  readonly duplicates?: readonly OpId[] | undefined;
+  /** The resources of its duplicates that show too, since they are booked. */
   readonly rivals?: readonly string[];
   /** Of a slot that the group knows as one seat of another bookable (`dated-slots.ts`). */
   readonly pool?: { readonly key: string; readonly resource: string; readonly place: number } | undefined;
@@ -79,6 +79,8 @@ export interface BookingSheet {
   /** The latest first. What someone has booked of them stays booked. */
   readonly deleted: readonly DeletedBookable[];
   readonly wishes: readonly Wish[];
+  /** Several duplicates of a date were asked for, so the group's decisions change what shows. */
+  readonly isContested?: boolean;
 }
 
 export const sheetTree = 'bookables';
@@ -89,13 +91,16 @@ function placesOf(value: Value | undefined): number {
   return typeof value === 'number' && value >= 1 ? Math.min(placesMax, Math.floor(value)) : 1;
 }
 
-/** The sheet as people see it: in the order of time, and with each pooled slot as a slot of its own. */
-export function readBookings(document: Document, documentId: DocumentId): BookingSheet {
-  const sheet = readSlots(document, documentId);
-  return { ...sheet, bookables: withoutTwins(sheet).sort(byTime) };
+/**
+ * The sheet as people see it: in the order of time, with each pooled slot as a slot of its own, and with
+ * duplicates as one. Without `group`, each duplicate that someone has asked for shows.
+ */
+export function readBookings(document: Document, documentId: DocumentId, group?: Decisions): BookingSheet {
+  const sheet = mergeDuplicates(readSlots(document, documentId), group);
+  return { ...sheet, bookables: sheet.bookables.toSorted(byTime) };
 }
 
-/** With all twins, in the stored order. */
+/** With all duplicates, in the stored order. */
 export function readSlots(document: Document, documentId: DocumentId): BookingSheet {
   const tree = nodes(document);
   const bookables = tree
@@ -114,25 +119,41 @@ export function readSlots(document: Document, documentId: DocumentId): BookingSh
   return { bookables, deleted, wishes };
 }
 
-/** Two people may add the same date while apart. One of the two shows, or each that someone has asked for. */
-function withoutTwins({ bookables, wishes }: BookingSheet): Bookable[] {
+export const largest = (slots: readonly Bookable[]): Bookable =>
+  slots.reduce((a, b) => (b.places > a.places ? b : a));
+
+/** One of the duplicates shows, with the requests for all. Several show if each is booked: that is a clash. */
+function mergeDuplicates(
+  { bookables, deleted, wishes }: BookingSheet,
+  group: Decisions | undefined,
+): BookingSheet {
+  const names = new Set(wishes.map(({ name }) => name));
   const wished = new Set(wishes.map(({ resource }) => resource));
   const standing = new Set(wishes.flatMap(({ resource, isWithdrawn }) => (isWithdrawn ? [] : resource)));
-  return groupTwins(bookables).flatMap(all => {
+  const shownFor = new Map<string, string>();
+  let isContested = false;
+  const merged = groupDuplicates(bookables).flatMap(all => {
     if (all.length === 1) return all;
-    const shown = all.filter(({ resource }) => standing.has(resource));
-    if (shown.length === 0)
-      shown.push(
-        all.find(({ resource }) => wished.has(resource)) ??
-          all.reduce((a, b) => (b.places > a.places ? b : a)),
-      );
-    const twins = all.filter(one => !shown.includes(one)).map(({ id }) => id);
+    const asked = all.filter(({ resource }) => standing.has(resource));
+    isContested ||= asked.length > 1;
+    const booked = asked.filter(
+      one => !group || [...ownersOf(group, one).values()].some(name => names.has(name)),
+    );
+    const first = booked[0] ?? asked[0] ?? all.find(({ resource }) => wished.has(resource)) ?? largest(all);
+    const shown = [first, ...booked.slice(1)];
+    const hidden = all.filter(one => !shown.includes(one));
+    for (const { resource } of hidden) shownFor.set(resource, first.resource);
     return shown.map(one => ({
       ...one,
-      twins,
+      duplicates: hidden.map(({ id }) => id),
       rivals: shown.flatMap(other => (other === one ? [] : other.resource)),
     }));
   });
+  const pointed = wishes.map(wish => {
+    const resource = shownFor.get(wish.resource);
+    return resource === undefined ? wish : { ...wish, resource };
+  });
+  return { bookables: merged, deleted, wishes: pointed, isContested };
 }
 
 /** The resources of the sheet, as the group and older versions know them. */
@@ -260,7 +281,6 @@ export function addBookable(
   );
 }
 
-/** More of them; there are never fewer, since someone may have the last one. */
 export function addPlaces(document: Document, { id, places }: Bookable, more: number): void {
   const tree = nodes(document);
   if (!tree.isDeleted(id)) tree.set(id, 'places', placesOf(places + more));

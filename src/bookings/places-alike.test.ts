@@ -20,6 +20,7 @@ function hall() {
     given: [`${deviceId}.${'0'.repeat(16)}`],
     settled: [] as boolean[],
     setAlike: (alike: ReadonlyMap<string, number>) => void (client.alike = new Map(alike)),
+    offered: () => 0,
     unsettled: () => client.given,
     settle: (_name: string, isWished: boolean) => {
       client.given = [];

@@ -6,17 +6,17 @@
 import type { DeviceId, DocumentId } from '../base/ids.ts';
 import type { Document } from '../crdt/document/document.ts';
 import type { GroupClient } from '../replica/group/client.ts';
-import { deviceOf, readBookables } from './booking-sheet.ts';
+import { deviceOf, readBookables, type Bookable } from './booking-sheet.ts';
 
 /** By then a wish is on the disk, */
 const keptAfterMs = 5000;
 /** and what is in no sheet will not come into one: it is not used after 30 s (local-group.ts). */
 const lostAfterMs = 60_000;
 
-type Client = Pick<GroupClient, 'setAlike' | 'unsettled' | 'settle'>;
+type Client = Pick<GroupClient, 'setAlike' | 'unsettled' | 'settle' | 'offered'>;
 
 export class PlacesAlike {
-  readonly #sheets = new Map<DocumentId, { readonly document: Document; alike: [string, number][] }>();
+  readonly #sheets = new Map<DocumentId, { readonly document: Document; alike: Bookable[] }>();
   /** Tickets whose cancellation has not been answered. */
   readonly #freeing = new Set<string>();
   readonly #seenMs = new Map<string, number>();
@@ -24,17 +24,14 @@ export class PlacesAlike {
   /** A sheet is there, or says something else. */
   read(documentId: DocumentId, document: Document): void {
     const tickets = readBookables(document, documentId).filter(({ kind }) => kind === 'tickets');
-    this.#sheets.set(documentId, {
-      document,
-      alike: tickets.map(({ resource, places }) => [resource, places]),
-    });
+    this.#sheets.set(documentId, { document, alike: tickets });
   }
 
   /** Cancels the tickets that removed devices had in hand: they can neither give them out nor back. */
   freeTicketsOf(client: Pick<GroupClient, 'owners' | 'cancel'>, removed: readonly DeviceId[]): void {
     if (removed.length === 0) return;
     for (const { document, alike } of this.#sheets.values())
-      for (const name of alike.flatMap(([resource]) => [...client.owners(resource).values()])) {
+      for (const name of alike.flatMap(({ resource }) => [...client.owners(resource).values()])) {
         const isStuck =
           removed.some(device => device === deviceOf(name)) && !document.map('wishes').has(name);
         if (!isStuck || this.#freeing.has(name)) continue;
@@ -43,10 +40,22 @@ export class PlacesAlike {
       }
   }
 
-  /** `isShown`: whether a sheet is in the list, and not deleted. */
-  look(client: Client, nowMs: number, isShown: (documentId: DocumentId) => boolean): void {
-    const alike = [...this.#sheets].flatMap(([id, sheet]) => (isShown(id) ? sheet.alike : []));
-    client.setAlike(new Map(alike));
+  /** `isShown`: whether a sheet is in the list, and not deleted. `holders`: see `DateClaims`. */
+  look(
+    client: Client,
+    nowMs: number,
+    isShown: (documentId: DocumentId) => boolean,
+    holders?: ReadonlyMap<string, string>,
+  ): void {
+    const shown = [...this.#sheets].flatMap(([id, sheet]) => (isShown(id) ? sheet.alike : []));
+    const alike = new Map<string, number>();
+    for (const { resource, places, when } of shown) {
+      const holder = when ? holders?.get(resource) : resource;
+      // Zero hands back the tickets of a duplicate, and of a slot that has lost places.
+      if (holder !== undefined)
+        alike.set(resource, holder === resource && client.offered(resource) <= places ? places : 0);
+    }
+    client.setAlike(alike);
     for (const name of client.unsettled()) {
       const seenMs = this.#seenMs.get(name) ?? nowMs;
       this.#seenMs.set(name, seenMs);

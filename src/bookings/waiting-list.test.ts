@@ -20,7 +20,6 @@ import {
 } from './booking-sheet.ts';
 import { fitOf, resourcesIn, slotEdits } from './dated-slots.ts';
 import { isWaiting, joinWaitingList, leaveWaitingList, moveUp, readWaiters } from './waiting-list.ts';
-import { TwinRequests } from './twins.ts';
 
 const sheetId = 'e'.repeat(32) as DocumentId;
 const hours = (count: number): Dated[] =>
@@ -249,40 +248,4 @@ test('the same dates added on two devices while apart are there once', () => {
   meet();
   expect(sheet(ana).bookables).toHaveLength(3);
   expect(sheet(bo).bookables).toEqual(sheet(ana).bookables);
-});
-
-test.each([false, true])(
-  'of two who each add and book one hour while apart, one gets it (pooled: %s)',
-  isPooled => {
-    const { ana, bo, meet, values, sheet, book, group, owners } = club();
-    for (const session of [ana, bo])
-      for (const edit of slotEdits(hours(2), 1, isPooled && session === bo)) values(session).transact(edit);
-    const names = [book(ana, 'Ana', 1), book(bo, 'Bo', 1)];
-    meet();
-    const twins = () => new TwinRequests(values(ana).document, sheetId);
-    for (const name of names) {
-      const { resource, place } = twins().route(
-        readWishes(values(ana).document, sheetId).find(one => one.name === name)!,
-        group,
-      );
-      group.offer(resource, place);
-      group.want(name, resource, place);
-    }
-    for (const edit of twins().corrections(group)) values(ana).transact(edit);
-    expect(names.map(name => group.wish(name)?.type)).toEqual(['confirmed', 'taken']);
-    expect([sheet(ana).bookables.length, owners(1), twins().corrections(group)]).toEqual([2, ['Ana'], []]);
-  },
-);
-
-test('twins that an older version has both confirmed stay visible, and name each other', () => {
-  const { ana, bo, meet, values, sheet, book, group, submit } = club();
-  for (const session of [ana, bo]) {
-    for (const edit of slotEdits(hours(1), 1, false)) values(session).transact(edit);
-    book(session, 'Someone');
-    submit(session);
-  }
-  meet();
-  const [first, second] = sheet(ana).bookables;
-  expect([first?.rivals, second?.rivals]).toEqual([[second?.resource], [first?.resource]]);
-  expect(new TwinRequests(values(ana).document, sheetId).corrections(group)).toEqual([]);
 });

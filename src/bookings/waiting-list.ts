@@ -15,7 +15,7 @@ import {
   ownersOf,
   profileOf,
   putAwayWish,
-  readBookings,
+  readSlots,
   resourceOf,
   wallMsOf,
   withdrawWish,
@@ -121,7 +121,7 @@ export function moveUp(
   }
   const waiting = waiters.filter(waiter => isWaiting(document, waiter, group));
   if (waiting.length === 0) return steps;
-  const sheet = readBookings(document, documentId);
+  const sheet = readSlots(document, documentId);
   const awaited = new Set(waiting.map(({ resource }) => resource));
   for (const bookable of sheet.bookables) {
     const { resource, places, kind, when } = bookable;

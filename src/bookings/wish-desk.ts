@@ -25,7 +25,8 @@ import { PlacesAlike } from './places-alike.ts';
 import { jointBookings, nextStep } from './together.ts';
 import { moveUp } from './waiting-list.ts';
 import type { GroupView } from '../replica/group/view.ts';
-import { TwinRequests } from './twins.ts';
+import { DateClaims } from './date-claims.ts';
+import { bookWithinPlaces } from './fewer-places.ts';
 
 interface Values {
   readonly document: Document;
@@ -74,8 +75,6 @@ const againMs = 2000;
 const othersAfterMs = 5000;
 /** A newcomer gets thousands of documents one by one. Sheets are looked for so much later. */
 const sheetsSoonMs = 100;
-/** The group answers before the documents have synced. A request for a date waits so long for a twin. */
-const catchUpMs = 5000;
 
 interface Sheet {
   readonly values: Values;
@@ -83,8 +82,8 @@ interface Sheet {
   wishes: readonly Wish[] | undefined;
   /** The joint bookings that have not ended. Read with `wishes`. */
   joint: readonly (readonly Wish[])[];
-  /** Read with `wishes`, if there are any. */
-  twins?: TwinRequests | undefined;
+  /** Read with `wishes`. */
+  readonly claims: DateClaims;
   readonly end: () => void;
 }
 
@@ -102,8 +101,6 @@ export class WishDesk {
   readonly #busy = new Map<string, number>();
   readonly #unsubscribe: () => void;
   #isLooking = false;
-  /** Since when the leader has been in reach. */
-  #ledSinceMs: number | undefined;
 
   constructor(sheets: Sheets, asker: Asker, client: () => GroupClient | undefined, timers: Timers) {
     this.#sheets = sheets;
@@ -130,8 +127,6 @@ export class WishDesk {
     const epoch = [view?.epoch, view?.founderKey, view?.lockedCharterId].join();
     const isNew = epoch !== this.#epoch;
     this.#epoch = epoch;
-    this.#ledSinceMs =
-      view?.leader?.isReachable === true ? (this.#ledSinceMs ?? this.#timers.nowMs()) : undefined;
     const sheets = this.#sheets.list();
     for (const { documentId } of sheets) {
       const sheet = this.#following.get(documentId) ?? this.#follow(documentId);
@@ -149,7 +144,8 @@ export class WishDesk {
       if (conflicts.length > 0) sheet.values.transact(document => noteConflicts(document, conflicts));
     }
     const shown = new Set(sheets.flatMap(({ documentId, isShown }) => (isShown ? [documentId] : [])));
-    if (client !== undefined) this.#alike.look(client, this.#timers.nowMs(), id => shown.has(id));
+    const holders = new Map([...this.#following.values()].flatMap(({ claims }) => claims.holders()));
+    if (client !== undefined) this.#alike.look(client, this.#timers.nowMs(), id => shown.has(id), holders);
     if (client !== undefined && view?.decides === true)
       this.#alike.freeTicketsOf(client, this.#asker.removed?.() ?? []);
   }
@@ -161,7 +157,10 @@ export class WishDesk {
       this.look();
     });
     this.#alike.read(documentId, values.document);
-    const sheet: Sheet = { values, wishes: undefined, joint: [], end };
+    const claims = new DateClaims(values.document, documentId, ms =>
+      this.#timers.after(ms, () => this.look()),
+    );
+    const sheet: Sheet = { values, wishes: undefined, joint: [], claims, end };
     this.#following.set(documentId, sheet);
     return sheet;
   }
@@ -178,8 +177,10 @@ export class WishDesk {
     /** Places for which an earlier wish is to be decided first. */
     const before = new Set<string>();
     const wishes = sheet.wishes ?? readWishes(document, documentId).toSorted(earlier);
-    if (sheet.wishes === undefined) sheet.joint = jointBookings(wishes);
-    if (sheet.wishes === undefined && wishes.length > 0) sheet.twins = new TwinRequests(document, documentId);
+    if (sheet.wishes === undefined) {
+      sheet.joint = jointBookings(wishes);
+      sheet.claims.read();
+    }
     const isBookable = ({ place, resource }: Wish): boolean =>
       place <= placesOf(resource) && client.hasRoom(resource);
     const { notYet, marks } = this.#coordinate(client, sheet, isBookable, nowMs);
@@ -189,10 +190,7 @@ export class WishDesk {
     };
     /** Resources of which an earlier epoch's bookings are still to be taken over. */
     const inherited = new Set(
-      wishes.flatMap(wish => {
-        const had = placeBefore(wish);
-        return had !== undefined && had <= placesOf(wish.resource) ? [wish.resource] : [];
-      }),
+      wishes.flatMap(wish => (placeBefore(wish) !== undefined && isBookable(wish) ? wish.resource : [])),
     );
     /** Places that are being given up. A request for one of them would be refused a moment too early. */
     const leaving = new Set(
@@ -201,12 +199,12 @@ export class WishDesk {
         return state?.type === 'confirmed' ? `${resource} ${String(state.place)}` : [];
       }),
     );
+    if (isLed) sheet.claims.settle(client, nowMs, this.#asker.wallMs?.() ?? 0, inherited);
     const isOpen = (stored: Wish): boolean => {
-      const wish =
-        (placeBefore(stored) === undefined ? sheet.twins?.route(stored, client) : undefined) ?? stored;
-      const had = placeBefore(wish);
+      const [had, state] = [placeBefore(stored), client.wish(stored.name)];
+      const wish = had === undefined && state === undefined ? sheet.claims.route(stored) : stored;
+      if (wish === undefined) return true;
       const { name, resource, place } = wish;
-      const state = client.wish(name);
       if (!isToDo(wish, state) && traceOf(client, wish) === undefined) return false;
       const isOthers = wish.deviceId !== this.#asker.deviceId;
       // A hold is for someone who is there.
@@ -222,14 +220,17 @@ export class WishDesk {
       const isFirst = !isWished || had !== undefined || !(before.has(wanted) || inherited.has(resource));
       if (isWished) before.add(wanted);
       const waits = isOthers && had === undefined && this.#isLeftToThem(wish, nowMs);
-      if (isLed && isWished && sheet.twins?.dated.has(name) === true && this.#isCatchingUp(nowMs))
-        return true;
       if (isLed && isFirst && !waits && busyMs <= nowMs)
-        this.#ask(client, sheet.values, { ...wish, place: had ?? place }, placesOf(resource));
+        this.#ask(
+          client,
+          sheet.values,
+          { ...wish, place: had ?? place },
+          Math.max(had ?? 0, placesOf(resource)),
+        );
       return true;
     };
     sheet.wishes = wishes.filter(isOpen);
-    if (isLed) marks.push(...(sheet.twins?.corrections(client) ?? []));
+    if (isLed) marks.push(...sheet.claims.corrections(client));
     if (marks.length > 0) sheet.values.transact(edited => marks.forEach(mark => mark(edited)));
   }
   /** Moves each joint booking on: returns the parts not to be asked for now, and the changes to the sheet. */
@@ -252,12 +253,6 @@ export class WishDesk {
       return true;
     });
     return { notYet, marks };
-  }
-  #isCatchingUp(nowMs: number): boolean {
-    const leftMs = (this.#ledSinceMs ?? nowMs) + catchUpMs - nowMs;
-    if (leftMs <= 0 || this.#asker.group.view()?.role === 'leader') return false;
-    this.#timers.after(leftMs, () => this.look());
-    return true;
   }
   #isLeftToThem({ name, isWanted, isWithdrawn }: Wish, nowMs: number): boolean {
     const wanted = [name, isWanted, isWithdrawn].join();
@@ -287,7 +282,7 @@ export class WishDesk {
     else if (client.wish(name) !== undefined) client.confirm(name, answered);
     else {
       const ttlMs = wish.isHeld && !wish.isWanted ? this.#asker.holdMs : undefined;
-      client.book(name, { resource, places, place, ttlMs }, answer => {
+      bookWithinPlaces(client, name, { resource, places, place, ttlMs }, answer => {
         if (answer.ok && answer.value.type === 'refused') this.#again(name);
         else answered(answer);
       });

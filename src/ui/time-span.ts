@@ -142,8 +142,8 @@ export function identityOf({ startMs, endMs, zone, isAllDay, label }: Dated): st
   return [...times, label.normalize('NFKC').toLowerCase().replace(/\s/g, '')].join();
 }
 
-/** Groups twins: dated items with one identity. Every other item is a group of its own. */
-export function groupTwins<T extends { readonly when?: Dated | undefined }>(
+/** Groups duplicates: dated items with one identity. Every other item is a group of its own. */
+export function groupDuplicates<T extends { readonly when?: Dated | undefined }>(
   items: readonly T[],
 ): [T, ...T[]][] {
   const groups = new Map<unknown, [T, ...T[]]>();

@@ -69,6 +69,11 @@ export class Tree {
     return this.#existing(node).entries?.get(key)?.value;
   }
 
+  /** The operation that last set `key` of `node`. */
+  writeOf(node: OpId, key: string): OpId | undefined {
+    return this.#existing(node).entries?.get(key)?.id;
+  }
+
   /** The values of `node` by key, keys sorted. */
   values(node: OpId): ReadonlyMap<string, Value> {
     const entries = [...(this.#existing(node).entries ?? [])].sort(([a], [b]) => (a < b ? -1 : 1));

@@ -274,7 +274,7 @@ export class GroupClient {
     const command: Command =
       ttlMs === undefined ? { type: 'book', ...asked } : { type: 'reserve', ...asked, ttlMs };
     const ask = () => this.ask(command, answer => done(wishedOf(answer)));
-    if ((this.#within(group => group.machine?.places(resource)) ?? 0) >= places) {
+    if (this.offered(resource) >= places) {
       ask();
       return;
     }
@@ -337,6 +337,10 @@ export class GroupClient {
   /** False: any wish for it would be refused, now and ever after. */
   hasRoom(resource: string): boolean {
     return this.#within(group => group.machine?.hasRoom(resource)) ?? true;
+  }
+  /** The most places that were ever offered of it. */
+  offered(resource: string): number {
+    return this.#within(group => group.machine?.places(resource)) ?? 0;
   }
   owners(resource: string): ReadonlyMap<number, string> {
     return this.#within(group => group.machine?.owners(resource)) ?? new Map<number, string>();

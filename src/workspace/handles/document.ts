@@ -25,7 +25,7 @@ export const shownTitle = (context: WorkspaceContext, { documentId, kind, title 
 
 /** @internal */
 export interface Item {
-  readonly twins?: readonly OpId[] | undefined;
+  readonly duplicates?: readonly OpId[] | undefined;
   readonly id: OpId;
   readonly title: string;
 }
@@ -155,19 +155,19 @@ export abstract class DocumentHandle<Snapshot> {
     recordAgreed(this.document, undefined, partyId, this.#storedTitle);
   }
   /** @internal */
-  protected renameItem(tree: string, { id, title: from, twins = [] }: Item, title: string): void {
+  protected renameItem(tree: string, { id, title: from, duplicates = [] }: Item, title: string): void {
     checkText('title', title);
     this.run(() => {
-      for (const node of [id, ...twins])
+      for (const node of [id, ...duplicates])
         this.transact(document => document.tree(tree).set(node, 'title', cleanTitle(title)));
       this.#reportRename({ tree, id }, from, cleanTitle(title));
     });
   }
   /** @internal */
-  protected deleteItem(tree: string, { id, title, twins = [] }: Item): void {
+  protected deleteItem(tree: string, { id, title, duplicates = [] }: Item): void {
     const { parties, verb } = this.commitments(keyOf(id));
     this.run(() => {
-      for (const node of [id, ...twins])
+      for (const node of [id, ...duplicates])
         this.transact(document => trashNode(document.tree(tree), node, this.context.self));
       this.#notify({ tree, id }, parties, notices.deleted(title, verb));
     });

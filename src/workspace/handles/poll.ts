@@ -30,7 +30,7 @@ import {
   readBallots,
   type Answer,
   type Poll,
-  twinKeys,
+  duplicateKeys,
 } from '../model/poll.ts';
 import { DocumentHandle, type Commitments } from './document.ts';
 
@@ -160,7 +160,7 @@ export class PollHandle extends DocumentHandle<PollSnapshot> {
     );
   }
   #answer(reference: string): Answer {
-    return pick('answer', this.#poll().answers, twinKeys(this.document).get(reference) ?? reference);
+    return pick('answer', this.#poll().answers, duplicateKeys(this.document).get(reference) ?? reference);
   }
   get #isClosed(): boolean {
     return readClosing(this.document, [], this.context.directory()) !== undefined;

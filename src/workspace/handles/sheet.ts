@@ -235,7 +235,7 @@ export class SheetHandle extends DocumentHandle<SheetSnapshot> {
   }
 
   #sheet(): BookingSheet {
-    return readSheet(this.document, this.documentId, this.context.directory());
+    return readSheet(this.document, this.documentId, this.context.directory(), this.context.decisions);
   }
   #slot(reference: string): Bookable {
     return pick('slot', this.#sheet().bookables, reference);

@@ -11,7 +11,7 @@ import type { Document } from '../../crdt/document/document.ts';
 import type { Value } from '../../crdt/value.ts';
 import { decodePerson, encodePerson, personIn, type Directory, type PersonRef } from './people.ts';
 import { setMember, together, type Edit, setValue } from './edits.ts';
-import { ballotOf, readBallots, type Answer, twinKeys, readPoll, type Poll } from './poll.ts';
+import { ballotOf, readBallots, type Answer, duplicateKeys, readPoll, type Poll } from './poll.ts';
 import type { AnswerFacts } from './fields.ts';
 import type { Party } from './agreed.ts';
 import { textValue } from '../../ui/values.ts';
@@ -32,7 +32,7 @@ const repliesOf = (document: Document, deviceId: string) => document.map('replie
 /** If a person's devices disagree, the more willing reply counts. */
 export function readRespondents(document: Document, directory: Directory): readonly Respondent[] {
   const people = new Map<DeviceId, PersonRef & { replies: Map<string, Reply> }>();
-  const shown = twinKeys(document);
+  const shown = duplicateKeys(document);
   const note = (voter: PersonRef, key: string, reply: Reply): void => {
     const id = directory.personOf(voter.deviceId);
     const person = people.get(id) ?? { ...voter, replies: new Map<string, Reply>() };
@@ -67,12 +67,17 @@ export const reply =
   (voter: PersonRef, answer: string, given: Reply | undefined, directory: Directory): Edit =>
   document => {
     document.map('names').set(voter.deviceId, [voter.name, voter.colour]);
-    const twins = [...twinKeys(document)].flatMap(([twin, shown]) => (shown === answer ? twin : []));
+    const duplicates = [...duplicateKeys(document)].flatMap(([duplicate, shown]) =>
+      shown === answer ? duplicate : [],
+    );
     return together(
       directory.devicesOf(voter.deviceId).flatMap(device => {
         const own = device === voter.deviceId ? given : undefined;
         return [
-          ...twins.flatMap(twin => [setMember(ballotOf(device), twin, false), setReply(device, twin, null)]),
+          ...duplicates.flatMap(duplicate => [
+            setMember(ballotOf(device), duplicate, false),
+            setReply(device, duplicate, null),
+          ]),
           setMember(ballotOf(device), answer, own === 'yes'),
           setReply(device, answer, own === 'yes' ? null : (own ?? null)),
         ];
@@ -150,7 +155,7 @@ export function readResult(document: Document, directory: Directory): Required<P
   const description = textValue(document.root.get('description'), descriptionLengthMax);
   if (closedBy === undefined) return { ...poll, description, people, closedBy, winner: undefined };
   const stored = textValue(document.root.get('winner'), 100);
-  const chosen = twinKeys(document).get(stored) ?? stored;
+  const chosen = duplicateKeys(document).get(stored) ?? stored;
   const best = leadersOf({ ...poll, people });
   return {
     ...poll,

@@ -12,7 +12,14 @@ import { isId, type DeviceId } from '../../base/ids.ts';
 import type { OpId } from '../../crdt/context.ts';
 import type { Document } from '../../crdt/document/document.ts';
 import type { Value } from '../../crdt/value.ts';
-import { byTime, decodeSpan, encodeSpan, type Dated, type TimeSpan, groupTwins } from '../../ui/time-span.ts';
+import {
+  byTime,
+  decodeSpan,
+  encodeSpan,
+  type Dated,
+  type TimeSpan,
+  groupDuplicates,
+} from '../../ui/time-span.ts';
 import { cleanTitle, keyOf } from '../../ui/values.ts';
 import { decodePerson, Directory, encodePerson, personIn, type PersonRef } from './people.ts';
 import { setMember, together, type Edit } from './edits.ts';
@@ -26,7 +33,7 @@ export interface Answer {
   /** Undefined: it is only text. */
   readonly when?: Dated | undefined;
   /** Hidden nodes with the same date. Their votes count here. */
-  readonly twins?: readonly OpId[];
+  readonly duplicates?: readonly OpId[];
   /** Those whose vote counts. */
   readonly voters: readonly PersonRef[];
   /** The count of the tally. */
@@ -61,7 +68,7 @@ const chosenBy = (document: Document, deviceId: string): string[] =>
 /** The same date, added by two people while apart, is one answer: the first of its group. */
 function answerGroups(document: Document) {
   const tree = nodes(document);
-  return groupTwins(
+  return groupDuplicates(
     tree.children().map(id => {
       const title = cleanTitle(tree.get(id, 'title'));
       const when = decodeSpan(tree.get(id, 'when'), title);
@@ -69,15 +76,17 @@ function answerGroups(document: Document) {
     }),
   );
 }
-/** For the key of each hidden twin, that of the answer which shows. */
-export const twinKeys = (document: Document): ReadonlyMap<string, string> =>
+/** For the key of each hidden duplicate, that of the answer which shows. */
+export const duplicateKeys = (document: Document): ReadonlyMap<string, string> =>
   new Map(
-    answerGroups(document).flatMap(([first, ...twins]) => twins.map(({ key }) => [key, first.key] as const)),
+    answerGroups(document).flatMap(([first, ...duplicates]) =>
+      duplicates.map(({ key }) => [key, first.key] as const),
+    ),
   );
 
 /** One for each device that has chosen something. */
 export function readBallots(document: Document, directory: Directory): Ballot[] {
-  const shown = twinKeys(document);
+  const shown = duplicateKeys(document);
   return (document.map('ballots').keys().filter(isId) as DeviceId[]).flatMap(deviceId => {
     const chosen = [...new Set(chosenBy(document, deviceId).map(key => shown.get(key) ?? key))];
     const { name, colour } = decodePerson(document.map('names').get(deviceId));
@@ -102,11 +111,11 @@ export function readPoll(document: Document, directory = new Directory()): Poll 
     if (several || chosen.length === 1) for (const key of chosen) voters.get(key)?.push(voter);
   const counts = document.map('counts');
   const counted = new Set(counts.keys());
-  const answers = answerGroups(document).map(([first, ...twins]): Answer => ({
+  const answers = answerGroups(document).map(([first, ...duplicates]): Answer => ({
     ...first,
-    ...(twins.length > 0 && { twins: twins.map(({ id }) => id) }),
+    ...(duplicates.length > 0 && { duplicates: duplicates.map(({ id }) => id) }),
     voters: voters.get(first.key) ?? [],
-    count: [first, ...twins].reduce(
+    count: [first, ...duplicates].reduce(
       (sum, { key }) => sum + (counted.has(key) ? counts.counter(key).value : 0),
       0,
     ),
@@ -172,7 +181,7 @@ export const vote =
   document => {
     const several = document.root.get('several') === true;
     const live = new Set(nodes(document).children().map(keyOf));
-    const shown = twinKeys(document);
+    const shown = duplicateKeys(document);
     const held = directory
       .devicesOf(voter.deviceId)
       .flatMap(device =>

@@ -21,10 +21,15 @@ import { isWaiting, readWaiters, type Waiter } from '../../bookings/waiting-list
 import type { SlotFacts } from './fields.ts';
 
 /** With people's present names. */
-export function readSheet(document: Document, documentId: DocumentId, directory: Directory): BookingSheet {
-  const { bookables, deleted, wishes } = readBookings(document, documentId);
+export function readSheet(
+  document: Document,
+  documentId: DocumentId,
+  directory: Directory,
+  group: Decisions,
+): BookingSheet {
+  const { deleted, wishes, ...sheet } = readBookings(document, documentId, group);
   return {
-    bookables,
+    ...sheet,
     deleted: deleted.map(one => ({
       ...one,
       by: deleterOf(document.tree(sheetTree), one.id, directory) || one.by,

@@ -16,7 +16,7 @@ export function sheetOf(
   documentId: DocumentId,
   directory = directoryOf(session),
 ): BookingSheet {
-  return readSheet(session.valuesOf(documentId).document, documentId, directory);
+  return readSheet(session.valuesOf(documentId).document, documentId, directory, session.group);
 }
 
 export const waitersOn = (session: SpaceSession, documentId: DocumentId) =>

@@ -101,12 +101,14 @@ export class Wishes {
     return confirmedOf(group, bookable, name => this.#named.get(name));
   }
 
-  /** Who has booked a twin of it, if it is booked too. */
+  /** Who has booked a duplicate of it, if it is booked too. */
   clashesWith(bookable: Bookable, group: GroupSession): readonly string[] {
     if (bookable.rivals === undefined || this.confirmedOf(bookable, group).size === 0) return [];
     return bookable.rivals
       .flatMap(resource => this.#bookables.get(resource) ?? [])
-      .flatMap(twin => [...this.confirmedOf(twin, group).values()].flatMap(name => this.whoOf(name) ?? []));
+      .flatMap(duplicate =>
+        [...this.confirmedOf(duplicate, group).values()].flatMap(name => this.whoOf(name) ?? []),
+      );
   }
 
   /** Since when someone waits for an answer. */

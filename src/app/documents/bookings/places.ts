@@ -1,36 +1,69 @@
 /**
  * Changes how many places a slot has. The group only ever raises that number, and a pooled slot is one
- * seat. So in those cases a new slot replaces the old one, provided that nobody has asked for it.
+ * seat. So in those cases a new slot replaces one that nobody has asked for. A booked slot keeps its
+ * node, and `fewer-places.ts` enforces the lower number.
  */
-import { addBookable, placesMax, sheetTree, type Bookable } from '../../../bookings/booking-sheet.ts';
+import {
+  addBookable,
+  deviceOf,
+  ownersOf,
+  placesMax,
+  sheetTree,
+  type Bookable,
+} from '../../../bookings/booking-sheet.ts';
+import { isOpen } from '../../../workspace/model/sheet.ts';
 import type { EditRequest } from '../dates/edit-dates.ts';
 import type { Editing } from '../editing.ts';
+import type { Wishes } from './line.ts';
 import { words } from './words.ts';
-
-const isReplaced = ({ pool, places }: Bookable, wanted: number): boolean =>
-  wanted < places || (pool !== undefined && wanted > 1);
 
 export function placesOf(
   editing: Editing,
   { places: now }: Bookable,
+  wishes: Wishes,
 ): NonNullable<EditRequest<Bookable>['places']> {
+  const { session, documentId } = editing;
   const isAsked = ({ key }: Bookable): boolean =>
-    editing.items.agreed?.parties(editing.session, editing.documentId, key).length !== 0;
+    editing.items.agreed?.parties(session, documentId, key).length !== 0;
   return {
     now,
     max: placesMax,
-    refusal: (slot, places) =>
-      isReplaced(slot, places) && isAsked(slot) ? words.placesFixed(slot.title, slot.places) : undefined,
+    refusal: (slot, places) => {
+      if (!isAsked(slot)) return undefined;
+      if (slot.pool && places > 1) return words.placesFixed(slot.title);
+      const owners = ownersOf(session.group, slot);
+      const open = wishes.for(slot).filter(wish => isOpen(wish, session.group));
+      const kept = [...owners.values()].filter(
+        name => wishes.whoOf(name) === undefined && deviceOf(name) !== session.deviceId,
+      ).length;
+      const needed = Math.min(
+        slot.places,
+        slot.kind === 'seats'
+          ? Math.max(...owners.keys(), ...open.map(({ place }) => place))
+          : open.length + kept,
+      );
+      return places < needed ? words.placesNeeded(slot.title, needed, kept) : undefined;
+    },
     set: (slot, places) => {
-      const kind = slot.kind === 'seats' ? 'seats' : places > 1 ? 'tickets' : 'slot';
-      const nodes = [slot.id, ...(slot.twins ?? [])];
-      if (isReplaced(slot, places)) {
+      if (places === slot.places) return;
+      const kind = slot.kind === 'seats' ? 'seats' : 'tickets';
+      const nodes = [slot.id, ...(slot.duplicates ?? [])];
+      if ((places < slot.places || slot.pool) && !isAsked(slot)) {
         editing.remove(nodes);
-        editing.add(document => addBookable(document, { ...slot, kind, places }));
-      } else if (places > slot.places)
+        editing.add(document =>
+          addBookable(document, {
+            ...slot,
+            kind: kind === 'tickets' && places === 1 ? 'slot' : kind,
+            places,
+          }),
+        );
+      } else
         editing.values.transact(document => {
-          document.tree(sheetTree).set(slot.id, 'kind', kind);
-          document.tree(sheetTree).set(slot.id, 'places', places);
+          const tree = document.tree(sheetTree);
+          for (const node of nodes.filter(one => tree.get(one, 'pool') === undefined)) {
+            tree.set(node, 'kind', kind);
+            tree.set(node, 'places', places);
+          }
         });
     },
   };

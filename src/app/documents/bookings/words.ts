@@ -77,8 +77,12 @@ export const words = {
   bookable: 'What can be booked',
   onePlaceMore: 'Add one more',
   release: 'Release…',
-  placesFixed: (title: string, places: number): string =>
-    `People have booked “${title}”, so it keeps its ${countOf(places, 'place')}. Delete it and add it again, or ask them to cancel first.`,
+  placesFixed: (title: string): string =>
+    `“${title}” is booked and belongs to a very long series, so it keeps its one place.`,
+  placesNeeded: (title: string, places: number, kept: number): string =>
+    `“${title}” needs at least ${countOf(places, 'place')} for those who have booked or asked${kept === 0 ? '' : `, with ${String(kept)} kept for people to sign up offline`}.`,
+  overbooked: (count: number): string =>
+    `Overbooked by ${String(count)}: places were taken away while people were booking.`,
   clash: (names: string): string =>
     `Clash: this time was added twice, and is also booked by ${names}. One of you should cancel.`,
   states: { confirmed: 'Confirmed', requested: 'Requested', waiting: 'On the waiting list' },
@@ -135,7 +139,7 @@ export const words = {
   options: 'Sheet options',
   how: 'How bookings work',
   enforced:
-    'These devices guarantee that no place is given out twice. A limit per person and the order of a waiting list are kept only by the app: an older version, or a device that books while offline, can get past them.',
+    'No place is given out twice. A limit per person and the order of a waiting list are kept only by the app: someone who uses an older version, or books while offline, can get past them.',
   alwaysOn: 'To have bookings confirmed at any time, run an always-on copy: see',
   settings: 'Settings',
   offline: {
@@ -168,8 +172,7 @@ export const words = {
   takeOver: {
     soon: (day: string): string =>
       `If nobody sees that device until ${day}, this device can confirm bookings instead.`,
-    first:
-      'If the device that started this space never comes back, this device can confirm bookings instead.',
+    first: 'If the person who started this space never comes back, this device can confirm bookings instead.',
     later: 'If the missing devices never come back, this device can confirm bookings instead.',
     cost: 'If they do come back, bookings they confirmed in the meantime don’t count. You’ll see them as conflicts.',
     ask: 'They’re gone for good…',

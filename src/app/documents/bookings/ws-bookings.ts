@@ -110,6 +110,7 @@ export class WsBookings extends DocumentScreen {
     const { directory } = this.viewer;
     this.#deciding.follow(group);
     // The group causes an update once a second; no wish is read again for that.
+    this.#stale ||= this.#sheet.isContested === true;
     if (!this.#stale && group.ours === this.#ours && directory === this.#directory) return;
     this.#stale = false;
     this.#ours = group.ours;
@@ -207,7 +208,7 @@ export class WsBookings extends DocumentScreen {
               item: bookable,
               items: this.#sheet.bookables,
               nameLabel: words.bookable,
-              places: placesOf(this.editing, bookable),
+              places: placesOf(this.editing, bookable, this.#wishes),
             },
             () => void this.rename(bookable.id),
           )
@@ -350,13 +351,20 @@ export class WsBookings extends DocumentScreen {
     const wishes = bookable === undefined ? this.#sheet.wishes : this.#wishes.for(bookable);
     const { document } = this.editing.values;
     const clashing = bookable ? this.#wishes.clashesWith(bookable, this.group) : [];
+    const over =
+      bookable && wishes.length > bookable.places
+        ? this.#wishes.confirmedOf(bookable, this.group).size - bookable.places
+        : 0;
     return tracesOf(
       document,
       bookable ?? { title: this.name },
       partiesOf(wishes, this.group),
       words.verb,
       this.viewer,
-    ).concat(clashing.length > 0 ? words.clash(listed(clashing)) : []);
+    ).concat(
+      clashing.length > 0 ? words.clash(listed(clashing)) : [],
+      over > 0 ? words.overbooked(over) : [],
+    );
   }
 
   override render(): TemplateResult {

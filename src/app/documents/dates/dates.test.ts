@@ -188,13 +188,19 @@ describe('a calendar file', () => {
     expect(starts(file(...own, ...event('DTSTART;TZID=Home:20270102T090000')))).toEqual(['2027-01-02T04:00']);
     expect(starts(file(...event('DTSTART:20200104T090000Z', 'RRULE:FREQ=WEEKLY')))).toHaveLength(53);
   });
+  test('a file that is no calendar is refused', () => {
+    expect(() => readCalendar('hello', zone, today)).toThrow('isn’t a calendar file');
+  });
   test.each([
-    ['hello', 'isn’t a calendar file'],
+    ['', 'no events'],
     [file(), 'no events'],
     [file(...event('DTSTART;TZID=Nowhere:20270102T090000')), '“Nowhere” without defining it'],
     [file(...event('DTSTART:20270102T090000Z', 'RRULE:FREQ=DAILY;BYMONTH=2;BYMONTHDAY=30')), 'never comes'],
     [file(...event('DTSTART:20270102T090000Z', 'RRULE:FREQ=SECONDLY')), 'more than 2,000'],
-  ])('a bad file is refused with its reason (%#)', (text, reason) => {
-    expect(() => readCalendar(text, zone, today)).toThrow(reason);
+  ])('a file without a usable event gives no dates, and the reason (%#)', (text, reason) => {
+    expect(readCalendar(text, zone, today)).toEqual({
+      dates: [],
+      remarks: [expect.stringContaining(reason)],
+    });
   });
 });

@@ -62,7 +62,7 @@ export function editItems<Item extends Scheduled>(
     {
       label: 'Delete',
       removes: true,
-      run: () => void editing.deleteAll([item.id, ...(item.twins ?? [])], item.title),
+      run: () => void editing.deleteAll([item.id, ...(item.duplicates ?? [])], item.title),
     },
     ...(scopesOf(item, items).length > 1
       ? [{ label: 'Remove this and following…', removes: true, run: endSeries }]

@@ -124,9 +124,9 @@ export async function editItem<Item extends Scheduled>({
     return;
   editing.asOneStep(() => {
     for (const {
-      after: { id, twins = [], title, when: moved },
+      after: { id, duplicates = [], title, when: moved },
     } of retitled)
-      for (const node of [id, ...twins]) editing.retitle(node, title, moved && encodeSpan(moved));
+      for (const node of [id, ...duplicates]) editing.retitle(node, title, moved && encodeSpan(moved));
     for (const { after, count } of changes) if (count !== undefined) places?.set(after, count);
   });
 }
@@ -144,7 +144,7 @@ export async function deleteFollowing(
   if (form === undefined) return;
   const chosen = scopes[Number(form.get('scope'))]?.items ?? [];
   await editing.deleteAll(
-    chosen.flatMap(({ id, twins = [] }) => [id, ...twins]),
+    chosen.flatMap(({ id, duplicates = [] }) => [id, ...duplicates]),
     countOf(chosen.length, 'date'),
   );
 }

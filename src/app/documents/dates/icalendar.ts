@@ -1,7 +1,7 @@
 /** Reads and writes iCalendar files (RFC 5545) with ical.js. */
 import ICAL from 'ical.js';
 import { Temporal } from 'temporal-polyfill';
-import { wallTime, type Dated, type TimeSpan, groupTwins } from '../../../ui/time-span.ts';
+import { wallTime, type Dated, type TimeSpan, groupDuplicates } from '../../../ui/time-span.ts';
 import { cleanTitle } from '../../../ui/values.ts';
 import { DateError, datesMax } from './series.ts';
 import { words } from './words.ts';
@@ -75,7 +75,8 @@ function zoneOf(block: string): ICAL.Component[] {
  */
 export function readCalendar(source: string, zone: string, firstDay: string, lastDay = ''): Reading {
   const text = source.replace(/\r+\n?/g, '\n').replace(/\n[ \t]/g, '');
-  if (!/BEGIN:V(?:CALENDAR|EVENT)/i.test(text)) throw new DateError(words.errors.notCalendar);
+  if (text.trim() !== '' && !/BEGIN:V(?:CALENDAR|EVENT)/i.test(text))
+    throw new DateError(words.errors.notCalendar);
   if (firstDay.length !== 10 || lastDay.length > 10) throw new DateError(words.errors.noDay);
   const midnight = (day: string) => Temporal.PlainDate.from(day).toZonedDateTime(zone);
   const period = {
@@ -109,8 +110,8 @@ export function readCalendar(source: string, zone: string, firstDay: string, las
         all.push(...dates);
         if (isCut) cut.push(name);
       });
-  if (all.length === 0) throw new DateError(remarks[0] ?? words.errors.noEvents);
-  const dates = groupTwins(all.map(when => ({ when })))
+  if (all.length === 0 && remarks.length === 0) remarks.push(words.errors.noEvents);
+  const dates = groupDuplicates(all.map(when => ({ when })))
     .map(([{ when }]) => when)
     .sort((a, b) => a.startMs - b.startMs);
   if (cut.length > 0) remarks.unshift(words.cut(cut));

@@ -8,7 +8,7 @@ export interface Scheduled {
   readonly id: OpId;
   readonly title: string;
   readonly when?: Dated | undefined;
-  readonly twins?: readonly OpId[] | undefined;
+  readonly duplicates?: readonly OpId[] | undefined;
 }
 
 /** The item alone, then ever larger series that begin with it. */

@@ -44,6 +44,11 @@ export class DocumentTree extends Handle {
     return immutable(this.#tree.get(node, key));
   }
 
+  /** The operation that last set `key` of `node`. */
+  writeOf(node: OpId, key: string): OpId | undefined {
+    return this.#tree.writeOf(node, key);
+  }
+
   /** The values of `node` by key, keys sorted. */
   values(node: OpId): ReadonlyMap<string, Value> {
     return new Map([...this.#tree.values(node)].map(([key, value]) => [key, immutable(value)]));

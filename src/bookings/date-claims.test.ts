@@ -1,0 +1,248 @@
+/** Real desks, sheets and group members. The sheets sync only when a test says so, so the group is always ahead. */
+import { expect, test } from 'vitest';
+import type { DocumentId } from '../base/ids.ts';
+import { SeededRandom } from '../base/random.ts';
+import type { Document } from '../crdt/document/document.ts';
+import { documentOf, syncAll } from '../crdt/document/shared.testing.ts';
+import { Groups, type Tab } from '../replica/group/groups.testing.ts';
+import { datedTitle, encodeSpan, type Dated } from '../ui/time-span.ts';
+import { addWish, readBookings, sheetTree, withdrawWish } from './booking-sheet.ts';
+import { slotEdits } from './dated-slots.ts';
+import { WishDesk } from './wish-desk.ts';
+
+const sheetId = 'e'.repeat(32) as DocumentId;
+const at = (hour: number): Dated => ({
+  startMs: hour * 3.6e6,
+  endMs: (hour + 1) * 3.6e6,
+  zone: 'UTC',
+  isAllDay: false,
+  label: 'Court',
+});
+
+class Member {
+  readonly tab: Tab;
+  readonly document: Document;
+  readonly desk: WishDesk;
+  #wishes = 0;
+
+  constructor(tab: Tab) {
+    const { world, deviceId } = tab;
+    this.tab = tab;
+    this.document = documentOf(`a${String(tab.index)}`);
+    const values = {
+      document: this.document,
+      transact: this.edit,
+      subscribe: (notify: () => void) => this.document.subscribe(notify),
+    };
+    this.desk = new WishDesk(
+      {
+        list: () => [{ documentId: sheetId, isShown: true }],
+        subscribe: () => () => undefined,
+        valuesOf: () => values,
+      },
+      { deviceId, group: tab.group, holdMs: 10_000, isHere: () => true },
+      () => tab.client,
+      { nowMs: () => world.nowMs, after: (ms, run) => world.at(ms, run) },
+    );
+  }
+  readonly edit = (edits: (document: Document) => void): void =>
+    void this.document.transact(() => edits(this.document));
+  get sheet() {
+    return readBookings(this.document, sheetId, this.tab.client);
+  }
+  slot(hour: number) {
+    return this.sheet.bookables.find(({ when }) => when?.startMs === at(hour).startMs)!;
+  }
+  add(hour: number, places = 1, isPooled = false): void {
+    slotEdits([at(hour)], places, isPooled).forEach(this.edit);
+  }
+  move(from: number, to: number): void {
+    const { id, duplicates = [] } = this.slot(from);
+    for (const node of [id, ...duplicates]) {
+      this.document.tree(sheetTree).set(node, 'title', datedTitle(at(to)));
+      this.document.tree(sheetTree).set(node, 'when', encodeSpan(at(to)));
+    }
+  }
+  book(hour: number): string {
+    const [bookable, { deviceId }] = [this.slot(hour), this.tab];
+    const random = `${deviceId}.${String(++this.#wishes).padStart(16, '0')}`;
+    const place = bookable.kind === 'slot' ? 1 : 0;
+    this.edit(document =>
+      addWish(document, { deviceId, who: 'Someone', colour: 1, bookable, place, random }),
+    );
+    return random;
+  }
+}
+
+async function club() {
+  const world = new Groups();
+  for (const isFounder of [true, false, false]) await world.add({ isFounder });
+  world.until(() => world.tabs.every(tab => tab.group.view().decides));
+  const all = world.tabs.map(tab => new Member(tab));
+  const [ana, bo, cleo] = all as [Member, Member, Member];
+  const pass = (forMs = 8000): void => {
+    for (let ms = 0; ms < forMs; ms += 100) {
+      world.pass(100);
+      for (const { desk } of all) desk.look();
+    }
+  };
+  const sync = () => syncAll(...all.map(({ document }) => document));
+  const meet = (): void => {
+    sync();
+    pass();
+    sync();
+  };
+  const outcomes = (...names: string[]) => names.map(name => ana.tab.client.wish(name)?.type ?? 'undecided');
+  return { all, ana, bo, cleo, pass, sync, meet, outcomes };
+}
+
+test.each([false, true])(
+  'an hour that two people add and book is confirmed once, before the sheets sync (pooled: %s)',
+  async isPooled => {
+    const { ana, bo, cleo, pass, meet, outcomes } = await club();
+    bo.add(9, 1, isPooled);
+    cleo.add(9);
+    const names = [bo.book(9), cleo.book(9)];
+    pass(70_000);
+    expect(outcomes(...names).sort()).toEqual(['confirmed', 'undecided']);
+    meet();
+    expect(outcomes(...names).sort()).toEqual(['confirmed', 'taken']);
+    expect(readBookings(ana.document, sheetId).bookables).toHaveLength(1);
+  },
+);
+
+test('undecided requests for duplicates show under one slot', async () => {
+  const { all, ana, sync } = await club();
+  for (const member of all) {
+    member.add(9);
+    member.book(9);
+  }
+  sync();
+  expect(ana.sheet.bookables).toHaveLength(1);
+  expect(ana.sheet.wishes.filter(({ resource }) => resource === ana.slot(9).resource)).toHaveLength(3);
+});
+
+test('a moved booking takes its new hour, and frees the old one', async () => {
+  const { ana, bo, pass, meet, outcomes } = await club();
+  ana.add(9);
+  const moved = ana.book(9);
+  meet();
+  ana.move(9, 10);
+  pass();
+  bo.add(10);
+  const late = bo.book(10);
+  pass();
+  meet();
+  bo.add(9);
+  const fresh = bo.book(9);
+  pass(1000);
+  expect(outcomes(moved, late, fresh)).toEqual(['confirmed', 'taken', 'confirmed']);
+});
+
+test('a slot that is moved onto a booked hour shares its place', async () => {
+  const { ana, bo, pass, meet, outcomes } = await club();
+  ana.add(9);
+  meet();
+  bo.add(10);
+  const first = bo.book(10);
+  pass();
+  ana.move(9, 10);
+  const second = ana.book(10);
+  pass();
+  meet();
+  expect([outcomes(first, second), ana.sheet.bookables.length]).toEqual([['confirmed', 'taken'], 1]);
+});
+
+test('an hour can be added and booked again after its slot was deleted', async () => {
+  const { ana, pass, outcomes } = await club();
+  ana.add(9);
+  ana.book(9);
+  pass();
+  ana.document.tree(sheetTree).delete(ana.slot(9).id);
+  ana.add(9);
+  const name = ana.book(9);
+  pass(1000);
+  expect(outcomes(name)).toEqual(['confirmed']);
+});
+
+test('an unused claim of a slot that never arrives is taken over after a minute', async () => {
+  const { ana, bo, pass, outcomes } = await club();
+  bo.add(9, 2);
+  pass();
+  bo.desk.close();
+  bo.tab.kill();
+  ana.add(9);
+  const name = ana.book(9);
+  pass(50_000);
+  expect(outcomes(name)).toEqual(['undecided']);
+  pass(20_000);
+  expect(outcomes(name)).toEqual(['confirmed']);
+});
+
+test('tickets are kept in hand of one duplicate only, which gets the larger number of places', async () => {
+  const { ana, bo, pass, meet } = await club();
+  ana.add(9, 40);
+  pass();
+  bo.add(9, 50);
+  const resources = [ana, bo].map(member => member.slot(9).resource);
+  pass();
+  meet();
+  expect(resources.map(resource => ana.tab.client.owners(resource).size > 0)).toEqual([true, false]);
+  bo.book(9);
+  meet();
+  expect(ana.sheet.bookables).toMatchObject([{ resource: resources[0], places: 50 }]);
+});
+
+test('duplicates that an older version has both confirmed show their clash until one is cancelled', async () => {
+  const { ana, bo, pass, meet } = await club();
+  const names = [ana, bo].map(member => {
+    member.add(9);
+    const name = member.book(9);
+    member.tab.client.book(name, { resource: member.slot(9).resource, places: 1, place: 1 }, () => undefined);
+    return name;
+  });
+  pass();
+  meet();
+  const [first, second] = ana.sheet.bookables;
+  expect([first?.rivals, second?.rivals]).toEqual([[second?.resource], [first?.resource]]);
+  ana.edit(document => withdrawWish(document, names[0]!));
+  meet();
+  expect(ana.sheet.bookables).toMatchObject([{ rivals: [] }]);
+});
+
+test.each([1, 2, 3, 4, 5, 6, 7, 8])(
+  'in any order of adding, booking and syncing, an hour has one set of places (seed %i)',
+  async seed => {
+    const { all, ana, pass, meet, outcomes } = await club();
+    const random = new SeededRandom(seed);
+    const asked: string[][] = [[], [], []];
+    for (let step = 0; step < 16; step++) {
+      // The hour is also its number of places.
+      const [member, hour] = [all[random.below(3)]!, 1 + random.below(3)];
+      member.add(hour, hour, hour === 1 && random.below(2) === 0);
+      asked[hour - 1]!.push(member.book(hour));
+      if (random.below(4) === 0) syncAll(member.document, all[random.below(3)]!.document);
+      pass(random.below(3) * 100);
+    }
+    meet();
+    meet();
+    for (const [index, names] of asked.entries())
+      expect(outcomes(...names).sort()).toEqual(names.map((_, n) => (n <= index ? 'confirmed' : 'taken')));
+    expect(ana.sheet.bookables).toHaveLength(asked.filter(({ length }) => length > 0).length);
+  },
+);
+
+test.each([6, 40])(
+  'a booked slot that is cut from %i places to 3 confirms 3, however many ask at once',
+  async places => {
+    const { all, ana, meet, pass, outcomes } = await club();
+    ana.add(9, places);
+    const names = [ana.book(9)];
+    meet();
+    ana.document.tree(sheetTree).set(ana.slot(9).id, 'places', 3);
+    meet();
+    names.push(...all.map(member => member.book(9)));
+    pass();
+    expect(outcomes(...names).sort()).toEqual(['confirmed', 'confirmed', 'confirmed', 'taken']);
+  },
+);

@@ -148,7 +148,7 @@ export const words = {
   },
   lost: 'Is a device lost?',
   howToRelease:
-    'To free what it has booked, choose Release… beside the booking, on another device of the same person. If there is none, ask the person who started this space to do it.',
+    'If you booked on a phone or laptop that you no longer have, choose Release… beside the booking. If that isn’t offered, ask the person who started this space to do it.',
 
   deleting: {
     section: 'Deleted, but booked',

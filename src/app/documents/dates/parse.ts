@@ -17,6 +17,8 @@ export type DateOrder = 'day-first' | 'month-first';
 
 const lineLengthMax = 400;
 const numericDate = /\b\d{4}[-/.]\d\d?[-/.]\d\d?\b|\b\d\d?-\d\d?-\d{4}|\b\d\d?\.\d\d?\.\d*/g;
+/** chrono reads the first range of "3 April 9-12 and 14-17" as days. */
+const twoRanges = /- ?\d[\d:.]*(?: ?[ap]m)? (?:and|und|et|y|&) \d[\d:.]*(?: ?[ap]m)? ?- ?\d/i;
 
 export const normalised = (line: string): string =>
   line
@@ -149,6 +151,7 @@ export function parseDates(
   let ambiguous: Hours | undefined;
   const read = (line: string): Dated => {
     if (/T[\d:.]+(?:Z\b|[+-]\d\d:?\d\d)/.test(line)) return withOffset(line, zone);
+    if (twoRanges.test(normalised(line))) throw new DateError(words.errors.twoRanges(line));
     const { days, start, end } = split(line, order, today) ?? {};
     if (days === undefined) throw new DateError(words.errors.noSuchDate(line));
     const { first, last, rest, weekday = first.dayOfWeek } = days;

@@ -63,3 +63,7 @@ test('a day is shown in the browser’s language, and stored in English', ({ onT
   expect(dayText('2027-03-02')).toMatch(/^Di.* 2\. März 2027$/);
   expect(read('2. März').dates.map(datedTitle)).toEqual(['Tue 2 Mar 2027']);
 });
+
+test.each(['3 April 9-12 and 14-17', '3 April 9:30–12 & 2pm–5pm'])('“%s” is refused as two times', line => {
+  expect(() => parseDates([line], 'day-first', 'UTC', '2027-01-01')).toThrow('two times');
+});

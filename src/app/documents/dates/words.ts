@@ -77,6 +77,7 @@ export const words = {
     noSuchDate: (text: string): string => `“${text}” isn’t a date.`,
     noSuchTime: (text: string): string => `“${text}” isn’t a time of day.`,
     chooseOrder: 'Choose one of the two to see the dates.',
+    twoRanges: (line: string): string => `“${line}” has two times. Add each one by itself.`,
     notCalendar: 'This isn’t a calendar file (.ics), or it’s damaged.',
     tooLarge: 'This file is larger than 5 MB. Export a shorter period.',
     noEvents: 'This calendar file has no events in this period.',

@@ -95,10 +95,11 @@ test('a waiting guest gets the whole waiting screen once its parts load', async 
   const ana = await Writer.open(await browser.newContext(), server.url, 'Ana');
   const link = await ana.shareLink();
   await ana.page.close();
-  const ends = [await outage(context, 'ws-waiting'), await outage(context, 'vault')];
+  const [endWaiting, endVault] = [await outage(context, 'ws-waiting'), await outage(context, 'vault')];
   const bo = await Writer.open(context, link);
-  for (const end of ends) await end();
+  await endWaiting();
   await bo.page.getByText('I had this space before').click();
+  await endVault();
   await expect(bo.page.getByText('Fetch from a vault…')).toBeVisible();
 });
 

@@ -1,9 +1,8 @@
 import { expect, onTestFinished, test } from 'vitest';
-import { Doc } from 'yjs';
 import { SpaceClosed, type Space } from '../node.ts';
 import { soon, useSpaces } from '../spaces.testing.ts';
 import { TestNetwork } from '../testing.ts';
-import { awarenessOf, PeerloomProvider } from '../yjs.ts';
+import { awarenessOf } from '../yjs.ts';
 
 const { open } = useSpaces();
 
@@ -99,13 +98,10 @@ test(
     for (let at = 0; at < 32; at++) spaces.push(await network.open(String(at)));
     const patient = { timeout: 120_000, interval: 1000 };
     const inboxes = spaces.map(inboxOf);
-    const awareness = spaces.map(space => new PeerloomProvider('room', new Doc(), { space }).awareness);
-    for (const [at, space] of spaces.entries()) {
-      space.presence.setState(at);
-      awareness[at]?.setLocalState({ at });
-    }
+    const awareness = spaces.map(awarenessOf);
+    for (const [at, space] of spaces.entries()) space.presence.setState({ at });
     const seenBy = (space: Space) =>
-      space.presence.others().filter(({ state }) => Number.isInteger(state)).length;
+      space.presence.others().filter(({ state }) => state !== undefined).length;
     await expect.poll(() => Math.min(...spaces.map(seenBy)), patient).toBe(31);
     await expect.poll(() => Math.min(...awareness.map(one => one.getStates().size)), patient).toBe(32);
     // A message is lost with its link, so the overlay must have dropped its surplus links first.

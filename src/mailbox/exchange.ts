@@ -167,6 +167,9 @@ export class Exchange {
       .filter(batch => batch.body.type !== 'operations' && !log.has(batch.id, batch));
     if (records.length > 0) yield* wait(this.#ports.take(records.map(({ bytes }) => bytes)));
     for (const pack of packs) yield* this.#takePack(pack);
+    // A lock counts only after those before it, which a pack may have brought.
+    const early = records.filter(batch => !log.has(batch.id, batch));
+    if (early.length > 0) yield* wait(this.#ports.take(early.map(({ bytes }) => bytes)));
     const lacking = open.flatMap(([, { batches }]) => batches.filter(batch => !log.has(batch.id, batch)));
     const lackingIds = new Set(lacking.map(({ id }) => id));
     const offered = new Set(inCausalOrder(lacking, id => !lackingIds.has(id) && log.has(id)));

@@ -158,6 +158,8 @@ export interface PackReader {
   packKeys(): Promise<readonly string[]>;
   /** Undefined for one that is missing or damaged. */
   readPacks(keys: readonly string[]): Promise<readonly (Uint8Array | undefined)[]>;
+  /** Prompts the database to free the space of deleted records. */
+  readonly reclaim?: (() => Promise<void>) | undefined;
 }
 
 export function isEmpty({ batches, heads, snapshot, damaged, packs }: StoredSpace): boolean {

@@ -113,6 +113,7 @@ export class LongHistory implements History {
     if ((summary.building?.count ?? Infinity) < summary.count)
       context.run('building the tree', () => this.#buildTree());
     if (isPlain && packer.isDue) context.run('packing', () => packer.step());
+    else if (packer.isReclaimDue) context.run('reclaiming', () => packer.reclaim());
     if (nowMs >= scrubber.dueMs) context.run('scrubbing', () => scrubber.step());
     if (log.lost.size + damaged.size > 0) context.run('repairing', () => scrubber.repair(), repairEveryMs);
     if (this.isCompacted) {

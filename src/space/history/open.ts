@@ -24,7 +24,11 @@ export class HistoryEngine {
   readonly #reader: PackReader;
 
   constructor(reader: PackReader) {
-    this.#reader = { packKeys: () => reader.packKeys(), readPacks: keys => reader.readPacks(keys) };
+    this.#reader = {
+      packKeys: () => reader.packKeys(),
+      readPacks: keys => reader.readPacks(keys),
+      reclaim: reader.reclaim,
+    };
   }
 
   /** From the checkpoint and what has come since. Undefined if the whole log must be read instead. */

@@ -16,6 +16,8 @@ export class Packer {
   #loose: number[] = [];
   #next: number;
   #grownMs = 0;
+  /** When a pack last replaced records whose space has not been reclaimed. */
+  #packedMs = Infinity;
   /** What an earlier visit left is packed even if it is little. */
   readonly #inherited: number;
 
@@ -82,7 +84,18 @@ export class Packer {
       ...this.#thinOutbox(batches),
     });
     log.directory.add(pack.key, !isCompacted);
+    this.#packedMs = context.nowMs;
     return true;
+  }
+
+  /** It keeps the disk busy, so it waits until packing and typing have paused. */
+  get isReclaimDue(): boolean {
+    return this.#context.nowMs - Math.max(this.#packedMs, this.#grownMs) >= quietMs;
+  }
+  async reclaim(): Promise<boolean> {
+    this.#packedMs = Infinity;
+    await this.#context.state.log.disk.reclaim?.();
+    return false;
   }
 
   #isLoose(place: number): boolean {

@@ -1,5 +1,5 @@
 /** Reads a space's packs from IndexedDB. Each call has its own connection, and never creates the database. */
-import type { IDBPDatabase } from 'idb';
+import { deleteDB, openDB, type IDBPDatabase } from 'idb';
 import type { SpaceId } from '../../base/ids.ts';
 import { openPack } from '../pack-records.ts';
 import type { PackReader } from '../store.ts';
@@ -12,6 +12,13 @@ export function packReaderOf(spaceId: SpaceId): PackReader {
     return connection.use(run).finally(() => connection.close());
   };
   return {
+    // Chromium stores an origin's databases in one LevelDB, where deleted records stay until a compaction.
+    reclaim: async () => {
+      for (const step of [deleteScratch, () => read(missReads), deleteScratch]) {
+        await step();
+        await new Promise(resolve => setTimeout(resolve, 1000));
+      }
+    },
     packKeys: () => read(database => database.getAllKeys('packs') as Promise<string[]>),
     readPacks: keys =>
       read(database =>
@@ -19,6 +26,17 @@ export function packReaderOf(spaceId: SpaceId): PackReader {
       ),
   };
 }
+
+/** Deleting any database makes Chromium compact LevelDB's top level, and remove replaced files. */
+async function deleteScratch(): Promise<void> {
+  (await openDB('peerloom-scratch')).close();
+  await deleteDB('peerloom-scratch');
+}
+/** LevelDB merges a file into the next level once it has been searched in vain, 128 times for 2 MB. */
+const missReads = (database: IDBPDatabase): Promise<unknown> => {
+  const { store } = database.transaction('packs');
+  return Promise.all(Array.from({ length: 256 }, () => store.get('')));
+};
 
 /** Chromium keeps a large value in a file of its own, and reports it this way if the file is gone. */
 function unlessGone(error: unknown): undefined {

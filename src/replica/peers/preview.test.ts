@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { DocumentId } from '../../base/ids.ts';
 import { lookBytesMax } from '../../base/limits.ts';
-import type { Batch } from '../../sync/batch.ts';
+import { recordKinds, type Batch } from '../../sync/batch.ts';
 import { lookedAtBatchesMin, wordsAloneMs } from './preview.ts';
 import { Author, Lone, page } from '../lone.testing.ts';
 
@@ -62,6 +62,14 @@ describe('a newcomer', () => {
     expect(long.sentOf('request').length).toBeGreaterThan(0);
     long.batches('link', ...batches);
     expect(long.replica.status().verification).toEqual({ type: 'verified' });
+  });
+
+  test('[SYNC79] is shown words even if it has written its name meanwhile', () => {
+    const { lone } = newcomer();
+    lone.replica.record({ type: 'record', kind: recordKinds.name, bytes: Uint8Array.of(0, 0) });
+    expect(lone.replica.delivered.length).toBe(2);
+    lone.hear('link', shown(words));
+    expect(lone.replica.look?.text).toBe(words);
   });
 
   test('[SYNC79] is shown words, not yet verified, until all is here that their sender has', () => {

@@ -1,5 +1,5 @@
 /** Long logs in virtual time, with packs of at most 32 batches. The rules are in SPEC.md. */
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { VirtualDevice } from '../../sim/year/device.ts';
 import { VirtualWorld } from '../../sim/year/world.ts';
 import { isPack, isSigned, recordKinds, type Batch } from '../../sync/batch.ts';
@@ -278,3 +278,12 @@ story(
     }
   },
 );
+
+story('the space of packed records is reclaimed once, when typing has paused', async (scene, ana) => {
+  const reclaim = vi.fn(() => Promise.resolve());
+  Object.assign((await ana.runtime.history()).log.disk, { reclaim });
+  await scene.type(ana, 128);
+  expect(reclaim).not.toHaveBeenCalled();
+  await scene.settle();
+  expect(reclaim).toHaveBeenCalledOnce();
+});

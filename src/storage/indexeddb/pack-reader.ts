@@ -32,7 +32,7 @@ async function deleteScratch(): Promise<void> {
   (await openDB('peerloom-scratch')).close();
   await deleteDB('peerloom-scratch');
 }
-/** LevelDB merges a file into the next level once it has been searched in vain, 128 times for 2 MB. */
+/** LevelDB merges a file into the next level once it has been searched without a match, 128 times for 2 MB. */
 const missReads = (database: IDBPDatabase): Promise<unknown> => {
   const { store } = database.transaction('packs');
   return Promise.all(Array.from({ length: 256 }, () => store.get('')));

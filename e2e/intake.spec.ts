@@ -6,6 +6,7 @@ import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import type { Page } from '@playwright/test';
+import { strToU8, zipSync } from 'fflate';
 import { notionExport, obsidianVault } from '../src/app/intake/exports-of-others.testing.ts';
 import { expect, test } from './test.ts';
 import { Writer } from './writer.ts';
@@ -58,3 +59,18 @@ test('a folder of Obsidian and an archive of Notion come in while somebody write
   await expect(documentsOf(page).getByRole('link', { name: 'Packing list' })).toHaveCount(1);
   expect(ana.errors).toEqual([]);
 });
+
+test(
+  'the built app, which has its own unzipping, reads a Word file',
+  { tag: '@slow' },
+  async ({ browser, server }) => {
+    const xml = `<w:document xmlns:w="http://schemas.openxmlformats.org/wordprocessingml/2006/main"><w:body><w:p><w:r><w:t>Tide at noon</w:t></w:r></w:p></w:body></w:document>`;
+    const buffer = Buffer.from(zipSync({ 'word/document.xml': strToU8(xml) }));
+    const { page, editor } = await Writer.open(await browser.newContext(), server.url, 'Ana');
+    await page
+      .getByLabel('Files to add')
+      .setInputFiles({ name: 'Tide.docx', mimeType: 'application/octet-stream', buffer });
+    await documentsOf(page).getByRole('link', { name: 'Tide' }).click();
+    await expect(editor).toContainText('Tide at noon');
+  },
+);

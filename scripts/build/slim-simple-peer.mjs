@@ -10,6 +10,9 @@ const SHIMS = join(ROOT, 'scripts', 'build', 'simple-peer-shims');
 const SOURCE = /\/node_modules\/simple-peer\/index\.js$/;
 /** The methods that send audio and video. A link has only data channels. */
 const MEDIA = /^ {2}(?:add|replace|remove)(?:Stream|Track) \([^]*?^ {2}\}$/gm;
+/** Those that receive them, and the writable stream's. Other methods name them, so only their bodies go. */
+const UNUSED =
+  /^( {2}(?:addTransceiver|_requestMissingTransceivers|_onTrack|_write|_onFinish)) \([^]*?^ {2}\}$/gm;
 
 /** @type {import('vite').Plugin} */
 export const slimSimplePeer = {
@@ -17,7 +20,9 @@ export const slimSimplePeer = {
   apply: 'build',
   enforce: 'pre',
   resolveId: {
-    filter: { id: /^(?:simple-peer\/simplepeer\.min\.js|readable-stream|buffer|debug|randombytes)$/ },
+    filter: {
+      id: /^(?:simple-peer\/simplepeer\.min\.js|readable-stream|buffer|debug|randombytes|err-code|queue-microtask|get-browser-rtc)$/,
+    },
     handler(id, importer = '') {
       if (id.startsWith('simple-peer/')) return this.resolve('simple-peer/index.js', importer);
       return SOURCE.test(importer) ? join(SHIMS, `${id}.cjs`) : null;
@@ -27,7 +32,10 @@ export const slimSimplePeer = {
   transform: {
     filter: { id: SOURCE },
     handler: code => ({
-      code: code.replace(MEDIA, '').replaceAll('this._debug(', '/* @__PURE__ */ this._debug('),
+      code: code
+        .replace(MEDIA, '')
+        .replace(UNUSED, '$1 () {}')
+        .replaceAll('this._debug(', '/* @__PURE__ */ this._debug('),
       map: null,
     }),
   },

@@ -1,0 +1,1 @@
+module.exports = () => (globalThis.RTCPeerConnection ? globalThis : null);

@@ -1,0 +1,1 @@
+module.exports = task => globalThis.queueMicrotask(task);

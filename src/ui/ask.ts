@@ -34,6 +34,14 @@ class WsQuestion extends LitElement {
       .fields .tick input {
         min-height: 0;
       }
+      ::file-selector-button {
+        height: 100%;
+        min-height: 36px;
+        border: 0;
+        background: none;
+        color: var(--thread);
+        font: inherit;
+      }
       [role='alert'] {
         margin-top: 12px;
         color: var(--broken);

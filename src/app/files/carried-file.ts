@@ -11,11 +11,12 @@ import { linkOf } from '../session/page-servers.ts';
 import type { CarriedFile, TakenFile } from '../session/storage-session.ts';
 import { carriedKey } from './carried-key.ts';
 import { takeFile, type SpaceFiles } from './space-files.ts';
+import { decodeBackupWithLocks } from '../../space/backup/backup-with-locks.ts';
 
 const cacheName = 'peerloom-carried';
 const address = '/carried.peerloom';
 /** As much of a file as says with which key it was sealed. */
-const headerBytes = 1024;
+const headerBytes = 1024 * 1024;
 /** The storage key of the link waits with the file. */
 const keyHeader = 'x-storage-key';
 
@@ -29,7 +30,7 @@ export async function carryFile(
   const link = decodeLinkFragment(fragment);
   if (!link.ok) return 'no-link';
   const { storage, spaceId } = { ...spaceKeysOf(nobleCrypto, link.secret), ...link.locked };
-  const start = new Uint8Array(await file.slice(0, headerBytes).arrayBuffer());
+  const start = decodeBackupWithLocks(new Uint8Array(await file.slice(0, headerBytes).arrayBuffer())).backup;
   const isOpen = spaceId === keys.spaceId;
   // If this device has that space, it also has the older keys. Those of the open one were tried.
   const mayHaveKey = !isOpen && (await shelf.spaces()).some(space => space.spaceId === spaceId);

@@ -14,9 +14,13 @@ import type { SpaceShelf } from '../session/shelf-session.ts';
 import type { TakenFile } from '../session/storage-session.ts';
 import type { Locks } from '../../space/locks/locks.ts';
 import { until, type Watched } from '../../space/until.ts';
-import { toHex } from '../../base/bytes.ts';
+import { fromBase64Url, toHex } from '../../base/bytes.ts';
 import type { DeviceId } from '../../base/ids.ts';
-import { decodeBackupWithLocks, encodeBackupWithLocks } from '../../space/backup/backup-with-locks.ts';
+import {
+  encodePointers,
+  decodeBackupWithLocks,
+  encodeBackupWithLocks,
+} from '../../space/backup/backup-with-locks.ts';
 
 /** After this long without progress, the rest is not going to be delivered. */
 const patienceMs = 5000;
@@ -28,6 +32,8 @@ export interface SpaceFiles {
   readonly run: (effects: readonly Effect[]) => void;
   /** The space's locks, once their code is loaded. */
   readonly locks: () => Promise<Locks>;
+  /** Those of the members' recovery codes, in base64url. */
+  readonly pointers?: () => Iterable<string> | undefined;
   /** A file has brought the whole space. */
   readonly restored: () => void;
   readonly shelf: Pick<SpaceShelf, 'spaces'>;
@@ -64,6 +70,7 @@ export async function toBackup(files: SpaceFiles): Promise<Blob> {
   const { replica } = files;
   // Under a lock, the link that is saved with the file lets a device write only if the file has its record.
   if (replica.gate !== undefined) (await files.locks()).link('edit');
+  const pointers = [...(files.pointers?.() ?? [])].map(fromBase64Url).filter(one => one !== undefined);
   const isSettled = await until(
     files.driver,
     () => replica.status().keeping.type !== 'keeping',
@@ -71,7 +78,8 @@ export async function toBackup(files: SpaceFiles): Promise<Blob> {
   );
   // A disk that refuses is on the screen already, and what it holds is worth saving all the more.
   if (!isSettled) throw new Error('the latest changes are still being saved, so the backup would lack them');
-  return toFile(files, new Map());
+  const file = await toFile(files, new Map());
+  return pointers.length === 0 ? file : new Blob([encodePointers(pointers), file], { type: file.type });
 }
 
 /**

@@ -120,6 +120,7 @@ export class LocalSession implements SpaceSession {
           ...{ replica, driver, keys, shelf },
           run: effects => replica === runtime.replica && driver.run(effects),
           locks: () => this.locks(),
+          pointers: () => runtime.locks.loaded?.codes.pointers().keys(),
           restored: () => void this.group.restored(),
         };
       },

@@ -5,6 +5,7 @@ import { deviceIdOf, type SpaceId } from '../../base/ids.ts';
 import { cleanName } from '../../replica/peers/profile.ts';
 import { deviceOf } from '../../space/locks/lock-state.ts';
 import {
+  type RecoveryCode,
   codeBytes,
   formatCode,
   isRecoveryKey,
@@ -13,6 +14,7 @@ import {
 } from '../../space/recovery/code.ts';
 import { addDevice, joinPerson, pairedSpacesMax, type PairingSide } from '../../space/recovery/pairing.ts';
 import {
+  openPointer,
   claimSpace,
   findSpaces,
   isCaughtUp,
@@ -32,6 +34,8 @@ import type { OpenSpaces } from './open-spaces.ts';
 import { ownCodes, registerOwnCode, setOwnCodes } from './own-code.ts';
 import { words } from './words.ts';
 import { decidersOf } from '../../space/services/decisions.ts';
+import { pointersIn } from '../../space/backup/backup-with-locks.ts';
+import { takeBackup } from '../../space/backup/take-backup.ts';
 
 export const addHref = `${settingsHref}/add/`;
 const appAddress = appRoot.replace(/^https?:\/\/|\/$/g, '');
@@ -169,8 +173,8 @@ export const bringSpaces: Task = async context => {
   const form = await askFor(
     words.bring.question,
     html`<label
-      >${words.bring.field}<input name="code" required autocomplete="off" spellcheck="false"
-    /></label>`,
+        >${words.bring.field}<input name="code" required autocomplete="off" spellcheck="false" /></label
+      ><label class="whole">${words.bring.file}<input name="backup" type="file" /></label>`,
   );
   const text = form?.get('code');
   if (typeof text !== 'string') return;
@@ -183,6 +187,8 @@ export const bringSpaces: Task = async context => {
   );
   if (secret === undefined) return;
   const code = recoveryCodeOf(tools, secret);
+  const file = form?.get('backup');
+  const restored = file instanceof File && file.name !== '' ? await restore(context, code, file) : undefined;
   const recover = async ({ spaceId, link }: Pointer): Promise<void> => {
     report(spaceId, { name: '', state: words.states.arriving });
     const space = await spaces.join(link);
@@ -204,5 +210,36 @@ export const bringSpaces: Task = async context => {
     void recover(pointer).catch((error: unknown) =>
       report(pointer.spaceId, { name: '', state: words.failed(errorMessage(error)) }),
     );
-  await findSpaces(tools, code, found, signal);
+  if (restored !== undefined) await recover(restored);
+  await findSpaces(
+    tools,
+    code,
+    pointer => {
+      if (pointer.spaceId !== restored?.spaceId || pointer.generation > restored.generation) found(pointer);
+    },
+    signal,
+  );
 };
+
+/** Stores the space of a backup, and resolves with the pointer that opened it. */
+async function restore(
+  { spaces, tools, show }: TaskContext,
+  code: RecoveryCode,
+  file: File,
+): Promise<Pointer | undefined> {
+  const bytes = new Uint8Array(await file.arrayBuffer());
+  const pointer = (await Promise.all(pointersIn(bytes).map(box => openPointer(tools, code, box)))).find(
+    Boolean,
+  );
+  if (pointer === undefined) {
+    show(words.bring.question.title, `${words.bring.notForCode} ${words.bring.searching}`);
+    return undefined;
+  }
+  const { driver, keys, replica } = (await spaces.join(pointer.link)).runtime;
+  const taken = await takeBackup(tools.crypto, keys, bytes, {
+    ...{ driver, replica, patienceMs: 5000 },
+    run: effects => replica === driver.replica && driver.run(effects),
+  });
+  if (!taken.ok) throw new Error(words.bring.damaged);
+  return pointer;
+}

@@ -107,6 +107,9 @@ export const words = {
       yes: 'Continue',
     },
     field: 'Recovery code or link',
+    file: 'Backup file, if you have one',
+    notForCode: 'This code doesn’t open that file. A backup from before the code was made needs its link.',
+    damaged: 'the backup is damaged or incomplete',
     mistyped: 'That isn’t a recovery code: a character is wrong or missing. It has nine groups of four.',
     searching:
       'Your spaces appear here as they’re found. If one is missing, keep this open while a member opens it.',

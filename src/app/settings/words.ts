@@ -96,7 +96,7 @@ Anyone who has this link can ${isReader ? 'read everything in the space, and cha
       'This browser is waiting for that space under a newer link. Restore the backup here once a member has been online, or now in another browser or profile.',
   },
   aboutBackup:
-    'A backup has every change of this space, but not its attached files: Export saves those. It can be opened only with the link of the space, so keep that with it. Restoring adds what’s missing and replaces nothing.',
+    'A backup has every change of this space, but not its attached files: Export saves those. It can be opened only with a member’s recovery code or the link of the space, so keep the link with it. Restoring adds what’s missing and replaces nothing.',
   sevenDays:
     'Safari deletes this copy if you don’t open Peerloom here for seven days. An app on your home screen or Dock is spared, but has its own storage and starts empty: copy this space’s link from Share, and paste it there under Spaces. A second device or a backup helps, too.',
   failed: (reason: string): string => `That didn’t work: ${reason}.`,

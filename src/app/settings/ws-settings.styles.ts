@@ -26,6 +26,14 @@ export const styles = css`
   summary + section {
     border-top: 0;
   }
+  section section {
+    padding-bottom: 0;
+    border-top: 0;
+  }
+  h4 {
+    margin: 0 0 4px;
+    font-weight: 600;
+  }
   section > h3 {
     margin-bottom: 4px;
     font: 600 18px/28px var(--read);

@@ -147,14 +147,14 @@ export class WsSettings extends LitElement {
       <section aria-labelledby="safety">
         <h3 id="safety">${words.safety}</h3>
         <ws-safety .session=${session} .view=${view}></ws-safety>
-      </section>
-      <section aria-labelledby="backup">
-        <h3 id="backup">${words.backup}</h3>
-        <ws-storage .session=${session}></ws-storage>
-      </section>
-      <section aria-labelledby="vault">
-        <h3 id="vault">${words.vault}</h3>
-        <ws-vault .session=${session}></ws-vault>
+        <section aria-labelledby="backup">
+          <h4 id="backup">${words.backup}</h4>
+          <ws-storage .session=${session}></ws-storage>
+        </section>
+        <section aria-labelledby="vault">
+          <h4 id="vault">${words.vault}</h4>
+          <ws-vault .session=${session}></ws-vault>
+        </section>
       </section>
       <details
         .open=${this.isOpen}

@@ -322,6 +322,8 @@ module.exports = {
           'storage/indexeddb',
         ),
         '^src/(net/transport|storage/(store|file-store|whole-copy|failpoints)|sync/(batch|certificate|messages)|sync/crypto|sync/session-token|vault/link)\\.ts$',
+        // Erasing history replays a log outside a replica.
+        '^src/sync/(batch-log|branches|generation|pasts)\\.ts$',
         '^src/consensus/machine/(client-transaction|machine)\\.ts$',
         npm('(@types/)?react'),
         npm('diff'),

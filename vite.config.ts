@@ -23,7 +23,8 @@ const plainStyles: Plugin = {
         sheet
           .replace(/\/\*.*?\*\//gs, '')
           .replace(/\s+/g, ' ')
-          .replace(/([:;{]) | (?=\{)/g, '$1'),
+          .replace(/([:;{]) | (?=\{)/g, '$1')
+          .replace(/;\} ?/g, '}'),
       ),
   },
 };

@@ -6,7 +6,7 @@ import { open, readFile, rename } from 'node:fs/promises';
 import { nobleCrypto } from '../src/sync/crypto.ts';
 import type { SpaceRuntime } from '../src/space/runtime/space-runtime.ts';
 import { sealBackup } from '../src/space/backup/sealed-backup.ts';
-import { readWholeLog } from '../src/space/backup/whole-log.ts';
+import { requireMoved, readWholeLog } from '../src/space/backup/whole-log.ts';
 import { takeBackup, type Taken } from '../src/space/backup/take-backup.ts';
 
 /** After this long without progress, the rest is not going to be delivered. */
@@ -17,6 +17,7 @@ const patienceMs = 10_000;
  * batches in it.
  */
 export async function exportTo(file: string, { keys, replica, driver }: SpaceRuntime): Promise<number> {
+  requireMoved(replica);
   await readWholeLog(driver, replica);
   const batches = [...replica.batchesBeyond(new Map())];
   const backup = { spaceId: keys.spaceId, since: new Map(), clock: replica.durableClock, batches };

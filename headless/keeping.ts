@@ -83,6 +83,9 @@ function tell(news: News, { dataDir, signalingUrls }: AlwaysOnOptions, { say, wa
         `Others have changes of this device that are missing in ${dataDir}. It was restored from an older backup, or a copy of it has run. Peerloom fetches them, and continues under a new name.`,
       );
       break;
+    case 'erased':
+      say('The space’s history was erased, and this copy has deleted its old log.');
+      break;
     case 'new-lock':
       say(`Access to the space has changed, and this copy has the new key. It keeps the key in ${dataDir}.`);
       break;

@@ -20,7 +20,7 @@ const goneForMs = 3000;
 const unreachedTicks = 120;
 
 export type News =
-  | { readonly type: 'copied' | 'alone-again' | 'renamed' | 'new-lock' }
+  | { readonly type: 'copied' | 'alone-again' | 'renamed' | 'new-lock' | 'erased' }
   /** A lock does not list this device, or is an offer that nobody here can answer. */
   | { readonly type: 'left-out' | 'left-behind' | 'offer'; readonly name: string }
   /** No signaling server can be reached, or one can again. */
@@ -38,6 +38,7 @@ const reopenings = {
   'own-log-elsewhere': 'renamed',
   'copy-gone': 'alone-again',
   'snapshot-refuted': undefined,
+  'history-erased': undefined,
 } as const satisfies Record<ReopenReason, unknown>;
 
 export class Service {
@@ -55,7 +56,9 @@ export class Service {
     this.#tell = tell;
     peer.runtime.use({
       tick: () => this.#check(),
-      attach: (_previous, reason) => {
+      attach: (previous, reason) => {
+        if (previous.gate?.isBehind === true && peer.runtime.replica.gate?.isBehind === false)
+          tell({ type: 'erased' });
         if (reason === 'copy-gone') this.#copySeenMs = undefined;
       },
     });

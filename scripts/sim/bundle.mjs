@@ -83,7 +83,10 @@ export async function bundle(input, cache, plant, external = []) {
       outDir,
       emptyOutDir: true,
       reportCompressedSize: false,
-      rolldownOptions: { input: join(ROOT, input), output: { entryFileNames: 'main.mjs' } },
+      rolldownOptions: {
+        input: join(ROOT, input),
+        output: { codeSplitting: input !== 'src/sim/main.ts', entryFileNames: 'main.mjs' },
+      },
     },
   });
   return { script: join(outDir, 'main.mjs'), remove: () => rmSync(outDir, { recursive: true, force: true }) };

@@ -34,6 +34,10 @@ export interface Keyring {
   readonly news?: readonly string[];
   /** Roots of offers that the person has declined, in hex. */
   readonly declined: readonly string[];
+  /** The generation in which this device writes its logs (src/space/erasure/SPEC.md). Undefined for 0. */
+  readonly generation?: number | undefined;
+  /** This device's latest request to erase history. */
+  readonly erasure?: string;
 }
 
 /**

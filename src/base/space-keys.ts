@@ -81,14 +81,20 @@ export interface LockedLink {
   readonly spaceId: SpaceId;
   /** Only an editing link has one. */
   readonly seed: Uint8Array | undefined;
+  /** How often the space's history has been erased. */
+  readonly generation?: number;
 }
+
+/** Added to the kind of a link that ends with a generation. */
+const erasedFlag = 16;
 
 /** What follows `#` in an invitation: docs/protocols/link.md. */
 export function encodeLinkFragment(secret: Uint8Array, locked?: LockedLink): string {
   if (locked === undefined) return toBase64Url(concatBytes(Uint8Array.of(1, linkKinds.edit), secret));
-  const { spaceId, seed } = locked;
-  const head = Uint8Array.of(2, seed ? linkKinds.edit : linkKinds.read);
-  return toBase64Url(concatBytes(head, fromHex(spaceId), secret, seed ?? new Uint8Array()));
+  const { spaceId, seed, generation } = locked;
+  const head = Uint8Array.of(2, (seed ? linkKinds.edit : linkKinds.read) + (generation ? erasedFlag : 0));
+  const tail = new Uint8Array(generation ? [generation >> 8, generation] : []);
+  return toBase64Url(concatBytes(head, fromHex(spaceId), secret, seed ?? new Uint8Array(), tail));
 }
 
 export interface SpaceLink {
@@ -104,17 +110,24 @@ export function decodeLinkFragment(text: string): LinkFragment {
   // A link may go on to name a document.
   const fragment = text.replace(/\/\w{32}$/, '');
   const bytes = fragment.length > 100 ? undefined : fromBase64Url(fragment);
-  const [version, kind] = bytes ?? [];
-  if (bytes === undefined || kind === undefined) return { ok: false, reason: 'malformed' };
+  const [version, flagged] = bytes ?? [];
+  if (bytes === undefined || flagged === undefined) return { ok: false, reason: 'malformed' };
   if (version !== 1 && version !== 2) return { ok: false, reason: 'newer-version' };
   const isLocked = version === 2;
+  const kind = isLocked ? flagged & ~erasedFlag : flagged;
   const edits = kind === linkKinds.edit;
   if (!edits && !(isLocked && kind === linkKinds.read)) return { ok: false, reason: 'unknown-kind' };
   const from = isLocked ? 2 + idBytes : 2;
   const to = from + secretBytes;
-  if (bytes.length !== to + (isLocked && edits ? seedBytes : 0)) return { ok: false, reason: 'malformed' };
+  const end = to + (isLocked && edits ? seedBytes : 0);
+  if (bytes.length !== end + (kind === flagged ? 0 : 2)) return { ok: false, reason: 'malformed' };
   const secret = bytes.slice(from, to);
   if (!isLocked) return { ok: true, secret };
   const spaceId = toHex(bytes.subarray(2, from)) as SpaceId;
-  return { ok: true, secret, locked: { spaceId, seed: edits ? bytes.slice(to) : undefined } };
+  const generation = bytes.subarray(end).reduce((sum, byte) => 256 * sum + byte, 0);
+  return {
+    ok: true,
+    secret,
+    locked: { spaceId, seed: edits ? bytes.slice(to, end) : undefined, ...(generation && { generation }) },
+  };
 }

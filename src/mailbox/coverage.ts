@@ -66,7 +66,11 @@ export function coverageByChain(runs: readonly Run[], batches: ReadonlyMap<Batch
  * list parts in any order, and a replica lets only some thousand batches wait. Two copies of a batch
  * are both returned, since the signature of either may be forged.
  */
-export function inCausalOrder(batches: readonly Batch[], has: (id: BatchId) => boolean): Batch[] {
+export function inCausalOrder(
+  batches: readonly Batch[],
+  has: (id: BatchId) => boolean,
+  isRoot?: (batch: Batch) => boolean | undefined,
+): Batch[] {
   const ordered: Batch[] = [];
   const placed = new Set<BatchId>();
   const waiting = new Map<BatchId, Batch[]>();
@@ -77,7 +81,7 @@ export function inCausalOrder(batches: readonly Batch[], has: (id: BatchId) => b
     // The array grows while it is read.
     for (const batch of due) {
       const missing = isMissing(batch.previous) ? batch.previous : batch.dependencies.find(isMissing);
-      if (missing === undefined) {
+      if (missing === undefined || isRoot?.(batch) === true) {
         ordered.push(batch);
         placed.add(batch.id);
         for (const next of waiting.get(batch.id) ?? []) due.push(next);

@@ -172,7 +172,13 @@ export class Exchange {
     if (early.length > 0) yield* wait(this.#ports.take(early.map(({ bytes }) => bytes)));
     const lacking = open.flatMap(([, { batches }]) => batches.filter(batch => !log.has(batch.id, batch)));
     const lackingIds = new Set(lacking.map(({ id }) => id));
-    const offered = new Set(inCausalOrder(lacking, id => !lackingIds.has(id) && log.has(id)));
+    const offered = new Set(
+      inCausalOrder(
+        lacking,
+        id => !lackingIds.has(id) && log.has(id),
+        batch => log.gate?.isRoot?.(batch),
+      ),
+    );
     if (offered.size > 0) yield* wait(this.#ports.take([...offered].map(({ bytes }) => bytes)));
     const ours = this.#inMemory();
     for (const [id, part] of open) {

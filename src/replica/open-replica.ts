@@ -20,10 +20,10 @@ export function openReplica(
   incarnationMin = 0,
   restore?: Restore,
 ): Replica {
-  const { crypto, device, keys, slot } = config;
+  const { crypto, device, keys, slot, gate } = config;
   let takenBack = 0;
   let goesOnFrom: ReplicaId | undefined;
-  for (let incarnation = incarnationMin; ;) {
+  for (let incarnation = gate?.incarnationOf(incarnationMin) ?? incarnationMin; ;) {
     const replicaId = replicaIdOf(crypto, device.deviceKey, keys.spaceId, slot, incarnation);
     // The record of where its log ended can no longer be read.
     if (stored.damaged.some(record => record.kind === 'head' && record.replicaId === replicaId)) {
@@ -41,6 +41,7 @@ export function openReplica(
     if (own.type === 'lost') takenBack = (head === undefined ? takenBack : 0) + own.beyond;
     goesOnFrom = own.type === 'lost' ? replicaId : own.branch;
     incarnation = own.type === 'lost' ? incarnation + 1 : incarnationOf(own.branch);
+    if (gate && own.type === 'forked') incarnation = gate.pick(incarnation);
   }
 }
 

@@ -84,6 +84,7 @@ export class Parts {
       {
         split: split => this.delivery.split(split),
         holdsBack: (batch, splits) => this.own.holdsBack(batch, splits),
+        isRoot: batch => gate?.isRoot(batch),
       },
       held,
     );

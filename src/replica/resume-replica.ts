@@ -36,7 +36,8 @@ export function resumeReplica(
     replicaIdOf(crypto, device.deviceKey, keys.spaceId, slot, incarnation);
   // The writer of the snapshot knew which of this slot's logs may continue.
   const { writer, incarnation: last } = state.value;
-  const from = idOf(last) === writer ? Math.max(last, incarnationMin) : incarnationMin;
+  const least = gate?.incarnationOf(incarnationMin) ?? incarnationMin;
+  const from = idOf(last) === writer ? Math.max(last, least) : least;
   const incarnation = lastBegun(from, later => stored.heads.some(row => row.replicaId === idOf(later)));
   const replicaId = idOf(incarnation);
   const head = stored.heads.find(row => row.replicaId === replicaId);

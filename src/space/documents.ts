@@ -16,6 +16,7 @@ import type { Profile } from '../replica/peers/profile.ts';
 import type { Preview } from '../replica/peers/preview.ts';
 import type { ReplicaDriver, Shown } from '../replica/replica-driver.ts';
 import type { Replica } from '../replica/replica.ts';
+import type { ReopenReason } from './runtime/service.ts';
 
 export type Notify<Change> = (changes: readonly Change[], author: Profile | undefined) => void;
 
@@ -320,14 +321,14 @@ export class SpaceDocuments {
   }
 
   /** The driver has replaced `previous`. Editors keep their caret and what they can undo. */
-  attach(previous: Replica): void {
+  attach(previous: Replica, reason?: ReopenReason): void {
     const [{ replica }, { selection }, { preview }] = [this.driver, previous, this];
     this.preview = undefined;
     this.#seams = new Seams(replica);
     for (const [documentId, session] of [...this.#texts]) {
       const [old, text] = [previous.text(documentId), replica.text(documentId)];
       const undoable = previous.undoable(documentId);
-      if (undoable.length > 0) replica.resumeUndo(documentId, undoable);
+      if (undoable.length > 0 && reason !== 'history-erased') replica.resumeUndo(documentId, undoable);
       const wasPreview = preview?.documentId === documentId;
       const [was, is] = [wasPreview ? preview.text : old.toString(), text.toString()];
       const caret = selection?.documentId === documentId ? selection : undefined;

@@ -59,6 +59,8 @@ export interface BatchLogHooks {
    * `splits`: a log would part, and everything that names its operations would have to be renamed.
    */
   readonly holdsBack?: (batch: Batch, splits: boolean) => boolean;
+  /** What this batch builds on was erased, so it waits for nothing. */
+  readonly isRoot?: (batch: Batch) => boolean | undefined;
 }
 
 const nobody: readonly ReplicaId[] = [];
@@ -342,6 +344,7 @@ export class BatchLog {
 
   #missing(batch: Batch): BatchId | undefined {
     if (batch.previous !== undefined && !this.has(batch.previous)) return batch.previous;
+    if (this.#hooks.isRoot?.(batch)) return undefined;
     return batch.dependencies.find(id => !this.has(id));
   }
 

@@ -115,7 +115,16 @@ export interface RecordBody {
   readonly kind: number;
   readonly bytes: Uint8Array;
 }
-export const recordKinds = { lock: 2, link: 3, entry: 4, receipt: 5, name: 6, compaction: 7 } as const;
+export const recordKinds = {
+  lock: 2,
+  link: 3,
+  entry: 4,
+  receipt: 5,
+  name: 6,
+  compaction: 7,
+  carried: 8,
+  base: 9,
+} as const;
 
 export type Body = Certificate | Operations | RecordBody | UnknownBody;
 
@@ -156,7 +165,7 @@ function readBody(kind: number, reader: Reader): Body {
     return { type: 'operations', firstCounter, sections };
   }
   const bytes = reader.bytes(reader.left);
-  if (kind <= recordKinds.compaction) return { type: 'record', kind, bytes };
+  if (kind <= recordKinds.base) return { type: 'record', kind, bytes };
   return { type: 'unknown', kind };
 }
 

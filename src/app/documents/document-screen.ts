@@ -21,7 +21,7 @@ import type { SpaceSession } from '../session/space-session.ts';
 import type { Viewer } from './rename-traces.ts';
 import { words } from './editing-words.ts';
 import { editingOf, type Editing } from './editing.ts';
-import { deleterOf } from '../../workspace/model/edits.ts';
+import { trashOf, deleterOf } from '../../workspace/model/edits.ts';
 import type { DocumentElement, Items } from './kind.ts';
 import { ValuesController } from './values-controller.ts';
 import { keepChoice, keptChoice } from '../../ui/kept-choice.ts';
@@ -194,7 +194,7 @@ export abstract class DocumentScreen extends LitElement implements DocumentEleme
   /** What was deleted, the latest first, and the Undo notice. */
   protected deletedItems(): TemplateResult {
     const { lastDeleted, values } = this.editing;
-    const count = values.document.tree(this.items.tree).countIn('trash');
+    const count = trashOf(values.document.tree(this.items.tree)).length;
     return html`${count === 0 ? nothing : this.#deletedList(count)}
       <div class="undo-notice" role="status">
         ${
@@ -214,7 +214,7 @@ export abstract class DocumentScreen extends LitElement implements DocumentEleme
   #deletedList(count: number): TemplateResult {
     const { deletedLimit: limit } = this;
     const tree = this.editing.values.document.tree(this.items.tree);
-    const shown = limit === 0 ? [] : tree.children('trash').slice(-limit).toReversed();
+    const shown = limit === 0 ? [] : trashOf(tree).slice(-limit).toReversed();
     return html`<details
       class="trash"
       .open=${limit > 0}

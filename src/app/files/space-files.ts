@@ -5,7 +5,7 @@
 import type { SpaceKeys } from '../../base/space-keys.ts';
 import type { ReadonlyVectorClock } from '../../clocks/vector-clock.ts';
 import { openBackup, sealBackup } from '../../space/backup/sealed-backup.ts';
-import { readWholeLog } from '../../space/backup/whole-log.ts';
+import { requireMoved, readWholeLog } from '../../space/backup/whole-log.ts';
 import { locksIn, takeBackup, type Backup } from '../../space/backup/take-backup.ts';
 import type { Effect } from '../../replica/effects.ts';
 import type { Replica } from '../../replica/replica.ts';
@@ -41,6 +41,7 @@ export interface SpaceFiles {
 
 /** What the disk has beyond `since`. */
 async function toFile({ driver, replica, keys }: SpaceFiles, since: ReadonlyVectorClock): Promise<Blob> {
+  requireMoved(replica);
   await readWholeLog(driver, replica);
   const clock = new Map(replica.durableClock);
   const batches = [...replica.batchesBeyond(since)];

@@ -57,6 +57,20 @@ export const words = {
     renew: 'Make a new link…',
   },
 
+  erase: {
+    done: (who: string | undefined): Pair => [
+      `${who ?? 'You'} erased the history of this space.`,
+      'It’s gone from this device. People shows who may still have it.',
+    ],
+    behind: [
+      'History is being erased.',
+      'This device keeps its copy until it has saved the new one. You can keep writing; your changes are sent after that.',
+    ],
+    unmoved: (names: readonly string[]): Pair => [
+      `May still have the erased history: ${listOf(names)}.`,
+      'A device deletes it, and its part of the mailbox, when it next syncs with an up-to-date app.',
+    ],
+  },
   progress: {
     count: (have: number, all: number): string =>
       `${String(have)} of ${devicesOf(all)} ${have === 1 ? 'has' : 'have'} the change of access.`,

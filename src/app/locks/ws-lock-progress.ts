@@ -25,17 +25,27 @@ export class WsLockProgress extends LitElement {
       return nothing;
     const { devices, keepsLink } = lock;
     const missing = devices.filter(({ hasLock }) => !hasLock).map(({ deviceId }) => deviceId);
-    if (missing.length === 0) return nothing;
+    const { unmoved = [], isNew = false } = lock.erasure ?? {};
+    const [who, until] = all.erase.unmoved(namesOf(session, unmoved));
+    const erasure =
+      unmoved.length === 0
+        ? nothing
+        : html`<div>
+            <p><b>${who}</b></p>
+            <p class="meaning">${until}</p>
+          </div>`;
+    if (missing.length === 0 || (isNew && lock.offeredMs !== lock.wallMs)) return erasure;
     const stranded = missing.filter(deviceId => needsLink(session, deviceId));
     const meaning = keepsLink ? words.harmless : lock.offeredMs === lock.wallMs ? words.asked : words.meaning;
-    return html`<div>
-      <p>
-        <b>${words.count(devices.length - missing.length, devices.length)}</b>
-        ${words.missing(namesOf(session, missing))}
-      </p>
-      ${stranded.length === 0 ? nothing : html`<p>${words.needsLink(namesOf(session, stranded))}</p>`}
-      ${stranded.length === missing.length ? nothing : html`<p class="meaning">${meaning}</p>`}
-    </div>`;
+    return html`${erasure}
+      <div>
+        <p>
+          <b>${words.count(devices.length - missing.length, devices.length)}</b>
+          ${words.missing(namesOf(session, missing))}
+        </p>
+        ${stranded.length === 0 ? nothing : html`<p>${words.needsLink(namesOf(session, stranded))}</p>`}
+        ${stranded.length === missing.length ? nothing : html`<p class="meaning">${meaning}</p>`}
+      </div>`;
   }
 }
 

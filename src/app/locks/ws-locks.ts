@@ -64,6 +64,7 @@ export class WsLocks extends LitElement {
 
   protected override willUpdate(): void {
     const { session, view } = this;
+    if (session !== undefined && view?.lock?.lock?.erasure !== undefined) forgetUndoOfEarlierLogs(session);
     if (session !== undefined && view?.lock?.isMoving === false)
       this.news = newsOf(session, view.lock, this.news);
   }
@@ -99,6 +100,7 @@ export class WsLocks extends LitElement {
         this.#button(words.goOnRestored, () => void this.#ask({ type: 'renew' })),
       );
     if (role === 'entering') return this.hasLasted ? line(words.entering) : nothing;
+    if (lock?.erasure?.unmoved.includes(session.deviceId) === true) return line(all.erase.behind);
     if (lock === undefined || news === undefined || news.isRead) return nothing;
     const who = lock.deviceId === session.deviceId ? undefined : nameOf(lock.name);
     const went = news.went.filter(id => !lock.devices.some(({ deviceId }) => deviceId === id));
@@ -111,7 +113,11 @@ export class WsLocks extends LitElement {
         (lock.offeredMs === undefined ? words.leftovers : words.leftoversOpen),
     ];
     return line(
-      lock.keepsLink ? words.readingOn(who) : words.changed(who, namesOf(session, went), isLockHandedOver),
+      lock.erasure?.isNew === true && went.length === 0
+        ? all.erase.done(who)
+        : lock.keepsLink
+          ? words.readingOn(who)
+          : words.changed(who, namesOf(session, went), isLockHandedOver),
       this.#button(all.close, () => (this.news = keepNews(session, { ...news, isRead: true }))),
       notes.filter(Boolean).join(' ') || undefined,
     );
@@ -158,6 +164,17 @@ export class WsLocks extends LitElement {
     return html`<div aria-live="polite">${session && view?.lock && this.#notice(session, view.lock)}</div>
       ${session?.isReader === true ? html`<ws-unshared .session=${session}></ws-unshared>` : nothing}
       <ws-new-lock .session=${session}></ws-new-lock>`;
+  }
+}
+
+/** The undo stacks that this tab has stored for a reload (`runtime/kept-undo.ts`) hold erased text. */
+function forgetUndoOfEarlierLogs({ spaceId, runtime }: SpaceSession): void {
+  try {
+    for (const key of Object.keys(sessionStorage))
+      if (key.startsWith(`peerloom/undo/${spaceId}`) && !key.endsWith(runtime?.replica.replicaId ?? ''))
+        sessionStorage.removeItem(key);
+  } catch {
+    // Without storage there are none.
   }
 }
 

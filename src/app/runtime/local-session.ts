@@ -326,7 +326,7 @@ export class LocalSession implements SpaceSession {
     return this.runtime.locks.loaded?.state;
   }
   locks(): Promise<Locks> {
-    return this.runtime.locks.load();
+    return this.runtime.locks.load().then(() => this.runtime.locks);
   }
 
   async unsharedWords(): Promise<readonly UnsharedWords[]> {

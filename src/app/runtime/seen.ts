@@ -29,7 +29,7 @@ export class Seen {
   constructor(spaceId: SpaceId, replica: Replica) {
     // What was shown under an earlier key may no longer count, and then never comes back.
     const under = replica.gate === undefined ? '' : `/${toBase64Url(replica.gate.keyHash)}`;
-    this.#key = `peerloom/seen/${spaceId}${under}`;
+    this.#key = `peerloom/seen/${spaceId}${under}${replica.gate?.isBehind ? '/behind' : ''}`;
     this.#replica = replica;
     this.#before = read(this.#key);
   }

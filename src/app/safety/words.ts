@@ -115,6 +115,43 @@ export const words = {
       'Your spaces appear here as they’re found. If one is missing, keep this open while a member opens it.',
     elsewhere: (address: string): string => `This code was made at ${address}, so try it there too.`,
   },
+  erase: {
+    about:
+      'Deleted text stays in the history, where every member and later reader can find it. An admin can erase it for everyone.',
+    open: 'Erase history…',
+    question: {
+      title: 'Erase the history of this space?',
+      text: 'The space continues with only what it shows now, so delete the unwanted text first. This can’t be undone.',
+      no: 'Cancel',
+      yes: 'Erase history',
+    },
+    facts: [
+      [
+        'Erased:',
+        'deleted text and files, earlier and named versions, the trash, and the entries in Review.',
+      ],
+      [
+        'Members stay,',
+        'and keep what they write while away. All links end, so readers and guests who aren’t in People yet need a new one.',
+      ],
+      [
+        'Out of reach:',
+        'backups, vaults, exports, readers’ copies and removed devices. Absent members keep their copy and their part of the mailbox until they return. If it was a password, change it too.',
+      ],
+    ],
+    busy: 'Erasing history…',
+    refused: {
+      'not-admin': 'Only an admin can erase history. People shows who that is.',
+      'unknown-kind':
+        'Nothing was erased: this space holds something that a newer version made. Update the app first.',
+      damaged:
+        'Nothing was erased: the copy on this device is damaged. Let it sync with another device first.',
+      moving: 'Nothing was erased: access is changing right now. Try again in a moment.',
+      'not-kept': 'Nothing was erased: this device can’t save right now.',
+      unfinished:
+        'History isn’t erased yet. This device keeps trying while the space is open; check that it has free storage.',
+    },
+  },
   states: {
     sending: 'Sending…',
     sent: 'On both devices',

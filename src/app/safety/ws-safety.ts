@@ -25,6 +25,7 @@ import {
   type Task,
 } from './tasks.ts';
 import { words } from './words.ts';
+import './ws-erase.ts';
 
 const styles = css`
   dl {

@@ -13,6 +13,7 @@ export const words = {
   safety: 'What if I lose this device?',
   backup: 'Backup',
   vault: 'Vault',
+  history: 'History',
   advanced: 'Advanced',
 
   network: 'Network',
@@ -41,7 +42,7 @@ export const words = {
     'Two people who are never online together need a mailbox, a third device or a file, to exchange changes.',
     'Bookings wait while the devices that confirm them are offline. To have them confirmed at any time, run an always-on copy: peerloom --keep LINK, with the link from Share.',
     'People you remove keep the copy they have. Only an admin can remove them without asking the others.',
-    'Nothing is ever thrown away. Deleted text stays in the history of every copy.',
+    'Deleted text stays in the history of every copy, until an admin erases the history.',
     'Up to 64 browsers can be online in one space. A page can take in up to 4 million characters.',
     'The server that delivers the app could change it. Host it yourself if that matters to you.',
   ],

@@ -156,6 +156,10 @@ export class WsSettings extends LitElement {
           <ws-vault .session=${session}></ws-vault>
         </section>
       </section>
+      <section aria-labelledby="history">
+        <h3 id="history">${words.history}</h3>
+        <ws-erase .session=${session}></ws-erase>
+      </section>
       <details
         .open=${this.isOpen}
         @toggle=${(event: Event) => (this.isOpen = (event.currentTarget as HTMLDetailsElement).open)}

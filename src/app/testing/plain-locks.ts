@@ -58,6 +58,9 @@ export class PlainLocks implements Locks {
   addAdmin(): Promise<boolean> {
     return Promise.resolve(false);
   }
+  eraseHistory(): ReturnType<Locks['eraseHistory']> {
+    return Promise.resolve({ ok: false, reason: 'not-admin' });
+  }
   goOnSeparately(): void {
     this.show({ leftBehind: undefined });
   }

@@ -126,6 +126,10 @@ export class Machine {
   decisions(): Iterable<Decision> {
     return this.#bookings.decisions();
   }
+  /** Compacts the store outside the log, so it is only for the first state of an epoch. */
+  dropRevisions(): void {
+    this.#revisions.compact(this.revision);
+  }
   /** A first state with these outcomes. Of two on one place, the first in the list has it. */
   static inheriting(decisions: Iterable<Decision>): Machine {
     const machine = new Machine();

@@ -135,7 +135,11 @@ export class Commits {
 
   /** Makes a snapshot, if one is worth it. `documents`: what the log says. */
   snapshot(documents: Documents, isClosing = false): void {
-    if (this.#context.config.snapshots !== false && !documents.hasPending)
+    if (
+      this.#context.config.snapshots !== false &&
+      !this.#context.config.gate?.isBehind &&
+      !documents.hasPending
+    )
       this.snapshots.tick(documents, this.#nowMs, isClosing);
   }
 }

@@ -25,6 +25,8 @@ import { TextUndo, type TextReverted } from '../../crdt/undo/text-undo.ts';
 import { documentSection, textSection, type Batch, type Operations, type Section } from '../../sync/batch.ts';
 import type { Reading } from '../../sync/pasts.ts';
 import type { DocumentEngine } from './document-engine.ts';
+import type { Carried } from '../../sync/locks/carried.ts';
+import type { Gate } from '../locks/gate.ts';
 
 /**
  * UTF-16 units of text per insert. Each takes at most three bytes, so an insert fits into a batch,
@@ -55,7 +57,7 @@ const savedAtOnce = 256;
 type Pending =
   | { readonly type: 'text'; readonly documentId: DocumentId; readonly ops: TextOp[] }
   /** One encoded transaction on a document. Everyone applies it whole, so it travels whole. */
-  | { readonly type: 'document'; readonly documentId: DocumentId; readonly operations: Uint8Array };
+  | { readonly type: 'document'; readonly section: Section };
 
 /** Someone else's edit, already applied. */
 export type Changed =
@@ -75,6 +77,9 @@ export interface SavedDocuments {
 export class Documents {
   readonly #replicaId: ReplicaId;
   readonly #engine: DocumentEngine;
+  readonly #gate: Pick<Gate, 'carriedIn'> | undefined;
+  /** The carried section that is being applied. */
+  #carried: Carried | undefined;
   readonly #shared: Pick<Context, 'stamp' | 'forebears'>;
   /**
    * Counts for all texts together. A document has its own counter, since its versions name what it
@@ -95,10 +100,20 @@ export class Documents {
   };
 
   /** `shared`: what all documents have in common, as `Context` says. */
-  constructor(replicaId: ReplicaId, engine: DocumentEngine, shared: Pick<Context, 'stamp' | 'forebears'>) {
+  constructor(
+    replicaId: ReplicaId,
+    engine: DocumentEngine,
+    shared: Pick<Context, 'stamp' | 'forebears'>,
+    gate?: Gate,
+  ) {
+    this.#gate = gate;
     this.#replicaId = replicaId;
     this.#engine = engine;
-    this.#shared = shared;
+    this.#shared = {
+      ...shared,
+      forebears: name =>
+        name === this.#carried?.author ? this.#carried.forebears : (shared.forebears?.(name) ?? []),
+    };
   }
 
   /**
@@ -271,8 +286,13 @@ export class Documents {
       },
     );
     if (batch === undefined || operations === undefined) return false;
-    this.#pending.push({ type: 'document', documentId, operations });
+    this.addPending({ documentId, kind: documentSection, counters: 0, operations });
     return true;
+  }
+
+  /** `section` is applied already, and uses no counters of the log. */
+  addPending(section: Section): void {
+    this.#pending.push({ type: 'document', section });
   }
 
   #note(documentId: DocumentId, ops: readonly TextOp[]): void {
@@ -301,9 +321,9 @@ export class Documents {
     let next = this.#pending[0];
     while (next !== undefined && room > 0 && sections.length < batchSectionsMax) {
       if (next.type === 'document') {
-        const { documentId, operations } = next;
+        const { operations } = next.section;
         if (sections.length > 0 && operations.length > room) break;
-        sections.push({ documentId, kind: documentSection, counters: 0, operations });
+        sections.push(next.section);
         room -= operations.length;
         this.#pending.shift();
         next = this.#pending[0];
@@ -349,19 +369,37 @@ export class Documents {
     if (batch.body.type !== 'operations') return;
     const author = reading?.author ?? batch.replicaId;
     let counter = batch.body.firstCounter;
-    for (const section of batch.body.sections) {
-      const from = counter;
-      counter += section.counters;
-      const applied =
-        section.kind === textSection
-          ? this.#applyText(section, author, from, reading)
-          : section.kind === documentSection
-            ? this.#applyDocument(section, author, reading)
-            : undefined;
+    const report = ({ documentId }: Section, applied: Changed | string | undefined): void => {
       if (typeof applied === 'string') refused(`operations: ${applied}`);
-      else if (applied !== undefined && applied.changes.length > 0) changed(section.documentId, applied);
+      else if (applied !== undefined && applied.changes.length > 0) changed(documentId, applied);
+    };
+    for (const section of batch.body.sections) {
+      const applied = this.#applySection(section, author, counter, reading);
+      counter += section.counters;
+      if (applied !== undefined) report(section, applied);
+      else
+        for (const carried of this.#gate?.carriedIn(section) ?? [])
+          report(section, this.applyCarried(carried));
     }
     if (author === this.#replicaId && this.#pending.length === 0) this.goOnAt(counter);
+  }
+
+  /** Applies operations from before history was erased. What is here already is skipped. */
+  applyCarried(carried: Carried): Changed | string | undefined {
+    this.#carried = carried;
+    const applied = this.#applySection(carried, carried.author, carried.firstCounter);
+    this.#carried = undefined;
+    return applied;
+  }
+
+  #applySection(
+    section: Section,
+    author: ReplicaId,
+    firstCounter: number,
+    reading?: Reading,
+  ): Changed | string | undefined {
+    if (section.kind === textSection) return this.#applyText(section, author, firstCounter, reading);
+    return section.kind === documentSection ? this.#applyDocument(section, author, reading) : undefined;
   }
 
   /** A log has our own operations up to `counter`. */
@@ -384,7 +422,7 @@ export class Documents {
     return {
       type: 'text',
       changes: applied.changes,
-      isBeginning: before > 0 && countBeginnings(text) > before,
+      isBeginning: !this.#carried && before > 0 && countBeginnings(text) > before,
     };
   }
 

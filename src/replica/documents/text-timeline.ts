@@ -19,6 +19,7 @@ import type { Deliveries } from '../../sync/delivery-order.ts';
 import type { Reading } from '../../sync/pasts.ts';
 import type { DivergedBatch, Divergence } from '../log/divergence.ts';
 import { renamed } from '../log/renaming.ts';
+import { decodeCarried, type Carried } from '../../sync/locks/carried.ts';
 
 export interface Moment {
   readonly id: BatchId;
@@ -31,6 +32,8 @@ export interface Moment {
   readonly wallMs: number;
   /** The first counter after it. */
   readonly end: number;
+  /** The same for each author from before history was erased. All that one carrier holds is one moment. */
+  readonly carried?: Map<ReplicaId, number>;
 }
 
 export interface Authorship {
@@ -195,8 +198,32 @@ export class TextTimeline {
   #versionOf(has: (moment: Moment, n: number) => boolean): TextVersion {
     const version = new Map<ReplicaId, number>();
     for (const [n, moment] of this.moments().entries())
-      if (has(moment, n)) version.set(moment.name, moment.end);
+      if (has(moment, n))
+        for (const [name, end] of moment.carried ?? [[moment.name, moment.end]])
+          version.set(name, Math.max(end, version.get(name) ?? 0));
     return version;
+  }
+
+  #takeCarried(
+    { kind, author, operations, firstCounter, counters }: Carried,
+    { id, replicaId, stamp }: Batch,
+    at: number,
+  ): void {
+    const ops = kind === textSection ? decodeTextOps(operations, author, firstCounter) : undefined;
+    if (ops?.ok !== true) return;
+    this.#history.append(ops.value);
+    const last = this.#moments.at(-1);
+    if (last?.replicaId !== replicaId || last.carried === undefined)
+      this.#moments.push({
+        id,
+        at,
+        replicaId,
+        name: replicaId,
+        wallMs: stamp.wallMs,
+        end: 0,
+        carried: new Map(),
+      });
+    this.#moments.at(-1)?.carried?.set(author, firstCounter + counters);
   }
 
   #take(batch: Batch, at: number): void {
@@ -210,7 +237,9 @@ export class TextTimeline {
     for (const section of body.sections) {
       const from = counter;
       counter += section.counters;
-      if (section.kind !== textSection || section.documentId !== this.#documentId) continue;
+      if (section.documentId !== this.#documentId) continue;
+      for (const carried of decodeCarried(section)) this.#takeCarried(carried, batch, at);
+      if (section.kind !== textSection) continue;
       const ops = decodeTextOps(section.operations, name, from);
       // What the document refused is not part of its history either.
       if (!ops.ok) continue;

@@ -91,7 +91,7 @@ export interface GroupHost {
   /** As in `ReplicaConfig`. */
   readonly coalesces?: boolean | undefined;
   /** Undefined in a space without a lock. */
-  readonly gate?: { readonly access: GroupAccess } | undefined;
+  readonly gate?: { readonly access: GroupAccess; readonly generation?: number } | undefined;
   deviceOf(peer: ReplicaId): DeviceId | undefined;
   keyOf(peer: ReplicaId): Uint8Array | undefined;
   /** The peers that have a link with us, then all others to whom membership knows a way. */

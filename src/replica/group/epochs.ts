@@ -16,7 +16,7 @@ import { memberIdOf, type Charter } from './charter.ts';
 import { CharterSigning } from './charter-signing.ts';
 import type { GroupHost } from './config.ts';
 import { firstSeat } from './first-seat.ts';
-import { inFirstTerms, Renewal, type OldGroup } from './renewal.ts';
+import { inFirstTerms, Renewal, withoutRevisions, type OldGroup } from './renewal.ts';
 import { notCancelled, type RecoveryRefusal } from './view.ts';
 import { locksHashOf, mayWrite } from './writers.ts';
 import type { GroupParts } from './group-parts.ts';
@@ -145,7 +145,12 @@ export class Epochs {
     const begun = old === undefined ? recovered : inFirstTerms(recovered);
     this.signing.sign(begun.record, charter => {
       driver.freeze();
-      this.#local.replace({ nonce, charter, log: begun.log, before: seat.before });
+      this.#local.replace({
+        nonce,
+        charter,
+        log: old && this.#host.gate?.generation ? withoutRevisions(begun.log) : begun.log,
+        before: seat.before,
+      });
     });
   }
   /** Also true for a newcomer that is not yet admitted as a writer. */

@@ -21,6 +21,7 @@ import type { GroupHost } from './config.ts';
 import type { KnownMember, KnownMembers } from './known-members.ts';
 import { writtenDeviceOf } from './leadership.ts';
 import { mayWrite } from './writers.ts';
+import { Machine } from '../../consensus/machine/machine.ts';
 
 /**
  * A charter is said again every 2 s, so the shortest wait outlasts that. Of members that are linked
@@ -136,4 +137,12 @@ export function inFirstTerms({ record, log }: Begun): Begun {
 interface Begun {
   readonly record: EpochRecord;
   readonly log: StoredLog;
+}
+
+/** What `recover` has made, without the store's earlier revisions (ERASE9). */
+export function withoutRevisions(log: StoredLog): StoredLog {
+  const machine = log.snapshot && Machine.restore(log.snapshot.data);
+  if (log.snapshot === undefined || machine?.ok !== true) return log;
+  machine.value.dropRevisions();
+  return { ...log, snapshot: { ...log.snapshot, data: machine.value.snapshot() } };
 }

@@ -11,8 +11,16 @@ import type { BatchId, ReplicaId, SpaceId } from '../../base/ids.ts';
 import type { Key, Keyring } from '../../base/keyring.ts';
 import { asideBatchesMax, lockRecordsMax } from '../../base/limits.ts';
 import { spaceKeysOf } from '../../base/space-keys.ts';
-import type { Batch, RecordBody } from '../../sync/batch.ts';
 import {
+  decodeBatch,
+  recordKinds,
+  signedMessage,
+  type Section,
+  type Batch,
+  type RecordBody,
+} from '../../sync/batch.ts';
+import {
+  generationUnder,
   accessOf,
   idsOf,
   isByAdmin,
@@ -34,13 +42,14 @@ import {
   type Ciphers,
 } from '../../sync/locks/lock-keys.ts';
 import {
-  decodeRecord,
   encodeRecord,
   isSigned,
   readRecord,
   type LockRecord,
   type PublicKey,
 } from '../../sync/locks/records.ts';
+import { countedIncarnation, generationOf, pickedIncarnation } from '../../sync/generation.ts';
+import { decodeCarried, decodeList, type Carried } from '../../sync/locks/carried.ts';
 
 export interface GateConfig extends Ciphers {
   readonly spaceId: SpaceId;
@@ -60,6 +69,8 @@ export class Gate {
   readonly isReader: boolean;
   /** Names the key, for what holds only under it. */
   readonly keyHash: Uint8Array;
+  /** Batches of earlier generations that the disk has although it has moved. */
+  readonly leftovers: Batch[] = [];
   readonly #config: GateConfig;
   readonly #device: PublicKey;
   readonly #secret: Uint8Array;
@@ -69,6 +80,12 @@ export class Gate {
   /** Those of signed batches that do not count so far. */
   readonly #early = new Map<BatchId, LockRecord>();
   readonly #authors = new Map<ReplicaId, { readonly deviceKey: Uint8Array; readonly device: PublicKey }>();
+  readonly #bases = new Map<BatchId, Batch>();
+  /** By lock: the batches that carry it. */
+  readonly #carriers = new Map<BatchId, Set<BatchId>>();
+  /** By device: the latest generation in which it has a log. */
+  readonly #generations = new Map<PublicKey, number>();
+  #generation = 0;
   #aside = new Aside<Arrival>();
   #line: LockChain = [];
   #access: Access = accessOf([], []);
@@ -129,8 +146,82 @@ export class Gate {
     return [...held, ...left.map(secret => spaceKeysOf(crypto, secret).storage)];
   }
 
+  // ── Generations (src/space/erasure/SPEC.md) ───────────────────────────────────────────────────────────────
+
+  get generation(): number {
+    return this.#generation;
+  }
+  get #ownGeneration(): number {
+    return this.#config.keyring.generation ?? 0;
+  }
+  get isBehind(): boolean {
+    return this.#ownGeneration < this.#generation;
+  }
+  /** This device has signed a lock of this generation before it had moved there. */
+  get owesBase(): boolean {
+    return (
+      !this.isReader &&
+      this.#line.some(
+        ({ signer, generation, batch }) =>
+          signer === this.#device && generation === this.#generation && this.isErased(batch),
+      )
+    );
+  }
+  /** The last batch of each base, whether the log has it yet or not. */
+  get bases(): Batch[] {
+    return [...this.#bases.values()].filter(batch => generationOf(batch) === this.#generation);
+  }
+  hasMoved(device: PublicKey): boolean {
+    if (device === this.#device) return !this.isBehind;
+    return (
+      (this.#generations.get(device) ?? 0) >= this.#generation ||
+      this.records.some(({ signer, batch }) => signer === device && !this.isErased(batch))
+    );
+  }
+  isErased(batch: Batch): boolean {
+    return batch.sequence > 0 && generationOf(batch) < this.#generation;
+  }
+  /** A certificate outlives its generation: it names the author of old operations, and has a member's keys. */
+  isRoot(batch: Batch): boolean {
+    return batch.sequence === 0 && generationOf(batch) < this.#generation;
+  }
+  /** Whether the log has this record, itself or in a carrier. */
+  isLogged({ batch }: LockRecord, log: { has: Has }): boolean {
+    return [batch.id, ...(this.#carriers.get(batch.id) ?? [])].some(id => log.has(id));
+  }
+  carriedIn(section: Section): readonly Carried[] {
+    return this.#generation > 0 ? decodeCarried(section) : [];
+  }
+  /** The records of names that this batch carries, if their devices have signed them. */
+  namesIn(batch: Batch): Batch[] {
+    return this.#batchesIn(batch).filter(({ id, body, replicaId, signature }) => {
+      const key =
+        body.type === 'record' && body.kind === recordKinds.name ? this.keyOf(replicaId) : undefined;
+      return key !== undefined && this.#config.curves.verify(key, signedMessage(id), signature);
+    });
+  }
+  #batchesIn(batch: Batch): Batch[] {
+    return decodeList('carried', batch)?.flatMap(bytes => this.#decode(bytes) ?? []) ?? [];
+  }
+  #decode(bytes: Uint8Array): Batch | undefined {
+    // A record is kept, and its bytes may lie in a frame's buffer.
+    const batch = decodeBatch(this.#config.crypto, bytes.slice());
+    return batch.ok && batch.value.spaceId === this.#config.spaceId ? batch.value : undefined;
+  }
+  /** The same incarnation, or the one that stands for it in this device's generation. */
+  incarnationOf(incarnation: number): number {
+    return generationOf({ incarnation }) < this.#ownGeneration
+      ? countedIncarnation(this.#ownGeneration, incarnation)
+      : incarnation;
+  }
+  /** After a fork. `incarnation`: as it would be picked if history had never been erased. */
+  pick(incarnation: number): number {
+    return this.#ownGeneration === 0 ? incarnation : pickedIncarnation(this.#ownGeneration, incarnation);
+  }
+
   /** What this device has to say under these locks: that it comes in, or that it has the key. */
   due(): RecordBody[] {
+    if (this.isBehind) return [];
     const { spaceId } = this.#config;
     const { locks, writers } = this.#access;
     const signer = this.#device;
@@ -159,6 +250,7 @@ export class Gate {
     authors: readonly { readonly replicaId: ReplicaId; readonly deviceKey: Uint8Array }[] = [],
   ): Batch[] {
     this.#aside = new Aside();
+    this.leftovers.length = 0;
     for (const { replicaId, deviceKey } of authors) this.#certify(replicaId, deviceKey);
     for (const batch of batches) this.setAside(batch);
     const here = new Set(batches.map(({ id }) => id));
@@ -167,6 +259,10 @@ export class Gate {
 
   /** A batch of the disk's that the log has not taken. */
   setAside(batch: Batch): void {
+    if (batch.sequence > 0 && generationOf(batch) < this.#ownGeneration) {
+      this.leftovers.push(batch);
+      return;
+    }
     this.note(batch);
     this.#aside.add({ batch });
   }
@@ -174,6 +270,7 @@ export class Gate {
   /** Returns what counts from now on, each after what it builds on. */
   admit(arrival: Arrival, has: Has): readonly Arrival[] {
     const { batch } = arrival;
+    if (this.isErased(batch)) return [];
     const { writers } = this.#access;
     this.note(batch);
     const taken: Arrival[] = [];
@@ -208,7 +305,20 @@ export class Gate {
 
   /** Learns from a batch whose signature holds: whose log it begins, or what it records. */
   note(batch: Batch): void {
-    if (batch.body.type === 'certificate') this.#certify(batch.replicaId, batch.body.deviceKey);
+    if (batch.body.type === 'operations') return;
+    if (batch.body.type === 'certificate') {
+      this.#certify(batch.replicaId, batch.body.deviceKey);
+      const device = toHex(batch.body.deviceKey);
+      if (this.#access.writers.has(device))
+        this.#generations.set(device, Math.max(generationOf(batch), this.#generations.get(device) ?? 0));
+    }
+    if (decodeList('base', batch) !== undefined) this.#bases.set(batch.id, batch);
+    trim(this.#bases, lockRecordsMax);
+    for (const inner of this.#batchesIn(batch)) {
+      if (readRecord(inner)?.type === 'lock') this.note(inner);
+      if (this.#records.has(inner.id))
+        this.#carriers.set(inner.id, (this.#carriers.get(inner.id) ?? new Set<BatchId>()).add(batch.id));
+    }
     const record = this.#records.has(batch.id) ? undefined : readRecord(batch);
     if (record === undefined || this.#add(record)) return;
     this.#early.set(batch.id, record);
@@ -219,8 +329,9 @@ export class Gate {
   hear(batches: readonly Uint8Array[]): boolean {
     const before = this.#access;
     for (const bytes of batches) {
-      const record = decodeRecord(this.#config.crypto, this.#config.spaceId, bytes);
-      if (record !== undefined && !this.#records.has(record.batch.id)) this.#add(record);
+      const batch = this.#decode(bytes);
+      for (const record of batch ? [batch, ...this.#batchesIn(batch)].map(readRecord) : [])
+        if (record !== undefined && !this.#records.has(record.batch.id)) this.#add(record);
     }
     return this.#access !== before;
   }
@@ -257,6 +368,7 @@ export class Gate {
       const isInLine = (id: BatchId) => this.#records.get(id)?.type === 'lock';
       return isByAdmin(record, this.#line) && record.before.every(isInLine);
     }
+    if (this.isErased(record.batch)) return false;
     if (record.type === 'entry') return links.has(record.link);
     return writers.has(record.signer) && isUnder(record.under, locks);
   }
@@ -270,6 +382,7 @@ export class Gate {
     // By one of two lists more devices would write, and what has passed cannot be taken back.
     const isWhole = locks.length === (keyring.under?.length ?? 1);
     this.#access = accessOf(this.#records.values(), isWhole ? locks : []);
+    this.#generation = Math.max(this.#ownGeneration, generationUnder(locks));
   }
 }
 

@@ -48,6 +48,7 @@ export interface LockWish {
   /** Set for an admin; empty if the locks list it as one. */
   readonly grants?: readonly Grant[] | undefined;
   readonly admins?: readonly PublicKey[];
+  readonly generation?: number;
   /** Every storage key that the device knows, the present one last. */
   readonly storageKeys: readonly Uint8Array[];
   /** As `LockPlan` has it. */
@@ -72,5 +73,9 @@ export function newLock(ciphers: Ciphers, wish: LockWish, chance: Uint8Array): R
     older: [...older.values()].slice(-olderKeysMax),
     keptSecret: before.length === 0 ? wish.keptSecret : undefined,
   };
-  return encodeRecord({ ...makeLock(ciphers, plan, chance), grants: grants ?? [] });
+  return encodeRecord({
+    ...makeLock(ciphers, plan, chance),
+    grants: grants ?? [],
+    generation: wish.generation ?? 0,
+  });
 }

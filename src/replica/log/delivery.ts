@@ -64,10 +64,15 @@ export class Delivery {
   /** The documents of a replica that has read nothing yet. */
   newDocuments(): Documents {
     const { config, log, own, stamps } = this.#context;
-    return new Documents(own.name, config.documents, {
-      stamp: overwritten => stamps.stampOver(overwritten, config.clock.wallMs()),
-      forebears: name => log.forebearsOf(name),
-    });
+    return new Documents(
+      own.name,
+      config.documents,
+      {
+        stamp: overwritten => stamps.stampOver(overwritten, config.clock.wallMs()),
+        forebears: name => log.forebearsOf(name),
+      },
+      config.gate,
+    );
   }
 
   // ── One batch ─────────────────────────────────────────────────────────────────────────────────────────────

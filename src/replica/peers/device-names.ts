@@ -44,8 +44,13 @@ export class DeviceNames {
       this.countByLog.clear();
     }
     const take = (batch: Batch | undefined): void => {
-      const deviceId = batch?.body.type === 'record' ? replica.deviceOf(batch.replicaId) : undefined;
-      if (batch !== undefined && deviceId !== undefined) this.#note(deviceId, batch);
+      if (batch?.body.type !== 'record') return;
+      for (const record of [batch, ...(replica.gate?.namesIn(batch) ?? [])]) {
+        const deviceId = replica.deviceOf(record.replicaId);
+        if (deviceId !== undefined) this.#note(deviceId, record);
+      }
+      if (batch.body.kind === recordKinds.name)
+        this.countByLog.set(batch.replicaId, (this.countByLog.get(batch.replicaId) ?? 0) + 1);
     };
     const {
       history,
@@ -61,13 +66,12 @@ export class DeviceNames {
     while (this.#read < delivered.length) take(delivered.at(this.#read++));
   }
 
-  #note(deviceId: DeviceId, { body, replicaId, stamp: { wallMs } }: Batch): void {
+  #note(deviceId: DeviceId, { body, stamp: { wallMs } }: Batch): void {
     if (body.type !== 'record' || body.kind > recordKinds.name) return;
     if (body.kind !== recordKinds.name) {
       this.rekeyedMs.set(deviceId, Math.max(wallMs, this.rekeyedMs.get(deviceId) ?? 0));
       return;
     }
-    this.countByLog.set(replicaId, (this.countByLog.get(replicaId) ?? 0) + 1);
     const read = decode(body.bytes, reader => ({
       isAlwaysOn: (reader.byte() & 1) === 1,
       name: cleanName(reader.varString(4 * nameLengthMax)),

@@ -43,6 +43,8 @@ export interface ExchangeContext {
   received(batches: readonly Uint8Array[], from: ReplicaId): readonly (Batch | undefined)[];
   /** Under a lock: the records that count here, and those that a peer sends ahead of their logs. */
   records(): readonly { readonly batch: Batch }[];
+  /** Our log has history that was erased, so none of it may be sent (ERASE3). */
+  isBehind?(): boolean;
   recordsCame(batches: readonly Uint8Array[]): void;
   acknowledged(peer: ReplicaId, clock: ReadonlyVectorClock): void;
   /** A message for the group; false if it is not one. */

@@ -343,6 +343,7 @@ export class Exchange {
   }
 
   #send(link: Link, lane: Lane, message: SyncMessage, routine?: string): void {
+    if (this.#context.isBehind?.() === true && ['batches', 'push', 'end'].includes(message.type)) return;
     this.#context.emit({
       type: 'send',
       linkId: link.linkId,

@@ -79,6 +79,7 @@ export class PeerNetwork {
       held: writeQueue.held,
       heads: writeQueue.heads,
       coalesces: config.coalesces === true,
+      isBehind: () => config.gate?.isBehind === true,
       nowMs: () => clock.monotonicMs(),
       wallMs: () => clock.wallMs(),
     });

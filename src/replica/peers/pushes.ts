@@ -49,6 +49,7 @@ export class Pushes {
   }
 
   #targets(): ReadonlyMap<ReplicaId, Link> {
+    if (this.#context.isBehind?.() === true) return new Map();
     if (this.#context.members.presentCount <= fullMeshMax) return this.#links;
     const eager = new Set(this.broadcast.eager());
     return new Map([...this.#links].filter(([peer]) => eager.has(peer)));

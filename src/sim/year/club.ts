@@ -11,6 +11,7 @@ import { Attachments } from './attachments.ts';
 import { Bookings } from './bookings.ts';
 import { pairedDevice } from './newcomers.ts';
 import { Rights } from './rights.ts';
+import { Erasures } from './erasures.ts';
 
 const people = 'Ana Bo Cy Dev Eli Fay Gus Hal Ida Jo Kim Lou'.split(' ');
 /** From this seed on, devices pack every few batches. In odd seeds the founder also compacts. */
@@ -34,6 +35,7 @@ export class Club {
   readonly #attachments: Attachments;
   readonly #bookings: Bookings;
   readonly #rights: Rights;
+  readonly #erasures: Erasures;
   readonly #backups = new Map<Member, Backup>();
   readonly #paired: (readonly [Member, Member])[] = [];
   /** The features that were used since everybody was last away. */
@@ -51,6 +53,7 @@ export class Club {
     this.#checkers = new Checkers(world, count);
     this.#attachments = new Attachments(world, count);
     this.#rights = new Rights(world, count);
+    this.#erasures = new Erasures(world, count);
     this.#bookings = new Bookings(world, count);
     this.founder = new Member(world, 'Ana');
     this.#members = [this.founder];
@@ -114,6 +117,7 @@ export class Club {
       await this.#checkers.persons(this.#paired, staying());
       this.#checkers.convergence(this.founder, staying());
       this.#bookings.convergence(staying());
+      await this.#erasures.check(this.founder, staying());
     });
     await this.#rights.endedCodes(this.founder);
   }
@@ -266,6 +270,19 @@ export class Club {
         this.#handOver(choice % 2 === 0 ? founder : member);
         // Two locks at once allow no link.
         return this.#lock(undefined, choice);
+      }
+      case 'erase':
+      case 'twoErase': {
+        const { founder } = this;
+        const admins = kind === 'erase' || member === founder ? [founder] : [founder, member];
+        for (const admin of admins) if (!(await this.#isCurrent(admin))) return;
+        if (admins.length > 1 && !(await this.#rights.makeAdmin(founder, member))) return;
+        announce(`history is erased by ${admins.map(admin => admin.name).join(' and, apart, by ')}`);
+        const [link, { mailboxName }] = [founder.runtime.locks.shareLink(), founder];
+        await this.#erasures.erase(admins, choice);
+        if (link !== '' && founder.mailboxName !== mailboxName) this.#endedLinks.push(link);
+        if (admins.length > 1) this.#handOver(founder);
+        return;
       }
       case 'hostDown':
         host.isDown = !host.isDown;

@@ -9,6 +9,7 @@ import { MemoryStore } from '../../storage/memory-store.ts';
 import { nobleCrypto } from '../../sync/crypto.ts';
 import { spaceIdOf } from '../../space/locks/opening.ts';
 import type { MailboxAdapter } from '../../space/mailbox/ports.ts';
+import * as mover from '../../space/erasure/move.ts';
 import * as locks from '../../space/web/space-locks.ts';
 import type { Device, Disk, Platform } from '../../space/runtime/platform.ts';
 import { RenewableMesh } from '../../space/runtime/renewable-mesh.ts';
@@ -48,6 +49,9 @@ export class VirtualDevice {
   commitMs = 2;
   loadMs = 20;
   isFull = false;
+  isKeyringFull = false;
+  /** Called around each write to the store or the keyring, for tests that put a fault there. */
+  onWrite: ((when: 'before' | 'after') => void) | undefined;
   /** It meets nobody and uploads nothing. */
   isProbe = false;
   #link: SpaceLink;
@@ -165,6 +169,7 @@ export class VirtualDevice {
           Promise.resolve({
             ...locks,
             SpaceLocks,
+            loadMover: () => Promise.resolve(mover),
             gateOf: (held, key) => locks.gateOf(held, key, ciphers),
             enterOldRoom: world.network.enterOldRoom,
           }),
@@ -176,9 +181,12 @@ export class VirtualDevice {
 
   #slowDisk(): Disk {
     let isClosed = false;
+    const written = <Result>(writing: Promise<Result>): Promise<Result> =>
+      this.onWrite ? writing.finally(() => this.onWrite?.('after')) : writing;
     const write = async (commit: Keep): Promise<Committed> => {
       await this.world.sleep(this.commitMs);
-      if (!isClosed && !this.isFull) return this.#disk.commit(commit);
+      this.onWrite?.('before');
+      if (!isClosed && !this.isFull) return written(this.#disk.commit(commit));
       return { result: { ok: false, reason: 'full', cause: 'ENOSPC' }, signature: undefined, sent: [] };
     };
     const queue = new CommitQueue<Keep & { answer(committed: Committed): void }>(
@@ -200,6 +208,12 @@ export class VirtualDevice {
         commit.follows === undefined
           ? write(commit)
           : new Promise(answer => queue.add({ ...commit, answer })),
+      updateKeyring: change => {
+        this.onWrite?.('before');
+        return this.isKeyringFull || (this.onWrite && isClosed)
+          ? Promise.reject(new Error('ENOSPC'))
+          : written(this.#disk.updateKeyring(change));
+      },
       markFounded: () => (this.#isFounder = false),
       close: cleanEnd => {
         [isClosed, this.#cleanEnd] = [true, cleanEnd];

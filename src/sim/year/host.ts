@@ -16,6 +16,8 @@ interface Mailbox {
 export class VirtualHost {
   /** By name. */
   readonly folder = new Map<string, Mailbox>();
+  /** By upload key: the device's name. */
+  readonly uploaders = new Map<string, string>();
   readonly limits = { ...defaultLimits };
   readonly mailboxes: Mailboxes;
   /** Simulated files have up to 1,000 bytes. */
@@ -34,6 +36,7 @@ export class VirtualHost {
 
   async request(request: Request, address: string): Promise<Reply> {
     if (this.isDown) return { type: 'refused', reason: 'unreachable' };
+    if (request.type === 'put') this.uploaders.set(request.owner, address);
     const answer = decodeAnswer(
       encodeAnswer(await this.mailboxes.answer(encodeRequest(request), address, () => true)),
     );

@@ -22,6 +22,7 @@ export const wordsOf = ({ page }: VirtualDevice): string[] => page.text().match(
 export class Member extends VirtualDevice {
   mailbox!: MailboxService;
   files!: Files;
+  group!: GroupService;
   decisions!: KnownDecisions;
   takeover!: Takeover;
   persons!: PersonBook;
@@ -72,7 +73,7 @@ export class Member extends VirtualDevice {
 
   #joinGroup(): void {
     const { runtime } = this;
-    const group = new GroupService(runtime);
+    const group = (this.group = new GroupService(runtime));
     const bookings = new BookingService(runtime, group);
     const member = () => runtime.replica.group;
     this.decisions = new KnownDecisions({

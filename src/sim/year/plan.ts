@@ -32,6 +32,9 @@ const sometimes = {
   recover: 1,
 };
 
+/** The upper half of every 10,000 seeds has these too. The others keep the plans that known bugs are found by. */
+const erasing = { erase: 1, twoErase: 1 };
+
 const stepsPerYear = 80;
 
 export type Feature = keyof typeof sometimes;
@@ -41,7 +44,7 @@ export const pairOf = (a: string, b: string): string => [a, b].sort().join('+');
 export const pairs = features.flatMap((a, at) => features.slice(at + 1).map(b => pairOf(a, b)));
 
 export interface Step {
-  readonly kind: keyof typeof always | Feature;
+  readonly kind: keyof typeof always | keyof typeof erasing | Feature;
   /** Picks a member, modulo their number. */
   readonly who: number;
   /** For `away`, days. */
@@ -62,6 +65,7 @@ export function planYear(seed: string): YearPlan {
   const weights = [
     ...Object.entries(always),
     ...Object.entries(sometimes).filter(() => random.below(2) === 0),
+    ...(Number(seed) % 10_000 >= 5000 ? Object.entries(erasing) : []),
   ];
   const kinds = weights.flatMap(([kind, weight]) => Array<Step['kind']>(weight).fill(kind as Step['kind']));
   const peopleMax = 3 + random.below(10);

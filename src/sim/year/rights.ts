@@ -55,17 +55,21 @@ export class Rights {
     return device;
   }
 
-  /** `founder` makes `other` an admin. Each removes one of `gone` while offline, and then they meet. */
-  async lockApart(founder: Member, other: Member, gone: readonly (Member | undefined)[]): Promise<boolean> {
-    const both = [founder, other];
-    for (const one of both) {
+  async makeAdmin(founder: Member, other: Member): Promise<boolean> {
+    for (const one of [founder, other]) {
       await one.visit();
       one.runtime.setOnline(true);
     }
     await this.#world.sleep(3000);
     await founder.runtime.locks.addAdmin(other.runtime.replica.deviceId);
     await this.#world.sleep(1000);
-    if (!(await isAdmin(other))) return false;
+    return isAdmin(other);
+  }
+
+  /** `founder` makes `other` an admin. Each removes one of `gone` while offline, and then they meet. */
+  async lockApart(founder: Member, other: Member, gone: readonly (Member | undefined)[]): Promise<boolean> {
+    const both = [founder, other];
+    if (!(await this.makeAdmin(founder, other))) return false;
     for (const { runtime } of both) runtime.setOnline(false);
     for (const [at, { runtime, name }] of both.entries()) {
       const listed = (await runtime.locks.candidates()).map(({ deviceId }) => deviceId);

@@ -20,3 +20,13 @@ export async function readWholeLog(
   if (!isRead || replica.past() === 'failed')
     throw new UnreadableLog('the disk does not give back what it holds');
 }
+
+/** A file that is written before the move would hold erased history, and its link would refuse it (ERASE3). */
+export function requireMoved({
+  gate,
+}: {
+  readonly gate?: { readonly isBehind?: boolean } | undefined;
+}): void {
+  if (gate?.isBehind === true)
+    throw new UnreadableLog('history is being erased, and this device has yet to get the new copy');
+}

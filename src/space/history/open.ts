@@ -31,6 +31,10 @@ export class HistoryEngine {
     };
   }
 
+  get reader(): PackReader {
+    return this.#reader;
+  }
+
   /** From the checkpoint and what has come since. Undefined if the whole log must be read instead. */
   async resume(
     platform: Platform,

@@ -111,6 +111,7 @@ export class Sender {
   }
 
   #send(link: Link, items: readonly Uint8Array[]): void {
+    if (this.#context.state.parts.config.gate?.isBehind === true) return;
     for (const batches of inMessages(items))
       this.#context.send(link, encodeSyncMessage({ type: 'batches', batches }));
   }

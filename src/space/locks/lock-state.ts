@@ -73,10 +73,11 @@ function offeredMsOf(holder: Holder, { line }: Succession): number | undefined {
   return holder.firstSecret !== undefined || first.older.length > 1 ? first.batch.stamp.wallMs : undefined;
 }
 
-function lockInForceOf(
-  { access: { locks, writers, links }, records }: Gate,
-  offeredMs: number | undefined,
-): LockInForce | undefined {
+function lockInForceOf(gate: Gate, offeredMs: number | undefined): LockInForce | undefined {
+  const {
+    access: { locks, writers, links },
+    records,
+  } = gate;
   const [lock] = locks;
   if (lock === undefined) return undefined;
   // Whatever a device says under a lock, it says with the lock's key.
@@ -87,6 +88,12 @@ function lockInForceOf(
     keepsLink: [...links.values()].includes(lock),
     isSeveral: locks.length > 1,
     offeredMs,
+    ...(gate.generation > 0 && {
+      erasure: {
+        isNew: locks.some(({ batch }) => gate.isErased(batch)),
+        unmoved: [...writers].filter(key => !gate.hasMoved(key)).map(deviceOf),
+      },
+    }),
   };
 }
 

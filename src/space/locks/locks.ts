@@ -22,6 +22,13 @@ export interface LockInForce extends LockSigner {
   readonly isSeveral: boolean;
   /** Set if it goes back to an offer, which each device had to accept: when that was made. */
   readonly offeredMs?: number | undefined;
+  /** Set once history has been erased. */
+  readonly erasure?: {
+    /** This lock has erased it, and not an earlier one. */
+    readonly isNew: boolean;
+    /** The devices that may still hold it, perhaps this one. */
+    readonly unmoved: readonly DeviceId[];
+  };
 }
 
 /** An editing link that is still valid. Reading links leave no trace, so nobody can list them. */
@@ -109,6 +116,17 @@ export interface NewLock {
 /** A refusal has signed nothing. `not-kept`: the disk refuses. `too-many`: more devices than a lock can list. */
 export type LockRefusal = 'reader' | 'moving' | 'not-kept' | 'too-many' | 'new-device';
 
+/**
+ * `unknown-kind`: the space holds something that a newer version has made. `damaged`: this device's copy is.
+ * `unfinished`: it has begun, and continues by itself once it can. After any other reason nothing has changed.
+ */
+export type ErasureOutcome =
+  | { readonly ok: true }
+  | {
+      readonly ok: false;
+      readonly reason: 'not-admin' | 'unknown-kind' | 'damaged' | 'moving' | 'not-kept' | 'unfinished';
+    };
+
 export interface Locks {
   /** The same object until something in it changes. */
   readonly state: LockState;
@@ -127,6 +145,11 @@ export interface Locks {
   lock(lock: NewLock): Promise<{ readonly ok: true } | { readonly ok: false; readonly reason: LockRefusal }>;
   /** Lets a device make locks too, until it is removed. False unless this one is an admin and that one may write. */
   addAdmin(deviceId: DeviceId): Promise<boolean>;
+  /**
+   * Continues the space with only its present contents, under a new lock (docs/erasing.md). Resolves once this
+   * device's old log is deleted. `name`: as in `NewLock`.
+   */
+  eraseHistory(name: string): Promise<ErasureOutcome>;
   /** Answers `state.offer`. A declined one is not offered again. */
   answer(goesAlong: boolean): void;
   /** Answers `state.leftBehind`: this device stays apart from them, and confirms bookings again. */

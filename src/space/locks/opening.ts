@@ -7,6 +7,7 @@ import { nobleCrypto } from '../../sync/crypto.ts';
 import { bytesIn, emptyKeyring, keyOf, withLink } from '../../sync/locks/keyring.ts';
 import type { Ciphers } from '../../sync/locks/lock-keys.ts';
 import { nobleCurves } from '../../sync/locks/noble-curves.ts';
+import { generationMax } from '../../sync/generation.ts';
 
 export const ciphers: Ciphers = { crypto: nobleCrypto, curves: nobleCurves };
 
@@ -22,9 +23,15 @@ export interface SpaceCredentials {
 export function keyringWith(
   { keyring, secret: first }: SpaceCredentials,
   secret: Uint8Array,
-  { seed }: LockedLink,
+  { seed, generation = 0 }: LockedLink,
 ): Keyring {
-  return withLink(keyring ?? emptyKeyring, keyOf(secret, seed), first !== undefined);
+  // A newcomer has nothing to move.
+  const isNew = first === undefined && generation > 0 && generation <= generationMax;
+  return withLink(
+    keyring ?? { ...emptyKeyring, ...(isNew && { generation }) },
+    keyOf(secret, seed),
+    first !== undefined,
+  );
 }
 
 /** The space that a link leads to. */

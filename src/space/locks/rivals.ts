@@ -4,7 +4,7 @@
  */
 import { spaceKeysOf } from '../../base/space-keys.ts';
 import type { Replica } from '../../replica/replica.ts';
-import { accessOf, rootOf } from '../../sync/locks/access.ts';
+import { generationUnder, accessOf, rootOf } from '../../sync/locks/access.ts';
 import { bytesIn } from '../../sync/locks/keyring.ts';
 import { isKeyOf, olderKeysOf, rootIn } from '../../sync/locks/lock-keys.ts';
 import { firstOf, moveOf, type Holder, type LockTransition } from '../../sync/locks/succession.ts';
@@ -39,6 +39,11 @@ export async function mergedWith(
   );
   return {
     stay: [...accessOf([], way.locks).writers],
+    generation: generationUnder(way.locks),
     storageKeys: [...older, spaceKeysOf(crypto, secret).storage],
   };
 }
+
+/** Following it would bring erased history back (ERASE8). */
+export const predatesErasure = ({ gate }: Replica, { locks }: LockTransition): boolean =>
+  generationUnder(locks) < (gate?.generation ?? 0);

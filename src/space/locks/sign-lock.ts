@@ -19,17 +19,19 @@ import { keysOf, type SpaceCredentials } from './opening.ts';
 export interface Merged {
   readonly stay: readonly PublicKey[];
   readonly storageKeys: readonly Uint8Array[];
+  readonly generation: number;
 }
 
 interface Request extends NewLock {
   readonly held: SpaceCredentials;
   readonly hasMoved: () => boolean;
   readonly merged: Merged | undefined;
+  readonly erases: boolean;
 }
 
 export async function signLock(
   { admins, codes, state }: { readonly admins: Admins; readonly codes: Codes; readonly state: LockState },
-  { stay, leave, name, keepsLink = false, held, hasMoved, merged }: Request,
+  { stay, leave, name, keepsLink = false, held, hasMoved, merged, erases }: Request,
 ): Promise<LockRefusal | undefined> {
   const { ciphers, driver, platform, spaceId } = admins.context;
   const [{ replica }, signer] = [driver, toHex(platform.device.deviceKey)];
@@ -44,7 +46,7 @@ export async function signLock(
   if (!isRead || isRefused()) return 'not-kept';
   const writers = writersIn(replica).filter(({ deviceKey }) => stay.includes(deviceOf(deviceKey)));
   if (writers.length >= lockDevicesMax) return 'too-many';
-  if (admins.isOwn && !state.isFounder) await tellOlderTabs(platform, driver, spaceId, adminNote);
+  if (erases || (admins.isOwn && !state.isFounder)) await tellOlderTabs(platform, driver, spaceId, adminNote);
   else if (replica.gate === undefined) await tellOlderTabs(platform, driver, spaceId);
   if (hasMoved()) return 'moving';
   // A device may have joined while the person chose, or just now.
@@ -65,6 +67,7 @@ export async function signLock(
     name,
     stay: writers,
     grants,
+    generation: Math.max(replica.gate?.generation ?? 0, merged?.generation ?? 0) + Number(erases),
     admins: admins.isOwn ? [...admins.all.keys()] : [],
     line: grants === undefined ? [] : line,
     storageKeys: [...(merged?.storageKeys ?? []), ...(replica.gate?.olderKeys() ?? []), keysOf(held).storage],

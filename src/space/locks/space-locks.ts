@@ -47,7 +47,7 @@ import { lineageIn } from './lock-context.ts';
 import { Admins } from './admins.ts';
 import { Codes } from '../recovery/codes.ts';
 import { earlierKeysOf } from './earlier-keys.ts';
-import { mergedWith, readmits } from './rivals.ts';
+import { mergedWith, predatesErasure, readmits } from './rivals.ts';
 import { signLock, type Merged } from './sign-lock.ts';
 import type { DeviceId } from '../../base/ids.ts';
 
@@ -67,7 +67,7 @@ export interface LocksHost {
 const pushedWithinMs = 300;
 const retryMs = 2000;
 
-export class SpaceLocks implements Locks {
+export class SpaceLocks implements Omit<Locks, 'eraseHistory'> {
   readonly admins: Admins;
   readonly codes: Codes;
   readonly #host: LocksHost;
@@ -138,6 +138,7 @@ export class SpaceLocks implements Locks {
     const inputs = [
       replica.gate?.access,
       replica.clock.size,
+      replica.verification.type,
       this.#keyring,
       this.#next,
       this.#isMoving,
@@ -175,7 +176,9 @@ export class SpaceLocks implements Locks {
     const seedOf = () =>
       this.state.role === 'writer' ? this.#ownSeed() : bytesIn(key.seed ?? this.#keyring.ownSeed ?? '');
     const seed = kind === 'edit' ? seedOf() : undefined;
-    return linkOf(encodeLinkFragment(bytesIn(key.secret), { spaceId: held.spaceId, seed }));
+    return linkOf(
+      encodeLinkFragment(bytesIn(key.secret), { spaceId: held.spaceId, seed, generation: gate.generation }),
+    );
   }
   #hasEditLink(): boolean {
     const { gate } = this.#host.driver.replica;
@@ -204,11 +207,13 @@ export class SpaceLocks implements Locks {
     return candidatesIn(replica, this.#held.spaceId, this.state.links);
   }
 
-  async lock(wanted: NewLock, merged?: Merged): ReturnType<Locks['lock']> {
+  async lock(wanted: NewLock, merged?: Merged, erases = false): ReturnType<Locks['lock']> {
     const held = this.#held;
     const hasMoved = (): boolean => this.#isMoving || this.#isClosed || this.#held !== held;
     await this.#host.catchUp?.();
-    const refusal = hasMoved() ? 'moving' : await signLock(this, { ...wanted, held, hasMoved, merged });
+    const refusal = hasMoved()
+      ? 'moving'
+      : await signLock(this, { ...wanted, held, hasMoved, merged, erases });
     return refusal === undefined ? { ok: true } : { ok: false, reason: refusal };
   }
 
@@ -300,6 +305,9 @@ export class SpaceLocks implements Locks {
   tick(): void {
     this.#unlinkIfShutOut();
     this.codes.tick();
+    // A link that was given out before the move has no record that counts.
+    if (this.#keyring.generation && this.#keyring.ownSeed && !this.state.hasEditLink && !this.#isMoving)
+      this.link('edit');
   }
   /** A removed device ends its links, and passes the lock on to everybody in the room. */
   #unlinkIfShutOut(): void {
@@ -371,6 +379,7 @@ export class SpaceLocks implements Locks {
     if (next.isInvitationOld === true) this.#change(withoutInvitation);
     const isTrusted =
       next.offer !== undefined &&
+      !predatesErasure(driver.replica, next.offer) &&
       (next.offer.key !== undefined || this.admins.all.has(firstOf(next.offer.line).signer));
     const way = next.follow ?? (trustsLinks === true && isTrusted ? next.offer : undefined);
     if (way !== undefined) void this.#follow(way);
@@ -425,7 +434,8 @@ export class SpaceLocks implements Locks {
 
   async #follow(way: LockTransition): Promise<void> {
     if (this.#isMoving) return;
-    if (readmits(this.#host.driver.replica, this.#holder, way)) return this.#merge(way);
+    const { replica } = this.#host.driver;
+    if (readmits(replica, this.#holder, way) || predatesErasure(replica, way)) return this.#merge(way);
     this.#isMoving = true;
     const holder = this.#holder;
     const { clock, device } = this.#host.platform;

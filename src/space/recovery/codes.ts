@@ -219,6 +219,7 @@ export class Codes {
       !isMoving &&
       leftOut === undefined &&
       !driver.isClosed &&
+      driver.replica.gate?.isBehind !== true &&
       !driver.replica.isRecovering
     );
   }
@@ -236,7 +237,7 @@ export class Codes {
     const isDue = (): boolean =>
       this.#isActive &&
       driver.replica === replica &&
-      replica.gate?.access.locks.every(({ batch }) => replica.has(batch.id)) !== false;
+      replica.gate?.access.locks.every(lock => replica.gate?.isLogged(lock, replica) === true) !== false;
     for (const { key, device } of this.all()) {
       const isOurs = isDue() && (admins.isOwn || device === this.#device);
       const link = isOurs && this.pointerOf(key) === undefined ? this.#locks.link('edit') : undefined;

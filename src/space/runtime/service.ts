@@ -8,6 +8,8 @@ export type ReopenReason =
   /** Peers had more of our log than the disk, or a copy of this device writes it too. */
   | 'own-log-elsewhere'
   | 'snapshot-refuted'
+  /** The disk moves to a new generation first (src/space/erasure). */
+  | 'history-erased'
   /** Peers linked to a copy of this device instead, and dial only a new session. */
   | 'copy-gone';
 

@@ -77,6 +77,7 @@ export class SpaceRuntime {
   #reopening: { readonly reason: ReopenReason } | undefined;
   #history: HistoryEngine | undefined;
   #loadingHistory: Promise<unknown> | undefined;
+  #moving: Promise<void> | undefined;
   #closing: Promise<void> | undefined;
   #stopping: Promise<unknown> | undefined;
 
@@ -290,7 +291,8 @@ export class SpaceRuntime {
     if (this.#state === 'closed' || this.#mustReopen) return;
     // The successor that is on its way solves everything but a newer key.
     if (this.#reopening !== undefined && reason !== 'key-changed') return;
-    if (!this.#options.reopensInPlace(reason, this.#state)) {
+    const isErasing = reason === 'history-erased' || this.locks.erasure?.isAwaited === true;
+    if (!isErasing && !this.#options.reopensInPlace(reason, this.#state)) {
       this.requireReopen();
       return;
     }
@@ -309,6 +311,10 @@ export class SpaceRuntime {
   /** Edits continue on the old replica while the disk is read. The swap takes one turn. */
   async #replace(request: { readonly reason: ReopenReason }): Promise<void> {
     const { driver, locks, platform, replica: previous } = this;
+    const moves = request.reason === 'history-erased';
+    if (moves) this.#moving = locks.erasure?.move();
+    // A newer key may overtake a move, and must not read the disk from before it.
+    if (this.#moving) await this.#moving;
     const journal: StoreTransaction[] = [];
     driver.journals.add(journal);
     try {
@@ -326,7 +332,11 @@ export class SpaceRuntime {
       const [stored, credentials] = [withJournal(read, journal), { ...this.#credentials, keyring }];
       const config = configOf(platform, this.#options, credentials, chunk);
       const next = open(config, stored, previous.incarnation);
-      if (this.#options.accepts?.(next, previous) === false) {
+      const isRefused =
+        moves &&
+        next.replicaId !== previous.replicaId &&
+        !this.#options.reopensInPlace('key-changed', this.#state);
+      if (isRefused || this.#options.accepts?.(next, previous) === false) {
         this.requireReopen();
         return;
       }

@@ -11,10 +11,12 @@ import type { HostEvent, LocksChunk } from '../runtime/platform.ts';
 import { retry } from '../runtime/retry.ts';
 import type { Service } from '../runtime/service.ts';
 import type { RuntimeOptions, SpaceRuntime } from '../runtime/space-runtime.ts';
+import type { Erasure } from '../erasure/erasure.ts';
 
 export class LocksService implements Locks, Service {
   /** Undefined until the code is loaded. */
   loaded: SpaceLocks | undefined;
+  erasure: Erasure | undefined;
   /** Fetches what waits in the mailbox, before a lock is made. */
   catchUp: (() => Promise<unknown>) | undefined;
   readonly #runtime: SpaceRuntime;
@@ -39,7 +41,7 @@ export class LocksService implements Locks, Service {
   async load(): Promise<SpaceLocks> {
     return this.loaded ?? this.#create(await this.#runtime.platform.load.locks());
   }
-  #create({ SpaceLocks, enterOldRoom }: LocksChunk): SpaceLocks {
+  #create({ SpaceLocks, Erasure, enterOldRoom, loadMover }: LocksChunk): SpaceLocks {
     if (this.loaded !== undefined) return this.loaded;
     const runtime = this.#runtime;
     const { driver, platform, credentials } = runtime;
@@ -54,6 +56,7 @@ export class LocksService implements Locks, Service {
       catchUp: () => this.catchUp?.(),
       reopen: () => runtime.reopen('key-changed'),
     }));
+    this.erasure = new Erasure(runtime, locks, loadMover);
     locks.subscribe(notifyAll);
     if (driver.isClosed) locks.close();
     else locks.setOnline(this.#isOnline);
@@ -119,6 +122,10 @@ export class LocksService implements Locks, Service {
   async addAdmin(deviceId: Parameters<Locks['addAdmin']>[0]): Promise<boolean> {
     return (await this.load()).addAdmin(deviceId);
   }
+  async eraseHistory(name: string): ReturnType<Locks['eraseHistory']> {
+    await this.load();
+    return (this.erasure as Erasure).erase(name);
+  }
   answer(goesAlong: boolean): void {
     this.loaded?.answer(goesAlong);
   }
@@ -147,6 +154,7 @@ export class LocksService implements Locks, Service {
   }
   tick(): void {
     this.loaded?.tick();
+    this.erasure?.tick();
   }
   /** For something that may bring news of a lock. */
   holdLinksUntil(done: Promise<unknown>): void {
@@ -188,6 +196,7 @@ export class LocksService implements Locks, Service {
 
   /** The driver has a new replica, which has not started yet. */
   resume(): void {
+    this.erasure?.resume();
     this.loaded?.resume(this.#runtime.credentials);
   }
   setOnline(online: boolean): void {

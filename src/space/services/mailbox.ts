@@ -241,7 +241,12 @@ export class MailboxService implements Mailbox, Service {
     return typeof this.#entry === 'string';
   }
   get #uploads(): boolean {
-    return (this.#isOn || this.#isSigningOff) && !this.#runtime.replica.isReader;
+    return (this.#isOn || this.#isSigningOff) && this.#mayPut;
+  }
+  /** A device that has yet to move neither uploads nor withdraws anything (ERASE3, ERASE5). */
+  get #mayPut(): boolean {
+    const { isReader, gate } = this.#runtime.replica;
+    return !isReader && gate?.isBehind !== true;
   }
 
   /** Called after every step of the replica, so it does little unless the log has grown. */
@@ -317,7 +322,7 @@ export class MailboxService implements Mailbox, Service {
     let failure = await this.#fetch(exchange);
     this.#isFetched = failure === undefined;
     if (failure === undefined && this.#options.isOnByDefault && this.#entry === undefined) this.setOn(true);
-    if (failure === undefined && !replica.isReader) await this.#handOver(opened);
+    if (failure === undefined && this.#mayPut) await this.#handOver(opened);
     if (failure === undefined && this.#uploads) {
       if (!this.#holdsAll)
         await within(this.#runtime.platform, storedWithinMs, driver, () => replica.status().whole);
@@ -328,7 +333,7 @@ export class MailboxService implements Mailbox, Service {
         failure = (await this.#fetch(exchange)) ?? (await run(exchange.upload()));
     }
     const offAt =
-      failure === undefined && !replica.isReader
+      failure === undefined && this.#mayPut
         ? switchedOffAt(replica.document(this.#catalogue), replica)
         : undefined;
     if (offAt !== undefined && exchange.covered > 0 && !exchange.holds(offAt))
@@ -427,8 +432,12 @@ export class MailboxService implements Mailbox, Service {
     const wasEverOn = this.#entry !== undefined;
     // Records can arrive ahead of the log, or never. A guest who lacks them ignores the changes that they admit.
     const { locks = [], links, entries = [] } = replica.gate?.access ?? {};
+    const lacksBase = !!replica.gate?.generation && !replica.gate.bases.some(({ id }) => replica.has(id));
     const lacksLock =
-      [...locks, ...(links?.values() ?? []), ...entries].some(({ batch }) => !replica.has(batch.id)) ||
+      lacksBase ||
+      [...locks, ...(links?.values() ?? []), ...entries].some(
+        record => replica.gate?.isLogged(record, replica) === false,
+      ) ||
       this.#runtime.locks.loaded?.state.role === 'entering';
     const filesLeftOut = (isOn ? files?.leftOut : undefined) ?? [];
     const isSent = this.#holdsAll && !filesLeftOut.some(({ reason }) => reason === 'sending');

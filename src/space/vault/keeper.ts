@@ -10,7 +10,7 @@ import type { SpaceKeys } from '../../base/space-keys.ts';
 import { countAhead, type ReadonlyVectorClock } from '../../clocks/vector-clock.ts';
 import { verifyEd25519 } from '../../net/webrtc/ed25519.ts';
 import { sealBackup } from '../backup/sealed-backup.ts';
-import { readWholeLog, UnreadableLog } from '../backup/whole-log.ts';
+import { requireMoved, readWholeLog, UnreadableLog } from '../backup/whole-log.ts';
 import { nobleCrypto } from '../../sync/crypto.ts';
 import { decodeEntry, encodeEntry, markOf, rekeyed, signedPartOf, type Entry } from '../../vault/entry.ts';
 import { keyBytes } from '../../vault/link.ts';
@@ -45,7 +45,7 @@ export interface KeptSpace {
     readonly durableClock: ReadonlyVectorClock;
     readonly replicaId: ReplicaId;
     readonly isBatching: boolean;
-    readonly gate?: Pick<Gate, 'access' | 'olderKeys'> | undefined;
+    readonly gate?: Pick<Gate, 'access' | 'olderKeys' | 'isBehind'> | undefined;
     past(): 'here' | 'reading' | 'damaged' | 'failed';
     storedBeyond(clock: ReadonlyVectorClock): Iterable<unknown>;
     batchesBeyond(clock: ReadonlyVectorClock): Iterable<Uint8Array>;
@@ -117,6 +117,7 @@ export async function bringUpToDate(
   network: Network,
   signal: AbortSignal,
 ): Promise<Listing | undefined> {
+  requireMoved(space.replica);
   const { device, notes } = space;
   const { mark } = holdingOf(space);
   const found = await entryOf(space);

@@ -5,3 +5,5 @@ import type { EnterOldRoom } from '../locks/old-rooms.ts';
 export { gateOf, keyringWith, keysOf } from '../locks/opening.ts';
 export { SpaceLocks } from '../locks/space-locks.ts';
 export const enterOldRoom: EnterOldRoom = (keys, servers, events) => new OldRoom(keys, servers, events);
+export { Erasure } from '../erasure/erasure.ts';
+export const loadMover = () => import('../erasure/move.ts');

@@ -122,3 +122,6 @@ export function isUnder(ids: readonly BatchId[], locks: readonly Lock[]): boolea
 function byId(one: LockRecord, other: LockRecord): number {
   return one.batch.id < other.batch.id ? -1 : 1;
 }
+
+export const generationUnder = (locks: readonly Lock[]): number =>
+  Math.max(0, ...locks.map(({ generation = 0 }) => generation));

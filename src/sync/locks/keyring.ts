@@ -61,7 +61,7 @@ export function withMove(
   if (keyring.key?.secret !== from) return keyring;
   if ([keyring.key, ...keyring.rooms].some(known => known?.secret === key.secret)) return keyring;
   const secret = keyring.key?.secret ?? (firstSecret && toBase64Url(firstSecret));
-  const { invited } = keyring;
+  const { invited, generation, erasure } = keyring;
   return {
     ...emptyKeyring,
     key,
@@ -69,6 +69,8 @@ export function withMove(
     records: records.map(({ batch }) => toBase64Url(batch.bytes)),
     rooms: secret === undefined ? keyring.rooms : [...keyring.rooms, { secret, leftMs: wallMs }],
     declined: keyring.declined,
+    ...(generation && { generation }),
+    ...(erasure && { erasure }),
     ...(invited !== undefined && invited.secret !== key.secret && { invited }),
   };
 }

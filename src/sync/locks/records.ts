@@ -20,6 +20,7 @@ import {
   type RecordBody,
 } from '../batch.ts';
 import type { Curves } from './curves.ts';
+import { generationMax } from '../generation.ts';
 
 /** An Ed25519 public key in hex: of a device, or of a link. */
 export type PublicKey = string;
@@ -62,6 +63,8 @@ export interface LockFields {
   readonly keptLink: { readonly link: PublicKey; readonly sealed: Uint8Array } | undefined;
   /** Only if the signer has become an admin since the locks before. */
   readonly grants?: readonly Grant[];
+  /** How often history has been erased. Undefined for never. */
+  readonly generation?: number;
 }
 /** An editing link that a writer has made. */
 interface LinkFields {
@@ -109,6 +112,7 @@ function writeLock(writer: Writer, lock: LockFields): void {
     writer.id(deviceKey).byte(places.indexOf(place)).bytes(sealed);
   writer.varUint(lock.older.length);
   for (const key of lock.older) writer.bytes(key);
+  if (lock.generation) writer.byte(lock.generation >> 8).byte(lock.generation & 0xff);
   if (lock.keptLink !== undefined) writer.id(lock.keptLink.link).bytes(lock.keptLink.sealed);
   writeGrants(writer, lock.grants ?? []);
 }
@@ -130,7 +134,7 @@ export function writeIds(writer: Writer, ids: readonly BatchId[]): void {
 /** What a batch says as a record. Nothing is verified. */
 export function readRecord(batch: Batch): LockRecord | undefined {
   const { body } = batch;
-  if (body.type !== 'record' || body.kind === recordKinds.name) return undefined;
+  if (body.type !== 'record' || body.kind >= recordKinds.name) return undefined;
   const read = decode(body.bytes, reader => readFields(body.kind, reader));
   return read.ok ? { ...read.value, batch } : undefined;
 }
@@ -166,10 +170,26 @@ function readLock(signer: PublicKey, reader: Reader): LockFields {
     sealed: reader.bytes(lockKeyBytes),
   }));
   const older = readSome(reader, olderKeysMax, () => reader.bytes(keyBytes));
+  // All that may follow is a multiple of 16 bytes long.
+  const erased = reader.left % lockKeyBytes === 2 && { generation: 256 * reader.byte() + reader.byte() };
+  if (erased && (erased.generation === 0 || erased.generation > generationMax))
+    reader.fail('generation out of range');
   const keepsLink = before.length === 0 && reader.left % grantBytes > 0;
   const keptLink = keepsLink ? { link: readKey(reader), sealed: reader.bytes(lockKeyBytes) } : undefined;
   const grants = reader.left > 0 && { grants: readGrants(reader) };
-  return { type: 'lock', signer, before, name, keyHash, ephemeral, devices, older, keptLink, ...grants };
+  return {
+    type: 'lock',
+    signer,
+    before,
+    name,
+    keyHash,
+    ephemeral,
+    devices,
+    older,
+    keptLink,
+    ...grants,
+    ...erased,
+  };
 }
 
 function readKey(reader: Reader): PublicKey {

@@ -123,3 +123,7 @@ export const setValue =
     else document.root.set(key, value);
     return setValue(node, key, before, value);
   };
+
+/** The deleted nodes, without those that erasing history has emptied. */
+export const trashOf = (tree: DocumentTree): OpId[] =>
+  tree.children('trash').filter(node => (tree.get(node, 'title') ?? tree.get(node, 'by')) !== undefined);

@@ -1,0 +1,115 @@
+/** Erasing history in the club, and where a deleted word may be afterwards. */
+import { MailboxService } from '../../space/services/mailbox.ts';
+import { decodeBackup } from '../../sync/backup.ts';
+import { isPack, signatureBytes } from '../../sync/batch.ts';
+import { nobleCrypto } from '../../sync/crypto.ts';
+import { decodePack } from '../../sync/packs/pack.ts';
+import { must } from '../checker.ts';
+import { VirtualDevice } from './device.ts';
+import type { Member } from './member.ts';
+import type { VirtualWorld } from './world.ts';
+
+/** The voucher of a part, and the simulator's seal. */
+const partHeadBytes = 32 + 2 * signatureBytes;
+
+function decoded(items: readonly (Uint8Array | undefined)[]): string {
+  return items
+    .flatMap(item => {
+      const pack = item && isPack(item) ? decodePack(nobleCrypto, item) : undefined;
+      return pack?.ok === true ? pack.value.map(({ bytes }) => bytes) : [item];
+    })
+    .map(bytes => new TextDecoder('latin1').decode(bytes))
+    .join();
+}
+
+/** Every record of its store, with packs inflated. */
+export async function diskOf({ store }: VirtualDevice): Promise<string> {
+  const records = Object.values(store.rows).flatMap(rows => [...rows.values()].map(({ record }) => record));
+  return decoded([...records, ...(await store.readPacks(await store.packKeys()))]);
+}
+
+/** Every part on the host, or those that these devices have uploaded. */
+export function mailboxesOf({ host }: VirtualWorld, uploaders?: readonly VirtualDevice[]): string {
+  const parts = [...host.folder.values()].flatMap(mailbox => [...mailbox.parts.values()]);
+  return decoded(
+    parts
+      .filter(({ part }) => uploaders?.some(({ name }) => host.uploaders.get(part.owner) === name) !== false)
+      .flatMap(({ bytes }) => {
+        const backup = decodeBackup(bytes.subarray(partHeadBytes));
+        return backup.ok ? backup.value.batches : [bytes];
+      }),
+  );
+}
+
+export function unsay({ page }: VirtualDevice, word: string): void {
+  const from = page.text().indexOf(word);
+  if (from >= 0) page.write([{ from, to: from + word.length, insert: '' }]);
+}
+
+export class Erasures {
+  readonly #world: VirtualWorld;
+  readonly #count: (name: string) => void;
+  /** By password: the admin who was told that it is erased, or will be. */
+  readonly #erased = new Map<string, Member>();
+  #pasted = 0;
+
+  constructor(world: VirtualWorld, count: (name: string) => void) {
+    this.#world = world;
+    this.#count = count;
+  }
+
+  /** Each admin pastes a password, which spreads. Then each deletes its own and erases; two do so while apart. */
+  async erase(admins: readonly Member[], choice: number): Promise<void> {
+    const world = this.#world;
+    const passwords = new Map(admins.map(admin => [admin, `[password ${String(this.#pasted++)}]`]));
+    for (const [admin, password] of passwords) admin.append(password);
+    await world.sleep(4000);
+    if (admins.length > 1) for (const { runtime } of admins) runtime.setOnline(false);
+    for (const [admin, password] of passwords) {
+      unsay(admin, password);
+      await world.sleep(100);
+      const erasing = admin.runtime.locks.eraseHistory(admin.name);
+      if (admins.length === 1 && choice % 4 < 2) {
+        await world.sleep(choice);
+        if (choice % 4 === 0) await admin.crash();
+        else admin.isFull = true;
+      }
+      const outcome = await erasing;
+      this.#count(outcome.ok ? 'erasures' : 'interruptedErasures');
+      if (outcome.ok || outcome.reason === 'unfinished') this.#erased.set(password, admin);
+      admin.isFull = false;
+      await admin.visit();
+      await world.sleep(outcome.ok ? 100 : 20_000);
+    }
+    if (admins.length === 1) return;
+    for (const { runtime } of admins) runtime.setOnline(true);
+    await world.sleep(40_000);
+  }
+
+  /** Once everybody has met. An erasure may be lost with the only device that has it. */
+  async check(founder: Member, staying: readonly Member[]): Promise<void> {
+    const passwords = [...this.#erased].flatMap(([password, admin]) =>
+      staying.includes(admin) ? password : [],
+    );
+    if (passwords.length === 0) return;
+    const search = (contents: string, where: string): void => {
+      const found = passwords.find(password => contents.includes(password));
+      must(found === undefined, 'what is erased is gone', () => `${where} has ${String(found)}`);
+    };
+    for (const member of staying) search(await diskOf(member), `the disk of ${member.name}`);
+    search(mailboxesOf(this.#world, staying), 'a mailbox');
+    const link = founder.runtime.locks.link('read');
+    if (link === undefined) return;
+    const reader = new VirtualDevice(this.#world, 'Reader', link);
+    await new MailboxService(await reader.open()).sync();
+    await this.#world.sleep(5000);
+    await reader.runtime.stop();
+    search(await diskOf(reader), 'a new reader');
+    must(
+      reader.page.text() === founder.page.text(),
+      'an erasure keeps the present contents',
+      () => 'a new reader differs',
+    );
+    this.#count('erasureChecks');
+  }
+}

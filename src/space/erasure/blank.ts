@@ -1,0 +1,150 @@
+/**
+ * Takes what is deleted out of operations, and leaves their ids and places (ERASE4). So whatever refers to
+ * them still applies: a comment's anchor, a vote, or an edit by somebody who was away.
+ */
+import { compareOpIds, opKey, type OpId } from '../../crdt/context.ts';
+import type { Container } from '../../crdt/document/container.ts';
+import type { Document } from '../../crdt/document/document.ts';
+import { pathOf, type ContainerId, type EditEntry } from '../../crdt/document/messages.ts';
+import { List } from '../../crdt/list/list.ts';
+import type { ListOp } from '../../crdt/list/messages.ts';
+import { ClearableMVRegister, ClearableRegister } from '../../crdt/registers/clearable-register.ts';
+import type { MVSetOp } from '../../crdt/registers/messages.ts';
+import { GSet } from '../../crdt/sets/g-set.ts';
+import type { GSetOp, ORSetOp } from '../../crdt/sets/messages.ts';
+import { ORSet } from '../../crdt/sets/or-set.ts';
+import type { TextOp } from '../../crdt/text/messages.ts';
+import { Text } from '../../crdt/text/text.ts';
+import type { TreeOp } from '../../crdt/tree/messages.ts';
+import { Tree } from '../../crdt/tree/tree.ts';
+import { valueKey, type Value } from '../../crdt/value.ts';
+import { blankYjs } from './blank-yjs.ts';
+import { isSame, isShown } from './contents.ts';
+import { documentChange, textChange, type Change } from './operations.ts';
+import { hashOf, noteHashesOf } from './tidy.ts';
+
+/** A surrogate pair stays one, so that the same operations are valid around it. */
+const blankCharacter = (character: string): string => (character.length === 1 ? ' ' : '\u{e0020}');
+
+/** For one id, which names a text and a document. Both have applied every change. */
+export class Blanker {
+  readonly #text: Text;
+  readonly #document: Document;
+  readonly #yjs: ReadonlyMap<string, Uint8Array>;
+  readonly #noteHashes: ReadonlySet<Value> | undefined;
+  readonly #marks = new Map<Text, Set<string>>();
+  /** By an addition to an OR-Set: its author's earlier addition of that value, which it has replaced. */
+  readonly #replaced = new Map<string, OpId>();
+
+  /** `all`: also the changes that need not be carried. */
+  constructor(text: Text, document: Document, all: readonly Change[], isListed: boolean) {
+    this.#text = text;
+    this.#document = document;
+    this.#yjs = blankYjs(document);
+    this.#noteHashes = isListed ? noteHashesOf(document) : undefined;
+    const [last, dead] = [new Map<string, OpId>(), new Set<string>()];
+    for (const change of all)
+      for (const entry of change.type === 'document' ? change.batch.entries : []) {
+        if (entry.type !== 'edit' || !(this.#leafOf(entry.container) instanceof ORSet)) continue;
+        for (const op of entry.ops as readonly ORSetOp[]) {
+          if (op.type === 'remove') {
+            for (const dot of op.dots) dead.add(opKey(dot));
+            continue;
+          }
+          const [{ author, forebears }, element] = [
+            change.carried,
+            valueKey([pathOf(entry.container), op.value]),
+          ];
+          const [earlier] = [author, ...forebears].flatMap(name => last.get(name + element) ?? []);
+          if (earlier && earlier.counter >= op.id.counter) continue;
+          if (earlier && !dead.has(opKey(earlier))) this.#replaced.set(opKey(op.id), earlier);
+          last.set(author + element, op.id);
+        }
+      }
+  }
+
+  blank(change: Change): Change {
+    if (change.type === 'unknown') return change;
+    if (change.type === 'text')
+      return textChange(
+        change.carried,
+        change.ops.map(op => this.#textOp(this.#text, op)),
+      );
+    const entries = change.batch.entries.map(entry =>
+      entry.type === 'edit' ? { ...entry, ops: this.#ops(entry) } : entry,
+    );
+    return documentChange(change.carried, { ...change.batch, entries });
+  }
+
+  #leafOf(id: ContainerId): unknown {
+    const find = ({ parent, key, kind }: ContainerId): Container | undefined =>
+      parent === undefined ? this.#document.containers : find(parent)?.child(key, kind);
+    return find(id)?.leaf(this.#document.context);
+  }
+
+  #ops({ container, ops }: EditEntry): EditEntry['ops'] {
+    const leaf = this.#leafOf(container);
+    if (leaf instanceof Text) return (ops as readonly TextOp[]).map(op => this.#textOp(leaf, op));
+    if (leaf instanceof List) return (ops as readonly ListOp[]).map(op => this.#listOp(leaf, op));
+    if (leaf instanceof ORSet) return (ops as readonly ORSetOp[]).map(op => this.#setOp(leaf, op));
+    if (leaf instanceof Tree)
+      return (ops as readonly TreeOp[]).map(op =>
+        op.type !== 'set' || op.value === undefined || isSame(leaf.get(op.node, op.key), op.value)
+          ? op
+          : { ...op, value: null },
+      );
+    if (leaf instanceof ClearableRegister || leaf instanceof ClearableMVRegister)
+      return (ops as readonly MVSetOp[]).map(op =>
+        leaf.register.siblings.siblingOf(op.id.replicaId)?.dot.counter === op.id.counter
+          ? op
+          : { ...op, value: null },
+      );
+    // A hash of each earlier state of a note would give its text away, a few keys at a time.
+    if (leaf instanceof GSet && container.parent?.key === 'notes')
+      return (ops as readonly GSetOp[]).map(op =>
+        typeof op.value === 'string' &&
+        /^[0-9a-f]{16}$/.test(op.value) &&
+        this.#noteHashes?.has(op.value) === false
+          ? { ...op, value: hashOf('') }
+          : op,
+      );
+    return ops;
+  }
+
+  #textOp(text: Text, op: TextOp): TextOp {
+    if (op.type === 'insert') {
+      const { replicaId, counter } = op.id;
+      const blank = (character: string, at: number): string =>
+        isShown(text, { replicaId, counter: counter + at }) === true ? character : blankCharacter(character);
+      return { ...op, text: op.text.replace(/./gsu, blank) };
+    }
+    if (op.type !== 'mark' || typeof op.value === 'boolean') return op;
+    const shown =
+      this.#marks.get(text) ?? new Set(text.spans().flatMap(({ marks }) => [...marks].map(valueKey)));
+    this.#marks.set(text, shown);
+    return shown.has(valueKey([op.name, op.value])) ? op : { ...op, value: null };
+  }
+
+  #listOp(list: List, op: ListOp): ListOp {
+    const blank = (id: OpId, value: Value): Value =>
+      isSame(list.get(list.indexOf(id) ?? list.length), value) ? (this.#yjs.get(opKey(id)) ?? value) : null;
+    if (op.type === 'set') return { ...op, value: blank(op.element, op.value) };
+    if (op.type !== 'insert') return op;
+    return {
+      ...op,
+      values: op.values.map((value, at) => blank({ ...op.id, counter: op.id.counter + at }, value)),
+    };
+  }
+
+  /** Blanks are all different, so none replaces another. A removal names what its additions had replaced. */
+  #setOp(set: ORSet, op: ORSetOp): ORSetOp {
+    if (op.type === 'add') return set.has(op.value) ? op : { ...op, value: `\0${String(op.id.counter)}` };
+    const dots = new Map(op.dots.map(dot => [opKey(dot), dot]));
+    // The loop also visits what it adds.
+    for (const key of dots.keys()) {
+      const earlier = this.#replaced.get(key);
+      if (earlier !== undefined) dots.set(opKey(earlier), earlier);
+    }
+    return { ...op, dots: [...dots.values()].sort(compareOpIds) };
+  }
+}

@@ -1,0 +1,46 @@
+/** What documents show at present. */
+import type { DocumentId } from '../../base/ids.ts';
+import type { OpId } from '../../crdt/context.ts';
+import type { Document } from '../../crdt/document/document.ts';
+import type { DocumentTree } from '../../crdt/document/handles/tree.ts';
+import { List } from '../../crdt/list/list.ts';
+import { ClearableMVRegister, ClearableRegister } from '../../crdt/registers/clearable-register.ts';
+import { ORSet } from '../../crdt/sets/or-set.ts';
+import { Text } from '../../crdt/text/text.ts';
+import { Tree } from '../../crdt/tree/tree.ts';
+import { valueKey, type Value } from '../../crdt/value.ts';
+import type { Documents } from '../../replica/documents/documents.ts';
+
+export const isSame = (a: Value | undefined, b: Value | undefined): boolean =>
+  a === b || (typeof a === 'object' && typeof b === 'object' && valueKey(a) === valueKey(b));
+
+/** Undefined if the text does not know this character. */
+export function isShown({ tree }: Text, { replicaId, counter }: OpId): boolean | undefined {
+  const run = tree.agents.find(replicaId, counter);
+  return run < 0 ? undefined : tree.runs.visible[run] !== 0;
+}
+
+/** Those at the top, where the app has its trees. */
+export const treesOf = (document: Document): [name: string, tree: DocumentTree][] =>
+  document
+    .keys()
+    .filter(key => document.root.kinds(key).includes('tree'))
+    .map(key => [key, document.tree(key)]);
+
+function shownBy(leaf: unknown): unknown {
+  if (leaf instanceof Text)
+    return leaf.spans().map(({ from, to, marks }) => [leaf.slice(from, to), ...marks]);
+  if (leaf instanceof List) return leaf.toArray();
+  if (leaf instanceof ORSet || leaf instanceof ClearableMVRegister) return leaf.values();
+  if (leaf instanceof Tree) return [...leaf.walk('root')].map(({ id, depth }) => [depth, ...leaf.values(id)]);
+  return leaf instanceof ClearableRegister ? leaf.value : undefined;
+}
+
+/** The values that blanking could damage, as JSON. Bytes count by their length, since Yjs updates do change. */
+export function contentsOf(documents: Documents, id: DocumentId): string {
+  const { containers, context } = documents.document(id);
+  const leaves = [...containers.presentLeaves()].map(({ container }) => container.leaf(context));
+  return JSON.stringify([documents.text(id), ...leaves].map(shownBy), (_, value: unknown) =>
+    value instanceof Uint8Array ? value.length : value,
+  );
+}

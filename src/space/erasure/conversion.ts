@@ -1,0 +1,137 @@
+/** Works out what a carrier holds, from the batches of a disk. It reads and writes nothing. */
+import { equalBytes } from '../../base/bytes.ts';
+import { catalogueIdOf, deviceIdOf, type DocumentId, type ReplicaId, type SpaceId } from '../../base/ids.ts';
+import { compareHybridTime, HybridLogicalClock } from '../../clocks/hybrid-logical-clock.ts';
+import { documentEngine } from '../../replica/documents/document-engine.ts';
+import { Documents } from '../../replica/documents/documents.ts';
+import { BatchLog } from '../../sync/batch-log.ts';
+import type { Batch } from '../../sync/batch.ts';
+import { nobleCrypto } from '../../sync/crypto.ts';
+import { generationOf } from '../../sync/generation.ts';
+import type { Carried } from '../../sync/locks/carried.ts';
+import { Blanker } from './blank.ts';
+import { contentsOf } from './contents.ts';
+import { keepUnmerged, offerHidden } from './offer.ts';
+import { apply, byDocument, changesIn, joined, streamOf, type Change } from './operations.ts';
+import { hasUnknownKind } from './tidy.ts';
+import { ignoresForks, rivalsFor } from './forks.ts';
+
+export interface ConversionContext {
+  readonly spaceId: SpaceId;
+  readonly generation: number;
+  readonly deviceKey: Uint8Array;
+  /** Of the carrier. */
+  readonly replicaId: ReplicaId;
+  readonly wallMs: number;
+}
+
+export class Conversion {
+  readonly log: BatchLog;
+  readonly stamps = new HybridLogicalClock();
+  /** The present contents. Its pending edits are the entries for Review. */
+  readonly merged: Documents;
+  /** For each document, what the new generation lacks. */
+  readonly carried: Carried[][] = [];
+  /** False if something is carried as it was, since this version cannot blank it. */
+  isBlanked = true;
+  readonly #context: ConversionContext;
+
+  /** `batches`: those that count, of all generations. */
+  constructor(context: ConversionContext, batches: readonly Batch[]) {
+    const { spaceId, generation, deviceKey, replicaId, wallMs } = (this.#context = context);
+    const isOld = (batch: Batch): boolean => generationOf(batch) < generation;
+    const log = (this.log = new BatchLog(nobleCrypto, {
+      isRoot: batch => batch.sequence === 0 && isOld(batch),
+    }));
+    const delivered: Batch[] = [];
+    log.load([...batches, ...rivalsFor(batches, isOld)], batch => void delivered.push(batch));
+    for (const { stamp } of delivered) this.stamps.observe(stamp, wallMs);
+    const [before, merged] = [this.#newDocuments(), (this.merged = this.#newDocuments())];
+    const current = this.#replay(
+      delivered.filter(batch => !isOld(batch)),
+      merged,
+    );
+    const ends = new Map<string, number>();
+    const isNew = (change: Change): boolean =>
+      change.type === 'unknown' || change.end > (ends.get(streamOf(change)) ?? 0);
+    for (const change of current) if (isNew(change)) ends.set(streamOf(change), change.end);
+
+    // An old batch may have been written on top of a base.
+    const everything = this.#newDocuments();
+    const renamed = delivered.flatMap(batch => this.#replay([batch], everything).filter(() => isOld(batch)));
+    const old = ignoresForks(current, renamed, ends)
+      ? delivered.filter(isOld).flatMap(batch => [...changesIn(batch, merged)])
+      : renamed;
+    // Another tab has moved the disk, and has deleted what these build on.
+    const late = batches.filter(batch => isOld(batch) && log.isWaiting(batch.id));
+    late.sort((a, b) => compareHybridTime(a.stamp, b.stamp) || a.sequence - b.sequence);
+    for (const batch of late) for (const change of changesIn(batch, merged)) old.push(change);
+    for (const change of old) apply(before, change);
+
+    const [lacking, refused] = [[] as Change[], new Set<Change>()];
+    for (const change of old) {
+      if (!isNew(change)) continue;
+      if (apply(merged, change)) {
+        lacking.push(change);
+        ends.set(streamOf(change), change.end);
+      } else refused.add(change);
+    }
+    const catalogueId = catalogueIdOf(nobleCrypto, spaceId);
+    this.#blank(byDocument(current), byDocument(lacking), catalogueId);
+    if (lacking.some(isUnknown) || hasUnknownKind(merged.document(catalogueId))) this.isBlanked = false;
+
+    const ownLogs = new Set(
+      batches.flatMap(({ body, replicaId: id }) =>
+        body.type === 'certificate' && equalBytes(body.deviceKey, deviceKey) ? id : [],
+      ),
+    );
+    const isOwn = ({ carried }: Change): boolean => ownLogs.has(log.authorOf(carried.author));
+    const sides = { before, merged, catalogueId, device: deviceIdOf(nobleCrypto, deviceKey) };
+    offerHidden(sides, lacking.filter(isOwn));
+    keepUnmerged(sides, old.filter(isOwn), refused, replicaId as string as DocumentId);
+  }
+
+  #newDocuments(): Documents {
+    const { replicaId, wallMs } = this.#context;
+    return new Documents(replicaId, documentEngine, {
+      stamp: overwritten => this.stamps.stampOver(overwritten, wallMs),
+    });
+  }
+
+  /** Returns the changes that were not refused. */
+  #replay(batches: readonly Batch[], documents: Documents): Change[] {
+    const applied: Change[] = [];
+    for (const batch of batches)
+      for (const change of changesIn(batch, documents, this.log))
+        if (apply(documents, change)) applied.push(change);
+    return applied;
+  }
+
+  #blank(
+    current: Map<DocumentId, Change[]>,
+    lacking: Map<DocumentId, Change[]>,
+    catalogueId: DocumentId,
+  ): void {
+    const { merged } = this;
+    for (const [id, changes] of lacking) {
+      const [known = [], isListed] = [current.get(id), merged.document(catalogueId).map('documents').has(id)];
+      const blanker = new Blanker(merged.text(id), merged.document(id), [...known, ...changes], isListed);
+      const blanked = joined(changes).map(change => blanker.blank(change));
+      // The old log is deleted for good, so a mistake here must not cost any content.
+      const proof = this.#newDocuments();
+      const isFaithful =
+        [...known, ...blanked].every(change => apply(proof, change)) &&
+        contentsOf(proof, id) === contentsOf(merged, id);
+      this.isBlanked &&= isFaithful;
+      this.carried.push((isFaithful ? blanked : changes).map(({ carried }) => carried));
+    }
+  }
+}
+
+function isUnknown(change: Change): boolean {
+  if (change.type === 'unknown') return true;
+  if (change.type === 'text') return change.ops.some(({ type }) => type === 'unknown');
+  return change.batch.entries.some(
+    entry => entry.type === 'unread' || entry.ops.some(({ type }) => type === 'unknown'),
+  );
+}

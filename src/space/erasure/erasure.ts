@@ -1,0 +1,190 @@
+/**
+ * Decides when a device erases history, and when it moves to a new generation (SPEC.md). Both follow from what
+ * is stored, so they continue after a restart. The work is done in `move.ts`, which loads on demand.
+ */
+import { equalBytes, toHex, utf8 } from '../../base/bytes.ts';
+import type { BatchId, ReplicaId } from '../../base/ids.ts';
+import { decodeList } from '../../sync/locks/carried.ts';
+import { emptyKeyring } from '../../sync/locks/keyring.ts';
+import type { ErasureOutcome } from '../locks/locks.ts';
+import type { SpaceLocks } from '../locks/space-locks.ts';
+import type { SpaceRuntime } from '../runtime/space-runtime.ts';
+import { until, within } from '../until.ts';
+import type * as Mover from './move.ts';
+
+/** After a failure, doubling. A move ends the links, so a full disk must not be tried too often. */
+const retryMs = { first: 2000, max: 60_000 };
+/** Of several admins whose requests are open, each gives those before it this long. It exceeds a mailbox's poll. */
+const turnMs = 20_000;
+/** After this long, the caller is told that the erasure is unfinished. */
+const patienceMs = 60_000;
+
+export class Erasure {
+  readonly #runtime: SpaceRuntime;
+  readonly #locks: SpaceLocks;
+  readonly #load: () => Promise<typeof Mover>;
+  #mover: typeof Mover | undefined;
+  #request: string | undefined;
+  #isBusy = false;
+  #failures = 0;
+  #notBeforeMs = 0;
+  #openSinceMs: number | undefined;
+  /** The generation to which this runtime has moved the disk. */
+  #reached = 0;
+  /** Until the next replica is there: the log that was being written, and what the move has read. */
+  #moved: { readonly replicaId: ReplicaId; readonly read: ReadonlySet<BatchId> } | undefined;
+  #running: Promise<ErasureOutcome> | undefined;
+
+  constructor(runtime: SpaceRuntime, locks: SpaceLocks, load: () => Promise<typeof Mover>) {
+    this.#runtime = runtime;
+    this.#locks = locks;
+    this.#load = async () => (this.#mover ??= await load());
+    this.#request = runtime.credentials.keyring?.erasure;
+  }
+
+  /** Somebody waits for `erase`, so the runtime must last until the move. */
+  get isAwaited(): boolean {
+    return this.#running !== undefined;
+  }
+
+  erase(name: string): Promise<ErasureOutcome> {
+    return (this.#running ??= this.#erase(name).finally(() => (this.#running = undefined)));
+  }
+  async #erase(name: string): Promise<ErasureOutcome> {
+    const runtime = this.#runtime;
+    const { driver, platform } = runtime;
+    await runtime.locks.catchUp?.();
+    const refusal = await this.#refusal();
+    if (refusal !== undefined) return { ok: false, reason: refusal };
+    const erasure = toHex(platform.randomBytes(16));
+    const stored = await platform.disk
+      .updateKeyring((keyring = emptyKeyring) => ({ ...keyring, erasure }))
+      .catch(() => undefined);
+    if (stored === undefined) return { ok: false, reason: 'not-kept' };
+    [this.#request, this.#failures, this.#notBeforeMs] = [erasure, 0, 0];
+    const generation = runtime.replica.gate?.generation ?? 0;
+    const hasMoved = (): boolean => this.#reached > generation;
+    const isStuck = (): boolean =>
+      this.#failures > 0 || driver.failure !== undefined || runtime.mustReopen || this.#locks.isShutOut;
+    if (await this.#sign(erasure, name).catch(() => false))
+      await within(
+        platform,
+        patienceMs,
+        driver,
+        () => (hasMoved() && runtime.state === 'running') || isStuck(),
+      );
+    return hasMoved() ? { ok: true } : { ok: false, reason: 'unfinished' };
+  }
+
+  async #refusal(): Promise<Extract<ErasureOutcome, { ok: false }>['reason'] | undefined> {
+    const { driver } = this.#runtime;
+    if (!this.#mayErase) return 'not-admin';
+    const { check } = await this.#load();
+    await until(driver, () => driver.isAtRest || driver.failure !== undefined);
+    if (driver.failure !== undefined || driver.isClosed) return 'not-kept';
+    return (await check(this.#runtime)) ?? (this.#isSteady ? undefined : 'moving');
+  }
+  get #mayErase(): boolean {
+    return this.#locks.admins.isOwn && this.#locks.state.role === 'writer' && !this.#locks.isShutOut;
+  }
+  get #isSteady(): boolean {
+    return this.#runtime.state === 'running' && !this.#runtime.mustReopen && !this.#locks.state.isMoving;
+  }
+
+  async #sign(request: string, name: string): Promise<boolean> {
+    const { driver, replica } = this.#runtime;
+    const stay = (await this.#locks.candidates()).map(({ deviceId }) => deviceId);
+    if (!this.#isSteady || driver.replica !== replica) return false;
+    this.#mover?.prepare(this.#runtime, request);
+    await until(driver, () => !replica.isBatching || driver.failure !== undefined);
+    return (await this.#locks.lock({ stay, leave: [], name }, undefined, true)).ok;
+  }
+
+  tick(): void {
+    const runtime = this.#runtime;
+    const { replica, platform } = runtime;
+    const [{ gate }, nowMs] = [replica, platform.clock.monotonicMs()];
+    if (this.#request === undefined && gate?.isBehind !== true && !gate?.leftovers.length) return;
+    if (
+      this.#isBusy ||
+      nowMs < this.#notBeforeMs ||
+      !this.#isSteady ||
+      replica.verification.type === 'reading'
+    )
+      return;
+    const bases =
+      gate?.bases.filter(({ id }) => replica.inspect(({ writeQueue }) => writeQueue.has(id))) ?? [];
+    if (gate !== undefined && (gate.isBehind || gate.leftovers.length > 0)) {
+      // A reader could not carry what it wrote as a writer.
+      const wouldLose = gate.isReader && gate.ownAside().some(({ body }) => body.type === 'operations');
+      if ((bases.length > 0 || gate.owesBase) && !wouldLose && runtime.driver.failure === undefined)
+        runtime.reopen('history-erased');
+      return;
+    }
+    const request = this.#request ?? '';
+    const isDone =
+      bases.length > 0 &&
+      bases.every(base => decodeList('base', base)?.some(one => equalBytes(one, utf8(request))) === true);
+    // A disk that was cleared has no base until it has synced.
+    const isUnknown = bases.length === 0 && (gate?.generation ?? 0) > 0;
+    this.#openSinceMs =
+      isDone || isUnknown || this.isAwaited || !this.#mayErase ? undefined : (this.#openSinceMs ?? nowMs);
+    const turn = new Set(
+      bases.map(({ replicaId }) => replica.deviceOf(replicaId) ?? '').filter(id => id < replica.deviceId),
+    ).size;
+    if (nowMs - (this.#openSinceMs ?? Infinity) >= (turn + platform.disk.slot) * turnMs)
+      void this.#eraseAgain(request);
+  }
+
+  /** ERASE7. */
+  async #eraseAgain(request: string): Promise<void> {
+    const { platform, profile } = this.#runtime;
+    [this.#isBusy, this.#openSinceMs] = [true, undefined];
+    try {
+      // Another tab may have made a later request, which covers this one.
+      this.#request = (await platform.disk.readKeyring())?.erasure;
+      if (this.#request !== request) return;
+      if ((await this.#refusal()) !== undefined || !(await this.#sign(request, profile.name))) this.#failed();
+    } catch {
+      this.#failed();
+    } finally {
+      this.#isBusy = false;
+    }
+  }
+
+  /** For the runtime, between two replicas. After a failure the next one is behind too, and tries again. */
+  async move(): Promise<void> {
+    const { driver, platform, replica } = this.#runtime;
+    const generation = replica.gate?.generation ?? 0;
+    try {
+      const { move } = await this.#load();
+      await until(driver, () => driver.isAtRest);
+      const read = await move(this.#runtime);
+      await platform.disk.updateKeyring((keyring = emptyKeyring) => ({
+        ...keyring,
+        generation: Math.max(generation, keyring.generation ?? 0),
+      }));
+      [this.#moved, this.#reached, this.#failures] = [{ replicaId: replica.replicaId, read }, generation, 0];
+    } catch (error) {
+      console.warn('The erased history cannot be deleted yet:', error);
+      this.#failed();
+    }
+  }
+
+  /** The driver has a new replica, which has not started yet. */
+  resume(): void {
+    const [{ replica }, moved] = [this.#runtime, this.#moved];
+    if (moved === undefined) return;
+    this.#moved = undefined;
+    const late = replica.gate?.leftovers.filter(
+      ({ id, replicaId }) => replicaId === moved.replicaId && !moved.read.has(id),
+    );
+    replica.inspect(({ delivery }) => this.#mover?.carryLate(delivery.documents, late ?? []));
+  }
+
+  #failed(): void {
+    this.#notBeforeMs =
+      this.#runtime.platform.clock.monotonicMs() +
+      Math.min(retryMs.max, retryMs.first * 2 ** this.#failures++);
+  }
+}

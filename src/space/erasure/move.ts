@@ -1,0 +1,276 @@
+/** Moves a disk to a new generation (ERASE5). Everything here is read from the disk, which tabs share. */
+import { assert } from '../../base/assert.ts';
+import { equalBytes, utf8 } from '../../base/bytes.ts';
+import { catalogueIdOf, replicaIdOf, type BatchId } from '../../base/ids.ts';
+import { decodeStored } from '../../replica/disk/stored-batches.ts';
+import type { Documents } from '../../replica/documents/documents.ts';
+import { PackDirectory } from '../../replica/history/pack-directory.ts';
+import type { Gate } from '../../replica/locks/gate.ts';
+import type { BatchKey, CommitResult, StoreTransaction } from '../../storage/store.ts';
+import {
+  decodeBatch,
+  encodeUnsigned,
+  isSigned,
+  recordKinds,
+  signedMessage,
+  type Batch,
+  type Certificate,
+  type Operations,
+  type RecordBody,
+  withSignature,
+} from '../../sync/batch.ts';
+import { certificateFor } from '../../sync/certificate.ts';
+import { nobleCrypto } from '../../sync/crypto.ts';
+import { pickedIncarnation } from '../../sync/generation.ts';
+import { decodeList, encodeCarried, encodeList } from '../../sync/locks/carried.ts';
+import { signaturesKeyOf } from '../../sync/packs/key.ts';
+import { encodePack } from '../../sync/packs/pack.ts';
+import { fileListIdOf } from '../files/list-id.ts';
+import { readPack } from '../history/stored-log.ts';
+import type { SpaceRuntime } from '../runtime/space-runtime.ts';
+import { Conversion } from './conversion.ts';
+import { changesIn } from './operations.ts';
+import { erasedFile, tidy } from './tidy.ts';
+
+/** Sections are gathered up to this size. One alone may be larger, as it was in its old batch. */
+const bodyBytesTarget = 128 * 1024;
+/** In the catalogue, by device: its latest request. */
+const requestsMap = 'erasures';
+
+type Body = Certificate | Operations | RecordBody;
+type Disk = Awaited<ReturnType<typeof readDisk>>;
+
+async function readDisk({ platform, replica, credentials }: SpaceRuntime) {
+  const stored = await platform.disk.load();
+  const [directory, packs] = [new PackDirectory(), new Map<string, Batch[]>()];
+  if (stored.packs !== undefined) {
+    const { reader } = await platform.disk.loadHistory();
+    directory.merge(stored.packs);
+    for (const key of [...directory.packs.keys()])
+      packs.set(key, await readPack(nobleCrypto, reader, directory, key));
+    const still = new Set(await reader.packKeys());
+    if ([...packs.keys()].some(key => !still.has(key))) throw new Error('another tab has changed the packs');
+  }
+  const loose = replica.inspect(({ config }) => decodeStored(config, stored.batches).batches);
+  const all = [...packs.values(), loose].flat();
+  // A gate that is behind lets old batches of the disk pass.
+  const keyring = credentials.keyring && { ...credentials.keyring, generation: 0 };
+  const gate = (await platform.load.locks()).gateOf({ ...credentials, keyring }, platform.device.deviceKey);
+  gate?.hear(replica.gate?.records.map(({ batch }) => batch.bytes) ?? []);
+  return { stored, packs, loose, all, gate, counting: gate?.open(all) ?? all };
+}
+
+function convert({ platform, spaceId }: SpaceRuntime, { counting }: Disk, generation: number) {
+  const {
+    device: { deviceKey },
+    disk,
+    clock,
+    randomBytes,
+  } = platform;
+  const incarnation = pickedIncarnation(
+    generation,
+    randomBytes(4).reduce((sum, byte) => 256 * sum + byte),
+  );
+  const replicaId = replicaIdOf(nobleCrypto, deviceKey, spaceId, disk.slot, incarnation);
+  const conversion = new Conversion(
+    { spaceId, generation, deviceKey, replicaId, wallMs: clock.wallMs() },
+    counting,
+  );
+  return { conversion, writer: { spaceId, replicaId, incarnation } };
+}
+
+/** A dry run (ERASE1). */
+export async function check(runtime: SpaceRuntime): Promise<'damaged' | 'unknown-kind' | undefined> {
+  const disk = await readDisk(runtime);
+  const { conversion } = convert(runtime, disk, (disk.gate?.generation ?? 0) + 1);
+  if (
+    isDamaged(disk) &&
+    conversion.log.waitingCount + conversion.log.countLacked(runtime.replica.durableClock) > 0
+  )
+    return 'damaged';
+  return conversion.isBlanked && disk.counting.every(({ body }) => body.type !== 'unknown')
+    ? undefined
+    : 'unknown-kind';
+}
+
+const isDamaged = ({ stored, packs }: Disk): boolean =>
+  stored.damaged.some(({ kind }) => kind === 'batch') ||
+  [...packs.values()].some(({ length }) => length === 0);
+
+/** Tidies, once for each request. A base that knows the request knows these edits too. */
+export function prepare({ documents: sessions, replica, spaceId }: SpaceRuntime, request: string): void {
+  const catalogue = sessions.valuesOf(catalogueIdOf(nobleCrypto, spaceId));
+  if (catalogue.document.map(requestsMap).get(replica.deviceId) === request) return;
+  const documents = replica.inspect(({ delivery }) => delivery.documents);
+  tidy(
+    {
+      documents,
+      transact: (id, edit) => sessions.valuesOf(id).transact(edit),
+      clearText: id => {
+        const { length } = documents.said(id) ?? '';
+        if (length > 0) sessions.textOf(id).write([{ from: 0, to: length, insert: '' }]);
+      },
+    },
+    spaceId,
+  );
+  catalogue.transact(document => void document.map(requestsMap).set(replica.deviceId, request));
+}
+
+/** Resolves with the ids of what it has read. If it rejects, the old log is as it was. */
+export async function move(runtime: SpaceRuntime): Promise<ReadonlySet<BatchId>> {
+  const { driver, keys, platform, spaceId } = runtime;
+  const disk = await readDisk(runtime);
+  const { gate, counting } = disk;
+  assert(gate !== undefined, 'only a lock starts a generation');
+  const { conversion, writer } = convert(runtime, disk, gate.generation);
+  const { log, merged, stamps } = conversion;
+  const hasBase = gate.bases.some(({ id }) => log.has(id));
+  if (!hasBase && !gate.owesBase) throw new Error('the disk has no base yet');
+
+  const bodies: Body[] = recordsOf(gate, counting);
+  for (const ofDocument of conversion.carried)
+    for (const some of inGroups(
+      ofDocument,
+      ({ operations, forebears }) => operations.length + 32 + 16 * forebears.length,
+    ))
+      bodies.push({ type: 'operations', firstCounter: 0, sections: [encodeCarried(some)] });
+  while (merged.hasPending) bodies.push(merged.takePending());
+  const requests = merged.document(catalogueIdOf(nobleCrypto, spaceId)).map(requestsMap);
+  if (!hasBase)
+    bodies.push(
+      encodeList(
+        'base',
+        requests
+          .keys()
+          .map(key => requests.get(key))
+          .filter(one => typeof one === 'string')
+          .map(utf8),
+      ),
+    );
+
+  // Naming all that stays makes it count under any later lock.
+  const staying = counting.filter(batch => !gate.isErased(batch) && log.has(batch.id));
+  const frontier = new Set(staying.map(({ id }) => id));
+  for (const batch of staying)
+    if (!gate.isRoot(batch))
+      for (const id of [batch.previous ?? [], batch.dependencies].flat()) frontier.delete(id);
+  const carrier: Batch[] = [];
+  const certificate = certificateFor(
+    nobleCrypto,
+    keys,
+    writer.replicaId,
+    platform.device,
+    platform.disk.slot,
+  );
+  const isNeeded = !gate.isReader && (bodies.length > 0 || runtime.replica.gate?.isBehind === true);
+  for (const body of isNeeded ? [certificate, ...bodies] : []) {
+    const header = {
+      ...writer,
+      sequence: carrier.length,
+      previous: carrier.at(-1)?.id,
+      dependencies: carrier.length === 0 ? [...frontier].sort() : [],
+      stamp: stamps.stampOver(undefined, platform.clock.wallMs()),
+    };
+    const { id, unsigned } = encodeUnsigned(nobleCrypto, header, body);
+    const batch = withSignature(id, header, body, unsigned, await platform.device.sign(signedMessage(id)));
+    assert(decodeBatch(nobleCrypto, batch.bytes).ok, 'a carrier can be read back');
+    carrier.push(batch);
+  }
+
+  await deleteErasedFiles(runtime, merged);
+  if (driver.isClosed) throw new Error('the space is closed');
+  const result = await new Promise<CommitResult>(resolve =>
+    driver.store(transactionOf(disk, gate, carrier), resolve),
+  );
+  if (!result.ok) throw new Error(`the disk refuses the move: ${result.reason}`, { cause: result.cause });
+  return new Set(disk.all.map(({ id }) => id));
+}
+
+/** The locks and the latest names that the new generation lacks. */
+function recordsOf(gate: Gate, counting: readonly Batch[]): RecordBody[] {
+  const latest = new Map<string, Batch>();
+  for (const batch of counting.flatMap(one => [one, ...gate.namesIn(one)])) {
+    if (batch.body.type !== 'record' || batch.body.kind !== recordKinds.name) continue;
+    const device = String(gate.keyOf(batch.replicaId));
+    if (batch.stamp.wallMs >= (latest.get(device)?.stamp.wallMs ?? 0)) latest.set(device, batch);
+  }
+  const known = counting.flatMap(batch => (gate.isErased(batch) ? [] : (decodeList('carried', batch) ?? [])));
+  const lacking = [
+    ...gate.records.flatMap(({ type, batch }) => (type === 'lock' ? batch : [])),
+    ...latest.values(),
+  ]
+    .filter(batch => gate.isErased(batch) && !known.some(bytes => equalBytes(bytes, batch.bytes)))
+    .map(({ bytes }) => bytes);
+  return inGroups(lacking, ({ length }) => length).map(some => encodeList('carried', some));
+}
+
+function inGroups<Item>(items: readonly Item[], sizeOf: (item: Item) => number): [Item, ...Item[]][] {
+  const groups: [Item, ...Item[]][] = [];
+  let left = 0;
+  for (const item of items) {
+    if (sizeOf(item) <= left) groups.at(-1)?.push(item);
+    else {
+      groups.push([item]);
+      left = bodyBytesTarget;
+    }
+    left -= sizeOf(item);
+  }
+  return groups;
+}
+
+const keyOf = ({ replicaId, sequence, id }: Batch): BatchKey => ({ replicaId, sequence, batchId: id });
+
+function transactionOf(
+  { stored, packs, loose, all }: Disk,
+  gate: Gate,
+  carrier: readonly Batch[],
+): StoreTransaction {
+  const stays = (batch: Batch): boolean => !gate.isErased(batch);
+  const dropped = [...packs].filter(([, batches]) => batches.length === 0 || !batches.every(stays));
+  const rests = dropped.map(([, batches]) => batches.filter(stays));
+  const kept = new Set([...loose.filter(stays), ...rests.flat()].map(({ id }) => id));
+  const oldLogs = new Set(all.flatMap(batch => (stays(batch) ? [] : batch.replicaId)));
+  return {
+    batches: [...rests.filter(rest => rest.every(isSigned)).flat(), ...carrier].map(batch => ({
+      ...keyOf(batch),
+      bytes: batch.bytes,
+    })),
+    packs: rests.filter(rest => !rest.every(isSigned)).map(rest => encodePack(nobleCrypto, rest)),
+    outbox: carrier.slice(1).map(({ replicaId, sequence }) => ({ replicaId, sequence })),
+    packed: [...stored.batches, ...stored.damaged.filter(record => record.kind === 'batch')]
+      .filter(({ batchId }) => !kept.has(batchId))
+      .map(({ replicaId, sequence, batchId }) => ({ replicaId, sequence, batchId })),
+    droppedPacks: dropped.flatMap(([key]) => [key, signaturesKeyOf(key)]),
+    settled: stored.outbox.filter(({ replicaId }) => oldLogs.has(replicaId)),
+    snapshot: null,
+    durability: 'strict',
+  };
+}
+
+/** A deleted file would otherwise stay for some weeks. */
+async function deleteErasedFiles({ platform, spaceId }: SpaceRuntime, documents: Documents): Promise<void> {
+  const list = documents.document(fileListIdOf(spaceId));
+  const deleted = list.map('deleted');
+  const ids = deleted.keys().filter(id => deleted.get(id) === erasedFile && !list.map('files').has(id));
+  if (ids.length === 0) return;
+  const store = await (await platform.load.files(spaceId)).openStore();
+  try {
+    for (const id of ids) {
+      const marked = await store.update(id, { type: 'deletion', deletion: { stamp: erasedFile, seenMs: 0 } });
+      const expired = await store.update(id, { type: 'expire', seenMs: 0 });
+      if (!('record' in marked && 'record' in expired)) throw new Error('an erased file cannot be deleted');
+    }
+  } finally {
+    await store.close();
+  }
+}
+
+/**
+ * Edits continue while a disk moves. The new replica takes those over as they are, before anybody looks at
+ * its documents.
+ */
+export function carryLate(documents: Documents, batches: readonly Batch[]): void {
+  for (const batch of batches)
+    for (const { carried } of changesIn(batch, documents))
+      if (typeof documents.applyCarried(carried) !== 'string') documents.addPending(encodeCarried([carried]));
+}

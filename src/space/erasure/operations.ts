@@ -1,0 +1,106 @@
+/** The operations of a log, decoded and apart from the batches that brought them. */
+import type { DocumentId, ReplicaId } from '../../base/ids.ts';
+import { countersOfBatch, type DocumentBatch } from '../../crdt/document/messages.ts';
+import { decodeTextOps, encodeTextOps } from '../../crdt/text/codec.ts';
+import type { TextOp } from '../../crdt/text/messages.ts';
+import { countersOf, mergeOps } from '../../crdt/text/op-log.ts';
+import { documentEngine } from '../../replica/documents/document-engine.ts';
+import type { Documents } from '../../replica/documents/documents.ts';
+import type { BatchLog } from '../../sync/batch-log.ts';
+import { documentSection, textSection, type Batch } from '../../sync/batch.ts';
+import { decodeCarried, type Carried } from '../../sync/locks/carried.ts';
+import type { Reading } from '../../sync/pasts.ts';
+
+/** What one author did to one document. `end`: the first counter after it. */
+export type Change = { readonly carried: Carried; readonly end: number } & (
+  | { readonly type: 'text'; readonly ops: readonly TextOp[] }
+  | { readonly type: 'document'; readonly batch: DocumentBatch }
+  | { readonly type: 'unknown' }
+);
+
+/** Keystrokes are joined up to this many bytes. */
+const joinedBytesMax = 32 * 1024;
+
+export function textChange(from: Carried, ops: readonly TextOp[]): Change {
+  const [{ author, firstCounter }, counters] = [from, countersOf(ops)];
+  const carried = { ...from, counters, operations: encodeTextOps(ops, author, firstCounter) };
+  return { type: 'text', ops, carried, end: firstCounter + counters };
+}
+
+export function documentChange(from: Carried, batch: DocumentBatch): Change {
+  const carried = { ...from, firstCounter: 0, operations: documentEngine.write(batch) };
+  return { type: 'document', batch, carried, end: batch.firstCounter + countersOfBatch(batch) };
+}
+
+/** Undefined for what every replica refuses. */
+function decodeChange(carried: Carried, documents: Documents, reading?: Reading): Change | undefined {
+  const { documentId, kind, author, firstCounter, operations, counters } = carried;
+  if (kind === textSection) {
+    const read = decodeTextOps(operations, author, firstCounter);
+    if (!read.ok || countersOf(read.value) !== counters) return undefined;
+    const ops = reading ? documentEngine.renamedText(read.value, reading) : read.value;
+    return ops && textChange(carried, ops);
+  }
+  if (kind !== documentSection) return { type: 'unknown', carried, end: Infinity };
+  const read = documentEngine.read(operations, author);
+  if (!read.ok || counters !== 0) return undefined;
+  const batch = reading
+    ? documentEngine.renamed(read.value, documents.document(documentId), reading)
+    : read.value;
+  return batch && documentChange(carried, batch);
+}
+
+/** With `log`, under the names that apply after forks. Each must then be applied to `documents` before the next is read. */
+export function* changesIn(batch: Batch, documents: Documents, log?: BatchLog): Iterable<Change> {
+  if (batch.body.type !== 'operations') return;
+  const reading = log?.readingOf(batch);
+  const author = reading?.author ?? batch.replicaId;
+  const forebears = log?.forebearsOf(author) ?? [];
+  let { firstCounter } = batch.body;
+  for (const section of batch.body.sections) {
+    const changes = decodeCarried(section).map(carried => decodeChange(carried, documents));
+    if (changes.length === 0)
+      changes.push(decodeChange({ ...section, author, forebears, firstCounter }, documents, reading));
+    yield* changes.filter(change => change !== undefined);
+    firstCounter += section.counters;
+  }
+}
+
+/** False if it is refused. */
+export const apply = (documents: Documents, { carried }: Change): boolean =>
+  typeof documents.applyCarried(carried) !== 'string';
+
+/** An author's counters rise within each of these. */
+export const streamOf = ({ carried: { documentId, kind, author } }: Change): string =>
+  `${documentId} ${String(kind)} ${author}`;
+
+export function byDocument(changes: readonly Change[]): Map<DocumentId, Change[]> {
+  const groups = new Map<DocumentId, Change[]>();
+  for (const change of changes) {
+    const { documentId } = change.carried;
+    if (groups.get(documentId)?.push(change) === undefined) groups.set(documentId, [change]);
+  }
+  return groups;
+}
+
+/** Joins what an author typed in a row. `changes`: of one document. */
+export function joined(changes: readonly Change[]): Change[] {
+  const runs: { first: Carried; author: ReplicaId; end: number; bytes: number; ops: TextOp[] }[] = [];
+  for (const change of changes) {
+    if (change.type !== 'text') continue;
+    const [{ carried, ops, end }, run] = [change, runs.at(-1)];
+    const { author, firstCounter, operations } = carried;
+    if (
+      run?.author === author &&
+      run.end === firstCounter &&
+      run.bytes + operations.length <= joinedBytesMax
+    ) {
+      run.ops.push(...ops);
+      [run.end, run.bytes] = [end, run.bytes + operations.length];
+    } else runs.push({ first: carried, author, end, bytes: operations.length, ops: [...ops] });
+  }
+  return [
+    ...runs.map(({ first, ops }) => textChange(first, mergeOps(ops))),
+    ...changes.filter(({ type }) => type !== 'text'),
+  ];
+}

@@ -1,0 +1,174 @@
+/**
+ * Deletes old content that documents still hold as values: the trash, quotes, earlier titles (ERASE2). These are
+ * ordinary edits, so every device agrees on what is deleted. docs/protocols/app-documents.md has the paths.
+ */
+import { toHex, utf8 } from '../../base/bytes.ts';
+import { catalogueIdOf, firstPageIdOf, isId, type DocumentId, type SpaceId } from '../../base/ids.ts';
+import { opKey, type OpId } from '../../crdt/context.ts';
+import type { Container } from '../../crdt/document/container.ts';
+import type { Document } from '../../crdt/document/document.ts';
+import type { DocumentMap } from '../../crdt/document/handles/map.ts';
+import { pathOf } from '../../crdt/document/messages.ts';
+import { ClearableRegister } from '../../crdt/registers/clearable-register.ts';
+import { Tree } from '../../crdt/tree/tree.ts';
+import type { Value } from '../../crdt/value.ts';
+import type { Documents } from '../../replica/documents/documents.ts';
+import { nobleCrypto } from '../../sync/crypto.ts';
+import { fileListIdOf } from '../files/list-id.ts';
+import { contentsOf, isSame, treesOf } from './contents.ts';
+
+const knownKinds: readonly unknown[] = ['page', 'board', 'poll', 'bookings', 'lock', undefined];
+/** Without these, a card that has moved to another board could be there twice, and a seat be used again. */
+const keptInTrash = new Set(['movedTo', 'wasMoved', 'isPool', 'pool', 'seat']);
+/** In place of the time of a file's deletion. */
+export const erasedFile = 0;
+
+export const hashOf = (text: string): string => toHex(nobleCrypto.sha256(utf8(text)).subarray(0, 8));
+export const noteIdOf = (id: DocumentId, node: OpId): DocumentId =>
+  (id.slice(0, 16) + hashOf(opKey(node))) as DocumentId;
+
+export const noteHashesOf = (document: Document): Set<Value> =>
+  new Set(
+    treesOf(document)
+      .flatMap(([, tree]) => [...tree.walk(), ...tree.walk('trash')].map(({ id }) => tree.get(id, 'note')))
+      .flatMap(note => (typeof note === 'string' ? hashOf(note) : [])),
+  );
+
+export function hasUnknownKind(catalogue: Document): boolean {
+  const entries = catalogue.map('documents');
+  return entries.keys().some(id => !knownKinds.includes(entries.map(id).get('kind')));
+}
+
+export interface Editor {
+  readonly documents: Documents;
+  /** Each is small, since a transaction's size has a limit. */
+  transact(id: DocumentId, edit: (document: Document) => void): void;
+  clearText(id: DocumentId): void;
+}
+
+export function tidy(editor: Editor, spaceId: SpaceId): void {
+  const { documents } = editor;
+  const catalogueId = catalogueIdOf(nobleCrypto, spaceId);
+  const entries = documents.document(catalogueId).map('documents');
+  for (const id of new Set([
+    firstPageIdOf(nobleCrypto, spaceId),
+    ...(entries.keys().filter(isId) as DocumentId[]),
+  ])) {
+    const entry = entries.map(id);
+    if (entry.get('removed') === true) {
+      emptyDocument(editor, id);
+      editor.transact(catalogueId, () => {
+        entry.delete('title');
+        entry.set('purged', JSON.stringify(entry.get('remover') ?? null));
+      });
+    } else {
+      tidyNodes(editor, id);
+      tidyThreads(editor, id);
+      for (const key of ['versions', 'agreed', 'renamed'])
+        emptyMap(editor, id, documents.document(id).map(key));
+    }
+  }
+  emptyMap(editor, catalogueId, documents.document(catalogueId).map('review'));
+  tidyFiles(editor, fileListIdOf(spaceId));
+  for (const id of [...documents.documentIds()]) tidyValues(editor, id, documents.document(id).containers);
+  tidyPictures(editor);
+}
+
+function emptyMap(editor: Editor, id: DocumentId, map: DocumentMap): void {
+  for (const key of map.keys()) {
+    if (map.kinds(key).includes('map')) emptyMap(editor, id, map.map(key));
+    editor.transact(id, () => void map.delete(key));
+  }
+}
+
+function emptyDocument(editor: Editor, id: DocumentId): void {
+  for (const text of [...editor.documents.textIds()])
+    if (text.startsWith(id.slice(0, 16))) editor.clearText(text);
+  emptyMap(editor, id, editor.documents.document(id).root);
+}
+
+/** Notes, comments and tags of deleted nodes, and outdated copies of notes. */
+function tidyNodes(editor: Editor, id: DocumentId): void {
+  const document = editor.documents.document(id);
+  for (const [, tree] of treesOf(document)) {
+    for (const { id: node } of tree.walk('trash')) {
+      editor.clearText(noteIdOf(id, node));
+      editor.transact(id, () => {
+        for (const key of document.keys()) document.map(key).delete(opKey(node));
+      });
+    }
+    for (const { id: node } of [...tree.walk()]) {
+      const copy = tree.get(node, 'note');
+      if (typeof copy !== 'string' || !document.map('notes').gSet(opKey(node)).has(hashOf(copy))) continue;
+      if (editor.documents.said(noteIdOf(id, node))?.includes(copy) === false)
+        editor.transact(id, () => void tree.set(node, 'note', ''));
+    }
+  }
+}
+
+/** A thread quotes its text, and what stood around it. */
+function tidyThreads(editor: Editor, id: DocumentId): void {
+  const [threads, text] = [editor.documents.document(id).map('comments'), editor.documents.said(id) ?? ''];
+  const isGone = (value: unknown): boolean => typeof value === 'string' && !text.includes(value);
+  for (const key of threads.keys())
+    editor.transact(id, () => {
+      const thread = threads.map(key);
+      if (thread.list('words').length === 0) thread.delete('quote');
+      for (const field of ['quote', 'context'])
+        if ([thread.get(field) as unknown].flat().some(isGone)) thread.delete(field);
+    });
+}
+
+function tidyFiles(editor: Editor, id: DocumentId): void {
+  const list = editor.documents.document(id);
+  for (const file of list
+    .map('deleted')
+    .keys()
+    .filter(one => list.map('files').has(one)))
+    editor.transact(id, () => {
+      list.map('files').delete(file);
+      list.map('deleted').set(file, erasedFile);
+    });
+}
+
+/** In any document: the values of nodes in a tree's trash, and writes that lost to concurrent ones. */
+function tidyValues(editor: Editor, id: DocumentId, container: Container): void {
+  for (const child of container.sortedChildren()) if (child.edited) tidyValues(editor, id, child);
+  const { root, context } = editor.documents.document(id);
+  const leaf = container.leaf(context);
+  const mapAround = (inner: Container): DocumentMap =>
+    pathOf(inner.id)
+      .slice(0, -1)
+      .reduce((map, name) => map.map(name), root);
+  if (leaf instanceof ClearableRegister) {
+    const { value } = leaf;
+    const isLoser = (held: Value): boolean => held !== null && !isSame((held as readonly Value[])[2], value);
+    if (value !== undefined && leaf.register.values().some(isLoser))
+      editor.transact(id, () => void mapAround(container).set(container.id.key, value));
+  }
+  if (!(leaf instanceof Tree)) return;
+  let outermost = container;
+  while (outermost.parent?.present === false) outermost = outermost.parent;
+  const [tree, wasDeleted] = [
+    mapAround(container).tree(container.id.key),
+    !mapAround(outermost).has(outermost.id.key),
+  ];
+  for (const { id: node } of [...tree.walk('trash')])
+    editor.transact(id, () => {
+      for (const name of tree.values(node).keys()) if (!keptInTrash.has(name)) tree.set(node, name);
+    });
+  // Those edits have made its key present again.
+  if (wasDeleted) editor.transact(id, () => void mapAround(outermost).delete(outermost.id.key));
+}
+
+/** A picture is a document that is named by its hash (ADR 20). */
+function tidyPictures(editor: Editor): void {
+  const { documents } = editor;
+  const ids = [...new Set([...documents.textIds(), ...documents.documentIds()])];
+  const used = new Set(ids.flatMap(id => contentsOf(documents, id).match(/[0-9a-f]{32}/g) ?? []));
+  for (const id of ids.filter(one => !used.has(one))) {
+    const bytes = documents.document(id).root.get('bytes');
+    if (bytes instanceof Uint8Array && toHex(nobleCrypto.hashParts('peerloom image', [bytes])).startsWith(id))
+      editor.transact(id, ({ root }) => void root.delete('bytes'));
+  }
+}

@@ -7,6 +7,7 @@ import { operationPlants } from './raft-operation.mjs';
 import { plants as raftPlants } from './raft.mjs';
 import { schedulerPlants } from './schedulers.mjs';
 import { tendermintPlants } from './tendermint.mjs';
+import { erasurePlants } from './access.mjs';
 import { yearPlants } from './year.mjs';
 import { zabPlants } from './zab.mjs';
 import { lockPlants } from './locks.mjs';
@@ -35,7 +36,7 @@ const ofOwnWorlds = {
   files: filePlants,
   locks: lockPlants,
   mailbox: mailboxPlants,
-  year: yearPlants,
+  year: [...yearPlants, ...erasurePlants],
   store: storePlants,
   'store-snapshot': snapshotPlants,
   saga: sagaPlants,

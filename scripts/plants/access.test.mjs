@@ -1,0 +1,36 @@
+import process from 'node:process';
+import { expect } from 'vitest';
+import { startVitest } from 'vitest/node';
+import { ROOT } from '../run.mjs';
+import { planted } from '../sim/bundle.mjs';
+import { erasurePlants, rulePlants } from './access.mjs';
+import { testFit, testFound } from './suite.mjs';
+
+/** The errors of the tests of a bug's rule, with the bug planted. */
+async function errorsWith(plant) {
+  const folder = plant.rule.startsWith('LOCK') ? 'recovery' : 'erasure';
+  const transform = (code, id) => (id.endsWith(plant.file) ? planted(code, plant.file, plant) : undefined);
+  const { exitCode } = process;
+  const vitest = await startVitest(
+    'test',
+    [],
+    {
+      ...{ root: ROOT, config: false, watch: false, reporters: [{}], bail: 1, testTimeout: 0 },
+      include: [`src/space/${folder}/${folder}.test.ts`],
+      testNamePattern: `\\[${plant.rule}\\]`,
+      tags: [{ name: 'slow' }],
+    },
+    { plugins: [{ name: 'plant', enforce: 'pre', transform }] },
+  );
+  process.exitCode = exitCode;
+  const tests = vitest.state.getTestModules().flatMap(module => [...module.children.allTests('failed')]);
+  return tests.flatMap(test => test.result().errors);
+}
+
+testFit([...erasurePlants, ...rulePlants]);
+testFound(
+  rulePlants,
+  'by the tests of its rule',
+  async plant => expect(await errorsWith(plant)).not.toEqual([]),
+  0,
+);

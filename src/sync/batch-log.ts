@@ -293,6 +293,15 @@ export class BatchLog {
     this.#deliver(batch, spot, delivered, () => undefined);
   }
 
+  /** After old ids have become known. A batch that now lacks nothing is held back until `release`. */
+  recheckWaiting(): void {
+    for (const awaited of this.#waiting.awaited)
+      for (const id of this.#waiting.came(awaited)) {
+        const batch = this.#waiting.get(id);
+        if (batch !== undefined) this.#waiting.goOn(batch, this.#missing(batch));
+      }
+  }
+
   /** Judges again what was held back: there may be no reason to hold it any more, or a new one. */
   release(delivered: Deliver, refused: Refused): void {
     for (const id of this.#waiting.heldBack) {

@@ -3,8 +3,12 @@
  * half as much again as room to grow; this adds an eighth.
  */
 export class Numbers {
-  #numbers = new Uint32Array(2);
+  #numbers: Uint32Array;
   #length = 0;
+
+  constructor(room = 2) {
+    this.#numbers = new Uint32Array(room);
+  }
 
   get length(): number {
     return this.#length;
@@ -18,13 +22,12 @@ export class Numbers {
     if (this.#length === this.#numbers.length) this.#resize(this.#length + (this.#length >> 3) + 2);
     this.#numbers[this.#length++] = number;
   }
-  /** Appends `from` and the numbers after it, below `to`. */
+  /** Appends `from` and the numbers after it, below `to`. There must be room. */
   pushRange(from: number, to: number): void {
-    const [offset, length] = [this.#length - from, this.#length + to - from];
-    if (length > this.#numbers.length) this.#resize(Math.max(length, this.#length + (this.#length >> 3)) + 2);
+    const offset = this.#length - from;
     const numbers = this.#numbers;
     for (let number = from; number < to; number++) numbers[offset + number] = number;
-    this.#length = length;
+    this.#length = offset + to;
   }
   /** How many are less than `number`, if they ascend. */
   countBelow(number: number): number {

@@ -34,6 +34,10 @@ export class Waiting {
     for (const id of this.#batches.keys()) if (!this.#heldBack.has(id)) return id;
     return undefined;
   }
+  /** The ids that batches wait for. */
+  get awaited(): BatchId[] {
+    return [...this.#waitersOf.keys()];
+  }
   /** A copy of the current list. */
   get heldBack(): readonly BatchId[] {
     return [...this.#heldBack];

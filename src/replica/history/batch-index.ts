@@ -6,7 +6,7 @@
  * leaves the device. A batch is found by its log and number. Only an id alone, such as a dependency on
  * an old batch, takes a scan, at about a millisecond for a million batches.
  */
-import { hexByte } from '../../base/bytes.ts';
+import { concatBytes, hexByte, toHex } from '../../base/bytes.ts';
 import type { Reader, Writer } from '../../base/codec.ts';
 import type { BatchId, ReplicaId } from '../../base/ids.ts';
 import type { BatchLog } from '../../sync/batch-log.ts';
@@ -23,13 +23,29 @@ const sizeClasses = 16;
 type Log = Pick<Batch, 'replicaId' | 'incarnation'>;
 type Column = Uint8Array | Uint16Array | Uint32Array;
 
-const bytesOf = (column: Column, count: number): Uint8Array =>
-  new Uint8Array(column.buffer, 0, count * column.BYTES_PER_ELEMENT);
+const bytesOf = ({ buffer, byteOffset, byteLength }: Column): Uint8Array =>
+  new Uint8Array(buffer, byteOffset, byteLength);
+
+/** A record beside the packs, with the fingerprints of `from <= place < to`. */
+interface Block {
+  readonly key: string;
+  readonly from: number;
+  readonly to: number;
+}
+export const blockKeyBytes = 17;
+export const blockKeyOf = (hash: Uint8Array): string => `02${toHex(hash.subarray(0, blockKeyBytes - 1))}`;
+export const isBlockKey = (key: string): boolean => key.startsWith('02');
 
 export class BatchIndex implements Shelf {
   /** In the order of their first batches. */
   readonly logs: Log[] = [];
   size = 0;
+  /** Consecutive, from place 0 on. */
+  readonly blocks: Block[] = [];
+  /** Before this place, fingerprints are still on the disk. An unknown one is 0. */
+  loadedFrom = 0;
+  /** The places of the ids that opening looks up: the ends of logs, and what seals name. */
+  readonly pinned = new Map<BatchId, number>();
   readonly #log: Pick<BatchLog, 'branchNamed'>;
   readonly #key = new Uint32Array(indexKeyBytes / 4);
   readonly #numberOfLog = new Map<ReplicaId, number>();
@@ -41,7 +57,7 @@ export class BatchIndex implements Shelf {
   /** `key`: `indexKeyBytes` random bytes. */
   constructor(log: Pick<BatchLog, 'branchNamed'>, key: Uint8Array) {
     this.#log = log;
-    bytesOf(this.#key, this.#key.length).set(key);
+    bytesOf(this.#key).set(key);
   }
 
   add({ id, replicaId, incarnation, bytes }: Batch): void {
@@ -52,18 +68,29 @@ export class BatchIndex implements Shelf {
     this.#sizeClasses[place] = 32 - Math.clz32(bytes.length / sizeUnit);
   }
 
-  /** `batch`: the one with this id, if it is at hand. */
+  /** `batch`: the one with this id, if it is at hand. Where a fingerprint is unknown, its log and number decide. */
   placeOf(id: BatchId, batch?: Batch): number | undefined {
     const expected = batch && (this.#log.branchNamed(batch.replicaId)?.places.at(batch.sequence) ?? Infinity);
     if ((expected ?? 0) >= this.size) return undefined;
     const [high, low] = this.#fingerprint(id);
     if (expected !== undefined)
-      return this.#high[expected] === high && this.#low[expected] === low ? expected : undefined;
-    for (let place = this.size; place > 0;) {
-      place = this.#high.lastIndexOf(high, place - 1);
-      if (this.#low[place] === low) return place;
+      return this.#holds(expected, high, low) || this.#holds(expected, 0, 0) ? expected : undefined;
+    if (this.pinned.has(id)) return this.pinned.get(id);
+    const loaded = this.#high.subarray(this.loadedFrom, this.size);
+    for (let at = loaded.length; at > 0;) {
+      at = loaded.lastIndexOf(high, at - 1);
+      if (at >= 0 && this.#low[this.loadedFrom + at] === low) return this.loadedFrom + at;
     }
     return undefined;
+  }
+  #holds(place: number, high: number, low: number): boolean {
+    return this.#high[place] === high && this.#low[place] === low;
+  }
+
+  /** Sets the fingerprint of a stored batch, in case it is unknown. */
+  learn(batch: Batch): void {
+    const place = this.placeOf(batch.id, batch);
+    if (place !== undefined) [this.#high[place], this.#low[place]] = this.#fingerprint(batch.id);
   }
 
   at(place: number): Delivered {
@@ -72,11 +99,29 @@ export class BatchIndex implements Shelf {
     return { replicaId, incarnation, sequence, length: sizeUnit << (this.#sizeClasses[place] as number) };
   }
 
-  /** Everything but `logs`. Fingerprints are little-endian, like every platform that we run on. */
+  get blocksEnd(): number {
+    return this.blocks.at(-1)?.to ?? 0;
+  }
+  addBlock(key: string, count: number): void {
+    this.blocks.push({ key, from: this.blocksEnd, to: this.blocksEnd + count });
+  }
+
+  /** Little-endian, like every platform that we run on. */
+  fingerprints(from: number, to: number): Uint8Array {
+    return concatBytes(bytesOf(this.#high.subarray(from, to)), bytesOf(this.#low.subarray(from, to)));
+  }
+  /** The inverse. False if `bytes` are missing or have another length. */
+  fill({ from, to }: Omit<Block, 'key'>, bytes: Uint8Array | undefined): boolean {
+    if (bytes?.length !== 6 * (to - from)) return false;
+    bytesOf(this.#high).set(bytes.subarray(0, 4 * (to - from)), 4 * from);
+    bytesOf(this.#low).set(bytes.subarray(4 * (to - from)), 2 * from);
+    return true;
+  }
+
+  /** Everything but `logs`, `blocks` and their fingerprints. */
   write(writer: Writer): void {
     const { size } = this;
-    writer.bytes(bytesOf(this.#key, this.#key.length)).varUint(size);
-    writer.bytes(bytesOf(this.#high, size)).bytes(bytesOf(this.#low, size));
+    writer.bytes(bytesOf(this.#key)).varUint(size).bytes(this.fingerprints(this.blocksEnd, size));
     const [logs, classes] = [this.#logNumbers, this.#sizeClasses];
     for (let from = 0, to = 0; from < size; from = to) {
       while (to < size && logs[to] === logs[from] && classes[to] === classes[from]) to++;
@@ -86,23 +131,29 @@ export class BatchIndex implements Shelf {
     }
   }
 
-  /** Fills an empty index. Returns the places of each log's batches. */
-  read(reader: Reader, logs: readonly Log[]): Numbers[] {
+  /** Fills an index that has only its `blocks`. Returns the places of each log's batches. */
+  read(reader: Reader, logs: readonly (Log & { readonly count: number })[]): Numbers[] {
     for (const { replicaId, incarnation } of logs) this.#addLog({ replicaId, incarnation });
-    bytesOf(this.#key, this.#key.length).set(reader.bytes(indexKeyBytes));
-    const size = (this.size = reader.varUint(reader.left));
+    bytesOf(this.#key).set(reader.bytes(indexKeyBytes));
+    const from = (this.loadedFrom = this.blocksEnd);
+    const size = (this.size = reader.varUint(from + reader.left));
+    if (size < from || size !== logs.reduce((sum, { count }) => sum + count, 0))
+      reader.fail('the index does not match the logs');
     this.#reserve(size);
-    bytesOf(this.#high, size).set(reader.bytes(4 * size));
-    bytesOf(this.#low, size).set(reader.bytes(2 * size));
-    const places = logs.map(() => new Numbers());
+    this.fill({ from, to: size }, reader.bytes(6 * (size - from)));
+    // With spare room, or the first key would copy them all.
+    const places = logs.map(({ count }) => new Numbers(count + (count >> 8)));
     for (let place = 0; place < size;) {
       const head = reader.varUint(2 * sizeClasses * logs.length - 1);
-      const [log, sizeClass] = [Math.floor((head >> 1) / sizeClasses), (head >> 1) % sizeClasses];
+      const log = Math.floor((head >> 1) / sizeClasses);
+      const sizeClass = (head >> 1) % sizeClasses;
       const end = place + (head % 2 === 0 ? 1 : reader.varUint(size - place));
-      places[log]?.pushRange(place, end);
+      (places[log] as Numbers).pushRange(place, end);
       // `fill` costs more than it saves for a single batch, which is the rule while several type.
-      if (head % 2 === 0) [this.#logNumbers[place], this.#sizeClasses[place]] = [log, sizeClass];
-      else {
+      if (head % 2 === 0) {
+        this.#logNumbers[place] = log;
+        this.#sizeClasses[place] = sizeClass;
+      } else {
         this.#logNumbers.fill(log, place, end);
         if (sizeClass > 0) this.#sizeClasses.fill(sizeClass, place, end);
       }

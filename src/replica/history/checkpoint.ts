@@ -4,14 +4,14 @@
  * batches itself, and the record has a checksum.
  */
 import { decode, readSome, Writer, type Reader } from '../../base/codec.ts';
-import { idBytes, type DocumentId, type ReplicaId } from '../../base/ids.ts';
+import { batchIdBytes, idBytes, type BatchId, type DocumentId, type ReplicaId } from '../../base/ids.ts';
 import { counterMax } from '../../base/limits.ts';
 import { decodeBatch, type Batch } from '../../sync/batch.ts';
 import type { Numbers } from '../../sync/numbers.ts';
 import { decodeSpaceState } from '../disk/decode-snapshot.ts';
 import { encodeSpaceState, type LogEnd, type SpaceState } from '../disk/snapshot.ts';
 import type { Parts } from '../parts.ts';
-import type { BatchIndex } from './batch-index.ts';
+import { blockKeyBytes, type BatchIndex } from './batch-index.ts';
 import { checkpointVersion } from './history.ts';
 
 /** What a checkpoint has beyond a snapshot. */
@@ -27,11 +27,38 @@ export interface CheckpointExtras {
 export const isRecord = ({ body }: Batch): boolean =>
   body.type === 'certificate' ? body.seals !== undefined : body.type !== 'operations';
 
+const versionWithBlocks = 4;
+const blockBatchesMax = 2 ** 16;
+
+export const isCheckpoint = ([version]: Uint8Array): boolean =>
+  version === checkpointVersion || version === versionWithBlocks;
+
+function writeBlocks(writer: Writer, index: BatchIndex, records: readonly Batch[]): void {
+  writer.varUint(index.blocks.length);
+  for (const { key, from, to } of index.blocks) writer.id(key).varUint(to - from);
+  const sealed = records
+    .flatMap(({ body }) => (body.type === 'certificate' ? (body.seals ?? []) : []))
+    .map(id => ({ id, place: index.placeOf(id) ?? Infinity }))
+    .filter(({ place }) => place < index.blocksEnd);
+  writer.varUint(sealed.length);
+  for (const { id, place } of sealed) writer.id(id).varUint(place);
+}
+
+function readBlocks(reader: Reader, index: BatchIndex): void {
+  readSome(reader, reader.left, () =>
+    index.addBlock(reader.id(blockKeyBytes), reader.varUint(blockBatchesMax)),
+  );
+  readSome(reader, reader.left, () =>
+    index.pinned.set(reader.id(batchIdBytes) as BatchId, reader.varUint(index.blocksEnd - 1)),
+  );
+}
+
 export function encodeCheckpoint(
   state: Omit<SpaceState, 'ids'>,
   { index, records, caches }: CheckpointExtras,
 ): Uint8Array {
-  const writer = new Writer().byte(checkpointVersion);
+  const writer = new Writer().byte(index.blocks.length > 0 ? versionWithBlocks : checkpointVersion);
+  if (index.blocks.length > 0) writeBlocks(writer, index, records);
   writer.varBytes(encodeSpaceState({ ...state, ids: new Uint8Array() })).varUint(index.logs.length);
   for (const { replicaId, incarnation } of index.logs) writer.id(replicaId).varUint(incarnation);
   index.write(writer);
@@ -61,6 +88,7 @@ export function restoreCheckpoint(
   for (const record of extras.records) config.gate?.note(record);
   for (const { replicaId, id, nextCounter, deviceKey } of state.logs) {
     log.resume(replicaId, places.get(replicaId) as Numbers, { id, nextCounter });
+    extras.index.pinned.set(id, places.get(replicaId)?.at(-1) as number);
     devices.certify(replicaId, deviceKey);
   }
   for (const id of state.frontier) for (const heads of [log.frontier, writeQueue.heads]) heads.add(id);
@@ -80,15 +108,16 @@ export function restoreCheckpoint(
 function readCheckpoint({ config }: Parts, reader: Reader, { index, records, caches }: CheckpointExtras) {
   // Copies, since a view would keep the whole record in memory.
   const part = (): Uint8Array => reader.varBytes(reader.left).slice();
-  if (reader.byte() !== checkpointVersion) reader.fail('unknown version');
+  if (reader.byte() === versionWithBlocks) readBlocks(reader, index);
   const state = decodeSpaceState(part());
   if (!state.ok) reader.fail(state.reason);
-  const logs = readSome(reader, reader.left, () => ({
-    replicaId: reader.id(idBytes) as ReplicaId,
-    incarnation: reader.varUint(counterMax),
-  }));
-  const places = new Map(index.read(reader, logs).map((numbers, at) => [logs[at]?.replicaId, numbers]));
   const ends = state.value.logs;
+  const counts = new Map(ends.map(({ replicaId, count }) => [replicaId, count]));
+  const logs = readSome(reader, reader.left, () => {
+    const replicaId = reader.id(idBytes) as ReplicaId;
+    return { replicaId, incarnation: reader.varUint(counterMax), count: counts.get(replicaId) ?? 0 };
+  });
+  const places = new Map(index.read(reader, logs).map((numbers, at) => [logs[at]?.replicaId, numbers]));
   if (ends.length !== logs.length || ends.some(end => places.get(end.replicaId)?.length !== end.count))
     reader.fail('the index does not match the logs');
   for (const bytes of readSome(reader, reader.left, part)) {

@@ -48,6 +48,8 @@ export interface History {
   /** What users of documents have derived from them. It is stored with the checkpoint, and goes with it. */
   readonly caches: ReadonlyMap<DocumentId, Uint8Array>;
   setCache(documentId: DocumentId, bytes: Uint8Array): void;
+  /** Until this resolves, an old batch is known only by its log and number (PACK11). Undefined once it has. */
+  loadIndex(): Promise<void> | undefined;
   readonly lostCount: number;
   isLost(batch: Batch): boolean;
   /** The disk has it: as the next in the order of delivery, or again after a loss. */

@@ -20,7 +20,7 @@ export interface SummaryContext {
   readonly parts: Parts;
   readonly directory: PackDirectory;
   readonly isCompacted: () => boolean;
-  /** Packs are adding to the log. */
+  /** Packs are adding to the log, or its index is still loading. */
   readonly isReceiving: () => boolean;
   /** A linked peer compares Merkle roots only. */
   readonly needsMerkleRoot: () => boolean;

@@ -5,6 +5,7 @@
 import type { Crypto } from '../../base/ports.ts';
 import type { SpaceKeys } from '../../base/space-keys.ts';
 import { countAhead, covers, type ReadonlyVectorClock } from '../../clocks/vector-clock.ts';
+import type { Replica } from '../../replica/replica.ts';
 import { decodeBackupWithLocks } from './backup-with-locks.ts';
 import { isSealedWith, openBackup, type BackupRefusal } from './sealed-backup.ts';
 import type { Backup } from '../../sync/backup.ts';
@@ -28,6 +29,7 @@ export interface Taking<Effects> {
     readonly held: { readonly verifyingBytes: number; readonly uncertifiedBytes: number };
     /** Under a lock. */
     readonly gate?: { olderKeys(): readonly Uint8Array[] } | undefined;
+    readonly inspect?: Replica['inspect'];
     takeRecords(batches: readonly Uint8Array[]): Effects;
     take(batches: readonly Uint8Array[]): Effects;
   };
@@ -87,6 +89,8 @@ export async function feedBatches<Effects>(
     const { verifyingBytes, uncertifiedBytes } = replica.held;
     return verifyingBytes === 0 || verifyingBytes + uncertifiedBytes < verifyingBytesLow;
   };
+  const loading = replica.inspect?.(({ history }) => history?.loadIndex());
+  if (loading) await loading;
   run(replica.takeRecords(batches));
   for (let from = 0, to = 0; from < batches.length; from = to) {
     for (let bytes = 0; to < batches.length && bytes < bytesAtOnce; to++) bytes += batches[to]?.length ?? 0;

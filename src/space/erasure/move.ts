@@ -4,6 +4,7 @@ import { equalBytes, utf8 } from '../../base/bytes.ts';
 import { catalogueIdOf, replicaIdOf, type BatchId } from '../../base/ids.ts';
 import { decodeStored } from '../../replica/disk/stored-batches.ts';
 import type { Documents } from '../../replica/documents/documents.ts';
+import { isBlockKey } from '../../replica/history/batch-index.ts';
 import { PackDirectory } from '../../replica/history/pack-directory.ts';
 import type { Gate } from '../../replica/locks/gate.ts';
 import type { BatchKey, CommitResult, StoreTransaction } from '../../storage/store.ts';
@@ -240,7 +241,10 @@ function transactionOf(
     packed: [...stored.batches, ...stored.damaged.filter(record => record.kind === 'batch')]
       .filter(({ batchId }) => !kept.has(batchId))
       .map(({ replicaId, sequence, batchId }) => ({ replicaId, sequence, batchId })),
-    droppedPacks: dropped.flatMap(([key]) => [key, signaturesKeyOf(key)]),
+    droppedPacks: [
+      ...dropped.flatMap(([key]) => [key, signaturesKeyOf(key)]),
+      ...(stored.packs ?? []).filter(isBlockKey),
+    ],
     settled: stored.outbox.filter(({ replicaId }) => oldLogs.has(replicaId)),
     snapshot: null,
     durability: 'strict',

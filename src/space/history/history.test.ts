@@ -1,5 +1,6 @@
 /** Long logs in virtual time, with packs of at most 32 batches. The rules are in SPEC.md. */
 import { expect, test, vi } from 'vitest';
+import { isBlockKey } from '../../replica/history/batch-index.ts';
 import { VirtualDevice } from '../../sim/year/device.ts';
 import { VirtualWorld } from '../../sim/year/world.ts';
 import { isPack, isSigned, recordKinds, type Batch } from '../../sync/batch.ts';
@@ -53,7 +54,9 @@ function story(name: string, run: (scene: Scene, ana: VirtualDevice) => Promise<
 
 const packsOf = ({ store }: VirtualDevice) =>
   [...store.rows.pack].filter(([key]) => rangesOf(key).length > 0);
-const signaturesOf = (device: VirtualDevice) => device.store.rows.pack.size - packsOf(device).length;
+const blocksOf = ({ store }: VirtualDevice) => [...store.rows.pack.keys()].filter(isBlockKey).sort();
+const signaturesOf = (device: VirtualDevice) =>
+  device.store.rows.pack.size - packsOf(device).length - blocksOf(device).length;
 const compact = async ({ runtime }: VirtualDevice) => (await runtime.history()).compact();
 const hasText = (device: VirtualDevice, text: string) =>
   until(device.runtime.driver, () => device.page.text() === text);
@@ -287,3 +290,57 @@ story('the space of packed records is reclaimed once, when typing has paused', a
   await scene.settle();
   expect(reclaim).toHaveBeenCalledOnce();
 });
+
+/** Bo writes "b" on top of Ana's 200th key, alone. Ana types until a block has that key's fingerprint. */
+async function leaveBehind(scene: Scene, ana: VirtualDevice): Promise<VirtualDevice> {
+  const bo = await scene.join('Bo');
+  await scene.settle();
+  scene.isolate('Bo');
+  bo.append('b');
+  await scene.type(ana, 400);
+  await scene.settle();
+  expect(blocksOf(ana)).toHaveLength(3);
+  return bo;
+}
+const isIndexLoaded = async ({ runtime }: VirtualDevice) => (await runtime.history()).index.loadedFrom === 0;
+
+for (const fault of ['whole', 'missing', 'damaged'])
+  story(
+    `[PACK11] an edit that builds on an old batch waits for its block, which is ${fault}`,
+    async (scene, ana) => {
+      const edit = (await logOf(await leaveBehind(scene, ana))).slice(-1).map(({ bytes }) => bytes);
+      const blocks = blocksOf(ana);
+      await ana.runtime.close();
+      for (const key of blocks)
+        if (fault === 'missing') ana.store.rows.pack.delete(key);
+        else if (fault === 'damaged') ana.store.rows.pack.get(key)?.record.fill(7, 40, 44);
+      const { driver, replica } = await ana.open();
+      expect([replica.verification.type, await isIndexLoaded(ana)]).toEqual(['verified', false]);
+      driver.run(replica.take(edit));
+      await until(driver, () => replica.inspect(({ log }) => log.waitingCount === 1));
+      await scene.settle();
+      expect(ana.page.text()).toContain('b');
+      expect(await ana.store.readPacks(blocks)).not.toContain(undefined);
+
+      // That edit is now in the checkpoint's tail.
+      await reopen(ana);
+      expect(ana.page.text()).toContain('b');
+      expect(ana.runtime.replica.delivered.heldFrom).toBeGreaterThan(580);
+    },
+  );
+
+story(
+  '[PACK11] a file is compared only with a loaded index, and a lock replaces the blocks',
+  async (scene, ana) => {
+    await leaveBehind(scene, ana);
+    await reopen(ana);
+    await take(ana, []);
+    expect(await isIndexLoaded(ana)).toBe(true);
+    const before = blocksOf(ana);
+    await ana.runtime.locks.lock({ stay: [], name: 'Ana' });
+    await scene.settle();
+    expect(blocksOf(ana).map(key => before.includes(key))).toEqual([false, false, false]);
+    await ana.runtime.locks.eraseHistory('Ana');
+    expect(blocksOf(ana)).toEqual([]);
+  },
+);

@@ -41,6 +41,7 @@ async function take(context: Context, bytes: Uint8Array, from: ReplicaId): Promi
   const { config, log, devices, admission, writeQueue, inbox } = parts;
   const { crypto, keys, gate } = config;
   const { platform, driver } = context.runtime;
+  await parts.history?.loadIndex();
   // Unpacking must not run ahead of the disk: memory would fill, and the page would get no turn.
   await within(platform, diskWithinMs, driver, () => writeQueue.unkeptCount <= packBatchesMax);
   context.state.trimMemory();

@@ -15,6 +15,7 @@ import type { Platform } from '../runtime/platform.ts';
 import type { SpaceRuntime } from '../runtime/space-runtime.ts';
 import { compact, dropSignatures, isFounder, isRecordOf } from './compaction.ts';
 import { Context, hasForks, linksOf, takesPacks } from './context.ts';
+import { IndexBlocks } from './index-blocks.ts';
 import { takeNextPack, takePack } from './intake.ts';
 import { Packer } from './packer.ts';
 import { countLacked, Scrubber } from './scrubber.ts';
@@ -29,9 +30,10 @@ const repairEveryMs = 3000;
 /** In a file, fewer batches than this are not worth a pack. */
 const exportedPackMin = 8;
 
-function jobsOf(context: Context) {
+function jobsOf(context: Context, index: BatchIndex) {
   const [packer, scrubber] = [new Packer(context), new Scrubber(context)];
-  return { context, packer, scrubber, sender: new Sender(context), signatures: new Signatures(context) };
+  const [sender, signatures] = [new Sender(context), new Signatures(context)];
+  return { context, packer, scrubber, sender, signatures, blocks: new IndexBlocks(context, index) };
 }
 
 export class LongHistory implements History {
@@ -66,7 +68,8 @@ export class LongHistory implements History {
       parts,
       directory,
       isCompacted: () => this.isCompacted,
-      isReceiving: () => parts.config.clock.monotonicMs() - this.#busyMs < treeAfterMs,
+      isReceiving: () =>
+        this.index.loadedFrom > 0 || parts.config.clock.monotonicMs() - this.#busyMs < treeAfterMs,
       needsMerkleRoot: () =>
         this.summary.count < this.unit || linksOf(parts).some(link => !takesPacks(parts, link)),
     });
@@ -80,7 +83,7 @@ export class LongHistory implements History {
   /** Called after every step of the replica. */
   run(runtime: SpaceRuntime): void {
     const isFirst = this.#jobs === undefined;
-    const { context, sender, signatures } = (this.#jobs ??= jobsOf(new Context(this, runtime)));
+    const { context, sender, signatures } = (this.#jobs ??= jobsOf(new Context(this, runtime), this.index));
     const hasPacks = this.parts.inbox.packs.length > 0;
     const { delivered } = this.parts.log;
     if (isFirst || (delivered.length > this.#length && delivered.at(-1)?.pack)) this.#busyMs = context.nowMs;
@@ -94,7 +97,7 @@ export class LongHistory implements History {
 
   tick(isClosing = false): void {
     if (this.#jobs === undefined) return;
-    const { context, packer, scrubber, signatures } = this.#jobs;
+    const { context, packer, scrubber, signatures, blocks } = this.#jobs;
     const { parts, log, summary } = this;
     const { packs, unsigned, damaged } = log.directory;
     const { nowMs } = context;
@@ -104,7 +107,10 @@ export class LongHistory implements History {
     const { delivered } = parts.log;
     this.trimMemory();
     if (isPlain && (isCalm || isClosing)) this.#checkpoint(nowMs, isClosing);
-    if (isClosing || !isCalm) return;
+    if (isClosing) return;
+    if (this.index.loadedFrom > 0 && (isCalm || parts.log.waitingCount > 0))
+      context.run('loading the index', () => blocks.load().then(() => false));
+    if (!isCalm || this.index.loadedFrom > 0) return;
 
     summary.tick(nowMs);
     log.dropCache();
@@ -114,6 +120,7 @@ export class LongHistory implements History {
       context.run('building the tree', () => this.#buildTree());
     if (isPlain && packer.isDue) context.run('packing', () => packer.step());
     else if (packer.isReclaimDue) context.run('reclaiming', () => packer.reclaim());
+    if (isPlain && blocks.isStoreDue) context.run('storing the index', () => blocks.store());
     if (nowMs >= scrubber.dueMs) context.run('scrubbing', () => scrubber.step());
     if (log.lost.size + damaged.size > 0) context.run('repairing', () => scrubber.repair(), repairEveryMs);
     if (this.isCompacted) {
@@ -141,6 +148,7 @@ export class LongHistory implements History {
     if (batch.pack !== undefined) log.directory.add(batch.pack.key, false);
     if (isRepair) {
       log.lost.delete(this.parts.log.delivered.placeOf(batch.id, batch) ?? -1);
+      this.index.learn(batch);
       summary.building?.tree.add(batch.id);
       return;
     }
@@ -151,6 +159,10 @@ export class LongHistory implements History {
     if (summary.building?.count !== place || batch.pack !== undefined) return;
     summary.building.tree.add(batch.id);
     summary.building.count++;
+  }
+
+  loadIndex(): Promise<void> | undefined {
+    return this.index.loadedFrom > 0 ? this.#jobs?.blocks.load() : undefined;
   }
 
   get lostCount(): number {

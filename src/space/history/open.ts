@@ -1,6 +1,6 @@
 /** Opens a replica on a disk that has packs or a checkpoint. The entry point of this folder. */
 import type { ReplicaConfig } from '../../replica/config.ts';
-import { restoreCheckpoint } from '../../replica/history/checkpoint.ts';
+import { isCheckpoint, restoreCheckpoint } from '../../replica/history/checkpoint.ts';
 import { checkpointVersion } from '../../replica/history/history.ts';
 import { PackDirectory } from '../../replica/history/pack-directory.ts';
 import { openReplica } from '../../replica/open-replica.ts';
@@ -18,7 +18,15 @@ import { readPack } from './stored-log.ts';
 type Config = Omit<ReplicaConfig, 'replicaId' | 'incarnation'>;
 
 /** Leaves a replica's constructor. It never leaves this module. */
-class UnusableCheckpoint extends Error {}
+class UnusableCheckpoint extends Error {
+  /** It may be usable with these blocks of its index. */
+  readonly blockKeys: readonly string[];
+
+  constructor(blockKeys: readonly string[] = []) {
+    super();
+    this.blockKeys = blockKeys;
+  }
+}
 
 export class HistoryEngine {
   readonly #reader: PackReader;
@@ -43,19 +51,29 @@ export class HistoryEngine {
     incarnationMin: number,
   ): Promise<Replica | undefined> {
     const { snapshot } = stored;
-    if (snapshot?.state[0] !== checkpointVersion || stored.damaged.length > 0) return undefined;
+    if (snapshot === undefined || !isCheckpoint(snapshot.state) || stored.damaged.length > 0)
+      return undefined;
     const { directory, packed } = await this.#unpack(stored, snapshot);
-    try {
-      return openReplica(config, stored, incarnationMin, parts => {
+    const open = (blocks?: readonly (Uint8Array | undefined)[]): Replica =>
+      openReplica(config, stored, incarnationMin, parts => {
         const history = new LongHistory(parts, platform, this.#reader, directory);
+        const { index } = history;
         const logs = restoreCheckpoint(parts, snapshot.state, history);
         if (logs === undefined) throw new UnusableCheckpoint();
-        history.summary.count = history.index.size;
+        if (blocks && index.blocks.every((block, at) => index.fill(block, blocks[at]))) index.loadedFrom = 0;
+        history.summary.count = index.size;
         const batches = batchesOf(parts, stored, packed);
         parts.loader.replay(stored, config.gate?.open(batches, id => parts.log.has(id), logs) ?? batches);
-        // A fork, which renames what the checkpoint holds, or a gap.
-        if (parts.log.waitingCount > 0) throw new UnusableCheckpoint();
+        // A fork, which renames what the checkpoint holds, a gap, or a dependency that only a block knows.
+        if (parts.log.waitingCount > 0) throw new UnusableCheckpoint(index.blocks.map(({ key }) => key));
       });
+    try {
+      try {
+        return open();
+      } catch (error) {
+        if (!(error instanceof UnusableCheckpoint) || error.blockKeys.length === 0) throw error;
+        return open(await this.#reader.readPacks(error.blockKeys));
+      }
     } catch (error) {
       if (error instanceof UnusableCheckpoint) return undefined;
       throw error;

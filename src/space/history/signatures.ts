@@ -78,6 +78,7 @@ export class Signatures {
       batch = batch.previous && parts.log.get(batch.previous)
     )
       run.push(batch);
+    await parts.history?.loadIndex();
     const end = parts.log.find(last);
     if (run.length === count || end === undefined || end.sequence + 1 < count) return run.reverse();
     return log.read(

@@ -1,0 +1,89 @@
+/**
+ * Stores the older fingerprints of the index in blocks beside the packs, and loads them after the space has
+ * opened (PACK11). Inside the checkpoint, they would be read at every opening and rewritten every few hundred keys.
+ */
+import { blockKeyOf, isBlockKey, type BatchIndex } from '../../replica/history/batch-index.ts';
+import type { Context } from './context.ts';
+import { span } from './stored-log.ts';
+
+/** The size of a block, in units. At least as many fingerprints stay in the checkpoint. */
+const blockUnits = 8;
+const blocksAtOnce = 16;
+
+export class IndexBlocks {
+  readonly #context: Context;
+  readonly #index: BatchIndex;
+  readonly #blockSize: number;
+  #loading: Promise<void> | undefined;
+
+  constructor(context: Context, index: BatchIndex) {
+    this.#context = context;
+    this.#index = index;
+    this.#blockSize = blockUnits * context.state.unit;
+  }
+
+  /** Rejects if the disk does not answer, and can then be called again. */
+  load(): Promise<void> {
+    return (this.#loading ??= this.#load().finally(() => (this.#loading = undefined)));
+  }
+  async #load(): Promise<void> {
+    const [context, index] = [this.#context, this.#index];
+    const { log, parts } = context.state;
+    while (index.loadedFrom > 0) {
+      await context.idle();
+      const blocks = index.blocks.filter(({ from }) => from < index.loadedFrom).slice(-blocksAtOnce);
+      const records = await log.disk.readPacks(blocks.map(({ key }) => key));
+      for (const [at, block] of blocks.entries()) {
+        if (!context.isOpen) return;
+        if (!index.fill(block, records[at])) await this.#rebuild(block.from, block.to);
+      }
+      index.loadedFrom = blocks[0]?.from ?? 0;
+    }
+    if (!context.isOpen) return;
+    parts.log.recheckWaiting();
+    parts.delivery.release();
+    context.flush();
+  }
+
+  /** The block is damaged, or another tab has deleted it. */
+  async #rebuild(from: number, to: number): Promise<void> {
+    const { log } = this.#context.state;
+    for (let next = from; next < to;) {
+      const places = log.slice(span(next, to));
+      for (const batch of await log.read(places)) this.#index.learn(batch);
+      next += places.length;
+    }
+    // If it stays missing, it is rebuilt at the next opening.
+    if (log.lost.size === 0)
+      await this.#context.commit({ packs: [this.#record(from, to)] }).catch(() => undefined);
+  }
+
+  get isStoreDue(): boolean {
+    return this.#index.size - this.#index.blocksEnd >= 2 * this.#blockSize;
+  }
+
+  /** Stores some blocks. Only then does the index, and so a checkpoint, name them. */
+  async store(): Promise<boolean> {
+    const [context, index, size] = [this.#context, this.#index, this.#blockSize];
+    const { log, parts } = context.state;
+    await context.idle();
+    const count = Math.min(blocksAtOnce, Math.floor((index.size - index.blocksEnd) / size) - 1);
+    const packs = span(0, count)
+      .map(n => index.blocksEnd + n * size)
+      .map(from => this.#record(from, from + size));
+    await context.commit({ packs });
+    for (const { key } of packs) index.addBlock(key, size);
+    if (this.isStoreDue) return true;
+    parts.commits.snapshots.lost();
+    // Each index has its own hash key, so a lock leaves the blocks of an earlier one behind.
+    const ours = new Set(index.blocks.map(({ key }) => key));
+    const droppedPacks = (await log.disk.packKeys()).filter(key => isBlockKey(key) && !ours.has(key));
+    if (parts.config.slot === 0 && droppedPacks.length > 0) await context.commit({ droppedPacks });
+    return false;
+  }
+
+  #record(from: number, to: number) {
+    const bytes = this.#index.fingerprints(from, to);
+    return { key: blockKeyOf(this.#context.state.parts.config.crypto.sha256(bytes)), bytes };
+  }
+}

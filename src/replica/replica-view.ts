@@ -92,6 +92,10 @@ export class ReplicaView {
     if (this.verification.type === 'reading') return 'reading';
     return this.#parts.past(from);
   }
+  /** As `History.loadIndex`. */
+  loadIndex(): Promise<void> | undefined {
+    return this.#parts.history?.loadIndex();
+  }
   /** The other members that are present or left recently. */
   members(): Iterable<Member> {
     return this.#parts.peerNetwork?.members.list() ?? [];

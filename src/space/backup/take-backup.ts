@@ -5,7 +5,6 @@
 import type { Crypto } from '../../base/ports.ts';
 import type { SpaceKeys } from '../../base/space-keys.ts';
 import { countAhead, covers, type ReadonlyVectorClock } from '../../clocks/vector-clock.ts';
-import type { Replica } from '../../replica/replica.ts';
 import { decodeBackupWithLocks } from './backup-with-locks.ts';
 import { isSealedWith, openBackup, type BackupRefusal } from './sealed-backup.ts';
 import type { Backup } from '../../sync/backup.ts';
@@ -29,7 +28,7 @@ export interface Taking<Effects> {
     readonly held: { readonly verifyingBytes: number; readonly uncertifiedBytes: number };
     /** Under a lock. */
     readonly gate?: { olderKeys(): readonly Uint8Array[] } | undefined;
-    readonly inspect?: Replica['inspect'];
+    loadIndex?(): Promise<void> | undefined;
     takeRecords(batches: readonly Uint8Array[]): Effects;
     take(batches: readonly Uint8Array[]): Effects;
   };
@@ -89,7 +88,7 @@ export async function feedBatches<Effects>(
     const { verifyingBytes, uncertifiedBytes } = replica.held;
     return verifyingBytes === 0 || verifyingBytes + uncertifiedBytes < verifyingBytesLow;
   };
-  const loading = replica.inspect?.(({ history }) => history?.loadIndex());
+  const loading = replica.loadIndex?.();
   if (loading) await loading;
   run(replica.takeRecords(batches));
   for (let from = 0, to = 0; from < batches.length; from = to) {

@@ -361,7 +361,7 @@ export class MailboxService implements Mailbox, Service {
       request: request => adapter.request(this.#server ?? '', request, this.#closing.signal),
       uploadKey: name => notes.uploadKey(name),
     });
-    await replica.inspect(({ history }) => history?.loadIndex());
+    await replica.loadIndex();
     const exchange = new Exchange(ports, replica, keys, await notes.summaries(keys.name));
     this.#opened?.files.close();
     const files = new MailboxFiles(

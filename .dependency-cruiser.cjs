@@ -410,6 +410,7 @@ module.exports = {
           'space/(runtime|services|tab|web|locks|recovery|backup|codemirror|files)',
         ),
         src('ui', 'bookings', 'workspace/(model|export)'),
+        '^package\\.json$',
         '^src/space/(documents|link|new-secret|until)\\.ts$',
         // main.ts hands these to the replica or reads them from it; they are ports and forms, never protocols.
         '^src/(net/transport|net/condition|net/framed-links|net/ice|net/join|net/pasted|net/signaling|storage/store|sync/crypto|sync/packs/key|sync/session-token|clocks/vector-clock)\\.ts$',

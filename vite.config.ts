@@ -6,6 +6,7 @@ import { fileURLToPath } from 'node:url';
 import { defineConfig, type Plugin } from 'vite';
 import { labBeside } from './lab.config.ts';
 import { chunkRetry } from './scripts/build/chunk-retry.ts';
+import { guide } from './scripts/build/guide.ts';
 import { hashesOfCurvesApart } from './scripts/build/hashes-of-curves-apart.mjs';
 import { serviceWorker } from './scripts/build/service-worker.ts';
 import { slimMammoth } from './scripts/build/slim-mammoth.ts';
@@ -159,7 +160,7 @@ const editorCompiledAhead: Plugin = {
 const commonModules = [
   'lit-html/directives/(?:live|guard|repeat)',
   'src/ui/(?:(?:form|dialog|panel)\\.styles|save-file|back|ws-switch|mentions|ask)',
-  'src/app/(?:people/(?:device-name|directory)|session/space-news|vault/vault-watch|safety/own-code)',
+  'src/app/(?:people/(?:device-name|directory)|session/(?:space-news|guide-link)|vault/vault-watch|safety/own-code)',
   'src/app/documents/(?:values-controller|stored-title)',
   'src/workspace/model/(?:folders|people|edits)',
   'src/(?:space/backup/whole-log|space/files/claims|replica/history/read-further|sync/packs/key)',
@@ -225,6 +226,7 @@ export default defineConfig({
     slimSimplePeer,
     labBeside(pagePlugins),
     chunkRetry,
+    guide,
     serviceWorker(),
   ],
 });

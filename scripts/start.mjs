@@ -20,11 +20,11 @@ import { endWithNpm } from './with-npm.mjs';
 const SERVER = join('signaling-server', 'main.ts');
 /** What the build reads. */
 const INPUTS = [
-  ...['src', 'index.html', 'lab.html', 'public'],
+  ...['src', 'index.html', 'lab.html', 'public', 'docs/guides/groups.md'],
   ...['vite.config.ts', 'lab.config.ts', 'scripts/build', 'tsconfig.json', 'package-lock.json'],
 ];
 /** Never built: changing a test must not rebuild the app. */
-const NOT_BUILT = /\.(?:test|model|testing)\.ts$|\.md$/;
+const NOT_BUILT = /\.(?:test|model|testing)\.ts$|(?:README|SPEC)\.md$/;
 
 async function start() {
   endWithNpm('start.mjs');

@@ -36,9 +36,9 @@ export const words = {
 
   about: 'About · Known limits',
   aboutApp:
-    'Your space is stored on your devices and on those of the people you share with, and nowhere else. A small server delivers the app and helps browsers find each other. It has no documents and no keys.',
+    'Your space is stored on your devices and on those of the people you share with. A small server delivers the app, helps browsers find each other, and may hold an encrypted mailbox. It can’t read the space, unless someone gives its host the link.',
   limits: [
-    'If every device of a space is lost, the space is lost. Keep a backup, a vault or an always-on copy.',
+    'If every device of a space is lost, only a backup, a vault or its mailbox can bring it back.',
     'Two people who are never online together need a mailbox, a third device or a file, to exchange changes.',
     'Bookings wait while the devices that confirm them are offline. To have them confirmed at any time, run an always-on copy: peerloom --keep LINK, with the link from Share.',
     'People you remove keep the copy they have. Only an admin can remove them without asking the others.',

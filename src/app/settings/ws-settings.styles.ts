@@ -30,6 +30,12 @@ export const styles = css`
     padding-bottom: 0;
     border-top: 0;
   }
+  .version {
+    margin-top: 24px;
+  }
+  .version a {
+    color: var(--thread);
+  }
   h4 {
     margin: 0 0 4px;
     font-weight: 600;

@@ -5,6 +5,8 @@
 import { LitElement, html, nothing, type TemplateResult } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
 import { live } from 'lit/directives/live.js';
+import { version } from '../../../package.json';
+import { guideLink } from '../session/guide-link.ts';
 import type { SessionView } from '../session/session-controller.ts';
 import { hueClass, hueNames } from '../../ui/hues.ts';
 import { icons } from '../../ui/all-icons.ts';
@@ -175,6 +177,7 @@ export class WsSettings extends LitElement {
           <p class="quiet">${words.licence}</p>
         </section>
       </details>
+      <p class="quiet version">Peerloom ${version} · ${guideLink}</p>
     </div>`;
   }
 }

@@ -208,7 +208,7 @@ const table = [
     section: 'The app',
     icon: 'keyboard',
     keys: '?',
-    also: 'help keys',
+    also: 'help keys guide manual',
   },
 ] as const satisfies readonly (Omit<Command, 'id'> & { readonly id: string })[];
 

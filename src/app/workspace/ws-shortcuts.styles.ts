@@ -5,6 +5,9 @@ const own = css`
   dialog {
     width: 760px;
   }
+  a {
+    color: var(--thread);
+  }
   h2 {
     font: 600 21px/28px var(--read);
   }

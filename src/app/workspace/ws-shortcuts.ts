@@ -5,6 +5,7 @@ import { icons } from '../../ui/all-icons.ts';
 import { shortcutList } from './shortcut-list.ts';
 import { base } from '../../ui/base.styles.ts';
 import { dialogStyles } from '../../ui/dialog.styles.ts';
+import { guideLink } from '../session/guide-link.ts';
 import { words } from './words.ts';
 import { styles } from './ws-shortcuts.styles.ts';
 import { showModal } from '../../ui/back.ts';
@@ -29,6 +30,7 @@ export class WsShortcuts extends LitElement {
           ${icons.close}<span class="sr-only">${words.close}</span>
         </button>
       </div>
+      <p>${guideLink}</p>
       ${shortcutList()}
     </dialog>`;
   }

@@ -48,6 +48,7 @@ async function erase(admin: Writer): Promise<void> {
   await button(admin, 'Erase history').click();
   await expect(notice(admin)).toContainText('You erased the history', soon);
   await page.evaluate(to => (location.hash = to), hash);
+  await expect(admin.editor).toBeVisible();
 }
 
 for (const [screen, width, tag] of [
@@ -87,6 +88,36 @@ for (const [screen, width, tag] of [
       expect([ana, bo, reader].flatMap(({ errors }) => errors)).toEqual([]);
     },
   );
+
+test('a comment and a picture stay, without the password that stood beside them', async ({
+  browser,
+  server,
+}) => {
+  const ana = await Writer.open(await browser.newContext(), server.url, 'Ana');
+  const { keyboard } = ana.page;
+  await ana.type(`Ferry ${secret}`);
+  await keyboard.press('Home');
+  await keyboard.press('Shift+F2');
+  await ana.page.getByRole('textbox', { name: 'Your comment' }).fill('Which one?');
+  await keyboard.press('ControlOrMeta+Enter');
+  await expect.poll(() => hasSecret(ana)).toBe(true);
+  await keyboard.press('End');
+  for (let keys = 0; keys <= secret.length; keys++) await keyboard.press('Backspace');
+  await keyboard.press('Enter');
+  await ana.editor.evaluate(async editor => {
+    const [canvas, clipboardData] = [new OffscreenCanvas(40, 30), new DataTransfer()];
+    canvas.getContext('2d')?.fillRect(0, 0, 40, 30);
+    clipboardData.items.add(new File([await canvas.convertToBlob()], 'Pier.png', { type: 'image/png' }));
+    editor.dispatchEvent(new ClipboardEvent('paste', { clipboardData, bubbles: true, cancelable: true }));
+  });
+  await expect.poll(() => ana.text()).toContain('peerloom:');
+  await erase(ana);
+  const bo = await come(browser, await linkOf(ana, 'edit'), 'Bo');
+  await expect(bo.page.getByRole('img', { name: 'Pier' })).toHaveJSProperty('naturalWidth', 40);
+  await bo.page.locator('.cm-comment', { hasText: 'Ferry' }).click();
+  await expect(bo.page.getByRole('tabpanel')).toContainText('Which one?');
+  expect([await hasSecret(ana), await hasSecret(bo)]).toEqual([false, false]);
+});
 
 test(
   'a second tab and an always-on copy move too',

@@ -39,6 +39,7 @@ async function removes(admin: Writer, removed: Writer, name: string): Promise<vo
 test('[LOCK25] the founder makes an admin, who removes somebody', async ({ browser, server }) => {
   const [ana, link] = await found(browser, server.url, 'Ana', 'Choir');
   const [bo, eli] = [await come(browser, link, 'Bo'), await come(browser, link, 'Eli')];
+  for (const { page } of [ana, bo]) await page.setViewportSize({ width: 390, height: 800 });
   await ana.beside('People');
   await button(ana, 'Bo: more').click();
   await ana.page.getByRole('menuitem', { name: 'Make an admin…' }).click();
@@ -138,33 +139,32 @@ test('a recovery code is offered once, when a space has something to lose', asyn
   await expect(offer).toBeHidden();
 });
 
-test(
-  '[LOCK31] without a mailbox or a member, a code opens a backup, with the right to remove',
-  { tag: '@slow' },
-  async ({ browser, server }) => {
-    const [ana, link] = await found(browser, server.url, 'Ana', 'Choir');
-    const eli = await come(browser, link, 'Eli');
-    await eli.shows('Choir');
-    await lockWithout(ana, []);
-    await eli.page.close();
-    await toSettings(ana.page);
-    await press(ana.page, 'Make a recovery code');
-    const code = await ana.page.getByRole('status', { name: 'Your recovery code' }).innerText();
-    await expect(ana.page.getByRole('dialog')).toContainText('Brings it back');
-    await ana.page.keyboard.press('Escape');
-    const [backup] = await Promise.all([
-      ana.page.waitForEvent('download'),
-      ana.page.getByRole('button', { name: /^Back up/ }).click(),
-    ]);
-    const path = await backup.path();
-    await ana.page.close();
+test('[LOCK31] without a mailbox or a member, a code opens a backup, with the right to remove', async ({
+  browser,
+  server,
+}) => {
+  const [ana, link] = await found(browser, server.url, 'Ana', 'Choir');
+  const eli = await come(browser, link, 'Eli');
+  await expect.poll(async () => (await ana.status()).devices).toHaveLength(1);
+  await lockWithout(ana, []);
+  await eli.page.close();
+  await toSettings(ana.page);
+  await press(ana.page, 'Make a recovery code');
+  const code = await ana.page.getByRole('status', { name: 'Your recovery code' }).innerText();
+  await expect(ana.page.getByRole('dialog')).toContainText('Brings it back');
+  await ana.page.keyboard.press('Escape');
+  const [backup] = await Promise.all([
+    ana.page.waitForEvent('download'),
+    ana.page.getByRole('button', { name: /^Back up/ }).click(),
+  ]);
+  const path = await backup.path();
+  await ana.page.close();
 
-    const page = await newPhone(browser);
-    await page.goto(`${server.url}#/settings/add/`);
-    await page.getByRole('textbox', { name: 'Recovery code or link' }).fill(code);
-    await page.getByLabel('Backup file').setInputFiles(path);
-    await press(page, 'Continue');
-    const recovered = await enter(page, 'Choir');
-    await removes(recovered, await Writer.open(eli.page.context(), server.url), 'Eli');
-  },
-);
+  const page = await newPhone(browser);
+  await page.goto(`${server.url}#/settings/add/`);
+  await page.getByRole('textbox', { name: 'Recovery code or link' }).fill(code);
+  await page.getByLabel('Backup file').setInputFiles(path);
+  await press(page, 'Continue');
+  const recovered = await enter(page, 'Choir');
+  await removes(recovered, await Writer.open(eli.page.context(), server.url), 'Eli');
+});

@@ -81,6 +81,17 @@ export const rulePlants = [
     'machine.value.dropRevisions();',
     '',
   ]),
+  plant(
+    'ERASE11',
+    'carried-for-anybody',
+    'a writer types in another’s current log',
+    'src/sync/locks/carried.ts',
+    ['< generationOf(carrier)', '<= generationOf(carrier)'],
+  ),
+  plant('LOCK28', 'rivals-swap', 'two admins each go to the other’s root', 'src/sync/locks/succession.ts', [
+    'isRival && ',
+    'false && ',
+  ]),
   plant('ERASE10', 'moved-by-lock', 'a device that has only the lock counts as moved', GATE, [
     'return !this.isBehind;',
     'return true;',

@@ -1,4 +1,5 @@
 /** Erasing history through the libraries, on real folders. */
+import { once } from 'node:events';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { catalogueIdOf } from '../base/ids.ts';
 import { soon } from '../space/spaces.testing.ts';
@@ -79,3 +80,30 @@ test('without autoReopen, a program erases and then opens the space again', soon
   const again = await network.open('Ana');
   expect([again.page.toString(), await hasSecret(again)]).toEqual(['Log', false]);
 });
+
+test(
+  '[ERASE9] a saga that is half done continues, and a message in the outbox is delivered',
+  soon,
+  async () => {
+    const [ana, bo] = [await network.open('Ana', options), await network.open('Bo', options)];
+    await ana.store.transact(tx => {
+      tx.put('password', secret);
+      tx.publish('mail', 'hello');
+    });
+    await ana.store.transact(tx => tx.put('password', 'changed'));
+    const [steps, payment] = [[] as string[], new EventTarget()];
+    const paid = once(payment, 'paid').then(() => 'receipt');
+    const trips = ana.store.saga('trip', [
+      { name: 'boat', run: () => steps.push('boat'), undo: () => steps.push('undo') },
+      { name: 'pay', run: () => (steps.push('pay'), paid), pivot: true },
+    ]);
+    await trips.start('saturday', {});
+    await expect.poll(() => steps, soon).toEqual(['boat', 'pay']);
+    await expect.poll(() => hasSecret(bo), soon).toBe(true);
+    await eraseAndMeet(network, ana, bo);
+    payment.dispatchEvent(new Event('paid'));
+    expect(await trips.result('saturday')).toMatchObject({ status: 'completed' });
+    expect(steps.filter(step => step !== 'pay')).toEqual(['boat']);
+    expect(await new Promise(resolve => bo.store.relay('mail', ({ body }) => resolve(body)))).toBe('hello');
+  },
+);

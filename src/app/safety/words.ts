@@ -96,7 +96,7 @@ export const words = {
       if (reach === 'server' && isInMailbox) return 'Brings it back from the mailbox';
       return hasOthers
         ? 'Brings it back while a member who has your changes is online'
-        : 'Needs a mailbox or another device to bring it back from';
+        : 'Needs a mailbox, another device or a new backup to bring it back from';
     },
   },
   bring: {

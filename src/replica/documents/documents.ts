@@ -26,7 +26,6 @@ import { documentSection, textSection, type Batch, type Operations, type Section
 import type { Reading } from '../../sync/pasts.ts';
 import type { DocumentEngine } from './document-engine.ts';
 import type { Carried } from '../../sync/locks/carried.ts';
-import type { Gate } from '../locks/gate.ts';
 
 /**
  * UTF-16 units of text per insert. Each takes at most three bytes, so an insert fits into a batch,
@@ -74,10 +73,13 @@ export interface SavedDocuments {
   readonly documents: ReadonlyMap<DocumentId, Uint8Array>;
 }
 
+/** The operations from before an erasure that count, of a section. */
+type CarriedIn = (batch: Batch, section: Section) => readonly Carried[] | undefined;
+
 export class Documents {
   readonly #replicaId: ReplicaId;
   readonly #engine: DocumentEngine;
-  readonly #gate: Pick<Gate, 'carriedIn'> | undefined;
+  readonly #carriedIn: CarriedIn | undefined;
   /** The carried section that is being applied. */
   #carried: Carried | undefined;
   readonly #shared: Pick<Context, 'stamp' | 'forebears'>;
@@ -104,9 +106,9 @@ export class Documents {
     replicaId: ReplicaId,
     engine: DocumentEngine,
     shared: Pick<Context, 'stamp' | 'forebears'>,
-    gate?: Gate,
+    carriedIn?: CarriedIn,
   ) {
-    this.#gate = gate;
+    this.#carriedIn = carriedIn;
     this.#replicaId = replicaId;
     this.#engine = engine;
     this.#shared = {
@@ -378,7 +380,7 @@ export class Documents {
       counter += section.counters;
       if (applied !== undefined) report(section, applied);
       else
-        for (const carried of this.#gate?.carriedIn(section) ?? [])
+        for (const carried of this.#carriedIn?.(batch, section) ?? [])
           report(section, this.applyCarried(carried));
     }
     if (author === this.#replicaId && this.#pending.length === 0) this.goOnAt(counter);

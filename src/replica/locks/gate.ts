@@ -30,6 +30,7 @@ import {
   type Access,
   type LockChain,
 } from '../../sync/locks/access.ts';
+import type { BatchLog } from '../../sync/batch-log.ts';
 import { Aside } from '../../sync/locks/aside.ts';
 import { bytesIn, recordsIn } from '../../sync/locks/keyring.ts';
 import {
@@ -49,7 +50,7 @@ import {
   type PublicKey,
 } from '../../sync/locks/records.ts';
 import { countedIncarnation, generationOf, pickedIncarnation } from '../../sync/generation.ts';
-import { decodeCarried, decodeList, type Carried } from '../../sync/locks/carried.ts';
+import { carriedBy, decodeList, type Carried } from '../../sync/locks/carried.ts';
 
 export interface GateConfig extends Ciphers {
   readonly spaceId: SpaceId;
@@ -189,8 +190,8 @@ export class Gate {
   isLogged({ batch }: LockRecord, log: { has: Has }): boolean {
     return [batch.id, ...(this.#carriers.get(batch.id) ?? [])].some(id => log.has(id));
   }
-  carriedIn(section: Section): readonly Carried[] {
-    return this.#generation > 0 ? decodeCarried(section) : [];
+  carriedIn(batch: Batch, section: Section, log: BatchLog): readonly Carried[] {
+    return this.#generation > 0 ? carriedBy(batch, section, log) : [];
   }
   /** The records of names that this batch carries, if their devices have signed them. */
   namesIn(batch: Batch): Batch[] {

@@ -71,7 +71,7 @@ export class Delivery {
         stamp: overwritten => stamps.stampOver(overwritten, config.clock.wallMs()),
         forebears: name => log.forebearsOf(name),
       },
-      config.gate,
+      (batch, section) => config.gate?.carriedIn(batch, section, log),
     );
   }
 

@@ -2,6 +2,10 @@
 import { expect, test } from 'vitest';
 import { utf8 } from '../../base/bytes.ts';
 import { firstPageIdOf, type DocumentId } from '../../base/ids.ts';
+import { encodeTextOps } from '../../crdt/text/codec.ts';
+import { Text } from '../../crdt/text/text.ts';
+import { textSection } from '../../sync/batch.ts';
+import { encodeCarried } from '../../sync/locks/carried.ts';
 import { TextTimeline } from '../../replica/documents/text-timeline.ts';
 import { diskOf, mailboxesOf, unsay } from '../../sim/year/erasures.ts';
 import { MemoryBlob } from '../../sim/year/file-store.ts';
@@ -264,4 +268,33 @@ test('[ERASE2] [ERASE9] files and the store stay, without deleted files and earl
         fileStore.records.size,
         group.client.peek('key')?.value,
       ]).toEqual([['kept'], 1, utf8('present')]);
+  }));
+
+test('[ERASE11] what a writer carries in the name of a current log never counts', () =>
+  inClub(async ({ ana, bo }, world) => {
+    await bo.visit();
+    await erase(ana);
+    await world.sleep(10_000);
+    const [author, documentId] = [
+      ana.runtime.replica.replicaId,
+      firstPageIdOf(nobleCrypto, ana.runtime.spaceId),
+    ];
+    const operations = encodeTextOps(new Text(author, { next: 0 }).localInsert(0, 'forged'), author, 0);
+    const forged = {
+      documentId,
+      kind: textSection,
+      author,
+      forebears: [],
+      firstCounter: 0,
+      counters: 6,
+      operations,
+    };
+    bo.runtime.replica.inspect(({ delivery }) => delivery.documents.addPending(encodeCarried([forged])));
+    bo.append('b');
+    await world.sleep(3000);
+    ana.append('a');
+    await world.sleep(3000);
+    await expectErased('#ba', ana, bo);
+    expect(await erase(ana)).toEqual({ ok: true });
+    await expectErased('#ba', ana);
   }));

@@ -8,7 +8,7 @@ import { documentEngine } from '../../replica/documents/document-engine.ts';
 import type { Documents } from '../../replica/documents/documents.ts';
 import type { BatchLog } from '../../sync/batch-log.ts';
 import { documentSection, textSection, type Batch } from '../../sync/batch.ts';
-import { decodeCarried, type Carried } from '../../sync/locks/carried.ts';
+import { carriedBy, carriedSection, type Carried } from '../../sync/locks/carried.ts';
 import type { Reading } from '../../sync/pasts.ts';
 
 /** What one author did to one document. `end`: the first counter after it. */
@@ -58,8 +58,8 @@ export function* changesIn(batch: Batch, documents: Documents, log?: BatchLog): 
   const forebears = log?.forebearsOf(author) ?? [];
   let { firstCounter } = batch.body;
   for (const section of batch.body.sections) {
-    const changes = decodeCarried(section).map(carried => decodeChange(carried, documents));
-    if (changes.length === 0)
+    const changes = carriedBy(batch, section, log).map(carried => decodeChange(carried, documents));
+    if (section.kind !== carriedSection)
       changes.push(decodeChange({ ...section, author, forebears, firstCounter }, documents, reading));
     yield* changes.filter(change => change !== undefined);
     firstCounter += section.counters;

@@ -121,6 +121,24 @@ test.each(
     }),
 );
 
+test('[LOCK28] two admins who remove a third at once end under one root', () =>
+  inClub(async ({ ana, bo, eli }, world) => {
+    for (const one of [bo, eli]) await ana.runtime.locks.addAdmin(idOf(one));
+    await remove(world, ana);
+    await bo.visit();
+    await world.sleep(5000);
+    for (const admin of [ana, bo]) {
+      admin.acceptsOffers = false;
+      admin.runtime.setOnline(false);
+    }
+    for (const admin of [ana, bo]) await remove(world, admin, eli);
+    for (const { runtime } of [ana, bo]) runtime.setOnline(true);
+    await world.sleep(60_000);
+    for (const { runtime } of [ana, bo]) runtime.locks.answer(true);
+    await world.sleep(60_000);
+    expect([rootOf(bo), bo.mayWrite(eli)]).toEqual([rootOf(ana), false]);
+  }));
+
 test('[LOCK29] a device is added only if both confirm, and is then the same person with the same rights', () =>
   inClub(async ({ ana, bo, eli }, world) => {
     for (const refuses of [false, true])

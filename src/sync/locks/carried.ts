@@ -2,10 +2,12 @@
 import { decode, readSome, Writer, type Reader } from '../../base/codec.ts';
 import { idBytes, type ReplicaId } from '../../base/ids.ts';
 import { branchesMax, counterMax } from '../../base/limits.ts';
+import type { BatchLog } from '../batch-log.ts';
+import { generationOf } from '../generation.ts';
 import { recordKinds, type Batch, type RecordBody, type Section } from '../batch.ts';
 
 const version = 1;
-const carriedSection = 3;
+export const carriedSection = 3;
 
 /** A section of an old batch, with what that batch and its log said about it. */
 export interface Carried extends Section {
@@ -38,6 +40,15 @@ export function decodeCarried({ documentId, kind, operations }: Section): Carrie
     counters: reader.varUint(counterMax),
     operations: reader.varBytes(reader.left),
   }));
+}
+
+/** Without what `carrier` claims in the name of a log of its own generation, which signs for itself (ERASE11). */
+export function carriedBy(carrier: Batch, section: Section, log: BatchLog | undefined): Carried[] {
+  return decodeCarried(section).filter(({ author }) => {
+    const place = log?.branchNamed(author)?.places.at(0);
+    const first = place === undefined ? undefined : log?.at(place);
+    return (first === undefined ? 0 : generationOf(first)) < generationOf(carrier);
+  });
 }
 
 /** `carried`: signed locks and names of earlier generations. `base`: the requests that a base honours. */

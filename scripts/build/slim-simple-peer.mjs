@@ -14,6 +14,10 @@ const MEDIA = /^ {2}(?:add|replace|remove)(?:Stream|Track) \([^]*?^ {2}\}$/gm;
 const UNUSED =
   /^( {2}(?:addTransceiver|_requestMissingTransceivers|_onTrack|_write|_onFinish)) \([^]*?^ {2}\}$/gm;
 
+/** It also supports the callback form of `getStats`, which no supported browser needs. */
+const STATS = /^ {2}getStats \([^]*?^ {2}\}$/m;
+const STANDARD_STATS = 'getStats (cb) { this._pc.getStats().then(all => cb(null, [...all.values()]), cb) }';
+
 /** @type {import('vite').Plugin} */
 export const slimSimplePeer = {
   name: 'peerloom-slim-simple-peer',
@@ -35,6 +39,7 @@ export const slimSimplePeer = {
       code: code
         .replace(MEDIA, '')
         .replace(UNUSED, '$1 () {}')
+        .replace(STATS, STANDARD_STATS)
         .replaceAll('this._debug(', '/* @__PURE__ */ this._debug('),
       map: null,
     }),

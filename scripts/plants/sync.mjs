@@ -263,7 +263,7 @@ export const plants = [
     'folded-for-strangers',
     'sync',
     'a sealed log is left out of clocks also where the seal is not known',
-    'src/sync/seals.ts',
+    'src/sync/fold-clock.ts',
     ['(clock.get(by) ?? 0) > 0 && (heard.get(by) ?? 0) > 0;', '(clock.get(by) ?? 0) > 0;'],
   ),
 ];

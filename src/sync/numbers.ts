@@ -4,10 +4,12 @@
  */
 export class Numbers {
   #numbers: Uint32Array;
-  #length = 0;
+  #length: number;
 
-  constructor(room = 2) {
-    this.#numbers = new Uint32Array(room);
+  /** Takes over `numbers`, of which the first `length` count. */
+  constructor(numbers = new Uint32Array(2), length = 0) {
+    this.#numbers = numbers;
+    this.#length = length;
   }
 
   get length(): number {
@@ -22,13 +24,6 @@ export class Numbers {
     if (this.#length === this.#numbers.length) this.#resize(this.#length + (this.#length >> 3) + 2);
     this.#numbers[this.#length++] = number;
   }
-  /** Appends `from` and the numbers after it, below `to`. There must be room. */
-  pushRange(from: number, to: number): void {
-    const offset = this.#length - from;
-    const numbers = this.#numbers;
-    for (let number = from; number < to; number++) numbers[offset + number] = number;
-    this.#length = offset + to;
-  }
   /** How many are less than `number`, if they ascend. */
   countBelow(number: number): number {
     let [low, high] = [0, this.#length];
@@ -41,12 +36,10 @@ export class Numbers {
   }
   /** Removes the numbers from `index` on, and returns them. */
   cut(index: number): Numbers {
-    const rest = new Numbers();
-    rest.#numbers = this.#numbers.slice(index, this.#length);
-    rest.#length = rest.#numbers.length;
+    const rest = this.#numbers.slice(index, this.#length);
     this.#length = Math.min(this.#length, index);
     this.#resize(this.#length);
-    return rest;
+    return new Numbers(rest, rest.length);
   }
   #resize(room: number): void {
     const numbers = new Uint32Array(room);

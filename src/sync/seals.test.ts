@@ -8,6 +8,7 @@ import { decodeBatch, encodeUnsigned, unsignedBatch, type Batch } from './batch.
 import { BatchLog } from './batch-log.ts';
 import { certificateFor } from './certificate.ts';
 import { nobleCrypto } from './crypto.ts';
+import { foldClock, unfoldClock } from './fold-clock.ts';
 
 const keys = spaceKeysOf(nobleCrypto, new Uint8Array(32).fill(7));
 const deviceOf = (name: string) => ({
@@ -73,7 +74,7 @@ describe('seals', () => {
       const log = new BatchLog(nobleCrypto);
       take(log, [...old.batches, ...other.batches, ...pretender.batches]);
       expect(log.seals.size).toBe(0);
-      expect(log.seals.fold(log.clock, heardOf(log))).toEqual(log.clock);
+      expect(foldClock(log, log.clock, heardOf(log))).toEqual(log.clock);
     }
   });
 
@@ -84,7 +85,7 @@ describe('seals', () => {
     const ben = logOf('ben', 0, 5);
     const log = new BatchLog(nobleCrypto);
     take(log, [...a.batches, ...ben.batches, ...b.batches, ...c.batches]);
-    const folded = log.seals.fold(log.clock, heardOf(log));
+    const folded = foldClock(log, log.clock, heardOf(log));
     expect(folded).toEqual(
       new Map([
         [ben.name, 5],
@@ -92,7 +93,7 @@ describe('seals', () => {
       ]),
     );
     const whole = new Map(folded);
-    log.seals.unfold(whole);
+    unfoldClock(log, whole);
     expect(whole).toEqual(log.clock);
   });
 
@@ -101,10 +102,10 @@ describe('seals', () => {
     const next = logOf('ana', 1, 2, old.batches[1]?.id);
     const log = new BatchLog(nobleCrypto);
     take(log, [...old.batches.slice(0, 2), ...next.batches]);
-    expect(log.seals.fold(log.clock, new Map([[old.name, 2]]))).toEqual(log.clock);
-    expect(log.seals.fold(log.clock, new Map([[next.name, 1]]))).toEqual(new Map([[next.name, 2]]));
+    expect(foldClock(log, log.clock, new Map([[old.name, 2]]))).toEqual(log.clock);
+    expect(foldClock(log, log.clock, new Map([[next.name, 1]]))).toEqual(new Map([[next.name, 2]]));
     take(log, old.batches.slice(2));
-    expect(log.seals.fold(log.clock, heardOf(log))).toEqual(log.clock);
+    expect(foldClock(log, log.clock, heardOf(log))).toEqual(log.clock);
   });
 
   test('[SYNC66] whatever was known at some moment of a chain of logs, folding and unfolding gives it back', () => {
@@ -125,8 +126,8 @@ describe('seals', () => {
             sealed = batches[Math.max(0, count - 1 - cut)]?.id;
           }
           const clock = clocks[Math.min(known, clocks.length - 1)] ?? new Map();
-          const whole = new Map(log.seals.fold(clock, heardOf(log)));
-          log.seals.unfold(whole);
+          const whole = new Map(foldClock(log, clock, heardOf(log)));
+          unfoldClock(log, whole);
           expect(whole).toEqual(clock);
         },
       ),

@@ -15,7 +15,6 @@
  */
 import { replicaIdOf, type BatchId, type ReplicaId } from '../base/ids.ts';
 import type { Crypto } from '../base/ports.ts';
-import type { ReadonlyVectorClock, VectorClock } from '../clocks/vector-clock.ts';
 import type { Batch } from './batch.ts';
 import type { Known } from './shelved.ts';
 
@@ -36,14 +35,14 @@ interface Seal {
 export class Seals {
   readonly #context: SealsContext;
   /** In the order of delivery: a sealing batch comes after what it seals. */
-  readonly #seals: Seal[] = [];
+  readonly all: Seal[] = [];
 
   constructor(context: SealsContext) {
     this.#context = context;
   }
 
   get size(): number {
-    return this.#seals.length;
+    return this.all.length;
   }
 
   /**
@@ -58,37 +57,12 @@ export class Seals {
     const { crypto } = this.#context;
     if (replicaIdOf(crypto, body.deviceKey, spaceId, body.slot, last.incarnation) !== last.replicaId)
       return false;
-    this.#seals.push({ sealing, last });
+    this.all.push({ sealing, last });
     return true;
   }
 
   /** Whether the log with this clock name is sealed. */
   isSealed(name: ReplicaId): boolean {
-    return this.#seals.some(({ last }) => this.#context.nameOf(last) === name);
-  }
-
-  /**
-   * Leaves out of `clock` the sealed logs that a peer infers, if `heard` shows that it has their
-   * seals. To other peers a missing entry would mean that we know nothing of that log. If its own
-   * writer came back with an old disk, it would continue it.
-   */
-  fold(clock: ReadonlyVectorClock, heard: ReadonlyVectorClock): ReadonlyVectorClock {
-    if (this.#seals.length === 0) return clock;
-    const folded = new Map(clock);
-    for (const { sealing, last } of this.#seals) {
-      const [by, name] = [this.#context.nameOf(sealing), this.#context.nameOf(last)];
-      const isKnown = (clock.get(by) ?? 0) > 0 && (heard.get(by) ?? 0) > 0;
-      if (isKnown && clock.get(name) === last.sequence + 1) folded.delete(name);
-    }
-    return folded;
-  }
-
-  /** Puts back what was folded. */
-  unfold(clock: VectorClock): void {
-    for (const { sealing, last } of this.#seals.toReversed()) {
-      if ((clock.get(this.#context.nameOf(sealing)) ?? 0) === 0) continue;
-      const name = this.#context.nameOf(last);
-      if ((clock.get(name) ?? 0) <= last.sequence) clock.set(name, last.sequence + 1);
-    }
+    return this.all.some(({ last }) => this.#context.nameOf(last) === name);
   }
 }

@@ -26,6 +26,12 @@ type Column = Uint8Array | Uint16Array | Uint32Array;
 const bytesOf = ({ buffer, byteOffset, byteLength }: Column): Uint8Array =>
   new Uint8Array(buffer, byteOffset, byteLength);
 
+/** Writes `from` and the numbers after it, below `to`. Returns the index behind them. */
+function fillRange(numbers: Uint32Array, index: number, from: number, to: number): number {
+  for (let number = from; number < to; number++) numbers[index + number - from] = number;
+  return index + to - from;
+}
+
 /** A record beside the packs, with the fingerprints of `from <= place < to`. */
 interface Block {
   readonly key: string;
@@ -142,13 +148,14 @@ export class BatchIndex implements Shelf {
     this.#reserve(size);
     this.fill({ from, to: size }, reader.bytes(6 * (size - from)));
     // With spare room, or the first key would copy them all.
-    const places = logs.map(({ count }) => new Numbers(count + (count >> 8)));
+    const places = logs.map(({ count }) => new Uint32Array(count + (count >> 8)));
+    const counts = new Uint32Array(logs.length);
     for (let place = 0; place < size;) {
       const head = reader.varUint(2 * sizeClasses * logs.length - 1);
       const log = Math.floor((head >> 1) / sizeClasses);
       const sizeClass = (head >> 1) % sizeClasses;
       const end = place + (head % 2 === 0 ? 1 : reader.varUint(size - place));
-      (places[log] as Numbers).pushRange(place, end);
+      counts[log] = fillRange(places[log] as Uint32Array, counts[log] as number, place, end);
       // `fill` costs more than it saves for a single batch, which is the rule while several type.
       if (head % 2 === 0) {
         this.#logNumbers[place] = log;
@@ -159,7 +166,7 @@ export class BatchIndex implements Shelf {
       }
       place = end;
     }
-    return places;
+    return places.map((numbers, log) => new Numbers(numbers, counts[log]));
   }
 
   #addLog(log: Log): number {

@@ -28,6 +28,7 @@ import type { Comparison } from './comparison.ts';
 import { AcknowledgementsDue } from './due-messages.ts';
 import type { Link, PeerRecord } from './peers.ts';
 import type { DiskSummary, History } from '../history/history.ts';
+import { foldClock, unfoldClock } from '../../sync/fold-clock.ts';
 
 /**
  * Clocks differ anyway while somebody writes, so this many heartbeats pass before they are
@@ -144,7 +145,7 @@ export class Acknowledgements {
     const { durable, comparison, log, send } = this.#context;
     const root = comparison.root();
     if (durable.size <= clockToldMax) {
-      const clock = log.seals.fold(this.#clock, link.clock);
+      const clock = foldClock(log, this.#clock, link.clock);
       send(link, lane, { type: 'clock', partial: false, asks, clock, root });
       return;
     }
@@ -243,10 +244,10 @@ export class Acknowledgements {
 
   /** What a peer counts, including its folded logs. */
   unfolded(clock: ReadonlyVectorClock): ReadonlyVectorClock {
-    const { seals } = this.#context.log;
-    if (seals.size === 0) return clock;
+    const { log } = this.#context;
+    if (log.seals.size === 0) return clock;
     const whole: VectorClock = new Map(clock);
-    seals.unfold(whole);
+    unfoldClock(log, whole);
     return whole;
   }
   /** Reads again what it said before we knew of a seal. */

@@ -10,6 +10,7 @@ import type { BatchLog } from '../../sync/batch-log.ts';
 import type { Batch } from '../../sync/batch.ts';
 import type { SyncMessage } from '../../sync/messages.ts';
 import type { Link } from './peers.ts';
+import { foldClock } from '../../sync/fold-clock.ts';
 
 /** Its author is sending us the batch anyway, so we ask others only after this. */
 export const graceMs = 500;
@@ -186,11 +187,12 @@ export class Requests {
 
   #question({ from }: Request, link: Link, goesOn: boolean): SyncMessage {
     if (from !== undefined) return { type: 'lacking', goesOn, from };
-    const { clock, seals } = this.#context.log;
+    const { log } = this.#context;
+    const { clock } = log;
     // When an answer goes on, clock entries only save what has come some other way. With many logs
     // they are not worth their bytes.
     const isSpared = goesOn && clock.size > clockToldMax;
-    return { type: 'request', goesOn, clock: isSpared ? new Map() : seals.fold(clock, link.clock) };
+    return { type: 'request', goesOn, clock: isSpared ? new Map() : foldClock(log, clock, link.clock) };
   }
 
   /**

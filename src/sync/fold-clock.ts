@@ -1,0 +1,32 @@
+/** Leaves sealed logs (`seals.ts`) out of the clocks that peers exchange. */
+import type { ReadonlyVectorClock, VectorClock } from '../clocks/vector-clock.ts';
+import type { BatchLog } from './batch-log.ts';
+
+/**
+ * Leaves out of `clock` the sealed logs that a peer infers, if `heard` shows that it has their
+ * seals. To other peers a missing entry would mean that we know nothing of that log. If its own
+ * writer came back with an old disk, it would continue it.
+ */
+export function foldClock(
+  log: BatchLog,
+  clock: ReadonlyVectorClock,
+  heard: ReadonlyVectorClock,
+): ReadonlyVectorClock {
+  if (log.seals.size === 0) return clock;
+  const folded = new Map(clock);
+  for (const { sealing, last } of log.seals.all) {
+    const [by, name] = [log.nameOf(sealing), log.nameOf(last)];
+    const isKnown = (clock.get(by) ?? 0) > 0 && (heard.get(by) ?? 0) > 0;
+    if (isKnown && clock.get(name) === last.sequence + 1) folded.delete(name);
+  }
+  return folded;
+}
+
+/** Puts back what was folded. */
+export function unfoldClock(log: BatchLog, clock: VectorClock): void {
+  for (const { sealing, last } of log.seals.all.toReversed()) {
+    if ((clock.get(log.nameOf(sealing)) ?? 0) === 0) continue;
+    const name = log.nameOf(last);
+    if ((clock.get(name) ?? 0) <= last.sequence) clock.set(name, last.sequence + 1);
+  }
+}

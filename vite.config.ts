@@ -205,6 +205,8 @@ export default defineConfig({
               test: /\/src\/replica\/(?:documents\/document-engine|resume-replica)\.ts$/,
             },
             { name: 'common', test: new RegExp(`/(?:${commonModules.join('|')})\\.[jt]s$`) },
+            // Opening an old space waits for it, so it imports no further chunk.
+            { name: 'tab-history', test: /\/src\/space\/tab\/tab-history\.ts$/ },
           ],
         },
         // The preloads go by this name: whichever chunk carries CodeMirror's view is the editor.

@@ -8,9 +8,12 @@ export function toHex(bytes: Uint8Array): string {
   return hex;
 }
 
+/** Ids come in all of V8's string representations, so looking the method up on each is megamorphic, and slow. */
+const { charCodeAt } = String.prototype as { charCodeAt: (this: string, index: number) => number };
+
 /** The n-th byte of lower-case hex. */
 export function hexByte(hex: string, n: number): number {
-  return (hexDigit(hex.charCodeAt(2 * n)) << 4) | hexDigit(hex.charCodeAt(2 * n + 1));
+  return (hexDigit(charCodeAt.call(hex, 2 * n)) << 4) | hexDigit(charCodeAt.call(hex, 2 * n + 1));
 }
 /** `0`–`9` are 0x30 and up, `a`–`f` 0x61 and up. A branch would be mispredicted on hashes. */
 function hexDigit(code: number): number {
@@ -26,6 +29,7 @@ export function fromHex(hex: string): Uint8Array<ArrayBuffer> {
   return bytes;
 }
 
+const codesByLength: (number[] | undefined)[] = [];
 const seenHex = new Array<string>(4096).fill('');
 /** Their bytes, 32 for each. Comparing these is several times faster than reading a string. */
 const seenBytes = new Uint8Array(32 * seenHex.length);
@@ -45,7 +49,7 @@ export function idAt(bytes: Uint8Array, at: number, length: number): string {
     if (n === length) return seen;
   }
   // In one piece: a string that was joined from 32 is slow to read and to hash.
-  const codes = new Array<number>(2 * length);
+  const codes = (codesByLength[length] ??= []);
   for (let n = 0; n < length; n++) {
     const byte = (seenBytes[32 * slot + n] = bytes[at + n] ?? 0);
     codes[2 * n] = digitCode(byte >> 4);

@@ -153,7 +153,7 @@ const integerMax = Number.MAX_SAFE_INTEGER;
 const utf8Decoder = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true });
 
 /**
- * Up to this length, a loop is faster than a call of the platform's codecs, of `set` or of `slice`.
+ * Up to this length, a loop is faster than a call of the platform's codecs or of `slice`.
  * V8 keeps arrays up to this length in its own heap, where one costs a tenth.
  */
 const byHandMax = 64;
@@ -213,14 +213,13 @@ export class Writer {
   bytes(bytes: Uint8Array): this {
     const { length } = bytes;
     this.#reserve(length);
-    if (length > byHandMax) this.#buffer.set(bytes, this.#end);
-    else for (let i = 0; i < length; i++) this.#buffer[this.#end + i] = bytes[i] as number;
+    this.#buffer.set(bytes, this.#end);
     this.#end += length;
     return this;
   }
   /** The bytes of an id. */
   id(hex: string): this {
-    for (let n = 0; 2 * n < hex.length; n++) this.byte(hexByte(hex, n));
+    for (let n = 0, { length } = hex; 2 * n < length; n++) this.byte(hexByte(hex, n));
     return this;
   }
   /** Writes `text`, which must be ASCII only. */

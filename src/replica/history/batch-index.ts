@@ -1,5 +1,5 @@
 /**
- * Nine bytes for each batch of a long log: its log, its rough length, and a 48-bit fingerprint of its id.
+ * Eight bytes for each batch of a long log: its log, its rough length, and a 48-bit fingerprint of its id.
  *
  * A prefix of the id would let a writer invent a dependency that some replicas believe they have. So
  * the fingerprint is a multiply-shift hash (Dietzfelbinger 1996) of the whole id, under a key that never
@@ -21,7 +21,7 @@ const sizeUnit = 320;
 const sizeClasses = 16;
 
 type Log = Pick<Batch, 'replicaId' | 'incarnation'>;
-type Column = Uint8Array | Uint16Array | Uint32Array;
+type Column = Uint16Array | Uint32Array;
 
 const bytesOf = ({ buffer, byteOffset, byteLength }: Column): Uint8Array =>
   new Uint8Array(buffer, byteOffset, byteLength);
@@ -57,8 +57,8 @@ export class BatchIndex implements Shelf {
   readonly #numberOfLog = new Map<ReplicaId, number>();
   #high = new Uint32Array();
   #low = new Uint16Array();
-  #logNumbers = new Uint16Array();
-  #sizeClasses = new Uint8Array();
+  /** `sizeClasses * log + sizeClass`. It widens once there are too many logs for 16 bits. */
+  #entries: Uint16Array | Uint32Array = new Uint16Array();
 
   /** `key`: `indexKeyBytes` random bytes. */
   constructor(log: Pick<BatchLog, 'branchNamed'>, key: Uint8Array) {
@@ -69,16 +69,16 @@ export class BatchIndex implements Shelf {
   add({ id, replicaId, incarnation, bytes }: Batch): void {
     if (this.size === this.#high.length) this.#reserve(this.size + (this.size >> 4));
     const place = this.size++;
-    [this.#high[place], this.#low[place]] = this.#fingerprint(id);
-    this.#logNumbers[place] = this.#numberOfLog.get(replicaId) ?? this.#addLog({ replicaId, incarnation });
-    this.#sizeClasses[place] = 32 - Math.clz32(bytes.length / sizeUnit);
+    this.#set(place, id);
+    const log = this.#numberOfLog.get(replicaId) ?? this.#addLog({ replicaId, incarnation });
+    this.#entries[place] = sizeClasses * log + 32 - Math.clz32(bytes.length / sizeUnit);
   }
 
   /** `batch`: the one with this id, if it is at hand. Where a fingerprint is unknown, its log and number decide. */
   placeOf(id: BatchId, batch?: Batch): number | undefined {
     const expected = batch && (this.#log.branchNamed(batch.replicaId)?.places.at(batch.sequence) ?? Infinity);
     if ((expected ?? 0) >= this.size) return undefined;
-    const [high, low] = this.#fingerprint(id);
+    const { high, low } = this.#fingerprint(id);
     if (expected !== undefined)
       return this.#holds(expected, high, low) || this.#holds(expected, 0, 0) ? expected : undefined;
     if (this.pinned.has(id)) return this.pinned.get(id);
@@ -96,13 +96,19 @@ export class BatchIndex implements Shelf {
   /** Sets the fingerprint of a stored batch, in case it is unknown. */
   learn(batch: Batch): void {
     const place = this.placeOf(batch.id, batch);
-    if (place !== undefined) [this.#high[place], this.#low[place]] = this.#fingerprint(batch.id);
+    if (place !== undefined) this.#set(place, batch.id);
+  }
+  #set(place: number, id: BatchId): void {
+    const { high, low } = this.#fingerprint(id);
+    this.#high[place] = high;
+    this.#low[place] = low;
   }
 
   at(place: number): Delivered {
-    const { replicaId, incarnation } = this.logs[this.#logNumbers[place] as number] as Log;
+    const entry = this.#entries[place] as number;
+    const { replicaId, incarnation } = this.logs[Math.floor(entry / sizeClasses)] as Log;
     const sequence = this.#log.branchNamed(replicaId)?.places.countBelow(place) ?? 0;
-    return { replicaId, incarnation, sequence, length: sizeUnit << (this.#sizeClasses[place] as number) };
+    return { replicaId, incarnation, sequence, length: sizeUnit << (entry % sizeClasses) };
   }
 
   get blocksEnd(): number {
@@ -128,10 +134,10 @@ export class BatchIndex implements Shelf {
   write(writer: Writer): void {
     const { size } = this;
     writer.bytes(bytesOf(this.#key)).varUint(size).bytes(this.fingerprints(this.blocksEnd, size));
-    const [logs, classes] = [this.#logNumbers, this.#sizeClasses];
+    const entries = this.#entries;
     for (let from = 0, to = 0; from < size; from = to) {
-      while (to < size && logs[to] === logs[from] && classes[to] === classes[from]) to++;
-      const entry = (logs[from] as number) * sizeClasses + (classes[from] as number);
+      const entry = entries[from] as number;
+      while (to < size && entries[to] === entry) to++;
       if (to - from === 1) writer.varUint(2 * entry);
       else writer.varUint(2 * entry + 1).varUint(to - from);
     }
@@ -153,23 +159,18 @@ export class BatchIndex implements Shelf {
     for (let place = 0; place < size;) {
       const head = reader.varUint(2 * sizeClasses * logs.length - 1);
       const log = Math.floor((head >> 1) / sizeClasses);
-      const sizeClass = (head >> 1) % sizeClasses;
       const end = place + (head % 2 === 0 ? 1 : reader.varUint(size - place));
       counts[log] = fillRange(places[log] as Uint32Array, counts[log] as number, place, end);
       // `fill` costs more than it saves for a single batch, which is the rule while several type.
-      if (head % 2 === 0) {
-        this.#logNumbers[place] = log;
-        this.#sizeClasses[place] = sizeClass;
-      } else {
-        this.#logNumbers.fill(log, place, end);
-        if (sizeClass > 0) this.#sizeClasses.fill(sizeClass, place, end);
-      }
+      if (head % 2 === 0) this.#entries[place] = head >> 1;
+      else this.#entries.fill(head >> 1, place, end);
       place = end;
     }
     return places.map((numbers, log) => new Numbers(numbers, counts[log]));
   }
 
   #addLog(log: Log): number {
+    if (sizeClasses * this.logs.length === 2 ** 16) this.#entries = Uint32Array.from(this.#entries);
     this.#numberOfLog.set(log.replicaId, this.logs.length);
     return this.logs.push(log) - 1;
   }
@@ -182,19 +183,23 @@ export class BatchIndex implements Shelf {
     };
     this.#high = grown(this.#high, Uint32Array);
     this.#low = grown(this.#low, Uint16Array);
-    this.#logNumbers = grown(this.#logNumbers, Uint16Array);
-    this.#sizeClasses = grown(this.#sizeClasses, Uint8Array);
+    this.#entries = grown<Column>(
+      this.#entries,
+      this.#entries instanceof Uint32Array ? Uint32Array : Uint16Array,
+    );
   }
 
-  #fingerprint(id: BatchId): [high: number, low: number] {
+  #fingerprint(id: BatchId): { high: number; low: number } {
     const key = this.#key;
-    let [a, b, c] = [0, 0, 0];
+    let a = 0;
+    let b = 0;
+    let c = 0;
     for (let n = 0; n <= 16; n++) {
       const word = n === 16 ? 1 : (hexByte(id, 2 * n) << 8) | hexByte(id, 2 * n + 1);
       a = (a + Math.imul(word, key[3 * n] as number)) | 0;
       b = (b + Math.imul(word, key[3 * n + 1] as number)) | 0;
       c = (c + Math.imul(word, key[3 * n + 2] as number)) | 0;
     }
-    return [((a & 0xffff0000) | (b >>> 16)) >>> 0, c >>> 16];
+    return { high: ((a & 0xffff0000) | (b >>> 16)) >>> 0, low: c >>> 16 };
   }
 }

@@ -24,6 +24,7 @@ import { decodeBatch, isSigned, packTag, signatureBytes, type Batch, type Pack }
 import { countersOf } from '../spot.ts';
 import { columnsOf, transpose, untranspose, writeColumn } from './columns.ts';
 import { packKeyOf } from './key.ts';
+import { sha256 } from './sha256.ts';
 
 const packVersion = 1;
 const batchVersion = 1;
@@ -200,13 +201,13 @@ export function decodePack(crypto: Crypto, bytes: Uint8Array): Decoded<Batch[]> 
     if (count === 0 || count > packBatchesMax) reader.fail('no batches, or too many');
     const pack = { key: packKeyOf(crypto.sha256(bytes), runs), bytes };
     const columns = new ColumnReader(reader, count);
-    const batches: Batch[] = [];
+    const [batches, forIds] = [[] as Batch[], { ...crypto, sha256 }];
     for (let room = packInflatedBytesMax; batches.length < count;) {
       const run = runs[columns.graph.varUint()];
       if (run === undefined || run.left-- === 0) reader.fail('no such run');
       const rebuilt = columns.next(run, batches);
       if ((room -= rebuilt.length) < 0) reader.fail('inflates past the limit');
-      const batch = decodeBatch(crypto, rebuilt);
+      const batch = decodeBatch(forIds, rebuilt);
       if (!batch.ok) reader.fail(batch.reason);
       run.previous = batch.value.id;
       batch.value.pack = pack;
@@ -253,7 +254,8 @@ class ColumnReader {
       return before[before.length - distance]?.id ?? this.#literals.id(batchIdBytes);
     });
     writer.varUint(parents.length);
-    for (const parent of parents.sort()) writer.id(parent);
+    if (parents.length > 1) parents.sort();
+    for (const parent of parents) writer.id(parent);
     writer.varUint((run.wallMs = readIncrease(this.#times, run.wallMs))).varUint(this.#shapes.varUint());
     const kind = this.#shapes.varUint();
     const isOperations = kind === operationsKind;
@@ -274,7 +276,8 @@ class ColumnReader {
       writer.bytes(
         (this.#documents[shapes.varUint(this.#documents.length)] ??= this.#literals.bytes(idBytes)),
       );
-      const [kind, counters] = [shapes.varUint(), shapes.varUint(counterMax)];
+      const kind = shapes.varUint();
+      const counters = shapes.varUint(counterMax);
       writer
         .varUint(kind)
         .varUint(counters)

@@ -175,7 +175,8 @@ export class Exchange {
     const offered = new Set(
       inCausalOrder(
         lacking,
-        id => !lackingIds.has(id) && log.has(id),
+        // What a pack has of an earlier writer is set aside until one of these names it.
+        id => !lackingIds.has(id) && (log.has(id) || log.gate?.isAside?.(id) === true),
         batch => log.gate?.isRoot?.(batch),
       ),
     );

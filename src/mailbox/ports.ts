@@ -32,7 +32,13 @@ export type Reply =
 export interface Log {
   readonly delivered: Deliveries;
   readonly forkedDevices: ReadonlySet<DeviceId>;
-  readonly gate: { mayWrite(deviceKey: Uint8Array): boolean; isRoot?(batch: Batch): boolean } | undefined;
+  readonly gate:
+    | {
+        mayWrite(deviceKey: Uint8Array): boolean;
+        isRoot?(batch: Batch): boolean;
+        isAside?(id: BatchId): boolean;
+      }
+    | undefined;
   readonly durableClock: ReadonlyVectorClock;
   has(id: BatchId, batch?: Batch): boolean;
   lacks(clock: ReadonlyVectorClock): number;

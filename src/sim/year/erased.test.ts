@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest';
 import { yearScenario } from './scenario.ts';
 
-test.each([5000, 15_001])(
+// In the last, a guest needs a single batch that builds on a pack of a removed device.
+test.each([5000, 15_001, 15_019])(
   'a year with erasures keeps its promises: seed %i',
   { timeout: 300_000 },
   async seed => {

@@ -7,7 +7,15 @@ import type { Replica } from '../../replica/replica.ts';
 import { generationUnder, accessOf, rootOf } from '../../sync/locks/access.ts';
 import { bytesIn } from '../../sync/locks/keyring.ts';
 import { isKeyOf, olderKeysOf, rootIn } from '../../sync/locks/lock-keys.ts';
-import { firstOf, moveOf, type Holder, type LockTransition } from '../../sync/locks/succession.ts';
+import type { Lock } from '../../sync/locks/records.ts';
+import {
+  firstOf,
+  moveOf,
+  successionOf,
+  type Holder,
+  type LockTransition,
+  type Succession,
+} from '../../sync/locks/succession.ts';
 import type { Device } from '../runtime/platform.ts';
 import { deviceOf } from './lock-state.ts';
 import type { Merged } from './sign-lock.ts';
@@ -23,6 +31,19 @@ export function readmits(
   const listed = accessOf([], way.locks).writers;
   if (!gate.access.locks.some(({ signer }) => listed.has(signer))) return false;
   return [...listed].some(key => writers?.has(key) === false && removedDevices.includes(deviceOf(key)));
+}
+
+/** For a device that cannot merge roots. One that it must not follow would otherwise hide the merged one. */
+export function successionWithoutRivals(
+  replica: Replica,
+  holder: Holder,
+  heard: readonly Lock[],
+): Succession {
+  const next = successionOf(holder, heard);
+  const rival = [next.follow, next.offer].find(way => way !== undefined && readmits(replica, holder, way));
+  if (rival === undefined) return next;
+  const rest = heard.filter(({ batch }) => batch.id !== firstOf(rival.line).batch.id);
+  return successionWithoutRivals(replica, holder, rest);
 }
 
 /** Undefined if the other root holds no key for this device. */

@@ -47,7 +47,7 @@ import { lineageIn } from './lock-context.ts';
 import { Admins } from './admins.ts';
 import { Codes } from '../recovery/codes.ts';
 import { earlierKeysOf } from './earlier-keys.ts';
-import { mergedWith, predatesErasure, readmits } from './rivals.ts';
+import { mergedWith, predatesErasure, readmits, successionWithoutRivals } from './rivals.ts';
 import { signLock, type Merged } from './sign-lock.ts';
 import type { DeviceId } from '../../base/ids.ts';
 
@@ -363,14 +363,9 @@ export class SpaceLocks implements Omit<Locks, 'eraseHistory'> {
     const { driver, trustsLinks } = this.#host;
     this.#keepRecords();
     const { locks, receipts } = this.#heard;
-    const { offer, follow, ...rest } = successionOf(this.#holder, locks);
-    const isOpenTo = (way: LockTransition): boolean =>
-      this.admins.isOwn || !readmits(driver.replica, this.#holder, way);
-    const next: Succession = (this.#next = {
-      ...rest,
-      ...(offer && isOpenTo(offer) && { offer }),
-      ...(follow && isOpenTo(follow) && { follow }),
-    });
+    const next = (this.#next = this.admins.isOwn
+      ? successionOf(this.#holder, locks)
+      : successionWithoutRivals(driver.replica, this.#holder, locks));
     const leftBehind = (this.#leftBehind = leftBehindOf(this.#holder, locks, receipts));
     const news = newsOf(next, leftBehind);
     this.#heard.trim([...next.line, ...news]);

@@ -4,7 +4,7 @@ import { Author } from '../replica/lone.testing.ts';
 import type { BatchId } from '../base/ids.ts';
 import { BatchLog } from './batch-log.ts';
 import type { Batch } from './batch.ts';
-import { missingBelow } from './below.ts';
+import { mergeAllBut, missingBelow } from './below.ts';
 import { nobleCrypto } from './crypto.ts';
 import { HeldClock } from './held-clock.ts';
 
@@ -35,7 +35,7 @@ test('[SYNC112] heads and a number say exactly what a disk lacks', () => {
       const missing = missingBelow(log, [...part.frontier], part.delivered.length);
       expect(new Set(missing)).toEqual(new Set(all.filter(({ id }) => !part.has(id))));
       const held = new HeldClock(log);
-      held.mergeAllBut(missing!);
+      mergeAllBut(log, held, missing!);
       expect(new Map(held)).toEqual(part.clock);
     }),
   );

@@ -3,8 +3,11 @@
  * batches themselves. So a few ids stand for a whole log, however many replicas have written it.
  */
 import type { BatchId } from '../base/ids.ts';
+import type { VectorClock } from '../clocks/vector-clock.ts';
+import type { BatchLog } from './batch-log.ts';
 import type { Batch } from './batch.ts';
 import type { Deliveries } from './delivery-order.ts';
+import type { HeldClock } from './held-clock.ts';
 
 /**
  * How far back we look for what a peer lacks: two days of a busy space, and some ten milliseconds.
@@ -45,4 +48,22 @@ export function missingBelow(
     for (const dependency of batch.dependencies) below.add(dependency);
   }
   return missing;
+}
+
+/**
+ * Notes that a peer has everything in `log` except these. They come latest first, and each comes with
+ * everything that builds on it.
+ */
+export function mergeAllBut(log: BatchLog, clock: HeldClock, missing: readonly Batch[]): void {
+  const { delivered } = log;
+  const lacked = new Set(missing);
+  const held: VectorClock = new Map();
+  let at = delivered.length;
+  while (lacked.size > 0 && at > 0) {
+    const batch = delivered.at(--at) as Batch;
+    const name = log.nameOf(batch);
+    if (!lacked.delete(batch)) held.set(name, Math.max(held.get(name) ?? 0, batch.sequence + 1));
+  }
+  clock.mergeFirst(at);
+  clock.merge(held);
 }

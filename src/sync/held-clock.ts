@@ -148,23 +148,6 @@ export class HeldClock implements ReadonlyVectorClock {
     for (const [name, known] of this.#beyond) if (known <= this.#inFirst(name)) this.#beyond.delete(name);
     this.#recount();
   }
-  /**
-   * It has everything that we have except these. They come latest first, and each comes with
-   * everything that builds on it.
-   */
-  mergeAllBut(missing: readonly Batch[]): void {
-    const { delivered } = this.#log;
-    const lacked = new Set(missing);
-    const held: VectorClock = new Map();
-    let at = delivered.length;
-    while (lacked.size > 0 && at > 0) {
-      const batch = delivered.at(--at) as Batch;
-      const name = this.#log.nameOf(batch);
-      if (!lacked.delete(batch)) held.set(name, Math.max(held.get(name) ?? 0, batch.sequence + 1));
-    }
-    this.mergeFirst(at);
-    this.merge(held);
-  }
   /** It has `count` batches in all, no matter which. */
   counts(count: number): void {
     this.#total = count;

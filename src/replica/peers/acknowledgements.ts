@@ -18,7 +18,7 @@ import { heartbeatEveryMs } from '../../membership/config.ts';
 import type { Lane } from '../../net/transport.ts';
 import type { BatchLog } from '../../sync/batch-log.ts';
 import type { Batch } from '../../sync/batch.ts';
-import { missingBelow } from '../../sync/below.ts';
+import { mergeAllBut, missingBelow } from '../../sync/below.ts';
 import type { SyncMessage } from '../../sync/messages.ts';
 import type { MerkleTree } from '../../sync/merkle-tree.ts';
 import { coalescedMsMax } from '../disk/write-queue.ts';
@@ -223,7 +223,7 @@ export class Acknowledgements {
     const missing = isSame ? undefined : missingBelow(log, heads, count);
     if (isSame) this.#agrees(link, peer);
     else {
-      if (missing !== undefined) link.clock.mergeAllBut(missing);
+      if (missing !== undefined) mergeAllBut(log, link.clock, missing);
       link.clock.merge(new Map([[replicaId, yours]]));
       this.#note(link, peer, link.clock);
       this.#sayChanges(link, clockToldMax);

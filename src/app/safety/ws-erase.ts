@@ -17,7 +17,7 @@ export class WsErase extends LitElement {
   @property({ attribute: false }) session: SpaceSession | undefined;
   @state() private said = '';
 
-  /** Resolves to what the person is told. After an erasure the page reloads. */
+  /** Resolves to the status message. After an erasure the page reloads. */
   async #erase(session: SpaceSession): Promise<string> {
     const [locks] = await Promise.all([session.locks(), session.loadMailbox?.()]);
     const { isFounder, admins = [] } = locks.state;

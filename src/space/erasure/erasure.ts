@@ -16,7 +16,7 @@ import type * as Mover from './move.ts';
 const retryMs = { first: 2000, max: 60_000 };
 /** Of several admins whose requests are open, each gives those before it this long. It exceeds a mailbox's poll. */
 const turnMs = 20_000;
-/** After this long, the caller is told that the erasure is unfinished. */
+/** After this long, `erase` returns `unfinished`. */
 const patienceMs = 60_000;
 
 export class Erasure {

@@ -118,7 +118,7 @@ export type LockRefusal = 'reader' | 'moving' | 'not-kept' | 'too-many' | 'new-d
 
 /**
  * `unknown-kind`: the space holds something that a newer version has made. `damaged`: this device's copy is.
- * `unfinished`: it has begun, and continues by itself once it can. After any other reason nothing has changed.
+ * `unfinished`: it has begun, and resumes automatically once it can. After any other reason nothing has changed.
  */
 export type ErasureOutcome =
   | { readonly ok: true }

@@ -242,6 +242,8 @@ export class LabPage extends LitElement {
 
   async #copy(stage: Stage): Promise<void> {
     stage.pause();
+    // A link holds whole milliseconds, and must open what its sender sees.
+    if (!Number.isInteger(stage.ms)) stage.goTo(Math.ceil(stage.ms));
     const { experiment, ms, timeline } = stage;
     const link = this.linkOf({ experiment, atMs: ms, hash: timeline.recording.hash });
     await this.share.show(link, this.#pictures());

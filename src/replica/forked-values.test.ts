@@ -141,10 +141,6 @@ type Doing =
   | { readonly type: 'tell'; readonly from: number; readonly to: number };
 
 const tags = ['x', 'y'];
-/**
- * Edits that show something that does not depend on the order of names when two people write at
- * once.
- */
 const edits: readonly ((document: Document, n: number, label: string) => void)[] = [
   (document, n) => document.orSet('tags').add(tags[n % 2] ?? ''),
   (document, n) => document.orSet('tags').remove(tags[n % 2] ?? ''),
@@ -185,11 +181,33 @@ const edits: readonly ((document: Document, n: number, label: string) => void)[]
     if (n % 3 === 0 && text.length > 0) text.delete(0, Math.min(text.length, 3));
     else text.insert(Math.min(n, text.length), label);
   },
+  // The same by value instead of by position, which depends on the order of names.
+  (document, n, label) => document.list('items').push(`${label}${String(n)}a`, `${label}${String(n)}b`),
+  (document, n) => withItem(document, n, at => document.list('items').delete(at)),
+  (document, n) => withItem(document, n, at => document.list('items').move(at, 0)),
+  (document, n) => withItem(document, n, (at, item) => document.list('items').set(at, item.toUpperCase())),
+  (document, n, label) => {
+    const text = document.text('letters');
+    const letters = [...text.toString()];
+    const unique = 0x4e00 + 16 * (parseInt(label) + 1 || 0) + 2 * n;
+    if (n % 3 === 0 && letters.length > 0) text.delete(nthSmallest(letters, n), 1);
+    else text.insert(Math.min(n, text.length), String.fromCharCode(unique, unique + 1));
+  },
 ];
+
+const nthSmallest = (values: readonly string[], n: number) =>
+  values.indexOf(values.toSorted()[n % values.length] ?? '');
+
+function withItem(document: Document, n: number, edit: (at: number, item: string) => void): void {
+  const items = document.list('items').toArray().map(String);
+  const at = nthSmallest(items, n);
+  if (at >= 0) edit(at, items[at] ?? '');
+}
 
 /** Something of each kind. */
 function begin(document: Document): void {
-  for (const what of [0, 2, 4, 6, 10, 12]) for (const n of [0, 1]) edits[what]?.(document, n, 'stem;');
+  for (const what of [0, 2, 4, 6, 10, 12, 13, 17])
+    for (const n of [0, 1]) edits[what]?.(document, n, 'stem;');
 }
 
 /** What is the same no matter who comes first by name. */
@@ -202,8 +220,8 @@ function shown(document: Document): unknown {
       key,
       [...cards.map(key).mvRegister('title').values()].map(String).sort(),
     ]),
-    order: [...document.list('order').toArray()].map(String).sort(),
-    words: [...document.text('words').toString()].sort().join(''),
+    items: [...document.list('items').toArray()].map(String).sort(),
+    letters: [...document.text('letters').toString()].sort().join(''),
   };
 }
 

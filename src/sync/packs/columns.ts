@@ -80,7 +80,9 @@ export function transpose(values: readonly Uint8Array[]): Uint8Array {
 
 export function untranspose(reader: Reader, lengths: readonly number[]): Uint8Array[] {
   if (lengths.reduce((sum, length) => sum + length, 0) > reader.left) reader.fail('short');
-  const values = lengths.map(length => new Uint8Array(length));
+  const buffer = new ArrayBuffer(reader.left);
+  let end = 0;
+  const values = lengths.map(length => new Uint8Array(buffer, (end += length) - length, length));
   for (const [length, group] of byLength(values)) {
     if (length > transposedBytesMax) for (const value of group) value.set(reader.bytes(length));
     else

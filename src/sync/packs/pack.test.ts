@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { concatBytes, fromHex, toHex } from '../../base/bytes.ts';
 import { Reader, Writer } from '../../base/codec.ts';
 import type { BatchId, DocumentId, ReplicaId, SpaceId } from '../../base/ids.ts';
-import { packInflatedBytesMax } from '../../base/limits.ts';
+import { batchBodyBytesMax, counterMax, packInflatedBytesMax } from '../../base/limits.ts';
 import { decodeBatch, encodeUnsigned, isSigned, type Batch } from '../batch.ts';
 import { nobleCrypto } from '../crypto.ts';
 import { columnsOf, writeColumn } from './columns.ts';
@@ -79,6 +79,9 @@ const unsignedOf = (batches: readonly Batch[]) => batches.map(({ bytes }) => toH
 /** Empty if a replica would refuse it. */
 function accepted(bytes: Uint8Array): Batch[] {
   const read = decodePack(nobleCrypto, bytes);
+  // Signed or not, a batch means the same inside a pack and on its own.
+  for (const batch of read.ok ? read.value : [])
+    expect(decodeBatch(nobleCrypto, batch.bytes)).toEqual({ ok: true, value: { ...batch, pack: undefined } });
   return read.ok && proofsIn(read.value).every(({ id, signature }) => toHex(signature) === id + id)
     ? read.value
     : [];
@@ -112,6 +115,28 @@ test('[PACK1] no change to a pack gets another batch accepted', () => {
       },
     ),
   );
+});
+
+const section = { documentId: hex(0, 16), kind: 1, counters: 1, operations: new Uint8Array() };
+const edit = (sections: object[], firstCounter = 0) => ({
+  body: { type: 'operations', firstCounter, sections },
+});
+
+test.each([
+  ['an edit in place of the certificate', { sequence: 0, previous: undefined }, { sequence: 1 }],
+  ['a number past the limit', { sequence: counterMax }, { sequence: counterMax + 1 }],
+  ['a time past the limit', {}, { stamp: { wallMs: 2 ** 53, logical: 0 } }],
+  ['a repeated dependency', {}, { dependencies: [hex(1, 32), hex(1, 32)] }],
+  ['a counter past the limit', {}, edit([section], counterMax + 1)],
+  ['a kind of section past the limit', {}, edit([{ ...section, kind: 0x10000 }])],
+  ['a body past the limit', {}, edit([{ ...section, operations: new Uint8Array(batchBodyBytesMax) }])],
+])('[PACK1] a pack is refused for %s, as the batch alone would be', (_name, first, second) => {
+  const [, one, two] = typing(3);
+  const { bytes } = encodePack(nobleCrypto, [
+    { ...one, ...first },
+    { ...two, ...second },
+  ] as Batch[]);
+  expect(decodePack(nobleCrypto, bytes).ok).toBe(false);
 });
 
 /** Of a pack that begins a log, and has fewer than 128 batches. */

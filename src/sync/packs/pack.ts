@@ -8,8 +8,16 @@
  * lose the beginning of a run, but never its end. Automerge's document chunks omit hashes likewise.
  */
 import { assert } from '../../base/assert.ts';
+import { fromHex, idAt } from '../../base/bytes.ts';
 import { decode, Reader, readSome, Writer, type Decoded } from '../../base/codec.ts';
-import { batchIdBytes, idBytes, type BatchId, type ReplicaId } from '../../base/ids.ts';
+import {
+  batchIdBytes,
+  idBytes,
+  type BatchId,
+  type DocumentId,
+  type ReplicaId,
+  type SpaceId,
+} from '../../base/ids.ts';
 import {
   batchBodyBytesMax,
   batchSectionsMax,
@@ -20,7 +28,16 @@ import {
   packRunsMax,
 } from '../../base/limits.ts';
 import type { Crypto } from '../../base/ports.ts';
-import { decodeBatch, isSigned, packTag, signatureBytes, type Batch, type Pack } from '../batch.ts';
+import {
+  decodeBatch,
+  isSigned,
+  packTag,
+  signatureBytes,
+  type Batch,
+  type Operations,
+  type Pack,
+  type Section,
+} from '../batch.ts';
 import { countersOf } from '../spot.ts';
 import { columnsOf, transpose, untranspose, writeColumn } from './columns.ts';
 import { packKeyOf } from './key.ts';
@@ -176,42 +193,62 @@ function bodyBytesOf({ bytes }: Batch): Uint8Array {
   return reader.varBytes(batchBodyBytesMax);
 }
 
-interface ReadRun extends Omit<RunState, 'index'> {
+interface ReadRun extends Omit<RunState, 'index'>, Pick<Batch, 'spaceId' | 'replicaId' | 'incarnation'> {
   /** The bytes with which each of its batches begins. */
   readonly prefix: Uint8Array;
   sequence: number;
-  previous: string | undefined;
+  previous: BatchId | undefined;
+  previousBytes: Uint8Array;
 }
+
+interface ReadDocument {
+  readonly id: DocumentId;
+  readonly bytes: Uint8Array;
+}
+
+/** The built-in conversion is several times faster, where an engine has it. */
+const idOf = (digest: Uint8Array & { toHex?: () => string }): BatchId =>
+  (digest.toHex?.() ?? idAt(digest, 0, batchIdBytes)) as BatchId;
 
 /** Checks the form only: see `proofsIn`. Each batch refers to its pack, and inner signatures are zero. */
 export function decodePack(crypto: Crypto, bytes: Uint8Array): Decoded<Batch[]> {
   return decode(bytes, (reader: Reader) => {
     if (reader.byte() !== packTag || reader.byte() !== packVersion) reader.fail('unknown pack version');
     if (bytes.length > packInflatedBytesMax) reader.fail('too long');
-    const spaceId = reader.id(idBytes);
+    const spaceId = reader.id(idBytes) as SpaceId;
     const runs = readSome(reader, packRunsMax, () => {
       const replicaId = reader.id(idBytes) as ReplicaId;
       const incarnation = reader.varUint(counterMax);
       const [from, count] = [reader.varUint(counterMax), reader.varUint() || reader.fail('empty run')];
-      const previous = from > 0 ? reader.id(batchIdBytes) : undefined;
+      const previous = from > 0 ? (reader.id(batchIdBytes) as BatchId) : undefined;
       const prefix = new Writer().byte(batchVersion).id(spaceId).id(replicaId).varUint(incarnation).finish();
-      return { replicaId, from, count, prefix, previous, sequence: from, left: count, wallMs: 0, counter: 0 };
+      return {
+        spaceId,
+        replicaId,
+        incarnation,
+        from,
+        count,
+        prefix,
+        previous,
+        previousBytes: fromHex(previous ?? ''),
+        sequence: from,
+        left: count,
+        wallMs: 0,
+        counter: 0,
+      };
     });
     const count = runs.reduce((sum, run) => sum + run.count, 0);
     if (count === 0 || count > packBatchesMax) reader.fail('no batches, or too many');
     const pack = { key: packKeyOf(crypto.sha256(bytes), runs), bytes };
-    const columns = new ColumnReader(reader, count);
-    const [batches, forIds] = [[] as Batch[], { ...crypto, sha256 }];
+    const columns = new ColumnReader(crypto, reader, count);
+    const batches: Batch[] = [];
     for (let room = packInflatedBytesMax; batches.length < count;) {
       const run = runs[columns.graph.varUint()];
       if (run === undefined || run.left-- === 0) reader.fail('no such run');
-      const rebuilt = columns.next(run, batches);
-      if ((room -= rebuilt.length) < 0) reader.fail('inflates past the limit');
-      const batch = decodeBatch(forIds, rebuilt);
-      if (!batch.ok) reader.fail(batch.reason);
-      run.previous = batch.value.id;
-      batch.value.pack = pack;
-      batches.push(batch.value);
+      const batch = columns.next(run, batches);
+      if ((room -= batch.bytes.length) < 0) reader.fail('inflates past the limit');
+      batch.pack = pack;
+      batches.push(batch);
     }
     columns.end();
     // Otherwise one signature could go unchecked, or a batch be there twice.
@@ -224,16 +261,18 @@ export function decodePack(crypto: Crypto, bytes: Uint8Array): Decoded<Batch[]> 
 
 class ColumnReader {
   readonly graph: Reader;
+  readonly #crypto: Crypto;
   readonly #times: Reader;
   readonly #shapes: Reader;
   readonly #literals: Reader;
   /** The next one last. */
   readonly #operations: Uint8Array[];
-  readonly #documents: Uint8Array[] = [];
+  readonly #documents: ReadDocument[] = [];
   readonly #batch = new Writer();
   readonly #body = new Writer();
 
-  constructor(reader: Reader, count: number) {
+  constructor(crypto: Crypto, reader: Reader, count: number) {
+    this.#crypto = crypto;
     const next = columnsOf(reader);
     [this.graph, this.#times, this.#shapes, this.#literals] = [next(), next(), next(), next()];
     const column = next();
@@ -242,49 +281,86 @@ class ColumnReader {
     this.#operations = untranspose(next(), lengths).reverse();
   }
 
-  /** The bytes of the run's next batch. */
-  next(run: ReadRun, before: readonly Batch[]): Uint8Array {
-    const writer = this.#batch
-      .begin()
-      .bytes(run.prefix)
-      .varUint(run.sequence++);
-    if (run.previous !== undefined) writer.id(run.previous);
-    const parents = readSome(this.graph, clockEntriesMax, () => {
-      const distance = this.graph.varUint(before.length);
-      return before[before.length - distance]?.id ?? this.#literals.id(batchIdBytes);
-    });
-    writer.varUint(parents.length);
-    if (parents.length > 1) parents.sort();
-    for (const parent of parents) writer.id(parent);
-    writer.varUint((run.wallMs = readIncrease(this.#times, run.wallMs))).varUint(this.#shapes.varUint());
+  /** The run's next batch. Edits are built here, since parsing their bytes again would double the cost. */
+  next(run: ReadRun, before: readonly Batch[]): Batch {
+    const { spaceId, replicaId, incarnation, previous } = run;
+    const sequence = run.sequence++;
+    const writer = this.#batch.begin().bytes(run.prefix).varUint(sequence).bytes(run.previousBytes);
+    const dependencies = this.#nextDependencies(before);
+    writer.varUint(dependencies.length);
+    for (const dependency of dependencies) writer.id(dependency);
+    const stamp = {
+      wallMs: (run.wallMs = readIncrease(this.#times, run.wallMs)),
+      logical: this.#shapes.varUint(),
+    };
     const kind = this.#shapes.varUint();
-    const isOperations = kind === operationsKind;
-    writer
-      .varUint(kind)
-      .varBytes(isOperations ? this.#nextBody(run) : this.#literals.varBytes(batchBodyBytesMax));
-    return writer
-      .bytes(isOperations && run.left > 0 ? noSignature : this.#literals.bytes(signatureBytes))
+    const body = kind === operationsKind ? this.#nextBody(run) : undefined;
+    writer.varUint(stamp.wallMs).varUint(stamp.logical).varUint(kind);
+    const { length } = writer.varBytes(
+      body ? this.#body.piece() : this.#literals.varBytes(batchBodyBytesMax),
+    );
+    const bytes = writer
+      .bytes(body && run.left > 0 ? noSignature : this.#literals.bytes(signatureBytes))
       .piece();
+    const id = (run.previous = idOf((run.previousBytes = sha256(bytes, length))));
+    if (body === undefined) {
+      const decoded = decodeBatch(this.#crypto, bytes);
+      return decoded.ok ? decoded.value : this.graph.fail(decoded.reason);
+    }
+    if (sequence === 0) this.graph.fail('certificate out of place');
+    if (sequence > counterMax || stamp.wallMs > Number.MAX_SAFE_INTEGER) this.graph.fail('out of range');
+    const signature = bytes.subarray(length);
+    // The fields are in the order of `decodeBatch`, so that all batches share one shape.
+    return {
+      spaceId,
+      replicaId,
+      incarnation,
+      sequence,
+      previous,
+      dependencies,
+      stamp,
+      id,
+      body,
+      signature,
+      bytes,
+      pack: undefined,
+    };
   }
 
-  #nextBody(run: ReadRun): Uint8Array {
+  #nextDependencies(before: readonly Batch[]): BatchId[] {
+    const ids: BatchId[] = [];
+    for (let left = this.graph.varUint(clockEntriesMax); left > 0; left--) {
+      const distance = this.graph.varUint(before.length);
+      ids.push(before[before.length - distance]?.id ?? (this.#literals.id(batchIdBytes) as BatchId));
+    }
+    if (ids.length > 1 && ids.sort().some((id, at) => at > 0 && id === ids[at - 1]))
+      this.graph.fail('repeated dependency');
+    return ids;
+  }
+
+  /** Leaves the body's bytes in `#body`. */
+  #nextBody(run: ReadRun): Operations {
     const shapes = this.#shapes;
-    run.counter = readIncrease(shapes, run.counter);
-    const sections = shapes.varUint(batchSectionsMax);
-    const writer = this.#body.begin().varUint(run.counter).varUint(sections);
-    for (let n = 0; n < sections; n++) {
-      writer.bytes(
-        (this.#documents[shapes.varUint(this.#documents.length)] ??= this.#literals.bytes(idBytes)),
-      );
-      const kind = shapes.varUint();
+    const firstCounter = (run.counter = readIncrease(shapes, run.counter));
+    // An array that is pushed to reserves seventeen slots.
+    const sections = new Array<Section>(shapes.varUint(batchSectionsMax));
+    const writer = this.#body.begin().varUint(firstCounter).varUint(sections.length);
+    for (let n = 0; n < sections.length; n++) {
+      const document = (this.#documents[shapes.varUint(this.#documents.length)] ??= this.#nextDocument());
+      const kind = shapes.varUint(0xffff);
       const counters = shapes.varUint(counterMax);
-      writer
-        .varUint(kind)
-        .varUint(counters)
-        .varBytes(this.#operations.pop() ?? shapes.fail('short'));
+      const operations = this.#operations.pop() ?? shapes.fail('short');
+      writer.bytes(document.bytes).varUint(kind).varUint(counters).varBytes(operations);
+      sections[n] = { documentId: document.id, kind, counters, operations };
       run.counter += counters;
     }
-    return writer.piece();
+    if (firstCounter > counterMax || writer.length > batchBodyBytesMax) shapes.fail('out of range');
+    return { type: 'operations', firstCounter, sections };
+  }
+
+  #nextDocument(): ReadDocument {
+    const bytes = this.#literals.bytes(idBytes);
+    return { id: idAt(bytes, 0, idBytes) as DocumentId, bytes };
   }
 
   end(): void {

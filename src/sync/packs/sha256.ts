@@ -12,8 +12,8 @@ const initialState = Int32Array.from(primes.slice(0, 8), prime => fractionOf(Mat
 const state = new Int32Array(8);
 const words = new Int32Array(64);
 
-export function sha256(bytes: Uint8Array): Uint8Array {
-  const { length } = bytes;
+/** Of the first `length` bytes. */
+export function sha256(bytes: Uint8Array, length = bytes.length): Uint8Array {
   state.set(initialState);
   let count = 0;
   let at = 0;

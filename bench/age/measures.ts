@@ -65,7 +65,8 @@ export async function measurePeerloom(peerloom: Contestant, plan: Plan, note: No
         ? (changes[0]?.insert ?? '')
         : await fill(owner.page, changes, writers, !isCompacted);
     const link = await space.urlFor(1, owner.page);
-    const hasAll = `${isVerified} && peerloom.session.replica.delivered.length >= ${changes.length * writers}`;
+    // This is polled in the measured page, so the cheap part comes first.
+    const hasAll = `globalThis.peerloom?.session.replica.delivered.length >= ${changes.length * writers} && ${isVerified}`;
     await (isCompacted ? compact() : wait(settleMs));
     note('bytes on disk' + (isCompacted ? ', compacted' : ''), await owner.diskBytes());
     note('bytes of heap', await owner.heapBytes());

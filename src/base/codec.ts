@@ -193,7 +193,7 @@ export class Writer {
     return this.#end - this.#start;
   }
   byte(value: number): this {
-    if (this.#end === this.#buffer.length) this.#reserve(1);
+    if (this.#end === this.#buffer.length) this.reserve(1);
     this.#buffer[this.#end++] = value;
     return this;
   }
@@ -212,7 +212,7 @@ export class Writer {
   }
   bytes(bytes: Uint8Array): this {
     const { length } = bytes;
-    this.#reserve(length);
+    this.reserve(length);
     this.#buffer.set(bytes, this.#end);
     this.#end += length;
     return this;
@@ -224,7 +224,7 @@ export class Writer {
   }
   /** Writes `text`, which must be ASCII only. */
   ascii(text: string): this {
-    this.#reserve(text.length);
+    this.reserve(text.length);
     for (let i = 0; i < text.length; i++) this.#buffer[this.#end++] = text.charCodeAt(i);
     return this;
   }
@@ -252,7 +252,7 @@ export class Writer {
    * forgotten.
    */
   begin(): this {
-    // Written without a branch, for the same reason as in `#reserve`.
+    // Written without a branch, for the same reason as in `reserve`.
     const outgrown = this.#buffer.length > keptBytesMax;
     this.#buffer = outgrown ? noBytes : this.#buffer;
     this.#end = this.#start = outgrown ? 0 : this.#start;
@@ -270,7 +270,8 @@ export class Writer {
     this.#start = this.#end;
     return new Uint8Array(this.#memory, start, length);
   }
-  #reserve(count: number): void {
+  /** Makes room for `count` more bytes, and for as many again if it has to allocate. */
+  reserve(count: number): void {
     if (this.#end + count <= this.#buffer.length) return;
     const written = this.#buffer.subarray(this.#start, this.#end);
     // Small sizes come first: V8 throws compiled code away when it meets a call that was never

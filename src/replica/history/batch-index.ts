@@ -54,6 +54,7 @@ export class BatchIndex implements Shelf {
   readonly pinned = new Map<BatchId, number>();
   readonly #log: Pick<BatchLog, 'branchNamed'>;
   readonly #key = new Uint32Array(indexKeyBytes / 4);
+  #lastSequence = 0;
   readonly #numberOfLog = new Map<ReplicaId, number>();
   #high = new Uint32Array();
   #low = new Uint16Array();
@@ -107,7 +108,11 @@ export class BatchIndex implements Shelf {
   at(place: number): Delivered {
     const entry = this.#entries[place] as number;
     const { replicaId, incarnation } = this.logs[Math.floor(entry / sizeClasses)] as Log;
-    const sequence = this.#log.branchNamed(replicaId)?.places.countBelow(place) ?? 0;
+    const places = this.#log.branchNamed(replicaId)?.places;
+    // Answers ask for one place after another, each several times.
+    if (places?.at(this.#lastSequence) !== place && places?.at(++this.#lastSequence) !== place)
+      this.#lastSequence = places?.countBelow(place) ?? 0;
+    const sequence = this.#lastSequence;
     return { replicaId, incarnation, sequence, length: sizeUnit << (entry % sizeClasses) };
   }
 

@@ -115,7 +115,8 @@ export class Delivery {
     else writeQueue.addPacked(batch);
     // The rebuild applies all of them at once, later.
     if (this.#isOutdated) return;
-    const caret = carets.of(author);
+    // A pack is older than the caret that its author shows.
+    const caret = batch.pack ? undefined : carets.of(author);
     this.#documents.apply(
       batch,
       (documentId, changed) => {

@@ -54,7 +54,7 @@ export function runsIn(batches: readonly Batch[]): [Batch, ...Batch[]][] {
   const byLog = new Map<ReplicaId, Batch[][]>();
   for (const batch of batches) {
     const ofLog = byLog.get(batch.replicaId) ?? [];
-    const run = ofLog.findLast(one => continues(one.at(-1) as Batch, batch));
+    const run = ofLog.findLast(one => continues(one[one.length - 1] as Batch, batch));
     if (run !== undefined) run.push(batch);
     else byLog.set(batch.replicaId, [...ofLog, (runs[runs.length] = [batch])]);
   }
@@ -198,7 +198,7 @@ interface ReadRun extends Omit<RunState, 'index'>, Pick<Batch, 'spaceId' | 'repl
   readonly prefix: Uint8Array;
   sequence: number;
   previous: BatchId | undefined;
-  previousBytes: Uint8Array;
+  readonly previousBytes: Uint8Array;
 }
 
 interface ReadDocument {
@@ -230,7 +230,7 @@ export function decodePack(crypto: Crypto, bytes: Uint8Array): Decoded<Batch[]> 
         count,
         prefix,
         previous,
-        previousBytes: fromHex(previous ?? ''),
+        previousBytes: previous === undefined ? new Uint8Array(batchIdBytes) : fromHex(previous),
         sequence: from,
         left: count,
         wallMs: 0,
@@ -273,6 +273,9 @@ class ColumnReader {
 
   constructor(crypto: Crypto, reader: Reader, count: number) {
     this.#crypto = crypto;
+    // Enough for keystrokes. Many small buffers are slow to allocate and to collect.
+    this.#batch.reserve(100 * count);
+    this.#body.reserve(20 * count);
     const next = columnsOf(reader);
     [this.graph, this.#times, this.#shapes, this.#literals] = [next(), next(), next(), next()];
     const column = next();
@@ -285,7 +288,8 @@ class ColumnReader {
   next(run: ReadRun, before: readonly Batch[]): Batch {
     const { spaceId, replicaId, incarnation, previous } = run;
     const sequence = run.sequence++;
-    const writer = this.#batch.begin().bytes(run.prefix).varUint(sequence).bytes(run.previousBytes);
+    const writer = this.#batch.bytes(run.prefix).varUint(sequence);
+    if (previous !== undefined) writer.bytes(run.previousBytes);
     const dependencies = this.#nextDependencies(before);
     writer.varUint(dependencies.length);
     for (const dependency of dependencies) writer.id(dependency);
@@ -302,9 +306,10 @@ class ColumnReader {
     const bytes = writer
       .bytes(body && run.left > 0 ? noSignature : this.#literals.bytes(signatureBytes))
       .piece();
-    const id = (run.previous = idOf((run.previousBytes = sha256(bytes, length))));
+    const id = (run.previous = idOf(sha256(bytes, length, run.previousBytes)));
     if (body === undefined) {
-      const decoded = decodeBatch(this.#crypto, bytes);
+      // Records stay in memory, and must not hold the whole pack's buffer.
+      const decoded = decodeBatch(this.#crypto, bytes.slice());
       return decoded.ok ? decoded.value : this.graph.fail(decoded.reason);
     }
     if (sequence === 0) this.graph.fail('certificate out of place');
@@ -344,7 +349,7 @@ class ColumnReader {
     const firstCounter = (run.counter = readIncrease(shapes, run.counter));
     // An array that is pushed to reserves seventeen slots.
     const sections = new Array<Section>(shapes.varUint(batchSectionsMax));
-    const writer = this.#body.begin().varUint(firstCounter).varUint(sections.length);
+    const writer = this.#body.varUint(firstCounter).varUint(sections.length);
     for (let n = 0; n < sections.length; n++) {
       const document = (this.#documents[shapes.varUint(this.#documents.length)] ??= this.#nextDocument());
       const kind = shapes.varUint(0xffff);

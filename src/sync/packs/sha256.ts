@@ -12,9 +12,13 @@ const initialState = Int32Array.from(primes.slice(0, 8), prime => fractionOf(Mat
 const state = new Int32Array(8);
 const words = new Int32Array(64);
 
-/** Of the first `length` bytes. */
-export function sha256(bytes: Uint8Array, length = bytes.length): Uint8Array {
-  state.set(initialState);
+/** Hashes the first `length` bytes into `digest`. */
+export function sha256(
+  bytes: Uint8Array,
+  length = bytes.length,
+  digest: Uint8Array = new Uint8Array(32),
+): Uint8Array {
+  for (let n = 0; n < 8; n++) state[n] = initialState[n] as number;
   let count = 0;
   let at = 0;
   for (; at + 4 <= length; at += 4) {
@@ -38,7 +42,6 @@ export function sha256(bytes: Uint8Array, length = bytes.length): Uint8Array {
   words[14] = length >>> 29;
   words[15] = length << 3;
   compress();
-  const digest = new Uint8Array(32);
   for (let n = 0; n < 32; n++) digest[n] = (state[n >> 2] as number) >> (24 - 8 * (n & 3));
   return digest;
 }

@@ -19,7 +19,7 @@ const chain = [
     'role.reader !== settings.id || !isServing(host)',
     'role.reader !== settings.id',
   ]),
-  group('ack-never-repeated', 'a lost acknowledgement leaves a write uncommitted', 'links.ts', [
+  group('ack-never-repeated', 'a lost acknowledgement removes a healthy replica', 'links.ts', [
     'stored === this.#acknowledged && !evenIfUnchanged',
     'stored === this.#acknowledged',
   ]),

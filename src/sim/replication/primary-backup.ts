@@ -49,6 +49,8 @@ class GroupRun {
   #lastValue = 0;
   #lanes = 0;
   #mustBeQuiet = false;
+  #dropsNextAck = false;
+  #view = 0;
 
   constructor(plan: Plan, mode: Mode, trace?: (line: string) => void) {
     const protocol = primaryBackupProtocol(plan.devices - 1, { mode });
@@ -65,6 +67,7 @@ class GroupRun {
             );
             if (chain[0]?.id !== this.#head) this.counts.failovers++;
             this.#head = chain[0]?.id ?? 0;
+            this.#view = number;
           } else if (change.type === 'commit') this.#checkCommit(device.disk, change.sequence);
           else if (change.type === 'patch') this.counts.patches++;
           protocol.write(device, change);
@@ -81,7 +84,12 @@ class GroupRun {
         },
         effect: (device, effect) => {
           checkNotRefused(device.member, effect);
-          if (effect.type === 'send' && this.#mustBeQuiet) checkIdle(device.member, effect.bytes);
+          if (effect.type !== 'send') return;
+          if (this.#mustBeQuiet) checkIdle(device.member, effect.bytes);
+          if (this.#dropsNextAck && typeOf(effect.bytes) === 'ack') {
+            this.#dropsNextAck = false;
+            this.world.cut(device.member, effect.to, 1);
+          }
         },
       },
       { trace },
@@ -169,6 +177,15 @@ class GroupRun {
     world.run(world.nowMs + lastRequestsMs);
     must(open === 0, 'progress after healing', () => `${open} requests have no answer`);
   }
+  /** Removing a stalled replica (PB10) also repairs a lost acknowledgement, and would hide that it is not repeated. */
+  checkLostAck(): void {
+    const [{ world }, view] = [this, this.#view];
+    this.#dropsNextAck = true;
+    const write = { type: 'write', key: 'ack', value: bytesOf(++this.#lastValue) } as const;
+    this.#ask(this.#replicas[this.#head - 1] as Replica, ++this.#lanes, write, () => undefined);
+    world.run(world.nowMs + lastRequestsMs);
+    must(this.#view === view, 'one lost message removes no replica', () => `view ${this.#view}`);
+  }
   /** One link between replicas fails in one direction, while all still reach the master. */
   checkCutLink(): void {
     const { world } = this;
@@ -195,9 +212,13 @@ class GroupRun {
   }
 }
 
-function checkIdle(member: number, bytes: Uint8Array): void {
+function typeOf(bytes: Uint8Array): string {
   const message = decodeReplicaMessage(bytes);
-  const type = message.ok ? message.value.type : message.reason;
+  return message.ok ? message.value.type : message.reason;
+}
+
+function checkIdle(member: number, bytes: Uint8Array): void {
+  const type = typeOf(bytes);
   must(
     type === 'heartbeat' || type === 'view',
     'an idle group sends only heartbeats',
@@ -222,6 +243,7 @@ export function playPrimaryBackup(
     const lost = run.lostKeys();
     counts.lostWrites = lost.length;
     must(lost.length === 0 || !forbidsLoss, nothingLost, () => lost.join(', '));
+    run.checkLostAck();
     run.checkCutLink();
     if (mode !== 'async') counts.unjudged = checkLinearizable(run.history.history());
   }, counts);

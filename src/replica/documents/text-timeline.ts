@@ -15,11 +15,12 @@ import type { TextChange } from '../../crdt/text/messages.ts';
 import type { Text } from '../../crdt/text/text.ts';
 import { TextVersions, type BlameRun } from '../../crdt/text/versions.ts';
 import { textSection, type Batch } from '../../sync/batch.ts';
+import type { BatchLog } from '../../sync/batch-log.ts';
 import type { Deliveries } from '../../sync/delivery-order.ts';
 import type { Reading } from '../../sync/pasts.ts';
 import type { DivergedBatch, Divergence } from '../log/divergence.ts';
 import { renamed } from '../log/renaming.ts';
-import { decodeCarried, type Carried } from '../../sync/locks/carried.ts';
+import { carriedBy, type Carried } from '../../sync/locks/carried.ts';
 
 export interface Moment {
   readonly id: BatchId;
@@ -49,6 +50,7 @@ export interface TimelineLog {
   readonly delivered: Deliveries;
   /** How to read a batch; undefined if its names hold as they stand. */
   readingOf(batch: Batch): Reading | undefined;
+  inspect?<Result>(read: (parts: { readonly log: BatchLog }) => Result): Result;
 }
 
 /**
@@ -232,13 +234,14 @@ export class TextTimeline {
     const reading = this.#log.readingOf(batch);
     const name = reading?.author ?? replicaId;
     let counter = body.firstCounter;
+    const batchLog = this.#log.inspect?.(({ log }) => log);
     let wrote = false;
     let end = counter;
     for (const section of body.sections) {
       const from = counter;
       counter += section.counters;
       if (section.documentId !== this.#documentId) continue;
-      for (const carried of decodeCarried(section)) this.#takeCarried(carried, batch, at);
+      for (const carried of carriedBy(batch, section, batchLog)) this.#takeCarried(carried, batch, at);
       if (section.kind !== textSection) continue;
       const ops = decodeTextOps(section.operations, name, from);
       // What the document refused is not part of its history either.

@@ -12,6 +12,7 @@ import { MemoryBlob } from '../../sim/year/file-store.ts';
 import { Member } from '../../sim/year/member.ts';
 import type { VirtualWorld } from '../../sim/year/world.ts';
 import { nobleCrypto } from '../../sync/crypto.ts';
+import { feedBatches } from '../backup/take-backup.ts';
 import { inClub, visit } from '../services/club.testing.ts';
 import { NamesService } from '../services/names.ts';
 
@@ -237,6 +238,19 @@ test('[ERASE8] an offer from before the erasure does not bring history back', ()
     expect(bo.mailboxName).toBe(eli.mailboxName);
   }));
 
+test('a backup from before the erasure does not bring history back', () =>
+  inClub(async ({ ana, bo }, world) => {
+    await leak(world, ana, bo);
+    const backup = [...ana.runtime.replica.storedBeyond(new Map())].map(({ bytes }) => bytes);
+    expect(backup.some(bytes => new TextDecoder().decode(bytes).includes(secret))).toBe(true);
+    await erase(ana);
+    const { replica, driver } = ana.runtime;
+    await feedBatches({ replica, driver, run: effects => driver.run(effects) }, backup);
+    await world.sleep(5000);
+    for (const member of [bo, ana]) await visit(world, member);
+    await expectErased('#ab', ana, bo);
+  }));
+
 test('[ERASE1] it is refused to a member, and beside an unknown kind of document', () =>
   inClub(async ({ ana, bo }) => {
     await bo.visit();
@@ -295,6 +309,9 @@ test('[ERASE11] what a writer carries in the name of a current log never counts'
     ana.append('a');
     await world.sleep(3000);
     await expectErased('#ba', ana, bo);
+    const { replica } = ana.runtime;
+    const timeline = new TextTimeline(replica.text(documentId), documentId, replica);
+    expect(timeline.moments().map((_, at) => timeline.textAt(at + 1))).toEqual(['#', '#b', '#ba']);
     expect(await erase(ana)).toEqual({ ok: true });
     await expectErased('#ba', ana);
   }));

@@ -139,11 +139,9 @@ test('a recovery code is offered once, when a space has something to lose', asyn
   await expect(offer).toBeHidden();
 });
 
-test('[LOCK31] without a mailbox or a member, a code opens a backup, with the right to remove', async ({
-  browser,
-  server,
-}) => {
-  const [ana, link] = await found(browser, server.url, 'Ana', 'Choir');
+/** Ana makes a code and then a backup, while Eli is away. */
+async function backUp(browser: Browser, url: string) {
+  const [ana, link] = await found(browser, url, 'Ana', 'Choir');
   const eli = await come(browser, link, 'Eli');
   await expect.poll(async () => (await ana.status()).devices).toHaveLength(1);
   await lockWithout(ana, []);
@@ -158,13 +156,38 @@ test('[LOCK31] without a mailbox or a member, a code opens a backup, with the ri
     ana.page.getByRole('button', { name: /^Back up/ }).click(),
   ]);
   const path = await backup.path();
-  await ana.page.close();
+  const recover = async () => {
+    await ana.page.close();
+    const page = await newPhone(browser);
+    await page.goto(`${url}#/settings/add/`);
+    await page.getByRole('textbox', { name: 'Recovery code or link' }).fill(code);
+    await page.getByLabel('Backup file').setInputFiles(path);
+    await press(page, 'Continue');
+    return enter(page, 'Choir');
+  };
+  return { ana, eli, recover };
+}
 
-  const page = await newPhone(browser);
-  await page.goto(`${server.url}#/settings/add/`);
-  await page.getByRole('textbox', { name: 'Recovery code or link' }).fill(code);
-  await page.getByLabel('Backup file').setInputFiles(path);
-  await press(page, 'Continue');
-  const recovered = await enter(page, 'Choir');
-  await removes(recovered, await Writer.open(eli.page.context(), server.url), 'Eli');
+test('[LOCK31] without a mailbox or a member, a code opens a backup, with the right to remove', async ({
+  browser,
+  server,
+}) => {
+  const { eli, recover } = await backUp(browser, server.url);
+  await removes(await recover(), await Writer.open(eli.page.context(), server.url), 'Eli');
+});
+
+test('[LOCK31] a code opens a backup from before an erasure, and follows a member @slow', async ({
+  browser,
+  server,
+}) => {
+  const { ana, eli, recover } = await backUp(browser, server.url);
+  const member = await Writer.open(eli.page.context(), server.url);
+  await Promise.all([
+    ...[ana, member].map(({ page }) => page.waitForEvent('load')),
+    ana.page.evaluate("void peerloom.session.runtime.locks.eraseHistory('Ana')"),
+  ]);
+  await expect
+    .poll(() => ana.page.evaluate('globalThis.peerloom?.session.runtime.locks.state.lock?.erasure?.unmoved'))
+    .toEqual([]);
+  await removes(await recover(), member, 'Eli');
 });

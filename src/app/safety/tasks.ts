@@ -240,6 +240,8 @@ async function restore(
     ...{ driver, replica, patienceMs: 5000 },
     run: effects => replica === driver.replica && driver.run(effects),
   });
-  if (!taken.ok) throw new Error(words.bring.damaged);
+  // After a later lock or an erasure, the rest comes from where that came from.
+  const isOutdated = replica !== driver.replica || (replica.gate?.generation ?? 0) > 0;
+  if (!taken.ok && !(taken.reason === 'incomplete' && isOutdated)) throw new Error(words.bring.damaged);
   return pointer;
 }

@@ -121,7 +121,7 @@ export function takenSentence(taken: TakenFile): string {
     case 'another-space':
       return 'This device has no key for that file. It’s of another space, or from before or after a new link was made. To open it, paste the link that was saved with it.';
     case 'incomplete':
-      return `${added}. The rest builds on changes that are missing here. Get a file that has those, too.`;
+      return `${added}. The rest builds on changes that are missing here, or is from before history was erased. Get a newer or fuller file.`;
     default:
       return 'That file is damaged. Nothing was changed.';
   }

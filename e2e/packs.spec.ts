@@ -136,6 +136,15 @@ test('a founder compacts in Settings, and guests get a long history without anyb
   for (const one of [bo, ana]) await holdsOnlyTheEnd(one);
   await bo.page.close();
 
+  // A second tab opens from the same checkpoint and index blocks, and both write.
+  const second = await Writer.open(ana.page.context(), link);
+  await expect.poll(() => history(second, 'index.blocks.length')).toBeGreaterThan(0);
+  await second.page.evaluate("peerloom.session.page.edit([{ from: 0, to: 0, insert: '!' }])");
+  await expect.poll(() => textOf(ana)).toBe(`!${typed}`);
+  await ana.page.evaluate("peerloom.session.page.edit([{ from: 0, to: 1, insert: '' }])");
+  await expect.poll(() => textOf(second)).toBe(typed);
+  await second.page.close();
+
   await ana.page.evaluate('peerloom.session.loadMailbox().then(() => peerloom.session.mailbox.setOn(true))');
   await expect.poll(() => ana.page.evaluate('peerloom.session.mailbox.status.isCurrent')).toBe(true);
   await ana.page.close();
@@ -145,5 +154,5 @@ test('a founder compacts in Settings, and guests get a long history without anyb
   await expect(cy.pill).toContainText('and in the mailbox');
   expect(await cy.text()).toBe(`${typed}end`);
   await holdsOnlyTheEnd(cy);
-  expect([ana, bo, cy].flatMap(({ errors }) => errors)).toEqual([]);
+  expect([ana, second, bo, cy].flatMap(({ errors }) => errors)).toEqual([]);
 });

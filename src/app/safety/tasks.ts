@@ -240,7 +240,7 @@ async function restore(
     ...{ driver, replica, patienceMs: 5000 },
     run: effects => replica === driver.replica && driver.run(effects),
   });
-  // After a later lock or an erasure, the rest comes from where that came from.
+  // After a later lock or an erasure, the rest has to come from a member or the mailbox.
   const isOutdated = replica !== driver.replica || (replica.gate?.generation ?? 0) > 0;
   if (!taken.ok && !(taken.reason === 'incomplete' && isOutdated)) throw new Error(words.bring.damaged);
   return pointer;

@@ -206,7 +206,7 @@ interface ReadDocument {
   readonly bytes: Uint8Array;
 }
 
-/** The built-in conversion is several times faster, where an engine has it. */
+/** The built-in conversion is faster, where an engine has it. */
 const idOf = (digest: Uint8Array & { toHex?: () => string }): BatchId =>
   (digest.toHex?.() ?? idAt(digest, 0, batchIdBytes)) as BatchId;
 
@@ -284,7 +284,7 @@ class ColumnReader {
     this.#operations = untranspose(next(), lengths).reverse();
   }
 
-  /** The run's next batch. Edits are built here, since parsing their bytes again would double the cost. */
+  /** The run's next batch. For speed, edits are built here, with the same checks as `decodeBatch`. */
   next(run: ReadRun, before: readonly Batch[]): Batch {
     const { spaceId, replicaId, incarnation, previous } = run;
     const sequence = run.sequence++;

@@ -228,7 +228,9 @@ test(
     await expect(page.getByRole('button', { name: /^North, 1 vote: Ana/ })).toBeFocused();
     await keys.use(page.getByRole('button', { name: 'North: more' }));
     await expect(page.getByRole('menuitem', { name: 'Rename' })).toBeFocused();
-    await keys.press('ArrowDown', 'Enter');
+    await keys.press('ArrowDown', 'ArrowDown');
+    await expect(page.getByRole('menuitem', { name: 'Delete' })).toBeFocused();
+    await keys.press('Enter');
     await expect(page.getByRole('button', { name: /^South, / })).toBeFocused();
 
     await keys.command('new booking');

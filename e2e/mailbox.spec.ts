@@ -13,11 +13,15 @@ import { expect, test as base } from './test.ts';
 import { Writer } from './writer.ts';
 
 const test = base.extend<{ folder: string }>({
-  folder: async ({}, use) => {
-    const folder = await mkdtemp(join(tmpdir(), 'peerloom-mailboxes-'));
-    await use(folder);
-    await rm(folder, { recursive: true, force: true });
-  },
+  // An automatic fixture is set up first, so the folder is removed after the servers have stopped.
+  folder: [
+    async ({}, use) => {
+      const folder = await mkdtemp(join(tmpdir(), 'peerloom-mailboxes-'));
+      await use(folder);
+      await rm(folder, { recursive: true, force: true });
+    },
+    { auto: true },
+  ],
 });
 
 const delivery = ({ page }: Writer) => page.locator('ws-delivery');

@@ -69,7 +69,7 @@ test('two who have drawn the same colour are told apart @slow', async ({ browser
       const random = crypto.getRandomValues.bind(crypto);
       // What a first name and colour are drawn from.
       crypto.getRandomValues = array =>
-        array instanceof Uint8Array && array.length === 3 ? array.fill(4) : random(array);
+        array instanceof Uint16Array && array.length === 2 ? array.fill(4) : random(array);
     });
     return await Writer.open(context, url);
   };
@@ -77,7 +77,7 @@ test('two who have drawn the same colour are told apart @slow', async ({ browser
   const ana = await open(server.url);
   expect(await colourOf(ana)).toBe(5);
   const bo = await open(await ana.shareLink());
-  await expect(ana.page.locator('ws-people')).toContainText('Coral Harbour');
+  await expect(ana.page.locator('ws-people')).toContainText('Guest 104');
   await expect.poll(async () => (await colourOf(ana)) !== (await colourOf(bo))).toBe(true);
   expect([...ana.errors, ...bo.errors]).toEqual([]);
 });

@@ -91,7 +91,7 @@ export abstract class ByzantineWorld<
     };
     super(plan, kind, device, trace);
     // A message takes longer than the first timeout, and a liar's turn costs a longer one.
-    this.slowness = plan.latencyMs === slowMs ? 2 : 1;
+    this.slowness = plan.latencyMs[0] > slowMs[0] ? 4 : plan.latencyMs === slowMs ? 2 : 1;
     this.#signing = random.split('signing');
     this.#liar = twins.length > 0 ? new Liar(plan.seed, tamper) : undefined;
     this.twins = twins;

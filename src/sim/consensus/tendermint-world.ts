@@ -21,6 +21,9 @@ import { votersAfter } from './voter-changes.ts';
  */
 const changeTimeouts = 8;
 
+/** No proposal arrives within the first timeout, so nothing is decided unless timeouts grow. */
+const alwaysLate = { latencyMs: [700, 900], tickMs: 150, electionTicks: 6 } as const;
+
 /** The liar rewrites requests, tells of more time than has passed, and proposes when it is not its turn. */
 const tamperAs =
   (liar: MemberId): Tamper =>
@@ -67,8 +70,9 @@ export class TendermintWorld extends ByzantineWorld<
     // The host that lets a newcomer in says whom it believes.
     const group = { voters: cast.voters };
     const kind = tendermint(hash, () => group.voters, cast);
+    const isAlwaysLate = Number(drawn.seed) % 16 === 5;
     super(
-      cast,
+      isAlwaysLate ? { ...cast, plan: { ...cast.plan, ...alwaysLate } } : cast,
       kind,
       (...parts) => new TendermintDevice(...parts),
       tamperAs(memberOf(cast.twins[0] ?? 0, 0)),

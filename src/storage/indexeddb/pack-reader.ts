@@ -1,4 +1,4 @@
-/** Reads a space's packs from IndexedDB. Each call has its own connection, and never creates the database. */
+/** Reads a space's packs from IndexedDB. It is connected only while it is in use, and never creates the database. */
 import { deleteDB, openDB, type IDBPDatabase } from 'idb';
 import type { SpaceId } from '../../base/ids.ts';
 import { openPack } from '../pack-records.ts';
@@ -6,10 +6,19 @@ import type { PackReader } from '../store.ts';
 import { Connection } from './connection.ts';
 import { databaseNameOf, schemaVersion } from './indexeddb-store.ts';
 
+/** Serving a guest reads one pack after another, and connecting costs more than a read. */
+const lingerMs = 250;
+
 export function packReaderOf(spaceId: SpaceId): PackReader {
+  let shared: Connection<unknown> | undefined;
+  let users = 0;
+  const release = (): void => {
+    if (--users === 0) shared?.close();
+  };
   const read = <T>(run: (database: IDBPDatabase) => Promise<T>): Promise<T> => {
-    const connection = new Connection(databaseNameOf(spaceId), schemaVersion);
-    return connection.use(run).finally(() => connection.close());
+    if (shared === undefined || shared.ended) shared = new Connection(databaseNameOf(spaceId), schemaVersion);
+    users++;
+    return shared.use(run).finally(() => setTimeout(release, lingerMs));
   };
   return {
     // Chromium stores an origin's databases in one LevelDB, where deleted records stay until a compaction.

@@ -58,9 +58,14 @@ export async function linkBy(
   return links.at(-1);
 }
 
-/** False unless the code is accepted within 10 s. */
-export async function claim(world: VirtualWorld, member: Member, code: RecoveryCode): Promise<boolean> {
+/** False unless the code is accepted within `ms`. */
+export async function claim(
+  world: VirtualWorld,
+  member: Member,
+  code: RecoveryCode,
+  ms = 10_000,
+): Promise<boolean> {
   const patience = new AbortController();
-  const cancel = world.system.after(10_000, () => patience.abort());
+  const cancel = world.system.after(ms, () => patience.abort());
   return typeof (await claimSpace(member.runtime, code, patience.signal).finally(cancel)) !== 'string';
 }

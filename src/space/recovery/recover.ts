@@ -122,6 +122,10 @@ export async function claimSpace(
   return registrations;
 }
 
-export const isCaughtUp = (replica: Replica): boolean =>
-  replica.held.verifyingBytes === 0 &&
-  replica.status().peers.every(({ state, ahead }) => state !== 'connected' || ahead === 0);
+/** With the connected peers or, once all have left, with what they had. */
+export function isCaughtUp(replica: Replica): boolean {
+  if (replica.held.verifyingBytes > 0) return false;
+  const { peers } = replica.status();
+  const connected = peers.filter(({ state }) => state === 'connected');
+  return (connected.length > 0 ? connected : peers).every(({ ahead }) => ahead === 0);
+}

@@ -7,6 +7,7 @@ import { Member } from '../../sim/year/member.ts';
 import { claim, linkBy, pairedDevice } from '../../sim/year/newcomers.ts';
 import type { VirtualWorld } from '../../sim/year/world.ts';
 import { inClub, visit } from '../services/club.testing.ts';
+import { within } from '../until.ts';
 import { formatCode, parseCode, recoveryCodeOf } from './code.ts';
 
 const idOf = ({ runtime }: Member) => runtime.replica.deviceId;
@@ -178,6 +179,27 @@ test.each(['the mailbox', 'a member'])(
       expect([bo.mailboxName, bo.mayWrite(eli)]).toEqual([laptop.mailboxName, false]);
     }),
 );
+
+test('[LOCK31] a space has not arrived if its only source leaves in the middle', () =>
+  inClub(async ({ ana }, world) => {
+    const code = await printCode(world, ana);
+    const laptop = new Member(world, 'Laptop', await linkBy(world, code, ana));
+    world.host.isDown = true;
+    for (let pastes = 0; pastes < 30; pastes++) {
+      ana.append('x'.repeat(100_000));
+      await world.sleep(100);
+    }
+    await laptop.visit();
+    const claimed = claim(world, laptop, code, 120_000);
+    const { driver, replica } = laptop.runtime;
+    expect(await within(world.system, 10_000, driver, () => replica.delivered.length > 20)).toBe(true);
+    await ana.crash();
+    expect(await claimed).toBe(false);
+    expect(replica.delivered.length).toBeLessThan(ana.runtime.replica.delivered.length);
+    await ana.visit();
+    expect(await claim(world, laptop, code)).toBe(true);
+    expect(laptop.page.text().length).toBe(ana.page.text().length);
+  }));
 
 test('[LOCK30] [LOCK26] the code of a removed person, and a replaced one, get no later key', () =>
   inClub(async ({ ana, eli }, world) => {

@@ -6,6 +6,7 @@ import { tmpdir } from 'node:os';
 import { extname, join, normalize } from 'node:path';
 import type { BrowserContext, Page } from '@playwright/test';
 import { bundleLibraries } from '../scripts/build-package.mjs';
+import { copyOrBuild } from '../scripts/test/libraries.mjs';
 import type { Space } from '../src/space/space.ts';
 import { freePort, type AppServer } from './server.ts';
 import { expect, test } from './test.ts';
@@ -33,7 +34,7 @@ export function useLibrary(serverArgs: () => string[] = () => []) {
 
   test.beforeAll(async () => {
     built = await mkdtemp(join(tmpdir(), 'peerloom-library-'));
-    await bundleLibraries(built);
+    await copyOrBuild(built, bundleLibraries);
     files = createServer((request, response) => {
       const path = normalize(new URL(request.url ?? '/', 'http://localhost').pathname);
       const file = path.startsWith(library) ? join(built, path.slice(library.length)) : join('.', path);

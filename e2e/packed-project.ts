@@ -5,6 +5,7 @@ import { dirname, join } from 'node:path';
 import { execSync } from 'node:child_process';
 import { buildLibraries } from '../scripts/build-package.mjs';
 import { ROOT, binOf, run } from '../scripts/run.mjs';
+import { copyOrBuild } from '../scripts/test/libraries.mjs';
 
 const compilerOptions = {
   strict: true,
@@ -22,7 +23,7 @@ const compilerOptions = {
 export async function packedProject(example: string, packages: readonly string[]) {
   const folder = mkdtempSync(join(tmpdir(), 'peerloom-project-'));
   const [packed, root] = [join(folder, 'packed'), join(folder, 'project')];
-  await buildLibraries(packed);
+  await copyOrBuild(join(packed, 'dist-lib'), () => buildLibraries(packed));
   cpSync(join(ROOT, 'package.json'), join(packed, 'package.json'));
   const npm = (args: string, cwd: string): string =>
     execSync(`npm ${args} --ignore-scripts --loglevel=error`, {

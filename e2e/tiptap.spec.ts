@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Page } from '@playwright/test';
 import { bundleLibraries } from '../scripts/build-package.mjs';
+import { copyOrBuild } from '../scripts/test/libraries.mjs';
 import { expect, test } from './test.ts';
 import { serveApp } from './y-webrtc/app.ts';
 
@@ -15,7 +16,7 @@ let built: string;
 let app: Awaited<ReturnType<typeof serveApp>>;
 test.beforeAll(async () => {
   built = await mkdtemp(join(tmpdir(), 'peerloom-tiptap-'));
-  await bundleLibraries(built);
+  await copyOrBuild(built, bundleLibraries);
   app = await serveApp(new URL('tiptap', import.meta.url), {
     alias: { 'peerloom/space': join(built, 'space/index.js'), 'peerloom/yjs': join(built, 'space/yjs.js') },
     dedupe: ['yjs', 'y-protocols'],

@@ -16,13 +16,14 @@ import { commitSeed } from './commit.mjs';
 import { ROOT, binOf, inSeconds, run } from './run.mjs';
 import { ensureInstalled } from './setup.mjs';
 import { changesSince, selectionFor } from './test/changed.mjs';
+import { shareLibraries } from './test/libraries.mjs';
 import { countLine, describeFailure, skipLines, strictly } from './test/results.mjs';
 import { listedAsSlow, listedSpecs, playwright, vitest } from './test/runners.mjs';
 
 /** Each returns its results. The numbers are minutes after which a runner of `npm test` counts as hung. */
 const PARTS = {
   checks: () => runChecks(),
-  build: async () => [await build(), await tool('size', 'size-limit', [])],
+  build: async () => [await build(), await size(), await shareLibraries()],
   unit: options => inVitest(['--project=core', '--project=costs'], 25, options),
   simulation: options => inVitest(['--project=simulation'], 14, options),
   plants: options => inVitest(['--project=plants'], 12, options),
@@ -44,6 +45,7 @@ async function tool(name, command, args) {
 
 let building;
 const build = () => (building ??= tool('build', 'vite', ['build', '--logLevel', 'warn']));
+const size = () => tool('size', 'size-limit', []);
 
 /** Tests that passed only when they were run again, with their first error. */
 const flaky = [];
@@ -130,7 +132,7 @@ async function runChanged(since) {
   if (touchesCode) {
     // Planted bugs patch the text of the sources.
     const plants = await vitest(['--project=plants', '--testNamePattern=fits the code'], 5);
-    results.push(...plants.filter(({ state }) => state !== 'skipped'), ...(await PARTS.build()));
+    results.push(...plants.filter(({ state }) => state !== 'skipped'), await build(), await size());
   }
   const fast = '--grep-invert=@slow';
   if (files.some(file => file.startsWith('e2e/')))

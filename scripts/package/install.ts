@@ -8,6 +8,7 @@ import manifest from '../../package.json' with { type: 'json' };
 import { buildCommands, buildLibraries } from '../build-package.mjs';
 import { ROOT } from '../run.mjs';
 import { npmCommand } from '../setup.mjs';
+import { copyOrBuild } from '../test/libraries.mjs';
 
 const { files, version } = manifest;
 const runFile = promisify(execFile);
@@ -22,7 +23,10 @@ export const npm = (args: readonly string[], cwd: string) =>
 /** Builds in `folder`, and installs into the new project `home`, without the native packages. */
 export async function installPackage(folder: string, home: string): Promise<void> {
   const packed = join(folder, 'packed');
-  await Promise.all([buildLibraries(packed), buildCommands(packed)]);
+  await Promise.all([
+    copyOrBuild(join(packed, 'dist-lib'), () => buildLibraries(packed)),
+    buildCommands(packed),
+  ]);
   mkdirSync(join(packed, 'dist'));
   writeFileSync(join(packed, 'dist', 'index.html'), '<!doctype html><title>Peerloom</title>\n');
   const alone = files.filter(name => !/\/$|\.md$/.test(name));

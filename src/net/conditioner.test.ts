@@ -36,7 +36,7 @@ describe('a link without a condition', () => {
     conditioner.clear('a');
     expect(conditioner.submit('a', 'out', 'data', frameOf(1), 0)).toBe('pass');
     conditioner.set('a', 'out', { loss: 1 });
-    conditioner.clearAll();
+    conditioner.clear('a');
     expect(conditioner.submit('a', 'out', 'data', frameOf(1), 0)).toBe('pass');
   });
 

@@ -165,10 +165,6 @@ export class Conditioner {
     this.set(linkId, 'both', clearCondition);
   }
 
-  clearAll(): void {
-    for (const linkId of [...this.#links.keys()]) this.clear(linkId);
-  }
-
   /**
    * The link below is gone, and so is what was under way. Settings stay: a cut peer that redials
    * stays cut.

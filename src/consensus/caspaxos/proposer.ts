@@ -65,10 +65,6 @@ export class Proposer {
   get isBusy(): boolean {
     return this.#attempt !== undefined;
   }
-  /** Whether some acceptor may have taken the value: whether the change may still be made. */
-  get mayBeAccepted(): boolean {
-    return this.#attempt?.value !== undefined;
-  }
 
   /** Every change is proposed on what was accepted before; `isRead` spares a guess at that. */
   propose(change: Change, isRead = false): ProposerStep {

@@ -4,6 +4,7 @@
  */
 import { createHash } from 'node:crypto';
 import { readdirSync } from 'node:fs';
+import { gzipSync } from 'node:zlib';
 import { build, type InlineConfig, type Plugin } from 'vite';
 import { VitePWA } from 'vite-plugin-pwa';
 import { chunkRetry } from './scripts/build/chunk-retry.ts';
@@ -43,9 +44,10 @@ const catalogue: Plugin = {
     async handler() {
       const { recorded } = await world();
       const entries = recorded().map(([listing, recording]) => {
-        const source = asJson(recording);
+        const source = gzipSync(asJson(recording), { level: 9 });
         const hash = createHash('sha256').update(source).digest('base64url').slice(0, 8);
-        const fileName = `assets/lab-${listing.id}-${hash}.json`;
+        // Some servers would have the browser decompress a file that ends in .gz.
+        const fileName = `assets/lab-${listing.id}-${hash}.bin`;
         this.emitFile({ type: 'asset', fileName, source });
         return `{
           ...${JSON.stringify(listing)},
@@ -89,8 +91,6 @@ const keptOffline = (page: string): Plugin[] =>
       sourcemap: false,
       navigateFallback: null,
       globPatterns: [page, 'icon.svg', 'assets/lab-*', 'assets/*-latin-*.woff2'],
-      // Recordings of many devices are long.
-      maximumFileSizeToCacheInBytes: 16 * 2 ** 20,
     },
   });
 

@@ -8,7 +8,7 @@
  * installs from a git address: it runs `prepare`, which it also runs after each `npm ci` in a
  * clone. There nothing is to be built.
  */
-import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join, sep } from 'node:path';
 import process from 'node:process';
 import { pathToFileURL } from 'node:url';
@@ -38,6 +38,10 @@ const HANDBOOK = ['cluster/index', 'gossip/index', 'consistency/index'];
 const NOT_BUNDLED = ['classic-level', 'node-datachannel', 'react', /^@codemirror\//, /^@lezer\//];
 /** Built apart: these must be the user's own, while a space bundles its y-protocols. */
 const YJS = { libraries: ['space/yjs'], peers: ['yjs', /^y-protocols\//] };
+
+const keepNames = { function: true, class: true };
+/** Function names and line breaks stay, so that stack traces can be read. */
+const SHORTENED = { compress: { keepNames }, mangle: { keepNames }, codegen: { removeWhitespace: false } };
 
 /**
  * Names a chunk for each module that `space/index` imports statically: one for each set of entries
@@ -96,6 +100,9 @@ async function bundle(entries, outDir, { shared, forNode, peers = [] }) {
         output: {
           entryFileNames: '[name].js',
           chunkFileNames: `${shared}-[name].js`,
+          // The declarations have the documentation.
+          comments: { jsdoc: false },
+          ...(forNode && { minify: SHORTENED }),
           codeSplitting: {
             includeDependenciesRecursively: false,
             groups: [{ name: chunksOfSpace(input), debugName: 'space' }],
@@ -106,11 +113,21 @@ async function bundle(entries, outDir, { shared, forNode, peers = [] }) {
   });
 }
 
-/** Into `root`/dist-node. */
+/** The commands share most of their code with the libraries for Node, so both go into `root`/dist-lib. */
 export async function buildCommands(root = ROOT) {
-  const outDir = join(root, 'dist-node');
-  rmSync(outDir, { recursive: true, force: true });
-  await bundle(COMMANDS, outDir, { shared: 'shared', forNode: true });
+  const entries = entriesOf(NODE_LIBRARIES);
+  for (const [name, file] of Object.entries(COMMANDS)) entries[`node-${name}`] = file;
+  await bundle(entries, join(root, 'dist-lib'), { shared: 'node', forNode: true });
+  writeCommands(root);
+}
+
+/** The files in `root`/dist-node that start them. */
+export function writeCommands(root) {
+  const folder = join(root, 'dist-node');
+  rmSync(folder, { recursive: true, force: true });
+  mkdirSync(folder);
+  for (const name of Object.keys(COMMANDS))
+    writeFileSync(join(folder, `${name}.js`), `import '../dist-lib/node-${name}.js';\n`);
 }
 
 const entriesOf = names => Object.fromEntries(names.map(name => [name, `src/${name}.ts`]));
@@ -123,12 +140,12 @@ export async function bundleLibraries(outDir) {
   await bundle(entriesOf(YJS.libraries), outDir, { shared: 'yjs', forNode: false, peers: YJS.peers });
 }
 
-/** Into `root`/dist-lib. Rejects with what the compiler says. */
+/** Into `root`/dist-lib, with the commands. Rejects with what the compiler says. */
 export async function buildLibraries(root = ROOT) {
   const outDir = join(root, 'dist-lib');
   rmSync(outDir, { recursive: true, force: true });
   await bundleLibraries(outDir);
-  await bundle(entriesOf(NODE_LIBRARIES), outDir, { shared: 'node', forNode: true });
+  await buildCommands(root);
   await buildDeclarations(outDir);
   (await import('./reference.mjs')).writeReference(outDir);
 }
@@ -190,14 +207,9 @@ if (import.meta.url === pathToFileURL(process.argv[1] ?? '').href) {
       if (isPacked) forgetWishes();
       await ensureInstalled();
       await buildLibraries();
-      if (what !== 'libraries') {
-        await buildCommands();
-        await buildApp();
-      }
+      if (what !== 'libraries') await buildApp();
       // On standard output npm tells what it packs.
-      process.stderr.write(
-        `Built ${what === 'libraries' ? 'dist-lib/' : 'dist/, dist-lib/ and dist-node/'}.\n`,
-      );
+      process.stderr.write(`Built ${what === 'libraries' ? '' : 'dist/, '}dist-lib/ and dist-node/.\n`);
     }
   } catch (error) {
     process.stderr.write(`${error instanceof Error ? error.message : String(error)}\n`);

@@ -5,7 +5,7 @@ import { dirname, join } from 'node:path';
 import process from 'node:process';
 import { promisify } from 'node:util';
 import manifest from '../../package.json' with { type: 'json' };
-import { buildCommands, buildLibraries } from '../build-package.mjs';
+import { buildLibraries, writeCommands } from '../build-package.mjs';
 import { ROOT } from '../run.mjs';
 import { npmCommand } from '../setup.mjs';
 import { copyOrBuild } from '../test/libraries.mjs';
@@ -23,10 +23,8 @@ export const npm = (args: readonly string[], cwd: string) =>
 /** Builds in `folder`, and installs into the new project `home`, without the native packages. */
 export async function installPackage(folder: string, home: string): Promise<void> {
   const packed = join(folder, 'packed');
-  await Promise.all([
-    copyOrBuild(join(packed, 'dist-lib'), () => buildLibraries(packed)),
-    buildCommands(packed),
-  ]);
+  await copyOrBuild(join(packed, 'dist-lib'), () => buildLibraries(packed));
+  writeCommands(packed);
   mkdirSync(join(packed, 'dist'));
   writeFileSync(join(packed, 'dist', 'index.html'), '<!doctype html><title>Peerloom</title>\n');
   const alone = files.filter(name => !/\/$|\.md$/.test(name));

@@ -18,7 +18,8 @@ import { errorMessage } from '../../base/errors.ts';
 /** A recording as the build writes it; what is undefined has no form in JSON but `null`. */
 async function recordingIn(answer: Response): Promise<Recording> {
   if (!answer.ok) throw new Error(`the recording is not there (${String(answer.status)})`);
-  return JSON.parse(await answer.text(), (_key, value: unknown) => value ?? undefined) as Recording;
+  const json = await new Response(answer.body?.pipeThrough(new DecompressionStream('gzip'))).text();
+  return JSON.parse(json, (_key, value: unknown) => value ?? undefined) as Recording;
 }
 
 function refusalOf(link: Exclude<OpenedLink, { type: 'moment' }>): string {

@@ -2,3 +2,4 @@
 export function buildCommands(root?: string): Promise<void>;
 export function buildLibraries(root?: string): Promise<void>;
 export function bundleLibraries(outDir: string): Promise<void>;
+export function writeCommands(root: string): void;

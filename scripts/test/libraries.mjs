@@ -11,11 +11,7 @@ export async function shareLibraries() {
   return { name: 'libraries', state: ok ? 'passed' : 'failed', detail: output };
 }
 
-/**
- * Fills `outDir` with a copy of this run's libraries or, if there are none, by calling `build`.
- * @param {string} outDir
- * @param {(outDir: string) => Promise<void>} build
- */
+/** Fills `outDir` with a copy of this run's libraries or, if there are none, by calling `build`. */
 export async function copyOrBuild(outDir, build) {
   const shared = process.env['PEERLOOM_LIBRARIES'];
   if (shared === undefined) await build(outDir);

@@ -10,13 +10,14 @@ import { databaseNameOf, schemaVersion } from './indexeddb-store.ts';
 const lingerMs = 250;
 
 export function packReaderOf(spaceId: SpaceId): PackReader {
-  let shared: Connection<unknown> | undefined;
+  const connection = () => new Connection<unknown>(databaseNameOf(spaceId), schemaVersion);
+  let shared = connection();
   let users = 0;
   const release = (): void => {
-    if (--users === 0) shared?.close();
+    if (--users === 0) shared.close();
   };
   const read = <T>(run: (database: IDBPDatabase) => Promise<T>): Promise<T> => {
-    if (shared === undefined || shared.ended) shared = new Connection(databaseNameOf(spaceId), schemaVersion);
+    if (shared.ended) shared = connection();
     users++;
     return shared.use(run).finally(() => setTimeout(release, lingerMs));
   };

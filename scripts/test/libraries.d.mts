@@ -1,0 +1,1 @@
+export function copyOrBuild(outDir: string, build: (outDir: string) => Promise<void>): Promise<void>;

@@ -227,3 +227,12 @@ test('it loads nothing of a space, and a space nothing of it', async ({ page, se
   const worker = await (await page.request.get(`${server.url}/sw.js`)).text();
   expect(worker).not.toMatch(/assets\/lab-|lab\.html"/);
 });
+
+test('the first picture comes from its recording, without running the experiment', async ({
+  page,
+  server,
+}) => {
+  await page.addInitScript(() => (Worker.prototype.postMessage = () => undefined));
+  await page.goto(`${server.url}/lab`);
+  await expect(onMap(page, 'Ana')).toBeVisible();
+});

@@ -46,16 +46,18 @@ function targetsOf(writers: number): Target[] {
   const keys = trace.patches;
   const [paper, tenfold] = [subjectOf(keys, writers), subjectOf(10 * keys, writers)];
   const of = (measure: string, library?: string): number => medianOf(paper, measure, library);
+  const toPasted = (subject: string): number =>
+    medianOf(subject, reopened) / medianOf(subject, reopened, 'pasted once');
   const ratios: [string, number, number][] = [
     ['guest ÷ y-webrtc', of(guest) / of(guest, 'y-webrtc'), 2.5],
     ['guest by mailbox ÷ y-webrtc', of('a guest has all, by mailbox') / of(guest, 'y-webrtc'), 2.5],
     ['guest, seconds', of(guest) / 1000, 8],
     ['downloaded, bytes a key', of('bytes downloaded until then') / keys, 4],
     ['downloaded by mailbox, bytes a key', of('bytes downloaded, by mailbox') / keys, 4],
-    ['reopened ÷ pasted once', of(reopened) / of(reopened, 'pasted once'), 1.25],
+    ['reopened ÷ pasted once', toPasted(paper), 1.25],
     ['on disk, bytes a key', of('bytes on disk') / keys, 90],
     ['on disk and compacted, bytes a key', of('bytes on disk, compacted') / keys, 16],
-    ['reopened, ten times the history', medianOf(tenfold, reopened) / of(reopened), 1.5],
+    ['reopened, ten times the history', toPasted(tenfold) / toPasted(paper), 1.5],
     ['guest, ten times the history', medianOf(tenfold, guest) / of(guest), 11],
     [
       'heap, bytes a further key',
@@ -85,17 +87,10 @@ try {
       isCompacted: isLong || values.compacted,
       hasMailbox: !isLong,
     };
-    const text = await measurePeerloom(peerloom, plan, noteFor(subject));
+    const text = await measurePeerloom(peerloom, plan, noteFor(subject), noteFor(subject, 'pasted once'));
     // y-webrtc sends a document as one message, and Chromium's data channels limit its size.
     if (isLong || writers > 1 || values.alone) continue;
     await measureYjs(yWebrtc, plan, text, noteFor(subject, 'y-webrtc'));
-    const pasted = {
-      ...plan,
-      changes: [{ from: 0, to: 0, insert: text }],
-      isCompacted: false,
-      hasMailbox: false,
-    };
-    await measurePeerloom(peerloom, pasted, noteFor(subject, 'pasted once'));
   }
 } finally {
   await yWebrtc.close();

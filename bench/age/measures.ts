@@ -19,6 +19,15 @@ export interface Plan {
 const isVerified = "globalThis.peerloom?.session.status().verification.type === 'verified'";
 /** Background work that follows opening or compacting is over by then. */
 const settleMs = 4000;
+const reopenings = 15;
+
+async function found(owner: Device, url: string): Promise<void> {
+  await owner.page.goto(url);
+  await owner.when('globalThis.peerloom');
+  await owner.page.evaluate(
+    'peerloom.session.loadMailbox().then(() => peerloom.session.mailbox.setOn(false))',
+  );
+}
 
 async function arrive(guest: Device, link: string, text: string, hasAll = 'true'): Promise<number> {
   await guest.open(link);
@@ -41,10 +50,42 @@ async function reopen(owner: Device, guest: Device, link: string, length: number
   note('reopened, until verified', await verified);
   await owner.page.evaluate("peerloom.session.page.edit([{ from: 0, to: 1, insert: '' }])");
   await guest.when(`editorState().doc.length === ${length}`);
+  await owner.page.goto('about:blank');
+}
+
+/** A reopening takes under a second, which only compares with one that is measured right beside it. */
+function inTurnsWithPasted(
+  url: string,
+  text: string,
+  note: Note,
+  reopenTyped: () => Promise<void>,
+): Promise<void> {
+  return withDevice(owner =>
+    withDevice(async guest => {
+      await found(owner, url);
+      await owner.page.evaluate(
+        `peerloom.session.page.edit([{ from: 0, to: 0, insert: ${JSON.stringify(text)} }])`,
+      );
+      const link = await owner.page.evaluate<string>('peerloom.session.shareLink()');
+      await arrive(guest, link, text, isVerified);
+      // Like the other owner, this one must open from its offline copy.
+      await owner.page.evaluate('navigator.serviceWorker.ready');
+      await wait(settleMs);
+      for (let turn = 0; turn < reopenings; turn++) {
+        await reopenTyped();
+        await reopen(owner, guest, link, text.length, note);
+      }
+    }),
+  );
 }
 
 /** Returns the text of the first page. */
-export async function measurePeerloom(peerloom: Contestant, plan: Plan, note: Note): Promise<string> {
+export async function measurePeerloom(
+  peerloom: Contestant,
+  plan: Plan,
+  note: Note,
+  notePasted: Note,
+): Promise<string> {
   const { changes, writers, runs, isCompacted } = plan;
   const space = await peerloom.open(2);
   return withDevice(async owner => {
@@ -52,18 +93,8 @@ export async function measurePeerloom(peerloom: Contestant, plan: Plan, note: No
       await owner.page.evaluate('peerloom.session.runtime.history().then(history => history.compact())');
       await wait(settleMs);
     };
-    await owner.page.goto(space.firstUrl);
-    await owner.when('globalThis.peerloom');
-    await owner.page.evaluate(
-      'peerloom.session.loadMailbox().then(() => peerloom.session.mailbox.setOn(false))',
-    );
-    // A single paste is made in the page, so that its space has no pack.
-    if (changes.length === 1)
-      await owner.page.evaluate(`peerloom.session.page.edit(${JSON.stringify(changes)})`);
-    const text =
-      changes.length === 1
-        ? (changes[0]?.insert ?? '')
-        : await fill(owner.page, changes, writers, !isCompacted);
+    await found(owner, space.firstUrl);
+    const text = await fill(owner.page, changes, writers, !isCompacted);
     const link = await space.urlFor(1, owner.page);
     // This is polled in the measured page, so the cheap part comes first.
     const hasAll = `globalThis.peerloom?.session.replica.delivered.length >= ${changes.length * writers} && ${isVerified}`;
@@ -84,9 +115,11 @@ export async function measurePeerloom(peerloom: Contestant, plan: Plan, note: No
           note('bytes of inner signatures', (await guest.receivedBytes()) - bytes);
         }
         await checkpointed(guest.page);
-        await wait(settleMs);
-        for (let again = 0; again < Math.max(3, runs); again++)
-          await reopen(owner, guest, link, text.length, note);
+        await inTurnsWithPasted(space.firstUrl, text, notePasted, () =>
+          reopen(owner, guest, link, text.length, note),
+        );
+        await owner.open(link);
+        await owner.when(isVerified);
       });
     if (!isCompacted) {
       await compact();

@@ -89,7 +89,8 @@ async function comparePages(ours: Profile, bare: Profile): Promise<void> {
   await Promise.all([ours, bare].map(side => side.write([{ from: 0, to: 0, insert: 'a' }], perBatch)));
   await caret('a short page', 'a');
   await compare('a short page', 'key p95', 1.25, [() => p95(ours.type(keys)), () => p95(bare.type(keys))]);
-  await Promise.all([ours, bare].map(side => side.write(history, perBatch)));
+  // Yjs merges keys, so larger transactions leave the same document, many minutes sooner.
+  await Promise.all([ours.write(history, perBatch), bare.write(history, Math.max(100, perBatch))]);
   await caret(trace.name, trace.end);
   const others = new Others(ours);
   try {

@@ -95,7 +95,9 @@ async function receive(
     for (const contestant of contestants) {
       const room = await Room.open(contestant, letter);
       rooms.push(room);
-      await room.write(trace, wholeOption('per-batch', values['per-batch']));
+      const perBatch = wholeOption('per-batch', values['per-batch']);
+      // Yjs merges keys, so larger transactions leave the same document.
+      await room.write(trace, room.library === 'peerloom' ? perBatch : Math.max(100, perBatch));
       say(`${room.library}: ${trace.name} is written`);
     }
     // The first of each is a warm-up: the page that answers has never answered anybody. The page

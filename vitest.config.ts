@@ -38,15 +38,15 @@ const COUNTING = [
 const SIMULATION = ['src/sim/**/*.test.ts', 'scripts/sim/*.test.mjs'];
 const PLANTS = ['scripts/plants/*.test.mjs'];
 
-const slow = {
-  name: 'slow',
-  description: 'Run by `npm run test:all`, not by `npm test`.',
-  timeout: 1_800_000,
-};
+/** A test without a tag is in `npm test`. One with both is slow. */
+const tags = [
+  { name: 'rest', description: 'Run by `npm run test:rest`, not by `npm test`.' },
+  { name: 'slow', description: 'Run by `npm run test:all`, not by `npm test`.', timeout: 1_800_000 },
+];
 
 const inNode = {
   environment: 'node',
-  tags: [slow],
+  tags,
   // Many tests play hundreds of worlds. A busy machine takes long for that, which is no fault.
   // A full run does four times the random runs.
   testTimeout: process.env.PEERLOOM_FULL_RUN === undefined ? 300_000 : 1_200_000,
@@ -182,7 +182,7 @@ export default defineConfig({
         },
         test: {
           name: 'browser',
-          tags: [slow],
+          tags,
           sequence: { groupOrder: 1 },
           include: IN_BROWSER,
           // How long is waited for what must come: the same for all, and long, since machines are busy at times.

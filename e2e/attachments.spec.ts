@@ -1,5 +1,4 @@
 /** Files of any kind: attached in one browser, kept by several. */
-import { join } from 'node:path';
 import type { Browser, BrowserContext } from '@playwright/test';
 import { strToU8, unzipSync, zipSync } from 'fflate';
 import { createSignalingServer } from '../signaling-server/server.ts';
@@ -21,6 +20,7 @@ import {
   statusOf,
 } from './attached.ts';
 import { linkOf, lockWithout, worksUnder } from './locked.ts';
+import { releasedPath } from './released/unpack.ts';
 import { freePort } from './server.ts';
 import { expect, test } from './test.ts';
 import { withoutWebRtc } from './without-webrtc.ts';
@@ -48,7 +48,7 @@ test('a file outlives its sender: a third device gets it from the second, beside
   const [todays, port] = [await freePort(), await freePort()];
   const origins = [todays, port].flatMap(one => ['--origin', `http://localhost:${String(one)}`]);
   const server = await startServer(origins, todays);
-  const distDir = join(import.meta.dirname, 'released', '5d9ce444', 'app');
+  const distDir = releasedPath('5d9ce444', 'app');
   const released = await createSignalingServer({ distDir, port, also: [server.url.replace('http', 'ws')] });
   try {
     const old = await open(browser, `http://localhost:${String(port)}`, 'Old');

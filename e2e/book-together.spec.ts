@@ -1,7 +1,7 @@
 /** Booking several slots together: all or none. */
-import { join } from 'node:path';
 import { createSignalingServer } from '../signaling-server/server.ts';
 import { Booker, bookers, errorsOf, leaderOf, split } from './booking.ts';
+import { releasedPath } from './released/unpack.ts';
 import { freePort } from './server.ts';
 import { expect, test } from './test.ts';
 import { Writer } from './writer.ts';
@@ -97,7 +97,7 @@ test('a tab of 5d9ce444 decides a joint booking, and sees both slots taken or bo
   const [todays, port] = [await freePort(), await freePort()];
   const origins = [todays, port].flatMap(one => ['--origin', `http://localhost:${String(one)}`]);
   const server = await startServer(origins, todays);
-  const distDir = join(import.meta.dirname, 'released', '5d9ce444', 'app');
+  const distDir = releasedPath('5d9ce444', 'app');
   const released = await createSignalingServer({ distDir, port, also: [server.url.replace('http', 'ws')] });
   try {
     const context = await browser.newContext({ serviceWorkers: 'block' });

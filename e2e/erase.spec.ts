@@ -5,6 +5,7 @@ import { createSignalingServer } from '../signaling-server/server.ts';
 import { button, come, notice } from './access-screens.ts';
 import { axeSource, faultsOf } from './axe.ts';
 import { deviceOf, linkOf, lockStateOf, lockWithout, worksUnder } from './locked.ts';
+import { releasedPath } from './released/unpack.ts';
 import { freePort } from './server.ts';
 import { expect, test } from './test.ts';
 import { PeerProcess } from './vault-process.ts';
@@ -165,13 +166,13 @@ for (const change of ['an erasure', 'a lock by another admin'])
         `http://localhost:${String(earlierPort)}`,
       ];
       await startServer(['--origin', url, '--origin', earlierUrl], port);
-      const serve = (folder: string) =>
+      const serve = (distDir: string) =>
         createSignalingServer({
-          distDir: join(import.meta.dirname, folder),
+          distDir,
           port: earlierPort,
           also: [url.replace('http', 'ws')],
         });
-      let app = await serve('released/c81ba9bf/app');
+      let app = await serve(releasedPath('c81ba9bf', 'app'));
       try {
         const ana = await come(browser, url, 'Ana');
         await ana.type('Choir');
@@ -202,7 +203,7 @@ for (const change of ['an erasure', 'a lock by another admin'])
         await before.append(' on Friday');
         await before.kept();
         await app.close();
-        app = await serve('../dist');
+        app = await serve(join(import.meta.dirname, '..', 'dist'));
         await before.page.reload();
         await expect(ana.editor).toHaveText('Choir on Friday', soon);
         await expect(notice(before)).toContainText(change === 'an erasure' ? 'Ana erased' : 'Bo changed');

@@ -2,10 +2,10 @@
  * The examples as people find them, each in two browsers, and one page that the library and the app
  * both write.
  */
-import { join } from 'node:path';
 import type { Browser, Page } from '@playwright/test';
 import { createSignalingServer } from '../signaling-server/server.ts';
 import { useLibrary } from './library.ts';
+import { releasedPath } from './released/unpack.ts';
 import { expect, test } from './test.ts';
 import { Writer } from './writer.ts';
 
@@ -128,7 +128,7 @@ test('the library and the app write one page, from a link of either', async ({ b
 test('a tab of 5d9ce444 ignores messages and presence states, and waits out the network switch', async ({
   browser,
 }) => {
-  const distDir = join(import.meta.dirname, 'released', '5d9ce444', 'app');
+  const distDir = releasedPath('5d9ce444', 'app');
   const [port, also] = [library.sparePort(), [library.app().url.replace('http', 'ws')]];
   const released = await createSignalingServer({ distDir, port, also });
   try {

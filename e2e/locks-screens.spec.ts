@@ -13,6 +13,7 @@ import {
   takeLink,
   turnOnReading,
 } from './access-screens.ts';
+import { releasedPath } from './released/unpack.ts';
 import { freePort } from './server.ts';
 import { expect, test } from './test.ts';
 import type { Writer } from './writer.ts';
@@ -163,13 +164,13 @@ test(
     const [todays, earlier] = [await freePort(), await freePort()];
     const [url, earlierUrl] = [`http://localhost:${String(todays)}`, `http://localhost:${String(earlier)}`];
     await startServer(['--origin', url, '--origin', earlierUrl], todays);
-    const serve = (...folder: string[]) =>
+    const serve = (distDir: string) =>
       createSignalingServer({
-        distDir: join(import.meta.dirname, ...folder),
+        distDir,
         port: earlier,
         also: [url.replace('http', 'ws')],
       });
-    let app = await serve('released', 'a15199c', 'app');
+    let app = await serve(releasedPath('a15199c', 'app'));
     try {
       const ana = await come(browser, url, 'Ana');
       await ana.type('Before. ');
@@ -188,7 +189,7 @@ test(
       await expect(bo.page.getByRole('heading', { name: 'Made by a newer version' })).toBeVisible();
 
       await app.close();
-      app = await serve('..', 'dist');
+      app = await serve(join(import.meta.dirname, '..', 'dist'));
       await bo.page.reload();
       await expect(notice(bo)).toContainText('Ana turned on reading links.');
       for (const writer of [ana, bo]) {

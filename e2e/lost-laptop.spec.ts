@@ -2,10 +2,10 @@
  * A booking belongs to a person, not to a browser: what a lost laptop had booked can be had by
  * others.
  */
-import { join } from 'node:path';
 import type { Route } from '@playwright/test';
 import { createSignalingServer } from '../signaling-server/server.ts';
 import { Booker, bookers, errorsOf } from './booking.ts';
+import { releasedPath } from './released/unpack.ts';
 import { freePort } from './server.ts';
 import { expect, test } from './test.ts';
 import { Writer } from './writer.ts';
@@ -151,7 +151,7 @@ test(
       string,
     ];
     await startServer(['--origin', url, '--origin', earlierUrl], todays);
-    const distDir = join(import.meta.dirname, 'released', 'a15199c', 'app');
+    const distDir = releasedPath('a15199c', 'app');
     const app = await createSignalingServer({
       distDir,
       host: '127.0.0.1',

@@ -8,6 +8,7 @@ import { askToRemove, button, come, pressAndFollow, takeLink } from './access-sc
 import { attach, downloads, sample } from './attached.ts';
 import { Booker } from './booking.ts';
 import { lockStateOf, lockWithout } from './locked.ts';
+import { releasedPath } from './released/unpack.ts';
 import { freePort } from './server.ts';
 import { expect, test as base } from './test.ts';
 import { Writer } from './writer.ts';
@@ -468,7 +469,7 @@ test('a tab of 5d9ce444 works beside a mailbox, and a newer tab carries its chan
   const [todays, port] = [await freePort(), await freePort()];
   const origins = [todays, port].flatMap(one => ['--origin', `http://localhost:${String(one)}`]);
   const server = await startServer([...origins, '--mailboxes', folder], todays);
-  const distDir = join(import.meta.dirname, 'released', '5d9ce444', 'app');
+  const distDir = releasedPath('5d9ce444', 'app');
   const released = await createSignalingServer({ distDir, port, also: [server.url.replace('http', 'ws')] });
   try {
     const ana = new Booker(await come(browser, server.url, 'Ana'), 'Ana');

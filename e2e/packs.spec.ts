@@ -1,12 +1,12 @@
 /** Packs in real tabs: on one database, on links, and beside a version without them. */
-import { join } from 'node:path';
 import { fill } from '../bench/age/fill.ts';
 import { createSignalingServer } from '../signaling-server/server.ts';
+import { releasedPath } from './released/unpack.ts';
 import { freePort } from './server.ts';
 import { expect, test } from './test.ts';
 import { Writer } from './writer.ts';
 
-const distDir = join(import.meta.dirname, 'released', 'c81ba9bf', 'app');
+const distDir = releasedPath('c81ba9bf', 'app');
 const text = 'word '.repeat(230);
 
 /** One batch a key. */

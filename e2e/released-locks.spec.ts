@@ -4,21 +4,42 @@
  */
 import { createHash } from 'node:crypto';
 import { cp, readFile } from 'node:fs/promises';
-import { join } from 'node:path';
 import { chromium, type Page } from '@playwright/test';
 import { findChromium, launchArgs } from '../scripts/chromium.mjs';
-import of5d9ce444 from './released/5d9ce444/expected.json' with { type: 'json' };
-import ofC81ba9bf from './released/c81ba9bf/expected.json' with { type: 'json' };
+import { releasedFragment, releasedPath, releasedText } from './released/unpack.ts';
 import { expect, test } from './test.ts';
 import { PeerProcess } from './vault-process.ts';
 import { Writer } from './writer.ts';
 
 /** `origin`: under which the profile has stored its data. */
 const releases = [
-  { commit: '5d9ce444', origin: 'http://localhost:18190', expected: of5d9ce444, hasMailboxes: false },
-  { commit: 'c81ba9bf', origin: 'http://localhost:18191', expected: ofC81ba9bf, hasMailboxes: true },
+  { commit: '5d9ce444', origin: 'http://localhost:18190', hasMailboxes: false },
+  { commit: 'c81ba9bf', origin: 'http://localhost:18191', hasMailboxes: true },
+  { commit: 'c55d35de', origin: 'http://localhost:18192', hasMailboxes: true },
 ];
-type Expected = (typeof releases)[number]['expected'];
+
+/** The `expected.json` of 5d9ce444. */
+interface FirstFeatures {
+  page: {
+    name: string;
+    words: string[];
+    never: string[];
+    picture: { name: string; width: number };
+    comment: { on: string; says: string };
+  };
+  board: { name: string; cards: string[][] };
+  poll: { name: string; answers: string[] };
+  sheet: { name: string; confirmed: string[][]; requested?: string[][]; recovered?: string[][] };
+}
+/** What later releases add to it. */
+interface LaterFeatures {
+  board: { name: string; card: { title: string; note: string; comment: string; due: string } };
+  typed: { name: string; lines: string[] };
+  folders: [level: number, name: string][];
+  file: { name: string; sha256: string };
+}
+type Expected = FirstFeatures | (FirstFeatures & LaterFeatures);
+const expectedOf = (commit: string) => JSON.parse(releasedText(commit, 'expected.json')) as Expected;
 
 const tall = { viewport: { width: 1440, height: 1200 } };
 const open = (page: Page, name: string) =>
@@ -28,7 +49,7 @@ const open = (page: Page, name: string) =>
 async function showsDocuments(
   writer: Writer,
   expected: Expected,
-  bookings: 'confirmed' | 'requested',
+  bookings: 'confirmed' | 'requested' | 'recovered',
 ): Promise<void> {
   const { page, editor } = writer;
   const main = page.getByRole('main');
@@ -40,7 +61,7 @@ async function showsDocuments(
   for (const name of expected.poll.answers) await expect(main.getByRole('button', { name })).toBeVisible();
   const { sheet } = expected;
   await open(page, sheet.name);
-  for (const [slot = '', says = ''] of 'requested' in sheet ? sheet[bookings] : sheet.confirmed) {
+  for (const [slot = '', says = ''] of sheet[bookings] ?? sheet.confirmed) {
     const row = main.getByRole('listitem').filter({ hasText: slot }).first();
     await expect
       .poll(async () => (await row.innerText()).replace(/\s+/g, ' ').trim())
@@ -60,7 +81,7 @@ async function showsDocuments(
   expect(writer.errors).toEqual([]);
 }
 
-async function showsLaterFeatures(page: Page, { board, typed, folders }: typeof ofC81ba9bf): Promise<void> {
+async function showsLaterFeatures(page: Page, { board, typed, folders }: LaterFeatures): Promise<void> {
   await open(page, typed.name);
   await expect
     .poll(() => page.locator('.cm-line').allTextContents())
@@ -74,7 +95,7 @@ async function showsLaterFeatures(page: Page, { board, typed, folders }: typeof 
   await card.getByRole('button', { name: 'Close' }).click();
   const rows = page.getByRole('navigation', { name: 'Documents' }).getByRole('listitem');
   for (const [at, [level, name]] of folders.entries()) {
-    await expect(rows.nth(at)).toContainText(String(name));
+    await expect(rows.nth(at)).toContainText(name);
     await expect(rows.nth(at)).toHaveAttribute('aria-level', String(level));
   }
 }
@@ -89,25 +110,24 @@ async function downloadsFile(page: Page, expected: Expected): Promise<void> {
   expect(createHash('sha256').update(bytes).digest('hex')).toBe(sha256);
 }
 
-for (const { commit, origin, expected, hasMailboxes } of releases) {
-  const released = join(import.meta.dirname, 'released', commit);
+async function copyOf(commit: string, name: string): Promise<string> {
+  const copy = test.info().outputPath(name);
+  await cp(releasedPath(commit, name), copy, { recursive: true });
+  return copy;
+}
+
+for (const { commit, origin, hasMailboxes } of releases) {
+  const expected = expectedOf(commit);
   const showsAll = (writer: Writer, bookings: 'confirmed' | 'requested') =>
     showsDocuments(writer, expected, bookings);
-  async function linkOf(kind: 'edit' | 'read' | 'keep' | 'ended-edit', url: string): Promise<string> {
-    const links = await readFile(join(released, 'links.txt'), 'utf8');
-    return url + String(new RegExp(`^${kind} +${origin}(\\S+)`, 'm').exec(links)?.[1]);
-  }
-  async function copyOf(name: string): Promise<string> {
-    const copy = test.info().outputPath(name);
-    await cp(join(released, name), copy, { recursive: true });
-    return copy;
-  }
+  const linkOf = (kind: 'edit' | 'read' | 'keep' | 'ended-edit', url: string): string =>
+    `${url}/s${releasedFragment(commit, kind)}`;
 
   test(`${commit}: the founder’s profile opens, gives the same reading link, and lets a guest in`, async ({
     browser,
     server,
   }) => {
-    const context = await chromium.launchPersistentContext(await copyOf('browser-profile'), {
+    const context = await chromium.launchPersistentContext(await copyOf(commit, 'browser-profile'), {
       executablePath: findChromium() ?? chromium.executablePath(),
       args: [
         ...launchArgs(),
@@ -123,9 +143,9 @@ for (const { commit, origin, expected, hasMailboxes } of releases) {
       const readLink = await ana.page.evaluate(async () =>
         (await globalThis.peerloom?.session.locks())?.link('read'),
       );
-      expect(readLink).toBe(await linkOf('read', origin));
+      expect(readLink).toBe(linkOf('read', origin));
       await ana.append(' And on it goes.');
-      const guest = await Writer.open(await browser.newContext(tall), await linkOf('edit', server.url));
+      const guest = await Writer.open(await browser.newContext(tall), linkOf('edit', server.url));
       await expect(guest.editor).toContainText('And on it goes.');
       await guest.append(' So it does.');
       await expect(ana.editor).toContainText('So it does.');
@@ -138,15 +158,15 @@ for (const { commit, origin, expected, hasMailboxes } of releases) {
     browser,
     server,
   }) => {
-    const link = await linkOf('ended-edit', server.url);
-    const peer = new PeerProcess('--link', link, '--data', await copyOf('always-on'), '--moved');
+    const link = linkOf('ended-edit', server.url);
+    const peer = new PeerProcess('--link', link, '--data', await copyOf(commit, 'always-on'), '--moved');
     try {
-      const { page } = await Writer.open(await browser.newContext(tall), await linkOf('read', server.url));
+      const { page } = await Writer.open(await browser.newContext(tall), linkOf('read', server.url));
       for (const words of expected.page.words) await expect(page.getByRole('article')).toContainText(words);
       // No writer's tab has been here, so the always-on copy has recorded what it had decided.
       await open(page, expected.sheet.name);
       await expect(page.getByRole('main')).toContainText(/Ana, confirmed[^]*Bo, confirmed/);
-      const writer = await Writer.open(await browser.newContext(tall), await linkOf('edit', server.url));
+      const writer = await Writer.open(await browser.newContext(tall), linkOf('edit', server.url));
       await showsAll(writer, 'confirmed');
       await downloadsFile(writer.page, expected);
     } finally {
@@ -155,9 +175,9 @@ for (const { commit, origin, expected, hasMailboxes } of releases) {
   });
 
   test(`${commit}: the sealed file opens with its link`, async ({ browser, server }) => {
-    const writer = await Writer.open(await browser.newContext(tall), await linkOf('edit', server.url));
+    const writer = await Writer.open(await browser.newContext(tall), linkOf('edit', server.url));
     await writer.page.goto(`${server.url}/#/settings`);
-    await writer.page.getByLabel('Restore from a file').setInputFiles(join(released, 'space.peerloom'));
+    await writer.page.getByLabel('Restore from a file').setInputFiles(releasedPath(commit, 'space.peerloom'));
     await showsAll(writer, 'requested');
   });
 
@@ -165,10 +185,10 @@ for (const { commit, origin, expected, hasMailboxes } of releases) {
     browser,
     server,
   }) => {
-    const keepLink = await linkOf('keep', server.url);
-    const vault = new PeerProcess('--vault', '--link', keepLink, '--data', await copyOf('vault'));
+    const keepLink = linkOf('keep', server.url);
+    const vault = new PeerProcess('--vault', '--link', keepLink, '--data', await copyOf(commit, 'vault'));
     try {
-      const writer = await Writer.open(await browser.newContext(tall), await linkOf('edit', server.url));
+      const writer = await Writer.open(await browser.newContext(tall), linkOf('edit', server.url));
       const { page } = writer;
       await page.getByText('I had this space before').click();
       await page.getByText('Fetch from a vault…').click();
@@ -185,10 +205,33 @@ for (const { commit, origin, expected, hasMailboxes } of releases) {
       browser,
       startServer,
     }) => {
-      const { url } = await startServer(['--mailboxes', await copyOf('mailboxes')]);
-      await showsAll(
-        await Writer.open(await browser.newContext(tall), await linkOf('edit', url)),
-        'confirmed',
-      );
+      const { url } = await startServer(['--mailboxes', await copyOf(commit, 'mailboxes')]);
+      await showsAll(await Writer.open(await browser.newContext(tall), linkOf('edit', url)), 'confirmed');
     });
 }
+
+for (const source of ['mailboxes', 'sealed file'])
+  test(`c55d35de: the recovery code and the ${source} bring back the founder’s space, booking and rights`, async ({
+    browser,
+    startServer,
+  }) => {
+    const expected = expectedOf('c55d35de');
+    const { url } = await startServer(
+      source === 'mailboxes' ? ['--mailboxes', await copyOf('c55d35de', 'mailboxes')] : [],
+    );
+    const writer = await Writer.open(await browser.newContext(tall), url);
+    const { page } = writer;
+    await page.goto(`${url}/#/settings/add/`);
+    await page
+      .getByRole('textbox', { name: 'Recovery code or link' })
+      .fill(releasedText('c55d35de', 'recovery-code.txt').trim());
+    if (source === 'sealed file')
+      await page.getByLabel('Backup file').setInputFiles(releasedPath('c55d35de', 'space.peerloom'));
+    await page.getByRole('button', { name: 'Continue', exact: true }).click();
+    await page.getByRole('dialog').getByRole('link').click();
+    await showsDocuments(writer, expected, 'recovered');
+    if (source === 'mailboxes') await downloadsFile(page, expected);
+    await writer.beside('People');
+    await page.getByRole('button', { name: 'Cy: more' }).click();
+    await expect(page.getByRole('menuitem', { name: 'Make an admin…' })).toBeVisible();
+  });

@@ -10,12 +10,13 @@ import { chromium, type BrowserContext } from '@playwright/test';
 import { startLeashedPeer } from '../headless/leashed.testing.ts';
 import { findChromium, launchArgs } from '../scripts/chromium.mjs';
 import { createSignalingServer } from '../signaling-server/server.ts';
+import { releasedPath } from './released/unpack.ts';
 import { freePort } from './server.ts';
 import { everything, tabOf } from './tab.ts';
 import { expect, test } from './test.ts';
 import { Writer } from './writer.ts';
 
-const released = join(import.meta.dirname, 'released', 'a15199c');
+const released = releasedPath('a15199c');
 /** A browser keeps what it stores by address. */
 const profilePort = 18190;
 const ferryNotes = '#/56544b04118c/d94e905f355d0296d28a50a3c96557d7';
@@ -157,7 +158,7 @@ test('the folder of an always-on replica opens, and hands everything to a guest;
   }
 });
 
-for (const commit of ['a15199c', 'c81ba9bf'])
+for (const commit of ['a15199c', 'c81ba9bf', 'c55d35de'])
   test(`a tab of ${commit} and one of today’s write to each other, and both know that the other has it`, async ({
     browser,
     startServer,
@@ -171,7 +172,7 @@ for (const commit of ['a15199c', 'c81ba9bf'])
     // Its pages look for others where they come from, and at today's server.
     const also = [url.replace('http', 'ws')];
     const app = await createSignalingServer({
-      distDir: join(released, '..', commit, 'app'),
+      distDir: releasedPath(commit, 'app'),
       port: earlier,
       also,
     });

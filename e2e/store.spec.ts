@@ -1,10 +1,10 @@
 /** `space.store` in browsers: a bank whose leader is killed, a second tab, and a member of a released version. */
-import { join } from 'node:path';
 import type { Page } from '@playwright/test';
 import { createSignalingServer } from '../signaling-server/server.ts';
 import { Booker } from './booking.ts';
 import { soonStable } from './group-tuning.ts';
 import { useLibrary } from './library.ts';
+import { releasedPath } from './released/unpack.ts';
 import { expect, test } from './test.ts';
 import { Writer } from './writer.ts';
 
@@ -145,12 +145,12 @@ test('a second tab reads after a token, waits for a lock, and decides once the f
   expect(await listOf(await library.openSpace(context, { link, store: true }))).toEqual({ page: 2 });
 });
 
-for (const commit of ['5d9ce444', 'c81ba9bf'])
+for (const commit of ['5d9ce444', 'c81ba9bf', 'c55d35de'])
   test(`a tab of ${commit} decides transactions, follows them as a voter, and still books`, async ({
     browser,
   }) => {
     const port = library.sparePort();
-    const distDir = join(import.meta.dirname, 'released', commit, 'app');
+    const distDir = releasedPath(commit, 'app');
     const released = await createSignalingServer({
       distDir,
       port,

@@ -10,6 +10,7 @@ import { createSignalingServer } from '../signaling-server/server.ts';
 import { attach, sample } from './attached.ts';
 import { axeSource, faultsOf } from './axe.ts';
 import { Booker, errorsOf } from './booking.ts';
+import { releasedPath } from './released/unpack.ts';
 import { freePort } from './server.ts';
 import { expect, test } from './test.ts';
 import { Writer } from './writer.ts';
@@ -379,7 +380,7 @@ test('a tab of 5d9ce444 reads dated slots, shares pooled ones, and books nothing
     [todays, port].flatMap(one => ['--origin', `http://localhost:${String(one)}`]),
     todays,
   );
-  const distDir = join(import.meta.dirname, 'released', '5d9ce444', 'app');
+  const distDir = releasedPath('5d9ce444', 'app');
   const released = await createSignalingServer({ distDir, port, also: [server.url.replace('http', 'ws')] });
   try {
     const context = await browser.newContext({ serviceWorkers: 'block' });

@@ -1,4 +1,5 @@
 /** Every link, heading anchor and file path in the documentation leads somewhere. */
+import { execFileSync } from 'node:child_process';
 import { existsSync, readFileSync, readdirSync } from 'node:fs';
 import { posix } from 'node:path';
 import { micromark } from 'micromark';
@@ -15,8 +16,14 @@ function filesIn(folder: string): string[] {
     return GENERATED.test(entry.name) && path !== 'e2e/screenshots' ? [] : [path, ...filesIn(path)];
   });
 }
-const files = filesIn('.');
-const pages = files.filter(file => file.endsWith('.md'));
+/** An archive counts as a folder. */
+function filesInArchive(archive: string): string[] {
+  const names = execFileSync('tar', ['-tzf', archive], { cwd: ROOT, encoding: 'utf8' }).split(/\/?\r?\n/);
+  return names.map(name => posix.join(archive, name));
+}
+const onDisk = filesIn('.');
+const files = [...onDisk, ...onDisk.filter(file => file.endsWith('.tar.gz')).flatMap(filesInArchive)];
+const pages = onDisk.filter(file => file.endsWith('.md'));
 
 const exists = (path: string): boolean => existsSync(posix.join(ROOT, path));
 const read = (path: string): string => readFileSync(posix.join(ROOT, path), 'utf8');

@@ -13,7 +13,7 @@ import process from 'node:process';
 import { promisify } from 'node:util';
 import ts from 'typescript';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import released from '../e2e/released/c81ba9bf/api.json' with { type: 'json' };
+import { releasedText } from '../e2e/released/unpack.ts';
 import { encodeLinkFragment } from '../src/base/space-keys.ts';
 import { installPackage, npm } from './package/install.ts';
 import { apiReports } from './reference.mjs';
@@ -155,16 +155,23 @@ describe('its API', () => {
     expect(namesOf('peerloom/space in Node')).toEqual(namesOf('peerloom/space'));
   });
 
-  test.each(Object.entries(released.exports))(
-    'keeps every released name of %s',
-    (entry, { values, types }) => {
-      const names = namesOf(entry.replace(' (browser)', '').replace('(node)', 'in Node'));
-      expect([...values, ...types].filter(name => !names.includes(name))).toEqual([]);
-    },
-  );
+  describe.each(['c81ba9bf', 'c55d35de'])('since %s', commit => {
+    const released = JSON.parse(releasedText(commit, 'api.json')) as {
+      exports: Record<string, { values: string[]; types: string[] }>;
+      flags: Record<string, string[]>;
+    };
 
-  test.each(Object.entries(released.flags))('keeps every released flag of %s', async (name, flags) => {
-    expect((await command(name, '--help')).out.match(/--[a-z-]+/g)).toEqual(expect.arrayContaining(flags));
+    test.each(Object.entries(released.exports))(
+      'keeps every released name of %s',
+      (entry, { values, types }) => {
+        const names = namesOf(entry.replace(' (browser)', '').replace('(node)', 'in Node'));
+        expect([...values, ...types].filter(name => !names.includes(name))).toEqual([]);
+      },
+    );
+
+    test.each(Object.entries(released.flags))('keeps every released flag of %s', async (name, flags) => {
+      expect((await command(name, '--help')).out.match(/--[a-z-]+/g)).toEqual(expect.arrayContaining(flags));
+    });
   });
 });
 

@@ -1,6 +1,7 @@
 /** A space with more logs than one batch can name, and more than one clock message holds. */
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
+import { releasedPath } from '../../e2e/released/unpack.ts';
 import { assert } from '../base/assert.ts';
 import { toHex } from '../base/bytes.ts';
 import { decode } from '../base/codec.ts';
@@ -60,7 +61,7 @@ describe('[SYNC110] with more logs than one batch can name', () => {
 });
 
 test('[SYNC110] a log that names more, as version 0.1 wrote it, is read and gone on with', () => {
-  const bytes = readFileSync(new URL('../../e2e/released/a15199c/wide-log', import.meta.url));
+  const bytes = readFileSync(releasedPath('a15199c', 'wide-log'));
   const written = decode(bytes, reader => {
     const batches: Batch[] = [];
     while (reader.left > 0) {

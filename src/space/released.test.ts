@@ -1,27 +1,32 @@
-/** The folder that a program of c81ba9bf left opens whole (e2e/released/README.md). */
-import { cp, readdir, readFile, rm } from 'node:fs/promises';
+/** The folders that programs of released versions left open whole (e2e/released/README.md). */
+import { execFile } from 'node:child_process';
+import { cp, readdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
-import { expect, test } from 'vitest';
+import { promisify } from 'node:util';
+import { expect, onTestFinished, test } from 'vitest';
 import * as Y from 'yjs';
+import { releasedFragment, releasedPath } from '../../e2e/released/unpack.ts';
+import { Mailboxes } from '../../signaling-server/mailboxes/mailboxes.ts';
+import { createSignalingServer } from '../../signaling-server/server.ts';
 import { root } from './examples.testing.ts';
 import type { Space } from './space.ts';
 import { soon, useSpaces } from './spaces.testing.ts';
 import { PeerloomProvider } from './yjs.ts';
 
-const released = join(root, 'e2e', 'released', 'c81ba9bf');
+const commits = ['c81ba9bf', 'c55d35de'];
 const { open, folderOf } = useSpaces();
 
-async function openReleased(as: 'original' | 'copy'): Promise<Space> {
-  await cp(join(released, 'library'), folderOf(as), { recursive: true });
+async function openReleased(commit: string, as: 'original' | 'copy'): Promise<Space> {
+  await cp(releasedPath(commit, 'library'), folderOf(as), { recursive: true });
   const spaces = join(folderOf(as), 'spaces');
   // Without this marker, a folder does not notice that it was copied.
   if (as === 'original') for (const id of await readdir(spaces)) await rm(join(spaces, id, 'MADE-HERE'));
-  const link = /^library +(\S+)/m.exec(await readFile(join(released, 'links.txt'), 'utf8'))![1]!;
+  const link = releasedFragment(commit, 'library');
   return open(as, { link, signaling: [] });
 }
 
-test('it has its document, text, file and Yjs document', async () => {
-  const space = await openReleased('copy');
+test.each(commits)('%s: it has its document, text, file and Yjs document', async commit => {
+  const space = await openReleased(commit, 'copy');
   const shop = space.document('shop');
   expect(shop.toJSON()).toEqual({ items: { milk: { litres: 2 } }, order: ['a', 'b'], trips: 3 });
   expect(shop.text('note').toString()).toBe('Bring bags');
@@ -35,48 +40,119 @@ test('it has its document, text, file and Yjs document', async () => {
   expect(doc.getMap('crew').toJSON()).toEqual({ skipper: 'Ana' });
 });
 
-test.each(['original', 'copy'] as const)(
-  'the %s has its store and outbox, and finishes its saga',
-  async as => {
-    const { store } = await openReleased(as);
-    if (as === 'copy') {
-      await expect.poll(() => store.get('pay-key', { consistency: 'sequential' }), soon).toBeDefined();
-      const taken = await store.takeOver();
-      expect(taken.ok || taken.reason === 'not-needed').toBe(true);
-    }
-    expect([...(await store.list('owner/'))]).toEqual([
-      ['owner/bread', { who: 'Bo', loaves: 2 }],
-      ['owner/milk', 'Ana'],
-    ]);
-    expect(await store.get('bytes')).toEqual(Uint8Array.of(0, 255));
-    expect(await store.transact(tx => [tx.once('welcome'), tx.once('farewell')])).toEqual([false, true]);
-    const lock = await store.lock('printer');
-    expect(((await store.get('fence')) as string) < lock.fencingToken).toBe(true);
-    await lock.release();
-    const message = await new Promise(resolve =>
-      store.relay('orders', ({ body }) => Promise.resolve(body).then(resolve)),
-    );
-    expect(message).toEqual({ number: 7 });
+test.each(
+  commits.flatMap(
+    commit =>
+      [
+        [commit, 'original'],
+        [commit, 'copy'],
+      ] as const,
+  ),
+)('%s: the %s has its store and outbox, and finishes its saga', async (commit, as) => {
+  const { store } = await openReleased(commit, as);
+  if (as === 'copy') {
+    await expect.poll(() => store.get('pay-key', { consistency: 'sequential' }), soon).toBeDefined();
+    const taken = await store.takeOver();
+    expect(taken.ok || taken.reason === 'not-needed').toBe(true);
+  }
+  expect([...(await store.list('owner/'))]).toEqual([
+    ['owner/bread', { who: 'Bo', loaves: 2 }],
+    ['owner/milk', 'Ana'],
+  ]);
+  expect(await store.get('bytes')).toEqual(Uint8Array.of(0, 255));
+  expect(await store.transact(tx => [tx.once('welcome'), tx.once('farewell')])).toEqual([false, true]);
+  const lock = await store.lock('printer');
+  expect(((await store.get('fence')) as string) < lock.fencingToken).toBe(true);
+  await lock.release();
+  const message = await new Promise(resolve =>
+    store.relay('orders', ({ body }) => Promise.resolve(body).then(resolve)),
+  );
+  expect(message).toEqual({ number: 7 });
 
-    // The saga had booked the boat and was paying. It pays again under the same key.
-    const keys = new Map<string, string>();
-    const step =
-      (name: string) =>
-      ({ key }: { key: string }) => {
-        keys.set(name, key);
-        return Promise.resolve('done');
-      };
-    const trips = store.saga('trip', [
-      { name: 'boat', run: step('boat'), undo: step('undo') },
-      { name: 'pay', run: step('pay'), pivot: true },
-      { name: 'mail', run: step('mail') },
-    ]);
-    expect(await trips.result('ana-saturday')).toMatchObject({
-      status: 'completed',
-      input: { day: 'Saturday' },
-      results: { boat: 'dinghy', pay: 'done', mail: 'done' },
+  // The saga had booked the boat and was paying. It pays again under the same key.
+  const keys = new Map<string, string>();
+  const step =
+    (name: string) =>
+    ({ key }: { key: string }) => {
+      keys.set(name, key);
+      return Promise.resolve('done');
+    };
+  const trips = store.saga('trip', [
+    { name: 'boat', run: step('boat'), undo: step('undo') },
+    { name: 'pay', run: step('pay'), pivot: true },
+    { name: 'mail', run: step('mail') },
+  ]);
+  expect(await trips.result('ana-saturday')).toMatchObject({
+    status: 'completed',
+    input: { day: 'Saturday' },
+    results: { boat: 'dinghy', pay: 'done', mail: 'done' },
+  });
+  expect([...keys.keys()]).toEqual(['pay', 'mail']);
+  expect(keys.get('pay')).toBe(await store.get('pay-key'));
+});
+
+function expectLongHistory(space: Space): void {
+  const days = Array.from({ length: 1900 }, (_, day) => `day ${day}\n`);
+  expect(space.document('diary').text('days').toString()).toBe(`Compacted.\n${days.join('')}`);
+  const { doc } = new PeerloomProvider('notes', new Y.Doc(), { space });
+  expect(doc.getText('typed').toJSON()).toBe('wave '.repeat(140));
+  const chart = doc.getMap<Y.Doc>('charts').get('north')!;
+  chart.load();
+  expect(chart.getText('body').toJSON()).toBe('Mind the rocks');
+}
+
+test('c55d35de: a compacted history opens from its checkpoint', async () => {
+  expectLongHistory(await openReleased('c55d35de', 'copy'));
+});
+
+test('c55d35de: a sealed file of packs is imported', { tags: 'rest' }, async () => {
+  const link = releasedFragment('c55d35de', 'library');
+  await promisify(execFile)(process.execPath, [
+    join(root, 'headless', 'peerloom-peer.mjs'),
+    `--link=http://localhost/s${link}`,
+    `--data=${folderOf('guest')}`,
+    `--import=${releasedPath('c55d35de', 'library.peerloom')}`,
+  ]);
+  expectLongHistory(await open('guest', { link, signaling: [], store: false }));
+});
+
+/** Options for a space that uses a copy of the mailboxes of c55d35de. */
+async function withMailboxes() {
+  await cp(releasedPath('c55d35de', 'mailboxes'), folderOf('mailboxes'), { recursive: true });
+  const server = await createSignalingServer({
+    distDir: '/nowhere',
+    host: '127.0.0.1',
+    port: 0,
+    openMailboxes: parts => Mailboxes.open(folderOf('mailboxes'), parts),
+  });
+  onTestFinished(() => server.close());
+  return { signaling: [`ws://127.0.0.1:${server.port}/signal`], mailbox: true, store: false };
+}
+
+test('c55d35de: a guest gets a compacted history from the mailbox', { tags: 'rest' }, async () => {
+  const link = releasedFragment('c55d35de', 'library');
+  const space = await open('guest', { link, ...(await withMailboxes()) });
+  await expect.poll(() => space.document('diary').text('days').toString(), soon).toMatch(/^Compacted/);
+  expectLongHistory(space);
+});
+
+test(
+  'c55d35de: a folder that missed every lock and the erasure follows, with its unsent edit',
+  { tags: 'rest' },
+  async () => {
+    await cp(releasedPath('c55d35de', 'absent'), folderOf('cy'), { recursive: true });
+    const options = await withMailboxes();
+    const cy = await open('cy', {
+      ...options,
+      link: releasedFragment('c55d35de', 'ended-edit'),
+      autoReopen: true,
     });
-    expect([...keys.keys()]).toEqual(['pay', 'mail']);
-    expect(keys.get('pay')).toBe(await store.get('pay-key'));
+    await expect.poll(() => cy.page.toString(), soon).toContain('The last line.');
+    expect(cy.page.toString()).toContain('north pier. Cy rows. Cy wrote this while away. Grüße');
+    expect(cy.page.toString()).not.toContain('quince4711');
+    await cy.whenDelivered({ mailbox: true });
+    await cy.close();
+    const guest = await open('guest', { ...options, link: releasedFragment('c55d35de', 'edit') });
+    await expect.poll(() => guest.page.toString(), soon).toContain('Cy wrote this while away.');
   },
 );

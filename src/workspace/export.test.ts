@@ -2,6 +2,7 @@
 import { cp, readdir, readFile } from 'node:fs/promises';
 import { join, sep } from 'node:path';
 import { expect, test } from 'vitest';
+import { releasedFragment, releasedPath } from '../../e2e/released/unpack.ts';
 import { root, runExample } from '../space/examples.testing.ts';
 import { useSpaces } from '../space/spaces.testing.ts';
 import { openWorkspace } from './index.ts';
@@ -9,9 +10,8 @@ import { openWorkspace } from './index.ts';
 const { open, folderOf } = useSpaces();
 
 test('a reader exports a space that people wrote in the app, and no title leads out of the folder', async () => {
-  const released = join(root, 'e2e', 'released', 'c81ba9bf');
-  await cp(join(released, 'always-on'), folderOf('copy'), { recursive: true });
-  const link = /^edit .*(#\S+)/m.exec(await readFile(join(released, 'links.txt'), 'utf8'))![1]!;
+  await cp(releasedPath('c81ba9bf', 'always-on'), folderOf('copy'), { recursive: true });
+  const link = releasedFragment('c81ba9bf', 'edit');
   const space = await open('copy', { link, store: false });
   (await openWorkspace(space)).create('page', '../up', { folder: ['..'] }).text.set('Inside');
   const readLink = space.locks.link('read')!;

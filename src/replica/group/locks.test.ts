@@ -2,6 +2,7 @@
  * The group under locks: who is a member, which charters count, and how bookings go on.
  */
 import { expect, test } from 'vitest';
+import { releasedUrl } from '../../../e2e/released/unpack.ts';
 import { share } from '../../../scripts/commit.mjs';
 import { toHex } from '../../base/bytes.ts';
 import { counterMax } from '../../base/limits.ts';
@@ -31,9 +32,7 @@ import { decodeGroupMessage, encodeCharterMessage } from './messages.ts';
 import { inFirstTerms } from './renewal.ts';
 import { readSeat } from './rows.ts';
 
-const { Group: Released } = await import(
-  /* @vite-ignore */ new URL('../../../e2e/released/a15199c/group.mjs', import.meta.url).href
-);
+const { Group: Released } = await import(/* @vite-ignore */ releasedUrl('a15199c', 'group.mjs'));
 
 /** Ana made the space. `decider` decides alone, or else three vote. All know of one booking. */
 async function club(decider?: 'ana' | 'bo' | 'eli') {

@@ -3,13 +3,12 @@
  * reading of what is stored.
  */
 import { expect, test } from 'vitest';
+import { releasedUrl } from '../../../e2e/released/unpack.ts';
 import { SeededRandom } from '../../base/random.ts';
 import { Group } from './group.ts';
 import { Groups, type Tab } from './groups.testing.ts';
 
-const { Group: Released } = await import(
-  /* @vite-ignore */ new URL('../../../e2e/released/a15199c/group.mjs', import.meta.url).href
-);
+const { Group: Released } = await import(/* @vite-ignore */ releasedUrl('a15199c', 'group.mjs'));
 const seat = (place: number) => ({ resource: 'hall', places: 6, place });
 const stateOf = (tab: Tab, wish: string): string | undefined => tab.client.wish(wish)?.type;
 const book = (tab: Tab, wish: string, place: number): void =>

@@ -1,4 +1,5 @@
 /** Clients of the store on real groups in virtual time, of this version or of a released one. */
+import { releasedUrl } from '../../../e2e/released/unpack.ts';
 import { SeededRandom } from '../../base/random.ts';
 import { ClientTransaction } from '../../consensus/machine/client-transaction.ts';
 import type { Machine } from '../../consensus/machine/machine.ts';
@@ -14,7 +15,7 @@ import { Transactor, type TransactConfig } from './transactor.ts';
 
 export const current = { Group, StoreSession, Transactor, acquireLock, orchestrate, startSaga, tccSteps };
 export const released = (await import(
-  /* @vite-ignore */ new URL('../../../e2e/released/c81ba9bf/store.mjs', import.meta.url).href
+  /* @vite-ignore */ releasedUrl('c81ba9bf', 'store.mjs')
 )) as typeof current;
 
 export class Client {

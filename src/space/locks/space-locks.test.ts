@@ -3,6 +3,7 @@ import { cp, mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, beforeEach, expect, test, vi } from 'vitest';
+import { releasedPath } from '../../../e2e/released/unpack.ts';
 import { AlwaysOn } from '../../../headless/always-on.ts';
 import { exportTo, importFrom } from '../../../headless/backup.ts';
 import { createSignalingServer, type SignalingServer } from '../../../signaling-server/server.ts';
@@ -124,7 +125,7 @@ test('[LOCK17] [LOCK8] links of each kind: the first stays good, a reader reads,
 });
 
 test('[LOCK13] [LOCK15] [LOCK18] a space of the first release takes a first lock as an offer, and its files still open', async () => {
-  const released = join(import.meta.dirname, '../../../e2e/released/a15199c');
+  const released = releasedPath('a15199c');
   const link = (await readFile(join(released, 'link.txt'), 'utf8')).trim();
   await cp(join(released, 'always-on'), join(folder, 'Ana'), { recursive: true });
   const [ana, bo] = [await Program.start('Ana', link), await Program.start('Bo', link)];

@@ -1,1 +1,0 @@
-function e(e,t){let n=new Set(t.filter(({state:e})=>e===`gone`).map(({replicaId:e})=>e)),r,i=-1;for(let[t,{role:a,term:o}]of e??[])a===`leader`&&o>i&&!n.has(t)&&([r,i]=[t,o]);return r}export{e as t};

@@ -1,1 +1,0 @@
-export{t as addItems,a as lineOf,o as listOfText}from"./document-writer-DFaUzm7K.js";

@@ -1,1 +1,0 @@
-var e=class extends Error{constructor(...e){super(...e),this.name=`UnreadableLog`}};async function t(t){for(let n=t.past();n!==`here`&&n!==`damaged`;n=t.past()){if(n===`failed`)throw new e(`the disk does not give back what it holds`);await new Promise(e=>setTimeout(e,10))}}export{t as n,e as t};

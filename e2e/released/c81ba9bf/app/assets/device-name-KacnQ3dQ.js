@@ -1,1 +1,0 @@
-var e=(e,n)=>t(e)(n);function t(e){let[{peers:t},n]=[e.status(),e.people()];return r=>{if(r===e.deviceId)return e.profile().name;let i=t.find(e=>e.deviceId===r),a=i&&n.find(({replicaId:e})=>e===i.replicaId),o=e.named().names.get(r)??e.met().get(r)?.profile;return(a?.profile??o)?.name}}export{e as n,t};

@@ -1,1 +1,0 @@
-import{F as e}from"./shell-B0KDLczM.js";function t({body:t,replicaId:n,stamp:{wallMs:r}}){if(t.type!==`operations`)return[];let i=t.firstCounter;return t.sections.map(({documentId:t,kind:a,operations:o,counters:s})=>{let c=a===1?e(o,n,i):void 0;return i+=s,{documentId:t,wallMs:r,textOps:c?.ok===!0?c.value:[]}})}export{t};

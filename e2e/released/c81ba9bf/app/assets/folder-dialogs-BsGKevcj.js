@@ -1,8 +1,0 @@
-import{Hn as e,lr as t}from"./shell-B0KDLczM.js";import{n,t as r}from"./ask-Dfe-h6_p.js";import{a as i,i as a,o,t as s}from"./folders-JClItG3Z.js";var c={create:{title:`New folder`,text:`Everyone in this space sees it.`,no:`Cancel`,yes:`Create`},move:e=>({title:`Move to folder`,text:e,no:`Cancel`,yes:`Move`}),name:`Name of the folder`,folder:`Folder`,top:`No folder`,empty:t=>({title:`Empty the trash?`,text:`${e(t,`document`)} will leave the list for everyone. Nothing is erased: the history on every member’s device, and backups, still have all of it.`,no:`Cancel`,yes:`Empty the trash`})};async function l(e){let r=await n(c.create,t`<label
->${c.name}<input name="name" required pattern=".*\\S.*" maxlength=${200}
-/></label>`);r!==void 0&&e.transact(e=>void s(e,r.get(`name`)))}async function u(e,r,i,s){let l=e.document.tree(`folders`),u=o(e.document,[]).flatMap(({folder:e,depth:t})=>e&&(typeof r==`string`||l.canMove(r,e.id))?[{...e,depth:t}]:[]),d=await n(c.move(i),t`<label
->${c.folder}<select name="folder">
-<option value="">${c.top}</option>
-${u.map(e=>t`<option value=${e.key} ?selected=${e.key===s}>${` `.repeat(e.depth)}${e.title}</option>`)}
-</select></label
->`);d!==void 0&&e.transact(e=>a(e,r,u.find(({key:e})=>e===d.get(`folder`))?.id))}async function d(e,t){if(await r(c.empty(t.length)))for(let n of t)e.transact(e=>i(e,n))}var f={askNewFolder:l,askToMove:u,askToEmpty:d};export{f as folderDialogs};

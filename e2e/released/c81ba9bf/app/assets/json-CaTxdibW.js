@@ -1,1 +1,0 @@
-import"./agreement-BP9KvKOr.js";function e(e){if(e===void 0)return{};let[t,n]=[e.startMs,e.endMs].map(e=>new Date(e).toISOString());return{start:t,end:n,timeZone:e.zone,allDay:e.isAllDay}}export{e as t};

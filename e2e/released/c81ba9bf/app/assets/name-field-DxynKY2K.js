@@ -1,1 +1,0 @@
-import{n as e}from"./field-Be6jGKew.js";function t(t,n,r){return e({id:`own-name`,read:()=>t?.profile().name??``,write:e=>t?.setProfile({...t.profile(),name:e.trim()})},{className:n,label:r,lengthMax:40,isName:!0,isRequired:!0,isCancellable:!0})}export{t};

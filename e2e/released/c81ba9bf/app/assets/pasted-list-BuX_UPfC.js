@@ -1,1 +1,0 @@
-export{t as addItems,o as fitItems,s as lineOf,l as listOfText,u as rowsMax}from"./document-writer-sbJ788GR.js";

@@ -1,1 +1,0 @@
-function e(e,t,n){return new Promise(r=>{let i=()=>{let o=t();(o||e.isClosed||n?.aborted===!0)&&(a(),n?.removeEventListener(`abort`,i),r(o))},a=e.subscribe(i);n?.addEventListener(`abort`,i),i()})}export{e as t};

@@ -1,1 +1,0 @@
-import{t as e}from"./until-BtJ5hSa6.js";var t=class extends Error{constructor(...e){super(...e),this.name=`UnreadableLog`}};async function n(n,r){if(!await e(n,()=>r.past()!==`reading`)||r.past()===`failed`)throw new t(`the disk does not give back what it holds`)}export{n,t};

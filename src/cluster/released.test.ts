@@ -1,0 +1,49 @@
+/** Clusters that c55d35de stored start again with their data (e2e/released/README.md). */
+import { cp } from 'node:fs/promises';
+import { expect, test } from 'vitest';
+import { releasedFragment, releasedPath } from '../../e2e/released/unpack.ts';
+import { soon, useSpaces } from '../space/spaces.testing.ts';
+import { joinCluster } from './node.ts';
+
+const { open, folderOf } = useSpaces();
+const protocols = [
+  'raft',
+  'multi-paxos',
+  'zab',
+  'caspaxos',
+  'quorum',
+  'async',
+  'primary-backup',
+  'chain',
+  'craq',
+  '2pc',
+  '3pc',
+  'tendermint',
+  'pbft',
+] as const;
+
+test('the members of every protocol read what they stored, and write on', { tags: 'rest' }, async () => {
+  await cp(releasedPath('c55d35de', 'cluster'), folderOf('.'), { recursive: true });
+  const link = releasedFragment('c55d35de', 'cluster');
+  const spaces = await Promise.all(['1', '2', '3', '4'].map(device => open(device, { link, store: false })));
+  for (const space of spaces) await expect.poll(() => space.status.peers, soon).toBe(3);
+
+  for (const protocol of protocols) {
+    const size = protocol === 'tendermint' || protocol === 'pbft' ? 4 : 3;
+    const members = [];
+    // One after another: a member that had lost its founding record would wait for the others.
+    for (const [at, space] of spaces.slice(0, size).entries())
+      members.push(await joinCluster(space, { name: protocol, protocol, size, member: at + 1 }));
+    for (const member of members) {
+      const values = await Promise.all(['seat 12', 'left', 'seat 13'].map(key => member.get(key)));
+      expect({ protocol, values }).toMatchObject({
+        protocol,
+        values: [{ who: 'Ana', bytes: Uint8Array.of(0, 255) }, 0, 'Bo, 東京'],
+      });
+    }
+    const [writer, reader] = members;
+    await writer!.put('seat 13', 'Cy');
+    await expect.poll(() => reader!.get('seat 13'), soon).toBe('Cy');
+    await Promise.all(members.map(member => member.close()));
+  }
+});

@@ -1,7 +1,7 @@
 /**
  * End-to-end tests: the built app in separate browser contexts, with a server for each test
- * (e2e/test.ts). docs/testing.md explains the tags `@slow` and `@alone`. Tests without a tag use
- * Chromium's headless shell if it is installed, since it is faster.
+ * (e2e/test.ts). docs/testing.md explains the tags `@core`, `@slow` and `@alone`. Tests with neither of
+ * the last two use Chromium's headless shell if it is installed, since it is faster.
  */
 import { fileURLToPath } from 'node:url';
 import { defineConfig } from '@playwright/test';
@@ -25,7 +25,7 @@ export default defineConfig({
   // How long a test waits for what must come, not how fast it has to be: a busy machine is no fault of the app's.
   timeout: 300_000,
   expect: { timeout: 60_000 },
-  reporter: report === undefined ? 'line' : [['line'], ['json', { outputFile: report }]],
+  reporter: report === undefined ? 'line' : [['list'], ['json', { outputFile: report }]],
   use: {
     browserName: 'chromium',
     // Every context is a new browser, and would install the whole app once more: a quarter of what opening a page costs. Specs about

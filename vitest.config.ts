@@ -4,7 +4,10 @@
  * and the components, in a real headless Chromium, because IndexedDB, WebRTC and focus are exactly
  * what an imitation gets wrong.
  */
+import type { IncomingMessage } from 'node:http';
+import { connect } from 'node:net';
 import { availableParallelism } from 'node:os';
+import type { Duplex } from 'node:stream';
 import { playwright } from '@vitest/browser-playwright';
 import type { Plugin } from 'vite';
 import { defineConfig } from 'vitest/config';
@@ -41,7 +44,7 @@ const PLANTS = ['scripts/plants/*.test.mjs'];
 /** A test without a tag is in `npm test`. One with both is slow. */
 const tags = [
   { name: 'rest', description: 'Run by `npm run test:rest`, not by `npm test`.' },
-  { name: 'slow', description: 'Run by `npm run test:all`, not by `npm test`.', timeout: 1_800_000 },
+  { name: 'slow', description: 'Run by `npm run test:slow`, not by `npm test`.', timeout: 1_800_000 },
 ];
 
 const inNode = {
@@ -57,18 +60,29 @@ const inNode = {
   sequence: { groupOrder: 0 },
 };
 
-/** The real signaling server behind the address that tests in the browser have, as in the app. */
+/**
+ * The real signaling server behind the address that tests in the browser have, as in the app. Tests
+ * drop sockets on purpose, and Vite's own proxy prints a stack trace for each.
+ */
 function signaling(): Plugin {
   let server: Promise<SignalingServer> | undefined;
   return {
     name: 'peerloom-signaling',
-    async config() {
+    async configureServer({ httpServer }) {
       server ??= createSignalingServer({ distDir: 'dist', host: '127.0.0.1', port: 0 });
       const started = await server;
       // Asked for whichever project runs, and closed only where the browser's did.
       started.unref();
-      const target = `ws://127.0.0.1:${String(started.port)}`;
-      return { server: { proxy: { [signalingPath]: { target, ws: true } } } };
+      httpServer?.on('upgrade', ({ url = '', headers }: IncomingMessage, page: Duplex) => {
+        if (!url.startsWith(signalingPath)) return;
+        const upstream = connect({ host: '127.0.0.1', port: started.port, noDelay: true });
+        const lines = Object.entries(headers).map(([name, value]) => `${name}: ${String(value)}\r\n`);
+        upstream.write(`GET ${url} HTTP/1.1\r\n${lines.join('')}\r\n`);
+        // Each end learns of the other's failure as it would without a proxy.
+        page.on('error', () => upstream.destroy());
+        upstream.on('error', () => page.destroy());
+        page.pipe(upstream).pipe(page);
+      });
     },
     async closeBundle() {
       await (await server)?.close();
@@ -82,7 +96,7 @@ function signaling(): Plugin {
  */
 const modulesKept: Plugin = {
   name: 'peerloom-modules-kept',
-  apply: () => process.argv.includes('run'),
+  apply: () => process.argv.some(arg => arg === 'run' || arg === '--run'),
   configureServer(server) {
     server.middlewares.use((request, response, next) => {
       if (/^\/(?:src|node_modules)\//.test(request.url ?? '')) {

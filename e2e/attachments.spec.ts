@@ -124,7 +124,7 @@ test('a transfer shows its progress, can be cancelled, and resumes after its tab
   expect(errorsOf(ana, again)).toEqual([]);
 });
 
-test('a file crosses a relayed link', async ({ browser, server }) => {
+test('a file crosses a relayed link @core', async ({ browser, server }) => {
   const ana = await open(browser, server.url, 'Ana');
   const bo = await Writer.open(await withoutWebRtc(browser, 'forbidden'), await ana.shareLink(), 'Bo');
   const map = sample('Map.pdf', 0.6 * MB);

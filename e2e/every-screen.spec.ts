@@ -17,7 +17,7 @@ const ways = [
 for (const { colorScheme, width } of ways) {
   test(
     `every screen, ${colorScheme}, ${String(width)} px`,
-    { tag: colorScheme === 'light' && width === 1280 ? [] : '@slow' },
+    { tag: colorScheme === 'light' && width === 1280 ? '@core' : '@slow' },
     async ({ browser, server }) => {
       const viewport = { width, height: 800 };
       const isPhone = width < 700;

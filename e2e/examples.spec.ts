@@ -49,7 +49,7 @@ test('of two who claim the same item at once, one gets it, and both see who', as
   await expect(ana.getByRole('listitem').last()).toHaveText('Bo brings the cake.');
 });
 
-test('a to-do list, an editor and a drawing: what one does, the other sees', async ({ browser }) => {
+test('a to-do list, an editor and a drawing: what one does, the other sees @core', async ({ browser }) => {
   const play = {
     'to-do': async ([ana, bo]: [Page, Page]) => {
       await ana.getByLabel('What is to be done').fill('Buy milk');

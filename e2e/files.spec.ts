@@ -38,7 +38,7 @@ async function exported(page: Page, what: string, as: string): Promise<Download>
   return download;
 }
 
-test('a document and a space are exported as Markdown, HTML and JSON, and a Markdown file comes in as it left', async ({
+test('a document and a space are exported as Markdown, HTML and JSON, and a Markdown file comes in as it left @core', async ({
   browser,
   server,
 }) => {

@@ -43,7 +43,7 @@ async function playUntil(page: Page, name: string, told: RegExp): Promise<void> 
   await page.getByRole('button', { name: 'Pause' }).click();
 }
 
-test('one guesses, splits, books on both sides, goes back, branches, and sends the moment on', async ({
+test('one guesses, splits, books on both sides, goes back, branches, and sends the moment on @core', async ({
   browser,
   server,
 }) => {

@@ -79,7 +79,7 @@ test('[LOCK29] one link adds a phone, with two spaces, the name and the right to
   await expect(notice(back)).toContainText('Ana changed');
 });
 
-test('[LOCK31] five locks after printing a code, a founder recovers, also a later space, and removes somebody', async ({
+test('[LOCK31] five locks after printing a code, a founder recovers, also a later space, and removes somebody @core', async ({
   browser,
   startServer,
 }, { outputDir }) => {

@@ -56,7 +56,7 @@ async function leave(writer: Writer): Promise<void> {
   await writer.page.close();
 }
 
-test('with no two browsers open at once, a guest reads, votes and books, and later sees the confirmation', async ({
+test('with no two browsers open at once, a guest reads, votes and books, and later sees the confirmation @core', async ({
   browser,
   startServer,
   folder,

@@ -123,36 +123,37 @@ for (const { commit, origin, hasMailboxes } of releases) {
   const linkOf = (kind: 'edit' | 'read' | 'keep' | 'ended-edit', url: string): string =>
     `${url}/s${releasedFragment(commit, kind)}`;
 
-  test(`${commit}: the founder’s profile opens, gives the same reading link, and lets a guest in`, async ({
-    browser,
-    server,
-  }) => {
-    const context = await chromium.launchPersistentContext(await copyOf(commit, 'browser-profile'), {
-      executablePath: findChromium() ?? chromium.executablePath(),
-      args: [
-        ...launchArgs(),
-        `--host-resolver-rules=MAP ${new URL(origin).host} 127.0.0.1:${String(server.port)}`,
-      ],
-      serviceWorkers: 'block',
-      ...tall,
-    });
-    try {
-      const ana = await Writer.open(context, origin);
-      await showsAll(ana, 'confirmed');
-      await downloadsFile(ana.page, expected);
-      const readLink = await ana.page.evaluate(async () =>
-        (await globalThis.peerloom?.session.locks())?.link('read'),
-      );
-      expect(readLink).toBe(linkOf('read', origin));
-      await ana.append(' And on it goes.');
-      const guest = await Writer.open(await browser.newContext(tall), linkOf('edit', server.url));
-      await expect(guest.editor).toContainText('And on it goes.');
-      await guest.append(' So it does.');
-      await expect(ana.editor).toContainText('So it does.');
-    } finally {
-      await context.close();
-    }
-  });
+  test(
+    `${commit}: the founder’s profile opens, gives the same reading link, and lets a guest in`,
+    { tag: commit === 'c55d35de' ? '@core' : [] },
+    async ({ browser, server }) => {
+      const context = await chromium.launchPersistentContext(await copyOf(commit, 'browser-profile'), {
+        executablePath: findChromium() ?? chromium.executablePath(),
+        args: [
+          ...launchArgs(),
+          `--host-resolver-rules=MAP ${new URL(origin).host} 127.0.0.1:${String(server.port)}`,
+        ],
+        serviceWorkers: 'block',
+        ...tall,
+      });
+      try {
+        const ana = await Writer.open(context, origin);
+        await showsAll(ana, 'confirmed');
+        await downloadsFile(ana.page, expected);
+        const readLink = await ana.page.evaluate(async () =>
+          (await globalThis.peerloom?.session.locks())?.link('read'),
+        );
+        expect(readLink).toBe(linkOf('read', origin));
+        await ana.append(' And on it goes.');
+        const guest = await Writer.open(await browser.newContext(tall), linkOf('edit', server.url));
+        await expect(guest.editor).toContainText('And on it goes.');
+        await guest.append(' So it does.');
+        await expect(ana.editor).toContainText('So it does.');
+      } finally {
+        await context.close();
+      }
+    },
+  );
 
   test(`${commit}: the always-on folder opens with the link from before both locks, and serves writers and readers`, async ({
     browser,

@@ -52,7 +52,7 @@ async function writeTogether(browser: Browser, host: Writer, name: string): Prom
   return guest;
 }
 
-test('remove someone, back up, lose every device: a fresh one has the bookings, invites, and removes', async ({
+test('remove someone, back up, lose every device: a fresh one has the bookings, invites, and removes @core', async ({
   browser,
   server,
 }) => {

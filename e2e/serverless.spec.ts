@@ -55,7 +55,7 @@ test(
   },
 );
 
-test('with the server killed somebody joins by an offer and an answer that are pasted, and meets the rest', async ({
+test('with the server killed somebody joins by an offer and an answer that are pasted, and meets the rest @core', async ({
   browser,
   server,
 }) => {

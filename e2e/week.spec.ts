@@ -66,7 +66,7 @@ async function look(page: Page, name: string): Promise<void> {
   }
 }
 
-test('a club plans a date, books, waits, assigns cards, and finds what is new after being away', async ({
+test('a club plans a date, books, waits, assigns cards, and finds what is new after being away @core', async ({
   browser,
   server,
 }) => {

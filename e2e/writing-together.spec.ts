@@ -25,7 +25,7 @@ test('a first visit is a page with a caret in it; `/` reopens the last space', a
   expect(first.errors).toEqual([]);
 });
 
-test('an invited browser sees the text, then name, colour and cursor; both type and stay equal', async ({
+test('an invited browser sees the text, then name, colour and cursor; both type and stay equal @core', async ({
   browser,
   server,
 }) => {
@@ -154,7 +154,7 @@ test(
   },
 );
 
-test('browser closed and server stopped: the page loads, the text is there, editing goes on; later it syncs', async ({
+test('browser closed and server stopped: the page loads, the text is there, editing goes on; later it syncs @core', async ({
   browser,
   server,
 }) => {

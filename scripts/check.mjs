@@ -30,6 +30,8 @@ const CHECKS = {
   format: () => run(binOf('oxfmt', 'oxfmt'), ['--check']),
 };
 
+export const CHECK_NAMES = Object.keys(CHECKS);
+
 /** The three programs one after the other, so that a fault in each is told at once. */
 async function checkTypes() {
   const tsc = binOf('typescript-7', 'tsc');
@@ -53,11 +55,9 @@ async function checkTypes() {
 export async function runChecks(names = []) {
   const unknown = names.filter(name => !Object.hasOwn(CHECKS, name));
   if (unknown.length > 0) {
-    throw new Error(
-      `There is no check called ${unknown.join(', ')}; there are ${Object.keys(CHECKS).join(', ')}.`,
-    );
+    throw new Error(`There is no check called ${unknown.join(', ')}; there are ${CHECK_NAMES.join(', ')}.`);
   }
-  const waiting = names.length > 0 ? [...names] : Object.keys(CHECKS);
+  const waiting = names.length > 0 ? [...names] : CHECK_NAMES;
   const results = [];
   const worker = async () => {
     for (let name = waiting.shift(); name !== undefined; name = waiting.shift()) {

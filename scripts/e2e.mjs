@@ -1,6 +1,6 @@
 /**
  * `npm run e2e -- [Playwright's arguments]`: builds the app and runs the end-to-end tests against
- * the build, for example `npm run e2e -- --headed offline`.
+ * the build, for example `npm run e2e -- --headed healing`.
  */
 import process from 'node:process';
 import { ensureChromium } from './chromium.mjs';

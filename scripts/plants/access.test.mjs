@@ -18,7 +18,7 @@ async function errorsWith(plant) {
       ...{ root: ROOT, config: false, watch: false, reporters: [{}], bail: 1, testTimeout: 0 },
       include: [`src/space/${folder}/${folder}.test.ts`],
       testNamePattern: `\\[${plant.rule}\\]`,
-      tags: [{ name: 'slow' }],
+      tags: [{ name: 'rest' }, { name: 'slow' }],
     },
     { plugins: [{ name: 'plant', enforce: 'pre', transform }] },
   );

@@ -18,10 +18,10 @@ export function testFit(plants) {
   });
 }
 
-/** One test for each bug. All but the first `fast` ones are slow. */
+/** One test for each bug. The first `fast` ones are in the second tier, and the others are slow. */
 export function testFound(plants, where, find, fast = 1) {
   for (const [at, plant] of plants.entries())
-    test(`${plant.name} is found ${where}`, { tags: at < fast ? [] : 'slow' }, () => find(plant));
+    test(`${plant.name} is found ${where}`, { tags: at < fast ? 'rest' : 'slow' }, () => find(plant));
 }
 
 /** The simulator's `scenario` finds each of its bugs. */

@@ -1,6 +1,6 @@
 /**
- * Every kind of simulated world, on seeds that change with each commit. Named scenarios and fixed
- * seeds are tests of `src/sim`; `npm run sim` does longer searches.
+ * Every kind of simulated world, on consecutive seeds from the run's seed, which in CI is the commit's.
+ * Named scenarios and fixed seeds are tests of `src/sim`; `npm run sim` does longer searches.
  */
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { scenarios } from '../../src/sim/scenarios.ts';
@@ -19,16 +19,26 @@ afterAll(() => sim?.remove());
 const swarms = [...scenarios, yearScenario].filter(({ swarm }) => swarm !== undefined);
 const describe = ({ invariant, message, command }) => `${invariant}: ${message}; ${command}`;
 
-test.each(swarms.filter(({ mustBreak }) => !mustBreak))('$name: no seed breaks an invariant', async row => {
-  const { minutes, seedsBelow } = row.swarm;
-  const seeds = share(row.swarm.seeds);
-  const from = seedsBelow === undefined ? commitSeed() : commitSeed() % (seedsBelow - row.swarm.seeds);
-  const range = { scenario: row.name, minutes, from, seeds, processes: 1 };
+/** Runs `seeds` seeds, none of which may break an invariant. */
+async function runSwarm(row, seeds) {
+  const range = { scenario: row.name, minutes: row.swarm.minutes, from: commitSeed(), seeds, processes: 1 };
   const sum = sumUp(await playSeeds(sim.script, range), range);
   expect(sum.violations.map(describe)).toEqual([]);
   expect(sum.seeds).toBe(seeds);
-  expect(idleness(sum, row)).toBeUndefined();
-});
+  return sum;
+}
+
+for (const row of swarms.filter(({ mustBreak }) => !mustBreak)) {
+  test(`${row.name}: one seed keeps every invariant`, async () => {
+    // One seed need not reach everything that a swarm must.
+    const { counts } = await runSwarm(row, 1);
+    expect(Math.max(...Object.values(counts))).toBeGreaterThan(0);
+  });
+
+  test(`${row.name}: no seed breaks an invariant`, { tags: 'rest' }, async () => {
+    expect(idleness(await runSwarm(row, share(row.swarm.seeds)), row)).toBeUndefined();
+  });
+}
 
 for (const row of swarms.filter(({ mustBreak }) => mustBreak))
   test(`${row.name}: a seed breaks "${row.invariant}"`, async () => {

@@ -1,12 +1,19 @@
 /**
  * Counts and prints test results.
- * @typedef {{ name: string, state: 'passed' | 'failed' | 'skipped', detail?: string, isHung?: boolean }} Result
- *   `detail` is the error of a failed test, or the reason for a skipped one. A hung result stands
- *   for a whole file.
+ * @typedef {object} Result
+ * @property {string} name
+ * @property {'passed' | 'failed' | 'skipped' | 'unselected'} state `unselected`: in another tier or shard
+ * @property {string} [detail] the error of a failed test, or the reason for a skipped one
+ * @property {import('./tiers.mjs').Tier} [tier] absent for checks and builds, which belong to `core`
+ * @property {number} [durationMs]
+ * @property {boolean} [isHung] such a result stands for a whole file
  */
 import { stripVTControlCharacters } from 'node:util';
+import { inSeconds } from '../run.mjs';
+import { TIERS } from './tiers.mjs';
 
 const DETAIL_CHARS_MAX = 1_500;
+const LONGEST_TESTS_MAX = 20;
 
 /** @param {readonly Result[]} results */
 export function countLine(results) {
@@ -27,11 +34,11 @@ export function checkedAgainst(exit, runner, results) {
 }
 
 /**
- * For `--strict`: only slow tests and those on absent conformance data may be skipped.
+ * For `--strict`: only tests on absent conformance data may be skipped.
  * @param {Result} result
  */
 export function strictly(result) {
-  if (result.state !== 'skipped' || /^(?:slow$|no conformance data)/.test(result.detail)) return result;
+  if (result.state !== 'skipped' || result.detail?.startsWith('no conformance data')) return result;
   return { ...result, state: 'failed', detail: `Skipped, which --strict does not allow: ${result.detail}` };
 }
 
@@ -50,6 +57,30 @@ export function skipLines(results) {
   return [...new Set(skipped.map(({ detail }) => detail))].map(reason => {
     const names = skipped.filter(({ detail }) => detail === reason).map(({ name }) => name);
     const files = [...new Set(names.map(name => name.split(/[ :]/)[0]))].join(', ');
-    return `${String(names.length).padStart(5)}  ${reason} (${reason === 'slow' ? '`npm run test:all` runs them' : files})`;
+    return `${String(names.length).padStart(5)}  ${reason} (${files})`;
   });
+}
+
+/**
+ * How many of the tests that were found each tier has, whether or not they ran.
+ * @param {readonly Result[]} results
+ */
+export function tierLines(results) {
+  return Object.entries(TIERS).map(([name, { command }]) => {
+    const { length } = results.filter(({ tier = 'core' }) => tier === name);
+    return `${String(length).padStart(5)}  ${command}`;
+  });
+}
+
+/**
+ * The longest of the tests that took a second or more.
+ * @param {readonly Result[]} results
+ */
+export function longestLines(results) {
+  return results
+    .map(({ name, durationMs = 0 }) => ({ name, seconds: durationMs / 1000 }))
+    .filter(({ seconds }) => seconds >= 1)
+    .sort((a, b) => b.seconds - a.seconds)
+    .slice(0, LONGEST_TESTS_MAX)
+    .map(({ name, seconds }) => `${inSeconds(seconds).padStart(9)}  ${name.slice(0, 140)}`);
 }

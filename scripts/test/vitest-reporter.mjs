@@ -1,8 +1,15 @@
-/** Writes Vitest's results for scripts/test.mjs. Vitest's own JSON omits why a test was skipped. */
+/**
+ * Shows Vitest's progress in whole lines, which also suit a log file, and writes its results for
+ * scripts/test.mjs. Vitest's own JSON omits why a test was skipped.
+ */
 import { writeFileSync } from 'node:fs';
 import { relative } from 'node:path';
 import process from 'node:process';
+import { tierInVitest } from './tiers.mjs';
 
+const PROGRESS_MS = 15_000;
+
+const titlesOf = task => (task.type === 'module' ? [] : [...titlesOf(task.parent), task.name]);
 const messageOf = errors => errors.map(({ message, stack }) => stack ?? message).join('\n');
 
 function resultsOf(module) {
@@ -13,10 +20,16 @@ function resultsOf(module) {
     .map(suite => ({ name: file, state: 'failed', detail: messageOf(suite.errors()) }));
   const tests = [...module.children.allTests()].map(test => {
     const { state, errors = [], note } = test.result();
-    const name = `${file} ${test.fullName}`;
-    if (state === 'passed' || state === 'failed') return { name, state, detail: messageOf(errors) };
-    const isLeftOut = test.tags.includes('slow') && process.env.PEERLOOM_FULL_RUN === undefined;
-    return { name, state: 'skipped', detail: isLeftOut ? 'slow' : (note ?? 'no reason given') };
+    const hasRun = state === 'passed' || state === 'failed';
+    return {
+      name: `${file} ${test.fullName}`,
+      file,
+      titles: titlesOf(test),
+      tier: tierInVitest(test.tags),
+      state: hasRun ? state : 'skipped',
+      detail: hasRun ? messageOf(errors) : (note ?? 'no reason given'),
+      durationMs: test.diagnostic()?.duration,
+    };
   });
   return [...broken, ...tests];
 }
@@ -25,9 +38,7 @@ function resultsOf(module) {
  * A test that blocks its thread cannot time out, and Vitest would wait for it for ever. So when no
  * test has ended for longer than any may take, the unfinished files are reported as hung.
  */
-const silenceMsMax =
-  Number(process.env.PEERLOOM_SILENCE_MS) ||
-  (process.env.PEERLOOM_FULL_RUN === undefined ? 330_000 : 1_830_000);
+const silenceMsMax = Number(process.env.PEERLOOM_SILENCE_MS) || 330_000;
 
 const write = results => writeFileSync(process.env.PEERLOOM_REPORT, JSON.stringify(results));
 
@@ -35,14 +46,23 @@ export default class Reporter {
   #finished = [];
   #unfinished = new Set();
   #timer;
+  #progress;
+  #counts = { passed: 0, failed: 0, skipped: 0 };
 
   onTestRunStart(specifications) {
     this.#unfinished = new Set(specifications.map(({ moduleId }) => moduleId));
+    const files = this.#unfinished.size;
+    this.#progress = setInterval(() => {
+      const { passed, failed } = this.#counts;
+      const done = `${files - this.#unfinished.size} of ${files} files`;
+      process.stdout.write(`  ${process.env.PEERLOOM_PART}: ${done}, ${passed} passed, ${failed} failed\n`);
+    }, PROGRESS_MS).unref();
   }
   onTestModuleQueued() {
     this.#watch();
   }
-  onTestCaseResult() {
+  onTestCaseResult(test) {
+    this.#counts[test.result().state]++;
     this.#watch();
   }
   onTestModuleEnd(module) {
@@ -51,6 +71,7 @@ export default class Reporter {
   }
   onTestRunEnd(modules) {
     clearTimeout(this.#timer);
+    clearInterval(this.#progress);
     write(modules.flatMap(resultsOf));
   }
 

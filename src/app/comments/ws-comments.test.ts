@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { page, userEvent } from 'vitest/browser';
 import { beginThread, deleteComment, readThreads, setResolved, type CommentThread } from './comments.ts';
 import { documentOf, syncAll } from '../../crdt/document/shared.testing.ts';
-import { accessibilityFaults } from '../testing/axe.ts';
+import { faultsInTheme } from '../testing/axe.ts';
 import { PlainSession } from '../testing/plain-session.ts';
 import { peer, status } from '../testing/plain-status.ts';
 import { screenForEach } from '../testing/screen.ts';
@@ -46,9 +46,9 @@ test.each(['light', 'dark'])('accessibility, %s, wide and on a phone', async sch
   await page.getByRole('tab', { name: 'Comments' }).click();
   await page.getByRole('button', { name: 'Reply' }).click();
   await expect.poll(() => focused()?.getAttribute('aria-label')).toBe('Reply');
-  expect(await accessibilityFaults()).toEqual([]);
+  expect(await faultsInTheme(scheme)).toEqual([]);
   await page.viewport(390, 780);
-  expect(await accessibilityFaults()).toEqual([]);
+  expect(await faultsInTheme(scheme)).toEqual([]);
 });
 
 describe('by keyboard alone', () => {

@@ -5,7 +5,7 @@ import type { DocumentId } from '../../base/ids.ts';
 import { addDocument, removeDocument } from '../../workspace/model/catalogue.ts';
 import { documentHref } from '../session/route.ts';
 import { showSpace } from '../shell.ts';
-import { accessibilityFaults } from '../testing/axe.ts';
+import { faultsInTheme } from '../testing/axe.ts';
 import { PlainSession } from '../testing/plain-session.ts';
 import { screenForEach } from '../testing/screen.ts';
 
@@ -36,7 +36,7 @@ describe.each(['light', 'dark'])('%s', scheme => {
     await expect.element(page.getByRole('heading', { name: 'This page isn’t here yet' })).toBeVisible();
     await expect.element(page.getByRole('link', { name: 'Go to Ferry notes' })).toBeVisible();
     expect(editor.query()).toBeNull();
-    expect(await accessibilityFaults()).toEqual([]);
+    expect(await faultsInTheme(scheme)).toEqual([]);
     add();
     await expect.element(editor).toHaveTextContent('Menu');
     expect(session.places.map(place => place.lastDocument)).toEqual([session.firstPage, menu]);
@@ -49,7 +49,7 @@ describe.each(['light', 'dark'])('%s', scheme => {
     await expect.element(page.getByRole('heading', { name: '“Menu” was deleted' })).toBeVisible();
     await expect.element(page.getByText('Ana deleted it today.')).toBeVisible();
     expect(editor.query()).toBeNull();
-    expect(await accessibilityFaults()).toEqual([]);
+    expect(await faultsInTheme(scheme)).toEqual([]);
     await page.getByRole('button', { name: 'Restore', exact: true }).click();
     await expect.element(editor).toHaveTextContent('Menu');
   });

@@ -6,7 +6,7 @@ import { addDocument, readCatalogue } from '../../workspace/model/catalogue.ts';
 import { readBoard } from '../../workspace/model/board.ts';
 import { readPoll } from '../../workspace/model/poll.ts';
 import { showSpace } from '../shell.ts';
-import { accessibilityFaults } from '../testing/axe.ts';
+import { faultsInTheme } from '../testing/axe.ts';
 import { eventually } from '../testing/eventually.ts';
 import { PlainSession } from '../testing/plain-session.ts';
 import { screenForEach } from '../testing/screen.ts';
@@ -37,9 +37,9 @@ test.each(['light', 'dark'])('the summary is accessible, wide and on a phone, %s
   drop(list(), new File(['One [[two]]'], 'one.md'), new File(['Two'], 'two.md'), new File(['x'], 'a.odt'));
   await expect.element(page.getByText('2 documents added.')).toBeVisible();
   await expect.element(page.getByText('Save it as a web page (HTML) and add that')).toBeVisible();
-  expect(await accessibilityFaults()).toEqual([]);
+  expect(await faultsInTheme(scheme)).toEqual([]);
   await page.viewport(390, 780);
-  expect(await accessibilityFaults()).toEqual([]);
+  expect(await faultsInTheme(scheme)).toEqual([]);
 });
 
 test('one file that comes in well opens, and everything can be deleted again', async () => {
@@ -110,7 +110,7 @@ test.each(['light', 'dark'])(
     await expect.element(page.getByRole('button', { name: 'Add 2 rows' })).toBeVisible();
     await expect.element(page.getByRole('combobox', { name: 'Header row' })).toHaveValue('1');
     await expect.element(page.getByRole('combobox', { name: 'Meaning of Part' })).toHaveValue('title');
-    expect(await accessibilityFaults()).toEqual([]);
+    expect(await faultsInTheme(scheme)).toEqual([]);
     await page.viewport(390, 780);
     await page.getByRole('combobox', { name: 'Meaning of Shop' }).selectOptions('group');
     await page.getByRole('checkbox', { name: 'Add row 5' }).click();

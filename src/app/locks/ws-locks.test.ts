@@ -5,7 +5,7 @@ import type { Candidate, LockInForce, LockState } from '../../space/locks/locks.
 import { lockNote } from '../../base/ids.ts';
 import { readCatalogue } from '../../workspace/model/catalogue.ts';
 import { showSpace } from '../shell.ts';
-import { accessibilityFaults } from '../testing/axe.ts';
+import { accessibilityFaults, faultsInTheme } from '../testing/axe.ts';
 import type { PlainLocks } from '../testing/plain-locks.ts';
 import { PlainSession } from '../testing/plain-session.ts';
 import { device, peer, status } from '../testing/plain-status.ts';
@@ -82,14 +82,14 @@ describe.each(['light', 'dark'])('accessibility, %s', scheme => {
     locks.show({ lock: lockOf([0, 1, 2, 3], [2]), offer: { ...signed, devices: [device(0), device(1)] } });
     open();
     await expect.element(notice()).toBeVisible();
-    expect(await accessibilityFaults()).toEqual([]);
+    expect(await faultsInTheme(scheme)).toEqual([]);
     await remove('Eli');
     await expect.element(box(/^Eli/)).toBeVisible();
-    expect(await accessibilityFaults()).toEqual([]);
+    expect(await faultsInTheme(scheme)).toEqual([]);
     await button('Cancel').click();
     await shareReading();
     await page.getByText('Manage links').click();
-    expect(await accessibilityFaults()).toEqual([]);
+    expect(await faultsInTheme(scheme)).toEqual([]);
   });
 });
 

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { page, userEvent } from 'vitest/browser';
-import { accessibilityFaults } from '../testing/axe.ts';
+import { faultsInTheme } from '../testing/axe.ts';
 import { expectFocus } from '../testing/focus.ts';
 import { PlainSession } from '../testing/plain-session.ts';
 import { peer, replica, status } from '../testing/plain-status.ts';
@@ -49,7 +49,7 @@ describe.each(['light', 'dark'])('accessibility, %s', scheme => {
     document.documentElement.style.setProperty('color-scheme', scheme);
     await page.viewport(width, height);
     await open();
-    expect(await accessibilityFaults()).toEqual([]);
+    expect(await faultsInTheme(scheme)).toEqual([]);
     expect(document.documentElement.scrollWidth).toBeLessThanOrEqual(width);
   });
 });

@@ -2,7 +2,7 @@
 import { beforeEach, describe, expect, test } from 'vitest';
 import { page, userEvent } from 'vitest/browser';
 import { showSpace } from '../shell.ts';
-import { accessibilityFaults } from '../testing/axe.ts';
+import { faultsInTheme } from '../testing/axe.ts';
 import { PlainSession, type PlainPersons } from '../testing/plain-session.ts';
 import { device, peer, status } from '../testing/plain-status.ts';
 import { screenForEach } from '../testing/screen.ts';
@@ -49,14 +49,14 @@ describe.each(['light', 'dark'])('accessibility, %s', scheme => {
     persons.asker = device(2);
     await open();
     await expect.element(page.getByRole('region', { name: 'Is this you, too?' })).toBeVisible();
-    expect(await accessibilityFaults()).toEqual([]);
+    expect(await faultsInTheme(scheme)).toEqual([]);
     await choose('Bo', 'This is me too…');
     await expect.element(page.getByRole('dialog')).toBeVisible();
-    expect(await accessibilityFaults()).toEqual([]);
+    expect(await faultsInTheme(scheme)).toEqual([]);
     await page.getByRole('button', { name: 'No', exact: true }).first().click();
     await choose('Ana', 'This device is lost…');
     await expect.element(page.getByRole('dialog', { name: 'Is that device lost?' })).toBeVisible();
-    expect(await accessibilityFaults()).toEqual([]);
+    expect(await faultsInTheme(scheme)).toEqual([]);
     await page.viewport(390, 780);
     expect(document.documentElement.scrollWidth).toBeLessThanOrEqual(390);
   });

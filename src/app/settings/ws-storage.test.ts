@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { page, userEvent } from 'vitest/browser';
-import { accessibilityFaults } from '../testing/axe.ts';
+import { accessibilityFaults, faultsInTheme } from '../testing/axe.ts';
 import { PlainSession } from '../testing/plain-session.ts';
 import { takenSentence } from './words.ts';
 import type { WsStorage } from './ws-storage.ts';
@@ -22,7 +22,7 @@ test.each(['light', 'dark'])('accessibility, %s: used, not protected, backup and
   document.documentElement.style.setProperty('color-scheme', scheme);
   await page.viewport(390, 780);
   await expect.element(page.getByText('The browser may clear it')).toBeVisible();
-  expect(await accessibilityFaults()).toEqual([]);
+  expect(await faultsInTheme(scheme)).toEqual([]);
   expect(document.documentElement.scrollWidth).toBeLessThanOrEqual(390);
 });
 

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { page, userEvent } from 'vitest/browser';
-import { accessibilityFaults } from '../testing/axe.ts';
+import { faultsInTheme } from '../testing/axe.ts';
 import { fromHex } from '../../base/bytes.ts';
 import { wordsOf } from '../network/fingerprint.ts';
 import { PlainSession } from '../testing/plain-session.ts';
@@ -26,7 +26,7 @@ test.each(['light', 'dark'])(
     await box('Code you were sent').fill('nothing of ours');
     await page.getByRole('button', { name: 'Reply with a code' }).click();
     await expect.element(page.getByRole('alert')).toHaveTextContent('This code is incomplete');
-    expect(await accessibilityFaults()).toEqual([]);
+    expect(await faultsInTheme(scheme)).toEqual([]);
     expect(document.documentElement.scrollWidth).toBeLessThanOrEqual(390);
   },
 );

@@ -1,7 +1,7 @@
 import { expect, test, vi } from 'vitest';
 import { page } from 'vitest/browser';
 import { inProgram, showFailed, storageFailed } from '../shell.ts';
-import { accessibilityFaults } from '../testing/axe.ts';
+import { faultsInTheme } from '../testing/axe.ts';
 import { screenForEach } from '../testing/screen.ts';
 
 const root = screenForEach();
@@ -20,7 +20,7 @@ test.each(['light', 'dark'])('if copying is refused, the link is there to select
   const field = page.getByRole('textbox', { name: 'Link' });
   await expect.element(field).toHaveValue(link);
   expect((field.element() as HTMLInputElement).selectionEnd).toBe(link.length);
-  expect(await accessibilityFaults()).toEqual([]);
+  expect(await faultsInTheme(scheme)).toEqual([]);
   expect(document.documentElement.scrollWidth).toBeLessThanOrEqual(390);
 });
 

@@ -2,12 +2,22 @@
 import axe from 'axe-core';
 import { atRest } from './at-rest.ts';
 
-export async function accessibilityFaults(place: Element = document.body): Promise<string[]> {
+async function faultsOf(place: Element, options: axe.RunOptions): Promise<string[]> {
   await atRest();
   const { violations } = await axe.run(place, {
+    ...options,
     resultTypes: ['violations'],
     // The page under test is a fragment, so it does not need everything that a whole document has.
     rules: { region: { enabled: false } },
   });
   return violations.map(({ id, nodes }) => `${id}: ${nodes.map(node => node.target.join(' ')).join('; ')}`);
 }
+
+export const accessibilityFaults = (place: Element = document.body): Promise<string[]> => faultsOf(place, {});
+
+/**
+ * For a test that shows the same layout in both themes. They differ only in colour, so the dark one
+ * gets only the rules about colour.
+ */
+export const faultsInTheme = (scheme: string, place: Element = document.body): Promise<string[]> =>
+  faultsOf(place, scheme === 'dark' ? { runOnly: ['color-contrast', 'link-in-text-block'] } : {});

@@ -9,7 +9,7 @@ import { beginPoll, readPoll, vote } from '../../workspace/model/poll.ts';
 import { newDocumentId, type DocumentId } from '../../base/ids.ts';
 import { documentHref } from '../session/route.ts';
 import { showSpace } from '../shell.ts';
-import { accessibilityFaults } from '../testing/axe.ts';
+import { faultsInTheme } from '../testing/axe.ts';
 import { expectFocus } from '../testing/focus.ts';
 import { PlainSession } from '../testing/plain-session.ts';
 import { device } from '../testing/plain-status.ts';
@@ -57,13 +57,13 @@ describe.each(['light', 'dark'])('accessibility, %s', scheme => {
     document.documentElement.style.setProperty('color-scheme', scheme);
     open(id);
     await expect.element(page.getByRole('textbox', { name: field })).toBeVisible();
-    expect(await accessibilityFaults()).toEqual([]);
+    expect(await faultsInTheme(scheme)).toEqual([]);
     await page.viewport(390, 780);
-    expect(await accessibilityFaults()).toEqual([]);
+    expect(await faultsInTheme(scheme)).toEqual([]);
     expect(document.documentElement.scrollWidth).toBeLessThanOrEqual(390);
     await page.getByRole('button', { name: 'Documents' }).click();
     await expect.element(page.getByRole('link', { name: 'Plan for Saturday' })).toBeVisible();
-    expect(await accessibilityFaults()).toEqual([]);
+    expect(await faultsInTheme(scheme)).toEqual([]);
   });
 
   test('of home', async () => {
@@ -71,9 +71,9 @@ describe.each(['light', 'dark'])('accessibility, %s', scheme => {
     history.replaceState(null, '', `${location.pathname}#/home`);
     open();
     await expect.element(page.getByRole('heading', { name: 'Spaces', level: 2 })).toBeVisible();
-    expect(await accessibilityFaults()).toEqual([]);
+    expect(await faultsInTheme(scheme)).toEqual([]);
     await page.viewport(390, 780);
-    expect(await accessibilityFaults()).toEqual([]);
+    expect(await faultsInTheme(scheme)).toEqual([]);
     expect(document.documentElement.scrollWidth).toBeLessThanOrEqual(390);
   });
 
@@ -82,11 +82,11 @@ describe.each(['light', 'dark'])('accessibility, %s', scheme => {
     open(boardId);
     await page.getByRole('button', { name: 'cloth' }).click();
     await expect.element(page.getByRole('dialog', { name: 'Card' })).toBeVisible();
-    expect(await accessibilityFaults()).toEqual([]);
+    expect(await faultsInTheme(scheme)).toEqual([]);
     await userEvent.keyboard('{Escape}');
     await page.getByRole('button', { name: 'New document' }).click();
     await expect.element(page.getByRole('menuitem', { name: 'Board' })).toBeVisible();
-    expect(await accessibilityFaults()).toEqual([]);
+    expect(await faultsInTheme(scheme)).toEqual([]);
   });
 });
 

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { page, userEvent } from 'vitest/browser';
-import { accessibilityFaults } from '../testing/axe.ts';
+import { faultsInTheme } from '../testing/axe.ts';
 import { focused } from '../testing/focus.ts';
 import { PlainSession } from '../testing/plain-session.ts';
 import { screenForEach } from '../testing/screen.ts';
@@ -32,7 +32,7 @@ describe.each(['light', 'dark'])('accessibility, %s', scheme => {
     await history().click();
     await lines().nth(1).getByRole('button').click();
     await expect.element(asItWas()).toBeVisible();
-    expect(await accessibilityFaults()).toEqual([]);
+    expect(await faultsInTheme(scheme)).toEqual([]);
   });
 
   test('of the history on a phone, beside the page it is about', async () => {
@@ -42,7 +42,7 @@ describe.each(['light', 'dark'])('accessibility, %s', scheme => {
     await history().click();
     await lines().nth(1).getByRole('button').click();
     await expect.element(asItWas()).toBeVisible();
-    expect(await accessibilityFaults()).toEqual([]);
+    expect(await faultsInTheme(scheme)).toEqual([]);
     expect(document.documentElement.scrollWidth).toBeLessThanOrEqual(390);
   });
 });

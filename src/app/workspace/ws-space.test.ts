@@ -1,7 +1,7 @@
 import { nothing, render } from 'lit';
 import { describe, expect, test, vi } from 'vitest';
 import { page, userEvent } from 'vitest/browser';
-import { accessibilityFaults } from '../testing/axe.ts';
+import { accessibilityFaults, faultsInTheme } from '../testing/axe.ts';
 import { expectFocus } from '../testing/focus.ts';
 import { PlainSession } from '../testing/plain-session.ts';
 import { peer, replica, status } from '../testing/plain-status.ts';
@@ -32,10 +32,10 @@ describe.each(['light', 'dark'])('accessibility, %s', scheme => {
     await page.getByRole('button', { name: 'Your colour' }).click();
     await page.getByRole('button', { name: 'Saved' }).click();
     await expect.element(page.getByRole('heading', { name: 'Where your work is' })).toBeVisible();
-    expect(await accessibilityFaults()).toEqual([]);
+    expect(await faultsInTheme(scheme)).toEqual([]);
     await page.getByRole('button', { name: 'Share' }).click({ force: true });
     await expect.element(page.getByRole('dialog', { name: 'Share this space' })).toBeVisible();
-    expect(await accessibilityFaults()).toEqual([]);
+    expect(await faultsInTheme(scheme)).toEqual([]);
   });
 
   test('of a disk that is full, on a phone', async () => {
@@ -44,7 +44,7 @@ describe.each(['light', 'dark'])('accessibility, %s', scheme => {
     await open();
     session.show(status({ type: 'not-kept', reason: 'full', changes: 2 }, { peers: [peer(1)] }), ['Ana']);
     await expect.element(page.getByRole('alert')).toHaveTextContent('Not saved.');
-    expect(await accessibilityFaults()).toEqual([]);
+    expect(await faultsInTheme(scheme)).toEqual([]);
     expect(document.documentElement.scrollWidth).toBeLessThanOrEqual(390);
     for (const control of [
       page.getByRole('button', { name: 'Copy the text' }),

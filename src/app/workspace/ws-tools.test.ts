@@ -6,7 +6,7 @@ import { newDocumentId } from '../../base/ids.ts';
 import { load } from '../chunks.ts';
 import { addDocument } from '../../workspace/model/catalogue.ts';
 import { showSpace } from '../shell.ts';
-import { accessibilityFaults } from '../testing/axe.ts';
+import { faultsInTheme } from '../testing/axe.ts';
 import { expectFocus } from '../testing/focus.ts';
 import { PlainSession } from '../testing/plain-session.ts';
 import { screenForEach } from '../testing/screen.ts';
@@ -43,7 +43,7 @@ describe.each(['light', 'dark'])('accessibility, %s', scheme => {
     document.documentElement.style.setProperty('color-scheme', scheme);
     await page.viewport(width, 780);
     const clean = async (): Promise<void> => {
-      expect(await accessibilityFaults()).toEqual([]);
+      expect(await faultsInTheme(scheme)).toEqual([]);
       expect(document.documentElement.scrollWidth).toBeLessThanOrEqual(width);
     };
     await userEvent.keyboard('{ControlOrMeta>}k{/ControlOrMeta}');

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { page, userEvent } from 'vitest/browser';
 import '../../ui/fonts.css';
 import '../../ui/tokens.css';
-import { accessibilityFaults } from '../../app/testing/axe.ts';
+import { faultsInTheme } from '../../app/testing/axe.ts';
 import { screenForEach } from '../../app/testing/screen.ts';
 import { bugs } from '../hunt/bugs.ts';
 import type { Found } from '../hunt/hunt.ts';
@@ -42,15 +42,15 @@ describe.each(['light', 'dark'])('accessibility, %s', scheme => {
   test('of the list, of one bug, and of what was found', async () => {
     document.documentElement.style.setProperty('color-scheme', scheme);
     const { part, hunts } = await open();
-    expect(await accessibilityFaults()).toEqual([]);
+    expect(await faultsInTheme(scheme)).toEqual([]);
     await userEvent.click(button('Let the machine hunt'));
     hunts[0]!.listener.found(found);
     await expect.element(page.getByRole('heading', { name: 'Found after 41 plays' })).toBeVisible();
-    expect(await accessibilityFaults()).toEqual([]);
+    expect(await faultsInTheme(scheme)).toEqual([]);
     part.bug = undefined;
     await part.updateComplete;
     expect(page.getByRole('link').elements()).toHaveLength(bugs.length);
-    expect(await accessibilityFaults()).toEqual([]);
+    expect(await faultsInTheme(scheme)).toEqual([]);
   });
 });
 

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { page, userEvent, type Locator } from 'vitest/browser';
 import '../../ui/fonts.css';
 import '../../ui/tokens.css';
-import { accessibilityFaults } from '../../app/testing/axe.ts';
+import { accessibilityFaults, faultsInTheme } from '../../app/testing/axe.ts';
 import { focused } from '../../app/testing/focus.ts';
 import { screenForEach } from '../../app/testing/screen.ts';
 import type { Experiment } from '../../experiment/experiment.ts';
@@ -78,7 +78,7 @@ describe.each(['light', 'dark'])('accessibility, %s', scheme => {
     await page.viewport(width, height);
     await open();
     await expect.element(page.getByRole('button', { name: 'Play' })).toBeVisible();
-    expect(await accessibilityFaults()).toEqual([]);
+    expect(await faultsInTheme(scheme)).toEqual([]);
     expect(document.documentElement.scrollWidth).toBeLessThanOrEqual(width);
   });
 });

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { page, userEvent } from 'vitest/browser';
 import '../../ui/fonts.css';
 import '../../ui/tokens.css';
-import { accessibilityFaults } from '../../app/testing/axe.ts';
+import { faultsInTheme } from '../../app/testing/axe.ts';
 import { screenForEach } from '../../app/testing/screen.ts';
 import { stories } from '../experiments/stories.ts';
 import './lab-page.ts';
@@ -25,13 +25,13 @@ describe.each(['light', 'dark'])('accessibility, %s', scheme => {
     await expect.element(page.getByRole('heading', { name: 'A lesson in 90 minutes' })).toBeVisible();
     for (const { id } of stories)
       expect(lesson.renderRoot.querySelector(`.experiment [href='#/wall/${id}']`)).not.toBeNull();
-    expect(await accessibilityFaults()).toEqual([]);
+    expect(await faultsInTheme(scheme)).toEqual([]);
     expect(document.documentElement.scrollWidth).toBeLessThanOrEqual(width);
   });
   test('of the view for a projector', async () => {
     document.documentElement.style.setProperty('color-scheme', scheme);
     await onWall();
-    expect(await accessibilityFaults()).toEqual([]);
+    expect(await faultsInTheme(scheme)).toEqual([]);
   });
 });
 

@@ -6,7 +6,7 @@ import { addBookable, addWish, readBookings } from '../../../bookings/booking-sh
 import { addDocument } from '../../../workspace/model/catalogue.ts';
 import { documentHref } from '../../session/route.ts';
 import { showSpace } from '../../shell.ts';
-import { accessibilityFaults } from '../../testing/axe.ts';
+import { accessibilityFaults, faultsInTheme } from '../../testing/axe.ts';
 import { PlainSession } from '../../testing/plain-session.ts';
 import { device } from '../../testing/plain-status.ts';
 import { screenForEach } from '../../testing/screen.ts';
@@ -98,13 +98,13 @@ describe.each(['light', 'dark'])('accessibility, %s', scheme => {
     await expect.element(page.getByText('Confirmed', { exact: true })).toBeVisible();
     await expect.element(page.getByText('Taken by Ana')).toBeVisible();
     await expect.element(page.getByText('Seat 5: Requesting…')).toBeVisible();
-    expect(await accessibilityFaults()).toEqual([]);
+    expect(await faultsInTheme(scheme)).toEqual([]);
     session.group.refusal = undefined;
     session.group.show(view(1));
     await expect.element(page.getByText(/^Seat 5: Requested\. Waiting for /)).toBeVisible();
-    expect(await accessibilityFaults()).toEqual([]);
+    expect(await faultsInTheme(scheme)).toEqual([]);
     await page.viewport(390, 780);
-    expect(await accessibilityFaults()).toEqual([]);
+    expect(await faultsInTheme(scheme)).toEqual([]);
     expect(document.documentElement.scrollWidth).toBeLessThanOrEqual(390);
   });
 });

@@ -2,7 +2,7 @@
 import { beforeEach, describe, expect, test } from 'vitest';
 import { page } from 'vitest/browser';
 import { showSpace } from '../../shell.ts';
-import { accessibilityFaults } from '../../testing/axe.ts';
+import { faultsInTheme } from '../../testing/axe.ts';
 import { PlainSession } from '../../testing/plain-session.ts';
 import { peer, replica, status } from '../../testing/plain-status.ts';
 import { screenForEach } from '../../testing/screen.ts';
@@ -49,18 +49,18 @@ describe.each(['light', 'dark'])('accessibility, %s', scheme => {
     document.documentElement.style.setProperty('color-scheme', scheme);
     await page.viewport(width, height);
     await asked();
-    expect(await accessibilityFaults()).toEqual([]);
+    expect(await faultsInTheme(scheme)).toEqual([]);
     await question().getByRole('button', { name: 'Yes, in this lecture' }).click();
     await expect.element(line()).toBeVisible();
-    expect(await accessibilityFaults()).toEqual([]);
+    expect(await faultsInTheme(scheme)).toEqual([]);
   });
   test('of the wall, whole and parted', async () => {
     document.documentElement.style.setProperty('color-scheme', scheme);
     await held();
-    expect(await accessibilityFaults()).toEqual([]);
+    expect(await faultsInTheme(scheme)).toEqual([]);
     await wall().getByRole('button', { name: 'Part the room' }).click();
     await expect.element(wall().getByText('Nothing passes here')).toBeVisible();
-    expect(await accessibilityFaults()).toEqual([]);
+    expect(await faultsInTheme(scheme)).toEqual([]);
   });
 });
 

@@ -1,0 +1,48 @@
+/**
+ * Each feature with a test of it that stays in `npm test`. A whole run fails if such a test is gone
+ * or has left the first tier. features.test.mjs checks that no folder of the app and no entry point
+ * of the package is missing here.
+ */
+
+/** @type {readonly (readonly [feature: string, code: string, test: string])[]} `test`: how its name begins */
+// prettier-ignore
+export const FEATURES = [
+  ['writing together', 'app/editor app/people app/session app/runtime', 'e2e/writing-together.spec.ts › an invited browser'],
+  ['working offline', 'app/offline app/status', 'e2e/writing-together.spec.ts › browser closed and server stopped'],
+  ['boards, polls, bookings and news', 'app/documents app/news', 'e2e/week.spec.ts › a club plans a date'],
+  ['search, settings and accessibility', 'app/workspace app/page app/search app/settings', 'e2e/every-screen.spec.ts › every screen, light, 1280'],
+  ['many peers across a partition', 'app/network', 'e2e/hall.spec.ts › a hall of'],
+  ['the network view', 'app/network', 'e2e/network-view.spec.ts › a split and its healing'],
+  ['reviewing a merge', 'app/merge', 'e2e/merge.spec.ts › back from offline'],
+  ['comments', 'app/comments', 'e2e/comments.spec.ts › comments stand on their words'],
+  ['history', 'app/history', 'e2e/history.spec.ts › scrubbing'],
+  ['pictures and the clipboard', 'app/images app/clipboard', 'e2e/clipboard.spec.ts › a page with its picture'],
+  ['attached files and relayed links', 'app/attachments', 'e2e/attachments.spec.ts › a file crosses a relayed link'],
+  ['import', 'app/intake', 'e2e/intake.spec.ts › a folder of Obsidian'],
+  ['export', 'app/files', 'e2e/files.spec.ts › a document and a space are exported'],
+  ['joining without a server', 'app/sharing', 'e2e/serverless.spec.ts › with the server killed'],
+  ['reading links', 'app/locks', 'e2e/locks-screens.spec.ts › a reading link shows'],
+  ['removal, backup and restore', 'app/locks app/safety', 'e2e/restore.spec.ts › remove someone, back up'],
+  ['recovery codes', 'app/safety', 'e2e/lost-device.spec.ts › [LOCK31] five locks'],
+  ['erasing history', 'app/locks', 'e2e/erase.spec.ts › on a laptop'],
+  ['mailboxes', 'app/mailbox', 'e2e/mailbox.spec.ts › with no two browsers open at once'],
+  ['vaults', 'app/vault', 'e2e/vault.spec.ts › a lost laptop comes back'],
+  ['the always-on replica', 'headless', 'e2e/always-on.spec.ts › what one wrote and closed'],
+  ['released data, packs and checkpoints', 'space/history', 'e2e/released-locks.spec.ts › c55d35de: the founder’s profile'],
+  ['the Lab', 'lab', 'e2e/lab.spec.ts › one guesses'],
+  ['the library in a page', 'peerloom/space peerloom/codemirror', 'e2e/examples.spec.ts › a to-do list'],
+];
+
+/**
+ * A failure for each feature whose test the first tier lacks.
+ * @param {readonly import('./results.mjs').Result[]} results of every part
+ */
+export function untestedFeatures(results, features = FEATURES) {
+  return features
+    .filter(([, , test]) => !results.some(({ name, tier }) => tier === 'core' && name.startsWith(test)))
+    .map(([feature, , test]) => ({
+      name: `scripts/test/features.mjs ${feature}`,
+      state: 'failed',
+      detail: `\`npm test\` has no test whose name begins with "${test}".`,
+    }));
+}

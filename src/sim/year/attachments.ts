@@ -28,11 +28,11 @@ export class Attachments {
     await member.visit();
     const content = new MemoryBlob(new Uint8Array(this.#world.system.randomBytes(size)));
     await member.files.add(content, { name: `${String(size)}.pdf` }).catch((error: unknown) => {
-      if (!(error instanceof FileFailure && member.isFull)) throw error;
+      if (!(error instanceof FileFailure && member.disk.isFull)) throw error;
     });
   }
   async withdraw(member: Member): Promise<void> {
-    member.isFull = false;
+    member.disk.isFull = false;
     await member.visit();
     await this.#world.sleep(2000);
     await withdrawClaims(member.files, member.mailbox);

@@ -110,7 +110,7 @@ export class Bookings {
       booking.wasConfirmed = true;
       const { clock, group, isBatching } = member.runtime.replica;
       const isDecidedHere = group?.view().role === 'leader' && group.machine?.wish(wish) !== undefined;
-      if (group?.charter !== undefined && isDecidedHere && !isBatching && !member.isFull)
+      if (group?.charter !== undefined && isDecidedHere && !isBatching && !member.disk.isFull)
         this.#epochs.set(group.charter, new Map(clock));
     }
     for (const { isOpen, mailbox, name, runtime } of all) {

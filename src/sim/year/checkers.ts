@@ -157,7 +157,7 @@ export class Checkers {
       const { leftOut, founder } = runtime.locks.state;
       if (!isOpen || leftOut === undefined || leftOut.deviceId !== founder) continue;
       if (!this.#removedMs.has(member)) this.#removedMs.set(member, nowMs);
-      if (member.isFull || nowMs - (this.#removedMs.get(member) ?? nowMs) < unlinkMs) continue;
+      if (member.disk.isFull || nowMs - (this.#removedMs.get(member) ?? nowMs) < unlinkMs) continue;
       must(
         [...runtime.replica.links].length === 0,
         'a removed device stops linking',

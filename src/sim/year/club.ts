@@ -176,8 +176,8 @@ export class Club {
         member.runtime.setOnline(false);
         return;
       case 'fillDisk':
-        member.isFull = !member.isFull;
-        announce(`${name}’s disk ${member.isFull ? 'is full' : 'has room'}`);
+        member.disk.isFull = !member.disk.isFull;
+        announce(`${name}’s disk ${member.disk.isFull ? 'is full' : 'has room'}`);
         return;
       case 'loseDevice':
         if (member === this.founder || this.#members.length <= 3) return;
@@ -214,7 +214,7 @@ export class Club {
         return;
       case 'pair': {
         const other = this.#members[choice % this.#members.length] ?? member;
-        if (other === member || member.isFull) return;
+        if (other === member || member.disk.isFull) return;
         announce(`${name} says that ${other.name}’s device is the same person’s`);
         await member.visit();
         await member.persons.ask(other.runtime.replica.deviceId);
@@ -258,7 +258,7 @@ export class Club {
       }
       case 'twoAdmins': {
         const { founder } = this;
-        if (member === founder || founder.isFull || !(await this.#isCurrent(member))) return;
+        if (member === founder || founder.disk.isFull || !(await this.#isCurrent(member))) return;
         const others = this.#members.filter(one => one !== member && one !== founder);
         const gone = [others[choice % (others.length + 1)], others[(choice >> 3) % (others.length + 1)]];
         announce(
@@ -330,7 +330,7 @@ export class Club {
   }
   async #restore(original: Member, choice: number): Promise<void> {
     const isFounder = original === this.founder;
-    if (isFounder) original.isFull = false;
+    if (isFounder) original.disk.isFull = false;
     const { link, batches } = this.#backups.get(original) ?? (await this.#backUp(original));
     await original.crash();
     const restored = await this.#join(`${original.name}′`, link);
@@ -352,7 +352,7 @@ export class Club {
     await this.#world.sleep(2000);
     const { role, isMoving, leftOut } = member.runtime.locks.state;
     const isCurrent = member.mailboxName === this.founder.mailboxName && !isMoving && leftOut === undefined;
-    return isCurrent && role === 'writer' && !member.isFull && Bookings.hasSheet(member);
+    return isCurrent && role === 'writer' && !member.disk.isFull && Bookings.hasSheet(member);
   }
   async #succeed(successor: Member, choice: number): Promise<void> {
     const former = this.founder;
@@ -370,7 +370,7 @@ export class Club {
     const { host } = this.#world;
     for (const member of this.#members) await member.runtime.stop();
     await this.#world.sleep(days * dayMs);
-    for (const member of this.#members) member.isFull = false;
+    for (const member of this.#members) member.disk.isFull = false;
     host.isDown = false;
     await host.mailboxes.sweep();
   }
@@ -395,7 +395,7 @@ export class Club {
 
   async #lock(removed: Member | undefined, choice: number): Promise<void> {
     const { founder } = this;
-    founder.isFull = false;
+    founder.disk.isFull = false;
     await founder.visit();
     const { driver, locks } = founder.runtime;
     const link = locks.shareLink();

@@ -1,28 +1,26 @@
 /** A device in a virtual world: its keys, its disk, and a platform for each run. */
 import { concatBytes, fromHex, toHex } from '../../base/bytes.ts';
-import { firstPageIdOf, type BatchId } from '../../base/ids.ts';
+import { firstPageIdOf } from '../../base/ids.ts';
 import { foundedSecret, type SpaceLink } from '../../base/space-keys.ts';
 import { documentEngine } from '../../replica/documents/document-engine.ts';
 import { PeerNetwork } from '../../replica/peers/peer-network.ts';
 import { portsOf } from '../mailbox/visit.ts';
-import { MemoryStore } from '../../storage/memory-store.ts';
 import { nobleCrypto } from '../../sync/crypto.ts';
 import { spaceIdOf } from '../../space/locks/opening.ts';
 import type { MailboxAdapter } from '../../space/mailbox/ports.ts';
 import * as mover from '../../space/erasure/move.ts';
 import * as locks from '../../space/web/space-locks.ts';
-import type { Device, Disk, Platform } from '../../space/runtime/platform.ts';
+import type { Device, Platform } from '../../space/runtime/platform.ts';
 import { RenewableMesh } from '../../space/runtime/renewable-mesh.ts';
 import { SpaceRuntime } from '../../space/runtime/space-runtime.ts';
-import { storeDisk } from '../../space/runtime/store-disk.ts';
 import type { TextSession } from '../../space/documents.ts';
 import { invitationOf } from '../../space/link.ts';
 import type { VirtualWorld } from './world.ts';
 import { hashCurves } from '../locks/curves.ts';
 import { isSignedBy, signatureOf } from '../signer.ts';
+import type { MemoryStore } from '../../storage/memory-store.ts';
+import { VirtualDisk } from './disk.ts';
 import { VirtualFileStore } from './file-store.ts';
-import { CommitQueue } from '../../replica/disk/commit-queue.ts';
-import type { Committed, Keep } from '../../replica/replica-driver.ts';
 
 /** Each way. */
 const requestMs = 20;
@@ -42,30 +40,21 @@ class SpaceLocks extends locks.SpaceLocks {
 
 export class VirtualDevice {
   readonly name: string;
-  readonly store = new MemoryStore();
-  readonly fileStore = new VirtualFileStore(() => this.isFull);
+  readonly disk: VirtualDisk;
+  readonly fileStore = new VirtualFileStore(() => this.disk.isFull);
   /** Of the last `open`. */
   runtime!: SpaceRuntime;
-  commitMs = 2;
-  loadMs = 20;
-  isFull = false;
-  isKeyringFull = false;
-  /** Called around each write to the store or the keyring, for tests that put a fault there. */
-  onWrite: ((when: 'before' | 'after') => void) | undefined;
   /** It meets nobody and uploads nothing. */
   isProbe = false;
+  device: Device;
   #link: SpaceLink;
   protected readonly world: VirtualWorld;
-  readonly device: Device;
-  readonly #disk: Disk;
-  #isFounder = true;
-  #cleanEnd: BatchId | undefined;
-  #notes: string | undefined;
 
   /** Without a link, it founds a space. */
   constructor(world: VirtualWorld, name: string, link?: string) {
     const { randomBytes } = world.system;
-    const [deviceKey, sealing] = [randomBytes(32), randomBytes(32)];
+    const deviceKey = randomBytes(32);
+    const sealing = randomBytes(32);
     const agree = (theirs: Uint8Array) => Promise.resolve(ciphers.curves.agree(sealing, theirs));
     this.name = name;
     this.world = world;
@@ -75,17 +64,27 @@ export class VirtualDevice {
       sign: signerOf(deviceKey),
       agree,
     };
-    this.#disk = storeDisk(this.store, this.device);
+    this.disk = new VirtualDisk(world);
     this.#link = { secret: foundedSecret(nobleCrypto, deviceKey, randomBytes(16)) };
     if (link !== undefined) this.invite(link);
   }
   /** Before the first `open`. */
   invite(link: string): void {
-    this.#isFounder = false;
-    const { secret, locked } = (this.#link = invitationOf(link));
-    if (locked) void this.#disk.updateKeyring(() => locks.keyringWith(locked, secret, locked));
+    this.disk.isFounder = false;
+    this.#link = invitationOf(link);
+    const { secret, locked } = this.#link;
+    if (locked) this.disk.keyring = locks.keyringWith(locked, secret, locked);
+  }
+  /** While it is closed: becomes a copy of that device's profile, with its keys. */
+  copyProfile(original: VirtualDevice): void {
+    this.device = original.device;
+    this.#link = original.#link;
+    this.disk.copyFrom(original.disk);
   }
 
+  get store(): MemoryStore {
+    return this.disk.store;
+  }
   get page(): TextSession {
     return this.runtime.documents.textOf(firstPageIdOf(nobleCrypto, this.runtime.spaceId));
   }
@@ -100,12 +99,12 @@ export class VirtualDevice {
       credentials: {
         spaceId: spaceIdOf(this.#link),
         secret: locked ? undefined : secret,
-        keyring: await this.#disk.readKeyring(),
+        keyring: this.disk.keyring,
       },
       stored,
-      wasClosedCleanly: stored.heads.some(({ batchId }) => batchId === this.#cleanEnd),
+      wasClosedCleanly: stored.heads.some(({ batchId }) => batchId === this.disk.cleanEnds.get(0)),
       incarnationMin: 0,
-      isFounder: this.#isFounder,
+      isFounder: this.disk.isFounder,
     };
     this.runtime = await SpaceRuntime.open(
       { platform: this.#platform(), initial },
@@ -122,7 +121,7 @@ export class VirtualDevice {
   async crash(): Promise<void> {
     this.runtime.platform.network.mesh.close();
     await this.runtime.stop();
-    this.#cleanEnd = undefined;
+    this.disk.cleanEnds.clear();
   }
 
   #platform(): Platform {
@@ -135,7 +134,7 @@ export class VirtualDevice {
       device: this.device,
       verify: ({ deviceKey, message, signature }, answer) =>
         void system.after(1, () => answer(isSignedBy(deviceKey, message, signature))),
-      disk: this.#slowDisk(),
+      disk: this.disk.open(this.device),
       commits: { coalesces: true, pipelines: true },
       network: {
         mesh,
@@ -179,49 +178,6 @@ export class VirtualDevice {
     };
   }
 
-  #slowDisk(): Disk {
-    let isClosed = false;
-    const written = <Result>(writing: Promise<Result>): Promise<Result> =>
-      this.onWrite ? writing.finally(() => this.onWrite?.('after')) : writing;
-    const write = async (commit: Keep): Promise<Committed> => {
-      await this.world.sleep(this.commitMs);
-      this.onWrite?.('before');
-      if (!isClosed && !this.isFull) return written(this.#disk.commit(commit));
-      return { result: { ok: false, reason: 'full', cause: 'ENOSPC' }, signature: undefined, sent: [] };
-    };
-    const queue = new CommitQueue<Keep & { answer(committed: Committed): void }>(
-      {
-        write: ([commit], done) =>
-          void write(commit).then(committed => {
-            commit.answer(committed);
-            done(committed.result);
-          }),
-        refuse: (commit, result) => commit.answer({ result, signature: undefined, sent: [] }),
-      },
-      1,
-    );
-    return {
-      ...this.#disk,
-      longLogBatches: this.world.longLogBatches,
-      load: () => this.store.load().finally(() => this.world.sleep(this.loadMs)),
-      commit: commit =>
-        commit.follows === undefined
-          ? write(commit)
-          : new Promise(answer => queue.add({ ...commit, answer })),
-      updateKeyring: change => {
-        this.onWrite?.('before');
-        return this.isKeyringFull || (this.onWrite && isClosed)
-          ? Promise.reject(new Error('ENOSPC'))
-          : written(this.#disk.updateKeyring(change));
-      },
-      markFounded: () => (this.#isFounder = false),
-      close: cleanEnd => {
-        [isClosed, this.#cleanEnd] = [true, cleanEnd];
-        return Promise.resolve();
-      },
-    };
-  }
-
   #mailbox(): MailboxAdapter {
     const { world } = this;
     const { host, system } = world;
@@ -239,8 +195,8 @@ export class VirtualDevice {
         return host.request(request, this.name).finally(() => world.sleep(requestMs));
       },
       notes: {
-        read: () => Promise.resolve(this.#notes),
-        update: change => Promise.resolve((this.#notes = change(this.#notes))),
+        read: () => Promise.resolve(this.disk.mailboxNotes),
+        update: change => Promise.resolve((this.disk.mailboxNotes = change(this.disk.mailboxNotes))),
       },
       newUploadKey: (seed = system.randomBytes(32)) =>
         Promise.resolve({ owner: toHex(seed), secret: toHex(seed) }),

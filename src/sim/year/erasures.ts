@@ -72,12 +72,12 @@ export class Erasures {
       if (admins.length === 1 && choice % 4 < 2) {
         await world.sleep(choice);
         if (choice % 4 === 0) await admin.crash();
-        else admin.isFull = true;
+        else admin.disk.isFull = true;
       }
       const outcome = await erasing;
       this.#count(outcome.ok ? 'erasures' : 'interruptedErasures');
       if (outcome.ok || outcome.reason === 'unfinished') this.#erased.set(password, admin);
-      admin.isFull = false;
+      admin.disk.isFull = false;
       await admin.visit();
       await world.sleep(outcome.ok ? 100 : 20_000);
     }

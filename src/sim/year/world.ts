@@ -23,6 +23,8 @@ export class VirtualWorld {
   readonly host: VirtualHost;
   /** For the devices that open from now on. Lower it to get packs from a few edits. */
   longLogBatches = longLogBatches;
+  /** The longest that a disk operation stalls. With 0, disks take fixed times. */
+  diskStallMs = 0;
   nowMs = 0;
   events = 0;
   readonly #timers = new EventHeap();

@@ -111,17 +111,17 @@ test.each(faults)(
         bo.append('c');
         await world.sleep(500);
         writes = 0;
-        victim.onWrite = when => {
+        victim.disk.onWrite = when => {
           if (when !== (fault === 'killed after' ? 'after' : 'before') || writes++ !== at) return;
-          if (fault === 'full at') victim.isFull = victim.isKeyringFull = true;
+          if (fault === 'full at') victim.disk.isFull = victim.disk.isKeyringFull = true;
           else void victim.crash();
         };
         const outcome = await erase(ana);
         if (outcome.ok) await expectErased('#ab', ana);
-        if (who === 'ana') ana.onWrite = undefined;
+        if (who === 'ana') ana.disk.onWrite = undefined;
         bo.runtime.setOnline(true);
         await world.sleep(2500);
-        [victim.onWrite, victim.isFull, victim.isKeyringFull] = [undefined, false, false];
+        [victim.disk.onWrite, victim.disk.isFull, victim.disk.isKeyringFull] = [undefined, false, false];
         await victim.visit();
         await world.sleep(25_000);
         if (!outcome.ok && outcome.reason !== 'unfinished') {

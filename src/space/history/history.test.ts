@@ -89,12 +89,12 @@ story('[PACK4] a store of single records migrates through crashes and a full dis
   await reopen(ana);
   await scene.type(ana, 200);
   scene.world.longLogBatches = 16;
-  ana.commitMs = 100;
+  ana.disk.commitMs = 100;
   for (let round = 0; ana.store.rows.batch.size >= 32; round++) {
     await ana.crash();
     await ana.open();
     expect(ana.page.text()).toBe(typed + typed);
-    ana.isFull = round % 3 === 0;
+    ana.disk.isFull = round % 3 === 0;
     await scene.settle(1600 + 37 * round);
   }
   expect((await logOf(ana)).filter(isSigned)).toHaveLength(401);

@@ -32,7 +32,7 @@ const delivered = ({ runtime }: VirtualDevice, copies = 1, mailbox?: MailboxServ
 test('closing waits for a disk that takes a minute for each commit', () =>
   inClub(async ({ ana, world }) => {
     world.network.links.partition([['Ana']]);
-    ana.commitMs = 60_000;
+    ana.disk.commitMs = 60_000;
     for (const word of ['one', 'two']) ana.append(word);
     await ana.runtime.close();
     await ana.open();
@@ -41,7 +41,7 @@ test('closing waits for a disk that takes a minute for each commit', () =>
 
 test('closing rejects with the cause if the disk stays full, and not if it recovers', () =>
   inClub(async ({ ana, world }) => {
-    ana.isFull = true;
+    ana.disk.isFull = true;
     ana.append('lost');
     await expect(ana.runtime.close()).rejects.toMatchObject({
       name: 'CloseFailure',
@@ -51,7 +51,7 @@ test('closing rejects with the cause if the disk stays full, and not if it recov
     expect(ana.runtime.state).toBe('closed');
     await ana.open();
     ana.append('stored');
-    world.system.after(1000, () => (ana.isFull = false));
+    world.system.after(1000, () => (ana.disk.isFull = false));
     await ana.runtime.close();
     await ana.open();
     expect(ana.page.text()).toBe('#stored');
@@ -59,7 +59,7 @@ test('closing rejects with the cause if the disk stays full, and not if it recov
 
 test('a full disk that lacks only batches of others does not prevent closing', () =>
   inClub(async ({ ana, bo, world }) => {
-    bo.isFull = true;
+    bo.disk.isFull = true;
     ana.append('theirs');
     await world.sleep(100);
     await expect(bo.runtime.close()).resolves.toBeUndefined();
@@ -68,7 +68,7 @@ test('a full disk that lacks only batches of others does not prevent closing', (
 test('a key change completes beside a writer that never pauses for as long as a read takes', () =>
   inClub(async ({ ana, bo, world }) => {
     const { topic } = bo.runtime.keys;
-    bo.loadMs = 1000;
+    bo.disk.loadMs = 1000;
     void lock(ana, bo);
     for (let key = 0; key < 200; key++) {
       bo.append('x');
@@ -96,12 +96,12 @@ test('[SYNC58] an edit right after opening a disk that lost its tail forks nothi
 
 test('delivery counts devices that have stored the edits, and fails on a removed device', () =>
   inClub(async ({ ana, bo, cy, world }) => {
-    cy.isFull = true;
+    cy.disk.isFull = true;
     ana.append('one');
     await delivered(ana);
     const both = delivered(ana, 2).then(() => 'delivered');
     expect(await Promise.race([both, world.sleep(60_000)])).toBeUndefined();
-    cy.isFull = false;
+    cy.disk.isFull = false;
     await both;
     cy.append('mine');
     const never = delivered(cy, 3);
@@ -130,7 +130,7 @@ async function visits({ ana, bo, cy, world }: Club): Promise<string> {
     const device = devices[random.below(3)]!;
     const words = pending.get(device)!;
     await ensureOpen(device);
-    device.loadMs = 1 + random.below(600);
+    device.disk.loadMs = 1 + random.below(600);
     words.push(`<${String(step)}>`);
     device.append(words.at(-1)!);
     const action = random.below(8);

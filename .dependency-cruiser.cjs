@@ -567,6 +567,13 @@ module.exports = {
       to: { path: [TEST, npm('(vitest|@vitest|fast-check|axe-core|playwright|@playwright)')] },
     },
     {
+      name: 'replica-parts',
+      comment: 'Other folders change a replica through its commands and ports, which keep its invariants.',
+      severity: 'error',
+      from: { pathNot: '^src/replica/' },
+      to: { path: '^src/replica/parts\\.ts$' },
+    },
+    {
       name: 'no-cycles',
       comment: 'Two modules that need each other are one module, or hide a third.',
       severity: 'error',

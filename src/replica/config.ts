@@ -26,11 +26,6 @@ export interface ReplicaConfig {
   /** Editor, unless given. */
   readonly role?: Role;
   readonly documents: DocumentEngine;
-  /**
-   * How many of the latest batches stay in memory once the disk has them; by default
-   * `recentBatches` of `read-back.ts`.
-   */
-  readonly recentBatches?: number | undefined;
   /** Whether the disk keeps snapshots to open from; by default it does. */
   readonly snapshots?: boolean;
   /**

@@ -36,6 +36,8 @@ export type Input =
   | { readonly type: 'tick' }
   /** Nothing more is written or received, so a snapshot need not wait for a pause. */
   | { readonly type: 'closing' }
+  /** A job has used the `HistoryPort`. The step returns the effects of that. */
+  | { readonly type: 'history-progressed' }
   | { readonly type: 'verified'; readonly token: Token; readonly holds: boolean }
   /**
    * `signature`: the 64 bytes that the effect asked for; present if it asked and the result is ok.

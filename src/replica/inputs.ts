@@ -15,6 +15,9 @@ export function handleInput(parts: Parts, view: ReplicaView, input: Input): void
       else if (!loader.isReading && !loader.isRefuted && !parts.delivery.isOutdated)
         commits.snapshot(parts.delivery.documents, true);
       break;
+    case 'history-progressed':
+      output.emit({ type: 'status-changed' });
+      break;
     case 'idle':
       loader.snapshotProof?.idle(input.token);
       break;
@@ -23,8 +26,6 @@ export function handleInput(parts: Parts, view: ReplicaView, input: Input): void
       break;
     case 'scrubbed':
       if (loader.snapshotProof?.answered(input.token, input.step) === true) break;
-      if (parts.readBack.answered(input.token, input.step)) break;
-      if (peerNetwork?.exchange.answers.answered(input.token, input.step) === true) break;
       if (parts.history === undefined)
         commits.scrubber.answered(input.token, input.step, parts.config.clock.monotonicMs());
       output.emit({ type: 'status-changed' });
@@ -92,9 +93,7 @@ function tick(parts: Parts, view: ReplicaView): void {
   if (view.isBatching) own.grow();
   if (parts.history !== undefined) parts.history.tick();
   else if (!loader.isReading) commits.scrub();
-  if (parts.history === undefined && view.verification.type === 'verified' && !delivery.isOutdated) {
+  if (parts.history === undefined && view.verification.type === 'verified' && !delivery.isOutdated)
     commits.snapshot(delivery.documents);
-    if (parts.config.packs !== true) parts.forget();
-  }
   view.group?.tick();
 }

@@ -113,13 +113,7 @@ export class Lone {
   #busy = false;
 
   /** `isAlone`: until the test calls `peerNetwork`. */
-  constructor({
-    device = 0,
-    slot = 0,
-    stored = nothing,
-    isAlone = false,
-    recentBatches = undefined as number | undefined,
-  } = {}) {
+  constructor({ device = 0, slot = 0, stored = nothing, isAlone = false } = {}) {
     const { deviceKey, sealingKey } = deviceOf(device);
     this.#deviceKey = deviceKey;
     this.replica = new Replica(
@@ -134,7 +128,6 @@ export class Lone {
         clock: { monotonicMs: () => this.nowMs, wallMs: () => epochMs + this.nowMs },
         random: new SeededRandom('lone'),
         session: '10'.repeat(16),
-        recentBatches,
         traced: true,
       },
       stored,

@@ -5,6 +5,7 @@
 import { replicaIdOf, type ReplicaId } from '../base/ids.ts';
 import type { StoredSpace } from '../storage/store.ts';
 import type { ReplicaConfig } from './config.ts';
+import type { HistoryPort } from './history/history-port.ts';
 import { Replica } from './replica.ts';
 import type { Restore } from './parts.ts';
 
@@ -43,6 +44,16 @@ export function openReplica(
     incarnation = own.type === 'lost' ? incarnation + 1 : incarnationOf(own.branch);
     if (gate && own.type === 'forked') incarnation = gate.pick(incarnation);
   }
+}
+
+/** Opens a replica with a long log, which `restore` fills. It is called again for each incarnation that is tried. */
+export function openWithHistory(
+  config: Omit<ReplicaConfig, 'replicaId' | 'incarnation'>,
+  stored: StoredSpace,
+  incarnationMin: number | undefined,
+  restore: (port: HistoryPort) => void,
+): Replica {
+  return openReplica(config, stored, incarnationMin, parts => restore(parts.historyPort));
 }
 
 /**

@@ -23,12 +23,10 @@ import { Loader } from './disk/loader.ts';
 import { outputOf, type Output } from './output.ts';
 import { OwnLog } from './log/own-log.ts';
 import type { Profile } from './peers/profile.ts';
-import { ReadBack, readRecords } from './disk/read-back.ts';
 import { Inbox } from './log/inbox.ts';
 import { Admission } from './locks/admission.ts';
-import { decodeStored } from './disk/stored-batches.ts';
+import { HistoryPort } from './history/history-port.ts';
 import type { History, Past } from './history/history.ts';
-import type { Batch } from '../sync/batch.ts';
 
 interface Connection {
   isOnline: boolean;
@@ -55,10 +53,10 @@ export class Parts {
   readonly commits: Commits;
   readonly loader: Loader;
   readonly fresh: FreshBatches;
-  readonly readBack: ReadBack;
+  readonly historyPort: HistoryPort;
   readonly joined: JoinedGroup = new JoinedGroup(this);
   readonly connection: Connection = { isOnline: true, signaling: 'connecting', copies: new Set() };
-  /** Once the log is long. It replaces `readBack`, the scrub and the Merkle tree of the write queue. */
+  /** Once the log is long. It replaces the scrub and the Merkle tree of the write queue. */
   history: History | undefined;
   /** Joined before there is a link, or never. */
   #peerNetwork: PeerNetwork | undefined;
@@ -78,16 +76,11 @@ export class Parts {
       config.traced === true,
       effects => this.#peerNetwork?.exchange.bundler.pack(effects) ?? effects,
     );
-    const held = new MerkleTree(crypto);
-    this.log = new BatchLog(
-      crypto,
-      {
-        split: split => this.delivery.split(split),
-        holdsBack: (batch, splits) => this.own.holdsBack(batch, splits),
-        isRoot: batch => gate?.isRoot(batch),
-      },
-      held,
-    );
+    this.log = new BatchLog(crypto, {
+      split: split => this.delivery.split(split),
+      holdsBack: (batch, splits) => this.own.holdsBack(batch, splits),
+      isRoot: batch => gate?.isRoot(batch),
+    });
     this.fresh = new FreshBatches(this.log);
     this.devices = new Devices(
       crypto,
@@ -96,10 +89,9 @@ export class Parts {
       name => this.own.isWrittenHere(name),
       deviceKey => gate?.mayWrite(deviceKey) !== false,
     );
-    this.writeQueue = new WriteQueue(replicaId, held, {
+    this.writeQueue = new WriteQueue(replicaId, new MerkleTree(crypto), {
       isOwn: batch => this.own.has(batch),
       nameOf: batch => this.log.nameOf(batch),
-      regain: id => this.log.delivered.regain(id),
       history: () => this.history,
       coalesces: config.coalesces,
       pipelines: config.pipelines,
@@ -110,23 +102,11 @@ export class Parts {
       config,
       log,
       deviceKeyOf: author => devices.keyOf(author) ?? gate?.keyOf(author),
-      isLost: batch => this.#isLost(batch),
+      isLost: batch => this.history?.isLost(batch) === true,
       forged: ({ batch, from: peer }) => this.#peerNetwork?.exchange.forged(batch, peer),
       ...output,
     });
     const { stamps } = this;
-    this.readBack = new ReadBack({
-      log,
-      recentBatches: config.recentBatches,
-      newToken: output.newToken,
-      ask: (token, after) => output.emit({ type: 'scrub', token, after, recordsMax: readRecords }),
-      decoded: stored => decodeStored(config, stored).batches,
-      damaged: records => this.commits.scrubber.found(records),
-      recalled: () => {
-        this.delivery.release();
-        output.emit({ type: 'status-changed' });
-      },
-    });
     const shared = { config, output, log, devices, writeQueue, stamps, peerNetwork: () => this.#peerNetwork };
     this.own = new OwnLog({
       ...shared,
@@ -157,6 +137,7 @@ export class Parts {
       delivery,
       commits,
     });
+    this.historyPort = new HistoryPort(this);
     if (restore === undefined) this.loader.load(stored);
     else restore(this);
     const isKnown = (this.loader.ends.clock.get(replicaId) ?? 0) > 0 && devices.known > 1;
@@ -181,7 +162,6 @@ export class Parts {
       history: () => this.history,
       isUnpacking: peer => this.inbox.packs.some(({ from }) => from === peer),
       verifyingBytes: () => this.inbox.verifyingBytes,
-      damaged: records => this.commits.scrubber.found(records),
       // Under a lock nobody shows unsigned words, or asks for them: a reader could make them up.
       textOf: documentId => (this.config.gate ? undefined : this.delivery.documents.said(documentId)),
       ...this.output,
@@ -244,28 +224,18 @@ export class Parts {
 
   verified(token: Token, holds: boolean): void {
     if (this.#peerNetwork?.verified(token, holds) === true) return;
-    const { scrubber } = this.commits;
     for (const received of this.inbox.verified(token, holds)) {
       const { batch } = received;
-      if (this.#isLost(batch) && this.log.has(batch.id)) scrubber.gaveBack(batch);
+      if (this.history?.isLost(batch) === true)
+        this.writeQueue.rewrite(batch, this.config.clock.monotonicMs());
       else this.admission.admit(received);
     }
     this.#peerNetwork?.exchange.verifiedSome();
   }
 
-  #isLost(batch: Batch): boolean {
-    return this.history?.isLost(batch) ?? this.commits.scrubber.isLost(batch.id);
-  }
-
+  /** A short log is always in memory. */
   past(from: number): Past {
-    return this.history?.past(from) ?? this.readBack.past(from, this.config.clock.monotonicMs());
-  }
-
-  /** Drops from memory what the disk has and nobody needs here. */
-  forget(): void {
-    // Answers are read from the disk by numbers, which takes one batch for each.
-    const keepsAll = this.config.gate?.hasForkAside(name => this.log.clock.get(name) ?? 0) === true;
-    this.readBack.tick(keepsAll ? 0 : this.writeQueue.held.size, this.config.clock.monotonicMs());
+    return this.history?.past(from) ?? 'here';
   }
 
   // ── What the disk has done ────────────────────────────────────────────────────────────────────────────────

@@ -17,7 +17,7 @@ import type { OwnLogState } from './log/own-log.ts';
 import type { PresenceState } from './peers/presence.ts';
 import type { Link } from './peers/peers.ts';
 import type { Verification } from './disk/snapshot-proof.ts';
-import type { Past } from './history/history.ts';
+import type { History, Past } from './history/history.ts';
 import type { InboxUsage } from './log/inbox.ts';
 import type { Gate } from './locks/gate.ts';
 import type { Parts } from './parts.ts';
@@ -92,6 +92,10 @@ export class ReplicaView {
     if (this.verification.type === 'reading') return 'reading';
     return this.#parts.past(from);
   }
+  /** Undefined while the log is short. */
+  get history(): History | undefined {
+    return this.#parts.history;
+  }
   /** As `History.loadIndex`. */
   loadIndex(): Promise<void> | undefined {
     return this.#parts.history?.loadIndex();
@@ -160,7 +164,7 @@ export class ReplicaView {
   has(id: BatchId, batch?: Batch): boolean {
     return this.#parts.loader.ends.has(id, batch);
   }
-  /** Read-only access for lazily loaded code that should not add to the size of this class. */
+  /** For reading only. History and erasure change a replica through their ports. */
   inspect<Value>(read: (parts: Parts) => Value): Value {
     return read(this.#parts);
   }

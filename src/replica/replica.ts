@@ -23,6 +23,8 @@ import type { Effect, Input } from './effects.ts';
 import type { Profile } from './peers/profile.ts';
 import { Parts, type Restore } from './parts.ts';
 import type { Seam } from './documents/seams.ts';
+import { erasurePortOf, type ErasurePort } from './erasure-port.ts';
+import type { HistoryPort } from './history/history-port.ts';
 import { handleInput } from './inputs.ts';
 import { ReplicaView } from './replica-view.ts';
 
@@ -33,6 +35,13 @@ export class Replica extends ReplicaView {
     const parts = new Parts(config, stored, restore);
     super(parts);
     this.#parts = parts;
+  }
+
+  get historyPort(): HistoryPort {
+    return this.#parts.historyPort;
+  }
+  get erasurePort(): ErasurePort {
+    return erasurePortOf(this.#parts);
   }
 
   step(input: Input): readonly Effect[] {

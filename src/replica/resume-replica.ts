@@ -3,13 +3,15 @@ import { replicaIdOf } from '../base/ids.ts';
 import type { DamagedRecord, StoredBatch, StoredSpace } from '../storage/store.ts';
 import type { ReplicaConfig } from './config.ts';
 import { decodeSpaceState, hasPrefixOf } from './disk/decode-snapshot.ts';
-import { readRecords } from './disk/read-back.ts';
 import { ResumedLog } from './disk/resumed-log.ts';
 import { SnapshotProof } from './disk/snapshot-proof.ts';
 import type { SpaceState } from './disk/snapshot.ts';
 import { decodeStored } from './disk/stored-batches.ts';
 import type { Parts } from './parts.ts';
 import { Replica } from './replica.ts';
+
+/** Records in one read: about five milliseconds to read and hash. */
+const readRecords = 100;
 
 /**
  * Opens the replica from a snapshot: people can write while the log is read. Undefined if there is

@@ -17,12 +17,10 @@ import type { Crypto } from '../base/ports.ts';
 import type { ReadonlyVectorClock, VectorClock } from '../clocks/vector-clock.ts';
 import type { Batch } from './batch.ts';
 import { Branches, countOf, endOf, type Branch, type LogTail } from './branches.ts';
-import { DeliveryOrder } from './delivery-order.ts';
+import { DeliveryOrder, type Delivered, type Known } from './delivery-order.ts';
 import { HeldClock } from './held-clock.ts';
-import { MerkleTree } from './merkle-tree.ts';
 import { Pasts, type Reading } from './pasts.ts';
 import { Seals } from './seals.ts';
-import type { Delivered, Known } from './shelved.ts';
 import { counterAfter, countersOf, spotOf, type Spot } from './spot.ts';
 import { Waiting } from './waiting.ts';
 
@@ -78,11 +76,10 @@ export class BatchLog {
   #loading = false;
   #splits = 0;
 
-  /** `held`: the ids of what the disk holds; the caller keeps it up to date. */
-  constructor(crypto: Crypto, hooks: BatchLogHooks = {}, held = new MerkleTree(crypto)) {
+  constructor(crypto: Crypto, hooks: BatchLogHooks = {}) {
     this.#hooks = hooks;
     this.#branches = new Branches(crypto, id => this.placeOf(id));
-    this.delivered = new DeliveryOrder(held, this.#branches);
+    this.delivered = new DeliveryOrder(this.#branches);
     this.#pasts = new Pasts(this.#branches, this.delivered);
     this.seals = new Seals({ crypto, find: id => this.find(id), nameOf: batch => this.nameOf(batch) });
   }

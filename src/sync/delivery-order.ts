@@ -1,13 +1,31 @@
 /**
  * The delivered batches in the order of their delivery. Each is known by place and by id, wherever
- * it is. Memory may drop what the disk has, from the beginning on (`shelved.ts`), and all of it can
- * be put back.
+ * it is. In a long log, memory may drop what the disk has, from the beginning on, and all of it
+ * can be put back.
  */
-import type { BatchId } from '../base/ids.ts';
+import type { BatchId, ReplicaId } from '../base/ids.ts';
 import type { Batch } from './batch.ts';
 import type { Branches } from './branches.ts';
-import type { MerkleTree } from './merkle-tree.ts';
-import { Shelved, type Shelf, type Delivered, type Known } from './shelved.ts';
+
+/** What is known of a delivered batch, wherever it is. */
+export interface Delivered {
+  readonly replicaId: ReplicaId;
+  /** From its log, whose id is a hash over it. */
+  readonly incarnation: number;
+  readonly sequence: number;
+  /** Bytes of the whole batch, or an upper bound if only the disk has it. */
+  readonly length: number;
+}
+
+/** The same, for a batch that was asked for by id. */
+export type Known = Delivered & { readonly id: BatchId };
+
+/** The index of a long log. It covers the first `size` batches, which the disk has. */
+export interface Shelf {
+  readonly size: number;
+  at(place: number): Delivered;
+  placeOf(id: BatchId, batch?: Batch): number | undefined;
+}
 
 /** Batches in the order of delivery, read like an array. Undefined entries are on the disk only. */
 export interface Deliveries extends Iterable<Batch | undefined> {
@@ -20,18 +38,16 @@ export interface Deliveries extends Iterable<Batch | undefined> {
 
 export class DeliveryOrder implements Deliveries {
   readonly #branches: Branches;
-  #shelved: Shelf;
+  #shelf: Shelf | undefined;
   /** The batches in memory, by place. */
   readonly #batches = new Map<number, Batch>();
-  /** The places of those, and of batches that the disk has lost. */
+  /** The places of those. */
   readonly #places = new Map<BatchId, number>();
   #length = 0;
   #heldFrom = 0;
 
-  /** `held`: the ids of what the disk holds. */
-  constructor(held: MerkleTree, branches: Branches) {
+  constructor(branches: Branches) {
     this.#branches = branches;
-    this.#shelved = new Shelved(held, branches);
   }
 
   get length(): number {
@@ -58,7 +74,7 @@ export class DeliveryOrder implements Deliveries {
   }
   /** `batch`: the one with this id, if it is at hand. In a long log that saves a search. */
   placeOf(id: BatchId, batch?: Batch): number | undefined {
-    return this.#places.get(id) ?? (this.isWhole ? undefined : this.#shelved.placeOf(id, batch));
+    return this.#places.get(id) ?? (this.isWhole ? undefined : this.#shelf?.placeOf(id, batch));
   }
   /** Undefined if memory does not have it. */
   get(id: BatchId): Batch | undefined {
@@ -75,21 +91,18 @@ export class DeliveryOrder implements Deliveries {
   /** The same by its place, which must exist. */
   known(place: number): Delivered {
     const batch = this.#batches.get(place);
-    if (batch === undefined) return this.#shelved.at(place);
+    if (batch === undefined) return (this.#shelf as Shelf).at(place);
     const { replicaId, incarnation, sequence, bytes } = batch;
     return { replicaId, incarnation, sequence, length: bytes.length };
-  }
-  /** The id of a batch. If memory has dropped the batch, this searches all ids. */
-  idAt(place: number): BatchId | undefined {
-    return this.#batches.get(place)?.id ?? this.#shelved.idAt?.(place);
   }
 
   // ── What only the disk has ────────────────────────────────────────────────────────────────────
 
   /** Only before anything was dropped. A shelf that is not empty becomes the beginning of an empty log. */
   useShelf(shelf: Shelf): void {
-    this.#shelved = shelf;
-    this.#length += this.#heldFrom = shelf.size;
+    this.#shelf = shelf;
+    this.#heldFrom = shelf.size;
+    this.#length += shelf.size;
   }
 
   /** From this place on, everything is in memory. */
@@ -101,7 +114,7 @@ export class DeliveryOrder implements Deliveries {
   }
 
   /**
-   * The disk has the first `count` batches, so memory drops them. If a log has parted, everything
+   * The shelf covers the first `count` batches, so memory drops them. If a log has parted, everything
    * stays, because the names in it are read again.
    */
   letGo(count: number, stays?: (batch: Batch) => boolean): void {
@@ -109,7 +122,6 @@ export class DeliveryOrder implements Deliveries {
     for (; this.#heldFrom < count; this.#heldFrom++) {
       const batch = this.#batches.get(this.#heldFrom);
       if (batch === undefined) continue;
-      if (this.#heldFrom === this.#shelved.size) this.#shelved.add(batch);
       if (stays?.(batch) === true) continue;
       this.#places.delete(batch.id);
       this.#batches.delete(this.#heldFrom);
@@ -125,24 +137,5 @@ export class DeliveryOrder implements Deliveries {
       this.#places.set(batch.id, place);
     }
     while (this.#heldFrom > 0 && this.#batches.has(this.#heldFrom - 1)) this.#heldFrom--;
-  }
-  /** Some of it cannot be put back, so memory drops the rest as well. */
-  forget(): void {
-    const until = this.#heldFrom;
-    this.#heldFrom = 0;
-    this.letGo(until);
-  }
-
-  /** The disk has lost it, and memory does not have it: remembers its place. */
-  lose(id: BatchId): void {
-    const place = this.#shelved.placeOf(id);
-    if (place !== undefined) this.#places.set(id, place);
-  }
-  /** The disk has it again. */
-  regain(id: BatchId): void {
-    const place = this.#places.get(id);
-    if (place === undefined) return;
-    this.#shelved.place?.(id, place);
-    if (!this.#batches.has(place)) this.#places.delete(id);
   }
 }

@@ -16,7 +16,7 @@
 import { replicaIdOf, type BatchId, type ReplicaId } from '../base/ids.ts';
 import type { Crypto } from '../base/ports.ts';
 import type { Batch } from './batch.ts';
-import type { Known } from './shelved.ts';
+import type { Known } from './delivery-order.ts';
 
 export interface SealsContext {
   readonly crypto: Crypto;

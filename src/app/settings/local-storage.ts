@@ -49,7 +49,7 @@ export class LocalStorage implements StorageSession {
   }
 
   compaction(): Compaction | undefined {
-    return this.#files().replica.inspect(({ history }) => history);
+    return this.#files().replica.history;
   }
 
   async protect(): Promise<boolean> {

@@ -48,10 +48,6 @@ export class Commits {
         delivered: log.delivered,
         held: () => writeQueue.held.size,
         holds: batchId => log.has(batchId) && writeQueue.has(batchId),
-        lose: batchId => {
-          log.delivered.lose(batchId);
-          writeQueue.lose(batchId);
-        },
         rewrite: batch => {
           output.refusals.add('stored record damaged');
           writeQueue.rewrite(batch, this.#nowMs);
@@ -135,11 +131,7 @@ export class Commits {
 
   /** Makes a snapshot, if one is worth it. `documents`: what the log says. */
   snapshot(documents: Documents, isClosing = false): void {
-    if (
-      this.#context.config.snapshots !== false &&
-      !this.#context.config.gate?.isBehind &&
-      !documents.hasPending
-    )
+    if (this.#context.config.snapshots !== false && !this.#context.config.gate?.isBehind)
       this.snapshots.tick(documents, this.#nowMs, isClosing);
   }
 }

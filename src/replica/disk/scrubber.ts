@@ -4,9 +4,8 @@
  * then the other copies may be gone as well.
  *
  * A record may be damaged, or missing although it was kept. If memory still has it, it is written
- * again. If not, it is lost, and we ask peers for it like anything else that we lack: by clock if
- * the log does without it, else by what a Merkle walk shows. The person is told until a peer has
- * sent it.
+ * again. If not, it was damaged before opening: it is reported as lost, and we ask peers for it by
+ * clock. A long log has its own scrub (src/space/history/scrubber.ts).
  */
 import type { BatchId, ReplicaId } from '../../base/ids.ts';
 import type { BatchKey, DamagedRecord, ScrubStep } from '../../storage/store.ts';
@@ -22,13 +21,11 @@ export const scrubEveryMs = 8000;
 export const scrubRestMs = 3_600_000;
 
 export interface ScrubberContext {
-  readonly delivered: Pick<DeliveryOrder, 'get' | 'known' | 'idAt' | 'placeOf'>;
+  readonly delivered: Pick<DeliveryOrder, 'get' | 'at' | 'placeOf'>;
   /** How many batches the disk is known to hold: the first ones, in the order of delivery. */
   held(): number;
   /** Whether it holds this one. */
   readonly holds: (batchId: BatchId) => boolean;
-  /** The disk has lost it, and memory has dropped it. */
-  lose(batchId: BatchId): void;
   /** Writes it once more. */
   rewrite(batch: Batch): void;
   /** The record that says where a log of ours ends is damaged. */
@@ -71,13 +68,6 @@ export class Scrubber {
     for (const batchId of this.#lost.keys())
       if (delivered.get(batchId) !== undefined || holds(batchId)) this.#lost.delete(batchId);
     return [...this.#lost.values()];
-  }
-  isLost(batchId: BatchId): boolean {
-    return this.#lost.has(batchId);
-  }
-  /** A peer has sent a batch that the log knows. */
-  gaveBack(batch: Batch): void {
-    this.#context.rewrite(batch);
   }
   get repaired(): number {
     return this.#repaired;
@@ -122,16 +112,14 @@ export class Scrubber {
   }
 
   #isGone(place: number): void {
-    const { delivered } = this.#context;
-    const batchId = delivered.idAt(place);
-    if (batchId !== undefined) this.#isDamaged({ ...delivered.known(place), batchId });
+    const batch = this.#context.delivered.at(place);
+    if (batch !== undefined) this.#rewrite(batch.id);
   }
 
   #isDamaged({ replicaId, sequence, batchId }: BatchKey): void {
     this.#see(batchId);
     if (this.#rewrite(batchId)) return;
     this.#lost.set(batchId, { replicaId, sequence, batchId });
-    this.#context.lose(batchId);
   }
 
   /** False if memory does not have it either. */

@@ -61,9 +61,10 @@ export class Snapshots {
     this.#at = 0;
   }
 
-  /** `documents`: what the log says, with nothing pending. `encode`: for a checkpoint. */
+  /** `documents`: what the log says. `encode`: for a checkpoint. */
   tick(documents: Documents, nowMs: number, isClosing = false, encode = encodeSpaceState): void {
     const { log, writeQueue } = this.#context;
+    if (documents.hasPending) return;
     const count = log.delivered.length;
     const fresh = count - this.#at;
     if (count !== this.#seen.count) this.#seen = { count, atMs: nowMs };

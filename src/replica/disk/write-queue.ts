@@ -15,7 +15,7 @@ import type { OutboxRow, Snapshot, StoreFailure, StoreTransaction } from '../../
 import type { Split } from '../../sync/batch-log.ts';
 import type { Batch } from '../../sync/batch.ts';
 import type { MerkleTree } from '../../sync/merkle-tree.ts';
-import type { Known } from '../../sync/shelved.ts';
+import type { Known } from '../../sync/delivery-order.ts';
 import { rowRanges } from '../../storage/row-ranges.ts';
 import type { History } from '../history/history.ts';
 
@@ -58,8 +58,6 @@ export interface WriteQueueContext {
   readonly isOwn: (batch: Batch) => boolean;
   /** The clock name of its log. */
   readonly nameOf: (batch: Batch) => ReplicaId;
-  /** The disk holds it again. */
-  readonly regain: (id: BatchId) => void;
   /** Takes the place of `held`. */
   readonly history?: () => History | undefined;
   readonly coalesces?: boolean | undefined;
@@ -295,11 +293,6 @@ export class WriteQueue {
     return this.#log.history?.() ? this.unkept.every(batch => batch.id !== id) : this.held.has(id);
   }
 
-  /** The disk has lost it, and nobody here has it. */
-  lose(batchId: BatchId): void {
-    this.held.delete(batchId);
-  }
-
   /** The disk holds what `clock` counts; which batches those are is said later. */
   holdsAll(clock: ReadonlyVectorClock): void {
     for (const [name, count] of clock) this.durable.set(name, count);
@@ -317,10 +310,7 @@ export class WriteQueue {
   /** The oldest transaction in flight is on the disk: returns its batches, now durable. */
   committed(nowMs: number): readonly Batch[] {
     const { batches = [], rewrites } = this.#inFlight.shift() ?? {};
-    for (const batch of rewrites?.values() ?? []) {
-      this.#log.history?.()?.stored(batch, true);
-      if (this.held.add(batch.id)) this.#log.regain(batch.id);
-    }
+    for (const batch of rewrites?.values() ?? []) this.#log.history?.()?.stored(batch, true);
     this.#failure = undefined;
     for (const batch of batches) this.holds(batch);
     if (this.#unkept.some(batch => this.#log.isOwn(batch))) this.#schedule(nowMs);

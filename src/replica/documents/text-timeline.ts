@@ -2,7 +2,7 @@
  * A text through time. Each batch that wrote in it is a moment, in our order of delivery. Where
  * people wrote at once, others' order may differ from ours; the text after all moments is the same.
  *
- * Nothing is stored for this. The log has every operation, on the disk (`read-back.ts`). The
+ * Nothing is stored for this. The log has every operation, on the disk. The
  * timeline reads them when somebody looks back, and reads on when more has come.
  * src/crdt/text/versions.ts rebuilds the old texts.
  */

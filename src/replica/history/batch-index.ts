@@ -12,7 +12,7 @@ import type { BatchId, ReplicaId } from '../../base/ids.ts';
 import type { BatchLog } from '../../sync/batch-log.ts';
 import type { Batch } from '../../sync/batch.ts';
 import { Numbers } from '../../sync/numbers.ts';
-import type { Delivered, Shelf } from '../../sync/shelved.ts';
+import type { Delivered, Shelf } from '../../sync/delivery-order.ts';
 
 /** Three hashes of sixteen words, each with an offset. */
 export const indexKeyBytes = 3 * 17 * 4;

@@ -56,7 +56,7 @@ export interface History {
   stored(batch: Batch, isRepair?: boolean): void;
   past(from: number): Past;
   tick(isClosing?: boolean): void;
-  /** As `Answers.give`. */
+  /** Sends the stored batches at these ascending places, and calls `given` if all of them have left. */
   give(link: Link, places: readonly number[], given: () => void): void;
   message(link: Link, bytes: Uint8Array): void;
   /** Signed batches and packs that hold `batches`. */

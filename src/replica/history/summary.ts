@@ -9,7 +9,7 @@ import { equalBytes, fromHex } from '../../base/bytes.ts';
 import { stateHash } from '../../clocks/state-hash.ts';
 import type { ReadonlyVectorClock } from '../../clocks/vector-clock.ts';
 import { MerkleTree } from '../../sync/merkle-tree.ts';
-import type { Parts } from '../parts.ts';
+import type { HistoryPort } from './history-port.ts';
 import type { DiskSummary } from './history.ts';
 import type { PackDirectory } from './pack-directory.ts';
 
@@ -17,7 +17,7 @@ import type { PackDirectory } from './pack-directory.ts';
 const treeIdleMs = 600_000;
 
 export interface SummaryContext {
-  readonly parts: Parts;
+  readonly port: HistoryPort;
   readonly directory: PackDirectory;
   readonly isCompacted: () => boolean;
   /** Packs are adding to the log, or its index is still loading. */
@@ -62,7 +62,7 @@ export class Summary implements DiskSummary {
   }
 
   tree(): MerkleTree | undefined {
-    const { config } = this.#context.parts;
+    const { config } = this.#context.port;
     // While history is arriving, batches wait and roots differ for that reason alone.
     if (!this.#context.isReceiving()) this.building ??= { tree: new MerkleTree(config.crypto), count: 0 };
     this.#treeUsedMs = config.clock.monotonicMs();
@@ -81,7 +81,7 @@ export class Summary implements DiskSummary {
   get #announced(): Digest {
     const current = this.#current;
     // A root that no set has, so that nobody concludes that we hold what they do.
-    if (current.clock !== this.#context.parts.writeQueue.durable)
+    if (current.clock !== this.#context.port.writeQueue.durable)
       return (current.withheld ??= this.#digest(new Uint8Array(32), current.clock));
     return (this.#context.needsMerkleRoot() ? this.#merkle : undefined) ?? current.heads;
   }
@@ -92,26 +92,26 @@ export class Summary implements DiskSummary {
   }
 
   get #current() {
-    const { parts, directory, isCompacted } = this.#context;
-    const key = [this.count, parts.log.splits, directory.version, isCompacted()].join();
+    const { port, directory, isCompacted } = this.#context;
+    const key = [this.count, port.log.splits, directory.version, isCompacted()].join();
     if (this.#cache?.key !== key) {
-      const root = parts.config.crypto.hashParts(
+      const root = port.config.crypto.hashParts(
         'peerloom/heads',
-        [...parts.writeQueue.heads].sort().map(fromHex),
+        [...port.writeQueue.heads].sort().map(fromHex),
       );
       this.#cache = { key, clock: this.#signedClock(), heads: this.#digest(root) };
     }
     return this.#cache;
   }
 
-  #digest(root: Uint8Array, clock: ReadonlyVectorClock = this.#context.parts.writeQueue.durable): Digest {
-    return { root, hash: stateHash(this.#context.parts.config.crypto, clock, root) };
+  #digest(root: Uint8Array, clock: ReadonlyVectorClock = this.#context.port.writeQueue.durable): Digest {
+    return { root, hash: stateHash(this.#context.port.config.crypto, clock, root) };
   }
 
   /** Each log up to its first pack that lacks signatures. */
   #signedClock(): ReadonlyVectorClock {
-    const { parts, directory, isCompacted } = this.#context;
-    const { durable } = parts.writeQueue;
+    const { port, directory, isCompacted } = this.#context;
+    const { durable } = port.writeQueue;
     if (directory.unsigned.size === 0 || isCompacted()) return durable;
     const ends = new Map<string, number>();
     for (const key of directory.unsigned)
@@ -119,8 +119,8 @@ export class Summary implements DiskSummary {
         ends.set(replicaId, Math.min(from, ends.get(replicaId) ?? Infinity));
     const clock = new Map(durable);
     for (const [name, count] of durable) {
-      const end = Math.min(count, ends.get(parts.log.authorOf(name)) ?? Infinity);
-      if (end > (parts.log.branchNamed(name)?.base ?? 0)) clock.set(name, end);
+      const end = Math.min(count, ends.get(port.log.authorOf(name)) ?? Infinity);
+      if (end > (port.log.branchNamed(name)?.base ?? 0)) clock.set(name, end);
       else clock.delete(name);
     }
     return clock;

@@ -12,7 +12,7 @@ import type { HybridLogicalClock } from '../../clocks/hybrid-logical-clock.ts';
 import type { StoredSpace } from '../../storage/store.ts';
 import type { BatchLog, Split } from '../../sync/batch-log.ts';
 import type { Batch, RecordBody } from '../../sync/batch.ts';
-import type { Known } from '../../sync/shelved.ts';
+import type { Known } from '../../sync/delivery-order.ts';
 import type { PeerNetwork } from '../peers/peer-network.ts';
 import type { ReplicaConfig } from '../config.ts';
 import type { Documents } from '../documents/documents.ts';

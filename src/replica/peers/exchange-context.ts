@@ -4,7 +4,6 @@ import type { Crypto } from '../../base/ports.ts';
 import type { TraceEvent } from '../../base/trace.ts';
 import type { ReadonlyVectorClock } from '../../clocks/vector-clock.ts';
 import type { Lane } from '../../net/transport.ts';
-import type { DamagedRecord } from '../../storage/store.ts';
 import type { BatchLog } from '../../sync/batch-log.ts';
 import type { Batch } from '../../sync/batch.ts';
 import type { MerkleTree } from '../../sync/merkle-tree.ts';
@@ -50,8 +49,6 @@ export interface ExchangeContext {
   /** A message for the group; false if it is not one. */
   agreed(peer: ReplicaId, bytes: Uint8Array): boolean;
   verifyingBytes(): number;
-  /** Damage found on the disk. */
-  damaged(records: readonly DamagedRecord[]): void;
   /** The content of a text; undefined if it was never edited. */
   textOf(documentId: DocumentId): string | undefined;
   /** What we tell membership about links, and what comes from it. */

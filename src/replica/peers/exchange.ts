@@ -21,7 +21,7 @@ import { Requests } from './requests.ts';
 import { WallClocks } from './wall-clocks.ts';
 import { Comparison } from './comparison.ts';
 import type { Push, Token } from '../effects.ts';
-import { Answers, inMessages } from './answers.ts';
+import { inMessages } from './answers.ts';
 import { LinkTable } from './link-table.ts';
 import { PreviewExchange } from './preview.ts';
 import type { Link } from './peers.ts';
@@ -35,7 +35,6 @@ export class Exchange {
   readonly #context: ExchangeContext;
   readonly linkTable: LinkTable;
   readonly looking: PreviewExchange;
-  readonly answers: Answers;
   readonly bundler: Bundler;
   readonly presence: PresenceExchange;
   readonly pushes: Pushes;
@@ -84,9 +83,16 @@ export class Exchange {
         context.emit({ type: 'status-changed' });
       },
     });
-    this.answers = new Answers({ ...parts, sendData });
-    const give = (link: Link, places: readonly number[], given = (): void => undefined): void =>
-      (context.history?.() ?? this.answers).give(link, places, given);
+    const give = (link: Link, places: readonly number[], given = (): void => undefined): void => {
+      const history = context.history?.();
+      if (history !== undefined) history.give(link, places, given);
+      else {
+        // A short log is always in memory.
+        const found = places.map(place => (context.log.delivered.at(place) as Batch).bytes);
+        for (const batches of inMessages(found)) sendData(link, { type: 'batches', batches });
+        given();
+      }
+    };
     this.#comparison = new Comparison({ ...parts, sendData, give });
     this.#requests = new Requests({
       ...parts,

@@ -28,7 +28,6 @@ export interface PeerNetworkHost extends Pick<
   | 'acknowledged'
   | 'agreed'
   | 'verifyingBytes'
-  | 'damaged'
   | 'textOf'
   | 'history'
   | 'isUnpacking'

@@ -85,8 +85,7 @@ export class Visit {
     this.#pass = pass;
     const config = { keys, slot: 0, device: device.keys, crypto, documents: documentEngine, clock, random };
     // With few batches in memory, uploads have to read the log back.
-    const recentBatches = device.index % 2 === 0 ? 8 : undefined;
-    const replica = openReplica({ ...config, session: '10'.repeat(16), recentBatches }, disk.load());
+    const replica = openReplica({ ...config, session: '10'.repeat(16) }, disk.load());
     this.replica = replica;
     this.#driver = new ReplicaDriver(replica, {
       clock,

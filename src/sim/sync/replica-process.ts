@@ -41,8 +41,6 @@ const tickEveryMs = 250;
 const throttleLookMs = 1000;
 /** Until there is time for what is not urgent. */
 const idleMs = 20;
-/** A few seconds of typing. */
-const recentBatches = 24;
 /** From a Worker to its page and back. */
 const hopMs = 0.4;
 
@@ -99,8 +97,6 @@ export class ReplicaProcess implements Process {
       coalesces: world.coalesces && node.index % 3 !== 2,
       pipelines: world.pipelines,
       detectorFrom: world.detectorFrom,
-      // Every other one soon has to ask its disk for what it heard a moment ago.
-      recentBatches: node.index % 2 === 1 ? recentBatches : undefined,
       uncleanStop: !node.closedWell,
       ...given,
     };

@@ -73,7 +73,7 @@ export class Club {
 
   #compact(): void {
     const { state, replica } = this.founder.runtime;
-    const history = replica.inspect(parts => parts.history);
+    const { history } = replica;
     if (state !== 'running' || history?.mayCompact !== true || history.isCompacted) return;
     this.story.push(`${this.founder.name} compacts the space`);
     // A crash or a full disk may interrupt it.

@@ -112,8 +112,7 @@ export class Erasure {
       replica.verification.type === 'reading'
     )
       return;
-    const bases =
-      gate?.bases.filter(({ id }) => replica.inspect(({ writeQueue }) => writeQueue.has(id))) ?? [];
+    const bases = gate?.bases.filter(({ id }) => replica.erasurePort.isStored(id)) ?? [];
     if (gate !== undefined && (gate.isBehind || gate.leftovers.length > 0)) {
       // A reader could not carry what it wrote as a writer.
       const wouldLose = gate.isReader && gate.ownAside().some(({ body }) => body.type === 'operations');
@@ -179,7 +178,7 @@ export class Erasure {
     const late = replica.gate?.leftovers.filter(
       ({ id, replicaId }) => replicaId === moved.replicaId && !moved.read.has(id),
     );
-    replica.inspect(({ delivery }) => this.#mover?.carryLate(delivery.documents, late ?? []));
+    this.#mover?.carryLate(replica.erasurePort, late ?? []);
   }
 
   #failed(): void {

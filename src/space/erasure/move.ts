@@ -4,6 +4,7 @@ import { equalBytes, utf8 } from '../../base/bytes.ts';
 import { catalogueIdOf, replicaIdOf, type BatchId } from '../../base/ids.ts';
 import { decodeStored } from '../../replica/disk/stored-batches.ts';
 import type { Documents } from '../../replica/documents/documents.ts';
+import type { ErasurePort } from '../../replica/erasure-port.ts';
 import { isBlockKey } from '../../replica/history/batch-index.ts';
 import { PackDirectory } from '../../replica/history/pack-directory.ts';
 import type { Gate } from '../../replica/locks/gate.ts';
@@ -41,7 +42,7 @@ const requestsMap = 'erasures';
 type Body = Certificate | Operations | RecordBody;
 type Disk = Awaited<ReturnType<typeof readDisk>>;
 
-async function readDisk({ platform, replica, credentials }: SpaceRuntime) {
+async function readDisk({ platform, replica, credentials, keys }: SpaceRuntime) {
   const stored = await platform.disk.load();
   const [directory, packs] = [new PackDirectory(), new Map<string, Batch[]>()];
   if (stored.packs !== undefined) {
@@ -52,7 +53,7 @@ async function readDisk({ platform, replica, credentials }: SpaceRuntime) {
     const still = new Set(await reader.packKeys());
     if ([...packs.keys()].some(key => !still.has(key))) throw new Error('another tab has changed the packs');
   }
-  const loose = replica.inspect(({ config }) => decodeStored(config, stored.batches).batches);
+  const loose = decodeStored({ crypto: nobleCrypto, keys }, stored.batches).batches;
   const all = [...packs.values(), loose].flat();
   // A gate that is behind lets old batches of the disk pass.
   const keyring = credentials.keyring && { ...credentials.keyring, generation: 0 };
@@ -102,7 +103,7 @@ const isDamaged = ({ stored, packs }: Disk): boolean =>
 export function prepare({ documents: sessions, replica, spaceId }: SpaceRuntime, request: string): void {
   const catalogue = sessions.valuesOf(catalogueIdOf(nobleCrypto, spaceId));
   if (catalogue.document.map(requestsMap).get(replica.deviceId) === request) return;
-  const documents = replica.inspect(({ delivery }) => delivery.documents);
+  const { documents } = replica.erasurePort;
   tidy(
     {
       documents,
@@ -273,8 +274,7 @@ async function deleteErasedFiles({ platform, spaceId }: SpaceRuntime, documents:
  * Edits continue while a disk moves. The new replica takes those over as they are, before anybody looks at
  * its documents.
  */
-export function carryLate(documents: Documents, batches: readonly Batch[]): void {
+export function carryLate(port: ErasurePort, batches: readonly Batch[]): void {
   for (const batch of batches)
-    for (const { carried } of changesIn(batch, documents))
-      if (typeof documents.applyCarried(carried) !== 'string') documents.addPending(encodeCarried([carried]));
+    for (const { carried } of changesIn(batch, port.documents)) port.carry(carried, encodeCarried([carried]));
 }

@@ -33,7 +33,11 @@ export function documentChange(from: Carried, batch: DocumentBatch): Change {
 }
 
 /** Undefined for what every replica refuses. */
-function decodeChange(carried: Carried, documents: Documents, reading?: Reading): Change | undefined {
+function decodeChange(
+  carried: Carried,
+  documents: Pick<Documents, 'document'>,
+  reading?: Reading,
+): Change | undefined {
   const { documentId, kind, author, firstCounter, operations, counters } = carried;
   if (kind === textSection) {
     const read = decodeTextOps(operations, author, firstCounter);
@@ -51,7 +55,11 @@ function decodeChange(carried: Carried, documents: Documents, reading?: Reading)
 }
 
 /** With `log`, under the names that apply after forks. Each must then be applied to `documents` before the next is read. */
-export function* changesIn(batch: Batch, documents: Documents, log?: BatchLog): Iterable<Change> {
+export function* changesIn(
+  batch: Batch,
+  documents: Pick<Documents, 'document'>,
+  log?: BatchLog,
+): Iterable<Change> {
   if (batch.body.type !== 'operations') return;
   const reading = log?.readingOf(batch);
   const author = reading?.author ?? batch.replicaId;

@@ -12,7 +12,7 @@ import { pathOf } from '../../crdt/document/messages.ts';
 import { ClearableRegister } from '../../crdt/registers/clearable-register.ts';
 import { Tree } from '../../crdt/tree/tree.ts';
 import type { Value } from '../../crdt/value.ts';
-import type { Documents } from '../../replica/documents/documents.ts';
+import type { ErasurePort } from '../../replica/erasure-port.ts';
 import { nobleCrypto } from '../../sync/crypto.ts';
 import { fileListIdOf } from '../files/list-id.ts';
 import { contentsOf, isSame, treesOf } from './contents.ts';
@@ -40,7 +40,7 @@ export function hasUnknownKind(catalogue: Document): boolean {
 }
 
 export interface Editor {
-  readonly documents: Documents;
+  readonly documents: ErasurePort['documents'];
   /** Each is small, since a transaction's size has a limit. */
   transact(id: DocumentId, edit: (document: Document) => void): void;
   clearText(id: DocumentId): void;

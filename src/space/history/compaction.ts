@@ -12,7 +12,7 @@ export const isRecordOf = ({ body }: Batch, kind: keyof typeof recordKinds): boo
 
 /** A device that has signed a lock that counts or, without a lock, the one that made the secret. */
 export function isFounder({ runtime, state }: Context, deviceKey: Uint8Array | undefined): boolean {
-  const [{ gate, crypto }, { secret }] = [state.parts.config, runtime.credentials];
+  const [{ gate, crypto }, { secret }] = [state.port.config, runtime.credentials];
   if (deviceKey === undefined) return false;
   if (gate !== undefined)
     return gate.records.some(({ type, signer }) => type === 'lock' && signer === toHex(deviceKey));
@@ -28,7 +28,7 @@ export async function compact(context: Context): Promise<void> {
     throw new Error('only the device that founded a space can compact it');
   if (!state.isCompacted) {
     // Versions without packs list this as a document that a newer version has made.
-    driver.transact(catalogueIdOf(state.parts.config.crypto, spaceId), document => {
+    driver.transact(catalogueIdOf(state.port.config.crypto, spaceId), document => {
       const entry = document.map('documents').map(compactionNote);
       entry.set('kind', 'lock');
       entry.set('title', 'Reload to update: this space was compacted');

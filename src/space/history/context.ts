@@ -1,6 +1,7 @@
 /** What the background jobs of a long log share. */
+import type { History } from '../../replica/history/history.ts';
 import type { Summary } from '../../replica/history/summary.ts';
-import type { Parts } from '../../replica/parts.ts';
+import type { HistoryPort } from '../../replica/history/history-port.ts';
 import type { Link } from '../../replica/peers/peers.ts';
 import type { StoreTransaction } from '../../storage/store.ts';
 import { signedMessage, type Batch } from '../../sync/batch.ts';
@@ -11,27 +12,15 @@ import { joinChanges } from './join-changes.ts';
 /** After the disk has refused or failed. */
 const retryMs = 10_000;
 
-export interface SharedState {
-  readonly parts: Parts;
+export interface SharedState extends Pick<History, 'isCompacted' | 'isLost' | 'loadIndex'> {
+  readonly port: HistoryPort;
   readonly log: StoredLog;
   readonly summary: Summary;
   /** `longLogBatches`, or less in a simulation. */
   readonly unit: number;
-  readonly isCompacted: boolean;
   /** Drops stored batches that nobody needs in memory. */
   trimMemory(): void;
 }
-
-export const linksOf = (parts: Parts): Link[] => [
-  ...(parts.peerNetwork?.exchange.linkTable.upByPeer.values() ?? []),
-];
-
-export const takesPacks = (parts: Parts, { peer }: Link): boolean =>
-  peer !== undefined && parts.peerNetwork?.presence.fieldOf(peer, 'packs') === true;
-
-/** Whether a log and a number may name two batches on this disk. */
-export const hasForks = ({ log, config }: Parts): boolean =>
-  log.forked.size > 0 || config.gate?.hasForkAside(name => log.clock.get(name) ?? 0) === true;
 
 export class Context {
   readonly state: SharedState;
@@ -50,7 +39,7 @@ export class Context {
   /** False once the replica is closed or replaced. */
   get isOpen(): boolean {
     const { driver } = this.runtime;
-    return !driver.isClosed && driver.replica.inspect(parts => parts === this.state.parts);
+    return !driver.isClosed && driver.replica.historyPort === this.state.port;
   }
 
   /** Repeats `step` while it returns true, outside the replica's steps. Does nothing if the job is running. */
@@ -64,7 +53,7 @@ export class Context {
       for (let hasMore = true; hasMore && this.isOpen;) hasMore = await step();
       this.#dueMs.set(job, this.nowMs + restMs);
     } catch (error) {
-      this.state.parts.output.refusals.add(`${job}: ${String(error)}`);
+      this.runtime.replica.refusals.add(`${job}: ${String(error)}`);
       this.#dueMs.set(job, this.nowMs + retryMs);
     }
   }
@@ -72,21 +61,17 @@ export class Context {
   /** Carries out what a job has done to the replica. */
   flush(): void {
     if (!this.isOpen) return;
-    const { commits, output, peerNetwork } = this.state.parts;
-    peerNetwork?.exchange.looking.check();
-    commits.commit();
-    output.emit({ type: 'status-changed' });
-    this.runtime.driver.run(
-      output
-        .take()
-        .map(effect =>
-          effect.type === 'text-changed' ? { ...effect, changes: joinChanges(effect.changes) } : effect,
-        ),
+    const { driver } = this.runtime;
+    const effects = driver.replica.step({ type: 'history-progressed' });
+    driver.run(
+      effects.map(effect =>
+        effect.type === 'text-changed' ? { ...effect, changes: joinChanges(effect.changes) } : effect,
+      ),
     );
   }
 
-  send({ linkId }: Link, bytes: Uint8Array): void {
-    this.state.parts.output.emit({ type: 'send', linkId, lane: 'data', bytes });
+  send(link: Link, bytes: Uint8Array): void {
+    this.state.port.send(link, bytes);
     this.flush();
   }
 

@@ -60,7 +60,7 @@ const signaturesOf = (device: VirtualDevice) =>
 const compact = async ({ runtime }: VirtualDevice) => (await runtime.history()).compact();
 const hasText = (device: VirtualDevice, text: string) =>
   until(device.runtime.driver, () => device.page.text() === text);
-const lostOf = ({ runtime }: VirtualDevice) => runtime.replica.inspect(({ history }) => history?.lostCount);
+const lostOf = ({ runtime }: VirtualDevice) => runtime.replica.history?.lostCount;
 const take = ({ runtime: { replica, driver } }: VirtualDevice, items: Uint8Array[]) =>
   feedBatches({ replica, driver, run: effects => driver.run(effects) }, items);
 async function reopen(device: VirtualDevice): Promise<void> {
@@ -317,7 +317,7 @@ for (const fault of ['whole', 'missing', 'damaged'])
       const { driver, replica } = await ana.open();
       expect([replica.verification.type, await isIndexLoaded(ana)]).toEqual(['verified', false]);
       driver.run(replica.take(edit));
-      await until(driver, () => replica.inspect(({ log }) => log.waitingCount === 1));
+      await until(driver, () => replica.held.waitingBatches === 1);
       await scene.settle();
       expect(ana.page.text()).toContain('b');
       expect(await ana.store.readPacks(blocks)).not.toContain(undefined);

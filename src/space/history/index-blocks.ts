@@ -27,8 +27,9 @@ export class IndexBlocks {
     return (this.#loading ??= this.#load().finally(() => (this.#loading = undefined)));
   }
   async #load(): Promise<void> {
-    const [context, index] = [this.#context, this.#index];
-    const { log, parts } = context.state;
+    const context = this.#context;
+    const index = this.#index;
+    const { log, port } = context.state;
     while (index.loadedFrom > 0) {
       await context.idle();
       const blocks = index.blocks.filter(({ from }) => from < index.loadedFrom).slice(-blocksAtOnce);
@@ -40,8 +41,7 @@ export class IndexBlocks {
       index.loadedFrom = blocks[0]?.from ?? 0;
     }
     if (!context.isOpen) return;
-    parts.log.recheckWaiting();
-    parts.delivery.release();
+    port.releaseWaiting();
     context.flush();
   }
 
@@ -64,8 +64,10 @@ export class IndexBlocks {
 
   /** Stores some blocks. Only then does the index, and so a checkpoint, name them. */
   async store(): Promise<boolean> {
-    const [context, index, size] = [this.#context, this.#index, this.#blockSize];
-    const { log, parts } = context.state;
+    const context = this.#context;
+    const index = this.#index;
+    const size = this.#blockSize;
+    const { log, port } = context.state;
     await context.idle();
     const count = Math.min(blocksAtOnce, Math.floor((index.size - index.blocksEnd) / size) - 1);
     const packs = span(0, count)
@@ -74,16 +76,16 @@ export class IndexBlocks {
     await context.commit({ packs });
     for (const { key } of packs) index.addBlock(key, size);
     if (this.isStoreDue) return true;
-    parts.commits.snapshots.lost();
+    port.renewCheckpoint();
     // Each index has its own hash key, so a lock leaves the blocks of an earlier one behind.
     const ours = new Set(index.blocks.map(({ key }) => key));
     const droppedPacks = (await log.disk.packKeys()).filter(key => isBlockKey(key) && !ours.has(key));
-    if (parts.config.slot === 0 && droppedPacks.length > 0) await context.commit({ droppedPacks });
+    if (port.config.slot === 0 && droppedPacks.length > 0) await context.commit({ droppedPacks });
     return false;
   }
 
   #record(from: number, to: number) {
     const bytes = this.#index.fingerprints(from, to);
-    return { key: blockKeyOf(this.#context.state.parts.config.crypto.sha256(bytes)), bytes };
+    return { key: blockKeyOf(this.#context.state.port.config.crypto.sha256(bytes)), bytes };
   }
 }

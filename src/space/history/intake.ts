@@ -15,11 +15,10 @@ const diskWithinMs = 200;
 
 /** Takes the oldest pack of the inbox. False if there is none. */
 export async function takeNextPack(context: Context): Promise<boolean> {
-  const { inbox, peerNetwork } = context.state.parts;
-  const [next] = inbox.packs;
+  const { port } = context.state;
+  const [next] = port.inbox.packs;
   if (next === undefined) return false;
-  await takePack(context, next.bytes, next.from).finally(() => inbox.packs.shift());
-  peerNetwork?.exchange.verifiedSome();
+  await takePack(context, next.bytes, next.from).finally(() => port.finishPack());
   context.flush();
   return true;
 }
@@ -32,16 +31,16 @@ export async function takePack(
 ): Promise<TakenPack | undefined> {
   const taken = await take(context, bytes, from);
   if (typeof taken !== 'string') return taken;
-  context.state.parts.output.refuse(`pack: ${taken}`, from);
+  context.state.port.refuse(`pack: ${taken}`, from);
   return undefined;
 }
 
 async function take(context: Context, bytes: Uint8Array, from: ReplicaId): Promise<TakenPack | string> {
-  const { parts } = context.state;
-  const { config, log, devices, admission, writeQueue, inbox } = parts;
+  const { port } = context.state;
+  const { config, log, devices, writeQueue, inbox } = port;
   const { crypto, keys, gate } = config;
   const { platform, driver } = context.runtime;
-  await parts.history?.loadIndex();
+  await context.state.loadIndex();
   // Unpacking must not run ahead of the disk: memory would fill, and the page would get no turn.
   await within(platform, diskWithinMs, driver, () => writeQueue.unkeptCount <= packBatchesMax);
   context.state.trimMemory();
@@ -67,18 +66,18 @@ async function take(context: Context, bytes: Uint8Array, from: ReplicaId): Promi
   if (!context.isOpen) return 'closed';
 
   const proven = new Set(checked.map(({ replicaId }) => replicaId));
-  const isLost = (batch: Batch): boolean => parts.history?.isLost(batch) === true;
+  const isLost = (batch: Batch): boolean => context.state.isLost(batch);
   const isNews = (batch: Batch): boolean =>
     proven.has(batch.replicaId) && (!log.has(batch.id, batch) || isLost(batch));
   const batches = suffixesFrom(all, isNews);
   // What is stored is trusted at the next opening, so it must hold nothing unproven.
   const pack = batches.length > 0 && batches.length < all.length ? encodePack(crypto, batches) : undefined;
   // As for any file: who may write is known before their batches are judged.
-  parts.takeRecords(checked.flatMap(proof => (proof.body.type === 'record' ? [proof.bytes] : [])));
+  port.takeRecords(checked.flatMap(proof => (proof.body.type === 'record' ? [proof.bytes] : [])));
   for (const batch of batches) {
     if (pack !== undefined) batch.pack = pack;
-    if (isLost(batch)) writeQueue.rewrite(batch, context.nowMs);
-    else admission.admit({ batch, from });
+    if (isLost(batch)) port.rewrite(batch);
+    else port.admit(batch, from);
   }
   return { proven: all.filter(({ replicaId }) => proven.has(replicaId)), count: all.length };
 }

@@ -1,12 +1,11 @@
 /** The history of one replica with a long log: its state, and when each background job runs. */
 import type { DocumentId } from '../../base/ids.ts';
-import { recalledForMs } from '../../replica/disk/read-back.ts';
 import { BatchIndex, indexKeyBytes } from '../../replica/history/batch-index.ts';
-import { encodeCheckpoint, isRecord } from '../../replica/history/checkpoint.ts';
+import { isRecord } from '../../replica/history/checkpoint.ts';
 import { longLogBatches, type History, type Past } from '../../replica/history/history.ts';
 import type { PackDirectory } from '../../replica/history/pack-directory.ts';
 import { Summary } from '../../replica/history/summary.ts';
-import type { Parts } from '../../replica/parts.ts';
+import type { HistoryPort } from '../../replica/history/history-port.ts';
 import type { Link } from '../../replica/peers/peers.ts';
 import type { PackReader } from '../../storage/store.ts';
 import { isPack, signatureBytes, type Batch } from '../../sync/batch.ts';
@@ -14,7 +13,7 @@ import { itemsOf, type Item, type TakenPack } from '../../sync/packs/items.ts';
 import type { Platform } from '../runtime/platform.ts';
 import type { SpaceRuntime } from '../runtime/space-runtime.ts';
 import { compact, dropSignatures, isFounder, isRecordOf } from './compaction.ts';
-import { Context, hasForks, linksOf, takesPacks } from './context.ts';
+import { Context } from './context.ts';
 import { IndexBlocks } from './index-blocks.ts';
 import { takeNextPack, takePack } from './intake.ts';
 import { Packer } from './packer.ts';
@@ -25,19 +24,26 @@ import { span, StoredLog } from './stored-log.ts';
 
 /** Work that nobody waits for begins this long after opening, and after the last pack has come. */
 const backgroundAfterMs = 1500;
+/** Old batches stay in memory this long after the last request, since people who look back click around. */
+const recalledForMs = 60_000;
 const treeAfterMs = 5000;
 const repairEveryMs = 3000;
 /** In a file, fewer batches than this are not worth a pack. */
 const exportedPackMin = 8;
 
 function jobsOf(context: Context, index: BatchIndex) {
-  const [packer, scrubber] = [new Packer(context), new Scrubber(context)];
-  const [sender, signatures] = [new Sender(context), new Signatures(context)];
-  return { context, packer, scrubber, sender, signatures, blocks: new IndexBlocks(context, index) };
+  return {
+    context,
+    packer: new Packer(context),
+    scrubber: new Scrubber(context),
+    sender: new Sender(context),
+    signatures: new Signatures(context),
+    blocks: new IndexBlocks(context, index),
+  };
 }
 
 export class LongHistory implements History {
-  readonly parts: Parts;
+  readonly port: HistoryPort;
   readonly log: StoredLog;
   readonly summary: Summary;
   readonly unit: number;
@@ -55,37 +61,38 @@ export class LongHistory implements History {
   #length = 0;
 
   /** Takes over from a replica that has all its batches in memory, or none yet. */
-  constructor(parts: Parts, { disk, randomBytes }: Platform, reader: PackReader, directory: PackDirectory) {
-    this.parts = parts;
+  constructor(
+    port: HistoryPort,
+    { disk, randomBytes }: Platform,
+    reader: PackReader,
+    directory: PackDirectory,
+  ) {
+    this.port = port;
     this.unit = disk.longLogBatches ?? longLogBatches;
-    this.index = new BatchIndex(parts.log, randomBytes(indexKeyBytes));
+    this.index = new BatchIndex(port.log, randomBytes(indexKeyBytes));
     this.log = new StoredLog(
-      parts,
+      port,
       { ...reader, scrub: (after, count) => disk.scrub(after, count) },
       directory,
     );
     this.summary = new Summary({
-      parts,
+      port,
       directory,
       isCompacted: () => this.isCompacted,
       isReceiving: () =>
-        this.index.loadedFrom > 0 || parts.config.clock.monotonicMs() - this.#busyMs < treeAfterMs,
+        this.index.loadedFrom > 0 || port.config.clock.monotonicMs() - this.#busyMs < treeAfterMs,
       needsMerkleRoot: () =>
-        this.summary.count < this.unit || linksOf(parts).some(link => !takesPacks(parts, link)),
+        this.summary.count < this.unit || port.links().some(link => !port.takesPacks(link)),
     });
-    const { delivered } = parts.log;
-    delivered.useShelf(this.index);
-    for (const place of span(0, delivered.length - parts.writeQueue.unkeptCount))
-      this.stored(delivered.at(place) as Batch);
-    parts.history = this;
+    port.attach(this, this.index);
   }
 
   /** Called after every step of the replica. */
   run(runtime: SpaceRuntime): void {
     const isFirst = this.#jobs === undefined;
     const { context, sender, signatures } = (this.#jobs ??= jobsOf(new Context(this, runtime), this.index));
-    const hasPacks = this.parts.inbox.packs.length > 0;
-    const { delivered } = this.parts.log;
+    const hasPacks = this.port.inbox.packs.length > 0;
+    const { delivered } = this.port.log;
     if (isFirst || (delivered.length > this.#length && delivered.at(-1)?.pack)) this.#busyMs = context.nowMs;
     this.#length = delivered.length;
     // Another tab may have packed before this history began.
@@ -98,17 +105,17 @@ export class LongHistory implements History {
   tick(isClosing = false): void {
     if (this.#jobs === undefined) return;
     const { context, packer, scrubber, signatures, blocks } = this.#jobs;
-    const { parts, log, summary } = this;
+    const { port, log, summary } = this;
     const { packs, unsigned, damaged } = log.directory;
     const { nowMs } = context;
     if (nowMs - this.#wanted.atMs > recalledForMs) this.#wanted.from = Infinity;
     const isPlain = this.#isPlain;
     const isCalm = nowMs - this.#busyMs >= backgroundAfterMs;
-    const { delivered } = parts.log;
+    const { delivered } = port.log;
     this.trimMemory();
-    if (isPlain && (isCalm || isClosing)) this.#checkpoint(nowMs, isClosing);
+    if (isPlain && (isCalm || isClosing)) port.checkpoint(this, isClosing);
     if (isClosing) return;
-    if (this.index.loadedFrom > 0 && (isCalm || parts.log.waitingCount > 0))
+    if (this.index.loadedFrom > 0 && (isCalm || port.log.waitingCount > 0))
       context.run('loading the index', () => blocks.load().then(() => false));
     if (!isCalm || this.index.loadedFrom > 0) return;
 
@@ -133,8 +140,7 @@ export class LongHistory implements History {
 
   /** A fork, or an earlier version's snapshot that is not yet proven, needs the batches where they are. */
   get #isPlain(): boolean {
-    const { parts } = this;
-    return (parts.loader.snapshotProof?.verification.type ?? 'verified') === 'verified' && !hasForks(parts);
+    return this.port.isVerified && !this.port.hasForks;
   }
 
   get #context(): Context {
@@ -147,7 +153,7 @@ export class LongHistory implements History {
     const { log, summary } = this;
     if (batch.pack !== undefined) log.directory.add(batch.pack.key, false);
     if (isRepair) {
-      log.lost.delete(this.parts.log.delivered.placeOf(batch.id, batch) ?? -1);
+      log.lost.delete(this.port.log.delivered.placeOf(batch.id, batch) ?? -1);
       this.index.learn(batch);
       summary.building?.tree.add(batch.id);
       return;
@@ -173,45 +179,39 @@ export class LongHistory implements History {
   }
   isLost(batch: Batch): boolean {
     return (
-      this.log.lost.size > 0 && this.log.lost.has(this.parts.log.delivered.placeOf(batch.id, batch) ?? -1)
+      this.log.lost.size > 0 && this.log.lost.has(this.port.log.delivered.placeOf(batch.id, batch) ?? -1)
     );
   }
 
   setCache(documentId: DocumentId, bytes: Uint8Array): void {
     this.caches.set(documentId, bytes);
-    this.parts.commits.snapshots.lost();
-  }
-
-  #checkpoint(nowMs: number, isClosing: boolean): void {
-    const { documents } = this.parts.delivery;
-    if (!documents.hasPending)
-      this.parts.commits.snapshots.tick(documents, nowMs, isClosing, state => encodeCheckpoint(state, this));
+    this.port.renewCheckpoint();
   }
 
   // ── Memory ────────────────────────────────────────────────────────────────────────────────────────────────
 
   get #keptFrom(): number {
-    return Math.max(0, Math.min(this.#wanted.from, this.parts.log.delivered.length - 4 * this.unit));
+    return Math.max(0, Math.min(this.#wanted.from, this.port.log.delivered.length - 4 * this.unit));
   }
 
   trimMemory(): void {
-    const { delivered } = this.parts.log;
+    const { delivered } = this.port.log;
     const count = Math.min(this.summary.count, this.#keptFrom, delivered.heldFrom + 32 * this.unit);
     // A guest's certificate comes before all history, which uploading it would otherwise read back.
     if (this.#isPlain) delivered.letGo(count, ({ body, pack }) => body.type !== 'operations' && !pack);
   }
 
   past(from: number): Past {
-    const atMs = this.parts.config.clock.monotonicMs();
+    const atMs = this.port.config.clock.monotonicMs();
     if (from <= this.#wanted.from) this.#wanted = { from, atMs };
-    if (this.parts.log.delivered.heldFrom <= from) return 'here';
+    if (this.port.log.delivered.heldFrom <= from) return 'here';
     if (this.#recallFailure === 'damaged' && this.log.lost.size === 0) this.#recallFailure = undefined;
     this.#jobs?.context.run('reading', () => this.#recall(), this.#recallFailure === undefined ? 0 : 10_000);
     return this.#recallFailure ?? 'reading';
   }
 
   async #recall(): Promise<boolean> {
-    const { delivered } = this.parts.log;
+    const { delivered } = this.port.log;
     try {
       for (let to = delivered.heldFrom; to > this.#keptFrom && this.#context.isOpen; to -= 2 * this.unit) {
         delivered.putBack(await this.log.read(span(Math.max(this.#keptFrom, to - 2 * this.unit), to)));
@@ -219,7 +219,7 @@ export class LongHistory implements History {
       }
       this.#recallFailure =
         delivered.heldFrom > this.#keptFrom && this.log.lost.size > 0 ? 'damaged' : undefined;
-      this.parts.delivery.release();
+      this.port.releaseWaiting();
       return false;
     } catch (error) {
       this.#recallFailure = 'failed';
@@ -249,12 +249,12 @@ export class LongHistory implements History {
   }
 
   itemsOf(batches: readonly Batch[]): Item[] {
-    return itemsOf(this.parts.config.crypto, batches, this.isCompacted ? exportedPackMin : Infinity);
+    return itemsOf(this.port.config.crypto, batches, this.isCompacted ? exportedPackMin : Infinity);
   }
   /** For a mailbox, which must know what each pack has proved to hold. */
   takePack(bytes: Uint8Array): Promise<TakenPack | undefined> {
     const context = this.#context;
-    return takePack(context, bytes, this.parts.config.replicaId).finally(() => context.flush());
+    return takePack(context, bytes, this.port.config.replicaId).finally(() => context.flush());
   }
   /** Records are repeated outside their packs, since locks are read before anything else. */
   export(batches: readonly Batch[]): Uint8Array[] {
@@ -269,20 +269,20 @@ export class LongHistory implements History {
   // ── Compaction ────────────────────────────────────────────────────────────────────────────────────────────
 
   get isCompacted(): boolean {
-    const { records, parts } = this;
-    const access = parts.config.gate?.access;
+    const { records, port } = this;
+    const access = port.config.gate?.access;
     if (this.#jobs === undefined) return false;
     if (this.#compaction?.records !== records.length || this.#compaction.access !== access) {
       const isCompacted = records.some(
         record =>
-          isRecordOf(record, 'compaction') && isFounder(this.#context, parts.devices.keyOf(record.replicaId)),
+          isRecordOf(record, 'compaction') && isFounder(this.#context, port.devices.keyOf(record.replicaId)),
       );
       this.#compaction = { records: records.length, access, isCompacted };
     }
     return this.#compaction.isCompacted;
   }
   get mayCompact(): boolean {
-    return isFounder(this.#context, this.parts.config.device.deviceKey);
+    return isFounder(this.#context, this.port.config.device.deviceKey);
   }
   /** What compacting would save on each device. */
   get signatureBytes(): number {

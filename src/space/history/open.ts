@@ -1,10 +1,9 @@
 /** Opens a replica on a disk that has packs or a checkpoint. The entry point of this folder. */
 import type { ReplicaConfig } from '../../replica/config.ts';
-import { isCheckpoint, restoreCheckpoint } from '../../replica/history/checkpoint.ts';
+import { isCheckpoint } from '../../replica/history/checkpoint.ts';
 import { checkpointVersion } from '../../replica/history/history.ts';
 import { PackDirectory } from '../../replica/history/pack-directory.ts';
-import { openReplica } from '../../replica/open-replica.ts';
-import type { Parts } from '../../replica/parts.ts';
+import { openWithHistory, type openReplica } from '../../replica/open-replica.ts';
 import type { Replica } from '../../replica/replica.ts';
 import type { PackReader, Snapshot, StoredSpace, StoreTransaction } from '../../storage/store.ts';
 import type { Batch } from '../../sync/batch.ts';
@@ -55,17 +54,16 @@ export class HistoryEngine {
       return undefined;
     const { directory, packed } = await this.#unpack(stored, snapshot);
     const open = (blocks?: readonly (Uint8Array | undefined)[]): Replica =>
-      openReplica(config, stored, incarnationMin, parts => {
-        const history = new LongHistory(parts, platform, this.#reader, directory);
+      openWithHistory(config, stored, incarnationMin, port => {
+        const history = new LongHistory(port, platform, this.#reader, directory);
         const { index } = history;
-        const logs = restoreCheckpoint(parts, snapshot.state, history);
+        const logs = port.restoreCheckpoint(snapshot.state, history);
         if (logs === undefined) throw new UnusableCheckpoint();
         if (blocks && index.blocks.every((block, at) => index.fill(block, blocks[at]))) index.loadedFrom = 0;
         history.summary.count = index.size;
-        const batches = batchesOf(parts, stored, packed);
-        parts.loader.replay(stored, config.gate?.open(batches, id => parts.log.has(id), logs) ?? batches);
+        port.replay(stored, packed, logs);
         // A fork, which renames what the checkpoint holds, a gap, or a dependency that only a block knows.
-        if (parts.log.waitingCount > 0) throw new UnusableCheckpoint(index.blocks.map(({ key }) => key));
+        if (port.log.waitingCount > 0) throw new UnusableCheckpoint(index.blocks.map(({ key }) => key));
       });
     try {
       try {
@@ -99,22 +97,19 @@ export class HistoryEngine {
         packed.push(...batches.value);
         directory.add(key, false);
       }
-      return openReplica(config, stored, incarnationMin, parts => {
-        new LongHistory(parts, platform, this.#reader, directory);
-        const batches = batchesOf(parts, stored, packed);
-        parts.loader.replay(stored, config.gate?.open(batches) ?? batches);
+      return openWithHistory(config, stored, incarnationMin, port => {
+        new LongHistory(port, platform, this.#reader, directory);
+        port.replay(stored, packed);
       });
     };
   }
 
   /** The history of the runtime's replica, which begins now if it had none. Its log must have been read. */
   attach(runtime: SpaceRuntime): LongHistory {
-    const parts = runtime.replica.inspect(all => all);
-    // Its snapshot is no checkpoint.
-    if (parts.history === undefined) parts.commits.snapshots.lost();
+    const { replica } = runtime;
     const history =
-      (parts.history as LongHistory | undefined) ??
-      new LongHistory(parts, runtime.platform, this.#reader, new PackDirectory());
+      (replica.history as LongHistory | undefined) ??
+      new LongHistory(replica.historyPort, runtime.platform, this.#reader, new PackDirectory());
     history.run(runtime);
     return history;
   }
@@ -130,14 +125,4 @@ export class HistoryEngine {
     unpacked.sort(([a], [b]) => (a?.stamp.wallMs ?? 0) - (b?.stamp.wallMs ?? 0));
     return { directory, packed: unpacked.flat() };
   }
-}
-
-function batchesOf(
-  { log, loader, admission }: Parts,
-  stored: StoredSpace,
-  packed: readonly Batch[],
-): Batch[] {
-  const batches = packed.filter(batch => !log.has(batch.id, batch));
-  for (const batch of batches) admission.found(batch);
-  return batches.concat(loader.decode(stored.batches));
 }

@@ -23,17 +23,17 @@ export class Packer {
 
   constructor(context: Context) {
     this.#context = context;
-    const { parts, log, summary } = context.state;
+    const { port, log, summary } = context.state;
     this.#next = this.#inherited = summary.count;
-    for (const name of parts.log.clock.keys())
-      this.#next = Math.min(this.#next, parts.log.placeIn(name, log.directory.firstLoose(name)));
+    for (const name of port.log.clock.keys())
+      this.#next = Math.min(this.#next, port.log.placeIn(name, log.directory.firstLoose(name)));
   }
 
   get isDue(): boolean {
     const { nowMs, state } = this.#context;
-    const { summary, unit, parts } = state;
+    const { summary, unit, port } = state;
     // Tabs share the disk. The first gets a head start, so that they seldom pack the same batches.
-    const lag = parts.config.slot * (unit / 4);
+    const lag = port.config.slot * (unit / 4);
     // One early loose batch must not make a single tick walk through the whole log.
     const end = Math.min(summary.count, this.#next + 32 * unit);
     for (; this.#next < end && this.#loose.length < 2 * unit + lag; this.#next++) {
@@ -44,15 +44,15 @@ export class Packer {
     const count = this.#loose.length - lag;
     return (
       count >= 2 * unit ||
-      (nowMs - this.#grownMs >= quietMs * (1 + parts.config.slot) && (count >= unit || isInherited))
+      (nowMs - this.#grownMs >= quietMs * (1 + port.config.slot) && (count >= unit || isInherited))
     );
   }
 
   /** Makes one pack, if one is due. */
   async step(): Promise<boolean> {
     const context = this.#context;
-    const { log, parts, unit } = context.state;
-    const { crypto } = parts.config;
+    const { log, port, unit } = context.state;
+    const { crypto } = port.config;
     await log.refresh();
     this.#loose = this.#loose.filter(place => this.#isLoose(place));
     if (!this.isDue || context.runtime.state !== 'running') return false;
@@ -99,13 +99,13 @@ export class Packer {
   }
 
   #isLoose(place: number): boolean {
-    const { log, parts } = this.#context.state;
-    return log.directory.keyAt(parts.log.at(place)) === undefined;
+    const { log, port } = this.#context.state;
+    return log.directory.keyAt(port.log.at(place)) === undefined;
   }
 
   /** A person who writes alone has an outbox row for every batch. The first of each log says as much. */
   #thinOutbox(batches: readonly Batch[]): Pick<StoreTransaction, 'outbox' | 'settled'> {
-    const { devices, log } = this.#context.state.parts;
+    const { devices, log } = this.#context.state.port;
     const own = new Set(devices.ownReplicas);
     const firsts = new Map<string, OutboxRow>();
     const settled: OutboxRow[] = [];

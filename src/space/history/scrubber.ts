@@ -4,7 +4,7 @@ import { clockToldMax } from '../../base/limits.ts';
 import { scrubEveryMs, scrubRestMs } from '../../replica/disk/scrubber.ts';
 import { encodeSyncMessage } from '../../sync/messages.ts';
 import { rangesOf, signaturesKeyOf } from '../../sync/packs/key.ts';
-import { linksOf, type Context } from './context.ts';
+import type { Context } from './context.ts';
 import { span } from './stored-log.ts';
 
 export class Scrubber {
@@ -38,17 +38,14 @@ export class Scrubber {
   }
 
   async #checkHeads(): Promise<void> {
-    const { log, parts } = this.#context.state;
+    const { log, port } = this.#context.state;
     const step = await log.disk.scrub(undefined, 1);
-    for (const record of step.ok ? step.damaged : []) {
-      if (record.kind === 'head') parts.own.rewriteHead(record.replicaId);
-      if (record.kind === 'snapshot') parts.commits.snapshots.lost();
-    }
+    for (const record of step.ok ? step.damaged : []) port.repair(record);
   }
 
   async repair(): Promise<boolean> {
     const context = this.#context;
-    const { log, parts, summary } = context.state;
+    const { log, port, summary } = context.state;
     // A damaged pack is deleted only once the disk has all of its batches again.
     for (const key of [...log.directory.damaged]) {
       const places = rangesOf(key).flatMap(range => log.placesOf(range));
@@ -60,9 +57,9 @@ export class Scrubber {
       log.directory.damaged.delete(key);
     }
     const from = new Map<ReplicaId, number>();
-    for (const { replicaId, sequence } of [...log.lost].map(place => parts.log.at(place)))
+    for (const { replicaId, sequence } of [...log.lost].map(place => port.log.at(place)))
       if (from.size < clockToldMax) from.set(replicaId, Math.min(sequence, from.get(replicaId) ?? Infinity));
-    const links = linksOf(parts);
+    const links = port.links();
     const link = links[this.#repairs++ % links.length];
     if (link !== undefined && from.size > 0)
       context.send(link, encodeSyncMessage({ type: 'lacking', goesOn: false, from }));
@@ -72,7 +69,7 @@ export class Scrubber {
 }
 
 /** How many batches of this pack the log should have and does not. Sync brings them like any others. */
-export function countLacked({ parts: { log, config, devices } }: Context['state'], key: string): number {
+export function countLacked({ port: { log, config, devices } }: Context['state'], key: string): number {
   return rangesOf(key).reduce((sum, { replicaId, from, count }) => {
     const deviceKey = devices.keyOf(replicaId);
     if (log.forked.has(replicaId) || (deviceKey && config.gate?.mayWrite(deviceKey)) === false) return sum;

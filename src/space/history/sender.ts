@@ -1,10 +1,13 @@
 /** Answers requests for history. A stored pack is sent as it is, so a newcomer costs us almost nothing. */
-import { inMessages, waitingMax } from '../../replica/peers/answers.ts';
+import { inMessages } from '../../replica/peers/answers.ts';
 import type { Link } from '../../replica/peers/peers.ts';
 import { encodeSyncMessage } from '../../sync/messages.ts';
 import { itemsOf } from '../../sync/packs/items.ts';
 import { isSigned } from '../../sync/batch.ts';
-import { hasForks, linksOf, takesPacks, type Context } from './context.ts';
+import type { Context } from './context.ts';
+
+/** Answers to one peer that may wait for the disk: twice as many as it asks for ahead. */
+const waitingMax = 16;
 
 interface Answer {
   readonly link: Link;
@@ -28,16 +31,16 @@ export class Sender {
 
   add(answer: Answer): void {
     if (this.#queue.filter(({ link }) => link === answer.link).length < waitingMax) this.#queue.push(answer);
-    else this.#context.state.parts.output.refuse('request: too many at once', answer.link.peer);
+    else this.#context.state.port.refuse('request: too many at once', answer.link.peer);
   }
 
   /** An answer that lacks a batch has no end, so the peer asks somebody else. */
   async step(): Promise<boolean> {
-    const { parts } = this.#context.state;
+    const { port } = this.#context.state;
     const answer = this.#queue.shift();
     if (answer === undefined) return false;
-    if (!linksOf(parts).includes(answer.link)) return true;
-    if (await (takesPacks(parts, answer.link) ? this.#sendPacked(answer) : this.#sendSigned(answer)))
+    if (!port.links().includes(answer.link)) return true;
+    if (await (port.takesPacks(answer.link) ? this.#sendPacked(answer) : this.#sendSigned(answer)))
       answer.given();
     this.#context.flush();
     return true;
@@ -51,25 +54,16 @@ export class Sender {
       link,
       (end === -1 ? batches : batches.slice(0, end)).map(({ bytes }) => bytes),
     );
-    if (end !== -1 && this.#context.state.isCompacted) this.#askToUpdate(link);
+    if (end !== -1 && this.#context.state.isCompacted) this.#context.state.port.askToUpdate(link);
     return end === -1 && batches.length === places.length;
   }
 
-  /** No later batch can reach this peer, and our name is the only other text that it shows. */
-  #askToUpdate(link: Link): void {
-    const { carets, peerNetwork } = this.#context.state.parts;
-    if (link.presence !== undefined || peerNetwork === undefined) return;
-    link.presence = { name: 'Reload to update' };
-    peerNetwork.presence.set(carets.own);
-    peerNetwork.exchange.presence.sendTo(link);
-  }
-
   async #sendPacked({ link, places }: Answer): Promise<boolean> {
-    const { parts, log, unit } = this.#context.state;
+    const { port, log, unit } = this.#context.state;
     const sent = this.#sentOn(link, places);
     // A few batches go with their signatures, which saves the peer a second request.
     const packedMin = unit / 4;
-    const isForked = hasForks(parts);
+    const isForked = port.hasForks;
     const loose: number[] = [];
     let missing = 0;
     const sendLoose = async (): Promise<void> => {
@@ -77,11 +71,11 @@ export class Sender {
       missing += loose.splice(0).length - batches.length;
       this.#send(
         link,
-        itemsOf(parts.config.crypto, batches, packedMin).map(({ bytes }) => bytes),
+        itemsOf(port.config.crypto, batches, packedMin).map(({ bytes }) => bytes),
       );
     };
     for (const place of places) {
-      const key = isForked ? undefined : log.directory.keyAt(parts.log.at(place));
+      const key = isForked ? undefined : log.directory.keyAt(port.log.at(place));
       if (key !== undefined && sent.has(key)) continue;
       if (key === undefined || places.length < packedMin) {
         loose.push(place);
@@ -111,7 +105,7 @@ export class Sender {
   }
 
   #send(link: Link, items: readonly Uint8Array[]): void {
-    if (this.#context.state.parts.config.gate?.isBehind === true) return;
+    if (this.#context.state.port.config.gate?.isBehind === true) return;
     for (const batches of inMessages(items))
       this.#context.send(link, encodeSyncMessage({ type: 'batches', batches }));
   }

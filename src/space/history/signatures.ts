@@ -12,7 +12,7 @@ import { fillSignature, isSigned, signatureBytes, type Batch } from '../../sync/
 import { signaturesKeyOf } from '../../sync/packs/key.ts';
 import { runsIn } from '../../sync/packs/pack.ts';
 import { within } from '../until.ts';
-import { linksOf, takesPacks, type Context } from './context.ts';
+import type { Context } from './context.ts';
 import { signatureAt } from './stored-log.ts';
 
 const answerWithinMs = 10_000;
@@ -50,7 +50,7 @@ export class Signatures {
       count: reader.varUint(packBatchesMax),
       signatures: reader.bytes(reader.left),
     }));
-    if (!read.ok) this.#context.state.parts.output.refuse(`signatures: ${read.reason}`, link.peer);
+    if (!read.ok) this.#context.state.port.refuse(`signatures: ${read.reason}`, link.peer);
     else if (read.value.count > 0) this.requests.set(link, read.value);
     else if (this.#asked?.link === link && this.#asked.last === read.value.last)
       this.#asked.answer = read.value.signatures.slice();
@@ -69,17 +69,17 @@ export class Signatures {
   }
 
   async #runOf({ last, count }: Request): Promise<Batch[]> {
-    const { parts, log } = this.#context.state;
+    const { port, log } = this.#context.state;
     const run: Batch[] = [];
     // This also follows the right branch of a fork, after which everything is in memory.
     for (
-      let batch = parts.log.get(last);
+      let batch = port.log.get(last);
       batch && run.length < count;
-      batch = batch.previous && parts.log.get(batch.previous)
+      batch = batch.previous && port.log.get(batch.previous)
     )
       run.push(batch);
-    await parts.history?.loadIndex();
-    const end = parts.log.find(last);
+    await this.#context.state.loadIndex();
+    const end = port.log.find(last);
     if (run.length === count || end === undefined || end.sequence + 1 < count) return run.reverse();
     return log.read(
       log.slice(log.placesOf({ replicaId: end.replicaId, from: end.sequence + 1 - count, count })),
@@ -89,9 +89,9 @@ export class Signatures {
   /** Completes one pack. False if there is none that a peer could be asked for now. */
   async fetchNext(): Promise<boolean> {
     const context = this.#context;
-    const { parts, log, isCompacted } = context.state;
-    if (isCompacted || parts.inbox.packs.length > 0) return false;
-    const links = linksOf(parts).filter(link => takesPacks(parts, link) && !link.silent);
+    const { port, log, isCompacted } = context.state;
+    if (isCompacted || port.inbox.packs.length > 0) return false;
+    const links = port.links().filter(link => port.takesPacks(link) && !link.silent);
     for (const link of links.sort((a, b) => a.clock.behind - b.clock.behind)) {
       const retries = this.#retries.get(link) ?? new Map<string, { atMs: number; afterMs: number }>();
       this.#retries.set(link, retries);
@@ -108,7 +108,7 @@ export class Signatures {
 
   async #complete(key: string, link: Link): Promise<boolean> {
     const context = this.#context;
-    const { parts, log } = context.state;
+    const { port, log } = context.state;
     await context.idle();
     // Another tab may have stored them.
     log.dropCache();
@@ -116,7 +116,7 @@ export class Signatures {
     if (batches.length === 0) return true;
     // What a lock has cut off is only proof, and is never sent alone.
     const isCutOff = (batch: Batch): boolean =>
-      parts.config.gate !== undefined && !parts.log.has(batch.id, batch) && !parts.log.isWaiting(batch.id);
+      port.config.gate !== undefined && !port.log.has(batch.id, batch) && !port.log.isWaiting(batch.id);
     for (const run of runsIn(batches.filter(batch => !isCutOff(batch))))
       if (!run.every(isSigned) && !(await this.#fetch(run, link))) return false;
     await context.commit({
@@ -125,12 +125,12 @@ export class Signatures {
       ],
     });
     for (const batch of batches.filter(isSigned)) {
-      const inMemory = parts.log.get(batch.id);
+      const inMemory = port.log.get(batch.id);
       if (inMemory !== undefined) fillSignature(inMemory.bytes, batch.signature);
     }
     log.dropCache();
     log.directory.setSigned(key, true);
-    parts.peerNetwork?.exchange.keptOthers(batches);
+    port.acknowledge(batches);
     context.flush();
     return true;
   }
@@ -138,7 +138,7 @@ export class Signatures {
   /** Fills in those of the run's signatures that hold. */
   async #fetch(run: readonly [Batch, ...Batch[]], link: Link): Promise<boolean> {
     const context = this.#context;
-    const { devices, output } = context.state.parts;
+    const { port } = context.state;
     const last = (run.at(-1) as Batch).id;
     this.#asked = { link, last };
     context.send(link, encodeMessage({ last, count: run.length }));
@@ -148,7 +148,8 @@ export class Signatures {
       context.runtime.driver,
       () => this.#asked?.answer !== undefined,
     );
-    const [{ answer }, deviceKey] = [this.#asked, devices.keyOf(run[0].replicaId)];
+    const { answer } = this.#asked;
+    const deviceKey = port.devices.keyOf(run[0].replicaId);
     this.#asked = undefined;
     if (answer?.length !== run.length * signatureBytes || deviceKey === undefined) return false;
     for (let from = 0; from < run.length && context.isOpen; from += verifiedAtOnce) {
@@ -156,7 +157,7 @@ export class Signatures {
         .slice(from, from + verifiedAtOnce)
         .map(({ id, bytes }, at) => ({ id, bytes, signature: signatureAt(answer, from + at) }));
       if ((await Promise.all(some.map(one => context.verify(deviceKey, one)))).includes(false)) {
-        output.refuse('signatures: forged', link.peer);
+        port.refuse('signatures: forged', link.peer);
         return false;
       }
       for (const { bytes, signature } of some) fillSignature(bytes, signature);

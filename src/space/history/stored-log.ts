@@ -3,7 +3,7 @@ import type { BatchId } from '../../base/ids.ts';
 import type { Crypto } from '../../base/ports.ts';
 import { decodeStored } from '../../replica/disk/stored-batches.ts';
 import type { PackDirectory } from '../../replica/history/pack-directory.ts';
-import type { Parts } from '../../replica/parts.ts';
+import type { HistoryPort } from '../../replica/history/history-port.ts';
 import type { BatchKey, PackReader, Store } from '../../storage/store.ts';
 import { fillSignature, signatureBytes, type Batch } from '../../sync/batch.ts';
 import { signaturesKeyOf, type Range } from '../../sync/packs/key.ts';
@@ -47,12 +47,12 @@ export class StoredLog {
   readonly directory: PackDirectory;
   /** The places of batches that neither disk nor memory has. */
   readonly lost = new Set<number>();
-  readonly #parts: Parts;
+  readonly #port: HistoryPort;
   /** Consecutive reads share the pack at their boundary. */
   readonly #cache = new Map<string, Batch[]>();
 
-  constructor(parts: Parts, disk: HistoryDisk, directory: PackDirectory) {
-    this.#parts = parts;
+  constructor(port: HistoryPort, disk: HistoryDisk, directory: PackDirectory) {
+    this.#port = port;
     this.disk = disk;
     this.directory = directory;
   }
@@ -66,7 +66,7 @@ export class StoredLog {
 
   async unpack(key: string): Promise<Batch[]> {
     const batches =
-      this.#cache.get(key) ?? (await readPack(this.#parts.config.crypto, this.disk, this.directory, key));
+      this.#cache.get(key) ?? (await readPack(this.#port.config.crypto, this.disk, this.directory, key));
     if (batches.length > 0) this.#cache.set(key, batches);
     for (const oldest of this.#cache.keys()) if (this.#cache.size > 3) this.#cache.delete(oldest);
     return batches;
@@ -76,26 +76,26 @@ export class StoredLog {
   slice(places: readonly number[]): number[] {
     let bytes = 0;
     return places.filter(
-      (place, at) => (bytes += this.#parts.log.at(place).length) <= sliceBytesMax || at === 0,
+      (place, at) => (bytes += this.#port.log.at(place).length) <= sliceBytesMax || at === 0,
     );
   }
 
   /** The places of those batches that the log has. After a fork, only up to the fork. */
   placesOf({ replicaId, from, count }: Range): number[] {
-    const places = this.#parts.log.branchNamed(replicaId)?.places;
+    const places = this.#port.log.branchNamed(replicaId)?.places;
     return span(from, from + count).flatMap(sequence => places?.at(sequence) ?? []);
   }
 
   /** In the order of `places`, without those that are lost. */
   async read(places: readonly number[]): Promise<Batch[]> {
-    const inMemory = places.map(place => this.#parts.log.delivered.at(place));
+    const inMemory = places.map(place => this.#port.log.delivered.at(place));
     const found = await this.readDisk(places.filter((_, at) => inMemory[at] === undefined));
     return places.flatMap((place, at) => inMemory[at] ?? found.get(place) ?? []);
   }
 
   /** What the disk lacks of these is written again from memory, or else counts as lost. */
   async readDisk(places: readonly number[]): Promise<Map<number, Batch>> {
-    const { log, writeQueue, config } = this.#parts;
+    const { log } = this.#port;
     const found = new Map<number, Batch>();
     const missing = (): number[] => places.filter(place => !found.has(place));
     await this.#readPacks(places, found);
@@ -108,7 +108,7 @@ export class StoredLog {
     for (const place of missing()) {
       const batch = log.delivered.at(place);
       if (batch === undefined) this.lost.add(place);
-      else writeQueue.rewrite(batch, config.clock.monotonicMs());
+      else this.#port.rewrite(batch);
     }
     if (this.lost.size > 0) for (const place of found.keys()) this.lost.delete(place);
     return found;
@@ -117,7 +117,7 @@ export class StoredLog {
   async #readPacks(places: readonly number[], found: Map<number, Batch>): Promise<void> {
     const tried = new Set<string>();
     for (const place of places)
-      for (const key of found.has(place) ? [] : this.directory.keysAt(this.#parts.log.at(place))) {
+      for (const key of found.has(place) ? [] : this.directory.keysAt(this.#port.log.at(place))) {
         if (tried.has(key) || found.has(place)) continue;
         tried.add(key);
         this.#note(await this.unpack(key), found);
@@ -125,7 +125,7 @@ export class StoredLog {
   }
 
   async #readRecords(places: readonly number[], found: Map<number, Batch>): Promise<void> {
-    const { log, config } = this.#parts;
+    const { log, config } = this.#port;
     const ranges = new Map<Range['replicaId'], { from: number; to: number }>();
     for (const { replicaId, sequence } of places.map(place => log.at(place))) {
       const { from = sequence, to = sequence } = ranges.get(replicaId) ?? {};
@@ -145,7 +145,7 @@ export class StoredLog {
 
   #note(batches: readonly Batch[], found: Map<number, Batch>): void {
     for (const batch of batches) {
-      const place = this.#parts.log.delivered.placeOf(batch.id, batch);
+      const place = this.#port.log.delivered.placeOf(batch.id, batch);
       if (place !== undefined) found.set(place, batch);
     }
   }

@@ -50,7 +50,7 @@ export function portsOf(
       if (!isOpen()) throw new Error('the replica is closed');
       return taken;
     },
-    packer: () => replica.inspect(({ history }) => (history?.isCompacted === true ? history : undefined)),
+    packer: () => (replica.history?.isCompacted === true ? replica.history : undefined),
     readFurther: async () => {
       const from = readFurther(replica);
       await until(driver, () => !isOpen() || replica.past(from) !== 'reading');

@@ -144,16 +144,15 @@ export class SpaceRuntime {
     return this.#history.attach(this);
   }
   get #mayBeginHistory(): boolean {
-    return this.replica.inspect(
-      ({ history, loader }) => !!history || (!loader.isReading && !this.#reopening),
-    );
+    const { history, historyPort } = this.replica;
+    return history !== undefined || (historyPort.isLogRead && this.#reopening === undefined);
   }
   #runHistory(): void {
     const { platform, replica } = this;
     const isLong = replica.delivered.length >= (platform.disk.longLogBatches ?? longLogBatches);
     if (this.#history !== undefined) {
       if (this.#mayBeginHistory) this.#history.attach(this);
-    } else if (isLong || replica.inspect(({ inbox, history }) => history ?? inbox.packs[0]))
+    } else if (isLong || replica.history !== undefined || replica.historyPort.inbox.packs.length > 0)
       this.#loadingHistory ??= retry(() => this.history(), platform, this.stopped);
   }
 

@@ -1,11 +1,11 @@
 /** What a log says about its batches, whether they are in memory or on the disk alone. */
 import { expect, test } from 'vitest';
-import type { BatchId, ReplicaId, SpaceId } from '../base/ids.ts';
-import { BatchLog, type Admission } from './batch-log.ts';
-import type { Batch } from './batch.ts';
-import { nobleCrypto } from './crypto.ts';
-import { MerkleTree } from './merkle-tree.ts';
-import { keyOf } from './merkle.testing.ts';
+import type { BatchId, ReplicaId, SpaceId } from '../../base/ids.ts';
+import { BatchLog, type Admission } from '../../sync/batch-log.ts';
+import type { Batch } from '../../sync/batch.ts';
+import { nobleCrypto } from '../../sync/crypto.ts';
+import { BatchIndex, indexKeyBytes } from './batch-index.ts';
+import { keyOf } from '../../sync/merkle.testing.ts';
 
 const authors = 5;
 
@@ -39,31 +39,32 @@ function after(author: number, previous: Batch | undefined, firstCounter: number
  * together.
  */
 function written(count: number) {
-  const held = new MerkleTree(nobleCrypto);
-  const log: BatchLog = new BatchLog(
-    nobleCrypto,
-    { holdsBack: (_, splits) => splits && !log.delivered.isWhole },
-    held,
+  const log: BatchLog = new BatchLog(nobleCrypto, {
+    holdsBack: (_, splits) => splits && !log.delivered.isWhole,
+  });
+  const index = new BatchIndex(
+    log,
+    Uint8Array.from({ length: indexKeyBytes }, (_, n) => n ** 2 + 7 * n + 1),
   );
+  log.delivered.useShelf(index);
   const batches: Batch[] = [];
   const last = new Map<number, Batch>();
   for (let n = 0; n < count; n++) {
     const author = n % 2 === 0 ? 0 : n % authors;
     const previous = last.get(author);
     const batch = after(author, previous, previous === undefined ? 0 : 3 * (previous.sequence + 1));
-    log.admit(batch, one => held.add(one.id));
+    log.admit(batch, one => index.add(one));
     last.set(author, batch);
     batches.push(batch);
   }
-  return { log, held, batches };
+  return { log, batches };
 }
 
 /** Everything that one can ask a log. */
 const saidBy = (log: BatchLog, batches: readonly Batch[]) =>
-  batches.map(({ id, replicaId, sequence }, place) => [
+  batches.map(({ id, replicaId, sequence, bytes }, place) => [
     log.placeOf(id),
-    log.find(id),
-    log.at(place),
+    ...[log.find(id)!, log.at(place)].map(known => ({ ...known, length: known.length >= bytes.length })),
     log.nameAt(place),
     log.isTip(id),
     log.placeIn(replicaId, sequence),
@@ -77,9 +78,6 @@ test('[SYNC120] a log says the same of its batches after memory has dropped them
   log.delivered.letGo(2900);
   expect([...log.delivered]).toEqual(batches.map((batch, place) => (place < 2900 ? undefined : batch)));
   expect(saidBy(log, batches)).toEqual(before);
-  expect([0, 1234, 2899, 2999].map(place => log.delivered.idAt(place))).toEqual(
-    [0, 1234, 2899, 2999].map(place => batches[place]?.id),
-  );
   log.delivered.putBack(batches.slice(0, 2900).reverse());
   expect(log.delivered.isWhole).toBe(true);
   expect([...log.delivered]).toEqual(batches);
@@ -90,19 +88,6 @@ test('[SYNC120] a log says the same of its batches after memory has dropped them
   const end = log.tailOf(batches[0]!.replicaId)!.nextCounter;
   expect(log.admit(after(0, batches[2998], end + 1, 'early'), () => undefined)).toBe('counter-jump');
   expect(log.admit(after(0, batches[2998], end), () => undefined)).toBe('delivered');
-});
-
-test('[SYNC120] a batch that the disk has lost stays known until the disk has it again', () => {
-  const { log, held, batches } = written(100);
-  const { id } = batches[40]!;
-  log.delivered.letGo(90);
-  log.delivered.lose(id);
-  held.delete(id);
-  expect(log.placeOf(id)).toBe(40);
-  held.add(id);
-  log.delivered.regain(id);
-  expect(log.placeOf(id)).toBe(40);
-  expect(log.delivered.idAt(40)).toBe(id);
 });
 
 test('[SYNC122] a fork where memory lacks the log waits, and is refused then if its counters do not fit', () => {

@@ -1,0 +1,159 @@
+/**
+ * All that the history of a long log (src/space/history) may read of a replica, and do to it. Its jobs run
+ * between the replica's steps, so effects wait for the next input: a job ends with `history-progressed`.
+ */
+import { assert } from '../../base/assert.ts';
+import type { ReplicaId } from '../../base/ids.ts';
+import type { ReadonlyVectorClock } from '../../clocks/vector-clock.ts';
+import type { DamagedRecord, StoredSpace } from '../../storage/store.ts';
+import type { BatchLog } from '../../sync/batch-log.ts';
+import type { Batch } from '../../sync/batch.ts';
+import type { DeliveryOrder, Shelf } from '../../sync/delivery-order.ts';
+import type { ReplicaConfig } from '../config.ts';
+import type { LogEnd } from '../disk/snapshot.ts';
+import type { WriteQueue } from '../disk/write-queue.ts';
+import type { Inbox } from '../log/inbox.ts';
+import type { Parts } from '../parts.ts';
+import type { Devices } from '../peers/devices.ts';
+import type { Link } from '../peers/peers.ts';
+import { encodeCheckpoint, restoreCheckpoint, type CheckpointExtras } from './checkpoint.ts';
+import type { History } from './history.ts';
+
+/** The log without the calls that add to it. The history decides which batches stay in memory. */
+type LogView = Omit<
+  BatchLog,
+  'admit' | 'append' | 'load' | 'resume' | 'release' | 'recheckWaiting' | 'delivered'
+> & {
+  readonly delivered: Omit<DeliveryOrder, 'push' | 'useShelf'>;
+};
+
+export class HistoryPort {
+  readonly config: ReplicaConfig;
+  readonly log: LogView;
+  readonly devices: Pick<Devices, 'keyOf' | 'ownReplicas' | 'settled'>;
+  readonly writeQueue: Pick<WriteQueue, 'heads' | 'unkeptCount'> & { readonly durable: ReadonlyVectorClock };
+  readonly inbox: Pick<Inbox, 'isIdle'> & { readonly packs: Readonly<Inbox['packs']> };
+  readonly #parts: Parts;
+
+  constructor(parts: Parts) {
+    this.#parts = parts;
+    this.config = parts.config;
+    this.log = parts.log;
+    this.devices = parts.devices;
+    this.writeQueue = parts.writeQueue;
+    this.inbox = parts.inbox;
+  }
+
+  // ── Opening ───────────────────────────────────────────────────────────────────────────────────────────────
+
+  /** False while the log behind a snapshot is being read. */
+  get isLogRead(): boolean {
+    return !this.#parts.loader.isReading;
+  }
+  /** Called once, while memory has every batch. `index` is empty. */
+  attach(history: History, index: Shelf): void {
+    const { log, writeQueue } = this.#parts;
+    assert(this.#parts.history === undefined, 'a replica has one history');
+    log.delivered.useShelf(index);
+    const storedCount = log.delivered.length - writeQueue.unkeptCount;
+    for (const batch of log.delivered.inMemory().slice(0, storedCount)) history.stored(batch);
+    this.#parts.history = history;
+    // The snapshot of a short log is no checkpoint.
+    this.renewCheckpoint();
+  }
+
+  /** Fills an empty replica and empty `extras`. If it returns undefined, both must be thrown away. */
+  restoreCheckpoint(bytes: Uint8Array, extras: CheckpointExtras): readonly LogEnd[] | undefined {
+    return restoreCheckpoint(this.#parts, bytes, extras);
+  }
+
+  /** Applies what the disk has beyond the checkpoint, whose logs are `restored`. */
+  replay(stored: StoredSpace, packed: readonly Batch[], restored?: readonly LogEnd[]): void {
+    const { admission, config, loader, log } = this.#parts;
+    const fresh = packed.filter(batch => !log.has(batch.id, batch));
+    for (const batch of fresh) admission.found(batch);
+    const batches = fresh.concat(loader.decode(stored.batches));
+    loader.replay(stored, config.gate?.open(batches, id => log.has(id), restored) ?? batches);
+  }
+
+  // ── The log ───────────────────────────────────────────────────────────────────────────────────────────────
+
+  /** Whether a log and a number may name two batches on this disk. */
+  get hasForks(): boolean {
+    const { log, config } = this;
+    return log.forked.size > 0 || config.gate?.hasForkAside(name => log.clock.get(name) ?? 0) === true;
+  }
+  /** False while the replica shows a snapshot that its log has not confirmed. */
+  get isVerified(): boolean {
+    return (this.#parts.loader.snapshotProof?.verification.type ?? 'verified') === 'verified';
+  }
+
+  /** Applies the lock records among these. */
+  takeRecords(batches: readonly Uint8Array[]): void {
+    this.#parts.takeRecords(batches);
+  }
+  /** A signature must have proved the batch. */
+  admit(batch: Batch, from: ReplicaId): void {
+    this.#parts.admission.admit({ batch, from });
+  }
+  /** The oldest pack of the inbox has been taken or refused. */
+  finishPack(): void {
+    this.#parts.inbox.packs.shift();
+    this.#parts.peerNetwork?.exchange.verifiedSome();
+  }
+  /** Delivers what has waited for old batches, or for their ids. */
+  releaseWaiting(): void {
+    this.#parts.log.recheckWaiting();
+    this.#parts.delivery.release();
+  }
+  refuse(reason: string, from: ReplicaId | undefined): void {
+    this.#parts.output.refuse(reason, from);
+  }
+
+  // ── The disk ──────────────────────────────────────────────────────────────────────────────────────────────
+
+  /** Queues a checkpoint, if one is due. */
+  checkpoint(extras: CheckpointExtras, isClosing: boolean): void {
+    const { commits, delivery, config } = this.#parts;
+    commits.snapshots.tick(delivery.documents, config.clock.monotonicMs(), isClosing, state =>
+      encodeCheckpoint(state, extras),
+    );
+  }
+  /** Makes the next checkpoint due, although the log may not have grown. */
+  renewCheckpoint(): void {
+    this.#parts.commits.snapshots.lost();
+  }
+  /** Stores a delivered batch again. */
+  rewrite(batch: Batch): void {
+    this.#parts.writeQueue.rewrite(batch, this.config.clock.monotonicMs());
+  }
+  /** Stores a damaged head or checkpoint again. */
+  repair(record: DamagedRecord): void {
+    if (record.kind === 'head') this.#parts.own.rewriteHead(record.replicaId);
+    if (record.kind === 'snapshot') this.renewCheckpoint();
+  }
+
+  // ── Peers ─────────────────────────────────────────────────────────────────────────────────────────────────
+
+  links(): Link[] {
+    return [...(this.#parts.peerNetwork?.exchange.linkTable.upByPeer.values() ?? [])];
+  }
+  takesPacks({ peer }: Link): boolean {
+    return peer !== undefined && this.#parts.peerNetwork?.presence.fieldOf(peer, 'packs') === true;
+  }
+  send({ linkId }: Link, bytes: Uint8Array): void {
+    this.#parts.output.emit({ type: 'send', linkId, lane: 'data', bytes });
+  }
+  /** The disk now has the signatures of these batches too. */
+  acknowledge(batches: readonly Batch[]): void {
+    this.#parts.peerNetwork?.exchange.keptOthers(batches);
+  }
+  /** No later batch can reach this peer, and our name is the only other text that it shows. */
+  askToUpdate(link: Link): void {
+    const { carets, peerNetwork } = this.#parts;
+    if (link.presence !== undefined || peerNetwork === undefined) return;
+    link.presence = { name: 'Reload to update' };
+    peerNetwork.presence.set(carets.own);
+    peerNetwork.exchange.presence.sendTo(link);
+  }
+}

@@ -1,7 +1,7 @@
 /** What people bring to a page from the clipboard, and take away from it. */
 import type { Extension } from '@codemirror/state';
 import { roomOnPage } from './room-on-page.ts';
-import type { PictureTaker } from '../images/delivery-order.ts';
+import type { PictureTaker } from '../images/shelved.ts';
 import { copies } from './copy.ts';
 import { pastes } from './paste.ts';
 import { pictureFiles, pictureTaker } from './pictures.ts';

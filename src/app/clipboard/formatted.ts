@@ -3,7 +3,7 @@
  * first such paste.
  */
 import { pictureInUrl } from '../images/data-url.ts';
-import { shelved, wordsOf, type PictureTaker } from '../images/delivery-order.ts';
+import { shelved, wordsOf, type PictureTaker } from '../images/shelved.ts';
 import { isBeside } from '../documents/file-names.ts';
 import { tableOf } from './cells.ts';
 import { holdsPictures, type Clip } from './clip.ts';

@@ -3,7 +3,7 @@ import { Facet, type Extension } from '@codemirror/state';
 import { EditorView } from '@codemirror/view';
 import { attachFiles } from '../editor/attaching.ts';
 import { chooseImage } from '../editor/choose-image.ts';
-import { linesOf, shelved, wordsOf, type PictureTaker } from '../images/delivery-order.ts';
+import { linesOf, shelved, wordsOf, type PictureTaker } from '../images/shelved.ts';
 import { picturesOf } from './clip.ts';
 import { openPlace } from './places.ts';
 import { words } from './words.ts';

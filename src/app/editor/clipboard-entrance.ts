@@ -5,7 +5,7 @@
  */
 import { Facet, StateEffect, type Extension } from '@codemirror/state';
 import { ViewPlugin, type EditorView } from '@codemirror/view';
-import type { PictureTaker } from '../images/delivery-order.ts';
+import type { PictureTaker } from '../images/shelved.ts';
 import { afterFirstPicture } from '../../ui/after-frame.ts';
 import { load as chunks } from '../chunks.ts';
 

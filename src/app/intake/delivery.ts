@@ -27,7 +27,7 @@ import {
 import { keyOf, titleLengthMax } from '../../ui/values.ts';
 import { titleOf } from '../../workspace/model/titles.ts';
 import { ImageShelf } from '../images/image-shelf.ts';
-import { linesOf } from '../images/delivery-order.ts';
+import { linesOf } from '../images/shelved.ts';
 import { shrink } from '../images/shrink.ts';
 import { FileFailure } from '../../space/files/failure.ts';
 import { scriptUrl } from '../../ui/trusted.ts';

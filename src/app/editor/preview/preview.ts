@@ -1,7 +1,7 @@
 /** Shows Markdown in its formatted form while people write. */
 import type { Extension } from '@codemirror/state';
 import { clipboardEntrance } from '../clipboard-entrance.ts';
-import type { PictureTaker } from '../../images/delivery-order.ts';
+import type { PictureTaker } from '../../images/shelved.ts';
 import { shownPictures } from './images.ts';
 import { caretBesideBullets } from './bullets.ts';
 import { hiddenMarks } from './marks.ts';

@@ -168,6 +168,10 @@ export class ReplicaView {
   inspect<Value>(read: (parts: Parts) => Value): Value {
     return read(this.#parts);
   }
+  /** How many batches that the disk had at opening still wait for one that it lacked. */
+  get undeliveredCount(): number {
+    return this.#parts.loader.undeliveredCount;
+  }
   /** What this replica's disk holds. */
   get durableClock(): ReadonlyMap<ReplicaId, number> {
     return this.#parts.writeQueue.durable;

@@ -4,6 +4,7 @@
  * `snapshot-proof.ts`).
  */
 import { assert } from '../../base/assert.ts';
+import type { BatchId } from '../../base/ids.ts';
 import type { StoredBatch, StoredSpace } from '../../storage/store.ts';
 import type { BatchLog } from '../../sync/batch-log.ts';
 import type { Batch } from '../../sync/batch.ts';
@@ -37,6 +38,7 @@ export class Loader {
   resumed: ResumedLog | undefined;
   /** Shows how far the log bears a snapshot out; undefined if there was no snapshot. */
   snapshotProof: SnapshotProof | undefined;
+  #undelivered: readonly BatchId[] = [];
 
   constructor(context: LoaderContext) {
     this.#context = context;
@@ -48,6 +50,9 @@ export class Loader {
   /** Where each log ends, and what a new batch builds on. The log knows, once it is read. */
   get ends(): BatchLog | ResumedLog {
     return this.resumed ?? this.#context.log;
+  }
+  get undeliveredCount(): number {
+    return this.#undelivered.filter(id => this.#context.log.isWaiting(id)).length;
   }
   get isRefuted(): boolean {
     return this.snapshotProof?.verification.type === 'refuted';
@@ -73,6 +78,7 @@ export class Loader {
       delivery.loaded(batch);
       writeQueue.holds(batch);
     });
+    if (log.waitingCount > 0) this.#undelivered = batches.map(({ id }) => id).filter(id => log.isWaiting(id));
     own.loaded();
     delivery.catchUp();
     devices.load(log.clock, outbox, name => log.authorOf(name));

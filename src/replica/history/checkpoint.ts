@@ -71,7 +71,7 @@ export function encodeCheckpoint(
 
 /**
  * Fills an empty replica and empty `extras`, and returns the logs. Undefined if the checkpoint is
- * malformed or from another key: both must then be thrown away.
+ * malformed, from another key, or of erased logs: both must then be thrown away.
  */
 export function restoreCheckpoint(
   parts: Parts,
@@ -81,8 +81,9 @@ export function restoreCheckpoint(
   const { config, log, delivery, devices, writeQueue } = parts;
   const read = decode(bytes, reader => readCheckpoint(parts, reader, extras));
   if (!read.ok) return undefined;
-  const { state, places } = read.value;
+  const { state, places, counts } = read.value;
   if (String(state.keyHash) !== String(config.gate?.keyHash)) return undefined;
+  if (config.gate?.hasErased(extras.index.logs, counts) === true) return undefined;
   if (delivery.documents.restore(state.documents) !== undefined) return undefined;
 
   for (const record of extras.records) config.gate?.note(record);
@@ -125,5 +126,5 @@ function readCheckpoint({ config }: Parts, reader: Reader, { index, records, cac
     records.push(record.ok ? record.value : reader.fail(record.reason));
   }
   readSome(reader, reader.left, () => caches.set(reader.id(idBytes) as DocumentId, part()));
-  return { state: state.value, places };
+  return { state: state.value, places, counts };
 }

@@ -115,6 +115,7 @@ export class HistoryPort {
   /** Queues a checkpoint, if one is due. */
   checkpoint(extras: CheckpointExtras, isClosing: boolean): void {
     const { commits, delivery, config } = this.#parts;
+    if (config.gate?.hasErased(extras.index.logs, this.log.clock) === true) return;
     commits.snapshots.tick(delivery.documents, config.clock.monotonicMs(), isClosing, state =>
       encodeCheckpoint(state, extras),
     );

@@ -11,6 +11,7 @@ import type { BatchId, ReplicaId, SpaceId } from '../../base/ids.ts';
 import type { Key, Keyring } from '../../base/keyring.ts';
 import { asideBatchesMax, lockRecordsMax } from '../../base/limits.ts';
 import { spaceKeysOf } from '../../base/space-keys.ts';
+import type { ReadonlyVectorClock } from '../../clocks/vector-clock.ts';
 import {
   decodeBatch,
   recordKinds,
@@ -179,8 +180,14 @@ export class Gate {
       this.records.some(({ signer, batch }) => signer === device && !this.isErased(batch))
     );
   }
-  isErased(batch: Batch): boolean {
+  isErased(batch: Pick<Batch, 'sequence' | 'incarnation'>): boolean {
     return batch.sequence > 0 && generationOf(batch) < this.#generation;
+  }
+  /** Whether a checkpoint of these logs would cover a batch that the move deletes (ERASE12). */
+  hasErased(logs: readonly Pick<Batch, 'replicaId' | 'incarnation'>[], clock: ReadonlyVectorClock): boolean {
+    return logs.some(({ replicaId, incarnation }) =>
+      this.isErased({ incarnation, sequence: (clock.get(replicaId) ?? 0) - 1 }),
+    );
   }
   /** A certificate outlives its generation: it names the author of old operations, and has a member's keys. */
   isRoot(batch: Batch): boolean {

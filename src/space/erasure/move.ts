@@ -2,17 +2,14 @@
 import { assert } from '../../base/assert.ts';
 import { equalBytes, utf8 } from '../../base/bytes.ts';
 import { catalogueIdOf, replicaIdOf, type BatchId } from '../../base/ids.ts';
-import { decodeStored } from '../../replica/disk/stored-batches.ts';
 import type { Documents } from '../../replica/documents/documents.ts';
 import type { ErasurePort } from '../../replica/erasure-port.ts';
 import { isBlockKey } from '../../replica/history/batch-index.ts';
-import { PackDirectory } from '../../replica/history/pack-directory.ts';
 import type { Gate } from '../../replica/locks/gate.ts';
-import type { BatchKey, CommitResult, StoreTransaction } from '../../storage/store.ts';
+import type { CommitResult, StoreTransaction } from '../../storage/store.ts';
 import {
   decodeBatch,
   encodeUnsigned,
-  isSigned,
   recordKinds,
   signedMessage,
   type Batch,
@@ -25,14 +22,15 @@ import { certificateFor } from '../../sync/certificate.ts';
 import { nobleCrypto } from '../../sync/crypto.ts';
 import { pickedIncarnation } from '../../sync/generation.ts';
 import { decodeList, encodeCarried, encodeList } from '../../sync/locks/carried.ts';
-import { signaturesKeyOf } from '../../sync/packs/key.ts';
-import { encodePack } from '../../sync/packs/pack.ts';
 import { fileListIdOf } from '../files/list-id.ts';
-import { readPack } from '../history/stored-log.ts';
 import type { SpaceRuntime } from '../runtime/space-runtime.ts';
 import { Conversion } from './conversion.ts';
+import { isDamaged, keyOf, readLog, replacePacks } from './disk-log.ts';
 import { changesIn } from './operations.ts';
 import { erasedFile, tidy } from './tidy.ts';
+
+/** It loads with this module. */
+export { repairStranded } from './stranded.ts';
 
 /** Sections are gathered up to this size. One alone may be larger, as it was in its old batch. */
 const bodyBytesTarget = 128 * 1024;
@@ -43,23 +41,12 @@ type Body = Certificate | Operations | RecordBody;
 type Disk = Awaited<ReturnType<typeof readDisk>>;
 
 async function readDisk({ platform, replica, credentials, keys }: SpaceRuntime) {
-  const stored = await platform.disk.load();
-  const [directory, packs] = [new PackDirectory(), new Map<string, Batch[]>()];
-  if (stored.packs !== undefined) {
-    const { reader } = await platform.disk.loadHistory();
-    directory.merge(stored.packs);
-    for (const key of [...directory.packs.keys()])
-      packs.set(key, await readPack(nobleCrypto, reader, directory, key));
-    const still = new Set(await reader.packKeys());
-    if ([...packs.keys()].some(key => !still.has(key))) throw new Error('another tab has changed the packs');
-  }
-  const loose = decodeStored({ crypto: nobleCrypto, keys }, stored.batches).batches;
-  const all = [...packs.values(), loose].flat();
+  const log = await readLog(platform, keys);
   // A gate that is behind lets old batches of the disk pass.
   const keyring = credentials.keyring && { ...credentials.keyring, generation: 0 };
   const gate = (await platform.load.locks()).gateOf({ ...credentials, keyring }, platform.device.deviceKey);
   gate?.hear(replica.gate?.records.map(({ batch }) => batch.bytes) ?? []);
-  return { stored, packs, loose, all, gate, counting: gate?.open(all) ?? all };
+  return { ...log, gate, counting: gate?.open(log.all) ?? log.all };
 }
 
 function convert({ platform, spaceId }: SpaceRuntime, { counting }: Disk, generation: number) {
@@ -94,10 +81,6 @@ export async function check(runtime: SpaceRuntime): Promise<'damaged' | 'unknown
     ? undefined
     : 'unknown-kind';
 }
-
-const isDamaged = ({ stored, packs }: Disk): boolean =>
-  stored.damaged.some(({ kind }) => kind === 'batch') ||
-  [...packs.values()].some(({ length }) => length === 0);
 
 /** Tidies, once for each request. A base that knows the request knows these edits too. */
 export function prepare({ documents: sessions, replica, spaceId }: SpaceRuntime, request: string): void {
@@ -220,8 +203,6 @@ function inGroups<Item>(items: readonly Item[], sizeOf: (item: Item) => number):
   return groups;
 }
 
-const keyOf = ({ replicaId, sequence, id }: Batch): BatchKey => ({ replicaId, sequence, batchId: id });
-
 function transactionOf(
   { stored, packs, loose, all }: Disk,
   gate: Gate,
@@ -229,23 +210,21 @@ function transactionOf(
 ): StoreTransaction {
   const stays = (batch: Batch): boolean => !gate.isErased(batch);
   const dropped = [...packs].filter(([, batches]) => batches.length === 0 || !batches.every(stays));
-  const rests = dropped.map(([, batches]) => batches.filter(stays));
-  const kept = new Set([...loose.filter(stays), ...rests.flat()].map(({ id }) => id));
+  const rests = new Map(dropped.map(([key, batches]) => [key, batches.filter(stays)]));
+  const replaced = replacePacks(rests);
+  const kept = new Set([loose.filter(stays), ...rests.values()].flat().map(({ id }) => id));
   const oldLogs = new Set(all.flatMap(batch => (stays(batch) ? [] : batch.replicaId)));
   return {
-    batches: [...rests.filter(rest => rest.every(isSigned)).flat(), ...carrier].map(batch => ({
+    batches: [...replaced.batches, ...carrier].map(batch => ({
       ...keyOf(batch),
       bytes: batch.bytes,
     })),
-    packs: rests.filter(rest => !rest.every(isSigned)).map(rest => encodePack(nobleCrypto, rest)),
+    packs: replaced.packs,
     outbox: carrier.slice(1).map(({ replicaId, sequence }) => ({ replicaId, sequence })),
     packed: [...stored.batches, ...stored.damaged.filter(record => record.kind === 'batch')]
       .filter(({ batchId }) => !kept.has(batchId))
       .map(({ replicaId, sequence, batchId }) => ({ replicaId, sequence, batchId })),
-    droppedPacks: [
-      ...dropped.flatMap(([key]) => [key, signaturesKeyOf(key)]),
-      ...(stored.packs ?? []).filter(isBlockKey),
-    ],
+    droppedPacks: [...replaced.droppedPacks, ...(stored.packs ?? []).filter(isBlockKey)],
     settled: stored.outbox.filter(({ replicaId }) => oldLogs.has(replicaId)),
     snapshot: null,
     durability: 'strict',

@@ -114,7 +114,8 @@ export class LongHistory implements History {
     const { delivered } = port.log;
     this.trimMemory();
     if (isPlain && (isCalm || isClosing)) port.checkpoint(this, isClosing);
-    if (isClosing) return;
+    // The move deletes this log. A job would store parts of it again, or report them as lost.
+    if (isClosing || port.config.gate?.isBehind === true) return;
     if (this.index.loadedFrom > 0 && (isCalm || port.log.waitingCount > 0))
       context.run('loading the index', () => blocks.load().then(() => false));
     if (!isCalm || this.index.loadedFrom > 0) return;

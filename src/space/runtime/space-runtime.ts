@@ -8,15 +8,13 @@
  * A replica never changes its key or its name. So for a new one, another replica is opened from the
  * disk and takes its place behind the same driver, documents and mesh.
  */
-import { toHex } from '../../base/bytes.ts';
 import type { SpaceId } from '../../base/ids.ts';
-import { spaceKeysOf, type SpaceKeys } from '../../base/space-keys.ts';
+import type { SpaceKeys } from '../../base/space-keys.ts';
 import type { ReplicaConfig } from '../../replica/config.ts';
-import { openReplica } from '../../replica/open-replica.ts';
 import type { Profile } from '../../replica/peers/profile.ts';
 import type { Shown } from '../../replica/replica-driver.ts';
 import type { Replica } from '../../replica/replica.ts';
-import { isEmpty, type StoredSpace, type StoreTransaction } from '../../storage/store.ts';
+import type { StoredSpace, StoreTransaction } from '../../storage/store.ts';
 import { nobleCrypto } from '../../sync/crypto.ts';
 import { SpaceDocuments } from '../documents.ts';
 import type { SpaceCredentials } from '../locks/opening.ts';
@@ -24,10 +22,18 @@ import { LocksService } from '../services/locks.ts';
 import { until, within } from '../until.ts';
 import { CloseFailure } from './failures.ts';
 import { withJournal } from './journal.ts';
+import {
+  configOf,
+  isTailInDoubt,
+  openerOf,
+  openStored,
+  type Config,
+  type OpenedReplica,
+} from './open-stored.ts';
 import { PlatformDriver } from './platform-driver.ts';
-import type { HostEvent, InitialState, LocksChunk, OpenedPlatform, Platform, Seat } from './platform.ts';
+import type { HostEvent, InitialState, OpenedPlatform, Platform, Seat } from './platform.ts';
 import type { ReopenReason, Service } from './service.ts';
-import { checkpointVersion, longLogBatches } from '../../replica/history/history.ts';
+import { longLogBatches } from '../../replica/history/history.ts';
 import type { HistoryEngine } from '../history/open.ts';
 import { retry } from './retry.ts';
 
@@ -47,8 +53,6 @@ export interface RuntimeOptions {
   /** Goes on if news of a lock has come and the code of locks does not load. */
   readonly retriesLocks?: boolean;
 }
-
-type Config = Omit<ReplicaConfig, 'replicaId' | 'incarnation'>;
 
 /** Closing gives a disk that refuses this long to recover, which is two retries. */
 const diskRecoveryMs = 5000;
@@ -83,32 +87,10 @@ export class SpaceRuntime {
 
   /** Opens the replica. Add services with `use`, then call `start`. Closes the disk if it rejects. */
   static async open({ platform, initial }: OpenedPlatform, options: RuntimeOptions): Promise<SpaceRuntime> {
-    const { credentials, stored, incarnationMin } = initial;
     try {
-      const chunk = credentials.keyring && (await platform.load.locks());
-      const uncleanStop = isTailInDoubt(initial) && platform.network.canMeet;
-      const config: Config = {
-        ...configOf(platform, options, credentials, chunk),
-        uncleanStop,
-        // No link is used while the log behind a snapshot is being read.
-        expectsLink: () => platform.network.mesh.present.size > 0 && replica.verification.type !== 'reading',
-      };
-      const resumes =
-        options.replica.snapshots !== false && (!uncleanStop || options.prefersSnapshot === true);
-      const { disk } = platform;
-      const { snapshot, packs } = stored;
-      const history =
-        packs || snapshot?.state[0] === checkpointVersion ? await disk.loadHistory() : undefined;
-      // Without that code, the log will do.
-      const resume =
-        !history && resumes && snapshot ? await disk.loadResume().catch(() => undefined) : undefined;
-      const resumed = history
-        ? await history.resume(platform, config, stored, incarnationMin)
-        : resume?.resumeReplica(config, stored, incarnationMin);
-      const whole = snapshot && !resumed ? await disk.load() : stored;
-      const replica: Replica = resumed ?? (await openerOf(platform, whole))(config, whole, incarnationMin);
-      const runtime = new SpaceRuntime({ platform, initial }, options, { replica, config, chunk });
-      if (history ?? whole.packs) await runtime.history();
+      const opened = await openStored({ platform, initial }, options);
+      const runtime = new SpaceRuntime({ platform, initial }, options, opened);
+      if (opened.isLong) await runtime.history();
       return runtime;
     } catch (error) {
       await platform.disk.close(undefined);
@@ -119,7 +101,7 @@ export class SpaceRuntime {
   private constructor(
     { platform, initial }: OpenedPlatform,
     options: RuntimeOptions,
-    { replica, config, chunk }: { replica: Replica; config: Config; chunk: LocksChunk | undefined },
+    { replica, config, chunk }: OpenedReplica,
   ) {
     const { credentials, stored, isFounder, isOriginal = false } = initial;
     this.platform = platform;
@@ -317,7 +299,8 @@ export class SpaceRuntime {
     const journal: StoreTransaction[] = [];
     driver.journals.add(journal);
     try {
-      const [read, keyring] = [await platform.disk.load(), await platform.disk.readKeyring()];
+      const read = await platform.disk.load();
+      const keyring = await platform.disk.readKeyring();
       if (keyring === undefined && request.reason === 'key-changed')
         throw new Error('the device no longer has this space');
       const chunk = keyring && (await platform.load.locks());
@@ -328,7 +311,8 @@ export class SpaceRuntime {
       while (!isDue()) await until(driver, isDue);
       if (isSuperseded()) return;
 
-      const [stored, credentials] = [withJournal(read, journal), { ...this.#credentials, keyring }];
+      const stored = withJournal(read, journal);
+      const credentials = { ...this.#credentials, keyring };
       const config = configOf(platform, this.#options, credentials, chunk);
       const next = open(config, stored, previous.incarnation);
       const isRefused =
@@ -340,8 +324,11 @@ export class SpaceRuntime {
         return;
       }
       for (const service of this.#services) service.detach?.();
-      [this.#config, this.#credentials, this.#seat] = [config, credentials, seatOf(platform, stored)];
-      [this.#state, this.#reopening] = ['running', undefined];
+      this.#config = config;
+      this.#credentials = credentials;
+      this.#seat = seatOf(platform, stored);
+      this.#state = 'running';
+      this.#reopening = undefined;
       driver.replace(next);
       locks.resume();
       this.#connect();
@@ -402,7 +389,8 @@ export class SpaceRuntime {
   stop(): Promise<unknown> {
     if (this.#stopping !== undefined) return this.#stopping;
     const { disk, network } = this.platform;
-    [this.#state, this.#reopening] = ['closed', undefined];
+    this.#state = 'closed';
+    this.#reopening = undefined;
     const closing = [...this.#services].map(async service => service.close?.());
     this.#services.clear();
     this.driver.leave();
@@ -420,37 +408,7 @@ export class SpaceRuntime {
   }
 }
 
-/** How to open everything that `read` and then `journal` hold. */
-async function openerOf(
-  platform: Platform,
-  read: StoredSpace,
-  loaded?: HistoryEngine,
-  journal: readonly StoreTransaction[] = [],
-): Promise<typeof openReplica> {
-  const history = loaded ?? (read.packs && (await platform.disk.loadHistory()));
-  return history?.opener(platform, read, journal) ?? openReplica;
-}
-
-const isTailInDoubt = ({ wasClosedCleanly, stored }: InitialState): boolean =>
-  !wasClosedCleanly && !isEmpty(stored);
-
 const seatOf = ({ disk }: Platform, { agreement, damaged }: StoredSpace): Seat => ({
   seat: disk.slot,
   stored: { agreement, damaged },
 });
-
-function configOf(
-  { clock, random, randomBytes, device: { deviceKey, sealingKey }, disk, network, commits }: Platform,
-  { replica }: RuntimeOptions,
-  credentials: SpaceCredentials,
-  chunk: LocksChunk | undefined,
-): Config {
-  return {
-    ...{ ...replica, ...commits, clock, random, crypto: nobleCrypto, packs: true },
-    keys: chunk?.keysOf(credentials) ?? spaceKeysOf(nobleCrypto, credentials.secret ?? new Uint8Array()),
-    gate: chunk?.gateOf(credentials, deviceKey),
-    device: { deviceKey, sealingKey },
-    slot: disk.slot,
-    session: network.session ?? toHex(randomBytes(16)),
-  };
-}

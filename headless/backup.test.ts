@@ -4,6 +4,7 @@
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { ClassicLevel } from 'classic-level';
 import { afterAll, expect, test } from 'vitest';
 import { firstPageIdOf } from '../src/base/ids.ts';
 import { covers } from '../src/clocks/vector-clock.ts';
@@ -112,3 +113,37 @@ test('[PEER4] a file that was changed, cut, reassembled or made for another spac
   expect(await refusal(bytes, new Uint8Array(32))).toBe('another-space');
   expect(await refusal(new Uint8Array(1000))).toBe('not-a-backup');
 });
+
+test.each(['damaged', 'deleted', 'last'])(
+  '[PEER4] a copy that has lost a record (%s) does not replace a whole file',
+  async loss => {
+    const file = join(root, `${loss}.peerloom`);
+    const before = await opened(loss);
+    await write(before, 'one ', 'two ', 'three ');
+    await exportTo(file, before.runtime);
+    const whole = readFileSync(file);
+    await before.close();
+    const db = new ClassicLevel<Buffer, Buffer>(join(root, loss, 'spaces', before.runtime.spaceId), {
+      keyEncoding: 'buffer',
+      valueEncoding: 'buffer',
+    });
+    const [key, record] = (await db.iterator().all()).find(([, value]) =>
+      value.includes(loss === 'last' ? 'three ' : 'two '),
+    )!;
+    record[40]! ^= 1;
+    await (loss === 'damaged' ? db.put(key, record) : db.del(key));
+    await db.close();
+
+    const peer = await opened(loss);
+    await expect(exportTo(file, peer.runtime)).rejects.toThrow(
+      loss === 'last' ? 'is behind the existing file by 1 change.' : 'is damaged',
+    );
+    expect(readFileSync(file)).toEqual(whole);
+    expect(
+      (await openBackup(nobleCrypto, peer.runtime.keys.storage, readFileSync(`${file}.incomplete`))).ok,
+    ).toBe(true);
+    expect((await importFrom(file, peer.runtime)).ok).toBe(true);
+    await exportTo(file, peer.runtime);
+    await peer.close();
+  },
+);

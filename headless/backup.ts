@@ -2,26 +2,52 @@
  * Writes the copy of an always-on replica to a file, and takes a file into the copy: while no
  * process serves the copy, and without a network.
  */
+import { existsSync } from 'node:fs';
 import { open, readFile, rename } from 'node:fs/promises';
 import { nobleCrypto } from '../src/sync/crypto.ts';
 import type { SpaceRuntime } from '../src/space/runtime/space-runtime.ts';
-import { sealBackup } from '../src/space/backup/sealed-backup.ts';
-import { requireMoved, readWholeLog } from '../src/space/backup/whole-log.ts';
+import { openBackup, sealBackup } from '../src/space/backup/sealed-backup.ts';
+import { decodeBackupWithLocks } from '../src/space/backup/backup-with-locks.ts';
+import { copyLog, missingEntry } from '../src/space/backup/copy-log.ts';
 import { takeBackup, type Taken } from '../src/space/backup/take-backup.ts';
 
 /** After this long without progress, the rest is not going to be delivered. */
 const patienceMs = 10_000;
 
 /**
- * The replica must be idle. The file is written whole or not at all. Resolves with the number of
- * batches in it.
+ * The replica must be idle. Resolves with the number of batches in the file. An incomplete copy never
+ * replaces `file`: it is written beside it, and the call rejects.
  */
-export async function exportTo(file: string, { keys, replica, driver }: SpaceRuntime): Promise<number> {
-  requireMoved(replica);
-  await readWholeLog(driver, replica);
-  const batches = [...replica.batchesBeyond(new Map())];
-  const backup = { spaceId: keys.spaceId, since: new Map(), clock: replica.durableClock, batches };
-  const sealed = await sealBackup(nobleCrypto, keys.storage, backup);
+export async function exportTo(file: string, runtime: SpaceRuntime): Promise<number> {
+  const { backup, missing } = await copyLog(runtime);
+  const sealed = await sealBackup(nobleCrypto, runtime.keys.storage, backup);
+  const lacked = missing > 0 ? missing : await countOnlyIn(file, runtime);
+  if (lacked === 0) {
+    await replaceFile(file, sealed);
+    return backup.batches.length;
+  }
+  await replaceFile(`${file}.incomplete`, sealed);
+  const cause = missing > 0 ? 'is damaged, and cannot read' : 'is behind the existing file by';
+  throw new Error(
+    `not written, because this copy ${cause} ${String(lacked)} ${lacked === 1 ? 'change' : 'changes'}. ` +
+      `What it has is in ${file}.incomplete. To complete it, let it meet another member, or --import an earlier file.`,
+  );
+}
+
+/** Finds losses that leave no trace, such as an emptied folder. A file under another key counts 0. */
+async function countOnlyIn(file: string, { keys, replica }: SpaceRuntime): Promise<number> {
+  if (!existsSync(file)) return 0;
+  const earlier = await openBackup(
+    nobleCrypto,
+    keys.storage,
+    decodeBackupWithLocks(await readFile(file)).backup,
+  );
+  if (!earlier.ok) return 0;
+  return replica.lacks(new Map([...earlier.backup.clock].filter(([name]) => name !== missingEntry)));
+}
+
+/** Writes all of it or nothing. */
+async function replaceFile(file: string, sealed: Uint8Array): Promise<void> {
   const written = await open(`${file}.new`, 'w', 0o600);
   try {
     await written.writeFile(sealed);
@@ -30,7 +56,6 @@ export async function exportTo(file: string, { keys, replica, driver }: SpaceRun
     await written.close();
   }
   await rename(`${file}.new`, file);
-  return batches.length;
 }
 
 export async function importFrom(file: string, { keys, replica, driver }: SpaceRuntime): Promise<Taken> {

@@ -22,6 +22,14 @@ const shorts = (all: Iterable<Key>) => new Set(Array.from(all, shortOf));
 const less = (all: Iterable<Key>, but: ReadonlySet<Key>) => [...all].filter(key => !but.has(key));
 
 describe('the tree', () => {
+  test('keeps a number beside each key, which no hash covers', () => {
+    const all = Array.from({ length: 300 }, (_, n) => keyOf(n));
+    const tree = treeOf(all);
+    for (const [n, key] of all.entries()) tree.number(key, n);
+    expect(all.map(key => tree.keyOf(tree.numberOf(key)!))).toEqual(all);
+    expect(tree.root.hash()).toEqual(treeOf(all).root.hash());
+  });
+
   test('[SYNC32] is a set: adding, taking away and asking agree with one', () => {
     const steps = fc.array(fc.tuple(fc.boolean(), keys), { maxLength: 200 });
     fc.assert(

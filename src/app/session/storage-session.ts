@@ -9,6 +9,12 @@ export interface StorageReading {
   readonly isProtected: boolean;
 }
 
+export interface SealedCopy {
+  readonly file: Blob;
+  /** How many changes this device could not read. Above 0, the file is incomplete. */
+  readonly missing: number;
+}
+
 /** The result of importing a backup. docs/protocols/backup.md explains the reasons. */
 export type TakenFile =
   | { readonly ok: true; readonly added: number }
@@ -49,9 +55,9 @@ export interface StorageSession {
   /** The browser has lost this device's copy of the space since the last visit. */
   readonly wasCleared: boolean;
   /** Everything that this device has of the space, sealed with the space's key. */
-  wholeSpace(): Promise<Blob>;
+  wholeSpace(): Promise<SealedCopy>;
   /** The part of it that `device` is not known to have. */
-  changesFor(device: DeviceId): Promise<Blob>;
+  changesFor(device: DeviceId): Promise<SealedCopy>;
   /** Merges what a file holds; nothing is ever overwritten. */
   take(file: Blob): Promise<TakenFile>;
   /** Opens the space of a backup, whose link is in `text`, and takes the file in there. */

@@ -7,6 +7,7 @@ import type { DeviceId } from '../../base/ids.ts';
 import type {
   CarriedFile,
   Compaction,
+  SealedCopy,
   StorageReading,
   StorageSession,
   TakenFile,
@@ -65,10 +66,10 @@ export class LocalStorage implements StorageSession {
     this.#changed();
   }
 
-  async wholeSpace(): Promise<Blob> {
+  async wholeSpace(): Promise<SealedCopy> {
     return (await spaceFiles()).toBackup(this.#files());
   }
-  async changesFor(device: DeviceId): Promise<Blob> {
+  async changesFor(device: DeviceId): Promise<SealedCopy> {
     return (await spaceFiles()).toFileFor(this.#files(), device);
   }
   async take(file: Blob): Promise<TakenFile> {

@@ -70,6 +70,8 @@ export const storageWords = {
   backUp: 'Back up this space',
   restore: 'Restore from a file',
   savedAs: (name: string, bytes: number): string => `Saved as ${name}, ${bytesOf(bytes)}.`,
+  savedIncomplete: (name: string, missing: number): string =>
+    `This file is incomplete: this device can’t read ${changesOf(missing)} it had saved. The rest is in “${name}”. Keep your earlier backups. Restore from one, or wait until another device is online, and then save again.`,
   needsLink:
     'Nobody can open it without the link of this space, not even you. Keep the link with it, in a place that only you can read.',
   saveLink: 'Save the link, too',

@@ -77,6 +77,17 @@ test('a backup offers its link, and one of another space asks for that space’s
   vi.restoreAllMocks();
 });
 
+test('an incomplete backup says so, and has another name than a whole one', async () => {
+  const click = vi.spyOn(HTMLAnchorElement.prototype, 'click').mockReturnValue();
+  vi.spyOn(element.session!.storage, 'wholeSpace').mockResolvedValue({ file: new Blob(['x']), missing: 32 });
+  await page.getByRole('button', { name: 'Back up this space' }).click();
+  await expect
+    .element(page.getByText('This file is incomplete: this device can’t read 32 changes'))
+    .toBeVisible();
+  expect((click.mock.contexts[0] as HTMLAnchorElement).download).toMatch(/\d\.incomplete\.peerloom$/);
+  vi.restoreAllMocks();
+});
+
 test('compacting is offered to the founder once it saves 2 MB', async () => {
   const button = page.getByRole('button', { name: 'Compact this space' });
   const compact = vi.fn(() => Promise.resolve());

@@ -8,7 +8,7 @@ import { fileNameOf } from '../documents/markdown-files.ts';
 import { saveFile } from '../../ui/save-file.ts';
 import { icons } from '../../ui/all-icons.ts';
 import type { SpaceSession } from '../session/space-session.ts';
-import type { StorageReading } from '../session/storage-session.ts';
+import type { SealedCopy, StorageReading } from '../session/storage-session.ts';
 import { base } from '../../ui/base.styles.ts';
 import { nameOf } from '../../ui/names.ts';
 import { lostSentences } from '../status/notice-words.ts';
@@ -65,17 +65,18 @@ export class WsStorage extends LitElement {
   }
 
   /** `needsLink`: the person who opens it may not have the space. */
-  #save(make: () => Promise<Blob>, nameOf: NameOf, needsLink = false): void {
+  #save(make: () => Promise<SealedCopy>, nameOf: NameOf, needsLink = false): void {
     const { session } = this;
     if (session === undefined) return;
     this.foreign = undefined;
     this.needsLink = false;
     void this.#do(async () => {
-      const file = await make();
-      const name = this.#fileName(session, nameOf, 'peerloom');
+      const { file, missing } = await make();
+      // Under another name, it cannot replace a whole backup of the same day.
+      const name = this.#fileName(session, nameOf, missing > 0 ? 'incomplete.peerloom' : 'peerloom');
       saveFile(name, file);
       this.needsLink = needsLink;
-      return words.savedAs(name, file.size);
+      return missing > 0 ? words.savedIncomplete(name, missing) : words.savedAs(name, file.size);
     });
   }
   /** Of a long name, the day is still there. */

@@ -9,8 +9,8 @@ export class UnreadableLog extends Error {
 }
 
 /**
- * Resolves once everything that there is can be copied. This does not include what is damaged on
- * the disk and nobody has sent again.
+ * Resolves once memory has every batch that is readable. Damaged ones are left out, so a backup must
+ * use `copyLog`, which reports them.
  */
 export async function readWholeLog(
   driver: Watched,

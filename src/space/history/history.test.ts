@@ -7,6 +7,7 @@ import { isPack, isSigned, recordKinds, type Batch } from '../../sync/batch.ts';
 import { nobleCrypto } from '../../sync/crypto.ts';
 import { rangesOf } from '../../sync/packs/key.ts';
 import { encodePack } from '../../sync/packs/pack.ts';
+import { copyLog, missingEntry } from '../backup/copy-log.ts';
 import { feedBatches } from '../backup/take-backup.ts';
 import { readWholeLog } from '../backup/whole-log.ts';
 import { MailboxService } from '../services/mailbox.ts';
@@ -238,9 +239,13 @@ for (const hasCheckpoint of [true, false])
       await bo.open();
       await scene.settle(150_000);
       expect(lostOf(bo)).toBe(32);
+      const { backup, missing } = await copyLog(bo.runtime);
+      expect(missing + backup.batches.length).toBeGreaterThan(typed.length);
+      expect(backup.clock.get(missingEntry)).toBe(missing);
       scene.isolate();
       await scene.settle(20_000);
       expect(lostOf(bo)).toBe(0);
+      expect((await copyLog(bo.runtime)).missing).toBe(0);
       await reopen(bo);
       expect((await logOf(bo)).filter(isSigned).length).toBe(bo.runtime.replica.delivered.length);
       expect(bo.page.text()).toBe(typed);
@@ -342,5 +347,50 @@ story(
     expect(blocksOf(ana).map(key => before.includes(key))).toEqual([false, false, false]);
     await ana.runtime.locks.eraseHistory('Ana');
     expect(blocksOf(ana)).toEqual([]);
+  },
+);
+
+const inMemory = ({ runtime }: VirtualDevice) =>
+  [...runtime.replica.delivered].filter(batch => batch?.body.type === 'operations').length;
+
+story('[SYNC120] memory keeps the latest batches, and all that the disk has refused', async (scene, ana) => {
+  expect(inMemory(ana)).toBe(64);
+  const bo = await scene.join('Bo');
+  await scene.settle();
+  ana.disk.isFull = true;
+  await scene.type(bo, 100);
+  await scene.settle(2000);
+  expect(inMemory(ana)).toBe(100);
+  ana.disk.isFull = false;
+  await scene.settle(5000);
+  expect(inMemory(ana)).toBe(64);
+});
+
+story('[SYNC121] an answer that the disk cannot give has no end, and only 16 wait', async (scene, ana) => {
+  await scene.join('Bo');
+  await scene.settle();
+  const history = await ana.runtime.history();
+  const [link] = history.port.links();
+  const given = vi.fn();
+  for (let n = 0; n < 100; n++) history.give(link!, [1], given);
+  await scene.settle(1000);
+  expect(given).toHaveBeenCalledTimes(16);
+  ana.store.rows.pack.clear();
+  history.give(link!, [1], given);
+  history.give(link!, [200], given);
+  await scene.settle(1000);
+  expect(given).toHaveBeenCalledTimes(17);
+});
+
+story(
+  '[SYNC122] looking back reports a failing disk, reads the log, and drops it a minute later',
+  async (scene, ana) => {
+    const failing = vi.spyOn(ana.store, 'readPacks').mockRejectedValue(new Error('EIO'));
+    await expect(logOf(ana)).rejects.toMatchObject({ name: 'UnreadableLog' });
+    failing.mockRestore();
+    await scene.settle(11_000);
+    expect([ana.runtime.replica.past(), inMemory(ana)]).toEqual(['here', 200]);
+    await scene.settle(61_000);
+    expect(inMemory(ana)).toBe(64);
   },
 );

@@ -267,10 +267,10 @@ module.exports = {
         ),
       ],
       'The simulator runs the very cores that ship, and only those: what it cannot replay it may not import.',
-      { pathNot: [TEST, '^src/sim/(main\\.ts$|year/)'] },
+      { pathNot: [TEST, '^src/sim/(main\\.ts$|year/|locks/|mailbox/)'] },
     ),
     mayImport(
-      'sim/year',
+      'sim/(year|locks|mailbox)',
       [
         src(
           'base',
@@ -555,7 +555,12 @@ module.exports = {
       severity: 'error',
       from: {
         path: '^src/',
-        pathNot: ['^src/space/testing\\.ts$', TEST, '^src/sim/(main\\.ts$|year/)', '^src/space/process/'],
+        pathNot: [
+          '^src/space/testing\\.ts$',
+          TEST,
+          '^src/sim/(main\\.ts$|year/|locks/|mailbox/)',
+          '^src/space/process/',
+        ],
       },
       to: { dependencyTypes: ['core'] },
     },

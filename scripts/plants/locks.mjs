@@ -1,11 +1,10 @@
 /**
  * Bugs to plant in locks (docs/adr/0010); each name begins with the rule of src/sync/locks/SPEC.md
- * that it breaks. Those of the area `edge` are in the simulator's model of `src/space/locks`: they show
- * that the checker sees such a bug, not that the app is free of it.
+ * that it breaks.
  */
 const plant = (name, says, file, ...edits) => ({
   name,
-  area: file.startsWith('src/sim/') ? 'edge' : 'locks',
+  area: 'locks',
   says,
   file,
   edits,
@@ -20,7 +19,8 @@ const [access, aside, keys, keyring, notes, records, succession] = [
   'succession',
 ].map(name => `src/sync/locks/${name}.ts`);
 const gate = 'src/replica/locks/gate.ts';
-const tab = 'src/sim/locks/tab.ts';
+const spaceLocks = 'src/space/locks/space-locks.ts';
+const runtime = 'src/space/runtime/space-runtime.ts';
 
 /**
  * @type {readonly { name: string, area: string, says: string, file: string, edits: readonly (readonly [string, string, string?])[] }[]}
@@ -77,8 +77,8 @@ export const lockPlants = [
     'src/replica/locks/new-lock.ts',
     [' && gate?.mayWrite(body.deviceKey) !== false', ''],
   ),
-  plant('lock5-links-stay-open', 'links that were open stay open until the tab opens again', tab, [
-    '    this.act(() => this.replica.leave());\n    this.session.close();\n',
+  plant('lock5-links-stay-open', 'links that were open stay open until the tab opens again', spaceLocks, [
+    '    if (this.#isOpen()) driver.leave();\n    network.mesh.leave();\n',
     '',
   ]),
   plant('lock6-either-list', 'of two locks, the list of one is enough', access, [
@@ -134,10 +134,13 @@ export const lockPlants = [
     'this.#parts.peerNetwork',
   ]),
   plant('lock9-key-unsealed', 'the pad that seals a key is zero', keys, ['byte ^ (pad[at] ?? 0)', 'byte']),
-  plant('lock10-opens-too-soon', 'the lock is taken before what was typed is kept', tab, [
-    "if (replica.isBatching || replica.status().keeping.type !== 'kept') return;",
-    '',
-  ]),
+  plant(
+    'lock10-opens-too-soon',
+    'the lock is taken before what was typed is kept',
+    spaceLocks,
+    ["await until(driver, () => replica.status().keeping.type === 'kept');", ''],
+    ['driver.isAtRest && (request', '(request', runtime],
+  ),
   plant(
     'lock13-snapshot-version',
     'a space without a lock keeps snapshots of version 2',
@@ -157,13 +160,13 @@ export const lockPlants = [
   ]),
   plant(
     'lock19-keyring-not-reread',
-    'a tab that slept through its device’s lock links and writes under the old key',
-    tab,
-    ['this.#read(); // before a link', ''],
-    ['this.#read(); // before a batch', ''],
+    'a tab that slept through its device’s lock links under the old key',
+    spaceLocks,
+    ['await this.reread();\n    } while', '} while'],
+    ['await this.current();', 'await this.#news;', 'src/space/services/locks.ts'],
   ),
-  plant('lock19-old-link-sends', 'the keyring is reread before a link, and not before a batch', tab, [
-    'this.#read(); // before a batch',
+  plant('lock19-old-link-sends', 'the keyring is reread before a link, and not before a batch', runtime, [
+    "network.mesh.leave();\n      locks.onHostEvent('keyring');",
     '',
   ]),
   plant('lock20-acceptance-unsaid', 'notes carry an offer, and not who has accepted it', notes, [

@@ -4,7 +4,7 @@
  */
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { scenarios } from '../../src/sim/scenarios.ts';
-import { yearScenario } from '../../src/sim/year/scenario.ts';
+import { runtimeScenarios } from '../../src/sim/year/scenarios.ts';
 import { commitSeed, share } from '../commit.mjs';
 import { bundleSim } from './bundle.mjs';
 import { idleness, sumUp, unexpected } from './outcomes.mjs';
@@ -16,7 +16,7 @@ beforeAll(async () => {
 });
 afterAll(() => sim?.remove());
 
-const swarms = [...scenarios, yearScenario].filter(({ swarm }) => swarm !== undefined);
+const swarms = [...scenarios, ...runtimeScenarios].filter(({ swarm }) => swarm !== undefined);
 const describe = ({ invariant, message, command }) => `${invariant}: ${message}; ${command}`;
 
 test.each(swarms.filter(({ mustBreak }) => !mustBreak))('$name: no seed breaks an invariant', async row => {

@@ -30,26 +30,21 @@ export interface Checker<P> {
 }
 
 /** What replicas do beside. */
-export interface SyncChecker extends Checker<ReplicaProcess> {
-  edited?(process: ReplicaProcess, documentId: DocumentId, changes: readonly TextChange[]): void;
+export interface SyncChecker<P = ReplicaProcess> extends Checker<P> {
+  edited?(process: P, documentId: DocumentId, changes: readonly TextChange[]): void;
   /** Another's edit came into the document. */
-  shown?(
-    process: ReplicaProcess,
-    documentId: DocumentId,
-    changes: readonly TextChange[],
-    author: ReplicaId,
-  ): void;
-  traced?(process: ReplicaProcess, event: TraceEvent): void;
+  shown?(process: P, documentId: DocumentId, changes: readonly TextChange[], author: ReplicaId): void;
+  traced?(process: P, event: TraceEvent): void;
   /** Something has come to it, which it has not acted on yet. */
-  heard?(process: ReplicaProcess, event: TransportEvent): void;
+  heard?(process: P, event: TransportEvent): void;
   /** Its group has news for the app. */
-  told?(process: ReplicaProcess, told: GroupTold): void;
+  told?(process: P, told: GroupTold): void;
   /** Handed to the disk. */
-  keeping?(process: ReplicaProcess, transaction: StoreTransaction): void;
+  keeping?(process: P, transaction: StoreTransaction): void;
   /** The disk has done it, and says so if the process is still there. */
-  kept?(process: ReplicaProcess, transaction: StoreTransaction, result: CommitResult): void;
+  kept?(process: P, transaction: StoreTransaction, result: CommitResult): void;
   /** The process has heard of it. */
-  confirmed?(process: ReplicaProcess, transaction: StoreTransaction): void;
+  confirmed?(process: P, transaction: StoreTransaction): void;
 }
 
 export class Violation extends Error {

@@ -1,7 +1,7 @@
 /**
  * One process of `npm run sim` (scripts/sim.mjs starts several): plays seeds, or shrinks or traces
  * one, and says on standard output what came of it, one JSON object a line. Only this module and
- * `year/` use Node.
+ * the scenarios of `year/scenarios.ts` use Node.
  */
 import { createWriteStream } from 'node:fs';
 import process from 'node:process';
@@ -11,9 +11,9 @@ import type { Outcome } from './checker.ts';
 import type { AsyncScenario, Scenario } from './scenario.ts';
 import { scenarios as pureScenarios } from './scenarios.ts';
 import { exhaust } from './sync/small-scope.ts';
-import { yearScenario } from './year/scenario.ts';
+import { runtimeScenarios } from './year/scenarios.ts';
 
-const scenarios = [...pureScenarios, yearScenario];
+const scenarios = [...pureScenarios, ...runtimeScenarios];
 
 const { values, positionals } = parseArgs({
   allowPositionals: true,

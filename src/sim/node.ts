@@ -91,12 +91,15 @@ export class Device {
   }
 }
 
-export class Node {
+/** What faults and checkers need of a device, whichever disk it has. */
+export type Machine = Pick<Device, 'index' | 'clock' | 'sleeps' | 'epoch' | 'damaged'>;
+
+export class Node<D extends Machine = Device, P extends Pick<Process, 'setOnline'> = Process> {
   readonly index: number;
-  readonly device: Device;
+  readonly device: D;
   readonly slot: number;
   readonly random: SeededRandom;
-  process: Process | undefined;
+  process: P | undefined;
   /** Counts starts. */
   session = 0;
   /** Its last process was closed in order, or there was none. */
@@ -110,7 +113,7 @@ export class Node {
   downs = 0;
   readonly #inbox: (() => void)[] = [];
 
-  constructor(index: number, device: Device, slot: number, random: SeededRandom) {
+  constructor(index: number, device: D, slot: number, random: SeededRandom) {
     this.index = index;
     this.device = device;
     this.slot = slot;
@@ -149,3 +152,5 @@ export class Node {
     return Math.ceil(atMs / this.throttleMs) * this.throttleMs;
   }
 }
+
+export type AnyNode = Node<Machine, Pick<Process, 'setOnline'>>;

@@ -25,7 +25,7 @@ export interface Scenario {
 /** A scenario of code that uses promises. It runs in Node only. */
 export interface AsyncScenario extends Omit<Scenario, 'run' | 'shrink'> {
   run(...args: Parameters<Scenario['run']>): Promise<Outcome>;
-  shrink(seed: string): Promise<Shrunk | undefined>;
+  shrink?(seed: string): Promise<Shrunk | undefined>;
 }
 
 /** Each pair is the size before and after shrinking. */

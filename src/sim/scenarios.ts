@@ -1,4 +1,4 @@
-/** Every scenario of `npm run sim`. main.ts, scripts/sim.mjs and the swarm test read this table. */
+/** The scenarios of `npm run sim` that need no runtime. main.ts, scripts/sim.mjs and the swarm test read this table. */
 import { commitScenarios } from './commit/scenarios.ts';
 import { days, playDay } from './consensus/day.ts';
 import { playedEngines } from './consensus/engines.ts';
@@ -7,10 +7,6 @@ import { drawGroup } from './consensus/plan.ts';
 import { playGroup } from './consensus/play.ts';
 import { playVisits } from './consensus/visits.ts';
 import { filesScenario } from './files/scenario.ts';
-import { drawLocks } from './locks/plan.ts';
-import { playLocks } from './locks/play.ts';
-import { noSituations } from './locks/situations.ts';
-import { mailboxScenario } from './mailbox/scenario.ts';
 import { caspaxosScenario } from './registers/play.ts';
 import { replicationScenarios } from './replication/scenarios.ts';
 import { fromSeeds, planned, shrinker, type Scenario } from './scenario.ts';
@@ -63,30 +59,6 @@ const groups = playedEngines.map((engine): Scenario => ({
   ...planned(drawGroup, (plan, trace) => playGroup(plan, trace, engine)),
 }));
 
-const locks: Scenario = {
-  name: 'locks',
-  plays: 'the swarm of sync with locks, links, readers and a removed device that fights back',
-  invariant: 'those who stay have the same',
-  needs: {
-    ...fromSeeds(100, ...Object.keys(noSituations()).filter(name => name !== 'stranded')),
-    ...fromSeeds(
-      100,
-      'faults',
-      'spared',
-      'crashes',
-      'restarts',
-      'snapshots',
-      'resumes',
-      'batchBytes',
-      'wireBytes',
-    ),
-    ...fromSeeds(0, 'locks', 'stayers'),
-    ...syncCounts,
-  },
-  swarm: { seeds: 16, minutes: 1, seedsBelow: 1000 },
-  run: (seed, minutes, trace) => playLocks(drawLocks(seed, minutes), trace),
-};
-
 export const scenarios: readonly Scenario[] = [
   ...sync,
   ...groups,
@@ -95,8 +67,6 @@ export const scenarios: readonly Scenario[] = [
   ...schedulerScenarios,
   ...replicationScenarios,
   filesScenario,
-  locks,
-  mailboxScenario,
   ...storeScenarios,
   ...sagaScenarios,
   choreographyScenario,

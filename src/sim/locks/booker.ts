@@ -1,108 +1,67 @@
-/** A tab's member of the group and its wish desk, as the app runs them, on one sheet of slots. */
-import type { DocumentId } from '../../base/ids.ts';
+/** A tab's group and booking services, on one sheet of slots. */
+import { catalogueIdOf, type DocumentId } from '../../base/ids.ts';
 import { addBookable, addWish, readBookables, readWishes } from '../../bookings/booking-sheet.ts';
 import { conflictsIn } from '../../bookings/conflicts.ts';
-import { isAmong, WishDesk } from '../../bookings/wish-desk.ts';
-import type { Document } from '../../crdt/document/document.ts';
-import { GroupClient } from '../../replica/group/client.ts';
-import { groupTuningDefault as tuning, type GroupTold } from '../../replica/group/config.ts';
-import { Group } from '../../replica/group/group.ts';
-import type { Tab } from './tab.ts';
-import type { LocksWorld } from './world.ts';
+import type { GroupClient } from '../../replica/group/client.ts';
+import type { ValuesSession } from '../../space/documents.ts';
+import type { SpaceRuntime } from '../../space/runtime/space-runtime.ts';
+import { BookingService } from '../../space/services/bookings.ts';
+import { GroupService } from '../../space/services/group.ts';
+import { nobleCrypto } from '../../sync/crypto.ts';
+import { addDocument } from '../../workspace/model/catalogue.ts';
 
 const sheetId = 'b'.repeat(32) as DocumentId;
-export const slots = 3;
-const traits = { isAlwaysOn: false, isVisible: true, isPersisted: true, isInstalled: false, isMobile: false };
+const slots = 3;
 
 export class Booker {
-  readonly #world: LocksWorld;
-  readonly #tab: Tab;
+  readonly #runtime: SpaceRuntime;
   readonly #client: GroupClient;
-  readonly #desk: WishDesk;
-  #sheetChanged = (): void => undefined;
+  readonly #sheet: ValuesSession;
 
-  /** `isFounder`: it founds the group and makes the sheet. */
-  constructor(world: LocksWorld, tab: Tab, isFounder: boolean) {
-    const { node, replica } = tab;
-    const { clock } = node.device;
-    this.#world = world;
-    this.#tab = tab;
-    this.#client = new GroupClient(call => tab.withGroup(call), clock);
-    const random = node.random.split(`group ${String(node.session)}`);
-    const stored = node.device.load();
-    tab.join(host => new Group(host, { stored, seat: node.slot, isFounder, traits, random, tuning }));
-    const sheet = {
-      get document() {
-        return replica.document(sheetId);
-      },
-      transact: (edits: (document: Document) => void) => this.#transact(edits),
-      subscribe: (notify: () => void) => {
-        this.#sheetChanged = notify;
-        return () => undefined;
-      },
-    };
-    this.#desk = new WishDesk(
-      {
-        list: () => [{ documentId: sheetId, isShown: true }],
-        subscribe: () => () => undefined,
-        valuesOf: () => sheet,
-      },
-      {
-        deviceId: replica.deviceId,
-        group: { view: () => replica.group?.view() },
-        holdMs: tuning.holdMs,
-        isHere: device => isAmong(replica.status().peers, device),
-      },
-      () => this.#client,
-      { nowMs: () => clock.monotonicMs(), after: (ms, run) => tab.soon(ms, run) },
-    );
-    if (isFounder)
-      this.#transact(document => {
-        for (let n = 0; n < slots; n++) addBookable(document, { title: String(n), kind: 'slot', places: 1 });
-      });
+  constructor(runtime: SpaceRuntime) {
+    const { documents, origin, seat, spaceId } = runtime;
+    const group = new GroupService(runtime);
+    new BookingService(runtime, group);
+    this.#runtime = runtime;
+    this.#client = group.client;
+    this.#sheet = documents.valuesOf(sheetId);
+    if (!origin.isFounder || seat.seat > 0) return;
+    documents
+      .valuesOf(catalogueIdOf(nobleCrypto, spaceId))
+      .transact(document => addDocument(document, sheetId, 'bookings', 'Slots'));
+    this.#sheet.transact(document => {
+      for (let n = 0; n < slots; n++) addBookable(document, { title: String(n), kind: 'slot', places: 1 });
+    });
   }
 
   /** The slots for which its sheet shows that two people had them. */
   get conflicts(): readonly string[] {
-    const { replica } = this.#tab;
-    const known = replica.group?.view().conflicts ?? [];
-    return conflictsIn(replica.document(sheetId), sheetId, known, resource => this.#client.owners(resource))
+    const known = this.#runtime.replica.group?.view().conflicts ?? [];
+    return conflictsIn(this.#sheet.document, sheetId, known, resource => this.#client.owners(resource))
       .filter(({ owner }) => owner !== undefined)
       .map(({ resource }) => resource);
   }
 
   /** False while the sheet is not here. */
   book(slot: number): boolean {
-    const { replica, node } = this.#tab;
-    const bookable = readBookables(replica.document(sheetId), sheetId)[slot];
-    if (bookable === undefined || replica.isRecovering) return false;
+    const { replica, platform } = this.#runtime;
+    const bookable = readBookables(this.#sheet.document, sheetId)[slot];
+    if (bookable === undefined) return false;
     const wish = { deviceId: replica.deviceId, who: '', colour: 1, bookable, place: 1 };
-    const [wallMs, random] = [node.device.clock.wallMs(), this.#world.chance(8)];
-    this.#transact(document => void addWish(document, { ...wish, wallMs, random }));
+    const wallMs = platform.clock.wallMs();
+    const random = platform.randomBytes(8);
+    this.#sheet.transact(document => void addWish(document, { ...wish, wallMs, random }));
     return true;
-  }
-
-  told(told: GroupTold): void {
-    this.#client.told(told);
-    this.#desk.look();
-  }
-  sheetChanged(): void {
-    this.#sheetChanged();
   }
 
   /** Its own wishes that it shows as confirmed, and that both its disk's log and its member's have. */
   confirmed(): readonly { readonly name: string; readonly resource: string }[] {
-    const { replica } = this.#tab;
+    const { replica } = this.#runtime;
     const { group, deviceId } = replica;
     if (group?.machine === undefined || !group.hasStored(group.machine.index)) return [];
-    if (replica.status().keeping.type !== 'kept') return [];
-    return readWishes(replica.document(sheetId), sheetId).filter(
+    const wishes = readWishes(this.#sheet.document, sheetId).filter(
       wish => wish.deviceId === deviceId && this.#client.wish(wish.name)?.type === 'confirmed',
     );
-  }
-
-  #transact(edits: (document: Document) => void): void {
-    this.#tab.transact(sheetId, edits);
-    this.#sheetChanged();
+    return wishes.length > 0 && replica.status().keeping.type === 'kept' ? wishes : [];
   }
 }

@@ -6,13 +6,16 @@ import { fromHex, toHex } from '../../base/bytes.ts';
 import type { BatchId, DocumentId } from '../../base/ids.ts';
 import { spaceKeysOf } from '../../base/space-keys.ts';
 import type { TraceEvent } from '../../base/trace.ts';
-import type { TransportEvent } from '../../net/transport.ts';
-import type { CommitResult, StoreTransaction } from '../../storage/store.ts';
+import type { Keyring } from '../../base/keyring.ts';
+import { checkpointVersion } from '../../replica/history/history.ts';
+import { deviceOf } from '../../space/locks/lock-state.ts';
+import { nobleCrypto } from '../../sync/crypto.ts';
+import type { StoreTransaction } from '../../storage/store.ts';
 import { decodeBatch } from '../../sync/batch.ts';
 import type { Access } from '../../sync/locks/access.ts';
-import { bytesIn, type Move } from '../../sync/locks/keyring.ts';
+import { bytesIn } from '../../sync/locks/keyring.ts';
 import type { Lock, LockRecord } from '../../sync/locks/records.ts';
-import type { LockTransition } from '../../sync/locks/succession.ts';
+import { rootIn } from '../../sync/locks/lock-keys.ts';
 import { must, type Ending, type SyncChecker } from '../checker.ts';
 import { Causality, nameOf } from '../sync/checkers/causality.ts';
 import { Convergence } from '../sync/checkers/convergence.ts';
@@ -20,12 +23,10 @@ import { ClaimedCopies } from '../sync/checkers/copies.ts';
 import { Durability } from '../sync/checkers/durability.ts';
 import { Queues } from '../sync/checkers/queues.ts';
 import { Sessions } from '../sync/checkers/sessions.ts';
-import type { Node } from '../node.ts';
 import { codeOf } from '../sync/peek.ts';
-import type { World } from '../sync/world.ts';
 import type { Written } from './history.ts';
-import { marksPage, type Tab } from './tab.ts';
-import type { LocksWorld } from './world.ts';
+import { marksPage, type TabView } from './tab-view.ts';
+import type { LocksNode, LocksWorld } from './locks-world.ts';
 
 export const rules = {
   same: '[LOCK1] those who stay have the same',
@@ -54,16 +55,16 @@ class SessionsUnderLocks extends Sessions {
 
 /** A device that only reads now does not show what it once wrote, unless that counts. */
 class DurabilityUnderLocks extends Durability {
-  override opened(tab: Tab): void {
+  override opened(tab: TabView): void {
     if (tab.replica.isReader) Object.assign(tab.confirmed, tab.seen);
     else super.opened(tab);
   }
 }
 
-export function locksCheckers(world: World, checker: LocksChecker): readonly SyncChecker[] {
+export function locksCheckers(world: LocksWorld): readonly SyncChecker<TabView>[] {
   return [
     new Causality(world),
-    checker,
+    world.checker,
     new DurabilityUnderLocks(world),
     new Convergence(world),
     new SessionsUnderLocks(world),
@@ -74,16 +75,16 @@ export function locksCheckers(world: World, checker: LocksChecker): readonly Syn
 
 const short = (ids: readonly string[]): string => ids.map(id => id.slice(0, 8)).join(' and ');
 
-export class LocksChecker implements SyncChecker {
+export class LocksChecker implements SyncChecker<TabView> {
   readonly invariant = rules.removed;
-  readonly #worldOf: () => LocksWorld;
+  readonly #world: LocksWorld;
   /** For each tab, what was found to count there. Under one secret that only becomes more. */
-  readonly #counting = new WeakMap<Tab, Set<BatchId>>();
-  readonly #access = new WeakMap<Tab, Access>();
+  readonly #counting = new WeakMap<TabView, Set<BatchId>>();
+  readonly #access = new WeakMap<TabView, Access>();
   /** The page of marks as each tab showed it when it was last typed in. */
-  readonly #marks = new WeakMap<Tab, string>();
+  readonly #marks = new WeakMap<TabView, string>();
   /** The same of a node's tab that has closed for a lock. */
-  readonly #owed = new Map<Node, string>();
+  readonly #owed = new Map<LocksNode, string>();
   readonly #aside = new Set<BatchId>();
   /**
    * What no lock prevents: a person has accepted the offer of a link to another root that lets Eli in,
@@ -92,55 +93,52 @@ export class LocksChecker implements SyncChecker {
   #isGivenAway = false;
   #hasCheatRead = false;
 
-  /** It is made before its world is. */
-  constructor(worldOf: () => LocksWorld) {
-    this.#worldOf = worldOf;
-  }
-  get #world(): LocksWorld {
-    return this.#worldOf();
+  constructor(world: LocksWorld) {
+    this.#world = world;
   }
 
   // ── What counts ───────────────────────────────────────────────────────────────────────────────────────────
 
-  opened(tab: Tab): void {
+  opened(tab: TabView): void {
     const world = this.#world;
     const { replica, node } = tab;
-    if (world.isElis(node.device))
+    if (node.device.isElis)
       must(
         !this.#isEliOut(tab.under),
         rules.secret,
         () => `${nameOf(tab)} has the key of ${short(tab.under)}`,
       );
-    if (world.partOf(node.device) === 'cheat') {
+    if (node.device.part === 'cheat') {
       if (this.#isEliOut(tab.under)) this.#hasCheatRead = true;
       else this.#isGivenAway ||= this.#hasCheatRead;
     }
+    if (replica.verification.type === 'reading') world.counts.resumes++;
     if (!this.#isJudged(tab)) return;
     if (replica.isReader) world.saw('readersOpened');
     if (replica.verification.type === 'reading') world.saw('resumesUnderLock');
     for (const written of world.history.batches.values()) {
-      if (replica.has(written.batch.id)) this.#mustCount(tab, written);
+      if (replica.has(written.batch.id, written.batch)) this.#mustCount(tab, written);
       else if (replica.gate?.isAside(written.batch.id) === true) world.saw('droppedAtOpening');
     }
     this.#keepsMarks(tab);
   }
 
-  traced(tab: Tab, event: TraceEvent): void {
+  traced(tab: TabView, event: TraceEvent): void {
     if (event.type === 'batch-closed')
       must(!tab.replica.isReader, rules.reader, () => `${nameOf(tab)} only reads, and writes a log`);
     if (event.type !== 'batch-delivered' || !this.#isJudged(tab)) return;
     for (const written of this.#world.history.at(event)) {
-      if (!tab.replica.has(written.batch.id)) continue;
+      if (!tab.replica.has(written.batch.id, written.batch)) continue;
       this.#mustCount(tab, written);
       if (tab.replica.gate?.mayWrite(fromHex(written.author)) === false) this.#world.saw('namedBatches');
     }
   }
 
-  #isJudged({ replica, node }: Tab): boolean {
-    return replica.gate !== undefined && this.#world.isHonest(node.device);
+  #isJudged({ replica, node }: TabView): boolean {
+    return replica.gate !== undefined && node.device.isHonest;
   }
 
-  #mustCount(tab: Tab, written: Written): void {
+  #mustCount(tab: TabView, written: Written): void {
     const { history, secrets } = this.#world;
     const { id, replicaId, sequence } = written.batch;
     const under = secrets.get(tab.secret) ?? [];
@@ -162,20 +160,18 @@ export class LocksChecker implements SyncChecker {
 
   #ruleOf({ batch, device }: Written): string {
     const world = this.#world;
-    if (world.partOf(world.device(device)) === 'cheat') return rules.reader;
+    if (world.device(device).part === 'cheat') return rules.reader;
     return world.history.at(batch).length > 1 ? rules.fork : rules.removed;
   }
 
-  after(tab: Tab): void {
+  after(tab: TabView): void {
     const { gate } = tab.replica;
     if (gate === undefined || this.#access.get(tab) === gate.access || !this.#isJudged(tab)) return;
     const world = this.#world;
     const under = world.secrets.get(tab.secret) ?? [];
     const writers = world.history.writers(under);
     for (const writer of gate.access.writers) {
-      const isCheat = world.devices.some(
-        one => world.partOf(one) === 'cheat' && toHex(one.keys.deviceKey) === writer,
-      );
+      const isCheat = world.devices.some(one => one.part === 'cheat' && toHex(one.deviceKey) === writer);
       const rule = isCheat ? rules.reader : under.length > 1 ? rules.twoLocks : rules.removed;
       must(
         writers.has(writer),
@@ -183,16 +179,16 @@ export class LocksChecker implements SyncChecker {
         () => `${nameOf(tab)} lets ${short([writer])} write under ${short(under)}`,
       );
     }
-    for (const { type, batch } of gate.records) if (type === 'lock') this.#mustBeFounders(tab, batch.id);
+    for (const { type, batch } of gate.records) if (type === 'lock') this.#mustBeFounders(tab.node, batch.id);
     this.#access.set(tab, gate.access);
   }
 
   /** Only counts what has reached a gate in vain. */
-  checkpoint(tabs: readonly Tab[]): void {
+  checkpoint(tabs: readonly TabView[]): void {
     const world = this.#world;
     const gates = tabs.flatMap(tab => (this.#isJudged(tab) ? (tab.replica.gate ?? []) : []));
     for (const [id, written] of world.history.batches) {
-      if (world.isHonest(world.device(written.device)) || this.#aside.has(id)) continue;
+      if (world.device(written.device).isHonest || this.#aside.has(id)) continue;
       if (!gates.some(gate => gate.isAside(id))) continue;
       this.#aside.add(id);
       const rule = this.#ruleOf(written);
@@ -202,32 +198,37 @@ export class LocksChecker implements SyncChecker {
 
   // ── Locks and keys ────────────────────────────────────────────────────────────────────────────────────────
 
-  moved(tab: Tab, way: LockTransition, { key, under }: Move): void {
+  moved(node: LocksNode, before: Keyring | undefined, next: string, under: readonly BatchId[]): void {
     const world = this.#world;
-    const { device } = tab.node;
     for (const [secret, locks] of world.secrets) {
       const isSame = String(locks.toSorted()) === String(under.toSorted());
-      const said = () => `${nameOf(tab)} follows ${short(under)}, and another followed ${short(locks)}`;
-      if (isSame) must(secret === key.secret, rules.same, () => `${said()} to another key`);
-      else must(secret !== key.secret, rules.twoLocks, () => `${said()} to the same key`);
+      const said = () =>
+        `node ${String(node.index)} follows ${short(under)}, and another followed ${short(locks)}`;
+      if (isSame) must(secret === next, rules.same, () => `${said()} to another key`);
+      else must(secret !== next, rules.twoLocks, () => `${said()} to the same key`);
     }
-    if (!world.isHonest(device)) return;
-    for (const id of under) this.#mustBeFounders(tab, id);
-    if (way.key !== undefined) world.saw('movesByLink');
-    const isOffer = way.key !== undefined && way.line[0] !== tab.line[0];
-    this.#isGivenAway ||= isOffer && this.#isEliOut(tab.under) && !this.#isEliOut(under);
+    if (!node.device.isHonest) return;
+    for (const id of under) this.#mustBeFounders(node, id);
+    const previous = before?.key?.secret ?? '';
+    const left = world.secrets.get(previous) ?? [];
+    const locks = world.history.locksOf(under);
+    const isByLink = before?.invited?.secret === next;
+    if (isByLink) world.saw('movesByLink');
+    else if (under.some(id => node.process?.view?.replica.has(id) === false)) world.saw('movesByNote');
+    const isOffer = isByLink && rootIn(bytesIn(next)) !== rootIn(bytesIn(previous));
+    this.#isGivenAway ||= isOffer && this.#isEliOut(left) && !this.#isEliOut(under);
     if (under.length > 1) world.saw('movesToTwo');
     if (new Set(under.map(id => this.#isEliOut([id]))).size > 1) world.saw('movesToTwoAgainstEli');
     const hasEntry = (lock: Lock) => world.history.writers([lock.batch.id]).size > lock.devices.length;
-    if (under.length > 1 && way.locks.some(hasEntry)) world.saw('movesToTwoPastAnEntry');
-    const isNext = ({ before }: Lock) => before.length === 0 || String(before) === String(tab.under);
-    if (under.length === 1 && !way.locks.every(isNext)) world.saw('movesOverALock');
+    if (under.length > 1 && locks.some(hasEntry)) world.saw('movesToTwoPastAnEntry');
+    const isNext = (lock: Lock) => lock.before.length === 0 || String(lock.before) === String(left);
+    if (under.length === 1 && !locks.every(isNext)) world.saw('movesOverALock');
   }
 
-  #mustBeFounders(tab: Tab, id: BatchId): void {
+  #mustBeFounders(node: LocksNode, id: BatchId): void {
     const { history } = this.#world;
     const first = history.locksOf([id]).map(lock => history.firstOf(lock))[0];
-    const said = () => `${nameOf(tab)} goes by ${short([id])}`;
+    const said = () => `node ${String(node.index)} goes by ${short([id])}`;
     must(first !== undefined, rules.founder, said);
     must(!this.#world.isHostile(fromHex(first?.signer ?? '')), rules.offer, said);
   }
@@ -238,36 +239,34 @@ export class LocksChecker implements SyncChecker {
     return world.history.locksOf(under).some(lock => !lists(lock) && (!lock.keptLink || under.length > 1));
   }
 
-  kept(tab: Tab, { batches = [], snapshot }: StoreTransaction, { ok }: CommitResult): void {
+  kept(tab: TabView, { batches = [], snapshot }: StoreTransaction): void {
     const world = this.#world;
     const { history } = world;
     const { replica, node } = tab;
     if (snapshot && replica.gate === undefined)
       must(
-        snapshot.state[0] === 1,
+        snapshot.state[0] === 1 || snapshot.state[0] === checkpointVersion,
         rules.unlocked,
         () => `${nameOf(tab)} keeps a snapshot of a later version`,
       );
-    for (const { batchId, bytes } of ok ? batches : []) {
+    for (const { batchId } of node.device.isElis ? batches : []) {
       const known = history.batches.get(batchId);
-      if (known !== undefined) {
-        if (world.isElis(node.device)) this.#mayRead(tab, known);
-        continue;
-      }
-      const batch = decodeBatch(world.crypto, bytes);
-      if (!batch.ok) continue;
-      history.add({
-        batch: batch.value,
-        author: tab.device,
-        device: node.device.index,
-        under: tab.writesUnder,
-      });
-      const record = history.records.get(batchId);
-      if (record !== undefined && world.isHonest(node.device)) this.#recorded(tab, record);
+      if (known !== undefined) this.#mayRead(tab, known);
     }
   }
 
-  #mayRead(tab: Tab, { batch, under }: Written): void {
+  /** `under`: the locks of its device's keyring when it began to write. */
+  wrote(tab: TabView, bytes: Uint8Array, under: readonly BatchId[]): void {
+    const { history } = this.#world;
+    const { index: device, isHonest } = tab.node.device;
+    const batch = decodeBatch(nobleCrypto, bytes.slice());
+    if (!batch.ok) throw new Error(`an own batch does not decode: ${batch.reason}`);
+    history.add({ batch: batch.value, author: tab.device, device, under });
+    const record = history.records.get(batch.value.id);
+    if (record !== undefined && isHonest) this.#recorded(tab, record);
+  }
+
+  #mayRead(tab: TabView, { batch, under }: Written): void {
     must(
       this.#isGivenAway || !this.#isEliOut(under),
       rules.secret,
@@ -276,7 +275,7 @@ export class LocksChecker implements SyncChecker {
     );
   }
 
-  #recorded(tab: Tab, record: LockRecord): void {
+  #recorded(tab: TabView, record: LockRecord): void {
     const world = this.#world;
     const { history } = world;
     if (record.type === 'entry') {
@@ -310,9 +309,9 @@ export class LocksChecker implements SyncChecker {
       );
   }
 
-  noted(tab: Tab, bytes: Uint8Array): void {
+  noted(node: LocksNode, bytes: Uint8Array): void {
     const world = this.#world;
-    if (!world.isHonest(tab.node.device)) return;
+    if (!node.device.isHonest) return;
     world.saw('notes');
     const note = toHex(bytes);
     for (const secret of world.secrets.keys()) {
@@ -320,33 +319,37 @@ export class LocksChecker implements SyncChecker {
       must(
         !keys.some(key => note.includes(toHex(key))),
         rules.oldRoom,
-        () => `${nameOf(tab)} says a key aloud`,
+        () => `node ${String(node.index)} says a key aloud`,
       );
     }
   }
   readonly #storage = new Map<string, Uint8Array>();
   #storageOf(secret: string): Uint8Array {
-    const key = this.#storage.get(secret) ?? spaceKeysOf(this.#world.crypto, bytesIn(secret)).storage;
+    const key = this.#storage.get(secret) ?? spaceKeysOf(nobleCrypto, bytesIn(secret)).storage;
     this.#storage.set(secret, key);
     return key;
   }
 
-  heard(tab: Tab, { type }: TransportEvent): void {
-    if (type === 'link-up') must(!tab.isStale, rules.stale, () => `${nameOf(tab)} links under an old key`);
+  /** `wasStale`: its device had replaced the key before the handshake began. */
+  signedHandshake(tab: TabView, wasStale: boolean): void {
+    must(!wasStale, rules.stale, () => `${nameOf(tab)} links under an old key`);
   }
 
   /** Checks why a tab has stopped, and that it decides nothing more. */
-  told(tab: Tab): void {
+  told(tab: TabView): void {
     const { group } = tab.replica;
     if (group?.view().isPaused !== true) {
       this.#pausedAt.delete(tab);
       return;
     }
     const { history } = this.#world;
-    const receipt = tab.acceptance && history.records.get(tab.acceptance.batch.id);
-    const [lock] = receipt?.type === 'receipt' ? history.locksOf(receipt.under) : [];
+    const { acceptedBy } = tab;
+    const isAcceptance = (record: LockRecord): boolean =>
+      record.type === 'receipt' &&
+      deviceOf(record.signer) === acceptedBy &&
+      history.locksOf(record.under).some(({ signer }) => signer !== record.signer);
     must(
-      lock !== undefined && lock.signer !== receipt?.signer,
+      [...history.records.values()].some(isAcceptance),
       rules.behind,
       () => `${nameOf(tab)} stops for an offer alone`,
     );
@@ -361,9 +364,9 @@ export class LocksChecker implements SyncChecker {
     this.#pausedAt.set(tab, end);
   }
   /** For each tab that has stopped: its member, and where that one's log ended. */
-  readonly #pausedAt = new WeakMap<Tab, string>();
+  readonly #pausedAt = new WeakMap<TabView, string>();
 
-  sending(tab: Tab, [code]: Uint8Array): void {
+  sending(tab: TabView, [code]: Uint8Array): void {
     if (code === codeOf.records)
       must(tab.replica.gate !== undefined, rules.unlocked, () => `${nameOf(tab)} sends records`);
     if (code === codeOf.look)
@@ -372,19 +375,19 @@ export class LocksChecker implements SyncChecker {
 
   // ── Typing ────────────────────────────────────────────────────────────────────────────────────────────────
 
-  edited(tab: Tab, documentId: DocumentId): void {
+  edited(tab: TabView, documentId: DocumentId): void {
     if (documentId !== marksPage) return;
     this.#marks.set(tab, tab.replica.text(marksPage).toString());
     if (!tab.isMoving) return;
     this.#world.saw('typedWhileMoving', tab.node.device);
   }
 
-  stopped(tab: Tab, ending: Ending): void {
+  stopped(tab: TabView, ending: Ending): void {
     if (tab.isMoving && ending !== 'close') this.#world.saw('crashesWhileMoving', tab.node.device);
     this.#owed.set(tab.node, tab.hasMoved ? (this.#marks.get(tab) ?? '') : '');
   }
 
-  #keepsMarks(tab: Tab): void {
+  #keepsMarks(tab: TabView): void {
     const owed = this.#owed.get(tab.node) ?? '';
     if (owed === '' || tab.replica.isReader || tab.node.device.damaged) return;
     const marks = new Set(tab.replica.text(marksPage).toString().split(' '));

@@ -9,7 +9,7 @@ import { sealingKeyOf } from '../node.ts';
 import { isSignedBy, signatureOf } from '../signer.ts';
 
 /** What the owners of two sealing keys agree on. */
-export function agreedBy(crypto: Crypto, one: Uint8Array, other: Uint8Array): Uint8Array {
+function agreedBy(crypto: Crypto, one: Uint8Array, other: Uint8Array): Uint8Array {
   return crypto.hashParts('agreed', toHex(one) < toHex(other) ? [one, other] : [other, one]);
 }
 

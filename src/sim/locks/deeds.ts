@@ -1,30 +1,33 @@
 /** Does what people do in a plan. A deed that cannot be done yet is tried again twice a second. */
 import { assertNever } from '../../base/assert.ts';
 import { fromHex, toBase64Url, toHex } from '../../base/bytes.ts';
-import type { Key } from '../../base/keyring.ts';
-import { spaceKeysOf } from '../../base/space-keys.ts';
-import { newLock, writersIn } from '../../replica/locks/new-lock.ts';
-import { idsOf } from '../../sync/locks/access.ts';
-import { bytesIn, emptyKeyring, keyOf, withLink } from '../../sync/locks/keyring.ts';
-import { linkKeyOf, lockChanceBytes } from '../../sync/locks/lock-keys.ts';
+import { encodeLinkFragment } from '../../base/space-keys.ts';
+import { feedBatches } from '../../space/backup/take-backup.ts';
+import { deviceOf } from '../../space/locks/lock-state.ts';
+import { openPack } from '../../storage/pack-records.ts';
+import { readBatchKey } from '../../storage/records.ts';
+import type { BatchKey } from '../../storage/store.ts';
+import { isPack } from '../../sync/batch.ts';
+import { bytesIn } from '../../sync/locks/keyring.ts';
+import { encodeNote } from '../../sync/locks/notes.ts';
 import { encodeRecord } from '../../sync/locks/records.ts';
-import type { Device } from '../node.ts';
-import { setOnline } from '../sync/inflict.ts';
+import { encodeSyncMessage } from '../../sync/messages.ts';
+import { nodesOf, setOnline } from '../sync/common-faults.ts';
+import { batchesInPacks } from '../year/unpack.ts';
+import type { LocksDevice } from './device.ts';
 import { forgeriesOf } from './forgeries.ts';
+import type { LocksWorld } from './locks-world.ts';
 import { ana, bo, type Deed } from './plan.ts';
-import type { Tab } from './tab.ts';
-import type { LocksWorld, Profile } from './world.ts';
+import type { TabView } from './tab-view.ts';
 
 const retryMs = 500;
 
 export class Deeds {
   readonly #world: LocksWorld;
-  /** Profiles that are copied and not opened yet. */
-  readonly #copies = new Map<Device, Profile>();
-  /** The seeds of the links that tabs have written. */
-  readonly #seeds = new WeakMap<Tab, Uint8Array>();
   /** Tabs that have been asked for a lock. */
-  readonly #locking = new WeakSet<Tab>();
+  readonly #locking = new WeakSet<TabView>();
+  /** Those of them whose runtime has yet to answer. */
+  readonly #signing = new WeakSet<TabView>();
   /** The key of a founder who was given up, and comes back. */
   #absentFounder: string | undefined;
 
@@ -66,16 +69,17 @@ export class Deeds {
       case 'link':
         return this.#link(tab, world.device(deed.to), deed.edits);
       case 'book':
-        return tab.booker?.book(deed.slot) === true;
+        return tab.node.process?.booker?.book(deed.slot) === true;
       case 'backup':
         return this.#backUp(tab, deed);
       case 'forge':
         return this.#forge(tab);
-      case 'file': {
-        const { batches } = world.device(deed.device).disk.load();
-        tab.act(() => tab.replica.take(batches.map(({ bytes }) => bytes)));
-        return batches.length > 0;
-      }
+      case 'file':
+        void readDisk(world.device(deed.device)).then(batches => feed(tab, batches));
+        return world.device(deed.device).store.rows.head.size > 0;
+      case 'compact':
+        this.#compact(tab);
+        return true;
       case 'lure':
         return this.#lure(tab, world.device(deed.to));
       default:
@@ -83,112 +87,102 @@ export class Deeds {
     }
   }
 
-  #lock(tab: Tab, removes: boolean, keepsLink: boolean): boolean {
+  /** Somebody has asked for a lock, and the tab has yet to follow it. */
+  get isLocking(): boolean {
+    return this.#world.processes().some(tab => tab.node.device.isHonest && this.#signing.has(tab));
+  }
+
+  #lock(tab: TabView, removes: boolean, keepsLink: boolean): boolean {
     const world = this.#world;
-    const { replica, node, line } = tab;
-    const { gate } = replica;
-    if (this.#locking.has(tab) || gate?.mayWrite(node.device.keys.deviceKey) === false) return false;
+    const { replica, node, runtime } = tab;
+    if (this.#locking.has(tab) || replica.gate?.mayWrite(node.device.deviceKey) === false) return false;
     if (replica.past() !== 'here') return false;
-    const isGivenUp = (key: string): boolean => node.index === bo && key === this.#absentFounder;
     // Once she is given up, she signs nothing more.
     if (tab.device === this.#absentFounder) return true;
-    const rooms = world.profiles.get(node.device)?.keyring.rooms ?? [];
-    const left = rooms.map(({ secret }) => spaceKeysOf(world.crypto, bytesIn(secret)).storage);
-    const wish = {
-      own: node.device.keys,
-      name: world.partOf(node.device),
-      stay: writersIn(replica).filter(
-        ({ deviceKey }) => !isGivenUp(deviceKey) && (!removes || !world.isHostile(fromHex(deviceKey))),
-      ),
-      line,
-      storageKeys: [...(gate?.olderKeys() ?? []), ...left, tab.keys.storage],
-      keptSecret: keepsLink && gate === undefined ? bytesIn(tab.secret) : undefined,
-    };
+    const givenUp = node.index === bo && this.#absentFounder && deviceOf(this.#absentFounder);
+    // Of these, the runtime lists those that have a log and may write.
+    const stay = world.devices
+      .filter(({ deviceId, isHonest }) => deviceId !== givenUp && (isHonest || !removes))
+      .map(({ deviceId }) => deviceId);
     this.#locking.add(tab);
-    tab.act(() => replica.record(newLock(world.ciphers, wish, world.chance(lockChanceBytes))));
+    this.#signing.add(tab);
+    runtime.locks.lock({ stay, name: node.device.part, keepsLink }).then(
+      ({ ok }) => {
+        this.#signing.delete(tab);
+        if (ok) return;
+        this.#locking.delete(tab);
+        this.#try(world.nowMs + retryMs, { type: 'lock', node: node.index, removes, keepsLink });
+      },
+      (error: unknown) => world.fail(error),
+    );
     return true;
   }
 
-  #link(tab: Tab, to: Device, edits: boolean): boolean {
-    const world = this.#world;
-    if (tab.replica.gate === undefined) {
-      if (!edits || world.profiles.has(to)) return false;
-      this.#give(to, { firstSecret: bytesIn(tab.secret), keyring: emptyKeyring });
-      return true;
-    }
-    // No link is made under two locks.
-    const key = tab.under.length === 1 ? this.#keyOf(tab, edits) : undefined;
-    if (key === undefined) return false;
-    this.#openLink(to, key).invitedTo = tab.under;
-    return true;
+  #compact({ runtime }: TabView): void {
+    runtime
+      .history()
+      .then(history => history.compact())
+      .then(
+        () => this.#world.saw('compactions'),
+        // The disk refuses, the tab has closed, or the space names no founder.
+        (error: unknown) => this.#world.say(-1, () => `does not compact: ${String(error)}`),
+      );
+  }
+
+  #link(tab: TabView, to: LocksDevice, edits: boolean): boolean {
+    if (tab.replica.gate === undefined && to.state === 'member') return false;
+    const link = linkOf(tab, edits);
+    if (link !== undefined) this.#openLink(to, link, tab.under);
+    return link !== undefined;
   }
 
   /** A restored device is a guest who brings the backup's batches. Its link may have ended by then. */
-  #backUp(tab: Tab, { to, afterMs }: Extract<Deed, { type: 'backup' }>): boolean {
+  #backUp(tab: TabView, { to, afterMs }: Extract<Deed, { type: 'backup' }>): boolean {
     const world = this.#world;
-    const key = tab.under.length === 1 ? this.#keyOf(tab, true) : undefined;
-    if ((tab.replica.gate !== undefined && key === undefined) || tab.replica.past() !== 'here') return false;
-    const [batches, { under }] = [[...tab.replica.batchesBeyond(new Map())], tab];
+    const link = linkOf(tab, true);
+    if (link === undefined || tab.replica.past() !== 'here') return false;
+    const batches = [...tab.replica.batchesBeyond(new Map())];
     const take = (): void => {
       const restored = world.tab(to);
       if (restored === undefined) world.at(world.nowMs + retryMs, take);
-      restored?.act(() => [...restored.replica.takeRecords(batches), ...restored.replica.take(batches)]);
+      else void feed(restored, batches);
     };
     world.at(world.nowMs + afterMs, () => {
       if (!world.isTyping) return;
       world.saw('backupsRestored');
-      if (key === undefined)
-        this.#give(world.device(to), { firstSecret: bytesIn(tab.secret), keyring: emptyKeyring });
-      else this.#openLink(world.device(to), key).invitedTo = under;
+      this.#openLink(world.device(to), link, tab.under);
       take();
     });
     return true;
   }
 
-  /** An editing link is given out once the disk has its record. */
-  #keyOf(tab: Tab, edits: boolean): Key | undefined {
-    const { ciphers } = this.#world;
-    const access = tab.replica.gate?.access;
-    if (access?.writers.has(tab.device) !== true) return undefined;
-    if (!edits) return { secret: tab.secret };
-    const seed = this.#seeds.get(tab) ?? this.#world.chance(16);
-    const link = linkKeyOf(ciphers, seed);
-    if (!this.#seeds.has(tab)) {
-      const record = encodeRecord({ type: 'link', signer: tab.device, under: idsOf(access.locks), link });
-      tab.act(() => tab.replica.record(record));
-    }
-    this.#seeds.set(tab, seed);
-    return access.links.has(link) ? keyOf(bytesIn(tab.secret), seed) : undefined;
+  /** A link is opened by loading a page, here in each of the device's tabs. */
+  #openLink(device: LocksDevice, link: string, under: LocksDevice['invitedTo']): void {
+    const world = this.#world;
+    const nodes = nodesOf(world, device);
+    for (const node of nodes) world.stop(node, 'close');
+    if (device.state === 'member') device.openLink(link);
+    else device.invite(link);
+    device.state = 'member';
+    device.invitedTo = under;
+    for (const node of nodes) world.open(node);
   }
 
-  #openLink(device: Device, key: Key): Profile {
-    const profile = this.#world.profiles.get(device) ?? { firstSecret: undefined, keyring: emptyKeyring };
-    profile.keyring = withLink(profile.keyring, key, profile.firstSecret !== undefined);
-    this.#give(device, profile);
-    return profile;
-  }
-  #give(device: Device, profile: Profile): void {
-    this.#world.profiles.set(device, profile);
-    for (const node of this.#world.nodesOf(device)) this.#world.open(node);
-  }
-
-  #copy(device: Device, to: Device): boolean {
-    const profile = this.#world.profiles.get(device);
-    if (profile === undefined) return false;
-    device.disk.copyTo(to.disk);
-    to.keys = device.keys;
-    this.#copies.set(to, { ...profile });
+  #copy(device: LocksDevice, to: LocksDevice): boolean {
+    if (device.state !== 'member') return false;
+    to.copyProfile(device);
+    to.state = 'copied';
     return true;
   }
 
   #open({ device: index, locks }: Extract<Deed, { type: 'open' }>): boolean {
     const world = this.#world;
-    const [device, node] = [world.device(index), world.nodes[index]];
-    const profile = this.#copies.get(device);
-    if (profile === undefined || node === undefined) return false;
+    const node = world.nodes[index];
+    if (node?.device.state !== 'copied') return false;
     world.forked = true;
     node.online = locks === undefined;
-    this.#give(device, profile);
+    node.device.state = 'member';
+    world.open(node);
     if (locks === undefined) return true;
     this.#try(world.nowMs + retryMs, { type: 'lock', node: index, ...locks, keepsLink: false }, () => {
       world.at(world.nowMs + 4 * retryMs, () => setOnline(node, true));
@@ -201,24 +195,23 @@ export class Deeds {
     const world = this.#world;
     const { history } = world;
     const heir = world.tab(bo);
-    const devices = world.devices.filter(device => device.index === ana || world.partOf(device) === 'copy');
-    const nodes = devices.flatMap(device => world.nodesOf(device));
+    const devices = world.devices.filter(device => device.index === ana || device.part === 'copy');
+    const nodes = devices.flatMap(device => nodesOf(world, device));
     const firsts = history.locks.filter(
       ({ before, signer }) => before.length === 0 && !world.isHostile(fromHex(signer)),
     );
     const last = firsts.flatMap(first => history.inForce(first));
     if (heir === undefined || String(heir.under) !== String(last)) return false;
     if (heir.replica.gate?.mayWrite(fromHex(heir.device)) === false) return false;
-    if (nodes.some(({ process }) => this.#locking.has(process as Tab))) return false;
+    if (nodes.some(({ process }) => process?.view && this.#locking.has(process.view))) return false;
     if (awayMs === undefined) {
       for (const node of nodes) world.stop(node, 'power');
       for (const device of devices) {
         device.epoch++;
-        world.profiles.delete(device);
-        this.#copies.delete(device);
+        device.state = 'lost';
       }
     } else {
-      this.#absentFounder = toHex(world.device(ana).keys.deviceKey);
+      this.#absentFounder = toHex(world.device(ana).deviceKey);
       for (const node of nodes) setOnline(node, false);
       world.at(world.nowMs + awayMs, () => {
         world.saw('foundersBack');
@@ -232,44 +225,78 @@ export class Deeds {
   }
 
   /** What Ana has built on counts under all her locks. */
-  #rot(device: Device, record: number | undefined): boolean {
+  #rot(device: LocksDevice, record: number | undefined): boolean {
     const world = this.#world;
-    const [high = 0, low = 0] = world.chance(2);
-    const row = device.disk.record(record ?? 256 * high + low);
-    if (row === undefined || !world.history.closure(written => written.device === ana).has(row.batchId))
-      return false;
-    device.disk.corrupt(row, high, 1);
+    const { batch, pack } = device.store.rows;
+    const keys = [...batch.keys(), ...pack.keys()];
+    const key = keys[record ?? world.virtual.random.below(keys.length || 1)] ?? '';
+    const bytes = pack.has(key) ? openPack(key, pack.get(key)?.record) : undefined;
+    const ids = batch.has(key)
+      ? [(readBatchKey(fromHex(key)) as BatchKey).batchId]
+      : batchesInPacks(bytes ? [{ key, bytes }] : []).map(({ id }) => id);
+    const safe = world.history.closure(written => written.device === ana);
+    if (ids.length === 0 || !ids.every(id => safe.has(id))) return false;
+    device.disk.rot(batch.has(key) ? 'batch' : 'pack', key);
     device.damaged = true;
     world.saw('rotten');
     return true;
   }
 
-  #forge(tab: Tab): boolean {
+  #forge(tab: TabView): boolean {
     const world = this.#world;
     const forgeries = forgeriesOf(world, tab);
     for (const fields of forgeries) {
       world.saw('forgeries');
-      tab.act(() => tab.replica.record(encodeRecord(fields)));
+      tab.runtime.driver.record(encodeRecord(fields));
     }
     world.at(world.nowMs + 4 * retryMs, () => {
       const own = [...world.history.batches.values()].filter(({ author }) => author === tab.device);
       const records = own.filter(({ batch }) => batch.body.type === 'record');
-      tab.shout({ have: [], locks: records.map(({ batch }) => batch.bytes) });
+      const batches = records.map(({ batch }) => batch.bytes);
+      world.signaling.broadcast(tab.node, toBase64Url(encodeNote({ have: [], locks: batches })));
+      if (tab.replica.gate === undefined || batches.length === 0) return;
+      for (const { linkId } of tab.replica.links)
+        tab.session?.send(linkId, 'data', encodeSyncMessage({ type: 'records', batches }));
     });
     return forgeries.length > 0;
   }
 
   /** First a link with the true root and a key of his own; then, once he has it, one to his own lock. */
-  #lure(tab: Tab, to: Device): boolean {
+  #lure(tab: TabView, to: LocksDevice): boolean {
     const world = this.#world;
-    const profile = world.profiles.get(to);
-    if (profile === undefined) return true;
+    if (to.state !== 'member') return true;
     const isAlone = tab.line[0]?.signer === tab.device;
     if (!isAlone && !this.#lock(tab, false, false)) return false;
     const secret = bytesIn(tab.secret);
     if (!isAlone) secret.set(world.chance(16));
     world.saw('lures');
-    this.#openLink(to, { secret: toBase64Url(secret) }).invitedTo = undefined;
+    this.#openLink(
+      to,
+      `#${encodeLinkFragment(secret, { spaceId: world.spaceId, seed: undefined })}`,
+      undefined,
+    );
     return isAlone;
   }
+}
+
+/** Only writers give links, and an editing link only once the disk has its record. */
+function linkOf({ runtime, replica }: TabView, edits: boolean): string | undefined {
+  if (runtime.locks.state.role !== 'writer') return undefined;
+  const link = runtime.locks.link(edits ? 'edit' : 'read');
+  return !edits || (!replica.isBatching && replica.status().keeping.type === 'kept') ? link : undefined;
+}
+
+/** Its packs and single batches, whether they count or not. */
+async function readDisk({ store }: LocksDevice): Promise<Uint8Array[]> {
+  const { batches, packs = [] } = await store.load();
+  const rows = await store.readPacks(packs);
+  return [...rows.filter(row => row !== undefined).filter(isPack), ...batches.map(({ bytes }) => bytes)];
+}
+
+function feed(tab: TabView, batches: readonly Uint8Array[]): Promise<void> {
+  const { driver } = tab.runtime;
+  return feedBatches(
+    { driver, replica: tab.replica, run: effects => tab.alive && driver.run(effects) },
+    batches,
+  );
 }

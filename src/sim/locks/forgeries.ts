@@ -6,11 +6,13 @@ import type { Batch } from '../../sync/batch.ts';
 import { idsOf, inForce } from '../../sync/locks/access.ts';
 import { linkKeyOf, lockChanceBytes, makeEntry, makeLock } from '../../sync/locks/lock-keys.ts';
 import { readRecord, type LockRecord, type RecordFields } from '../../sync/locks/records.ts';
-import type { Tab } from './tab.ts';
-import type { LocksWorld } from './world.ts';
+import type { gateOf } from '../../space/locks/opening.ts';
+import { ciphers } from '../year/device.ts';
+import type { TabView } from './tab-view.ts';
+import type { LocksWorld } from './locks-world.ts';
 
 /** It writes a log, lets everything pass, and tells its peers that every record counts. */
-export class ChangedGate extends Gate {
+class ChangedGate extends Gate {
   override readonly isReader = false;
   readonly #all = new Map<BatchId, LockRecord>();
 
@@ -20,7 +22,8 @@ export class ChangedGate extends Gate {
   override note(batch: Batch): void {
     super.note(batch);
     const record = readRecord(batch);
-    if (record !== undefined) this.#all.set(batch.id, record);
+    // Its own runtime would follow a forged lock, and leave the members alone.
+    if (record !== undefined && record.type !== 'lock') this.#all.set(batch.id, record);
   }
   override open(batches: readonly Batch[]): Batch[] {
     for (const batch of batches) this.note(batch);
@@ -32,13 +35,17 @@ export class ChangedGate extends Gate {
   }
 }
 
+export const changedGateOf: typeof gateOf = ({ spaceId, keyring }, deviceKey) =>
+  keyring?.key &&
+  new ChangedGate({ ...ciphers, spaceId, deviceKey, keyring: { ...keyring, key: keyring.key } });
+
 /** Records under the latest locks that the tab has heard of. */
-export function forgeriesOf(world: LocksWorld, { line, device, replica, node }: Tab): RecordFields[] {
-  const { ciphers, spaceId } = world;
+export function forgeriesOf(world: LocksWorld, { line, device, replica, node }: TabView): RecordFields[] {
+  const { spaceId } = world;
   const [first] = line;
   if (first === undefined) return [];
   const under = idsOf(inForce(line));
-  const own = { deviceKey: device, sealingKey: node.device.keys.sealingKey };
+  const own = { deviceKey: device, sealingKey: node.device.device.sealingKey };
   const devices = [own, ...writersIn({ delivered: replica.delivered, gate: undefined })];
   const lockBy = (signer: string) =>
     makeLock(

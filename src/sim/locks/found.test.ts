@@ -15,12 +15,13 @@ interface Story {
   readonly faults?: readonly (readonly [atMs: number, forMs: number, Fault['harm']])[];
 }
 
-function played({ others = [], tabs = [], deeds, faults = [] }: Story, seed = 'found') {
+async function played({ others = [], tabs = [], deeds, faults = [] }: Story, seed = 'found') {
   const parts: Part[] = ['ana', 'bo', 'cy', 'eli', ...others];
   const plan: LocksPlan = {
     seed,
     parts,
     isFounded: true,
+    longLogBatches: 16,
     nodes: [...parts.keys(), ...tabs].map(device => ({ device, workload })),
     strangers: [],
     latencyMs: [100, 100],
@@ -32,22 +33,22 @@ function played({ others = [], tabs = [], deeds, faults = [] }: Story, seed = 'f
     deeds: deeds.map(([atMs, deed]) => ({ atMs, deed })),
     faults: faults.map(([atMs, forMs, harm]) => ({ atMs, forMs, draw: 0, harm })),
   };
-  const { violation, counts } = playLocks(plan);
+  const { violation, counts } = await playLocks(plan);
   expect(violation?.message, `seed ${seed}`).toBeUndefined();
   return counts;
 }
 
 const lock = (node: number, removes: boolean): Deed => ({ type: 'lock', node, removes, keepsLink: false });
 
-test('[LOCK1] a slow tab took its device back to a lock that had lost', () => {
+test('[LOCK1] a slow tab took its device back to a lock that had lost', async () => {
   const deeds = [
     [3000, lock(ana, true)],
     [3000, lock(eli + 1, false)],
   ] as const;
-  expect(played({ tabs: [ana], deeds })).toMatchObject({ twoRoots: 1, stayers: 3 });
+  expect(await played({ tabs: [ana], deeds })).toMatchObject({ twoRoots: 1, stayers: 3 });
 });
 
-test('[LOCK5] a first lock by an old copy of the founder’s profile let Eli in again', () => {
+test('[LOCK5] a first lock by an old copy of the founder’s profile let Eli in again', async () => {
   const deeds = [
     [2500, { type: 'copy', device: ana, to: eli + 1 }],
     [3000, lock(ana, false)],
@@ -56,20 +57,20 @@ test('[LOCK5] a first lock by an old copy of the founder’s profile let Eli in 
   ] as const;
   // Which of the two wins hangs on their ids.
   for (const seed of ['0', '1'])
-    expect(played({ others: ['copy'], deeds }, seed)).toMatchObject({ twoRoots: 1, removals: 1 });
+    expect(await played({ others: ['copy'], deeds }, seed)).toMatchObject({ twoRoots: 1, removals: 1 });
 });
 
-test('[LOCK1] a device whose question was lost never asked again, and stayed in the room with Eli', () => {
+test('[LOCK1] a device whose question was lost never asked again, and stayed in the room with Eli', async () => {
   const faults = [
     [2500, 2500, { type: 'offline', node: cy }],
     [2500, 60_000, { type: 'offline', node: eli }],
     // Greetings leave within a tick of Cy's return, and each note takes 200 ms.
     [5500, 1000, { type: 'signaling' }],
   ] as const;
-  expect(played({ deeds: [[3000, lock(ana, true)]], faults })).toMatchObject({ stayers: 3 });
+  expect(await played({ deeds: [[3000, lock(ana, true)]], faults })).toMatchObject({ stayers: 3 });
 });
 
-test('[LOCK2] what Cy wrote offline stayed aside, since the certificate of its log had rotted', () => {
+test('[LOCK2] what Cy wrote offline stayed aside, since the certificate of its log had rotted', async () => {
   const deeds = [
     [3000, lock(ana, true)],
     // The first record of a disk is its own certificate.
@@ -80,10 +81,10 @@ test('[LOCK2] what Cy wrote offline stayed aside, since the certificate of its l
     [3900, 1000, { type: 'close', node: cy }],
     [2000, 60_000, { type: 'offline', node: eli }],
   ] as const;
-  expect(played({ deeds, faults })).toMatchObject({ rotten: 1, stayers: 3 });
+  expect(await played({ deeds, faults })).toMatchObject({ rotten: 1, stayers: 3 });
 });
 
-test('[LOCK19] a tab that slept through its device’s lock woke beside Eli, and gave him what it wrote', () => {
+test('[LOCK19] a tab that slept through its device’s lock woke beside Eli, and gave him what it wrote', async () => {
   const sleeper = eli + 1;
   const groups = [
     [sleeper, eli],
@@ -94,23 +95,23 @@ test('[LOCK19] a tab that slept through its device’s lock woke beside Eli, and
       [2500, 2000, { type, node: sleeper }],
       [2500, 7000, { type: 'partition', groups, oneWay: false }],
     ] as const;
-    const counts = played({ tabs: [ana], deeds: [[3000, lock(ana, true)]], faults });
+    const counts = await played({ tabs: [ana], deeds: [[3000, lock(ana, true)]], faults });
     expect(counts.staleAtLink + counts.staleAtBatch).toBeGreaterThan(0);
   }
 });
 
-test('[LOCK20] [LOCK21] the founder came back after an offer, and nobody was told that a slot had two owners', () => {
+test('[LOCK20] [LOCK21] the founder came back after an offer, and nobody was told that a slot had two owners', async () => {
   const deeds = [
     [1500, { type: 'lose', removes: false, awayMs: 7000 }],
     [2000, { type: 'book', node: ana, slot: 0 }],
     [6000, { type: 'book', node: bo, slot: 0 }],
   ] as const;
-  const counts = played({ deeds });
+  const counts = await played({ deeds });
   expect(counts).toMatchObject({ foundersBack: 1, twoOwners: 1 });
   expect(counts.leftBehind).toBeGreaterThan(0);
 });
 
-test('[LOCK6] of two locks at once one lists Eli, and his second browser comes in by his link under it', () => {
+test('[LOCK6] of two locks at once one lists Eli, and his second browser comes in by his link under it', async () => {
   const [copy, browser] = [eli + 1, eli + 2];
   const deeds = [
     [1500, lock(ana, false)],
@@ -124,7 +125,7 @@ test('[LOCK6] of two locks at once one lists Eli, and his second browser comes i
     [cy, eli, copy, browser],
   ];
   const faults = [[2900, 60_000, { type: 'partition', groups, oneWay: false }]] as const;
-  const counts = played({ others: ['copy', 'eli-browser'], deeds, faults });
+  const counts = await played({ others: ['copy', 'eli-browser'], deeds, faults });
   expect(counts.movesToTwoAgainstEli).toBeGreaterThan(0);
   expect(counts.movesToTwoPastAnEntry).toBeGreaterThan(0);
 });

@@ -3,6 +3,7 @@
  * about locks. As in the swarm, each seed leaves out about half of what could happen.
  */
 import { SeededRandom } from '../../base/random.ts';
+import { longLogBatches } from '../../replica/history/history.ts';
 import { between, chance, drawFaults, drawPlan, drawWorkload, oneOf } from '../sync/draw.ts';
 import type { Fault, HarmType, Plan, Workload } from '../sync/plan.ts';
 
@@ -40,8 +41,9 @@ export type Deed =
   | { readonly type: 'book'; readonly node: number; readonly slot: number }
   /** The node saves a backup and its link, which device `to` opens after `afterMs`. */
   | { readonly type: 'backup'; readonly node: number; readonly to: number; readonly afterMs: number }
-  /** A stored batch rots, which Ana can give back: this one, counting round, or a drawn one. */
+  /** A stored batch or pack rots, which Ana can give back: this one in the order of writing, or any. */
   | { readonly type: 'rot'; readonly device: number; readonly record?: number }
+  | { readonly type: 'compact'; readonly node: number }
   /** Records that must not count: `forgeries.ts`. */
   | { readonly type: 'forge'; readonly node: number }
   /** All that a device's disk has is read on a node, as a file. */
@@ -54,6 +56,8 @@ export interface LocksPlan extends Plan {
   readonly parts: readonly Part[];
   /** The secret names Ana's device; in an older space it does not. */
   readonly isFounded: boolean;
+  /** From this many batches on, a log is packed. */
+  readonly longLogBatches: number;
   /** Each waits until it can be done. */
   readonly deeds: readonly { readonly atMs: number; readonly deed: Deed }[];
 }
@@ -91,6 +95,7 @@ export function drawLocks(seed: string, minutes: number): LocksPlan {
     faults: [...drawn.filter(({ harm }) => !leftOut.includes(harm.type)), ...story.faults],
     parts,
     isFounded: !chance(random, 5),
+    longLogBatches: oneOf(random, [8, 16, 32, longLogBatches]),
     deeds: story.deeds.sort((one, other) => one.atMs - other.atMs),
   };
 }
@@ -134,6 +139,7 @@ class Story {
     if (chance(random, 3)) this.#loseFounder();
     else if (chance(random, 3) && !parts.includes('copy'))
       for (const device of [bo, cy, cy]) this.#at(this.#after(0.2), { type: 'rot', device });
+    if (chance(random, 3)) this.#at(this.#after(0.1), { type: 'compact', node: ana });
   }
 
   #lock(): void {

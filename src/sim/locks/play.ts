@@ -7,32 +7,41 @@ import { toHex } from '../../base/bytes.ts';
 import type { BatchId } from '../../base/ids.ts';
 import { documentEngine } from '../../replica/documents/document-engine.ts';
 import { openReplica } from '../../replica/open-replica.ts';
-import { violationOf, must } from '../checker.ts';
+import { must, type Outcome } from '../checker.ts';
 import { nameOf } from '../sync/checkers/causality.ts';
 import { Disk } from '../disk.ts';
-import { heal, schedule } from '../sync/inflict.ts';
-import type { Device, Node } from '../node.ts';
-import { convergeWithinMs, describe, hasConverged, takeTurns, type Outcome } from '../sync/play.ts';
+import { violationIn } from '../year/violation.ts';
+import { nobleCrypto } from '../../sync/crypto.ts';
+import { convergeWithinMs } from '../sync/play.ts';
 import { rules } from './checker.ts';
 import { Deeds } from './deeds.ts';
+import { describe, hasConverged, takeTurns } from './convergence.ts';
+import type { LocksDevice } from './device.ts';
+import { Faults } from './faults.ts';
 import { ana, type LocksPlan } from './plan.ts';
 import type { Situations } from './situations.ts';
-import { marksPage, type Tab } from './tab.ts';
-import { LocksWorld } from './world.ts';
+import { marksPage, type TabView } from './tab-view.ts';
+import { LocksWorld, type LocksNode } from './locks-world.ts';
 
 const lookEveryMs = 500;
 /** Until then the founder's device may still go by the first lock that loses. */
 const greetedWithinMs = 8000;
 
-export function playLocks(plan: LocksPlan, trace?: (line: string) => void): Outcome & { counts: Situations } {
+export async function playLocks(
+  plan: LocksPlan,
+  trace?: (line: string) => void,
+): Promise<Outcome<Situations>> {
   const world = new LocksWorld(plan, trace);
-  const violation = violationOf(() => {
+  const violation = await violationIn(world.virtual, async () => {
     const deeds = new Deeds(world);
-    schedule(world, plan.faults);
+    const faults = new Faults(world);
     deeds.schedule();
-    world.run(plan.safetyMs);
-    live(world, deeds);
-    tellOwners(world);
+    await world.virtual.sleep(plan.safetyMs);
+    world.isTyping = false;
+    world.say(-1, () => 'heals');
+    faults.heal();
+    await live(world, deeds);
+    await tellOwners(world);
   });
   if (violation !== undefined) world.say(-1, () => `VIOLATION ${violation.invariant}: ${violation.message}`);
   const { counts, situations, hash, nowMs, network } = world;
@@ -46,42 +55,46 @@ export function playLocks(plan: LocksPlan, trace?: (line: string) => void): Outc
   };
 }
 
-function live(world: LocksWorld, deeds: Deeds): void {
-  world.isTyping = false;
-  world.say(-1, () => 'heals');
-  heal(world, world.nodes);
-  const honest = world.nodes.filter(({ device }) => world.isHonest(device) && world.profiles.has(device));
+async function live(world: LocksWorld, deeds: Deeds): Promise<void> {
+  await until(world, () => !deeds.isLocking);
+  const honest = world.nodes.filter(({ device }) => device.isHonest && device.state === 'member');
   const { leader } = world;
-  const isCopy = ({ device }: Node) => world.partOf(device) === 'copy';
-  if (honest.some(isCopy)) takeTurns(world, honest);
-  if (world.situations.twoRoots > 0) world.run(world.nowMs + greetedWithinMs);
-  const stayers = settle(world, leader, last => honest.filter(node => stays(world, honest, node, last)));
+  const isCopy = ({ device }: LocksNode) => device.part === 'copy';
+  if (honest.some(isCopy)) await takeTurns(world, honest);
+  if (world.situations.twoRoots > 0) await world.virtual.sleep(greetedWithinMs);
+  const stayers = await settle(world, leader, last =>
+    honest.filter(node => stays(world, honest, node, last)),
+  );
   const others = honest.filter(node => !stayers.includes(node));
   world.situations.stayers += devicesOf(stayers).length;
   if (others.length === 0) return;
-  tellLeftBehind(world, stayers, others);
+  await tellLeftBehind(world, stayers, others);
   const last = lastLocks(world, leader) ?? [];
   world.situations.stranded += devicesOf(others).filter(device => isLetIn(world, device, last)).length;
   // No link is made under two locks, and none leads back to a secret that a device has left.
   const locksAgain = last.length > 1 || world.situations.twoRoots > 0;
   if (locksAgain) {
-    until(world, () => deeds.do({ type: 'lock', node: leader, removes: false, keepsLink: false }));
-    until(world, () => world.tab(leader) !== undefined && !isUnder(world.tab(leader), last));
+    await until(world, () => deeds.do({ type: 'lock', node: leader, removes: false, keepsLink: false }));
+    await until(world, () => world.tab(leader) !== undefined && !isUnder(world.tab(leader), last));
   }
   for (const { index: to } of devicesOf(locksAgain ? honest : others)) {
     if (to === leader) continue;
     world.saw('relinked');
-    until(world, () => deeds.do({ type: 'link', node: leader, to, edits: true }));
+    await until(world, () => deeds.do({ type: 'link', node: leader, to, edits: true }));
   }
-  if (others.some(isCopy)) takeTurns(world, honest);
-  settle(world, leader, () => honest);
+  if (others.some(isCopy)) await takeTurns(world, honest);
+  await settle(world, leader, () => honest);
 }
 
 /** Whoever shares a room with a writer that it knows, and that has accepted an offer without it, stops. */
-function tellLeftBehind(world: LocksWorld, stayers: readonly Node[], others: readonly Node[]): void {
+async function tellLeftBehind(
+  world: LocksWorld,
+  stayers: readonly LocksNode[],
+  others: readonly LocksNode[],
+): Promise<void> {
   const founder = tabsOf(world, others).filter(({ node }) => node.device.index === ana);
-  const isUntold = (tab: Tab): boolean =>
-    tab.acceptance === undefined &&
+  const isUntold = (tab: TabView): boolean =>
+    tab.acceptedBy === undefined &&
     tabsOf(world, stayers).some(
       other =>
         other.node.device.index !== world.leader &&
@@ -91,9 +104,9 @@ function tellLeftBehind(world: LocksWorld, stayers: readonly Node[], others: rea
         tab.knows(other.device) &&
         tab.knows(other.line[0]?.signer ?? '') &&
         other.line[0]?.signer !== tab.line[0]?.signer &&
-        [...other.rooms].includes(tab.secret),
+        other.rooms.includes(tab.secret),
     );
-  until(
+  await until(
     world,
     () => !founder.some(isUntold),
     () => 'the founder is not told that the others went on',
@@ -102,38 +115,40 @@ function tellLeftBehind(world: LocksWorld, stayers: readonly Node[], others: rea
 }
 
 /** All honest devices have met by now. */
-function tellOwners(world: LocksWorld): void {
+async function tellOwners(world: LocksWorld): Promise<void> {
   for (const [slot, owners] of world.owners) {
-    const devices = new Set([...owners.values()].filter(device => world.profiles.has(device)));
+    const devices = new Set([...owners.values()].filter(device => device.state === 'member'));
     if (devices.size < 2) continue;
     world.saw('twoOwners');
     const untold = () =>
-      [...devices].filter(({ index }) => world.tab(index)?.booker?.conflicts.includes(slot) !== true);
+      [...devices].filter(
+        ({ index }) => world.nodes[index]?.process?.booker?.conflicts.includes(slot) !== true,
+      );
     const said = () =>
       `device ${untold()
         .map(({ index }) => index)
         .join(' and ')} shows no conflict`;
-    until(world, () => untold().length === 0, said, rules.owners);
+    await until(world, () => untold().length === 0, said, rules.owners);
   }
 }
 
-function tabsOf(world: LocksWorld, nodes: readonly Node[]): Tab[] {
+function tabsOf(world: LocksWorld, nodes: readonly LocksNode[]): TabView[] {
   return nodes.flatMap(({ index }) => world.tab(index) ?? []);
 }
-function devicesOf(nodes: readonly Node[]): Device[] {
+function devicesOf(nodes: readonly LocksNode[]): LocksDevice[] {
   return [...new Set(nodes.map(({ device }) => device))];
 }
 
-function until(
+async function until(
   world: LocksWorld,
   holds: () => boolean,
   said = () => 'the founder cannot act',
   rule = rules.same,
-): void {
+): Promise<void> {
   const untilMs = world.nowMs + convergeWithinMs;
   while (!holds()) {
     must(world.nowMs < untilMs, rule, said);
-    world.run(world.nowMs + lookEveryMs);
+    await world.virtual.sleep(lookEveryMs);
   }
 }
 
@@ -152,27 +167,33 @@ function lastLocks(world: LocksWorld, leader: number): readonly BatchId[] | unde
 }
 
 /** It may write under these locks, or has the link that they keep, or was given one under them. */
-function isLetIn(world: LocksWorld, device: Device, last: readonly BatchId[]): boolean {
-  const { firstSecret, invitedTo } = world.profiles.get(device) ?? {};
+function isLetIn(world: LocksWorld, device: LocksDevice, last: readonly BatchId[]): boolean {
+  const { credentials, invitedTo } = device;
   const [lock, second] = world.history.locksOf(last);
-  if (lock === undefined || (lock.keptLink && !second && firstSecret)) return true;
-  return String(invitedTo) === String(last) || world.history.writers(last).has(toHex(device.keys.deviceKey));
+  if (lock === undefined || (lock.keptLink && !second && credentials.secret)) return true;
+  return String(invitedTo) === String(last) || world.history.writers(last).has(toHex(device.deviceKey));
 }
 
 /** Nothing is promised to a device that shares no room with any that has the locks. */
-function stays(world: LocksWorld, honest: readonly Node[], node: Node, last: readonly BatchId[]): boolean {
+function stays(
+  world: LocksWorld,
+  honest: readonly LocksNode[],
+  node: LocksNode,
+  last: readonly BatchId[],
+): boolean {
   if (!isLetIn(world, node.device, last)) return false;
   // A profile and its copy have one name, and never link: only a third can tell one of the other.
-  const isThird = ({ device }: Node) => device.keys !== node.device.keys && isLetIn(world, device, last);
-  if (world.partOf(node.device) === 'copy' && !honest.some(isThird)) return false;
+  const isThird = ({ device }: LocksNode) =>
+    device.deviceKey !== node.device.deviceKey && isLetIn(world, device, last);
+  if (node.device.part === 'copy' && !honest.some(isThird)) return false;
   const tab = world.tab(node.index);
   // The record of its link may have been lost with the founder's device.
   const gate = tab?.replica.gate;
-  const isEntering = gate?.isReader === false && !gate.mayWrite(node.device.keys.deviceKey);
+  const isEntering = gate?.isReader === false && !gate.mayWrite(node.device.deviceKey);
   if (isEntering && world.situations.foundersLost > 0) return false;
   if (tab !== undefined && isParted(world, tab.under, last)) return false;
   const told = tabsOf(world, honest).filter(one => isUnder(one, last));
-  return tab === undefined || told.some(one => [...one.rooms].some(room => [...tab.rooms].includes(room)));
+  return tab === undefined || told.some(one => one.rooms.some(room => tab.rooms.includes(room)));
 }
 
 /**
@@ -188,13 +209,17 @@ function isParted({ history }: LocksWorld, one: readonly BatchId[], other: reado
   return !isNested || [ours, theirs].some(first => !history.inForce(first).includes(first.batch.id));
 }
 
-function isUnder(tab: Tab | undefined, locks: readonly BatchId[]): boolean {
+function isUnder(tab: TabView | undefined, locks: readonly BatchId[]): boolean {
   return tab !== undefined && String(tab.under) === String(locks);
 }
 
 /** Waits until those who stay have the same, and judges that. */
-function settle(world: LocksWorld, leader: number, stayersOf: (last: readonly BatchId[]) => Node[]): Node[] {
-  let stayers: Node[] = [];
+async function settle(
+  world: LocksWorld,
+  leader: number,
+  stayersOf: (last: readonly BatchId[]) => LocksNode[],
+): Promise<LocksNode[]> {
+  let stayers: LocksNode[] = [];
   let last: readonly BatchId[] | undefined;
   const isSettled = (): boolean => {
     const locks = (last = lastLocks(world, leader));
@@ -202,7 +227,7 @@ function settle(world: LocksWorld, leader: number, stayersOf: (last: readonly Ba
     stayers = stayersOf(locks);
     return stayers.every(({ index }) => isUnder(world.tab(index), locks)) && hasConverged(stayers);
   };
-  until(world, isSettled, () => {
+  await until(world, isSettled, () => {
     const behind = [leader, ...stayers.map(({ index }) => index)].filter(
       index => !isUnder(world.tab(index), last ?? ['' as BatchId]),
     );
@@ -216,7 +241,7 @@ function settle(world: LocksWorld, leader: number, stayersOf: (last: readonly Ba
   return stayers;
 }
 
-function judge(world: LocksWorld, tabs: readonly Tab[]): void {
+function judge(world: LocksWorld, tabs: readonly TabView[]): void {
   const { history } = world;
   const [first] = tabs;
   if (first === undefined) return;
@@ -227,7 +252,11 @@ function judge(world: LocksWorld, tabs: readonly Tab[]): void {
   const plain = replayed(world, first);
   for (const tab of tabs)
     for (const id of owed)
-      must(tab.replica.has(id), rules.arrives, () => `${nameOf(tab)} lacks ${id.slice(0, 8)}`);
+      must(
+        tab.replica.has(id, history.batches.get(id)?.batch),
+        rules.arrives,
+        () => `${nameOf(tab)} lacks ${id.slice(0, 8)}`,
+      );
   for (const tab of tabs) {
     const { replica } = tab;
     for (const page of [...world.documents, marksPage]) {
@@ -238,15 +267,24 @@ function judge(world: LocksWorld, tabs: readonly Tab[]): void {
 }
 
 /** A replica without a gate, on a disk that has just what the tab's log has. */
-function replayed(world: LocksWorld, { replica, keys, node }: Tab) {
+function replayed(world: LocksWorld, { replica, runtime }: TabView) {
   const disk = new Disk();
-  const batches = [...world.history.batches.values()].filter(({ batch }) => replica.has(batch.id));
+  const batches = [...world.history.batches.values()].filter(({ batch }) => replica.has(batch.id, batch));
   disk.commit({
     durability: 'strict',
     batches: batches.map(({ batch }) => ({ ...batch, batchId: batch.id })),
   });
-  const { crypto, random } = world;
-  const { keys: device, clock } = node.device;
-  const config = { keys, slot: 99, device, crypto, clock, random, session: '', documents: documentEngine };
+  const { keys } = runtime;
+  const { device, clock, random } = runtime.platform;
+  const config = {
+    keys,
+    slot: 99,
+    device,
+    crypto: nobleCrypto,
+    clock,
+    random,
+    session: '',
+    documents: documentEngine,
+  };
   return openReplica(config, disk.load());
 }

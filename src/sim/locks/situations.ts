@@ -44,6 +44,9 @@ export function noSituations() {
     readersOpened: 0,
     resumesUnderLock: 0,
     rotten: 0,
+    packsMade: 0,
+    packsReceived: 0,
+    compactions: 0,
     /** Batches whose author may not write: delivered since one that counts names them, */
     namedBatches: 0,
     /** left out of the log although the disk has them, */

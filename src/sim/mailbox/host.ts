@@ -1,23 +1,11 @@
-/** A mailbox's host with the production rules and codecs, which misbehaves until it is told to stop. */
-import { fromHex } from '../../base/bytes.ts';
-import type { Crypto } from '../../base/ports.ts';
+/** Makes the virtual host, which runs the server's code, misbehave until it is told to stop. */
 import type { SeededRandom } from '../../base/random.ts';
-import { admit, pageOf } from '../../mailbox/admission.ts';
-import {
-  decodeAnswer,
-  decodeRequest,
-  encodeAnswer,
-  encodeRequest,
-  partIdOf,
-  signedPut,
-  type Answer,
-  type Part,
-  type Request,
-} from '../../mailbox/messages.ts';
+import { decodeAnswer, encodeAnswer, partIdOf, type Answer, type Request } from '../../mailbox/messages.ts';
+import { mailboxNameOf } from '../../mailbox/keys.ts';
 import type { Reply } from '../../mailbox/ports.ts';
-import { isSignedBy } from '../signer.ts';
-
-type Stored = Part & { readonly bytes: Uint8Array };
+import { nobleCrypto } from '../../sync/crypto.ts';
+import { chance, oneOf } from '../sync/draw.ts';
+import type { Parts, VirtualHost } from '../year/host.ts';
 
 export const hostFaults = [
   'drops',
@@ -28,85 +16,78 @@ export const hostFaults = [
   'lostAnswers',
   'falseAcknowledgements',
 ] as const;
-export type HostFault = (typeof hostFaults)[number];
+type HostFault = (typeof hostFaults)[number];
 
-const room = { mailboxBytesMax: Infinity, address: Infinity, host: Infinity };
 const unreachable: Reply = { type: 'refused', reason: 'unreachable' };
 
-export class Host {
-  parts: Stored[] = [];
+export class HostFaults {
   /** The kinds of faults that it still commits. */
-  faults: readonly HostFault[];
-  readonly #crypto: Crypto;
+  kinds: readonly HostFault[];
+  readonly #host: VirtualHost;
   readonly #random: SeededRandom;
-  readonly #committed: (fault: HostFault) => void;
-  readonly #history: Stored[][] = [[]];
+  readonly #onFault: (fault: HostFault) => void;
+  /** By mailbox: what it held before each put. */
+  readonly #earlier = new Map<string, Parts[]>();
   readonly #faultOneIn: number;
 
-  constructor(crypto: Crypto, random: SeededRandom, committed: (fault: HostFault) => void) {
-    this.#crypto = crypto;
+  constructor(host: VirtualHost, random: SeededRandom, onFault: (fault: HostFault) => void) {
+    this.#host = host;
     this.#random = random;
-    this.#committed = committed;
-    this.faults = hostFaults.filter(() => random.below(3) > 0);
-    this.#faultOneIn = [3, 10, 40][random.below(3)] ?? 1;
+    this.#onFault = onFault;
+    this.kinds = hostFaults.filter(() => !chance(random, 3));
+    this.#faultOneIn = oneOf(random, [3, 10, 40]);
   }
 
-  request(request: Request): Reply {
+  async answer(request: Request, serve: () => Promise<Answer>): Promise<Reply> {
     const random = this.#random;
+    const name = mailboxNameOf(nobleCrypto, request.token);
     const fault =
-      random.below(this.#faultOneIn) === 0 ? this.faults[random.below(this.faults.length || 1)] : undefined;
-    if (fault !== undefined) this.#committed(fault);
-    this.#damage(fault);
-    const before = this.parts;
-    const decoded = decodeRequest(encodeRequest(request));
-    const bytes = encodeAnswer(
-      decoded.ok ? this.#answer(decoded.value) : { type: 'refused', reason: 'malformed' },
-    );
-    if (this.parts !== before) this.#history.push(this.parts);
-    if (fault === 'falseAcknowledgements') this.parts = before;
+      this.kinds.length > 0 && chance(random, this.#faultOneIn) ? oneOf(random, this.kinds) : undefined;
+    if (fault !== undefined) this.#onFault(fault);
+    const before = this.#damaged(name, fault);
+    this.#setParts(name, before);
+    if (request.type === 'put') this.#earlier.set(name, [...(this.#earlier.get(name) ?? []), before]);
+    const bytes = encodeAnswer(this.#paged(name, await serve()));
+    if (fault === 'falseAcknowledgements') this.#setParts(name, before);
     const answer = decodeAnswer(fault === 'garbledAnswers' ? this.#flipped(bytes) : bytes);
     return answer.ok && fault !== 'lostAnswers' ? answer.value : unreachable;
   }
 
-  #damage(fault: HostFault | undefined): void {
+  #damaged(name: string, fault: HostFault | undefined): Parts {
     const random = this.#random;
-    const one = this.parts[random.below(this.parts.length || 1)];
-    if (fault === 'drops') this.parts = this.parts.filter(part => part !== one && random.below(8) > 0);
-    else if (fault === 'rollbacks') this.parts = this.#history[random.below(this.#history.length)] ?? [];
-    else if (fault === 'corruptions')
-      this.parts = this.parts.map(part =>
-        part === one ? { ...part, bytes: this.#flipped(part.bytes) } : part,
-      );
-    else if (fault === 'reorders')
-      this.parts = this.parts
-        .map(part => ({ part, rank: random.fraction() }))
-        .sort((a, b) => a.rank - b.rank)
-        .map(({ part }) => part);
+    const parts = [...(this.#host.folder.get(name)?.parts ?? [])];
+    const victim = parts[random.below(parts.length || 1)];
+    if (fault === 'rollbacks') return oneOf(random, this.#earlier.get(name) ?? [new Map(parts)]);
+    if (fault === 'drops') return new Map(parts.filter(part => part !== victim && !chance(random, 8)));
+    if (fault === 'corruptions' && victim !== undefined) {
+      const [id, { part, bytes }] = victim;
+      return new Map(parts).set(id, { part, bytes: this.#flipped(bytes) });
+    }
+    if (fault !== 'reorders') return new Map(parts);
+    const ranked = parts.map(part => ({ part, rank: random.fraction() }));
+    return new Map(ranked.sort((a, b) => a.rank - b.rank).map(({ part }) => part));
+  }
+  #setParts(name: string, parts: Parts): void {
+    const mailbox = this.#host.folder.get(name);
+    if (mailbox !== undefined) this.#host.folder.set(name, { ...mailbox, parts: new Map(parts) });
   }
   #flipped(bytes: Uint8Array): Uint8Array {
     const at = this.#random.below(bytes.length);
     return bytes.with(at, (bytes[at] ?? 0) ^ (1 + this.#random.below(255)));
   }
 
-  #answer(request: Request): Answer {
-    if (request.type === 'fetch') {
-      // Short pages, so that small mailboxes need several.
-      const page = pageOf(this.parts, request).slice(0, 1 + this.#random.below(24));
-      // Like the real host, one that behaves deletes a damaged part when it reads it.
-      const isDamaged = (part: Stored): boolean =>
-        page.includes(part) && partIdOf(this.#crypto, part.owner, part.bytes) !== part.id;
-      if (this.faults.length === 0) this.parts = this.parts.filter(part => !isDamaged(part));
-      const listed = ({ bytes: _, ...part }: Stored): Part => part;
-      return { type: 'parts', parts: this.parts.map(part => (page.includes(part) ? part : listed(part))) };
-    }
-    const { owner, isLock, bytes, signature } = request;
-    const id = partIdOf(this.#crypto, owner, bytes);
-    if (!isSignedBy(fromHex(owner), signedPut(request, id), signature))
-      return { type: 'refused', reason: 'signature' };
-    const admitted = admit(this.parts, request, id, room);
-    if (!admitted.ok) return { type: 'refused', reason: admitted.reason };
-    const others = this.parts.filter(part => part.id !== id && !admitted.drops.includes(part));
-    this.parts = [...others, { id, owner, isLock, size: bytes.length, bytes }];
-    return { type: 'stored' };
+  /** Short pages, so that small mailboxes need several. */
+  #paged(name: string, answer: Answer): Answer {
+    if (answer.type !== 'parts') return answer;
+    let left = 1 + this.#random.below(24);
+    const parts = answer.parts.flatMap(({ bytes, ...part }) => {
+      if (bytes === undefined || left-- <= 0) return part;
+      if (this.kinds.length > 0 || partIdOf(nobleCrypto, part.owner, bytes) === part.id)
+        return { ...part, bytes };
+      // Like the server's folder, a host that behaves deletes a damaged part when it reads it.
+      this.#host.folder.get(name)?.parts.delete(part.id);
+      return [];
+    });
+    return { type: 'parts', parts };
   }
 }

@@ -3,20 +3,18 @@
  * rolls back and corrupts what it holds, a forger uploads, visits end in crashes and power cuts, and a
  * profile may be copied. Then the host behaves, and a newcomer joins.
  */
-import { equalBytes, toHex } from '../../base/bytes.ts';
-import type { BatchId } from '../../base/ids.ts';
-import { SeededRandom } from '../../base/random.ts';
-import { voucherBytes } from '../../mailbox/keys.ts';
-import { partIdOf, type Request } from '../../mailbox/messages.ts';
-import { decodeBackup } from '../../sync/backup.ts';
-import { decodeBatch, signatureBytes, type Batch } from '../../sync/batch.ts';
-import { must, violationOf, type Outcome } from '../checker.ts';
-import { Device } from '../node.ts';
-import { fromSeeds, type Scenario } from '../scenario.ts';
+import { longLogBatches } from '../../replica/history/history.ts';
+import { MailboxService } from '../../space/services/mailbox.ts';
+import { must, type Outcome } from '../checker.ts';
+import { fromSeeds, type AsyncScenario } from '../scenario.ts';
+import { chance, oneOf } from '../sync/draw.ts';
 import { TraceHash } from '../trace-hash.ts';
-import { forge } from './forger.ts';
-import { Host, hostFaults } from './host.ts';
-import { crypto, page, run, Visit, type Member } from './visit.ts';
+import { VirtualDevice } from '../year/device.ts';
+import { violationIn } from '../year/violation.ts';
+import { VirtualWorld } from '../year/world.ts';
+import { MailboxChecker } from './checker.ts';
+import { forge, forgerName } from './forger.ts';
+import { HostFaults, hostFaults } from './host.ts';
 
 const counted = [
   ...hostFaults,
@@ -27,175 +25,178 @@ const counted = [
   'copies',
   'compactions',
   'acknowledged',
+  'packsMade',
+  'packsUploaded',
 ] as const;
 const visitsPerMinute = 6;
 /** Everybody uploads; a newcomer's reads find what is damaged; that is put back; everybody fetches. */
 const healingRoundsMax = 6;
 
-class World {
+class Visits {
   readonly counts = Object.fromEntries(counted.map(name => [name, 0])) as Record<
     (typeof counted)[number],
     number
   >;
   readonly hash = new TraceHash();
-  nowMs = 0;
-  readonly #random: SeededRandom;
+  readonly #world: VirtualWorld;
   readonly #trace: ((line: string) => void) | undefined;
-  readonly #host: Host;
-  readonly #members: Member[] = [];
-  /** Every batch that a device has signed and stored. */
-  readonly #written = new Map<BatchId, Batch>();
-  /** The batches in each part that a member has uploaded. */
-  readonly #uploaded = new Map<string, readonly Uint8Array[]>();
-  /** What each member's disk is known to hold. */
-  readonly #held = new Map<Member, Set<BatchId>>();
+  readonly #hostFaults: HostFaults;
+  readonly #checker = new MailboxChecker();
+  readonly #members: VirtualDevice[] = [];
   #faults = 0;
 
-  constructor(seed: string, trace: ((line: string) => void) | undefined) {
-    this.#random = new SeededRandom(`mailbox ${seed}`);
+  constructor(world: VirtualWorld, trace: ((line: string) => void) | undefined) {
+    const { host, random } = world;
+    this.#world = world;
     this.#trace = trace;
-    this.#host = new Host(crypto, this.#random.split('host'), fault => {
+    world.longLogBatches = oneOf(random, [4, 8, 16, longLogBatches]);
+    world.diskStallMs = oneOf(random, [0, 30, 300]);
+    this.#hostFaults = new HostFaults(host, random.split('host'), fault => {
       this.counts[fault]++;
       this.#faults++;
       trace?.(`host: ${fault}`);
     });
+    host.intercept = (request, address, serve) => {
+      if (request.type === 'put' && address !== forgerName) {
+        if (this.#checker.uploaded(request)) this.counts.packsUploaded++;
+        if (request.replaces.length > 0) this.counts.compactions++;
+        this.hash.bytes(request.bytes);
+      }
+      return this.#hostFaults.answer(request, serve);
+    };
   }
 
-  play(minutes: number): void {
-    const random = this.#random;
-    for (let left = 2 + random.below(3); left > 0; left--) this.#join();
-    const visits = minutes * visitsPerMinute;
-    const [copyAt, hasForger] = [random.below(3 * visits), random.below(2) === 0];
+  async run(minutes: number): Promise<void> {
+    const { random } = this.#world;
+    const founder = this.#join();
+    await this.#calmVisit(founder);
+    const link = founder.runtime.locks.shareLink();
+    for (let left = 1 + random.below(3); left > 0; left--) this.#join(link);
+    const visits = Math.ceil(minutes * visitsPerMinute);
+    const copyAt = random.below(3 * visits);
+    const compactAt = random.below(Math.ceil(1.5 * visits));
+    const hasForger = chance(random, 2);
     for (let visit = 0; visit < visits; visit++) {
-      const member = this.#members[random.below(this.#members.length)] as Member;
-      if (visit === copyAt) this.#copy(member);
-      this.#visit(member, true);
-      if (hasForger && random.below(3) === 0) {
-        forge(this.#host, [...this.#written.values()], random);
+      const member = visit === compactAt ? founder : oneOf(random, this.#members);
+      if (visit === copyAt) {
+        // Both go on writing the same log, which forks.
+        this.#trace?.(`${member.name} is copied`);
+        this.#join().copyProfile(member);
+        this.counts.copies++;
+      }
+      await this.#roughVisit(member, visit === compactAt);
+      if (hasForger && chance(random, 3)) {
+        this.#trace?.('the forger uploads');
+        await forge(this.#world, this.#hostFaults, founder.runtime, [...this.#checker.written.values()]);
         this.counts.forgeries++;
       }
     }
-    this.#host.faults = [];
-    this.#join();
-    let isSame = false;
-    for (let round = 0; round < healingRoundsMax && !isSame; round++) {
-      const replicas = this.#members.map(member => this.#visit(member, false).replica);
-      const texts = new Set(replicas.map(replica => replica.text(page).toString()));
-      isSame = texts.size === 1 && replicas.every(({ delivered }) => delivered.length === this.#written.size);
-    }
-    must(
-      isSame,
-      'all converge',
-      () => `not after ${String(healingRoundsMax)} rounds with a host that behaves`,
-    );
+    this.#trace?.('the host behaves');
+    this.#hostFaults.kinds = [];
+    this.#join(link);
+    await this.#converge();
   }
 
-  #join(): Member {
-    const index = this.#members.length;
-    const device = new Device(index, crypto, this.#random.split(`device ${String(index)}`), () => this.nowMs);
-    const member = { device, notes: [] };
+  async #converge(): Promise<void> {
+    const members = this.#members;
+    const { written } = this.#checker;
+    for (let round = 1; ; round++) {
+      for (const member of members) await this.#calmVisit(member);
+      const texts = new Set(members.map(({ page }) => page.text()));
+      const lengths = members.map(({ runtime }) => runtime.replica.delivered.length);
+      if (texts.size === 1 && lengths.every(length => length === written.size)) return;
+      must(
+        round < healingRoundsMax,
+        'all converge',
+        () =>
+          `after ${String(round)} rounds with a host that behaves, they have ${lengths.join(', ')} of ${String(written.size)} batches`,
+      );
+    }
+  }
+
+  #join(link?: string): VirtualDevice {
+    const member = new VirtualDevice(this.#world, `device ${String(this.#members.length)}`, link);
+    member.disk.onCommit = transaction => {
+      if (transaction.packed !== undefined) this.counts.packsMade++;
+      this.#checker.stored(member, transaction);
+    };
     this.#members.push(member);
     return member;
   }
-  /** Both go on writing the same log, which forks. */
-  #copy({ device, notes }: Member): void {
-    const copy = this.#join();
-    copy.device.keys = device.keys;
-    copy.notes = notes;
-    device.disk.copyTo(copy.device.disk);
-    this.counts.copies++;
-  }
 
-  #request(request: Request) {
-    if (request.type === 'put') {
-      const backup = decodeBackup(request.bytes.subarray(voucherBytes + signatureBytes));
-      this.#uploaded.set(
-        partIdOf(crypto, request.owner, request.bytes),
-        backup.ok ? backup.value.batches : [],
-      );
-      if (request.replaces.length > 0) this.counts.compactions++;
-      this.hash.bytes(request.bytes);
-    }
-    return this.#host.request(request);
-  }
-
-  #visit(member: Member, isRough: boolean): Visit {
-    const random = this.#random;
-    const { index, disk } = member.device;
-    const held = this.#held.get(member) ?? new Set();
-    this.#held.set(member, held);
+  async #open(member: VirtualDevice): Promise<MailboxService> {
+    const runtime = await member.open();
     this.counts.visits++;
-    this.#trace?.(`device ${String(index)} visits; the mailbox has ${String(this.#host.parts.length)} parts`);
-    const visit = new Visit(member, request => this.#request(request), {
-      pass: ms => (this.nowMs += ms),
-      kept: bytes => {
-        const batch = decodeBatch(crypto, bytes);
-        if (!batch.ok) return;
-        this.#written.set(batch.value.id, batch.value);
-        held.add(batch.value.id);
-      },
-    });
-    const { replica, exchange } = visit;
-    for (const id of held)
-      must(replica.has(id), 'no device loses anything', () => `device ${String(index)} has lost batch ${id}`);
-    let stepsLeft = isRough && random.below(5) === 0 ? random.below(40) : Infinity;
-    const crashes = (): boolean => stepsLeft-- <= 0;
-    for (
-      let rounds = isRough ? 1 + random.below(6) : 1;
-      rounds > 0 && stepsLeft > 0 && !visit.mustReopen;
-      rounds--
-    ) {
-      for (let edits = isRough ? random.below(4) : 0; edits > 0; edits--)
-        visit.type(random.below(replica.text(page).length + 1), `<${String(this.counts.edits++)}>`);
-      const faults = this.#faults;
-      let failure = run(exchange.fetch(true), crashes);
-      if (failure === undefined) visit.wait(random.below(4) === 0 ? 70_000 : 1000);
-      failure ??= run(exchange.compact(), crashes) ?? run(exchange.upload(), crashes);
-      if (failure !== 'crashed') member.notes = exchange.summaries;
-      if (failure === undefined && faults === this.#faults) this.#checkAcknowledged(visit);
+    this.#trace?.(`${member.name} visits with ${String(runtime.replica.delivered.length)} batches`);
+    this.#checker.checkOpened(member);
+    return new MailboxService(runtime, { isOnByDefault: true });
+  }
+
+  async #calmVisit(member: VirtualDevice): Promise<void> {
+    await this.#exchange(member, await this.#open(member));
+    await member.runtime.close();
+    this.#checker.checkStored(member);
+  }
+
+  async #roughVisit(member: VirtualDevice, compacts: boolean): Promise<void> {
+    const world = this.#world;
+    const { random } = world;
+    const mailbox = await this.#open(member);
+    if (compacts) {
+      this.#trace?.('it compacts the space');
+      await (await member.runtime.history()).compact();
     }
-    // A power cut after the exchange leaves notes of batches that the disk has lost.
-    if (stepsLeft <= 0 || (isRough && random.below(4) === 0)) {
+    const crashes = chance(random, 3);
+    for (let rounds = random.below(6) + Number(!crashes); rounds > 0; rounds--) {
+      await this.#type(member);
+      await this.#exchange(member, mailbox);
+      // Long enough for packing, or for batches that were read back to leave memory.
+      if (chance(random, 3)) await world.sleep(chance(random, 8) ? 70_000 : 2500);
+    }
+    if (crashes) {
+      if (chance(random, 2)) await this.#type(member);
+      // A power cut after the exchange leaves notes of batches that the disk has lost.
+      await Promise.race([mailbox.sync(), world.sleep(random.below(600))]);
+      await member.crash();
+    } else await member.runtime.close();
+    this.#checker.checkStored(member);
+    if (crashes) {
+      this.#trace?.('it loses power');
       this.counts.crashes++;
-      disk.losePower(() => false);
-    } else disk.sync();
-    for (const { batchId, bytes } of disk.load().batches) {
-      const genuine = this.#written.get(batchId)?.bytes;
-      const isGenuine = genuine !== undefined && equalBytes(genuine, bytes);
-      must(
-        isGenuine,
-        'nothing forged is accepted',
-        () => `device ${String(index)} has stored batch ${batchId}`,
-      );
-      held.add(batchId);
+      member.disk.cutPower();
+      this.#checker.lostPower(member);
     }
-    return visit;
+    // Requests that were under way arrive.
+    await world.sleep(100);
   }
 
-  /** "You can close this device" must rest on parts that members have uploaded, and the host lists. */
-  #checkAcknowledged({ replica, exchange }: Visit): void {
-    if (exchange.covered !== replica.delivered.length) return;
+  async #type({ page }: VirtualDevice): Promise<void> {
+    const { random } = this.#world;
+    for (let edits = random.below(chance(random, 12) ? 16 : 4); edits > 0; edits--) {
+      const at = random.below(page.text().length + 1);
+      page.write([{ from: at, to: at, insert: `<${String(this.counts.edits++)}>` }]);
+      await this.#world.sleep(100);
+    }
+  }
+
+  async #exchange(member: VirtualDevice, mailbox: MailboxService): Promise<void> {
+    const faults = this.#faults;
+    const { isCurrent, failure } = await mailbox.sync();
+    this.#trace?.(`exchange: ${failure ?? (isCurrent ? 'current' : 'not current')}`);
+    if (!isCurrent || failure !== undefined || faults !== this.#faults) return;
     this.counts.acknowledged++;
-    const signatureIn = (bytes: Uint8Array): string => toHex(bytes.subarray(-16));
-    const there = new Set(
-      this.#host.parts.flatMap(({ id }) => this.#uploaded.get(id) ?? []).map(signatureIn),
-    );
-    for (const { id, bytes } of this.#written.values())
-      must(
-        !replica.has(id) || there.has(signatureIn(bytes)),
-        'what is reported as in the mailbox is there',
-        () => `no member’s part holds batch ${id}`,
-      );
+    this.#checker.checkAcknowledged(member, this.#world.host);
   }
 }
 
-function playMailbox(seed: string, minutes: number, trace?: (line: string) => void): Outcome {
-  const world = new World(seed, trace);
-  const violation = violationOf(() => world.play(minutes));
-  return { seed, violation, atMs: world.nowMs, counts: world.counts, hash: world.hash.toString() };
+async function playMailbox(seed: string, minutes: number, trace?: (line: string) => void): Promise<Outcome> {
+  const world = new VirtualWorld(`mailbox ${seed}`);
+  const visits = new Visits(world, trace);
+  const violation = await violationIn(world, () => visits.run(minutes));
+  return { seed, violation, atMs: world.nowMs, counts: visits.counts, hash: visits.hash.toString() };
 }
 
-export const mailboxScenario: Scenario = {
+export const mailboxScenario: AsyncScenario = {
   name: 'mailbox',
   plays: 'members who visit one at a time, a mailbox that loses and corrupts parts, and a forger',
   invariant: 'all converge',

@@ -6,110 +6,28 @@
  * spared, or it takes only what others hold too. Otherwise nothing could be asserted about
  * anything.
  */
-import { assertNever } from '../../base/assert.ts';
-import { SeededRandom } from '../../base/random.ts';
+import type { SeededRandom } from '../../base/random.ts';
 import type { BatchKey } from '../../storage/store.ts';
 import { Disk } from '../disk.ts';
 import type { Device, Node } from '../node.ts';
+import { down, inflictCommon, nodesOf, revive, scheduleFaults, type Undo } from './common-faults.ts';
 import type { Fault, Harm } from './plan.ts';
 import { ReplicaProcess } from './replica-process.ts';
 import { Typist } from './typist.ts';
 import type { World } from './world.ts';
 
-/** What ends a fault; undefined when it did not happen. */
-type Undo = (() => void) | undefined;
-
 export function schedule(world: World, faults: readonly Fault[]): void {
-  for (const fault of faults) {
-    world.at(fault.atMs, () => {
-      if (!world.isTyping) return;
-      const undo = inflict(world, fault.harm, new SeededRandom(fault.draw));
-      if (undo === undefined) {
-        world.counts.spared++;
-        return;
-      }
-      world.counts.faults++;
-      world.say(-1, () => `begins ${JSON.stringify(fault.harm)}`);
-      world.at(world.nowMs + fault.forMs, () => {
-        // Once the world heals, it has healed all of them.
-        if (!world.isTyping) return;
-        undo();
-        world.say(-1, () => `ends ${fault.harm.type}`);
-      });
-    });
-  }
+  scheduleFaults(world, faults, (harm, random) => inflict(world, harm, random));
 }
 
 function inflict(world: World, harm: Harm, random: SeededRandom): Undo {
-  const { network } = world;
   switch (harm.type) {
-    case 'shape': {
-      const { from, to, shape } = harm;
-      network.shape(from, to, shape, harm);
-      return () => {
-        network.unshape(from, to, harm);
-      };
-    }
-    case 'clog': {
-      const { from, to } = harm;
-      network.clog(from, to);
-      return () => {
-        network.unclog(from, to);
-      };
-    }
-    case 'swizzle':
-      return swizzle(world, harm, random);
-    case 'partition':
-      return partition(world, harm);
-    case 'signaling':
-      network.setSignaling(false);
-      return () => {
-        network.setSignaling(true);
-      };
-    case 'crash':
-    case 'close':
-      return down(world, [world.nodes[harm.node]], harm.type);
     case 'power': {
       const device = world.devices[harm.device];
       if (device === undefined) return undefined;
       const up = down(world, nodesOf(world, device), 'power');
       losePower(world, device, random);
       return up;
-    }
-    case 'freeze': {
-      const node = world.nodes[harm.node];
-      if (node === undefined) return undefined;
-      node.freezes++;
-      return () => {
-        node.freezes--;
-        node.resume();
-      };
-    }
-    case 'sleep': {
-      const device = world.devices[harm.device];
-      if (device === undefined) return undefined;
-      device.sleeps++;
-      device.clock.sleep();
-      return () => {
-        if (--device.sleeps > 0) return;
-        device.clock.wake();
-        for (const node of nodesOf(world, device)) node.resume();
-      };
-    }
-    case 'throttle': {
-      const node = world.nodes[harm.node];
-      if (node === undefined) return undefined;
-      node.throttleMs = harm.everyMs;
-      return () => {
-        node.throttleMs = 0;
-      };
-    }
-    case 'wall':
-    case 'drift': {
-      const clock = world.devices[harm.device]?.clock;
-      world.wallTampered = true;
-      clock?.setWall(harm.type === 'wall' ? { jumpMs: harm.jumpMs } : { drift: harm.drift });
-      return clock && (() => clock.correctWall());
     }
     case 'slow': {
       const disk = world.devices[harm.device]?.disk;
@@ -138,14 +56,6 @@ function inflict(world: World, harm: Harm, random: SeededRandom): Undo {
       return restore(world, harm.device);
     case 'clone':
       return clone(world, harm.device);
-    case 'offline': {
-      const node = world.nodes[harm.node];
-      if (node?.process === undefined || !node.online) return undefined;
-      setOnline(node, false);
-      return () => {
-        setOnline(node, true);
-      };
-    }
     case 'switch': {
       const [process, other] = [world.process(harm.node), world.process(harm.peer)];
       if (process === undefined || other === undefined || process === other) return undefined;
@@ -155,92 +65,8 @@ function inflict(world: World, harm: Harm, random: SeededRandom): Undo {
       };
     }
     default:
-      return assertNever(harm);
+      return inflictCommon(world, harm, random);
   }
-}
-
-function nodesOf(world: World, device: Device): Node[] {
-  return world.nodes.filter(node => node.device === device);
-}
-
-export function setOnline(node: Node, online: boolean): void {
-  node.online = online;
-  node.whenAwake(() => {
-    node.process?.setOnline(online);
-  });
-}
-
-function down(world: World, nodes: readonly (Node | undefined)[], ending: 'crash' | 'close' | 'power'): Undo {
-  const known = nodes.filter(node => node !== undefined);
-  if (known.length === 0) return undefined;
-  for (const node of known) {
-    node.downs++;
-    world.stop(node, ending);
-  }
-  return () => {
-    for (const node of known) {
-      node.downs--;
-      world.open(node);
-    }
-  };
-}
-
-function swizzle(
-  world: World,
-  { nodes, everyMs }: Extract<Harm, { type: 'swizzle' }>,
-  random: SeededRandom,
-): Undo {
-  const { network } = world;
-  const all = world.nodes.map(node => node.index);
-  const onLinks = (node: number, act: (from: number, to: number) => void) => {
-    for (const other of all) {
-      if (other === node) continue;
-      act(node, other);
-      act(other, node);
-    }
-  };
-  const clogged: number[] = [];
-  nodes.forEach((node, n) => {
-    world.at(world.nowMs + n * everyMs, () => {
-      if (!world.isTyping) return;
-      clogged.push(node);
-      onLinks(node, (from, to) => {
-        network.clog(from, to);
-      });
-    });
-  });
-  return () => {
-    const order = clogged.splice(0);
-    for (let n = 0; order.length > 0; n++) {
-      const [node = 0] = order.splice(random.below(order.length), 1);
-      world.at(world.nowMs + n * everyMs, () => {
-        if (!world.isTyping) return;
-        onLinks(node, (from, to) => {
-          network.unclog(from, to);
-        });
-      });
-    }
-  };
-}
-
-function partition(world: World, { groups, oneWay }: Extract<Harm, { type: 'partition' }>): Undo {
-  const groupsOf = (node: number) => groups.flatMap((group, at) => (group.includes(node) ? [at] : []));
-  const cut: (readonly [number, number])[] = [];
-  for (const { index: from } of world.nodes) {
-    for (const { index: to } of world.nodes) {
-      const [mine, theirs] = [groupsOf(from), groupsOf(to)];
-      // A node that stands in no group was not there when the fault was drawn.
-      if (from === to || mine.length === 0 || theirs.length === 0) continue;
-      if (mine.some(group => theirs.includes(group))) continue;
-      if (oneWay && Math.min(...mine) > Math.min(...theirs)) continue;
-      cut.push([from, to]);
-    }
-  }
-  if (cut.length === 0) return undefined;
-  for (const [from, to] of cut) world.network.cut(from, to);
-  return () => {
-    for (const [from, to] of cut) world.network.mend(from, to);
-  };
 }
 
 /** Whether some other disk holds what the author was told is kept. */
@@ -349,15 +175,7 @@ export function heal(world: World, core: readonly Node[]): void {
     }
     device.disk.failure = undefined;
     Object.assign(device.disk, world.plan.disk);
-    device.sleeps = 0;
-    device.clock.wake();
-    device.clock.correctWall();
-    node.freezes = 0;
-    node.throttleMs = 0;
-    node.downs = 0;
-    node.resume();
-    // Going online makes a replica ask everyone anew: only where that is what ends.
-    if (!node.online) setOnline(node, true);
+    revive(node);
     if (node.process instanceof ReplicaProcess) node.process.switchAllOn();
     world.open(node);
   }

@@ -8,7 +8,6 @@ import type { TraceEvent } from '../../base/trace.ts';
 import type { Document } from '../../crdt/document/document.ts';
 import type { TextChange } from '../../crdt/text/messages.ts';
 import type { TransportEvent } from '../../net/transport.ts';
-import type { ReplicaConfig } from '../../replica/config.ts';
 import type { GroupHost } from '../../replica/group/config.ts';
 import type { Group } from '../../replica/group/group.ts';
 import { PeerNetwork } from '../../replica/peers/peer-network.ts';
@@ -74,8 +73,7 @@ export class ReplicaProcess implements Process {
   readonly #begun = new Set<() => void>();
   #wakeToken = 0;
 
-  /** `given`: replaces parts of the replica's config. */
-  constructor(world: World, node: Node, given?: Partial<ReplicaConfig>) {
+  constructor(world: World, node: Node) {
     const { device, slot } = node;
     this.#world = world;
     this.node = node;
@@ -102,7 +100,6 @@ export class ReplicaProcess implements Process {
       // Every other one soon has to ask its disk for what it heard a moment ago.
       recentBatches: node.index % 2 === 1 ? recentBatches : undefined,
       uncleanStop: !node.closedWell,
-      ...given,
     };
     const resumed = resumeReplica(config, device.resume());
     if (resumed !== undefined) world.counts.resumes++;
@@ -214,17 +211,7 @@ export class ReplicaProcess implements Process {
     this.#world.handled(this);
   }
 
-  /** The handshake's last question, before the replica hears of a link. */
-  protected mayLink(): boolean {
-    return true;
-  }
-  /** A new batch of this replica is about to be written and pushed. */
-  protected beforeOwnCommit(): void {
-    return;
-  }
-
   #transport(event: TransportEvent): void {
-    if (event.type === 'link-up' && !this.mayLink()) return;
     this.#world.watch.heard(this, event);
     if (event.type === 'drained') return;
     this.#driver.step(event);
@@ -337,7 +324,7 @@ export class ReplicaProcess implements Process {
         });
       },
       shown: effect => {
-        this.shown(effect);
+        this.#shown(effect);
       },
     };
   }
@@ -351,7 +338,6 @@ export class ReplicaProcess implements Process {
     const signature = signatureOf(this.node.device.keys.deviceKey, sign.message);
     this.#world.at(this.#world.nowMs + 0.2 + this.#random.fraction(), () => {
       if (!this.alive) return;
-      this.beforeOwnCommit();
       then(signature);
     });
   }
@@ -413,7 +399,7 @@ export class ReplicaProcess implements Process {
     return this.session.sendClear(linkId, frame);
   }
 
-  protected shown(effect: Shown): void {
+  #shown(effect: Shown): void {
     switch (effect.type) {
       case 'text-changed':
         this.mirrors.get(effect.documentId)?.apply(effect.changes);
@@ -452,7 +438,7 @@ export class ReplicaProcess implements Process {
 }
 
 /** A trace event for a reader: its type, then what it says, ids cut to their first digits. */
-function lineOf({ type, ...said }: TraceEvent): string {
+export function lineOf({ type, ...said }: TraceEvent): string {
   const parts = Object.entries(said).map(
     ([key, value]) =>
       `${key} ${String(value)

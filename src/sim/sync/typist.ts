@@ -2,16 +2,22 @@
 import type { SeededRandom } from '../../base/random.ts';
 import type { TextChange } from '../../crdt/text/messages.ts';
 import type { Mirror } from './mirror.ts';
-import type { Node } from '../node.ts';
+import type { AnyNode } from '../node.ts';
 import type { Workload } from './plan.ts';
-import { ReplicaProcess } from './replica-process.ts';
+import type { ReplicaProcess } from './replica-process.ts';
 import type { World } from './world.ts';
 
 const words = ['the ', 'page', ' and', 'müde ', '\n', '😀', 'of ', 'a', 'loom '];
 
+type Editor = Pick<ReplicaProcess, 'replica' | 'mirrors' | 'edit' | 'select' | 'setProfile'>;
+
+interface TypingWorld extends Pick<World, 'nowMs' | 'at' | 'isTyping' | 'documents' | 'counts'> {
+  process(node: number): Editor | undefined;
+}
+
 export class Typist {
-  readonly #world: World;
-  readonly #node: Node;
+  readonly #world: TypingWorld;
+  readonly #node: AnyNode;
   readonly #workload: Workload;
   readonly #when: SeededRandom;
   readonly #what: SeededRandom;
@@ -19,7 +25,7 @@ export class Typist {
   #inBurst = 0;
   #restsAtMs = Infinity;
 
-  constructor(world: World, node: Node, workload: Workload) {
+  constructor(world: TypingWorld, node: AnyNode, workload: Workload) {
     this.#world = world;
     this.#node = node;
     this.#workload = workload;
@@ -61,13 +67,13 @@ export class Typist {
     }
     this.#world.at(this.#world.nowMs + this.#rest() + gapMs, () => {
       if (!this.#world.isTyping) return;
-      const { process } = this.#node;
-      if (process instanceof ReplicaProcess && this.#node.isAwake) this.#act(process);
+      const process = this.#world.process(this.#node.index);
+      if (process !== undefined && this.#node.isAwake) this.#act(process);
       this.#next();
     });
   }
 
-  #act(process: ReplicaProcess): void {
+  #act(process: Editor): void {
     const what = this.#what;
     const documents = this.#world.documents;
     const documentId = documents[what.below(10) < 8 ? 0 : what.below(documents.length)] ?? documents[0];

@@ -12,10 +12,10 @@ import type { ReplicaProcess } from './replica-process.ts';
 
 type Hook = Exclude<keyof SyncChecker, 'invariant'>;
 
-export class Watch {
-  readonly #by: Readonly<Record<Hook, readonly SyncChecker[]>>;
+export class Watch<P = ReplicaProcess> {
+  readonly #by: Readonly<Record<Hook, readonly SyncChecker<P>[]>>;
 
-  constructor(checkers: readonly SyncChecker[]) {
+  constructor(checkers: readonly SyncChecker<P>[]) {
     const having = (hook: Hook) => checkers.filter(checker => checker[hook] !== undefined);
     this.#by = {
       opened: having('opened'),
@@ -34,48 +34,43 @@ export class Watch {
     };
   }
 
-  opened(process: ReplicaProcess): void {
+  opened(process: P): void {
     for (const checker of this.#by.opened) checker.opened?.(process);
   }
-  stopped(process: ReplicaProcess, ending: Ending): void {
+  stopped(process: P, ending: Ending): void {
     for (const checker of this.#by.stopped) checker.stopped?.(process, ending);
   }
-  sending(process: ReplicaProcess, bytes: Uint8Array, linkId: LinkId): void {
+  sending(process: P, bytes: Uint8Array, linkId: LinkId): void {
     for (const checker of this.#by.sending) checker.sending?.(process, bytes, linkId);
   }
-  after(process: ReplicaProcess): void {
+  after(process: P): void {
     for (const checker of this.#by.after) checker.after?.(process);
   }
-  checkpoint(processes: readonly ReplicaProcess[]): void {
+  checkpoint(processes: readonly P[]): void {
     for (const checker of this.#by.checkpoint) checker.checkpoint?.(processes);
   }
-  edited(process: ReplicaProcess, documentId: DocumentId, changes: readonly TextChange[]): void {
+  edited(process: P, documentId: DocumentId, changes: readonly TextChange[]): void {
     for (const checker of this.#by.edited) checker.edited?.(process, documentId, changes);
   }
-  shown(
-    process: ReplicaProcess,
-    documentId: DocumentId,
-    changes: readonly TextChange[],
-    author: ReplicaId,
-  ): void {
+  shown(process: P, documentId: DocumentId, changes: readonly TextChange[], author: ReplicaId): void {
     for (const checker of this.#by.shown) checker.shown?.(process, documentId, changes, author);
   }
-  traced(process: ReplicaProcess, event: TraceEvent): void {
+  traced(process: P, event: TraceEvent): void {
     for (const checker of this.#by.traced) checker.traced?.(process, event);
   }
-  heard(process: ReplicaProcess, event: TransportEvent): void {
+  heard(process: P, event: TransportEvent): void {
     for (const checker of this.#by.heard) checker.heard?.(process, event);
   }
-  told(process: ReplicaProcess, told: GroupTold): void {
+  told(process: P, told: GroupTold): void {
     for (const checker of this.#by.told) checker.told?.(process, told);
   }
-  keeping(process: ReplicaProcess, transaction: StoreTransaction): void {
+  keeping(process: P, transaction: StoreTransaction): void {
     for (const checker of this.#by.keeping) checker.keeping?.(process, transaction);
   }
-  kept(process: ReplicaProcess, transaction: StoreTransaction, result: CommitResult): void {
+  kept(process: P, transaction: StoreTransaction, result: CommitResult): void {
     for (const checker of this.#by.kept) checker.kept?.(process, transaction, result);
   }
-  confirmed(process: ReplicaProcess, transaction: StoreTransaction): void {
+  confirmed(process: P, transaction: StoreTransaction): void {
     for (const checker of this.#by.confirmed) checker.confirmed?.(process, transaction);
   }
 }

@@ -52,6 +52,24 @@ export interface Counts {
   wireBytes: number;
 }
 
+export function noCounts(): Counts {
+  return {
+    events: 0,
+    edits: 0,
+    messages: 0,
+    merges: 0,
+    faults: 0,
+    spared: 0,
+    crashes: 0,
+    restarts: 0,
+    commits: 0,
+    snapshots: 0,
+    resumes: 0,
+    batchBytes: 0,
+    wireBytes: 0,
+  };
+}
+
 export interface WorldOptions {
   /** Called with every line of the trace. */
   readonly trace?: ((line: string) => void) | undefined;
@@ -81,21 +99,7 @@ export class World implements Schedule {
   forked = false;
   /** Some device's wall clock was wrong at some time. */
   wallTampered = false;
-  readonly counts: Counts = {
-    events: 0,
-    edits: 0,
-    messages: 0,
-    merges: 0,
-    faults: 0,
-    spared: 0,
-    crashes: 0,
-    restarts: 0,
-    commits: 0,
-    snapshots: 0,
-    resumes: 0,
-    batchBytes: 0,
-    wireBytes: 0,
-  };
+  readonly counts = noCounts();
   readonly plan: Plan;
   readonly random: SeededRandom;
   readonly crypto: Crypto;
@@ -213,16 +217,12 @@ export class World implements Schedule {
       if (node.process !== undefined || node.downs > 0) return;
       node.session++;
       if (node.session > 1) this.counts.restarts++;
-      const process = this.processOn(node);
+      const process = new ReplicaProcess(this, node);
       node.process = process;
       this.say(node.index, () => `opens as ${process.replica.replicaId.slice(0, 8)}`);
       this.watch.opened(process);
       process.start();
     });
-  }
-
-  protected processOn(node: Node): ReplicaProcess {
-    return new ReplicaProcess(this, node);
   }
 
   stop(node: Node, ending: Ending): void {

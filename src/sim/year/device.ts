@@ -4,13 +4,12 @@ import { firstPageIdOf } from '../../base/ids.ts';
 import { foundedSecret, type SpaceLink } from '../../base/space-keys.ts';
 import { documentEngine } from '../../replica/documents/document-engine.ts';
 import { PeerNetwork } from '../../replica/peers/peer-network.ts';
-import { portsOf } from '../mailbox/visit.ts';
 import { nobleCrypto } from '../../sync/crypto.ts';
-import { spaceIdOf } from '../../space/locks/opening.ts';
+import { spaceIdOf, type SpaceCredentials } from '../../space/locks/opening.ts';
 import type { MailboxAdapter } from '../../space/mailbox/ports.ts';
 import * as mover from '../../space/erasure/move.ts';
 import * as locks from '../../space/web/space-locks.ts';
-import type { Device, Platform } from '../../space/runtime/platform.ts';
+import type { Device, OpenedPlatform, Platform, System } from '../../space/runtime/platform.ts';
 import { RenewableMesh } from '../../space/runtime/renewable-mesh.ts';
 import { SpaceRuntime } from '../../space/runtime/space-runtime.ts';
 import type { TextSession } from '../../space/documents.ts';
@@ -21,6 +20,7 @@ import { isSignedBy, signatureOf } from '../signer.ts';
 import type { MemoryStore } from '../../storage/memory-store.ts';
 import { VirtualDisk } from './disk.ts';
 import { VirtualFileStore } from './file-store.ts';
+import { sealing } from './sealing.ts';
 
 /** Each way. */
 const requestMs = 20;
@@ -54,13 +54,13 @@ export class VirtualDevice {
   constructor(world: VirtualWorld, name: string, link?: string) {
     const { randomBytes } = world.system;
     const deviceKey = randomBytes(32);
-    const sealing = randomBytes(32);
-    const agree = (theirs: Uint8Array) => Promise.resolve(ciphers.curves.agree(sealing, theirs));
+    const sealingSecret = randomBytes(32);
+    const agree = (theirs: Uint8Array) => Promise.resolve(ciphers.curves.agree(sealingSecret, theirs));
     this.name = name;
     this.world = world;
     this.device = {
       deviceKey,
-      sealingKey: ciphers.curves.sealingKeyOf(sealing),
+      sealingKey: ciphers.curves.sealingKeyOf(sealingSecret),
       sign: signerOf(deviceKey),
       agree,
     };
@@ -72,8 +72,13 @@ export class VirtualDevice {
   invite(link: string): void {
     this.disk.isFounder = false;
     this.#link = invitationOf(link);
-    const { secret, locked } = this.#link;
-    if (locked) this.disk.keyring = locks.keyringWith(locked, secret, locked);
+    this.disk.keyring = undefined;
+    this.openLink(link);
+  }
+  /** While it is closed: another link to the space that it has. */
+  openLink(link: string): void {
+    const { secret, locked } = invitationOf(link);
+    if (locked) this.disk.keyring = locks.keyringWith(this.credentials, secret, locked);
   }
   /** While it is closed: becomes a copy of that device's profile, with its keys. */
   copyProfile(original: VirtualDevice): void {
@@ -82,6 +87,14 @@ export class VirtualDevice {
     this.disk.copyFrom(original.disk);
   }
 
+  get credentials(): SpaceCredentials {
+    const { secret, locked } = this.#link;
+    return {
+      spaceId: spaceIdOf(this.#link),
+      secret: locked ? undefined : secret,
+      keyring: this.disk.keyring,
+    };
+  }
   get store(): MemoryStore {
     return this.disk.store;
   }
@@ -93,27 +106,24 @@ export class VirtualDevice {
     this.page.write([{ from: length, to: length, insert }]);
   }
 
-  async open(): Promise<SpaceRuntime> {
-    const [{ secret, locked }, stored] = [this.#link, await this.store.resume()];
+  /** For one runtime. Each tab of a device has a `slot` of its own. */
+  async openPlatform(slot = 0, system = this.world.system): Promise<OpenedPlatform> {
+    const stored = await this.store.resume();
     const initial = {
-      credentials: {
-        spaceId: spaceIdOf(this.#link),
-        secret: locked ? undefined : secret,
-        keyring: this.disk.keyring,
-      },
+      credentials: this.credentials,
       stored,
-      wasClosedCleanly: stored.heads.some(({ batchId }) => batchId === this.disk.cleanEnds.get(0)),
+      wasClosedCleanly: stored.heads.some(({ batchId }) => batchId === this.disk.cleanEnds.get(slot)),
       incarnationMin: 0,
       isFounder: this.disk.isFounder,
     };
-    this.runtime = await SpaceRuntime.open(
-      { platform: this.#platform(), initial },
-      {
-        profile: { name: this.name, colour: 1 },
-        replica: { documents: documentEngine },
-        reopensInPlace: () => true,
-      },
-    );
+    return { platform: this.#platform(slot, system), initial };
+  }
+  async open(): Promise<SpaceRuntime> {
+    this.runtime = await SpaceRuntime.open(await this.openPlatform(), {
+      profile: { name: this.name, colour: 1 },
+      replica: { documents: documentEngine },
+      reopensInPlace: () => true,
+    });
     await this.runtime.start();
     return this.runtime;
   }
@@ -124,9 +134,8 @@ export class VirtualDevice {
     this.disk.cleanEnds.clear();
   }
 
-  #platform(): Platform {
+  #platform(slot: number, system: System): Platform {
     const { world } = this;
-    const { system } = world;
     const mesh = new RenewableMesh(system);
     let tickMs = 250;
     return {
@@ -134,7 +143,7 @@ export class VirtualDevice {
       device: this.device,
       verify: ({ deviceKey, message, signature }, answer) =>
         void system.after(1, () => answer(isSignedBy(deviceKey, message, signature))),
-      disk: this.disk.open(this.device),
+      disk: this.disk.open(this.device, slot),
       commits: { coalesces: true, pipelines: true },
       network: {
         mesh,
@@ -181,10 +190,8 @@ export class VirtualDevice {
   #mailbox(): MailboxAdapter {
     const { world } = this;
     const { host, system } = world;
-    const standIns = portsOf(this.device.deviceKey, unsupported);
     return {
-      seal: (key, backup) => standIns.seal(key, backup),
-      open: (key, file) => standIns.open(key, file),
+      ...sealing,
       verify: isSignedBy,
       cipher: (operation, key, bytes) =>
         Promise.resolve(operation === 'encrypt' ? concatBytes(key, bytes) : bytes.slice(key.length)),

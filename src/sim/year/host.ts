@@ -4,12 +4,21 @@ import { Mailboxes, type Folder } from '../../../signaling-server/mailboxes/mail
 import { Metrics } from '../../../signaling-server/metrics.ts';
 import { defaultLimits } from '../../../signaling-server/limits.mjs';
 import type { Clock } from '../../base/ports.ts';
-import { decodeAnswer, encodeAnswer, encodeRequest, type Request } from '../../mailbox/messages.ts';
+import {
+  decodeAnswer,
+  encodeAnswer,
+  encodeRequest,
+  type Answer,
+  type Request,
+} from '../../mailbox/messages.ts';
 import type { Reply } from '../../mailbox/ports.ts';
 import { isSignedBy } from '../signer.ts';
 
+/** By id, in the order in which the host lists them. */
+export type Parts = Map<string, { readonly part: StoredPart; readonly bytes: Uint8Array }>;
+
 interface Mailbox {
-  readonly parts: Map<string, { readonly part: StoredPart; readonly bytes: Uint8Array }>;
+  readonly parts: Parts;
   visitedMs: number;
 }
 
@@ -24,6 +33,10 @@ export class VirtualHost {
   fileBytesMax = 970;
   isDown = false;
   expired = 0;
+  /** Stands between devices and the server's code, for a host that misbehaves. */
+  intercept:
+    | ((request: Request, address: string, serve: () => Promise<Answer>) => Promise<Reply>)
+    | undefined;
 
   constructor(clock: Clock) {
     const parts = { limits: this.limits, metrics: new Metrics(), nowMs: () => clock.monotonicMs() };
@@ -37,9 +50,9 @@ export class VirtualHost {
   async request(request: Request, address: string): Promise<Reply> {
     if (this.isDown) return { type: 'refused', reason: 'unreachable' };
     if (request.type === 'put') this.uploaders.set(request.owner, address);
-    const answer = decodeAnswer(
-      encodeAnswer(await this.mailboxes.answer(encodeRequest(request), address, () => true)),
-    );
+    const serve = () => this.mailboxes.answer(encodeRequest(request), address, () => true);
+    if (this.intercept !== undefined) return this.intercept(request, address, serve);
+    const answer = decodeAnswer(encodeAnswer(await serve()));
     return answer.ok
       ? { ...answer.value, fileBytesMax: this.fileBytesMax }
       : { type: 'refused', reason: 'malformed' };
@@ -47,8 +60,8 @@ export class VirtualHost {
 
   #folderOn(clock: Clock): Folder {
     const { folder } = this;
-    const change = (name: string, edit: (parts: Mailbox['parts']) => unknown): Promise<void> => {
-      const parts = folder.get(name)?.parts ?? (new Map() as Mailbox['parts']);
+    const change = (name: string, edit: (parts: Parts) => unknown): Promise<void> => {
+      const parts = folder.get(name)?.parts ?? (new Map() as Parts);
       edit(parts);
       folder.set(name, { parts, visitedMs: clock.wallMs() });
       return Promise.resolve();

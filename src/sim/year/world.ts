@@ -45,6 +45,10 @@ export class VirtualWorld {
     this.host = new VirtualHost(this.system.clock);
   }
 
+  /** Like `system.after`, but without a least delay. */
+  at(atMs: number, run: () => void): void {
+    this.#timers.push(atMs, run);
+  }
   sleep(ms: number): Promise<void> {
     return new Promise(resolve => void this.system.after(ms, resolve));
   }

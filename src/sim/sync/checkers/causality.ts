@@ -7,8 +7,7 @@
 import type { TraceEvent } from '../../../base/trace.ts';
 import { must, type SyncChecker } from '../../checker.ts';
 import type { Log } from '../ledger.ts';
-import type { ReplicaProcess } from '../replica-process.ts';
-import type { World } from '../world.ts';
+import type { CheckedReplica, CheckedWorld } from './checked.ts';
 
 const causal = 'causal delivery';
 const once = 'a sequence number is given once';
@@ -25,15 +24,15 @@ export function keySum(a: number, b: number): number {
   return sum >= keyRange ? sum - keyRange : sum;
 }
 
-export class Causality implements SyncChecker {
+export class Causality implements SyncChecker<CheckedReplica> {
   readonly invariant = causal;
-  readonly #world: World;
+  readonly #world: CheckedWorld;
 
-  constructor(world: World) {
+  constructor(world: CheckedWorld) {
     this.#world = world;
   }
 
-  opened(process: ReplicaProcess): void {
+  opened(process: CheckedReplica): void {
     const { ledger, forked } = this.#world;
     ledger.log(process.replica.replicaId).device = process.node.device.index;
     const { seen } = process;
@@ -53,13 +52,13 @@ export class Causality implements SyncChecker {
     }
   }
 
-  traced(process: ReplicaProcess, event: TraceEvent): void {
+  traced(process: CheckedReplica, event: TraceEvent): void {
     if (event.type === 'batch-closed') this.#closed(process, event);
     else if (event.type === 'batch-delivered') this.#delivered(process, event);
   }
 
   #closed(
-    process: ReplicaProcess,
+    process: CheckedReplica,
     { replicaId, sequence, batchId, joins }: Extract<TraceEvent, { type: 'batch-closed' }>,
   ): void {
     const { ledger, forked } = this.#world;
@@ -76,7 +75,7 @@ export class Causality implements SyncChecker {
   }
 
   #delivered(
-    process: ReplicaProcess,
+    process: CheckedReplica,
     { replicaId, sequence }: Extract<TraceEvent, { type: 'batch-delivered' }>,
   ): void {
     const { ledger, forked, counts } = this.#world;
@@ -93,7 +92,7 @@ export class Causality implements SyncChecker {
     this.#see(process, log, sequence);
   }
 
-  #see(process: ReplicaProcess, log: Log, sequence: number): void {
+  #see(process: CheckedReplica, log: Log, sequence: number): void {
     const known = process.seen[log.index] ?? 0;
     // The branches of a fork have numbers in common.
     must(
@@ -113,6 +112,6 @@ function covers(seen: readonly number[], past: readonly number[]): boolean {
   return true;
 }
 
-export function nameOf(process: ReplicaProcess): string {
+export function nameOf(process: CheckedReplica): string {
   return `node ${String(process.node.index)} (${process.replica.replicaId.slice(0, 8)})`;
 }

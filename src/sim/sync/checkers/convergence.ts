@@ -4,34 +4,33 @@
  * byte.
  */
 import { must, type SyncChecker } from '../../checker.ts';
-import type { ReplicaProcess } from '../replica-process.ts';
-import type { World } from '../world.ts';
+import type { CheckedReplica, CheckedWorld } from './checked.ts';
 import { nameOf } from './causality.ts';
 
 const invariant = 'the same batches give the same text';
 const remembered = 100_000;
 
 /** A number of all the texts that it shows. */
-export function shownBy({ mirrors }: ReplicaProcess): number {
+export function shownBy({ mirrors }: CheckedReplica): number {
   let text = 0;
   for (const mirror of mirrors.values()) text = Math.imul(text, 31) + mirror.hash + mirror.length;
   return text | 0;
 }
 
-export class Convergence implements SyncChecker {
+export class Convergence implements SyncChecker<CheckedReplica> {
   readonly invariant = invariant;
-  readonly #world: World;
+  readonly #world: CheckedWorld;
   readonly #textOf = new Map<number, number>();
 
-  constructor(world: World) {
+  constructor(world: CheckedWorld) {
     this.#world = world;
   }
 
-  edited(process: ReplicaProcess): void {
+  edited(process: CheckedReplica): void {
     process.changed = true;
   }
 
-  after(process: ReplicaProcess): void {
+  after(process: CheckedReplica): void {
     if (!process.changed || this.#world.forked || process.replica.isBatching) return;
     process.changed = false;
     const text = shownBy(process);
@@ -47,7 +46,7 @@ export class Convergence implements SyncChecker {
       );
   }
 
-  checkpoint(processes: readonly ReplicaProcess[]): void {
+  checkpoint(processes: readonly CheckedReplica[]): void {
     if (this.#world.forked) return;
     const texts = new Map<number, string[]>();
     for (const process of processes) {

@@ -5,31 +5,30 @@
  */
 import type { DeviceId } from '../../../base/ids.ts';
 import { must, type SyncChecker } from '../../checker.ts';
-import type { ReplicaProcess } from '../replica-process.ts';
-import type { World } from '../world.ts';
+import type { CheckedReplica, CheckedWorld } from './checked.ts';
 import { nameOf } from './causality.ts';
 
 const claimed = 'no copy is claimed that there is not';
 /** A status goes over all logs: it is read at one event in so many. */
 const readEvery = 32;
 
-export class ClaimedCopies implements SyncChecker {
+export class ClaimedCopies implements SyncChecker<CheckedReplica> {
   readonly invariant = claimed;
-  readonly #world: World;
+  readonly #world: CheckedWorld;
   readonly #devices = new Map<DeviceId, number>();
   /** By device and log, how many batches its disk has had from the first on. */
   readonly #held = new Map<number, number[]>();
   #events = 0;
 
-  constructor(world: World) {
+  constructor(world: CheckedWorld) {
     this.#world = world;
   }
 
-  opened({ node, replica }: ReplicaProcess): void {
+  opened({ node, replica }: CheckedReplica): void {
     this.#devices.set(replica.deviceId, node.device.index);
   }
 
-  after(process: ReplicaProcess): void {
+  after(process: CheckedReplica): void {
     const { forked, plan } = this.#world;
     // A liar's word counts as a copy, and of a log with branches numbers do not tell which was
     // held.
@@ -46,7 +45,7 @@ export class ClaimedCopies implements SyncChecker {
     );
   }
 
-  #hasHeldAll(device: number, { seen }: ReplicaProcess): boolean {
+  #hasHeldAll(device: number, { seen }: CheckedReplica): boolean {
     return this.#world.ledger.logs.every(({ index }) => this.#heldOf(device, index) >= (seen[index] ?? 0));
   }
 

@@ -6,8 +6,7 @@
 import type { CommitResult, StoreTransaction } from '../../../storage/store.ts';
 import { must, type SyncChecker } from '../../checker.ts';
 import { codeOf, Peek, replicaAt, sequenceAt } from '../peek.ts';
-import type { ReplicaProcess } from '../replica-process.ts';
-import type { World } from '../world.ts';
+import type { CheckedReplica, CheckedWorld } from './checked.ts';
 import { nameOf } from './causality.ts';
 
 const persist = 'persist before send';
@@ -16,15 +15,15 @@ const missing = 'nothing acknowledged is ever missing';
 const transactional = 'batch, head and outbox row are one strict transaction';
 const settledOnly = 'the outbox keeps what no other device has';
 
-export class Durability implements SyncChecker {
+export class Durability implements SyncChecker<CheckedReplica> {
   readonly invariant = missing;
-  readonly #world: World;
+  readonly #world: CheckedWorld;
 
-  constructor(world: World) {
+  constructor(world: CheckedWorld) {
     this.#world = world;
   }
 
-  opened(process: ReplicaProcess): void {
+  opened(process: CheckedReplica): void {
     const { ledger, forked } = this.#world;
     for (let i = 0; i < process.seen.length; i++) process.confirmed[i] = process.seen[i] ?? 0;
     const { index, damaged } = process.node.device;
@@ -42,7 +41,7 @@ export class Durability implements SyncChecker {
   }
 
   keeping(
-    process: ReplicaProcess,
+    process: CheckedReplica,
     { batches = [], heads = [], outbox = [], settled = [], durability }: StoreTransaction,
   ): void {
     // Of two branches one is ours, and both have our name.
@@ -79,7 +78,7 @@ export class Durability implements SyncChecker {
     }
   }
 
-  kept(process: ReplicaProcess, { batches = [], snapshot }: StoreTransaction, result: CommitResult): void {
+  kept(process: CheckedReplica, { batches = [], snapshot }: StoreTransaction, result: CommitResult): void {
     if (!result.ok) return;
     this.#world.counts.commits++;
     if (snapshot) this.#world.counts.snapshots++;
@@ -95,7 +94,7 @@ export class Durability implements SyncChecker {
     }
   }
 
-  confirmed(process: ReplicaProcess, { batches = [] }: StoreTransaction): void {
+  confirmed(process: CheckedReplica, { batches = [] }: StoreTransaction): void {
     const { replicaId } = process.replica;
     for (const batch of batches) {
       if (batch.replicaId !== replicaId) continue;
@@ -108,12 +107,12 @@ export class Durability implements SyncChecker {
     }
   }
 
-  sending(process: ReplicaProcess, bytes: Uint8Array): void {
+  sending(process: CheckedReplica, bytes: Uint8Array): void {
     if (bytes[0] === codeOf.batches || bytes[0] === codeOf.push) this.#sendingBatches(process, bytes);
     else if (bytes[0] === codeOf.clock) this.#sendingClock(process, bytes);
   }
 
-  #sendingBatches(process: ReplicaProcess, bytes: Uint8Array): void {
+  #sendingBatches(process: CheckedReplica, bytes: Uint8Array): void {
     // What is confirmed is known by number, and a number names two batches.
     if (this.#world.forked) return;
     const { ledger } = this.#world;
@@ -139,7 +138,7 @@ export class Durability implements SyncChecker {
     }
   }
 
-  #sendingClock(process: ReplicaProcess, bytes: Uint8Array): void {
+  #sendingClock(process: CheckedReplica, bytes: Uint8Array): void {
     // Branches have names that nobody's ledger knows.
     if (this.#world.forked) return;
     const peek = new Peek(bytes);

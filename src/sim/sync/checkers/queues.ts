@@ -8,7 +8,7 @@ import {
 import { heldBytesMax } from '../../../net/conditioner.ts';
 import { uncertifiedBytesMax, verifyingBytesMax, type InboxUsage } from '../../../replica/log/inbox.ts';
 import { must, type SyncChecker } from '../../checker.ts';
-import type { ReplicaProcess } from '../replica-process.ts';
+import type { CheckedReplica } from './checked.ts';
 import { nameOf } from './causality.ts';
 
 const invariant = 'bounded queues';
@@ -28,25 +28,26 @@ function isBounded(held: InboxUsage, { batches, bytes }: Brought): boolean {
   );
 }
 
-export class Queues implements SyncChecker {
+export class Queues implements SyncChecker<CheckedReplica> {
   readonly invariant = invariant;
   /** What the disk brought waits beyond the limits. */
-  readonly #atOpen = new WeakMap<ReplicaProcess, Brought>();
+  readonly #atOpen = new WeakMap<CheckedReplica, Brought>();
 
-  opened(process: ReplicaProcess): void {
+  opened(process: CheckedReplica): void {
     const { waitingBatches: batches, waitingBytes: bytes } = process.replica.held;
     this.#atOpen.set(process, { batches, bytes });
   }
 
-  after(process: ReplicaProcess): void {
+  after(process: CheckedReplica): void {
     const { held } = process.replica;
     if (isBounded(held, nothing)) return;
     const loaded = this.#atOpen.get(process) ?? nothing;
     must(isBounded(held, loaded), invariant, () => `${nameOf(process)} holds ${JSON.stringify(held)}`);
   }
 
-  checkpoint(processes: readonly ReplicaProcess[]): void {
+  checkpoint(processes: readonly CheckedReplica[]): void {
     for (const process of processes) {
+      if (process.session === undefined) continue;
       for (const linkId of process.session.links) {
         const { framed } = process.session;
         const halves = framed.heldBytes(linkId);

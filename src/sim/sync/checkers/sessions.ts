@@ -9,9 +9,8 @@ import type { DocumentId } from '../../../base/ids.ts';
 import type { TextChange } from '../../../crdt/text/messages.ts';
 import type { CommitResult, StoreTransaction } from '../../../storage/store.ts';
 import { must, type SyncChecker } from '../../checker.ts';
-import type { Node } from '../../node.ts';
-import type { ReplicaProcess } from '../replica-process.ts';
-import type { World } from '../world.ts';
+import type { AnyNode } from '../../node.ts';
+import type { CheckedReplica, CheckedWorld } from './checked.ts';
 import { nameOf } from './causality.ts';
 
 const monotonic = 'monotonic reads';
@@ -23,16 +22,16 @@ interface Left {
   readonly epoch: number;
 }
 
-export class Sessions implements SyncChecker {
+export class Sessions implements SyncChecker<CheckedReplica> {
   readonly invariant = monotonic;
-  readonly #world: World;
-  readonly #left = new Map<Node, Left>();
+  readonly #world: CheckedWorld;
+  readonly #left = new Map<AnyNode, Left>();
 
-  constructor(world: World) {
+  constructor(world: CheckedWorld) {
     this.#world = world;
   }
 
-  opened(process: ReplicaProcess): void {
+  opened(process: CheckedReplica): void {
     const left = this.#left.get(process.node);
     const { epoch, damaged } = process.node.device;
     if (left?.epoch !== epoch || damaged || this.#world.forked) return;
@@ -47,7 +46,7 @@ export class Sessions implements SyncChecker {
     }
   }
 
-  edited(process: ReplicaProcess, documentId: DocumentId, changes: readonly TextChange[]): void {
+  edited(process: CheckedReplica, documentId: DocumentId, changes: readonly TextChange[]): void {
     const last = changes.at(-1);
     if (last === undefined) return;
     const { from, insert } = last;
@@ -59,21 +58,21 @@ export class Sessions implements SyncChecker {
     );
   }
 
-  kept(process: ReplicaProcess, _transaction: StoreTransaction, { ok }: CommitResult): void {
+  kept(process: CheckedReplica, _transaction: StoreTransaction, { ok }: CommitResult): void {
     if (ok && !process.alive) this.#remember(process);
   }
 
-  stopped(process: ReplicaProcess): void {
+  stopped(process: CheckedReplica): void {
     this.#remember(process);
   }
 
-  #remember(process: ReplicaProcess): void {
+  #remember(process: CheckedReplica): void {
     // What waited for something on the disk is there too, but is not shown until that has come.
     const confirmed = process.confirmed.map((count, i) => Math.min(count, process.seen[i] ?? 0));
     this.#left.set(process.node, { confirmed, epoch: process.node.device.epoch });
   }
 
-  after(process: ReplicaProcess): void {
+  after(process: CheckedReplica): void {
     for (const [documentId, shown] of process.mirrors) {
       const { length } = process.replica.text(documentId);
       must(
@@ -84,7 +83,7 @@ export class Sessions implements SyncChecker {
     }
   }
 
-  checkpoint(processes: readonly ReplicaProcess[]): void {
+  checkpoint(processes: readonly CheckedReplica[]): void {
     const { ledger } = this.#world;
     for (const process of processes) {
       for (const [documentId, shown] of process.mirrors) {

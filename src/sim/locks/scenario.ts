@@ -1,0 +1,29 @@
+/** `--scenario locks` (docs/simulation.md). */
+import { fromSeeds, type AsyncScenario } from '../scenario.ts';
+import { drawLocks } from './plan.ts';
+import { playLocks } from './play.ts';
+import { noSituations } from './situations.ts';
+
+export const locksScenario: AsyncScenario = {
+  name: 'locks',
+  plays:
+    'runtimes under the faults of sync, with locks, links, readers and a removed device that fights back',
+  invariant: 'those who stay have the same',
+  needs: {
+    ...fromSeeds(100, ...Object.keys(noSituations()).filter(name => name !== 'stranded')),
+    ...fromSeeds(
+      100,
+      'faults',
+      'spared',
+      'crashes',
+      'restarts',
+      'snapshots',
+      'resumes',
+      'batchBytes',
+      'wireBytes',
+    ),
+    ...fromSeeds(0, 'locks', 'stayers', 'edits', 'messages', 'merges', 'commits'),
+  },
+  swarm: { seeds: 16, minutes: 1 },
+  run: (seed, minutes, trace) => playLocks(drawLocks(seed, minutes), trace),
+};

@@ -267,10 +267,10 @@ module.exports = {
         ),
       ],
       'The simulator runs the very cores that ship, and only those: what it cannot replay it may not import.',
-      { pathNot: [TEST, '^src/sim/(main\\.ts$|year/)'] },
+      { pathNot: [TEST, '^src/sim/(main\\.ts$|year/|locks/|mailbox/)'] },
     ),
     mayImport(
-      'sim/year',
+      'sim/(year|locks|mailbox)',
       [
         src(
           'base',
@@ -555,7 +555,12 @@ module.exports = {
       severity: 'error',
       from: {
         path: '^src/',
-        pathNot: ['^src/space/testing\\.ts$', TEST, '^src/sim/(main\\.ts$|year/)', '^src/space/process/'],
+        pathNot: [
+          '^src/space/testing\\.ts$',
+          TEST,
+          '^src/sim/(main\\.ts$|year/|locks/|mailbox/)',
+          '^src/space/process/',
+        ],
       },
       to: { dependencyTypes: ['core'] },
     },
@@ -565,6 +570,13 @@ module.exports = {
       severity: 'error',
       from: { path: '^(src|signaling-server|headless)/', pathNot: [TEST] },
       to: { path: [TEST, npm('(vitest|@vitest|fast-check|axe-core|playwright|@playwright)')] },
+    },
+    {
+      name: 'replica-parts',
+      comment: 'Other folders change a replica through its commands and ports, which keep its invariants.',
+      severity: 'error',
+      from: { pathNot: '^src/replica/' },
+      to: { path: '^src/replica/parts\\.ts$' },
     },
     {
       name: 'no-cycles',

@@ -23,6 +23,8 @@ export class VirtualWorld {
   readonly host: VirtualHost;
   /** For the devices that open from now on. Lower it to get packs from a few edits. */
   longLogBatches = longLogBatches;
+  /** The longest that a disk operation stalls. With 0, disks take fixed times. */
+  diskStallMs = 0;
   nowMs = 0;
   events = 0;
   readonly #timers = new EventHeap();
@@ -43,6 +45,10 @@ export class VirtualWorld {
     this.host = new VirtualHost(this.system.clock);
   }
 
+  /** Like `system.after`, but without a least delay. */
+  at(atMs: number, run: () => void): void {
+    this.#timers.push(atMs, run);
+  }
   sleep(ms: number): Promise<void> {
     return new Promise(resolve => void this.system.after(ms, resolve));
   }

@@ -7,6 +7,7 @@ import { isPack, isSigned, recordKinds, type Batch } from '../../sync/batch.ts';
 import { nobleCrypto } from '../../sync/crypto.ts';
 import { rangesOf } from '../../sync/packs/key.ts';
 import { encodePack } from '../../sync/packs/pack.ts';
+import { copyLog, missingEntry } from '../backup/copy-log.ts';
 import { feedBatches } from '../backup/take-backup.ts';
 import { readWholeLog } from '../backup/whole-log.ts';
 import { MailboxService } from '../services/mailbox.ts';
@@ -60,7 +61,7 @@ const signaturesOf = (device: VirtualDevice) =>
 const compact = async ({ runtime }: VirtualDevice) => (await runtime.history()).compact();
 const hasText = (device: VirtualDevice, text: string) =>
   until(device.runtime.driver, () => device.page.text() === text);
-const lostOf = ({ runtime }: VirtualDevice) => runtime.replica.inspect(({ history }) => history?.lostCount);
+const lostOf = ({ runtime }: VirtualDevice) => runtime.replica.history?.lostCount;
 const take = ({ runtime: { replica, driver } }: VirtualDevice, items: Uint8Array[]) =>
   feedBatches({ replica, driver, run: effects => driver.run(effects) }, items);
 async function reopen(device: VirtualDevice): Promise<void> {
@@ -89,12 +90,12 @@ story('[PACK4] a store of single records migrates through crashes and a full dis
   await reopen(ana);
   await scene.type(ana, 200);
   scene.world.longLogBatches = 16;
-  ana.commitMs = 100;
+  ana.disk.commitMs = 100;
   for (let round = 0; ana.store.rows.batch.size >= 32; round++) {
     await ana.crash();
     await ana.open();
     expect(ana.page.text()).toBe(typed + typed);
-    ana.isFull = round % 3 === 0;
+    ana.disk.isFull = round % 3 === 0;
     await scene.settle(1600 + 37 * round);
   }
   expect((await logOf(ana)).filter(isSigned)).toHaveLength(401);
@@ -238,9 +239,13 @@ for (const hasCheckpoint of [true, false])
       await bo.open();
       await scene.settle(150_000);
       expect(lostOf(bo)).toBe(32);
+      const { backup, missing } = await copyLog(bo.runtime);
+      expect(missing + backup.batches.length).toBeGreaterThan(typed.length);
+      expect(backup.clock.get(missingEntry)).toBe(missing);
       scene.isolate();
       await scene.settle(20_000);
       expect(lostOf(bo)).toBe(0);
+      expect((await copyLog(bo.runtime)).missing).toBe(0);
       await reopen(bo);
       expect((await logOf(bo)).filter(isSigned).length).toBe(bo.runtime.replica.delivered.length);
       expect(bo.page.text()).toBe(typed);
@@ -317,7 +322,7 @@ for (const fault of ['whole', 'missing', 'damaged'])
       const { driver, replica } = await ana.open();
       expect([replica.verification.type, await isIndexLoaded(ana)]).toEqual(['verified', false]);
       driver.run(replica.take(edit));
-      await until(driver, () => replica.inspect(({ log }) => log.waitingCount === 1));
+      await until(driver, () => replica.held.waitingBatches === 1);
       await scene.settle();
       expect(ana.page.text()).toContain('b');
       expect(await ana.store.readPacks(blocks)).not.toContain(undefined);
@@ -342,5 +347,50 @@ story(
     expect(blocksOf(ana).map(key => before.includes(key))).toEqual([false, false, false]);
     await ana.runtime.locks.eraseHistory('Ana');
     expect(blocksOf(ana)).toEqual([]);
+  },
+);
+
+const inMemory = ({ runtime }: VirtualDevice) =>
+  [...runtime.replica.delivered].filter(batch => batch?.body.type === 'operations').length;
+
+story('[SYNC120] memory keeps the latest batches, and all that the disk has refused', async (scene, ana) => {
+  expect(inMemory(ana)).toBe(64);
+  const bo = await scene.join('Bo');
+  await scene.settle();
+  ana.disk.isFull = true;
+  await scene.type(bo, 100);
+  await scene.settle(2000);
+  expect(inMemory(ana)).toBe(100);
+  ana.disk.isFull = false;
+  await scene.settle(5000);
+  expect(inMemory(ana)).toBe(64);
+});
+
+story('[SYNC121] an answer that the disk cannot give has no end, and only 16 wait', async (scene, ana) => {
+  await scene.join('Bo');
+  await scene.settle();
+  const history = await ana.runtime.history();
+  const [link] = history.port.links();
+  const given = vi.fn();
+  for (let n = 0; n < 100; n++) history.give(link!, [1], given);
+  await scene.settle(1000);
+  expect(given).toHaveBeenCalledTimes(16);
+  ana.store.rows.pack.clear();
+  history.give(link!, [1], given);
+  history.give(link!, [200], given);
+  await scene.settle(1000);
+  expect(given).toHaveBeenCalledTimes(17);
+});
+
+story(
+  '[SYNC122] looking back reports a failing disk, reads the log, and drops it a minute later',
+  async (scene, ana) => {
+    const failing = vi.spyOn(ana.store, 'readPacks').mockRejectedValue(new Error('EIO'));
+    await expect(logOf(ana)).rejects.toMatchObject({ name: 'UnreadableLog' });
+    failing.mockRestore();
+    await scene.settle(11_000);
+    expect([ana.runtime.replica.past(), inMemory(ana)]).toEqual(['here', 200]);
+    await scene.settle(61_000);
+    expect(inMemory(ana)).toBe(64);
   },
 );

@@ -53,7 +53,7 @@ async function erase(admin: Writer): Promise<void> {
 }
 
 for (const [screen, width, tag] of [
-  ['a laptop', 1280, []],
+  ['a laptop', 1280, ['@core']],
   ['a phone', 390, ['@slow']],
 ] as const)
   test(

@@ -1,7 +1,7 @@
 /**
  * `npm run unit`: the tests of `src` and the server that need no browser, without the slow
  * ones. Those of `headless`, `scripts` and `bench` build and start whole programs, and are
- * left to `npm test`. With arguments, which go to Vitest, nothing is left out:
+ * left out. With arguments, which go to Vitest, nothing is left out:
  * `npm run unit -- merkle`, `npm run unit -- headless`.
  */
 import process from 'node:process';

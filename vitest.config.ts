@@ -9,6 +9,7 @@ import { playwright } from '@vitest/browser-playwright';
 import type { Plugin } from 'vite';
 import { defineConfig } from 'vitest/config';
 import { shellLaunch, wholeLaunch } from './scripts/chromium.mjs';
+import { seededProperties } from './scripts/test/seeded-properties.ts';
 import { createSignalingServer, type SignalingServer } from './signaling-server/server.ts';
 import { signalingPath } from './src/net/signaling.ts';
 import { allowedForms } from './vite.config.ts';
@@ -99,6 +100,7 @@ export default defineConfig({
   test: {
     projects: [
       {
+        plugins: [seededProperties],
         test: {
           ...inNode,
           name: 'core',
@@ -114,11 +116,17 @@ export default defineConfig({
           exclude: [...IN_BROWSER, ...COUNTING, ...SIMULATION, ...PLANTS],
         },
       },
-      { test: { ...inNode, name: 'simulation', isolate: false, include: SIMULATION, exclude: IN_BROWSER } },
-      { test: { ...inNode, name: 'plants', isolate: false, include: PLANTS } },
-      { test: { ...inNode, name: 'costs', include: COUNTING, env: { PEERLOOM_OWN_PROCESS: 'yes' } } },
       {
-        plugins: [signaling(), modulesKept],
+        plugins: [seededProperties],
+        test: { ...inNode, name: 'simulation', isolate: false, include: SIMULATION, exclude: IN_BROWSER },
+      },
+      { plugins: [seededProperties], test: { ...inNode, name: 'plants', isolate: false, include: PLANTS } },
+      {
+        plugins: [seededProperties],
+        test: { ...inNode, name: 'costs', include: COUNTING, env: { PEERLOOM_OWN_PROCESS: 'yes' } },
+      },
+      {
+        plugins: [signaling(), modulesKept, seededProperties],
         resolve: { alias: allowedForms },
         // Named here, since a package that Vite finds only while tests run makes it reload the page under them.
         optimizeDeps: {

@@ -99,6 +99,6 @@ test('generated series have the dates that node-ical finds', () => {
         readCalendar(text, zone, '2026-12-01', '2099-01-01').dates.map(({ startMs }) => startMs),
       ).toEqual(theirs(text));
     }),
-    { numRuns: 100, seed: 5545 },
+    { numRuns: 100 },
   );
 });

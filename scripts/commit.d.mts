@@ -2,3 +2,5 @@
 export function commitSeed(env?: Readonly<Record<string, string | undefined>>): number;
 export function share(runs: number): number;
 export function atLeast(count: number): number;
+export function runsFactor(): number;
+export function fuzzRuns(runs: number): number;

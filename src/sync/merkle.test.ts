@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { commitSeed, share } from '../../scripts/commit.mjs';
+import { commitSeed, fuzzRuns } from '../../scripts/commit.mjs';
 import { toHex } from '../base/bytes.ts';
 import { Writer } from '../base/codec.ts';
 import { merkleAnswerBytesMax, merkleItemsMax, merkleKeysMax } from '../base/limits.ts';
@@ -206,7 +206,7 @@ describe('a sender of arbitrary items', () => {
     const { messages } = walk([a, b]);
     const random = new SeededRandom(`changed messages ${String(commitSeed())}`);
     const outcomes = { refused: 0, answered: 0 };
-    for (let n = 0; n < share(200_000); n++) {
+    for (let n = 0; n < fuzzRuns(200_000); n++) {
       const message = messages[n % messages.length] as Uint8Array;
       // Long ones are rare here: the short ones have all kinds of items, too.
       const bytes = mutated(n % 50 === 0 ? message : message.subarray(0, 300), random);

@@ -1,20 +1,15 @@
 /**
  * Two people write one page in real editors, with the preview on. They write whatever may come into
  * a page: constructs that are split by line breaks, pasted into each other, half deleted, undone.
- * `VITE_WRITINGS=500` plays more of them, and `VITE_SEED=7` others.
  */
 import { runScopeHandlers, type EditorView } from '@codemirror/view';
 import fc from 'fast-check';
-import { expect, test, vi } from 'vitest';
+import { expect, inject, test, vi } from 'vitest';
 import '../../ui/tokens.css';
 import { LinkedPage } from '../testing/linked-page.ts';
 import { PlainSession, PlainValues } from '../testing/plain-session.ts';
 import { openEditor } from './editor.ts';
 import { ImageShelf, preview, intake } from './preview/preview.ts';
-
-const env = import.meta.env as Readonly<Record<string, string | undefined>>;
-const numRuns = Number(env.VITE_WRITINGS ?? 15);
-const seed = Number(env.VITE_SEED ?? 1);
 
 const links = fc.constantFrom(
   '[a link](https://example.org/a?b=c "its title")',
@@ -174,8 +169,8 @@ async function write(text: string, steps: readonly (readonly [who: 0 | 1, step: 
   }
 }
 
-/** How long failing writings are shrunk. */
-const timeLimitMs = 90_000 + numRuns * 1000;
+/** Bounds the shrinking of a failure, so that it is reported before the test times out. */
+const timeLimitMs = 240_000 * inject('properties').runsFactor;
 
 test(
   'two editors show what their pages have after whatever is typed, pasted, cut and received',
@@ -186,7 +181,7 @@ test(
       maxLength: 40,
       size: 'max',
     });
-    const options = { seed, numRuns, interruptAfterTimeLimit: timeLimitMs };
+    const options = { numRuns: 15, interruptAfterTimeLimit: timeLimitMs };
     await fc.assert(fc.asyncProperty(markdown, steps, write), options);
     expect(logged).not.toHaveBeenCalled();
   },

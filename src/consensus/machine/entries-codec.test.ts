@@ -84,19 +84,17 @@ test('[MACH41] what cannot be is not decoded', () => {
 /** 10^5 inputs that are almost right, since mistakes hide there. */
 test('[MACH42] whatever bytes come as an entry or as a snapshot, decoding does not throw', () => {
   const random = new SeededRandom('machine bytes');
-  const entries = fc.sample(entry, { seed: 1, numRuns: 200 }).map(encodeEntry);
-  const snapshots = fc
-    .sample(fc.array(command, { minLength: 5, maxLength: 30 }), { seed: 2, numRuns: 100 })
-    .map(made => {
-      const machine = new Machine();
-      machine.apply(1, encodeEntry({ type: 'open-session', member: 1, nonce: 1 }));
-      for (const [at, one] of made.entries())
-        machine.apply(
-          at + 2,
-          encodeEntry({ type: 'request', session: 1, sequence: at + 1, unansweredFrom: 1, command: one }),
-        );
-      return machine.snapshot();
-    });
+  const entries = fc.sample(entry, 200).map(encodeEntry);
+  const snapshots = fc.sample(fc.array(command, { minLength: 5, maxLength: 30 }), 100).map(made => {
+    const machine = new Machine();
+    machine.apply(1, encodeEntry({ type: 'open-session', member: 1, nonce: 1 }));
+    for (const [at, one] of made.entries())
+      machine.apply(
+        at + 2,
+        encodeEntry({ type: 'request', session: 1, sequence: at + 1, unansweredFrom: 1, command: one }),
+      );
+    return machine.snapshot();
+  });
   let read = 0;
   for (let n = 0; n < 100_000; n++) {
     const isEntry = n % 2 === 0;

@@ -193,7 +193,7 @@ test('[RAFT41] what cannot be true is refused with a reason', () => {
 
 test('[RAFT42] 100,000 mutated messages: nothing throws, and what is taken is encoded as it came', () => {
   const random = new SeededRandom('raft-codec');
-  const seeds = fc.sample(messages, { numRuns: 200, seed: 8 }).map(message => encodeMessage(message));
+  const seeds = fc.sample(messages, 200).map(message => encodeMessage(message));
   let taken = 0;
   for (let run = 0; run < 100_000; run++) {
     const bytes = Uint8Array.from(seeds[run % seeds.length] ?? []);

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { atLeast, commitSeed, share } from '../../../scripts/commit.mjs';
+import { atLeast, commitSeed, fuzzRuns } from '../../../scripts/commit.mjs';
 import { concatBytes, equalBytes, toHex } from '../../base/bytes.ts';
 import { Writer } from '../../base/codec.ts';
 import { mapDepthMax } from '../../base/limits.ts';
@@ -291,7 +291,7 @@ describe('bytes', () => {
     for (const [i, batch] of batches.entries()) {
       const before = encodeDocument(upTo(batches.slice(0, i)));
       let reader = loaded(decodeDocument(before, contextOf('d')));
-      for (const bytes of damaged(encodeDocumentBatch(batch), share(5000), `${seed} ${String(i)}`)) {
+      for (const bytes of damaged(encodeDocumentBatch(batch), fuzzRuns(5000), `${seed} ${String(i)}`)) {
         const decoded = decodeDocumentBatch(bytes, batch.replicaId, batch.firstCounter);
         if (!decoded.ok) {
           count('refused');
@@ -316,7 +316,7 @@ describe('bytes', () => {
       [historyOf(small), decodeDocumentHistory],
     ] as const) {
       let taken = 0;
-      for (const bytes of damaged(good, share(10_000), `${seed} whole`)) {
+      for (const bytes of damaged(good, fuzzRuns(10_000), `${seed} whole`)) {
         const context = contextOf('a');
         const decoded = decode(bytes, context);
         if (decoded.ok) {

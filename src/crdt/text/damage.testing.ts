@@ -1,6 +1,6 @@
 /**
  * Damaged bytes for decoders: a few bytes are changed, and sometimes the end is cut off. For one
- * commit, the damage is always the same.
+ * seed, the damage is always the same.
  */
 import { commitSeed } from '../../../scripts/commit.mjs';
 import { SeededRandom } from '../../base/random.ts';

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { atLeast, share } from '../../../scripts/commit.mjs';
+import { atLeast, fuzzRuns, share } from '../../../scripts/commit.mjs';
 import { toHex, utf8 } from '../../base/bytes.ts';
 import { damage } from './damage.testing.ts';
 import { factsOf, roomWithHistories, steps, versionOf } from './editing.testing.ts';
@@ -325,7 +325,7 @@ describe('a history as bytes', () => {
   test('[TEXT12] that were damaged, thousands of times, are refused or read sound, never with an exception', () => {
     const whole = encodeTextHistory(example());
     let read = 0;
-    damage(whole, share(50_000), bytes => {
+    damage(whole, fuzzRuns(50_000), bytes => {
       const decoded = decodeTextHistory(bytes, reader);
       if (!decoded.ok || ++read % 50 > 0) return;
       checkTree(decoded.value.text.tree);

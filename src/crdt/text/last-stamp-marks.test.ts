@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { commitSeed, share } from '../../../scripts/commit.mjs';
+import { commitSeed, fuzzRuns } from '../../../scripts/commit.mjs';
 import { toHex } from '../../base/bytes.ts';
 import { SeededRandom } from '../../base/random.ts';
 import { lastHybridTime, type HybridTime } from '../../clocks/hybrid-logical-clock.ts';
@@ -77,7 +77,7 @@ describe('marks with the last stamp there is', () => {
 
   test('[MARK4] [TEXT13] [TEXT14] three replicas, any order: the marks are the obvious ones, in every copy and after loading', () => {
     let overwritten = 0;
-    for (let run = 0; run < share(300); run++) {
+    for (let run = 0; run < fuzzRuns(300); run++) {
       const random = new SeededRandom(`last marks ${String(commitSeed())}`).split(String(run));
       const texts = ['a', 'b', 'c'].map(name => textOf(name, () => random.below(3) === 0));
       const model = new MarkedModel();

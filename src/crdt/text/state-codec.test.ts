@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { atLeast, share } from '../../../scripts/commit.mjs';
+import { atLeast, fuzzRuns, share } from '../../../scripts/commit.mjs';
 import { fromHex, toHex, utf8 } from '../../base/bytes.ts';
 import { counterMax } from '../../base/limits.ts';
 import { SeededRandom } from '../../base/random.ts';
@@ -347,7 +347,7 @@ describe('bytes that are no state', () => {
   test('[TEXT12] thousands of damaged states are refused or load sound, none throws', () => {
     const good = encodeTextState(example());
     let loaded = 0;
-    damage(good, share(100_000), bytes => {
+    damage(good, fuzzRuns(100_000), bytes => {
       const decoded = decodeTextState(bytes, writer);
       if (!decoded.ok || ++loaded % 50 > 0) return;
       checkTree(decoded.value.tree);

@@ -1,6 +1,5 @@
 /**
  * Editor commands on two real replicas that are apart. When they meet, both repair at once.
- * `VITE_PAIRS=5000` runs more pairs, and `VITE_SEED=7` others.
  */
 import { ensureSyntaxTree } from '@codemirror/language';
 import { EditorState, type TransactionSpec } from '@codemirror/state';
@@ -24,10 +23,6 @@ import type { PageSession } from '../../session/document-session.ts';
 import { twoDevices } from '../../testing/two-devices.ts';
 import { openConflicts, resolveConflict } from '../conflicts.ts';
 import { enter } from '../../editor/block-keys.ts';
-
-const env = import.meta.env as Readonly<Record<string, string | undefined>>;
-const pairCount = Number(env.VITE_PAIRS ?? 300);
-const seed = Number(env.VITE_SEED ?? 1);
 
 interface Action {
   readonly name: string;
@@ -215,7 +210,7 @@ function faultsOf(text: string, versions: readonly string[], base: string, offer
 }
 
 test('after any two commands at once no syntax shows, tables are rectangular, and no value is invented or lost unmarked', () => {
-  const all = fc.sample(fc.noBias(anyPair), { seed, numRuns: pairCount });
+  const all = fc.sample(fc.noBias(anyPair), 300);
   const failures: string[] = [];
   while (all.length > 0) {
     const cases = all.splice(0, 50);
@@ -245,7 +240,7 @@ test('after any two commands at once no syntax shows, tables are rectangular, an
         failures.push(`${first.name} + ${second.name}: ${[...new Set(faults)].join()} in ${lines.join('⏎')}`);
     }
   }
-  expect(failures.slice(0, 40), `${String(failures.length)} with VITE_SEED=${String(seed)}`).toEqual([]);
+  expect(failures.slice(0, 40), `${String(failures.length)} pairs failed`).toEqual([]);
 });
 
 test('the same change by two people is there once, and is no conflict', () => {

@@ -267,10 +267,10 @@ module.exports = {
         ),
       ],
       'The simulator runs the very cores that ship, and only those: what it cannot replay it may not import.',
-      { pathNot: [TEST, '^src/sim/(main\\.ts$|year/|locks/|mailbox/)'] },
+      { pathNot: [TEST, '^src/sim/(main\\.ts$|year/|locks/|mailbox/|packs/)'] },
     ),
     mayImport(
-      'sim/(year|locks|mailbox)',
+      'sim/(year|locks|mailbox|packs)',
       [
         src(
           'base',
@@ -558,7 +558,7 @@ module.exports = {
         pathNot: [
           '^src/space/testing\\.ts$',
           TEST,
-          '^src/sim/(main\\.ts$|year/|locks/|mailbox/)',
+          '^src/sim/(main\\.ts$|year/|locks/|mailbox/|packs/)',
           '^src/space/process/',
         ],
       },

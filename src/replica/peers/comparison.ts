@@ -48,7 +48,7 @@ export interface ComparisonContext {
   readonly upByPeer: ReadonlyMap<ReplicaId, Link>;
   readonly nowMs: () => number;
   readonly sendData: (link: Link, message: SyncMessage) => void;
-  /** As `Answers.give`. */
+  /** As `History.give`. */
   readonly give: (link: Link, places: readonly number[]) => void;
 }
 

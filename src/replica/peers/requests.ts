@@ -41,7 +41,7 @@ export interface RequestsContext {
   /** Until when the log waits for a first look, if this many batches are missing: `preview.ts`. */
   wordsAloneUntilMs(lacked: number): number;
   sendData(link: Link, message: SyncMessage): void;
-  /** As `Answers.give`. */
+  /** As `History.give`. */
   give(link: Link, places: readonly number[], given: () => void): void;
   received(batches: readonly Uint8Array[], from: ReplicaId): readonly (Batch | undefined)[];
   /** This batch has come on this link, for whatever reason. */

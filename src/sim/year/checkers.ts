@@ -1,7 +1,7 @@
 /** Tests what a member's screen promises against the whole world. */
 import type { DeviceId } from '../../base/ids.ts';
 import { MailboxService } from '../../space/services/mailbox.ts';
-import { must, Violation } from '../checker.ts';
+import { must } from '../checker.ts';
 import { VirtualDevice } from './device.ts';
 import { wordsOf, type Member } from './member.ts';
 import type { VirtualWorld } from './world.ts';
@@ -163,19 +163,6 @@ export class Checkers {
         'a removed device stops linking',
         () => `${name} knows it, and has a link`,
       );
-    }
-  }
-
-  /** Repeats `check` until it passes. After `withinMs` its violation counts. */
-  async eventually(withinMs: number, check: () => Promise<void>): Promise<void> {
-    for (const endMs = this.#world.nowMs + withinMs; ;) {
-      await this.#world.sleep(4000);
-      try {
-        await check();
-        return;
-      } catch (error) {
-        if (!(error instanceof Violation) || this.#world.nowMs > endMs) throw error;
-      }
     }
   }
 

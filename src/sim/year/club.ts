@@ -10,12 +10,11 @@ import { readWholeLog } from '../../space/backup/whole-log.ts';
 import { Attachments } from './attachments.ts';
 import { Bookings } from './bookings.ts';
 import { pairedDevice } from './newcomers.ts';
+import { eventually } from './violation.ts';
 import { Rights } from './rights.ts';
 import { Erasures } from './erasures.ts';
 
 const people = 'Ana Bo Cy Dev Eli Fay Gus Hal Ida Jo Kim Lou'.split(' ');
-/** From this seed on, devices pack every few batches. In odd seeds the founder also compacts. */
-const packedSeedsFrom = 10_000;
 const dayMs = 24 * 3_600_000;
 
 interface Backup {
@@ -84,11 +83,10 @@ export class Club {
   }
 
   async run(): Promise<void> {
-    const [world, members] = [this.#world, this.#members];
-    const { seed, steps } = this.#plan;
-    const packs = Number(seed) >= packedSeedsFrom;
-    const compactsAfter = packs && Number(seed) % 2 === 1 ? steps.slice(steps.length >> 2) : [];
-    if (packs) world.longLogBatches = 8;
+    const world = this.#world;
+    const members = this.#members;
+    const { compacts, steps } = this.#plan;
+    const compactsAfter = compacts ? steps.slice(steps.length >> 2) : [];
     await this.#found(this.founder);
     await this.#bookings.addSheet(this.founder);
     for (const step of this.#plan.steps) {
@@ -113,7 +111,7 @@ export class Club {
     for (const member of members) await member.visit();
     const staying = () => members.filter(member => this.founder.mayWrite(member));
     // Old rooms are visited in turn.
-    await this.#checkers.eventually(60_000 + 15_000 * this.#endedLinks.length, async () => {
+    await eventually(world, 60_000 + 15_000 * this.#endedLinks.length, async () => {
       await this.#checkers.persons(this.#paired, staying());
       this.#checkers.convergence(this.founder, staying());
       this.#bookings.convergence(staying());
@@ -279,7 +277,7 @@ export class Club {
         if (admins.length > 1 && !(await this.#rights.makeAdmin(founder, member))) return;
         announce(`history is erased by ${admins.map(admin => admin.name).join(' and, apart, by ')}`);
         const [link, { mailboxName }] = [founder.runtime.locks.shareLink(), founder];
-        await this.#erasures.erase(admins, choice);
+        await this.#erasures.erase(admins, choice, this.#plan.loadMs);
         if (link !== '' && founder.mailboxName !== mailboxName) this.#endedLinks.push(link);
         if (admins.length > 1) this.#handOver(founder);
         return;

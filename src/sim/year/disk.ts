@@ -16,7 +16,6 @@ type Tables = MemoryStore['rows'];
 
 const refused: CommitResult = { ok: false, reason: 'full', cause: 'ENOSPC' };
 
-/** The records are shared, so rot also reaches the state that a power cut goes back to. */
 const shallowCopy = (tables: Tables): Tables =>
   Object.fromEntries(Object.entries(tables).map(([kind, rows]) => [kind, new Map(rows)])) as Tables;
 
@@ -88,6 +87,10 @@ export class VirtualDisk {
     };
   }
 
+  /** What has been written survives a power cut from now on. */
+  sync(): void {
+    this.#unsynced = undefined;
+  }
   /** Loses any subset of the transactions since the last strict one. Returns how many. */
   cutPower(): number {
     if (this.#unsynced === undefined) return 0;
@@ -102,10 +105,14 @@ export class VirtualDisk {
   /** Flips one bit of a record. */
   rot(kind: keyof Tables, key: string): void {
     const { random } = this.#world;
-    const record = this.store.rows[kind].get(key)?.record;
-    if (record === undefined) return;
+    const row = this.store.rows[kind].get(key);
+    if (row === undefined) return;
+    // A replica may hold views of what it has read.
+    const record = row.record.slice();
     const at = random.below(record.length);
     record[at] = (record[at] ?? 0) ^ (1 << random.below(8));
+    for (const rows of [this.store.rows[kind], this.#unsynced?.before[kind]])
+      if (rows?.get(key) === row) rows.set(key, { ...row, record });
   }
 
   copyFrom(other: VirtualDisk): void {
@@ -140,7 +147,7 @@ export class VirtualDisk {
 
   #write(transaction: StoreTransaction): CommitResult {
     this.onCommit?.(transaction);
-    if (transaction.durability === 'strict') this.#unsynced = undefined;
+    if (transaction.durability === 'strict') this.sync();
     else {
       this.#unsynced ??= { before: shallowCopy(this.store.rows), transactions: [] };
       this.#unsynced.transactions.push(transaction);

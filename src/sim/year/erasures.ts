@@ -29,16 +29,17 @@ export async function diskOf({ store }: VirtualDevice): Promise<string> {
 }
 
 /** Every part on the host, or those that these devices have uploaded. */
-export function mailboxesOf({ host }: VirtualWorld, uploaders?: readonly VirtualDevice[]): string {
+export const mailboxesOf = (world: VirtualWorld, uploaders?: readonly VirtualDevice[]): string =>
+  decoded(itemsInMailboxes(world, uploaders));
+
+export function itemsInMailboxes({ host }: VirtualWorld, uploaders?: readonly VirtualDevice[]): Uint8Array[] {
   const parts = [...host.folder.values()].flatMap(mailbox => [...mailbox.parts.values()]);
-  return decoded(
-    parts
-      .filter(({ part }) => uploaders?.some(({ name }) => host.uploaders.get(part.owner) === name) !== false)
-      .flatMap(({ bytes }) => {
-        const backup = decodeBackup(bytes.subarray(partHeadBytes));
-        return backup.ok ? backup.value.batches : [bytes];
-      }),
-  );
+  return parts
+    .filter(({ part }) => uploaders?.some(({ name }) => host.uploaders.get(part.owner) === name) !== false)
+    .flatMap(({ bytes }) => {
+      const backup = decodeBackup(bytes.subarray(partHeadBytes));
+      return backup.ok ? backup.value.batches : [bytes];
+    });
 }
 
 export function unsay({ page }: VirtualDevice, word: string): void {
@@ -59,7 +60,7 @@ export class Erasures {
   }
 
   /** Each admin pastes a password, which spreads. Then each deletes its own and erases; two do so while apart. */
-  async erase(admins: readonly Member[], choice: number): Promise<void> {
+  async erase(admins: readonly Member[], choice: number, loadMs: number): Promise<void> {
     const world = this.#world;
     const passwords = new Map(admins.map(admin => [admin, `[password ${String(this.#pasted++)}]`]));
     for (const [admin, password] of passwords) admin.append(password);
@@ -68,6 +69,8 @@ export class Erasures {
     for (const [admin, password] of passwords) {
       unsay(admin, password);
       await world.sleep(100);
+      const usualMs = admin.disk.loadMs;
+      admin.disk.loadMs = loadMs;
       const erasing = admin.runtime.locks.eraseHistory(admin.name);
       if (admins.length === 1 && choice % 4 < 2) {
         await world.sleep(choice);
@@ -75,6 +78,7 @@ export class Erasures {
         else admin.disk.isFull = true;
       }
       const outcome = await erasing;
+      admin.disk.loadMs = usualMs;
       this.#count(outcome.ok ? 'erasures' : 'interruptedErasures');
       if (outcome.ok || outcome.reason === 'unfinished') this.#erased.set(password, admin);
       admin.disk.isFull = false;

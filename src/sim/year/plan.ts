@@ -1,5 +1,7 @@
 /** A year of a club as a list of steps. Any sublist is a plan too, which is what shrinking needs. */
 import { SeededRandom } from '../../base/random.ts';
+import { longLogBatches } from '../../replica/history/history.ts';
+import { pick } from './steps.ts';
 
 /** How often each is picked, relative to the others. */
 const always = { write: 6, share: 4, leave: 9, away: 7, invite: 2 };
@@ -32,7 +34,6 @@ const sometimes = {
   recover: 1,
 };
 
-/** The upper half of every 10,000 seeds has these too. The others keep the plans that known bugs are found by. */
 const erasing = { erase: 1, twoErase: 1 };
 
 const stepsPerYear = 80;
@@ -52,7 +53,29 @@ export interface Step {
   readonly pauseMs: number;
 }
 
-export interface YearPlan {
+interface YearSettings {
+  /** A year has some hundred batches, so only a low value leads to packs. */
+  readonly longLogBatches: number;
+  readonly compacts: boolean;
+  readonly erases: boolean;
+  readonly diskStallMs: number;
+  /** How long an admin who erases takes to read the log. An old space takes seconds. */
+  readonly loadMs: number;
+}
+
+export function settingsOf(seed: string): YearSettings {
+  const choose = <Value>(name: keyof YearSettings, ...values: Value[]): Value =>
+    pick(new SeededRandom(seed).split(name), values);
+  return {
+    longLogBatches: choose('longLogBatches', 8, 32, longLogBatches),
+    compacts: choose('compacts', false, true),
+    erases: choose('erases', false, true),
+    diskStallMs: choose('diskStallMs', 10, 40, 150),
+    loadMs: choose('loadMs', 20, 500, 1200),
+  };
+}
+
+export interface YearPlan extends YearSettings {
   readonly seed: string;
   readonly peopleMax: number;
   /** Beyond this many open tabs, the least recently used one closes. */
@@ -60,12 +83,12 @@ export interface YearPlan {
   readonly steps: readonly Step[];
 }
 
-export function planYear(seed: string): YearPlan {
+export function planYear(seed: string, settings = settingsOf(seed)): YearPlan {
   const random = new SeededRandom(seed).split('plan');
   const weights = [
     ...Object.entries(always),
     ...Object.entries(sometimes).filter(() => random.below(2) === 0),
-    ...(Number(seed) % 10_000 >= 5000 ? Object.entries(erasing) : []),
+    ...(settings.erases ? Object.entries(erasing) : []),
   ];
   const kinds = weights.flatMap(([kind, weight]) => Array<Step['kind']>(weight).fill(kind as Step['kind']));
   const peopleMax = 3 + random.below(10);
@@ -87,5 +110,5 @@ export function planYear(seed: string): YearPlan {
   const stretched = steps.map(step =>
     step.kind === 'away' ? { ...step, choice: Math.ceil((365 * step.choice) / days) } : step,
   );
-  return { seed, peopleMax, togetherMax: 1 + random.below(4), steps: stretched };
+  return { ...settings, seed, peopleMax, togetherMax: 1 + random.below(4), steps: stretched };
 }

@@ -1,7 +1,13 @@
 /** The scenarios that run whole runtimes on the virtual platform. They need Node. */
 import { locksScenario } from '../locks/scenario.ts';
 import { mailboxScenario } from '../mailbox/scenario.ts';
+import { packsScenario } from '../packs/scenario.ts';
 import type { AsyncScenario } from '../scenario.ts';
 import { yearScenario } from './scenario.ts';
 
-export const runtimeScenarios: readonly AsyncScenario[] = [locksScenario, mailboxScenario, yearScenario];
+export const runtimeScenarios: readonly AsyncScenario[] = [
+  locksScenario,
+  mailboxScenario,
+  packsScenario,
+  yearScenario,
+];

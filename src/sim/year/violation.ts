@@ -1,4 +1,4 @@
-import { violationOf, type Violation } from '../checker.ts';
+import { violationOf, Violation } from '../checker.ts';
 import type { VirtualWorld } from './world.ts';
 
 /** Like `violationOf`, for a story in virtual time. */
@@ -13,4 +13,21 @@ export function violationIn(
         throw error;
       }),
   );
+}
+
+/** Repeats `check` until it passes. After `withinMs` its violation counts. */
+export async function eventually(
+  world: VirtualWorld,
+  withinMs: number,
+  check: () => Promise<void> | void,
+): Promise<void> {
+  for (const endMs = world.nowMs + withinMs; ;) {
+    await world.sleep(4000);
+    try {
+      await check();
+      return;
+    } catch (error) {
+      if (!(error instanceof Violation) || world.nowMs > endMs) throw error;
+    }
+  }
 }

@@ -92,7 +92,7 @@ export function configOf(
   chunk: LocksChunk | undefined,
 ): Config {
   return {
-    ...{ ...replica, ...commits, clock, random, crypto: nobleCrypto, packs: true },
+    ...{ packs: true, ...replica, ...commits, clock, random, crypto: nobleCrypto },
     keys: chunk?.keysOf(credentials) ?? spaceKeysOf(nobleCrypto, credentials.secret ?? new Uint8Array()),
     gate: chunk?.gateOf(credentials, deviceKey),
     device: { deviceKey, sealingKey },

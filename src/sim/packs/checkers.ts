@@ -1,0 +1,79 @@
+/** What the screens promise about a long history, whatever has happened to disks and links. */
+import { copyLog } from '../../space/backup/copy-log.ts';
+import { feedBatches } from '../../space/backup/take-backup.ts';
+import { must } from '../checker.ts';
+import { VirtualDevice } from '../year/device.ts';
+import { itemsInMailboxes } from '../year/erasures.ts';
+import { eventually } from '../year/violation.ts';
+import type { VirtualWorld } from '../year/world.ts';
+import { checkItems, type Ledger } from './ledger.ts';
+import { intactOn } from './rot.ts';
+import type { Tab } from './tab.ts';
+
+export function checkSaved({ name, page }: Tab, authors: readonly Tab[]): void {
+  // A page puts line breaks between the first words of two people.
+  const text = page.text().replaceAll('\n', '');
+  must(new Set(text).size === text.length, 'each letter shows once', () => name);
+  for (const author of authors) {
+    const lost = author.saved.filter(letter => !text.includes(letter));
+    must(
+      lost.length === 0,
+      'what was saved stays',
+      () => `${name} lacks ${String(lost.length)} of ${author.name}`,
+    );
+  }
+}
+
+export function checkConverged(tabs: readonly Tab[]): void {
+  for (const tab of tabs) {
+    checkSaved(tab, tabs);
+    must(
+      tab.page.text() === tabs[0]?.page.text(),
+      'those who stay have the same',
+      () => `${tab.name} differs`,
+    );
+  }
+}
+
+/** The disk has every batch of the log again, and the screen says so. */
+export async function checkDisk({ name, device, runtime: { replica } }: Tab, ledger: Ledger): Promise<void> {
+  const intact = await intactOn(device, ledger);
+  const lacked = [...ledger.written.keys()].filter(id => !intact.has(id) && replica.has(id));
+  must(
+    lacked.length === 0,
+    'a damaged disk is repaired',
+    () => `${name} lacks ${String(lacked.length)} batches`,
+  );
+  const { lost, peers } = replica.status();
+  must(lost === 0, 'a damaged disk is repaired', () => `${name} still reports ${String(lost)} as lost`);
+  must(
+    peers.every(({ state, behind }) => state !== 'connected' || behind === 0),
+    'every copy is counted in the end',
+    () => `${name} is shown a peer as behind`,
+  );
+}
+
+export function checkMailboxes(world: VirtualWorld, { isCompacted }: Ledger): void {
+  checkItems(itemsInMailboxes(world), isCompacted, 'a mailbox');
+}
+
+/** A backup that does not say that it is incomplete gives an empty device all that the tab has stored. */
+export async function checkBackup(
+  world: VirtualWorld,
+  { name, runtime }: Tab,
+  mayBeDamaged: boolean,
+): Promise<void> {
+  const link = runtime.locks.link('read') ?? runtime.locks.shareLink();
+  const { replica: source } = runtime;
+  const { backup, missing } = await copyLog(runtime);
+  must(missing === 0 || mayBeDamaged, 'a sound disk gives a whole backup', () => name);
+  checkItems(backup.batches, true, `the backup of ${name}`);
+  if (missing > 0 || link === '' || source !== runtime.replica) return;
+  const empty = Object.assign(new VirtualDevice(world, 'Restored', link), { isProbe: true });
+  const { driver, replica } = await empty.open();
+  await feedBatches({ driver, replica, run: effects => driver.run(effects) }, backup.batches);
+  await eventually(world, 30_000, () =>
+    must(driver.replica.lacks(backup.clock) === 0, 'a backup is whole, or says that it is not', () => name),
+  );
+  await empty.runtime.stop();
+}

@@ -1,0 +1,83 @@
+/** One tab of a device, and the letters that it has shown as saved. */
+import { firstPageIdOf } from '../../base/ids.ts';
+import { documentEngine } from '../../replica/documents/document-engine.ts';
+import type { TextSession } from '../../space/documents.ts';
+import { SpaceRuntime } from '../../space/runtime/space-runtime.ts';
+import { MailboxService } from '../../space/services/mailbox.ts';
+import { nobleCrypto } from '../../sync/crypto.ts';
+import type { LinkId } from '../../net/transport.ts';
+import type { VirtualDevice } from '../year/device.ts';
+
+export interface TabOptions {
+  readonly slot: number;
+  readonly hasMailbox: boolean;
+  readonly isOld: boolean;
+  /** Sees each message, and returns what leaves in its place. */
+  readonly sending: (tab: Tab, linkId: LinkId, bytes: Uint8Array) => Uint8Array;
+}
+
+export class Tab {
+  readonly device: VirtualDevice;
+  readonly name: string;
+  readonly options: TabOptions;
+  readonly saved: string[] = [];
+  /** Of the last `open`. */
+  runtime!: SpaceRuntime;
+  isOpen = false;
+  #unsaved: string[] = [];
+
+  constructor(device: VirtualDevice, options: TabOptions) {
+    this.device = device;
+    this.options = options;
+    this.name = options.slot === 0 ? device.name : `${device.name}’s second tab`;
+  }
+
+  get page(): TextSession {
+    return this.runtime.documents.textOf(firstPageIdOf(nobleCrypto, this.runtime.spaceId));
+  }
+
+  async open(): Promise<void> {
+    if (this.isOpen) return;
+    const { slot, hasMailbox, isOld, sending } = this.options;
+    const { platform, initial } = await this.device.openPlatform(slot);
+    const { mesh } = platform.network;
+    const send = mesh.send.bind(mesh);
+    mesh.send = (linkId, lane, bytes) => send(linkId, lane, sending(this, linkId, bytes));
+    const disk = isOld ? { ...platform.disk, longLogBatches: Infinity } : platform.disk;
+    const runtime = await SpaceRuntime.open(
+      { platform: { ...platform, disk }, initial },
+      {
+        profile: { name: this.name, colour: 1 },
+        replica: { documents: documentEngine, packs: !isOld },
+        reopensInPlace: () => true,
+      },
+    );
+    this.runtime = runtime;
+    this.isOpen = true;
+    this.#unsaved = [];
+    runtime.use({
+      tick: () => {
+        if (this.#unsaved.length > 0 && runtime.replica.status().keeping.type === 'kept')
+          this.saved.push(...this.#unsaved.splice(0));
+      },
+      close: () => void (this.isOpen = false),
+    });
+    await runtime.start();
+    if (hasMailbox) new MailboxService(runtime, { isOnByDefault: true });
+  }
+
+  type(letter: string, at: number): void {
+    this.#unsaved.push(letter);
+    this.page.write([{ from: at, to: at, insert: letter }]);
+  }
+
+  async close(): Promise<void> {
+    await (this.device.disk.isFull || !this.isOpen ? this.runtime.stop() : this.runtime.close());
+  }
+  async crash(): Promise<void> {
+    if (!this.isOpen) return;
+    this.runtime.platform.network.mesh.close();
+    await this.runtime.stop();
+    this.device.disk.cleanEnds.delete(this.options.slot);
+  }
+}

@@ -1,0 +1,30 @@
+/** Years that once broke an invariant, with the settings that they had. */
+import { expect, test } from 'vitest';
+import { planYear, settingsOf } from './plan.ts';
+import { runYear } from './scenario.ts';
+
+const plain = { longLogBatches: 1024, compacts: false, erases: false, diskStallMs: 0, loadMs: 20 };
+const compacted = { longLogBatches: 8, compacts: true };
+
+test.each([
+  ['erasing', 5000, { erases: true }],
+  ['members hear of a rival root and of the merged one at once', 5446, { erases: true }],
+  ['packs', 10_000, { longLogBatches: 8 }],
+  ['compacted packs', 10_001, compacted],
+  ['erasing compacted packs', 15_001, { ...compacted, erases: true }],
+  ['a guest needs a batch that builds on a pack of a removed device', 15_019, { ...compacted, erases: true }],
+])('a year keeps its promises: %s', { tags: 'rest' }, async (_, seed, chosen) => {
+  const settings = { ...plain, ...chosen };
+  const { violation, counts } = await runYear(planYear(String(seed), settings));
+  expect(violation).toBeUndefined();
+  expect('erasureChecks' in counts).toBe(settings.erases);
+  if (!settings.erases) expect('compactions' in counts).toBe(settings.compacts);
+});
+
+test('a hundred seeds have every combination of packing, compacting and erasing', () => {
+  const all = Array.from({ length: 100 }, (_, seed) => settingsOf(String(seed)));
+  const combinations = all.map(({ longLogBatches, compacts, erases }) =>
+    [longLogBatches < 1024, compacts, erases].join(),
+  );
+  expect(new Set(combinations).size).toBe(8);
+});

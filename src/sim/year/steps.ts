@@ -1,0 +1,64 @@
+/** What the scenarios share whose plan is a list of steps, of which any sublist is a plan too. */
+import type { Random } from '../../base/ports.ts';
+import type { Outcome } from '../checker.ts';
+import type { AsyncScenario, Shrunk } from '../scenario.ts';
+
+export interface Story extends Outcome {
+  /** A sentence for each step that has begun. */
+  readonly story: readonly string[];
+  readonly devices: number;
+}
+
+interface Steps {
+  readonly steps: readonly unknown[];
+}
+
+const runsMax = 300;
+
+export const pick = <Item>(random: Random, items: readonly Item[]): Item =>
+  items[random.below(items.length)] as Item;
+
+/** `run` and `shrink` of a scenario. */
+export function inSteps<Plan extends Steps>(
+  planOf: (seed: string) => Plan,
+  run: (plan: Plan) => Promise<Story>,
+): Required<Pick<AsyncScenario, 'run' | 'shrink'>> {
+  return {
+    run: async (seed, _minutes, trace) => {
+      const outcome = await run(planOf(seed));
+      for (const line of outcome.story) trace?.(line);
+      return outcome;
+    },
+    shrink: seed => shrink(planOf(seed), run),
+  };
+}
+
+/** Leaves out steps in halves, quarters and so on, as long as the same invariant breaks (ddmin). */
+async function shrink<Plan extends Steps>(
+  plan: Plan,
+  run: (plan: Plan) => Promise<Story>,
+): Promise<Shrunk | undefined> {
+  const first = await run(plan);
+  if (first.violation === undefined) return undefined;
+  const { invariant } = first.violation;
+  let { steps } = plan;
+  let least = first;
+  let played = 0;
+  for (let size = steps.length >> 1; size > 0; size >>= 1)
+    for (let to = steps.length; to > 0 && played++ < runsMax; to -= size) {
+      const fewer = [...steps.slice(0, Math.max(0, to - size)), ...steps.slice(to)];
+      const outcome = await run({ ...plan, steps: fewer });
+      if (outcome.violation?.invariant !== invariant) continue;
+      steps = fewer;
+      least = outcome;
+    }
+  return {
+    invariant,
+    message: least.violation?.message ?? '',
+    played,
+    faults: [plan.steps.length, steps.length],
+    nodes: [first.devices, least.devices],
+    safetyMs: [first.atMs, Math.round(least.atMs)],
+    test: least.story.join('\n'),
+  };
+}

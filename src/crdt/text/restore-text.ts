@@ -12,7 +12,7 @@ import { idAt, joinRanges } from './id-range.ts';
 import type { LocalEdits } from './local-edits.ts';
 import { insertOp } from './messages.ts';
 import type { IdRange, InsertOp, RestoreOp } from './messages.ts';
-import { indexOfPoint, pointOf } from './points.ts';
+import { comparePoints, indexOfPoint, pointOf } from './points.ts';
 import type { Restores } from './restores.ts';
 import type { RunTree } from './run-tree.ts';
 import { notePairs, splitsPair } from './surrogates.ts';
@@ -22,7 +22,7 @@ const restoredUnitsMax = 64 * 1024;
 
 /**
  * Inserts the part of `deleted` that is not shown. The caller must apply the returned restore.
- * `undefined` if nothing is left to do.
+ * The inserts are in the order of the text. `undefined` if nothing is left to do.
  */
 export function restoreText(
   tree: RunTree,
@@ -33,17 +33,24 @@ export function restoreText(
   const { replicaId } = author.agent;
   const inserts: InsertOp[] = [];
   const ranges: IdRange[] = [];
-  for (const restoration of planRestore(tree, restores, deleted)) {
+  // Decided before anything is inserted: restored text must not count as typed in between.
+  const plan = planRestore(tree, restores, deleted).map(restoration => {
     const [first] = restoration.ranges;
     assert(first !== undefined, 'something is restored');
+    const behind = isParted(tree, restoration.behind, first.target) ? restoration.behind : undefined;
+    return { ...restoration, before: first.target, behind };
+  });
+  let last: OpId | undefined;
+  for (const restoration of plan) {
     ranges.push(...restoration.ranges);
-    let last = isParted(tree, restoration.behind, first.target) ? restoration.behind : undefined;
+    // A piece that moves up to `behind` never passes the piece before it.
+    last = restoration.behind && laterOf(tree, restoration.behind, last);
     for (const text of pieces(restoration.text)) {
       const counter = author.draw(text.length);
       notePairs(author.agent, counter, text);
       const place =
         last === undefined
-          ? insertBefore(tree, author.agent, counter, text, first.target)
+          ? insertBefore(tree, author.agent, counter, text, restoration.before)
           : insertBehind(tree, author.agent, counter, text, last);
       const id = opId(replicaId, counter);
       inserts.push(insertOp(id, place.parent, place.side, text));
@@ -60,6 +67,13 @@ function isParted(tree: RunTree, kept: OpId | undefined, next: OpId): boolean {
   if (kept === undefined) return false;
   const [from, to] = [pointOf(tree, { id: kept, assoc: -1 }), pointOf(tree, { id: next, assoc: 1 })];
   return indexOfPoint(tree, from) < indexOfPoint(tree, to);
+}
+
+/** The character that comes later in the text. */
+function laterOf(tree: RunTree, a: OpId, b: OpId | undefined): OpId {
+  if (b === undefined) return a;
+  const after = (id: OpId) => pointOf(tree, { id, assoc: -1 });
+  return comparePoints(tree, after(a), after(b)) < 0 ? b : a;
 }
 
 /** Splits long text, but never inside a surrogate pair. */

@@ -81,6 +81,30 @@ describe('what is undone', () => {
     expect(alice.toString()).toBe('At four: Tea. Bring the green lanterns.More.');
   });
 
+  test.each([
+    { typed: '', redone: 'CAxBDy' },
+    { typed: '!', redone: 'CAxBD!y' },
+  ])(
+    '[UNDO2] [RESTORE4] pieces that follow the same character come back in order: $redone',
+    ({ typed, redone }) => {
+      const { alice, undo } = pair('xy');
+      undo.localInsert(0, 'A', 0);
+      undo.localInsert(2, 'B', 0);
+      undo.localInsert(0, 'C', 0);
+      undo.localInsert(4, 'D', 0);
+      // Its tombstone will separate B from D.
+      undo.localInsert(4, 'E', 1000);
+      undo.undo();
+      undo.undo();
+      alice.localInsert(1, typed);
+      let view = alice.toString();
+      for (const { from, to, insert } of undo.redo()?.changes ?? [])
+        view = view.slice(0, from) + insert + view.slice(to);
+      expect(alice.toString()).toBe(redone);
+      expect(view).toBe(redone);
+    },
+  );
+
   test('[UNDO1] [UNDO4] undoing an insertion leaves what another typed inside it', () => {
     const { alice, bob, undo, send } = pair('');
     send(bob, undo.localInsert(0, 'hello world', 0));

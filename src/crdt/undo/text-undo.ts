@@ -159,6 +159,7 @@ export class TextUndo {
     if (marks !== undefined) for (const { op } of marked) redraw.add(() => marks.extentOf(op));
     const changes = new ChangeList();
     const restored = this.#text.localRestore(edit.deleted);
+    // The inserts are in the order of the text, so none moves the index of an earlier one.
     for (const op of restored)
       if (op.type === 'insert') {
         const at = this.#text.indexOf({ id: op.id, assoc: 1 });

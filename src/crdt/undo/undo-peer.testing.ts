@@ -182,6 +182,9 @@ export class UndoPeer {
   }
 
   #show(changes: readonly TextChange[], marks: readonly MarkChange[]): void {
+    let text = this.shown.map(({ unit }) => unit).join('');
+    for (const { from, to, insert } of changes) text = text.slice(0, from) + insert + text.slice(to);
+    expect(text).toBe(this.text.toString());
     const now = this.#read();
     const shown: (UndoPeer['shown'][number] | undefined)[] = [...this.shown];
     for (const { from, to, insert } of changes)

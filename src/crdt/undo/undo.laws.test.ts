@@ -1,6 +1,9 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { share } from '../../../scripts/commit.mjs';
+import { replicaId } from '../text/text.model.ts';
+import { Text } from '../text/text.ts';
+import { TextUndo, type TextReverted } from './text-undo.ts';
 import { edits, names, play, positionsOf, relative, settle, steps, UndoPeer } from './undo-peer.testing.ts';
 import type { Batch } from './undo-peer.testing.ts';
 
@@ -43,7 +46,10 @@ describe('marks and undo at random', () => {
         settle(peers, batches);
         for (const other of peers) expect(other.view()).toBe(end);
       }),
-      { numRuns: share(40) },
+      {
+        numRuns: share(40),
+        examples: [[[{ ...blank, kind: 'insert', text: 'a', peer: 0, pick: 0 }], swappedByRedo]],
+      },
     );
   });
 
@@ -98,6 +104,72 @@ describe('marks and undo at random', () => {
   });
 });
 
+// No letter occurs twice and the text is short, so edits often touch and a wrong order shows.
+describe('undo in a text of distinct letters', () => {
+  const keys = fc.array(
+    fc.record({
+      position: fc.nat(1000),
+      isDeletion: fc.constantFrom(false, false, false, true),
+      endsGroup: fc.constantFrom(false, false, false, false, true),
+    }),
+    { maxLength: 24, size: 'max' },
+  );
+
+  /** Types `plan`. `states` has the text at the start and at the end of each group that changed it. */
+  function typed(plan: readonly { position: number; isDeletion: boolean; endsGroup: boolean }[]) {
+    const text = new Text(replicaId('a'), { next: 0 });
+    const undo = new TextUndo(text);
+    text.localInsert(0, 'xy');
+    const states = new Set([text.toString()]);
+    for (const [i, { position, isDeletion, endsGroup }] of plan.entries()) {
+      if (isDeletion && text.length > 0) undo.localDelete(position % text.length, 1, 0);
+      else undo.localInsert(position % (text.length + 1), String.fromCharCode(65 + i), 0);
+      if (endsGroup) undo.closeGroup();
+      if (endsGroup || i === plan.length - 1) states.add(text.toString());
+    }
+    return { text, undo, states };
+  }
+
+  /** Calls `revert`, and checks that the changes it reports lead to the text. */
+  function expectReported(text: Text, revert: () => TextReverted | undefined): void {
+    let view = text.toString();
+    for (const { from, to, insert } of revert()?.changes ?? [])
+      view = view.slice(0, from) + insert + view.slice(to);
+    expect(view).toBe(text.toString());
+  }
+
+  test('[UNDO2] each undo and redo gives a text that was there before', () => {
+    fc.assert(
+      fc.property(keys, plan => {
+        const { text, undo, states } = typed(plan);
+        const end = text.toString();
+        for (const kind of ['undo', 'redo', 'undo', 'redo'] as const) {
+          while (kind === 'undo' ? undo.canUndo : undo.canRedo) {
+            expectReported(text, () => undo[kind]());
+            expect(states).toContain(text.toString());
+          }
+          expect(text.toString()).toBe(kind === 'undo' ? 'xy' : end);
+        }
+      }),
+      { numRuns: share(1200) },
+    );
+  });
+
+  test('[RESTORE4] a redo keeps the order of its letters, whatever others typed since the undo', () => {
+    fc.assert(
+      fc.property(keys, fc.array(fc.nat(1000)), (plan, positions) => {
+        const { text, undo } = typed(plan);
+        const end = text.toString();
+        undo.undo();
+        for (const position of positions) text.localInsert(position % (text.length + 1), '.');
+        expectReported(text, () => undo.redo());
+        expect(text.toString().replaceAll('.', '')).toBe(end);
+      }),
+      { numRuns: share(1200) },
+    );
+  });
+});
+
 const blank = {
   position: 0,
   length: 0,
@@ -107,3 +179,18 @@ const blank = {
   expand: 'none',
   afterMs: 0,
 } as const;
+
+/** Shrunk from seed -448253312: a redo swapped the letters typed at 4 and 6, and reported wrong indexes. */
+const swappedByRedo = (
+  [
+    { kind: 'paste', text: 'a' },
+    { kind: 'paste', text: 'word' },
+    { kind: 'paste', text: 'xy' },
+    { afterMs: 1000 },
+    { position: 4 },
+    { position: 0 },
+    { position: 6 },
+    { position: 6, afterMs: 1000 },
+    { position: 0 },
+  ] as const
+).map(step => ({ ...blank, kind: 'insert', text: 'a', value: true, ...step }) as const);

@@ -3,7 +3,6 @@
  * of them. Begin with README.md beside this file. Code in this repository imports the defining
  * modules, and never this file.
  */
-import './document/with-history.ts';
 
 export { Document } from './document/document.ts';
 export type { DocumentOptions } from './document/document.ts';

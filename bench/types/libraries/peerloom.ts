@@ -12,7 +12,6 @@ import { decodeDocument, encodeDocument } from '../../../src/crdt/document/state
 import { logContext } from '../../../src/crdt/log-context.ts';
 import { replicaIdOf } from '../../replica-ids.ts';
 import type { Branch, Edit, Library, Replica, Shared } from '../library.ts';
-import '../../../src/crdt/document/with-history.ts';
 
 const ids: ReplicaId[] = [];
 const idOf = (agent: number): ReplicaId => (ids[agent] ??= replicaIdOf(agent));

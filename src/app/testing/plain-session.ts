@@ -28,7 +28,6 @@ import type { Profile } from '../../replica/peers/profile.ts';
 import { PlainLocks } from './plain-locks.ts';
 import { PlainPage } from './plain-page.ts';
 import { device, onlyHere, replica, status } from './plain-status.ts';
-import '../../crdt/document/with-history.ts';
 
 /** A document of named values that exists only here. */
 export class PlainValues implements ValuesSession {

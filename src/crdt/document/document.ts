@@ -26,8 +26,7 @@ import type { DocumentRegister } from './handles/registers.ts';
 import type { DocumentSet } from './handles/sets.ts';
 import type { DocumentText } from './handles/text.ts';
 import type { DocumentTree } from './handles/tree.ts';
-import type { History } from './history.ts';
-import { optional } from './optional.ts';
+import { History } from './history.ts';
 import { mapCode, type LeafChange, type LeafOp } from './kinds.ts';
 import type { MapOp } from '../map/messages.ts';
 import { countersOfBatch, type DocumentBatch, type DocumentChange, type DocumentEvent } from './messages.ts';
@@ -88,10 +87,7 @@ export class Document {
   constructor(context: Context, options: DocumentOptions = {}) {
     this.context = context;
     this.rollback = new Rollback(context, this.containers);
-    if (options.history !== false) {
-      assert(optional.History !== undefined, 'a history needs with-history.ts');
-      this.history = new optional.History();
-    }
+    if (options.history !== false) this.history = new History();
     this.#frontier = options.isOrdered === true ? undefined : new Map();
     this.root = new DocumentMap(this, this.containers);
   }

@@ -23,7 +23,6 @@ import type { LeafOp } from './kinds.ts';
 import type { DocumentBatch, EditEntry, Entry } from './messages.ts';
 import { readReplicaId } from '../state-codec.ts';
 import { joiningOf } from './text-history.ts';
-import './with-history.ts';
 
 /** `undefined` if the document has not kept all of its history. */
 export function encodeDocumentHistory(document: Document): Uint8Array<ArrayBuffer> | undefined {

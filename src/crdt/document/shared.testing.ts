@@ -5,7 +5,6 @@ import type { Context } from '../context.ts';
 import { Document, type DocumentOptions } from './document.ts';
 import type { Edited } from './handles/handle.ts';
 import type { DocumentBatch } from './messages.ts';
-import './with-history.ts';
 
 /** A replica id for tests: `name` (hex digits), padded with zeros. */
 export function replicaIdOf(name: string): ReplicaId {

@@ -26,7 +26,6 @@ import { textKind } from './kinds.ts';
 import type { DocumentMap } from './handles/map.ts';
 import { countersOfBatch, type DocumentBatch, type DocumentChange } from './messages.ts';
 import { decodeDocument, encodeDocument } from './state-codec.ts';
-import './with-history.ts';
 
 export type StepType = 'edit' | 'deliver' | 'repeat' | 'sync' | 'reload' | 'adopt' | 'collect';
 export interface Step {

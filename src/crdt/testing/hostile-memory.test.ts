@@ -18,7 +18,6 @@ import { decodeTreeOps } from '../tree/codec.ts';
 import { decodeTree } from '../tree/state-codec.ts';
 import { heldAtRefusal } from './held.testing.ts';
 import { contextOf, replicaIdOf } from './world.testing.ts';
-import '../document/with-history.ts';
 
 const author = replicaIdOf('a');
 /** All bombs have about the same length. */

@@ -7,7 +7,7 @@ import type { TextVersions } from '../../text/versions.ts';
 import { TextUndo, type TextReverted } from '../../undo/text-undo.ts';
 import type { UndoOptions } from '../../undo/undo-stack.ts';
 import type { Value } from '../../value.ts';
-import { optional } from '../optional.ts';
+import { textVersionsOf } from '../text-versions.ts';
 import { Handle, type Edited } from './handle.ts';
 
 /** A text (src/crdt/text). Positions count UTF-16 code units. */
@@ -76,7 +76,7 @@ export class DocumentText extends Handle {
    * history. The marks of a version are those of its branch: `branch(version, …).text.spans()`.
    */
   versions(): TextVersions | undefined {
-    return optional.textVersionsOf?.(this.document, this.container.id, this.#text);
+    return textVersionsOf(this.document, this.container.id, this.#text);
   }
 
   /** Remembers the edits made through it, so that they can be undone (src/crdt/undo). */

@@ -60,7 +60,7 @@ const signaturesOf = (device: VirtualDevice) =>
 const compact = async ({ runtime }: VirtualDevice) => (await runtime.history()).compact();
 const hasText = (device: VirtualDevice, text: string) =>
   until(device.runtime.driver, () => device.page.text() === text);
-const lostOf = ({ runtime }: VirtualDevice) => runtime.replica.inspect(({ history }) => history?.lostCount);
+const lostOf = ({ runtime }: VirtualDevice) => runtime.replica.history?.lostCount;
 const take = ({ runtime: { replica, driver } }: VirtualDevice, items: Uint8Array[]) =>
   feedBatches({ replica, driver, run: effects => driver.run(effects) }, items);
 async function reopen(device: VirtualDevice): Promise<void> {
@@ -89,12 +89,12 @@ story('[PACK4] a store of single records migrates through crashes and a full dis
   await reopen(ana);
   await scene.type(ana, 200);
   scene.world.longLogBatches = 16;
-  ana.commitMs = 100;
+  ana.disk.commitMs = 100;
   for (let round = 0; ana.store.rows.batch.size >= 32; round++) {
     await ana.crash();
     await ana.open();
     expect(ana.page.text()).toBe(typed + typed);
-    ana.isFull = round % 3 === 0;
+    ana.disk.isFull = round % 3 === 0;
     await scene.settle(1600 + 37 * round);
   }
   expect((await logOf(ana)).filter(isSigned)).toHaveLength(401);
@@ -317,7 +317,7 @@ for (const fault of ['whole', 'missing', 'damaged'])
       const { driver, replica } = await ana.open();
       expect([replica.verification.type, await isIndexLoaded(ana)]).toEqual(['verified', false]);
       driver.run(replica.take(edit));
-      await until(driver, () => replica.inspect(({ log }) => log.waitingCount === 1));
+      await until(driver, () => replica.held.waitingBatches === 1);
       await scene.settle();
       expect(ana.page.text()).toContain('b');
       expect(await ana.store.readPacks(blocks)).not.toContain(undefined);

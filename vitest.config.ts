@@ -8,6 +8,7 @@ import { availableParallelism } from 'node:os';
 import { playwright } from '@vitest/browser-playwright';
 import type { Plugin } from 'vite';
 import { defineConfig } from 'vitest/config';
+import { slimSimplePeer } from './scripts/build/slim-simple-peer.mjs';
 import { shellLaunch, wholeLaunch } from './scripts/chromium.mjs';
 import { seededProperties } from './scripts/test/seeded-properties.ts';
 import { createSignalingServer, type SignalingServer } from './signaling-server/server.ts';
@@ -127,9 +128,10 @@ export default defineConfig({
       },
       {
         plugins: [signaling(), modulesKept, seededProperties],
-        resolve: { alias: allowedForms },
+        resolve: { alias: { ...allowedForms, 'simple-peer/simplepeer.min.js': 'simple-peer/index.js' } },
         // Named here, since a package that Vite finds only while tests run makes it reload the page under them.
         optimizeDeps: {
+          rolldownOptions: { plugins: [slimSimplePeer] },
           include: [
             '@codemirror/commands',
             '@codemirror/language',
@@ -183,7 +185,7 @@ export default defineConfig({
             'temporal-polyfill',
             'tinykeys',
             'write-excel-file/sync',
-            'simple-peer/simplepeer.min.js',
+            'simple-peer/index.js',
             'y-protocols/awareness',
             'yaml',
           ],

@@ -10,7 +10,7 @@ import { Writer } from './writer.ts';
 
 test.use({ serviceWorkers: 'allow' });
 
-test('a cold load asks no other origin, and the shell stays within its size before the editor', async ({
+test('a cold load asks no other origin, and its fonts stay within their size', async ({
   browser,
   server,
 }) => {
@@ -34,14 +34,6 @@ test('a cold load asks no other origin, and the shell stays within its size befo
     expect(found.length).toBeGreaterThan(0);
     return found.reduce((sum, { bytes }) => sum + bytes, 0);
   };
-  // What the page itself names, without the engine (.size-limit.mjs); all else comes beside the editor or later (idle.spec.ts).
-  const html = await (await ana.page.request.get(server.url)).text();
-  const named: readonly string[] = html.replace(/<!--.*?-->/g, '').match(/\/assets\/[\w.-]+/g) ?? [];
-  const isFirst = (name: string): boolean => {
-    const { pathname } = new URL(name);
-    return pathname === '/' || (named.includes(pathname) && !pathname.includes('/document-engine-'));
-  };
-  expect(bytesOf(isFirst)).toBeLessThan(120_000);
   // The faces of the interface and of figures; the reading face is the editor's.
   expect(bytesOf(name => name.endsWith('.woff2') && !name.includes('source-serif'))).toBeLessThan(75_000);
 });

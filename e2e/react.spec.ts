@@ -3,8 +3,7 @@ import { execFileSync } from 'node:child_process';
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import process from 'node:process';
-import { gzipSync } from 'node:zlib';
-import { build, createServer, preview, type Rolldown } from 'vite';
+import { build, createServer, preview } from 'vite';
 import { packedProject } from './packed-project.ts';
 import { freePort } from './server.ts';
 import { expect, test } from './test.ts';
@@ -139,25 +138,3 @@ for (const mode of ['development', 'production'] as const)
       await site.close();
     }
   });
-
-test('a page that uses only documents stays within its size budget', async () => {
-  const input = join(project.root, 'documents.js');
-  writeFileSync(
-    input,
-    "import { openSpace } from 'peerloom/space'; (await openSpace()).document('d').map('m').set('k', 1);",
-  );
-  process.env.NODE_ENV = 'production';
-  const built = await build({
-    root: project.root,
-    configFile: false,
-    logLevel: 'error',
-    build: { write: false, rolldownOptions: { input } },
-  });
-  const chunks = (built as Rolldown.RolldownOutput).output.filter(file => file.type === 'chunk');
-  const loaded = new Set(chunks.filter(({ isEntry }) => isEntry));
-  for (const { imports } of loaded)
-    for (const chunk of chunks) if (imports.includes(chunk.fileName)) loaded.add(chunk);
-  const bytes = [...loaded].reduce((sum, { code }) => sum + gzipSync(code).length, 0);
-  console.log(`A page with documents only loads ${String(Math.round(bytes / 1000))} kB, gzipped.`);
-  expect(bytes).toBeLessThan(170_000);
-});

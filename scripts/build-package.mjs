@@ -39,10 +39,6 @@ const NOT_BUNDLED = ['classic-level', 'node-datachannel', 'react', /^@codemirror
 /** Built apart: these must be the user's own, while a space bundles its y-protocols. */
 const YJS = { libraries: ['space/yjs'], peers: ['yjs', /^y-protocols\//] };
 
-const keepNames = { function: true, class: true };
-/** Function names and line breaks stay, so that stack traces can be read. */
-const SHORTENED = { compress: { keepNames }, mangle: { keepNames }, codegen: { removeWhitespace: false } };
-
 /**
  * Names a chunk for each module that `space/index` imports statically: one for each set of entries
  * that share it. By default, every combination of lazy chunks would split it further, and a page would
@@ -72,8 +68,6 @@ function chunksOfSpace(input) {
 async function bundle(entries, outDir, { shared, forNode, peers = [] }) {
   const { build } = await import('vite');
   const input = Object.fromEntries(Object.entries(entries).map(([name, file]) => [name, join(ROOT, file)]));
-  // Otherwise a chunk exports every limit that another one reads.
-  const optimization = { inlineConst: { mode: /** @type {const} */ ('all'), pass: 3 } };
   await build({
     root: ROOT,
     configFile: false,
@@ -81,7 +75,7 @@ async function bundle(entries, outDir, { shared, forNode, peers = [] }) {
     publicDir: false,
     plugins: forNode ? [] : [slimSimplePeer, hashesOfCurvesApart],
     // The Worker is inlined as a string, which the user's bundler cannot minify.
-    worker: { rolldownOptions: { optimization, output: { minify: true } } },
+    worker: { rolldownOptions: { output: { minify: true } } },
     ssr: { noExternal: true, external: NOT_BUNDLED.filter(name => typeof name === 'string') },
     build: {
       // A build for servers asks Node for its modules wherever a package can do without.
@@ -94,7 +88,6 @@ async function bundle(entries, outDir, { shared, forNode, peers = [] }) {
       rolldownOptions: {
         input,
         preserveEntrySignatures: 'allow-extension',
-        optimization,
         // ws asks for the last two and does without.
         external: [...NOT_BUNDLED, ...peers, 'bufferutil', 'utf-8-validate'],
         output: {
@@ -102,7 +95,6 @@ async function bundle(entries, outDir, { shared, forNode, peers = [] }) {
           chunkFileNames: `${shared}-[name].js`,
           // The declarations have the documentation.
           comments: { jsdoc: false },
-          ...(forNode && { minify: SHORTENED }),
           codeSplitting: {
             includeDependenciesRecursively: false,
             groups: [{ name: chunksOfSpace(input), debugName: 'space' }],

@@ -10,7 +10,7 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdirSync, mkdtempSync, readdirSync, rmSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { delimiter, dirname, join } from 'node:path';
+import { delimiter, dirname, join, relative, sep } from 'node:path';
 import process from 'node:process';
 import { ensureChromium } from './chromium.mjs';
 import { buildWithoutDocker } from './package/dockerfile.mjs';
@@ -18,6 +18,7 @@ import { ROOT, binOf, inSeconds, run } from './run.mjs';
 import { ensureInstalled } from './setup.mjs';
 
 const PACKAGES_MAX = 20;
+/** Of Peerloom itself. The native packages' sizes depend on the platform, and are not ours to change. */
 const MEGABYTES_MAX = 30;
 
 const say = line => process.stdout.write(`${line}\n`);
@@ -37,11 +38,13 @@ async function does(folder, node, command, ...args) {
   return said;
 }
 
-/** How many packages lie in a folder of modules and below, and their bytes. */
+/** How many packages lie in a folder of modules and below, and the bytes of Peerloom's own files. */
 function sizeOf(modules) {
   const size = { packages: 0, bytes: 0 };
   for (const entry of readdirSync(modules, { recursive: true, withFileTypes: true })) {
-    if (entry.isFile()) size.bytes += statSync(join(entry.parentPath, entry.name)).size;
+    const [owner, ...folders] = relative(modules, entry.parentPath).split(sep);
+    const isOwn = owner === 'peerloom' && !folders.includes('node_modules');
+    if (isOwn && entry.isFile()) size.bytes += statSync(join(entry.parentPath, entry.name)).size;
     const isPackage = /(?:^|\/)node_modules\/(?:@[^/]+\/)?[^/]+$/.test(
       entry.parentPath.replaceAll('\\', '/'),
     );
@@ -53,9 +56,11 @@ function sizeOf(modules) {
 function checkSize(modules) {
   const { packages, bytes } = sizeOf(modules);
   const megabytes = bytes / 1e6;
-  say(`${packages} packages, ${megabytes.toFixed(1)} MB`);
+  say(`${packages} packages, of which Peerloom has ${megabytes.toFixed(1)} MB`);
   if (packages > PACKAGES_MAX || megabytes > MEGABYTES_MAX)
-    throw new Error(`At most ${PACKAGES_MAX} packages and ${MEGABYTES_MAX} MB are to be installed.`);
+    throw new Error(
+      `At most ${PACKAGES_MAX} packages may be installed, and Peerloom may have ${MEGABYTES_MAX} MB.`,
+    );
 }
 
 /** What people do with it, by the command that starts it. */

@@ -97,6 +97,12 @@ test('nothing of Node is in a library but in what is for Node', () => {
   );
 });
 
+test.each(['node.js', 'index.js'])('space/%s keeps the names of its source', async file => {
+  const code = `console.log(String((await import('./dist-lib/space/${file}')).openSpace))`;
+  const { stdout } = await runFile(process.execPath, ['--input-type=module', '-e', code], { cwd: installed });
+  expect(stdout).toMatch(/function openSpace\((?:given|options)\b/);
+});
+
 test('peerloom/codemirror can be imported in Node, as server-side rendering does', async () => {
   const peers = join(home, 'node_modules', '@codemirror');
   symlinkSync(join(ROOT, 'node_modules', '@codemirror'), peers, 'junction');

@@ -304,7 +304,8 @@ const kinds = [
   treeKind,
 ] as readonly unknown[] as readonly AnyKind[];
 
-const byCode = new Map(kinds.map(kind => [kind.code, kind]));
+// Marked pure, or a bundle without documents would keep every kind.
+const byCode = /* @__PURE__ */ new Map(/* @__PURE__ */ kinds.map(kind => [kind.code, kind]));
 
 /** The kind with this code, unless it is unknown or the map's. */
 export function leafKind(code: number): AnyKind | undefined {

@@ -132,10 +132,10 @@ export interface Base {
 
 export class TextHistory {
   /** An instance with a log that is never dropped: `Text.kept` explains why. */
-  static readonly kept = new TextHistory({
-    version: new Map([['' as ReplicaId, 0]]),
-    state: new Uint8Array(),
-  });
+  static get kept(): TextHistory {
+    return kept;
+  }
+
   readonly base: Base | undefined;
   readonly logs = new Map<ReplicaId, ReplicaLog>();
   /** How many entries there are. Each comes after those that it builds on. */
@@ -367,3 +367,8 @@ export function wholeCount(entry: Entry, count: number, text: Text): number {
   const last = entry.onCounter + (entry.flag ? entry.length - count : count) - 1;
   return text.tree.agents.get(entry.on as ReplicaId)?.pairs.has(last) === true ? count - 1 : count;
 }
+
+const kept = /* @__PURE__ */ new TextHistory({
+  version: new Map([['' as ReplicaId, 0]]),
+  state: new Uint8Array(),
+});

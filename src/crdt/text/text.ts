@@ -54,7 +54,10 @@ export class Text {
    * it compiled for that shape. So after closing a text and opening another, everything would be
    * compiled again: a session of 26,000 edits took a third longer.
    */
-  static readonly kept = new Text('' as ReplicaId, { next: 0 });
+  static get kept(): Text {
+    return kept;
+  }
+
   /**
    * The state itself, for the modules of this folder (snapshots, checkers). Everything outside uses
    * the methods.
@@ -308,3 +311,6 @@ export class Text {
     return (this.#extras ??= new Extras(this.tree));
   }
 }
+
+// Not a static field: its initializer would keep the class in bundles that never use it.
+const kept = /* @__PURE__ */ new Text('' as ReplicaId, { next: 0 });

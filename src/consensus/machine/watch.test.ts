@@ -4,6 +4,7 @@
  */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { runsFactor } from '../../../scripts/commit.mjs';
 import { toHex } from '../../base/bytes.ts';
 import { command } from './arbitraries.testing.ts';
 import type { Command, KeyRange, Version } from './commands.ts';
@@ -143,5 +144,5 @@ test.each(watchPromises)('the judge sees a watch that breaks %s', promise => {
     }),
     { numRuns: 50 },
   );
-  expect(broken).toBe(50);
+  expect(broken).toBe(50 * runsFactor());
 });

@@ -203,7 +203,8 @@ describe('other operations as bytes', () => {
           }
         },
       ),
-      { numRuns: share(5_000) },
+      // About one input in ninety is decoded and then refused. Fewer runs would miss the minimum by chance.
+      { numRuns: share(16_000) },
     );
     expect(applied).toBeGreaterThan(atLeast(40));
     expect(refused).toBeGreaterThan(atLeast(40));

@@ -113,7 +113,10 @@ export async function buildCommands(root = ROOT) {
   writeCommands(root);
 }
 
-/** The files in `root`/dist-node that start them. */
+/**
+ * The files in `root`/dist-node that start them.
+ * @param {string} root
+ */
 export function writeCommands(root) {
   const folder = join(root, 'dist-node');
   rmSync(folder, { recursive: true, force: true });
@@ -124,7 +127,10 @@ export function writeCommands(root) {
 
 const entriesOf = names => Object.fromEntries(names.map(name => [name, `src/${name}.ts`]));
 
-/** What runs in pages too, without declarations. */
+/**
+ * What runs in pages too, without declarations.
+ * @param {string} outDir
+ */
 export async function bundleLibraries(outDir) {
   await bundle(entriesOf(LIBRARIES), outDir, { shared: 'shared', forNode: false });
   await bundle(entriesOf(WORKSPACE), outDir, { shared: 'workspace', forNode: false });

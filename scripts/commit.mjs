@@ -11,7 +11,10 @@ const FIXED_SEED = 1;
 /** @type {number | undefined} */
 let ofCommit;
 
-/** The seed of this run: a whole number from 0. The commit's is 0 where there is no repository. */
+/**
+ * The seed of this run: a whole number from 0. The commit's is 0 where there is no repository.
+ * @returns {number}
+ */
 export function commitSeed(env = process.env) {
   const { PEERLOOM_SEED: given } = env;
   if (given === undefined) return FIXED_SEED;

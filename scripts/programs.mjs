@@ -27,6 +27,8 @@ const PROGRAMS = {
   xvfb: ['Xvfb'],
 };
 
+/** @typedef {keyof typeof PROGRAMS} Program */
+
 function find(name) {
   // Only root has /usr/sbin in its PATH.
   const folders = [...(process.env.PATH ?? '').split(delimiter), join('/usr', 'sbin')];
@@ -34,13 +36,20 @@ function find(name) {
   return paths.flatMap(path => [path, `${path}.exe`]).find(existsSync);
 }
 
-/** Why a test that needs these programs must be skipped; undefined if all are installed. */
+/**
+ * Why a test that needs these programs must be skipped; undefined if all are installed.
+ * @param {...Program} names
+ */
 export function whyMissing(...names) {
   const missing = names.filter(name => find(name) === undefined);
   return missing.length === 0 ? undefined : `not installed: ${missing.join(', ')}`;
 }
 
-/** The program's path. Throws if it is not installed. */
+/**
+ * The program's path. Throws if it is not installed.
+ * @param {Program} name
+ * @returns {string}
+ */
 export function pathOf(name) {
   const path = find(name);
   if (path === undefined) throw new Error(whyMissing(name));

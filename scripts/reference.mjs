@@ -108,7 +108,11 @@ function outline(node) {
   return [head.replace(/^(?:export )?(?:declare )?/, ''), ...members, '}'].join('\n');
 }
 
-/** The report of each entry point. It is sorted and has no comments, so only a change of the API changes it. */
+/**
+ * The report of each entry point. It is sorted and has no comments, so only a change of the API changes it.
+ * @param {string} folder
+ * @returns {{ title: string, names: string[], file: string, text: string }[]}
+ */
 export function apiReports(folder) {
   return readApi(folder).map(({ title, exports, declared }) => {
     const names = [...exports.keys()].sort();

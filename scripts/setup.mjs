@@ -53,7 +53,10 @@ function problemsIn(output) {
   return (errors.length > 0 ? errors : [output.trim()]).slice(0, 20).join('\n');
 }
 
-/** Whether node_modules holds exactly what the lockfile asks for on this kind of computer. */
+/**
+ * Whether node_modules holds exactly what the lockfile asks for on this kind of computer.
+ * @param {string} root
+ */
 export function isInstalled(root) {
   const wanted = packagesOf(join(root, 'package-lock.json'));
   const present = packagesOf(join(root, 'node_modules', '.package-lock.json'));

@@ -4,7 +4,7 @@
  * that peers must know too (a room's size, a signal's length) are in src/base/limits.ts, and cannot
  * be changed here.
  */
-export const defaultLimits = Object.freeze({
+const limits = {
   /**
    * WebSockets at the same time: with some 10 KiB each they take 40 MiB, and stay below the usual
    * limit of open files.
@@ -137,4 +137,8 @@ export const defaultLimits = Object.freeze({
   mailboxDays: 60,
   /** How often expired mailboxes are deleted, and what other processes have stored is counted. */
   mailboxSweepMs: 600_000,
-});
+};
+
+export const defaultLimits = Object.freeze(limits);
+
+/** @typedef {typeof defaultLimits} ServerLimits */

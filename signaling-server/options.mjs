@@ -10,6 +10,30 @@ import { join } from 'node:path';
 import { createSecureContext } from 'node:tls';
 import { defaultLimits } from './limits.mjs';
 
+/**
+ * @typedef {object} ServerOptions
+ * @property {number} port
+ * @property {string} [host]
+ * @property {{ readonly cert: string; readonly key: string }} [tls] PEM texts, read from the files that were named.
+ * @property {readonly string[]} origins
+ * @property {number} trustedHops
+ * @property {boolean} withoutStun
+ * @property {true} [withoutYWebrtc]
+ * @property {boolean} withoutRelay
+ * @property {readonly string[]} stun
+ * @property {readonly { readonly url: string; readonly secret: string }[]} turn With secrets, read from the files that were named.
+ * @property {readonly string[]} also Other signaling servers, `wss://HOST[:PORT][/PATH]`.
+ * @property {readonly string[]} [nats] Servers of one NATS cluster, with credentials if it asks for any.
+ * @property {string} [staticDir] Write the app into this folder, and serve nothing.
+ * @property {string} [mailboxDir] Keep mailboxes in this folder.
+ * @property {Partial<import('./limits.mjs').ServerLimits>} limits
+ * @property {readonly string[]} keep Links of spaces to keep a copy of.
+ * @property {string} dataDir
+ * @property {string} [filesMax] A size such as `500MB`, which the always-on copy checks.
+ * @property {true} [help]
+ * @property {true} [version]
+ */
+
 /** In a package this file is part of the built command, and has no name of its own. */
 const isPackage = !import.meta.url.endsWith('/options.mjs');
 /** How the server is started here, with options after the command and settings before it. */
@@ -106,6 +130,7 @@ function argsOf(env) {
  * Reads both. The command line comes last, and so has the last word.
  * @param {readonly string[]} args
  * @param {Readonly<Record<string, string | undefined>>} env
+ * @returns {{ ok: true, value: Readonly<ServerOptions> } | { ok: false, reason: string }}
  */
 export function readOptions(args, env) {
   const refuse = reason => ({ ok: false, reason });
@@ -243,7 +268,10 @@ function isNatsUrl(text) {
 
 const isPort = text => /^[0-9]{1,5}$/.test(text) && Number(text) <= 65535;
 
-/** The version in package.json, which lies one folder up from here, built or not. */
+/**
+ * The version in package.json, which lies one folder up from here, built or not.
+ * @returns {string}
+ */
 export function version() {
   return JSON.parse(readFileSync(new URL('../package.json', import.meta.url), 'utf8')).version;
 }

@@ -48,5 +48,8 @@ const ofOwnWorlds = {
 export const hasOwnWorld = scenario => Object.hasOwn(ofOwnWorlds, scenario ?? '');
 /** @param {string} [scenario] */
 export const plantsOf = scenario => (hasOwnWorld(scenario) ? ofOwnWorlds[scenario] : plants);
-/** Each under its name once. */
+/**
+ * Each under its name once.
+ * @type {readonly import('../sim/bundle.mjs').Plant[]}
+ */
 export const allPlants = [...plants, ...Object.values(ofOwnWorlds).flat()];

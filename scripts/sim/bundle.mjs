@@ -6,10 +6,18 @@ import { ROOT } from '../run.mjs';
 import { plantsOf } from '../plants/by-scenario.mjs';
 
 /**
+ * @typedef {object} Plant
+ * @property {string} name
+ * @property {string} says
+ * @property {string} file
+ * @property {readonly (readonly [before: string, after: string, file?: string])[]} edits
+ */
+
+/**
  * What becomes of a file that the bug is planted in.
  * @param {string} code
  * @param {string} file
- * @param {{ name: string, file: string, edits: readonly (readonly [string, string, string?])[] }} plant
+ * @param {Plant} plant
  */
 export function planted(code, file, plant) {
   let changed = code;
@@ -22,6 +30,7 @@ export function planted(code, file, plant) {
   return changed;
 }
 
+/** @param {Plant} plant */
 export function filesOf(plant) {
   return [...new Set(plant.edits.map(([, , where = plant.file]) => where))];
 }
@@ -63,7 +72,7 @@ export async function bundleSim(plantName, scenario) {
  * Bundles `input`, with a bug planted in it where there is one.
  * @param {string} input
  * @param {string} cache
- * @param {{ name: string, file: string, edits: readonly (readonly [string, string, string?])[] } | undefined} plant
+ * @param {Plant} [plant]
  * @param {readonly string[]} external packages that stay outside: native ones look for their binaries beside themselves
  */
 export async function bundle(input, cache, plant, external = []) {

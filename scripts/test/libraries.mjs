@@ -11,7 +11,11 @@ export async function shareLibraries() {
   return { name: 'libraries', state: ok ? 'passed' : 'failed', detail: output };
 }
 
-/** Fills `outDir` with a copy of this run's libraries or, if there are none, by calling `build`. */
+/**
+ * Fills `outDir` with a copy of this run's libraries or, if there are none, by calling `build`.
+ * @param {string} outDir
+ * @param {(outDir: string) => Promise<void>} build
+ */
 export async function copyOrBuild(outDir, build) {
   const shared = process.env['PEERLOOM_LIBRARIES'];
   if (shared === undefined) await build(outDir);

@@ -1,1 +1,0 @@
-export function copyOrBuild(outDir: string, build: (outDir: string) => Promise<void>): Promise<void>;

@@ -161,7 +161,8 @@ describe.each(cases)('$model.name, beside every order there is', ({ model, histo
     );
     // Of the same histories every time: of some others a shortcut costs more than it saves.
     const steps = { short: 0, plain: 0 };
-    for (const history of fc.sample(histories({ ties: true, most: 14 }), 1000)) {
+    // A measurement on fixed inputs: one costly history among random ones could outweigh the rest.
+    for (const history of fc.sample(histories({ ties: true, most: 14 }), { seed: 1, numRuns: 1000 })) {
       steps.short += check(model, history).steps;
       steps.plain += check(plain, history).steps;
     }

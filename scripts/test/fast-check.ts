@@ -15,8 +15,7 @@ declare module 'vitest' {
 const DEFAULT_RUNS = 100;
 const { seed, runsFactor } = inject('properties');
 
-// By default a property that reaches its time limit passes.
-fc.configureGlobal({ seed, markInterruptAsFailure: true });
+fc.configureGlobal({ seed });
 
 function multiplied<T>(parameters: fc.Parameters<T> = {}): fc.Parameters<T> {
   return { ...parameters, numRuns: (parameters.numRuns ?? DEFAULT_RUNS) * runsFactor };

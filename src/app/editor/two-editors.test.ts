@@ -181,7 +181,10 @@ test(
       maxLength: 40,
       size: 'max',
     });
-    const options = { numRuns: 15, interruptAfterTimeLimit: timeLimitMs };
+    const options = {
+      numRuns: 15,
+      plugins: [fc.interruptAfterTimeLimit(timeLimitMs, { failOnInterrupt: true })],
+    };
     await fc.assert(fc.asyncProperty(markdown, steps, write), options);
     expect(logged).not.toHaveBeenCalled();
   },

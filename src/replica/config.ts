@@ -59,6 +59,6 @@ export interface ReplicaConfig {
   readonly pipelines?: boolean;
   /** Its owner gives it a `History` once the log is long, or a pack has come. Peers may then send packs. */
   readonly packs?: boolean;
-  /** Trace events are built only if somebody listens. */
-  readonly traced?: boolean;
+  /** Trace events are built only if somebody listens. `all`: for each batch of a pack too. */
+  readonly traced?: boolean | 'all';
 }

@@ -73,7 +73,7 @@ export class Parts {
     const { replicaId, crypto, device, clock, gate } = config;
     this.config = config;
     this.output = outputOf(
-      config.traced === true,
+      Boolean(config.traced),
       effects => this.#peerNetwork?.exchange.bundler.pack(effects) ?? effects,
     );
     this.log = new BatchLog(crypto, {

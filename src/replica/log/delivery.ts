@@ -23,7 +23,8 @@ import type { OwnLog } from './own-log.ts';
 import type { Arrival } from '../locks/gate.ts';
 
 /** A pack's thousands of batches would push everything else out of the trace, so only a sample goes in. */
-const isTraced = ({ pack, sequence }: Batch): boolean => pack === undefined || sequence % 256 === 0;
+const isTraced = ({ pack, sequence }: Batch, { traced }: ReplicaConfig): boolean =>
+  pack === undefined || traced === 'all' || sequence % 256 === 0;
 
 export interface DeliveryContext {
   readonly config: ReplicaConfig;
@@ -78,9 +79,9 @@ export class Delivery {
   // ── One batch ─────────────────────────────────────────────────────────────────────────────────────────────
 
   admit({ batch, from = this.#context.config.replicaId }: Arrival): void {
-    const { log, output } = this.#context;
+    const { config, log, output } = this.#context;
     const exchange = this.#context.peerNetwork()?.exchange;
-    if (isTraced(batch))
+    if (isTraced(batch, config))
       output.trace({ type: 'batch-received', replicaId: batch.replicaId, sequence: batch.sequence, from });
     const admission = log.admit(
       batch,
@@ -109,7 +110,7 @@ export class Delivery {
     const { clock } = config;
     if (!stamps.observe(batch.stamp, clock.wallMs())) output.refusals.add('stamp in the future');
     this.#named(batch);
-    if (isTraced(batch)) output.trace({ type: 'batch-delivered', replicaId: author, sequence });
+    if (isTraced(batch, config)) output.trace({ type: 'batch-delivered', replicaId: author, sequence });
     own.came(batch);
     if (batch.pack === undefined) writeQueue.add(batch, clock.monotonicMs());
     else writeQueue.addPacked(batch);

@@ -82,7 +82,7 @@ export class Members {
       profile: this.#saidProfile,
       stateHash: () => context.stateHash(),
       reaches: session => this.#met.has(session),
-      traced: traced === true,
+      traced: Boolean(traced),
       refusals: context.refusals,
     });
   }

@@ -23,6 +23,7 @@ import { ClaimedCopies } from '../sync/checkers/copies.ts';
 import { Durability } from '../sync/checkers/durability.ts';
 import { Queues } from '../sync/checkers/queues.ts';
 import { Sessions } from '../sync/checkers/sessions.ts';
+import type { Log } from '../sync/ledger.ts';
 import { codeOf } from '../sync/peek.ts';
 import type { Written } from './history.ts';
 import { marksPage, type TabView } from './tab-view.ts';
@@ -58,6 +59,10 @@ class DurabilityUnderLocks extends Durability {
   override opened(tab: TabView): void {
     if (tab.replica.isReader) Object.assign(tab.confirmed, tab.seen);
     else super.opened(tab);
+  }
+  /** Another tab may write while this one reads. */
+  protected override owed({ node }: TabView, { index }: Log): number {
+    return node.process?.promisedAtRead[index] ?? 0;
   }
 }
 
@@ -390,8 +395,8 @@ export class LocksChecker implements SyncChecker<TabView> {
   #keepsMarks(tab: TabView): void {
     const owed = this.#owed.get(tab.node) ?? '';
     if (owed === '' || tab.replica.isReader || tab.node.device.damaged) return;
-    const marks = new Set(tab.replica.text(marksPage).toString().split(' '));
-    const lost = owed.split(' ').filter(mark => !marks.has(mark));
+    const marks = new Set(tab.replica.text(marksPage).toString().split(/\s/));
+    const lost = owed.split(/\s/).filter(mark => !marks.has(mark));
     must(lost.length === 0, rules.typed, () => `${nameOf(tab)} opens without the marks ${lost.join(' ')}`);
     if (owed.includes('eli') && this.#isEliOut(tab.under)) this.#world.saw('typedOnRemoved');
   }

@@ -218,7 +218,8 @@ export class LocksWorld {
   committing(tab: TabView, { transaction, sign }: Keep): void {
     const under = this.secrets.get(tab.node.device.disk.keyring?.key?.secret ?? '') ?? [];
     const { batches = [], packs = [], packed } = transaction;
-    this.check(() => this.watch.keeping(tab, transaction));
+    // Packing drops outbox rows that the first one stands for (PACK4).
+    if (!packed) this.check(() => this.watch.keeping(tab, transaction));
     this.#commits.set(transaction, () => {
       const own = sign && batches[sign.batch];
       if (own !== undefined) this.checker.wrote(tab, own.bytes, under);

@@ -24,6 +24,6 @@ export const locksScenario: AsyncScenario = {
     ),
     ...fromSeeds(0, 'locks', 'stayers', 'edits', 'messages', 'merges', 'commits'),
   },
-  swarm: { seeds: 16, minutes: 1 },
+  swarm: { seeds: 16, minutes: 0.5 },
   run: (seed, minutes, trace) => playLocks(drawLocks(seed, minutes), trace),
 };

@@ -89,7 +89,10 @@ function diskOf(world: LocksWorld, tab: TabProcess, disk: Disk): Disk {
   let guard: { readonly secret: string | undefined; readonly replaced: () => void } | undefined;
   return {
     ...disk,
-    load: () => whenAwake(disk.load()),
+    load: () => {
+      tab.beginRead();
+      return whenAwake(disk.load());
+    },
     scrub: (after, recordsMax) => whenAwake(disk.scrub(after, recordsMax)),
     readKeyring: () => whenAwake(disk.readKeyring()),
     updateKeyring: change =>

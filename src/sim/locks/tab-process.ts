@@ -25,6 +25,8 @@ export class TabProcess {
   readonly node: LocksNode;
   /** Undefined until the runtime starts. */
   view: TabView | undefined;
+  /** By index of the log: how many batches were reported as stored when it last began to read its disk. */
+  promisedAtRead: number[] = [];
   booker: Booker | undefined;
   onHostEvent: ((event: HostEvent) => void) | undefined;
   readonly #world: LocksWorld;
@@ -43,12 +45,13 @@ export class TabProcess {
   async start(): Promise<void> {
     const world = this.#world;
     const { part, isBrowser } = this.node.device;
+    this.beginRead();
     const opened = await openTabPlatform(world, this);
     this.#platform = opened.platform;
     await new Promise<void>(resolve => this.whenAwake(resolve));
     const runtime = await SpaceRuntime.open(opened, {
       profile: { name: part, colour: 1 },
-      replica: { documents: documentEngine, traced: true, snapshots: part !== 'cheat' },
+      replica: { documents: documentEngine, traced: 'all', snapshots: part !== 'cheat' },
       reopensInPlace: () => true,
       ...(isBrowser && browserOptions),
     });
@@ -96,6 +99,9 @@ export class TabProcess {
     this.#world.at(this.#world.nowMs + ms, () => this.whenAwake(run));
   }
 
+  beginRead(): void {
+    this.promisedAtRead = this.#world.ledger.logs.map(({ promised }) => promised);
+  }
   beginView(): void {
     const world = this.#world;
     const view = new TabView(world, this.node, this.#runtime as SpaceRuntime, this.#mirrors);
@@ -106,6 +112,8 @@ export class TabProcess {
   #endView(ending: Ending, isByRuntime: boolean): void {
     const { view } = this;
     if (view === undefined) return;
+    const own = this.#world.ledger.log(view.replica.replicaId);
+    this.promisedAtRead[own.index] = own.promised;
     view.alive = false;
     view.hasMoved = isByRuntime && view.isMoving;
     this.view = undefined;

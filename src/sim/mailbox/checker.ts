@@ -14,6 +14,7 @@ import {
   type Batch,
 } from '../../sync/batch.ts';
 import { nobleCrypto } from '../../sync/crypto.ts';
+import { namedBy } from '../../sync/locks/aside.ts';
 import { decodePack } from '../../sync/packs/pack.ts';
 import { must } from '../checker.ts';
 import { isSignedBy } from '../signer.ts';
@@ -62,9 +63,13 @@ export class MailboxChecker {
   }
 
   checkOpened(member: VirtualDevice): void {
-    for (const batch of this.#diskOf(member).batches)
+    const owed = new Set(this.#diskOf(member).batches.map(({ id }) => id));
+    // A pack is stored whole, perhaps before all that its later batches build on.
+    for (const [id, batch] of this.written)
+      if (!namedBy(batch).every(named => owed.has(named))) owed.delete(id);
+    for (const batch of this.written.values())
       must(
-        member.runtime.replica.has(batch.id, batch),
+        !owed.has(batch.id) || member.runtime.replica.has(batch.id, batch),
         'no device loses anything',
         () => `${member.name} has lost batch ${batch.id}`,
       );

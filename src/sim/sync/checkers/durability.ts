@@ -5,6 +5,7 @@
  */
 import type { CommitResult, StoreTransaction } from '../../../storage/store.ts';
 import { must, type SyncChecker } from '../../checker.ts';
+import type { Log } from '../ledger.ts';
 import { codeOf, Peek, replicaAt, sequenceAt } from '../peek.ts';
 import type { CheckedReplica, CheckedWorld } from './checked.ts';
 import { nameOf } from './causality.ts';
@@ -32,12 +33,17 @@ export class Durability implements SyncChecker<CheckedReplica> {
       if (log.device !== index) continue;
       const count = process.seen[log.index] ?? 0;
       must(
-        count >= log.promised,
+        count >= this.owed(process, log),
         missing,
         () =>
           `${nameOf(process)} opens with ${String(count)} of ${String(log.promised)} batches that its device was told are kept`,
       );
     }
+  }
+
+  /** How many batches of this log of its device a replica must open with. */
+  protected owed(_process: CheckedReplica, log: Log): number {
+    return log.promised;
   }
 
   keeping(

@@ -13,7 +13,7 @@ const harm = {
 
 testFit(plants);
 
-test.each(named)('%s is found', async (_name, plant) => {
+test.each(named)('%s is found', { tags: 'rest' }, async (_name, plant) => {
   const { script, remove } = await bundle('src/replica/group/locks.testing.ts', 'peerloom-group', plant);
   try {
     const stories = await import(pathToFileURL(script).href);

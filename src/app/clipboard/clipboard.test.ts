@@ -311,7 +311,7 @@ describe('pictures', () => {
     await becomes(/^# Trip\n\nThe map: !\[Picture\]\(peerloom:\w+\)\n\n!\[dot\]\(peerloom:\w+\)\n$/);
   });
 
-  test('that take long say so where they will be, and people write on', async () => {
+  test('that take long say so where they will be, and people write on', { tags: 'rest' }, async () => {
     const { page, parent, view, becomes } = open('');
     paste(view, {}, await picture(9000, 6000), await picture(9000, 6000, 'blue'));
     await userEvent.keyboard('typed');

@@ -40,7 +40,7 @@ async function open(): Promise<void> {
 }
 const threads = () => readThreads(session.valuesOf(session.firstPage).document);
 
-test.each(['light', 'dark'])('accessibility, %s, wide and on a phone', async scheme => {
+test.each(['light', 'dark'])('accessibility, %s, wide and on a phone', { tags: 'rest' }, async scheme => {
   document.documentElement.style.setProperty('color-scheme', scheme);
   await open();
   await page.getByRole('tab', { name: 'Comments' }).click();

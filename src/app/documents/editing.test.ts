@@ -75,17 +75,21 @@ async function typeAtEnd(name: string, text: string): Promise<void> {
 const undo = () => userEvent.keyboard('{ControlOrMeta>}z{/ControlOrMeta}');
 const redo = () => userEvent.keyboard('{ControlOrMeta>}{Shift>}z{/Shift}{/ControlOrMeta}');
 
-test('the question, the Undo notice and the list of deleted items are accessible', async () => {
-  votes(bo, 0);
-  open(pollId);
-  await choose('North: more', 'Delete');
-  await expect.element(page.getByRole('dialog', { name: 'Delete North?' })).toBeVisible();
-  expect(await accessibilityFaults()).toEqual([]);
-  await button('Delete it').click();
-  await page.getByText('Deleted (1)').click();
-  await expect.element(page.getByText('Yes: Bo')).toBeVisible();
-  expect(await accessibilityFaults()).toEqual([]);
-});
+test(
+  'the question, the Undo notice and the list of deleted items are accessible',
+  { tags: 'rest' },
+  async () => {
+    votes(bo, 0);
+    open(pollId);
+    await choose('North: more', 'Delete');
+    await expect.element(page.getByRole('dialog', { name: 'Delete North?' })).toBeVisible();
+    expect(await accessibilityFaults()).toEqual([]);
+    await button('Delete it').click();
+    await page.getByText('Deleted (1)').click();
+    await expect.element(page.getByText('Yes: Bo')).toBeVisible();
+    expect(await accessibilityFaults()).toEqual([]);
+  },
+);
 
 describe('a field', () => {
   test('saves at each keystroke, keeps its text under the caret, and sends what it overwrites to Review', async () => {

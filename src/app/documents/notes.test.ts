@@ -68,30 +68,34 @@ test('two devices that convert an old note apart have it once, with both additio
   expect(entriesFor(ana)).toEqual([]);
 });
 
-test('edits inside an old note that two devices converted apart end up where they were made', () => {
-  const words = ['one', 'two', 'three', 'four', 'five', 'six'];
-  const place = fc.integer({ min: 1, max: words.length - 1 });
-  fc.assert(
-    fc.property(
-      fc.uniqueArray(place, { minLength: 2, maxLength: 2 }),
-      fc.tuple(fc.boolean(), fc.boolean()),
-      (places, removes) => {
-        const { ana, bo, meet, edit, bothOpen } = withOldNote(words.join(' '));
-        const expected = [...words];
-        for (const [n, session] of [ana, bo].entries()) {
-          const at = places[n]!;
-          const from = words.slice(0, at).join(' ').length + 1;
-          if (removes[n]!) edit(session, from, from + words[at]!.length, '');
-          else edit(session, from, from, `NEW${String(n)}`);
-          expected[at] = removes[n]! ? '' : `NEW${String(n)}${words[at]!}`;
-        }
-        meet();
-        expect(bothOpen()).toEqual([expected.join(' '), expected.join(' ')]);
-      },
-    ),
-    { numRuns: 20 },
-  );
-});
+test(
+  'edits inside an old note that two devices converted apart end up where they were made',
+  { tags: 'rest' },
+  () => {
+    const words = ['one', 'two', 'three', 'four', 'five', 'six'];
+    const place = fc.integer({ min: 1, max: words.length - 1 });
+    fc.assert(
+      fc.property(
+        fc.uniqueArray(place, { minLength: 2, maxLength: 2 }),
+        fc.tuple(fc.boolean(), fc.boolean()),
+        (places, removes) => {
+          const { ana, bo, meet, edit, bothOpen } = withOldNote(words.join(' '));
+          const expected = [...words];
+          for (const [n, session] of [ana, bo].entries()) {
+            const at = places[n]!;
+            const from = words.slice(0, at).join(' ').length + 1;
+            if (removes[n]!) edit(session, from, from + words[at]!.length, '');
+            else edit(session, from, from, `NEW${String(n)}`);
+            expected[at] = removes[n]! ? '' : `NEW${String(n)}${words[at]!}`;
+          }
+          meet();
+          expect(bothOpen()).toEqual([expected.join(' '), expected.join(' ')]);
+        },
+      ),
+      { numRuns: 20 },
+    );
+  },
+);
 
 test('an older tab sees the text, and what it adds arrives once', () => {
   const { ana, bo, meet, edit, asOlderTab, storedOn, shownOn, bothOpen } = withOldNote('');

@@ -66,17 +66,21 @@ describe('what a page takes', () => {
     expect(said).toHaveLength(1);
   });
 
-  test('what others make longer while it is open is shown as plain words from then on, at the same caret', async () => {
-    const { page, editor, said } = open('# words\nmine');
-    editor.focus();
-    editor.view.dispatch({ selection: { anchor: 12 } });
-    page.receive([{ from: 0, to: 0, insert: lines(2 * pageLengthMax, '# words\n') }]);
-    await eventually(() => expect(said).toEqual(['long']));
-    expect(editor.view.dom.parentElement?.querySelectorAll('.cm-editor')).toHaveLength(1);
-    expect(editor.view.contentDOM.querySelector('.md-h1')).toBeNull();
-    await userEvent.keyboard('!');
-    expect(page.text().endsWith('\nmine!')).toBe(true);
-  });
+  test(
+    'what others make longer while it is open is shown as plain words from then on, at the same caret',
+    { tags: 'rest' },
+    async () => {
+      const { page, editor, said } = open('# words\nmine');
+      editor.focus();
+      editor.view.dispatch({ selection: { anchor: 12 } });
+      page.receive([{ from: 0, to: 0, insert: lines(2 * pageLengthMax, '# words\n') }]);
+      await eventually(() => expect(said).toEqual(['long']));
+      expect(editor.view.dom.parentElement?.querySelectorAll('.cm-editor')).toHaveLength(1);
+      expect(editor.view.contentDOM.querySelector('.md-h1')).toBeNull();
+      await userEvent.keyboard('!');
+      expect(page.text().endsWith('\nmine!')).toBe(true);
+    },
+  );
 
   test('what others made longer is shown as plain words, and written on', async () => {
     const { page, editor, said } = open(lines(2 * pageLengthMax + 1, '# words\n'));

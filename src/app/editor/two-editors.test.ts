@@ -174,6 +174,7 @@ const timeLimitMs = 240_000 * inject('properties').runsFactor;
 
 test(
   'two editors show what their pages have after whatever is typed, pasted, cut and received',
+  { tags: 'rest', timeout: timeLimitMs + 60_000 },
   async () => {
     const logged = vi.spyOn(console, 'error');
     const steps = fc.array(fc.tuple(fc.constantFrom(0, 1), step), {
@@ -188,5 +189,4 @@ test(
     await fc.assert(fc.asyncProperty(markdown, steps, write), options);
     expect(logged).not.toHaveBeenCalled();
   },
-  timeLimitMs + 60_000,
 );

@@ -75,11 +75,15 @@ afterEach(() => {
   vi.restoreAllMocks();
 });
 
-test('a picture gets small enough whatever it is, and what no browser reads is told from it', async () => {
-  await shrunk(await drawn('image/png', 1400, 1400, noise));
-  expect(await shrink(new Blob(['no picture']))).toEqual({ ok: false, reason: 'unreadable' });
-  expect(await shrink(new Blob(['ftypheic'], { type: 'image/heic' }))).toMatchObject({ ok: false });
-});
+test(
+  'a picture gets small enough whatever it is, and what no browser reads is told from it',
+  { tags: 'rest' },
+  async () => {
+    await shrunk(await drawn('image/png', 1400, 1400, noise));
+    expect(await shrink(new Blob(['no picture']))).toEqual({ ok: false, reason: 'unreadable' });
+    expect(await shrink(new Blob(['ftypheic'], { type: 'image/heic' }))).toMatchObject({ ok: false });
+  },
+);
 
 test('few bytes are kept as they are: an icon grows no dot and loses none', async () => {
   const icon = await drawn('image/png', 20, 30, halves);
@@ -271,7 +275,7 @@ describe('what moves', () => {
 
   const noise = (length: number): number[] => Array.from({ length }, () => Math.floor(Math.random() * 4));
 
-  test('a GIF that is too large gets smaller, and goes on moving for as long', async () => {
+  test('a GIF that is too large gets smaller, and goes on moving for as long', { tags: 'rest' }, async () => {
     const frames = Array.from({ length: 24 }, () => noise(300 * 200));
     const source = gif(300, 200, frames);
     const { bytes, isStilled, info } = await shrunk(source, 'image/gif');

@@ -157,7 +157,7 @@ test('what came in can be stopped, and taken back', async () => {
   expect(listed()).toBe(1);
 });
 
-test('thousands of cards come in groups that fit into a batch', async () => {
+test('thousands of cards come in groups that fit into a batch', { tags: 'rest' }, async () => {
   const rows = Array.from({ length: 3000 }, (_, n) => `Card ${String(n)},"${'words '.repeat(20)}"`);
   const totals = new Set<number>();
   const { session, outcome } = await deliver([brought('many.csv', `Name,Notes\n${rows.join('\n')}`)], {

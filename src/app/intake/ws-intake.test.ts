@@ -31,16 +31,20 @@ const list = () => page.getByRole('navigation', { name: 'Documents' }).element()
 const titles = ({ catalogue, firstPage }: PlainSession) =>
   readCatalogue(catalogue.document, firstPage).documents.map(({ title }) => title);
 
-test.each(['light', 'dark'])('the summary is accessible, wide and on a phone, %s', async scheme => {
-  document.documentElement.style.setProperty('color-scheme', scheme);
-  await open();
-  drop(list(), new File(['One [[two]]'], 'one.md'), new File(['Two'], 'two.md'), new File(['x'], 'a.odt'));
-  await expect.element(page.getByText('2 documents added.')).toBeVisible();
-  await expect.element(page.getByText('Save it as a web page (HTML) and add that')).toBeVisible();
-  expect(await faultsInTheme(scheme)).toEqual([]);
-  await page.viewport(390, 780);
-  expect(await faultsInTheme(scheme)).toEqual([]);
-});
+test.each(['light', 'dark'])(
+  'the summary is accessible, wide and on a phone, %s',
+  { tags: 'rest' },
+  async scheme => {
+    document.documentElement.style.setProperty('color-scheme', scheme);
+    await open();
+    drop(list(), new File(['One [[two]]'], 'one.md'), new File(['Two'], 'two.md'), new File(['x'], 'a.odt'));
+    await expect.element(page.getByText('2 documents added.')).toBeVisible();
+    await expect.element(page.getByText('Save it as a web page (HTML) and add that')).toBeVisible();
+    expect(await faultsInTheme(scheme)).toEqual([]);
+    await page.viewport(390, 780);
+    expect(await faultsInTheme(scheme)).toEqual([]);
+  },
+);
 
 test('one file that comes in well opens, and everything can be deleted again', async () => {
   const session = await open();

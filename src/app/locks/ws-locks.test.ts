@@ -77,7 +77,7 @@ async function shareReading(): Promise<void> {
 const stays = () => locks.made.map(({ stay }) => stay.map(id => parseInt(id, 16)).sort());
 
 describe.each(['light', 'dark'])('accessibility, %s', scheme => {
-  test('of an offer, of who stays, and of Share', async () => {
+  test('of an offer, of who stays, and of Share', { tags: 'rest' }, async () => {
     document.documentElement.style.setProperty('color-scheme', scheme);
     locks.show({ lock: lockOf([0, 1, 2, 3], [2]), offer: { ...signed, devices: [device(0), device(1)] } });
     open();

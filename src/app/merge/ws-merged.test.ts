@@ -61,7 +61,7 @@ beforeEach(() => {
 test.each([
   ['light', 1280],
   ['dark', 390],
-])('accessibility, %s, %i px wide, before and after a press', async (scheme, width) => {
+])('accessibility, %s, %i px wide, before and after a press', { tags: 'rest' }, async (scheme, width) => {
   document.documentElement.style.setProperty('color-scheme', scheme);
   await page.viewport(width, 780);
   await open(['Ana'], usual);

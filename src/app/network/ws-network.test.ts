@@ -45,7 +45,7 @@ describe.each(['light', 'dark'])('accessibility, %s', scheme => {
   test.each([
     [1280, 800],
     [390, 780],
-  ])('of the network view on %d × %d', async (width, height) => {
+  ])('of the network view on %d × %d', { tags: 'rest' }, async (width, height) => {
     document.documentElement.style.setProperty('color-scheme', scheme);
     await page.viewport(width, height);
     await open();

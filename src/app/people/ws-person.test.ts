@@ -43,7 +43,7 @@ async function choose(name: string, label: string, nth = 0): Promise<void> {
 }
 
 describe.each(['light', 'dark'])('accessibility, %s', scheme => {
-  test('of people with several devices, and of each question', async () => {
+  test('of people with several devices, and of each question', { tags: 'rest' }, async () => {
     document.documentElement.style.setProperty('color-scheme', scheme);
     persons.ours = [device(0), device(1)];
     persons.asker = device(2);

@@ -18,13 +18,17 @@ afterEach(() => {
   document.documentElement.style.removeProperty('color-scheme');
 });
 
-test.each(['light', 'dark'])('accessibility, %s: used, not protected, backup and file', async scheme => {
-  document.documentElement.style.setProperty('color-scheme', scheme);
-  await page.viewport(390, 780);
-  await expect.element(page.getByText('The browser may clear it')).toBeVisible();
-  expect(await faultsInTheme(scheme)).toEqual([]);
-  expect(document.documentElement.scrollWidth).toBeLessThanOrEqual(390);
-});
+test.each(['light', 'dark'])(
+  'accessibility, %s: used, not protected, backup and file',
+  { tags: 'rest' },
+  async scheme => {
+    document.documentElement.style.setProperty('color-scheme', scheme);
+    await page.viewport(390, 780);
+    await expect.element(page.getByText('The browser may clear it')).toBeVisible();
+    expect(await faultsInTheme(scheme)).toEqual([]);
+    expect(document.documentElement.scrollWidth).toBeLessThanOrEqual(390);
+  },
+);
 
 test('only where the browser deletes after seven days away, that is said, with what helps', async () => {
   const words = page.getByText('Safari deletes this copy');

@@ -18,6 +18,7 @@ const box = (name: string) => page.getByRole('textbox', { name });
 
 test.each(['light', 'dark'])(
   'accessibility, %s: both sides, a made offer and a refused text',
+  { tags: 'rest' },
   async scheme => {
     document.documentElement.style.setProperty('color-scheme', scheme);
     await page.viewport(390, 780);

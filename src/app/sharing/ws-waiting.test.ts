@@ -33,7 +33,7 @@ describe.each([
   ['light', 1280],
   ['dark', 390],
 ] as const)('accessibility, %s', (scheme, width) => {
-  test('of what is said in the place of the page', async () => {
+  test('of what is said in the place of the page', { tags: 'rest' }, async () => {
     document.documentElement.style.setProperty('color-scheme', scheme);
     await page.viewport(width, 780);
     const session = comeBack();

@@ -53,7 +53,7 @@ describe.each(['light', 'dark'])('accessibility, %s', scheme => {
   test.each([
     ['a board', boardId, 'Name of the board'],
     ['a poll', pollId, 'Name of the poll'],
-  ])('of %s, wide and on a phone, without sideways scroll', async (_name, id, field) => {
+  ])('of %s, wide and on a phone, without sideways scroll', { tags: 'rest' }, async (_name, id, field) => {
     document.documentElement.style.setProperty('color-scheme', scheme);
     open(id);
     await expect.element(page.getByRole('textbox', { name: field })).toBeVisible();
@@ -66,7 +66,7 @@ describe.each(['light', 'dark'])('accessibility, %s', scheme => {
     expect(await faultsInTheme(scheme)).toEqual([]);
   });
 
-  test('of home', async () => {
+  test('of home', { tags: 'rest' }, async () => {
     document.documentElement.style.setProperty('color-scheme', scheme);
     history.replaceState(null, '', `${location.pathname}#/home`);
     open();
@@ -77,7 +77,7 @@ describe.each(['light', 'dark'])('accessibility, %s', scheme => {
     expect(document.documentElement.scrollWidth).toBeLessThanOrEqual(390);
   });
 
-  test('of a card that is open, and of a menu', async () => {
+  test('of a card that is open, and of a menu', { tags: 'rest' }, async () => {
     document.documentElement.style.setProperty('color-scheme', scheme);
     open(boardId);
     await page.getByRole('button', { name: 'cloth' }).click();

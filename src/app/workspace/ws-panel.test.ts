@@ -26,7 +26,7 @@ const slider = () => page.getByRole('slider');
 const asItWas = () => page.getByRole('region', { name: 'The page as it was' });
 
 describe.each(['light', 'dark'])('accessibility, %s', scheme => {
-  test('of the history and of the page as it was', async () => {
+  test('of the history and of the page as it was', { tags: 'rest' }, async () => {
     document.documentElement.style.setProperty('color-scheme', scheme);
     await open();
     await history().click();
@@ -35,7 +35,7 @@ describe.each(['light', 'dark'])('accessibility, %s', scheme => {
     expect(await faultsInTheme(scheme)).toEqual([]);
   });
 
-  test('of the history on a phone, beside the page it is about', async () => {
+  test('of the history on a phone, beside the page it is about', { tags: 'rest' }, async () => {
     document.documentElement.style.setProperty('color-scheme', scheme);
     await page.viewport(390, 780);
     await open();

@@ -33,27 +33,35 @@ beforeEach(async () => {
   await expect.element(link(2)).toBeVisible();
 });
 
-test('accessibility: each row says which it is of how many, though few are drawn', async () => {
-  expect(await accessibilityFaults()).toEqual([]);
-  expect(rows().length).toBeLessThan(100);
-  const said = rows().map(row => [row.ariaPosInSet, row.ariaSetSize]);
-  expect(said[0]).toEqual(['1', String(count)]);
-  expect(said.at(-1)).toEqual([String(count), String(count)]);
-});
+test(
+  'accessibility: each row says which it is of how many, though few are drawn',
+  { tags: 'rest' },
+  async () => {
+    expect(await accessibilityFaults()).toEqual([]);
+    expect(rows().length).toBeLessThan(100);
+    const said = rows().map(row => [row.ariaPosInSet, row.ariaSetSize]);
+    expect(said[0]).toEqual(['1', String(count)]);
+    expect(said.at(-1)).toEqual([String(count), String(count)]);
+  },
+);
 
-test('keyboard: arrows go from row to row, and the way back remains after scrolling away', async () => {
-  (link(2).element() as HTMLElement).focus();
-  for (let n = 3; n <= 60; n++) {
-    await userEvent.keyboard('{ArrowDown}');
-    await expectFocus(link(n));
-  }
-  rail()?.querySelector('nav')?.scrollTo(0, 20_000);
-  await expect.element(link(630)).toBeVisible();
-  await userEvent.keyboard('{ArrowUp}');
-  await expectFocus(link(59));
-  await userEvent.keyboard('{Tab}{Tab}');
-  await expectFocus(link(60));
-});
+test(
+  'keyboard: arrows go from row to row, and the way back remains after scrolling away',
+  { tags: 'rest' },
+  async () => {
+    (link(2).element() as HTMLElement).focus();
+    for (let n = 3; n <= 60; n++) {
+      await userEvent.keyboard('{ArrowDown}');
+      await expectFocus(link(n));
+    }
+    rail()?.querySelector('nav')?.scrollTo(0, 20_000);
+    await expect.element(link(630)).toBeVisible();
+    await userEvent.keyboard('{ArrowUp}');
+    await expectFocus(link(59));
+    await userEvent.keyboard('{Tab}{Tab}');
+    await expectFocus(link(60));
+  },
+);
 
 test('a row stands where it would if all rows were drawn, and moves to where it is dropped', async () => {
   const nav = rail()?.querySelector('nav');

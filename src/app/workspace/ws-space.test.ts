@@ -25,20 +25,24 @@ async function open(text = '# Plan\n\nwords', joining = false): Promise<void> {
 }
 
 describe.each(['light', 'dark'])('accessibility, %s', scheme => {
-  test('of a space with people, its evidence, its colours and its share dialog', async () => {
-    document.documentElement.style.setProperty('color-scheme', scheme);
-    await open();
-    session.show(together(), ['Ana', 'Bo']);
-    await page.getByRole('button', { name: 'Your colour' }).click();
-    await page.getByRole('button', { name: 'Saved' }).click();
-    await expect.element(page.getByRole('heading', { name: 'Where your work is' })).toBeVisible();
-    expect(await faultsInTheme(scheme)).toEqual([]);
-    await page.getByRole('button', { name: 'Share' }).click({ force: true });
-    await expect.element(page.getByRole('dialog', { name: 'Share this space' })).toBeVisible();
-    expect(await faultsInTheme(scheme)).toEqual([]);
-  });
+  test(
+    'of a space with people, its evidence, its colours and its share dialog',
+    { tags: 'rest' },
+    async () => {
+      document.documentElement.style.setProperty('color-scheme', scheme);
+      await open();
+      session.show(together(), ['Ana', 'Bo']);
+      await page.getByRole('button', { name: 'Your colour' }).click();
+      await page.getByRole('button', { name: 'Saved' }).click();
+      await expect.element(page.getByRole('heading', { name: 'Where your work is' })).toBeVisible();
+      expect(await faultsInTheme(scheme)).toEqual([]);
+      await page.getByRole('button', { name: 'Share' }).click({ force: true });
+      await expect.element(page.getByRole('dialog', { name: 'Share this space' })).toBeVisible();
+      expect(await faultsInTheme(scheme)).toEqual([]);
+    },
+  );
 
-  test('of a disk that is full, on a phone', async () => {
+  test('of a disk that is full, on a phone', { tags: 'rest' }, async () => {
     document.documentElement.style.setProperty('color-scheme', scheme);
     await page.viewport(390, 780);
     await open();

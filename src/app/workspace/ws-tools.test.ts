@@ -39,36 +39,40 @@ async function dismiss(): Promise<void> {
 }
 
 describe.each(['light', 'dark'])('accessibility, %s', scheme => {
-  test.each([1280, 390])('of everything that opens, %d px wide, without sideways scroll', async width => {
-    document.documentElement.style.setProperty('color-scheme', scheme);
-    await page.viewport(width, 780);
-    const clean = async (): Promise<void> => {
-      expect(await faultsInTheme(scheme)).toEqual([]);
-      expect(document.documentElement.scrollWidth).toBeLessThanOrEqual(width);
-    };
-    await userEvent.keyboard('{ControlOrMeta>}k{/ControlOrMeta}');
-    await expectFocus(field());
-    await clean();
-    await dismiss();
-    await command('shortcuts');
-    await expect.element(page.getByRole('dialog', { name: 'Keyboard shortcuts' })).toBeVisible();
-    await clean();
-    await dismiss();
-    await command('export');
-    await expect.element(page.getByRole('dialog', { name: 'Export' })).toBeVisible();
-    await clean();
-    await dismiss();
-    await command('search all');
-    const search = page.getByRole('searchbox', { name: 'Search all documents' });
-    await expectFocus(search);
-    await userEvent.keyboard('ferry');
-    await expect.element(page.getByRole('link', { name: /The ferry leaves/ })).toBeVisible();
-    await clean();
-    await dismiss();
-    await command('settings');
-    await expect.element(page.getByRole('heading', { name: 'Settings', level: 2 })).toBeVisible();
-    await clean();
-  });
+  test.each([1280, 390])(
+    'of everything that opens, %d px wide, without sideways scroll',
+    { tags: 'rest' },
+    async width => {
+      document.documentElement.style.setProperty('color-scheme', scheme);
+      await page.viewport(width, 780);
+      const clean = async (): Promise<void> => {
+        expect(await faultsInTheme(scheme)).toEqual([]);
+        expect(document.documentElement.scrollWidth).toBeLessThanOrEqual(width);
+      };
+      await userEvent.keyboard('{ControlOrMeta>}k{/ControlOrMeta}');
+      await expectFocus(field());
+      await clean();
+      await dismiss();
+      await command('shortcuts');
+      await expect.element(page.getByRole('dialog', { name: 'Keyboard shortcuts' })).toBeVisible();
+      await clean();
+      await dismiss();
+      await command('export');
+      await expect.element(page.getByRole('dialog', { name: 'Export' })).toBeVisible();
+      await clean();
+      await dismiss();
+      await command('search all');
+      const search = page.getByRole('searchbox', { name: 'Search all documents' });
+      await expectFocus(search);
+      await userEvent.keyboard('ferry');
+      await expect.element(page.getByRole('link', { name: /The ferry leaves/ })).toBeVisible();
+      await clean();
+      await dismiss();
+      await command('settings');
+      await expect.element(page.getByRole('heading', { name: 'Settings', level: 2 })).toBeVisible();
+      await clean();
+    },
+  );
 });
 
 test('Enter opens the first result, even for people who are quicker than the search', async () => {

@@ -158,7 +158,7 @@ test('[LOGOOT5] two runs typed at one place interleave, where List keeps them ap
 describeWithData('editing traces', 'traces', folder => {
   test.for(['automerge-paper', 'rustcode', 'seph-blog1'])(
     '[LOGOOT6] %s ends as recorded, with short positions',
-    { timeout: 60_000 },
+    { tags: 'rest' },
     name => {
       const {
         startContent = '',

@@ -51,7 +51,7 @@ describe.each(stories.map(story => [story.id, story] as const))('%s', (id, story
   );
 
   test('is complete, and fits into a link', async () => {
-    expect((await import(`./${id}.ts`)).story).toBe(story);
+    expect((await import(/* @vite-ignore */ `./${id}.ts`)).story).toBe(story);
     expect(experiment.story).toBe(id);
     expect(story.answers.filter(({ isRight }) => isRight)).toHaveLength(1);
     expect(scenes.filter(({ isKey }) => isKey)).toHaveLength(1);

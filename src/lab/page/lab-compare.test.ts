@@ -40,7 +40,7 @@ const whole = () => expect.element(page.getByRole('table')).toHaveAttribute('ari
 test.each([
   ['light', 1280, 800],
   ['dark', 390, 844],
-])('accessibility of the table, %s on %d × %d', async (scheme, width, height) => {
+])('accessibility of the table, %s on %d × %d', { tags: 'rest' }, async (scheme, width, height) => {
   document.documentElement.style.setProperty('color-scheme', scheme);
   await page.viewport(width, height);
   await open();

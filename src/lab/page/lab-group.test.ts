@@ -33,6 +33,7 @@ describe.each([
 ])('%s, %d × %d', (scheme, width, height) => {
   test.each(['one-lies', 'epoch-begins', 'no-leader', 'sets', 'gossip', 'slow-is-not-dead'])(
     'accessibility of %s',
+    { tags: 'rest' },
     async id => {
       document.documentElement.style.setProperty('color-scheme', scheme);
       await page.viewport(width, height);
@@ -66,17 +67,21 @@ test('what one knows is said in the words of the engine, each with its meaning',
   expect(page.getByRole('textbox', { name: /’s page/ }).query()).toBeNull();
 });
 
-test('a control changes a setting of the protocol, and a device offers its requests', async () => {
-  await open('gossip', 300);
-  await userEvent.selectOptions(page.getByRole('combobox', { name: 'Fan-out' }), '4');
-  await expect.poll(() => played.at(-1)?.rules.protocol?.settings).toEqual({ fanout: 4 });
-  await expect.element(page.getByRole('button', { name: 'Next', exact: true })).toBeVisible();
-  await userEvent.click(page.getByRole('button', { name: /^Bo / }));
-  await userEvent.click(page.getByRole('button', { name: 'start a rumour', exact: true }));
-  await expect
-    .poll(() => played.at(-1)?.steps[0])
-    .toEqual({ atMs: 300, type: 'ask', device: 1, request: 'start a rumour' });
-});
+test(
+  'a control changes a setting of the protocol, and a device offers its requests',
+  { tags: 'rest' },
+  async () => {
+    await open('gossip', 300);
+    await userEvent.selectOptions(page.getByRole('combobox', { name: 'Fan-out' }), '4');
+    await expect.poll(() => played.at(-1)?.rules.protocol?.settings).toEqual({ fanout: 4 });
+    await expect.element(page.getByRole('button', { name: 'Next', exact: true })).toBeVisible();
+    await userEvent.click(page.getByRole('button', { name: /^Bo / }));
+    await userEvent.click(page.getByRole('button', { name: 'start a rumour', exact: true }));
+    await expect
+      .poll(() => played.at(-1)?.steps[0])
+      .toEqual({ atMs: 300, type: 'ask', device: 1, request: 'start a rumour' });
+  },
+);
 
 test('R and W cannot exceed N, and follow it down', async () => {
   await open('quorum-overlap', 1499);

@@ -39,7 +39,7 @@ async function open({ isPlanted = true, chosen = bug } = {}) {
 const button = (name: string | RegExp) => page.getByRole('button', { name });
 
 describe.each(['light', 'dark'])('accessibility, %s', scheme => {
-  test('of the list, of one bug, and of what was found', async () => {
+  test('of the list, of one bug, and of what was found', { tags: 'rest' }, async () => {
     document.documentElement.style.setProperty('color-scheme', scheme);
     const { part, hunts } = await open();
     expect(await faultsInTheme(scheme)).toEqual([]);

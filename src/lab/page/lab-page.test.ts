@@ -73,7 +73,7 @@ describe.each(['light', 'dark'])('accessibility, %s', scheme => {
     [1024, 768],
     [390, 844],
     [844, 390],
-  ])('of the whole page on %d × %d', async (width, height) => {
+  ])('of the whole page on %d × %d', { tags: 'rest' }, async (width, height) => {
     document.documentElement.style.setProperty('color-scheme', scheme);
     await page.viewport(width, height);
     await open();
@@ -143,7 +143,7 @@ test('each step of the story moves the time and highlights its messages, by butt
   await expect.element(moment()).toHaveAttribute('aria-valuenow', '8.00');
 });
 
-test('own steps replace the story, and can be undone and removed', async () => {
+test('own steps replace the story, and can be undone and removed', { tags: 'rest' }, async () => {
   await open();
   await userEvent.click(button('Heal all'));
   const steps = page.getByRole('list', { name: 'Steps' });

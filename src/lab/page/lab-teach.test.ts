@@ -16,7 +16,7 @@ describe.each(['light', 'dark'])('accessibility, %s', scheme => {
   test.each([
     [1280, 800],
     [390, 844],
-  ])('of the lesson on %d × %d', async (width, height) => {
+  ])('of the lesson on %d × %d', { tags: 'rest' }, async (width, height) => {
     document.documentElement.style.setProperty('color-scheme', scheme);
     await page.viewport(width, height);
     const lesson = document.createElement('lab-teach');
@@ -28,7 +28,7 @@ describe.each(['light', 'dark'])('accessibility, %s', scheme => {
     expect(await faultsInTheme(scheme)).toEqual([]);
     expect(document.documentElement.scrollWidth).toBeLessThanOrEqual(width);
   });
-  test('of the view for a projector', async () => {
+  test('of the view for a projector', { tags: 'rest' }, async () => {
     document.documentElement.style.setProperty('color-scheme', scheme);
     await onWall();
     expect(await faultsInTheme(scheme)).toEqual([]);

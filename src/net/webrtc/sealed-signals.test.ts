@@ -54,34 +54,38 @@ test('[NET52] what a member sealed and is no signal is refused, and counts as he
   expect(await to.open(ana, bo, body)).toEqual(refused('replayed'));
 });
 
-test('[NET53] a hundred thousand changed signals: nothing throws, none opens, and nothing is kept of them', async () => {
-  const [from, to] = await pair();
-  const random = new SeededRandom(53);
-  const bodies = await Promise.all(Array.from({ length: 64 }, () => from.seal(ana, bo, signal)));
-  const letters = 'AQgw_-!é ';
-  const mutate = (body: string): string => {
-    const at = random.below(body.length);
-    const letter = letters[random.below(letters.length)] ?? 'A';
-    switch (random.below(4)) {
-      case 0:
-        return body.slice(0, at);
-      case 1:
-        return body.slice(0, at) + letter + body.slice(at);
-      case 2:
-        return body + body.slice(at);
-      default:
-        return body.slice(0, at) + (letter === body[at] ? 'z' : letter) + body.slice(at + 1);
+test(
+  '[NET53] a hundred thousand changed signals: nothing throws, none opens, and nothing is kept of them',
+  { tags: 'rest' },
+  async () => {
+    const [from, to] = await pair();
+    const random = new SeededRandom(53);
+    const bodies = await Promise.all(Array.from({ length: 64 }, () => from.seal(ana, bo, signal)));
+    const letters = 'AQgw_-!é ';
+    const mutate = (body: string): string => {
+      const at = random.below(body.length);
+      const letter = letters[random.below(letters.length)] ?? 'A';
+      switch (random.below(4)) {
+        case 0:
+          return body.slice(0, at);
+        case 1:
+          return body.slice(0, at) + letter + body.slice(at);
+        case 2:
+          return body + body.slice(at);
+        default:
+          return body.slice(0, at) + (letter === body[at] ? 'z' : letter) + body.slice(at + 1);
+      }
+    };
+    let opened = 0;
+    for (let batch = 0; batch < 100; batch++) {
+      const attempts = Array.from({ length: 1000 }, () =>
+        to.open(ana, bo, mutate(bodies[random.below(bodies.length)] ?? '')),
+      );
+      for (const { ok } of await Promise.all(attempts)) if (ok) opened++;
     }
-  };
-  let opened = 0;
-  for (let batch = 0; batch < 100; batch++) {
-    const attempts = Array.from({ length: 1000 }, () =>
-      to.open(ana, bo, mutate(bodies[random.below(bodies.length)] ?? '')),
-    );
-    for (const { ok } of await Promise.all(attempts)) if (ok) opened++;
-  }
-  expect([opened, to.senders]).toEqual([0, 0]);
-});
+    expect([opened, to.senders]).toEqual([0, 0]);
+  },
+);
 
 test('[NET53] senders whose sequence is kept are bounded, and the latest are', async () => {
   const [from, to] = await pair();

@@ -4,14 +4,18 @@ import { playedEngines } from './engines.ts';
 import { drawGroup } from './plan.ts';
 import { playGroup } from './play.ts';
 
-test('[PBFT1] groups agree across view changes although a primary lies, and a seed repeats exactly', () => {
-  const pbft = playedEngines.find(({ name }) => name === 'pbft');
-  const lines: string[] = [];
-  const outcomes = ['0', '1', '2', '0'].map(seed =>
-    playGroup(drawGroup(seed, 1), line => lines.push(line), pbft),
-  );
-  expect(outcomes.flatMap(({ violation }) => violation?.message ?? [])).toEqual([]);
-  expect(outcomes.some(({ counts }) => counts.elections > 0)).toBe(true);
-  expect(lines.some(line => line.includes('is caught'))).toBe(true);
-  expect(outcomes[3]?.hash).toBe(outcomes[0]?.hash);
-});
+test(
+  '[PBFT1] groups agree across view changes although a primary lies, and a seed repeats exactly',
+  { tags: 'rest' },
+  () => {
+    const pbft = playedEngines.find(({ name }) => name === 'pbft');
+    const lines: string[] = [];
+    const outcomes = ['0', '1', '2', '0'].map(seed =>
+      playGroup(drawGroup(seed, 1), line => lines.push(line), pbft),
+    );
+    expect(outcomes.flatMap(({ violation }) => violation?.message ?? [])).toEqual([]);
+    expect(outcomes.some(({ counts }) => counts.elections > 0)).toBe(true);
+    expect(lines.some(line => line.includes('is caught'))).toBe(true);
+    expect(outcomes[3]?.hash).toBe(outcomes[0]?.hash);
+  },
+);

@@ -65,32 +65,44 @@ test('the least plan that breaks keeps the fault that breaks it, and no other', 
   expect(shrinkGroupPlan(plan, breaks).plan.faults).toEqual([wanted]);
 });
 
-test('in some minutes of tabs that come and go three come to vote, and locks can be had', () => {
-  const [day] = days;
-  if (day === undefined) throw new Error('there are days');
-  const { violation, counts } = playDay('1', day, 6);
-  expect(violation?.message).toBeUndefined();
-  expect(counts.changes).toBeGreaterThan(3);
-  expect(counts.locksHad).toBeGreaterThan(0.95 * (counts.locksAsked ?? 0));
-});
+test(
+  'in some minutes of tabs that come and go three come to vote, and locks can be had',
+  { tags: 'rest' },
+  () => {
+    const [day] = days;
+    if (day === undefined) throw new Error('there are days');
+    const { violation, counts } = playDay('1', day, 6);
+    expect(violation?.message).toBeUndefined();
+    expect(counts.changes).toBeGreaterThan(3);
+    expect(counts.locksHad).toBeGreaterThan(0.95 * (counts.locksAsked ?? 0));
+  },
+);
 
 const habitOf = (name: string) => habits.find(habit => habit.name === name)!;
 
-test('people who look in: so many bookings are certain at once, more where places are in hand, and all with an always-on copy', () => {
-  const soon = (waits: readonly number[]) => waits.filter(ms => ms <= 10_000).length / waits.length;
-  const shares = ['visits-couple', 'visits-three', 'visits-club', 'visits-often'].map(name => {
-    const { own, inHand } = waitsOf('1', habitOf(name), 14);
-    expect(soon(inHand)).toBeGreaterThan(soon(own));
-    return soon(own);
-  });
-  const least = [0.44, 0.3, 0.26, 0.46];
-  expect(shares.map((share, at) => share >= least[at]!)).toEqual(least.map(() => true));
-  expect(soon(waitsOf('1', habitOf('visits-server'), 2).own)).toBeGreaterThan(0.98);
-});
+test(
+  'people who look in: so many bookings are certain at once, more where places are in hand, and all with an always-on copy',
+  { tags: 'rest' },
+  () => {
+    const soon = (waits: readonly number[]) => waits.filter(ms => ms <= 10_000).length / waits.length;
+    const shares = ['visits-couple', 'visits-three', 'visits-club', 'visits-often'].map(name => {
+      const { own, inHand } = waitsOf('1', habitOf(name), 14);
+      expect(soon(inHand)).toBeGreaterThan(soon(own));
+      return soon(own);
+    });
+    const least = [0.44, 0.3, 0.26, 0.46];
+    expect(shares.map((share, at) => share >= least[at]!)).toEqual(least.map(() => true));
+    expect(soon(waitsOf('1', habitOf('visits-server'), 2).own)).toBeGreaterThan(0.98);
+  },
+);
 
-test('three people who look in for half a day, with the whole protocol: nothing that is checked breaks, and it goes on when all meet', () => {
-  const { violation, counts } = playVisits('3', habitOf('visits-three'), 720);
-  expect(violation?.message).toBeUndefined();
-  expect(counts.visits).toBeGreaterThan(3);
-  expect(counts.answered).toBe(counts.wishes);
-});
+test(
+  'three people who look in for half a day, with the whole protocol: nothing that is checked breaks, and it goes on when all meet',
+  { tags: 'rest' },
+  () => {
+    const { violation, counts } = playVisits('3', habitOf('visits-three'), 720);
+    expect(violation?.message).toBeUndefined();
+    expect(counts.visits).toBeGreaterThan(3);
+    expect(counts.answered).toBe(counts.wishes);
+  },
+);

@@ -4,7 +4,7 @@ import { playedEngines } from './engines.ts';
 import { drawGroup } from './plan.ts';
 import { playGroup } from './play.ts';
 
-test('five groups that Zab orders agree, whatever happens to them', () => {
+test('five groups that Zab orders agree, whatever happens to them', { tags: 'rest' }, () => {
   const zab = playedEngines.find(({ name }) => name === 'zab');
   for (let seed = 0; seed < 5; seed++) {
     const { violation, counts } = playGroup(drawGroup(String(seed), 1), undefined, zab);
@@ -30,8 +30,12 @@ test('who is run from a copy of another disk promises nothing in the name of its
   expect(copied).toBeGreaterThan(5);
 });
 
-test('a leader that was killed before its disk had what it sent leaves its followers ahead of it', () => {
-  const zab = playedEngines.find(({ name }) => name === 'zab');
-  const { violation } = playGroup(drawGroup('500377', 10), undefined, zab);
-  expect(violation?.message).toBeUndefined();
-});
+test(
+  'a leader that was killed before its disk had what it sent leaves its followers ahead of it',
+  { tags: 'rest' },
+  () => {
+    const zab = playedEngines.find(({ name }) => name === 'zab');
+    const { violation } = playGroup(drawGroup('500377', 10), undefined, zab);
+    expect(violation?.message).toBeUndefined();
+  },
+);

@@ -31,27 +31,29 @@ function worldOf(devices: number, setup: Partial<FileSetup>, watcher?: FileWatch
 describe('pacing', () => {
   const everywhere = { layout: standardLayout, policy: { copies: 'all', safe: 'two' } } as const;
 
-  test('10 MB reach four devices over uplinks of 1 Mbit/s in 0.35 of the time of four uploads', async ({
-    annotate,
-  }) => {
-    const size = 10e6;
-    let uploaded = 0;
-    const sent = ({ index }: FileDevice, bytes: Uint8Array): Uint8Array => {
-      if (index === 0) uploaded += bytes.length;
-      return bytes;
-    };
-    const { files, device, msUntil } = worldOf(
-      5,
-      { ...everywhere, uplinkBytesPerS: () => megabit },
-      { sent },
-    );
-    const share = msUntil(files.add(device(0), size), 5) / ((4 * 1000 * size) / megabit);
-    await annotate(
-      `${share.toFixed(3)} of four uploads; the sender uploaded ${(uploaded / size).toFixed(3)} times the file`,
-    );
-    expect(share).toBeLessThanOrEqual(0.35);
-    expect(uploaded / size).toBeLessThan(1.02);
-  });
+  test(
+    '10 MB reach four devices over uplinks of 1 Mbit/s in 0.35 of the time of four uploads',
+    { tags: 'rest' },
+    async ({ annotate }) => {
+      const size = 10e6;
+      let uploaded = 0;
+      const sent = ({ index }: FileDevice, bytes: Uint8Array): Uint8Array => {
+        if (index === 0) uploaded += bytes.length;
+        return bytes;
+      };
+      const { files, device, msUntil } = worldOf(
+        5,
+        { ...everywhere, uplinkBytesPerS: () => megabit },
+        { sent },
+      );
+      const share = msUntil(files.add(device(0), size), 5) / ((4 * 1000 * size) / megabit);
+      await annotate(
+        `${share.toFixed(3)} of four uploads; the sender uploaded ${(uploaded / size).toFixed(3)} times the file`,
+      );
+      expect(share).toBeLessThanOrEqual(0.35);
+      expect(uploaded / size).toBeLessThan(1.02);
+    },
+  );
 
   test('on a line of 1 Mbit/s nothing waits 600 ms behind a transfer, even of several files', async ({
     annotate,

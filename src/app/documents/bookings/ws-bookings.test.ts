@@ -85,28 +85,32 @@ function open(): void {
 }
 
 describe.each(['light', 'dark'])('accessibility, %s', scheme => {
-  test('with wishes in every state, wide and on a phone, without sideways scroll', async () => {
-    document.documentElement.style.setProperty('color-scheme', scheme);
-    const mine = wishOf(session.deviceId, 'Yoko', 1, 0, 1);
-    session.group.wishes.set(mine, { type: 'confirmed', place: 1 });
-    owns(0, 1, mine);
-    const hers = wishOf(device(1), 'Ana', 2, 1, 1);
-    owns(1, 1, hers);
-    session.group.wishes.set(wishOf(session.deviceId, 'Yoko', 3, 1, 1), { type: 'taken' });
-    wishOf(session.deviceId, 'Yoko', 4, 2, 5);
-    open();
-    await expect.element(page.getByText('Confirmed', { exact: true })).toBeVisible();
-    await expect.element(page.getByText('Taken by Ana')).toBeVisible();
-    await expect.element(page.getByText('Seat 5: Requesting…')).toBeVisible();
-    expect(await faultsInTheme(scheme)).toEqual([]);
-    session.group.refusal = undefined;
-    session.group.show(view(1));
-    await expect.element(page.getByText(/^Seat 5: Requested\. Waiting for /)).toBeVisible();
-    expect(await faultsInTheme(scheme)).toEqual([]);
-    await page.viewport(390, 780);
-    expect(await faultsInTheme(scheme)).toEqual([]);
-    expect(document.documentElement.scrollWidth).toBeLessThanOrEqual(390);
-  });
+  test(
+    'with wishes in every state, wide and on a phone, without sideways scroll',
+    { tags: 'rest' },
+    async () => {
+      document.documentElement.style.setProperty('color-scheme', scheme);
+      const mine = wishOf(session.deviceId, 'Yoko', 1, 0, 1);
+      session.group.wishes.set(mine, { type: 'confirmed', place: 1 });
+      owns(0, 1, mine);
+      const hers = wishOf(device(1), 'Ana', 2, 1, 1);
+      owns(1, 1, hers);
+      session.group.wishes.set(wishOf(session.deviceId, 'Yoko', 3, 1, 1), { type: 'taken' });
+      wishOf(session.deviceId, 'Yoko', 4, 2, 5);
+      open();
+      await expect.element(page.getByText('Confirmed', { exact: true })).toBeVisible();
+      await expect.element(page.getByText('Taken by Ana')).toBeVisible();
+      await expect.element(page.getByText('Seat 5: Requesting…')).toBeVisible();
+      expect(await faultsInTheme(scheme)).toEqual([]);
+      session.group.refusal = undefined;
+      session.group.show(view(1));
+      await expect.element(page.getByText(/^Seat 5: Requested\. Waiting for /)).toBeVisible();
+      expect(await faultsInTheme(scheme)).toEqual([]);
+      await page.viewport(390, 780);
+      expect(await faultsInTheme(scheme)).toEqual([]);
+      expect(document.documentElement.scrollWidth).toBeLessThanOrEqual(390);
+    },
+  );
 });
 
 test('by keyboard: what can be booked is added, a slot wished, a wish taken back', async () => {

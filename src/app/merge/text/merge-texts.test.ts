@@ -209,39 +209,45 @@ function faultsOf(text: string, versions: readonly string[], base: string, offer
   return faults;
 }
 
-test('after any two commands at once no syntax shows, tables are rectangular, and no value is invented or lost unmarked', () => {
-  const all = fc.sample(fc.noBias(anyPair), 300);
-  const failures: string[] = [];
-  while (all.length > 0) {
-    const cases = all.splice(0, 50);
-    const { ana, ids, written, texts } = merge(cases);
-    const [conflicts, notices] = [openConflicts(ana), readReview(ana.catalogue.document)];
-    for (const [at, [base, first, second]] of cases.entries()) {
-      const marked = conflicts.filter(({ documentId }) => documentId === ids[at]);
-      const offered = [
-        ...marked.flatMap(({ versions }) => versions),
-        ...notices.filter(({ target }) => target.documentId === ids[at]),
-      ];
-      // Whichever side is picked at the marked places, the page must be sound.
-      const faults = [0, 1].flatMap(side => {
-        const picked = marked.reduceRight(
-          (text, { from, to, versions }) => text.slice(0, from) + versions[side]!.text + text.slice(to),
-          texts[at]!,
-        );
-        return faultsOf(
-          picked,
-          written.map(one => one[at]!),
-          base,
-          offered.map(({ text }) => text).join(),
-        );
-      });
-      const lines = texts[at]!.split('\n').filter(line => !base.split('\n').includes(line));
-      if (faults.length > 0)
-        failures.push(`${first.name} + ${second.name}: ${[...new Set(faults)].join()} in ${lines.join('⏎')}`);
+test(
+  'after any two commands at once no syntax shows, tables are rectangular, and no value is invented or lost unmarked',
+  { tags: 'rest' },
+  () => {
+    const all = fc.sample(fc.noBias(anyPair), 300);
+    const failures: string[] = [];
+    while (all.length > 0) {
+      const cases = all.splice(0, 50);
+      const { ana, ids, written, texts } = merge(cases);
+      const [conflicts, notices] = [openConflicts(ana), readReview(ana.catalogue.document)];
+      for (const [at, [base, first, second]] of cases.entries()) {
+        const marked = conflicts.filter(({ documentId }) => documentId === ids[at]);
+        const offered = [
+          ...marked.flatMap(({ versions }) => versions),
+          ...notices.filter(({ target }) => target.documentId === ids[at]),
+        ];
+        // Whichever side is picked at the marked places, the page must be sound.
+        const faults = [0, 1].flatMap(side => {
+          const picked = marked.reduceRight(
+            (text, { from, to, versions }) => text.slice(0, from) + versions[side]!.text + text.slice(to),
+            texts[at]!,
+          );
+          return faultsOf(
+            picked,
+            written.map(one => one[at]!),
+            base,
+            offered.map(({ text }) => text).join(),
+          );
+        });
+        const lines = texts[at]!.split('\n').filter(line => !base.split('\n').includes(line));
+        if (faults.length > 0)
+          failures.push(
+            `${first.name} + ${second.name}: ${[...new Set(faults)].join()} in ${lines.join('⏎')}`,
+          );
+      }
     }
-  }
-  expect(failures.slice(0, 40), `${String(failures.length)} pairs failed`).toEqual([]);
-});
+    expect(failures.slice(0, 40), `${String(failures.length)} pairs failed`).toEqual([]);
+  },
+);
 
 test('the same change by two people is there once, and is no conflict', () => {
   const cases = [

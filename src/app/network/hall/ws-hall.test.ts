@@ -45,16 +45,20 @@ describe.each(['light', 'dark'])('accessibility, %s', scheme => {
   test.each([
     [1280, 800],
     [390, 780],
-  ])('of the question, of what was let, and of the wall, on %d × %d', async (width, height) => {
-    document.documentElement.style.setProperty('color-scheme', scheme);
-    await page.viewport(width, height);
-    await asked();
-    expect(await faultsInTheme(scheme)).toEqual([]);
-    await question().getByRole('button', { name: 'Yes, in this lecture' }).click();
-    await expect.element(line()).toBeVisible();
-    expect(await faultsInTheme(scheme)).toEqual([]);
-  });
-  test('of the wall, whole and parted', async () => {
+  ])(
+    'of the question, of what was let, and of the wall, on %d × %d',
+    { tags: 'rest' },
+    async (width, height) => {
+      document.documentElement.style.setProperty('color-scheme', scheme);
+      await page.viewport(width, height);
+      await asked();
+      expect(await faultsInTheme(scheme)).toEqual([]);
+      await question().getByRole('button', { name: 'Yes, in this lecture' }).click();
+      await expect.element(line()).toBeVisible();
+      expect(await faultsInTheme(scheme)).toEqual([]);
+    },
+  );
+  test('of the wall, whole and parted', { tags: 'rest' }, async () => {
     document.documentElement.style.setProperty('color-scheme', scheme);
     await held();
     expect(await faultsInTheme(scheme)).toEqual([]);

@@ -271,7 +271,7 @@ export function storeSuite(name: string, open: () => Promise<OpenedStores>): voi
 
     test(
       '[STORE8] 10,000 flips and cuts of stored values: every one is found, and nothing else is',
-      { timeout: 120_000 },
+      { tags: 'rest' },
       async () => {
         const { first, values } = await openBoth();
         const random = new SeededRandom(7);

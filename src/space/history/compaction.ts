@@ -1,5 +1,5 @@
 /** Compacting a space: its founder signs a record, and every device then drops inner signatures (PACK9). */
-import { toHex } from '../../base/bytes.ts';
+import { equalBytes, toHex } from '../../base/bytes.ts';
 import { catalogueIdOf, compactionNote } from '../../base/ids.ts';
 import { isFounderOf } from '../../base/space-keys.ts';
 import { recordKinds, type Batch } from '../../sync/batch.ts';
@@ -12,11 +12,30 @@ export const isRecordOf = ({ body }: Batch, kind: keyof typeof recordKinds): boo
 
 /** A device that has signed a lock that counts or, without a lock, the one that made the secret. */
 export function isFounder({ runtime, state }: Context, deviceKey: Uint8Array | undefined): boolean {
-  const [{ gate, crypto }, { secret }] = [state.port.config, runtime.credentials];
+  const { gate, crypto } = state.port.config;
+  const { secret } = runtime.credentials;
   if (deviceKey === undefined) return false;
   if (gate !== undefined)
     return gate.records.some(({ type, signer }) => type === 'lock' && signer === toHex(deviceKey));
   return secret !== undefined && isFounderOf(crypto, secret, deviceKey);
+}
+
+/**
+ * A lock has replaced a founder who had compacted. The signatures are gone, so the successor must compact
+ * again. `records`: in the order of delivery.
+ */
+export function hasFormerFounderCompacted({ runtime, state }: Context, records: readonly Batch[]): boolean {
+  const { config, devices } = state.port;
+  const { secret } = runtime.credentials;
+  const lastLock = records.findLastIndex(record => isRecordOf(record, 'lock'));
+  const signersOf = (kind: keyof typeof recordKinds): Uint8Array[] =>
+    records
+      .filter((record, at) => at < lastLock && isRecordOf(record, kind))
+      .flatMap(({ replicaId }) => devices.keyOf(replicaId) ?? []);
+  const wasFounder = (key: Uint8Array): boolean =>
+    (secret !== undefined && isFounderOf(config.crypto, secret, key)) ||
+    [...signersOf('lock'), ...signersOf('base')].some(signer => equalBytes(signer, key));
+  return signersOf('compaction').some(wasFounder);
 }
 
 /** Resolves once the record is stored, and this device's signatures are gone. */

@@ -5,7 +5,7 @@ import { VirtualDevice } from '../../sim/year/device.ts';
 import { VirtualWorld } from '../../sim/year/world.ts';
 import { isPack, isSigned, recordKinds, type Batch } from '../../sync/batch.ts';
 import { nobleCrypto } from '../../sync/crypto.ts';
-import { rangesOf } from '../../sync/packs/key.ts';
+import { rangesOf, signaturesKeyOf } from '../../sync/packs/key.ts';
 import { encodePack } from '../../sync/packs/pack.ts';
 import { copyLog, missingEntry } from '../backup/copy-log.ts';
 import { feedBatches } from '../backup/take-backup.ts';
@@ -265,6 +265,23 @@ story('[PACK9] only the founder compacts, and then every device drops its signat
   expect([ana, bo, cy].map(signaturesOf)).toEqual([0, 0, 0]);
   expect(ana.runtime.replica.status().peers).toMatchObject([{ behind: 0 }, { behind: 0 }]);
 });
+
+for (const isFounders of [true, false])
+  story(
+    `[PACK9] a lock renews a compaction only if a founder signed it: ${String(isFounders)}`,
+    async (scene, ana) => {
+      const bo = await scene.join('Bo');
+      const [signer, locker] = isFounders ? [ana, bo] : [bo, ana];
+      await scene.settle();
+      signer.runtime.driver.record({ type: 'record', kind: recordKinds.compaction, bytes: new Uint8Array() });
+      await scene.settle(3000);
+      await signer.runtime.close();
+      locker.store.rows.pack.delete(signaturesKeyOf(packsOf(locker)[0]![0]));
+      await locker.runtime.locks.lock({ stay: [], name: locker.name });
+      await scene.settle();
+      expect(locker.runtime.replica.history?.isCompacted).toBe(isFounders);
+    },
+  );
 
 story(
   '[PACK10] backups and the mailbox hold single batches until the space is compacted, and then packs',

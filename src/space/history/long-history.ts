@@ -12,7 +12,7 @@ import { isPack, signatureBytes, type Batch } from '../../sync/batch.ts';
 import { itemsOf, type Item, type TakenPack } from '../../sync/packs/items.ts';
 import type { Platform } from '../runtime/platform.ts';
 import type { SpaceRuntime } from '../runtime/space-runtime.ts';
-import { compact, dropSignatures, isFounder, isRecordOf } from './compaction.ts';
+import { compact, dropSignatures, hasFormerFounderCompacted, isFounder, isRecordOf } from './compaction.ts';
 import { Context } from './context.ts';
 import { IndexBlocks } from './index-blocks.ts';
 import { takeNextPack, takePack } from './intake.ts';
@@ -134,7 +134,8 @@ export class LongHistory implements History {
     if (this.isCompacted) {
       if (packs.size > unsigned.size) context.run('compacting', () => dropSignatures(context));
     } else if (unsigned.size > 0) {
-      if (this.#inheritsCompaction) context.run('compacting', () => this.compact().then(() => false));
+      if (this.mayCompact && hasFormerFounderCompacted(context, this.records))
+        context.run('compacting', () => this.compact().then(() => false));
       else context.run('fetching signatures', () => signatures.fetchNext(), 500);
     }
   }
@@ -291,12 +292,5 @@ export class LongHistory implements History {
   }
   compact(): Promise<void> {
     return compact(this.#context);
-  }
-  /** Our lock has replaced a founder who had compacted. The signatures are gone, so we say it again. */
-  get #inheritsCompaction(): boolean {
-    const lock = this.records.findLastIndex(record => isRecordOf(record, 'lock'));
-    return (
-      this.records.some((record, at) => at < lock && isRecordOf(record, 'compaction')) && this.mayCompact
-    );
   }
 }

@@ -4,6 +4,8 @@
  */
 import { equalBytes, toHex, utf8 } from '../../base/bytes.ts';
 import type { BatchId, ReplicaId } from '../../base/ids.ts';
+import type { Gate } from '../../replica/locks/gate.ts';
+import type { Batch } from '../../sync/batch.ts';
 import { decodeList } from '../../sync/locks/carried.ts';
 import { emptyKeyring } from '../../sync/locks/keyring.ts';
 import type { ErasureOutcome } from '../locks/locks.ts';
@@ -19,16 +21,28 @@ const turnMs = 20_000;
 /** After this long, `erase` returns `unfinished`. */
 const patienceMs = 60_000;
 
+/**
+ * What happens in the background. A move is the runtime's state `rekeying`; if it fails, this backs off too.
+ *
+ *     idle ──a request is open──▶ awaiting-turn ──▶ signing ──▶ idle
+ *                                                      ╰──fails──▶ backing-off ──▶ idle
+ */
+type State =
+  | { readonly type: 'idle' }
+  | { readonly type: 'awaiting-turn'; readonly sinceMs: number }
+  | { readonly type: 'signing' }
+  | { readonly type: 'backing-off'; readonly untilMs: number };
+const idle: State = { type: 'idle' };
+
 export class Erasure {
   readonly #runtime: SpaceRuntime;
   readonly #locks: SpaceLocks;
   readonly #load: () => Promise<typeof Mover>;
   #mover: typeof Mover | undefined;
   #request: string | undefined;
-  #isBusy = false;
+  #state: State = idle;
+  /** Since the last request or successful move. */
   #failures = 0;
-  #notBeforeMs = 0;
-  #openSinceMs: number | undefined;
   /** The generation to which this runtime has moved the disk. */
   #reached = 0;
   /** Until the next replica is there: the log that was being written, and what the move has read. */
@@ -61,7 +75,9 @@ export class Erasure {
       .updateKeyring((keyring = emptyKeyring) => ({ ...keyring, erasure }))
       .catch(() => undefined);
     if (stored === undefined) return { ok: false, reason: 'not-kept' };
-    [this.#request, this.#failures, this.#notBeforeMs] = [erasure, 0, 0];
+    this.#request = erasure;
+    this.#failures = 0;
+    if (this.#state.type === 'backing-off') this.#state = idle;
     const generation = runtime.replica.gate?.generation ?? 0;
     const hasMoved = (): boolean => this.#reached > generation;
     const isStuck = (): boolean =>
@@ -101,53 +117,60 @@ export class Erasure {
   }
 
   tick(): void {
-    const runtime = this.#runtime;
-    const { replica, platform } = runtime;
-    const [{ gate }, nowMs] = [replica, platform.clock.monotonicMs()];
-    if (this.#request === undefined && gate?.isBehind !== true && !gate?.leftovers.length) return;
-    if (
-      this.#isBusy ||
-      nowMs < this.#notBeforeMs ||
-      !this.#isSteady ||
-      replica.verification.type === 'reading'
-    )
-      return;
+    const { replica, platform } = this.#runtime;
+    const { gate } = replica;
+    const nowMs = platform.clock.monotonicMs();
+    const mustMove = gate !== undefined && (gate.isBehind || gate.leftovers.length > 0);
+    if (this.#state.type === 'backing-off' && nowMs >= this.#state.untilMs) this.#state = idle;
+    if (this.#state.type === 'signing' || this.#state.type === 'backing-off') return;
+    if (!mustMove && this.#request === undefined) return;
+    if (!this.#isSteady || replica.verification.type === 'reading') return;
     const bases = gate?.bases.filter(({ id }) => replica.erasurePort.isStored(id)) ?? [];
-    if (gate !== undefined && (gate.isBehind || gate.leftovers.length > 0)) {
-      // A reader could not carry what it wrote as a writer.
-      const wouldLose = gate.isReader && gate.ownAside().some(({ body }) => body.type === 'operations');
-      if ((bases.length > 0 || gate.owesBase) && !wouldLose && runtime.driver.failure === undefined)
-        runtime.reopen('history-erased');
-      return;
-    }
+    if (mustMove) this.#moveIfPossible(gate, bases);
+    else this.#followRequest(bases, nowMs);
+  }
+
+  /** ERASE5. */
+  #moveIfPossible(gate: Gate, bases: readonly Batch[]): void {
+    // A reader could not carry what it wrote as a writer.
+    const wouldLose = gate.isReader && gate.ownAside().some(({ body }) => body.type === 'operations');
+    if ((bases.length > 0 || gate.owesBase) && !wouldLose && this.#runtime.driver.failure === undefined)
+      this.#runtime.reopen('history-erased');
+  }
+
+  /** ERASE7. */
+  #followRequest(bases: readonly Batch[], nowMs: number): void {
+    const { replica, platform } = this.#runtime;
     const request = this.#request ?? '';
     const isDone =
       bases.length > 0 &&
       bases.every(base => decodeList('base', base)?.some(one => equalBytes(one, utf8(request))) === true);
     // A disk that was cleared has no base until it has synced.
-    const isUnknown = bases.length === 0 && (gate?.generation ?? 0) > 0;
-    this.#openSinceMs =
-      isDone || isUnknown || this.isAwaited || !this.#mayErase ? undefined : (this.#openSinceMs ?? nowMs);
+    const isUnknown = bases.length === 0 && (replica.gate?.generation ?? 0) > 0;
+    if (isDone || isUnknown || this.isAwaited || !this.#mayErase) {
+      this.#state = idle;
+      return;
+    }
+    if (this.#state.type !== 'awaiting-turn') this.#state = { type: 'awaiting-turn', sinceMs: nowMs };
     const turn = new Set(
       bases.map(({ replicaId }) => replica.deviceOf(replicaId) ?? '').filter(id => id < replica.deviceId),
     ).size;
-    if (nowMs - (this.#openSinceMs ?? Infinity) >= (turn + platform.disk.slot) * turnMs)
-      void this.#eraseAgain(request);
+    if (nowMs - this.#state.sinceMs >= (turn + platform.disk.slot) * turnMs) void this.#eraseAgain(request);
   }
 
-  /** ERASE7. */
   async #eraseAgain(request: string): Promise<void> {
     const { platform, profile } = this.#runtime;
-    [this.#isBusy, this.#openSinceMs] = [true, undefined];
+    this.#state = { type: 'signing' };
     try {
       // Another tab may have made a later request, which covers this one.
       this.#request = (await platform.disk.readKeyring())?.erasure;
-      if (this.#request !== request) return;
-      if ((await this.#refusal()) !== undefined || !(await this.#sign(request, profile.name))) this.#failed();
+      const isSettled =
+        this.#request !== request ||
+        ((await this.#refusal()) === undefined && (await this.#sign(request, profile.name)));
+      if (isSettled) this.#state = idle;
+      else this.#failed();
     } catch {
       this.#failed();
-    } finally {
-      this.#isBusy = false;
     }
   }
 
@@ -163,7 +186,9 @@ export class Erasure {
         ...keyring,
         generation: Math.max(generation, keyring.generation ?? 0),
       }));
-      [this.#moved, this.#reached, this.#failures] = [{ replicaId: replica.replicaId, read }, generation, 0];
+      this.#moved = { replicaId: replica.replicaId, read };
+      this.#reached = generation;
+      this.#failures = 0;
     } catch (error) {
       console.warn('The erased history cannot be deleted yet:', error);
       this.#failed();
@@ -172,7 +197,8 @@ export class Erasure {
 
   /** The driver has a new replica, which has not started yet. */
   resume(): void {
-    const [{ replica }, moved] = [this.#runtime, this.#moved];
+    const { replica } = this.#runtime;
+    const moved = this.#moved;
     if (moved === undefined) return;
     this.#moved = undefined;
     const late = replica.gate?.leftovers.filter(
@@ -182,8 +208,7 @@ export class Erasure {
   }
 
   #failed(): void {
-    this.#notBeforeMs =
-      this.#runtime.platform.clock.monotonicMs() +
-      Math.min(retryMs.max, retryMs.first * 2 ** this.#failures++);
+    const delayMs = Math.min(retryMs.max, retryMs.first * 2 ** this.#failures++);
+    this.#state = { type: 'backing-off', untilMs: this.#runtime.platform.clock.monotonicMs() + delayMs };
   }
 }

@@ -56,7 +56,7 @@ async function main(): Promise<void> {
   if (unknown.length > 0)
     throw new Error(`There is no part ${unknown.join(', ')}; there are ${Object.keys(parts).join(', ')}.`);
   warnWhenBusy();
-  if (asked.some(name => name !== 'store')) await buildApp();
+  if (asked.some(name => name !== 'store' && name !== 'day')) await buildApp();
   const rows: Row[] = [];
   for (const name of asked) rows.push(...((await parts[name]?.()) ?? []));
   conclude({ suite: 'growth', rows, targets: targetsOf(rows) }, values.json);

@@ -2,6 +2,7 @@
 import { commitPlants } from './commit.mjs';
 import { filePlants } from './files.mjs';
 import { multiPaxosPlants } from './multi-paxos.mjs';
+import { packPlants } from './packs.mjs';
 import { pbftPlants } from './pbft.mjs';
 import { operationPlants } from './raft-operation.mjs';
 import { plants as raftPlants } from './raft.mjs';
@@ -36,6 +37,7 @@ const ofOwnWorlds = {
   files: filePlants,
   locks: lockPlants,
   mailbox: mailboxPlants,
+  packs: packPlants,
   year: [...yearPlants, ...erasurePlants],
   store: storePlants,
   'store-snapshot': snapshotPlants,

@@ -5,6 +5,14 @@ const PROMISES = 'src/space/mailbox/promises.ts';
 const plant = (name, fromSeed, says, file, ...edits) => ({ name, area: 'year', fromSeed, says, file, edits });
 
 export const yearPlants = [
+  plant(
+    'checkpoint-after-erasing',
+    0,
+    'a checkpoint that is stored just after the move brings the erased logs back',
+    'src/replica/locks/gate.ts',
+    ['return logs.some(', 'return false && logs.some('],
+    ['generation === 0 ||', 'true ||', 'src/space/runtime/open-stored.ts'],
+  ),
   plant('handover-only-while-on', 26, 'no lock is left in a mailbox that was switched off', MAILBOX, [
     'const earlier = locks.loaded?.earlierKeys() ?? [];',
     'const earlier = (this.#isOn && locks.loaded?.earlierKeys()) || [];',

@@ -68,7 +68,9 @@ export async function checkBackup(
   const { backup, missing } = await copyLog(runtime);
   must(missing === 0 || mayBeDamaged, 'a sound disk gives a whole backup', () => name);
   checkItems(backup.batches, true, `the backup of ${name}`);
-  if (missing > 0 || link === '' || source !== runtime.replica) return;
+  // The clock names a branch of a fork even while the disk has only that one.
+  const isForking = source.forkedDevices.size > 0 && !source.status().whole;
+  if (missing > 0 || isForking || link === '' || source !== runtime.replica) return;
   const empty = Object.assign(new VirtualDevice(world, 'Restored', link), { isProbe: true });
   const { driver, replica } = await empty.open();
   await feedBatches({ driver, replica, run: effects => driver.run(effects) }, backup.batches);

@@ -12,7 +12,7 @@ import { checkBackup, checkConverged, checkDisk, checkMailboxes, checkSaved } fr
 import { forgedItem, withForgedSignature } from './forger.ts';
 import { Ledger } from './ledger.ts';
 import type { PacksPlan, Step } from './plan.ts';
-import { rot } from './rot.ts';
+import { intactOn, rot } from './rot.ts';
 import { Tab } from './tab.ts';
 
 /** Ana founds the space. Eli is the forger, and the one whom a lock removes. Cy may run an old version. */
@@ -244,6 +244,19 @@ export class Team {
     await within(this.#world.system, 60_000, driver, () => !locks.state.isMoving);
   }
 
+  /** Eli may have left with the only inner signatures of a pack. Then only compacting helps (PACK5). */
+  async #areSignaturesGone(members: readonly Tab[]): Promise<boolean> {
+    const copies = await Promise.all(members.map(({ device }) => intactOn(device, this.#ledger)));
+    const packed = members
+      .flatMap(({ device }) => [...device.store.rows.pack.keys()])
+      .flatMap(key => this.#ledger.contents.get(key) ?? []);
+    const ownLogs = new Set(members.flatMap(({ device }) => [...device.store.rows.head.keys()]));
+    return packed.some(
+      id =>
+        !ownLogs.has(this.#ledger.written.get(id)?.replicaId ?? '') && !copies.some(intact => intact.has(id)),
+    );
+  }
+
   async #heal(): Promise<void> {
     const world = this.#world;
     this.story.push('then the faults end, and everybody reloads');
@@ -252,7 +265,11 @@ export class Team {
     for (const { device } of this.tabs) device.disk.isFull = false;
     for (const tab of this.tabs) await tab.close();
     const isLocked = this.#founder.device.disk.keyring?.key !== undefined;
-    const staying = this.tabs.filter(tab => !isLocked || !this.#isElis(tab));
+    const members = this.tabs.filter(tab => !isLocked || !this.#isElis(tab));
+    const mustCompact = isLocked && (await this.#areSignaturesGone(members));
+    const staying = members.filter(({ options }) => !mustCompact || !options.isOld);
+    if (mustCompact) await this.#compact(this.#founder);
+    await this.#founder.close();
     // Two copies of a profile push each other off their links, so they take turns until each has its own name.
     const twins = staying.filter(({ device }) =>
       staying.some(other => other.device !== device && other.device.device === device.device),

@@ -153,6 +153,7 @@ export class Checkers {
     for (const member of all) {
       const { isOpen, name, runtime } = member;
       must(!runtime.mustReopen, 'a space reopens in place', () => name);
+      must(!isOpen || runtime.replica.status().lost === 0, 'a sound disk reports no damage', () => name);
       // An offer removes nobody who has not accepted it.
       const { leftOut, founder } = runtime.locks.state;
       if (!isOpen || leftOut === undefined || leftOut.deviceId !== founder) continue;

@@ -82,6 +82,8 @@ export class Erasures {
       this.#count(outcome.ok ? 'erasures' : 'interruptedErasures');
       if (outcome.ok || outcome.reason === 'unfinished') this.#erased.set(password, admin);
       admin.disk.isFull = false;
+      // The app reloads its page, and a program continues in place.
+      if (outcome.ok && admins.length === 1 && choice % 3 > 0) await admin.runtime.stop();
       await admin.visit();
       await world.sleep(outcome.ok ? 100 : 20_000);
     }

@@ -1,0 +1,119 @@
+/** A bug to plant for each rule of src/space/history/SPEC.md (docs/adr/0010). */
+const history = file => `src/space/history/${file}.ts`;
+const SUMMARY = 'src/replica/history/summary.ts';
+/** Each test starts its search at a seed that is known to find the bug. */
+const plant = (rule, name, fromSeed, says, file, ...edits) => ({
+  rule,
+  name,
+  area: 'packs',
+  fromSeed,
+  says,
+  file,
+  edits,
+});
+
+export const packPlants = [
+  plant(
+    'PACK1',
+    'one-proof-is-enough',
+    0,
+    'a pack counts if any of its signatures holds',
+    history('intake'),
+    ['holds.includes(false)', '!holds.includes(true)'],
+  ),
+  plant(
+    'PACK2',
+    'unsigned-sent-alone',
+    0,
+    'a batch without its signature leaves without its pack',
+    'src/sync/packs/items.ts',
+    ['pack === undefined || !needed.has(pack.key)', 'true'],
+  ),
+  plant(
+    'PACK3',
+    'unproven-run-stored',
+    0,
+    'a pack is stored with the runs that nobody could verify',
+    history('intake'),
+    ['if (pack !== undefined) batch.pack = pack;', ''],
+  ),
+  plant(
+    'PACK4',
+    'records-deleted-first',
+    0,
+    'single records are deleted before their pack is stored',
+    history('packer'),
+    [
+      'await context.commit({\n',
+      'await context.commit({ packed: batches.map(one => ({ ...one, batchId: one.id })) });\nawait context.commit({\n',
+    ],
+  ),
+  plant('PACK5', 'unsigned-acknowledged', 0, 'a copy counts before it has inner signatures', SUMMARY, [
+    'directory.unsigned.size === 0 || isCompacted()',
+    'true',
+  ]),
+  plant(
+    'PACK5',
+    'inner-signatures-trusted',
+    0,
+    'inner signatures are stored unverified',
+    history('signatures'),
+    ['context.verify(deviceKey, one)', 'true'],
+  ),
+  plant('PACK5', 'packs-for-everybody', 0, 'a version without packs is sent packs', history('sender'), [
+    'port.takesPacks(answer.link)',
+    'true',
+  ]),
+  plant(
+    'PACK6',
+    'checkpoint-of-another-key',
+    0,
+    'a checkpoint from before a lock is opened',
+    'src/replica/history/checkpoint.ts',
+    ['String(state.keyHash) !== String(config.gate?.keyHash)', 'false'],
+  ),
+  plant(
+    'PACK6',
+    'later-packs-skipped',
+    0,
+    'a pack that reaches beyond the checkpoint is not read',
+    history('open'),
+    ['from + count > (beyond?.clock.get(replicaId) ?? 0)', 'beyond === undefined'],
+  ),
+  plant('PACK7', 'lost-not-requested', 0, 'nobody is asked for what has rotted', history('scrubber'), [
+    'link !== undefined && from.size > 0',
+    'false',
+  ]),
+  plant(
+    'PACK7',
+    'backup-hides-damage',
+    0,
+    'a backup with a hole looks whole',
+    'src/space/backup/copy-log.ts',
+    ['replica.status().lost + replica.undeliveredCount', '0'],
+  ),
+  plant('PACK8', 'tree-never-built', 0, 'a long log cannot find where a fork begins', SUMMARY, [
+    'if (!this.#context.isReceiving())',
+    'if (false)',
+  ]),
+  plant('PACK9', 'anybody-compacts', 0, 'any writer’s compaction record counts', history('compaction'), [
+    'return secret !== undefined && isFounderOf(crypto, secret, deviceKey);',
+    'return true;',
+  ]),
+  plant(
+    'PACK10',
+    'mailbox-packed-early',
+    0,
+    'a mailbox gets packs before the space is compacted',
+    'src/space/mailbox/ports.ts',
+    ['replica.history?.isCompacted === true', 'true'],
+  ),
+  plant(
+    'PACK11',
+    'blocks-not-loaded',
+    0,
+    'the stored blocks of the index are never read',
+    history('index-blocks'),
+    ['!index.fill(block, records[at])', 'false'],
+  ),
+];

@@ -91,50 +91,54 @@ test('a server can import the entry points, and render with the hooks', () => {
 });
 
 for (const mode of ['development', 'production'] as const)
-  test(`two browsers share, undo and claim in a ${mode} build`, async ({ browser, startServer }) => {
-    const port = await freePort();
-    const origin = `http://localhost:${String(port)}`;
-    const signaling = `ws://localhost:${String((await startServer(['--origin', origin])).port)}/signal`;
-    const site = await serve(mode, port);
-    const errors: string[] = [];
-    const open = async (name: string, hash = '') => {
-      const page = await (await browser.newContext()).newPage();
-      page.on('pageerror', error => errors.push(error.message));
-      await page.goto(`${origin}/?name=${name}&signaling=${signaling}${hash}`);
-      await expect(page.getByRole('status')).toContainText(`Here: ${name}`, { timeout: 60_000 });
-      return page;
-    };
-    try {
-      const ana = await open('Ana');
-      const bo = await open('Bo', new URL(ana.url()).hash);
-      await expect(ana.getByRole('status')).toHaveText('Here: Ana, Bo');
-      for (const [page, title] of [
-        [ana, 'tea'],
-        [bo, 'milk'],
-      ] as const) {
-        await page.getByLabel('Item').fill(title);
-        await page.getByRole('button', { name: 'Add' }).click();
-        for (const one of [ana, bo]) await expect(one.getByLabel(title)).toBeVisible();
-      }
-      await ana.getByRole('button', { name: 'Undo' }).click();
-      for (const page of [ana, bo]) await expect(page.getByRole('listitem')).toHaveText(['milk Claim']);
+  test(
+    `two browsers share, undo and claim in a ${mode} build`,
+    { tag: mode === 'production' ? '@core' : [] },
+    async ({ browser, startServer }) => {
+      const port = await freePort();
+      const origin = `http://localhost:${String(port)}`;
+      const signaling = `ws://localhost:${String((await startServer(['--origin', origin])).port)}/signal`;
+      const site = await serve(mode, port);
+      const errors: string[] = [];
+      const open = async (name: string, hash = '') => {
+        const page = await (await browser.newContext()).newPage();
+        page.on('pageerror', error => errors.push(error.message));
+        await page.goto(`${origin}/?name=${name}&signaling=${signaling}${hash}`);
+        await expect(page.getByRole('status')).toContainText(`Here: ${name}`, { timeout: 60_000 });
+        return page;
+      };
+      try {
+        const ana = await open('Ana');
+        const bo = await open('Bo', new URL(ana.url()).hash);
+        await expect(ana.getByRole('status')).toHaveText('Here: Ana, Bo');
+        for (const [page, title] of [
+          [ana, 'tea'],
+          [bo, 'milk'],
+        ] as const) {
+          await page.getByLabel('Item').fill(title);
+          await page.getByRole('button', { name: 'Add' }).click();
+          for (const one of [ana, bo]) await expect(one.getByLabel(title)).toBeVisible();
+        }
+        await ana.getByRole('button', { name: 'Undo' }).click();
+        for (const page of [ana, bo]) await expect(page.getByRole('listitem')).toHaveText(['milk Claim']);
 
-      const buttons = await Promise.all([ana, bo].map(page => page.getByText('Claim').elementHandle()));
-      await Promise.all(buttons.map(async button => button.evaluate((one: HTMLElement) => one.click())));
-      await expect(ana.getByRole('listitem')).toHaveText(/milk (Ana|Bo) brings it/);
-      await expect(bo.getByRole('listitem')).toHaveText(await ana.getByRole('listitem').innerText());
+        const buttons = await Promise.all([ana, bo].map(page => page.getByText('Claim').elementHandle()));
+        await Promise.all(buttons.map(async button => button.evaluate((one: HTMLElement) => one.click())));
+        await expect(ana.getByRole('listitem')).toHaveText(/milk (Ana|Bo) brings it/);
+        await expect(bo.getByRole('listitem')).toHaveText(await ana.getByRole('listitem').innerText());
 
-      await ana.evaluate(`shopping.transact(() => {
+        await ana.evaluate(`shopping.transact(() => {
         for (let n = 1; n < 1000; n++) shopping.map('items').set('i' + n, { id: 'i' + n, title: 'item ' + n, done: false });
       })`);
-      await expect(bo.locator('li')).toHaveCount(1000);
-      for (const page of [ana, bo]) await page.evaluate('globalThis.rows = 0');
-      await ana.getByLabel('item 500').check();
-      await expect(bo.getByLabel('item 500')).toBeChecked();
-      for (const page of [ana, bo]) expect(await page.evaluate('rows')).toBe(1);
-      expect(errors).toEqual([]);
-    } finally {
-      for (const context of browser.contexts()) await context.close();
-      await site.close();
-    }
-  });
+        await expect(bo.locator('li')).toHaveCount(1000);
+        for (const page of [ana, bo]) await page.evaluate('globalThis.rows = 0');
+        await ana.getByLabel('item 500').check();
+        await expect(bo.getByLabel('item 500')).toBeChecked();
+        for (const page of [ana, bo]) expect(await page.evaluate('rows')).toBe(1);
+        expect(errors).toEqual([]);
+      } finally {
+        for (const context of browser.contexts()) await context.close();
+        await site.close();
+      }
+    },
+  );

@@ -34,93 +34,109 @@ const joins = (seed: number) => Person.open(secret, `ws://127.0.0.1:${String(ser
 const startPeer = (dataDir: string) =>
   startLeashedPeer(`http://127.0.0.1:${String(server.port)}/s#${encodeLinkFragment(secret)}`, dataDir);
 
-test('[PEER1] two people never meet: what one wrote reaches the other through the always-on replica, which is killed and restarted in between', async () => {
-  const dataDir = join(root, 'one');
-  let peer = await startPeer(dataDir);
-  const ana = await joins(1);
-  ana.append('Hello from Ana. ');
-  await expect.poll(() => ana.holding, poll).toBe(2);
-  for (let n = 0; n < 20; n++) ana.append(`Line ${String(n)}. `);
-  await expect.poll(() => ana.holding, poll).toBe(2);
-  // What it has acknowledged is kept, so the process gets no warning.
-  await peer.end('SIGKILL');
-  ana.leave();
-  const wrote = ana.text;
+test(
+  '[PEER1] two people never meet: what one wrote reaches the other through the always-on replica, which is killed and restarted in between',
+  { tags: 'rest' },
+  async () => {
+    const dataDir = join(root, 'one');
+    let peer = await startPeer(dataDir);
+    const ana = await joins(1);
+    ana.append('Hello from Ana. ');
+    await expect.poll(() => ana.holding, poll).toBe(2);
+    for (let n = 0; n < 20; n++) ana.append(`Line ${String(n)}. `);
+    await expect.poll(() => ana.holding, poll).toBe(2);
+    // What it has acknowledged is kept, so the process gets no warning.
+    await peer.end('SIGKILL');
+    ana.leave();
+    const wrote = ana.text;
 
-  peer = await startPeer(dataDir);
-  const bo = await joins(2);
-  await expect.poll(() => bo.text, poll).toBe(wrote);
-  bo.append('And from Bo.');
-  await expect.poll(() => bo.holding, poll).toBe(2);
-  bo.leave();
-  expect(await peer.end('SIGTERM')).toBe(0);
+    peer = await startPeer(dataDir);
+    const bo = await joins(2);
+    await expect.poll(() => bo.text, poll).toBe(wrote);
+    bo.append('And from Bo.');
+    await expect.poll(() => bo.holding, poll).toBe(2);
+    bo.leave();
+    expect(await peer.end('SIGTERM')).toBe(0);
 
-  peer = await startPeer(dataDir);
-  const eve = await joins(3);
-  await expect.poll(() => eve.text, poll).toBe(`${wrote}And from Bo.`);
-  eve.leave();
-  expect(await peer.end('SIGTERM')).toBe(0);
-});
+    peer = await startPeer(dataDir);
+    const eve = await joins(3);
+    await expect.poll(() => eve.text, poll).toBe(`${wrote}And from Bo.`);
+    eve.leave();
+    expect(await peer.end('SIGTERM')).toBe(0);
+  },
+);
 
-test('[PEER2] it reports its state on this computer only, shows its key only to its user, and lets no second process in', async () => {
-  const dataDir = join(root, 'two');
-  const peer = await startPeer(dataDir);
-  const health = await fetch(`${peer.base}/healthz`);
-  expect(health.status).toBe(200);
-  expect(await health.json()).toMatchObject({ ok: true, connected: 0 });
-  const metrics = await (await fetch(`${peer.base}/metrics`)).text();
-  expect(metrics).toMatch(/^peerloom_peer_well 1$/m);
-  await expect
-    .poll(async () => (await fetch(`${peer.base}/metrics`)).text(), poll)
-    .toMatch(/^peerloom_peer_batches_kept 1$/m);
-  expect((await fetch(`${peer.base}/`)).status).toBe(404);
-  expect((await fetch(`${peer.base}/healthz`, { method: 'POST' })).status).toBe(405);
-  expect(statSync(join(dataDir, 'device.json')).mode & 0o777).toBe(0o600);
+test(
+  '[PEER2] it reports its state on this computer only, shows its key only to its user, and lets no second process in',
+  { tags: 'rest' },
+  async () => {
+    const dataDir = join(root, 'two');
+    const peer = await startPeer(dataDir);
+    const health = await fetch(`${peer.base}/healthz`);
+    expect(health.status).toBe(200);
+    expect(await health.json()).toMatchObject({ ok: true, connected: 0 });
+    const metrics = await (await fetch(`${peer.base}/metrics`)).text();
+    expect(metrics).toMatch(/^peerloom_peer_well 1$/m);
+    await expect
+      .poll(async () => (await fetch(`${peer.base}/metrics`)).text(), poll)
+      .toMatch(/^peerloom_peer_batches_kept 1$/m);
+    expect((await fetch(`${peer.base}/`)).status).toBe(404);
+    expect((await fetch(`${peer.base}/healthz`, { method: 'POST' })).status).toBe(405);
+    expect(statSync(join(dataDir, 'device.json')).mode & 0o777).toBe(0o600);
 
-  const link = `http://127.0.0.1:${String(server.port)}/s#${encodeLinkFragment(secret)}`;
-  const second = spawn(process.execPath, ['headless/peerloom-peer.mjs', '--link', link, '--data', dataDir], {
-    stdio: ['ignore', 'ignore', 'pipe'],
-  });
-  let complaint = '';
-  second.stderr.on('data', (chunk: Buffer) => (complaint += chunk.toString()));
-  const [code] = (await once(second, 'exit')) as [number | null];
-  expect(code).toBe(1);
-  expect(complaint).toMatch(/Another process has this space open/);
-  expect(await peer.end('SIGTERM')).toBe(0);
-});
+    const link = `http://127.0.0.1:${String(server.port)}/s#${encodeLinkFragment(secret)}`;
+    const second = spawn(
+      process.execPath,
+      ['headless/peerloom-peer.mjs', '--link', link, '--data', dataDir],
+      {
+        stdio: ['ignore', 'ignore', 'pipe'],
+      },
+    );
+    let complaint = '';
+    second.stderr.on('data', (chunk: Buffer) => (complaint += chunk.toString()));
+    const [code] = (await once(second, 'exit')) as [number | null];
+    expect(code).toBe(1);
+    expect(complaint).toMatch(/Another process has this space open/);
+    expect(await peer.end('SIGTERM')).toBe(0);
+  },
+);
 
-test('[PEER5] it decides alone as soon as it is stable, keeps that over a restart, and goes on when the founder is gone', async () => {
-  const bounds = { ...groupTuningDefault.bounds, stableMs: 500, goneMs: 2000 };
-  const tuning = { ...groupTuningDefault, bounds };
-  const space = crypto.getRandomValues(new Uint8Array(32));
-  const url = `ws://127.0.0.1:${String(server.port)}/signal`;
-  const dataDir = join(root, 'voting');
-  const options = { secret: space, signalingUrls: [url], dataDir, name: 'Always on', tuning };
-  const ana = await Person.open(space, url, 11);
-  ana.joinGroup(true, tuning);
-  let peer = await AlwaysOn.open(options);
-  const bo = await Person.open(space, url, 12);
-  bo.joinGroup(false, tuning);
-  const viewOf = ({ replica }: Person | AlwaysOn) => replica.group?.view();
-  const memberOf = (voter: AlwaysOn) => viewOf(voter)?.voters.find(({ isSelf }) => isSelf)?.member;
-  // Waits until the founder has handed on the group: half way through, both of them are needed.
-  const isAlone = (): boolean => {
-    const view = viewOf(bo);
-    const isKnown = view?.decides === true && !view.isChanging && view.protection?.type === 'alone';
-    return isKnown && view.leader?.member === memberOf(peer);
-  };
-  await expect.poll(isAlone, poll).toBe(true);
-  const before = memberOf(peer);
-  await peer.close();
-  peer = await AlwaysOn.open(options);
-  await expect.poll(() => memberOf(peer), poll).toBe(before);
-  await expect.poll(isAlone, poll).toBe(true);
-  ana.leave();
-  bo.wish('bo');
-  await expect.poll(() => peer.replica.group?.machine?.wish('bo')?.type, poll).toBe('confirmed');
-  bo.leave();
-  await peer.close();
-});
+test(
+  '[PEER5] it decides alone as soon as it is stable, keeps that over a restart, and goes on when the founder is gone',
+  { tags: 'rest' },
+  async () => {
+    const bounds = { ...groupTuningDefault.bounds, stableMs: 500, goneMs: 2000 };
+    const tuning = { ...groupTuningDefault, bounds };
+    const space = crypto.getRandomValues(new Uint8Array(32));
+    const url = `ws://127.0.0.1:${String(server.port)}/signal`;
+    const dataDir = join(root, 'voting');
+    const options = { secret: space, signalingUrls: [url], dataDir, name: 'Always on', tuning };
+    const ana = await Person.open(space, url, 11);
+    ana.joinGroup(true, tuning);
+    let peer = await AlwaysOn.open(options);
+    const bo = await Person.open(space, url, 12);
+    bo.joinGroup(false, tuning);
+    const viewOf = ({ replica }: Person | AlwaysOn) => replica.group?.view();
+    const memberOf = (voter: AlwaysOn) => viewOf(voter)?.voters.find(({ isSelf }) => isSelf)?.member;
+    // Waits until the founder has handed on the group: half way through, both of them are needed.
+    const isAlone = (): boolean => {
+      const view = viewOf(bo);
+      const isKnown = view?.decides === true && !view.isChanging && view.protection?.type === 'alone';
+      return isKnown && view.leader?.member === memberOf(peer);
+    };
+    await expect.poll(isAlone, poll).toBe(true);
+    const before = memberOf(peer);
+    await peer.close();
+    peer = await AlwaysOn.open(options);
+    await expect.poll(() => memberOf(peer), poll).toBe(before);
+    await expect.poll(isAlone, poll).toBe(true);
+    ana.leave();
+    bo.wish('bo');
+    await expect.poll(() => peer.replica.group?.machine?.wish('bo')?.type, poll).toBe('confirmed');
+    bo.leave();
+    await peer.close();
+  },
+);
 
 test('[PEER1] a test that is killed takes its process with it', { tags: 'slow' }, async () => {
   const dataDir = join(root, 'three');

@@ -32,35 +32,39 @@ async function write(peer: AlwaysOn, ...texts: string[]): Promise<void> {
   }
 }
 
-test('[PEER4] a space goes into a file and out of it again, and an import merges and never overwrites', async () => {
-  const file = join(root, 'space.peerloom');
-  const ana = await opened('ana');
-  await write(ana, ...Array.from({ length: 30 }, (_, n) => `Line ${String(n)}.\n`));
-  await exportTo(file, ana.runtime);
+test(
+  '[PEER4] a space goes into a file and out of it again, and an import merges and never overwrites',
+  { tags: 'rest' },
+  async () => {
+    const file = join(root, 'space.peerloom');
+    const ana = await opened('ana');
+    await write(ana, ...Array.from({ length: 30 }, (_, n) => `Line ${String(n)}.\n`));
+    await exportTo(file, ana.runtime);
 
-  const bo = await opened('bo');
-  await write(bo, 'Bo was here.\n');
-  const before = new Map(bo.replica.clock);
-  const taken = await importFrom(file, bo.runtime);
-  expect(taken).toEqual({ ok: true, added: 31 });
-  expect(covers(bo.replica.durableClock, ana.replica.durableClock)).toBe(true);
-  expect(covers(bo.replica.durableClock, before)).toBe(true);
-  expect(textOf(bo)).toContain('Bo was here.');
-  expect(textOf(bo)).toContain('Line 0.');
-  // A second import changes nothing.
-  expect(await importFrom(file, bo.runtime)).toEqual({ ok: true, added: 0 });
+    const bo = await opened('bo');
+    await write(bo, 'Bo was here.\n');
+    const before = new Map(bo.replica.clock);
+    const taken = await importFrom(file, bo.runtime);
+    expect(taken).toEqual({ ok: true, added: 31 });
+    expect(covers(bo.replica.durableClock, ana.replica.durableClock)).toBe(true);
+    expect(covers(bo.replica.durableClock, before)).toBe(true);
+    expect(textOf(bo)).toContain('Bo was here.');
+    expect(textOf(bo)).toContain('Line 0.');
+    // A second import changes nothing.
+    expect(await importFrom(file, bo.runtime)).toEqual({ ok: true, added: 0 });
 
-  // And back: then both are equal, down to the ids.
-  await exportTo(file, bo.runtime);
-  expect((await importFrom(file, ana.runtime)).ok).toBe(true);
-  expect(textOf(ana)).toBe(textOf(bo));
-  expect(ana.replica.durableClock).toEqual(bo.replica.durableClock);
-  expect(ana.replica.durableRoot).toEqual(bo.replica.durableRoot);
-  const ids = async (peer: AlwaysOn) => (await peer.store.load()).batches.map(({ batchId }) => batchId);
-  expect(await ids(ana)).toEqual(await ids(bo));
-  await ana.close();
-  await bo.close();
-});
+    // And back: then both are equal, down to the ids.
+    await exportTo(file, bo.runtime);
+    expect((await importFrom(file, ana.runtime)).ok).toBe(true);
+    expect(textOf(ana)).toBe(textOf(bo));
+    expect(ana.replica.durableClock).toEqual(bo.replica.durableClock);
+    expect(ana.replica.durableRoot).toEqual(bo.replica.durableRoot);
+    const ids = async (peer: AlwaysOn) => (await peer.store.load()).batches.map(({ batchId }) => batchId);
+    expect(await ids(ana)).toEqual(await ids(bo));
+    await ana.close();
+    await bo.close();
+  },
+);
 
 test('[PEER4] selected changes carry by hand what one side lacks, and refused parts are reported', async () => {
   const ana = await opened('cy');

@@ -25,54 +25,58 @@ afterAll(async () => {
 });
 const poll = { timeout: 60_000, interval: 50 };
 
-test('[PEER6] two processes with one copied folder both say so and are not well; when one stops, people are connected with the other', async () => {
-  const secret = crypto.getRandomValues(new Uint8Array(32));
-  const url = `ws://127.0.0.1:${String(server.port)}/signal`;
-  const news: string[] = [];
-  const opened = async (name: string) => {
-    const options = { secret, signalingUrls: [url], dataDir: join(root, name), name };
-    const service = await Service.open(options, ({ type }) => news.push(`${name}: ${type}`));
-    const vitals = await serveVitals(service, 0);
-    const health = async () => {
-      const answer = await fetch(`http://127.0.0.1:${String(vitals.port)}/healthz`);
-      return [answer.status, ((await answer.json()) as { reason?: string }).reason];
+test(
+  '[PEER6] two processes with one copied folder both say so and are not well; when one stops, people are connected with the other',
+  { tags: 'rest' },
+  async () => {
+    const secret = crypto.getRandomValues(new Uint8Array(32));
+    const url = `ws://127.0.0.1:${String(server.port)}/signal`;
+    const news: string[] = [];
+    const opened = async (name: string) => {
+      const options = { secret, signalingUrls: [url], dataDir: join(root, name), name };
+      const service = await Service.open(options, ({ type }) => news.push(`${name}: ${type}`));
+      const vitals = await serveVitals(service, 0);
+      const health = async () => {
+        const answer = await fetch(`http://127.0.0.1:${String(vitals.port)}/healthz`);
+        return [answer.status, ((await answer.json()) as { reason?: string }).reason];
+      };
+      const close = async () => {
+        await vitals.close();
+        await service.close();
+      };
+      return { service, health, close };
     };
-    const close = async () => {
-      await vitals.close();
-      await service.close();
-    };
-    return { service, health, close };
-  };
-  const ana = await Person.open(secret, url, 31);
-  const original = await opened('original');
-  ana.append('Written before. ');
-  await expect.poll(() => ana.holding, poll).toBe(2);
-  cpSync(join(root, 'original'), join(root, 'copy'), { recursive: true });
-  const copy = await opened('copy');
-  expect(copy.service.peer.isCopy).toBe(true);
-  const unwell = [503, 'another process is running with a copy of its data folder'];
-  await expect.poll(original.health, poll).toEqual(unwell);
-  await expect.poll(copy.health, poll).toEqual(unwell);
-  expect(news.sort()).toEqual(['copy: copied', 'original: copied']);
+    const ana = await Person.open(secret, url, 31);
+    const original = await opened('original');
+    ana.append('Written before. ');
+    await expect.poll(() => ana.holding, poll).toBe(2);
+    cpSync(join(root, 'original'), join(root, 'copy'), { recursive: true });
+    const copy = await opened('copy');
+    expect(copy.service.peer.isCopy).toBe(true);
+    const unwell = [503, 'another process is running with a copy of its data folder'];
+    await expect.poll(original.health, poll).toEqual(unwell);
+    await expect.poll(copy.health, poll).toEqual(unwell);
+    expect(news.sort()).toEqual(['copy: copied', 'original: copied']);
 
-  // People are connected with the replica that they met last, and that one goes.
-  await copy.close();
-  await expect.poll(original.health, poll).toEqual([200, undefined]);
-  expect(news).toContain('original: alone-again');
-  ana.append('And after.');
-  await expect.poll(() => ana.holding, poll).toBe(2);
+    // People are connected with the replica that they met last, and that one goes.
+    await copy.close();
+    await expect.poll(original.health, poll).toEqual([200, undefined]);
+    expect(news).toContain('original: alone-again');
+    ana.append('And after.');
+    await expect.poll(() => ana.holding, poll).toBe(2);
 
-  // With a key of its own the copy is one more device, and keeps what it had.
-  rmSync(join(root, 'copy', 'device.json'));
-  const another = await opened('copy');
-  await expect.poll(() => ana.holding, poll).toBe(3);
-  expect([await original.health(), await another.health()]).toEqual([
-    [200, undefined],
-    [200, undefined],
-  ]);
-  ana.leave();
-  await Promise.all([original.close(), another.close()]);
-});
+    // With a key of its own the copy is one more device, and keeps what it had.
+    rmSync(join(root, 'copy', 'device.json'));
+    const another = await opened('copy');
+    await expect.poll(() => ana.holding, poll).toBe(3);
+    expect([await original.health(), await another.health()]).toEqual([
+      [200, undefined],
+      [200, undefined],
+    ]);
+    ana.leave();
+    await Promise.all([original.close(), another.close()]);
+  },
+);
 
 test('[PEER6] a copied or restored folder is another member of the group, with its log; one that is moved, or stays, is the same member', async () => {
   const folder = join(root, 'seat');

@@ -68,34 +68,43 @@ const keyIn = (dataDir: string): Uint8Array =>
 const failure = (reason: string) => ({ name: 'VisitFailed', reason });
 const diskFull = () => Promise.reject(Object.assign(new Error('no space left'), { code: 'ENOSPC' }));
 
-test.concurrent('[VAULT7] a new device gets a space from the vault alone, also a file of many pieces', async () => {
-  const { ana, vault, dataDir } = await filled();
-  await ana.write(randomBytes(vaultPieceBytesMax * 1.5).toString('hex'));
-  await ana.bringUpToDate();
-  await ana.bringUpToDate();
-  expect(kindsIn(dataDir)).toEqual(['whole', 'part', 'part']);
-  expect(vault.listing.files[2]?.bytes).toBeGreaterThan(3 * vaultPieceBytesMax);
-  const next = await laptop(ana.secret);
-  expect(await next.fetch(ana.firstKey)).toMatchObject({ refused: undefined });
-  expect(next.text).toBe(ana.text);
-  expect(await (await laptop()).fetch(ana.firstKey)).toMatchObject({ refused: 'another-space', added: 0 });
-});
+test.concurrent(
+  '[VAULT7] a new device gets a space from the vault alone, also a file of many pieces',
+  { tags: 'rest' },
+  async () => {
+    const { ana, vault, dataDir } = await filled();
+    await ana.write(randomBytes(vaultPieceBytesMax * 1.5).toString('hex'));
+    await ana.bringUpToDate();
+    await ana.bringUpToDate();
+    expect(kindsIn(dataDir)).toEqual(['whole', 'part', 'part']);
+    expect(vault.listing.files[2]?.bytes).toBeGreaterThan(3 * vaultPieceBytesMax);
+    const next = await laptop(ana.secret);
+    expect(await next.fetch(ana.firstKey)).toMatchObject({ refused: undefined });
+    expect(next.text).toBe(ana.text);
+    expect(await (await laptop()).fetch(ana.firstKey)).toMatchObject({ refused: 'another-space', added: 0 });
+  },
+);
 
-test.concurrent('[LOCK11] a vault’s disk holds none of a thousand words, and no id of the space', async () => {
-  const { files, found, search, batches } = await leaksOnDisk(url, newFolder());
-  expect({ files, found }).toEqual({ files: 2, found: {} });
-  expect(search.in(batches.map(batch => Buffer.from(batch)))).toMatchObject({
-    word: 1000,
-    'space id': 1,
-    'replica id': 1,
-  });
-});
+test.concurrent(
+  '[LOCK11] a vault’s disk holds none of a thousand words, and no id of the space',
+  { tags: 'rest' },
+  async () => {
+    const { files, found, search, batches } = await leaksOnDisk(url, newFolder());
+    expect({ files, found }).toEqual({ files: 2, found: {} });
+    expect(search.in(batches.map(batch => Buffer.from(batch)))).toMatchObject({
+      word: 1000,
+      'space id': 1,
+      'replica id': 1,
+    });
+  },
+);
 
 test.concurrent.each([
   ['changed', (bytes: Buffer) => bytes.fill(bytes[100]! ^ 1, 100, 101)],
   ['shortened', (bytes: Buffer) => bytes.subarray(0, -1)],
 ])(
   '[LOCK11] [VAULT9] a %s file is refused, the vault says so, and the next visit replaces it',
+  { tags: 'rest' },
   async (_how, damage) => {
     const { ana, vault, dataDir } = await filled();
     const path = join(dataDir, 'files', readdirSync(join(dataDir, 'files'))[1]!);
@@ -112,30 +121,38 @@ test.concurrent.each([
   },
 );
 
-test.concurrent('[VAULT3] another device with the keep link cannot put, drop or give a key', async () => {
-  const { ana, vault, dataDir } = await filled();
-  const before = readdirSync(join(dataDir, 'files'));
-  const bytes = randomBytes(100);
-  const file = { name: createHash('sha256').update(bytes).digest('hex'), isWhole: true, bytes: 100 };
-  await asVisitor(ana.network, { key: ana.firstKey }, never, async visit => {
-    await expect(visit.put(file, bytes)).rejects.toMatchObject(failure('not-owner'));
-    await expect(visit.drop(vault.listing.files[0]!.name)).rejects.toMatchObject(failure('not-owner'));
-    await expect(visit.rekey(drawKey())).rejects.toMatchObject(failure('not-owner'));
-  });
-  await Visit.during(ana.network, { key: ana.firstKey }, ana.device, never, visit =>
-    expect(visit.put(file, randomBytes(100))).rejects.toMatchObject(failure('wrong-name')),
-  );
-  expect(readdirSync(join(dataDir, 'files'))).toEqual(before);
-  expect(keyIn(dataDir)).toEqual(ana.firstKey);
-});
+test.concurrent(
+  '[VAULT3] another device with the keep link cannot put, drop or give a key',
+  { tags: 'rest' },
+  async () => {
+    const { ana, vault, dataDir } = await filled();
+    const before = readdirSync(join(dataDir, 'files'));
+    const bytes = randomBytes(100);
+    const file = { name: createHash('sha256').update(bytes).digest('hex'), isWhole: true, bytes: 100 };
+    await asVisitor(ana.network, { key: ana.firstKey }, never, async visit => {
+      await expect(visit.put(file, bytes)).rejects.toMatchObject(failure('not-owner'));
+      await expect(visit.drop(vault.listing.files[0]!.name)).rejects.toMatchObject(failure('not-owner'));
+      await expect(visit.rekey(drawKey())).rejects.toMatchObject(failure('not-owner'));
+    });
+    await Visit.during(ana.network, { key: ana.firstKey }, ana.device, never, visit =>
+      expect(visit.put(file, randomBytes(100))).rejects.toMatchObject(failure('wrong-name')),
+    );
+    expect(readdirSync(join(dataDir, 'files'))).toEqual(before);
+    expect(keyIn(dataDir)).toEqual(ana.firstKey);
+  },
+);
 
-test.concurrent('[VAULT4] beyond its quota a vault takes nothing, says so, and keeps what it has', async () => {
-  const { ana, vault, dataDir } = await filled(5000);
-  await ana.write(randomBytes(5000).toString('hex'));
-  await expect(ana.bringUpToDate()).rejects.toMatchObject(failure('quota'));
-  expect(vault.news.at(-1)).toMatchObject({ type: 'refused', reason: 'quota' });
-  expect(kindsIn(dataDir)).toEqual(['whole', 'part']);
-});
+test.concurrent(
+  '[VAULT4] beyond its quota a vault takes nothing, says so, and keeps what it has',
+  { tags: 'rest' },
+  async () => {
+    const { ana, vault, dataDir } = await filled(5000);
+    await ana.write(randomBytes(5000).toString('hex'));
+    await expect(ana.bringUpToDate()).rejects.toMatchObject(failure('quota'));
+    expect(vault.news.at(-1)).toMatchObject({ type: 'refused', reason: 'quota' });
+    expect(kindsIn(dataDir)).toEqual(['whole', 'part']);
+  },
+);
 
 test.concurrent(
   '[VAULT6] wherever a vault is stopped, its folder has a sound chain with all that it acknowledged',
@@ -177,118 +194,142 @@ test.concurrent(
   },
 );
 
-test.concurrent('[VAULT6] a disk that is full at any step loses nothing, and the vault goes on when there is room', async () => {
-  let fullAt = '';
-  const { ana, vault, dataDir } = await filled(undefined, point =>
-    point === fullAt ? diskFull() : Promise.resolve(),
-  );
-  for (fullAt of vaultPoints.filter(point => point.startsWith('put.'))) {
-    const before = readdirSync(join(dataDir, 'files'));
-    await ana.write('More. ');
-    await expect(ana.bringUpToDate()).rejects.toMatchObject(failure('disk-full'));
-    expect(kindsIn(dataDir)).not.toContain('incoming');
-    expect(readdirSync(join(dataDir, 'files'))).toEqual(expect.arrayContaining(before));
-  }
-  fullAt = '';
-  await ana.bringUpToDate();
-  expect(vault.trouble).toBeUndefined();
-  const next = await laptop(ana.secret);
-  await next.fetch(ana.firstKey);
-  expect(next.text).toBe(ana.text);
-});
-
-test.concurrent('[VAULT8] a device that was restored from long ago fetches before it replaces anything', async () => {
-  const { ana, dataDir } = await filled();
-  const restored = Object.assign(await laptop(ana.secret), {
-    device: ana.device,
-    entry: ana.entry,
-    notes: {},
-  });
-  await restored.bringUpToDate();
-  expect(kindsIn(dataDir)).toEqual(['whole']);
-  const next = await laptop(ana.secret);
-  await next.fetch(ana.firstKey);
-  expect(next.text).toBe('One. Two. ');
-});
-
-test.concurrent('[VAULT10] the space hears of a vault only once it has answered, and believes only the owner', async () => {
-  const [ana, stop] = [await laptop(), new AbortController()];
-  const waiting = bringUpToDate(ana.space, ana.network, stop.signal);
-  await ana.write('One. ');
-  stop.abort();
-  await expect(waiting).rejects.toMatchObject(failure('cut'));
-  expect(ana.entry).toBeUndefined();
-  closedAfterwards(await ana.startVault(newFolder()));
-  await ana.bringUpToDate();
-  const entry = { ...(await entryOf(ana.space))!, key: drawKey() };
-  const signature = await (await nobody()).sign(signedPartOf(ana.keys.spaceId, entry));
-  ana.entry = concatBytes(encodeEntry(entry), signature);
-  expect(await entryOf(ana.space)).toBeUndefined();
-  expect(await ana.bringUpToDate()).toBeUndefined();
-});
-
-test.concurrent('[VAULT11] after locks the vault gets the last key, another vault in its room gets none, and the old key finds nothing', async () => {
-  const { ana, vault, dataDir } = await filled();
-  await vault.close();
-  ana.lock();
-  await expect(ana.bringUpToDate()).rejects.toMatchObject(failure('away'));
-  const elis = newFolder();
-  const impostor = closedAfterwards(await ana.startVault(elis));
-  const again = closedAfterwards(await ana.startVault(dataDir));
-  ana.lock();
-  await ana.bringUpToDate();
-  const { key, former } = (await entryOf(ana.space))!;
-  expect([keyIn(dataDir), former, keyIn(elis)]).toEqual([key, [], ana.firstKey]);
-  expect(kindsIn(dataDir)).toEqual(['whole']);
-  await Promise.all([impostor.close(), again.close()]);
-
-  // It is started with the link of the first time, as ever.
-  expect(closedAfterwards(await ana.startVault(dataDir)).ignoresLink).toBe(false);
-  const eli = await laptop(ana.secret);
-  await expect(eli.fetch(ana.firstKey)).rejects.toMatchObject(failure('away'));
-  expect(await eli.fetch(key)).toMatchObject({ refused: 'another-space', added: 0 });
-  const next = Object.assign(await laptop(ana.secret), { keys: ana.keys });
-  await next.fetch(key);
-  expect(next.text).toBe('One. Two. ');
-});
-
-test.concurrent('[VAULT12] device and vault find each other again, whichever of them stops while the key changes', async () => {
-  let isFull = false;
-  const { ana, dataDir } = await filled(undefined, point =>
-    point === 'link.written' && isFull ? diskFull() : Promise.resolve(),
-  );
-  const first = ana.entry;
-  ana.lock();
-  // The space has the new key, and the vault has not.
-  isFull = true;
-  await expect(ana.bringUpToDate()).rejects.toMatchObject(failure('disk-full'));
-  isFull = false;
-  const entryThen = ana.entry;
-  const { key, former } = (await entryOf(ana.space))!;
-  expect([keyIn(dataDir), former]).toEqual([ana.firstKey, [ana.firstKey]]);
-  await ana.bringUpToDate();
-  // The vault has it, and the space has not noted that. Or a second tab has not heard of it at all.
-  for (ana.entry of [entryThen, first]) {
-    await ana.write('More. ');
+test.concurrent(
+  '[VAULT6] a disk that is full at any step loses nothing, and the vault goes on when there is room',
+  { tags: 'rest' },
+  async () => {
+    let fullAt = '';
+    const { ana, vault, dataDir } = await filled(undefined, point =>
+      point === fullAt ? diskFull() : Promise.resolve(),
+    );
+    for (fullAt of vaultPoints.filter(point => point.startsWith('put.'))) {
+      const before = readdirSync(join(dataDir, 'files'));
+      await ana.write('More. ');
+      await expect(ana.bringUpToDate()).rejects.toMatchObject(failure('disk-full'));
+      expect(kindsIn(dataDir)).not.toContain('incoming');
+      expect(readdirSync(join(dataDir, 'files'))).toEqual(expect.arrayContaining(before));
+    }
+    fullAt = '';
     await ana.bringUpToDate();
-    expect([keyIn(dataDir), await entryOf(ana.space)]).toMatchObject([key, { key, former: [] }]);
-  }
-  expect(kindsIn(dataDir)).toEqual(['whole', 'part', 'part']);
-});
+    expect(vault.trouble).toBeUndefined();
+    const next = await laptop(ana.secret);
+    await next.fetch(ana.firstKey);
+    expect(next.text).toBe(ana.text);
+  },
+);
 
-test.concurrent('[PEER7] a vault refuses a folder that is in use, has a readable copy, or has a damaged link', async () => {
-  const [ana, other, dataDir] = [await laptop(), await laptop(), newFolder()];
-  const vault = await ana.startVault(dataDir);
-  await expect(ana.startVault(dataDir)).rejects.toThrow(/Another process/);
-  await vault.close();
-  const same = await other.startVault(dataDir);
-  expect([same.ignoresLink, keyIn(dataDir)]).toEqual([true, ana.firstKey]);
-  await same.close();
-  writeFileSync(join(dataDir, 'vault.json'), '{"ver');
-  await expect(ana.startVault(dataDir)).rejects.toThrow(/is damaged/);
-  mkdirSync(join(dataDir, 'spaces'));
-  await expect(ana.startVault(dataDir)).rejects.toThrow(/can be read/);
-});
+test.concurrent(
+  '[VAULT8] a device that was restored from long ago fetches before it replaces anything',
+  { tags: 'rest' },
+  async () => {
+    const { ana, dataDir } = await filled();
+    const restored = Object.assign(await laptop(ana.secret), {
+      device: ana.device,
+      entry: ana.entry,
+      notes: {},
+    });
+    await restored.bringUpToDate();
+    expect(kindsIn(dataDir)).toEqual(['whole']);
+    const next = await laptop(ana.secret);
+    await next.fetch(ana.firstKey);
+    expect(next.text).toBe('One. Two. ');
+  },
+);
+
+test.concurrent(
+  '[VAULT10] the space hears of a vault only once it has answered, and believes only the owner',
+  { tags: 'rest' },
+  async () => {
+    const [ana, stop] = [await laptop(), new AbortController()];
+    const waiting = bringUpToDate(ana.space, ana.network, stop.signal);
+    await ana.write('One. ');
+    stop.abort();
+    await expect(waiting).rejects.toMatchObject(failure('cut'));
+    expect(ana.entry).toBeUndefined();
+    closedAfterwards(await ana.startVault(newFolder()));
+    await ana.bringUpToDate();
+    const entry = { ...(await entryOf(ana.space))!, key: drawKey() };
+    const signature = await (await nobody()).sign(signedPartOf(ana.keys.spaceId, entry));
+    ana.entry = concatBytes(encodeEntry(entry), signature);
+    expect(await entryOf(ana.space)).toBeUndefined();
+    expect(await ana.bringUpToDate()).toBeUndefined();
+  },
+);
+
+test.concurrent(
+  '[VAULT11] after locks the vault gets the last key, another vault in its room gets none, and the old key finds nothing',
+  { tags: 'rest' },
+  async () => {
+    const { ana, vault, dataDir } = await filled();
+    await vault.close();
+    ana.lock();
+    await expect(ana.bringUpToDate()).rejects.toMatchObject(failure('away'));
+    const elis = newFolder();
+    const impostor = closedAfterwards(await ana.startVault(elis));
+    const again = closedAfterwards(await ana.startVault(dataDir));
+    ana.lock();
+    await ana.bringUpToDate();
+    const { key, former } = (await entryOf(ana.space))!;
+    expect([keyIn(dataDir), former, keyIn(elis)]).toEqual([key, [], ana.firstKey]);
+    expect(kindsIn(dataDir)).toEqual(['whole']);
+    await Promise.all([impostor.close(), again.close()]);
+
+    // It is started with the link of the first time, as ever.
+    expect(closedAfterwards(await ana.startVault(dataDir)).ignoresLink).toBe(false);
+    const eli = await laptop(ana.secret);
+    await expect(eli.fetch(ana.firstKey)).rejects.toMatchObject(failure('away'));
+    expect(await eli.fetch(key)).toMatchObject({ refused: 'another-space', added: 0 });
+    const next = Object.assign(await laptop(ana.secret), { keys: ana.keys });
+    await next.fetch(key);
+    expect(next.text).toBe('One. Two. ');
+  },
+);
+
+test.concurrent(
+  '[VAULT12] device and vault find each other again, whichever of them stops while the key changes',
+  { tags: 'rest' },
+  async () => {
+    let isFull = false;
+    const { ana, dataDir } = await filled(undefined, point =>
+      point === 'link.written' && isFull ? diskFull() : Promise.resolve(),
+    );
+    const first = ana.entry;
+    ana.lock();
+    // The space has the new key, and the vault has not.
+    isFull = true;
+    await expect(ana.bringUpToDate()).rejects.toMatchObject(failure('disk-full'));
+    isFull = false;
+    const entryThen = ana.entry;
+    const { key, former } = (await entryOf(ana.space))!;
+    expect([keyIn(dataDir), former]).toEqual([ana.firstKey, [ana.firstKey]]);
+    await ana.bringUpToDate();
+    // The vault has it, and the space has not noted that. Or a second tab has not heard of it at all.
+    for (ana.entry of [entryThen, first]) {
+      await ana.write('More. ');
+      await ana.bringUpToDate();
+      expect([keyIn(dataDir), await entryOf(ana.space)]).toMatchObject([key, { key, former: [] }]);
+    }
+    expect(kindsIn(dataDir)).toEqual(['whole', 'part', 'part']);
+  },
+);
+
+test.concurrent(
+  '[PEER7] a vault refuses a folder that is in use, has a readable copy, or has a damaged link',
+  { tags: 'rest' },
+  async () => {
+    const [ana, other, dataDir] = [await laptop(), await laptop(), newFolder()];
+    const vault = await ana.startVault(dataDir);
+    await expect(ana.startVault(dataDir)).rejects.toThrow(/Another process/);
+    await vault.close();
+    const same = await other.startVault(dataDir);
+    expect([same.ignoresLink, keyIn(dataDir)]).toEqual([true, ana.firstKey]);
+    await same.close();
+    writeFileSync(join(dataDir, 'vault.json'), '{"ver');
+    await expect(ana.startVault(dataDir)).rejects.toThrow(/is damaged/);
+    mkdirSync(join(dataDir, 'spaces'));
+    await expect(ana.startVault(dataDir)).rejects.toThrow(/can be read/);
+  },
+);
 
 test.concurrent('[PEER7] each kind of link is refused where the other belongs, and no refusal repeats it', async () => {
   const fragment = encodeLinkFragment(drawKey());

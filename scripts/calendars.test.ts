@@ -56,7 +56,7 @@ test.each([
   expect([dates.length, remarks]).toEqual([1, [expect.stringContaining('“Choir”')]]);
 });
 
-test('generated series have the dates that node-ical finds', () => {
+test('generated series have the dates that node-ical finds', { tags: 'rest' }, () => {
   const stamp = (atMs: number): string => new Date(atMs).toISOString().replace(/[-:]|\.000/g, '');
   const theirs = (text: string): number[] =>
     ical

@@ -14,7 +14,7 @@ test('there are at least 25 points', () => {
 for (const point of pointsOf())
   test(
     `killed at ${point}, and with a full disk: nothing that was sent or acknowledged is lost`,
-    { tags: point === 'commit.strict' ? [] : 'slow' },
+    { tags: point === 'commit.strict' ? 'rest' : 'slow' },
     async () => {
       const { rows, violations } = await crashPoints({ points: [point], kills: 1, fulls: 1, atOnce: 2 });
       expect(violations).toEqual([]);

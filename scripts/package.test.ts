@@ -64,7 +64,7 @@ async function served<T>(args: readonly string[], done: (url: string, said: () =
   }
 }
 
-test('what is packed is what package.json names, built, and nothing else', async () => {
+test('what is packed is what package.json names, built, and nothing else', { tags: 'rest' }, async () => {
   const { stdout } = await npm(['pack', '--dry-run', '--json'], ROOT);
   const [listed] = JSON.parse(stdout) as [{ files: { path: string }[] }];
   const belongs =
@@ -181,7 +181,7 @@ describe('its API', () => {
   });
 });
 
-test('nothing comes with the package but itself', async () => {
+test('nothing comes with the package but itself', { tags: 'rest' }, async () => {
   const { stdout } = await npm(['ls', '--all', '--parseable'], home);
   expect(stdout.trim().split('\n').slice(1)).toEqual([installed]);
 });
@@ -219,7 +219,7 @@ describe('its commands', () => {
     }
   });
 
-  test('with it, peerloom --keep keeps a copy at its own meeting point', async () => {
+  test('with it, peerloom --keep keeps a copy at its own meeting point', { tags: 'rest' }, async () => {
     const linked = ['classic-level', 'node-datachannel'].map(name => join(home, 'node_modules', name));
     for (const at of linked)
       symlinkSync(join(ROOT, 'node_modules', at.slice(home.length + 14)), at, 'junction');
@@ -292,7 +292,7 @@ describe('its libraries', () => {
     examplesOf(page).map((code, at) => ({ name: `${page}, example ${String(at + 1)}`, code })),
   );
 
-  test('each example on their front pages compiles as it stands', () => {
+  test('each example on their front pages compiles as it stands', { tags: 'rest' }, () => {
     expect(examples.length).toBeGreaterThanOrEqual(3);
     const wrong = `
       import { Document } from 'peerloom/crdt';
@@ -304,16 +304,20 @@ describe('its libraries', () => {
     expect(complaints).toEqual(examples.map(() => []));
   });
 
-  test.each(['cluster', 'true-time'])('examples/%s.ts says what it says there, and ends', async name => {
-    const natives = ['classic-level', 'node-datachannel'];
-    for (const one of natives)
-      symlinkSync(join(ROOT, 'node_modules', one), join(home, 'node_modules', one), 'junction');
-    try {
-      await expectOutput(readFileSync(join(ROOT, 'examples', `${name}.ts`), 'utf8'), 1);
-    } finally {
-      for (const one of natives) rmSync(join(home, 'node_modules', one));
-    }
-  });
+  test.each(['cluster', 'true-time'])(
+    'examples/%s.ts says what it says there, and ends',
+    { tags: 'rest' },
+    async name => {
+      const natives = ['classic-level', 'node-datachannel'];
+      for (const one of natives)
+        symlinkSync(join(ROOT, 'node_modules', one), join(home, 'node_modules', one), 'junction');
+      try {
+        await expectOutput(readFileSync(join(ROOT, 'examples', `${name}.ts`), 'utf8'), 1);
+      } finally {
+        for (const one of natives) rmSync(join(home, 'node_modules', one));
+      }
+    },
+  );
 
   test.each(examples)('$name says what it says there', ({ code }) => expectOutput(code, 3));
 

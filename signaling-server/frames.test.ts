@@ -69,19 +69,23 @@ test.each([
   expect(buckets.take(sender, 1, paused.type === 'pause' ? 2 * paused.waitMs : 0)).toEqual({ type: 'pass' });
 });
 
-test('a gigabyte is refused within its first fiftieth, and the sender is told why', async () => {
-  // No refill, so that the figure does not depend on how fast this machine is.
-  const server = await harness.started({ limits: { frameBytesPerSecond: 1 } });
-  const [from, to] = [await harness.joined(server, alice), await harness.joined(server, bob)];
-  const text = frame(bob, 'x'.repeat(signalBytesMax));
-  for (let bytes = 0; bytes < 1e9 && from.socket.readyState === from.socket.OPEN; bytes += text.length)
-    await new Promise(resolve => {
-      from.socket.send(text, () => setImmediate(resolve));
-    });
-  expect(await from.closed).toBe(1008);
-  const heard = [await from.next()];
-  while (heard.at(-1)?.type !== 'refused') heard.push(await from.next());
-  expect([...new Set(kinds(heard))]).toEqual(['joined', 'pause', 'relay-full']);
-  expect(server.metrics.get('frameBytes')).toBeLessThan(1e9 / 50);
-  expect(kinds(await to.drain()).at(-1)).toBe('left');
-});
+test(
+  'a gigabyte is refused within its first fiftieth, and the sender is told why',
+  { tags: 'rest' },
+  async () => {
+    // No refill, so that the figure does not depend on how fast this machine is.
+    const server = await harness.started({ limits: { frameBytesPerSecond: 1 } });
+    const [from, to] = [await harness.joined(server, alice), await harness.joined(server, bob)];
+    const text = frame(bob, 'x'.repeat(signalBytesMax));
+    for (let bytes = 0; bytes < 1e9 && from.socket.readyState === from.socket.OPEN; bytes += text.length)
+      await new Promise(resolve => {
+        from.socket.send(text, () => setImmediate(resolve));
+      });
+    expect(await from.closed).toBe(1008);
+    const heard = [await from.next()];
+    while (heard.at(-1)?.type !== 'refused') heard.push(await from.next());
+    expect([...new Set(kinds(heard))]).toEqual(['joined', 'pause', 'relay-full']);
+    expect(server.metrics.get('frameBytes')).toBeLessThan(1e9 / 50);
+    expect(kinds(await to.drain()).at(-1)).toBe('left');
+  },
+);

@@ -82,14 +82,18 @@ describeWithData('the stories of others', 'caspaxos', () => {
     },
   );
 
-  test('every state and step of Paxos with three acceptors is that of its specification', () => {
-    const file = readFileSync(join(data, 'spec-graphs', 'paxos-two-ballots-two-values.json.gz'));
-    const graph = JSON.parse(gunzipSync(file).toString());
-    const { differences, states } = compareWithSpec(graph);
-    expect(differences).toEqual([]);
-    expect(states).toBe(graph.states.length);
-    const [removed, ...edges] = graph.edges.filter(([from, , to]: readonly unknown[]) => from !== to);
-    expect(removed).toBeDefined();
-    expect(compareWithSpec({ ...graph, edges }).differences).toHaveLength(1);
-  });
+  test(
+    'every state and step of Paxos with three acceptors is that of its specification',
+    { tags: 'rest' },
+    () => {
+      const file = readFileSync(join(data, 'spec-graphs', 'paxos-two-ballots-two-values.json.gz'));
+      const graph = JSON.parse(gunzipSync(file).toString());
+      const { differences, states } = compareWithSpec(graph);
+      expect(differences).toEqual([]);
+      expect(states).toBe(graph.states.length);
+      const [removed, ...edges] = graph.edges.filter(([from, , to]: readonly unknown[]) => from !== to);
+      expect(removed).toBeDefined();
+      expect(compareWithSpec({ ...graph, edges }).differences).toHaveLength(1);
+    },
+  );
 });

@@ -87,7 +87,7 @@ describe('stories on one store', () => {
   });
 });
 
-test('the command tells each wrong story with its line, as one JSON object', () => {
+test('the command tells each wrong story with its line, as one JSON object', { tags: 'rest' }, () => {
   const folder = mkdtempSync(join(tmpdir(), 'etcd-kv-'));
   writeFileSync(join(folder, 'good.json'), story([put('1'), { revision: 2 }]));
   writeFileSync(join(folder, 'bad.json'), '{"log": [], "watches": [],\n"breaks": "Ordered"}');

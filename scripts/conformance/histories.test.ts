@@ -54,47 +54,51 @@ describe('npm run conformance -- histories', () => {
   });
   afterAll(() => rmSync(folder, { recursive: true }));
 
-  test('tells each wrong, malformed or unexplained file with its line, as one JSON object in the last line', () => {
-    const pictures = join(folder, 'pictures');
-    const { status, last } = conformance('histories', folder, '--json', '--svg', pictures);
-    expect(status).toBe(1);
-    expect(JSON.parse(last)).toEqual({
-      suite: 'histories',
-      cases: 7,
-      passed: 3,
-      failed: [
-        {
-          file: 'kv/empty-ok.txt',
-          line: 1,
-          expected: 'linearizable',
-          actual: 'malformed: no operation in it',
-        },
-        { file: 'register/c.log', line: 4, expected: 'linearizable', actual: 'not-linearizable' },
-        {
-          file: 'register/d.log',
-          line: 5,
-          expected: 'linearizable',
-          actual: 'malformed: no line of this format, or only the beginning of one',
-        },
-        {
-          file: 'register/e.log',
-          line: 1,
-          expected: 'a verdict in verdicts.txt or in the name',
-          actual: 'linearizable',
-        },
-      ],
-    });
-    expect(readdirSync(pictures)).toEqual([
-      'register-b.log.svg',
-      'register-b.log.table.txt',
-      'register-c.log.svg',
-      'register-c.log.table.txt',
-    ]);
-    expect(findHistories(folder).histories).toHaveLength(7);
-    expect(readFileSync(join(pictures, 'register-b.log.svg'), 'utf8')).toContain('✕ read ⇒ null');
-  });
+  test(
+    'tells each wrong, malformed or unexplained file with its line, as one JSON object in the last line',
+    { tags: 'rest' },
+    () => {
+      const pictures = join(folder, 'pictures');
+      const { status, last } = conformance('histories', folder, '--json', '--svg', pictures);
+      expect(status).toBe(1);
+      expect(JSON.parse(last)).toEqual({
+        suite: 'histories',
+        cases: 7,
+        passed: 3,
+        failed: [
+          {
+            file: 'kv/empty-ok.txt',
+            line: 1,
+            expected: 'linearizable',
+            actual: 'malformed: no operation in it',
+          },
+          { file: 'register/c.log', line: 4, expected: 'linearizable', actual: 'not-linearizable' },
+          {
+            file: 'register/d.log',
+            line: 5,
+            expected: 'linearizable',
+            actual: 'malformed: no line of this format, or only the beginning of one',
+          },
+          {
+            file: 'register/e.log',
+            line: 1,
+            expected: 'a verdict in verdicts.txt or in the name',
+            actual: 'linearizable',
+          },
+        ],
+      });
+      expect(readdirSync(pictures)).toEqual([
+        'register-b.log.svg',
+        'register-b.log.table.txt',
+        'register-c.log.svg',
+        'register-c.log.table.txt',
+      ]);
+      expect(findHistories(folder).histories).toHaveLength(7);
+      expect(readFileSync(join(pictures, 'register-b.log.svg'), 'utf8')).toContain('✕ read ⇒ null');
+    },
+  );
 
-  test('ends well only where every verdict is as expected, and says so to a person', () => {
+  test('ends well only where every verdict is as expected, and says so to a person', { tags: 'rest' }, () => {
     const good = mkdtempSync(join(tmpdir(), 'histories-'));
     writeFileSync(join(good, 'x-bad.log'), stale);
     const { status, last } = conformance('histories', good);
@@ -106,7 +110,7 @@ describe('npm run conformance -- histories', () => {
     rmSync(good, { recursive: true });
   });
 
-  test('refuses what it does not know, and a folder without histories', () => {
+  test('refuses what it does not know, and a folder without histories', { tags: 'rest' }, () => {
     expect(conformance()).toMatchObject({
       status: 1,
       stderr: expect.stringContaining('npm run conformance -- SUITE'),

@@ -22,12 +22,16 @@ test('the readers of quorums tell a right case from a wrong one', () => {
   expect(() => judgeQuorums('', '{}')).toThrow('a file without');
 });
 
-test('with replicas 75 ms apart, only a read where the write was made sees it at once', () => {
-  const delay = { exponential: { perMs: 1000 } };
-  const model = { n: 3, r: 1, w: 1, write: delay, acknowledge: delay, ask: delay, answer: delay };
-  const published = { consistentAtOnce: 1 / 3, ms999: 75 };
-  expect(judgeQuorums('', JSON.stringify({ ...model, moreOneWayMs: 75, published }))).toEqual([undefined]);
-});
+test(
+  'with replicas 75 ms apart, only a read where the write was made sees it at once',
+  { tags: 'rest' },
+  () => {
+    const delay = { exponential: { perMs: 1000 } };
+    const model = { n: 3, r: 1, w: 1, write: delay, acknowledge: delay, ask: delay, answer: delay };
+    const published = { consistentAtOnce: 1 / 3, ms999: 75 };
+    expect(judgeQuorums('', JSON.stringify({ ...model, moreOneWayMs: 75, published }))).toEqual([undefined]);
+  },
+);
 
 test('the readers of chains tell a right case from a wrong one', () => {
   const piece = { chain: 1, committed: 2, pending: 2 };
@@ -53,7 +57,7 @@ test('the readers of chains tell a right case from a wrong one', () => {
 
 for (const [suite, judge] of Object.entries({ quorums: judgeQuorums, chains: judgeChains }))
   describeWithData(`the published cases of ${suite}`, suite, folder => {
-    test('all pass', () => {
+    test('all pass', { tags: 'rest' }, () => {
       expect(judgeFolder(suite, folder, byCase(judge)).failed).toEqual([]);
     });
   });

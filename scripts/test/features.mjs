@@ -31,6 +31,20 @@ export const FEATURES = [
   ['released data, packs and checkpoints', 'space/history', 'e2e/released-locks.spec.ts › c55d35de: the founder’s profile'],
   ['the Lab', 'lab', 'e2e/lab.spec.ts › one guesses'],
   ['the library in a page', 'peerloom/space peerloom/codemirror', 'e2e/examples.spec.ts › a to-do list'],
+  ['React hooks', 'peerloom/react', 'e2e/react.spec.ts › two browsers share, undo and claim in a production'],
+  ['the Lit controller', 'peerloom/lit peerloom/testing', 'src/space/values.test.ts a Lit controller'],
+  ['the Yjs provider', 'peerloom/yjs', 'src/space/yjs/provider.test.ts'],
+  ['documents for programs', 'peerloom/workspace', 'src/workspace/workspace.test.ts'],
+  ['the transactional store', 'space/store', 'src/space/store/store.test.ts'],
+  ['sagas', 'space/store', 'src/space/store/saga.test.ts'],
+  ['clusters', 'peerloom/cluster', 'src/cluster/cluster.test.ts of three members'],
+  ['CRDTs', 'peerloom/crdt', "scripts/package.test.ts its libraries > 'src/crdt/"],
+  ['consensus', 'peerloom/consensus', "scripts/package.test.ts its libraries > 'src/consensus/"],
+  ['replication', 'peerloom/replication', "scripts/package.test.ts its libraries > 'src/replication/"],
+  ['gossip', 'peerloom/gossip', "scripts/package.test.ts its libraries > 'src/gossip/"],
+  ['consistency checkers', 'peerloom/consistency', "scripts/package.test.ts its libraries > 'src/consistency/"],
+  ['the installed server', 'signaling-server', 'scripts/package.test.ts its commands > peerloom serves the app'],
+  ['several server processes', 'signaling-server/nats', 'signaling-server/nats/nats.test.ts rooms across processes'],
 ];
 
 /**

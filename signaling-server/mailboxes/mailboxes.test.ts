@@ -51,7 +51,7 @@ test('[MAIL1] mailboxes are off by default, and for pages of a foreign origin; a
   expect(readdirSync(folder).sort()).toEqual(['incoming', 'salt']);
 });
 
-test('--mailboxes takes a folder, and says so if it cannot be used', () => {
+test('--mailboxes takes a folder, and says so if it cannot be used', { tags: 'rest' }, () => {
   expect(readOptions([], { PEERLOOM_MAILBOXES: '/srv/mail' })).toMatchObject({
     value: { mailboxDir: '/srv/mail' },
   });
@@ -214,23 +214,27 @@ test('two processes on one folder serve the same mailboxes, and learn of each ot
   await vi.waitFor(async () => expect(await new Uploader(other).put(kB(400))).toBe('host-full'), 30_000);
 });
 
-test('[MAIL2] every acknowledged part survives kill -9 in the middle of uploads', async () => {
-  const port = await freePort();
-  const server = await startServer([...main, '--mailboxes', folder], port);
-  const uploaders = [1, 2, 3, 4].map(() => ({ uploader: new Uploader(port), stored: [] as string[] }));
-  let count = 0;
-  await Promise.all(
-    uploaders.map(async ({ uploader, stored }) => {
-      for (let bytes = kB(8); (await uploader.put(bytes)) === 'stored'; bytes = kB(8)) {
-        stored.push(uploader.idOf(bytes));
-        if (++count === 40) process.kill(server.pid, 'SIGKILL');
-      }
-    }),
-  ).finally(() => server.close());
-  expect(count).toBeGreaterThanOrEqual(40);
-  const again = await host();
-  for (const { uploader, stored } of uploaders) {
-    const parts = await new Uploader(again, uploader.token).fetch();
-    expect(parts.map(({ bytes }) => bytes && uploader.idOf(bytes)).slice(0, stored.length)).toEqual(stored);
-  }
-}, 120_000);
+test(
+  '[MAIL2] every acknowledged part survives kill -9 in the middle of uploads',
+  { tags: 'rest', timeout: 120_000 },
+  async () => {
+    const port = await freePort();
+    const server = await startServer([...main, '--mailboxes', folder], port);
+    const uploaders = [1, 2, 3, 4].map(() => ({ uploader: new Uploader(port), stored: [] as string[] }));
+    let count = 0;
+    await Promise.all(
+      uploaders.map(async ({ uploader, stored }) => {
+        for (let bytes = kB(8); (await uploader.put(bytes)) === 'stored'; bytes = kB(8)) {
+          stored.push(uploader.idOf(bytes));
+          if (++count === 40) process.kill(server.pid, 'SIGKILL');
+        }
+      }),
+    ).finally(() => server.close());
+    expect(count).toBeGreaterThanOrEqual(40);
+    const again = await host();
+    for (const { uploader, stored } of uploaders) {
+      const parts = await new Uploader(again, uploader.token).fetch();
+      expect(parts.map(({ bytes }) => bytes && uploader.idOf(bytes)).slice(0, stored.length)).toEqual(stored);
+    }
+  },
+);

@@ -23,7 +23,7 @@ test('an attempt that times out before the greeting closes its socket', async ()
 test.for([
   ['IP:127.0.0.1', 'connected'],
   ['DNS:localhost', 'does not match'],
-])('tls://127.0.0.1 with a certificate for %s: %s', async ([names, outcome], { skip }) => {
+])('tls://127.0.0.1 with a certificate for %s: %s', { tags: 'rest' }, async ([names, outcome], { skip }) => {
   const missing = whyMissing('nats-server');
   if (missing !== undefined) skip(missing);
   const folder = mkdtempSync(join(tmpdir(), 'peerloom-nats-'));

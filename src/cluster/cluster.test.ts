@@ -26,19 +26,23 @@ function memoryStore(rows = new Map<string, unknown>()): RecordStore {
   };
 }
 
-test.each(protocolNames)('%s restarts from a checkpoint and the records after it', async protocol => {
-  const [environment, rows] = [environmentOf(await network.open('ana')), new Map<string, unknown>()];
-  const timeoutMs = ['raft', 'multi-paxos', 'zab'].includes(protocol) ? 200 : 5000;
-  const open = () =>
-    join(environment, { ...alone, protocol, timeoutMs }, () => Promise.resolve(memoryStore(rows)));
-  const first = await open();
-  for (let n = 0; n < 270; n++) await first.put(`key ${n}`, { n }, patient);
-  await first.close();
-  expect([...rows.values()].some(row => 'saved' in (row as object))).toBe(true);
-  await expect(first.get('key 0')).rejects.toMatchObject({ reason: 'closed' });
-  const second = await open();
-  for (const n of [0, 269]) expect(await second.get(`key ${n}`, patient)).toEqual({ n });
-});
+test.each(protocolNames)(
+  '%s restarts from a checkpoint and the records after it',
+  { tags: 'rest' },
+  async protocol => {
+    const [environment, rows] = [environmentOf(await network.open('ana')), new Map<string, unknown>()];
+    const timeoutMs = ['raft', 'multi-paxos', 'zab'].includes(protocol) ? 200 : 5000;
+    const open = () =>
+      join(environment, { ...alone, protocol, timeoutMs }, () => Promise.resolve(memoryStore(rows)));
+    const first = await open();
+    for (let n = 0; n < 270; n++) await first.put(`key ${n}`, { n }, patient);
+    await first.close();
+    expect([...rows.values()].some(row => 'saved' in (row as object))).toBe(true);
+    await expect(first.get('key 0')).rejects.toMatchObject({ reason: 'closed' });
+    const second = await open();
+    for (const n of [0, 269]) expect(await second.get(`key ${n}`, patient)).toEqual({ n });
+  },
+);
 
 test.each(['zab', 'caspaxos'] as const)(
   'of three members that claim a key by %s, one wins',
@@ -56,7 +60,7 @@ test.each(['zab', 'caspaxos'] as const)(
   },
 );
 
-test('a member number cannot pass to another device, or to an empty disk', async () => {
+test('a member number cannot pass to another device, or to an empty disk', { tags: 'rest' }, async () => {
   const events: ClusterEvent[] = [];
   const [ana, bo, eve] = await Promise.all([network.open('ana'), network.open('bo'), network.open('eve')]);
   const second = { ...alone, size: 2, member: 2 };
@@ -104,21 +108,25 @@ test('a member whose disk fails acknowledges nothing, and stops', async () => {
   await expect(cluster.get('seat')).rejects.toMatchObject({ reason: 'disk' });
 });
 
-test('a read at a timestamp finds the version of that time, or says that it is gone', async () => {
-  const cluster = await joinCluster(await network.open('ana'), {
-    ...alone,
-    protocol: '2pc',
-    timeoutMs: 10_000,
-    clockErrorMs: 0,
-  });
-  const first = (await cluster.putAll({ a: 0 })) ?? NaN;
-  expect(cluster.now()[0]).toBeGreaterThan(first);
-  await cluster.put('a', 1);
-  const times = [first - 1, first, cluster.now()[1]];
-  expect(await Promise.all(times.map(at => cluster.getAt('a', at)))).toEqual([undefined, 0, 1]);
-  for (let n = 0; n < 64; n++) await cluster.put('a', n);
-  await expect(cluster.getAt('a', first)).rejects.toMatchObject({ reason: 'compacted' });
-});
+test(
+  'a read at a timestamp finds the version of that time, or says that it is gone',
+  { tags: 'rest' },
+  async () => {
+    const cluster = await joinCluster(await network.open('ana'), {
+      ...alone,
+      protocol: '2pc',
+      timeoutMs: 10_000,
+      clockErrorMs: 0,
+    });
+    const first = (await cluster.putAll({ a: 0 })) ?? NaN;
+    expect(cluster.now()[0]).toBeGreaterThan(first);
+    await cluster.put('a', 1);
+    const times = [first - 1, first, cluster.now()[1]];
+    expect(await Promise.all(times.map(at => cluster.getAt('a', at)))).toEqual([undefined, 0, 1]);
+    for (let n = 0; n < 64; n++) await cluster.put('a', n);
+    await expect(cluster.getAt('a', first)).rejects.toMatchObject({ reason: 'compacted' });
+  },
+);
 
 test('bad options, keys and values are refused by name, and a signal ends the wait for others', async () => {
   const space = await network.open('ana');

@@ -92,11 +92,15 @@ test('what an event led to was led to by that event', () => {
   );
 });
 
-test('votes and the silence before them lead to a new leader, and nothing that is said later does', () => {
-  const recording = playStory('leader-goes-home');
-  const leads = recording.knots.findLast(({ kind }) => kind === 'leads')!;
-  const { before } = new CauseFinder(recording, ({ kind }) => kind === 'vote').ofKnot(leads);
-  expect([...before.messages].some(({ words }) => words === 'vote granted')).toBe(true);
-  expect([...before.knots].some(({ kind }) => kind === 'asks-for-votes')).toBe(true);
-  expect([...before.messages].every(({ sentMs }) => sentMs < leads.atMs)).toBe(true);
-});
+test(
+  'votes and the silence before them lead to a new leader, and nothing that is said later does',
+  { tags: 'rest' },
+  () => {
+    const recording = playStory('leader-goes-home');
+    const leads = recording.knots.findLast(({ kind }) => kind === 'leads')!;
+    const { before } = new CauseFinder(recording, ({ kind }) => kind === 'vote').ofKnot(leads);
+    expect([...before.messages].some(({ words }) => words === 'vote granted')).toBe(true);
+    expect([...before.knots].some(({ kind }) => kind === 'asks-for-votes')).toBe(true);
+    expect([...before.messages].every(({ sentMs }) => sentMs < leads.atMs)).toBe(true);
+  },
+);

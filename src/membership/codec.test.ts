@@ -84,21 +84,25 @@ function mutated(bytes: Uint8Array, other: Uint8Array, random: SeededRandom): Ui
   }
 }
 
-test('[MEM42] a hundred thousand changed messages: nothing throws, and what is accepted has one form', () => {
-  const random = new SeededRandom(42);
-  const all = golden.map(([, hex]) => fromHex(hex));
-  const pick = () => all[random.below(all.length)] ?? new Uint8Array();
-  let accepted = 0;
-  for (let run = 0; run < runs; run++) {
-    const bytes = mutated(pick(), pick(), random);
-    const decoded = decodeGossip(bytes);
-    if (!decoded.ok) continue;
-    accepted++;
-    const { message, rumours } = decoded.value;
-    if (run % 20 === 0) expect(toHex(encodeGossip(message, rumours))).toBe(toHex(bytes));
-    for (const rumour of rumours)
-      if (rumour.type === 'record') decodeRecord(nobleCrypto, spaceId, rumour.bytes);
-  }
-  expect(accepted).toBeGreaterThan(runs / 20);
-  expect(accepted).toBeLessThan(runs);
-});
+test(
+  '[MEM42] a hundred thousand changed messages: nothing throws, and what is accepted has one form',
+  { tags: 'rest' },
+  () => {
+    const random = new SeededRandom(42);
+    const all = golden.map(([, hex]) => fromHex(hex));
+    const pick = () => all[random.below(all.length)] ?? new Uint8Array();
+    let accepted = 0;
+    for (let run = 0; run < runs; run++) {
+      const bytes = mutated(pick(), pick(), random);
+      const decoded = decodeGossip(bytes);
+      if (!decoded.ok) continue;
+      accepted++;
+      const { message, rumours } = decoded.value;
+      if (run % 20 === 0) expect(toHex(encodeGossip(message, rumours))).toBe(toHex(bytes));
+      for (const rumour of rumours)
+        if (rumour.type === 'record') decodeRecord(nobleCrypto, spaceId, rumour.bytes);
+    }
+    expect(accepted).toBeGreaterThan(runs / 20);
+    expect(accepted).toBeLessThan(runs);
+  },
+);

@@ -251,15 +251,19 @@ test('[MEM23] if a member ends together with everyone that watched it, the other
   expect(crowd.run(crowd.nowMs + 90_000, done)).toBe(true);
 });
 
-test('[MEM31] a third killed at once leaves a connected overlay of those who are left', () => {
-  const { crowd, nodes } = settled(30);
-  for (const node of nodes.slice(0, 9)) crowd.crash(node);
-  crowd.run(crowd.nowMs + 60_000);
-  const reached = new Set<ReplicaId>([at(crowd.up, 0).replicaId]);
-  for (const id of reached) for (const peer of crowd.byId(id)?.membership?.active ?? []) reached.add(peer);
-  expect(reached.size).toBe(21);
-  for (const { membership } of crowd.up) expect(membership?.presentCount).toBe(21);
-});
+test(
+  '[MEM31] a third killed at once leaves a connected overlay of those who are left',
+  { tags: 'rest' },
+  () => {
+    const { crowd, nodes } = settled(30);
+    for (const node of nodes.slice(0, 9)) crowd.crash(node);
+    crowd.run(crowd.nowMs + 60_000);
+    const reached = new Set<ReplicaId>([at(crowd.up, 0).replicaId]);
+    for (const id of reached) for (const peer of crowd.byId(id)?.membership?.active ?? []) reached.add(peer);
+    expect(reached.size).toBe(21);
+    for (const { membership } of crowd.up) expect(membership?.presentCount).toBe(21);
+  },
+);
 
 test('[MEM5] an idle member says one heartbeat a second to each neighbour, and nothing else', () => {
   const { crowd, nodes } = settled(8);

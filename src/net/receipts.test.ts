@@ -42,15 +42,19 @@ test('[NET113] an end of frame version 1 refuses a receipt as a frame of an unkn
   });
 });
 
-test('[NET113] whatever follows the header, decoding never throws, and takes nothing but a total', () => {
-  fc.assert(
-    fc.property(fc.uint8Array({ maxLength: 24 }), bytes => {
-      const decoded = decodeReceipt(Uint8Array.from([0x20, ...bytes]));
-      if (decoded.ok) expect(encodeReceipt(decoded.value).length).toBeLessThanOrEqual(1 + bytes.length);
-    }),
-    { numRuns: 100_000 },
-  );
-});
+test(
+  '[NET113] whatever follows the header, decoding never throws, and takes nothing but a total',
+  { tags: 'rest' },
+  () => {
+    fc.assert(
+      fc.property(fc.uint8Array({ maxLength: 24 }), bytes => {
+        const decoded = decodeReceipt(Uint8Array.from([0x20, ...bytes]));
+        if (decoded.ok) expect(encodeReceipt(decoded.value).length).toBeLessThanOrEqual(1 + bytes.length);
+      }),
+      { numRuns: 100_000 },
+    );
+  },
+);
 
 test('[NET113] told at most every so often while little comes, at once after much, and in the end', () => {
   const receipts = new Receipts();

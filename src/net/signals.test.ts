@@ -65,59 +65,67 @@ test('[NET52] a description does not go without a dial, nor a wish with one', ()
   expect(decodeSignal(JSON.stringify({ dial, data: askToDial }))).toBeUndefined();
 });
 
-test('[NET53] a hundred thousand changed texts inside the seal: nothing throws, and what is taken is a signal', () => {
-  const random = new SeededRandom(52);
-  const texts = signals.map(signal => JSON.stringify(signal));
-  const tokens = [
-    '{',
-    '}',
-    '"',
-    '[',
-    ']',
-    'null',
-    ':',
-    ',',
-    '"sdp"',
-    '"type"',
-    '-1',
-    '1e999',
-    '\\u0000',
-    'dial-me',
-  ];
-  let taken = 0;
-  for (let n = 0; n < 100_000; n++) {
-    let text = texts[random.below(texts.length)] ?? '';
-    for (let change = 1 + random.below(3); change > 0; change--) {
-      const [at, length] = [random.below(text.length + 1), random.below(6)];
-      text = text.slice(0, at) + (tokens[random.below(tokens.length)] ?? '') + text.slice(at + length);
+test(
+  '[NET53] a hundred thousand changed texts inside the seal: nothing throws, and what is taken is a signal',
+  { tags: 'rest' },
+  () => {
+    const random = new SeededRandom(52);
+    const texts = signals.map(signal => JSON.stringify(signal));
+    const tokens = [
+      '{',
+      '}',
+      '"',
+      '[',
+      ']',
+      'null',
+      ':',
+      ',',
+      '"sdp"',
+      '"type"',
+      '-1',
+      '1e999',
+      '\\u0000',
+      'dial-me',
+    ];
+    let taken = 0;
+    for (let n = 0; n < 100_000; n++) {
+      let text = texts[random.below(texts.length)] ?? '';
+      for (let change = 1 + random.below(3); change > 0; change--) {
+        const [at, length] = [random.below(text.length + 1), random.below(6)];
+        text = text.slice(0, at) + (tokens[random.below(tokens.length)] ?? '') + text.slice(at + length);
+      }
+      const signal = decodeSignal(text);
+      if (signal === undefined) continue;
+      taken++;
+      expect(decodeSignal(new TextDecoder().decode(encodeSignal(signal)))).toEqual(signal);
     }
-    const signal = decodeSignal(text);
-    if (signal === undefined) continue;
-    taken++;
-    expect(decodeSignal(new TextDecoder().decode(encodeSignal(signal)))).toEqual(signal);
-  }
-  // Changes inside a text leave it a text.
-  expect(taken).toBeGreaterThan(1000);
-});
+    // Changes inside a text leave it a text.
+    expect(taken).toBeGreaterThan(1000);
+  },
+);
 
-test('[NET53] an envelope decodes to itself, and a hundred thousand changed ones are it or refused', () => {
-  const envelope = {
-    keyId: new Uint8Array(16).fill(1),
-    sequence: 300,
-    iv: new Uint8Array(12).fill(2),
-    sealed: new Uint8Array(40).fill(3),
-  };
-  const body = encodeEnvelope(envelope);
-  expect(decodeEnvelope(body)).toEqual({ ok: true, value: envelope });
-  const random = new SeededRandom(54);
-  for (let n = 0; n < 100_000; n++) {
-    const at = random.below(body.length);
-    const changed =
-      body.slice(0, at) + String.fromCharCode(33 + random.below(120)) + body.slice(at + random.below(3));
-    const decoded = decodeEnvelope(changed);
-    if (decoded.ok) expect(encodeEnvelope(decoded.value)).toBe(changed);
-  }
-});
+test(
+  '[NET53] an envelope decodes to itself, and a hundred thousand changed ones are it or refused',
+  { tags: 'rest' },
+  () => {
+    const envelope = {
+      keyId: new Uint8Array(16).fill(1),
+      sequence: 300,
+      iv: new Uint8Array(12).fill(2),
+      sealed: new Uint8Array(40).fill(3),
+    };
+    const body = encodeEnvelope(envelope);
+    expect(decodeEnvelope(body)).toEqual({ ok: true, value: envelope });
+    const random = new SeededRandom(54);
+    for (let n = 0; n < 100_000; n++) {
+      const at = random.below(body.length);
+      const changed =
+        body.slice(0, at) + String.fromCharCode(33 + random.below(120)) + body.slice(at + random.below(3));
+      const decoded = decodeEnvelope(changed);
+      if (decoded.ok) expect(encodeEnvelope(decoded.value)).toBe(changed);
+    }
+  },
+);
 
 test('[NET108] exactly one fingerprint, of SHA-256, in its exact form', () => {
   expect(fingerprintOf(sdp(line('AB')))).toEqual({ ok: true, fingerprint: new Uint8Array(32).fill(0xab) });

@@ -200,21 +200,25 @@ test.each([
   expect(answerBinding(packet, from)).toEqual({ ok: false, reason });
 });
 
-test('[NET85] 100,000 mutated packets: nothing throws, no answer is long, no answer is answered', () => {
-  const seeds = [...Object.values(vectors), encodeStun(plain)];
-  const reasons = new Map<string, number>();
-  for (let run = 0; run < 100_000; run++) {
-    const packet = mutated(run % 4 === 0 ? encodeStun(randomMessage()) : seeds[run % seeds.length]!);
-    const answer = answerBinding(packet, run % 2 === 0 ? from : from6);
-    const key = answer.ok ? answer.kind : answer.reason;
-    reasons.set(key, (reasons.get(key) ?? 0) + 1);
-    if (!answer.ok) continue;
-    if (answer.bytes.length > stunAnswerFactor * packet.length) throw new Error(toHex(packet));
-    if (answerBinding(answer.bytes, from).ok) throw new Error(toHex(packet));
-  }
-  // The mutations reach every branch: both answers and all ten reasons.
-  expect([...reasons.keys()].sort()).toHaveLength(12);
-});
+test(
+  '[NET85] 100,000 mutated packets: nothing throws, no answer is long, no answer is answered',
+  { tags: 'rest' },
+  () => {
+    const seeds = [...Object.values(vectors), encodeStun(plain)];
+    const reasons = new Map<string, number>();
+    for (let run = 0; run < 100_000; run++) {
+      const packet = mutated(run % 4 === 0 ? encodeStun(randomMessage()) : seeds[run % seeds.length]!);
+      const answer = answerBinding(packet, run % 2 === 0 ? from : from6);
+      const key = answer.ok ? answer.kind : answer.reason;
+      reasons.set(key, (reasons.get(key) ?? 0) + 1);
+      if (!answer.ok) continue;
+      if (answer.bytes.length > stunAnswerFactor * packet.length) throw new Error(toHex(packet));
+      if (answerBinding(answer.bytes, from).ok) throw new Error(toHex(packet));
+    }
+    // The mutations reach every branch: both answers and all ten reasons.
+    expect([...reasons.keys()].sort()).toHaveLength(12);
+  },
+);
 
 function mutated(packet: Uint8Array): Uint8Array {
   const bytes = Uint8Array.from(packet);

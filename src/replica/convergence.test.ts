@@ -26,6 +26,7 @@ describe('sending and asking', () => {
 
   test.each([4000, 25_000])(
     '[SYNC23] two and three replicas that wrote apart for %d ms end with every word of both sides',
+    { tags: 'rest' },
     apartMs => {
       const scene = settled(5);
       scene.type(0, 'before ');

@@ -17,107 +17,123 @@ function gathered(replicas: number): Scene {
 }
 const others = (scene: Scene, index: number) => scene.peer(index).replica.status().peers;
 
-test('[SYNC76] fourteen know each other, and none of them has more than eight links', () => {
-  const scene = gathered(14);
-  for (const { index } of scene.running()) {
-    const peers = others(scene, index);
-    expect(peers.length).toBe(13);
-    expect(peers.filter(({ state }) => state === 'connected').length).toBeLessThanOrEqual(activeMax);
-    expect(new Set(peers.map(({ state }) => state))).toEqual(new Set(['connected', 'through']));
-    expect(peers.every(({ member }) => member === 'alive')).toBe(true);
-  }
-});
+test(
+  '[SYNC76] fourteen know each other, and none of them has more than eight links',
+  { tags: 'rest' },
+  () => {
+    const scene = gathered(14);
+    for (const { index } of scene.running()) {
+      const peers = others(scene, index);
+      expect(peers.length).toBe(13);
+      expect(peers.filter(({ state }) => state === 'connected').length).toBeLessThanOrEqual(activeMax);
+      expect(new Set(peers.map(({ state }) => state))).toEqual(new Set(['connected', 'through']));
+      expect(peers.every(({ member }) => member === 'alive')).toBe(true);
+    }
+  },
+);
 
-test('[SYNC70] what one of fourteen types is with all of them in less than the round of a heartbeat, and hardly ever twice', () => {
-  const scene = gathered(14);
-  const held = () => scene.running().filter(({ index }) => scene.textOf(index).includes('new'));
-  scene.type(3, 'one ');
-  scene.run(5000);
-  let pushes = 0;
-  scene.onSend = ({ bytes }) => {
-    const message = decodeSyncMessage(bytes);
-    if (message.ok && message.value.type === 'push') pushes++;
-  };
-  scene.type(3, 'new ');
-  expect(scene.runUntil(() => held().length === 14, 900)).toBeDefined();
-  scene.run(3000);
-  expect(pushes).toBeLessThanOrEqual(20);
-});
+test(
+  '[SYNC70] what one of fourteen types is with all of them in less than the round of a heartbeat, and hardly ever twice',
+  { tags: 'rest' },
+  () => {
+    const scene = gathered(14);
+    const held = () => scene.running().filter(({ index }) => scene.textOf(index).includes('new'));
+    scene.type(3, 'one ');
+    scene.run(5000);
+    let pushes = 0;
+    scene.onSend = ({ bytes }) => {
+      const message = decodeSyncMessage(bytes);
+      if (message.ok && message.value.type === 'push') pushes++;
+    };
+    scene.type(3, 'new ');
+    expect(scene.runUntil(() => held().length === 14, 900)).toBeDefined();
+    scene.run(3000);
+    expect(pushes).toBeLessThanOrEqual(20);
+  },
+);
 
-test('[SYNC71] four of fourteen killed at once: the rest have every later word, and take the four for dead', () => {
-  const scene = gathered(14);
-  scene.type(0, 'before ');
-  scene.run(3000);
-  for (const index of [2, 5, 8, 11]) scene.crash(index);
-  for (let n = 0; n < 5; n++) {
-    scene.type(n % 2, `word ${String(n)} `);
-    scene.run(1500);
-  }
-  expect(scene.converge()).toBeDefined();
-  scene.run(15_000);
-  for (const { index } of scene.running()) {
-    expect(scene.textOf(index)).toBe(scene.textOf(0));
-    const here = others(scene, index).filter(({ state }) => state === 'connected' || state === 'through');
-    expect(here.length).toBe(9);
-  }
-});
+test(
+  '[SYNC71] four of fourteen killed at once: the rest have every later word, and take the four for dead',
+  { tags: 'rest' },
+  () => {
+    const scene = gathered(14);
+    scene.type(0, 'before ');
+    scene.run(3000);
+    for (const index of [2, 5, 8, 11]) scene.crash(index);
+    for (let n = 0; n < 5; n++) {
+      scene.type(n % 2, `word ${String(n)} `);
+      scene.run(1500);
+    }
+    expect(scene.converge()).toBeDefined();
+    scene.run(15_000);
+    for (const { index } of scene.running()) {
+      expect(scene.textOf(index)).toBe(scene.textOf(0));
+      const here = others(scene, index).filter(({ state }) => state === 'connected' || state === 'through');
+      expect(here.length).toBe(9);
+    }
+  },
+);
 
-test('[AGREE14][AGREE16] twelve, of whom nobody has links with all others, are one group: each learns, three vote, and what the farthest books all know', () => {
-  const scene = gathered(12);
-  const bounds = { ...groupTuningDefault.bounds, stableMs: 3000 };
-  const tuning = { ...groupTuningDefault, bounds };
-  const traits = {
-    isAlwaysOn: false,
-    isVisible: true,
-    isPersisted: false,
-    isInstalled: false,
-    isMobile: false,
-  };
-  for (const { index, process, replicaId } of scene.running())
-    process.join(host => {
-      const random = new SeededRandom(replicaId);
-      const stored = { agreement: [], damaged: [] };
-      return new Group(host, { stored, seat: 0, isFounder: index === 5, traits, random, tuning });
-    });
-  const groupOf = (index: number): Group => scene.peer(index).replica.group!;
-  const grown = (): boolean =>
-    scene.running().every(({ index }) => {
-      const { state, decides, voters, learners } = groupOf(index).view();
-      return state === 'member' && decides && voters.length === 3 && learners === 9;
-    });
-  expect(scene.runUntil(grown, 60_000)).toBeDefined();
-  const linksOf = (index: number): readonly string[] =>
-    others(scene, index).flatMap(({ state, replicaId }) => (state === 'connected' ? [replicaId] : []));
-  expect(scene.running().every(({ index }) => linksOf(index).length < 11)).toBe(true);
-  const leader = scene.running().find(({ index }) => groupOf(index).view().role === 'leader')!;
-  const far = scene.running().find(({ index, replicaId }) => {
-    return index !== leader.index && !linksOf(leader.index).includes(replicaId);
-  })!;
-  const everywhere = (isSo: (group: Group) => boolean) => () =>
-    scene.running().every(({ index }) => isSo(groupOf(index)));
-  far.process.withGroup(group => group.request({ type: 'offer', resource: 'boat', places: 1 }, 1));
-  expect(
-    scene.runUntil(
-      everywhere(group => group.machine?.places('boat') === 1),
-      5000,
-    ),
-  ).toBeDefined();
-  far.process.withGroup(group => group.request({ type: 'book', wish: 'w', resource: 'boat', place: 1 }, 2));
-  expect(
-    scene.runUntil(
-      everywhere(group => group.machine?.wish('w')?.type === 'confirmed'),
-      5000,
-    ),
-  ).toBeDefined();
+test(
+  '[AGREE14][AGREE16] twelve, of whom nobody has links with all others, are one group: each learns, three vote, and what the farthest books all know',
+  { tags: 'rest' },
+  () => {
+    const scene = gathered(12);
+    const bounds = { ...groupTuningDefault.bounds, stableMs: 3000 };
+    const tuning = { ...groupTuningDefault, bounds };
+    const traits = {
+      isAlwaysOn: false,
+      isVisible: true,
+      isPersisted: false,
+      isInstalled: false,
+      isMobile: false,
+    };
+    for (const { index, process, replicaId } of scene.running())
+      process.join(host => {
+        const random = new SeededRandom(replicaId);
+        const stored = { agreement: [], damaged: [] };
+        return new Group(host, { stored, seat: 0, isFounder: index === 5, traits, random, tuning });
+      });
+    const groupOf = (index: number): Group => scene.peer(index).replica.group!;
+    const grown = (): boolean =>
+      scene.running().every(({ index }) => {
+        const { state, decides, voters, learners } = groupOf(index).view();
+        return state === 'member' && decides && voters.length === 3 && learners === 9;
+      });
+    expect(scene.runUntil(grown, 60_000)).toBeDefined();
+    const linksOf = (index: number): readonly string[] =>
+      others(scene, index).flatMap(({ state, replicaId }) => (state === 'connected' ? [replicaId] : []));
+    expect(scene.running().every(({ index }) => linksOf(index).length < 11)).toBe(true);
+    const leader = scene.running().find(({ index }) => groupOf(index).view().role === 'leader')!;
+    const far = scene.running().find(({ index, replicaId }) => {
+      return index !== leader.index && !linksOf(leader.index).includes(replicaId);
+    })!;
+    const everywhere = (isSo: (group: Group) => boolean) => () =>
+      scene.running().every(({ index }) => isSo(groupOf(index)));
+    far.process.withGroup(group => group.request({ type: 'offer', resource: 'boat', places: 1 }, 1));
+    expect(
+      scene.runUntil(
+        everywhere(group => group.machine?.places('boat') === 1),
+        5000,
+      ),
+    ).toBeDefined();
+    far.process.withGroup(group => group.request({ type: 'book', wish: 'w', resource: 'boat', place: 1 }, 2));
+    expect(
+      scene.runUntil(
+        everywhere(group => group.machine?.wish('w')?.type === 'confirmed'),
+        5000,
+      ),
+    ).toBeDefined();
 
-  // The two voters that do not lead may have no link; they still decide once the leader is gone.
-  scene.crash(leader.index);
-  const decide = everywhere(group => group.view().decides);
-  expect(scene.runUntil(() => !decide(), 5000)).toBeDefined();
-  expect(scene.runUntil(decide, 20_000)).toBeDefined();
-});
+    // The two voters that do not lead may have no link; they still decide once the leader is gone.
+    scene.crash(leader.index);
+    const decide = everywhere(group => group.view().decides);
+    expect(scene.runUntil(() => !decide(), 5000)).toBeDefined();
+    expect(scene.runUntil(decide, 20_000)).toBeDefined();
+  },
+);
 
-test('[SYNC76] a reload is one member, under its one name', () => {
+test('[SYNC76] a reload is one member, under its one name', { tags: 'rest' }, () => {
   const scene = gathered(12);
   scene.close(4);
   scene.run(300);

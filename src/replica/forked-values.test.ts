@@ -255,16 +255,22 @@ const doing: fc.Arbitrary<Doing> = fc.oneof(
   { weight: 2, arbitrary: fc.record({ type: fc.constant('tell' as const), from: who, to: who }) },
 );
 
-test('[SYNC55] whatever is done and told, all end with the same documents, as if the copy had had another name', () => {
-  fc.assert(
-    fc.property(fc.array(doing, { maxLength: 24 }), doings => {
-      const lones = play(doings, true);
-      expectEqual(lones);
-      const honest = play(doings, false);
-      expectEqual(honest);
-      const [forked, other] = [lones, honest].map(([lone]) => shown((lone as Lone).replica.document(board)));
-      expect(forked).toEqual(other);
-    }),
-    { numRuns: share(80) },
-  );
-});
+test(
+  '[SYNC55] whatever is done and told, all end with the same documents, as if the copy had had another name',
+  { tags: 'rest' },
+  () => {
+    fc.assert(
+      fc.property(fc.array(doing, { maxLength: 24 }), doings => {
+        const lones = play(doings, true);
+        expectEqual(lones);
+        const honest = play(doings, false);
+        expectEqual(honest);
+        const [forked, other] = [lones, honest].map(([lone]) =>
+          shown((lone as Lone).replica.document(board)),
+        );
+        expect(forked).toEqual(other);
+      }),
+      { numRuns: share(80) },
+    );
+  },
+);

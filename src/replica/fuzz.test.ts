@@ -90,54 +90,58 @@ function mutated(bytes: Uint8Array, other: Uint8Array, random: SeededRandom): Ui
   }
 }
 
-test('[SYNC9] 20,000 damaged messages never throw and bring in nothing but batches that were written', () => {
-  const traffic = recorded();
-  const random = new SeededRandom('damage');
-  const meetAll = (lone: Lone) => {
-    for (const [from, author] of traffic.authors.entries()) lone.meet(`from ${String(from)}`, author);
-  };
-  // One replica has everything already, so nothing may change its text. Others begin with nothing,
-  // again and again.
-  const full = new Lone({ device: 50 });
-  meetAll(full);
-  for (const { from, bytes } of traffic.messages) full.hearBytes(`from ${String(from)}`, bytes.slice());
-  full.pass(100);
-  const text = full.text();
-  expect(text).toBe(traffic.text);
-  expect(text.length).toBeGreaterThan(50);
-  const empty = () => {
-    const lone = new Lone({ device: 51 });
-    meetAll(lone);
-    lone.hearBytes('from 0', traffic.messages[0]!.bytes.slice());
-    return lone;
-  };
-  let fresh = empty();
-  let taken = 0;
+test(
+  '[SYNC9] 20,000 damaged messages never throw and bring in nothing but batches that were written',
+  { tags: 'rest' },
+  () => {
+    const traffic = recorded();
+    const random = new SeededRandom('damage');
+    const meetAll = (lone: Lone) => {
+      for (const [from, author] of traffic.authors.entries()) lone.meet(`from ${String(from)}`, author);
+    };
+    // One replica has everything already, so nothing may change its text. Others begin with nothing,
+    // again and again.
+    const full = new Lone({ device: 50 });
+    meetAll(full);
+    for (const { from, bytes } of traffic.messages) full.hearBytes(`from ${String(from)}`, bytes.slice());
+    full.pass(100);
+    const text = full.text();
+    expect(text).toBe(traffic.text);
+    expect(text.length).toBeGreaterThan(50);
+    const empty = () => {
+      const lone = new Lone({ device: 51 });
+      meetAll(lone);
+      lone.hearBytes('from 0', traffic.messages[0]!.bytes.slice());
+      return lone;
+    };
+    let fresh = empty();
+    let taken = 0;
 
-  for (let n = 0; n < 20_000; n++) {
-    const { from, bytes } = traffic.messages[random.below(traffic.messages.length)]!;
-    const other = traffic.messages[random.below(traffic.messages.length)]!.bytes;
-    const damaged = mutated(bytes, other, random);
-    for (const lone of n % 4 === 0 ? [full, fresh] : [full]) {
-      const linkId = `from ${String(from)}`;
-      lone.hearBytes(linkId, damaged.slice());
-      lone.nowMs += 1;
-      if (n % 50 === 0) lone.pass(gatherMs / 5);
-      for (const drop of lone.drops.splice(0))
-        lone.meet(drop.linkId, traffic.authors[Number(drop.linkId.slice(5))]!);
+    for (let n = 0; n < 20_000; n++) {
+      const { from, bytes } = traffic.messages[random.below(traffic.messages.length)]!;
+      const other = traffic.messages[random.below(traffic.messages.length)]!.bytes;
+      const damaged = mutated(bytes, other, random);
+      for (const lone of n % 4 === 0 ? [full, fresh] : [full]) {
+        const linkId = `from ${String(from)}`;
+        lone.hearBytes(linkId, damaged.slice());
+        lone.nowMs += 1;
+        if (n % 50 === 0) lone.pass(gatherMs / 5);
+        for (const drop of lone.drops.splice(0))
+          lone.meet(drop.linkId, traffic.authors[Number(drop.linkId.slice(5))]!);
+      }
+      if (full.text() !== text) expect.fail(`message ${String(n)} changed the text`);
+      if (n % 1000 === 0) {
+        const strange = fresh.kept.slice(1).filter(id => !traffic.batches.has(id));
+        expect(strange).toEqual([]);
+        taken += fresh.kept.length - 1;
+        fresh = empty();
+      }
     }
-    if (full.text() !== text) expect.fail(`message ${String(n)} changed the text`);
-    if (n % 1000 === 0) {
-      const strange = fresh.kept.slice(1).filter(id => !traffic.batches.has(id));
-      expect(strange).toEqual([]);
-      taken += fresh.kept.length - 1;
-      fresh = empty();
-    }
-  }
-  const refused = [...full.replica.refusals.entries()].reduce((sum, [, count]) => sum + count, 0);
-  expect(refused).toBeGreaterThan(5_000);
-  expect(taken).toBeGreaterThan(0);
-  // And it still takes what is whole.
-  for (const linkId of ['from 0', 'from 1']) full.step({ type: 'link-down', linkId, reason: 'closed' });
-  expect(full.replica.status().keeping).toEqual({ type: 'kept' });
-});
+    const refused = [...full.replica.refusals.entries()].reduce((sum, [, count]) => sum + count, 0);
+    expect(refused).toBeGreaterThan(5_000);
+    expect(taken).toBeGreaterThan(0);
+    // And it still takes what is whole.
+    for (const linkId of ['from 0', 'from 1']) full.step({ type: 'link-down', linkId, reason: 'closed' });
+    expect(full.replica.status().keeping).toEqual({ type: 'kept' });
+  },
+);

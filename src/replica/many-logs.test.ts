@@ -27,7 +27,7 @@ function settled(members: number): Scene {
 }
 
 describe('[SYNC110] with more logs than one batch can name', () => {
-  test('what is written is read back from the disk, and newcomers read it too', () => {
+  test('what is written is read back from the disk, and newcomers read it too', { tags: 'rest' }, () => {
     const scene = settled(1);
     scene.type(0, 'here');
     scene.run(1000);
@@ -43,7 +43,7 @@ describe('[SYNC110] with more logs than one batch can name', () => {
     expect([scene.textOf(0), scene.textOf(guest.index)]).toEqual(['here', 'here']);
   });
 
-  test('it opens from a snapshot, and goes on from there', () => {
+  test('it opens from a snapshot, and goes on from there', { tags: 'rest' }, () => {
     const scene = settled(1);
     scene.type(0, 'here');
     scene.run(5000);
@@ -60,30 +60,34 @@ describe('[SYNC110] with more logs than one batch can name', () => {
   });
 });
 
-test('[SYNC110] a log that names more, as version 0.1 wrote it, is read and gone on with', () => {
-  const bytes = readFileSync(releasedPath('a15199c', 'wide-log'));
-  const written = decode(bytes, reader => {
-    const batches: Batch[] = [];
-    while (reader.left > 0) {
-      const batch = decodeBatch(nobleCrypto, reader.varBytes(messageBytesMax));
-      if (!batch.ok) reader.fail(batch.reason);
-      else batches.push(batch.value);
-    }
-    return batches;
-  });
-  assert(written.ok, 'the file is whole');
-  expect(Math.max(...written.value.map(({ dependencies }) => dependencies.length))).toBe(1500);
-  const scene = new Scene({ replicas: 1 });
-  scene.stock(0, [...visitors.slice(0, 1500), ...written.value]);
-  expect(scene.textOf(0)).toBe('First. Second. Third.');
-  scene.type(0, ' Fourth.');
-  const guest = scene.add({ device: 1 });
-  expect(scene.converge()).toBeDefined();
-  expect(scene.textOf(guest.index)).toBe('First. Second. Third. Fourth.');
-});
+test(
+  '[SYNC110] a log that names more, as version 0.1 wrote it, is read and gone on with',
+  { tags: 'rest' },
+  () => {
+    const bytes = readFileSync(releasedPath('a15199c', 'wide-log'));
+    const written = decode(bytes, reader => {
+      const batches: Batch[] = [];
+      while (reader.left > 0) {
+        const batch = decodeBatch(nobleCrypto, reader.varBytes(messageBytesMax));
+        if (!batch.ok) reader.fail(batch.reason);
+        else batches.push(batch.value);
+      }
+      return batches;
+    });
+    assert(written.ok, 'the file is whole');
+    expect(Math.max(...written.value.map(({ dependencies }) => dependencies.length))).toBe(1500);
+    const scene = new Scene({ replicas: 1 });
+    scene.stock(0, [...visitors.slice(0, 1500), ...written.value]);
+    expect(scene.textOf(0)).toBe('First. Second. Third.');
+    scene.type(0, ' Fourth.');
+    const guest = scene.add({ device: 1 });
+    expect(scene.converge()).toBeDefined();
+    expect(scene.textOf(guest.index)).toBe('First. Second. Third. Fourth.');
+  },
+);
 
 describe('[SYNC111] with more logs than a clock says at once', () => {
-  test('members hear each other, and no message names them all', () => {
+  test('members hear each other, and no message names them all', { tags: 'rest' }, () => {
     const scene = settled(2);
     let largest = 0;
     scene.onSend = ({ bytes }) => {

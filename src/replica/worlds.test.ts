@@ -114,36 +114,40 @@ function happen(scene: Scene, event: Happening): void {
   }
 }
 
-test('[SYNC23] whatever happened, once everything works again all hold the same, and nothing kept is lost', () => {
-  const scenes = fc.record({
-    seed: fc.nat(),
-    devices: fc.integer({ min: 2, max: 4 }),
-    secondTab: fc.boolean(),
-    events: fc.array(happenings, { minLength: 5, maxLength: 40 }),
-  });
-  fc.assert(
-    fc.property(scenes, ({ seed, devices, secondTab, events }) => {
-      const scene = new Scene({ replicas: devices, seed });
-      if (secondTab) scene.add({ device: 0 });
-      for (const event of events) happen(scene, event);
+test(
+  '[SYNC23] whatever happened, once everything works again all hold the same, and nothing kept is lost',
+  { tags: 'rest' },
+  () => {
+    const scenes = fc.record({
+      seed: fc.nat(),
+      devices: fc.integer({ min: 2, max: 4 }),
+      secondTab: fc.boolean(),
+      events: fc.array(happenings, { minLength: 5, maxLength: 40 }),
+    });
+    fc.assert(
+      fc.property(scenes, ({ seed, devices, secondTab, events }) => {
+        const scene = new Scene({ replicas: devices, seed });
+        if (secondTab) scene.add({ device: 0 });
+        for (const event of events) happen(scene, event);
 
-      scene.heal();
-      for (const { index, disk } of scene.peers) {
-        disk.failure = undefined;
-        scene.slow(index, 3);
-        scene.open(index);
-      }
-      expect(scene.converge(convergeWithinMs), 'converged').toBeDefined();
-      expect(new Set(scene.peers.map(peer => scene.textOf(peer.index))).size).toBe(1);
-      const promised = new Map(scene.world.ledger.logs.map(log => [log.replicaId, log.promised]));
-      for (const { replica } of scene.peers) expect(covers(replica.clock, promised)).toBe(true);
-      // Every replica knows of it, too.
-      scene.run(acknowledgeWithinMs);
-      for (const { replica } of scene.peers) {
-        expect(replica.status().pill).toMatchObject({ type: 'together', holding: devices, known: devices });
-        for (const peer of replica.status().peers) expect(peer.behind).toBe(0);
-      }
-    }),
-    { numRuns: share(80) },
-  );
-});
+        scene.heal();
+        for (const { index, disk } of scene.peers) {
+          disk.failure = undefined;
+          scene.slow(index, 3);
+          scene.open(index);
+        }
+        expect(scene.converge(convergeWithinMs), 'converged').toBeDefined();
+        expect(new Set(scene.peers.map(peer => scene.textOf(peer.index))).size).toBe(1);
+        const promised = new Map(scene.world.ledger.logs.map(log => [log.replicaId, log.promised]));
+        for (const { replica } of scene.peers) expect(covers(replica.clock, promised)).toBe(true);
+        // Every replica knows of it, too.
+        scene.run(acknowledgeWithinMs);
+        for (const { replica } of scene.peers) {
+          expect(replica.status().pill).toMatchObject({ type: 'together', holding: devices, known: devices });
+          for (const peer of replica.status().peers) expect(peer.behind).toBe(0);
+        }
+      }),
+      { numRuns: share(80) },
+    );
+  },
+);

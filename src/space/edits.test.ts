@@ -47,18 +47,22 @@ async function reopened(name: string, space: Space): Promise<Space> {
 }
 const soon = { timeout: 60_000, interval: 10 };
 
-test('a subscriber’s write is stored and announced, before the edit that caused it returns', async () => {
-  const ana = await opened('ana');
-  const todo = ana.document('todo');
-  const seen: string[] = [];
-  todo.subscribe(() => seen.push(todo.map('m').keys().join()));
-  todo.subscribe(() => todo.map('m').has('derived') || todo.map('m').set('derived', 1));
-  todo.map('m').set('trigger', 1);
-  expect(seen).toEqual(['trigger', 'derived,trigger']);
-  todo.map('m').set('later', 1);
-  const again = await reopened('ana', ana);
-  expect(again.document('todo').map('m').keys()).toEqual(['derived', 'later', 'trigger']);
-});
+test(
+  'a subscriber’s write is stored and announced, before the edit that caused it returns',
+  { tags: 'rest' },
+  async () => {
+    const ana = await opened('ana');
+    const todo = ana.document('todo');
+    const seen: string[] = [];
+    todo.subscribe(() => seen.push(todo.map('m').keys().join()));
+    todo.subscribe(() => todo.map('m').has('derived') || todo.map('m').set('derived', 1));
+    todo.map('m').set('trigger', 1);
+    expect(seen).toEqual(['trigger', 'derived,trigger']);
+    todo.map('m').set('later', 1);
+    const again = await reopened('ana', ana);
+    expect(again.document('todo').map('m').keys()).toEqual(['derived', 'later', 'trigger']);
+  },
+);
 
 test('a subscriber’s error is reported as itself, and stops neither the edit nor other subscribers', async () => {
   const ana = await opened('ana');
@@ -293,69 +297,76 @@ const { calls } = fc.letrec<{ call: Call; calls: Call[] }>(tie => ({
   ),
 }));
 
-test('after any calls, also from subscribers, a document shows what a peer and a reopened copy show', async () => {
-  const ana = await opened('ana', undefined, { isOnline: true });
-  const bo = await opened('bo', ana.link, { isOnline: true });
-  const names: string[] = [];
-  const rollbacks: [after: unknown, before: unknown][] = [];
-  const subscriptions: (() => void)[] = [];
-  const perform = (space: Space, run: number, call: Call): void => {
-    const name = `${String(run)}.${String(call.side)}`;
-    if (!('calls' in call)) return void simpleCalls[call.type](space.document(name), call);
-    if (call.type === 'transact') {
-      space.document(name).transact(() => call.calls.forEach(inner => perform(space, run, inner)));
-      return;
-    }
-    if (call.type === 'atomically') {
-      const document = space.document(name);
-      const state = () => [shown(document), structuredClone(document.toJSON()), document.canUndo];
-      const before = state();
-      try {
-        document.atomically(() =>
-          call.calls.forEach(inner => perform(space, run, { ...inner, side: call.side })),
-        );
-      } catch {
-        rollbacks.push([state(), before]);
+test(
+  'after any calls, also from subscribers, a document shows what a peer and a reopened copy show',
+  { tags: 'rest', timeout: 180_000 },
+  async () => {
+    const ana = await opened('ana', undefined, { isOnline: true });
+    const bo = await opened('bo', ana.link, { isOnline: true });
+    const names: string[] = [];
+    const rollbacks: [after: unknown, before: unknown][] = [];
+    const subscriptions: (() => void)[] = [];
+    const perform = (space: Space, run: number, call: Call): void => {
+      const name = `${String(run)}.${String(call.side)}`;
+      if (!('calls' in call)) return void simpleCalls[call.type](space.document(name), call);
+      if (call.type === 'transact') {
+        space.document(name).transact(() => call.calls.forEach(inner => perform(space, run, inner)));
+        return;
       }
-      return;
-    }
-    const at = call.type === 'subscribe' ? space : bo;
-    const end = at.document(name).subscribe(() => {
-      end();
-      for (const inner of call.calls) perform(at, run, inner);
-    });
-    subscriptions.push(end);
-  };
-  const all = (space: Space, some = names) => some.map(name => shown(space.document(name)));
+      if (call.type === 'atomically') {
+        const document = space.document(name);
+        const state = () => [shown(document), structuredClone(document.toJSON()), document.canUndo];
+        const before = state();
+        try {
+          document.atomically(() =>
+            call.calls.forEach(inner => perform(space, run, { ...inner, side: call.side })),
+          );
+        } catch {
+          rollbacks.push([state(), before]);
+        }
+        return;
+      }
+      const at = call.type === 'subscribe' ? space : bo;
+      const end = at.document(name).subscribe(() => {
+        end();
+        for (const inner of call.calls) perform(at, run, inner);
+      });
+      subscriptions.push(end);
+    };
+    const all = (space: Space, some = names) => some.map(name => shown(space.document(name)));
 
-  await fc.assert(
-    fc.asyncProperty(fc.array(calls, { minLength: 8, maxLength: 12 }), async turns => {
-      const run = names.length;
-      const pair = [`${String(run)}.0`, `${String(run)}.1`];
-      names.push(...pair);
-      for (const turn of turns) {
-        // A call may be refused. What counts is what it leaves behind.
-        for (const call of turn)
-          await Promise.resolve()
-            .then(() => perform(ana, run, call))
-            .catch(() => undefined);
-        await new Promise(resolve => setImmediate(resolve));
-      }
-      for (const [after, before] of rollbacks.splice(0)) expect(after).toEqual(before);
-      // Both documents still take edits.
-      for (const name of pair) ana.document(name).map('m').set('end', true);
-      await vi.waitFor(() => {
-        expect([ana.status.kept, bo.status.kept]).toEqual([true, true]);
-        expect(all(bo, pair)).toEqual(all(ana, pair));
-      }, soon);
-      for (const end of subscriptions.splice(0)) end();
-    }),
-    { numRuns: 100, endOnFailure: true },
-  );
-  await vi.waitFor(() => expect([ana, bo].map(({ status }) => status.copies.holding)).toEqual([2, 2]), soon);
-  const expected = all(ana);
-  expect(all(bo)).toEqual(expected);
-  expect([ana.status.mustReopen, bo.status.mustReopen]).toEqual([false, false]);
-  expect(all(await reopened('ana', ana))).toEqual(expected);
-  expect(all(await reopened('bo', bo))).toEqual(expected);
-}, 180_000);
+    await fc.assert(
+      fc.asyncProperty(fc.array(calls, { minLength: 8, maxLength: 12 }), async turns => {
+        const run = names.length;
+        const pair = [`${String(run)}.0`, `${String(run)}.1`];
+        names.push(...pair);
+        for (const turn of turns) {
+          // A call may be refused. What counts is what it leaves behind.
+          for (const call of turn)
+            await Promise.resolve()
+              .then(() => perform(ana, run, call))
+              .catch(() => undefined);
+          await new Promise(resolve => setImmediate(resolve));
+        }
+        for (const [after, before] of rollbacks.splice(0)) expect(after).toEqual(before);
+        // Both documents still take edits.
+        for (const name of pair) ana.document(name).map('m').set('end', true);
+        await vi.waitFor(() => {
+          expect([ana.status.kept, bo.status.kept]).toEqual([true, true]);
+          expect(all(bo, pair)).toEqual(all(ana, pair));
+        }, soon);
+        for (const end of subscriptions.splice(0)) end();
+      }),
+      { numRuns: 100, endOnFailure: true },
+    );
+    await vi.waitFor(
+      () => expect([ana, bo].map(({ status }) => status.copies.holding)).toEqual([2, 2]),
+      soon,
+    );
+    const expected = all(ana);
+    expect(all(bo)).toEqual(expected);
+    expect([ana.status.mustReopen, bo.status.mustReopen]).toEqual([false, false]);
+    expect(all(await reopened('ana', ana))).toEqual(expected);
+    expect(all(await reopened('bo', bo))).toEqual(expected);
+  },
+);

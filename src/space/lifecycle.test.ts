@@ -16,16 +16,20 @@ async function pair() {
 }
 const deviceOf = ({ runtime }: Space) => runtime.replica.deviceId;
 
-test('spaces that are opened at once in a new folder share one device, which founds them all', async () => {
-  const options = { store: false, signaling: [] };
-  const spaces = await Promise.all(Array.from({ length: 6 }, () => open('ana', options)));
-  await Promise.all(spaces.map(space => space.close()));
-  for (const { link } of spaces)
-    expect((await open('ana', { ...options, link })).locks.state.isFounder).toBe(true);
-  expect((await readdir(folderOf('ana'))).toSorted()).toEqual(['device.json', 'spaces']);
-});
+test(
+  'spaces that are opened at once in a new folder share one device, which founds them all',
+  { tags: 'rest' },
+  async () => {
+    const options = { store: false, signaling: [] };
+    const spaces = await Promise.all(Array.from({ length: 6 }, () => open('ana', options)));
+    await Promise.all(spaces.map(space => space.close()));
+    for (const { link } of spaces)
+      expect((await open('ana', { ...options, link })).locks.state.isFounder).toBe(true);
+    expect((await readdir(folderOf('ana'))).toSorted()).toEqual(['device.json', 'spaces']);
+  },
+);
 
-test('whenDelivered waits for a peer, also for the edits of an earlier run', async () => {
+test('whenDelivered waits for a peer, also for the edits of an earlier run', { tags: 'rest' }, async () => {
   const { ana, bo } = await pair();
   bo.network.setOnline(false);
   bo.page.set('Minutes of May');
@@ -46,26 +50,30 @@ test('mistakes in options are named', async () => {
   await expect(ana.whenDelivered({ mailbox: true })).rejects.toThrow(/openSpace\(\{ mailbox: true/);
 });
 
-test('with autoReopen, subscribers, watches, transactions and files continue under a new key', async () => {
-  const { ana, bo } = await pair();
-  const [changed, watched] = [vi.fn(), vi.fn()];
-  const todo = bo.document('todo');
-  todo.subscribe(() => changed(todo.toJSON()));
-  bo.store.watch('count', entries => watched(entries.get('count')));
-  await ana.locks.lock({ stay: [deviceOf(bo)], name: 'Ana' });
-  ana.document('todo').map('items').set('milk', true);
-  await ana.store.transact(tx => tx.put('count', Number(tx.get('count')) + 1));
-  await vi.waitFor(() => expect(changed).toHaveBeenLastCalledWith({ items: { milk: true } }), soon);
-  await vi.waitFor(() => expect(watched).toHaveBeenLastCalledWith(2), soon);
-  await (await bo.files.add(new Blob(['agenda']))).kept(2);
-  expect([ana.status.mustReopen, bo.status.mustReopen, bo.locks.state.lock?.name]).toEqual([
-    false,
-    false,
-    'Ana',
-  ]);
-});
+test(
+  'with autoReopen, subscribers, watches, transactions and files continue under a new key',
+  { tags: 'rest' },
+  async () => {
+    const { ana, bo } = await pair();
+    const [changed, watched] = [vi.fn(), vi.fn()];
+    const todo = bo.document('todo');
+    todo.subscribe(() => changed(todo.toJSON()));
+    bo.store.watch('count', entries => watched(entries.get('count')));
+    await ana.locks.lock({ stay: [deviceOf(bo)], name: 'Ana' });
+    ana.document('todo').map('items').set('milk', true);
+    await ana.store.transact(tx => tx.put('count', Number(tx.get('count')) + 1));
+    await vi.waitFor(() => expect(changed).toHaveBeenLastCalledWith({ items: { milk: true } }), soon);
+    await vi.waitFor(() => expect(watched).toHaveBeenLastCalledWith(2), soon);
+    await (await bo.files.add(new Blob(['agenda']))).kept(2);
+    expect([ana.status.mustReopen, bo.status.mustReopen, bo.locks.state.lock?.name]).toEqual([
+      false,
+      false,
+      'Ana',
+    ]);
+  },
+);
 
-test('a removed device says so, and what needs the others rejects', async () => {
+test('a removed device says so, and what needs the others rejects', { tags: 'rest' }, async () => {
   const { ana, bo } = await pair();
   await ana.store.lock('printer');
   const waiting = expect(bo.store.lock('printer')).rejects.toMatchObject({ reason: 'removed' });
@@ -82,7 +90,7 @@ test('a removed device says so, and what needs the others rejects', async () => 
   await expect(again.whenDelivered()).rejects.toMatchObject({ reason: 'removed' });
 });
 
-test('a folder that was moved goes on deciding, and a mere copy does not', async () => {
+test('a folder that was moved goes on deciding, and a mere copy does not', { tags: 'rest' }, async () => {
   const ana = await open('ana');
   await ana.store.transact(tx => tx.put('count', 1));
   await ana.close();
@@ -96,14 +104,18 @@ test('a folder that was moved goes on deciding, and a mere copy does not', async
   });
 });
 
-test('newcomers who have only signed their names for each other are not synced', async () => {
-  const ana = await open('ana');
-  await ana.close();
-  const [bo, cy] = [await open('bo', { link: ana.link }), await open('cy', { link: ana.link })];
-  bo.presence.set({ name: 'Bo' });
-  await vi.waitFor(
-    () => expect(cy.runtime.replica.durableClock.get(bo.runtime.replica.replicaId)).toBe(2),
-    soon,
-  );
-  expect(cy.status.synced).toBe(false);
-});
+test(
+  'newcomers who have only signed their names for each other are not synced',
+  { tags: 'rest' },
+  async () => {
+    const ana = await open('ana');
+    await ana.close();
+    const [bo, cy] = [await open('bo', { link: ana.link }), await open('cy', { link: ana.link })];
+    bo.presence.set({ name: 'Bo' });
+    await vi.waitFor(
+      () => expect(cy.runtime.replica.durableClock.get(bo.runtime.replica.replicaId)).toBe(2),
+      soon,
+    );
+    expect(cy.status.synced).toBe(false);
+  },
+);

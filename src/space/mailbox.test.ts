@@ -76,82 +76,98 @@ const loseParts = (name: string, owner = ''): void => {
     if (file.includes(owner)) rmSync(join(hostFolder, name, file));
 };
 
-test('[MAIL11] the host’s disk and logs hold none of a thousand words, and no space, batch or device id', async () => {
-  const words = drawWords(1000);
-  const ana = await visit('ana');
-  const { link } = ana;
-  append(ana, words.slice(0, 500).join(' '));
-  append(await visit('bo', link), ` ${words.slice(500).join(' ')}`);
-  expect((await visit('ana', link)).page.toString()).toBe(words.join(' '));
+test(
+  '[MAIL11] the host’s disk and logs hold none of a thousand words, and no space, batch or device id',
+  { tags: 'rest', timeout: 120_000 },
+  async () => {
+    const words = drawWords(1000);
+    const ana = await visit('ana');
+    const { link } = ana;
+    append(ana, words.slice(0, 500).join(' '));
+    append(await visit('bo', link), ` ${words.slice(500).join(' ')}`);
+    expect((await visit('ana', link)).page.toString()).toBe(words.join(' '));
 
-  const { batches } = await contentsOf(link);
-  const ids = batches.flatMap(bytes => {
-    const batch = decodeBatch(nobleCrypto, bytes);
-    if (!batch.ok || batch.value.body.type !== 'certificate') return [];
-    const { deviceKey } = batch.value.body;
-    return [
-      batch.value.replicaId,
-      Buffer.from(deviceKey).toString('hex'),
-      deviceIdOf(nobleCrypto, deviceKey),
-    ];
-  });
-  expect(ids).toHaveLength(6);
-  const { spaceId } = spaceKeysOf(nobleCrypto, invitationOf(link).secret);
-  const search = new Search({ words, spaceId, replicaIds: ids, batches });
-  const metrics = await (await fetch(`http://127.0.0.1:${String(port)}/metrics`)).text();
-  expect(search.in([...diskOf(hostFolder), Buffer.from(logs + metrics)])).toEqual({});
-  // The search does find them where they are.
-  expect(search.in(batches.map(bytes => Buffer.from(bytes)))).toMatchObject({ word: 1000, 'space id': 1 });
-}, 120_000);
+    const { batches } = await contentsOf(link);
+    const ids = batches.flatMap(bytes => {
+      const batch = decodeBatch(nobleCrypto, bytes);
+      if (!batch.ok || batch.value.body.type !== 'certificate') return [];
+      const { deviceKey } = batch.value.body;
+      return [
+        batch.value.replicaId,
+        Buffer.from(deviceKey).toString('hex'),
+        deviceIdOf(nobleCrypto, deviceKey),
+      ];
+    });
+    expect(ids).toHaveLength(6);
+    const { spaceId } = spaceKeysOf(nobleCrypto, invitationOf(link).secret);
+    const search = new Search({ words, spaceId, replicaIds: ids, batches });
+    const metrics = await (await fetch(`http://127.0.0.1:${String(port)}/metrics`)).text();
+    expect(search.in([...diskOf(hostFolder), Buffer.from(logs + metrics)])).toEqual({});
+    // The search does find them where they are.
+    expect(search.in(batches.map(bytes => Buffer.from(bytes)))).toMatchObject({ word: 1000, 'space id': 1 });
+  },
+);
 
-test('what anybody with a link of that time can read: the parts of a device that has not come back', async () => {
-  const ana = await visit('ana');
-  const { link } = ana;
-  await ana.mailbox.sync();
-  append(await visit('away', link), 'left behind');
-  const founder = await visit('ana', link);
-  await founder.locks.lock({ stay: [], name: 'Ana' });
-  await visit('ana', link);
-  expect((await contentsOf(link)).text).toContain('left behind');
-}, 120_000);
+test(
+  'what anybody with a link of that time can read: the parts of a device that has not come back',
+  { tags: 'rest', timeout: 120_000 },
+  async () => {
+    const ana = await visit('ana');
+    const { link } = ana;
+    await ana.mailbox.sync();
+    append(await visit('away', link), 'left behind');
+    const founder = await visit('ana', link);
+    await founder.locks.lock({ stay: [], name: 'Ana' });
+    await visit('ana', link);
+    expect((await contentsOf(link)).text).toContain('left behind');
+  },
+);
 
-test('[MAIL7] devices put back what the host has lost, skip bad parts, and merge their own', async () => {
-  let ana = await visit('ana');
-  const { link } = ana;
-  for (let count = 0; count < compactAtParts + 2; count++) {
-    append(ana, 'a');
-    expect(await ana.mailbox.sync()).toMatchObject({ isCurrent: true, failure: undefined });
-  }
-  const { keys, client, parts } = await contentsOf(link);
-  expect(parts.length).toBeLessThan(compactAtParts / 2);
-  loseParts(keys.name, parts[0]?.id);
-  await client.put(new Uint8Array(500));
-  expect((await visit('bo', link)).page.toString()).toBe('');
-  ana = await visit('ana', link);
-  expect(ana.mailbox.status.isCurrent).toBe(true);
-  expect((await visit('bo', link)).page.toString()).toBe('a'.repeat(compactAtParts + 2));
-}, 120_000);
+test(
+  '[MAIL7] devices put back what the host has lost, skip bad parts, and merge their own',
+  { tags: 'rest', timeout: 120_000 },
+  async () => {
+    let ana = await visit('ana');
+    const { link } = ana;
+    for (let count = 0; count < compactAtParts + 2; count++) {
+      append(ana, 'a');
+      expect(await ana.mailbox.sync()).toMatchObject({ isCurrent: true, failure: undefined });
+    }
+    const { keys, client, parts } = await contentsOf(link);
+    expect(parts.length).toBeLessThan(compactAtParts / 2);
+    loseParts(keys.name, parts[0]?.id);
+    await client.put(new Uint8Array(500));
+    expect((await visit('bo', link)).page.toString()).toBe('');
+    ana = await visit('ana', link);
+    expect(ana.mailbox.status.isCurrent).toBe(true);
+    expect((await visit('bo', link)).page.toString()).toBe('a'.repeat(compactAtParts + 2));
+  },
+);
 
-test('[MAIL6] a guest gets a history of several megabytes, in whatever order it is listed', async () => {
-  const ana = await visit('ana');
-  const text = drawWords(20_000).join(' ');
-  for (let count = 0; count < 12; count++) {
-    ana.document(String(count)).text('text').insert(0, text);
-    await ana.token();
-  }
-  expect((await ana.mailbox.sync()).isCurrent).toBe(true);
-  const folder = join(hostFolder, (await contentsOf(ana.link)).keys.name);
-  for (const file of readdirSync(folder))
-    renameSync(
-      join(folder, file),
-      join(
-        folder,
-        file.replace(/^\d+/, number => String(1000 - Number(number))),
-      ),
-    );
-  const bo = await visit('bo', ana.link);
-  expect(bo.document('11').text('text').toString() === text).toBe(true);
-}, 120_000);
+test(
+  '[MAIL6] a guest gets a history of several megabytes, in whatever order it is listed',
+  { tags: 'rest', timeout: 120_000 },
+  async () => {
+    const ana = await visit('ana');
+    const text = drawWords(20_000).join(' ');
+    for (let count = 0; count < 12; count++) {
+      ana.document(String(count)).text('text').insert(0, text);
+      await ana.token();
+    }
+    expect((await ana.mailbox.sync()).isCurrent).toBe(true);
+    const folder = join(hostFolder, (await contentsOf(ana.link)).keys.name);
+    for (const file of readdirSync(folder))
+      renameSync(
+        join(folder, file),
+        join(
+          folder,
+          file.replace(/^\d+/, number => String(1000 - Number(number))),
+        ),
+      );
+    const bo = await visit('bo', ana.link);
+    expect(bo.document('11').text('text').toString() === text).toBe(true);
+  },
+);
 
 test('[MAIL12] switching it off reaches the others, and nothing is uploaded after that', async () => {
   const ana = await visit('ana');
@@ -166,73 +182,81 @@ test('[MAIL12] switching it off reaches the others, and nothing is uploaded afte
   expect((await contentsOf(link)).text).not.toContain('private');
 }, 120_000);
 
-test('[MAIL9] [MAIL10] a removed member gets nothing from a device that has the lock, even one that was away', async () => {
-  let ana = await visit('ana');
-  const { link } = ana;
-  append(ana, 'before ');
-  append(await visit('eli', link), 'eli ');
-  ana = await visit('ana', link);
-  const [eli] = await ana.locks.candidates();
-  // Cy comes through the mailbox, and Ana has not looked since.
-  append(await visit('cy', link), 'cy ');
-  append(await visit('cy', link, true), 'written-offline ');
-  await open?.close();
-  ana = open = await openSpace({
-    folder: join(root, 'ana'),
-    link,
-    signaling: [`ws://127.0.0.1:${String(port)}/signal`],
-    mailbox: true,
-  });
-  const stay = (await ana.locks.candidates())
-    .map(({ deviceId }) => deviceId)
-    .filter(id => id !== eli?.deviceId);
-  expect(stay).toHaveLength(1);
-  expect(await ana.locks.lock({ stay, name: 'Ana' })).toEqual({ ok: true });
-  append(ana, 'written-while-moving ');
-  await vi.waitFor(() => expect(ana.status.mustReopen).toBe(true), soon);
-  append(await visit('ana', link), 'written-after ');
+test(
+  '[MAIL9] [MAIL10] a removed member gets nothing from a device that has the lock, even one that was away',
+  { tags: 'rest', timeout: 180_000 },
+  async () => {
+    let ana = await visit('ana');
+    const { link } = ana;
+    append(ana, 'before ');
+    append(await visit('eli', link), 'eli ');
+    ana = await visit('ana', link);
+    const [eli] = await ana.locks.candidates();
+    // Cy comes through the mailbox, and Ana has not looked since.
+    append(await visit('cy', link), 'cy ');
+    append(await visit('cy', link, true), 'written-offline ');
+    await open?.close();
+    ana = open = await openSpace({
+      folder: join(root, 'ana'),
+      link,
+      signaling: [`ws://127.0.0.1:${String(port)}/signal`],
+      mailbox: true,
+    });
+    const stay = (await ana.locks.candidates())
+      .map(({ deviceId }) => deviceId)
+      .filter(id => id !== eli?.deviceId);
+    expect(stay).toHaveLength(1);
+    expect(await ana.locks.lock({ stay, name: 'Ana' })).toEqual({ ok: true });
+    append(ana, 'written-while-moving ');
+    await vi.waitFor(() => expect(ana.status.mustReopen).toBe(true), soon);
+    append(await visit('ana', link), 'written-after ');
 
-  const cy = await visit('cy', link);
-  expect(cy.page.toString()).toContain('written-after');
-  const removed = await visit('eli', link);
-  append(removed, 'removed ');
-  expect(await removed.mailbox.sync()).toMatchObject({ failure: 'locked', isCurrent: false });
-  expect(removed.locks.state.leftOut?.name).toBe('Ana');
-  expect(removed.page.toString()).not.toContain('written');
-  const old = await contentsOf(link);
-  expect(old.text).not.toContain('written');
-  // Those who stay have withdrawn their parts.
-  expect(old.text).not.toContain('before');
-  const text = (await visit('ana', link)).page.toString();
-  expect(text).toContain('written-offline');
-  expect(text).not.toContain('removed');
-}, 180_000);
+    const cy = await visit('cy', link);
+    expect(cy.page.toString()).toContain('written-after');
+    const removed = await visit('eli', link);
+    append(removed, 'removed ');
+    expect(await removed.mailbox.sync()).toMatchObject({ failure: 'locked', isCurrent: false });
+    expect(removed.locks.state.leftOut?.name).toBe('Ana');
+    expect(removed.page.toString()).not.toContain('written');
+    const old = await contentsOf(link);
+    expect(old.text).not.toContain('written');
+    // Those who stay have withdrawn their parts.
+    expect(old.text).not.toContain('before');
+    const text = (await visit('ana', link)).page.toString();
+    expect(text).toContain('written-offline');
+    expect(text).not.toContain('removed');
+  },
+);
 
-test('[MAIL8] a reader uploads nothing, and writers do not rely on what a changed client uploads', async () => {
-  let ana = await visit('ana');
-  const { link } = ana;
-  append(ana, 'for readers');
-  await ana.locks.lock({ stay: [], name: 'Ana', keepsLink: true });
-  await vi.waitFor(() => expect(ana.status.mustReopen).toBe(true), soon);
-  ana = await visit('ana', link);
-  const reading = ana.locks.link('read') ?? '';
-  const rae = await visit('rae', reading);
-  expect(rae.page.toString()).toBe('for readers');
-  rae.mailbox.setOn(false);
-  await rae.close();
-  const { keys, client, parts } = await contentsOf(reading);
-  expect(new Set(parts.map(({ owner }) => owner)).size).toBe(1);
+test(
+  '[MAIL8] a reader uploads nothing, and writers do not rely on what a changed client uploads',
+  { tags: 'rest', timeout: 180_000 },
+  async () => {
+    let ana = await visit('ana');
+    const { link } = ana;
+    append(ana, 'for readers');
+    await ana.locks.lock({ stay: [], name: 'Ana', keepsLink: true });
+    await vi.waitFor(() => expect(ana.status.mustReopen).toBe(true), soon);
+    ana = await visit('ana', link);
+    const reading = ana.locks.link('read') ?? '';
+    const rae = await visit('rae', reading);
+    expect(rae.page.toString()).toBe('for readers');
+    rae.mailbox.setOn(false);
+    await rae.close();
+    const { keys, client, parts } = await contentsOf(reading);
+    expect(new Set(parts.map(({ owner }) => owner)).size).toBe(1);
 
-  // Copies of Ana's parts, properly vouched for by a device that may not write.
-  const voucher = concatBytes(
-    maskDeviceKey(nobleCrypto, keys, client.owner, fromHex(client.owner)),
-    client.sign(vouchedMessage(nobleCrypto, keys, client.owner)),
-  );
-  for (const { bytes = voucher } of parts)
-    await client.put(concatBytes(voucher, bytes.subarray(voucherBytes)));
-  loseParts(keys.name, parts[0]?.owner);
-  expect((await visit('ana', link)).mailbox.status.isCurrent).toBe(true);
-  const replaces = (await client.fetch()).filter(({ owner }) => owner === client.owner).map(({ id }) => id);
-  expect(await client.put(voucher, { replaces })).toBe('stored');
-  expect((await visit('late', reading)).page.toString()).toBe('for readers');
-}, 180_000);
+    // Copies of Ana's parts, properly vouched for by a device that may not write.
+    const voucher = concatBytes(
+      maskDeviceKey(nobleCrypto, keys, client.owner, fromHex(client.owner)),
+      client.sign(vouchedMessage(nobleCrypto, keys, client.owner)),
+    );
+    for (const { bytes = voucher } of parts)
+      await client.put(concatBytes(voucher, bytes.subarray(voucherBytes)));
+    loseParts(keys.name, parts[0]?.owner);
+    expect((await visit('ana', link)).mailbox.status.isCurrent).toBe(true);
+    const replaces = (await client.fetch()).filter(({ owner }) => owner === client.owner).map(({ id }) => id);
+    expect(await client.put(voucher, { replaces })).toBe('stored');
+    expect((await visit('late', reading)).page.toString()).toBe('for readers');
+  },
+);

@@ -7,29 +7,33 @@ const items = space => space.document('d').set('items');
 describe('over WebRTC', () => {
   const spaces = useSpaces();
 
-  test('members have a state, phi and a round trip, and the switches part and rejoin them', async () => {
-    const ana = await spaces.open('ana', { store: false });
-    const bo = await spaces.open('bo', { link: ana.link, store: false });
-    bo.presence.set({ name: 'Bo' });
-    const measured = {
-      name: 'Bo',
-      state: 'connected',
-      phi: expect.any(Number),
-      roundTripMs: expect.any(Number),
-    };
-    await expect.poll(() => ana.members, soon).toMatchObject([measured]);
-    const [{ id }] = ana.members;
-    const switches = [on => ana.network.setLink(id, on), on => ana.network.setOnline(on)];
-    for (const [at, set] of switches.entries()) {
-      set(false);
-      expect([ana.network.isLinkOn(id), ana.network.isOnline]).toEqual([at === 1, at === 0]);
-      items(ana).add(at);
-      await expect.poll(() => bo.members[0].state, soon).not.toBe('connected');
-      expect(items(bo).has(at)).toBe(false);
-      set(true);
-      await expect.poll(() => items(bo).has(at), soon).toBe(true);
-    }
-  });
+  test(
+    'members have a state, phi and a round trip, and the switches part and rejoin them',
+    { tags: 'rest' },
+    async () => {
+      const ana = await spaces.open('ana', { store: false });
+      const bo = await spaces.open('bo', { link: ana.link, store: false });
+      bo.presence.set({ name: 'Bo' });
+      const measured = {
+        name: 'Bo',
+        state: 'connected',
+        phi: expect.any(Number),
+        roundTripMs: expect.any(Number),
+      };
+      await expect.poll(() => ana.members, soon).toMatchObject([measured]);
+      const [{ id }] = ana.members;
+      const switches = [on => ana.network.setLink(id, on), on => ana.network.setOnline(on)];
+      for (const [at, set] of switches.entries()) {
+        set(false);
+        expect([ana.network.isLinkOn(id), ana.network.isOnline]).toEqual([at === 1, at === 0]);
+        items(ana).add(at);
+        await expect.poll(() => bo.members[0].state, soon).not.toBe('connected');
+        expect(items(bo).has(at)).toBe(false);
+        set(true);
+        await expect.poll(() => items(bo).has(at), soon).toBe(true);
+      }
+    },
+  );
 });
 
 describe('peerloom/testing', () => {
@@ -54,16 +58,20 @@ describe('peerloom/testing', () => {
     expect(() => network.partition(['anna'])).toThrow('no device "anna"');
   });
 
-  test('the store waits for its decider, and commits when the partition heals', async () => {
-    const [ana, bo] = await open(true);
-    await bo.store.transact(tx => tx.put('n', 1));
-    network.partition(['bo']);
-    const increment = bo.store.transact(tx => tx.put('n', Number(tx.get('n')) + 1));
-    await ana.store.transact(tx => tx.put('n', 10));
-    network.heal();
-    await increment;
-    expect(await ana.store.get('n')).toBe(11);
-  });
+  test(
+    'the store waits for its decider, and commits when the partition heals',
+    { tags: 'rest' },
+    async () => {
+      const [ana, bo] = await open(true);
+      await bo.store.transact(tx => tx.put('n', 1));
+      network.partition(['bo']);
+      const increment = bo.store.transact(tx => tx.put('n', Number(tx.get('n')) + 1));
+      await ana.store.transact(tx => tx.put('n', 10));
+      network.heal();
+      await increment;
+      expect(await ana.store.get('n')).toBe(11);
+    },
+  );
 
   test('a link that is cut stays cut when its member comes back', async () => {
     const [ana, bo] = [await network.open('ana'), await network.open('bo')];

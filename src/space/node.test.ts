@@ -78,23 +78,27 @@ test('an error in a transaction is thrown, and what was done before it is kept a
   expect(again.document('todo').map('items').keys()).toEqual(['bread', 'milk']);
 });
 
-test('a transaction that no batch can hold is refused whole, and nothing else is lost', async () => {
-  const ana = await opened('ana');
-  const todo = ana.document('todo');
-  todo.map('items').set('milk', true);
-  // Enough batches for a snapshot, which must not include what is refused.
-  for (let row = 0; row < 3000; row++) todo.counter('rows').add(1);
-  expect(() => todo.map('items').set('film', 'x'.repeat(500_000))).toThrow(TransactionTooLarge);
-  expect(todo.toJSON().items).toEqual({ milk: true });
-  todo.map('items').set('milk', false);
-  expect(ana.status.mustReopen).toBe(false);
-  await ana.close();
-  const again = await opened('ana', ana.link);
-  const items = again.document('todo').map('items');
-  expect([items.keys(), items.get('milk')]).toEqual([['milk'], false]);
-  items.set('bread', true);
-  expect(items.keys()).toEqual(['bread', 'milk']);
-});
+test(
+  'a transaction that no batch can hold is refused whole, and nothing else is lost',
+  { tags: 'rest' },
+  async () => {
+    const ana = await opened('ana');
+    const todo = ana.document('todo');
+    todo.map('items').set('milk', true);
+    // Enough batches for a snapshot, which must not include what is refused.
+    for (let row = 0; row < 3000; row++) todo.counter('rows').add(1);
+    expect(() => todo.map('items').set('film', 'x'.repeat(500_000))).toThrow(TransactionTooLarge);
+    expect(todo.toJSON().items).toEqual({ milk: true });
+    todo.map('items').set('milk', false);
+    expect(ana.status.mustReopen).toBe(false);
+    await ana.close();
+    const again = await opened('ana', ana.link);
+    const items = again.document('todo').map('items');
+    expect([items.keys(), items.get('milk')]).toEqual([['milk'], false]);
+    items.set('bread', true);
+    expect(items.keys()).toEqual(['bread', 'milk']);
+  },
+);
 
 test('what can be expected has a reason', async () => {
   const reasonOf = (opening: Promise<unknown>) =>

@@ -48,7 +48,7 @@ test.each(
         [commit, 'copy'],
       ] as const,
   ),
-)('%s: the %s has its store and outbox, and finishes its saga', async (commit, as) => {
+)('%s: the %s has its store and outbox, and finishes its saga', { tags: 'rest' }, async (commit, as) => {
   const { store } = await openReleased(commit, as);
   if (as === 'copy') {
     await expect.poll(() => store.get('pay-key', { consistency: 'sequential' }), soon).toBeDefined();

@@ -6,24 +6,28 @@ import { soon, useSpaces } from './spaces.testing.ts';
 
 const { open, signaling } = useSpaces();
 
-test('newcomers are synced once they hold what the founder wrote, not when they meet each other', async () => {
-  const first = await open('ana', { store: false });
-  await first.whenSynced();
-  first.document('d').map('m').set('milk', 1);
-  const { link } = first;
-  await first.close();
-  const bo = await open('bo', { link, store: false });
-  const cy = await open('cy', { link, store: false });
-  await expect.poll(() => bo.status.copies, soon).toEqual({ holding: 2, known: 2 });
-  expect([bo.status.synced, cy.status.synced]).toEqual([false, false]);
-  const seen = bo.whenSynced().then(() => bo.document('d').map('m').get('milk'));
-  const ana = await open('ana', { link, store: false });
-  expect(await seen).toBe(1);
-  await Promise.all([ana.close(), cy.close()]);
-  await expect.poll(() => bo.status.synced, soon).toBe(false);
-  await expect(bo.whenSynced({ signal: AbortSignal.abort(new Error('enough')) })).rejects.toThrow('enough');
-  await Promise.all([expect(bo.whenSynced()).rejects.toThrow(SpaceClosed), bo.close()]);
-});
+test(
+  'newcomers are synced once they hold what the founder wrote, not when they meet each other',
+  { tags: 'rest' },
+  async () => {
+    const first = await open('ana', { store: false });
+    await first.whenSynced();
+    first.document('d').map('m').set('milk', 1);
+    const { link } = first;
+    await first.close();
+    const bo = await open('bo', { link, store: false });
+    const cy = await open('cy', { link, store: false });
+    await expect.poll(() => bo.status.copies, soon).toEqual({ holding: 2, known: 2 });
+    expect([bo.status.synced, cy.status.synced]).toEqual([false, false]);
+    const seen = bo.whenSynced().then(() => bo.document('d').map('m').get('milk'));
+    const ana = await open('ana', { link, store: false });
+    expect(await seen).toBe(1);
+    await Promise.all([ana.close(), cy.close()]);
+    await expect.poll(() => bo.status.synced, soon).toBe(false);
+    await expect(bo.whenSynced({ signal: AbortSignal.abort(new Error('enough')) })).rejects.toThrow('enough');
+    await Promise.all([expect(bo.whenSynced()).rejects.toThrow(SpaceClosed), bo.close()]);
+  },
+);
 
 test('the status keeps its identity until it changes, and signaling is off without servers', async () => {
   const space = await open('ana', { signaling: [], store: false });

@@ -37,30 +37,34 @@ test('a search that would take hours is given up, and the text is still right', 
   expect(patched(lines.join(''), after) === after).toBe(true);
 });
 
-test('concurrent set() of different lines keeps both sides, and one undo takes a set() back', async () => {
-  const network = new TestNetwork();
-  onTestFinished(() => network.close());
-  const spaces = [await network.open('ana'), await network.open('bo')] as const;
-  const edits = {
-    keep: (line: string) => line,
-    remove: () => '',
-    reword: (line: string) => line.replace('buy', 'sell').replace('today', 'soon'),
-    append: (line: string) => line.replace('\n', ' please\n'),
-  };
-  const kinds = Object.keys(edits) as (keyof typeof edits)[];
-  const plans = fc.sample(fc.array(fc.tuple(fc.nat(1), fc.constantFrom(...kinds)), { minLength: 3 }), 100);
-  const textOf = (plan: (typeof plans)[number], ...authors: number[]): string =>
-    plan
-      .map(([who, kind], n) => edits[authors.includes(who) ? kind : 'keep'](`buy item${n} today\n`))
-      .join('');
-  const at = (who: 0 | 1, run: number) => spaces[who].document('d').text(String(run));
-  plans.forEach((plan, run) => at(0, run).set(textOf(plan)));
-  await network.sync(...spaces);
-  for (const who of [0, 1] as const) plans.forEach((plan, run) => at(who, run).set(textOf(plan, who)));
-  await network.sync(...spaces);
-  plans.forEach((plan, run) => {
-    for (const who of [0, 1] as const) expect(String(at(who, run)), String(plan)).toBe(textOf(plan, 0, 1));
-    at(1, run).undo();
-    expect(String(at(1, run)), String(plan)).toBe(textOf(plan, 0));
-  });
-});
+test(
+  'concurrent set() of different lines keeps both sides, and one undo takes a set() back',
+  { tags: 'rest' },
+  async () => {
+    const network = new TestNetwork();
+    onTestFinished(() => network.close());
+    const spaces = [await network.open('ana'), await network.open('bo')] as const;
+    const edits = {
+      keep: (line: string) => line,
+      remove: () => '',
+      reword: (line: string) => line.replace('buy', 'sell').replace('today', 'soon'),
+      append: (line: string) => line.replace('\n', ' please\n'),
+    };
+    const kinds = Object.keys(edits) as (keyof typeof edits)[];
+    const plans = fc.sample(fc.array(fc.tuple(fc.nat(1), fc.constantFrom(...kinds)), { minLength: 3 }), 100);
+    const textOf = (plan: (typeof plans)[number], ...authors: number[]): string =>
+      plan
+        .map(([who, kind], n) => edits[authors.includes(who) ? kind : 'keep'](`buy item${n} today\n`))
+        .join('');
+    const at = (who: 0 | 1, run: number) => spaces[who].document('d').text(String(run));
+    plans.forEach((plan, run) => at(0, run).set(textOf(plan)));
+    await network.sync(...spaces);
+    for (const who of [0, 1] as const) plans.forEach((plan, run) => at(who, run).set(textOf(plan, who)));
+    await network.sync(...spaces);
+    plans.forEach((plan, run) => {
+      for (const who of [0, 1] as const) expect(String(at(who, run)), String(plan)).toBe(textOf(plan, 0, 1));
+      at(1, run).undo();
+      expect(String(at(1, run)), String(plan)).toBe(textOf(plan, 0));
+    });
+  },
+);

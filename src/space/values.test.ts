@@ -52,7 +52,7 @@ const transactions = fc.array(
 );
 
 describe('undo', () => {
-  test('walks back through every earlier snapshot, and redo forward again', async () => {
+  test('walks back through every earlier snapshot, and redo forward again', { tags: 'rest' }, async () => {
     const space = await alone();
     let runs = 0;
     fc.assert(
@@ -81,7 +81,7 @@ describe('undo', () => {
     );
   });
 
-  test('of two people at once converges, and their snapshots stay true', async () => {
+  test('of two people at once converges, and their snapshots stay true', { tags: 'rest' }, async () => {
     const [ana, bo, agree] = await two();
     await fc.assert(
       fc.asyncProperty(transactions, transactions, async (...both) => {

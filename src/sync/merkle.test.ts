@@ -124,7 +124,7 @@ describe('a walk', () => {
     }
   });
 
-  test('[SYNC34] costs what the differences and the logarithm of the size cost', () => {
+  test('[SYNC34] costs what the differences and the logarithm of the size cost', { tags: 'rest' }, () => {
     const all = Array.from({ length: 20_000 }, (_, n) => keyOf(n));
     const [whole, less] = [treeOf(all), treeOf(all)];
     for (const differences of [1, 10, 100]) {
@@ -208,30 +208,34 @@ describe('a sender of arbitrary items', () => {
     expect(decodeMerkleItems(many)).toEqual({ ok: false, reason: 'number too large' });
   });
 
-  test('[SYNC36] thousands of changed messages: none throws, none has an answer beyond its bound', () => {
-    const all = Array.from({ length: 3000 }, (_, n) => keyOf(n));
-    const [a, b] = [treeOf(all.slice(60)), treeOf(all.slice(0, -60))];
-    const { messages } = walk([a, b]);
-    const random = new SeededRandom(`changed messages ${String(commitSeed())}`);
-    const outcomes = { refused: 0, answered: 0 };
-    for (let n = 0; n < fuzzRuns(200_000); n++) {
-      const message = messages[n % messages.length] as Uint8Array;
-      // Long ones are rare here: the short ones have all kinds of items, too.
-      const bytes = mutated(n % 50 === 0 ? message : message.subarray(0, 300), random);
-      const decoded = decodeMerkleItems(bytes);
-      if (!decoded.ok) {
-        outcomes.refused++;
-        continue;
+  test(
+    '[SYNC36] thousands of changed messages: none throws, none has an answer beyond its bound',
+    { tags: 'rest' },
+    () => {
+      const all = Array.from({ length: 3000 }, (_, n) => keyOf(n));
+      const [a, b] = [treeOf(all.slice(60)), treeOf(all.slice(0, -60))];
+      const { messages } = walk([a, b]);
+      const random = new SeededRandom(`changed messages ${String(commitSeed())}`);
+      const outcomes = { refused: 0, answered: 0 };
+      for (let n = 0; n < fuzzRuns(200_000); n++) {
+        const message = messages[n % messages.length] as Uint8Array;
+        // Long ones are rare here: the short ones have all kinds of items, too.
+        const bytes = mutated(n % 50 === 0 ? message : message.subarray(0, 300), random);
+        const decoded = decodeMerkleItems(bytes);
+        if (!decoded.ok) {
+          outcomes.refused++;
+          continue;
+        }
+        outcomes.answered++;
+        const answer = answerWalk(random.below(2) === 0 ? a : b, decoded.value);
+        expect(answer.items.length).toBeLessThanOrEqual(merkleItemsMax);
+        expect(answer.lacks.length).toBeLessThanOrEqual(bytes.length / 16);
       }
-      outcomes.answered++;
-      const answer = answerWalk(random.below(2) === 0 ? a : b, decoded.value);
-      expect(answer.items.length).toBeLessThanOrEqual(merkleItemsMax);
-      expect(answer.lacks.length).toBeLessThanOrEqual(bytes.length / 16);
-    }
-    expect(a.size).toBe(all.length - 60);
-    expect(outcomes.refused).toBeGreaterThan(1000);
-    expect(outcomes.answered).toBeGreaterThan(1000);
-  });
+      expect(a.size).toBe(all.length - 60);
+      expect(outcomes.refused).toBeGreaterThan(1000);
+      expect(outcomes.answered).toBeGreaterThan(1000);
+    },
+  );
 
   test('[SYNC36] a short message that asks for everything gets no more than one answer holds', () => {
     const tree = treeOf(Array.from({ length: 20_000 }, (_, n) => keyOf(n)));

@@ -15,7 +15,7 @@ afterEach(() => network.close());
 
 test(
   '[ERASE2] [ERASE6] cards, comments, votes and bookings stay, the trash goes, and hidden edits are in Review',
-  soon,
+  { ...soon, tags: 'rest' },
   async () => {
     const [anas, bos] = [await network.open('Ana', options), await network.open('Bo', options)];
     const [ana, bo] = [await openWorkspace(anas), await openWorkspace(bos)];
@@ -83,7 +83,7 @@ test('without autoReopen, a program erases and then opens the space again', soon
 
 test(
   '[ERASE9] a saga that is half done continues, and a message in the outbox is delivered',
-  soon,
+  { ...soon, tags: 'rest' },
   async () => {
     const [ana, bo] = [await network.open('Ana', options), await network.open('Bo', options)];
     await ana.store.transact(tx => {

@@ -9,28 +9,32 @@ import { openWorkspace } from './index.ts';
 
 const { open, folderOf } = useSpaces();
 
-test('a reader exports a space that people wrote in the app, and no title leads out of the folder', async () => {
-  await cp(releasedPath('c81ba9bf', 'always-on'), folderOf('copy'), { recursive: true });
-  const link = releasedFragment('c81ba9bf', 'edit');
-  const space = await open('copy', { link, store: false });
-  (await openWorkspace(space)).create('page', '../up', { folder: ['..'] }).text.set('Inside');
-  const readLink = space.locks.link('read')!;
+test(
+  'a reader exports a space that people wrote in the app, and no title leads out of the folder',
+  { tags: 'rest' },
+  async () => {
+    await cp(releasedPath('c81ba9bf', 'always-on'), folderOf('copy'), { recursive: true });
+    const link = releasedFragment('c81ba9bf', 'edit');
+    const space = await open('copy', { link, store: false });
+    (await openWorkspace(space)).create('page', '../up', { folder: ['..'] }).text.set('Inside');
+    const readLink = space.locks.link('read')!;
 
-  const out = folderOf('out');
-  await runExample('export-space.ts', readLink, out);
-  const files: Record<string, string> = {};
-  for (const name of await readdir(out, { recursive: true }))
-    if (/\.(?:md|csv)$/.test(name))
-      files[name.replace(/ \w{8}\./, '.').replaceAll(sep, '/')] = await readFile(join(out, name), 'utf8');
-  expect(files['__/___up.md']).toBe('Inside');
-  expect(files['Ferry notes.md']).toContain('Bo brings the lanterns.');
-  expect(files['Who brings what.csv']).toContain('To do,Long table cloth,The blue one. Bo irons it.');
-  expect(files['Club/Which harbour_.md']).toMatch(/North: 1 [^]*South: 1 /);
-  expect(files['Club/Boats/Boat and cabins.csv']).toMatch(/Ana,Confirmed[^]*Bo,Confirmed/);
+    const out = folderOf('out');
+    await runExample('export-space.ts', readLink, out);
+    const files: Record<string, string> = {};
+    for (const name of await readdir(out, { recursive: true }))
+      if (/\.(?:md|csv)$/.test(name))
+        files[name.replace(/ \w{8}\./, '.').replaceAll(sep, '/')] = await readFile(join(out, name), 'utf8');
+    expect(files['__/___up.md']).toBe('Inside');
+    expect(files['Ferry notes.md']).toContain('Bo brings the lanterns.');
+    expect(files['Who brings what.csv']).toContain('To do,Long table cloth,The blue one. Bo irons it.');
+    expect(files['Club/Which harbour_.md']).toMatch(/North: 1 [^]*South: 1 /);
+    expect(files['Club/Boats/Boat and cabins.csv']).toMatch(/Ana,Confirmed[^]*Bo,Confirmed/);
 
-  const reader = await openWorkspace(await open('reader', { link: readLink, store: false }));
-  expect(() => reader.create('page', 'Mine')).toThrow('only for reading');
-});
+    const reader = await openWorkspace(await open('reader', { link: readLink, store: false }));
+    expect(() => reader.create('page', 'Mine')).toThrow('only for reading');
+  },
+);
 
 test('the manual shows the bot as it is', async () => {
   const textOf = (path: string) => readFile(join(root, path), 'utf8');

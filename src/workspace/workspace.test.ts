@@ -133,28 +133,32 @@ test('a poll counts one vote for each person, follows its rules, and tells voter
   expect(poll.toCSV()).toContain('East,0\r\nSouth,1\r\n');
 });
 
-test('of two who book one slot at once, one gets it; a cancelled slot is free again', async () => {
-  const [[ana, anas], [bo, bos]] = [await open('Ana', { store: true }), await open('Bo', { store: true })];
-  const sheet = ana.create('bookings', 'Boats');
-  const slot = sheet.addSlot('Dinghy', { time });
-  await network.sync(anas, bos);
-  const sheets = [sheet, bo.open('bookings', 'Boats')];
-  const outcomes = await Promise.all(sheets.map(one => one.book(slot)));
-  expect(outcomes.map(({ status }) => status).sort()).toEqual(['confirmed', 'taken']);
-  const won = outcomes.findIndex(({ status }) => status === 'confirmed');
-  const [winner, loser, { id }] = [sheets[won]!, sheets[1 - won]!, outcomes[won]!];
-  expect(() => loser.cancel(id)).toThrow('no booking');
-  const freed = new Promise<void>(resolve => {
-    loser.subscribe(({ slots }) => {
-      if (slots[0]!.bookings.some(({ status }) => status === 'cancelled')) resolve();
+test(
+  'of two who book one slot at once, one gets it; a cancelled slot is free again',
+  { tags: 'rest' },
+  async () => {
+    const [[ana, anas], [bo, bos]] = [await open('Ana', { store: true }), await open('Bo', { store: true })];
+    const sheet = ana.create('bookings', 'Boats');
+    const slot = sheet.addSlot('Dinghy', { time });
+    await network.sync(anas, bos);
+    const sheets = [sheet, bo.open('bookings', 'Boats')];
+    const outcomes = await Promise.all(sheets.map(one => one.book(slot)));
+    expect(outcomes.map(({ status }) => status).sort()).toEqual(['confirmed', 'taken']);
+    const won = outcomes.findIndex(({ status }) => status === 'confirmed');
+    const [winner, loser, { id }] = [sheets[won]!, sheets[1 - won]!, outcomes[won]!];
+    expect(() => loser.cancel(id)).toThrow('no booking');
+    const freed = new Promise<void>(resolve => {
+      loser.subscribe(({ slots }) => {
+        if (slots[0]!.bookings.some(({ status }) => status === 'cancelled')) resolve();
+      });
     });
-  });
-  winner.cancel(id);
-  await freed;
-  expect(await loser.book(slot)).toMatchObject({ status: 'confirmed', place: 1 });
-});
+    winner.cancel(id);
+    await freed;
+    expect(await loser.book(slot)).toMatchObject({ status: 'confirmed', place: 1 });
+  },
+);
 
-test('seats are chosen, every ticket is given out once, and limits hold', async () => {
+test('seats are chosen, every ticket is given out once, and limits hold', { tags: 'rest' }, async () => {
   const [ana] = await open('Ana', { store: true });
   const sheet = ana.create('bookings', 'Concert');
   const seats = sheet.addSlot('Row A', { kind: 'seats', places: 4 });

@@ -82,36 +82,40 @@ test('[MACH41] what cannot be is not decoded', () => {
 });
 
 /** 10^5 inputs that are almost right, since mistakes hide there. */
-test('[MACH42] whatever bytes come as an entry or as a snapshot, decoding does not throw', () => {
-  const random = new SeededRandom('machine bytes');
-  const entries = fc.sample(entry, 200).map(encodeEntry);
-  const snapshots = fc.sample(fc.array(command, { minLength: 5, maxLength: 30 }), 100).map(made => {
-    const machine = new Machine();
-    machine.apply(1, encodeEntry({ type: 'open-session', member: 1, nonce: 1 }));
-    for (const [at, one] of made.entries())
-      machine.apply(
-        at + 2,
-        encodeEntry({ type: 'request', session: 1, sequence: at + 1, unansweredFrom: 1, command: one }),
-      );
-    return machine.snapshot();
-  });
-  let read = 0;
-  for (let n = 0; n < 100_000; n++) {
-    const isEntry = n % 2 === 0;
-    const from = isEntry ? entries : snapshots;
-    const bytes = (from[random.below(from.length)] as Uint8Array).slice();
-    for (let flips = random.below(3); flips >= 0 && bytes.length > 0; flips--)
-      bytes[random.below(bytes.length)] = random.below(256);
-    const cut = random.below(4) === 0 ? bytes.subarray(0, random.below(bytes.length + 1)) : bytes;
-    if (isEntry) {
-      if (decodeEntry(cut).ok) read++;
-      continue;
+test(
+  '[MACH42] whatever bytes come as an entry or as a snapshot, decoding does not throw',
+  { tags: 'rest' },
+  () => {
+    const random = new SeededRandom('machine bytes');
+    const entries = fc.sample(entry, 200).map(encodeEntry);
+    const snapshots = fc.sample(fc.array(command, { minLength: 5, maxLength: 30 }), 100).map(made => {
+      const machine = new Machine();
+      machine.apply(1, encodeEntry({ type: 'open-session', member: 1, nonce: 1 }));
+      for (const [at, one] of made.entries())
+        machine.apply(
+          at + 2,
+          encodeEntry({ type: 'request', session: 1, sequence: at + 1, unansweredFrom: 1, command: one }),
+        );
+      return machine.snapshot();
+    });
+    let read = 0;
+    for (let n = 0; n < 100_000; n++) {
+      const isEntry = n % 2 === 0;
+      const from = isEntry ? entries : snapshots;
+      const bytes = (from[random.below(from.length)] as Uint8Array).slice();
+      for (let flips = random.below(3); flips >= 0 && bytes.length > 0; flips--)
+        bytes[random.below(bytes.length)] = random.below(256);
+      const cut = random.below(4) === 0 ? bytes.subarray(0, random.below(bytes.length + 1)) : bytes;
+      if (isEntry) {
+        if (decodeEntry(cut).ok) read++;
+        continue;
+      }
+      const restored = Machine.restore(cut);
+      // An entry that can be read is complete: it can be written again.
+      if (restored.ok && restored.value.snapshot().length > 0) read++;
     }
-    const restored = Machine.restore(cut);
-    // An entry that can be read is complete: it can be written again.
-    if (restored.ok && restored.value.snapshot().length > 0) read++;
-  }
-  // Many inputs are still valid and many are not, so both paths run.
-  expect(read).toBeGreaterThan(5000);
-  expect(read).toBeLessThan(90_000);
-});
+    // Many inputs are still valid and many are not, so both paths run.
+    expect(read).toBeGreaterThan(5000);
+    expect(read).toBeLessThan(90_000);
+  },
+);

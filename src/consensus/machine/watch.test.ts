@@ -99,18 +99,22 @@ function toldOf({ key, value, revision, createdRevision }: Version): Told {
 }
 const hexOf = (value: Uint8Array | undefined): string | undefined => value && toHex(value);
 
-test('[MACH12] a watch breaks none of its promises, whatever is written, compacted and restored', () => {
-  let compactions = 0;
-  fc.assert(
-    fc.property(plan, planned => {
-      const { written, watches } = play(planned);
-      expect(brokenPromise(written, watches)).toBeUndefined();
-      compactions += watches.length - 1;
-    }),
-    { numRuns: 500 },
-  );
-  expect(compactions).toBeGreaterThan(10);
-});
+test(
+  '[MACH12] a watch breaks none of its promises, whatever is written, compacted and restored',
+  { tags: 'rest' },
+  () => {
+    let compactions = 0;
+    fc.assert(
+      fc.property(plan, planned => {
+        const { written, watches } = play(planned);
+        expect(brokenPromise(written, watches)).toBeUndefined();
+        compactions += watches.length - 1;
+      }),
+      { numRuns: 500 },
+    );
+    expect(compactions).toBeGreaterThan(10);
+  },
+);
 
 const at = (events: readonly Told[], progress?: number): Response => ({ events, progress });
 const lastOf = (events: readonly Told[]): Told => events.at(-1) as Told;

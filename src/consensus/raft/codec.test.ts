@@ -191,19 +191,23 @@ test('[RAFT41] what cannot be true is refused with a reason', () => {
   expect(decodeMessage(new Uint8Array(messageBytesMax + 1))).toEqual({ ok: false, reason: 'too large' });
 });
 
-test('[RAFT42] 100,000 mutated messages: nothing throws, and what is taken is encoded as it came', () => {
-  const random = new SeededRandom('raft-codec');
-  const seeds = fc.sample(messages, 200).map(message => encodeMessage(message));
-  let taken = 0;
-  for (let run = 0; run < 100_000; run++) {
-    const bytes = Uint8Array.from(seeds[run % seeds.length] ?? []);
-    for (let change = random.below(3); change >= 0; change--)
-      bytes[random.below(bytes.length)] = random.below(256);
-    const cut = random.below(4) === 0 ? bytes.subarray(0, random.below(bytes.length)) : bytes;
-    const decoded = decodeMessage(cut);
-    if (!decoded.ok) continue;
-    taken++;
-    if (run % 10 === 0) expect(toHex(encodeMessage(decoded.value))).toBe(toHex(cut));
-  }
-  expect(taken).toBeGreaterThan(1000);
-});
+test(
+  '[RAFT42] 100,000 mutated messages: nothing throws, and what is taken is encoded as it came',
+  { tags: 'rest' },
+  () => {
+    const random = new SeededRandom('raft-codec');
+    const seeds = fc.sample(messages, 200).map(message => encodeMessage(message));
+    let taken = 0;
+    for (let run = 0; run < 100_000; run++) {
+      const bytes = Uint8Array.from(seeds[run % seeds.length] ?? []);
+      for (let change = random.below(3); change >= 0; change--)
+        bytes[random.below(bytes.length)] = random.below(256);
+      const cut = random.below(4) === 0 ? bytes.subarray(0, random.below(bytes.length)) : bytes;
+      const decoded = decodeMessage(cut);
+      if (!decoded.ok) continue;
+      taken++;
+      if (run % 10 === 0) expect(toHex(encodeMessage(decoded.value))).toBe(toHex(cut));
+    }
+    expect(taken).toBeGreaterThan(1000);
+  },
+);

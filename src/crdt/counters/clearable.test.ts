@@ -74,13 +74,17 @@ function cleared(counter: number, ...seen: readonly ObservedSums[]): CounterClea
 }
 
 describe('a counter that can be emptied', () => {
-  test('[CNT1] [CNT2] [CNT6] [CNT9] replicas that know the same show the same, and what the model says', () => {
-    const amounts = fc.oneof(
-      { weight: 4, arbitrary: fc.integer({ min: -300, max: 300 }) },
-      { weight: 1, arbitrary: fc.constant(0) },
-    );
-    fc.assert(lawOf('clearable', kind, amounts).property, { numRuns: 200 });
-  });
+  test(
+    '[CNT1] [CNT2] [CNT6] [CNT9] replicas that know the same show the same, and what the model says',
+    { tags: 'rest' },
+    () => {
+      const amounts = fc.oneof(
+        { weight: 4, arbitrary: fc.integer({ min: -300, max: 300 }) },
+        { weight: 1, arbitrary: fc.constant(0) },
+      );
+      fc.assert(lawOf('clearable', kind, amounts).property, { numRuns: 200 });
+    },
+  );
 
   test('[CNT9] two that clear at once have cleared once; what is counted meanwhile stays', () => {
     const [a, b, c] = [alice, bob, replicaIdOf('c')].map(id => new ClearableCounter(contextOf(id)));

@@ -149,35 +149,39 @@ describe('bytes', () => {
     expect(decodeGCounter(many, contextOf(alice))).toEqual({ ok: false, reason: 'number too large' });
   });
 
-  test('[CNT8] a hundred thousand damaged inputs throw nothing, and what is refused changes nothing', () => {
-    const own = [1, 2, 127, 128, most - 2000, 9, 1].map((amount, at) => up(100 + at, amount, alice));
-    const both = own.map((op, at): PNCounterOp => (at % 2 === 0 ? op : { ...op, type: 'decrement' }));
-    const reader = <X>(make: (context: ReturnType<typeof contextOf>) => X) => {
-      const context = contextOf(bob, 50);
-      return { x: make(context), context };
-    };
-    const author = { replicaId: alice, first: 100 };
-    const growing = () => {
-      const r = reader(context => new GCounter(context));
-      r.x.apply([{ type: 'increment', id: { replicaId: alice, counter: 9 }, amount: 1000 }]);
-      return r;
-    };
-    const swinging = () => {
-      const r = reader(context => new PNCounter(context));
-      r.x.apply([up(9, 1000, alice), down(7, 5)]);
-      return r;
-    };
-    const outcomes = [
-      damageOps(gCounterKind, encodeCounterOps(own, alice, 100), author, growing, 25_000),
-      damageOps(pnCounterKind, encodeCounterOps(both, alice, 100), author, swinging, 25_000),
-      damageState(gCounterKind, gCounterKind.encode(growing().x), contextOf(bob), 25_000),
-      damageState(pnCounterKind, pnCounterKind.encode(swinging().x), contextOf(bob), 25_000),
-    ];
-    // The damage must be small enough to reach the code under test.
-    for (const { refused, taken } of outcomes) {
-      expect(refused).toBeGreaterThan(1000);
-      expect(taken).toBeGreaterThan(1000);
-    }
-    expect(outcomes[0]?.refusedByState).toBeGreaterThan(100);
-  });
+  test(
+    '[CNT8] a hundred thousand damaged inputs throw nothing, and what is refused changes nothing',
+    { tags: 'rest' },
+    () => {
+      const own = [1, 2, 127, 128, most - 2000, 9, 1].map((amount, at) => up(100 + at, amount, alice));
+      const both = own.map((op, at): PNCounterOp => (at % 2 === 0 ? op : { ...op, type: 'decrement' }));
+      const reader = <X>(make: (context: ReturnType<typeof contextOf>) => X) => {
+        const context = contextOf(bob, 50);
+        return { x: make(context), context };
+      };
+      const author = { replicaId: alice, first: 100 };
+      const growing = () => {
+        const r = reader(context => new GCounter(context));
+        r.x.apply([{ type: 'increment', id: { replicaId: alice, counter: 9 }, amount: 1000 }]);
+        return r;
+      };
+      const swinging = () => {
+        const r = reader(context => new PNCounter(context));
+        r.x.apply([up(9, 1000, alice), down(7, 5)]);
+        return r;
+      };
+      const outcomes = [
+        damageOps(gCounterKind, encodeCounterOps(own, alice, 100), author, growing, 25_000),
+        damageOps(pnCounterKind, encodeCounterOps(both, alice, 100), author, swinging, 25_000),
+        damageState(gCounterKind, gCounterKind.encode(growing().x), contextOf(bob), 25_000),
+        damageState(pnCounterKind, pnCounterKind.encode(swinging().x), contextOf(bob), 25_000),
+      ];
+      // The damage must be small enough to reach the code under test.
+      for (const { refused, taken } of outcomes) {
+        expect(refused).toBeGreaterThan(1000);
+        expect(taken).toBeGreaterThan(1000);
+      }
+      expect(outcomes[0]?.refusedByState).toBeGreaterThan(100);
+    },
+  );
 });

@@ -281,53 +281,57 @@ describe('bytes', () => {
     expect(context.counter.next).toBe(0);
   });
 
-  test('[DOC12] thousands of damaged inputs throw nothing, and what is refused changes nothing', () => {
-    const document = busy();
-    const outcomes = { refused: 0, refusedByDocument: 0, taken: 0 };
-    const seed = String(commitSeed());
-    const count = (key: keyof typeof outcomes) => (outcomes[key] += 1);
+  test(
+    '[DOC12] thousands of damaged inputs throw nothing, and what is refused changes nothing',
+    { tags: 'rest' },
+    () => {
+      const document = busy();
+      const outcomes = { refused: 0, refusedByDocument: 0, taken: 0 };
+      const seed = String(commitSeed());
+      const count = (key: keyof typeof outcomes) => (outcomes[key] += 1);
 
-    const batches = (document.batchesSince(new Map()) ?? []).slice(0, 16);
-    for (const [i, batch] of batches.entries()) {
-      const before = encodeDocument(upTo(batches.slice(0, i)));
-      let reader = loaded(decodeDocument(before, contextOf('d')));
-      for (const bytes of damaged(encodeDocumentBatch(batch), fuzzRuns(5000), `${seed} ${String(i)}`)) {
-        const decoded = decodeDocumentBatch(bytes, batch.replicaId, batch.firstCounter);
-        if (!decoded.ok) {
-          count('refused');
-          continue;
+      const batches = (document.batchesSince(new Map()) ?? []).slice(0, 16);
+      for (const [i, batch] of batches.entries()) {
+        const before = encodeDocument(upTo(batches.slice(0, i)));
+        let reader = loaded(decodeDocument(before, contextOf('d')));
+        for (const bytes of damaged(encodeDocumentBatch(batch), fuzzRuns(5000), `${seed} ${String(i)}`)) {
+          const decoded = decodeDocumentBatch(bytes, batch.replicaId, batch.firstCounter);
+          if (!decoded.ok) {
+            count('refused');
+            continue;
+          }
+          // Reading the whole document each time would take most of the test's time.
+          if (reader.apply(decoded.value).ok) {
+            if (count('taken') % 8 === 0) loaded(decodeDocument(encodeDocument(reader), contextOf('d')));
+            reader = loaded(decodeDocument(before, contextOf('d')));
+          } else if (count('refusedByDocument') % 8 === 0)
+            expect(equalBytes(encodeDocument(reader), before)).toBe(true);
         }
-        // Reading the whole document each time would take most of the test's time.
-        if (reader.apply(decoded.value).ok) {
-          if (count('taken') % 8 === 0) loaded(decodeDocument(encodeDocument(reader), contextOf('d')));
-          reader = loaded(decodeDocument(before, contextOf('d')));
-        } else if (count('refusedByDocument') % 8 === 0)
-          expect(equalBytes(encodeDocument(reader), before)).toBe(true);
+        expect(encodeDocument(reader)).toEqual(before);
       }
-      expect(encodeDocument(reader)).toEqual(before);
-    }
-    expect(outcomes.refused).toBeGreaterThan(atLeast(10_000));
-    expect(outcomes.refusedByDocument).toBeGreaterThan(atLeast(1000));
-    expect(outcomes.taken).toBeGreaterThan(atLeast(1000));
+      expect(outcomes.refused).toBeGreaterThan(atLeast(10_000));
+      expect(outcomes.refusedByDocument).toBeGreaterThan(atLeast(1000));
+      expect(outcomes.taken).toBeGreaterThan(atLeast(1000));
 
-    const small = upTo(batches.slice(0, 10));
-    for (const [good, decode] of [
-      [encodeDocument(small), decodeDocument],
-      [historyOf(small), decodeDocumentHistory],
-    ] as const) {
-      let taken = 0;
-      for (const bytes of damaged(good, fuzzRuns(10_000), `${seed} whole`)) {
-        const context = contextOf('a');
-        const decoded = decode(bytes, context);
-        if (decoded.ok) {
-          taken++;
-          encodeDocument(decoded.value);
-          decoded.value.text('t').insert(0, 'x');
-        } else if (context.counter.next !== 0) throw new Error('a refused document drew from the counter');
+      const small = upTo(batches.slice(0, 10));
+      for (const [good, decode] of [
+        [encodeDocument(small), decodeDocument],
+        [historyOf(small), decodeDocumentHistory],
+      ] as const) {
+        let taken = 0;
+        for (const bytes of damaged(good, fuzzRuns(10_000), `${seed} whole`)) {
+          const context = contextOf('a');
+          const decoded = decode(bytes, context);
+          if (decoded.ok) {
+            taken++;
+            encodeDocument(decoded.value);
+            decoded.value.text('t').insert(0, 'x');
+          } else if (context.counter.next !== 0) throw new Error('a refused document drew from the counter');
+        }
+        expect(taken).toBeGreaterThan(atLeast(100));
       }
-      expect(taken).toBeGreaterThan(atLeast(100));
-    }
-  });
+    },
+  );
 });
 
 /** A newcomer that knows `batches`. */

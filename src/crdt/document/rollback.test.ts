@@ -72,14 +72,18 @@ function outcomeOf(plan: readonly (readonly [number, Step])[], { skipsFailing }:
   return { events, bytes: [ana, bo].map(document => encodeDocument(document).join()) };
 }
 
-test('[DOC15] transactions that throw leave the same batches, events and bytes as if they had never run', () => {
-  fc.assert(
-    fc.property(fc.array(fc.tuple(fc.nat(3), step), { minLength: 30, maxLength: 60 }), plan => {
-      expect(outcomeOf(plan, { skipsFailing: false })).toEqual(outcomeOf(plan, { skipsFailing: true }));
-    }),
-    { numRuns: 60, endOnFailure: true },
-  );
-});
+test(
+  '[DOC15] transactions that throw leave the same batches, events and bytes as if they had never run',
+  { tags: 'rest' },
+  () => {
+    fc.assert(
+      fc.property(fc.array(fc.tuple(fc.nat(3), step), { minLength: 30, maxLength: 60 }), plan => {
+        expect(outcomeOf(plan, { skipsFailing: false })).toEqual(outcomeOf(plan, { skipsFailing: true }));
+      }),
+      { numRuns: 60, endOnFailure: true },
+    );
+  },
+);
 
 test('[DOC15] a large value is not copied for each transaction', () => {
   const [ana, bo] = [documentOf('a'), documentOf('b')];

@@ -108,19 +108,23 @@ describe('list operations as bytes', () => {
     expect(list.apply([endless])).toEqual({ ok: false, reason: 'unknown element' });
   });
 
-  test('[LIST10] ten thousand damaged lists of operations throw nothing, and what is refused changes nothing', () => {
-    const { base, ops } = example();
-    const good = encodeListOps(ops, alice, 100);
-    const reader = () => {
-      const context = contextOf('c');
-      const x = new List(context);
-      x.apply(base);
-      return { x, context };
-    };
-    const outcomes = damageOps(listKind, good, { replicaId: alice, first: 100 }, reader, 10_000);
-    // The damage must be small enough to reach the code under test.
-    for (const count of Object.values(outcomes)) expect(count).toBeGreaterThan(250);
-  });
+  test(
+    '[LIST10] ten thousand damaged lists of operations throw nothing, and what is refused changes nothing',
+    { tags: 'rest' },
+    () => {
+      const { base, ops } = example();
+      const good = encodeListOps(ops, alice, 100);
+      const reader = () => {
+        const context = contextOf('c');
+        const x = new List(context);
+        x.apply(base);
+        return { x, context };
+      };
+      const outcomes = damageOps(listKind, good, { replicaId: alice, first: 100 }, reader, 10_000);
+      // The damage must be small enough to reach the code under test.
+      for (const count of Object.values(outcomes)) expect(count).toBeGreaterThan(250);
+    },
+  );
 });
 
 describe('a list as bytes', () => {

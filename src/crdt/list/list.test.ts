@@ -20,6 +20,7 @@ const listOf = (name: string, ...ops: (readonly ListOp[])[]): List => {
 describe('list', () => {
   test.each(listLaws)(
     '[LIST1] [LIST4] [LIST8] $name: replicas end alike in any causal order, with repeats, saving and loading, and as the model says',
+    { tags: 'rest' },
     ({ property }) => {
       fc.assert(property, { numRuns: 100 });
     },
@@ -185,7 +186,7 @@ describe('list', () => {
     }
   });
 
-  test('[LIST1] a world of five with hundreds of edits ends alike', () => {
+  test('[LIST1] a world of five with hundreds of edits ends alike', { tags: 'rest' }, () => {
     const world = new World(listKind, 5);
     const types = ['insert', 'move', 'set', 'move', 'delete', 'insert'] as const;
     let seed = 7;

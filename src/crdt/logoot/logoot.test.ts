@@ -52,9 +52,13 @@ const kind: Kind<Logoot, LogootOp, ListChange, Edit, readonly Value[]> = {
   },
 };
 
-test('[LOGOOT1] replicas converge in any causal order, with repeats, saving and loading', () => {
-  fc.assert(lawOf('logoot', kind, edits, { peersMax: 6, stepsMax: 45 }).property, { numRuns: 200 });
-});
+test(
+  '[LOGOOT1] replicas converge in any causal order, with repeats, saving and loading',
+  { tags: 'rest' },
+  () => {
+    fc.assert(lawOf('logoot', kind, edits, { peersMax: 6, stepsMax: 45 }).property, { numRuns: 200 });
+  },
+);
 
 test('[LOGOOT2] a position fits between any two, also where digits are adjacent or equal', () => {
   const identifier = fc.record({

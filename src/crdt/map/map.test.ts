@@ -85,48 +85,53 @@ class Peer {
 }
 
 describe('maps', () => {
-  test('[DOC1] [DOC2] [DOC3] [DOC4] [DOC5] a key is there while an edit of it counts, as in the obvious map, on every replica', () => {
-    fc.assert(
-      fc.property(fc.integer({ min: 2, max: 6 }), steps, (count, plan) => {
-        const peers = ['c', '1', 'f', '07', 'c1', '8'].slice(0, count).map(name => new Peer(name));
-        const log: { readonly bytes: Uint8Array; readonly batch: DocumentBatch; readonly done: Done }[] = [];
-        const bring = (to: Peer, from: Peer): void => {
-          for (const { bytes, batch, done } of log) {
-            if (!from.model.has(done)) continue;
-            const read = decodeDocumentBatch(bytes, batch.replicaId, batch.firstCounter);
-            if (!read.ok) throw new Error(read.reason);
-            expect(to.document.apply(read.value)).toMatchObject({ ok: true });
-            to.model.apply(done);
+  test(
+    '[DOC1] [DOC2] [DOC3] [DOC4] [DOC5] a key is there while an edit of it counts, as in the obvious map, on every replica',
+    { tags: 'rest' },
+    () => {
+      fc.assert(
+        fc.property(fc.integer({ min: 2, max: 6 }), steps, (count, plan) => {
+          const peers = ['c', '1', 'f', '07', 'c1', '8'].slice(0, count).map(name => new Peer(name));
+          const log: { readonly bytes: Uint8Array; readonly batch: DocumentBatch; readonly done: Done }[] =
+            [];
+          const bring = (to: Peer, from: Peer): void => {
+            for (const { bytes, batch, done } of log) {
+              if (!from.model.has(done)) continue;
+              const read = decodeDocumentBatch(bytes, batch.replicaId, batch.firstCounter);
+              if (!read.ok) throw new Error(read.reason);
+              expect(to.document.apply(read.value)).toMatchObject({ ok: true });
+              to.model.apply(done);
+            }
+          };
+          for (const { peer, type, key, kind, value } of plan) {
+            const at = peers[peer % count] as Peer;
+            if (type === 'reload') at.reload();
+            else if (type === 'sync') bring(at, peers[value % count] as Peer);
+            else {
+              const removes = type === 'remove';
+              const batch = removes ? at.map.delete(key) : edit(at.map, key, kind, value);
+              expect(batch === undefined).toBe(removes && at.model.kinds(key).length === 0);
+              if (batch !== undefined)
+                log.push({
+                  bytes: encodeDocumentBatch(batch),
+                  batch,
+                  done: at.model.local(key, removes ? undefined : kind),
+                });
+            }
+            at.check();
           }
-        };
-        for (const { peer, type, key, kind, value } of plan) {
-          const at = peers[peer % count] as Peer;
-          if (type === 'reload') at.reload();
-          else if (type === 'sync') bring(at, peers[value % count] as Peer);
-          else {
-            const removes = type === 'remove';
-            const batch = removes ? at.map.delete(key) : edit(at.map, key, kind, value);
-            expect(batch === undefined).toBe(removes && at.model.kinds(key).length === 0);
-            if (batch !== undefined)
-              log.push({
-                bytes: encodeDocumentBatch(batch),
-                batch,
-                done: at.model.local(key, removes ? undefined : kind),
-              });
+          for (const to of peers) for (const from of peers) bring(to, from);
+          for (const peer of peers) {
+            peer.check();
+            expect(toHex(encodeDocument(peer.document))).toBe(
+              toHex(encodeDocument((peers[0] as Peer).document)),
+            );
           }
-          at.check();
-        }
-        for (const to of peers) for (const from of peers) bring(to, from);
-        for (const peer of peers) {
-          peer.check();
-          expect(toHex(encodeDocument(peer.document))).toBe(
-            toHex(encodeDocument((peers[0] as Peer).document)),
-          );
-        }
-      }),
-      { numRuns: 150 },
-    );
-  });
+        }),
+        { numRuns: 150 },
+      );
+    },
+  );
 
   test('[DOC5] what is written while its key is removed shows alone', () => {
     const [a, b] = [documentOf('a'), documentOf('b')];

@@ -87,53 +87,62 @@ test('[REG13] what is not in its one form is refused', () => {
   expect(mv('01ff7f')).toBe('number too large');
 });
 
-test('[REG13] a hundred thousand damaged inputs throw nothing, and what is refused changes nothing', () => {
-  const values: readonly Value[] = ['a', 'bc', 5, -7, 0.5, null, ['x', 1], { k: 'v' }];
-  const author = { replicaId: alice, first: 100 };
-  const plainOps = values.map((value, i): LWWSetOp => {
-    const stamp = { wallMs: 1_800_000_000_000 + i, logical: i };
-    return { type: 'set', id: own(100 + i), stamp, value, overwrites: [] };
-  });
-  const lastOps = plainOps.map((op, i): LWWSetOp => {
-    return { ...op, stamp: lastHybridTime, overwrites: i % 2 === 0 ? [] : [bobs(7), own(100)] };
-  });
-  const mvAll = lastOps.map(({ type, id, value, overwrites }): MVSetOp => ({ type, id, value, overwrites }));
-  const lwwReader = (ops: readonly LWWSetOp[]) => () => {
-    const context = contextOf(carol, 50);
-    const x = new LWWRegister(context);
-    x.apply(ops);
-    return { x, context };
-  };
-  const plain = lwwReader([{ ...plainOps[0]!, id: bobs(3) }]);
-  const last = lwwReader([
-    { ...lastOps[0]!, id: bobs(7) },
-    { ...lastOps[2]!, id: { replicaId: carol, counter: 3 } },
-    { ...lastOps[4]!, id: own(4), overwrites: [bobs(7)] },
-  ]);
-  const many = () => {
-    const context = contextOf(carol, 50);
-    const x = new MVRegister(context);
-    x.apply([
-      { ...mvAll[0]!, id: bobs(7) },
-      { ...mvAll[2]!, id: own(4) },
+test(
+  '[REG13] a hundred thousand damaged inputs throw nothing, and what is refused changes nothing',
+  { tags: 'rest' },
+  () => {
+    const values: readonly Value[] = ['a', 'bc', 5, -7, 0.5, null, ['x', 1], { k: 'v' }];
+    const author = { replicaId: alice, first: 100 };
+    const plainOps = values.map((value, i): LWWSetOp => {
+      const stamp = { wallMs: 1_800_000_000_000 + i, logical: i };
+      return { type: 'set', id: own(100 + i), stamp, value, overwrites: [] };
+    });
+    const lastOps = plainOps.map((op, i): LWWSetOp => {
+      return { ...op, stamp: lastHybridTime, overwrites: i % 2 === 0 ? [] : [bobs(7), own(100)] };
+    });
+    const mvAll = lastOps.map(({ type, id, value, overwrites }): MVSetOp => ({
+      type,
+      id,
+      value,
+      overwrites,
+    }));
+    const lwwReader = (ops: readonly LWWSetOp[]) => () => {
+      const context = contextOf(carol, 50);
+      const x = new LWWRegister(context);
+      x.apply(ops);
+      return { x, context };
+    };
+    const plain = lwwReader([{ ...plainOps[0]!, id: bobs(3) }]);
+    const last = lwwReader([
+      { ...lastOps[0]!, id: bobs(7) },
+      { ...lastOps[2]!, id: { replicaId: carol, counter: 3 } },
+      { ...lastOps[4]!, id: own(4), overwrites: [bobs(7)] },
     ]);
-    x.apply([{ ...mvAll[4]!, id: { replicaId: carol, counter: 9 }, overwrites: [own(4)] }]);
-    return { x, context };
-  };
-  const outcomes = [
-    damageOps(lwwRegisterKind, encodeLWWOps(plainOps, alice, 100), author, plain, 15_000),
-    damageOps(lwwRegisterKind, encodeLWWOps(lastOps, alice, 100), author, last, 20_000),
-    damageOps(mvRegisterKind, encodeMVOps(mvAll, alice, 100), author, many, 20_000),
-    damageState(lwwRegisterKind, encodeLWWRegister(plain().x), contextOf(carol), 15_000),
-    damageState(lwwRegisterKind, encodeLWWRegister(last().x), contextOf(carol), 15_000),
-    damageState(mvRegisterKind, encodeMVRegister(many().x), contextOf(carol), 15_000),
-  ];
-  // The damage must be small enough to reach the code under test.
-  for (const { refused, taken } of outcomes) {
-    expect(refused).toBeGreaterThan(500);
-    expect(taken).toBeGreaterThan(500);
-  }
-  expect(outcomes[1]?.refusedByState).toBeGreaterThan(100);
-  expect(outcomes[2]?.refusedByState).toBeGreaterThan(100);
-  expect([stampWallMsMax, stampLogicalMax]).toEqual([2 ** 48 - 1, 2 ** 32]);
-});
+    const many = () => {
+      const context = contextOf(carol, 50);
+      const x = new MVRegister(context);
+      x.apply([
+        { ...mvAll[0]!, id: bobs(7) },
+        { ...mvAll[2]!, id: own(4) },
+      ]);
+      x.apply([{ ...mvAll[4]!, id: { replicaId: carol, counter: 9 }, overwrites: [own(4)] }]);
+      return { x, context };
+    };
+    const outcomes = [
+      damageOps(lwwRegisterKind, encodeLWWOps(plainOps, alice, 100), author, plain, 15_000),
+      damageOps(lwwRegisterKind, encodeLWWOps(lastOps, alice, 100), author, last, 20_000),
+      damageOps(mvRegisterKind, encodeMVOps(mvAll, alice, 100), author, many, 20_000),
+      damageState(lwwRegisterKind, encodeLWWRegister(plain().x), contextOf(carol), 15_000),
+      damageState(lwwRegisterKind, encodeLWWRegister(last().x), contextOf(carol), 15_000),
+      damageState(mvRegisterKind, encodeMVRegister(many().x), contextOf(carol), 15_000),
+    ];
+    // The damage must be small enough to reach the code under test.
+    for (const { refused, taken } of outcomes) {
+      expect(refused).toBeGreaterThan(500);
+      expect(taken).toBeGreaterThan(500);
+    }
+    expect(outcomes[1]?.refusedByState).toBeGreaterThan(100);
+    expect(outcomes[2]?.refusedByState).toBeGreaterThan(100);
+    expect([stampWallMsMax, stampLogicalMax]).toEqual([2 ** 48 - 1, 2 ** 32]);
+  },
+);

@@ -108,65 +108,69 @@ test('[SET11] what is not in its one form is refused', () => {
   expect(orSet(`0102${bob}05${alice}0500`)).toBe('replicas not sorted');
 });
 
-test('[SET11] a hundred thousand damaged inputs throw nothing, and what is refused changes nothing', () => {
-  const values: readonly Value[] = [
-    'a',
-    'bc',
-    5,
-    -7,
-    0.5,
-    null,
-    true,
-    ['x', 1],
-    { k: 'v' },
-    Uint8Array.of(1, 2),
-  ];
-  const author = { replicaId: alice, first: 100 };
-  const reader =
-    <X>(make: (context: ReturnType<typeof contextOf>) => X) =>
-    () => {
-      const context = contextOf(bob, 50);
-      return { x: make(context), context };
-    };
-  const growing = reader(context => {
-    const set = new GSet(context);
-    for (const value of values.slice(3)) set.localAdd(value);
-    return set;
-  });
-  const twoPhase = reader(context => {
-    const set = new TwoPhaseSet(context);
-    for (const value of values) set.localAdd(value);
-    for (const value of values.slice(6)) set.localRemove(value);
-    return set;
-  });
-  const comesAndGoes = reader(context => {
-    const set = new ORSet(context);
-    for (const value of values) set.localAdd(value);
-    set.apply(values.slice(4).map((value, i) => ({ type: 'add', id: own(2 * i), value })));
-    set.localRemove('bc');
-    return set;
-  });
-  const adds = values.map((value, i): TwoPhaseSetOp & { type: 'add' } => ({
-    type: 'add',
-    id: own(100 + i),
-    value,
-  }));
-  const mixed = adds.map((op, i): TwoPhaseSetOp => (i % 3 === 0 ? { ...op, type: 'remove' } : op));
-  const observed = adds.map((op, i): ORSetOp =>
-    i % 2 === 0 ? op : { type: 'remove', id: op.id, dots: [own(99 + i), bobs(50 + i), own(2)] },
-  );
-  const outcomes = [
-    damageOps(gSetKind, encodeSetOps(adds, alice, 100), author, growing, 10_000),
-    damageOps(twoPhaseSetKind, encodeSetOps(mixed, alice, 100), author, twoPhase, 10_000),
-    damageOps(orSetKind, encodeORSetOps(observed, alice, 100), author, comesAndGoes, 20_000),
-    damageState(gSetKind, encodeGSet(growing().x), contextOf(bob), 15_000),
-    damageState(twoPhaseSetKind, encodeTwoPhaseSet(twoPhase().x), contextOf(bob), 15_000),
-    damageState(orSetKind, encodeORSet(comesAndGoes().x), contextOf(bob), 30_000),
-  ];
-  // The damage must be small enough to reach the code under test.
-  for (const { refused, taken } of outcomes) {
-    expect(refused).toBeGreaterThan(500);
-    expect(taken).toBeGreaterThan(500);
-  }
-  expect(outcomes[2]?.refusedByState).toBeGreaterThan(100);
-});
+test(
+  '[SET11] a hundred thousand damaged inputs throw nothing, and what is refused changes nothing',
+  { tags: 'rest' },
+  () => {
+    const values: readonly Value[] = [
+      'a',
+      'bc',
+      5,
+      -7,
+      0.5,
+      null,
+      true,
+      ['x', 1],
+      { k: 'v' },
+      Uint8Array.of(1, 2),
+    ];
+    const author = { replicaId: alice, first: 100 };
+    const reader =
+      <X>(make: (context: ReturnType<typeof contextOf>) => X) =>
+      () => {
+        const context = contextOf(bob, 50);
+        return { x: make(context), context };
+      };
+    const growing = reader(context => {
+      const set = new GSet(context);
+      for (const value of values.slice(3)) set.localAdd(value);
+      return set;
+    });
+    const twoPhase = reader(context => {
+      const set = new TwoPhaseSet(context);
+      for (const value of values) set.localAdd(value);
+      for (const value of values.slice(6)) set.localRemove(value);
+      return set;
+    });
+    const comesAndGoes = reader(context => {
+      const set = new ORSet(context);
+      for (const value of values) set.localAdd(value);
+      set.apply(values.slice(4).map((value, i) => ({ type: 'add', id: own(2 * i), value })));
+      set.localRemove('bc');
+      return set;
+    });
+    const adds = values.map((value, i): TwoPhaseSetOp & { type: 'add' } => ({
+      type: 'add',
+      id: own(100 + i),
+      value,
+    }));
+    const mixed = adds.map((op, i): TwoPhaseSetOp => (i % 3 === 0 ? { ...op, type: 'remove' } : op));
+    const observed = adds.map((op, i): ORSetOp =>
+      i % 2 === 0 ? op : { type: 'remove', id: op.id, dots: [own(99 + i), bobs(50 + i), own(2)] },
+    );
+    const outcomes = [
+      damageOps(gSetKind, encodeSetOps(adds, alice, 100), author, growing, 10_000),
+      damageOps(twoPhaseSetKind, encodeSetOps(mixed, alice, 100), author, twoPhase, 10_000),
+      damageOps(orSetKind, encodeORSetOps(observed, alice, 100), author, comesAndGoes, 20_000),
+      damageState(gSetKind, encodeGSet(growing().x), contextOf(bob), 15_000),
+      damageState(twoPhaseSetKind, encodeTwoPhaseSet(twoPhase().x), contextOf(bob), 15_000),
+      damageState(orSetKind, encodeORSet(comesAndGoes().x), contextOf(bob), 30_000),
+    ];
+    // The damage must be small enough to reach the code under test.
+    for (const { refused, taken } of outcomes) {
+      expect(refused).toBeGreaterThan(500);
+      expect(taken).toBeGreaterThan(500);
+    }
+    expect(outcomes[2]?.refusedByState).toBeGreaterThan(100);
+  },
+);

@@ -21,10 +21,10 @@ const remove = (id: OpId, ...dots: readonly OpId[]): ORSetOp => ({ type: 'remove
 
 test.each(setLaws)(
   '[SET1] [SET10] $name: replicas that know the same hold the same, and what the model says',
+  { tags: 'rest', timeout: 60_000 },
   ({ property }) => {
     fc.assert(property, { numRuns: 100 });
   },
-  60_000,
 );
 
 describe('values', () => {

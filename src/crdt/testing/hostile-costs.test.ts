@@ -30,20 +30,24 @@ test('steps are counted exactly, of code that has run a thousand times before as
   expect(twice - once).toBeGreaterThanOrEqual(2 * 1000);
 });
 
-test('[CNT8] [SET11] [REG13] [LIST10] [TREE12] [TEXT12] [DOC12] all that a decoder does is in proportion to its input, not its reads alone', () => {
-  for (const [name, samples] of all) {
-    const inputs = [...hostileTo(name, samples, 24)];
-    const length = inputs.reduce((sum, { input }) => sum + input.length, 0);
-    const steps = stepsOf(() => {
-      for (const { input, decode } of inputs) decode(input);
-    });
-    expect(steps, name).toBeGreaterThan(inputs.length);
+test(
+  '[CNT8] [SET11] [REG13] [LIST10] [TREE12] [TEXT12] [DOC12] all that a decoder does is in proportion to its input, not its reads alone',
+  { tags: 'rest' },
+  () => {
+    for (const [name, samples] of all) {
+      const inputs = [...hostileTo(name, samples, 24)];
+      const length = inputs.reduce((sum, { input }) => sum + input.length, 0);
+      const steps = stepsOf(() => {
+        for (const { input, decode } of inputs) decode(input);
+      });
+      expect(steps, name).toBeGreaterThan(inputs.length);
 
-    // A history is checked, read, applied, and written into the history of the resulting document.
-    const perByte = name === 'a document with its history' ? 24 : 8;
-    expect(steps, name).toBeLessThan(perByte * length + 64 * inputs.length);
-  }
-});
+      // A history is checked, read, applied, and written into the history of the resulting document.
+      const perByte = name === 'a document with its history' ? 24 : 8;
+      expect(steps, name).toBeLessThan(perByte * length + 64 * inputs.length);
+    }
+  },
+);
 
 describe('bytes that claim more than they hold', () => {
   /**

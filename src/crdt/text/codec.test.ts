@@ -144,44 +144,48 @@ describe('text operations as bytes', () => {
     expect(decodeTextOps(Uint8Array.from([1, 0, 0x12, 97]), alice, counterMax)).toMatchObject({ ok: false });
   });
 
-  test('[TEXT12] thousands of damaged inputs throw nothing, and what is refused changes nothing', () => {
-    const { ops, base } = example();
-    const good = encodeTextOps(ops, alice, 100);
-    const reader = (): Text => {
-      const text = new Text(carol, { next: 1000 });
-      text.apply(base);
-      return text;
-    };
-    let text = reader();
-    let decodedCount = 0;
-    let appliedCount = 0;
-    fc.assert(
-      fc.property(
-        fc.array(fc.tuple(fc.nat(good.length - 1), fc.nat(255)), { minLength: 1, maxLength: 4 }),
-        fc.oneof({ weight: 4, arbitrary: fc.constant(good.length) }, fc.nat(good.length)),
-        (damage, length) => {
-          const bytes = good.slice(0, length);
-          for (const [place, byte] of damage) if (place < length) bytes[place] = byte;
-          const decoded = decodeTextOps(bytes, alice, 100);
-          if (!decoded.ok) return;
-          decodedCount++;
-          const before = text.toString();
-          const runs = [...text.tree.blocks.all()].length;
-          const applied = text.apply(decoded.value);
-          if (applied.ok) {
-            appliedCount++;
-            checkTree(text.tree);
-            text = reader();
-          } else {
-            expect(text.toString()).toBe(before);
-            expect([...text.tree.blocks.all()].length).toBe(runs);
-          }
-        },
-      ),
-      { numRuns: share(20_000) },
-    );
-    // The damage must be small enough to reach the code under test.
-    expect(decodedCount).toBeGreaterThan(atLeast(1000));
-    expect(appliedCount).toBeGreaterThan(atLeast(100));
-  });
+  test(
+    '[TEXT12] thousands of damaged inputs throw nothing, and what is refused changes nothing',
+    { tags: 'rest' },
+    () => {
+      const { ops, base } = example();
+      const good = encodeTextOps(ops, alice, 100);
+      const reader = (): Text => {
+        const text = new Text(carol, { next: 1000 });
+        text.apply(base);
+        return text;
+      };
+      let text = reader();
+      let decodedCount = 0;
+      let appliedCount = 0;
+      fc.assert(
+        fc.property(
+          fc.array(fc.tuple(fc.nat(good.length - 1), fc.nat(255)), { minLength: 1, maxLength: 4 }),
+          fc.oneof({ weight: 4, arbitrary: fc.constant(good.length) }, fc.nat(good.length)),
+          (damage, length) => {
+            const bytes = good.slice(0, length);
+            for (const [place, byte] of damage) if (place < length) bytes[place] = byte;
+            const decoded = decodeTextOps(bytes, alice, 100);
+            if (!decoded.ok) return;
+            decodedCount++;
+            const before = text.toString();
+            const runs = [...text.tree.blocks.all()].length;
+            const applied = text.apply(decoded.value);
+            if (applied.ok) {
+              appliedCount++;
+              checkTree(text.tree);
+              text = reader();
+            } else {
+              expect(text.toString()).toBe(before);
+              expect([...text.tree.blocks.all()].length).toBe(runs);
+            }
+          },
+        ),
+        { numRuns: share(20_000) },
+      );
+      // The damage must be small enough to reach the code under test.
+      expect(decodedCount).toBeGreaterThan(atLeast(1000));
+      expect(appliedCount).toBeGreaterThan(atLeast(100));
+    },
+  );
 });

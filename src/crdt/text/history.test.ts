@@ -322,16 +322,20 @@ describe('a history as bytes', () => {
     expect(decodeTextHistory(bytes, reader)).toEqual({ ok: false, reason: 'too many deletions by id' });
   });
 
-  test('[TEXT12] that were damaged, thousands of times, are refused or read sound, never with an exception', () => {
-    const whole = encodeTextHistory(example());
-    let read = 0;
-    damage(whole, fuzzRuns(50_000), bytes => {
-      const decoded = decodeTextHistory(bytes, reader);
-      if (!decoded.ok || ++read % 50 > 0) return;
-      checkTree(decoded.value.text.tree);
-      const again = decodeTextHistory(encodeTextHistory(decoded.value.history), reader);
-      expect(again.ok && again.value.text.toString()).toBe(decoded.value.text.toString());
-    });
-    expect(read).toBeGreaterThan(atLeast(1000));
-  });
+  test(
+    '[TEXT12] that were damaged, thousands of times, are refused or read sound, never with an exception',
+    { tags: 'rest' },
+    () => {
+      const whole = encodeTextHistory(example());
+      let read = 0;
+      damage(whole, fuzzRuns(50_000), bytes => {
+        const decoded = decodeTextHistory(bytes, reader);
+        if (!decoded.ok || ++read % 50 > 0) return;
+        checkTree(decoded.value.text.tree);
+        const again = decodeTextHistory(encodeTextHistory(decoded.value.history), reader);
+        expect(again.ok && again.value.text.toString()).toBe(decoded.value.text.toString());
+      });
+      expect(read).toBeGreaterThan(atLeast(1000));
+    },
+  );
 });

@@ -75,43 +75,47 @@ describe('marks with the last stamp there is', () => {
     expect(marksOf(b)).toEqual([{}, {}]);
   });
 
-  test('[MARK4] [TEXT13] [TEXT14] three replicas, any order: the marks are the obvious ones, in every copy and after loading', () => {
-    let overwritten = 0;
-    for (let run = 0; run < fuzzRuns(300); run++) {
-      const random = new SeededRandom(`last marks ${String(commitSeed())}`).split(String(run));
-      const texts = ['a', 'b', 'c'].map(name => textOf(name, () => random.below(3) === 0));
-      const model = new MarkedModel();
-      const all: (readonly TextOp[])[] = [texts[0]?.localInsert(0, 'abcdef') ?? []];
-      const known: number[] = texts.map((_, i) => (i === 0 ? 1 : 0));
-      const deliver = (to: number, count: number): void => {
-        for (; (known[to] as number) < count; known[to] = (known[to] as number) + 1)
-          expect(texts[to]?.apply(all[known[to] as number] as TextOp[]).ok).toBe(true);
-      };
-      for (let step = 0; step < 12; step++) {
-        const at = random.below(3);
-        // Either everything so far, or only what was known already; then two write at once.
-        if (random.below(2) === 0 || known[at] === 0) deliver(at, all.length);
-        const from = random.below(6);
-        const value = [true, null, 'x'][random.below(3)] as boolean | null | string;
-        const ops = texts[at]?.localMark(from, from + 1 + random.below(6 - from), 'n', value) ?? [];
-        all.push(ops);
-        if ((ops[0] as MarkOp).follows !== undefined) overwritten++;
+  test(
+    '[MARK4] [TEXT13] [TEXT14] three replicas, any order: the marks are the obvious ones, in every copy and after loading',
+    { tags: 'rest' },
+    () => {
+      let overwritten = 0;
+      for (let run = 0; run < fuzzRuns(300); run++) {
+        const random = new SeededRandom(`last marks ${String(commitSeed())}`).split(String(run));
+        const texts = ['a', 'b', 'c'].map(name => textOf(name, () => random.below(3) === 0));
+        const model = new MarkedModel();
+        const all: (readonly TextOp[])[] = [texts[0]?.localInsert(0, 'abcdef') ?? []];
+        const known: number[] = texts.map((_, i) => (i === 0 ? 1 : 0));
+        const deliver = (to: number, count: number): void => {
+          for (; (known[to] as number) < count; known[to] = (known[to] as number) + 1)
+            expect(texts[to]?.apply(all[known[to] as number] as TextOp[]).ok).toBe(true);
+        };
+        for (let step = 0; step < 12; step++) {
+          const at = random.below(3);
+          // Either everything so far, or only what was known already; then two write at once.
+          if (random.below(2) === 0 || known[at] === 0) deliver(at, all.length);
+          const from = random.below(6);
+          const value = [true, null, 'x'][random.below(3)] as boolean | null | string;
+          const ops = texts[at]?.localMark(from, from + 1 + random.below(6 - from), 'n', value) ?? [];
+          all.push(ops);
+          if ((ops[0] as MarkOp).follows !== undefined) overwritten++;
+        }
+        for (const [i, text] of texts.entries()) {
+          deliver(i, all.length);
+          expect(encodeTextState(text)).toEqual(encodeTextState(texts[0] as Text));
+        }
+        for (const op of all.flat()) model.apply(op);
+        const loaded = decodeTextState(encodeTextState(texts[0] as Text), contextOf(replicaIdOf('d')));
+        if (!loaded.ok) throw new Error(loaded.reason);
+        for (const text of [...texts, loaded.value]) expect(marksOf(text)).toEqual(model.marks());
+        expect(toHex(encodeTextState(loaded.value))).toBe(toHex(encodeTextState(texts[0] as Text)));
+        for (const ops of all) {
+          const { replicaId, counter } = (ops[0] as TextOp).id;
+          const bytes = encodeTextOps(ops, replicaId, counter);
+          expect(decodeTextOps(bytes, replicaId, counter)).toEqual({ ok: true, value: ops });
+        }
       }
-      for (const [i, text] of texts.entries()) {
-        deliver(i, all.length);
-        expect(encodeTextState(text)).toEqual(encodeTextState(texts[0] as Text));
-      }
-      for (const op of all.flat()) model.apply(op);
-      const loaded = decodeTextState(encodeTextState(texts[0] as Text), contextOf(replicaIdOf('d')));
-      if (!loaded.ok) throw new Error(loaded.reason);
-      for (const text of [...texts, loaded.value]) expect(marksOf(text)).toEqual(model.marks());
-      expect(toHex(encodeTextState(loaded.value))).toBe(toHex(encodeTextState(texts[0] as Text)));
-      for (const ops of all) {
-        const { replicaId, counter } = (ops[0] as TextOp).id;
-        const bytes = encodeTextOps(ops, replicaId, counter);
-        expect(decodeTextOps(bytes, replicaId, counter)).toEqual({ ok: true, value: ops });
-      }
-    }
-    expect(overwritten).toBeGreaterThan(500);
-  });
+      expect(overwritten).toBeGreaterThan(500);
+    },
+  );
 });

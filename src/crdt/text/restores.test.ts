@@ -95,7 +95,7 @@ describe('what restored characters are now', () => {
     expect(restores.resolve({ target: at(5, bob), length: 1 })).toEqual([{ target: at(10), length: 1 }]);
   });
 
-  test('[RESTORE2] a chain of a hundred thousand is walked once', () => {
+  test('[RESTORE2] a chain of a hundred thousand is walked once', { tags: 'rest' }, () => {
     const restores = new Restores();
     for (let i = 0; i < 100_000; i++)
       restores.add(restore(at(2 * i + 2), [at(2 * i - 1 < 0 ? 0 : 2 * i - 1), 1]));

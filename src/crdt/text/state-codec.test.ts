@@ -92,50 +92,56 @@ describe('the state of a text as bytes', () => {
     );
   });
 
-  test('[TEXT13] a text of many blocks is the same wherever it is touched first after loading', () => {
-    for (let seed = 0; seed < 10; seed++) {
-      const random = new SeededRandom(seed);
-      const texts = ['c', '1', 'f'].map((name, index) => {
-        const counter = { next: 100 * index };
-        return { counter, id: replicaId(name), text: new Text(replicaId(name), counter) };
-      });
-      const edit = (text: Text): TextOp[] => {
-        const at = random.below(text.length + 1);
-        const ops = text.localDelete(at, Math.min(random.below(5), text.length - at));
-        return [...ops, ...text.localInsert(at, 'abcdef'.slice(random.below(6)))];
-      };
-      for (let round = 0; round < 150; round++) {
-        const written = texts.map(({ text }) => edit(text));
-        for (const [reader, { text }] of texts.entries())
-          for (const [writer, ops] of written.entries())
-            if (reader !== writer) expect(text.apply(ops).ok).toBe(true);
-      }
-      const [{ text, id, counter }, other] = texts as [(typeof texts)[0], (typeof texts)[0]];
-      const writer = { replicaId: id, counter: { next: counter.next } };
-      const decoded = decodeTextState(encodeTextState(text), writer);
-      if (!decoded.ok) throw new Error(decoded.reason);
-      const loaded = decoded.value;
-      for (let i = 0; i < 60; i++) {
-        const at = random.below(text.length);
-        const character = { replicaId: other.id, counter: random.below(other.counter.next) };
-        const what = random.below(5);
-        if (what === 0) expect(loaded.localInsert(at, 'xyz')).toEqual(text.localInsert(at, 'xyz'));
-        else if (what === 1) {
-          const length = Math.min(1 + random.below(9), text.length - at);
-          expect(loaded.localDelete(at, length)).toEqual(text.localDelete(at, length));
-        } else if (what === 2) expect(loaded.relativePosition(at, 1)).toEqual(text.relativePosition(at, 1));
-        else if (what === 3)
-          expect(loaded.indexOf({ id: character, assoc: 1 })).toBe(text.indexOf({ id: character, assoc: 1 }));
-        else {
-          const ops = [...edit(other.text), ...edit(other.text)];
-          expect(loaded.apply(ops)).toEqual(text.apply(ops));
+  test(
+    '[TEXT13] a text of many blocks is the same wherever it is touched first after loading',
+    { tags: 'rest' },
+    () => {
+      for (let seed = 0; seed < 10; seed++) {
+        const random = new SeededRandom(seed);
+        const texts = ['c', '1', 'f'].map((name, index) => {
+          const counter = { next: 100 * index };
+          return { counter, id: replicaId(name), text: new Text(replicaId(name), counter) };
+        });
+        const edit = (text: Text): TextOp[] => {
+          const at = random.below(text.length + 1);
+          const ops = text.localDelete(at, Math.min(random.below(5), text.length - at));
+          return [...ops, ...text.localInsert(at, 'abcdef'.slice(random.below(6)))];
+        };
+        for (let round = 0; round < 150; round++) {
+          const written = texts.map(({ text }) => edit(text));
+          for (const [reader, { text }] of texts.entries())
+            for (const [writer, ops] of written.entries())
+              if (reader !== writer) expect(text.apply(ops).ok).toBe(true);
         }
-        expect(loaded.toString()).toBe(text.toString());
+        const [{ text, id, counter }, other] = texts as [(typeof texts)[0], (typeof texts)[0]];
+        const writer = { replicaId: id, counter: { next: counter.next } };
+        const decoded = decodeTextState(encodeTextState(text), writer);
+        if (!decoded.ok) throw new Error(decoded.reason);
+        const loaded = decoded.value;
+        for (let i = 0; i < 60; i++) {
+          const at = random.below(text.length);
+          const character = { replicaId: other.id, counter: random.below(other.counter.next) };
+          const what = random.below(5);
+          if (what === 0) expect(loaded.localInsert(at, 'xyz')).toEqual(text.localInsert(at, 'xyz'));
+          else if (what === 1) {
+            const length = Math.min(1 + random.below(9), text.length - at);
+            expect(loaded.localDelete(at, length)).toEqual(text.localDelete(at, length));
+          } else if (what === 2) expect(loaded.relativePosition(at, 1)).toEqual(text.relativePosition(at, 1));
+          else if (what === 3)
+            expect(loaded.indexOf({ id: character, assoc: 1 })).toBe(
+              text.indexOf({ id: character, assoc: 1 }),
+            );
+          else {
+            const ops = [...edit(other.text), ...edit(other.text)];
+            expect(loaded.apply(ops)).toEqual(text.apply(ops));
+          }
+          expect(loaded.toString()).toBe(text.toString());
+        }
+        checkTree(loaded.tree);
+        expect(encodeTextState(loaded)).toEqual(encodeTextState(text));
       }
-      checkTree(loaded.tree);
-      expect(encodeTextState(loaded)).toEqual(encodeTextState(text));
-    }
-  });
+    },
+  );
 
   test('[TEXT14] replicas with the same operations write the same bytes, in whatever order they came and however often saved', () => {
     fc.assert(
@@ -344,15 +350,19 @@ describe('bytes that are no state', () => {
     checkTree(claimed.value.tree);
   });
 
-  test('[TEXT12] thousands of damaged states are refused or load sound, none throws', () => {
-    const good = encodeTextState(example());
-    let loaded = 0;
-    damage(good, fuzzRuns(100_000), bytes => {
-      const decoded = decodeTextState(bytes, writer);
-      if (!decoded.ok || ++loaded % 50 > 0) return;
-      checkTree(decoded.value.tree);
-      expect(decodeTextState(encodeTextState(decoded.value), writer)).toMatchObject({ ok: true });
-    });
-    expect(loaded).toBeGreaterThan(atLeast(1000));
-  });
+  test(
+    '[TEXT12] thousands of damaged states are refused or load sound, none throws',
+    { tags: 'rest' },
+    () => {
+      const good = encodeTextState(example());
+      let loaded = 0;
+      damage(good, fuzzRuns(100_000), bytes => {
+        const decoded = decodeTextState(bytes, writer);
+        if (!decoded.ok || ++loaded % 50 > 0) return;
+        checkTree(decoded.value.tree);
+        expect(decodeTextState(encodeTextState(decoded.value), writer)).toMatchObject({ ok: true });
+      });
+      expect(loaded).toBeGreaterThan(atLeast(1000));
+    },
+  );
 });

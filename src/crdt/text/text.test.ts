@@ -144,76 +144,81 @@ describe('text', () => {
     );
   });
 
-  test('[TEXT1] operations no honest replica makes, but that break no rule, also end the same in any order', () => {
-    const op = fc.record({
-      who: fc.nat(3),
-      on: fc.nat(500),
-      side: fc.boolean(),
-      text: fc.constantFrom('a', 'bc', 'def', '😀'),
-      remove: fc.nat(9),
-    });
-    fc.assert(
-      fc.property(
-        fc.array(op, { maxLength: 40, size: 'max' }),
-        fc.array(fc.nat(1000), { minLength: 50, maxLength: 50 }),
-        (plan, picks) => {
-          const all: TextOp[] = [];
-          const ids: { id: OpId; high: boolean; low: boolean }[] = [];
-          const next = [0, 3, 3, 100];
-          for (const { who, on, side, text, remove } of plan) {
-            const id = { replicaId: names[who] as ReplicaId, counter: next[who] as number };
-            const target = ids[on % Math.max(1, ids.length)];
-            if (remove < 2 && target !== undefined && !target.high && !target.low) {
-              all.push({ type: 'delete', id, target: target.id, length: 1 });
-              (next[who] as number) += 1;
-              continue;
-            }
-            const left = side && target !== undefined;
-            if (target !== undefined && (left ? target.low : target.high)) continue;
-            all.push({
-              type: 'insert',
-              id,
-              parent: on % 11 === 0 && !left ? null : (target?.id ?? null),
-              side: left ? 'left' : 'right',
-              text,
-            });
-            for (let i = 0; i < text.length; i++) {
-              const unit = text.charCodeAt(i) & 0xfc00;
-              ids.push({
-                id: { ...id, counter: id.counter + i },
-                high: unit === 0xd800,
-                low: unit === 0xdc00,
+  test(
+    '[TEXT1] operations no honest replica makes, but that break no rule, also end the same in any order',
+    { tags: 'rest' },
+    () => {
+      const op = fc.record({
+        who: fc.nat(3),
+        on: fc.nat(500),
+        side: fc.boolean(),
+        text: fc.constantFrom('a', 'bc', 'def', '😀'),
+        remove: fc.nat(9),
+      });
+      fc.assert(
+        fc.property(
+          fc.array(op, { maxLength: 40, size: 'max' }),
+          fc.array(fc.nat(1000), { minLength: 50, maxLength: 50 }),
+          (plan, picks) => {
+            const all: TextOp[] = [];
+            const ids: { id: OpId; high: boolean; low: boolean }[] = [];
+            const next = [0, 3, 3, 100];
+            for (const { who, on, side, text, remove } of plan) {
+              const id = { replicaId: names[who] as ReplicaId, counter: next[who] as number };
+              const target = ids[on % Math.max(1, ids.length)];
+              if (remove < 2 && target !== undefined && !target.high && !target.low) {
+                all.push({ type: 'delete', id, target: target.id, length: 1 });
+                (next[who] as number) += 1;
+                continue;
+              }
+              const left = side && target !== undefined;
+              if (target !== undefined && (left ? target.low : target.high)) continue;
+              all.push({
+                type: 'insert',
+                id,
+                parent: on % 11 === 0 && !left ? null : (target?.id ?? null),
+                side: left ? 'left' : 'right',
+                text,
               });
+              for (let i = 0; i < text.length; i++) {
+                const unit = text.charCodeAt(i) & 0xfc00;
+                ids.push({
+                  id: { ...id, counter: id.counter + i },
+                  high: unit === 0xd800,
+                  low: unit === 0xdc00,
+                });
+              }
+              (next[who] as number) += text.length + (remove === 5 ? 2 : 0);
             }
-            (next[who] as number) += text.length + (remove === 5 ? 2 : 0);
-          }
-          const model = new ModelText();
-          for (const each of all) model.apply(each);
-          for (const stride of [0, 1, 2]) {
+            const model = new ModelText();
+            for (const each of all) model.apply(each);
+            for (const stride of [0, 1, 2]) {
+              const peer = new Peer(names[4] as ReplicaId);
+              const left = [...all];
+              for (let i = 0; left.length > 0; i++) {
+                // Any operation whose parent or target is already there.
+                const ready = left.filter(each => {
+                  const on =
+                    each.type === 'insert' ? each.parent : each.type === 'delete' ? each.target : null;
+                  return on === null || peer.model.has(on);
+                });
+                const each = ready[
+                  stride === 0 ? 0 : (picks[(i * stride) % picks.length] as number) % ready.length
+                ] as TextOp;
+                left.splice(left.indexOf(each), 1);
+                peer.receive(i, { ops: [each], after: new Set() });
+              }
+              expect(peer.text.toString()).toBe(model.toString());
+            }
             const peer = new Peer(names[4] as ReplicaId);
-            const left = [...all];
-            for (let i = 0; left.length > 0; i++) {
-              // Any operation whose parent or target is already there.
-              const ready = left.filter(each => {
-                const on = each.type === 'insert' ? each.parent : each.type === 'delete' ? each.target : null;
-                return on === null || peer.model.has(on);
-              });
-              const each = ready[
-                stride === 0 ? 0 : (picks[(i * stride) % picks.length] as number) % ready.length
-              ] as TextOp;
-              left.splice(left.indexOf(each), 1);
-              peer.receive(i, { ops: [each], after: new Set() });
-            }
+            peer.receive(0, { ops: all, after: new Set() });
             expect(peer.text.toString()).toBe(model.toString());
-          }
-          const peer = new Peer(names[4] as ReplicaId);
-          peer.receive(0, { ops: all, after: new Set() });
-          expect(peer.text.toString()).toBe(model.toString());
-        },
-      ),
-      { numRuns: share(300) },
-    );
-  });
+          },
+        ),
+        { numRuns: share(300) },
+      );
+    },
+  );
 
   test('[TEXT9] a relative position is where the model says, on every replica, after whatever happened', () => {
     fc.assert(

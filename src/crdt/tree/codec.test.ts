@@ -101,41 +101,49 @@ describe('tree operations as bytes', () => {
     expect(decodeTreeOps(Uint8Array.from([1, 0, 0x04]), alice, counterMax).ok).toBe(false);
   });
 
-  test('[TREE12] twenty thousand damaged lists of operations throw nothing, and what is refused changes nothing', () => {
-    const { base, ops } = example();
-    const reader = () => {
-      const context = contextOf('c');
-      const x = new Tree(context);
-      x.apply(base);
-      return { x, context };
-    };
-    const good = encodeTreeOps(ops, alice, 100);
-    const outcomes = damageOps(treeKind, good, { replicaId: alice, first: 100 }, reader, 20_000);
-    // The damage must be small enough to reach the code under test.
-    for (const count of Object.values(outcomes)) expect(count).toBeGreaterThan(500);
-  });
+  test(
+    '[TREE12] twenty thousand damaged lists of operations throw nothing, and what is refused changes nothing',
+    { tags: 'rest' },
+    () => {
+      const { base, ops } = example();
+      const reader = () => {
+        const context = contextOf('c');
+        const x = new Tree(context);
+        x.apply(base);
+        return { x, context };
+      };
+      const good = encodeTreeOps(ops, alice, 100);
+      const outcomes = damageOps(treeKind, good, { replicaId: alice, first: 100 }, reader, 20_000);
+      // The damage must be small enough to reach the code under test.
+      for (const count of Object.values(outcomes)) expect(count).toBeGreaterThan(500);
+    },
+  );
 });
 
 describe('a tree as bytes', () => {
-  test('[TREE12] twenty thousand damaged states throw nothing; what is taken is in its one form', () => {
-    const { tree } = example();
-    for (const log of [true, false]) {
-      const kind = {
-        ...treeKind,
-        encode: (x: Tree) => encodeTree(x, log),
-        decode: (bytes: Uint8Array, context: Context) => {
-          const decoded = decodeTree(bytes, context);
-          if (decoded.ok) checkTree(decoded.value);
-          return decoded;
-        },
-      };
-      // Some of the damage turns one form into the other.
-      const same = { ...kind, encode: (x: Tree) => encodeTree(x, x.log.moves.length > 0 || log) };
-      const outcomes = damageState(same, encodeTree(tree, log), contextOf('c'), 10_000);
-      expect(outcomes.refused).toBeGreaterThan(1000);
-      expect(outcomes.taken).toBeGreaterThan(100);
-    }
-  });
+  test(
+    '[TREE12] twenty thousand damaged states throw nothing; what is taken is in its one form',
+    { tags: 'rest' },
+    () => {
+      const { tree } = example();
+      for (const log of [true, false]) {
+        const kind = {
+          ...treeKind,
+          encode: (x: Tree) => encodeTree(x, log),
+          decode: (bytes: Uint8Array, context: Context) => {
+            const decoded = decodeTree(bytes, context);
+            if (decoded.ok) checkTree(decoded.value);
+            return decoded;
+          },
+        };
+        // Some of the damage turns one form into the other.
+        const same = { ...kind, encode: (x: Tree) => encodeTree(x, x.log.moves.length > 0 || log) };
+        const outcomes = damageState(same, encodeTree(tree, log), contextOf('c'), 10_000);
+        expect(outcomes.refused).toBeGreaterThan(1000);
+        expect(outcomes.taken).toBeGreaterThan(100);
+      }
+    },
+  );
 
   test('[TREE12] what no tree can be is refused', () => {
     const head = [1, 1, 0xb0, ...Array<number>(15).fill(0)];

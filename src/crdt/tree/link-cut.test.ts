@@ -11,31 +11,35 @@ import { Tree } from './tree.ts';
 
 countSteps();
 
-test('what is inside what is as going from parent to parent says, however nodes are moved', () => {
-  for (let world = 0; world < 200; world++) {
-    const random = new SeededRandom('link-cut').split(String(world));
-    const links = Array.from({ length: 2 + random.below(40) }, () => new Link());
-    const parents = links.map((): number => -1);
-    const above = (node: number): number[] => {
-      const all: number[] = [];
-      for (let at = parents[node] as number; at >= 0; at = parents[at] as number) all.push(at);
-      return all;
-    };
-    for (let step = 0; step < 200; step++) {
-      const node = random.below(links.length);
-      const into = random.below(links.length);
-      const one = links[node] as Link;
-      expect(isInside(one, links[into] as Link)).toBe(above(node).includes(into));
-      if (random.below(3) === 0 || into === node || above(into).includes(node)) continue;
-      cut(one);
-      parents[node] = -1;
-      if (random.below(4) > 0) {
-        link(one, links[into] as Link);
-        parents[node] = into;
+test(
+  'what is inside what is as going from parent to parent says, however nodes are moved',
+  { tags: 'rest' },
+  () => {
+    for (let world = 0; world < 200; world++) {
+      const random = new SeededRandom('link-cut').split(String(world));
+      const links = Array.from({ length: 2 + random.below(40) }, () => new Link());
+      const parents = links.map((): number => -1);
+      const above = (node: number): number[] => {
+        const all: number[] = [];
+        for (let at = parents[node] as number; at >= 0; at = parents[at] as number) all.push(at);
+        return all;
+      };
+      for (let step = 0; step < 200; step++) {
+        const node = random.below(links.length);
+        const into = random.below(links.length);
+        const one = links[node] as Link;
+        expect(isInside(one, links[into] as Link)).toBe(above(node).includes(into));
+        if (random.below(3) === 0 || into === node || above(into).includes(node)) continue;
+        cut(one);
+        parents[node] = -1;
+        if (random.below(4) > 0) {
+          link(one, links[into] as Link);
+          parents[node] = into;
+        }
       }
     }
-  }
-});
+  },
+);
 
 /** A chain of `depth` nodes, each inside the one before. */
 function chain(tree: Tree, depth: number): TreeOp[] {

@@ -48,6 +48,7 @@ function make(tree: Tree, titles: string): { ids: OpId[]; ops: TreeOp[] } {
 describe('tree', () => {
   test.each(treeLaws)(
     '[TREE1] [TREE2] [TREE9] $name: replicas end alike in any causal order, with repeats, saving and loading, and as the model says',
+    { tags: 'rest' },
     ({ property }) => {
       fc.assert(property, { numRuns: 80 });
     },

@@ -40,6 +40,7 @@ describe.each(stories.map(story => [story.id, story] as const))('%s', (id, story
   // A variant with a planted bug needs other code: scripts/plants/lab.test.mjs runs it.
   test.each(story.tries.filter(({ change }) => change.rules?.plant === undefined))(
     'Try it: $title',
+    { tags: 'rest' },
     ({ change, expect: { words, isSo } }) => {
       const variant = changed(experiment, change);
       expect(readExperiment(variant).ok).toBe(true);
@@ -118,7 +119,7 @@ test(
   },
 );
 
-test('every device that has applied a booking shows its owner', () => {
+test('every device that has applied a booking shows its owner', { tags: 'rest' }, () => {
   for (const id of ['ten-o-clock', 'short-log']) {
     const timeline = new Timeline(playStory(id));
     const [place] = timeline.recording.experiment.places;

@@ -30,11 +30,19 @@ const play = (mode: string, seed: number, wipes: boolean) => {
   return playProtocol(replicated('any', names, { mode, picture }, 14_000, steps), protocol);
 };
 
-test.each(['sync', 'chain', 'craq', 'strict'])('whatever a visitor does, %s shows no stale read', mode => {
-  for (let seed = 0; seed < 6; seed++)
-    expect(play(mode, seed, false).verdicts.filter(({ holds }) => !holds)).toEqual([]);
-});
+test.each(['sync', 'chain', 'craq', 'strict'])(
+  'whatever a visitor does, %s shows no stale read',
+  { tags: 'rest' },
+  mode => {
+    for (let seed = 0; seed < 6; seed++)
+      expect(play(mode, seed, false).verdicts.filter(({ holds }) => !holds)).toEqual([]);
+  },
+);
 
-test.each(['async', 'sync', 'craq', 'sloppy'])('%s runs to its end even when disks are wiped', mode => {
-  for (let seed = 0; seed < 6; seed++) expect(play(mode, seed, true).endsMs).toBe(14_000);
-});
+test.each(['async', 'sync', 'craq', 'sloppy'])(
+  '%s runs to its end even when disks are wiped',
+  { tags: 'rest' },
+  mode => {
+    for (let seed = 0; seed < 6; seed++) expect(play(mode, seed, true).endsMs).toBe(14_000);
+  },
+);

@@ -23,46 +23,54 @@ const knownAt = ({ knowledge }: Recording, device: number, atMs = Infinity) =>
 
 const isInOrder = (times: readonly number[]) => times.every((ms, n) => n === 0 || ms >= times[n - 1]!);
 
-test('whatever is done to it, a world goes on, nobody is promised what another has, and it is the same a second time', () => {
-  fc.assert(
-    fc.property(experiments({ forMs: 8000, steps: 16, isHonest: true }), experiment => {
-      const recording = play(experiment);
-      const { messages, knots, knowledge, bookings, faults, links, verdicts, endsMs } = recording;
-      for (const list of [knots, knowledge, links, verdicts])
-        expect(isInOrder(list.map(({ atMs }) => atMs))).toBe(true);
-      expect(isInOrder(messages.map(({ sentMs }) => sentMs))).toBe(true);
-      for (const { sentMs, arrivedMs = endsMs, isLost } of messages) {
-        expect(arrivedMs).toBeGreaterThanOrEqual(sentMs);
-        expect(isLost && arrivedMs < endsMs).toBe(false);
-      }
-      for (const { fromMs, untilMs } of [...bookings, ...faults])
-        expect(untilMs).toBeGreaterThanOrEqual(fromMs);
-      if (experiment.places.length > 0) expect(verdicts.every(({ holds }) => holds)).toBe(true);
-      expect(play(experiment).hash).toBe(recording.hash);
-    }),
-    { numRuns: share(40) },
-  );
-});
+test(
+  'whatever is done to it, a world goes on, nobody is promised what another has, and it is the same a second time',
+  { tags: 'rest' },
+  () => {
+    fc.assert(
+      fc.property(experiments({ forMs: 8000, steps: 16, isHonest: true }), experiment => {
+        const recording = play(experiment);
+        const { messages, knots, knowledge, bookings, faults, links, verdicts, endsMs } = recording;
+        for (const list of [knots, knowledge, links, verdicts])
+          expect(isInOrder(list.map(({ atMs }) => atMs))).toBe(true);
+        expect(isInOrder(messages.map(({ sentMs }) => sentMs))).toBe(true);
+        for (const { sentMs, arrivedMs = endsMs, isLost } of messages) {
+          expect(arrivedMs).toBeGreaterThanOrEqual(sentMs);
+          expect(isLost && arrivedMs < endsMs).toBe(false);
+        }
+        for (const { fromMs, untilMs } of [...bookings, ...faults])
+          expect(untilMs).toBeGreaterThanOrEqual(fromMs);
+        if (experiment.places.length > 0) expect(verdicts.every(({ holds }) => holds)).toBe(true);
+        expect(play(experiment).hash).toBe(recording.hash);
+      }),
+      { numRuns: share(40) },
+    );
+  },
+);
 
-test('what goes on from a moment of another play is what is played from the beginning', () => {
-  const experiment = experiments({ forMs: 8000, steps: 16, isHonest: true });
-  fc.assert(
-    fc.property(experiment, fc.integer({ min: 0, max: 8000 }), (whole, atMs) => {
-      const before = { ...whole, steps: whole.steps.filter(step => step.atMs <= atMs) };
-      const playing = new Playing(before);
-      while (playing.goOn(atMs));
-      const restores = (steps: readonly Step[]) => steps.filter(({ type }) => type === 'restore').length;
-      // What is done late, or needs a copy from the beginning, is played from there.
-      const isLate = whole.steps.some(step => step.atMs > atMs && step.atMs < playing.nowMs);
-      expect(playing.isBeginningOf(whole)).toBe(
-        !isLate && restores(whole.steps) === restores(before.steps) && playing.nowMs <= whole.forMs,
-      );
-      expect(playing.isBeginningOf({ ...whole, text: `${whole.text}!` })).toBe(false);
-      if (playing.isBeginningOf(whole)) expect(playing.finish(whole)).toEqual(play(whole));
-    }),
-    { numRuns: share(40) },
-  );
-});
+test(
+  'what goes on from a moment of another play is what is played from the beginning',
+  { tags: 'rest' },
+  () => {
+    const experiment = experiments({ forMs: 8000, steps: 16, isHonest: true });
+    fc.assert(
+      fc.property(experiment, fc.integer({ min: 0, max: 8000 }), (whole, atMs) => {
+        const before = { ...whole, steps: whole.steps.filter(step => step.atMs <= atMs) };
+        const playing = new Playing(before);
+        while (playing.goOn(atMs));
+        const restores = (steps: readonly Step[]) => steps.filter(({ type }) => type === 'restore').length;
+        // What is done late, or needs a copy from the beginning, is played from there.
+        const isLate = whole.steps.some(step => step.atMs > atMs && step.atMs < playing.nowMs);
+        expect(playing.isBeginningOf(whole)).toBe(
+          !isLate && restores(whole.steps) === restores(before.steps) && playing.nowMs <= whole.forMs,
+        );
+        expect(playing.isBeginningOf({ ...whole, text: `${whole.text}!` })).toBe(false);
+        if (playing.isBeginningOf(whole)) expect(playing.finish(whole)).toEqual(play(whole));
+      }),
+      { numRuns: share(40) },
+    );
+  },
+);
 
 test('it begins when all know who leads, and have the page', () => {
   const recording = played();

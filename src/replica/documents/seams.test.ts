@@ -66,27 +66,31 @@ test('an empty last line on which somebody is about to write stays theirs', () =
   expect(together(scene)).toBe('# Plan\n\nBring rope.\n\nquick');
 });
 
-test('several who wrote at the same time, and go on while they meet, have a paragraph each', () => {
-  for (let seed = 1; seed <= 3; seed++) {
-    const { scene, order } = strangers(4, seed);
-    for (const index of order) {
-      const words = `words of ${String(index)}`;
-      scene.type(index, words);
-      scene.peer(index).process.select(scene.document(), words.length, words.length);
-    }
-    scene.heal();
-    for (let n = 0; n < 12; n++) {
+test(
+  'several who wrote at the same time, and go on while they meet, have a paragraph each',
+  { tags: 'rest' },
+  () => {
+    for (let seed = 1; seed <= 3; seed++) {
+      const { scene, order } = strangers(4, seed);
       for (const index of order) {
-        const own = `words of ${String(index)}${'!'.repeat(n)}`;
-        scene.type(index, '!', scene.textOf(index).indexOf(own) + own.length);
+        const words = `words of ${String(index)}`;
+        scene.type(index, words);
+        scene.peer(index).process.select(scene.document(), words.length, words.length);
       }
-      scene.run(70);
+      scene.heal();
+      for (let n = 0; n < 12; n++) {
+        for (const index of order) {
+          const own = `words of ${String(index)}${'!'.repeat(n)}`;
+          scene.type(index, '!', scene.textOf(index).indexOf(own) + own.length);
+        }
+        scene.run(70);
+      }
+      expect(together(scene).split('\n\n')).toEqual(
+        order.map(index => `words of ${String(index)}${'!'.repeat(12)}`),
+      );
     }
-    expect(together(scene).split('\n\n')).toEqual(
-      order.map(index => `words of ${String(index)}${'!'.repeat(12)}`),
-    );
-  }
-});
+  },
+);
 
 test('a person who wrote alone, closed the page and meets the others another day has a paragraph too', () => {
   const { scene, order } = strangers(2);

@@ -11,36 +11,40 @@ const timelineOf = (replica: Replica) => new TextTimeline(replica.text(page), pa
 const apply = (text: string, changes: readonly TextChange[]): string =>
   changes.reduce((now, { from, to, insert }) => now.slice(0, from) + insert + now.slice(to), text);
 
-test('[SYNC92] the text at each moment is what it said then, and the changes between two lead from one to the other', () => {
-  fc.assert(
-    fc.property(
-      fc.array(fc.record({ at: fc.nat(1000), length: fc.nat(6), insert: fc.string({ maxLength: 5 }) }), {
-        minLength: 1,
-        maxLength: 12,
-      }),
-      edits => {
-        const scene = new Scene({ replicas: 1 });
-        scene.run(500);
-        const { replica } = scene.peer(0);
-        const recorded = [''];
-        for (const { at, length, insert } of edits) {
-          const now = scene.textOf(0);
-          const from = at % (now.length + 1);
-          const to = Math.min(now.length, from + length);
-          scene.edit(0, [{ from, to, insert }]);
-          scene.run(200);
-          if (timelineOf(replica).moments().length === recorded.length) recorded.push(scene.textOf(0));
-        }
-        const timeline = timelineOf(replica);
-        expect(recorded.map((_, count) => timeline.textAt(count))).toEqual(recorded);
-        for (let from = 0; from < recorded.length; from++)
-          for (let to = 0; to < recorded.length; to++)
-            expect(apply(recorded[from] ?? '', timeline.changes(from, to))).toBe(recorded[to]);
-      },
-    ),
-    { numRuns: 30 },
-  );
-});
+test(
+  '[SYNC92] the text at each moment is what it said then, and the changes between two lead from one to the other',
+  { tags: 'rest' },
+  () => {
+    fc.assert(
+      fc.property(
+        fc.array(fc.record({ at: fc.nat(1000), length: fc.nat(6), insert: fc.string({ maxLength: 5 }) }), {
+          minLength: 1,
+          maxLength: 12,
+        }),
+        edits => {
+          const scene = new Scene({ replicas: 1 });
+          scene.run(500);
+          const { replica } = scene.peer(0);
+          const recorded = [''];
+          for (const { at, length, insert } of edits) {
+            const now = scene.textOf(0);
+            const from = at % (now.length + 1);
+            const to = Math.min(now.length, from + length);
+            scene.edit(0, [{ from, to, insert }]);
+            scene.run(200);
+            if (timelineOf(replica).moments().length === recorded.length) recorded.push(scene.textOf(0));
+          }
+          const timeline = timelineOf(replica);
+          expect(recorded.map((_, count) => timeline.textAt(count))).toEqual(recorded);
+          for (let from = 0; from < recorded.length; from++)
+            for (let to = 0; to < recorded.length; to++)
+              expect(apply(recorded[from] ?? '', timeline.changes(from, to))).toBe(recorded[to]);
+        },
+      ),
+      { numRuns: 30 },
+    );
+  },
+);
 
 test('[SYNC92] moments have their authors and times, and so has each character', () => {
   const scene = new Scene({ replicas: 2 });

@@ -204,25 +204,29 @@ test('[AGREE8] who decides alone hands that on when hidden, and not when it is c
   expect(stateOf(bo, 'w')).toBe('confirmed');
 });
 
-test('[AGREE19] each device counts for how long it is there, over its lives, and the group has it written', async () => {
-  const world = new Groups();
-  const [ana, bo] = [await world.add({ isFounder: true }), await world.add()];
-  const minutesOf = (tab: Tab) => thereMinutesOf(ana.group.machine!, tab.deviceId);
-  world.pass(5.5 * 60_000);
-  expect([ana, bo].map(minutesOf)).toEqual([5, 5]);
-  // Nobody who decides is there, and it counts all the same.
-  ana.kill();
-  world.pass(5 * 60_000);
-  bo.kill();
-  await bo.open();
-  await ana.open();
-  world.until(() => minutesOf(bo) === 10);
-  expect(minutesOf(ana)).toBe(5);
-  expect(bo.client.quietDays()).toBe(0);
-  ana.kill();
-  world.nowMs += 22 * 24 * 60 * 60_000;
-  expect(bo.client.quietDays()).toBe(22);
-});
+test(
+  '[AGREE19] each device counts for how long it is there, over its lives, and the group has it written',
+  { tags: 'rest' },
+  async () => {
+    const world = new Groups();
+    const [ana, bo] = [await world.add({ isFounder: true }), await world.add()];
+    const minutesOf = (tab: Tab) => thereMinutesOf(ana.group.machine!, tab.deviceId);
+    world.pass(5.5 * 60_000);
+    expect([ana, bo].map(minutesOf)).toEqual([5, 5]);
+    // Nobody who decides is there, and it counts all the same.
+    ana.kill();
+    world.pass(5 * 60_000);
+    bo.kill();
+    await bo.open();
+    await ana.open();
+    world.until(() => minutesOf(bo) === 10);
+    expect(minutesOf(ana)).toBe(5);
+    expect(bo.client.quietDays()).toBe(0);
+    ana.kill();
+    world.nowMs += 22 * 24 * 60 * 60_000;
+    expect(bo.client.quietDays()).toBe(22);
+  },
+);
 
 test('[AGREE20] a hold is over when its time of day is, though nobody decided meanwhile', async () => {
   const world = new Groups();

@@ -211,25 +211,31 @@ test('[LOCK12] an epoch under a lock begins in the first terms, whichever were u
   });
 });
 
-test('[LOCK12] a device that leads the removed one’s epoch does not carry it under the lock', async () => {
-  const { world, ana, bo, eli, cy } = await club('bo');
-  const lock = world.lock(ana, [bo, cy]);
-  bo.kill();
-  await ana.follow(lock);
-  world.pass(1000);
-  eli.run(group => expect(group.recover()).toBeUndefined());
-  book([eli, cy], 'in the old room', 2);
-  eli.run(group => group.setAway(true));
-  world.until(() => world.leader === cy);
-  await cy.follow(lock);
-  const newcomer = await world.add({ lock });
-  lock.access.writers.add(toHex(newcomer.deviceKey));
-  world.pass(15_000);
-  expect([ana, cy, newcomer].map(({ group }) => group.charter?.locksHash)).toEqual(Array(3).fill(undefined));
-  await bo.follow(lock);
-  renewed(ana, bo, cy, newcomer);
-  expect(cy.group.view().conflicts).toMatchObject([{ wish: 'in the old room' }]);
-});
+test(
+  '[LOCK12] a device that leads the removed one’s epoch does not carry it under the lock',
+  { tags: 'rest' },
+  async () => {
+    const { world, ana, bo, eli, cy } = await club('bo');
+    const lock = world.lock(ana, [bo, cy]);
+    bo.kill();
+    await ana.follow(lock);
+    world.pass(1000);
+    eli.run(group => expect(group.recover()).toBeUndefined());
+    book([eli, cy], 'in the old room', 2);
+    eli.run(group => group.setAway(true));
+    world.until(() => world.leader === cy);
+    await cy.follow(lock);
+    const newcomer = await world.add({ lock });
+    lock.access.writers.add(toHex(newcomer.deviceKey));
+    world.pass(15_000);
+    expect([ana, cy, newcomer].map(({ group }) => group.charter?.locksHash)).toEqual(
+      Array(3).fill(undefined),
+    );
+    await bo.follow(lock);
+    renewed(ana, bo, cy, newcomer);
+    expect(cy.group.view().conflicts).toMatchObject([{ wish: 'in the old room' }]);
+  },
+);
 
 test('[AGREE27] the decider stays and is away: nobody begins without it, and nothing is lost', async () => {
   const { world, ana, bo, eli, cy } = await club('bo');
@@ -384,40 +390,44 @@ test('[AGREE29] a member shows what was confirmed until it has the state; giving
   expect(cy.group.view().conflicts).toEqual([]);
 });
 
-test('[AGREE27] whatever happens around locks, all end as one group and no booking goes untold', async () => {
-  for (let seed = 0; seed < share(8); seed++) {
-    const random = new SeededRandom(`locks ${seed}`);
-    const { world, ana, bo, eli, cy } = await club(([undefined, 'eli', 'ana', 'bo'] as const)[seed % 4]);
-    const stay = [ana, bo, cy] as const;
-    let lock = world.lock(ana, [bo, cy]);
-    const confirmed = new Map<Tab, Set<string>>(stay.map(tab => [tab, new Set()]));
-    for (let turn = 0; turn < 20; turn++) {
-      const tab = world.tabs[random.below(4)]!;
-      const what = random.below(8);
-      if (!tab.isUp) await tab.open();
-      else if (what === 0) tab.kill();
-      else if (what === 1) tab.run(group => group.setAway(random.below(2) === 0));
-      else if (what === 2) world.split(...world.tabs.filter(() => random.below(2) === 0));
-      else if (what === 3) world.heal();
-      else if (what === 4 && tab === ana) lock = world.lock(ana, [bo, cy]);
-      else if (tab !== eli) await follow(lock, ...[ana, tab].filter(one => one.options.lock !== lock));
-      if (tab.isUp) ask(tab, `${turn}`, 2 + random.below(8));
-      world.pass(500 * (1 + random.below(10)));
-      for (const one of stay)
-        if (one.isUp && one.group.hasStored(one.group.machine?.index ?? 0))
-          for (const wish of one.client.owners('hall').values()) confirmed.get(one)!.add(wish);
+test(
+  '[AGREE27] whatever happens around locks, all end as one group and no booking goes untold',
+  { tags: 'rest' },
+  async () => {
+    for (let seed = 0; seed < share(8); seed++) {
+      const random = new SeededRandom(`locks ${seed}`);
+      const { world, ana, bo, eli, cy } = await club(([undefined, 'eli', 'ana', 'bo'] as const)[seed % 4]);
+      const stay = [ana, bo, cy] as const;
+      let lock = world.lock(ana, [bo, cy]);
+      const confirmed = new Map<Tab, Set<string>>(stay.map(tab => [tab, new Set()]));
+      for (let turn = 0; turn < 20; turn++) {
+        const tab = world.tabs[random.below(4)]!;
+        const what = random.below(8);
+        if (!tab.isUp) await tab.open();
+        else if (what === 0) tab.kill();
+        else if (what === 1) tab.run(group => group.setAway(random.below(2) === 0));
+        else if (what === 2) world.split(...world.tabs.filter(() => random.below(2) === 0));
+        else if (what === 3) world.heal();
+        else if (what === 4 && tab === ana) lock = world.lock(ana, [bo, cy]);
+        else if (tab !== eli) await follow(lock, ...[ana, tab].filter(one => one.options.lock !== lock));
+        if (tab.isUp) ask(tab, `${turn}`, 2 + random.below(8));
+        world.pass(500 * (1 + random.below(10)));
+        for (const one of stay)
+          if (one.isUp && one.group.hasStored(one.group.machine?.index ?? 0))
+            for (const wish of one.client.owners('hall').values()) confirmed.get(one)!.add(wish);
+      }
+      world.heal();
+      await follow(lock, ...stay);
+      world.pass(5000);
+      expect(() => renewed(...stay), `seed ${seed}`).not.toThrow();
+      book(stay, 'last', 99);
+      for (const tab of stay) {
+        const told = tab.group.view().conflicts.map(({ wish }) => wish);
+        const untold = [...confirmed.get(tab)!].filter(
+          w => stateOf(tab, w) !== 'confirmed' && !told.includes(w),
+        );
+        expect([stateOf(tab, 'early'), untold], `seed ${seed}`).toEqual(['confirmed', []]);
+      }
     }
-    world.heal();
-    await follow(lock, ...stay);
-    world.pass(5000);
-    expect(() => renewed(...stay), `seed ${seed}`).not.toThrow();
-    book(stay, 'last', 99);
-    for (const tab of stay) {
-      const told = tab.group.view().conflicts.map(({ wish }) => wish);
-      const untold = [...confirmed.get(tab)!].filter(
-        w => stateOf(tab, w) !== 'confirmed' && !told.includes(w),
-      );
-      expect([stateOf(tab, 'early'), untold], `seed ${seed}`).toEqual(['confirmed', []]);
-    }
-  }
-});
+  },
+);

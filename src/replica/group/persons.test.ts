@@ -178,50 +178,54 @@ describe('[AGREE23] a device is taken out by another of its person’s or by the
   });
 });
 
-test('[AGREE22] [AGREE23] in any order, with anything written between, persons are the sets that honest devices made', () => {
-  const n = fc.nat({ max: 3 });
-  const step = fc.record({
-    what: fc.constantFrom('same', 'same', 'out', 'out', 'half', 'forged', 'outsider', 'again', 'elsewhere'),
-    a: n,
-    b: n,
-    c: n,
-    shuffle: fc.nat(),
-  });
-  fc.assert(
-    fc.property(fc.array(step, { maxLength: 14 }), steps => {
-      const store = new Store();
-      const model = new Map(all.map(({ id }) => [id, new Set([id])]));
-      steps.forEach(({ what, a, b, c, shuffle }, nonce) => {
-        const [one, other, third] = [all[a]!, all[b]!, all[c]!];
-        const person = model.get(one.id)!;
-        const isMember = one !== other && person.has(other.id);
-        if (what === 'same' && one !== other) {
-          store.same(one, other, nonce);
-          const joined = new Set([...person, ...model.get(other.id)!]);
-          for (const id of joined) model.set(id, joined);
-        } else if (what === 'out' && (isMember || c === 0)) {
-          store.takeOut(other, isMember ? one : founder);
-          model.get(other.id)!.delete(other.id);
-          model.set(other.id, new Set([other.id]));
-        } else if (what === 'half') store.same(one, other, nonce, [one]);
-        else if (what === 'forged') store.same(one, other, nonce, [one, third === other ? one : third]);
-        else if (what === 'elsewhere') store.same(one, other, nonce, [one, other], elsewhere);
-        else if (what === 'outsider' && !person.has(other.id)) store.takeOut(other, one);
-        else if (what === 'again' && store.versions.size > 0) {
+test(
+  '[AGREE22] [AGREE23] in any order, with anything written between, persons are the sets that honest devices made',
+  { tags: 'rest' },
+  () => {
+    const n = fc.nat({ max: 3 });
+    const step = fc.record({
+      what: fc.constantFrom('same', 'same', 'out', 'out', 'half', 'forged', 'outsider', 'again', 'elsewhere'),
+      a: n,
+      b: n,
+      c: n,
+      shuffle: fc.nat(),
+    });
+    fc.assert(
+      fc.property(fc.array(step, { maxLength: 14 }), steps => {
+        const store = new Store();
+        const model = new Map(all.map(({ id }) => [id, new Set([id])]));
+        steps.forEach(({ what, a, b, c, shuffle }, nonce) => {
+          const [one, other, third] = [all[a]!, all[b]!, all[c]!];
+          const person = model.get(one.id)!;
+          const isMember = one !== other && person.has(other.id);
+          if (what === 'same' && one !== other) {
+            store.same(one, other, nonce);
+            const joined = new Set([...person, ...model.get(other.id)!]);
+            for (const id of joined) model.set(id, joined);
+          } else if (what === 'out' && (isMember || c === 0)) {
+            store.takeOut(other, isMember ? one : founder);
+            model.get(other.id)!.delete(other.id);
+            model.set(other.id, new Set([other.id]));
+          } else if (what === 'half') store.same(one, other, nonce, [one]);
+          else if (what === 'forged') store.same(one, other, nonce, [one, third === other ? one : third]);
+          else if (what === 'elsewhere') store.same(one, other, nonce, [one, other], elsewhere);
+          else if (what === 'outsider' && !person.has(other.id)) store.takeOut(other, one);
+          else if (what === 'again' && store.versions.size > 0) {
+            const versions = [...store.versions.values()];
+            const { key, value } = versions[shuffle % versions.length]!;
+            store.put(key, value!);
+            store.put(personKeyOf(nonce.toString(16).padStart(32, '0')), value!);
+          }
           const versions = [...store.versions.values()];
-          const { key, value } = versions[shuffle % versions.length]!;
-          store.put(key, value!);
-          store.put(personKeyOf(nonce.toString(16).padStart(32, '0')), value!);
-        }
-        const versions = [...store.versions.values()];
-        const turned = [...versions.slice(shuffle % 7), ...versions.slice(0, shuffle % 7)].reverse();
-        const read = store.read(turned);
-        for (const [id, devices] of model) expect(read.of(id)).toEqual([...devices].sort());
-      });
-    }),
-    { numRuns: 300 },
-  );
-});
+          const turned = [...versions.slice(shuffle % 7), ...versions.slice(0, shuffle % 7)].reverse();
+          const read = store.read(turned);
+          for (const [id, devices] of model) expect(read.of(id)).toEqual([...devices].sort());
+        });
+      }),
+      { numRuns: 300 },
+    );
+  },
+);
 
 describe('[AGREE24] who releases what another device has booked signs that', () => {
   const wish = `${laptop.id}.00112233445566aa`;

@@ -73,38 +73,42 @@ test('[AGREE21] a disk that refuses gives nothing out; what was taken as a page 
   expect(ana.client.wish(wish)?.type).toBe('confirmed');
 });
 
-test('[AGREE21] through kills and cuts every place has one owner, and what was given stays given', async () => {
-  for (let seed = 0; seed < 4; seed++) {
-    const random = new SeededRandom(`in hand ${seed}`);
-    const { world, tabs, offer } = await sellers(4, 60);
-    const given = new Set<string>();
-    for (let turn = 0; turn < 30; turn++) {
-      const tab = tabs[random.below(tabs.length)]!;
-      const what = random.below(6);
-      if (!tab.isUp) await tab.open();
-      else if (what === 0) tab.kill();
-      else if (what === 1) world.split(...tabs.filter(() => random.below(2) === 0));
-      else if (what === 2) world.heal();
-      else if (what === 3)
-        tab.client.book(`asked ${turn}`, { resource: raffle, places: 60, place: 0 }, () => undefined);
-      else
-        tab.client.take(raffle, wish => {
-          if (wish === undefined) return;
-          expect(given.has(wish), `seed ${seed}`).toBe(false);
-          given.add(wish);
-        });
-      offer();
-      world.pass(300 * (1 + random.below(8)));
+test(
+  '[AGREE21] through kills and cuts every place has one owner, and what was given stays given',
+  { tags: 'rest' },
+  async () => {
+    for (let seed = 0; seed < 4; seed++) {
+      const random = new SeededRandom(`in hand ${seed}`);
+      const { world, tabs, offer } = await sellers(4, 60);
+      const given = new Set<string>();
+      for (let turn = 0; turn < 30; turn++) {
+        const tab = tabs[random.below(tabs.length)]!;
+        const what = random.below(6);
+        if (!tab.isUp) await tab.open();
+        else if (what === 0) tab.kill();
+        else if (what === 1) world.split(...tabs.filter(() => random.below(2) === 0));
+        else if (what === 2) world.heal();
+        else if (what === 3)
+          tab.client.book(`asked ${turn}`, { resource: raffle, places: 60, place: 0 }, () => undefined);
+        else
+          tab.client.take(raffle, wish => {
+            if (wish === undefined) return;
+            expect(given.has(wish), `seed ${seed}`).toBe(false);
+            given.add(wish);
+          });
+        offer();
+        world.pass(300 * (1 + random.below(8)));
+      }
+      world.heal();
+      for (const tab of tabs) if (!tab.isUp) await tab.open();
+      world.until(() => tabs.every(tab => tab.group.view().decides));
+      world.pass(5000);
+      const owners = tabs.map(tab => [...tab.client.owners(raffle)].toSorted(([a], [b]) => a - b));
+      expect(owners).toEqual(tabs.map(() => owners[0]));
+      const owning = owners[0]!.map(([, wish]) => wish);
+      expect(new Set(owning).size).toBe(owning.length);
+      for (const wish of given) expect(owning).toContain(wish);
+      expect(given.size).toBeGreaterThan(2);
     }
-    world.heal();
-    for (const tab of tabs) if (!tab.isUp) await tab.open();
-    world.until(() => tabs.every(tab => tab.group.view().decides));
-    world.pass(5000);
-    const owners = tabs.map(tab => [...tab.client.owners(raffle)].toSorted(([a], [b]) => a - b));
-    expect(owners).toEqual(tabs.map(() => owners[0]));
-    const owning = owners[0]!.map(([, wish]) => wish);
-    expect(new Set(owning).size).toBe(owning.length);
-    for (const wish of given) expect(owning).toContain(wish);
-    expect(given.size).toBeGreaterThan(2);
-  }
-});
+  },
+);

@@ -38,44 +38,48 @@ test('what a released version confirmed stays confirmed, whichever of both decid
   }
 });
 
-test('whichever version leads, no place has two owners, and all go on when they meet', async () => {
-  let ledByReleased = 0;
-  for (let seed = 0; seed < 6; seed++) {
-    const random = new SeededRandom(`released ${seed}`);
-    const world = new Groups();
-    const tabs: Tab[] = [];
-    for (let n = 0; n < 5; n++) {
-      const isOld = (n + seed) % 2 === 0;
-      tabs.push(await world.add({ isFounder: n === 0, ...(isOld ? { Group: Released } : {}) }));
-    }
-    world.pass(8000);
-    const owners = new Map<number, string>();
-    const look = (): void => {
-      for (const tab of tabs)
-        for (const [place, wish] of tab.client.owners('hall')) {
-          expect(owners.get(place) ?? wish, `seed ${seed}, place ${place}`).toBe(wish);
-          owners.set(place, wish);
-        }
-    };
-    for (let turn = 0; turn < 25; turn++) {
-      const tab = tabs[random.below(tabs.length)]!;
-      const what = random.below(5);
-      if (what === 0 && tab.isUp) tab.kill();
-      else if (!tab.isUp) await tab.open();
-      else if (what === 1) tab.run(group => group.setAway(random.below(2) === 0));
-      else if (what === 2) world.split(...tabs.filter(() => random.below(2) === 0));
-      else if (what === 3) world.heal();
-      book(tab, `${turn}`, 1 + random.below(6));
-      world.pass(500 * (1 + random.below(8)));
-      if (world.leader?.options.Group === Released) ledByReleased++;
+test(
+  'whichever version leads, no place has two owners, and all go on when they meet',
+  { tags: 'rest' },
+  async () => {
+    let ledByReleased = 0;
+    for (let seed = 0; seed < 6; seed++) {
+      const random = new SeededRandom(`released ${seed}`);
+      const world = new Groups();
+      const tabs: Tab[] = [];
+      for (let n = 0; n < 5; n++) {
+        const isOld = (n + seed) % 2 === 0;
+        tabs.push(await world.add({ isFounder: n === 0, ...(isOld ? { Group: Released } : {}) }));
+      }
+      world.pass(8000);
+      const owners = new Map<number, string>();
+      const look = (): void => {
+        for (const tab of tabs)
+          for (const [place, wish] of tab.client.owners('hall')) {
+            expect(owners.get(place) ?? wish, `seed ${seed}, place ${place}`).toBe(wish);
+            owners.set(place, wish);
+          }
+      };
+      for (let turn = 0; turn < 25; turn++) {
+        const tab = tabs[random.below(tabs.length)]!;
+        const what = random.below(5);
+        if (what === 0 && tab.isUp) tab.kill();
+        else if (!tab.isUp) await tab.open();
+        else if (what === 1) tab.run(group => group.setAway(random.below(2) === 0));
+        else if (what === 2) world.split(...tabs.filter(() => random.below(2) === 0));
+        else if (what === 3) world.heal();
+        book(tab, `${turn}`, 1 + random.below(6));
+        world.pass(500 * (1 + random.below(8)));
+        if (world.leader?.options.Group === Released) ledByReleased++;
+        look();
+      }
+      world.heal();
+      for (const tab of tabs) if (!tab.isUp) await tab.open();
+      world.until(() => tabs.every(({ group }) => group.view().decides));
+      book(tabs[1]!, 'last', 6);
+      world.until(() => tabs.every(tab => stateOf(tab, 'last') !== undefined));
       look();
     }
-    world.heal();
-    for (const tab of tabs) if (!tab.isUp) await tab.open();
-    world.until(() => tabs.every(({ group }) => group.view().decides));
-    book(tabs[1]!, 'last', 6);
-    world.until(() => tabs.every(tab => stateOf(tab, 'last') !== undefined));
-    look();
-  }
-  expect(ledByReleased).toBeGreaterThan(10);
-});
+    expect(ledByReleased).toBeGreaterThan(10);
+  },
+);

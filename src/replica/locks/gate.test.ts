@@ -117,62 +117,70 @@ function played(story: typeof steps extends fc.Arbitrary<infer Steps> ? Steps : 
 }
 
 describe('what counts', () => {
-  test('[LOCK1] [LOCK6] [LOCK7] locks in force, writers and log are those of the plain rules, in any order', () => {
-    const seen = { several: 0, entered: 0, aside: 0, broughtAlong: 0 };
-    fc.assert(
-      fc.property(steps, fc.array(fc.nat(), { minLength: 70, maxLength: 70 }), (story, ranks) => {
-        const { club, first, last, writers, entered } = played(story);
-        const order = club.batches
-          .map((batch, at) => ({ batch, rank: ranks[at] ?? 0 }))
-          .sort((a, b) => a.rank - b.rank)
-          .map(one => one.batch);
-        const records = order.flatMap(batch => readRecord(batch) ?? []);
-        const locks = inForce(lineOf(records, rootOf(first)));
-        expect(locks.map(one => one.batch.id)).toEqual(last.map(one => one.batch.id).sort());
-        expect(accessOf(records, locks).writers).toEqual(writers);
+  test(
+    '[LOCK1] [LOCK6] [LOCK7] locks in force, writers and log are those of the plain rules, in any order',
+    { tags: 'rest' },
+    () => {
+      const seen = { several: 0, entered: 0, aside: 0, broughtAlong: 0 };
+      fc.assert(
+        fc.property(steps, fc.array(fc.nat(), { minLength: 70, maxLength: 70 }), (story, ranks) => {
+          const { club, first, last, writers, entered } = played(story);
+          const order = club.batches
+            .map((batch, at) => ({ batch, rank: ranks[at] ?? 0 }))
+            .sort((a, b) => a.rank - b.rank)
+            .map(one => one.batch);
+          const records = order.flatMap(batch => readRecord(batch) ?? []);
+          const locks = inForce(lineOf(records, rootOf(first)));
+          expect(locks.map(one => one.batch.id)).toEqual(last.map(one => one.batch.id).sort());
+          expect(accessOf(records, locks).writers).toEqual(writers);
 
-        const counting = club.counting(writers);
-        const keyring = club.keyringUnder(first, ...last);
-        expect(logAfter(club, gateOf(club, keyring), order)).toEqual(counting);
-        expect(
-          new Set(
-            gateOf(club, keyring)
-              .open(order)
-              .map(({ id }) => id),
-          ),
-        ).toEqual(counting);
-        seen.several += Number(last.length > 1);
-        seen.entered += Number(entered > 0);
-        seen.aside += Number(counting.size < order.length);
-        seen.broughtAlong += Number(
-          order.some(one => counting.has(one.id) && !writers.has(club.authorOf(one))),
-        );
-      }),
-      { numRuns: 300 },
-    );
-    expect(Math.min(...Object.values(seen))).toBeGreaterThan(0);
-  });
+          const counting = club.counting(writers);
+          const keyring = club.keyringUnder(first, ...last);
+          expect(logAfter(club, gateOf(club, keyring), order)).toEqual(counting);
+          expect(
+            new Set(
+              gateOf(club, keyring)
+                .open(order)
+                .map(({ id }) => id),
+            ),
+          ).toEqual(counting);
+          seen.several += Number(last.length > 1);
+          seen.entered += Number(entered > 0);
+          seen.aside += Number(counting.size < order.length);
+          seen.broughtAlong += Number(
+            order.some(one => counting.has(one.id) && !writers.has(club.authorOf(one))),
+          );
+        }),
+        { numRuns: 300 },
+      );
+      expect(Math.min(...Object.values(seen))).toBeGreaterThan(0);
+    },
+  );
 
-  test('[LOCK2] [LOCK3] [LOCK4] in all 5,040 orders Cy brings along what he built on, and no more of Eli counts', () => {
-    const club = new Club();
-    const [ana, cy, eli] = ['Ana', 'Cy', 'Eli'].map(name => club.device(name)) as [Device, Device, Device];
-    const certificates = [...club.batches];
-    const seen = eli.write();
-    const lock = club.lock(ana, [cy]);
-    const [byAna, late] = [ana.write(seen), eli.write()];
-    const [byCy, later] = [cy.write(late), eli.write()];
-    eli.last = certificates[2] as Batch;
-    const forked = eli.write();
-    const counting = [...certificates, seen, lock.batch, byAna, late, byCy]
-      .map(({ id }) => id)
-      .sort()
-      .join();
-    const keyring = club.keyringUnder(lock);
-    const results = new Set<string>();
-    for (const order of ordersOf([seen, lock.batch, byAna, late, byCy, later, forked]))
-      results.add([...logAfter(club, gateOf(club, keyring), [...certificates, ...order])].sort().join());
-    expect([...results]).toEqual([counting]);
-  });
+  test(
+    '[LOCK2] [LOCK3] [LOCK4] in all 5,040 orders Cy brings along what he built on, and no more of Eli counts',
+    { tags: 'rest' },
+    () => {
+      const club = new Club();
+      const [ana, cy, eli] = ['Ana', 'Cy', 'Eli'].map(name => club.device(name)) as [Device, Device, Device];
+      const certificates = [...club.batches];
+      const seen = eli.write();
+      const lock = club.lock(ana, [cy]);
+      const [byAna, late] = [ana.write(seen), eli.write()];
+      const [byCy, later] = [cy.write(late), eli.write()];
+      eli.last = certificates[2] as Batch;
+      const forked = eli.write();
+      const counting = [...certificates, seen, lock.batch, byAna, late, byCy]
+        .map(({ id }) => id)
+        .sort()
+        .join();
+      const keyring = club.keyringUnder(lock);
+      const results = new Set<string>();
+      for (const order of ordersOf([seen, lock.batch, byAna, late, byCy, later, forked]))
+        results.add([...logAfter(club, gateOf(club, keyring), [...certificates, ...order])].sort().join());
+      expect([...results]).toEqual([counting]);
+    },
+  );
 
   test('[LOCK6] with one of two locks, a newcomer by a link under the other is no writer for a moment', () => {
     const club = new Club();

@@ -40,34 +40,38 @@ const checkpointOf = (batches: readonly Batch[]): Checkpoint => ({
   frontier: frontierOf(batches),
 });
 
-test('the window has the new batches and exactly those that a new edit did not know, with true clocks', () => {
-  const author = fc.nat(3);
-  const step = fc.tuple(
-    fc.constantFrom('operations', 'operations', 'record', 'learn', 'learn'),
-    author,
-    author,
-  );
-  fc.assert(
-    fc.property(fc.array(step, { maxLength: 40, size: 'max' }), fc.nat(), (steps, cut) => {
-      const authors = new Authors();
-      for (const [type, a, b] of steps)
-        if (type === 'learn') authors.learn(a, b);
-        else authors.write(a, type);
-      const { log, pasts } = authors;
-      const [old, fresh] = [log.slice(0, cut % (log.length + 1)), log.slice(cut % (log.length + 1))];
-      const edits = fresh.filter(({ body }) => body.type === 'operations');
-      const unknown = old.filter(batch => edits.some(({ id }) => !pasts.get(id)!.has(batch)));
-      const window = windowOf(log, checkpointOf(log).clock, checkpointOf(old))!;
-      expect(window).toEqual([...unknown, ...fresh]);
-      const clocks = clocksOf(window);
-      for (const [at, later] of window.entries())
-        for (const [n, earlier] of window.entries())
-          if (later.body.type === 'operations' && earlier.body.type === 'operations')
-            expect(knows(clocks[at]!, clocks[n]!)).toBe(pasts.get(later.id)!.has(earlier));
-    }),
-    { numRuns: 300 },
-  );
-});
+test(
+  'the window has the new batches and exactly those that a new edit did not know, with true clocks',
+  { tags: 'rest' },
+  () => {
+    const author = fc.nat(3);
+    const step = fc.tuple(
+      fc.constantFrom('operations', 'operations', 'record', 'learn', 'learn'),
+      author,
+      author,
+    );
+    fc.assert(
+      fc.property(fc.array(step, { maxLength: 40, size: 'max' }), fc.nat(), (steps, cut) => {
+        const authors = new Authors();
+        for (const [type, a, b] of steps)
+          if (type === 'learn') authors.learn(a, b);
+          else authors.write(a, type);
+        const { log, pasts } = authors;
+        const [old, fresh] = [log.slice(0, cut % (log.length + 1)), log.slice(cut % (log.length + 1))];
+        const edits = fresh.filter(({ body }) => body.type === 'operations');
+        const unknown = old.filter(batch => edits.some(({ id }) => !pasts.get(id)!.has(batch)));
+        const window = windowOf(log, checkpointOf(log).clock, checkpointOf(old))!;
+        expect(window).toEqual([...unknown, ...fresh]);
+        const clocks = clocksOf(window);
+        for (const [at, later] of window.entries())
+          for (const [n, earlier] of window.entries())
+            if (later.body.type === 'operations' && earlier.body.type === 'operations')
+              expect(knows(clocks[at]!, clocks[n]!)).toBe(pasts.get(later.id)!.has(earlier));
+      }),
+      { numRuns: 300 },
+    );
+  },
+);
 
 test('people who take turns, return after a long pause or join need none of the older batches', () => {
   const authors = new Authors();

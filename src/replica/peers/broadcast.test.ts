@@ -117,6 +117,10 @@ describe('one member of it', () => {
   });
 });
 
-test('[SYNC70] [SYNC71] sixty overlays: each batch comes to all, once, and a torn tree grows together', () => {
-  expect(hunt(60)).toBeUndefined();
-});
+test(
+  '[SYNC70] [SYNC71] sixty overlays: each batch comes to all, once, and a torn tree grows together',
+  { tags: 'rest' },
+  () => {
+    expect(hunt(60)).toBeUndefined();
+  },
+);

@@ -94,28 +94,32 @@ function idleGroup(): { scene: Scene; groupOf: (index: number) => Group } {
   return { scene, groupOf };
 }
 
-test('[SYNC130] an idle link carries one message a second, except between voters and to released peers', () => {
-  const { scene, groupOf } = idleGroup();
-  const counts = new Map<string, number>();
-  for (const { index, process } of scene.running()) {
-    const { session } = process;
-    const sendOn = session.send.bind(session);
-    session.send = (linkId, lane, bytes) => {
-      const to = scene.world.network.find(linkId)!.node;
-      if ([index, to].some(end => end % 3 === 2)) expect(isBundle(bytes)).toBe(false);
-      else if (!groupOf(index).votesWithOthers || !groupOf(to).votesWithOthers)
-        counts.set(`${index} ${to}`, (counts.get(`${index} ${to}`) ?? 0) + 1);
-      return sendOn(linkId, lane, bytes);
-    };
-  }
-  const { index: applied } = groupOf(0).machine!;
-  scene.run(20_000);
-  expect(groupOf(0).machine!.index).toBe(applied);
-  expect(counts.size).toBeGreaterThanOrEqual(24);
-  expect(Math.max(...counts.values())).toBeLessThanOrEqual(21);
-});
+test(
+  '[SYNC130] an idle link carries one message a second, except between voters and to released peers',
+  { tags: 'rest' },
+  () => {
+    const { scene, groupOf } = idleGroup();
+    const counts = new Map<string, number>();
+    for (const { index, process } of scene.running()) {
+      const { session } = process;
+      const sendOn = session.send.bind(session);
+      session.send = (linkId, lane, bytes) => {
+        const to = scene.world.network.find(linkId)!.node;
+        if ([index, to].some(end => end % 3 === 2)) expect(isBundle(bytes)).toBe(false);
+        else if (!groupOf(index).votesWithOthers || !groupOf(to).votesWithOthers)
+          counts.set(`${index} ${to}`, (counts.get(`${index} ${to}`) ?? 0) + 1);
+        return sendOn(linkId, lane, bytes);
+      };
+    }
+    const { index: applied } = groupOf(0).machine!;
+    scene.run(20_000);
+    expect(groupOf(0).machine!.index).toBe(applied);
+    expect(counts.size).toBeGreaterThanOrEqual(24);
+    expect(Math.max(...counts.values())).toBeLessThanOrEqual(21);
+  },
+);
 
-test('[SYNC130] a decision reaches idle learners without waiting for a heartbeat', () => {
+test('[SYNC130] a decision reaches idle learners without waiting for a heartbeat', { tags: 'rest' }, () => {
   const { scene, groupOf } = idleGroup();
   const before = groupOf(0).machine!.index;
   const learner = scene.running().find(({ index }) => index % 3 !== 2 && !groupOf(index).votesWithOthers)!;

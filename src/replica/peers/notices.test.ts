@@ -203,23 +203,27 @@ describe('a notice', () => {
   });
 });
 
-test('[SYNC100] [SYNC103] each of fourteen sees the carets of all others, and counts all their copies once they rest', () => {
-  const scene = new Scene({ replicas: 14, seed: 'notices' });
-  scene.run(20_000);
-  scene.type(3, 'words ');
-  expect(scene.converge()).toBeDefined();
-  for (const { index } of scene.running()) {
-    const { process } = scene.peer(index);
-    process.select(scene.document(), 2, 2);
-  }
-  scene.run(4000);
-  for (const { index } of scene.running()) {
-    const { replica } = scene.peer(index);
-    const { pill, peers } = replica.status();
-    expect(pill).toMatchObject({ type: 'together', holding: 14, known: 14 });
-    for (const { replicaId, behind } of peers) {
-      expect(replica.presenceOf(replicaId)?.selection).toBeDefined();
-      expect(behind).toBe(0);
+test(
+  '[SYNC100] [SYNC103] each of fourteen sees the carets of all others, and counts all their copies once they rest',
+  { tags: 'rest' },
+  () => {
+    const scene = new Scene({ replicas: 14, seed: 'notices' });
+    scene.run(20_000);
+    scene.type(3, 'words ');
+    expect(scene.converge()).toBeDefined();
+    for (const { index } of scene.running()) {
+      const { process } = scene.peer(index);
+      process.select(scene.document(), 2, 2);
     }
-  }
-});
+    scene.run(4000);
+    for (const { index } of scene.running()) {
+      const { replica } = scene.peer(index);
+      const { pill, peers } = replica.status();
+      expect(pill).toMatchObject({ type: 'together', holding: 14, known: 14 });
+      for (const { replicaId, behind } of peers) {
+        expect(replica.presenceOf(replicaId)?.selection).toBeDefined();
+        expect(behind).toBe(0);
+      }
+    }
+  },
+);

@@ -17,50 +17,54 @@ import { watchRange, type StoreUpdate } from './watch.ts';
 const put = (key: string) => (tx: StoreTransaction) => tx.put(key, true);
 const takeOver = (tab: Tab): void => tab.run(group => expect(group.recover()).toBeUndefined());
 
-test('[STORE7] of two simultaneous takeovers, the one that ends up deciding has the greater tokens', async () => {
-  const winners = new Set<number>();
-  for (const pair of [
-    [1, 2],
-    [2, 3],
-    [3, 4],
-    [1, 4],
-  ]) {
-    const world = new Groups();
-    const founder = await world.add({ isFounder: true });
-    const tabs = [await world.add({ device: pair[0]! }), await world.add({ device: pair[1]! })];
-    world.until(() => tabs.every(({ group }) => group.view().decides));
-    const first = new Client(founder);
-    // The founder's log is longer than theirs, so log indexes alone would go back.
-    world.split(founder);
-    for (let n = 0; n < 30; n++) first.transact(put('a'));
-    const before = first.lock('printer');
-    world.split(tabs[0]!);
-    tabs.forEach(takeOver);
-    const clients = tabs.map(tab => new Client(tab));
-    const locks = clients.map(client => client.lock('printer'));
-    for (const lock of locks) expect(lock.fencingToken > before.fencingToken).toBe(true);
+test(
+  '[STORE7] of two simultaneous takeovers, the one that ends up deciding has the greater tokens',
+  { tags: 'rest' },
+  async () => {
+    const winners = new Set<number>();
+    for (const pair of [
+      [1, 2],
+      [2, 3],
+      [3, 4],
+      [1, 4],
+    ]) {
+      const world = new Groups();
+      const founder = await world.add({ isFounder: true });
+      const tabs = [await world.add({ device: pair[0]! }), await world.add({ device: pair[1]! })];
+      world.until(() => tabs.every(({ group }) => group.view().decides));
+      const first = new Client(founder);
+      // The founder's log is longer than theirs, so log indexes alone would go back.
+      world.split(founder);
+      for (let n = 0; n < 30; n++) first.transact(put('a'));
+      const before = first.lock('printer');
+      world.split(tabs[0]!);
+      tabs.forEach(takeOver);
+      const clients = tabs.map(tab => new Client(tab));
+      const locks = clients.map(client => client.lock('printer'));
+      for (const lock of locks) expect(lock.fencingToken > before.fencingToken).toBe(true);
 
-    const ids = tabs.map(({ group }) => group.charterId);
-    world.heal();
-    world.until(() =>
-      [founder, ...tabs].every(
-        ({ group }) => group.charterId === founder.group.charterId && group.view().decides,
-      ),
-    );
-    const winner = ids.indexOf(founder.group.charterId);
-    winners.add(winner);
-    expect(locks[winner]!.fencingToken > locks[1 - winner]!.fencingToken).toBe(true);
-    // Both sides may have given their lease the same number. The loser must neither renew nor revoke it.
-    world.pass(5000);
-    expect([before, locks[1 - winner]!, locks[winner]!].map(lock => lock.isHeld)).toEqual([
-      false,
-      false,
-      true,
-    ]);
-    expect(first.transact(put('late'), { lock: before })).toEqual({ ok: false, reason: 'lock-lost' });
-  }
-  expect(winners.size).toBe(2);
-});
+      const ids = tabs.map(({ group }) => group.charterId);
+      world.heal();
+      world.until(() =>
+        [founder, ...tabs].every(
+          ({ group }) => group.charterId === founder.group.charterId && group.view().decides,
+        ),
+      );
+      const winner = ids.indexOf(founder.group.charterId);
+      winners.add(winner);
+      expect(locks[winner]!.fencingToken > locks[1 - winner]!.fencingToken).toBe(true);
+      // Both sides may have given their lease the same number. The loser must neither renew nor revoke it.
+      world.pass(5000);
+      expect([before, locks[1 - winner]!, locks[winner]!].map(lock => lock.isHeld)).toEqual([
+        false,
+        false,
+        true,
+      ]);
+      expect(first.transact(put('late'), { lock: before })).toEqual({ ok: false, reason: 'lock-lost' });
+    }
+    expect(winners.size).toBe(2);
+  },
+);
 
 test('[STORE7] a removed decider cannot outrank the others, however often it takes over', async () => {
   const { world, tabs, clients } = await oneDecider();
@@ -185,26 +189,30 @@ test('[STORE1] the largest transactions fit one log entry, however much they rea
   expect(prefixRange('a\uffff')).toEqual({ from: 'a\uffff', to: 'b' });
 });
 
-test('[STORE6] half of the store is for programs, deleting makes room, and a snapshot keeps the count', () => {
-  const node = new SingleNode();
-  const transactor = new Transactor(
-    new StoreSession(node, { monotonicMs: () => 0, wallMs: () => 0 }),
-    new SeededRandom(0),
-  );
-  let last: StoreOutcome<unknown> = { ok: true, value: undefined };
-  const run = (change: (tx: StoreTransaction) => void): boolean => {
-    transactor.transact(change, {}, outcome => (last = outcome));
-    return last.ok;
-  };
-  const write = (n: number) => run(tx => tx.put(`${n}`, new Uint8Array(32 * 1024)));
-  let written = 0;
-  while (write(written)) written++;
-  expect([written, last]).toEqual([255, { ok: false, reason: 'full' }]);
-  for (let n = 0; n < 2000; n++) expect(write(0)).toBe(true);
-  expect([run(tx => tx.delete('1')), write(written)]).toEqual([true, true]);
-  const restored = Machine.restore(node.machine.snapshot());
-  expect(restored.ok && restored.value.bytes).toEqual(node.machine.bytes);
-});
+test(
+  '[STORE6] half of the store is for programs, deleting makes room, and a snapshot keeps the count',
+  { tags: 'rest' },
+  () => {
+    const node = new SingleNode();
+    const transactor = new Transactor(
+      new StoreSession(node, { monotonicMs: () => 0, wallMs: () => 0 }),
+      new SeededRandom(0),
+    );
+    let last: StoreOutcome<unknown> = { ok: true, value: undefined };
+    const run = (change: (tx: StoreTransaction) => void): boolean => {
+      transactor.transact(change, {}, outcome => (last = outcome));
+      return last.ok;
+    };
+    const write = (n: number) => run(tx => tx.put(`${n}`, new Uint8Array(32 * 1024)));
+    let written = 0;
+    while (write(written)) written++;
+    expect([written, last]).toEqual([255, { ok: false, reason: 'full' }]);
+    for (let n = 0; n < 2000; n++) expect(write(0)).toBe(true);
+    expect([run(tx => tx.delete('1')), write(written)]).toEqual([true, true]);
+    const restored = Machine.restore(node.machine.snapshot());
+    expect(restored.ok && restored.value.bytes).toEqual(node.machine.bytes);
+  },
+);
 
 test('[STORE7] a holder counts its lease from its request, however late the answer comes', () => {
   const node = new SingleNode();

@@ -9,15 +9,15 @@ const planOf = (name: string, seed: string, minutes = 0.5) => {
   return plan;
 };
 
-test.each(scenarios.map(({ name, invariant }) => [name, invariant] as const))(
-  '%s: %s',
-  (name, _invariant) => {
+const LONG = new Set(['many-logs', 'busy']);
+
+for (const { name, invariant } of scenarios)
+  test(`${name}: ${invariant}`, { tags: LONG.has(name) ? 'rest' : [] }, () => {
     const { violation, counts } = play(planOf(name, 'named'));
     if (violation !== undefined) throw violation;
     for (const count of [counts.edits, counts.messages, counts.merges, counts.commits])
       expect(count).toBeGreaterThan(0);
-  },
-);
+  });
 
 describe('faults happen', () => {
   test('processes crash and come back in crash-recovery', () => {

@@ -38,61 +38,69 @@ async function expectErased(text: string, ...members: Member[]): Promise<void> {
     ]);
 }
 
-test('[ERASE3] [ERASE6] [ERASE10] through the mailbox alone, all move, and what was written away is merged', () =>
-  inClub(async ({ ana, bo, eli }, world) => {
-    await leak(world, ana, bo, eli);
-    expect([await diskOf(bo), mailboxesOf(world)].map(all => all.includes(secret))).toEqual([true, true]);
-    await bo.visit();
-    bo.runtime.setOnline(false);
-    bo.page.write([{ from: 5, to: 5, insert: 'inside' }]);
-    await bo.runtime.close();
-    expect(await erase(ana)).toEqual({ ok: true });
-    await expectErased('#ab', ana);
-    expect(unmoved(ana)?.toSorted()).toEqual([bo, eli].map(idOf).sort());
-    const links = [ana.runtime.locks.link('read'), ana.runtime.locks.link('edit')];
-    await ana.runtime.close();
-    const guests = links.map((link, at) => new Member(world, `Guest ${String(at)}`, link));
-    for (const member of [bo, ...guests, ana]) await visit(world, member);
-    expect(unmoved(ana)).toEqual([idOf(eli)]);
+test(
+  '[ERASE3] [ERASE6] [ERASE10] through the mailbox alone, all move, and what was written away is merged',
+  { tags: 'rest' },
+  () =>
+    inClub(async ({ ana, bo, eli }, world) => {
+      await leak(world, ana, bo, eli);
+      expect([await diskOf(bo), mailboxesOf(world)].map(all => all.includes(secret))).toEqual([true, true]);
+      await bo.visit();
+      bo.runtime.setOnline(false);
+      bo.page.write([{ from: 5, to: 5, insert: 'inside' }]);
+      await bo.runtime.close();
+      expect(await erase(ana)).toEqual({ ok: true });
+      await expectErased('#ab', ana);
+      expect(unmoved(ana)?.toSorted()).toEqual([bo, eli].map(idOf).sort());
+      const links = [ana.runtime.locks.link('read'), ana.runtime.locks.link('edit')];
+      await ana.runtime.close();
+      const guests = links.map((link, at) => new Member(world, `Guest ${String(at)}`, link));
+      for (const member of [bo, ...guests, ana]) await visit(world, member);
+      expect(unmoved(ana)).toEqual([idOf(eli)]);
 
-    // A member who has not moved keeps her name, and stays through a later lock.
-    await ana.visit();
-    const names = new NamesService(ana.runtime);
-    await world.sleep(5000);
-    expect(names.names.get(idOf(eli))?.name).toBe('Eli');
-    await ana.runtime.locks.lock({
-      name: 'Ana',
-      stay: (await ana.runtime.locks.candidates()).map(({ deviceId }) => deviceId),
-    });
-    for (const member of [ana, eli]) await visit(world, member);
-    await expectErased('#ainsideb', ana, bo, eli, ...guests);
-    expect(mailboxesOf(world)).not.toContain(secret);
+      // A member who has not moved keeps her name, and stays through a later lock.
+      await ana.visit();
+      const names = new NamesService(ana.runtime);
+      await world.sleep(5000);
+      expect(names.names.get(idOf(eli))?.name).toBe('Eli');
+      await ana.runtime.locks.lock({
+        name: 'Ana',
+        stay: (await ana.runtime.locks.candidates()).map(({ deviceId }) => deviceId),
+      });
+      for (const member of [ana, eli]) await visit(world, member);
+      await expectErased('#ainsideb', ana, bo, eli, ...guests);
+      expect(mailboxesOf(world)).not.toContain(secret);
 
-    const [{ replica }, id] = [eli.runtime, firstPageIdOf(nobleCrypto, eli.runtime.spaceId)];
-    const timeline = new TextTimeline(replica.text(id), id, replica);
-    expect(timeline.moments().map((_, at) => timeline.textAt(at + 1))).toEqual(['#ab', '#ainsideb']);
-  }));
+      const [{ replica }, id] = [eli.runtime, firstPageIdOf(nobleCrypto, eli.runtime.spaceId)];
+      const timeline = new TextTimeline(replica.text(id), id, replica);
+      expect(timeline.moments().map((_, at) => timeline.textAt(at + 1))).toEqual(['#ab', '#ainsideb']);
+    }),
+);
 
-test('[ERASE5] [ERASE10] without a base, a device keeps its log and its parts, and can write', () =>
-  inClub(async ({ ana, bo }, world) => {
-    await visit(world, bo, '[Bo]');
-    await leak(world, ana, bo);
-    await bo.visit();
-    await world.sleep(3000);
-    const erasing = erase(ana);
-    while (!bo.runtime.locks.state.isMoving) await world.sleep(5);
-    await ana.crash();
-    expect(await erasing).toEqual({ ok: false, reason: 'unfinished' });
-    await visit(world, bo, 'c');
-    await visit(world, bo, 'd');
-    expect(unmoved(bo)).toContain(idOf(bo));
-    expect([await diskOf(bo), mailboxesOf(world, [bo])].map(all => all.includes('[Bo]'))).toEqual([
-      true,
-      true,
-    ]);
-    for (const member of [ana, bo, ana]) await visit(world, member);
-    await expectErased('#[Bo]abcd', ana, bo);
-  }));
+test(
+  '[ERASE5] [ERASE10] without a base, a device keeps its log and its parts, and can write',
+  { tags: 'rest' },
+  () =>
+    inClub(async ({ ana, bo }, world) => {
+      await visit(world, bo, '[Bo]');
+      await leak(world, ana, bo);
+      await bo.visit();
+      await world.sleep(3000);
+      const erasing = erase(ana);
+      while (!bo.runtime.locks.state.isMoving) await world.sleep(5);
+      await ana.crash();
+      expect(await erasing).toEqual({ ok: false, reason: 'unfinished' });
+      await visit(world, bo, 'c');
+      await visit(world, bo, 'd');
+      expect(unmoved(bo)).toContain(idOf(bo));
+      expect([await diskOf(bo), mailboxesOf(world, [bo])].map(all => all.includes('[Bo]'))).toEqual([
+        true,
+        true,
+      ]);
+      for (const member of [ana, bo, ana]) await visit(world, member);
+      await expectErased('#[Bo]abcd', ana, bo);
+    }),
+);
 
 const faults = (['ana', 'bo'] as const).flatMap(who =>
   ['killed before', 'killed after', 'full at'].map(fault => [who, fault] as const),
@@ -134,7 +142,7 @@ test.each(faults)(
   },
 );
 
-test('[ERASE6] what is typed during a move never leaves the page', () =>
+test('[ERASE6] what is typed during a move never leaves the page', { tags: 'rest' }, () =>
   inClub(async ({ ana, bo }, world) => {
     await leak(world, ana, bo);
     await bo.visit();
@@ -150,7 +158,8 @@ test('[ERASE6] what is typed during a move never leaves the page', () =>
     expect(await erasing).toEqual({ ok: true });
     await world.sleep(10_000);
     await expectErased(`#ab${'x'.repeat(keys)}`, ana, bo);
-  }));
+  }),
+);
 
 /** Returns a function that puts the disk back to now, and writes there alone. */
 function copyOf(world: VirtualWorld, bo: Member): () => Promise<void> {
@@ -166,7 +175,7 @@ function copyOf(world: VirtualWorld, bo: Member): () => Promise<void> {
   };
 }
 
-test('[ERASE6] a device that has missed a fork does not bring its text back', () =>
+test('[ERASE6] a device that has missed a fork does not bring its text back', { tags: 'rest' }, () =>
   inClub(async ({ ana, bo, eli }, world) => {
     const writeAsCopy = copyOf(world, bo);
     await visit(world, bo, secret);
@@ -178,9 +187,10 @@ test('[ERASE6] a device that has missed a fork does not bring its text back', ()
     await erase(ana);
     for (const member of [eli, bo]) await visit(world, member);
     await expectErased('#copied', ana, bo, eli);
-  }));
+  }),
+);
 
-test('[ERASE6] what a copy of a profile wrote under the same ids becomes a page', () =>
+test('[ERASE6] what a copy of a profile wrote under the same ids becomes a page', { tags: 'rest' }, () =>
   inClub(async ({ ana, bo }, world) => {
     const writeAsCopy = copyOf(world, bo);
     await visit(world, bo, 'original');
@@ -193,10 +203,12 @@ test('[ERASE6] what a copy of a profile wrote under the same ids becomes a page'
       '#original',
       'copied',
     ]);
-  }));
+  }),
+);
 
 test.each([false, true])(
   '[ERASE7] two erasures at once end in one, without either word (after a lock: %s)',
+  { tags: 'rest' },
   hasLock =>
     inClub(async ({ ana, bo, eli }, world) => {
       if (hasLock) await ana.runtime.locks.lock({ name: 'Ana', stay: [bo, eli].map(idOf) });
@@ -223,7 +235,7 @@ test.each([false, true])(
     }),
 );
 
-test('[ERASE8] an offer from before the erasure does not bring history back', () =>
+test('[ERASE8] an offer from before the erasure does not bring history back', { tags: 'rest' }, () =>
   inClub(async ({ ana, bo, eli }, world) => {
     await leak(world, ana, bo, eli);
     await erase(ana);
@@ -236,7 +248,8 @@ test('[ERASE8] an offer from before the erasure does not bring history back', ()
     await world.sleep(30_000);
     await expectErased('#ab', bo, eli);
     expect(bo.mailboxName).toBe(eli.mailboxName);
-  }));
+  }),
+);
 
 test('a backup from before the erasure does not bring history back', () =>
   inClub(async ({ ana, bo }, world) => {
@@ -262,29 +275,33 @@ test('[ERASE1] it is refused to a member, and beside an unknown kind of document
     expect(ana.runtime.locks.state.lock).toBeUndefined();
   }));
 
-test('[ERASE2] [ERASE9] files and the store stay, without deleted files and earlier values', () =>
-  inClub(async ({ ana, bo }, world) => {
-    await bo.visit();
-    await ana.files.add(new MemoryBlob(Uint8Array.of(1)), { name: 'kept' });
-    const gone = await ana.files.add(new MemoryBlob(Uint8Array.of(2)), { name: secret });
-    for (const value of [secret, 'present']) {
-      ana.group.client.put('key', utf8(value), () => undefined);
-      await world.sleep(8000);
-    }
-    expect(bo.fileStore.records.size).toBe(2);
-    gone.delete();
-    await erase(ana);
-    await world.sleep(20_000);
-    await expectErased('#', ana, bo);
-    for (const { files, fileStore, group } of [ana, bo])
-      expect([
-        files.list().map(({ name }) => name),
-        fileStore.records.size,
-        group.client.peek('key')?.value,
-      ]).toEqual([['kept'], 1, utf8('present')]);
-  }));
+test(
+  '[ERASE2] [ERASE9] files and the store stay, without deleted files and earlier values',
+  { tags: 'rest' },
+  () =>
+    inClub(async ({ ana, bo }, world) => {
+      await bo.visit();
+      await ana.files.add(new MemoryBlob(Uint8Array.of(1)), { name: 'kept' });
+      const gone = await ana.files.add(new MemoryBlob(Uint8Array.of(2)), { name: secret });
+      for (const value of [secret, 'present']) {
+        ana.group.client.put('key', utf8(value), () => undefined);
+        await world.sleep(8000);
+      }
+      expect(bo.fileStore.records.size).toBe(2);
+      gone.delete();
+      await erase(ana);
+      await world.sleep(20_000);
+      await expectErased('#', ana, bo);
+      for (const { files, fileStore, group } of [ana, bo])
+        expect([
+          files.list().map(({ name }) => name),
+          fileStore.records.size,
+          group.client.peek('key')?.value,
+        ]).toEqual([['kept'], 1, utf8('present')]);
+    }),
+);
 
-test('[ERASE11] what a writer carries in the name of a current log never counts', () =>
+test('[ERASE11] what a writer carries in the name of a current log never counts', { tags: 'rest' }, () =>
   inClub(async ({ ana, bo }, world) => {
     await bo.visit();
     await erase(ana);
@@ -314,4 +331,5 @@ test('[ERASE11] what a writer carries in the name of a current log never counts'
     expect(timeline.moments().map((_, at) => timeline.textAt(at + 1))).toEqual(['#', '#b', '#ba']);
     expect(await erase(ana)).toEqual({ ok: true });
     await expectErased('#ba', ana);
-  }));
+  }),
+);

@@ -22,7 +22,7 @@ async function folderOfFiles(device: string): Promise<string> {
   return join(folder, (await readdir(folder))[0] ?? '');
 }
 
-test('the manual shows the example as it is, and it runs', async () => {
+test('the manual shows the example as it is, and it runs', { tags: 'rest' }, async () => {
   const example = await readFile(join(root, 'examples/files.ts'), 'utf8');
   expect(await readFile(join(root, 'docs/files.md'), 'utf8')).toContain(example);
   expect(await runExample('files.ts', ...signaling())).toBe('The boat is ours in May.\n');
@@ -73,38 +73,42 @@ test('bad input is refused with its cause, and leaves nothing behind', async () 
   expect(cleanFileName(`${'a'.repeat(5000)}.pdf`)).toMatch(/^a{179}…a{16}\.pdf$/);
 });
 
-test('an always-on copy keeps files up to --files-max, and repairs a damaged copy', async () => {
-  const ana = await opened('ana');
-  const options = readOptions(
-    ['--link', ana.link, '--data', folderOf('copy'), '--files-max', '1MB', '--signaling', ...signaling()],
-    {},
-  );
-  if (options.ok !== true) expect.unreachable();
-  const copy = await AlwaysOn.open(options.value);
-  try {
-    const content = randomBytes(600_000);
-    const small = await ana.files.add(new Blob([content]));
-    await small.kept();
-    const large = await ana.files.add(new Blob([randomBytes(700_000)]));
-    await vi.waitUntil(() => copy.files?.get(large.id)?.status.local === 'no-room', soon);
-    expect(large.status).toMatchObject({ isSafe: false, holders: [{ isSelf: true }] });
-    await expect(copy.files?.get(large.id)?.blob()).rejects.toThrow(
-      'it has 700000 bytes, and there is room for 400000',
+test(
+  'an always-on copy keeps files up to --files-max, and repairs a damaged copy',
+  { tags: 'rest' },
+  async () => {
+    const ana = await opened('ana');
+    const options = readOptions(
+      ['--link', ana.link, '--data', folderOf('copy'), '--files-max', '1MB', '--signaling', ...signaling()],
+      {},
     );
-    expect(await small.freeUpSpace()).toEqual({ ok: false, reason: 'too-few', confirmed: 1, needed: 2 });
+    if (options.ok !== true) expect.unreachable();
+    const copy = await AlwaysOn.open(options.value);
+    try {
+      const content = randomBytes(600_000);
+      const small = await ana.files.add(new Blob([content]));
+      await small.kept();
+      const large = await ana.files.add(new Blob([randomBytes(700_000)]));
+      await vi.waitUntil(() => copy.files?.get(large.id)?.status.local === 'no-room', soon);
+      expect(large.status).toMatchObject({ isSafe: false, holders: [{ isSelf: true }] });
+      await expect(copy.files?.get(large.id)?.blob()).rejects.toThrow(
+        'it has 700000 bytes, and there is room for 400000',
+      );
+      expect(await small.freeUpSpace()).toEqual({ ok: false, reason: 'too-few', confirmed: 1, needed: 2 });
 
-    const data = await openFile(join(await folderOfFiles('ana'), small.id, 'data'), 'r+');
-    await data.write('rot', 300_000);
-    await data.close();
-    expect((await bytesOf(small)).equals(content)).toBe(true);
-  } finally {
-    await copy.close();
-  }
-  expect(readOptions(['--files-max', 'lots'], {})).toEqual({
-    ok: false,
-    reason: '--files-max needs a size such as 500MB or 2GB, or 0.',
-  });
-});
+      const data = await openFile(join(await folderOfFiles('ana'), small.id, 'data'), 'r+');
+      await data.write('rot', 300_000);
+      await data.close();
+      expect((await bytesOf(small)).equals(content)).toBe(true);
+    } finally {
+      await copy.close();
+    }
+    expect(readOptions(['--files-max', 'lots'], {})).toEqual({
+      ok: false,
+      reason: '--files-max needs a size such as 500MB or 2GB, or 0.',
+    });
+  },
+);
 
 test(
   'among 14 devices, which are not all linked, files reach their homes and can be opened and freed',

@@ -72,141 +72,160 @@ class Program {
   }
 }
 
-test('[LOCK17] [LOCK8] links of each kind: the first stays good, a reader reads, and a new lock ends them all', async () => {
-  const ana = await Program.start('Ana');
-  ana.write('Before. ');
-  expect(ana.space.locks.link('read')).toBeUndefined();
-  expect(ana.space.locks.state).toMatchObject({ role: 'writer', isFounder: true, lock: undefined });
-  await ana.locks(() => true, true);
-  const [reader, bo] = [
-    await Program.start('Reader', ana.space.locks.link('read')),
-    await Program.start('Bo', ana.link),
-  ];
-  await bo.follows();
-  await bo.reads('Before.');
-  bo.write('By the first link. ');
-  await reader.reads('By the first link.');
-  expect(() => reader.write('No.')).toThrow(ReadOnly);
-  expect(() => reader.space.document('todo').map('items').set('milk', true)).toThrow(ReadOnly);
-  expect([reader.space.link, reader.space.locks.link('edit')]).toEqual([reader.link, undefined]);
-  expect(await reader.space.locks.lock({ stay: [], name: '' })).toEqual({ ok: false, reason: 'reader' });
+test(
+  '[LOCK17] [LOCK8] links of each kind: the first stays good, a reader reads, and a new lock ends them all',
+  { tags: 'rest' },
+  async () => {
+    const ana = await Program.start('Ana');
+    ana.write('Before. ');
+    expect(ana.space.locks.link('read')).toBeUndefined();
+    expect(ana.space.locks.state).toMatchObject({ role: 'writer', isFounder: true, lock: undefined });
+    await ana.locks(() => true, true);
+    const [reader, bo] = [
+      await Program.start('Reader', ana.space.locks.link('read')),
+      await Program.start('Bo', ana.link),
+    ];
+    await bo.follows();
+    await bo.reads('Before.');
+    bo.write('By the first link. ');
+    await reader.reads('By the first link.');
+    expect(() => reader.write('No.')).toThrow(ReadOnly);
+    expect(() => reader.space.document('todo').map('items').set('milk', true)).toThrow(ReadOnly);
+    expect([reader.space.link, reader.space.locks.link('edit')]).toEqual([reader.link, undefined]);
+    expect(await reader.space.locks.lock({ stay: [], name: '' })).toEqual({ ok: false, reason: 'reader' });
 
-  const cy = await Program.start('Cy', bo.space.link);
-  cy.write('By Bo’s link. ');
-  // Cy's log may come before Bo's, and only a device whose log has come can stay.
-  await Promise.all([ana.reads('By Bo’s link.'), ana.reads('By the first link.')]);
-  expect(
-    ana.space.locks.state.links.map(({ deviceId, entered }) => [deviceId === undefined, entered.length]),
-  ).toEqual([
-    [true, 1],
-    [false, 1],
-  ]);
-  const invited = (await ana.space.locks.candidates()).find(one => one.invitedBy !== undefined);
+    const cy = await Program.start('Cy', bo.space.link);
+    cy.write('By Bo’s link. ');
+    // Cy's log may come before Bo's, and only a device whose log has come can stay.
+    await Promise.all([ana.reads('By Bo’s link.'), ana.reads('By the first link.')]);
+    expect(
+      ana.space.locks.state.links.map(({ deviceId, entered }) => [deviceId === undefined, entered.length]),
+    ).toEqual([
+      [true, 1],
+      [false, 1],
+    ]);
+    const invited = (await ana.space.locks.candidates()).find(one => one.invitedBy !== undefined);
 
-  await Promise.all([ana.locks(id => id !== invited?.deviceId), bo.follows()]);
-  ana.write('After.');
-  await bo.reads('After.');
-  for (const { space } of [
-    reader,
-    cy,
-    await Program.start('Late', ana.link),
-    await Program.start('Later', cy.link),
-  ]) {
-    await vi.waitFor(() => expect(space.locks.state.leftOut?.name).toBe('Ana'), soon);
-    expect(space.page.toString()).not.toContain('After.');
-  }
+    await Promise.all([ana.locks(id => id !== invited?.deviceId), bo.follows()]);
+    ana.write('After.');
+    await bo.reads('After.');
+    for (const { space } of [
+      reader,
+      cy,
+      await Program.start('Late', ana.link),
+      await Program.start('Later', cy.link),
+    ]) {
+      await vi.waitFor(() => expect(space.locks.state.leftOut?.name).toBe('Ana'), soon);
+      expect(space.page.toString()).not.toContain('After.');
+    }
 
-  // With a new link Cy goes on with the same copy, and what he wrote meanwhile comes along.
-  cy.write(' Meanwhile.');
-  cy.link = ana.space.link;
-  await cy.open();
-  await cy.follows();
-  await Promise.all([cy.reads('After.'), ana.reads('Meanwhile.')]);
-});
+    // With a new link Cy goes on with the same copy, and what he wrote meanwhile comes along.
+    cy.write(' Meanwhile.');
+    cy.link = ana.space.link;
+    await cy.open();
+    await cy.follows();
+    await Promise.all([cy.reads('After.'), ana.reads('Meanwhile.')]);
+  },
+);
 
-test('[LOCK13] [LOCK15] [LOCK18] a space of the first release takes a first lock as an offer, and its files still open', async () => {
-  const released = releasedPath('a15199c');
-  const link = (await readFile(join(released, 'link.txt'), 'utf8')).trim();
-  await cp(join(released, 'always-on'), join(folder, 'Ana'), { recursive: true });
-  const [ana, bo] = [await Program.start('Ana', link), await Program.start('Bo', link)];
-  const text = ana.space.page.toString();
-  expect(text).not.toBe('');
-  await bo.reads(text);
-  bo.write('Bo is here.');
-  await ana.reads('Bo is here.');
-  expect(ana.space.locks.state).toMatchObject({ isFounder: false, founder: undefined });
-  await ana.locks(() => true);
-  await vi.waitFor(() => expect(bo.space.locks.state.offer?.name).toBe('Ana'), soon);
-  expect(bo.space.status.mustReopen).toBe(false);
-  bo.space.locks.answer(true);
-  await bo.follows();
-  bo.write(' Along.');
-  await ana.reads(`${text}Bo is here. Along.`);
+test(
+  '[LOCK13] [LOCK15] [LOCK18] a space of the first release takes a first lock as an offer, and its files still open',
+  { tags: 'rest' },
+  async () => {
+    const released = releasedPath('a15199c');
+    const link = (await readFile(join(released, 'link.txt'), 'utf8')).trim();
+    await cp(join(released, 'always-on'), join(folder, 'Ana'), { recursive: true });
+    const [ana, bo] = [await Program.start('Ana', link), await Program.start('Bo', link)];
+    const text = ana.space.page.toString();
+    expect(text).not.toBe('');
+    await bo.reads(text);
+    bo.write('Bo is here.');
+    await ana.reads('Bo is here.');
+    expect(ana.space.locks.state).toMatchObject({ isFounder: false, founder: undefined });
+    await ana.locks(() => true);
+    await vi.waitFor(() => expect(bo.space.locks.state.offer?.name).toBe('Ana'), soon);
+    expect(bo.space.status.mustReopen).toBe(false);
+    bo.space.locks.answer(true);
+    await bo.follows();
+    bo.write(' Along.');
+    await ana.reads(`${text}Bo is here. Along.`);
 
-  // A device that never had the first secret opens a file from then, once it has the lock.
-  const newLink = ana.space.link;
-  await ana.space.close();
-  const offline = (name: string, by: string) =>
-    AlwaysOn.open({
-      ...invitationOf(by),
-      signalingUrls: [],
-      dataDir: join(folder, name),
-      name,
-      offline: true,
+    // A device that never had the first secret opens a file from then, once it has the lock.
+    const newLink = ana.space.link;
+    await ana.space.close();
+    const offline = (name: string, by: string) =>
+      AlwaysOn.open({
+        ...invitationOf(by),
+        signalingUrls: [],
+        dataDir: join(folder, name),
+        name,
+        offline: true,
+      });
+    const [old, fresh] = [await offline('Ana', link), await offline('Fresh', newLink)];
+    const catalogue = old.replica.document(catalogueIdOf(nobleCrypto, old.runtime.keys.spaceId));
+    expect(catalogue.map('documents').map(lockNote).get('title')).toContain('Reload');
+    await exportTo(join(folder, 'new.peerloom'), old.runtime);
+    for (const file of [join(folder, 'new.peerloom'), join(released, 'space.peerloom')])
+      expect(await importFrom(file, fresh.runtime)).toMatchObject({ ok: true });
+    expect(fresh.replica.clock.size).toBe(old.replica.clock.size + 1);
+    await Promise.all([old.close(), fresh.close()]);
+  },
+);
+
+test(
+  'the candidates say by which link each came and what it last wrote, and one that was not shown stops the lock',
+  { tags: 'rest' },
+  async () => {
+    const ana = await Program.start('Ana');
+    const bo = await Program.start('Bo', ana.link);
+    bo.write('Bo brings caxe');
+    bo.space.page.delete('Bo brings ca'.length, 2);
+    bo.write('ke.');
+    await ana.reads('Bo brings cake.');
+    const { locks } = ana.space;
+    expect(await locks.candidates()).toMatchObject([
+      { link: undefined, wasKept: false, lastEdit: { text: 'Bo brings cake.' } },
+    ]);
+    expect(await locks.lock({ stay: [], leave: [], name: 'Ana' })).toEqual({
+      ok: false,
+      reason: 'new-device',
     });
-  const [old, fresh] = [await offline('Ana', link), await offline('Fresh', newLink)];
-  const catalogue = old.replica.document(catalogueIdOf(nobleCrypto, old.runtime.keys.spaceId));
-  expect(catalogue.map('documents').map(lockNote).get('title')).toContain('Reload');
-  await exportTo(join(folder, 'new.peerloom'), old.runtime);
-  for (const file of [join(folder, 'new.peerloom'), join(released, 'space.peerloom')])
-    expect(await importFrom(file, fresh.runtime)).toMatchObject({ ok: true });
-  expect(fresh.replica.clock.size).toBe(old.replica.clock.size + 1);
-  await Promise.all([old.close(), fresh.close()]);
-});
+    await Promise.all([ana.locks(() => true), bo.follows()]);
 
-test('the candidates say by which link each came and what it last wrote, and one that was not shown stops the lock', async () => {
-  const ana = await Program.start('Ana');
-  const bo = await Program.start('Bo', ana.link);
-  bo.write('Bo brings caxe');
-  bo.space.page.delete('Bo brings ca'.length, 2);
-  bo.write('ke.');
-  await ana.reads('Bo brings cake.');
-  const { locks } = ana.space;
-  expect(await locks.candidates()).toMatchObject([
-    { link: undefined, wasKept: false, lastEdit: { text: 'Bo brings cake.' } },
-  ]);
-  expect(await locks.lock({ stay: [], leave: [], name: 'Ana' })).toEqual({ ok: false, reason: 'new-device' });
-  await Promise.all([ana.locks(() => true), bo.follows()]);
+    expect(bo.space.locks.state.hasEditLink).toBe(false);
+    const cy = await Program.start('Cy', bo.space.link);
+    expect(bo.space.locks.state.hasEditLink).toBe(true);
+    cy.write('Cy.');
+    await ana.reads('Cy.');
+    // Cy's entry record is a batch of its own, which need not be delivered with the text.
+    await vi.waitFor(async () => {
+      const [bos, cys] = await ana.space.locks.candidates();
+      expect([bos?.wasKept, cys?.wasKept, cys?.link?.deviceId]).toEqual([true, false, bos?.deviceId]);
+    }, soon);
+  },
+);
 
-  expect(bo.space.locks.state.hasEditLink).toBe(false);
-  const cy = await Program.start('Cy', bo.space.link);
-  expect(bo.space.locks.state.hasEditLink).toBe(true);
-  cy.write('Cy.');
-  await ana.reads('Cy.');
-  // Cy's entry record is a batch of its own, which need not be delivered with the text.
-  await vi.waitFor(async () => {
-    const [bos, cys] = await ana.space.locks.candidates();
-    expect([bos?.wasKept, cys?.wasKept, cys?.link?.deviceId]).toEqual([true, false, bos?.deviceId]);
-  }, soon);
-});
-
-test('a device that has missed more locks than there are open rooms needs no new link; a removed one remembers', async () => {
-  const ana = await Program.start('Ana');
-  const [cy, eli] = [await Program.start('Cy', ana.link), await Program.start('Eli', ana.link)];
-  cy.write('Cy. ');
-  await ana.reads('Cy. ');
-  await cy.space.close();
-  const stays = (await ana.space.locks.candidates()).find(({ lastEdit }) => lastEdit)?.deviceId;
-  for (let n = 0; n < 4; n++) await ana.locks(id => id === stays);
-  ana.write('After four.');
-  await cy.open();
-  await cy.follows();
-  await cy.reads('After four.');
-  await vi.waitFor(() => expect(eli.space.locks.state.leftOut).toBeDefined(), soon);
-  await Promise.all([ana.space.close(), cy.space.close()]);
-  await eli.open();
-  expect(eli.space.locks.state.leftOut?.name).toBe('Ana');
-});
+test(
+  'a device that has missed more locks than there are open rooms needs no new link; a removed one remembers',
+  { tags: 'rest' },
+  async () => {
+    const ana = await Program.start('Ana');
+    const [cy, eli] = [await Program.start('Cy', ana.link), await Program.start('Eli', ana.link)];
+    cy.write('Cy. ');
+    await ana.reads('Cy. ');
+    await cy.space.close();
+    const stays = (await ana.space.locks.candidates()).find(({ lastEdit }) => lastEdit)?.deviceId;
+    for (let n = 0; n < 4; n++) await ana.locks(id => id === stays);
+    ana.write('After four.');
+    await cy.open();
+    await cy.follows();
+    await cy.reads('After four.');
+    await vi.waitFor(() => expect(eli.space.locks.state.leftOut).toBeDefined(), soon);
+    await Promise.all([ana.space.close(), cy.space.close()]);
+    await eli.open();
+    expect(eli.space.locks.state.leftOut?.name).toBe('Ana');
+  },
+);
 
 test('a keyring that cannot be read opens nothing, and stays as it is', async () => {
   const ana = await Program.start('Ana');

@@ -57,43 +57,47 @@ test('[STORE12] a second process is told that the database is in use', async () 
   await (await LevelStore.open(folder)).closed();
 });
 
-test('[STORE13] damaged files of the database: what is read is right, the rest is gone and the store goes on', async () => {
-  const random = new SeededRandom(1);
-  let lost = 0;
-  for (let round = 0; round < 10; round++) {
-    const folder = freshFolder();
-    const before = await LevelStore.open(folder);
-    for (const n of upTo(40)) await before.commit({ batches: [batchOf(n, 4000)], durability: 'relaxed' });
-    // Half the time the data is in tables, not in the log of writes.
-    if (round % 2 === 0) await (await before.opened()).compactRange(Uint8Array.of(0), Uint8Array.of(255));
-    await before.closed();
-    const files = readdirSync(folder).filter(name => !name.startsWith('LO'));
-    const file = join(folder, files[random.below(files.length)]!);
-    const bytes = readFileSync(file);
-    if (bytes.length === 0) continue;
-    if (round % 3 === 0) writeFileSync(file, bytes.subarray(0, random.below(bytes.length)));
-    else {
-      for (let n = 0; n < 4; n++) bytes[random.below(bytes.length)]! ^= 1 + random.below(255);
-      writeFileSync(file, bytes);
+test(
+  '[STORE13] damaged files of the database: what is read is right, the rest is gone and the store goes on',
+  { tags: 'rest' },
+  async () => {
+    const random = new SeededRandom(1);
+    let lost = 0;
+    for (let round = 0; round < 10; round++) {
+      const folder = freshFolder();
+      const before = await LevelStore.open(folder);
+      for (const n of upTo(40)) await before.commit({ batches: [batchOf(n, 4000)], durability: 'relaxed' });
+      // Half the time the data is in tables, not in the log of writes.
+      if (round % 2 === 0) await (await before.opened()).compactRange(Uint8Array.of(0), Uint8Array.of(255));
+      await before.closed();
+      const files = readdirSync(folder).filter(name => !name.startsWith('LO'));
+      const file = join(folder, files[random.below(files.length)]!);
+      const bytes = readFileSync(file);
+      if (bytes.length === 0) continue;
+      if (round % 3 === 0) writeFileSync(file, bytes.subarray(0, random.below(bytes.length)));
+      else {
+        for (let n = 0; n < 4; n++) bytes[random.below(bytes.length)]! ^= 1 + random.below(255);
+        writeFileSync(file, bytes);
+      }
+      const after = await LevelStore.open(folder);
+      const { batches, damaged } = await after.load();
+      for (const batch of batches) expect(batch).toEqual(batchOf(batch.sequence, 4000));
+      lost += 40 - batches.length - damaged.length;
+      // Anything that was lost can be written again.
+      for (const n of upTo(40))
+        expect(await after.commit({ batches: [batchOf(n, 4000)], durability: 'relaxed' })).toEqual({
+          ok: true,
+        });
+      expect(await sequencesIn(after)).toEqual(upTo(40));
+      await after.closed();
+      const again = await LevelStore.open(folder);
+      expect(await sequencesIn(again)).toEqual(upTo(40));
+      await again.closed();
     }
-    const after = await LevelStore.open(folder);
-    const { batches, damaged } = await after.load();
-    for (const batch of batches) expect(batch).toEqual(batchOf(batch.sequence, 4000));
-    lost += 40 - batches.length - damaged.length;
-    // Anything that was lost can be written again.
-    for (const n of upTo(40))
-      expect(await after.commit({ batches: [batchOf(n, 4000)], durability: 'relaxed' })).toEqual({
-        ok: true,
-      });
-    expect(await sequencesIn(after)).toEqual(upTo(40));
-    await after.closed();
-    const again = await LevelStore.open(folder);
-    expect(await sequencesIn(again)).toEqual(upTo(40));
-    await again.closed();
-  }
-  // Otherwise nothing was damaged.
-  expect(lost).toBeGreaterThan(20);
-});
+    // Otherwise nothing was damaged.
+    expect(lost).toBeGreaterThan(20);
+  },
+);
 
 /** A separate file system of a few megabytes; undefined if none can be mounted. */
 function smallDisk(megabytes: number): { folder: string; remove(): void } | undefined {
@@ -109,47 +113,51 @@ function smallDisk(megabytes: number): { folder: string; remove(): void } | unde
   return { folder, remove: () => execFileSync('umount', ['-l', folder]) };
 }
 
-test('[STORE14] a disk that is full: nothing acknowledged is lost, and it goes on when there is room', async context => {
-  const disk = smallDisk(4);
-  if (disk === undefined) {
-    context.skip('no file system may be mounted here');
-    return;
-  }
-  try {
-    const folder = join(disk.folder, 'space');
-    let store = await LevelStore.open(folder);
-    const acknowledged: number[] = [];
-    let [refused, sequence] = [0, 0];
-    for (let round = 0; round < 6; round++) {
-      const filler = join(disk.folder, 'filler');
-      // Each time the free room differs, so the failing write is cut at another place.
-      const { bfree, bsize } = statfsSync(disk.folder);
-      writeFileSync(filler, new Uint8Array(Math.max(0, bfree * bsize - 120_000 - 7_000 * round)));
-      for (let tries = 0; tries < 40; tries++) {
-        const durability = tries % 3 === 0 ? 'strict' : 'relaxed';
-        const result = await store.commit({ batches: [batchOf(sequence, 9000)], durability });
-        if (result.ok) acknowledged.push(sequence++);
-        else {
-          expect(result.reason).toBe('full');
-          refused++;
-        }
-      }
-      rmSync(filler);
-      expect(await store.commit({ batches: [batchOf(sequence, 9000)], durability: 'relaxed' })).toEqual({
-        ok: true,
-      });
-      acknowledged.push(sequence++);
-      if (round % 2 === 0) {
-        await store.closed();
-        store = await LevelStore.open(folder);
-      }
-      const kept = new Set(await sequencesIn(store));
-      expect(acknowledged.filter(number => !kept.has(number))).toEqual([]);
+test(
+  '[STORE14] a disk that is full: nothing acknowledged is lost, and it goes on when there is room',
+  { tags: 'rest' },
+  async context => {
+    const disk = smallDisk(4);
+    if (disk === undefined) {
+      context.skip('no file system may be mounted here');
+      return;
     }
-    expect(refused).toBeGreaterThan(60);
-    await store.closed();
-    expect(statSync(folder).isDirectory()).toBe(true);
-  } finally {
-    disk.remove();
-  }
-});
+    try {
+      const folder = join(disk.folder, 'space');
+      let store = await LevelStore.open(folder);
+      const acknowledged: number[] = [];
+      let [refused, sequence] = [0, 0];
+      for (let round = 0; round < 6; round++) {
+        const filler = join(disk.folder, 'filler');
+        // Each time the free room differs, so the failing write is cut at another place.
+        const { bfree, bsize } = statfsSync(disk.folder);
+        writeFileSync(filler, new Uint8Array(Math.max(0, bfree * bsize - 120_000 - 7_000 * round)));
+        for (let tries = 0; tries < 40; tries++) {
+          const durability = tries % 3 === 0 ? 'strict' : 'relaxed';
+          const result = await store.commit({ batches: [batchOf(sequence, 9000)], durability });
+          if (result.ok) acknowledged.push(sequence++);
+          else {
+            expect(result.reason).toBe('full');
+            refused++;
+          }
+        }
+        rmSync(filler);
+        expect(await store.commit({ batches: [batchOf(sequence, 9000)], durability: 'relaxed' })).toEqual({
+          ok: true,
+        });
+        acknowledged.push(sequence++);
+        if (round % 2 === 0) {
+          await store.closed();
+          store = await LevelStore.open(folder);
+        }
+        const kept = new Set(await sequencesIn(store));
+        expect(acknowledged.filter(number => !kept.has(number))).toEqual([]);
+      }
+      expect(refused).toBeGreaterThan(60);
+      await store.closed();
+      expect(statSync(folder).isDirectory()).toBe(true);
+    } finally {
+      disk.remove();
+    }
+  },
+);

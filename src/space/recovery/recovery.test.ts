@@ -91,6 +91,7 @@ test.each(
   [false, true].flatMap(hasLock => ['', 'Eli', 'Dev', 'Eli Dev'].map(admins => [hasLock, admins] as const)),
 )(
   '[LOCK27] [LOCK28] two admins remove while apart, and both removals hold (locked: %s; also admins: %s)',
+  { tags: 'rest' },
   (hasLock, admins) =>
     inClub(async ({ ana, bo, eli }, world) => {
       const [cy, dev] = ['Cy', 'Dev'].map(name => new Member(world, name, ana.runtime.locks.shareLink())) as [
@@ -122,7 +123,7 @@ test.each(
     }),
 );
 
-test('[LOCK28] two admins who remove a third at once end under one root', () =>
+test('[LOCK28] two admins who remove a third at once end under one root', { tags: 'rest' }, () =>
   inClub(async ({ ana, bo, eli }, world) => {
     for (const one of [bo, eli]) await ana.runtime.locks.addAdmin(idOf(one));
     await remove(world, ana);
@@ -138,7 +139,8 @@ test('[LOCK28] two admins who remove a third at once end under one root', () =>
     for (const { runtime } of [ana, bo]) runtime.locks.answer(true);
     await world.sleep(60_000);
     expect([rootOf(bo), bo.mayWrite(eli)]).toEqual([rootOf(ana), false]);
-  }));
+  }),
+);
 
 test('[LOCK29] a device is added only if both confirm, and is then the same person with the same rights', () =>
   inClub(async ({ ana, bo, eli }, world) => {
@@ -160,6 +162,7 @@ test('[LOCK29] a device is added only if both confirm, and is then the same pers
 
 test.each(['the mailbox', 'a member'])(
   '[LOCK31] five locks later, a code brings the founder back from %s',
+  { tags: 'rest' },
   source =>
     inClub(async ({ ana, bo, eli }, world) => {
       const code = await printCode(world, ana);
@@ -180,7 +183,7 @@ test.each(['the mailbox', 'a member'])(
     }),
 );
 
-test('[LOCK31] a space has not arrived if its only source leaves in the middle', () =>
+test('[LOCK31] a space has not arrived if its only source leaves in the middle', { tags: 'rest' }, () =>
   inClub(async ({ ana }, world) => {
     const code = await printCode(world, ana);
     const laptop = new Member(world, 'Laptop', await linkBy(world, code, ana));
@@ -199,7 +202,8 @@ test('[LOCK31] a space has not arrived if its only source leaves in the middle',
     await ana.visit();
     expect(await claim(world, laptop, code)).toBe(true);
     expect(laptop.page.text().length).toBe(ana.page.text().length);
-  }));
+  }),
+);
 
 test('[LOCK30] [LOCK26] the code of a removed person, and a replaced one, get no later key', () =>
   inClub(async ({ ana, eli }, world) => {

@@ -65,20 +65,24 @@ test('a full disk that lacks only batches of others does not prevent closing', (
     await expect(bo.runtime.close()).resolves.toBeUndefined();
   }));
 
-test('a key change completes beside a writer that never pauses for as long as a read takes', () =>
-  inClub(async ({ ana, bo, world }) => {
-    const { topic } = bo.runtime.keys;
-    bo.disk.loadMs = 1000;
-    void lock(ana, bo);
-    for (let key = 0; key < 200; key++) {
-      bo.append('x');
-      await world.sleep(30);
-    }
-    expect(bo.runtime.keys.topic).not.toBe(topic);
-    await delivered(bo);
-    expect(ana.page.text()).toBe(`#${'x'.repeat(200)}`);
-    expect(ana.runtime.replica.forkedDevices.size).toBe(0);
-  }));
+test(
+  'a key change completes beside a writer that never pauses for as long as a read takes',
+  { tags: 'rest' },
+  () =>
+    inClub(async ({ ana, bo, world }) => {
+      const { topic } = bo.runtime.keys;
+      bo.disk.loadMs = 1000;
+      void lock(ana, bo);
+      for (let key = 0; key < 200; key++) {
+        bo.append('x');
+        await world.sleep(30);
+      }
+      expect(bo.runtime.keys.topic).not.toBe(topic);
+      await delivered(bo);
+      expect(ana.page.text()).toBe(`#${'x'.repeat(200)}`);
+      expect(ana.runtime.replica.forkedDevices.size).toBe(0);
+    }),
+);
 
 test('[SYNC58] an edit right after opening a disk that lost its tail forks nothing', () =>
   inClub(async ({ ana, bo }) => {
@@ -160,12 +164,13 @@ async function visits({ ana, bo, cy, world }: Club): Promise<string> {
   return toHex(ana.runtime.replica.fingerprint());
 }
 
-test('a seed repeats exactly, so nothing reaches the world past the platform', async () => {
+test('a seed repeats exactly, so nothing reaches the world past the platform', { tags: 'rest' }, async () => {
   expect(await inClub(visits, 7)).toBe(await inClub(visits, 7));
 });
 
 test.for([1, 2, 3])(
   'crashes, closes and key changes lose nothing that was promised (seed %i)',
+  { tags: 'rest' },
   async seed => {
     await inClub(visits, seed);
   },

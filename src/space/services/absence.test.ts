@@ -33,29 +33,33 @@ async function book(world: VirtualWorld, member: Member, place: number) {
   return () => member.decisions.wish(wish)?.type;
 }
 
-test('[AGREE33] a decider stops once it has fetched a takeover, and both see what it confirmed before that', () =>
-  inClub(async ({ ana, bo }, world) => {
-    addSheet(ana);
-    await ana.runtime.close();
-    await bo.visit();
-    expect(bo.takeover.recover()).toBeUndefined();
-    const his = await book(world, bo, 1);
-    await ana.visit();
-    ana.runtime.setOnline(false);
-    const hers = await book(world, ana, 1);
-    expect([his(), hers()]).toEqual(['confirmed', 'confirmed']);
-    const later = await book(world, ana, 2);
-    expect(later()).toBeUndefined();
-    for (const one of [bo, ana]) {
-      await visit(world, one);
-      expect(
-        conflictsIn(sheetOf(one).document, sheetId, [], name => one.decisions.owners(name)),
-      ).toHaveLength(1);
-    }
-    expect([his(), hers(), later()]).toEqual(['confirmed', 'taken', 'confirmed']);
-  }));
+test(
+  '[AGREE33] a decider stops once it has fetched a takeover, and both see what it confirmed before that',
+  { tags: 'rest' },
+  () =>
+    inClub(async ({ ana, bo }, world) => {
+      addSheet(ana);
+      await ana.runtime.close();
+      await bo.visit();
+      expect(bo.takeover.recover()).toBeUndefined();
+      const his = await book(world, bo, 1);
+      await ana.visit();
+      ana.runtime.setOnline(false);
+      const hers = await book(world, ana, 1);
+      expect([his(), hers()]).toEqual(['confirmed', 'confirmed']);
+      const later = await book(world, ana, 2);
+      expect(later()).toBeUndefined();
+      for (const one of [bo, ana]) {
+        await visit(world, one);
+        expect(
+          conflictsIn(sheetOf(one).document, sheetId, [], name => one.decisions.owners(name)),
+        ).toHaveLength(1);
+      }
+      expect([his(), hers(), later()]).toEqual(['confirmed', 'taken', 'confirmed']);
+    }),
+);
 
-test('[VOTE11] one meeting of three does not end booking through the mailbox', () =>
+test('[VOTE11] one meeting of three does not end booking through the mailbox', { tags: 'rest' }, () =>
   inClub(async ({ ana, bo, eli }, world) => {
     addSheet(ana);
     await Promise.all([bo.visit(), eli.visit()]);
@@ -64,22 +68,27 @@ test('[VOTE11] one meeting of three does not end booking through the mailbox', (
     const state = await book(world, bo, 1);
     for (const one of [ana, bo]) await visit(world, one);
     expect(state()).toBe('confirmed');
-  }));
+  }),
+);
 
-test('[AGREE34] [LOCK23] a guest who has met nobody goes on without the founder, confirms bookings, and is followed', () =>
-  inClub(async ({ ana, bo }, world) => {
-    addSheet(ana);
-    await keepOnly(world, ana, bo);
-    await visit(world, bo);
-    const cy = new Member(world, 'Cy', ana.runtime.locks.shareLink());
-    await book(world, ana, 1);
-    await cy.visit();
-    await world.sleep(3000);
-    await keepOnly(world, cy, bo);
-    expect([(await book(world, cy, 1))(), (await book(world, cy, 2))()]).toEqual(['taken', 'confirmed']);
-    await visit(world, bo);
-    expect(bo.mailboxName).toBe(cy.mailboxName);
-  }));
+test(
+  '[AGREE34] [LOCK23] a guest who has met nobody goes on without the founder, confirms bookings, and is followed',
+  { tags: 'rest' },
+  () =>
+    inClub(async ({ ana, bo }, world) => {
+      addSheet(ana);
+      await keepOnly(world, ana, bo);
+      await visit(world, bo);
+      const cy = new Member(world, 'Cy', ana.runtime.locks.shareLink());
+      await book(world, ana, 1);
+      await cy.visit();
+      await world.sleep(3000);
+      await keepOnly(world, cy, bo);
+      expect([(await book(world, cy, 1))(), (await book(world, cy, 2))()]).toEqual(['taken', 'confirmed']);
+      await visit(world, bo);
+      expect(bo.mailboxName).toBe(cy.mailboxName);
+    }),
+);
 
 test('[AGREE22] two devices become one person through the mailbox, without the decider', () =>
   inClub(async ({ ana, bo, eli }, world) => {

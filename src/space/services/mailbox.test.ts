@@ -80,51 +80,59 @@ test('[LOCK22] a device that knows of its removal passes the lock on, and none o
 
 const contentOf = (bytes: number) => new MemoryBlob(Uint8Array.from({ length: bytes }, (_, at) => at % 251));
 
-test('[MAIL15] a guest gets a file from the mailbox alone, also after a crash in mid-upload and after a lock', () =>
-  inClub(async ({ ana, bo }, world) => {
-    const stored = () =>
-      [...world.host.folder.keys()]
-        .flatMap(name => world.host.partsOf(name))
-        .filter(({ size }) => size > 100_000).length;
-    world.host.fileBytesMax = Infinity;
-    const { id } = await ana.files.add(contentOf(1_500_000));
-    while (stored() < 2) await world.sleep(10);
-    expect([ana.promises.canClose, ana.mailbox.isSending]).toEqual([false, true]);
-    await ana.crash();
-    await ana.visit();
-    await world.sleep(10_000);
-    expect([ana.promises.canClose, stored()]).toEqual([true, 6]);
-    await keepOnly(world, ana, bo);
-    const guest = new Member(world, 'Guest', ana.runtime.locks.shareLink());
-    await ana.runtime.close();
-    expect(stored()).toBe(6);
-    await guest.visit();
-    await guest.mailbox.sync();
-    expect((await guest.files.get(id)?.blob())?.size).toBe(1_500_000);
-    guest.files.get(id)?.delete();
-    await guest.runtime.close();
-    await visit(world, ana);
-    expect(stored()).toBe(0);
-  }));
+test(
+  '[MAIL15] a guest gets a file from the mailbox alone, also after a crash in mid-upload and after a lock',
+  { tags: 'rest' },
+  () =>
+    inClub(async ({ ana, bo }, world) => {
+      const stored = () =>
+        [...world.host.folder.keys()]
+          .flatMap(name => world.host.partsOf(name))
+          .filter(({ size }) => size > 100_000).length;
+      world.host.fileBytesMax = Infinity;
+      const { id } = await ana.files.add(contentOf(1_500_000));
+      while (stored() < 2) await world.sleep(10);
+      expect([ana.promises.canClose, ana.mailbox.isSending]).toEqual([false, true]);
+      await ana.crash();
+      await ana.visit();
+      await world.sleep(10_000);
+      expect([ana.promises.canClose, stored()]).toEqual([true, 6]);
+      await keepOnly(world, ana, bo);
+      const guest = new Member(world, 'Guest', ana.runtime.locks.shareLink());
+      await ana.runtime.close();
+      expect(stored()).toBe(6);
+      await guest.visit();
+      await guest.mailbox.sync();
+      expect((await guest.files.get(id)?.blob())?.size).toBe(1_500_000);
+      guest.files.get(id)?.delete();
+      await guest.runtime.close();
+      await visit(world, ana);
+      expect(stored()).toBe(0);
+    }),
+);
 
-test('[MAIL15] files that are too large or do not fit are named, and keep nothing else out', () =>
-  inClub(async ({ ana }, world) => {
-    world.host.fileBytesMax = 1_400_000;
-    world.host.limits.mailboxMegabytes = 1;
-    for (const bytes of [1_500_000, 1_200_000])
-      await ana.files.add(contentOf(bytes), { name: String(bytes) });
-    await world.sleep(10_000);
-    await ana.files.add(contentOf(900_000));
-    await world.sleep(10_000);
-    expect(ana.mailbox.status).toMatchObject({
-      isCurrent: true,
-      filesLeftOut: [
-        { name: '1200000', reason: 'no-room' },
-        { name: '1500000', reason: 'too-large' },
-      ],
-    });
-    expect(ana.promises.canClose).toBe(false);
-  }));
+test(
+  '[MAIL15] files that are too large or do not fit are named, and keep nothing else out',
+  { tags: 'rest' },
+  () =>
+    inClub(async ({ ana }, world) => {
+      world.host.fileBytesMax = 1_400_000;
+      world.host.limits.mailboxMegabytes = 1;
+      for (const bytes of [1_500_000, 1_200_000])
+        await ana.files.add(contentOf(bytes), { name: String(bytes) });
+      await world.sleep(10_000);
+      await ana.files.add(contentOf(900_000));
+      await world.sleep(10_000);
+      expect(ana.mailbox.status).toMatchObject({
+        isCurrent: true,
+        filesLeftOut: [
+          { name: '1200000', reason: 'no-room' },
+          { name: '1500000', reason: 'too-large' },
+        ],
+      });
+      expect(ana.promises.canClose).toBe(false);
+    }),
+);
 
 test('[MAIL12] switching off while offline reaches the mailbox at a later visit, and later edits do not', () =>
   inClub(async ({ ana, bo }, world) => {

@@ -12,52 +12,56 @@ const claim = (who: string) => (tx: StoreTransaction) => {
 const isReady = ({ store }: Space) => vi.waitFor(() => expect(store.status.state).toBe('ready'), soon);
 const briefly = () => ({ signal: AbortSignal.timeout(300) });
 
-test('of two who claim at once one wins, both watch it, and it outlives a restart', async () => {
-  const ana = await open('ana');
-  ana.presence.set({ name: 'Ana', colour: 1 });
-  const { link } = ana;
-  const bo = await open('bo', { link });
-  const render = vi.fn();
-  bo.store.watch('owner/', render);
-  await isReady(bo);
-  const won = await Promise.all([ana.store.transact(claim('ana')), bo.store.transact(claim('bo'))]);
-  expect(won.toSorted()).toEqual([false, true]);
-  const value = won[0] ? 'ana' : 'bo';
-  expect(await bo.store.get('owner/milk')).toBe(value);
-  expect(render).toHaveBeenLastCalledWith(new Map([['owner/milk', value]]), {
-    changes: [{ key: 'owner/milk', value }],
-    isReset: false,
-  });
-  await vi.waitFor(
-    () => expect(bo.store.status.decider).toMatchObject({ name: 'Ana', isThisDevice: false }),
-    soon,
-  );
+test(
+  'of two who claim at once one wins, both watch it, and it outlives a restart',
+  { tags: 'rest' },
+  async () => {
+    const ana = await open('ana');
+    ana.presence.set({ name: 'Ana', colour: 1 });
+    const { link } = ana;
+    const bo = await open('bo', { link });
+    const render = vi.fn();
+    bo.store.watch('owner/', render);
+    await isReady(bo);
+    const won = await Promise.all([ana.store.transact(claim('ana')), bo.store.transact(claim('bo'))]);
+    expect(won.toSorted()).toEqual([false, true]);
+    const value = won[0] ? 'ana' : 'bo';
+    expect(await bo.store.get('owner/milk')).toBe(value);
+    expect(render).toHaveBeenLastCalledWith(new Map([['owner/milk', value]]), {
+      changes: [{ key: 'owner/milk', value }],
+      isReset: false,
+    });
+    await vi.waitFor(
+      () => expect(bo.store.status.decider).toMatchObject({ name: 'Ana', isThisDevice: false }),
+      soon,
+    );
 
-  await ana.close();
-  await vi.waitFor(
-    () => expect(bo.store.status).toMatchObject({ state: 'waiting', decider: { name: 'Ana' } }),
-    soon,
-  );
-  expect(await bo.store.tryTransact(tx => tx.put('a', 1), briefly())).toEqual({
-    ok: false,
-    reason: 'unavailable',
-  });
-  await expect(bo.store.get('a', briefly())).rejects.toMatchObject({
-    reason: 'unavailable',
-    cause: { name: 'TimeoutError' },
-  });
-  expect(await bo.store.get('owner/milk', { consistency: 'sequential' })).toBe(value);
+    await ana.close();
+    await vi.waitFor(
+      () => expect(bo.store.status).toMatchObject({ state: 'waiting', decider: { name: 'Ana' } }),
+      soon,
+    );
+    expect(await bo.store.tryTransact(tx => tx.put('a', 1), briefly())).toEqual({
+      ok: false,
+      reason: 'unavailable',
+    });
+    await expect(bo.store.get('a', briefly())).rejects.toMatchObject({
+      reason: 'unavailable',
+      cause: { name: 'TimeoutError' },
+    });
+    expect(await bo.store.get('owner/milk', { consistency: 'sequential' })).toBe(value);
 
-  // The decider serves the others, even if its program does not use the store.
-  const waiting = bo.store.transact(tx => tx.put('b', 2));
-  const again = await open('ana', { link, store: false });
-  expect(() => again.store).toThrow('space.store needs openSpace({ store: true })');
-  await waiting;
-  expect([...(await bo.store.list())]).toEqual([
-    ['b', 2],
-    ['owner/milk', value],
-  ]);
-});
+    // The decider serves the others, even if its program does not use the store.
+    const waiting = bo.store.transact(tx => tx.put('b', 2));
+    const again = await open('ana', { link, store: false });
+    expect(() => again.store).toThrow('space.store needs openSpace({ store: true })');
+    await waiting;
+    expect([...(await bo.store.list())]).toEqual([
+      ['b', 2],
+      ['owner/milk', value],
+    ]);
+  },
+);
 
 test('overwriting a value of 32 KiB 2,000 times never fills the store', { tags: 'slow' }, async () => {
   const { store } = await open('ana', { signaling: [] });
@@ -66,7 +70,7 @@ test('overwriting a value of 32 KiB 2,000 times never fills the store', { tags: 
   expect(await store.get('big')).toEqual(new Uint8Array(32 * 1024).fill(1999));
 });
 
-test('a token carries documents and store to another device', async () => {
+test('a token carries documents and store to another device', { tags: 'rest' }, async () => {
   const ana = await open('ana', { signaling: [] });
   const { link } = ana;
   ana.document('list').map('items').set('milk', true);
@@ -83,77 +87,89 @@ test('a token carries documents and store to another device', async () => {
   await expect((await open('cy')).reach(token)).rejects.toThrow('belongs to another space');
 });
 
-test('a lock passes on when its holder closes, and fences what the holder does late', async () => {
-  const ana = await open('ana');
-  const bo = await open('bo', { link: ana.link });
-  const first = await bo.store.lock('printer', { ttlMs: 3_600_000 });
-  await expect(ana.store.lock('printer', briefly())).rejects.toMatchObject({ reason: 'unavailable' });
-  await bo.store.transact(tx => tx.put('page', 1), { lock: first });
-  await expect(ana.store.transact(() => 0, { lock: first })).rejects.toThrow('of the same space');
-  await bo.close();
-  expect([first.isHeld, first.signal.aborted]).toEqual([false, true]);
-  const second = await ana.store.lock('printer');
-  expect(second.fencingToken > first.fencingToken).toBe(true);
-  await second.release();
-  const late = await ana.store.tryTransact(tx => tx.put('page', 2), { lock: second });
-  expect(late).toEqual({ ok: false, reason: 'lock-lost' });
-});
+test(
+  'a lock passes on when its holder closes, and fences what the holder does late',
+  { tags: 'rest' },
+  async () => {
+    const ana = await open('ana');
+    const bo = await open('bo', { link: ana.link });
+    const first = await bo.store.lock('printer', { ttlMs: 3_600_000 });
+    await expect(ana.store.lock('printer', briefly())).rejects.toMatchObject({ reason: 'unavailable' });
+    await bo.store.transact(tx => tx.put('page', 1), { lock: first });
+    await expect(ana.store.transact(() => 0, { lock: first })).rejects.toThrow('of the same space');
+    await bo.close();
+    expect([first.isHeld, first.signal.aborted]).toEqual([false, true]);
+    const second = await ana.store.lock('printer');
+    expect(second.fencingToken > first.fencingToken).toBe(true);
+    await second.release();
+    const late = await ana.store.tryTransact(tx => tx.put('page', 2), { lock: second });
+    expect(late).toEqual({ ok: false, reason: 'lock-lost' });
+  },
+);
 
-test('takeOver continues without a lost decider, and founds a group where there is none', async () => {
-  const [ana, maker] = await Promise.all([open('ana'), open('maker', { store: false })]);
-  const [bo, guest] = await Promise.all([
-    open('bo', { link: ana.link }),
-    open('guest', { link: maker.link }),
-  ]);
-  await bo.store.transact(tx => tx.put('kept', true));
-  const before = await bo.store.lock('printer', { ttlMs: 2000 });
-  expect(await bo.store.takeOver()).toEqual({ ok: false, reason: 'not-needed' });
-  await ana.close();
-  await vi.waitFor(() => expect(bo.store.status.state).toBe('waiting'), soon);
-  expect(guest.store.status.state).toBe('none');
-  expect(await Promise.all([bo.store.takeOver(), guest.store.takeOver()])).toEqual([
-    { ok: true },
-    { ok: true },
-  ]);
-  expect(bo.store.status).toMatchObject({ state: 'ready', decider: { isThisDevice: true } });
-  expect(await bo.store.get('kept')).toBe(true);
-  expect((await bo.store.lock('printer')).fencingToken > before.fencingToken).toBe(true);
+test(
+  'takeOver continues without a lost decider, and founds a group where there is none',
+  { tags: 'rest' },
+  async () => {
+    const [ana, maker] = await Promise.all([open('ana'), open('maker', { store: false })]);
+    const [bo, guest] = await Promise.all([
+      open('bo', { link: ana.link }),
+      open('guest', { link: maker.link }),
+    ]);
+    await bo.store.transact(tx => tx.put('kept', true));
+    const before = await bo.store.lock('printer', { ttlMs: 2000 });
+    expect(await bo.store.takeOver()).toEqual({ ok: false, reason: 'not-needed' });
+    await ana.close();
+    await vi.waitFor(() => expect(bo.store.status.state).toBe('waiting'), soon);
+    expect(guest.store.status.state).toBe('none');
+    expect(await Promise.all([bo.store.takeOver(), guest.store.takeOver()])).toEqual([
+      { ok: true },
+      { ok: true },
+    ]);
+    expect(bo.store.status).toMatchObject({ state: 'ready', decider: { isThisDevice: true } });
+    expect(await bo.store.get('kept')).toBe(true);
+    expect((await bo.store.lock('printer')).fencingToken > before.fencingToken).toBe(true);
 
-  // The maker founds too when it first uses the store, and must not replace the guest's group.
-  await guest.store.transact(claim('guest'));
-  const { link } = maker;
-  await maker.close();
-  const late = await open('maker', { link });
-  expect(await late.store.get('owner/milk', { after: guest.store.token })).toBe('guest');
-});
+    // The maker founds too when it first uses the store, and must not replace the guest's group.
+    await guest.store.transact(claim('guest'));
+    const { link } = maker;
+    await maker.close();
+    const late = await open('maker', { link });
+    expect(await late.store.get('owner/milk', { after: guest.store.token })).toBe('guest');
+  },
+);
 
-test('after the decider is removed the others go on, with greater tokens; a reader has no store', async () => {
-  let ana = await open('ana');
-  const { link } = ana;
-  const bo = await open('bo', { link });
-  await bo.store.transact(tx => tx.put('kept', true));
-  // Bo becomes the decider, and Ana its learner.
-  await ana.close();
-  await vi.waitFor(() => expect(bo.store.status.state).toBe('waiting'), soon);
-  await bo.store.takeOver();
-  ana = await open('ana', { link });
-  await vi.waitFor(
-    () => expect(ana.store.status).toMatchObject({ state: 'ready', epoch: bo.store.status.epoch }),
-    soon,
-  );
-  const removed = await bo.store.lock('printer', { ttlMs: 2000 });
+test(
+  'after the decider is removed the others go on, with greater tokens; a reader has no store',
+  { tags: 'rest' },
+  async () => {
+    let ana = await open('ana');
+    const { link } = ana;
+    const bo = await open('bo', { link });
+    await bo.store.transact(tx => tx.put('kept', true));
+    // Bo becomes the decider, and Ana its learner.
+    await ana.close();
+    await vi.waitFor(() => expect(bo.store.status.state).toBe('waiting'), soon);
+    await bo.store.takeOver();
+    ana = await open('ana', { link });
+    await vi.waitFor(
+      () => expect(ana.store.status).toMatchObject({ state: 'ready', epoch: bo.store.status.epoch }),
+      soon,
+    );
+    const removed = await bo.store.lock('printer', { ttlMs: 2000 });
 
-  await ana.locks.lock({ stay: [], name: 'Ana', keepsLink: false });
-  await vi.waitFor(() => expect(ana.status.mustReopen).toBe(true), soon);
-  await expect(ana.store.get('kept')).rejects.toMatchObject({ reason: 'unavailable' });
-  await ana.close();
-  ana = await open('ana', { link });
-  expect(await ana.store.get('kept')).toBe(true);
-  expect((await ana.store.lock('printer')).fencingToken > removed.fencingToken).toBe(true);
+    await ana.locks.lock({ stay: [], name: 'Ana', keepsLink: false });
+    await vi.waitFor(() => expect(ana.status.mustReopen).toBe(true), soon);
+    await expect(ana.store.get('kept')).rejects.toMatchObject({ reason: 'unavailable' });
+    await ana.close();
+    ana = await open('ana', { link });
+    expect(await ana.store.get('kept')).toBe(true);
+    expect((await ana.store.lock('printer')).fencingToken > removed.fencingToken).toBe(true);
 
-  const reader = await open('reader', { link: ana.locks.link('read')! });
-  await expect(reader.store.get('kept')).rejects.toThrow(ReadOnly);
-});
+    const reader = await open('reader', { link: ana.locks.link('read')! });
+    await expect(reader.store.get('kept')).rejects.toThrow(ReadOnly);
+  },
+);
 
 test('mistakes get an error that names them, and write nothing', async () => {
   const space = await open('ana', { signaling: [] });

@@ -20,7 +20,7 @@ const entriesOf = (space: Space): number => {
   return lists.keys().reduce((sum, key) => sum + lists.list(key).length, 0);
 };
 
-test('two devices edit offline, reopen and converge', async () => {
+test('two devices edit offline, reopen and converge', { tags: 'rest' }, async () => {
   let ana = await open('ana');
   const { link } = ana;
   ana.text.insert(0, 'shared');
@@ -47,7 +47,7 @@ test('two devices edit offline, reopen and converge', async () => {
   expect(entriesOf(ana.space)).toBe(3);
 });
 
-test('an update larger than a transaction is split, and arrives whole', async () => {
+test('an update larger than a transaction is split, and arrives whole', { tags: 'rest' }, async () => {
   const ana = await open('ana');
   const large = 'abcdefghij'.repeat(120_000);
   ana.text.insert(0, large);
@@ -83,7 +83,7 @@ test('what a Y.Doc held before is stored once, edits are batched, and bad entrie
   expect(() => new PeerloomProvider('room', new Doc(), {} as never)).toThrow('options.space must be');
 });
 
-test('awareness reaches a newcomer, and goes and comes with its provider', async () => {
+test('awareness reaches a newcomer, and goes and comes with its provider', { tags: 'rest' }, async () => {
   const ana = await open('ana');
   ana.provider.awareness.setLocalStateField('user', { name: 'Ana' });
   const bo = await open('bo', { link: ana.link });
@@ -122,45 +122,49 @@ test('presence is an Awareness, in both directions', async () => {
   expect(ana.presence.state).toEqual({ tool: 'eraser' });
 });
 
-test('a removal asks for a reopen, after which the updates that were set aside are gone', async () => {
-  let ana = await open('ana');
-  const { link } = ana;
-  ana.text.insert(0, 'Ana');
-  let [bo, eli] = [await open('bo', { link }), await open('eli', { link })];
-  await expect.poll(() => [bo.shown(), eli.shown()], soon).toEqual(['Ana', 'Ana']);
-  await eli.space.close();
-  bo.text.insert(3, ' Bo');
-  await expect.poll(ana.shown, soon).toBe('Ana Bo');
-  const candidates = await ana.space.locks.candidates();
-  const stay = candidates.filter(({ lastEdit }) => lastEdit !== undefined).map(({ deviceId }) => deviceId);
-  expect(stay).toHaveLength(1);
-  await ana.space.close();
+test(
+  'a removal asks for a reopen, after which the updates that were set aside are gone',
+  { tags: 'rest' },
+  async () => {
+    let ana = await open('ana');
+    const { link } = ana;
+    ana.text.insert(0, 'Ana');
+    let [bo, eli] = [await open('bo', { link }), await open('eli', { link })];
+    await expect.poll(() => [bo.shown(), eli.shown()], soon).toEqual(['Ana', 'Ana']);
+    await eli.space.close();
+    bo.text.insert(3, ' Bo');
+    await expect.poll(ana.shown, soon).toBe('Ana Bo');
+    const candidates = await ana.space.locks.candidates();
+    const stay = candidates.filter(({ lastEdit }) => lastEdit !== undefined).map(({ deviceId }) => deviceId);
+    expect(stay).toHaveLength(1);
+    await ana.space.close();
 
-  // Bo gets an edit of Eli's that Ana has not seen when she removes Eli.
-  eli = await open('eli', { link });
-  eli.text.insert(0, 'Eli ');
-  await expect.poll(bo.shown, soon).toBe('Eli Ana Bo');
-  await eli.space.close();
-  const alone = await open('ana', { link, signaling: [] });
-  expect(await alone.space.locks.lock({ stay, name: 'Ana' })).toEqual({ ok: true });
-  await expect.poll(() => alone.provider.mustReopen, soon).toBe(true);
-  await alone.space.close();
-  const asked = new Promise(resolve => bo.provider.on('reopen', resolve));
-  ana = await open('ana', { link });
-  await asked;
-  await bo.space.close();
-  const space = await spaces.open('bo', { link, store: false });
-  expect(() => bind(space, bo.doc)).toThrow('use a new Y.Doc');
-  bo = bind(space);
-  expect(bo.shown()).toBe('Ana Bo');
-  bo.text.insert(6, '!');
-  await expect.poll(ana.shown, soon).toBe('Ana Bo!');
+    // Bo gets an edit of Eli's that Ana has not seen when she removes Eli.
+    eli = await open('eli', { link });
+    eli.text.insert(0, 'Eli ');
+    await expect.poll(bo.shown, soon).toBe('Eli Ana Bo');
+    await eli.space.close();
+    const alone = await open('ana', { link, signaling: [] });
+    expect(await alone.space.locks.lock({ stay, name: 'Ana' })).toEqual({ ok: true });
+    await expect.poll(() => alone.provider.mustReopen, soon).toBe(true);
+    await alone.space.close();
+    const asked = new Promise(resolve => bo.provider.on('reopen', resolve));
+    ana = await open('ana', { link });
+    await asked;
+    await bo.space.close();
+    const space = await spaces.open('bo', { link, store: false });
+    expect(() => bind(space, bo.doc)).toThrow('use a new Y.Doc');
+    bo = bind(space);
+    expect(bo.shown()).toBe('Ana Bo');
+    bo.text.insert(6, '!');
+    await expect.poll(ana.shown, soon).toBe('Ana Bo!');
 
-  const reader = await open('rae', { link: ana.space.locks.link('read') ?? '' });
-  await expect.poll(reader.shown, soon).toBe('Ana Bo!');
-  reader.text.insert(0, 'no');
-  expect(await new Promise(resolve => reader.provider.on('error', resolve))).toBeInstanceOf(ReadOnly);
-});
+    const reader = await open('rae', { link: ana.space.locks.link('read') ?? '' });
+    await expect.poll(reader.shown, soon).toBe('Ana Bo!');
+    reader.text.insert(0, 'no');
+    expect(await new Promise(resolve => reader.provider.on('error', resolve))).toBeInstanceOf(ReadOnly);
+  },
+);
 
 test('subdocuments are stored and synced: filled before, nested, unloaded, and edited before loading', async () => {
   const childOf = (doc: Doc): Doc => doc.getMap<Doc>().get('child') ?? expect.unreachable();
@@ -188,21 +192,25 @@ test('subdocuments are stored and synced: filled before, nested, unloaded, and e
   expect(read((await open('ana', { link: ana.link, signaling: [] })).doc)).toEqual(read(bo.doc));
 });
 
-test('a space holds 2,000 Yjs documents, and the last one still has awareness', async () => {
-  const roomsOf = (space: Space) =>
-    Array.from({ length: 2000 }, (_, at) => new PeerloomProvider(`room ${at}`, new Doc(), { space }));
-  const ana = await spaces.open('ana', { store: false });
-  const written = roomsOf(ana);
-  for (const { doc, roomName } of written) doc.getText().insert(0, roomName);
-  written.at(-1)?.awareness.setLocalState({ name: 'Ana' });
-  const read = roomsOf(await spaces.open('bo', { store: false, link: ana.link }));
-  await expect
-    .poll(() => read.every(({ doc, roomName }) => doc.getText().toJSON() === roomName), soon)
-    .toBe(true);
-  await expect
-    .poll(() => [...read.at(-1)!.awareness.getStates().values()], soon)
-    .toContainEqual({ name: 'Ana' });
-});
+test(
+  'a space holds 2,000 Yjs documents, and the last one still has awareness',
+  { tags: 'rest' },
+  async () => {
+    const roomsOf = (space: Space) =>
+      Array.from({ length: 2000 }, (_, at) => new PeerloomProvider(`room ${at}`, new Doc(), { space }));
+    const ana = await spaces.open('ana', { store: false });
+    const written = roomsOf(ana);
+    for (const { doc, roomName } of written) doc.getText().insert(0, roomName);
+    written.at(-1)?.awareness.setLocalState({ name: 'Ana' });
+    const read = roomsOf(await spaces.open('bo', { store: false, link: ana.link }));
+    await expect
+      .poll(() => read.every(({ doc, roomName }) => doc.getText().toJSON() === roomName), soon)
+      .toBe(true);
+    await expect
+      .poll(() => [...read.at(-1)!.awareness.getStates().values()], soon)
+      .toContainEqual({ name: 'Ana' });
+  },
+);
 
 test('a keystroke reads no list of an earlier visit', async () => {
   const space = await spaces.open('ana', { store: false, signaling: [] });
@@ -221,24 +229,28 @@ test('a keystroke reads no list of an earlier visit', async () => {
   expect(names.size).toBe(1);
 });
 
-test('a long room opens from its merged state, and reads only the updates after it', async () => {
-  const first = await open('ana', { signaling: [] });
-  const options = { link: first.link, signaling: [] };
-  await first.space.runtime.history();
-  for (let key = 0; key < 600; key++) {
-    first.text.insert(key, 'a');
-    first.provider.flush();
-    if (key % 10 === 0) await first.space.token();
-  }
-  await first.space.close();
-  const second = await open('ana', options);
-  second.text.insert(0, 'b');
-  await second.space.close();
+test(
+  'a long room opens from its merged state, and reads only the updates after it',
+  { tags: 'rest' },
+  async () => {
+    const first = await open('ana', { signaling: [] });
+    const options = { link: first.link, signaling: [] };
+    await first.space.runtime.history();
+    for (let key = 0; key < 600; key++) {
+      first.text.insert(key, 'a');
+      first.provider.flush();
+      if (key % 10 === 0) await first.space.token();
+    }
+    await first.space.close();
+    const second = await open('ana', options);
+    second.text.insert(0, 'b');
+    await second.space.close();
 
-  const space = await spaces.open('ana', { store: false, ...options });
-  const lists = space.document('yjs/room').map('updates');
-  const get = vi.spyOn(Object.getPrototypeOf(lists.list('any')) as ReturnType<typeof lists.list>, 'get');
-  expect(bind(space).shown()).toBe(`b${'a'.repeat(600)}`);
-  expect(get).toHaveBeenCalledOnce();
-  get.mockRestore();
-});
+    const space = await spaces.open('ana', { store: false, ...options });
+    const lists = space.document('yjs/room').map('updates');
+    const get = vi.spyOn(Object.getPrototypeOf(lists.list('any')) as ReturnType<typeof lists.list>, 'get');
+    expect(bind(space).shown()).toBe(`b${'a'.repeat(600)}`);
+    expect(get).toHaveBeenCalledOnce();
+    get.mockRestore();
+  },
+);

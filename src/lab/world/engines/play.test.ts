@@ -23,29 +23,34 @@ const toldAt = ({ bookings }: ReturnType<typeof playGroup>, device: number, atMs
   bookings.find(booking => booking.device === device && booking.fromMs <= atMs && booking.untilMs >= atMs)
     ?.words;
 
-test('whatever is done to a group, nobody is promised what another has, and it is the same a second time', () => {
-  fc.assert(
-    fc.property(groupExperiments({ forMs: 8000, steps: 16, hasTwins: false }), experiment => {
-      const recording = playGroup(experiment);
-      const { messages, knots, knowledge, links, verdicts, work, endsMs } = recording;
-      for (const times of [
-        ...[knots, knowledge, links, verdicts, work!.writes].map(list => list.map(({ atMs }) => atMs)),
-        messages.map(({ sentMs }) => sentMs),
-      ])
-        expect(times).toEqual(times.toSorted((a, b) => a - b));
-      for (const { sentMs, arrivedMs = endsMs, isLost } of messages) {
-        expect(arrivedMs).toBeGreaterThanOrEqual(sentMs);
-        expect(isLost && arrivedMs < endsMs).toBe(false);
-      }
-      expect(verdicts.every(({ holds }) => holds)).toBe(true);
-      expect(playGroup(experiment).hash).toBe(recording.hash);
-    }),
-    { numRuns: share(100) },
-  );
-});
+test(
+  'whatever is done to a group, nobody is promised what another has, and it is the same a second time',
+  { tags: 'rest' },
+  () => {
+    fc.assert(
+      fc.property(groupExperiments({ forMs: 8000, steps: 16, hasTwins: false }), experiment => {
+        const recording = playGroup(experiment);
+        const { messages, knots, knowledge, links, verdicts, work, endsMs } = recording;
+        for (const times of [
+          ...[knots, knowledge, links, verdicts, work!.writes].map(list => list.map(({ atMs }) => atMs)),
+          messages.map(({ sentMs }) => sentMs),
+        ])
+          expect(times).toEqual(times.toSorted((a, b) => a - b));
+        for (const { sentMs, arrivedMs = endsMs, isLost } of messages) {
+          expect(arrivedMs).toBeGreaterThanOrEqual(sentMs);
+          expect(isLost && arrivedMs < endsMs).toBe(false);
+        }
+        expect(verdicts.every(({ holds }) => holds)).toBe(true);
+        expect(playGroup(experiment).hash).toBe(recording.hash);
+      }),
+      { numRuns: share(100) },
+    );
+  },
+);
 
 test.each(['tendermint', 'pbft'] as const)(
   '%s bears a member of four that runs twice, whatever else is done to the group',
+  { tags: 'rest' },
   engine => {
     const devices = ['Ana', 'Bo', 'Cleo', 'Dov', 'Dov’s twin'];
     const group = { engine, twins: [3, 4] } as const;

@@ -18,7 +18,7 @@ import { freePort } from './server.ts';
 import { expect, test } from './test.ts';
 import type { Writer } from './writer.ts';
 
-test('a reading link shows the page as it is written, and nothing to write with @core', async ({
+test('a reading link shows the page as it is written, and nothing to write with', async ({
   browser,
   server,
 }) => {

@@ -59,7 +59,7 @@ async function threeViews(server: AppServer, browser: Parameters<Parameters<type
   return { writers, ana, bo, cleo, anas, bos, cleos, views, cloths };
 }
 
-test('a split and its healing are watched: links, copies and the cloth say on each screen what is so there @core', async ({
+test('a split and its healing are watched: links, copies and the cloth say on each screen what is so there', async ({
   browser,
   server,
 }) => {

@@ -123,57 +123,57 @@ for (const { commit, origin, hasMailboxes } of releases) {
   const linkOf = (kind: 'edit' | 'read' | 'keep' | 'ended-edit', url: string): string =>
     `${url}/s${releasedFragment(commit, kind)}`;
 
-  test(
-    `${commit}: the founder’s profile opens, gives the same reading link, and lets a guest in`,
-    { tag: commit === 'c55d35de' ? '@core' : [] },
-    async ({ browser, server }) => {
-      const context = await chromium.launchPersistentContext(await copyOf(commit, 'browser-profile'), {
-        executablePath: findChromium() ?? chromium.executablePath(),
-        args: [
-          ...launchArgs(),
-          `--host-resolver-rules=MAP ${new URL(origin).host} 127.0.0.1:${String(server.port)}`,
-        ],
-        serviceWorkers: 'block',
-        ...tall,
-      });
-      try {
-        const ana = await Writer.open(context, origin);
-        await showsAll(ana, 'confirmed');
-        await downloadsFile(ana.page, expected);
-        const readLink = await ana.page.evaluate(async () =>
-          (await globalThis.peerloom?.session.locks())?.link('read'),
-        );
-        expect(readLink).toBe(linkOf('read', origin));
-        await ana.append(' And on it goes.');
-        const guest = await Writer.open(await browser.newContext(tall), linkOf('edit', server.url));
-        await expect(guest.editor).toContainText('And on it goes.');
-        await guest.append(' So it does.');
-        await expect(ana.editor).toContainText('So it does.');
-      } finally {
-        await context.close();
-      }
-    },
-  );
-
-  test(`${commit}: the always-on folder opens with the link from before both locks, and serves writers and readers`, async ({
+  test(`${commit}: the founder’s profile opens, gives the same reading link, and lets a guest in`, async ({
     browser,
     server,
   }) => {
-    const link = linkOf('ended-edit', server.url);
-    const peer = new PeerProcess('--link', link, '--data', await copyOf(commit, 'always-on'), '--moved');
+    const context = await chromium.launchPersistentContext(await copyOf(commit, 'browser-profile'), {
+      executablePath: findChromium() ?? chromium.executablePath(),
+      args: [
+        ...launchArgs(),
+        `--host-resolver-rules=MAP ${new URL(origin).host} 127.0.0.1:${String(server.port)}`,
+      ],
+      serviceWorkers: 'block',
+      ...tall,
+    });
     try {
-      const { page } = await Writer.open(await browser.newContext(tall), linkOf('read', server.url));
-      for (const words of expected.page.words) await expect(page.getByRole('article')).toContainText(words);
-      // No writer's tab has been here, so the always-on copy has recorded what it had decided.
-      await open(page, expected.sheet.name);
-      await expect(page.getByRole('main')).toContainText(/Ana, confirmed[^]*Bo, confirmed/);
-      const writer = await Writer.open(await browser.newContext(tall), linkOf('edit', server.url));
-      await showsAll(writer, 'confirmed');
-      await downloadsFile(writer.page, expected);
+      const ana = await Writer.open(context, origin);
+      await showsAll(ana, 'confirmed');
+      await downloadsFile(ana.page, expected);
+      const readLink = await ana.page.evaluate(async () =>
+        (await globalThis.peerloom?.session.locks())?.link('read'),
+      );
+      expect(readLink).toBe(linkOf('read', origin));
+      await ana.append(' And on it goes.');
+      const guest = await Writer.open(await browser.newContext(tall), linkOf('edit', server.url));
+      await expect(guest.editor).toContainText('And on it goes.');
+      await guest.append(' So it does.');
+      await expect(ana.editor).toContainText('So it does.');
     } finally {
-      await peer.end('SIGKILL');
+      await context.close();
     }
   });
+
+  test(
+    `${commit}: the always-on folder opens with the link from before both locks, and serves writers and readers`,
+    { tag: commit === 'c55d35de' ? '@core' : [] },
+    async ({ browser, server }) => {
+      const link = linkOf('ended-edit', server.url);
+      const peer = new PeerProcess('--link', link, '--data', await copyOf(commit, 'always-on'), '--moved');
+      try {
+        const { page } = await Writer.open(await browser.newContext(tall), linkOf('read', server.url));
+        for (const words of expected.page.words) await expect(page.getByRole('article')).toContainText(words);
+        // No writer's tab has been here, so the always-on copy has recorded what it had decided.
+        await open(page, expected.sheet.name);
+        await expect(page.getByRole('main')).toContainText(/Ana, confirmed[^]*Bo, confirmed/);
+        const writer = await Writer.open(await browser.newContext(tall), linkOf('edit', server.url));
+        await showsAll(writer, 'confirmed');
+        await downloadsFile(writer.page, expected);
+      } finally {
+        await peer.end('SIGKILL');
+      }
+    },
+  );
 
   test(`${commit}: the sealed file opens with its link`, async ({ browser, server }) => {
     const writer = await Writer.open(await browser.newContext(tall), linkOf('edit', server.url));

@@ -187,24 +187,28 @@ test('of two who want the same slots in opposite order, one gets both', () => {
   expect(winners).toEqual(new Set(['Ana', 'Bo']));
 });
 
-test('with tabs closed at any moment, a joint booking is never shown in part, and ends whole or frees all', () => {
-  const ends = new Set<number>();
-  for (let seed = 0; seed < 60; seed++) {
-    const club = new Club(seed);
-    const [ana, bo] = trioOf(club);
-    const shownOfAna = () => club.shown(ana).filter(who => who === 'Ana').length;
-    club.decided = () => expect([0, 3], `seed ${seed}`).toContain(shownOfAna());
-    ana.book(2, 0, 1);
-    const closesMs = club.random.below(1500);
-    club.after(closesMs, () => ana.close());
-    club.after(closesMs + club.random.below(2 * holdMs), () => ana.open());
-    if (seed % 2 === 0) club.after(club.random.below(1500), () => bo.book(club.random.below(3)));
-    club.run(3 * holdMs);
-    expect(club.occupied, `seed ${seed}`).toBe(club.shown(ana).filter(Boolean).length);
-    ends.add(shownOfAna());
-  }
-  expect(ends).toEqual(new Set([0, 3]));
-});
+test(
+  'with tabs closed at any moment, a joint booking is never shown in part, and ends whole or frees all',
+  { tags: 'rest' },
+  () => {
+    const ends = new Set<number>();
+    for (let seed = 0; seed < 60; seed++) {
+      const club = new Club(seed);
+      const [ana, bo] = trioOf(club);
+      const shownOfAna = () => club.shown(ana).filter(who => who === 'Ana').length;
+      club.decided = () => expect([0, 3], `seed ${seed}`).toContain(shownOfAna());
+      ana.book(2, 0, 1);
+      const closesMs = club.random.below(1500);
+      club.after(closesMs, () => ana.close());
+      club.after(closesMs + club.random.below(2 * holdMs), () => ana.open());
+      if (seed % 2 === 0) club.after(club.random.below(1500), () => bo.book(club.random.below(3)));
+      club.run(3 * holdMs);
+      expect(club.occupied, `seed ${seed}`).toBe(club.shown(ana).filter(Boolean).length);
+      ends.add(shownOfAna());
+    }
+    expect(ends).toEqual(new Set([0, 3]));
+  },
+);
 
 test('if the author leaves with one part confirmed and the other runs out, another device frees the first', () => {
   const club = new Club(1);

@@ -83,19 +83,25 @@ describe('by keyboard alone', () => {
   });
 });
 
-test('a mark in the text leads to its thread and back, and moves with what others write', async () => {
-  await open();
-  await expect.poll(() => root().querySelector('.cm-comment')?.textContent).toBe('ferry');
-  await userEvent.click(root().querySelector('.cm-comment')!);
-  await expect.element(page.getByRole('tab', { name: 'Comments' })).toHaveAttribute('aria-selected', 'true');
-  await expect.element(page.getByText('Which of the two?')).toBeVisible();
-  expect(root().querySelector('.cm-comment-active')).not.toBeNull();
-  session.page.receive([{ from: 0, to: 0, insert: 'Well: ' }], { name: 'Ana', colour: 2 });
-  await expect.poll(() => root().querySelector('.cm-comment')?.textContent).toBe('ferry');
-  session.page.receive([{ from: 6, to: 20, insert: '' }], { name: 'Ana', colour: 2 });
-  await expect.poll(() => root().querySelector('.cm-comment')).toBeNull();
-  await expect.element(page.getByText('(this text is gone)')).toBeVisible();
-});
+test(
+  'a mark in the text leads to its thread and back, and moves with what others write',
+  { tags: 'rest' },
+  async () => {
+    await open();
+    await expect.poll(() => root().querySelector('.cm-comment')?.textContent).toBe('ferry');
+    await userEvent.click(root().querySelector('.cm-comment')!);
+    await expect
+      .element(page.getByRole('tab', { name: 'Comments' }))
+      .toHaveAttribute('aria-selected', 'true');
+    await expect.element(page.getByText('Which of the two?')).toBeVisible();
+    expect(root().querySelector('.cm-comment-active')).not.toBeNull();
+    session.page.receive([{ from: 0, to: 0, insert: 'Well: ' }], { name: 'Ana', colour: 2 });
+    await expect.poll(() => root().querySelector('.cm-comment')?.textContent).toBe('ferry');
+    session.page.receive([{ from: 6, to: 20, insert: '' }], { name: 'Ana', colour: 2 });
+    await expect.poll(() => root().querySelector('.cm-comment')).toBeNull();
+    await expect.element(page.getByText('(this text is gone)')).toBeVisible();
+  },
+);
 
 test('what is deleted and undone carries its comment again', async () => {
   await open();

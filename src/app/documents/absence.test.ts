@@ -31,18 +31,22 @@ describe.each(['light', 'dark'])('%s', scheme => {
     document.documentElement.style.setProperty('color-scheme', scheme);
   });
 
-  test('a page that nothing is known of is waited for, and opens when it comes', async () => {
-    open();
-    await expect.element(page.getByRole('heading', { name: 'This page isn’t here yet' })).toBeVisible();
-    await expect.element(page.getByRole('link', { name: 'Go to Ferry notes' })).toBeVisible();
-    expect(editor.query()).toBeNull();
-    expect(await faultsInTheme(scheme)).toEqual([]);
-    add();
-    await expect.element(editor).toHaveTextContent('Menu');
-    expect(session.places.map(place => place.lastDocument)).toEqual([session.firstPage, menu]);
-  });
+  test(
+    'a page that nothing is known of is waited for, and opens when it comes',
+    { tags: 'rest' },
+    async () => {
+      open();
+      await expect.element(page.getByRole('heading', { name: 'This page isn’t here yet' })).toBeVisible();
+      await expect.element(page.getByRole('link', { name: 'Go to Ferry notes' })).toBeVisible();
+      expect(editor.query()).toBeNull();
+      expect(await faultsInTheme(scheme)).toEqual([]);
+      add();
+      await expect.element(editor).toHaveTextContent('Menu');
+      expect(session.places.map(place => place.lastDocument)).toEqual([session.firstPage, menu]);
+    },
+  );
 
-  test('a deleted one says who deleted it and when, and is restored', async () => {
+  test('a deleted one says who deleted it and when, and is restored', { tags: 'rest' }, async () => {
     add();
     remove();
     open();

@@ -144,28 +144,32 @@ describe('a field', () => {
 });
 
 describe('undo', () => {
-  test('takes back adding, renaming, moving and deleting one by one, and redo repeats them', async () => {
-    open(boardId);
-    const states = [columns()];
-    await typeAtEnd('Add a card to Done', 'rope{Enter}');
-    states.push(columns());
-    await button('cloth').click();
-    await typeAtEnd('Title', 'es{Enter}');
-    states.push(columns());
-    await choose('Done: more', 'Move left');
-    states.push(columns());
-    await choose('To do: more', /^Delete/);
-    states.push(columns());
-    expect(new Set(states.map(String)).size).toBe(5);
-    for (const state of states.toReversed().slice(1)) {
-      await undo();
-      expect(columns()).toEqual(state);
-    }
-    for (const state of states.slice(1)) {
-      await redo();
-      expect(columns()).toEqual(state);
-    }
-  });
+  test(
+    'takes back adding, renaming, moving and deleting one by one, and redo repeats them',
+    { tags: 'rest' },
+    async () => {
+      open(boardId);
+      const states = [columns()];
+      await typeAtEnd('Add a card to Done', 'rope{Enter}');
+      states.push(columns());
+      await button('cloth').click();
+      await typeAtEnd('Title', 'es{Enter}');
+      states.push(columns());
+      await choose('Done: more', 'Move left');
+      states.push(columns());
+      await choose('To do: more', /^Delete/);
+      states.push(columns());
+      expect(new Set(states.map(String)).size).toBe(5);
+      for (const state of states.toReversed().slice(1)) {
+        await undo();
+        expect(columns()).toEqual(state);
+      }
+      for (const state of states.slice(1)) {
+        await redo();
+        expect(columns()).toEqual(state);
+      }
+    },
+  );
 
   test('leaves alone what someone else has changed since', async () => {
     open(pollId);
@@ -175,22 +179,26 @@ describe('undo', () => {
     expect(titleOf(pollId)).toBe('Which pier?');
   });
 
-  test('a deleted card comes back by the notice, or from the list even if its column is gone', async () => {
-    open(boardId);
-    await button('cloth').click();
-    await button('Delete card').click();
-    await button('Undo').click();
-    expect(columns()).toEqual(['To do cloth lanterns', 'Done']);
-    await button('cloth').click();
-    await button('Delete card').click();
-    await typeAtEnd('Add a card to To do', 'unsent');
-    await choose('To do: more', /^Delete/);
-    await page.getByText('Deleted (2)').click();
-    await expect.element(page.getByText('Your unsent card: unsent')).toBeVisible();
-    await button('Restore cloth').click();
-    await button('Restore To do').click();
-    expect(columns()).toEqual(['To do lanterns', 'Done cloth']);
-  });
+  test(
+    'a deleted card comes back by the notice, or from the list even if its column is gone',
+    { tags: 'rest' },
+    async () => {
+      open(boardId);
+      await button('cloth').click();
+      await button('Delete card').click();
+      await button('Undo').click();
+      expect(columns()).toEqual(['To do cloth lanterns', 'Done']);
+      await button('cloth').click();
+      await button('Delete card').click();
+      await typeAtEnd('Add a card to To do', 'unsent');
+      await choose('To do: more', /^Delete/);
+      await page.getByText('Deleted (2)').click();
+      await expect.element(page.getByText('Your unsent card: unsent')).toBeVisible();
+      await button('Restore cloth').click();
+      await button('Restore To do').click();
+      expect(columns()).toEqual(['To do lanterns', 'Done cloth']);
+    },
+  );
 });
 
 describe('what others voted for', () => {

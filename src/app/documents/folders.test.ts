@@ -39,35 +39,40 @@ function space() {
   return devices;
 }
 
-test('whatever two people move and delete while apart, each document is listed once, in the same place for both', () => {
-  const step = fc.tuple(
-    fc.constantFrom('document', 'folder', 'folder', 'delete', 'meet'),
-    fc.boolean(),
-    fc.nat(2),
-    fc.nat(3),
-  );
-  fc.assert(
-    fc.property(fc.array(step, { minLength: 6, maxLength: 20 }), steps => {
-      const { ana, bo, meet } = space();
-      for (const [what, isAna, a, b] of steps) {
-        const session = isAna ? ana : bo;
-        const [one, other] = [folders(session)[a], folders(session)[b]];
-        if (what === 'meet') meet();
-        else if (what === 'document') edit(session, catalogue => moveInto(catalogue, ids[a]!, other?.id));
-        else if (one && what === 'folder') edit(session, catalogue => moveInto(catalogue, one.id, other?.id));
-        else if (one) edit(session, catalogue => deleteFolder(catalogue, one, rows(session)));
-      }
-      meet();
-      expect(
-        rows(ana)
-          .flatMap(({ document }) => document?.documentId ?? [])
-          .sort(),
-      ).toEqual([...ids, ana.firstPage]);
-      expect(rows(bo)).toEqual(rows(ana));
-    }),
-    { numRuns: 20 },
-  );
-});
+test(
+  'whatever two people move and delete while apart, each document is listed once, in the same place for both',
+  { tags: 'rest' },
+  () => {
+    const step = fc.tuple(
+      fc.constantFrom('document', 'folder', 'folder', 'delete', 'meet'),
+      fc.boolean(),
+      fc.nat(2),
+      fc.nat(3),
+    );
+    fc.assert(
+      fc.property(fc.array(step, { minLength: 6, maxLength: 20 }), steps => {
+        const { ana, bo, meet } = space();
+        for (const [what, isAna, a, b] of steps) {
+          const session = isAna ? ana : bo;
+          const [one, other] = [folders(session)[a], folders(session)[b]];
+          if (what === 'meet') meet();
+          else if (what === 'document') edit(session, catalogue => moveInto(catalogue, ids[a]!, other?.id));
+          else if (one && what === 'folder')
+            edit(session, catalogue => moveInto(catalogue, one.id, other?.id));
+          else if (one) edit(session, catalogue => deleteFolder(catalogue, one, rows(session)));
+        }
+        meet();
+        expect(
+          rows(ana)
+            .flatMap(({ document }) => document?.documentId ?? [])
+            .sort(),
+        ).toEqual([...ids, ana.firstPage]);
+        expect(rows(bo)).toEqual(rows(ana));
+      }),
+      { numRuns: 20 },
+    );
+  },
+);
 
 test('of two names given to a folder while apart, the hidden one reaches Review', () => {
   const { ana, bo, meet } = space();

@@ -85,7 +85,7 @@ test('any title is that title in a heading, a list and a table, for every reader
   );
 });
 
-test('any note keeps its lines below its card', () => {
+test('any note keeps its lines below its card', { tags: 'rest' }, () => {
   fc.assert(
     fc.property(fc.array(text, { minLength: 1, maxLength: 6 }), written => {
       const lines = written.map(line => cleanTitle(line));

@@ -52,19 +52,23 @@ const lines = (length: number, line = 'some words\n'): string =>
   line.repeat(Math.ceil(length / line.length)).slice(0, length);
 
 describe('what a page takes', () => {
-  test.each(['paste', 'drop'] as const)('as much as stays quick by %s, and nothing of more', type => {
-    const { page, said, give } = open('here: ');
-    give(type, lines(pageLengthMax));
-    expect(page.text()).toBe('here: ');
-    expect(said).toEqual([
-      expect.stringMatching(/^Nothing was added: .* 4\.2 million .* on several pages\.$/),
-    ]);
-    give(type, lines(pageLengthMax - 6));
-    expect(page.text()).toHaveLength(pageLengthMax);
-    give(type, 'a few words');
-    expect(page.text()).toHaveLength(pageLengthMax + 11);
-    expect(said).toHaveLength(1);
-  });
+  test.each(['paste', 'drop'] as const)(
+    'as much as stays quick by %s, and nothing of more',
+    { tags: 'rest' },
+    type => {
+      const { page, said, give } = open('here: ');
+      give(type, lines(pageLengthMax));
+      expect(page.text()).toBe('here: ');
+      expect(said).toEqual([
+        expect.stringMatching(/^Nothing was added: .* 4\.2 million .* on several pages\.$/),
+      ]);
+      give(type, lines(pageLengthMax - 6));
+      expect(page.text()).toHaveLength(pageLengthMax);
+      give(type, 'a few words');
+      expect(page.text()).toHaveLength(pageLengthMax + 11);
+      expect(said).toHaveLength(1);
+    },
+  );
 
   test(
     'what others make longer while it is open is shown as plain words from then on, at the same caret',
@@ -82,7 +86,7 @@ describe('what a page takes', () => {
     },
   );
 
-  test('what others made longer is shown as plain words, and written on', async () => {
+  test('what others made longer is shown as plain words, and written on', { tags: 'rest' }, async () => {
     const { page, editor, said } = open(lines(2 * pageLengthMax + 1, '# words\n'));
     expect(said).toEqual(['long']);
     expect(editor.view.contentDOM.querySelector('.md-h1')).toBeNull();

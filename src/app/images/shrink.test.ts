@@ -102,6 +102,7 @@ test.each([
 
 test.each([8000, 20_000])(
   'one of 1080 × %i comes in parts that can be read, and nothing is missing',
+  { tags: 'rest' },
   async whole => {
     const rows: Draw = (context, width, height) => {
       for (let n = 0; n < 20; n++) {
@@ -131,7 +132,7 @@ describe('if a canvas writes no WebP', () => {
     expect((await dotAt(bytes, 0.8, 0.5))[3]).toBe(255);
   });
 
-  test('what is not becomes JPEG, which keeps more of it', async () => {
+  test('what is not becomes JPEG, which keeps more of it', { tags: 'rest' }, async () => {
     withoutWebp();
     const { info } = await here(await drawn('image/png', 1500, 1500, noise));
     expect(info.type).toBe('image/jpeg');
@@ -295,7 +296,7 @@ describe('what moves', () => {
     expect(durationMs).toBe(24 * 200);
   });
 
-  test('if a browser writes no WebP it stands still, and the person is told', async () => {
+  test('if a browser writes no WebP it stands still, and the person is told', { tags: 'rest' }, async () => {
     withoutWebp();
     const source = gif(
       300,

@@ -126,18 +126,22 @@ test('a picture that no browser can read leaves its place in the text, and is na
   expect(outcome.became[0]?.flaws).toEqual([{ type: 'pictures-unreadable', count: 1 }]);
 });
 
-test('a list is added to the board, the poll or the sheet that it is dropped on', async () => {
-  const session = new PlainSession();
-  const documentId = 'ab'.repeat(16) as ImportedDocument['documentId'];
-  const list = [brought('names.txt', 'Ana\nBo\n')];
-  for (const kind of ['board', 'poll', 'bookings'] as const)
-    await deliver(list, { session, into: { documentId, kind } });
-  const { document } = session.valuesOf(documentId);
-  expect(readBoard(document).columns[0]?.cards.map(({ title }) => title)).toEqual(['Ana', 'Bo']);
-  expect(readPoll(document).answers.map(({ title }) => title)).toEqual(['Ana', 'Bo']);
-  expect(readBookings(document, documentId).bookables.map(({ title }) => title)).toEqual(['Ana', 'Bo']);
-  expect(readCatalogue(session.catalogue.document, session.firstPage).documents).toHaveLength(1);
-});
+test(
+  'a list is added to the board, the poll or the sheet that it is dropped on',
+  { tags: 'rest' },
+  async () => {
+    const session = new PlainSession();
+    const documentId = 'ab'.repeat(16) as ImportedDocument['documentId'];
+    const list = [brought('names.txt', 'Ana\nBo\n')];
+    for (const kind of ['board', 'poll', 'bookings'] as const)
+      await deliver(list, { session, into: { documentId, kind } });
+    const { document } = session.valuesOf(documentId);
+    expect(readBoard(document).columns[0]?.cards.map(({ title }) => title)).toEqual(['Ana', 'Bo']);
+    expect(readPoll(document).answers.map(({ title }) => title)).toEqual(['Ana', 'Bo']);
+    expect(readBookings(document, documentId).bookables.map(({ title }) => title)).toEqual(['Ana', 'Bo']);
+    expect(readCatalogue(session.catalogue.document, session.firstPage).documents).toHaveLength(1);
+  },
+);
 
 test('what came in can be stopped, and taken back', async () => {
   const files = Array.from({ length: 40 }, (_, n) => brought(`${String(n)}.md`, `Note ${String(n)}`));

@@ -46,7 +46,7 @@ test.each(['light', 'dark'])(
   },
 );
 
-test('one file that comes in well opens, and everything can be deleted again', async () => {
+test('one file that comes in well opens, and everything can be deleted again', { tags: 'rest' }, async () => {
   const session = await open();
   drop(list(), new File(['Dig'], 'Garden.md'));
   await expect.element(page.getByText('“Garden” is here.')).toBeVisible();
@@ -57,7 +57,7 @@ test('one file that comes in well opens, and everything can be deleted again', a
   expect(titles(session)).toEqual(['', 'Garden']);
 });
 
-test('the person chooses how a text reads right', async () => {
+test('the person chooses how a text reads right', { tags: 'rest' }, async () => {
   await open();
   drop(list(), new File([encodedIn('windows-1251', 'Посадить яблони до мая')], 'сад.txt'));
   await page.getByRole('button', { name: 'Посадить яблони до мая' }).click();
@@ -105,6 +105,7 @@ test('a copied list becomes cards and answers, and one line stays a line', async
 
 test.each(['light', 'dark'])(
   'a table that needs a guess is shown first, and can be corrected, %s',
+  { tags: 'rest' },
   async scheme => {
     document.documentElement.style.setProperty('color-scheme', scheme);
     await page.viewport(1100, 720);

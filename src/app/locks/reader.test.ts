@@ -126,7 +126,7 @@ test.each(['votes', 'tally'] as const)('a poll by %s shows its counts and takes 
   expect(readPoll(session.valuesOf(id).document)).toEqual(before);
 });
 
-test('a booking sheet shows requests, and who has booked what', async () => {
+test('a booking sheet shows requests, and who has booked what', { tags: 'rest' }, async () => {
   session.valuesOf(id).transact(sheet => {
     addBookable(sheet, { title: 'Dinghy', kind: 'seats', places: 4 });
     for (const bookable of readBookings(sheet, id).bookables)

@@ -73,7 +73,7 @@ describe('keyboard', () => {
 });
 
 describe('behaviour', () => {
-  test('each link is a row: how it stands, what passed, and its levers', async () => {
+  test('each link is a row: how it stands, what passed, and its levers', { tags: 'rest' }, async () => {
     await open();
     const ana = view().getByRole('row', { name: /^Ana Connected/ });
     await expect.element(ana).toHaveTextContent('12 ms');

@@ -92,7 +92,7 @@ const withHost = (text: string): string =>
     'https://example.org/',
   );
 
-test('pages read as CommonMark says, but for the listed differences', () => {
+test('pages read as CommonMark says, but for the listed differences', { tags: 'rest' }, () => {
   expect(examples).toHaveLength(652);
   const differing = examples.flatMap(({ number, markdown, html }) => {
     const actual = shapeOfAll(blocksOf({ text: withHost(markdown) }).map(({ element }) => element));

@@ -95,33 +95,37 @@ test('a page shows which others link to it, behind its text', async () => {
   await eventually(() => expect(links()).toEqual([]));
 });
 
-test('a search finds what the editor has not drawn, counts, and replaces all of it', async () => {
-  const lines = Array.from({ length: 1000 }, (_, n) => (n % 300 === 299 ? `needle ${String(n)}` : 'hay'));
-  const { page, view, host } = open(lines.join('\n'));
-  openFind(view);
-  const status = (): string | undefined => host.querySelector('[role=status]')?.textContent;
-  await userEvent.keyboard('Needle');
-  await eventually(() => expect(status()).toBe('3'));
-  await userEvent.keyboard('{Enter}');
-  await eventually(() => expect(status()).toBe('1 of 3'));
-  expect(host.querySelector('.cm-searchMatch-selected')?.textContent).toBe('needle');
-  await userEvent.keyboard('{F3}{Shift>}{F3}{/Shift}{F3}{F3}');
-  await eventually(() => expect(status()).toBe('3 of 3'));
-  const press = (name: string) =>
-    userEvent.click(
-      [...host.querySelectorAll('button')].find(one => (one.ariaLabel ?? one.textContent).trim() === name)!,
-    );
-  await press('Match case');
-  await eventually(() => expect(status()).toBe('None'));
-  await press('Match case');
-  await press('Replace');
-  await userEvent.fill(host.querySelector('[aria-label="Replace with"]')!, 'pin');
-  await press('Replace all');
-  expect(page.text()).toBe(lines.join('\n').replaceAll('needle', 'pin'));
-  await userEvent.keyboard('{Escape}');
-  await eventually(() => expect(host.querySelector('[role=search]')).toBeNull());
-  expect(view.hasFocus).toBe(true);
-});
+test(
+  'a search finds what the editor has not drawn, counts, and replaces all of it',
+  { tags: 'rest' },
+  async () => {
+    const lines = Array.from({ length: 1000 }, (_, n) => (n % 300 === 299 ? `needle ${String(n)}` : 'hay'));
+    const { page, view, host } = open(lines.join('\n'));
+    openFind(view);
+    const status = (): string | undefined => host.querySelector('[role=status]')?.textContent;
+    await userEvent.keyboard('Needle');
+    await eventually(() => expect(status()).toBe('3'));
+    await userEvent.keyboard('{Enter}');
+    await eventually(() => expect(status()).toBe('1 of 3'));
+    expect(host.querySelector('.cm-searchMatch-selected')?.textContent).toBe('needle');
+    await userEvent.keyboard('{F3}{Shift>}{F3}{/Shift}{F3}{F3}');
+    await eventually(() => expect(status()).toBe('3 of 3'));
+    const press = (name: string) =>
+      userEvent.click(
+        [...host.querySelectorAll('button')].find(one => (one.ariaLabel ?? one.textContent).trim() === name)!,
+      );
+    await press('Match case');
+    await eventually(() => expect(status()).toBe('None'));
+    await press('Match case');
+    await press('Replace');
+    await userEvent.fill(host.querySelector('[aria-label="Replace with"]')!, 'pin');
+    await press('Replace all');
+    expect(page.text()).toBe(lines.join('\n').replaceAll('needle', 'pin'));
+    await userEvent.keyboard('{Escape}');
+    await eventually(() => expect(host.querySelector('[role=search]')).toBeNull());
+    expect(view.hasFocus).toBe(true);
+  },
+);
 
 test('the slash menu knows the usual words', async () => {
   const { page } = open('');

@@ -63,23 +63,27 @@ const button = (element: WsPage, name: string): HTMLButtonElement =>
   [...element.renderRoot.querySelectorAll('button')].find(({ textContent }) => textContent.trim() === name)!;
 const reader = (element: WsPage): ShadowRoot => element.renderRoot.querySelector('ws-reading')!.shadowRoot!;
 
-test('the page to read has all of it as real HTML, and no fault that a screen reader would meet', async () => {
-  const far = Array.from({ length: 500 }, (_, n) => `Line ${String(n)}.`).join('\n\n');
-  const text = `# Plan\n\nA **bold** [word](https://example.org).\n\n## Part one\n\n3. three\n1. four\n\n- [x] tea\n\n${table}\n\n${far}`;
-  const { element, page } = await open(text);
-  button(element, 'Read').click();
-  await eventually(() => expect(reader(element).querySelector('h1')?.textContent.trim()).toBe('Plan'));
-  const root = reader(element);
-  expect(root.querySelector('h2')?.textContent.trim()).toBe('Part one');
-  expect(root.querySelector('strong')?.textContent).toBe('bold');
-  expect(root.querySelector('a')?.href).toBe('https://example.org/');
-  expect(root.querySelector('ol')?.start).toBe(3);
-  expect(root.querySelectorAll('td').length).toBe(2);
-  expect(root.textContent).toContain('Line 499.');
-  expect(await accessibilityFaults()).toEqual([]);
-  root.querySelector<HTMLInputElement>('input')!.click();
-  expect(page.text()).toContain('- [ ] tea');
-});
+test(
+  'the page to read has all of it as real HTML, and no fault that a screen reader would meet',
+  { tags: 'rest' },
+  async () => {
+    const far = Array.from({ length: 500 }, (_, n) => `Line ${String(n)}.`).join('\n\n');
+    const text = `# Plan\n\nA **bold** [word](https://example.org).\n\n## Part one\n\n3. three\n1. four\n\n- [x] tea\n\n${table}\n\n${far}`;
+    const { element, page } = await open(text);
+    button(element, 'Read').click();
+    await eventually(() => expect(reader(element).querySelector('h1')?.textContent.trim()).toBe('Plan'));
+    const root = reader(element);
+    expect(root.querySelector('h2')?.textContent.trim()).toBe('Part one');
+    expect(root.querySelector('strong')?.textContent).toBe('bold');
+    expect(root.querySelector('a')?.href).toBe('https://example.org/');
+    expect(root.querySelector('ol')?.start).toBe(3);
+    expect(root.querySelectorAll('td').length).toBe(2);
+    expect(root.textContent).toContain('Line 499.');
+    expect(await accessibilityFaults()).toEqual([]);
+    root.querySelector<HTMLInputElement>('input')!.click();
+    expect(page.text()).toContain('- [ ] tea');
+  },
+);
 
 test('one writes on at the place that one has read', async () => {
   const text = Array.from({ length: 300 }, (_, n) => `Line ${String(n)}.`).join('\n\n');

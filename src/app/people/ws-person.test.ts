@@ -62,26 +62,30 @@ describe.each(['light', 'dark'])('accessibility, %s', scheme => {
   });
 });
 
-test('by keyboard: a device is asked whether it is ours, and the answer is told', async () => {
-  await open();
-  (people().getByRole('button', { name: 'Ana: more' }).element() as HTMLElement).focus();
-  await userEvent.keyboard('{Enter}');
-  await expect.element(page.getByRole('menuitem', { name: 'This is me too…' })).toBeVisible();
-  await userEvent.keyboard('{Enter}');
-  const dialog = page.getByRole('dialog', { name: 'Is Ana’s device yours, too?' });
-  await expect
-    .element(dialog)
-    .toHaveTextContent('Then you can cancel on one device what you booked on the other.');
-  await userEvent.keyboard('{Escape}');
-  expect(persons.said).toEqual([]);
-  await choose('Ana', 'This is me too…');
-  await page.getByRole('button', { name: 'Yes, it’s mine' }).click();
-  await expect.element(dialog.getByRole('status')).toBeVisible();
-  expect(persons.said).toEqual(['ask 1']);
-  persons.ours = [device(0), device(1)];
-  session.group.show(session.group.current!);
-  await expect.element(dialog.getByRole('status')).toHaveTextContent('Yes. Both devices are yours.');
-});
+test(
+  'by keyboard: a device is asked whether it is ours, and the answer is told',
+  { tags: 'rest' },
+  async () => {
+    await open();
+    (people().getByRole('button', { name: 'Ana: more' }).element() as HTMLElement).focus();
+    await userEvent.keyboard('{Enter}');
+    await expect.element(page.getByRole('menuitem', { name: 'This is me too…' })).toBeVisible();
+    await userEvent.keyboard('{Enter}');
+    const dialog = page.getByRole('dialog', { name: 'Is Ana’s device yours, too?' });
+    await expect
+      .element(dialog)
+      .toHaveTextContent('Then you can cancel on one device what you booked on the other.');
+    await userEvent.keyboard('{Escape}');
+    expect(persons.said).toEqual([]);
+    await choose('Ana', 'This is me too…');
+    await page.getByRole('button', { name: 'Yes, it’s mine' }).click();
+    await expect.element(dialog.getByRole('status')).toBeVisible();
+    expect(persons.said).toEqual(['ask 1']);
+    persons.ours = [device(0), device(1)];
+    session.group.show(session.group.current!);
+    await expect.element(dialog.getByRole('status')).toHaveTextContent('Yes. Both devices are yours.');
+  },
+);
 
 test('what another device asks stands at the edge until it is answered', async () => {
   persons.asker = device(2);

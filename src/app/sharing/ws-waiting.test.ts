@@ -72,7 +72,7 @@ test('people who made the space, or have met the others before, are never kept f
   await expect.element(title).not.toBeInTheDocument();
 });
 
-test('the network that is off in this tab is switched on there', async () => {
+test('the network that is off in this tab is switched on there', { tags: 'rest' }, async () => {
   const session = comeBack();
   await expect.element(title).toBeVisible();
   await page.getByRole('button', { name: 'Looking for the others…' }).click();

@@ -16,7 +16,7 @@ beforeEach(() => {
   return () => idle.mockRestore();
 });
 
-test('a space that has left the screen leaves the key to the next one', async () => {
+test('a space that has left the screen leaves the key to the next one', { tags: 'rest' }, async () => {
   const editor = page.getByRole('textbox', { name: 'Page' });
   showSpace(root(), new PlainSession('First'));
   await expect.element(editor).toBeVisible();

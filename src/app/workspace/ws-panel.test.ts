@@ -120,7 +120,7 @@ describe('behaviour', () => {
     await expect.element(asItWas()).not.toBeInTheDocument();
   });
 
-  test('going back to People goes back to now', async () => {
+  test('going back to People goes back to now', { tags: 'rest' }, async () => {
     await open();
     await history().click();
     await lines().nth(1).getByRole('button').click();

@@ -63,53 +63,66 @@ test(
   },
 );
 
-test('a row stands where it would if all rows were drawn, and moves to where it is dropped', async () => {
-  const nav = rail()?.querySelector('nav');
-  const list = rail()?.querySelector('.documents');
-  nav?.scrollTo(0, 16_000);
-  await expect.element(link(500)).toBeVisible();
-  const [row] = rows();
-  const height = row?.getBoundingClientRect().height ?? 0;
-  const top = list?.getBoundingClientRect().top ?? 0;
-  expect(link(500).element().getBoundingClientRect().top - top).toBeCloseTo(499 * height, 0);
-  expect(list?.getBoundingClientRect().height).toBeCloseTo(count * height, 0);
-  await userEvent.dragAndDrop(link(500), link(505));
-  const { documents } = readCatalogue(session.catalogue.document, session.firstPage);
-  const at = documents.findIndex(({ documentId }) => documentId === idOf(500));
-  expect([503, 504]).toContain(at);
-});
+test(
+  'a row stands where it would if all rows were drawn, and moves to where it is dropped',
+  { tags: 'rest' },
+  async () => {
+    const nav = rail()?.querySelector('nav');
+    const list = rail()?.querySelector('.documents');
+    nav?.scrollTo(0, 16_000);
+    await expect.element(link(500)).toBeVisible();
+    const [row] = rows();
+    const height = row?.getBoundingClientRect().height ?? 0;
+    const top = list?.getBoundingClientRect().top ?? 0;
+    expect(link(500).element().getBoundingClientRect().top - top).toBeCloseTo(499 * height, 0);
+    expect(list?.getBoundingClientRect().height).toBeCloseTo(count * height, 0);
+    await userEvent.dragAndDrop(link(500), link(505));
+    const { documents } = readCatalogue(session.catalogue.document, session.firstPage);
+    const at = documents.findIndex(({ documentId }) => documentId === idOf(500));
+    expect([503, 504]).toContain(at);
+  },
+);
 
-test('writing below the first line leaves the list as it is; another first line changes one row', async () => {
-  const redrawn = new Set<Element | null>();
-  const watch = new MutationObserver(changes => {
-    for (const { target } of changes)
-      redrawn.add(
-        target instanceof Element ? target.closest('li') : (target.parentElement?.closest('li') ?? null),
-      );
-  });
-  const list = rail()?.querySelector('.documents');
-  if (list) watch.observe(list, { subtree: true, childList: true, characterData: true, attributes: true });
-  await page.getByRole('textbox', { name: 'Page' }).click();
-  await userEvent.keyboard('{ControlOrMeta>}{End}{/ControlOrMeta} And again at ten.');
-  await expect.element(page.getByText('And again at ten.')).toBeVisible();
-  session.show(session.status());
-  expect(redrawn.size).toBe(0);
-  await userEvent.keyboard('{ControlOrMeta>}{Home}{/ControlOrMeta}{End} 7');
-  await expect.element(page.getByRole('link', { name: 'Plan for Saturday 7' })).toBeVisible();
-  expect([...redrawn]).toEqual([rows()[0]]);
-});
+test(
+  'writing below the first line leaves the list as it is; another first line changes one row',
+  { tags: 'rest' },
+  async () => {
+    const redrawn = new Set<Element | null>();
+    const watch = new MutationObserver(changes => {
+      for (const { target } of changes)
+        redrawn.add(
+          target instanceof Element ? target.closest('li') : (target.parentElement?.closest('li') ?? null),
+        );
+    });
+    const list = rail()?.querySelector('.documents');
+    if (list) watch.observe(list, { subtree: true, childList: true, characterData: true, attributes: true });
+    await page.getByRole('textbox', { name: 'Page' }).click();
+    await userEvent.keyboard('{ControlOrMeta>}{End}{/ControlOrMeta} And again at ten.');
+    await expect.element(page.getByText('And again at ten.')).toBeVisible();
+    session.show(session.status());
+    expect(redrawn.size).toBe(0);
+    await userEvent.keyboard('{ControlOrMeta>}{Home}{/ControlOrMeta}{End} 7');
+    await expect.element(page.getByRole('link', { name: 'Plan for Saturday 7' })).toBeVisible();
+    expect([...redrawn]).toEqual([rows()[0]]);
+  },
+);
 
-test('what others did to many documents is read once, and of each document what has changed', async () => {
-  const other = documentOf('b2');
-  for (const batch of session.catalogue.document.batchesSince(other.version) ?? []) other.apply(batch);
-  const read = vi.spyOn(session.catalogue.document, 'list');
-  for (let n = 2; n <= count; n++) other.transact(() => renameDocument(other, idOf(n), `Song ${String(n)}`));
-  session.catalogue.receive(other, { name: 'Bo', colour: 2 });
-  await expect.element(page.getByRole('link', { name: 'Song 2', exact: true })).toBeVisible();
-  expect(read.mock.calls.length).toBeLessThan(10);
-});
+test(
+  'what others did to many documents is read once, and of each document what has changed',
+  { tags: 'rest' },
+  async () => {
+    const other = documentOf('b2');
+    for (const batch of session.catalogue.document.batchesSince(other.version) ?? []) other.apply(batch);
+    const read = vi.spyOn(session.catalogue.document, 'list');
+    for (let n = 2; n <= count; n++)
+      other.transact(() => renameDocument(other, idOf(n), `Song ${String(n)}`));
+    session.catalogue.receive(other, { name: 'Bo', colour: 2 });
+    await expect.element(page.getByRole('link', { name: 'Song 2', exact: true })).toBeVisible();
+    expect(read.mock.calls.length).toBeLessThan(10);
+  },
+);
 
-test('a menu asks what it can do when it opens', async () => {
+test('a menu asks what it can do when it opens', { tags: 'rest' }, async () => {
   expect(
     rail()?.querySelector('.documents ws-menu')?.shadowRoot?.querySelector('[role=menuitem]'),
   ).toBeNull();
@@ -119,9 +132,13 @@ test('a menu asks what it can do when it opens', async () => {
   await expectFocus(page.getByRole('button', { name: 'Document 3: more' }));
 });
 
-test('the palette shows the first of many that are found, and says how many there are', async () => {
-  await userEvent.keyboard('{ControlOrMeta>}k{/ControlOrMeta}');
-  await expectFocus(page.getByRole('combobox', { name: 'Command or document' }));
-  await userEvent.keyboard('document');
-  await expect.element(page.getByText('Documents, 50 of 999')).toBeVisible();
-});
+test(
+  'the palette shows the first of many that are found, and says how many there are',
+  { tags: 'rest' },
+  async () => {
+    await userEvent.keyboard('{ControlOrMeta>}k{/ControlOrMeta}');
+    await expectFocus(page.getByRole('combobox', { name: 'Command or document' }));
+    await userEvent.keyboard('document');
+    await expect.element(page.getByText('Documents, 50 of 999')).toBeVisible();
+  },
+);

@@ -50,7 +50,7 @@ test.each([
   expect(document.documentElement.scrollWidth).toBeLessThanOrEqual(width);
 });
 
-test('by keys alone one opens the table, and the moment of a figure', async () => {
+test('by keys alone one opens the table, and the moment of a figure', { tags: 'rest' }, async () => {
   const compare = await open();
   const opened = new Promise<HTMLElementEventMap['play-opened']['detail']>(resolve => {
     compare.addEventListener('play-opened', ({ detail }) => resolve(detail), { once: true });

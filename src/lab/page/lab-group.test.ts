@@ -45,7 +45,7 @@ describe.each([
   );
 });
 
-test('one is the network: what a device says is held back, and let go', async () => {
+test('one is the network: what a device says is held back, and let go', { tags: 'rest' }, async () => {
   await open('you-are-the-network', 4000);
   await userEvent.click(page.getByRole('button', { name: /^Cleo / }));
   await userEvent.click(page.getByRole('button', { name: 'Hold back its messages' }));
@@ -56,16 +56,20 @@ test('one is the network: what a device says is held back, and let go', async ()
   await expect.element(page.getByRole('button', { name: 'Release its messages' })).toBeVisible();
 });
 
-test('what one knows is said in the words of the engine, each with its meaning', async () => {
-  await open('epoch-begins', 12_480);
-  await userEvent.click(page.getByRole('button', { name: /^Cleo makes its log that of Bo/ }));
-  await userEvent.click(page.getByRole('button', { name: 'last entry' }));
-  await expect.element(page.getByText('The epoch in which it was proposed')).toBeVisible();
-  const logs = page.getByRole('table', { name: /for each epoch/ });
-  const cleo = logs.getByRole('row', { name: /^Cleo/ });
-  await expect.element(cleo.getByRole('cell', { name: '1.3', exact: true })).toBeVisible();
-  expect(page.getByRole('textbox', { name: /’s page/ }).query()).toBeNull();
-});
+test(
+  'what one knows is said in the words of the engine, each with its meaning',
+  { tags: 'rest' },
+  async () => {
+    await open('epoch-begins', 12_480);
+    await userEvent.click(page.getByRole('button', { name: /^Cleo makes its log that of Bo/ }));
+    await userEvent.click(page.getByRole('button', { name: 'last entry' }));
+    await expect.element(page.getByText('The epoch in which it was proposed')).toBeVisible();
+    const logs = page.getByRole('table', { name: /for each epoch/ });
+    const cleo = logs.getByRole('row', { name: /^Cleo/ });
+    await expect.element(cleo.getByRole('cell', { name: '1.3', exact: true })).toBeVisible();
+    expect(page.getByRole('textbox', { name: /’s page/ }).query()).toBeNull();
+  },
+);
 
 test(
   'a control changes a setting of the protocol, and a device offers its requests',
@@ -83,7 +87,7 @@ test(
   },
 );
 
-test('R and W cannot exceed N, and follow it down', async () => {
+test('R and W cannot exceed N, and follow it down', { tags: 'rest' }, async () => {
   await open('quorum-overlap', 1499);
   const control = (name: string) => page.getByRole('combobox', { name, exact: true });
   await expect.element(control('R').getByRole('option', { name: '4' })).toBeDisabled();

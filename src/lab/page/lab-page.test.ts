@@ -96,7 +96,7 @@ describe('by keys alone', () => {
     await expect.element(slider).toHaveAttribute('aria-valuenow', '20.00');
   });
 
-  test('one parts them by names, and cuts a link one way', async () => {
+  test('one parts them by names, and cuts a link one way', { tags: 'rest' }, async () => {
     await open();
     await userEvent.click(page.getByRole('button', { name: 'Partition' }));
     expect(focused()?.matches('input')).toBe(true);
@@ -123,25 +123,30 @@ describe('by keys alone', () => {
 
 const button = (name: string) => page.getByRole('button', { name, exact: true });
 
-test('each step of the story moves the time and highlights its messages, by button and by key', async () => {
-  const lab = await open(7000);
-  const arrows = () => lab.renderRoot.querySelector('lab-map')!.renderRoot.querySelectorAll('.arrow').length;
-  await userEvent.click(button('Next'));
-  await expect.element(moment()).toHaveAttribute('aria-valuenow', '8.00');
-  await userEvent.click(button('The one who was first'));
-  await expect.element(page.getByText('Nobody can say who that was.')).toBeVisible();
-  expect([page.getByText('Any three have one in common').query(), arrows()]).toEqual([null, 0]);
+test(
+  'each step of the story moves the time and highlights its messages, by button and by key',
+  { tags: 'rest' },
+  async () => {
+    const lab = await open(7000);
+    const arrows = () =>
+      lab.renderRoot.querySelector('lab-map')!.renderRoot.querySelectorAll('.arrow').length;
+    await userEvent.click(button('Next'));
+    await expect.element(moment()).toHaveAttribute('aria-valuenow', '8.00');
+    await userEvent.click(button('The one who was first'));
+    await expect.element(page.getByText('Nobody can say who that was.')).toBeVisible();
+    expect([page.getByText('Any three have one in common').query(), arrows()]).toEqual([null, 0]);
 
-  await userEvent.keyboard('{ArrowRight}');
-  await expect.element(page.getByText('Any three have one in common')).toBeVisible();
-  await expect.element(moment()).toHaveAttribute('aria-valuenow', '9.80');
-  await expect.poll(arrows).toBe(2);
-  await userEvent.keyboard('{ArrowRight}');
-  await expect.element(page.getByText('src/raft.ts')).toBeVisible();
-  expect(await accessibilityFaults()).toEqual([]);
-  await userEvent.keyboard('{ArrowLeft}{ArrowLeft}');
-  await expect.element(moment()).toHaveAttribute('aria-valuenow', '8.00');
-});
+    await userEvent.keyboard('{ArrowRight}');
+    await expect.element(page.getByText('Any three have one in common')).toBeVisible();
+    await expect.element(moment()).toHaveAttribute('aria-valuenow', '9.80');
+    await expect.poll(arrows).toBe(2);
+    await userEvent.keyboard('{ArrowRight}');
+    await expect.element(page.getByText('src/raft.ts')).toBeVisible();
+    expect(await accessibilityFaults()).toEqual([]);
+    await userEvent.keyboard('{ArrowLeft}{ArrowLeft}');
+    await expect.element(moment()).toHaveAttribute('aria-valuenow', '8.00');
+  },
+);
 
 test('own steps replace the story, and can be undone and removed', { tags: 'rest' }, async () => {
   await open();
@@ -217,7 +222,7 @@ test('on a device that is opened one writes and books, and each is a step', asyn
     .toMatchObject({ place: '11:00' });
 });
 
-test('the pictures and their tables tell the same, and one chooses in either', async () => {
+test('the pictures and their tables tell the same, and one chooses in either', { tags: 'rest' }, async () => {
   await open();
   const [ofMap, ofLoom] = [0, 1].map(n => page.getByRole('button', { name: 'As a table' }).nth(n)) as [
     Locator,

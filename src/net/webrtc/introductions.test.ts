@@ -77,18 +77,22 @@ test('[NET124] a newcomer that reaches one peer meets the rest through it', asyn
   await until(() => third?.heard.includes(7) === true);
 });
 
-test('[NET124] with the server down a mesh grows together by peers that know each other', async () => {
-  const server = new InPageServer();
-  vi.stubGlobal('WebSocket', server.socket);
-  // A chain: when each came, only the one before it was there.
-  server.sees = (one, other) => Math.abs(one - other) === 1;
-  const space = newSpace();
-  const chain: End[] = [];
-  for (let n = 0; n < 4; n++) chain.push(await enter(space));
-  await until(() => chain.every(({ linked }) => linked.size >= 1));
-  server.goDown();
-  await until(() => chain.every(({ linked }) => linked.size === 3));
-});
+test(
+  '[NET124] with the server down a mesh grows together by peers that know each other',
+  { tags: 'rest' },
+  async () => {
+    const server = new InPageServer();
+    vi.stubGlobal('WebSocket', server.socket);
+    // A chain: when each came, only the one before it was there.
+    server.sees = (one, other) => Math.abs(one - other) === 1;
+    const space = newSpace();
+    const chain: End[] = [];
+    for (let n = 0; n < 4; n++) chain.push(await enter(space));
+    await until(() => chain.every(({ linked }) => linked.size >= 1));
+    server.goDown();
+    await until(() => chain.every(({ linked }) => linked.size === 3));
+  },
+);
 
 test('[NET131] an offer and an answer that people carry make a link with no server at all, and the rest follows', async () => {
   const server = new InPageServer();

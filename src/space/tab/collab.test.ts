@@ -28,29 +28,33 @@ const says = (view: EditorView, text: string) => expect.poll(() => view.state.do
 const type = (view: EditorView, at: number, insert: string) =>
   view.dispatch({ changes: { from: at, insert }, userEvent: 'input.type' });
 
-test('an editor shows its text whatever it began with, and what is typed in one is in the other', async () => {
-  const ana = await opened();
-  ana.document('notes').text('body').insert(0, 'Minutes');
-  const bo = await opened(ana.link);
-  const anas = editorOf(ana.document('notes').text('body'), ana.presence, 'of another text');
-  const bos = editorOf(bo.document('notes').text('body'), bo.presence);
-  await says(anas, 'Minutes');
-  await says(bos, 'Minutes');
-  type(anas, 7, ' of May');
-  await says(bos, 'Minutes of May');
-  type(bos, 0, 'The ');
-  await says(anas, 'The Minutes of May');
-  expect(ana.document('notes').text('body').toString()).toBe('The Minutes of May');
+test(
+  'an editor shows its text whatever it began with, and what is typed in one is in the other',
+  { tags: 'rest' },
+  async () => {
+    const ana = await opened();
+    ana.document('notes').text('body').insert(0, 'Minutes');
+    const bo = await opened(ana.link);
+    const anas = editorOf(ana.document('notes').text('body'), ana.presence, 'of another text');
+    const bos = editorOf(bo.document('notes').text('body'), bo.presence);
+    await says(anas, 'Minutes');
+    await says(bos, 'Minutes');
+    type(anas, 7, ' of May');
+    await says(bos, 'Minutes of May');
+    type(bos, 0, 'The ');
+    await says(anas, 'The Minutes of May');
+    expect(ana.document('notes').text('body').toString()).toBe('The Minutes of May');
 
-  // What the program writes is shown as well, and undo takes back only the editor's own edits.
-  ana.document('notes').text('body').insert(0, '# ');
-  await says(anas, '# The Minutes of May');
-  bo.document('notes').text('body').undo();
-  await says(bos, '# Minutes of May');
-  await says(anas, '# Minutes of May');
-});
+    // What the program writes is shown as well, and undo takes back only the editor's own edits.
+    ana.document('notes').text('body').insert(0, '# ');
+    await says(anas, '# The Minutes of May');
+    bo.document('notes').text('body').undo();
+    await says(bos, '# Minutes of May');
+    await says(anas, '# Minutes of May');
+  },
+);
 
-test('carets are shared by who gives their presence', async () => {
+test('carets are shared by who gives their presence', { tags: 'rest' }, async () => {
   const ana = await opened();
   const bo = await opened(ana.link);
   ana.presence.set({ name: 'Ana', colour: 2 });

@@ -145,7 +145,7 @@ test('what others wish is everybody’s to see, who came first, until it is deci
   await expect.element(page.getByText('Bo asked first, today 00:01')).not.toBeInTheDocument();
 });
 
-test('deleting what someone has booked asks, tells them, and can be undone', async () => {
+test('deleting what someone has booked asks, tells them, and can be undone', { tags: 'rest' }, async () => {
   const hers = wishOf(device(1), 'Ana', 2, 0, 1);
   session.group.wishes.set(hers, { type: 'confirmed', place: 1 });
   owns(0, 1, hers);
@@ -189,30 +189,34 @@ test('what another device of mine has booked is mine: I cancel it, and the sheet
   await expect.element(page.getByText('Yoko had it. Released by Yoko')).toBeVisible();
 });
 
-test('who may releases what a lost device had booked, after a question; nobody else is offered that', async () => {
-  const name = booked(device(1), 'Ana');
-  open();
-  const more = page.getByRole('button', { name: 'Saturday 10:00: more' });
-  const release = page.getByRole('menuitem', { name: 'Release…' });
-  await more.click();
-  await expect.element(page.getByRole('menuitem', { name: 'Rename' })).toBeVisible();
-  await expect.element(release).not.toBeInTheDocument();
-  await userEvent.keyboard('{Escape}');
-  session.group.isFounder = true;
-  session.group.show(view(3));
-  for (const [answer, isReleased] of [
-    ['Keep it', false],
-    ['Release it', true],
-  ] as const) {
+test(
+  'who may releases what a lost device had booked, after a question; nobody else is offered that',
+  { tags: 'rest' },
+  async () => {
+    const name = booked(device(1), 'Ana');
+    open();
+    const more = page.getByRole('button', { name: 'Saturday 10:00: more' });
+    const release = page.getByRole('menuitem', { name: 'Release…' });
     await more.click();
-    await release.click();
-    await expect.element(page.getByRole('dialog', { name: 'Release Saturday 10:00?' })).toBeVisible();
-    expect(await accessibilityFaults()).toEqual([]);
-    await page.getByRole('button', { name: answer }).click();
-    await expect.poll(() => wishes()[0]?.isWithdrawn).toBe(isReleased);
-  }
-  expect(session.group.persons?.said).toEqual([`release ${name}`]);
-});
+    await expect.element(page.getByRole('menuitem', { name: 'Rename' })).toBeVisible();
+    await expect.element(release).not.toBeInTheDocument();
+    await userEvent.keyboard('{Escape}');
+    session.group.isFounder = true;
+    session.group.show(view(3));
+    for (const [answer, isReleased] of [
+      ['Keep it', false],
+      ['Release it', true],
+    ] as const) {
+      await more.click();
+      await release.click();
+      await expect.element(page.getByRole('dialog', { name: 'Release Saturday 10:00?' })).toBeVisible();
+      expect(await accessibilityFaults()).toEqual([]);
+      await page.getByRole('button', { name: answer }).click();
+      await expect.poll(() => wishes()[0]?.isWithdrawn).toBe(isReleased);
+    }
+    expect(session.group.persons?.said).toEqual([`release ${name}`]);
+  },
+);
 
 test('of several places that others have one is chosen', async () => {
   session.group.isFounder = true;
@@ -316,40 +320,47 @@ test('a space that keeps no more things says so, and takes no wish that nobody c
   expect(await accessibilityFaults()).toEqual([]);
 });
 
-test('by keyboard: a slot and a seat are booked together, confirmed only as a whole, and cancelled together', async () => {
-  open();
-  const press = async (role: 'button' | 'checkbox', name: string): Promise<void> => {
-    const control = page.getByRole(role, { name });
-    await expect.element(control).toBeEnabled();
-    (control.element() as HTMLElement).focus();
-    await userEvent.keyboard(' ');
-  };
-  const wishes = () => readBookings(session.valuesOf(sheetId).document, sheetId).wishes;
-  await press('button', 'Choose several…');
-  await press('checkbox', 'Select Saturday 10:00');
-  await expect.element(page.getByRole('button', { name: 'Book together' })).toBeDisabled();
-  await press('button', 'Seat 3, free');
-  await expect.element(page.getByText('Saturday 10:00 and Supper (Seat 3). You get all')).toBeVisible();
-  expect([wishes(), await accessibilityFaults()]).toEqual([[], []]);
-  await press('button', 'Book together');
-  await expect.element(page.getByText('Together with Supper (Seat 3)')).toBeVisible();
-  expect(wishes().map(({ isHeld, parts }) => [isHeld, parts.length])).toEqual([
-    [true, 2],
-    [true, 2],
-  ]);
+test(
+  'by keyboard: a slot and a seat are booked together, confirmed only as a whole, and cancelled together',
+  { tags: 'rest' },
+  async () => {
+    open();
+    const press = async (role: 'button' | 'checkbox', name: string): Promise<void> => {
+      const control = page.getByRole(role, { name });
+      await expect.element(control).toBeEnabled();
+      (control.element() as HTMLElement).focus();
+      await userEvent.keyboard(' ');
+    };
+    const wishes = () => readBookings(session.valuesOf(sheetId).document, sheetId).wishes;
+    await press('button', 'Choose several…');
+    await press('checkbox', 'Select Saturday 10:00');
+    await expect.element(page.getByRole('button', { name: 'Book together' })).toBeDisabled();
+    await press('button', 'Seat 3, free');
+    await expect.element(page.getByText('Saturday 10:00 and Supper (Seat 3). You get all')).toBeVisible();
+    expect([wishes(), await accessibilityFaults()]).toEqual([[], []]);
+    await press('button', 'Book together');
+    await expect.element(page.getByText('Together with Supper (Seat 3)')).toBeVisible();
+    expect(wishes().map(({ isHeld, parts }) => [isHeld, parts.length])).toEqual([
+      [true, 2],
+      [true, 2],
+    ]);
 
-  const confirm = (place: number): void => {
-    session.group.wishes.set(wishes().find(wish => wish.place === place)!.name, { type: 'confirmed', place });
-  };
-  confirm(1);
-  session.group.show(view(1));
-  await expect.element(page.getByText(/^Requested\. Waiting for /)).toBeVisible();
-  confirm(3);
-  session.group.show(view(3));
-  await expect.element(page.getByText('Confirmed', { exact: true })).toBeVisible();
-  await page.viewport(390, 780);
-  expect(await accessibilityFaults()).toEqual([]);
-  expect(document.documentElement.scrollWidth).toBeLessThanOrEqual(390);
-  await press('button', 'Cancel all: Saturday 10:00');
-  expect(wishes().map(({ isWithdrawn }) => isWithdrawn)).toEqual([true, true]);
-});
+    const confirm = (place: number): void => {
+      session.group.wishes.set(wishes().find(wish => wish.place === place)!.name, {
+        type: 'confirmed',
+        place,
+      });
+    };
+    confirm(1);
+    session.group.show(view(1));
+    await expect.element(page.getByText(/^Requested\. Waiting for /)).toBeVisible();
+    confirm(3);
+    session.group.show(view(3));
+    await expect.element(page.getByText('Confirmed', { exact: true })).toBeVisible();
+    await page.viewport(390, 780);
+    expect(await accessibilityFaults()).toEqual([]);
+    expect(document.documentElement.scrollWidth).toBeLessThanOrEqual(390);
+    await press('button', 'Cancel all: Saturday 10:00');
+    expect(wishes().map(({ isWithdrawn }) => isWithdrawn)).toEqual([true, true]);
+  },
+);

@@ -73,7 +73,7 @@ test.each([
   expect(page.text()).toBe(result);
 });
 
-test('a table can still be typed as Markdown', async () => {
+test('a table can still be typed as Markdown', { tags: 'rest' }, async () => {
   const { page, root } = await open('');
   await userEvent.keyboard(`${table}\n\nEnd`.replaceAll('\n', '{Enter}'));
   expect([page.text(), root.querySelectorAll('td').length]).toEqual([`${table}\n\nEnd`, 4]);

@@ -50,22 +50,26 @@ test.each([
     ['Sea'],
   ],
   ['a.zip', zipSync({ 'Café/यात्रा/a.md': strToU8('Rope') }), 'Rope', ['Café', 'यात्रा']],
-])('%s comes in with its folders, and is refused if it is truncated', async (path, bytes, text, folders) => {
-  const session = new PlainSession();
-  const deliver = (content: Uint8Array) =>
-    new Delivery({ session, files: [brought(path, content.slice())], onStage: () => undefined }).run();
-  const { became, leftOut } = await deliver(bytes);
-  expect(leftOut).toEqual([]);
-  const { kind, documentId } = became[0]!;
-  expect((await contentOf(kind))?.asMarkdown(session, documentId, '')).toContain(text);
-  const { document } = session.catalogue;
-  const rows = rowsOf(document, readCatalogue(document, session.firstPage).documents);
-  expect(rows.flatMap(({ folder }) => folder?.title ?? [])).toEqual(folders);
-  expect(rows.find(row => row.document?.documentId === documentId)?.depth).toBe(folders.length);
-  const cut = await deliver(bytes.subarray(0, Math.floor(0.7 * bytes.length)));
-  expect(cut.became).toEqual([]);
-  expect(cut.leftOut[0]?.reason).toMatch(/^(?:damaged|broken-archive)$/);
-});
+])(
+  '%s comes in with its folders, and is refused if it is truncated',
+  { tags: 'rest' },
+  async (path, bytes, text, folders) => {
+    const session = new PlainSession();
+    const deliver = (content: Uint8Array) =>
+      new Delivery({ session, files: [brought(path, content.slice())], onStage: () => undefined }).run();
+    const { became, leftOut } = await deliver(bytes);
+    expect(leftOut).toEqual([]);
+    const { kind, documentId } = became[0]!;
+    expect((await contentOf(kind))?.asMarkdown(session, documentId, '')).toContain(text);
+    const { document } = session.catalogue;
+    const rows = rowsOf(document, readCatalogue(document, session.firstPage).documents);
+    expect(rows.flatMap(({ folder }) => folder?.title ?? [])).toEqual(folders);
+    expect(rows.find(row => row.document?.documentId === documentId)?.depth).toBe(folders.length);
+    const cut = await deliver(bytes.subarray(0, Math.floor(0.7 * bytes.length)));
+    expect(cut.became).toEqual([]);
+    expect(cut.leftOut[0]?.reason).toMatch(/^(?:damaged|broken-archive)$/);
+  },
+);
 
 test('a percentage of Excel stays one', async () => {
   const parts = unzipSync(new Uint8Array(await sheet.arrayBuffer()));

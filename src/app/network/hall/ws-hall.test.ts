@@ -95,7 +95,7 @@ test('who says no is not asked again', async () => {
   await expect.element(question()).not.toBeInTheDocument();
 });
 
-test('the wall shows the rows, and where they are parted', async () => {
+test('the wall shows the rows, and where they are parted', { tags: 'rest' }, async () => {
   await held();
   await expect.element(wall().getByText('2 of them let you part it')).toBeVisible();
   await expect.element(wall().getByRole('region', { name: 'Row 4' })).toHaveTextContent('Bo');

@@ -45,53 +45,61 @@ async function relayed(at: MeetingPlace) {
   return { left, right, until, routes };
 }
 
-test('[NET164] a direct link takes over without a goodbye, and the outbox lane follows it', async () => {
-  let isClosed = true;
-  const connections: { destroy(): void }[] = [];
-  const at = place(() => isClosed);
-  const makePeer: typeof at.platform.makePeer = options => {
-    const peer = at.platform.makePeer(options);
-    connections.push(peer);
-    return peer;
-  };
-  const { left, right, until, routes } = await relayed({ ...at, platform: { ...at.platform, makePeer } });
-  const heard: TransportEvent[] = [];
-  right.transport.subscribe(event => heard.push(event));
-  const onOutbox = async (number: number): Promise<void> => {
-    const frame = singleFrame(Uint8Array.of(0, number)) ?? new Uint8Array();
-    await until(() => left.outbox.send(right.transport.self, frame));
-    await until(() => heard.some(event => event.type === 'message' && event.bytes[1] === number));
-  };
-  await onOutbox(1);
-  isClosed = false;
-  // Instead of waiting until the attempt is given up.
-  for (const connection of connections.splice(0)) connection.destroy();
-  await until(() => routes() === 'direct,direct');
-  await onOutbox(2);
-  expect(heard.map(event => (event.type === 'link-down' ? event.reason : event.type))).toEqual([
-    'message',
-    'direct',
-    'link-up',
-    'message',
-  ]);
-  expect(left.recalled).toEqual([right.transport.self]);
-});
+test(
+  '[NET164] a direct link takes over without a goodbye, and the outbox lane follows it',
+  { tags: 'rest' },
+  async () => {
+    let isClosed = true;
+    const connections: { destroy(): void }[] = [];
+    const at = place(() => isClosed);
+    const makePeer: typeof at.platform.makePeer = options => {
+      const peer = at.platform.makePeer(options);
+      connections.push(peer);
+      return peer;
+    };
+    const { left, right, until, routes } = await relayed({ ...at, platform: { ...at.platform, makePeer } });
+    const heard: TransportEvent[] = [];
+    right.transport.subscribe(event => heard.push(event));
+    const onOutbox = async (number: number): Promise<void> => {
+      const frame = singleFrame(Uint8Array.of(0, number)) ?? new Uint8Array();
+      await until(() => left.outbox.send(right.transport.self, frame));
+      await until(() => heard.some(event => event.type === 'message' && event.bytes[1] === number));
+    };
+    await onOutbox(1);
+    isClosed = false;
+    // Instead of waiting until the attempt is given up.
+    for (const connection of connections.splice(0)) connection.destroy();
+    await until(() => routes() === 'direct,direct');
+    await onOutbox(2);
+    expect(heard.map(event => (event.type === 'link-down' ? event.reason : event.type))).toEqual([
+      'message',
+      'direct',
+      'link-up',
+      'message',
+    ]);
+    expect(left.recalled).toEqual([right.transport.self]);
+  },
+);
 
-test('[NET165] a Worker that does not start is started again for the next attempt', async () => {
-  let started = 0;
-  // The second is the dialler's, who then need not wait for its attempt to run out.
-  const start = (): Worker => (++started === 2 ? new Worker('data:text/javascript,(') : startWorker());
-  const { routes } = await relayed(
-    place(
-      () => true,
-      () => {
-        const worker = start();
-        // Or the page would report the error, and the test runner with it.
-        worker.addEventListener('error', event => event.preventDefault());
-        return worker;
-      },
-    ),
-  );
-  expect(routes()).toBe('relayed,relayed');
-  expect(started).toBe(3);
-});
+test(
+  '[NET165] a Worker that does not start is started again for the next attempt',
+  { tags: 'rest' },
+  async () => {
+    let started = 0;
+    // The second is the dialler's, who then need not wait for its attempt to run out.
+    const start = (): Worker => (++started === 2 ? new Worker('data:text/javascript,(') : startWorker());
+    const { routes } = await relayed(
+      place(
+        () => true,
+        () => {
+          const worker = start();
+          // Or the page would report the error, and the test runner with it.
+          worker.addEventListener('error', event => event.preventDefault());
+          return worker;
+        },
+      ),
+    );
+    expect(routes()).toBe('relayed,relayed');
+    expect(started).toBe(3);
+  },
+);

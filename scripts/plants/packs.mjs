@@ -66,14 +66,6 @@ export const packPlants = [
   ]),
   plant(
     'PACK6',
-    'checkpoint-of-another-key',
-    0,
-    'a checkpoint from before a lock is opened',
-    'src/replica/history/checkpoint.ts',
-    ['String(state.keyHash) !== String(config.gate?.keyHash)', 'false'],
-  ),
-  plant(
-    'PACK6',
     'later-packs-skipped',
     0,
     'a pack that reaches beyond the checkpoint is not read',

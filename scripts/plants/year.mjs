@@ -7,7 +7,7 @@ const plant = (name, fromSeed, says, file, ...edits) => ({ name, area: 'year', f
 export const yearPlants = [
   plant(
     'checkpoint-after-erasing',
-    0,
+    10,
     'a checkpoint that is stored just after the move brings the erased logs back',
     'src/replica/locks/gate.ts',
     ['return logs.some(', 'return false && logs.some('],

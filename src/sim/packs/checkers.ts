@@ -75,7 +75,12 @@ export async function checkBackup(
   const { driver, replica } = await empty.open();
   await feedBatches({ driver, replica, run: effects => driver.run(effects) }, backup.batches);
   await eventually(world, 30_000, () =>
-    must(driver.replica.lacks(backup.clock) === 0, 'a backup is whole, or says that it is not', () => name),
+    must(
+      driver.replica.lacks(backup.clock) === 0,
+      'a backup is whole, or says that it is not',
+      () =>
+        `that of ${name} restores ${String(replica.delivered.length)} batches, and ${String(replica.held.waitingBatches)} wait`,
+    ),
   );
   await empty.runtime.stop();
 }

@@ -97,7 +97,14 @@ export class Team {
         announce(`${name} loses power, and ${String(device.disk.cutPower())} transactions`);
         return;
       case 'rot':
-        return this.#rot(device, announce);
+        await this.#rot(device, announce);
+        if (choice % 4 > 0) return;
+        // Like a nightly export: it reads the disk before any peer can repair it.
+        await tab.close();
+        await tab.open();
+        tab.runtime.setOnline(false);
+        await this.#backUp(tab);
+        return tab.close();
       case 'fillDisk':
         device.disk.isFull = !device.disk.isFull;
         announce(`the disk of ${name} ${device.disk.isFull ? 'is full' : 'has room'}`);
@@ -127,7 +134,7 @@ export class Team {
       case 'backUp':
         announce(`${name} makes a backup`);
         await tab.open();
-        return checkBackup(this.#world, tab, this.#rotted.has(device) || 'cutPower' in this.counts);
+        return this.#backUp(tab);
       default:
         assertNever(kind);
     }
@@ -205,6 +212,10 @@ export class Team {
     await this.#type(copy, 1 + (choice % 12));
     await copy.close();
     await this.#type(tab, 1 + (choice % 24));
+  }
+
+  #backUp(tab: Tab): Promise<void> {
+    return checkBackup(this.#world, tab, this.#rotted.has(tab.device) || 'cutPower' in this.counts);
   }
 
   async #forge(): Promise<void> {

@@ -64,7 +64,12 @@ export class Erasures {
     const world = this.#world;
     const passwords = new Map(admins.map(admin => [admin, `[password ${String(this.#pasted++)}]`]));
     for (const [admin, password] of passwords) admin.append(password);
-    await world.sleep(4000);
+    // An earlier erasure may have left too short a log for a checkpoint.
+    for (let key = 0; key < 40; key++) {
+      admins[0]?.append('.');
+      await world.sleep(50);
+    }
+    await world.sleep(2000);
     if (admins.length > 1) for (const { runtime } of admins) runtime.setOnline(false);
     for (const [admin, password] of passwords) {
       unsay(admin, password);

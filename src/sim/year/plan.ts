@@ -71,7 +71,7 @@ export function settingsOf(seed: string): YearSettings {
     compacts: choose('compacts', false, true),
     erases: choose('erases', false, true),
     diskStallMs: choose('diskStallMs', 10, 40, 150),
-    loadMs: choose('loadMs', 20, 500, 1000, 1500),
+    loadMs: choose('loadMs', 20, 1000, 2000, 3000),
   };
 }
 

@@ -37,7 +37,7 @@ function shownBy(leaf: unknown): unknown {
 }
 
 /** The values that blanking could damage, as JSON. Bytes count by their length, since Yjs updates do change. */
-export function contentsOf(documents: Documents, id: DocumentId): string {
+export function contentsOf(documents: Pick<Documents, 'document' | 'text'>, id: DocumentId): string {
   const { containers, context } = documents.document(id);
   const leaves = [...containers.presentLeaves()].map(({ container }) => container.leaf(context));
   return JSON.stringify([documents.text(id), ...leaves].map(shownBy), (_, value: unknown) =>

@@ -195,6 +195,25 @@ story('[PACK2] what a lock cuts off a pack is proof, and is never shown', async 
   ).toBe(true);
 });
 
+story(
+  '[PACK6] a checkpoint from before a lock does not bring back what the lock cut off',
+  async (scene, ana) => {
+    const bo = await scene.join('Bo');
+    const eli = await scene.join('Eli');
+    await scene.settle();
+    scene.isolate('Ana');
+    await scene.type(eli, 40, 'X');
+    await scene.settle(5000);
+    const snapshot = new Map(bo.store.rows.snapshot);
+    await ana.runtime.locks.lock({ stay: [bo.runtime.replica.deviceId], name: 'Ana' });
+    await hasText(bo, typed);
+    await bo.crash();
+    expect(bo.store.rows.snapshot).toEqual(snapshot);
+    await bo.open();
+    expect(bo.page.text()).toBe(typed);
+  },
+);
+
 for (const keys of [100, 60])
   story(
     `[PACK8] a fork inside compacted packs keeps both branches, of 100 and ${String(keys)} keys`,

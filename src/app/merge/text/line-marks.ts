@@ -11,13 +11,17 @@ export function repairLineMarks(
   sides: readonly Version[],
   repair: Repair,
 ): Set<Char> {
-  const written = [...sides, base].flatMap(version =>
+  const linesIn = (version: Version) =>
     linesOf(viewOf(chars, version)).map(({ chars: line }) => {
       const length = lengthOfMarks(line);
       return { marks: line.slice(0, length), words: line.slice(length) };
-    }),
-  );
-  const all = new Set(written.flatMap(({ marks }) => marks));
+    });
+  const ofSides = sides.map(linesIn);
+  const written = [...ofSides.flat(), ...linesIn(base)];
+  // The base may be an unrepaired merge, in which a word's `9` before `1. ` reads as the mark `91. `.
+  const wordsOfSides = ofSides.map(lines => new Set(lines.flatMap(({ words }) => words)));
+  const isWord = (char: Char): boolean => wordsOfSides.every(words => words.has(char));
+  const all = new Set(written.flatMap(({ marks }) => marks).filter(char => !isWord(char)));
   const isOld = (char: Char): boolean => isIn(base, char);
   // What two people wrote into an empty page is kept apart by src/replica/documents/seams.ts.
   if (chars[0]?.at === 0 && !chars.some(isOld) && written.some(({ words }) => words.length > 0)) return all;

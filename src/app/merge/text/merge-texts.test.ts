@@ -163,18 +163,20 @@ const tableActions = (value: string, side: number): Action[] => [
   correct(value, ''),
 ];
 
-const pairs = (text: string, places: readonly string[], actions: typeof tableActions) => {
-  const action = (side: number) => fc.constantFrom(...places.flatMap(place => actions(place, side)));
-  return fc.tuple(fc.constant(text), action(0), action(1));
-};
-const anyPair = fc.oneof(
+function pairs(text: string, places: readonly string[], actions: typeof tableActions): Case[] {
+  const actionsOf = (side: number) => places.flatMap(place => actions(place, side));
+  const seconds = actionsOf(1);
+  return actionsOf(0).flatMap(first => seconds.map((second): Case => [text, first, second]));
+}
+const pairsByPlace = [
   pairs(prose, ['Order', 'Order seven', 'seven new'], proseActions),
   pairs(prose, ['120', 'euros'], proseActions),
   pairs(prose, ['the', 'whole', 'the whole club', 'boats'], proseActions),
   pairs(prose, ['Paint', 'Paint hull', 'Mend'], proseActions),
   pairs(table, ['a100', 'b100', 'b200', 'c300'], tableActions),
   pairs(table, ['b300', 'c300'], tableActions),
-);
+];
+const anyPair = fc.oneof(...pairsByPlace.map(all => fc.nat(all.length - 1).map(at => all[at]!)));
 
 /** What a reader sees, by another parser than the editor's. */
 const shownText = (text: string): string =>
@@ -209,8 +211,8 @@ function faultsOf(text: string, versions: readonly string[], base: string, offer
   return faults;
 }
 
-test('after any two commands at once no syntax shows, tables are rectangular, and no value is invented or lost unmarked', () => {
-  const all = fc.sample(fc.noBias(anyPair), 300);
+function expectSoundMerges(wanted: readonly Case[]): void {
+  const all = [...wanted];
   const failures: string[] = [];
   while (all.length > 0) {
     const cases = all.splice(0, 50);
@@ -241,7 +243,37 @@ test('after any two commands at once no syntax shows, tables are rectangular, an
     }
   }
   expect(failures.slice(0, 40), `${String(failures.length)} pairs failed`).toEqual([]);
+}
+
+test('after any two commands at once no syntax shows, tables are rectangular, and no value is invented or lost unmarked', () => {
+  expectSoundMerges(fc.sample(fc.noBias(anyPair), 300));
 });
+
+test.for([...pairsByPlace.keys()])(
+  'the same holds for every pair of commands at place %i',
+  { tags: 'slow' },
+  place => {
+    expectSoundMerges(pairsByPlace[place]!);
+  },
+);
+
+const pasted = inTable('a100', 'paste', tables.fillCells([['a111'], ['a211']]));
+const writtenBelow = inTable('c300', 'write below', tables.leaveTable(true), 'Agreed ');
+
+const onceBroken: readonly Case[] = [
+  [prose, retype('Order', '150'), style('Order', 'Numbered list')],
+  [table, pasted, inTable('a100', 'delete column', tables.deleteColumn)],
+  [table, pasted, inTable('a100', 'move column', tables.moveColumn(1))],
+  [table, writtenBelow, inTable('c300', 'add row', tables.addRow(1), 'c800')],
+  [table, writtenBelow, inTable('b200', 'move row', tables.moveRow(1))],
+];
+for (const [text, first, second] of onceBroken)
+  test(`${first.name} merges with ${second.name}, whoever does which`, () => {
+    expectSoundMerges([
+      [text, first, second],
+      [text, second, first],
+    ]);
+  });
 
 test('the same change by two people is there once, and is no conflict', () => {
   const cases = [

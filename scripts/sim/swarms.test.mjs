@@ -20,8 +20,8 @@ const swarms = [...scenarios, ...runtimeScenarios].filter(({ swarm }) => swarm !
 const describe = ({ invariant, message, command }) => `${invariant}: ${message}; ${command}`;
 
 /** Runs `seeds` seeds, none of which may break an invariant. */
-async function runSwarm(row, seeds) {
-  const range = { scenario: row.name, minutes: row.swarm.minutes, from: commitSeed(), seeds, processes: 1 };
+async function runSwarm(row, seeds, minutes = row.swarm.minutes) {
+  const range = { scenario: row.name, minutes, from: commitSeed(), seeds, processes: 1 };
   const sum = sumUp(await playSeeds(sim.script, range), range);
   expect(sum.violations.map(describe)).toEqual([]);
   expect(sum.seeds).toBe(seeds);
@@ -31,7 +31,7 @@ async function runSwarm(row, seeds) {
 for (const row of swarms.filter(({ mustBreak }) => !mustBreak)) {
   test(`${row.name}: one seed keeps every invariant`, async () => {
     // One seed need not reach everything that a swarm must.
-    const { counts } = await runSwarm(row, 1);
+    const { counts } = await runSwarm(row, 1, Math.min(row.swarm.minutes, 2));
     expect(Math.max(...Object.values(counts))).toBeGreaterThan(0);
   });
 

@@ -3,6 +3,7 @@ import { page, userEvent } from 'vitest/browser';
 import { faultsInTheme } from '../testing/axe.ts';
 import { fromHex } from '../../base/bytes.ts';
 import { wordsOf } from '../network/fingerprint.ts';
+import { expectFocus } from '../testing/focus.ts';
 import { PlainSession } from '../testing/plain-session.ts';
 import { screenForEach } from '../testing/screen.ts';
 import { showSpace } from '../shell.ts';
@@ -36,6 +37,7 @@ test('keyboard: it opens, makes an offer and takes an answer without a pointer',
   await page.viewport(1280, 800);
   showSpace(root(), new PlainSession('words'), { joining: false });
   await page.getByRole('button', { name: 'Share' }).click();
+  await expectFocus(box('Invitation link'));
   await userEvent.keyboard('{Tab}{Tab}{Enter}{Tab}{Enter}');
   await expect.element(box('Code to send')).toHaveValue('an offer');
   (box('Code they replied with').element() as HTMLElement).focus();

@@ -120,6 +120,7 @@ test('[PEER4] a file that was changed, cut, reassembled or made for another spac
 
 test.each(['damaged', 'deleted', 'last'])(
   '[PEER4] a copy that has lost a record (%s) does not replace a whole file',
+  { tags: 'rest' },
   async loss => {
     const file = join(root, `${loss}.peerloom`);
     const before = await opened(loss);

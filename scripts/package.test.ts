@@ -97,23 +97,27 @@ test('nothing of Node is in a library but in what is for Node', () => {
   );
 });
 
-test.each(['node.js', 'index.js'])('space/%s keeps the names of its source', async file => {
+test.each(['node.js', 'index.js'])('space/%s keeps the names of its source', { tags: 'rest' }, async file => {
   const code = `console.log(String((await import('./dist-lib/space/${file}')).openSpace))`;
   const { stdout } = await runFile(process.execPath, ['--input-type=module', '-e', code], { cwd: installed });
   expect(stdout).toMatch(/function openSpace\((?:given|options)\b/);
 });
 
-test('peerloom/codemirror can be imported in Node, as server-side rendering does', async () => {
-  const peers = join(home, 'node_modules', '@codemirror');
-  symlinkSync(join(ROOT, 'node_modules', '@codemirror'), peers, 'junction');
-  try {
-    const code = "console.log(typeof (await import('peerloom/codemirror')).collab)";
-    const { stdout } = await runFile(process.execPath, ['--input-type=module', '-e', code], { cwd: home });
-    expect(stdout).toBe('function\n');
-  } finally {
-    rmSync(peers);
-  }
-});
+test(
+  'peerloom/codemirror can be imported in Node, as server-side rendering does',
+  { tags: 'rest' },
+  async () => {
+    const peers = join(home, 'node_modules', '@codemirror');
+    symlinkSync(join(ROOT, 'node_modules', '@codemirror'), peers, 'junction');
+    try {
+      const code = "console.log(typeof (await import('peerloom/codemirror')).collab)";
+      const { stdout } = await runFile(process.execPath, ['--input-type=module', '-e', code], { cwd: home });
+      expect(stdout).toBe('function\n');
+    } finally {
+      rmSync(peers);
+    }
+  },
+);
 
 test('peerloom/yjs can be imported in Node, and brings no Yjs of its own', async () => {
   const peers = ['yjs', 'y-protocols'];
@@ -175,9 +179,15 @@ describe('its API', () => {
       },
     );
 
-    test.each(Object.entries(released.flags))('keeps every released flag of %s', async (name, flags) => {
-      expect((await command(name, '--help')).out.match(/--[a-z-]+/g)).toEqual(expect.arrayContaining(flags));
-    });
+    test.each(Object.entries(released.flags))(
+      'keeps every released flag of %s',
+      { tags: 'rest' },
+      async (name, flags) => {
+        expect((await command(name, '--help')).out.match(/--[a-z-]+/g)).toEqual(
+          expect.arrayContaining(flags),
+        );
+      },
+    );
   });
 });
 
@@ -187,16 +197,20 @@ test('nothing comes with the package but itself', { tags: 'rest' }, async () => 
 });
 
 describe('its commands', () => {
-  test.each(['peerloom', 'peerloom-peer'])('%s says what it can do and which version it is', async name => {
-    expect(await command(name, '--version')).toEqual({ code: 0, out: `${version}\n`, err: '' });
-    const { code, out } = await command(name, '--help');
-    expect(code).toBe(0);
-    expect(out).toMatch(new RegExp(`^${name} .*\\n`));
-    expect(out).not.toContain('npm start');
-    const refused = await command(name, '--nonsense', 'x');
-    expect(refused.code).toBe(1);
-    expect(refused.err).toContain('is not an option');
-  });
+  test.each(['peerloom', 'peerloom-peer'])(
+    '%s says what it can do and which version it is',
+    { tags: 'rest' },
+    async name => {
+      expect(await command(name, '--version')).toEqual({ code: 0, out: `${version}\n`, err: '' });
+      const { code, out } = await command(name, '--help');
+      expect(code).toBe(0);
+      expect(out).toMatch(new RegExp(`^${name} .*\\n`));
+      expect(out).not.toContain('npm start');
+      const refused = await command(name, '--nonsense', 'x');
+      expect(refused.code).toBe(1);
+      expect(refused.err).toContain('is not an option');
+    },
+  );
 
   test('peerloom serves the app and the meeting point', async () => {
     await served([], async url => {
@@ -205,19 +219,23 @@ describe('its commands', () => {
     });
   });
 
-  test('without what is native, keeping a copy is refused with what is missing and what to do', async () => {
-    const link = `http://127.0.0.1:1/s#${encodeLinkFragment(new Uint8Array(32))}`;
-    const data = join(folder, 'data');
-    for (const refused of [
-      await command('peerloom-peer', '--link', link, '--data', data),
-      await command('peerloom', '--port', '0', '--host', '127.0.0.1', '--keep', link, '--data', data),
-    ]) {
-      expect(refused.code).toBe(1);
-      expect(refused.err).toContain('takes the package classic-level');
-      expect(refused.err).toContain('--include=optional');
-      expect(refused.err).not.toMatch(/^ +at /m);
-    }
-  });
+  test(
+    'without what is native, keeping a copy is refused with what is missing and what to do',
+    { tags: 'rest' },
+    async () => {
+      const link = `http://127.0.0.1:1/s#${encodeLinkFragment(new Uint8Array(32))}`;
+      const data = join(folder, 'data');
+      for (const refused of [
+        await command('peerloom-peer', '--link', link, '--data', data),
+        await command('peerloom', '--port', '0', '--host', '127.0.0.1', '--keep', link, '--data', data),
+      ]) {
+        expect(refused.code).toBe(1);
+        expect(refused.err).toContain('takes the package classic-level');
+        expect(refused.err).toContain('--include=optional');
+        expect(refused.err).not.toMatch(/^ +at /m);
+      }
+    },
+  );
 
   test('with it, peerloom --keep keeps a copy at its own meeting point', { tags: 'rest' }, async () => {
     const linked = ['classic-level', 'node-datachannel'].map(name => join(home, 'node_modules', name));

@@ -87,7 +87,7 @@ describe('relay', () => {
     await joined(server, alice);
   });
 
-  test('1,000 malformed frames and raw rubbish do not stop honest peers', async () => {
+  test('1,000 malformed frames and raw rubbish do not stop honest peers', { tags: 'rest' }, async () => {
     const server = await started();
     const a = await joined(server, alice);
     const b = await joined(server, bob);

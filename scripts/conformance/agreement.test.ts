@@ -74,6 +74,7 @@ describeWithData('the stories of others', 'caspaxos', () => {
 
   test.each(['two-phase-commit-3.json.gz', 'transaction-commit-3.json'])(
     'atomic commit takes exactly the steps of %s',
+    { tags: 'rest' },
     name => {
       const file = readFileSync(join(data, 'spec-graphs', name));
       const graph = JSON.parse((name.endsWith('.gz') ? gunzipSync(file) : file).toString());

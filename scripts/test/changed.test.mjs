@@ -26,7 +26,7 @@ test('a feature selects its own spec and the basic one; a manual or a test selec
   });
 });
 
-test('committed, edited and new files count as changed', () => {
+test('committed, edited and new files count as changed', { tags: 'rest' }, () => {
   const cwd = mkdtempSync(join(tmpdir(), 'peerloom-changed-'));
   onTestFinished(() => rmSync(cwd, { recursive: true, force: true }));
   const config = ['user.name=Test', 'user.email=test@example.org', 'commit.gpgsign=false'].flatMap(one => [

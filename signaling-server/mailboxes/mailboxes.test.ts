@@ -80,16 +80,20 @@ test('[MAIL1] bytes that are no request are refused with a reason', async () => 
   );
 });
 
-test('[MAIL2] a fetch lists every part, and sends those that are not known, a page at a time', async () => {
-  const ana = new Uploader(await host());
-  const parts = [kB(700), kB(700), kB(700), kB(1)];
-  for (const part of [...parts, ...parts.slice(3)]) expect(await ana.put(part)).toBe('stored');
-  const sent = async (known: string[]) =>
-    (await ana.fetch({ known })).map(({ id, bytes }) => bytes && ana.idOf(bytes) === id);
-  expect(await ana.ids()).toEqual(parts.map(part => ana.idOf(part)));
-  expect(await sent([])).toEqual([true, true, undefined, undefined]);
-  expect(await sent((await ana.ids()).slice(0, 2))).toEqual([undefined, undefined, true, true]);
-});
+test(
+  '[MAIL2] a fetch lists every part, and sends those that are not known, a page at a time',
+  { tags: 'rest' },
+  async () => {
+    const ana = new Uploader(await host());
+    const parts = [kB(700), kB(700), kB(700), kB(1)];
+    for (const part of [...parts, ...parts.slice(3)]) expect(await ana.put(part)).toBe('stored');
+    const sent = async (known: string[]) =>
+      (await ana.fetch({ known })).map(({ id, bytes }) => bytes && ana.idOf(bytes) === id);
+    expect(await ana.ids()).toEqual(parts.map(part => ana.idOf(part)));
+    expect(await sent([])).toEqual([true, true, undefined, undefined]);
+    expect(await sent((await ana.ids()).slice(0, 2))).toEqual([undefined, undefined, true, true]);
+  },
+);
 
 test('[MAIL3] the token allows no deleting: only the key that signed a part replaces it', async () => {
   const port = await host();
@@ -107,24 +111,28 @@ test('[MAIL3] the token allows no deleting: only the key that signed a part repl
   expect(await ana.ids()).toEqual([ana.idOf(merged)]);
 });
 
-test('[MAIL4] a full mailbox still takes the lock of an uploader, and nobody uploads without having seen it', async () => {
-  const port = await host({ mailboxMegabytes: 0.25 });
-  const ana = new Uploader(port);
-  const eli = new Uploader(port, ana.token);
-  await ana.put(kB(1));
-  while ((await eli.put(kB(1))) === 'stored');
-  expect(await new Uploader(port, ana.token).put(kB(1), { isLock: true })).toBe('mailbox-full');
-  expect(await eli.put(kB(48), { isLock: true })).toBe('stored');
-  const [lock, later] = [kB(48), kB(48)];
-  for (const bytes of [lock, later]) expect(await ana.put(bytes, { isLock: true })).toBe('stored');
-  const locks = (await ana.fetch()).filter(({ isLock }) => isLock).map(({ id }) => id);
-  expect(locks).toEqual([expect.any(String), ana.idOf(later)]);
-  const own = (await eli.fetch())
-    .filter(part => part.owner === eli.owner && !part.isLock)
-    .map(({ id }) => id);
-  expect(await eli.put(kB(1), { replaces: own, seenLocks: locks.slice(0, 1) })).toBe('unseen-lock');
-  expect(await eli.put(kB(1), { replaces: own, seenLocks: locks })).toBe('stored');
-});
+test(
+  '[MAIL4] a full mailbox still takes the lock of an uploader, and nobody uploads without having seen it',
+  { tags: 'rest' },
+  async () => {
+    const port = await host({ mailboxMegabytes: 0.25 });
+    const ana = new Uploader(port);
+    const eli = new Uploader(port, ana.token);
+    await ana.put(kB(1));
+    while ((await eli.put(kB(1))) === 'stored');
+    expect(await new Uploader(port, ana.token).put(kB(1), { isLock: true })).toBe('mailbox-full');
+    expect(await eli.put(kB(48), { isLock: true })).toBe('stored');
+    const [lock, later] = [kB(48), kB(48)];
+    for (const bytes of [lock, later]) expect(await ana.put(bytes, { isLock: true })).toBe('stored');
+    const locks = (await ana.fetch()).filter(({ isLock }) => isLock).map(({ id }) => id);
+    expect(locks).toEqual([expect.any(String), ana.idOf(later)]);
+    const own = (await eli.fetch())
+      .filter(part => part.owner === eli.owner && !part.isLock)
+      .map(({ id }) => id);
+    expect(await eli.put(kB(1), { replaces: own, seenLocks: locks.slice(0, 1) })).toBe('unseen-lock');
+    expect(await eli.put(kB(1), { replaces: own, seenLocks: locks })).toBe('stored');
+  },
+);
 
 test.each([
   ['mailbox-full', { mailboxMegabytes: 1 }],

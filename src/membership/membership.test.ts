@@ -44,7 +44,7 @@ const all = (crowd: Crowd, node: CrowdNode, state: string | undefined) =>
   states(crowd, node).every(each => each === state);
 const at = <T>(list: readonly T[], n: number): T => list[n] as T;
 
-test('[MEM30] up to eight are linked with everyone, more with five to eight', () => {
+test('[MEM30] up to eight are linked with everyone, more with five to eight', { tags: 'rest' }, () => {
   for (const count of [2, 8, 20]) {
     const { crowd, nodes } = settled(count);
     for (const { membership } of nodes) {
@@ -57,18 +57,22 @@ test('[MEM30] up to eight are linked with everyone, more with five to eight', ()
   }
 });
 
-test('[MEM22] a crash is suspected within 3 s and known to all others within 6 s, at 8 and at 20 members', () => {
-  for (const count of [8, 20]) {
-    const { crowd, nodes } = settled(count);
-    const victim = at(nodes, 3);
-    const crashedMs = crowd.nowMs;
-    crowd.crash(victim);
-    expect(crowd.run(crashedMs + 3000, () => states(crowd, victim).every(state => state !== 'alive'))).toBe(
-      true,
-    );
-    expect(crowd.run(crashedMs + 6000, () => all(crowd, victim, 'dead'))).toBe(true);
-  }
-});
+test(
+  '[MEM22] a crash is suspected within 3 s and known to all others within 6 s, at 8 and at 20 members',
+  { tags: 'rest' },
+  () => {
+    for (const count of [8, 20]) {
+      const { crowd, nodes } = settled(count);
+      const victim = at(nodes, 3);
+      const crashedMs = crowd.nowMs;
+      crowd.crash(victim);
+      expect(crowd.run(crashedMs + 3000, () => states(crowd, victim).every(state => state !== 'alive'))).toBe(
+        true,
+      );
+      expect(crowd.run(crashedMs + 6000, () => all(crowd, victim, 'dead'))).toBe(true);
+    }
+  },
+);
 
 test('[MEM10] a slow member has more patience, and still believes others that have less', () => {
   const { crowd, nodes } = settled(6);
@@ -87,7 +91,7 @@ test('[MEM22] the other of two is suspected and dies as well, though nobody can 
   expect(crowd.run(crowd.nowMs + 9000, () => all(crowd, at(nodes, 1), 'dead'))).toBe(true);
 });
 
-test('[MEM12] a link that is cut condemns nobody: others hear both, and say so', () => {
+test('[MEM12] a link that is cut condemns nobody: others hear both, and say so', { tags: 'rest' }, () => {
   const { crowd, nodes } = settled(5);
   crowd.cut(at(nodes, 0), at(nodes, 1));
   crowd.run(crowd.nowMs + 60_000, () => {

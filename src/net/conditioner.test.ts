@@ -374,32 +374,38 @@ describe('laws', () => {
     expect(lostData(1, 0)).not.toEqual(lostData(2, 0));
   });
 
-  test('[NET17] within any window no more bytes arrive than the bandwidth allows, and one frame', () => {
-    const frames = fc.array(fc.tuple(fc.nat(60), lane, fc.integer({ min: 4, max: 400 })), { maxLength: 60 });
-    fc.assert(
-      fc.property(fc.integer(), frames, fc.constantFrom(0, 0.5), (seed, list, duplicate) => {
-        const conditioner = new Conditioner(seed);
-        const rate = 2000;
-        conditioner.set('a', 'out', { bandwidthBytesPerS: rate, duplicate });
-        const steps = list.flatMap(([ms, on, bytes]): Step[] => [
-          { type: 'wait', ms },
-          { type: 'submit', link: 'a', direction: 'out', lane: on, bytes },
-        ]);
-        const { log } = play(conditioner, steps, true);
-        for (let from = 0; from < log.length; from++) {
-          let bytes = 0;
-          for (const { frame, atMs } of log.slice(from)) {
-            const windowMs = atMs - (log[from]?.atMs ?? 0);
-            bytes += frame.length;
-            // The window begins when its first frame is already there, so that frame's own bytes
-            // come on top.
-            expect(bytes - (log[from]?.frame.length ?? 0)).toBeLessThanOrEqual(
-              (windowMs * rate) / 1000 + 1e-6,
-            );
+  test(
+    '[NET17] within any window no more bytes arrive than the bandwidth allows, and one frame',
+    { tags: 'rest' },
+    () => {
+      const frames = fc.array(fc.tuple(fc.nat(60), lane, fc.integer({ min: 4, max: 400 })), {
+        maxLength: 60,
+      });
+      fc.assert(
+        fc.property(fc.integer(), frames, fc.constantFrom(0, 0.5), (seed, list, duplicate) => {
+          const conditioner = new Conditioner(seed);
+          const rate = 2000;
+          conditioner.set('a', 'out', { bandwidthBytesPerS: rate, duplicate });
+          const steps = list.flatMap(([ms, on, bytes]): Step[] => [
+            { type: 'wait', ms },
+            { type: 'submit', link: 'a', direction: 'out', lane: on, bytes },
+          ]);
+          const { log } = play(conditioner, steps, true);
+          for (let from = 0; from < log.length; from++) {
+            let bytes = 0;
+            for (const { frame, atMs } of log.slice(from)) {
+              const windowMs = atMs - (log[from]?.atMs ?? 0);
+              bytes += frame.length;
+              // The window begins when its first frame is already there, so that frame's own bytes
+              // come on top.
+              expect(bytes - (log[from]?.frame.length ?? 0)).toBeLessThanOrEqual(
+                (windowMs * rate) / 1000 + 1e-6,
+              );
+            }
           }
-        }
-      }),
-      { numRuns: 200 },
-    );
-  });
+        }),
+        { numRuns: 200 },
+      );
+    },
+  );
 });

@@ -29,7 +29,7 @@ describe('encoding', () => {
     expect(frames.map(frame => toHex(frame.subarray(0, 4)))).toEqual(['11ac0200', '10ac0201', '12ac0202']);
   });
 
-  test('[NET1] frames and what they are put together to are the message', () => {
+  test('[NET1] frames and what they are put together to are the message', { tags: 'rest' }, () => {
     fc.assert(
       fc.property(fc.nat(5 * frameBytesMax), fc.nat(2 ** 40), (length, messageId) => {
         const message = messageOf(length);
@@ -168,29 +168,33 @@ describe('reassembly', () => {
   });
 });
 
-test('[NET9] 50,000 mutated frames: nothing throws, and what is held stays within its bounds', () => {
-  const random = new SeededRandom('frames-fuzz');
-  const reassembler = new Reassembler();
-  const boundBytes = openReassembliesMax * messageBytesMax;
-  const corpus = Array.from({ length: 12 }, (_, id) =>
-    encodeFrames(messageOf(random.below(6) * 8000 + random.below(200), id), id),
-  ).flat();
-  let completed = 0;
-  let refused = 0;
-  for (let round = 0; round < 50_000; round++) {
-    const source = corpus[random.below(corpus.length)] ?? new Uint8Array();
-    // Most rounds change only the header, where the decisions are made. Copying 16 KiB each time
-    // would take most of the test's time.
-    const frame = random.below(4) > 0 ? source : mutated(source, random);
-    const result = reassembler.push(frame, round * random.below(3));
-    if (!result.ok) refused++;
-    else if (result.message !== undefined) completed++;
-    if (reassembler.heldBytes > boundBytes || reassembler.openMessages > openReassembliesMax)
-      throw new Error('reassembler exceeds its bounds');
-  }
-  expect(completed).toBeGreaterThan(0);
-  expect(refused).toBeGreaterThan(10_000);
-});
+test(
+  '[NET9] 50,000 mutated frames: nothing throws, and what is held stays within its bounds',
+  { tags: 'rest' },
+  () => {
+    const random = new SeededRandom('frames-fuzz');
+    const reassembler = new Reassembler();
+    const boundBytes = openReassembliesMax * messageBytesMax;
+    const corpus = Array.from({ length: 12 }, (_, id) =>
+      encodeFrames(messageOf(random.below(6) * 8000 + random.below(200), id), id),
+    ).flat();
+    let completed = 0;
+    let refused = 0;
+    for (let round = 0; round < 50_000; round++) {
+      const source = corpus[random.below(corpus.length)] ?? new Uint8Array();
+      // Most rounds change only the header, where the decisions are made. Copying 16 KiB each time
+      // would take most of the test's time.
+      const frame = random.below(4) > 0 ? source : mutated(source, random);
+      const result = reassembler.push(frame, round * random.below(3));
+      if (!result.ok) refused++;
+      else if (result.message !== undefined) completed++;
+      if (reassembler.heldBytes > boundBytes || reassembler.openMessages > openReassembliesMax)
+        throw new Error('reassembler exceeds its bounds');
+    }
+    expect(completed).toBeGreaterThan(0);
+    expect(refused).toBeGreaterThan(10_000);
+  },
+);
 
 function mutated(source: Uint8Array, random: SeededRandom): Uint8Array {
   switch (random.below(4)) {

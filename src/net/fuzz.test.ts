@@ -40,28 +40,32 @@ function mutated(bytes: Uint8Array, other: Uint8Array, random: SeededRandom): Ui
   }
 }
 
-test('[NET9] a hundred thousand changed frames: nothing throws, and no more is held than may be', () => {
-  const random = new SeededRandom(9);
-  const seeds = [0, 1, 40, 300]
-    .map(length => encodeFrames(new Uint8Array(length).fill(7), length))
-    .concat(encodeFrames(new Uint8Array(3 * frameBytesMax).fill(8), 5).map(frame => [frame]))
-    .flat();
-  const reassembler = new Reassembler();
-  let most = 0;
-  let refused = 0;
-  for (let run = 0; run < runs; run++) {
-    const pick = () => seeds[random.below(seeds.length)] ?? new Uint8Array();
-    const frame = mutated(pick(), pick().subarray(0, 64), random);
-    const result = reassembler.push(frame, run);
-    if (!result.ok) refused++;
-    most = Math.max(most, reassembler.heldBytes);
-  }
-  expect(refused).toBeGreaterThan(runs / 10);
-  expect(most).toBeGreaterThan(0);
-  expect(most).toBeLessThanOrEqual(openReassembliesMax * messageBytesMax);
-  reassembler.expire(Infinity);
-  expect(reassembler.heldBytes).toBe(0);
-});
+test(
+  '[NET9] a hundred thousand changed frames: nothing throws, and no more is held than may be',
+  { tags: 'rest' },
+  () => {
+    const random = new SeededRandom(9);
+    const seeds = [0, 1, 40, 300]
+      .map(length => encodeFrames(new Uint8Array(length).fill(7), length))
+      .concat(encodeFrames(new Uint8Array(3 * frameBytesMax).fill(8), 5).map(frame => [frame]))
+      .flat();
+    const reassembler = new Reassembler();
+    let most = 0;
+    let refused = 0;
+    for (let run = 0; run < runs; run++) {
+      const pick = () => seeds[random.below(seeds.length)] ?? new Uint8Array();
+      const frame = mutated(pick(), pick().subarray(0, 64), random);
+      const result = reassembler.push(frame, run);
+      if (!result.ok) refused++;
+      most = Math.max(most, reassembler.heldBytes);
+    }
+    expect(refused).toBeGreaterThan(runs / 10);
+    expect(most).toBeGreaterThan(0);
+    expect(most).toBeLessThanOrEqual(openReassembliesMax * messageBytesMax);
+    reassembler.expire(Infinity);
+    expect(reassembler.heldBytes).toBe(0);
+  },
+);
 
 /**
  * Hashes that tell inputs apart (FNV-1a, eight lanes) but hide nothing. This test fuzzes the

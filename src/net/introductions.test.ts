@@ -188,7 +188,7 @@ describe('introductions', () => {
     expect(crowds).toBeGreaterThan(0);
   });
 
-  test('[NET123] whatever bytes come, nothing throws', () => {
+  test('[NET123] whatever bytes come, nothing throws', { tags: 'rest' }, () => {
     const core = new Introductions(ana, new SeededRandom(1));
     core.linkUp(bo, 0);
     fc.assert(

@@ -122,12 +122,16 @@ function randomMessage(): StunMessage {
   };
 }
 
-test('[NET81] what is encoded decodes to the same message, whatever its class, method and attributes', () => {
-  for (let run = 0; run < 2000; run++) {
-    const message = randomMessage();
-    expect(decoded(encodeStun(message))).toEqual(message);
-  }
-});
+test(
+  '[NET81] what is encoded decodes to the same message, whatever its class, method and attributes',
+  { tags: 'rest' },
+  () => {
+    for (let run = 0; run < 2000; run++) {
+      const message = randomMessage();
+      expect(decoded(encodeStun(message))).toEqual(message);
+    }
+  },
+);
 
 const from = { address: Uint8Array.of(192, 0, 2, 1), port: 32853 };
 const from6 = { address: fromHex('20010db8123456780011223344556677'), port: 32853 };

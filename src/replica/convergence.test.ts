@@ -87,17 +87,22 @@ describe('sending and asking', () => {
     },
   );
 
-  test('[SYNC20] replicas in a line, where most never meet, hold the same in the end', () => {
-    const scene = new Scene({ replicas: 5 });
-    scene.link((a, b) => Math.abs(a - b) === 1);
-    scene.run(2000);
-    for (let i = 0; i < 5; i++) scene.type(i, `[${String(i)}]`);
-    expectConverged(scene);
-    expectOnce(scene.textOf(4), ['[0]', '[1]', '[2]', '[3]', '[4]']);
-  });
+  test(
+    '[SYNC20] replicas in a line, where most never meet, hold the same in the end',
+    { tags: 'rest' },
+    () => {
+      const scene = new Scene({ replicas: 5 });
+      scene.link((a, b) => Math.abs(a - b) === 1);
+      scene.run(2000);
+      for (let i = 0; i < 5; i++) scene.type(i, `[${String(i)}]`);
+      expectConverged(scene);
+      expectOnce(scene.textOf(4), ['[0]', '[1]', '[2]', '[3]', '[4]']);
+    },
+  );
 
   test.each([1, 2, 3, 4])(
     '[SYNC23] links that lose three messages in ten delay, and lose nothing (seed %d)',
+    { tags: 'rest' },
     seed => {
       const scene = settled(3, seed);
       scene.shapeAll({ loss: 0.3, duplicate: 0.2, jitterMs: 60 });

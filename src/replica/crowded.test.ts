@@ -38,7 +38,7 @@ test('[SYNC113] a newcomer to a full space reads everything, writes nothing, and
   expect(scene.peer(0).replica.status().pill).toMatchObject({ type: 'together' });
 });
 
-test('[SYNC113] one log too many is refused, and what is there goes on', () => {
+test('[SYNC113] one log too many is refused, and what is there goes on', { tags: 'rest' }, () => {
   const scene = new Scene({ replicas: 2 });
   scene.type(0, 'one');
   scene.type(1, 'two');

@@ -273,7 +273,7 @@ describe('messages', () => {
     expect([...lone.replica.refusals.entries()]).toEqual([]);
   });
 
-  test('[SYNC6] batches of logs nobody vouches for cannot crowd out honest ones', () => {
+  test('[SYNC6] batches of logs nobody vouches for cannot crowd out honest ones', { tags: 'rest' }, () => {
     const { lone, author } = acquainted();
     const filler = 'x'.repeat(100_000);
     for (let device = 100; device < 200; device++) {

@@ -53,50 +53,58 @@ test('[SYNC26] offline counts the changes that wait, each once, and forgets them
   expect(pill(scene)).toMatchObject({ type: 'together', holding: 2, known: 2 });
 });
 
-test('[SYNC26] together counts the devices that hold everything that is here, no matter who wrote it', () => {
-  const scene = new Scene({ replicas: 4 });
-  scene.run(3000);
-  scene.partition([0, 1, 2], [3]);
-  scene.type(0, 'x');
-  scene.run(freshMs + 1500);
-  for (const reader of [0, 1, 2])
-    expect(pill(scene, reader)).toMatchObject({ type: 'together', holding: 3, known: 4, keeping: false });
-  scene.partition([0, 1], [2], [3]);
-  scene.type(1, 'y');
-  scene.run(freshMs + 1500);
-  expect(pill(scene)).toMatchObject({ type: 'together', holding: 2, known: 4, keeping: false });
-  expect(scene.peer(0).replica.status().copies).toEqual({ holding: 2, known: 4, coming: 0 });
-  scene.heal();
-  scene.run(dialTimeoutMs + 2 * backoffMaxMs);
-  expect(pill(scene)).toMatchObject({ type: 'together', holding: 4, known: 4, keeping: false });
-});
+test(
+  '[SYNC26] together counts the devices that hold everything that is here, no matter who wrote it',
+  { tags: 'rest' },
+  () => {
+    const scene = new Scene({ replicas: 4 });
+    scene.run(3000);
+    scene.partition([0, 1, 2], [3]);
+    scene.type(0, 'x');
+    scene.run(freshMs + 1500);
+    for (const reader of [0, 1, 2])
+      expect(pill(scene, reader)).toMatchObject({ type: 'together', holding: 3, known: 4, keeping: false });
+    scene.partition([0, 1], [2], [3]);
+    scene.type(1, 'y');
+    scene.run(freshMs + 1500);
+    expect(pill(scene)).toMatchObject({ type: 'together', holding: 2, known: 4, keeping: false });
+    expect(scene.peer(0).replica.status().copies).toEqual({ holding: 2, known: 4, coming: 0 });
+    scene.heal();
+    scene.run(dialTimeoutMs + 2 * backoffMaxMs);
+    expect(pill(scene)).toMatchObject({ type: 'together', holding: 4, known: 4, keeping: false });
+  },
+);
 
-test('[SYNC26] while two write on, no device lags: the last changes are on their way', () => {
-  const scene = new Scene({ replicas: 3 });
-  scene.run(3000);
-  const said = new Set<string>();
-  for (let letter = 0; letter < 40; letter++) {
-    scene.type(letter % 2, 'x');
-    scene.run(200);
-    for (const reader of [0, 1, 2]) {
-      const { copies } = scene.peer(reader).replica.status();
-      expect(copies.holding + copies.coming, `letter ${letter}, read by ${reader}`).toBe(3);
-      said.add(copies.coming > 0 ? 'on their way' : 'there');
+test(
+  '[SYNC26] while two write on, no device lags: the last changes are on their way',
+  { tags: 'rest' },
+  () => {
+    const scene = new Scene({ replicas: 3 });
+    scene.run(3000);
+    const said = new Set<string>();
+    for (let letter = 0; letter < 40; letter++) {
+      scene.type(letter % 2, 'x');
+      scene.run(200);
+      for (const reader of [0, 1, 2]) {
+        const { copies } = scene.peer(reader).replica.status();
+        expect(copies.holding + copies.coming, `letter ${letter}, read by ${reader}`).toBe(3);
+        said.add(copies.coming > 0 ? 'on their way' : 'there');
+      }
     }
-  }
-  expect(said).toContain('on their way');
-  // A replica that is gone gets nothing, and what is not on its way is not called so.
-  scene.close(2);
-  scene.type(0, 'y');
-  scene.run(200);
-  expect(
-    scene
-      .peer(0)
-      .replica.status()
-      .devices.map(({ isCatchingUp }) => isCatchingUp)
-      .sort(),
-  ).toEqual([false, true]);
-});
+    expect(said).toContain('on their way');
+    // A replica that is gone gets nothing, and what is not on its way is not called so.
+    scene.close(2);
+    scene.type(0, 'y');
+    scene.run(200);
+    expect(
+      scene
+        .peer(0)
+        .replica.status()
+        .devices.map(({ isCatchingUp }) => isCatchingUp)
+        .sort(),
+    ).toEqual([false, true]);
+  },
+);
 
 test('[SYNC18] a peer is silent when no chance explains it, and its link is dropped when it is dead', () => {
   const scene = new Scene({ replicas: 2 });
@@ -128,19 +136,23 @@ test('[SYNC18] who said goodbye is not shown as missing', () => {
   expect(scene.peer(0).replica.status().peers).toEqual([]);
 });
 
-test('[SYNC18] who gave us up while we were off has not left: it is still shown when we are off again', () => {
-  for (let offMs = 2500; offMs <= 5000; offMs += 250) {
-    const scene = new Scene({ replicas: 3 });
-    scene.run(3000);
-    scene.setOnline(0, false);
-    scene.run(offMs);
-    scene.setOnline(0, true);
-    scene.run(200);
-    scene.setOnline(0, false);
-    scene.run(15_000);
-    expect(scene.peer(0).replica.status().peers, `off for ${offMs} ms`).toHaveLength(2);
-  }
-});
+test(
+  '[SYNC18] who gave us up while we were off has not left: it is still shown when we are off again',
+  { tags: 'rest' },
+  () => {
+    for (let offMs = 2500; offMs <= 5000; offMs += 250) {
+      const scene = new Scene({ replicas: 3 });
+      scene.run(3000);
+      scene.setOnline(0, false);
+      scene.run(offMs);
+      scene.setOnline(0, true);
+      scene.run(200);
+      scene.setOnline(0, false);
+      scene.run(15_000);
+      expect(scene.peer(0).replica.status().peers, `off for ${offMs} ms`).toHaveLength(2);
+    }
+  },
+);
 
 test('[SYNC91] each other device of the space is told with what it lacks, or that it has not said', () => {
   const scene = new Scene({ replicas: 1 });

@@ -64,28 +64,32 @@ test(
   },
 );
 
-test('a subscriber’s error is reported as itself, and stops neither the edit nor other subscribers', async () => {
-  const ana = await opened('ana');
-  const todo = ana.document('todo');
-  const bug = new RangeError('a bug in the program');
-  const fail = () => {
-    throw bug;
-  };
-  const other = vi.fn();
-  todo.subscribe(fail);
-  todo.subscribe(other);
-  ana.presence.subscribe(fail);
-  todo.map('m').set('first', 1);
-  todo.text('t').insert(0, 'second');
-  ana.presence.set({ name: 'Ana' });
-  expect(other).toHaveBeenCalledTimes(2);
-  expect(ana.status.mustReopen).toBe(false);
-  const again = (await reopened('ana', ana)).document('todo');
-  expect([again.map('m').keys(), again.text('t').toString()]).toEqual([['first'], 'second']);
-  expect(new Set(reported)).toEqual(new Set([bug]));
-});
+test(
+  'a subscriber’s error is reported as itself, and stops neither the edit nor other subscribers',
+  { tags: 'rest' },
+  async () => {
+    const ana = await opened('ana');
+    const todo = ana.document('todo');
+    const bug = new RangeError('a bug in the program');
+    const fail = () => {
+      throw bug;
+    };
+    const other = vi.fn();
+    todo.subscribe(fail);
+    todo.subscribe(other);
+    ana.presence.subscribe(fail);
+    todo.map('m').set('first', 1);
+    todo.text('t').insert(0, 'second');
+    ana.presence.set({ name: 'Ana' });
+    expect(other).toHaveBeenCalledTimes(2);
+    expect(ana.status.mustReopen).toBe(false);
+    const again = (await reopened('ana', ana)).document('todo');
+    expect([again.map('m').keys(), again.text('t').toString()]).toEqual([['first'], 'second']);
+    expect(new Set(reported)).toEqual(new Set([bug]));
+  },
+);
 
-test('a subscriber that always writes is stopped with an error that says so', async () => {
+test('a subscriber that always writes is stopped with an error that says so', { tags: 'rest' }, async () => {
   const todo = (await opened('ana')).document('todo');
   todo.subscribe(() => todo.counter('c').add());
   todo.counter('c').add();

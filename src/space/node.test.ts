@@ -10,7 +10,7 @@ const { open, folderOf } = useSpaces();
 const opened = (name: string, link?: string) =>
   open(name, { store: false, ...(link !== undefined && { link }) });
 
-test('what one writes the other has, by the same names, and both say so', async () => {
+test('what one writes the other has, by the same names, and both say so', { tags: 'rest' }, async () => {
   const ana = await opened('ana');
   const todo = ana.document('todo');
   todo.transact(() => {

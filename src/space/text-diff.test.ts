@@ -31,7 +31,7 @@ test('only what differs is replaced, in any script and among thousands of edits'
   expect(inserted(lines('a'), lines('b')).join('')).toBe('b'.repeat(5000));
 });
 
-test('a search that would take hours is given up, and the text is still right', () => {
+test('a search that would take hours is given up, and the text is still right', { tags: 'rest' }, () => {
   const lines = Array.from({ length: 100_000 }, (_, n) => `${n}\n`);
   const after = lines.toReversed().join('');
   expect(patched(lines.join(''), after) === after).toBe(true);

@@ -99,7 +99,7 @@ describe('undo', () => {
     );
   });
 
-  test("leaves others' changes alone", async () => {
+  test("leaves others' changes alone", { tags: 'rest' }, async () => {
     const [ana, bo, agree] = await two();
     ana.list('items').push('milk');
     ana.map('note').set('title', 'by Ana');
@@ -112,20 +112,24 @@ describe('undo', () => {
     expect(bo.toJSON()).toEqual({ items: ['tea'], note: { title: 'by Bo' } });
   });
 
-  test('brings back more than one transaction holds, and the result is stored', async () => {
-    const space = await alone();
-    const document = space.document('d');
-    for (let at = 0; at < 4; at++) document.map('m').list('big').push(String(at).repeat(300_000));
-    document.map('m').text('words').insert(0, 'hello');
-    const before = document.toJSON();
-    document.transact(() => ['big', 'words'].forEach(key => document.map('m').delete(key)));
-    expect(document.undo()).toBe(true);
-    const { link } = space;
-    await space.close();
-    const again = (await spaces.open('ana', { link, signaling: [], store: false })).document('d');
-    expect(again.toJSON()).toEqual(before);
-    expect(again.canUndo).toBe(false);
-  });
+  test(
+    'brings back more than one transaction holds, and the result is stored',
+    { tags: 'rest' },
+    async () => {
+      const space = await alone();
+      const document = space.document('d');
+      for (let at = 0; at < 4; at++) document.map('m').list('big').push(String(at).repeat(300_000));
+      document.map('m').text('words').insert(0, 'hello');
+      const before = document.toJSON();
+      document.transact(() => ['big', 'words'].forEach(key => document.map('m').delete(key)));
+      expect(document.undo()).toBe(true);
+      const { link } = space;
+      await space.close();
+      const again = (await spaces.open('ana', { link, signaling: [], store: false })).document('d');
+      expect(again.toJSON()).toEqual(before);
+      expect(again.canUndo).toBe(false);
+    },
+  );
 
   test('a new edit ends redo, a refused one changes nothing, and a transaction cannot undo', async () => {
     const document = (await alone()).document('d');
@@ -161,7 +165,7 @@ test('a snapshot is frozen, and only the way to a change is new', async () => {
   expect([after, after.items, after.items[0], after.tree[0]].every(part => Object.isFrozen(part))).toBe(true);
 });
 
-test('subscribers hear what changed, and whether it was local', async () => {
+test('subscribers hear what changed, and whether it was local', { tags: 'rest' }, async () => {
   const [ana, bo, agree] = await two();
   ana.list('items').push('milk');
   await agree();

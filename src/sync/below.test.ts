@@ -24,7 +24,7 @@ function written(turns: readonly { readonly by: number; readonly seen: number }[
 }
 const turns = fc.array(fc.record({ by: fc.nat(3), seen: fc.nat(15) }), { minLength: 1, maxLength: 25 });
 
-test('[SYNC112] heads and a number say exactly what a disk lacks', () => {
+test('[SYNC112] heads and a number say exactly what a disk lacks', { tags: 'rest' }, () => {
   fc.assert(
     fc.property(turns, fc.infiniteStream(fc.boolean()), (some, chance) => {
       const log = written(some);

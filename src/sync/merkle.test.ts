@@ -114,15 +114,19 @@ describe('a walk', () => {
     });
   });
 
-  test('[SYNC34] between equal sets it is one round of a hundred bytes, whatever their size', () => {
-    for (const size of [0, 1, 16, 17, 5000]) {
-      const all = Array.from({ length: size }, (_, n) => keyOf(n));
-      const { bytes, roundTrips, lacks } = walk([treeOf(all), treeOf(all.reverse())]);
-      expect(bytes).toBeLessThanOrEqual(100);
-      expect(roundTrips).toBe(1);
-      expect(lacks[0].size + lacks[1].size).toBe(0);
-    }
-  });
+  test(
+    '[SYNC34] between equal sets it is one round of a hundred bytes, whatever their size',
+    { tags: 'rest' },
+    () => {
+      for (const size of [0, 1, 16, 17, 5000]) {
+        const all = Array.from({ length: size }, (_, n) => keyOf(n));
+        const { bytes, roundTrips, lacks } = walk([treeOf(all), treeOf(all.reverse())]);
+        expect(bytes).toBeLessThanOrEqual(100);
+        expect(roundTrips).toBe(1);
+        expect(lacks[0].size + lacks[1].size).toBe(0);
+      }
+    },
+  );
 
   test('[SYNC34] costs what the differences and the logarithm of the size cost', { tags: 'rest' }, () => {
     const all = Array.from({ length: 20_000 }, (_, n) => keyOf(n));
@@ -237,15 +241,19 @@ describe('a sender of arbitrary items', () => {
     },
   );
 
-  test('[SYNC36] a short message that asks for everything gets no more than one answer holds', () => {
-    const tree = treeOf(Array.from({ length: 20_000 }, (_, n) => keyOf(n)));
-    const nothing = {
-      type: 'children' as const,
-      prefix: '',
-      hashes: new Array<undefined>(16).fill(undefined),
-    };
-    const answer = answerWalk(tree, new Array<MerkleItem>(merkleItemsMax).fill(nothing));
-    expect(answer.isCut).toBe(true);
-    expect(encodeMerkleItems(answer.items).length).toBeLessThan(merkleAnswerBytesMax + 100);
-  });
+  test(
+    '[SYNC36] a short message that asks for everything gets no more than one answer holds',
+    { tags: 'rest' },
+    () => {
+      const tree = treeOf(Array.from({ length: 20_000 }, (_, n) => keyOf(n)));
+      const nothing = {
+        type: 'children' as const,
+        prefix: '',
+        hashes: new Array<undefined>(16).fill(undefined),
+      };
+      const answer = answerWalk(tree, new Array<MerkleItem>(merkleItemsMax).fill(nothing));
+      expect(answer.isCut).toBe(true);
+      expect(encodeMerkleItems(answer.items).length).toBeLessThan(merkleAnswerBytesMax + 100);
+    },
+  );
 });

@@ -70,16 +70,20 @@ test(
   },
 );
 
-test('without autoReopen, a program erases and then opens the space again', soon, async () => {
-  const space = await network.open('Ana');
-  space.page.set(secret);
-  space.page.set('Log');
-  expect(await space.locks.eraseHistory('Ana')).toEqual({ ok: true });
-  expect(space.status.mustReopen).toBe(true);
-  await space.close();
-  const again = await network.open('Ana');
-  expect([again.page.toString(), await hasSecret(again)]).toEqual(['Log', false]);
-});
+test(
+  'without autoReopen, a program erases and then opens the space again',
+  { ...soon, tags: 'rest' },
+  async () => {
+    const space = await network.open('Ana');
+    space.page.set(secret);
+    space.page.set('Log');
+    expect(await space.locks.eraseHistory('Ana')).toEqual({ ok: true });
+    expect(space.status.mustReopen).toBe(true);
+    await space.close();
+    const again = await network.open('Ana');
+    expect([again.page.toString(), await hasSecret(again)]).toEqual(['Log', false]);
+  },
+);
 
 test(
   '[ERASE9] a saga that is half done continues, and a message in the outbox is delivered',

@@ -59,7 +59,7 @@ test('documents are listed in their folders, renamed, deleted and restored, and 
   });
 });
 
-test('concurrent edits of one card are all kept, and reach a subscriber', async () => {
+test('concurrent edits of one card are all kept, and reach a subscriber', { tags: 'rest' }, async () => {
   const [[ana, anas], [bo, bos]] = [await open('Ana'), await open('Bo')];
   const board = ana.create('board', 'Jobs');
   const id = board.addCard('To do', { title: 'Shed', note: 'Paint it.', tags: ['old'], people: ['Cy'] });
@@ -103,35 +103,39 @@ test('concurrent edits of one card are all kept, and reach a subscriber', async 
   ]);
 });
 
-test('a poll counts one vote for each person, follows its rules, and tells voters of a rename', async () => {
-  const [[ana, anas], [bo, bos]] = [await open('Ana'), await open('Bo')];
-  const poll = ana.create('poll', 'Where?');
-  for (const answer of ['North', 'South']) poll.vote(poll.addAnswer(answer));
-  poll.vote('South');
-  await network.sync(anas, bos);
-  bo.open('poll', 'Where?').vote('North');
-  await network.sync(anas, bos);
-  expect(poll.toMarkdown()).toBe('# Where?\n\n- North: 1 (Bo)\n- South: 1 (Ana)\n');
-  poll.renameAnswer('North', 'East');
-  expect(noticesIn(anas)).toEqual(['renamed “North”, which you voted for. It is now “East”.']);
-  poll.vote('South', null);
-  poll.vote(poll.addAnswer('', time), 'maybe');
-  expect(poll.toJSON()).toMatchObject({
-    several: true,
-    answers: [{ count: 1 }, { count: 0 }, { time, maybe: ['Ana'] }],
-  });
+test(
+  'a poll counts one vote for each person, follows its rules, and tells voters of a rename',
+  { tags: 'rest' },
+  async () => {
+    const [[ana, anas], [bo, bos]] = [await open('Ana'), await open('Bo')];
+    const poll = ana.create('poll', 'Where?');
+    for (const answer of ['North', 'South']) poll.vote(poll.addAnswer(answer));
+    poll.vote('South');
+    await network.sync(anas, bos);
+    bo.open('poll', 'Where?').vote('North');
+    await network.sync(anas, bos);
+    expect(poll.toMarkdown()).toBe('# Where?\n\n- North: 1 (Bo)\n- South: 1 (Ana)\n');
+    poll.renameAnswer('North', 'East');
+    expect(noticesIn(anas)).toEqual(['renamed “North”, which you voted for. It is now “East”.']);
+    poll.vote('South', null);
+    poll.vote(poll.addAnswer('', time), 'maybe');
+    expect(poll.toJSON()).toMatchObject({
+      several: true,
+      answers: [{ count: 1 }, { count: 0 }, { time, maybe: ['Ana'] }],
+    });
 
-  const voters: string[] = [];
-  poll.subscribe(({ answers }) => voters.push(...answers[0]!.yes));
-  bos.presence.set({ name: 'Bodil' });
-  await expect.poll(() => voters, soon).toEqual(['Bodil']);
-  poll.setRules({ closed: true });
-  expect(() => poll.vote('East')).toThrow('is closed');
-  poll.setRules({ closed: false, by: 'tally' });
-  expect(() => poll.vote('East')).toThrow('takes count()');
-  poll.count('South');
-  expect(poll.toCSV()).toContain('East,0\r\nSouth,1\r\n');
-});
+    const voters: string[] = [];
+    poll.subscribe(({ answers }) => voters.push(...answers[0]!.yes));
+    bos.presence.set({ name: 'Bodil' });
+    await expect.poll(() => voters, soon).toEqual(['Bodil']);
+    poll.setRules({ closed: true });
+    expect(() => poll.vote('East')).toThrow('is closed');
+    poll.setRules({ closed: false, by: 'tally' });
+    expect(() => poll.vote('East')).toThrow('takes count()');
+    poll.count('South');
+    expect(poll.toCSV()).toContain('East,0\r\nSouth,1\r\n');
+  },
+);
 
 test(
   'of two who book one slot at once, one gets it; a cancelled slot is free again',

@@ -38,13 +38,17 @@ async function exported(
   return new Uint8Array(await file!.blob.arrayBuffer());
 }
 
-test.each(samples)('$from: goes in and out with the same text', async ({ path, text, title, bytes }) => {
-  const { session, outcome } = await deliver([brought(path, bytes ?? text)]);
-  const [became] = outcome.became;
-  expect(outcome.leftOut).toEqual([]);
-  expect(became?.title).toBe(titleOf([title]));
-  expect(strFromU8(await exported(session, became!))).toBe(text);
-});
+test.each(samples)(
+  '$from: goes in and out with the same text',
+  { tags: 'rest' },
+  async ({ path, text, title, bytes }) => {
+    const { session, outcome } = await deliver([brought(path, bytes ?? text)]);
+    const [became] = outcome.became;
+    expect(outcome.leftOut).toEqual([]);
+    expect(became?.title).toBe(titleOf([title]));
+    expect(strFromU8(await exported(session, became!))).toBe(text);
+  },
+);
 
 test.each(tables)(
   'a table of $from becomes a board, and leaves with all its cells',

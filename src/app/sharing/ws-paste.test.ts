@@ -38,6 +38,7 @@ test('keyboard: it opens, makes an offer and takes an answer without a pointer',
   showSpace(root(), new PlainSession('words'), { joining: false });
   await page.getByRole('button', { name: 'Share' }).click();
   await expectFocus(box('Invitation link'));
+  await expect.element(page.getByText('Trouble connecting?')).toBeVisible();
   await userEvent.keyboard('{Tab}{Tab}{Enter}{Tab}{Enter}');
   await expect.element(box('Code to send')).toHaveValue('an offer');
   (box('Code they replied with').element() as HTMLElement).focus();

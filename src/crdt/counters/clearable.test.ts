@@ -184,7 +184,7 @@ describe('a counter that can be emptied', () => {
     expect(toHex(encodeClearableCounter(counter))).toBe(`01150101${alice}01020001${alice}0200`);
   });
 
-  test('[CNT8] damaged inputs throw nothing, and what is refused changes nothing', () => {
+  test('[CNT8] damaged inputs throw nothing, and what is refused changes nothing', { tags: 'rest' }, () => {
     const author = new ClearableCounter(contextOf(alice, 100));
     const ops = [1, 70, -3].flatMap(amount => author.localAdd(amount)).concat(author.localClear());
     const reader = () => {

@@ -35,10 +35,10 @@ const down = (counter: number, amount: number): PNCounterOp => ({
 describe('counting', () => {
   test.each(counterLaws)(
     '[CNT1] [CNT2] [CNT6] $name: replicas that know the same show the same, and what the model says',
+    { tags: 'rest', timeout: 60_000 },
     ({ property }) => {
       fc.assert(property, { numRuns: 100 });
     },
-    60_000,
   );
 
   test('[CNT2] a sum beyond the safe integers is shown as the end of their range, and comes back exact', () => {

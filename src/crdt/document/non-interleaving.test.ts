@@ -67,6 +67,7 @@ test.each(sequences)('[DOC1] $name: forwards, in random histories', { tags: 'slo
 
 test.each(sequences)(
   '[DOC1] $name: backwards, at one place at once',
+  { tags: 'rest', timeout: 60_000 },
   ({ insert, read }) => {
     for (let run = 0; run < 50; run++) {
       const random = new SeededRandom(`backwards ${String(run)}`);
@@ -86,5 +87,4 @@ test.each(sequences)(
       for (const word of wrote) expect(order).toContain(word.join(''));
     }
   },
-  60_000,
 );

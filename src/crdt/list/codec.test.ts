@@ -128,12 +128,16 @@ describe('list operations as bytes', () => {
 });
 
 describe('a list as bytes', () => {
-  test('[LIST10] ten thousand damaged states throw nothing; what is taken is in its one form', () => {
-    const { list } = example();
-    const outcomes = damageState(listKind, encodeList(list), contextOf('c'), 10_000);
-    expect(outcomes.refused).toBeGreaterThan(1000);
-    expect(outcomes.taken).toBeGreaterThan(500);
-  });
+  test(
+    '[LIST10] ten thousand damaged states throw nothing; what is taken is in its one form',
+    { tags: 'rest' },
+    () => {
+      const { list } = example();
+      const outcomes = damageState(listKind, encodeList(list), contextOf('c'), 10_000);
+      expect(outcomes.refused).toBeGreaterThan(1000);
+      expect(outcomes.taken).toBeGreaterThan(500);
+    },
+  );
 
   test('[LIST10] deleted elements cost a reader nothing, however many the bytes claim', () => {
     // One replica, one stretch of 2^40 slots at the root, no moves, nothing alive, nothing set,

@@ -60,25 +60,29 @@ test(
   },
 );
 
-test('[LOGOOT2] a position fits between any two, also where digits are adjacent or equal', () => {
-  const identifier = fc.record({
-    digit: fc.constantFrom(0, 1, 2, 3, digitBase - 2, digitBase - 1),
-    replicaId: fc.constantFrom(ana, bo),
-    counter: fc.nat(1),
-  });
-  const position = fc.array(identifier, { maxLength: 4 }).filter(levels => levels.at(-1)?.digit !== 0);
-  fc.assert(
-    fc.property(position, position, (left, right) => {
-      fc.pre(right.length === 0 || comparePositions(left, right) < 0);
-      const made = positionBetween(left, right, { replicaId: ana, counter: 7 });
-      expect(comparePositions(left, made)).toBeLessThan(0);
-      if (right.length > 0) expect(comparePositions(made, right)).toBeLessThan(0);
-      expect(made.at(-1)).toMatchObject({ replicaId: ana, counter: 7 });
-      expect(made.every(({ digit }) => digit < digitBase) && made.at(-1)?.digit).toBeGreaterThan(0);
-    }),
-    { numRuns: 2000 },
-  );
-});
+test(
+  '[LOGOOT2] a position fits between any two, also where digits are adjacent or equal',
+  { tags: 'rest' },
+  () => {
+    const identifier = fc.record({
+      digit: fc.constantFrom(0, 1, 2, 3, digitBase - 2, digitBase - 1),
+      replicaId: fc.constantFrom(ana, bo),
+      counter: fc.nat(1),
+    });
+    const position = fc.array(identifier, { maxLength: 4 }).filter(levels => levels.at(-1)?.digit !== 0);
+    fc.assert(
+      fc.property(position, position, (left, right) => {
+        fc.pre(right.length === 0 || comparePositions(left, right) < 0);
+        const made = positionBetween(left, right, { replicaId: ana, counter: 7 });
+        expect(comparePositions(left, made)).toBeLessThan(0);
+        if (right.length > 0) expect(comparePositions(made, right)).toBeLessThan(0);
+        expect(made.at(-1)).toMatchObject({ replicaId: ana, counter: 7 });
+        expect(made.every(({ digit }) => digit < digitBase) && made.at(-1)?.digit).toBeGreaterThan(0);
+      }),
+      { numRuns: 2000 },
+    );
+  },
+);
 
 test('[LOGOOT3] deleted elements leave only a counter, and do not come back', () => {
   const list = new Logoot(contextOf(ana));
@@ -132,7 +136,7 @@ test('operations of version 1 are still applied, also after a gap in the counter
   expect(new Logoot(contextOf(bo)).apply(ops).ok).toBe(true);
 });
 
-test('[LOGOOT4] damaged operations and states are refused or harmless', () => {
+test('[LOGOOT4] damaged operations and states are refused or harmless', { tags: 'rest' }, () => {
   const author = new Logoot(contextOf(ana));
   const ops = Array.from({ length: 40 }, (_, n) =>
     kind.edit(author, { at: 1, deletes: n % 2, values: [n, n] }),

@@ -217,7 +217,7 @@ describe('bytes of map operations', () => {
     expect(decodeMapOps(touch, author, counterMax)).toEqual({ ok: false, reason: 'counter out of range' });
   });
 
-  test('[DOC11] [DOC12] of damaged bytes what is taken is in its one form', () => {
+  test('[DOC11] [DOC12] of damaged bytes what is taken is in its one form', { tags: 'rest' }, () => {
     let taken = 0;
     const bytes = encodeMapOps(ops, author, 7);
     for (const input of damaged(bytes, 20_000, 'map')) {

@@ -177,36 +177,40 @@ describe('other operations as bytes', () => {
       });
   });
 
-  test('[TEXT12] a thousand damaged inputs throw nothing, and what is refused leaves no trace', () => {
-    const good = encodeTextOps(example(), alice, 4);
-    let applied = 0;
-    let refused = 0;
-    fc.assert(
-      fc.property(
-        fc.array(fc.tuple(fc.nat(good.length - 1), fc.nat(255)), { minLength: 1, maxLength: 3 }),
-        damage => {
-          const bytes = good.slice();
-          for (const [at, byte] of damage) bytes[at] = byte;
-          const ops = decodeTextOps(bytes, alice, 4);
-          if (!ops.ok) return;
-          expect(decodeTextOps(encodeTextOps(ops.value, alice, 4), alice, 4)).toEqual(ops);
-          const text = new Text(bob, { next: 0 });
-          text.apply(new Text(alice, { next: 0 }).localInsert(0, 'abcd'));
-          const result = text.apply(ops.value);
-          if (result.ok) {
-            applied++;
-            expect(text.spans().reduce((sum, { from, to }) => sum + to - from, 0)).toBe(text.length);
-          } else {
-            refused++;
-            expect(text.toString()).toBe('abcd');
-            expect(text.extras).toBeUndefined();
-          }
-        },
-      ),
-      // About one input in ninety is decoded and then refused. Fewer runs would miss the minimum by chance.
-      { numRuns: share(16_000) },
-    );
-    expect(applied).toBeGreaterThan(atLeast(40));
-    expect(refused).toBeGreaterThan(atLeast(40));
-  });
+  test(
+    '[TEXT12] a thousand damaged inputs throw nothing, and what is refused leaves no trace',
+    { tags: 'rest' },
+    () => {
+      const good = encodeTextOps(example(), alice, 4);
+      let applied = 0;
+      let refused = 0;
+      fc.assert(
+        fc.property(
+          fc.array(fc.tuple(fc.nat(good.length - 1), fc.nat(255)), { minLength: 1, maxLength: 3 }),
+          damage => {
+            const bytes = good.slice();
+            for (const [at, byte] of damage) bytes[at] = byte;
+            const ops = decodeTextOps(bytes, alice, 4);
+            if (!ops.ok) return;
+            expect(decodeTextOps(encodeTextOps(ops.value, alice, 4), alice, 4)).toEqual(ops);
+            const text = new Text(bob, { next: 0 });
+            text.apply(new Text(alice, { next: 0 }).localInsert(0, 'abcd'));
+            const result = text.apply(ops.value);
+            if (result.ok) {
+              applied++;
+              expect(text.spans().reduce((sum, { from, to }) => sum + to - from, 0)).toBe(text.length);
+            } else {
+              refused++;
+              expect(text.toString()).toBe('abcd');
+              expect(text.extras).toBeUndefined();
+            }
+          },
+        ),
+        // About one input in ninety is decoded and then refused. Fewer runs would miss the minimum by chance.
+        { numRuns: share(16_000) },
+      );
+      expect(applied).toBeGreaterThan(atLeast(40));
+      expect(refused).toBeGreaterThan(atLeast(40));
+    },
+  );
 });

@@ -47,24 +47,30 @@ function playWithCollection(size: number, phases: readonly (readonly Step[])[]) 
 }
 
 describe('garbage collection', () => {
-  test('[TEXT21] an editor that was away comes back with operations that still fit, and all end the same', () => {
-    fc.assert(
-      fc.property(fc.integer({ min: 2, max: 5 }), steps, steps, steps, (size, a, b, c) => {
-        const { room, present, histories } = playWithCollection(size, [a, b, c]);
-        const fresh = new Text(replicaId('d'), { next: 0 });
-        for (const { ops } of room.batches) expect(fresh.apply(ops).ok).toBe(true);
-        for (const editor of present) {
-          checkTree(editor.text.tree);
-          expect(editor.text.toString()).toBe(fresh.toString());
-          // Nor does the encoding show what was collected, where and when.
-          expect(toHex(encodeTextState(editor.text))).toBe(toHex(encodeTextState(fresh)));
-          const loaded = decodeTextHistory(encodeTextHistory(histories.get(editor) as TextHistory), reader);
-          expect(loaded.ok && toHex(encodeTextState(loaded.value.text))).toBe(toHex(encodeTextState(fresh)));
-        }
-      }),
-      { numRuns: share(60) },
-    );
-  });
+  test(
+    '[TEXT21] an editor that was away comes back with operations that still fit, and all end the same',
+    { tags: 'rest' },
+    () => {
+      fc.assert(
+        fc.property(fc.integer({ min: 2, max: 5 }), steps, steps, steps, (size, a, b, c) => {
+          const { room, present, histories } = playWithCollection(size, [a, b, c]);
+          const fresh = new Text(replicaId('d'), { next: 0 });
+          for (const { ops } of room.batches) expect(fresh.apply(ops).ok).toBe(true);
+          for (const editor of present) {
+            checkTree(editor.text.tree);
+            expect(editor.text.toString()).toBe(fresh.toString());
+            // Nor does the encoding show what was collected, where and when.
+            expect(toHex(encodeTextState(editor.text))).toBe(toHex(encodeTextState(fresh)));
+            const loaded = decodeTextHistory(encodeTextHistory(histories.get(editor) as TextHistory), reader);
+            expect(loaded.ok && toHex(encodeTextState(loaded.value.text))).toBe(
+              toHex(encodeTextState(fresh)),
+            );
+          }
+        }),
+        { numRuns: share(60) },
+      );
+    },
+  );
 
   test('[TEXT21] what is not stable is kept, to the character; what is stable is gone, save what an older base needs', () => {
     fc.assert(
@@ -91,31 +97,35 @@ describe('garbage collection', () => {
     );
   });
 
-  test('[TEXT22] versions from the pruned one on are there, earlier ones answer that they were pruned', () => {
-    let there = 0;
-    let pruned = 0;
-    fc.assert(
-      fc.property(fc.integer({ min: 2, max: 4 }), steps, steps, (size, a, b) => {
-        const { seen, present, histories } = playWithCollection(size, [a, b]);
-        for (const editor of present) {
-          const history = histories.get(editor) as TextHistory;
-          const versions = new TextVersions(editor.text, history);
-          for (const { version, text } of seen) {
-            const kept = covers(version, history.base?.version ?? new Map());
-            if (kept) there++;
-            else pruned++;
-            const expected = kept ? { ok: true, text } : { ok: false, reason: 'pruned' };
-            expect(versions.checkout(version)).toEqual(expected);
-            const branch = versions.branch(version, reader);
-            expect(branch.ok ? branch.text.toString() : branch.reason).toBe(kept ? text : 'pruned');
-            expect(versions.blame(version).ok).toBe(kept);
+  test(
+    '[TEXT22] versions from the pruned one on are there, earlier ones answer that they were pruned',
+    { tags: 'rest' },
+    () => {
+      let there = 0;
+      let pruned = 0;
+      fc.assert(
+        fc.property(fc.integer({ min: 2, max: 4 }), steps, steps, (size, a, b) => {
+          const { seen, present, histories } = playWithCollection(size, [a, b]);
+          for (const editor of present) {
+            const history = histories.get(editor) as TextHistory;
+            const versions = new TextVersions(editor.text, history);
+            for (const { version, text } of seen) {
+              const kept = covers(version, history.base?.version ?? new Map());
+              if (kept) there++;
+              else pruned++;
+              const expected = kept ? { ok: true, text } : { ok: false, reason: 'pruned' };
+              expect(versions.checkout(version)).toEqual(expected);
+              const branch = versions.branch(version, reader);
+              expect(branch.ok ? branch.text.toString() : branch.reason).toBe(kept ? text : 'pruned');
+              expect(versions.blame(version).ok).toBe(kept);
+            }
           }
-        }
-      }),
-      { numRuns: share(60) },
-    );
-    expect(Math.min(there, pruned)).toBeGreaterThan(atLeast(100));
-  });
+        }),
+        { numRuns: share(60) },
+      );
+      expect(Math.min(there, pruned)).toBeGreaterThan(atLeast(100));
+    },
+  );
 
   test('[TEXT21] deleted text is gone from all that is kept', () => {
     const text = new Text(alice, { next: 0 });

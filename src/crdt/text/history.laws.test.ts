@@ -7,9 +7,13 @@ import { drawHistoryPlan, playHistory } from './history-world.testing.ts';
 const runs = fuzzRuns(200);
 const seed = `histories ${String(commitSeed())}`;
 
-test('[TEXT16] [TEXT17] [TEXT18] [TEXT21] [TEXT22] a history says of each counter what happened, saved, loaded and pruned', () => {
-  for (let run = 0; run < runs; run++) {
-    const plan = drawHistoryPlan(new SeededRandom(seed).split(String(run)), 30);
-    expect(() => playHistory(plan), `${seed}, run ${String(run)}`).not.toThrow();
-  }
-});
+test(
+  '[TEXT16] [TEXT17] [TEXT18] [TEXT21] [TEXT22] a history says of each counter what happened, saved, loaded and pruned',
+  { tags: 'rest' },
+  () => {
+    for (let run = 0; run < runs; run++) {
+      const plan = drawHistoryPlan(new SeededRandom(seed).split(String(run)), 30);
+      expect(() => playHistory(plan), `${seed}, run ${String(run)}`).not.toThrow();
+    }
+  },
+);

@@ -33,35 +33,39 @@ function example(): Text {
 }
 
 describe('marks and restores in a state', () => {
-  test('[MARK3] [RESTORE3] replicas that applied the same operations write the same bytes, which read back as the same', () => {
-    fc.assert(
-      fc.property(fc.integer({ min: 2, max: 3 }), steps, (count, plan) => {
-        const peers = names.slice(0, count).map(name => new UndoPeer(name));
-        play(peers, plan);
-        const [first] = peers as [UndoPeer];
-        const bytes = encodeExtras(first.text.extras);
-        const state = encodeTextState(first.text);
-        const writer = { replicaId: replicaId('e'), counter: { next: 9000 } };
-        for (const { text, history } of peers) {
-          expect(encodeExtras(text.extras)).toEqual(bytes);
-          expect(encodeTextState(text)).toEqual(state);
-          const loaded = decodeTextState(state, writer);
-          const replayed = decodeTextHistory(encodeTextHistory(history), writer);
-          const half = [...history.version()].map(([id, end]) => [id, end >> 1] as const);
-          const pruned = decodeTextHistory(encodeTextHistory(prune(history, new Map(half))), writer);
-          const branch = new TextVersions(text, history).branch(history.version(), writer);
-          if (!loaded.ok || !replayed.ok || !pruned.ok || !branch.ok) throw new Error('not read back');
-          expect(replayed.value.history.ops()).toEqual(history.ops());
-          for (const read of [loaded.value, replayed.value.text, pruned.value.text, branch.text]) {
-            expect(encodeTextState(read)).toEqual(state);
-            expect(read.toString()).toBe(text.toString());
-            expect(read.spans()).toEqual(text.spans());
+  test(
+    '[MARK3] [RESTORE3] replicas that applied the same operations write the same bytes, which read back as the same',
+    { tags: 'rest' },
+    () => {
+      fc.assert(
+        fc.property(fc.integer({ min: 2, max: 3 }), steps, (count, plan) => {
+          const peers = names.slice(0, count).map(name => new UndoPeer(name));
+          play(peers, plan);
+          const [first] = peers as [UndoPeer];
+          const bytes = encodeExtras(first.text.extras);
+          const state = encodeTextState(first.text);
+          const writer = { replicaId: replicaId('e'), counter: { next: 9000 } };
+          for (const { text, history } of peers) {
+            expect(encodeExtras(text.extras)).toEqual(bytes);
+            expect(encodeTextState(text)).toEqual(state);
+            const loaded = decodeTextState(state, writer);
+            const replayed = decodeTextHistory(encodeTextHistory(history), writer);
+            const half = [...history.version()].map(([id, end]) => [id, end >> 1] as const);
+            const pruned = decodeTextHistory(encodeTextHistory(prune(history, new Map(half))), writer);
+            const branch = new TextVersions(text, history).branch(history.version(), writer);
+            if (!loaded.ok || !replayed.ok || !pruned.ok || !branch.ok) throw new Error('not read back');
+            expect(replayed.value.history.ops()).toEqual(history.ops());
+            for (const read of [loaded.value, replayed.value.text, pruned.value.text, branch.text]) {
+              expect(encodeTextState(read)).toEqual(state);
+              expect(read.toString()).toBe(text.toString());
+              expect(read.spans()).toEqual(text.spans());
+            }
           }
-        }
-      }),
-      { numRuns: share(30) },
-    );
-  });
+        }),
+        { numRuns: share(30) },
+      );
+    },
+  );
 
   test('[MARK9] a text without any has no bytes for them', () => {
     const text = new Text(alice, { next: 0 });

@@ -24,66 +24,70 @@ describe('what restored characters are now', () => {
     maxLength: 3,
   });
 
-  test('[RESTORE2] [RESTORE3] pieces that overlap, in any order, are followed as one character at a time would be', () => {
-    fc.assert(
-      fc.property(
-        fc.array(fc.tuple(fc.boolean(), targets), { maxLength: 12 }),
-        fc.infiniteStream(fc.nat()),
-        (plan, picks) => {
-          let next = 50;
-          // Each restores some of the oldest characters, or of those that the one before restored.
-          const ops = plan.map(([again, ranges], i) => {
-            const total = ranges.reduce((sum, [, length]) => sum + length, 0);
-            const base = again ? Math.max(0, next - 40) : 0;
-            const who = again ? (i % 2 === 0 ? bob : alice) : replicaId('0');
-            next += total + 1;
-            const id = at(next - 1, i % 2 === 0 ? alice : bob);
-            return restore(
-              id,
-              ...ranges.map(([from, length]): [OpId, number] => [at(base + from, who), length]),
-            );
-          });
-          const model = new Map<string, OpId>();
-          for (const { id, ranges } of ops) {
-            let counter = id.counter - ranges.reduce((sum, { length }) => sum + length, 0);
-            for (const { target, length } of ranges)
-              for (let i = 0; i < length; i++, counter++) {
-                const from = key(at(target.counter + i, target.replicaId));
-                const to = at(counter, id.replicaId);
-                const known = model.get(from);
-                if (known === undefined || compareOpIds(to, known) < 0) model.set(from, to);
-              }
-          }
-          const end = (id: OpId, passed: readonly string[] = []): OpId | undefined => {
-            const to = model.get(key(id));
-            if (to === undefined) return id;
-            // The obvious way has no answer for a circle, but honest replicas cannot make one.
-            return passed.includes(key(id)) ? undefined : end(to, [...passed, key(id)]);
-          };
-          const shuffled = [...ops].sort(() => (picks.next().value % 3) - 1);
-          const [one, two] = [new Restores(), new Restores()];
-          for (const op of ops) one.add(op);
-          for (const op of shuffled) two.add(op);
-          for (const op of ops) expect(two.add(op)).toBe(false);
-          expect([...two.all()]).toEqual([...one.all()]);
-          for (const who of [replicaId('0'), alice, bob]) {
-            for (let counter = 0; counter < next; counter++) {
-              const wanted = end(at(counter, who));
-              const found = one.current(at(counter, who));
-              if (wanted !== undefined) expect(found).toEqual(wanted);
-              expect(two.current(at(counter, who))).toEqual(found);
+  test(
+    '[RESTORE2] [RESTORE3] pieces that overlap, in any order, are followed as one character at a time would be',
+    { tags: 'rest' },
+    () => {
+      fc.assert(
+        fc.property(
+          fc.array(fc.tuple(fc.boolean(), targets), { maxLength: 12 }),
+          fc.infiniteStream(fc.nat()),
+          (plan, picks) => {
+            let next = 50;
+            // Each restores some of the oldest characters, or of those that the one before restored.
+            const ops = plan.map(([again, ranges], i) => {
+              const total = ranges.reduce((sum, [, length]) => sum + length, 0);
+              const base = again ? Math.max(0, next - 40) : 0;
+              const who = again ? (i % 2 === 0 ? bob : alice) : replicaId('0');
+              next += total + 1;
+              const id = at(next - 1, i % 2 === 0 ? alice : bob);
+              return restore(
+                id,
+                ...ranges.map(([from, length]): [OpId, number] => [at(base + from, who), length]),
+              );
+            });
+            const model = new Map<string, OpId>();
+            for (const { id, ranges } of ops) {
+              let counter = id.counter - ranges.reduce((sum, { length }) => sum + length, 0);
+              for (const { target, length } of ranges)
+                for (let i = 0; i < length; i++, counter++) {
+                  const from = key(at(target.counter + i, target.replicaId));
+                  const to = at(counter, id.replicaId);
+                  const known = model.get(from);
+                  if (known === undefined || compareOpIds(to, known) < 0) model.set(from, to);
+                }
             }
-            const resolved = one.resolve({ target: at(0, who), length: next });
-            const units = resolved.flatMap(({ target, length }) =>
-              [...Array(length).keys()].map(i => at(target.counter + i, target.replicaId)),
-            );
-            expect(units).toEqual([...Array(next).keys()].map(counter => one.current(at(counter, who))));
-          }
-        },
-      ),
-      { numRuns: share(40) },
-    );
-  });
+            const end = (id: OpId, passed: readonly string[] = []): OpId | undefined => {
+              const to = model.get(key(id));
+              if (to === undefined) return id;
+              // The obvious way has no answer for a circle, but honest replicas cannot make one.
+              return passed.includes(key(id)) ? undefined : end(to, [...passed, key(id)]);
+            };
+            const shuffled = [...ops].sort(() => (picks.next().value % 3) - 1);
+            const [one, two] = [new Restores(), new Restores()];
+            for (const op of ops) one.add(op);
+            for (const op of shuffled) two.add(op);
+            for (const op of ops) expect(two.add(op)).toBe(false);
+            expect([...two.all()]).toEqual([...one.all()]);
+            for (const who of [replicaId('0'), alice, bob]) {
+              for (let counter = 0; counter < next; counter++) {
+                const wanted = end(at(counter, who));
+                const found = one.current(at(counter, who));
+                if (wanted !== undefined) expect(found).toEqual(wanted);
+                expect(two.current(at(counter, who))).toEqual(found);
+              }
+              const resolved = one.resolve({ target: at(0, who), length: next });
+              const units = resolved.flatMap(({ target, length }) =>
+                [...Array(length).keys()].map(i => at(target.counter + i, target.replicaId)),
+              );
+              expect(units).toEqual([...Array(next).keys()].map(counter => one.current(at(counter, who))));
+            }
+          },
+        ),
+        { numRuns: share(40) },
+      );
+    },
+  );
 
   test('[RESTORE2] a circle, which only replicas that break the rules together can make, ends at its first id', () => {
     const restores = new Restores();

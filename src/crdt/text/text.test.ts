@@ -134,15 +134,19 @@ function deliver(peer: Peer, batches: readonly Batch[], pick: number): boolean {
 }
 
 describe('text', () => {
-  test('[TEXT1] replicas that applied the same operations, in any causal order and with repeats, show the same text as the model', () => {
-    fc.assert(
-      fc.property(fc.integer({ min: 2, max: 5 }), steps, (peerCount, plan) => {
-        const peers = run(peerCount, plan);
-        expect(new Set(peers.map(peer => peer.text.toString())).size).toBe(1);
-      }),
-      { numRuns: share(250) },
-    );
-  });
+  test(
+    '[TEXT1] replicas that applied the same operations, in any causal order and with repeats, show the same text as the model',
+    { tags: 'rest' },
+    () => {
+      fc.assert(
+        fc.property(fc.integer({ min: 2, max: 5 }), steps, (peerCount, plan) => {
+          const peers = run(peerCount, plan);
+          expect(new Set(peers.map(peer => peer.text.toString())).size).toBe(1);
+        }),
+        { numRuns: share(250) },
+      );
+    },
+  );
 
   test(
     '[TEXT1] operations no honest replica makes, but that break no rule, also end the same in any order',

@@ -178,36 +178,40 @@ describe('a tree as bytes', () => {
     expect(decodeTree(Uint8Array.from([...head, ...one, 1, 0, 0, 0]), contextOf('c')).ok).toBe(true);
   });
 
-  test('[TREE8] [TREE11] a tree that settled, was saved and loaded takes late moves as if it had not been', () => {
-    for (let seed = 0; seed < 20; seed++) {
-      const random = new SeededRandom(seed);
-      const types = ['create', 'move', 'move', 'move', 'delete', 'set'] as const;
-      const edit = (tree: Tree, count: number) =>
-        Array.from({ length: count }, () => {
-          const [node, parent, index] = [random.below(99), random.below(99), random.below(9)];
-          return editTree(tree, {
-            type: types[random.below(6)] ?? 'move',
-            node,
-            parent,
-            index,
-            value: index,
-          });
-        }).flat();
-      const [a, b] = [new Tree(contextOf('a')), new Tree(contextOf('b'))];
-      b.apply(edit(a, 30));
-      a.apply(edit(b, 30));
-      const { last } = a.log;
-      if (last !== undefined) for (const tree of [a, b]) tree.stable(last);
-      const [ofA, ofB] = [edit(a, 20), edit(b, 20)];
-      const loaded = decodeTree(encodeTree(a), contextOf('c'));
-      if (!loaded.ok) throw new Error(loaded.reason);
-      for (const tree of [a, loaded.value]) expect(tree.apply(ofB)).toMatchObject({ ok: true });
-      b.apply(ofA);
-      for (const tree of [a, b, loaded.value]) checkTree(tree);
-      expect(viewTree(loaded.value)).toEqual(viewTree(b));
-      for (const tree of [b, loaded.value]) expect(encodeTree(tree)).toEqual(encodeTree(a));
-    }
-  });
+  test(
+    '[TREE8] [TREE11] a tree that settled, was saved and loaded takes late moves as if it had not been',
+    { tags: 'rest' },
+    () => {
+      for (let seed = 0; seed < 20; seed++) {
+        const random = new SeededRandom(seed);
+        const types = ['create', 'move', 'move', 'move', 'delete', 'set'] as const;
+        const edit = (tree: Tree, count: number) =>
+          Array.from({ length: count }, () => {
+            const [node, parent, index] = [random.below(99), random.below(99), random.below(9)];
+            return editTree(tree, {
+              type: types[random.below(6)] ?? 'move',
+              node,
+              parent,
+              index,
+              value: index,
+            });
+          }).flat();
+        const [a, b] = [new Tree(contextOf('a')), new Tree(contextOf('b'))];
+        b.apply(edit(a, 30));
+        a.apply(edit(b, 30));
+        const { last } = a.log;
+        if (last !== undefined) for (const tree of [a, b]) tree.stable(last);
+        const [ofA, ofB] = [edit(a, 20), edit(b, 20)];
+        const loaded = decodeTree(encodeTree(a), contextOf('c'));
+        if (!loaded.ok) throw new Error(loaded.reason);
+        for (const tree of [a, loaded.value]) expect(tree.apply(ofB)).toMatchObject({ ok: true });
+        b.apply(ofA);
+        for (const tree of [a, b, loaded.value]) checkTree(tree);
+        expect(viewTree(loaded.value)).toEqual(viewTree(b));
+        for (const tree of [b, loaded.value]) expect(encodeTree(tree)).toEqual(encodeTree(a));
+      }
+    },
+  );
 
   test('[TREE8] [TREE11] a node that a late move sends back to its settled place is there for those who add behind it', () => {
     const a = new Tree(contextOf('a'));

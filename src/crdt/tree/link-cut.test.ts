@@ -65,7 +65,7 @@ function stepsOfMoves(depth: number): number {
   });
 }
 
-test('[TREE12] moves in a deep chain cost little more each than in a shallow one', () => {
+test('[TREE12] moves in a deep chain cost little more each than in a shallow one', { tags: 'rest' }, () => {
   // Going from parent to parent, eight times as many moves in a chain eight times as deep took more
   // than fifty times the steps.
   expect(stepsOfMoves(4000)).toBeLessThan(14 * stepsOfMoves(500));

@@ -193,32 +193,36 @@ describe('tree', () => {
     checkTree(a);
   });
 
-  test('[TREE8] [TREE11] replicas that settle at different times show the same, and write the same once they settled the same', () => {
-    fc.assert(
-      fc.property(
-        plans(treeEdits, { peersMax: 4, stepsMax: 25 }),
-        plans(treeEdits, { peersMax: 4, stepsMax: 25 }),
-        (plan, more) => {
-          // Compared without their logs, which may differ in length; so no replica continues from
-          // these bytes.
-          const kind = { ...treeKind, encode: (tree: Tree) => encodeTree(tree, false) };
-          const goesOn = ({ type }: { type: string }) => type !== 'adopt' && type !== 'reload';
-          const world = new World(kind, plan.peerCount).play(plan.steps.filter(goesOn));
-          world.settle();
-          const { last } = world.at(0).log;
-          if (last === undefined) return;
-          world.at(0).stable(last);
-          world.play(more.steps.filter(goesOn)).settle();
-          for (let peer = 1; peer < plan.peerCount; peer++) {
-            expect(encodeTree(world.at(peer))).not.toEqual(encodeTree(world.at(0)));
-            world.at(peer).stable(last);
-            expect(encodeTree(world.at(peer))).toEqual(encodeTree(world.at(0)));
-          }
-        },
-      ),
-      { numRuns: 40 },
-    );
-  });
+  test(
+    '[TREE8] [TREE11] replicas that settle at different times show the same, and write the same once they settled the same',
+    { tags: 'rest' },
+    () => {
+      fc.assert(
+        fc.property(
+          plans(treeEdits, { peersMax: 4, stepsMax: 25 }),
+          plans(treeEdits, { peersMax: 4, stepsMax: 25 }),
+          (plan, more) => {
+            // Compared without their logs, which may differ in length; so no replica continues from
+            // these bytes.
+            const kind = { ...treeKind, encode: (tree: Tree) => encodeTree(tree, false) };
+            const goesOn = ({ type }: { type: string }) => type !== 'adopt' && type !== 'reload';
+            const world = new World(kind, plan.peerCount).play(plan.steps.filter(goesOn));
+            world.settle();
+            const { last } = world.at(0).log;
+            if (last === undefined) return;
+            world.at(0).stable(last);
+            world.play(more.steps.filter(goesOn)).settle();
+            for (let peer = 1; peer < plan.peerCount; peer++) {
+              expect(encodeTree(world.at(peer))).not.toEqual(encodeTree(world.at(0)));
+              world.at(peer).stable(last);
+              expect(encodeTree(world.at(peer))).toEqual(encodeTree(world.at(0)));
+            }
+          },
+        ),
+        { numRuns: 40 },
+      );
+    },
+  );
 
   test('[TREE10] what breaks a rule is refused whole, with a reason, wherever nodes are meanwhile', () => {
     const id = (name: string, counter: number) => ({ replicaId: replicaIdOf(name), counter });
@@ -324,32 +328,36 @@ describe('tree', () => {
     checkTree(first);
   });
 
-  test('[TREE5] a thousand siblings keep their order, no matter who adds, moves and deletes', () => {
-    const random = new SeededRandom(3);
-    const [a, b] = [treeOf('a'), treeOf('b')];
-    const order: OpId[] = [];
-    for (let i = 0; i < 1500; i++) {
-      const kind = i < 600 ? 0 : random.below(3);
-      const from = random.below(order.length + 1);
-      const node = order[from];
-      if (kind === 0 || node === undefined) {
-        const index = random.below(3) === 0 ? order.length : random.below(order.length + 1);
-        const made = a.localCreate({ parent: 'root', index });
-        order.splice(index, 0, made[0].id);
-        b.apply(made);
-      } else if (kind === 1) {
-        order.splice(from, 1);
-        const index = random.below(order.length + 1);
-        order.splice(index, 0, node);
-        b.apply(a.localMove(node, { parent: 'root', index }));
-      } else if (random.below(3) === 0) {
-        order.splice(from, 1);
-        b.apply(a.localDelete(node));
+  test(
+    '[TREE5] a thousand siblings keep their order, no matter who adds, moves and deletes',
+    { tags: 'rest' },
+    () => {
+      const random = new SeededRandom(3);
+      const [a, b] = [treeOf('a'), treeOf('b')];
+      const order: OpId[] = [];
+      for (let i = 0; i < 1500; i++) {
+        const kind = i < 600 ? 0 : random.below(3);
+        const from = random.below(order.length + 1);
+        const node = order[from];
+        if (kind === 0 || node === undefined) {
+          const index = random.below(3) === 0 ? order.length : random.below(order.length + 1);
+          const made = a.localCreate({ parent: 'root', index });
+          order.splice(index, 0, made[0].id);
+          b.apply(made);
+        } else if (kind === 1) {
+          order.splice(from, 1);
+          const index = random.below(order.length + 1);
+          order.splice(index, 0, node);
+          b.apply(a.localMove(node, { parent: 'root', index }));
+        } else if (random.below(3) === 0) {
+          order.splice(from, 1);
+          b.apply(a.localDelete(node));
+        }
       }
-    }
-    for (const tree of [a, b]) {
-      expect(tree.children('root')).toEqual(order);
-      checkTree(tree);
-    }
-  });
+      for (const tree of [a, b]) {
+        expect(tree.children('root')).toEqual(order);
+        checkTree(tree);
+      }
+    },
+  );
 });

@@ -16,7 +16,7 @@ describe.each(stories.map(story => [story.id, story] as const))('%s', (id, story
   const { experiment } = story;
   const scenes = scenesOf(story);
 
-  test('runs as it did, keeps what it promises, and each scene has its picture', () => {
+  test('runs as it did, keeps what it promises, and each scene has its picture', { tags: 'rest' }, () => {
     const recording = playAny(experiment);
     expect
       .soft(
@@ -78,7 +78,7 @@ test('the search ignores case and punctuation, and takes the beginning of a word
   expect(search(stories, 'blockchain')).toEqual([]);
 });
 
-test('a visitor who opens a link is told where today’s code plays it otherwise', () => {
+test('a visitor who opens a link is told where today’s code plays it otherwise', { tags: 'rest' }, () => {
   const { hash, experiment } = playStory('one-sentence');
   const opened = openLink(linkTo({ experiment, atMs: 7000, hash }));
   if (opened.type !== 'moment') throw new Error(opened.type);
@@ -136,7 +136,7 @@ test('a pre-vote is shown as one, in the old term', () => {
   expect(timeline.knowledge(2, 6310)).toMatchObject({ role: 'candidate', term: 2 });
 });
 
-test('the verdict names the refused token, and the liar that was caught', () => {
+test('the verdict names the refused token, and the liar that was caught', { tags: 'rest' }, () => {
   expect(playStory('holder-slept').verdicts.at(-1)!.words).toMatch(
     /^Refused Ana’s write: token 9 is older than \d+/,
   );

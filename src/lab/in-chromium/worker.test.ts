@@ -17,26 +17,34 @@ const ask = (request: PlayRequest): Promise<PlayAnswer> =>
     worker.postMessage(request);
   });
 
-test('the Worker plays an experiment, and refuses with a reason what it would not end with', async () => {
-  const [[id, hash]] = storyHashes as [(typeof storyHashes)[0]];
-  const { experiment } = storyOf(id);
-  const played = await ask({ id: 1, experiment });
-  expect(played.type === 'played' && [played.id, played.recording.hash]).toEqual([1, hash]);
+test(
+  'the Worker plays an experiment, and refuses with a reason what it would not end with',
+  { tags: 'rest' },
+  async () => {
+    const [[id, hash]] = storyHashes as [(typeof storyHashes)[0]];
+    const { experiment } = storyOf(id);
+    const played = await ask({ id: 1, experiment });
+    expect(played.type === 'played' && [played.id, played.recording.hash]).toEqual([1, hash]);
 
-  const stand: StandRequest = { experiment, standAtMs: 9000 };
-  worker.postMessage(stand);
-  const again = await ask({ id: 4, experiment });
-  expect(again.type === 'played' && again.recording.hash).toBe(hash);
+    const stand: StandRequest = { experiment, standAtMs: 9000 };
+    worker.postMessage(stand);
+    const again = await ask({ id: 4, experiment });
+    expect(again.type === 'played' && again.recording.hash).toBe(hash);
 
-  const refused = (change: object) => ask({ id: 2, experiment: { ...experiment, ...change } });
-  const reasons = [
-    { devices: Array.from({ length: 10 }, () => 'Ana') },
-    { forMs: 3_600_000 },
-    { steps: [{ atMs: 1, type: 'explode', device: 0 }] },
-    { text: 'a'.repeat(3000) },
-    { version: 2 },
-  ];
-  for (const change of reasons)
-    expect(await refused(change)).toEqual({ id: 2, type: 'failed', reason: expect.stringMatching(/^.+\.$/) });
-  expect(await ask({ id: 3, experiment: undefined as never })).toMatchObject({ id: 3, type: 'failed' });
-});
+    const refused = (change: object) => ask({ id: 2, experiment: { ...experiment, ...change } });
+    const reasons = [
+      { devices: Array.from({ length: 10 }, () => 'Ana') },
+      { forMs: 3_600_000 },
+      { steps: [{ atMs: 1, type: 'explode', device: 0 }] },
+      { text: 'a'.repeat(3000) },
+      { version: 2 },
+    ];
+    for (const change of reasons)
+      expect(await refused(change)).toEqual({
+        id: 2,
+        type: 'failed',
+        reason: expect.stringMatching(/^.+\.$/),
+      });
+    expect(await ask({ id: 3, experiment: undefined as never })).toMatchObject({ id: 3, type: 'failed' });
+  },
+);

@@ -72,7 +72,7 @@ test(
   },
 );
 
-test('it begins when all know who leads, and have the page', () => {
+test('it begins when all know who leads, and have the page', { tags: 'rest' }, () => {
   const recording = played();
   for (const device of [0, 1, 2]) {
     const { leader, text, voters, reachable, isUp } = knownAt(recording, device, recording.beginsMs + 500);
@@ -86,7 +86,7 @@ test('it begins when all know who leads, and have the page', () => {
   }
 });
 
-test('of two who book one place one has it, and the other is told who', () => {
+test('of two who book one place one has it, and the other is told who', { tags: 'rest' }, () => {
   const { bookings, endsMs } = played(
     { atMs: 5000, type: 'book', device: 1, place },
     { atMs: 5010, type: 'book', device: 2, place },
@@ -100,7 +100,7 @@ test('of two who book one place one has it, and the other is told who', () => {
   ]);
 });
 
-test('what was cancelled another may have, and that is no second owner', () => {
+test('what was cancelled another may have, and that is no second owner', { tags: 'rest' }, () => {
   const { bookings, verdicts, endsMs } = played(
     { atMs: 5000, type: 'book', device: 1, place },
     { atMs: 7000, type: 'cancel', device: 1, place },
@@ -110,24 +110,28 @@ test('what was cancelled another may have, and that is no second owner', () => {
   expect(verdicts.at(-1)!.words).toBe('One owner at every moment.');
 });
 
-test('a page that was killed has its vote, its log and its words again; a wiped one is another device', () => {
-  const kill = { atMs: 6000, type: 'kill', device: 1 } as const;
-  const start = { atMs: 8000, type: 'start', device: 1 } as const;
-  const killed = played(
-    { atMs: 5000, type: 'write', device: 1, at: 0, remove: 0, insert: 'Please: ' },
-    kill,
-    start,
-  );
-  expect(knownAt(killed, 1, 7000).isUp).toBe(false);
-  expect(knownAt(killed, 1)).toMatchObject({ isUp: true, text: 'Please: Bring bread.', voters: [0, 1, 2] });
-  expect(knownAt(killed, 0).reachable).toBe(3);
+test(
+  'a page that was killed has its vote, its log and its words again; a wiped one is another device',
+  { tags: 'rest' },
+  () => {
+    const kill = { atMs: 6000, type: 'kill', device: 1 } as const;
+    const start = { atMs: 8000, type: 'start', device: 1 } as const;
+    const killed = played(
+      { atMs: 5000, type: 'write', device: 1, at: 0, remove: 0, insert: 'Please: ' },
+      kill,
+      start,
+    );
+    expect(knownAt(killed, 1, 7000).isUp).toBe(false);
+    expect(knownAt(killed, 1)).toMatchObject({ isUp: true, text: 'Please: Bring bread.', voters: [0, 1, 2] });
+    expect(knownAt(killed, 0).reachable).toBe(3);
 
-  const wiped = played({ atMs: 6000, type: 'wipe', device: 1 });
-  expect(knownAt(wiped, 1)).toMatchObject({ role: 'learner', text: 'Bring bread.' });
-  expect(knownAt(wiped, 0).reachable).toBe(2);
-});
+    const wiped = played({ atMs: 6000, type: 'wipe', device: 1 });
+    expect(knownAt(wiped, 1)).toMatchObject({ role: 'learner', text: 'Bring bread.' });
+    expect(knownAt(wiped, 0).reachable).toBe(2);
+  },
+);
 
-test('a link is cut one way alone, and what is sent on it then is lost', () => {
+test('a link is cut one way alone, and what is sent on it then is lost', { tags: 'rest' }, () => {
   const { messages, links } = played({
     atMs: 5000,
     type: 'link',
@@ -145,7 +149,7 @@ test('a link is cut one way alone, and what is sent on it then is lost', () => {
   ]);
 });
 
-test('nobody writes into the middle of a character, or behind the end', () => {
+test('nobody writes into the middle of a character, or behind the end', { tags: 'rest' }, () => {
   const text = 'a😀b';
   const write = { type: 'write', device: 0, insert: '-' } as const;
   const steps = [
@@ -157,7 +161,7 @@ test('nobody writes into the middle of a character, or behind the end', () => {
   expect(knowledge.at(-1)).toMatchObject({ text: '-😀b-', lastWritten: '-😀b-' });
 });
 
-test('healed, all hear each other again and read the same', () => {
+test('healed, all hear each other again and read the same', { tags: 'rest' }, () => {
   const recording = played(
     { atMs: 4000, type: 'part', groups: [[0], [1], [2]] },
     { atMs: 5000, type: 'write', device: 0, at: 0, remove: 0, insert: 'Cheese. ' },

@@ -103,25 +103,29 @@ test.each([
   ['drops', () => [], [1, 4]],
   ['repeats', (text: string) => [text, text], [1, 2, 4]],
   ['changes', (text: string) => [flipped(text)], [1, 4]],
-])('[NET161] a server that %s a record ends the link, and the next one works', async (_, fault, expected) => {
-  let isDue = false;
-  const { isUp, send, messages, downs } = await pair(
-    place([server], text => {
-      // The one long message.
-      if (!isDue || text.length < 1000) return [text];
-      isDue = false;
-      return fault(text);
-    }),
-  );
-  await until(isUp);
-  isDue = true;
-  for (const number of [1, 2, 3]) send(new Uint8Array(number === 2 ? 1000 : 2).fill(number, 1));
-  await until(() => downs().length > 0 && isUp());
-  send(Uint8Array.of(0, 4));
-  await until(() => messages().at(-1)?.[1] === 4);
-  expect(downs()).toEqual(['broken-record']);
-  expect(messages().map(bytes => bytes[1])).toEqual(expected);
-});
+])(
+  '[NET161] a server that %s a record ends the link, and the next one works',
+  { tags: 'rest' },
+  async (_, fault, expected) => {
+    let isDue = false;
+    const { isUp, send, messages, downs } = await pair(
+      place([server], text => {
+        // The one long message.
+        if (!isDue || text.length < 1000) return [text];
+        isDue = false;
+        return fault(text);
+      }),
+    );
+    await until(isUp);
+    isDue = true;
+    for (const number of [1, 2, 3]) send(new Uint8Array(number === 2 ? 1000 : 2).fill(number, 1));
+    await until(() => downs().length > 0 && isUp());
+    send(Uint8Array.of(0, 4));
+    await until(() => messages().at(-1)?.[1] === 4);
+    expect(downs()).toEqual(['broken-record']);
+    expect(messages().map(bytes => bytes[1])).toEqual(expected);
+  },
+);
 
 test('[NET162] the proofs cover both public keys, and a key of small order gives no keys', async () => {
   const [ana, bo, between] = [
@@ -144,36 +148,44 @@ test('[NET162] an end with the key for signals, but without the secret, gets no 
   expect(route()).toBeUndefined();
 });
 
-test('[NET163] at the ceiling of a room a link is slowed and says so, and nothing is lost', async () => {
-  const limits = { frameBytesPerRoomBurst: 1_000_000, frameBytesPerRoomPerSecond: 50_000 };
-  const narrow = await harness.started({ limits });
-  const { isUp, route, send, messages, downs } = await pair(place([narrow]));
-  await until(isUp);
-  let sent = 0;
-  await until(() => {
-    if (route() === 'slowed') return true;
-    if (sent === messages().length) send(new Uint8Array(100_000).fill(++sent, 1));
-    return false;
-  });
-  send(Uint8Array.of(0, ++sent));
-  await until(() => messages().length === sent);
-  expect(messages().map(bytes => bytes[1])).toEqual(Array.from({ length: sent }, (_, at) => at + 1));
-  expect(downs()).toEqual([]);
-  expect(narrow.metrics.get('framesDropped', 'room')).toBe(0);
-});
+test(
+  '[NET163] at the ceiling of a room a link is slowed and says so, and nothing is lost',
+  { tags: 'rest' },
+  async () => {
+    const limits = { frameBytesPerRoomBurst: 1_000_000, frameBytesPerRoomPerSecond: 50_000 };
+    const narrow = await harness.started({ limits });
+    const { isUp, route, send, messages, downs } = await pair(place([narrow]));
+    await until(isUp);
+    let sent = 0;
+    await until(() => {
+      if (route() === 'slowed') return true;
+      if (sent === messages().length) send(new Uint8Array(100_000).fill(++sent, 1));
+      return false;
+    });
+    send(Uint8Array.of(0, ++sent));
+    await until(() => messages().length === sent);
+    expect(messages().map(bytes => bytes[1])).toEqual(Array.from({ length: sent }, (_, at) => at + 1));
+    expect(downs()).toEqual([]);
+    expect(narrow.metrics.get('framesDropped', 'room')).toBe(0);
+  },
+);
 
-test('[NET165] a server that relays nothing is named as the reason, and another one is used', async () => {
-  const off = await harness.started({ withoutRelay: true });
-  const { route } = await pair(place([off]));
-  await until(() => counted('relay: relay-off') > 0);
-  expect(route()).toBeUndefined();
-  await until((await pair(place([off, server]))).isUp);
-  const { signal } = new AbortController();
-  const probed = (url: string) => probeRelay({ url, openSocket: nodePlatform.openSocket, signal });
-  expect([await probed(urlOf(off)), await probed(urlOf(server))]).toEqual(['off', 'on']);
-  await off.close();
-  expect(await probed(urlOf(off))).toBe('unreachable');
-});
+test(
+  '[NET165] a server that relays nothing is named as the reason, and another one is used',
+  { tags: 'rest' },
+  async () => {
+    const off = await harness.started({ withoutRelay: true });
+    const { route } = await pair(place([off]));
+    await until(() => counted('relay: relay-off') > 0);
+    expect(route()).toBeUndefined();
+    await until((await pair(place([off, server]))).isUp);
+    const { signal } = new AbortController();
+    const probed = (url: string) => probeRelay({ url, openSocket: nodePlatform.openSocket, signal });
+    expect([await probed(urlOf(off)), await probed(urlOf(server))]).toEqual(['off', 'on']);
+    await off.close();
+    expect(await probed(urlOf(off))).toBe('unreachable');
+  },
+);
 
 test('[NET165] when the server of a link goes, the link comes back through the other one', async () => {
   const both = [await harness.started(), await harness.started()];
@@ -186,7 +198,7 @@ test('[NET165] when the server of a link goes, the link comes back through the o
   expect(both.map(({ metrics }) => metrics.get('frames') > 0)).toEqual([true, true]);
 });
 
-test('[NET166] the code of the relay is asked for again if it did not load', async () => {
+test('[NET166] the code of the relay is asked for again if it did not load', { tags: 'rest' }, async () => {
   let asked = 0;
   const at = place([server]);
   const load = () =>

@@ -83,20 +83,24 @@ test('[SYNC40] a whole log that is gone from the disk is written again', () => {
   expect(rewritten(lone)).toEqual([0, 1, 2, 3]);
 });
 
-test('[SYNC40] a pass goes on where the step before it ended, rests at its end, and finds nothing where nothing is wrong', () => {
-  const { lone, batches } = kept();
-  const all = [own(lone), ...batches.map(keyOf)].sort((x, y) => (x.replicaId < y.replicaId ? -1 : 1));
-  lone.scrub = after => {
-    const from = after === undefined ? 0 : all.findIndex(key => key.batchId === after.batchId) + 1;
-    const some = all.slice(from, from + 2);
-    return found(some, [], from + 2 < all.length ? some.at(-1) : undefined);
-  };
-  lone.pass(3 * (scrubEveryMs + 100));
-  expect(lone.scrubs.map(after => after?.batchId)).toEqual([undefined, all[1]?.batchId, all[3]?.batchId]);
-  lone.pass(scrubRestMs / 2);
-  expect(lone.scrubs.length).toBe(3);
-  expect(rewritten(lone)).toEqual([]);
-});
+test(
+  '[SYNC40] a pass goes on where the step before it ended, rests at its end, and finds nothing where nothing is wrong',
+  { tags: 'rest' },
+  () => {
+    const { lone, batches } = kept();
+    const all = [own(lone), ...batches.map(keyOf)].sort((x, y) => (x.replicaId < y.replicaId ? -1 : 1));
+    lone.scrub = after => {
+      const from = after === undefined ? 0 : all.findIndex(key => key.batchId === after.batchId) + 1;
+      const some = all.slice(from, from + 2);
+      return found(some, [], from + 2 < all.length ? some.at(-1) : undefined);
+    };
+    lone.pass(3 * (scrubEveryMs + 100));
+    expect(lone.scrubs.map(after => after?.batchId)).toEqual([undefined, all[1]?.batchId, all[3]?.batchId]);
+    lone.pass(scrubRestMs / 2);
+    expect(lone.scrubs.length).toBe(3);
+    expect(rewritten(lone)).toEqual([]);
+  },
+);
 
 test('[SYNC40] a disk that does not answer is not asked again, and one that fails is asked again later', () => {
   const { lone } = kept();

@@ -143,44 +143,48 @@ describe('in a world', () => {
     expect(new Set(states).size).toBe(1);
   };
 
-  test('[SYNC23] cards moved on both sides of a split are each in one place afterwards, and no vote is lost', () => {
-    const scene = new Scene({ replicas: 4, seed: 9 });
-    scene.run(2000);
-    scene.peer(0).process.transact(board, document => {
+  test(
+    '[SYNC23] cards moved on both sides of a split are each in one place afterwards, and no vote is lost',
+    { tags: 'rest' },
+    () => {
+      const scene = new Scene({ replicas: 4, seed: 9 });
+      scene.run(2000);
+      scene.peer(0).process.transact(board, document => {
+        const tree = document.tree('cards');
+        const columns = [0, 1, 2].map(index =>
+          tree.create({ parent: 'root', index }, { title: String(index) }),
+        );
+        for (let n = 0; n < 6; n++)
+          tree.create({ parent: columns[0] ?? 'root', index: n }, { title: `card ${String(n)}` });
+      });
+      expect(scene.converge()).toBeDefined();
+      scene.partition([0, 1], [2, 3]);
+      for (let round = 0; round < 8; round++)
+        for (let who = 0; who < 4; who++) {
+          scene.peer(who).process.transact(board, document => {
+            const tree = document.tree('cards');
+            const columns = tree.children();
+            const cards = columns.flatMap(column => tree.children(column));
+            const card = cards[(round * 5 + who) % cards.length];
+            const parent = columns[(who + round) % columns.length];
+            if (card !== undefined && parent !== undefined) tree.move(card, { parent, index: 0 });
+          });
+          scene.peer(who).process.transact(poll, document => document.counter('votes').add(1));
+          scene.run(100);
+        }
+      scene.crash(3);
+      scene.heal();
+      scene.open(3);
+      expect(scene.converge()).toBeDefined();
+      same(scene, board);
+      same(scene, poll);
+      const document = scene.peer(3).replica.document(board);
       const tree = document.tree('cards');
-      const columns = [0, 1, 2].map(index =>
-        tree.create({ parent: 'root', index }, { title: String(index) }),
-      );
-      for (let n = 0; n < 6; n++)
-        tree.create({ parent: columns[0] ?? 'root', index: n }, { title: `card ${String(n)}` });
-    });
-    expect(scene.converge()).toBeDefined();
-    scene.partition([0, 1], [2, 3]);
-    for (let round = 0; round < 8; round++)
-      for (let who = 0; who < 4; who++) {
-        scene.peer(who).process.transact(board, document => {
-          const tree = document.tree('cards');
-          const columns = tree.children();
-          const cards = columns.flatMap(column => tree.children(column));
-          const card = cards[(round * 5 + who) % cards.length];
-          const parent = columns[(who + round) % columns.length];
-          if (card !== undefined && parent !== undefined) tree.move(card, { parent, index: 0 });
-        });
-        scene.peer(who).process.transact(poll, document => document.counter('votes').add(1));
-        scene.run(100);
-      }
-    scene.crash(3);
-    scene.heal();
-    scene.open(3);
-    expect(scene.converge()).toBeDefined();
-    same(scene, board);
-    same(scene, poll);
-    const document = scene.peer(3).replica.document(board);
-    const tree = document.tree('cards');
-    const titles = tree
-      .children()
-      .flatMap(column => tree.children(column).map(card => tree.get(card, 'title')));
-    expect(titles.sort()).toEqual([0, 1, 2, 3, 4, 5].map(n => `card ${String(n)}`));
-    expect(scene.peer(0).replica.document(poll).counter('votes').value).toBe(32);
-  });
+      const titles = tree
+        .children()
+        .flatMap(column => tree.children(column).map(card => tree.get(card, 'title')));
+      expect(titles.sort()).toEqual([0, 1, 2, 3, 4, 5].map(n => `card ${String(n)}`));
+      expect(scene.peer(0).replica.document(poll).counter('votes').value).toBe(32);
+    },
+  );
 });

@@ -116,7 +116,7 @@ test('[AGREE4] a killed leader is followed by another; what was asked of it twic
   expect(world.nowMs - atMs).toBeLessThan(30_000);
 });
 
-test('[AGREE5] all are killed and come back: what was confirmed is confirmed', async () => {
+test('[AGREE5] all are killed and come back: what was confirmed is confirmed', { tags: 'rest' }, async () => {
   const { world, tabs } = await five();
   grown(world, tabs);
   for (let n = 0; n < 60; n++) {
@@ -368,26 +368,30 @@ test('[AGREE12] of one device one member votes, and every tab of it knows what w
   world.until(() => booked.answer !== undefined && all.every(tab => stateOf(tab, 'w') === 'confirmed'));
 });
 
-test('[AGREE12] a leader that never met a voter knows whose it is: another tab of that device does not vote beside it', async () => {
-  const world = new Groups();
-  const tabs: Tab[] = [];
-  for (let device = 0; device < 6; device++)
-    tabs.push(await world.add({ isFounder: device === 0, device, seat: 0 }));
-  grown(world, tabs);
-  const [ana] = tabs as [Tab];
-  const gone = tabs.find(tab => tab !== ana && isVoter(ana, tab))!;
-  for (const tab of tabs) tab.kill();
-  for (const tab of tabs) if (tab !== gone) await tab.open();
-  // The seventh device that could vote, were it one, and the first that would.
-  await world.add({ device: gone.options.device!, seat: 1, traits: { isPersisted: true } });
-  for (let ms = 0; ms < 10_000; ms += stepMs) {
-    world.pass(stepMs);
-    const devices = world.leader?.group.view().voters.map(({ deviceId }) => deviceId) ?? [];
-    expect(new Set(devices).size).toBe(devices.length);
-  }
-  expect(votersOf(ana)).toBeGreaterThanOrEqual(3);
-  expect(isVoter(ana, gone)).toBe(false);
-});
+test(
+  '[AGREE12] a leader that never met a voter knows whose it is: another tab of that device does not vote beside it',
+  { tags: 'rest' },
+  async () => {
+    const world = new Groups();
+    const tabs: Tab[] = [];
+    for (let device = 0; device < 6; device++)
+      tabs.push(await world.add({ isFounder: device === 0, device, seat: 0 }));
+    grown(world, tabs);
+    const [ana] = tabs as [Tab];
+    const gone = tabs.find(tab => tab !== ana && isVoter(ana, tab))!;
+    for (const tab of tabs) tab.kill();
+    for (const tab of tabs) if (tab !== gone) await tab.open();
+    // The seventh device that could vote, were it one, and the first that would.
+    await world.add({ device: gone.options.device!, seat: 1, traits: { isPersisted: true } });
+    for (let ms = 0; ms < 10_000; ms += stepMs) {
+      world.pass(stepMs);
+      const devices = world.leader?.group.view().voters.map(({ deviceId }) => deviceId) ?? [];
+      expect(new Set(devices).size).toBe(devices.length);
+    }
+    expect(votersOf(ana)).toBeGreaterThanOrEqual(3);
+    expect(isVoter(ana, gone)).toBe(false);
+  },
+);
 
 test('[AGREE17] the tab that votes for its device is closed, and another tab of it goes on as that member, with its log', async () => {
   const world = new Groups();

@@ -104,23 +104,27 @@ test('[AGREE26] a charter of version 2 keeps its bytes, and its signature and id
   expect(new Set(all.map(one => charterIdOf(crypto, one))).size).toBe(3);
 });
 
-test('[LOCK13] a tab that knows nothing of the lock leaves the rows of a member under it alone', async () => {
-  const { world, ana, bo } = await club('ana');
-  const lock = world.lock(ana, [bo]);
-  await follow(lock, ana, bo);
-  renewed(ana, bo);
-  const { options } = ana;
-  for (const unaware of [{ Group: Released }, {}]) {
-    ana.kill();
-    ana.options = unaware;
-    await ana.open();
-    world.until(() => ana.group.view().state === 'waiting');
-    world.pass(100);
-  }
-  ana.options = options;
-  await ana.follow(lock);
-  goOn([ana, bo]);
-});
+test(
+  '[LOCK13] a tab that knows nothing of the lock leaves the rows of a member under it alone',
+  { tags: 'rest' },
+  async () => {
+    const { world, ana, bo } = await club('ana');
+    const lock = world.lock(ana, [bo]);
+    await follow(lock, ana, bo);
+    renewed(ana, bo);
+    const { options } = ana;
+    for (const unaware of [{ Group: Released }, {}]) {
+      ana.kill();
+      ana.options = unaware;
+      await ana.open();
+      world.until(() => ana.group.view().state === 'waiting');
+      world.pass(100);
+    }
+    ana.options = options;
+    await ana.follow(lock);
+    goOn([ana, bo]);
+  },
+);
 
 test('[LOCK8] a reader’s replica joins no group', () => {
   const joined = new JoinedGroup({ config: { gate: { isReader: true } } } as unknown as Parts);
@@ -128,60 +132,72 @@ test('[LOCK8] a reader’s replica joins no group', () => {
   expect(joined.group).toBeUndefined();
 });
 
-test('[LOCK8] a reader with a changed client is no member, has no vote and books nothing', async () => {
-  expect(await readerWantsAVote()).toEqual(readerHasNoVote);
-});
+test(
+  '[LOCK8] a reader with a changed client is no member, has no vote and books nothing',
+  { tags: 'rest' },
+  async () => {
+    expect(await readerWantsAVote()).toEqual(readerHasNoVote);
+  },
+);
 
-test('[LOCK8] a removed voter that comes back by a reading link with its rows makes no majority', async () => {
-  const { world, ana, bo, eli, cy } = await club();
-  const lock = world.lock(ana, [bo, cy]);
-  bo.kill();
-  eli.options = { gate: believing(lock) };
-  await follow(lock, ana, eli, cy);
-  ask(ana, 'with his vote', 2);
-  ask(eli, 'his own', 3);
-  world.pass(15_000);
-  expect(world.tabs.filter(tab => tab.isUp && tab.group.view().role === 'leader')).toEqual([]);
-  expect(ana.client.owners('hall').size).toBe(1);
-  eli.run(group => expect(group.recover()).toBeUndefined());
-  world.until(() => stateOf(eli, 'early') === 'confirmed' && eli.group.view().decides);
-  await bo.follow(lock);
-  goOn([ana, bo, cy]);
-  expect(signerOf(ana)).not.toBe(eli);
-});
+test(
+  '[LOCK8] a removed voter that comes back by a reading link with its rows makes no majority',
+  { tags: 'rest' },
+  async () => {
+    const { world, ana, bo, eli, cy } = await club();
+    const lock = world.lock(ana, [bo, cy]);
+    bo.kill();
+    eli.options = { gate: believing(lock) };
+    await follow(lock, ana, eli, cy);
+    ask(ana, 'with his vote', 2);
+    ask(eli, 'his own', 3);
+    world.pass(15_000);
+    expect(world.tabs.filter(tab => tab.isUp && tab.group.view().role === 'leader')).toEqual([]);
+    expect(ana.client.owners('hall').size).toBe(1);
+    eli.run(group => expect(group.recover()).toBeUndefined());
+    world.until(() => stateOf(eli, 'early') === 'confirmed' && eli.group.view().decides);
+    await bo.follow(lock);
+    goOn([ana, bo, cy]);
+    expect(signerOf(ana)).not.toBe(eli);
+  },
+);
 
-test('[LOCK8] nothing goes through a reader, and what it passes on is not heard', async () => {
-  const { world, ana, bo, eli, cy } = await club('ana');
-  const lock = world.lock(ana, [bo, cy]);
-  await follow(lock, ana, bo, cy);
-  renewed(ana, bo, cy);
-  const relayed: Uint8Array[] = [];
-  const reached = new Set<Tab>();
-  world.onSend = (from, to, bytes) => {
-    reached.add(to);
-    if (from === bo && bytes[0] === 0xd4) relayed.push(bytes);
-  };
-  world.unlink(ana, bo);
-  book([bo, ana], 'through Cy', 2);
-  // Cy takes what Bo asks next, and only the reader passes it on.
-  cy.options = { ...cy.options, changed: effect => (effect.type === 'send' ? nothing : effect) };
-  ask(bo, 'through Eli', 3);
-  world.pass(200);
-  cy.kill();
-  eli.options = { gate: believing(lock) };
-  await eli.follow(lock);
-  reached.clear();
-  const replay = (from: Tab): void => {
-    for (const bytes of relayed) ana.run(group => group.message(from.replicaId, bytes));
-    world.pass(1000);
-  };
-  replay(eli);
-  expect(stateOf(ana, 'through Eli')).toBeUndefined();
-  expect([reached.has(eli), bo.group.view().decides]).toEqual([false, false]);
-  // The same bytes from a writer are heard.
-  replay(cy);
-  expect(stateOf(ana, 'through Eli')).toBe('confirmed');
-});
+test(
+  '[LOCK8] nothing goes through a reader, and what it passes on is not heard',
+  { tags: 'rest' },
+  async () => {
+    const { world, ana, bo, eli, cy } = await club('ana');
+    const lock = world.lock(ana, [bo, cy]);
+    await follow(lock, ana, bo, cy);
+    renewed(ana, bo, cy);
+    const relayed: Uint8Array[] = [];
+    const reached = new Set<Tab>();
+    world.onSend = (from, to, bytes) => {
+      reached.add(to);
+      if (from === bo && bytes[0] === 0xd4) relayed.push(bytes);
+    };
+    world.unlink(ana, bo);
+    book([bo, ana], 'through Cy', 2);
+    // Cy takes what Bo asks next, and only the reader passes it on.
+    cy.options = { ...cy.options, changed: effect => (effect.type === 'send' ? nothing : effect) };
+    ask(bo, 'through Eli', 3);
+    world.pass(200);
+    cy.kill();
+    eli.options = { gate: believing(lock) };
+    await eli.follow(lock);
+    reached.clear();
+    const replay = (from: Tab): void => {
+      for (const bytes of relayed) ana.run(group => group.message(from.replicaId, bytes));
+      world.pass(1000);
+    };
+    replay(eli);
+    expect(stateOf(ana, 'through Eli')).toBeUndefined();
+    expect([reached.has(eli), bo.group.view().decides]).toEqual([false, false]);
+    // The same bytes from a writer are heard.
+    replay(cy);
+    expect(stateOf(ana, 'through Eli')).toBe('confirmed');
+  },
+);
 const nothing = { type: 'group', told: { type: 'changed' } } as const;
 
 test('[LOCK12] no charter from before the lock or by a removed device moves anybody', async () => {
@@ -237,22 +253,26 @@ test(
   },
 );
 
-test('[AGREE27] the decider stays and is away: nobody begins without it, and nothing is lost', async () => {
-  const { world, ana, bo, eli, cy } = await club('bo');
-  world.split(bo);
-  book([bo], 'known to Bo alone', 2);
-  bo.kill();
-  world.heal();
-  const lock = world.lock(ana, [bo, eli, cy]);
-  await follow(lock, ana, eli, cy);
-  ask(ana, 'the same place', 2);
-  world.pass(30_000);
-  expect([stateOf(ana, 'early'), stateOf(ana, 'the same place')]).toEqual(['confirmed', undefined]);
-  await bo.follow(lock);
-  goOn([ana, bo, eli, cy], 'known to Bo alone');
-  expect(stateOf(ana, 'the same place')).toBe('taken');
-  expect([signerOf(ana), ana.group.view().founderKey]).toEqual([bo, toHex(ana.deviceKey)]);
-});
+test(
+  '[AGREE27] the decider stays and is away: nobody begins without it, and nothing is lost',
+  { tags: 'rest' },
+  async () => {
+    const { world, ana, bo, eli, cy } = await club('bo');
+    world.split(bo);
+    book([bo], 'known to Bo alone', 2);
+    bo.kill();
+    world.heal();
+    const lock = world.lock(ana, [bo, eli, cy]);
+    await follow(lock, ana, eli, cy);
+    ask(ana, 'the same place', 2);
+    world.pass(30_000);
+    expect([stateOf(ana, 'early'), stateOf(ana, 'the same place')]).toEqual(['confirmed', undefined]);
+    await bo.follow(lock);
+    goOn([ana, bo, eli, cy], 'known to Bo alone');
+    expect(stateOf(ana, 'the same place')).toBe('taken');
+    expect([signerOf(ana), ana.group.view().founderKey]).toEqual([bo, toHex(ana.deviceKey)]);
+  },
+);
 
 test('[AGREE27] one of three voters is removed and replaced', async () => {
   const { world, ana, bo, cy } = await club();
@@ -311,52 +331,68 @@ test('[AGREE28] the decider is removed: the signer begins again, and the unheard
   expect(cy.group.view().conflicts).toEqual([conflict]);
 });
 
-test('[AGREE28] a member beside the signer that knows more begins in its place', async () => {
-  const { world, ana, bo, eli } = await club('eli');
-  ana.kill();
-  book([bo, eli], 'unknown to Ana', 2);
-  await follow(world.lock(ana, [bo]), ana, bo);
-  goOn([ana, bo], 'unknown to Ana');
-  expect(signerOf(ana)).toBe(bo);
-});
+test(
+  '[AGREE28] a member beside the signer that knows more begins in its place',
+  { tags: 'rest' },
+  async () => {
+    const { world, ana, bo, eli } = await club('eli');
+    ana.kill();
+    book([bo, eli], 'unknown to Ana', 2);
+    await follow(world.lock(ana, [bo]), ana, bo);
+    goOn([ana, bo], 'unknown to Ana');
+    expect(signerOf(ana)).toBe(bo);
+  },
+);
 
-test('[AGREE28] the signer waits for a decider that has handed on to the removed device', async () => {
-  const { world, ana, bo, eli, cy } = await club('bo');
-  for (const tab of [ana, cy, bo, eli]) tab.kill();
-  [bo.options, eli.options] = [{}, alwaysOn];
-  for (const tab of [bo, eli]) await tab.open();
-  world.until(() => world.leader === eli);
-  book([bo, eli], 'unknown to Ana', 2);
-  const lock = world.lock(ana, [bo]);
-  await ana.follow(lock);
-  world.pass(15_000);
-  await bo.follow(lock);
-  goOn([ana, bo], 'unknown to Ana');
-});
+test(
+  '[AGREE28] the signer waits for a decider that has handed on to the removed device',
+  { tags: 'rest' },
+  async () => {
+    const { world, ana, bo, eli, cy } = await club('bo');
+    for (const tab of [ana, cy, bo, eli]) tab.kill();
+    [bo.options, eli.options] = [{}, alwaysOn];
+    for (const tab of [bo, eli]) await tab.open();
+    world.until(() => world.leader === eli);
+    book([bo, eli], 'unknown to Ana', 2);
+    const lock = world.lock(ana, [bo]);
+    await ana.follow(lock);
+    world.pass(15_000);
+    await bo.follow(lock);
+    goOn([ana, bo], 'unknown to Ana');
+  },
+);
 
-test('[AGREE28] nobody begins while the signer is away, and it begins when it is back', async () => {
-  const { world, ana, bo, cy } = await club('eli');
-  const lock = world.lock(ana, [bo, cy]);
-  ana.kill();
-  await follow(lock, bo, cy);
-  world.pass(30_000);
-  expect([bo.group.view().decides, stateOf(bo, 'early')]).toEqual([false, 'confirmed']);
-  await ana.follow(lock);
-  goOn([ana, bo, cy]);
-});
+test(
+  '[AGREE28] nobody begins while the signer is away, and it begins when it is back',
+  { tags: 'rest' },
+  async () => {
+    const { world, ana, bo, cy } = await club('eli');
+    const lock = world.lock(ana, [bo, cy]);
+    ana.kill();
+    await follow(lock, bo, cy);
+    world.pass(30_000);
+    expect([bo.group.view().decides, stateOf(bo, 'early')]).toEqual([false, 'confirmed']);
+    await ana.follow(lock);
+    goOn([ana, bo, cy]);
+  },
+);
 
-test('[AGREE28] a new root, two locks at once, and one after them: each begins an epoch', async () => {
-  const { world, ana, bo, cy } = await club('ana');
-  await follow(world.lock(ana, [bo, cy]), ana, bo, cy);
-  goOn([ana, bo, cy]);
-  const earlier = highestCharter(cy, cy.options.lock);
-  for (const atOnce of [1, 2, 1]) {
-    await follow(world.lock(bo, [cy], atOnce), bo, cy);
-    goOn([bo, cy]);
-    tell(cy, bo, earlier);
-    expect(bo.group.view()).toMatchObject({ decides: true, founderKey: toHex(bo.deviceKey) });
-  }
-});
+test(
+  '[AGREE28] a new root, two locks at once, and one after them: each begins an epoch',
+  { tags: 'rest' },
+  async () => {
+    const { world, ana, bo, cy } = await club('ana');
+    await follow(world.lock(ana, [bo, cy]), ana, bo, cy);
+    goOn([ana, bo, cy]);
+    const earlier = highestCharter(cy, cy.options.lock);
+    for (const atOnce of [1, 2, 1]) {
+      await follow(world.lock(bo, [cy], atOnce), bo, cy);
+      goOn([bo, cy]);
+      tell(cy, bo, earlier);
+      expect(bo.group.view()).toMatchObject({ decides: true, founderKey: toHex(bo.deviceKey) });
+    }
+  },
+);
 
 test('[AGREE26] a charter is not said before the disk has it', async () => {
   const { world, ana, bo } = await club('eli');

@@ -31,33 +31,41 @@ async function chain(count: number): Promise<{ world: Groups; tabs: readonly Tab
   return { world, tabs };
 }
 
-test('[AGREE14] five in a row, of whom nobody has more than two links, are one group: voters without a link between them decide', async () => {
-  const { world, tabs } = await chain(5);
-  world.until(() => tabs.every(tab => decides(tab, 3)));
-  tabs[4]!.client.book('far', slot, () => undefined);
-  tabs[0]!.client.book('near', slot, () => undefined);
-  world.until(() => tabs.every(tab => ['far', 'near'].every(wish => stateOf(tab, wish) !== undefined)));
-  expect(new Set(tabs.map(tab => stateOf(tab, 'far'))).size).toBe(1);
-  expect([stateOf(tabs[0]!, 'far'), stateOf(tabs[0]!, 'near')].toSorted()).toEqual(['confirmed', 'taken']);
-  for (const tab of tabs) expect(tab.refusals.entries().size).toBe(0);
-  // The row is cut behind its second: who is left over knows that it is.
-  const voters = new Set(tabs[0]!.group.view().voters.map(({ deviceId }) => deviceId));
-  const [left, right] = [tabs.slice(0, 2), tabs.slice(2)];
-  const majority = left.filter(tab => voters.has(tab.deviceId)).length >= 2 ? left : right;
-  world.split(...left);
-  world.until(() => tabs.every(tab => tab.group.view().decides === majority.includes(tab)));
-});
+test(
+  '[AGREE14] five in a row, of whom nobody has more than two links, are one group: voters without a link between them decide',
+  { tags: 'rest' },
+  async () => {
+    const { world, tabs } = await chain(5);
+    world.until(() => tabs.every(tab => decides(tab, 3)));
+    tabs[4]!.client.book('far', slot, () => undefined);
+    tabs[0]!.client.book('near', slot, () => undefined);
+    world.until(() => tabs.every(tab => ['far', 'near'].every(wish => stateOf(tab, wish) !== undefined)));
+    expect(new Set(tabs.map(tab => stateOf(tab, 'far'))).size).toBe(1);
+    expect([stateOf(tabs[0]!, 'far'), stateOf(tabs[0]!, 'near')].toSorted()).toEqual(['confirmed', 'taken']);
+    for (const tab of tabs) expect(tab.refusals.entries().size).toBe(0);
+    // The row is cut behind its second: who is left over knows that it is.
+    const voters = new Set(tabs[0]!.group.view().voters.map(({ deviceId }) => deviceId));
+    const [left, right] = [tabs.slice(0, 2), tabs.slice(2)];
+    const majority = left.filter(tab => voters.has(tab.deviceId)).length >= 2 ? left : right;
+    world.split(...left);
+    world.until(() => tabs.every(tab => tab.group.view().decides === majority.includes(tab)));
+  },
+);
 
-test('[AGREE14] a leader that is reached through others only is followed; one that is killed is followed by another', async () => {
-  const { world, tabs } = await chain(5);
-  world.until(() => tabs.every(tab => decides(tab, 3)));
-  expect(world.leader).toBe(tabs[0]);
-  tabs[0]!.kill();
-  const rest = tabs.slice(1);
-  world.until(() => rest.every(tab => tab.group.view().decides));
-  rest[0]!.client.book('after', slot, () => undefined);
-  world.until(() => rest.every(tab => stateOf(tab, 'after') === 'confirmed'));
-});
+test(
+  '[AGREE14] a leader that is reached through others only is followed; one that is killed is followed by another',
+  { tags: 'rest' },
+  async () => {
+    const { world, tabs } = await chain(5);
+    world.until(() => tabs.every(tab => decides(tab, 3)));
+    expect(world.leader).toBe(tabs[0]);
+    tabs[0]!.kill();
+    const rest = tabs.slice(1);
+    world.until(() => rest.every(tab => tab.group.view().decides));
+    rest[0]!.client.book('after', slot, () => undefined);
+    world.until(() => rest.every(tab => stateOf(tab, 'after') === 'confirmed'));
+  },
+);
 
 test('[AGREE15] what a neighbour changes, makes up or turns to another is refused and counted; what it repeats changes nothing', async () => {
   const { world, tabs } = await chain(3);
@@ -91,45 +99,49 @@ test('[AGREE15] what a neighbour changes, makes up or turns to another is refuse
   expect(tabs.every(tab => decides(tab, 3))).toBe(true);
 });
 
-test('[AGREE15] nobody is made to pass on without end: not round in circles, not more than its share, nothing but standings and frames', async () => {
-  const { world, tabs } = await chain(4);
-  const [ana, bo, cleo, dev] = tabs as [Tab, Tab, Tab, Tab];
-  world.until(() => tabs.every(tab => decides(tab, 3)));
-  const word: Relayed = {
-    from: ana.replicaId,
-    to: dev.replicaId,
-    hopsLeft: relayHopsMax,
-    signature: new Uint8Array(64),
-    bytes: Uint8Array.of(0xd2, 0),
-  };
-  let sent = 0;
-  world.onSend = (_from, _to, bytes) => {
-    const relayed = relayedIn(bytes);
-    if (relayed?.signature.every(byte => byte === 0) === true) sent++;
-  };
-  const comes = (to: Tab, by: Tab, bytes: Uint8Array): void =>
-    to.run(group => group.message(by.replicaId, bytes));
-  comes(bo, ana, encodeRelayed({ ...word, hopsLeft: 0 }));
-  comes(ana, bo, encodeRelayed(word));
-  comes(cleo, bo, encodeRelayed({ ...word, to: ana.replicaId, from: dev.replicaId }));
-  expect(sent).toBe(0);
-  expect([refused(bo, 'passed on too often'), refused(ana, 'our own word came back')]).toEqual([1, 1]);
-  for (const bytes of [[0xd3, 1], [0xd4, 1], [1], []])
-    comes(bo, ana, encodeRelayed({ ...word, bytes: Uint8Array.from(bytes) }));
-  expect(refused(bo, 'not to be relayed')).toBe(4);
-  comes(bo, ana, encodeRelayed({ ...word, hopsLeft: relayHopsMax + 1 }));
-  expect(refused(bo, 'too many hops')).toBe(1);
-  const piece = new Uint8Array(64 * 1024).fill(0xd2);
-  for (let bytes = 0; bytes <= relayedBytesMax; bytes += piece.length)
-    comes(bo, ana, encodeRelayed({ ...word, bytes: piece }));
-  expect(refused(bo, 'too much to pass on')).toBeGreaterThanOrEqual(1);
-  expect(sent).toBeLessThanOrEqual(relayedBytesMax / piece.length);
-  expect(sent).toBeGreaterThan(20);
-  // Others' words have a share of their own.
-  const before = sent;
-  comes(bo, cleo, encodeRelayed({ ...word, from: dev.replicaId, to: ana.replicaId }));
-  expect(sent).toBe(before + 1);
-  world.onSend = undefined;
-  world.pass(2000);
-  expect(tabs.every(tab => decides(tab, 3))).toBe(true);
-});
+test(
+  '[AGREE15] nobody is made to pass on without end: not round in circles, not more than its share, nothing but standings and frames',
+  { tags: 'rest' },
+  async () => {
+    const { world, tabs } = await chain(4);
+    const [ana, bo, cleo, dev] = tabs as [Tab, Tab, Tab, Tab];
+    world.until(() => tabs.every(tab => decides(tab, 3)));
+    const word: Relayed = {
+      from: ana.replicaId,
+      to: dev.replicaId,
+      hopsLeft: relayHopsMax,
+      signature: new Uint8Array(64),
+      bytes: Uint8Array.of(0xd2, 0),
+    };
+    let sent = 0;
+    world.onSend = (_from, _to, bytes) => {
+      const relayed = relayedIn(bytes);
+      if (relayed?.signature.every(byte => byte === 0) === true) sent++;
+    };
+    const comes = (to: Tab, by: Tab, bytes: Uint8Array): void =>
+      to.run(group => group.message(by.replicaId, bytes));
+    comes(bo, ana, encodeRelayed({ ...word, hopsLeft: 0 }));
+    comes(ana, bo, encodeRelayed(word));
+    comes(cleo, bo, encodeRelayed({ ...word, to: ana.replicaId, from: dev.replicaId }));
+    expect(sent).toBe(0);
+    expect([refused(bo, 'passed on too often'), refused(ana, 'our own word came back')]).toEqual([1, 1]);
+    for (const bytes of [[0xd3, 1], [0xd4, 1], [1], []])
+      comes(bo, ana, encodeRelayed({ ...word, bytes: Uint8Array.from(bytes) }));
+    expect(refused(bo, 'not to be relayed')).toBe(4);
+    comes(bo, ana, encodeRelayed({ ...word, hopsLeft: relayHopsMax + 1 }));
+    expect(refused(bo, 'too many hops')).toBe(1);
+    const piece = new Uint8Array(64 * 1024).fill(0xd2);
+    for (let bytes = 0; bytes <= relayedBytesMax; bytes += piece.length)
+      comes(bo, ana, encodeRelayed({ ...word, bytes: piece }));
+    expect(refused(bo, 'too much to pass on')).toBeGreaterThanOrEqual(1);
+    expect(sent).toBeLessThanOrEqual(relayedBytesMax / piece.length);
+    expect(sent).toBeGreaterThan(20);
+    // Others' words have a share of their own.
+    const before = sent;
+    comes(bo, cleo, encodeRelayed({ ...word, from: dev.replicaId, to: ana.replicaId }));
+    expect(sent).toBe(before + 1);
+    world.onSend = undefined;
+    world.pass(2000);
+    expect(tabs.every(tab => decides(tab, 3))).toBe(true);
+  },
+);

@@ -72,23 +72,27 @@ const saidBy = (log: BatchLog, batches: readonly Batch[]) =>
     log.firstBeyond(new Map([[replicaId, sequence]])),
   ]);
 
-test('[SYNC120] a log says the same of its batches after memory has dropped them, and keeps only the rest', () => {
-  const { log, batches } = written(3000);
-  const before = saidBy(log, batches);
-  log.delivered.letGo(2900);
-  expect([...log.delivered]).toEqual(batches.map((batch, place) => (place < 2900 ? undefined : batch)));
-  expect(saidBy(log, batches)).toEqual(before);
-  log.delivered.putBack(batches.slice(0, 2900).reverse());
-  expect(log.delivered.isWhole).toBe(true);
-  expect([...log.delivered]).toEqual(batches);
-  log.delivered.letGo(3000);
-  expect([...log.delivered].every(batch => batch === undefined)).toBe(true);
-  expect(saidBy(log, batches)).toEqual(before);
-  // Each log goes on.
-  const end = log.tailOf(batches[0]!.replicaId)!.nextCounter;
-  expect(log.admit(after(0, batches[2998], end + 1, 'early'), () => undefined)).toBe('counter-jump');
-  expect(log.admit(after(0, batches[2998], end), () => undefined)).toBe('delivered');
-});
+test(
+  '[SYNC120] a log says the same of its batches after memory has dropped them, and keeps only the rest',
+  { tags: 'rest' },
+  () => {
+    const { log, batches } = written(3000);
+    const before = saidBy(log, batches);
+    log.delivered.letGo(2900);
+    expect([...log.delivered]).toEqual(batches.map((batch, place) => (place < 2900 ? undefined : batch)));
+    expect(saidBy(log, batches)).toEqual(before);
+    log.delivered.putBack(batches.slice(0, 2900).reverse());
+    expect(log.delivered.isWhole).toBe(true);
+    expect([...log.delivered]).toEqual(batches);
+    log.delivered.letGo(3000);
+    expect([...log.delivered].every(batch => batch === undefined)).toBe(true);
+    expect(saidBy(log, batches)).toEqual(before);
+    // Each log goes on.
+    const end = log.tailOf(batches[0]!.replicaId)!.nextCounter;
+    expect(log.admit(after(0, batches[2998], end + 1, 'early'), () => undefined)).toBe('counter-jump');
+    expect(log.admit(after(0, batches[2998], end), () => undefined)).toBe('delivered');
+  },
+);
 
 test('[SYNC122] a fork where memory lacks the log waits, and is refused then if its counters do not fit', () => {
   const { log, batches } = written(100);

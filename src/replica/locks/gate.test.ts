@@ -285,24 +285,28 @@ describe('what a device says under a lock', () => {
   });
 });
 
-test('what waits aside is bounded, and a run deeper than the call stack is taken in its order', () => {
-  const aside = new Aside<{ batch: Batch }>();
-  const bytes = new Uint8Array(1);
-  const item = (n: number) => ({
-    batch: {
-      id: String(n),
-      previous: n > 0 ? String(n - 1) : undefined,
-      dependencies: [],
-      bytes,
-    } as unknown as Batch,
-  });
-  for (let n = 0; n <= asideBatchesMax; n++) aside.add(item(n));
-  aside.trim();
-  const taken: { batch: Batch }[] = [];
-  aside.take(item(asideBatchesMax + 1), () => false, taken);
-  const oldest = Number(taken[0]?.batch.id);
-  expect(oldest).toBeGreaterThan(0);
-  expect(taken.every(({ batch }, at) => Number(batch.id) === oldest + at)).toBe(true);
-  expect(taken.length).toBeGreaterThan(100_000);
-  expect(aside.isNamed(String(oldest - 1) as BatchId)).toBe(true);
-});
+test(
+  'what waits aside is bounded, and a run deeper than the call stack is taken in its order',
+  { tags: 'rest' },
+  () => {
+    const aside = new Aside<{ batch: Batch }>();
+    const bytes = new Uint8Array(1);
+    const item = (n: number) => ({
+      batch: {
+        id: String(n),
+        previous: n > 0 ? String(n - 1) : undefined,
+        dependencies: [],
+        bytes,
+      } as unknown as Batch,
+    });
+    for (let n = 0; n <= asideBatchesMax; n++) aside.add(item(n));
+    aside.trim();
+    const taken: { batch: Batch }[] = [];
+    aside.take(item(asideBatchesMax + 1), () => false, taken);
+    const oldest = Number(taken[0]?.batch.id);
+    expect(oldest).toBeGreaterThan(0);
+    expect(taken.every(({ batch }, at) => Number(batch.id) === oldest + at)).toBe(true);
+    expect(taken.length).toBeGreaterThan(100_000);
+    expect(aside.isNamed(String(oldest - 1) as BatchId)).toBe(true);
+  },
+);

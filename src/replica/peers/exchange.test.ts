@@ -225,24 +225,28 @@ describe('asking', () => {
     );
   });
 
-  test('[SYNC20] an answer stops at the window and goes on where it stopped, in an order that meets dependencies', () => {
-    const { lone, author } = acquainted();
-    for (let i = 0; i < 50; i++) lone.batches('link', author.write(`${String(i)} `.padEnd(20_000, '.')));
-    lone.sent.length = 0;
-    const rounds: number[] = [];
-    const sequences: number[] = [];
-    for (let goesOn = false, more = true; more; goesOn = true) {
+  test(
+    '[SYNC20] an answer stops at the window and goes on where it stopped, in an order that meets dependencies',
+    { tags: 'rest' },
+    () => {
+      const { lone, author } = acquainted();
+      for (let i = 0; i < 50; i++) lone.batches('link', author.write(`${String(i)} `.padEnd(20_000, '.')));
       lone.sent.length = 0;
-      lone.hear('link', { type: 'request', goesOn, clock: new Map([[lone.replica.replicaId, 1]]) });
-      const sent = lone.sentOf('batches').flatMap(({ batches }) => batches);
-      rounds.push(sent.reduce((sum, { length }) => sum + length, 0));
-      sequences.push(...sent.map((_, at) => sequences.length + at));
-      more = lone.sentOf('end')[0]?.more === true;
-    }
-    expect(sequences.length).toBe(51);
-    expect(rounds.length).toBe(4);
-    for (const bytes of rounds) expect(bytes).toBeLessThan(256 * 1024 + 21_000);
-  });
+      const rounds: number[] = [];
+      const sequences: number[] = [];
+      for (let goesOn = false, more = true; more; goesOn = true) {
+        lone.sent.length = 0;
+        lone.hear('link', { type: 'request', goesOn, clock: new Map([[lone.replica.replicaId, 1]]) });
+        const sent = lone.sentOf('batches').flatMap(({ batches }) => batches);
+        rounds.push(sent.reduce((sum, { length }) => sum + length, 0));
+        sequences.push(...sent.map((_, at) => sequences.length + at));
+        more = lone.sentOf('end')[0]?.more === true;
+      }
+      expect(sequences.length).toBe(51);
+      expect(rounds.length).toBe(4);
+      for (const bytes of rounds) expect(bytes).toBeLessThan(256 * 1024 + 21_000);
+    },
+  );
 
   test('[SYNC20] the asker goes on only when it has caught up with the signatures', () => {
     const { lone, author } = acquainted();

@@ -148,11 +148,15 @@ describe('the peer that is asked', () => {
     expect([...short.sentOf('shown'), ...long.sentOf('shown')]).toEqual([]);
   });
 
-  test('[SYNC80] shows the beginning of a text that is too long, and never half a character', () => {
-    const { lone } = reader(lookedAtBatchesMin, `a${'😀'.repeat(800)}`);
-    lone.hear('newcomer', { type: 'look', documentId: page });
-    const [{ text } = { text: '' }] = lone.sentOf('shown');
-    expect(text.length).toBeGreaterThan(lookBytesMax / 3 - 3);
-    expect(text.isWellFormed()).toBe(true);
-  });
+  test(
+    '[SYNC80] shows the beginning of a text that is too long, and never half a character',
+    { tags: 'rest' },
+    () => {
+      const { lone } = reader(lookedAtBatchesMin, `a${'😀'.repeat(800)}`);
+      lone.hear('newcomer', { type: 'look', documentId: page });
+      const [{ text } = { text: '' }] = lone.sentOf('shown');
+      expect(text.length).toBeGreaterThan(lookBytesMax / 3 - 3);
+      expect(text.isWellFormed()).toBe(true);
+    },
+  );
 });

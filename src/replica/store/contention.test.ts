@@ -19,60 +19,68 @@ const countIn = (client: Client, prefix: string): number =>
 const takeSeat = (tx: StoreTransaction): void => tx.put(`seat/${tx.list('seat/').size}`, true);
 const ignore = (): void => undefined;
 
-test('[STORE9] beside a decider that never stops writing, unrelated transactions run once', async () => {
-  const { world, clients } = await oneDecider();
-  const [ana, bo] = clients;
-  let written = 0;
-  const write = (): void =>
-    void ana.transactor.transact(
-      tx => tx.put('progress', ++written),
-      {},
-      () => world.at(1, write),
-    );
-  write();
-  const many = Array.from({ length: 127 }, (_, n) => `many/${n}`);
-  for (const [run, isolation] of [
-    [takeSeat, 'serializable'],
-    [(tx: StoreTransaction) => tx.put('new', 1), 'snapshot'],
-    [(tx: StoreTransaction) => many.forEach(key => tx.put(key, tx.list('seat/').size)), 'serializable'],
-  ] as const) {
-    expect(bo.transact(run, { isolation, attempts: 1 }).ok).toBe(true);
-    const before = written;
-    world.pass(1000);
-    expect([written > before + 1, countIn(ana, 'store/turn/')]).toEqual([true, 0]);
-  }
-  // The claim of a client that vanishes expires.
-  bo.transactor.transact(takeSeat, {}, ignore);
-  const poll = bo.session.poll.bind(bo.session);
-  bo.session.poll = () => (countIn(bo, 'store/turn/') === 0 ? poll() : undefined);
-  world.until(() => countIn(ana, 'store/turn/') === 1);
-  world.until(() => countIn(ana, 'store/turn/') === 0);
-});
+test(
+  '[STORE9] beside a decider that never stops writing, unrelated transactions run once',
+  { tags: 'rest' },
+  async () => {
+    const { world, clients } = await oneDecider();
+    const [ana, bo] = clients;
+    let written = 0;
+    const write = (): void =>
+      void ana.transactor.transact(
+        tx => tx.put('progress', ++written),
+        {},
+        () => world.at(1, write),
+      );
+    write();
+    const many = Array.from({ length: 127 }, (_, n) => `many/${n}`);
+    for (const [run, isolation] of [
+      [takeSeat, 'serializable'],
+      [(tx: StoreTransaction) => tx.put('new', 1), 'snapshot'],
+      [(tx: StoreTransaction) => many.forEach(key => tx.put(key, tx.list('seat/').size)), 'serializable'],
+    ] as const) {
+      expect(bo.transact(run, { isolation, attempts: 1 }).ok).toBe(true);
+      const before = written;
+      world.pass(1000);
+      expect([written > before + 1, countIn(ana, 'store/turn/')]).toEqual([true, 0]);
+    }
+    // The claim of a client that vanishes expires.
+    bo.transactor.transact(takeSeat, {}, ignore);
+    const poll = bo.session.poll.bind(bo.session);
+    bo.session.poll = () => (countIn(bo, 'store/turn/') === 0 ? poll() : undefined);
+    world.until(() => countIn(ana, 'store/turn/') === 1);
+    world.until(() => countIn(ana, 'store/turn/') === 0);
+  },
+);
 
-test('[STORE9] waiters get a lock in order, however long they wait, past those that give up or vanish', async () => {
-  const { world, tabs, clients } = await oneDecider();
-  const [ana, bo, cy] = clients;
-  const held = ana.lock('printer');
-  const served: number[] = [];
-  const wait = ({ session }: Client, place: number) =>
-    acquireLock(session, 'printer', 2000, outcome => {
-      if (!outcome.ok) return;
-      served.push(place);
-      world.at(100, () => outcome.value.release());
+test(
+  '[STORE9] waiters get a lock in order, however long they wait, past those that give up or vanish',
+  { tags: 'rest' },
+  async () => {
+    const { world, tabs, clients } = await oneDecider();
+    const [ana, bo, cy] = clients;
+    const held = ana.lock('printer');
+    const served: number[] = [];
+    const wait = ({ session }: Client, place: number) =>
+      acquireLock(session, 'printer', 2000, outcome => {
+        if (!outcome.ok) return;
+        served.push(place);
+        world.at(100, () => outcome.value.release());
+      });
+    const cancels = [bo, ana, bo, cy, bo, ana].map((client, place) => {
+      const cancel = wait(client, place);
+      world.until(() => countIn(ana, 'store/waiter/') === place + 1);
+      return cancel;
     });
-  const cancels = [bo, ana, bo, cy, bo, ana].map((client, place) => {
-    const cancel = wait(client, place);
-    world.until(() => countIn(ana, 'store/waiter/') === place + 1);
-    return cancel;
-  });
-  world.pass(6000);
-  cancels[2]!();
-  tabs[2].kill();
-  held.release();
-  wait(ana, 6);
-  world.pass(8000);
-  expect([served, countIn(ana, 'store/waiter/')]).toEqual([[0, 1, 4, 5, 6], 0]);
-});
+    world.pass(6000);
+    cancels[2]!();
+    tabs[2].kill();
+    held.release();
+    wait(ana, 6);
+    world.pass(8000);
+    expect([served, countIn(ana, 'store/waiter/')]).toEqual([[0, 1, 4, 5, 6], 0]);
+  },
+);
 
 describe.each([
   ['decides', [released, current, current]],
@@ -83,24 +91,28 @@ describe.each([
     return { world, clients, old: clients[versions.indexOf(released)]!, young: clients[2] };
   }
 
-  test('[STORE1] listing sees no phantom, a lock has one holder, and all have the same state', async () => {
-    const { world, clients } = await mixed();
-    let [seats, turns, holders] = [0, 0, 0];
-    for (const { session, transactor, version } of [...clients, ...clients, ...clients]) {
-      transactor.transact(takeSeat, {}, ({ ok }) => (seats += Number(ok)));
-      version.acquireLock(session, 'printer', 2000, outcome => {
-        expect(++holders).toBe(1);
-        world.at(200, () => {
-          [holders, turns] = [holders - 1, turns + 1];
-          if (outcome.ok) outcome.value.release();
+  test(
+    '[STORE1] listing sees no phantom, a lock has one holder, and all have the same state',
+    { tags: 'rest' },
+    async () => {
+      const { world, clients } = await mixed();
+      let [seats, turns, holders] = [0, 0, 0];
+      for (const { session, transactor, version } of [...clients, ...clients, ...clients]) {
+        transactor.transact(takeSeat, {}, ({ ok }) => (seats += Number(ok)));
+        version.acquireLock(session, 'printer', 2000, outcome => {
+          expect(++holders).toBe(1);
+          world.at(200, () => {
+            [holders, turns] = [holders - 1, turns + 1];
+            if (outcome.ok) outcome.value.release();
+          });
         });
-      });
-    }
-    world.until(() => seats === 9 && turns === 9);
-    world.until(() => new Set(clients.map(client => machineOf(client).index)).size === 1);
-    expect(new Set(clients.map(client => machineOf(client).snapshot().join())).size).toBe(1);
-    expect(countIn(clients[0], 'app/seat/')).toBe(9);
-  });
+      }
+      world.until(() => seats === 9 && turns === 9);
+      world.until(() => new Set(clients.map(client => machineOf(client).index)).size === 1);
+      expect(new Set(clients.map(client => machineOf(client).snapshot().join())).size).toBe(1);
+      expect(countIn(clients[0], 'app/seat/')).toBe(9);
+    },
+  );
 
   test('[STORE11] derived ids count one by one, and what either version has seen stays seen', async () => {
     const { old, young } = await mixed();

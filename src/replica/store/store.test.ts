@@ -66,28 +66,32 @@ test(
   },
 );
 
-test('[STORE7] a removed decider cannot outrank the others, however often it takes over', async () => {
-  const { world, tabs, clients } = await oneDecider();
-  const [ana, bo] = tabs;
-  clients[1].transact(put('kept'));
-  const lock = world.lock(bo, []);
-  await bo.follow(lock);
-  // Another tab of the old room keeps beginning epochs.
-  const accomplice = tabs[2];
-  for (let round = 0; round < 4; round++) {
-    const [taker, other] = round % 2 === 0 ? [accomplice, ana] : [ana, accomplice];
-    world.split(taker);
-    takeOver(taker);
-    world.pass(500);
-    world.heal();
-    world.until(() => other.group.charterId === taker.group.charterId && other.group.view().decides);
-  }
-  const removed = clients[0].lock('printer');
-  const stays = new Client(bo);
-  expect(stays.keys()).toEqual({ ok: true, value: ['kept'] });
-  expect(bo.group.view().epoch).toBeLessThan(ana.group.view().epoch);
-  expect(stays.lock('printer').fencingToken > removed.fencingToken).toBe(true);
-});
+test(
+  '[STORE7] a removed decider cannot outrank the others, however often it takes over',
+  { tags: 'rest' },
+  async () => {
+    const { world, tabs, clients } = await oneDecider();
+    const [ana, bo] = tabs;
+    clients[1].transact(put('kept'));
+    const lock = world.lock(bo, []);
+    await bo.follow(lock);
+    // Another tab of the old room keeps beginning epochs.
+    const accomplice = tabs[2];
+    for (let round = 0; round < 4; round++) {
+      const [taker, other] = round % 2 === 0 ? [accomplice, ana] : [ana, accomplice];
+      world.split(taker);
+      takeOver(taker);
+      world.pass(500);
+      world.heal();
+      world.until(() => other.group.charterId === taker.group.charterId && other.group.view().decides);
+    }
+    const removed = clients[0].lock('printer');
+    const stays = new Client(bo);
+    expect(stays.keys()).toEqual({ ok: true, value: ['kept'] });
+    expect(bo.group.view().epoch).toBeLessThan(ana.group.view().epoch);
+    expect(stays.lock('printer').fencingToken > removed.fencingToken).toBe(true);
+  },
+);
 
 test('[STORE5] [STORE8] a takeover undoes what only the decider had, and tokens and watches say so', async () => {
   const { world, tabs, clients } = await oneDecider();

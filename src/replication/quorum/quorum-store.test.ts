@@ -157,27 +157,31 @@ test('[QS8] hints go to an absent home a window at a time, and all arrive when i
   expect([cluster.disk(3).records.size, cluster.disk(1).hints.size]).toEqual([100, 0]);
 });
 
-test('[QS9] anti-entropy sends only the keys that differ, and nothing once homes agree', () => {
-  const { cluster, sentOf } = begin({
-    members: membersUpTo(3),
-    antiEntropyMs: 6000,
-    coordinatorHints: false,
-  });
-  const writeAll = (from: number, to: number) => {
-    for (let at = from; at < to; at++) cluster.begin(1, { type: 'write', key: `${at}`, value: bytes('x') });
-    cluster.wait(200);
-  };
-  writeAll(0, 500);
-  cluster.crash(3);
-  writeAll(500, 505);
-  cluster.wait(4000);
-  cluster.restart(3);
-  cluster.wait(20_000);
-  expect([cluster.disk(3).records.size, sentOf('repair').length]).toEqual([505, 5]);
-  cluster.sent.length = 0;
-  cluster.wait(6000);
-  expect(cluster.sent.map(sent => sent.bytes.length)).toEqual([21, 21, 21]);
-});
+test(
+  '[QS9] anti-entropy sends only the keys that differ, and nothing once homes agree',
+  { tags: 'rest' },
+  () => {
+    const { cluster, sentOf } = begin({
+      members: membersUpTo(3),
+      antiEntropyMs: 6000,
+      coordinatorHints: false,
+    });
+    const writeAll = (from: number, to: number) => {
+      for (let at = from; at < to; at++) cluster.begin(1, { type: 'write', key: `${at}`, value: bytes('x') });
+      cluster.wait(200);
+    };
+    writeAll(0, 500);
+    cluster.crash(3);
+    writeAll(500, 505);
+    cluster.wait(4000);
+    cluster.restart(3);
+    cluster.wait(20_000);
+    expect([cluster.disk(3).records.size, sentOf('repair').length]).toEqual([505, 5]);
+    cluster.sent.length = 0;
+    cluster.wait(6000);
+    expect(cluster.sent.map(sent => sent.bytes.length)).toEqual([21, 21, 21]);
+  },
+);
 
 test('[QS10] each region goes on while they are partitioned, and then gets the writes of the other', () => {
   const { cluster, read, write } = begin(quorumPerRegion([membersUpTo(3), [4, 5, 6]]));

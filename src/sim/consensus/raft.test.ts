@@ -9,7 +9,7 @@ import { shrinkGroupPlan } from './shrink.ts';
 import { playVisits } from './visits.ts';
 import { waitsOf } from './waits.ts';
 
-test('five groups agree, whatever happens to them', () => {
+test('five groups agree, whatever happens to them', { tags: 'rest' }, () => {
   for (let seed = 0; seed < 5; seed++) {
     const { violation, counts } = playGroup(drawGroup(String(seed), 1));
     expect(violation?.message, `seed ${seed}`).toBeUndefined();
@@ -17,7 +17,7 @@ test('five groups agree, whatever happens to them', () => {
   }
 });
 
-test('groups that Multi-Paxos orders agree, too', () => {
+test('groups that Multi-Paxos orders agree, too', { tags: 'rest' }, () => {
   const engine = playedEngines.find(({ name }) => name === 'multi-paxos');
   for (let seed = 0; seed < 5; seed++) {
     const { violation, counts } = playGroup(drawGroup(String(seed), 1), undefined, engine);
@@ -26,23 +26,27 @@ test('groups that Multi-Paxos orders agree, too', () => {
   }
 });
 
-test("members that are run from a copy of another one's disk, while that one goes on, promise nothing in its name", () => {
-  let copied = 0;
-  for (let seed = 0; seed < 5; seed++) {
-    const plan = drawGroup(`copies ${String(seed)}`, 1);
-    const copies = [5000, 12_000, 19_000, 26_000].map((atMs, n) => {
-      const [device, of] = [(seed + n) % plan.devices, (seed + n + 1) % plan.devices];
-      return { atMs, type: 'copy-store', device, of } as const;
-    });
-    const faults = [...plan.faults, ...copies].sort((a, b) => a.atMs - b.atMs);
-    const { violation } = playGroup(
-      { ...plan, faults },
-      line => (copied += Number(line.includes('has a copy of'))),
-    );
-    expect(violation?.message, `seed ${seed}`).toBeUndefined();
-  }
-  expect(copied).toBeGreaterThan(5);
-});
+test(
+  "members that are run from a copy of another one's disk, while that one goes on, promise nothing in its name",
+  { tags: 'rest' },
+  () => {
+    let copied = 0;
+    for (let seed = 0; seed < 5; seed++) {
+      const plan = drawGroup(`copies ${String(seed)}`, 1);
+      const copies = [5000, 12_000, 19_000, 26_000].map((atMs, n) => {
+        const [device, of] = [(seed + n) % plan.devices, (seed + n + 1) % plan.devices];
+        return { atMs, type: 'copy-store', device, of } as const;
+      });
+      const faults = [...plan.faults, ...copies].sort((a, b) => a.atMs - b.atMs);
+      const { violation } = playGroup(
+        { ...plan, faults },
+        line => (copied += Number(line.includes('has a copy of'))),
+      );
+      expect(violation?.message, `seed ${seed}`).toBeUndefined();
+    }
+    expect(copied).toBeGreaterThan(5);
+  },
+);
 
 test('the same seed plays the same world', () => {
   const hash = (seed: string) => playGroup(drawGroup(seed, 0.6)).hash;

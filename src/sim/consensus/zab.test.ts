@@ -13,22 +13,26 @@ test('five groups that Zab orders agree, whatever happens to them', { tags: 'res
   }
 });
 
-test('who is run from a copy of another disk promises nothing in the name of its member', () => {
-  const zab = playedEngines.find(({ name }) => name === 'zab');
-  let copied = 0;
-  for (let seed = 0; seed < 5; seed++) {
-    const plan = drawGroup(`copies ${String(seed)}`, 1);
-    const copies = [5000, 12_000, 19_000, 26_000].map((atMs, n) => {
-      const [device, of] = [(seed + n) % plan.devices, (seed + n + 1) % plan.devices];
-      return { atMs, type: 'copy-store', device, of } as const;
-    });
-    const faults = [...plan.faults, ...copies].sort((a, b) => a.atMs - b.atMs);
-    const trace = (line: string) => (copied += Number(line.includes('has a copy of')));
-    const { violation } = playGroup({ ...plan, faults }, trace, zab);
-    expect(violation?.message, `seed ${seed}`).toBeUndefined();
-  }
-  expect(copied).toBeGreaterThan(5);
-});
+test(
+  'who is run from a copy of another disk promises nothing in the name of its member',
+  { tags: 'rest' },
+  () => {
+    const zab = playedEngines.find(({ name }) => name === 'zab');
+    let copied = 0;
+    for (let seed = 0; seed < 5; seed++) {
+      const plan = drawGroup(`copies ${String(seed)}`, 1);
+      const copies = [5000, 12_000, 19_000, 26_000].map((atMs, n) => {
+        const [device, of] = [(seed + n) % plan.devices, (seed + n + 1) % plan.devices];
+        return { atMs, type: 'copy-store', device, of } as const;
+      });
+      const faults = [...plan.faults, ...copies].sort((a, b) => a.atMs - b.atMs);
+      const trace = (line: string) => (copied += Number(line.includes('has a copy of')));
+      const { violation } = playGroup({ ...plan, faults }, trace, zab);
+      expect(violation?.message, `seed ${seed}`).toBeUndefined();
+    }
+    expect(copied).toBeGreaterThan(5);
+  },
+);
 
 test(
   'a leader that was killed before its disk had what it sent leaves its followers ahead of it',

@@ -73,7 +73,7 @@ describe('pacing', () => {
     expect(waitMs).toBeLessThan(600);
   });
 
-  test('the window grows to fill a fast line with a long round trip', () => {
+  test('the window grows to fill a fast line with a long round trip', { tags: 'rest' }, () => {
     const { files, world, device, msUntil } = worldOf(2, {
       ...everywhere,
       uplinkBytesPerS: () => 20 * megabit,
@@ -82,7 +82,7 @@ describe('pacing', () => {
     expect(msUntil(files.add(device(0), 20e6), 2)).toBeLessThan(1.4 * 8000);
   });
 
-  test('a chain goes on when a device in its middle dies', () => {
+  test('a chain goes on when a device in its middle dies', { tags: 'rest' }, () => {
     const { files, world, device, pass, holders } = worldOf(5, {
       ...everywhere,
       uplinkBytesPerS: () => 4 * megabit,

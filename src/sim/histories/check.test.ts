@@ -215,7 +215,7 @@ test('one hard object does not keep a violation on another from being found', ()
   expect(both).toMatchObject({ type: 'not-linearizable', object: 'easy', blocked: 25 });
 });
 
-test('states that would fill the memory end the search like too many steps', () => {
+test('states that would fill the memory end the search like too many steps', { tags: 'rest' }, () => {
   const long: Operation<AppendInput, AppendOutput>[] = Array.from({ length: 12 }, (_, n) => ({
     process: n,
     input: { type: 'append', key: '', value: String(n).repeat(200_000) },

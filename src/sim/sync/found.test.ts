@@ -72,15 +72,19 @@ test(
   },
 );
 
-test('what a page that was killed had begun to write came after what the next page had read, and took its place', () => {
-  const slow: Fault = { atMs: 5000, forMs: 4000, draw: 1, harm: { type: 'slow', device: 0, ms: 700 } };
-  const crashes = Array.from({ length: 12 }, (_, n): Fault => {
-    return { atMs: 5500 + 700 * n, forMs: 1, draw: n, harm: { type: 'crash', node: 0 } };
-  });
-  const { violation, counts } = play(two([slow, ...crashes]));
-  expect(violation).toBeUndefined();
-  expect(counts.crashes).toBeGreaterThan(8);
-});
+test(
+  'what a page that was killed had begun to write came after what the next page had read, and took its place',
+  { tags: 'rest' },
+  () => {
+    const slow: Fault = { atMs: 5000, forMs: 4000, draw: 1, harm: { type: 'slow', device: 0, ms: 700 } };
+    const crashes = Array.from({ length: 12 }, (_, n): Fault => {
+      return { atMs: 5500 + 700 * n, forMs: 1, draw: n, harm: { type: 'crash', node: 0 } };
+    });
+    const { violation, counts } = play(two([slow, ...crashes]));
+    expect(violation).toBeUndefined();
+    expect(counts.crashes).toBeGreaterThan(8);
+  },
+);
 
 test(
   'two strangers accepted each other’s acceptance for ever, once a third word was replayed to one of them',
@@ -92,20 +96,24 @@ test(
   },
 );
 
-test('what had rotted was asked of a core in which nobody had it whole, and those who had were left out', () => {
-  const rot = Array.from({ length: 6 }, (_, n): Fault => {
-    const harm = { type: 'corrupt', device: 1, record: 3 + n, at: 70, flip: 1 } as const;
-    return { atMs: 9000 + 100 * n, forMs: 0, draw: n, harm };
-  });
-  const away: Fault = {
-    atMs: 100,
-    forMs: 14_000,
-    draw: 1,
-    harm: { type: 'partition', groups: [[0], [1, 2]], oneWay: false },
-  };
-  const plan = two([away, ...rot]);
-  const nodes = [0, 1, 2].map(device => ({ device, workload: writer }));
-  const { violation, counts } = play({ ...plan, nodes, core: [0, 1] });
-  expect(violation).toBeUndefined();
-  expect(counts.faults).toBeGreaterThan(3);
-});
+test(
+  'what had rotted was asked of a core in which nobody had it whole, and those who had were left out',
+  { tags: 'rest' },
+  () => {
+    const rot = Array.from({ length: 6 }, (_, n): Fault => {
+      const harm = { type: 'corrupt', device: 1, record: 3 + n, at: 70, flip: 1 } as const;
+      return { atMs: 9000 + 100 * n, forMs: 0, draw: n, harm };
+    });
+    const away: Fault = {
+      atMs: 100,
+      forMs: 14_000,
+      draw: 1,
+      harm: { type: 'partition', groups: [[0], [1, 2]], oneWay: false },
+    };
+    const plan = two([away, ...rot]);
+    const nodes = [0, 1, 2].map(device => ({ device, workload: writer }));
+    const { violation, counts } = play({ ...plan, nodes, core: [0, 1] });
+    expect(violation).toBeUndefined();
+    expect(counts.faults).toBeGreaterThan(3);
+  },
+);

@@ -9,7 +9,7 @@ import { inClub } from '../services/club.testing.ts';
 const valuesOf = ({ runtime }: Member, n = 0) =>
   runtime.documents.valuesOf(String(n).padStart(32, 'a') as DocumentId);
 
-test('[ERASE4] what is deleted from any kind of value leaves the disk', () =>
+test('[ERASE4] what is deleted from any kind of value leaves the disk', { tags: 'rest' }, () =>
   inClub(async ({ ana }) => {
     valuesOf(ana).transact(({ root }) => {
       for (const register of [root.register('a'), root.mvRegister('a')])
@@ -29,7 +29,8 @@ test('[ERASE4] what is deleted from any kind of value leaves the disk', () =>
     expect(await ana.runtime.locks.eraseHistory('Ana')).toEqual({ ok: true });
     expect(viewOf(valuesOf(ana).document.root)).toEqual(view);
     expect(await diskOf(ana)).not.toContain('gone');
-  }));
+  }),
+);
 
 test(
   '[ERASE4] [ERASE6] random edits by three devices, two of them away, converge through two erasures',

@@ -251,7 +251,7 @@ test('[ERASE8] an offer from before the erasure does not bring history back', { 
   }),
 );
 
-test('a backup from before the erasure does not bring history back', () =>
+test('a backup from before the erasure does not bring history back', { tags: 'rest' }, () =>
   inClub(async ({ ana, bo }, world) => {
     await leak(world, ana, bo);
     const backup = [...ana.runtime.replica.storedBeyond(new Map())].map(({ bytes }) => bytes);
@@ -262,7 +262,8 @@ test('a backup from before the erasure does not bring history back', () =>
     await world.sleep(5000);
     for (const member of [bo, ana]) await visit(world, member);
     await expectErased('#ab', ana, bo);
-  }));
+  }),
+);
 
 test('[ERASE1] it is refused to a member, and beside an unknown kind of document', () =>
   inClub(async ({ ana, bo }) => {

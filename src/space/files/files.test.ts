@@ -28,31 +28,35 @@ test('the manual shows the example as it is, and it runs', { tags: 'rest' }, asy
   expect(await runExample('files.ts', ...signaling())).toBe('The boat is ours in May.\n');
 });
 
-test('files of every length come back whole after reopening, under an id that follows their content', async () => {
-  const first = await opened('ana');
-  const piece = 256 * 1024;
-  const contents = [0, 1, piece - 1, piece, piece + 1].map(size => randomBytes(size));
-  const ids: string[] = [];
-  for (const content of contents) ids.push((await first.files.add(new File([content], 'a.bin'))).id);
-  const hello = await first.files.add(new Blob(['hello']), { name: '../he\u202ello\n.txt' });
-  // SHA-256 of eight bytes of size and the SHA-256 of "hello".
-  expect([hello.id, hello.name]).toEqual([
-    '513f57e7393ac0fcd9207e18f0cfd13c13be4c73de8ec9da35f3756d53de8457',
-    '.._hello.txt',
-  ]);
-  hello.delete();
-  expect(first.files.list({ deleted: true })).toEqual([hello]);
-  expect(await first.files.add(new Blob(['hello']), { name: 'again' })).toBe(hello);
-  expect(hello.isDeleted).toBe(false);
-  await first.close();
-  await expect(hello.blob()).rejects.toThrow(SpaceClosed);
+test(
+  'files of every length come back whole after reopening, under an id that follows their content',
+  { tags: 'rest' },
+  async () => {
+    const first = await opened('ana');
+    const piece = 256 * 1024;
+    const contents = [0, 1, piece - 1, piece, piece + 1].map(size => randomBytes(size));
+    const ids: string[] = [];
+    for (const content of contents) ids.push((await first.files.add(new File([content], 'a.bin'))).id);
+    const hello = await first.files.add(new Blob(['hello']), { name: '../he\u202ello\n.txt' });
+    // SHA-256 of eight bytes of size and the SHA-256 of "hello".
+    expect([hello.id, hello.name]).toEqual([
+      '513f57e7393ac0fcd9207e18f0cfd13c13be4c73de8ec9da35f3756d53de8457',
+      '.._hello.txt',
+    ]);
+    hello.delete();
+    expect(first.files.list({ deleted: true })).toEqual([hello]);
+    expect(await first.files.add(new Blob(['hello']), { name: 'again' })).toBe(hello);
+    expect(hello.isDeleted).toBe(false);
+    await first.close();
+    await expect(hello.blob()).rejects.toThrow(SpaceClosed);
 
-  const { files } = await opened('ana', first.link);
-  for (const [at, id] of ids.entries())
-    expect((await bytesOf(files.get(id) ?? expect.unreachable())).equals(contents[at] ?? Buffer.of())).toBe(
-      true,
-    );
-});
+    const { files } = await opened('ana', first.link);
+    for (const [at, id] of ids.entries())
+      expect((await bytesOf(files.get(id) ?? expect.unreachable())).equals(contents[at] ?? Buffer.of())).toBe(
+        true,
+      );
+  },
+);
 
 test('bad input is refused with its cause, and leaves nothing behind', async () => {
   const { files } = await opened('ana');

@@ -40,6 +40,7 @@ async function printCode(
 
 test.each([false, true])(
   '[LOCK25] an admin’s lock is followed unasked (after an earlier lock: %s)',
+  { tags: 'rest' },
   hasLock =>
     inClub(async ({ ana, bo, eli }, world) => {
       ana.acceptsOffers = false;
@@ -59,6 +60,7 @@ test.each([false, true])(
 
 test.each(['no grant', 'a made-up grant', 'the rights of a removed admin'])(
   '[LOCK25] [LOCK26] a lock with %s moves nobody',
+  { tags: 'rest' },
   kind =>
     inClub(async ({ ana, eli }, world) => {
       if (kind.includes('removed')) await ana.runtime.locks.addAdmin(idOf(eli));
@@ -142,23 +144,27 @@ test('[LOCK28] two admins who remove a third at once end under one root', { tags
   }),
 );
 
-test('[LOCK29] a device is added only if both confirm, and is then the same person with the same rights', () =>
-  inClub(async ({ ana, bo, eli }, world) => {
-    for (const refuses of [false, true])
-      await expect(pairedDevice(world, ana, (_, isNew) => isNew !== refuses)).rejects.toMatchObject({
-        reason: 'declined',
-      });
-    expect(ana.runtime.locks.state.admins).toBeUndefined();
-    const numbers = new Set<string>();
-    const phone = (await pairedDevice(world, ana, number => numbers.add(number).size === 1))!;
-    await world.sleep(3000);
-    await phone.answerPairing();
-    expect(phone.persons.ours).toEqual([phone, ana].map(idOf));
-    await remove(world, phone, eli);
-    bo.acceptsOffers = false;
-    await visit(world, bo);
-    expect(bo.mayWrite(eli)).toBe(false);
-  }));
+test(
+  '[LOCK29] a device is added only if both confirm, and is then the same person with the same rights',
+  { tags: 'rest' },
+  () =>
+    inClub(async ({ ana, bo, eli }, world) => {
+      for (const refuses of [false, true])
+        await expect(pairedDevice(world, ana, (_, isNew) => isNew !== refuses)).rejects.toMatchObject({
+          reason: 'declined',
+        });
+      expect(ana.runtime.locks.state.admins).toBeUndefined();
+      const numbers = new Set<string>();
+      const phone = (await pairedDevice(world, ana, number => numbers.add(number).size === 1))!;
+      await world.sleep(3000);
+      await phone.answerPairing();
+      expect(phone.persons.ours).toEqual([phone, ana].map(idOf));
+      await remove(world, phone, eli);
+      bo.acceptsOffers = false;
+      await visit(world, bo);
+      expect(bo.mayWrite(eli)).toBe(false);
+    }),
+);
 
 test.each(['the mailbox', 'a member'])(
   '[LOCK31] five locks later, a code brings the founder back from %s',
@@ -205,24 +211,28 @@ test('[LOCK31] a space has not arrived if its only source leaves in the middle',
   }),
 );
 
-test('[LOCK30] [LOCK26] the code of a removed person, and a replaced one, get no later key', () =>
-  inClub(async ({ ana, eli }, world) => {
-    await remove(world, ana);
-    await eli.visit();
-    await world.sleep(5000);
-    const [his, old, root] = [await printCode(world, eli), await printCode(world, ana), rootOf(ana)];
-    const current = await printCode(world, ana, old);
-    await remove(world, ana, eli);
-    expect(rootOf(ana)).not.toBe(root);
-    for (const code of [his, old, current]) {
-      const device = new Member(world, 'New', await linkBy(world, code, ana));
-      await device.visit();
-      expect([await claim(world, device, code), device.mailboxName === ana.mailboxName]).toEqual([
-        code === current,
-        code === current,
-      ]);
-    }
-  }));
+test(
+  '[LOCK30] [LOCK26] the code of a removed person, and a replaced one, get no later key',
+  { tags: 'rest' },
+  () =>
+    inClub(async ({ ana, eli }, world) => {
+      await remove(world, ana);
+      await eli.visit();
+      await world.sleep(5000);
+      const [his, old, root] = [await printCode(world, eli), await printCode(world, ana), rootOf(ana)];
+      const current = await printCode(world, ana, old);
+      await remove(world, ana, eli);
+      expect(rootOf(ana)).not.toBe(root);
+      for (const code of [his, old, current]) {
+        const device = new Member(world, 'New', await linkBy(world, code, ana));
+        await device.visit();
+        expect([await claim(world, device, code), device.mailboxName === ana.mailboxName]).toEqual([
+          code === current,
+          code === current,
+        ]);
+      }
+    }),
+);
 
 test('a code may be typed loosely, and a wrong character is noticed', () => {
   const secret = Uint8Array.from({ length: 16 }, (_, at) => at);

@@ -29,7 +29,7 @@ const lock = ({ runtime }: VirtualDevice, ...stay: VirtualDevice[]) =>
 const delivered = ({ runtime }: VirtualDevice, copies = 1, mailbox?: MailboxService) =>
   whenDelivered(runtime, copies, mailbox, undefined);
 
-test('closing waits for a disk that takes a minute for each commit', () =>
+test('closing waits for a disk that takes a minute for each commit', { tags: 'rest' }, () =>
   inClub(async ({ ana, world }) => {
     world.network.links.partition([['Ana']]);
     ana.disk.commitMs = 60_000;
@@ -37,7 +37,8 @@ test('closing waits for a disk that takes a minute for each commit', () =>
     await ana.runtime.close();
     await ana.open();
     expect(ana.page.text()).toBe('#onetwo');
-  }));
+  }),
+);
 
 test('closing rejects with the cause if the disk stays full, and not if it recovers', () =>
   inClub(async ({ ana, world }) => {
@@ -98,20 +99,24 @@ test('[SYNC58] an edit right after opening a disk that lost its tail forks nothi
     expect(ana.runtime.replica.forkedDevices.size).toBe(0);
   }));
 
-test('delivery counts devices that have stored the edits, and fails on a removed device', () =>
-  inClub(async ({ ana, bo, cy, world }) => {
-    cy.disk.isFull = true;
-    ana.append('one');
-    await delivered(ana);
-    const both = delivered(ana, 2).then(() => 'delivered');
-    expect(await Promise.race([both, world.sleep(60_000)])).toBeUndefined();
-    cy.disk.isFull = false;
-    await both;
-    cy.append('mine');
-    const never = delivered(cy, 3);
-    void lock(ana, bo);
-    await expect(never).rejects.toMatchObject({ name: 'DeliveryFailure', reason: 'removed' });
-  }));
+test(
+  'delivery counts devices that have stored the edits, and fails on a removed device',
+  { tags: 'rest' },
+  () =>
+    inClub(async ({ ana, bo, cy, world }) => {
+      cy.disk.isFull = true;
+      ana.append('one');
+      await delivered(ana);
+      const both = delivered(ana, 2).then(() => 'delivered');
+      expect(await Promise.race([both, world.sleep(60_000)])).toBeUndefined();
+      cy.disk.isFull = false;
+      await both;
+      cy.append('mine');
+      const never = delivered(cy, 3);
+      void lock(ana, bo);
+      await expect(never).rejects.toMatchObject({ name: 'DeliveryFailure', reason: 'removed' });
+    }),
+);
 
 /** Random visits with all services. Whatever `close` or `whenDelivered` has promised must reach everybody. */
 async function visits({ ana, bo, cy, world }: Club): Promise<string> {

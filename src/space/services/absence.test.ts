@@ -104,53 +104,60 @@ test('[AGREE22] two devices become one person through the mailbox, without the d
     expect(bo.persons.ours).toEqual([idOf(bo), idOf(eli)]);
   }));
 
-test.each(['withdraws', 'falls silent'])('a file is no longer safe when its other holder %s', what =>
-  inClub(async ({ ana, bo }, world) => {
-    const { id } = await ana.files.add(new MemoryBlob(new Uint8Array(9)));
-    await bo.visit();
-    await world.sleep(10_000);
-    expect(ana.files.get(id)?.status.isSafe).toBe(true);
-    await ana.runtime.close();
-    if (what === 'withdraws') await withdrawClaims(bo.files, bo.mailbox);
-    await bo.crash();
-    if (what !== 'withdraws') await world.sleep(32 * dayMs);
-    await visit(world, ana);
-    expect(ana.files.get(id)?.status.isSafe).toBe(false);
-  }),
+test.each(['withdraws', 'falls silent'])(
+  'a file is no longer safe when its other holder %s',
+  { tags: 'rest' },
+  what =>
+    inClub(async ({ ana, bo }, world) => {
+      const { id } = await ana.files.add(new MemoryBlob(new Uint8Array(9)));
+      await bo.visit();
+      await world.sleep(10_000);
+      expect(ana.files.get(id)?.status.isSafe).toBe(true);
+      await ana.runtime.close();
+      if (what === 'withdraws') await withdrawClaims(bo.files, bo.mailbox);
+      await bo.crash();
+      if (what !== 'withdraws') await world.sleep(32 * dayMs);
+      await visit(world, ana);
+      expect(ana.files.get(id)?.status.isSafe).toBe(false);
+    }),
 );
 
-test('[LOCK24] what a removed device wrote later can be undone, and what others wrote on top stays', () =>
-  inClub(async ({ ana, bo, eli }, world) => {
-    addSheet(ana);
-    await visit(world, eli, ' notes');
-    world.host.isDown = true;
-    await keepOnly(world, ana, bo);
-    await ana.runtime.close();
-    await eli.visit();
-    eli.page.write([{ from: 0, to: 7, insert: 'Milk' }]);
-    sheetOf(eli).transact(document => {
-      document.tree('bookables').delete(readBookables(document, sheetId)[0]!.id);
-      addBookable(document, { title: 'Sofa', kind: 'slot', places: 1 });
-      document.root.set('limit', 1);
-    });
-    await visit(world, bo, '!');
-    await ana.visit();
-    await visit(world, bo);
-    expect(ana.page.text()).toBe('Milk!');
-    const { replica, spaceId, documents } = ana.runtime;
-    const edits = lateEditsOf(replica, spaceId, ana.catalogue.document, idOf(eli));
-    expect(edits.map(({ removed, added }) => [removed[0], added[0]])).toEqual([
-      ['# notes', 'Milk'],
-      ['Hall', 'Sofa'],
-    ]);
-    for (const { documentId, text, undo } of edits) {
-      documents.textOf(documentId).takeBack(text, false);
-      for (const step of undo) documents.valuesOf(documentId).transact(step);
-    }
-    const { document } = sheetOf(ana);
-    expect([ana.page.text().replace('!', ''), ana.page.text().length]).toEqual(['# notes', 8]);
-    expect([readBookables(document, sheetId).map(({ title }) => title), document.root.get('limit')]).toEqual([
-      ['Hall'],
-      undefined,
-    ]);
-  }));
+test(
+  '[LOCK24] what a removed device wrote later can be undone, and what others wrote on top stays',
+  { tags: 'rest' },
+  () =>
+    inClub(async ({ ana, bo, eli }, world) => {
+      addSheet(ana);
+      await visit(world, eli, ' notes');
+      world.host.isDown = true;
+      await keepOnly(world, ana, bo);
+      await ana.runtime.close();
+      await eli.visit();
+      eli.page.write([{ from: 0, to: 7, insert: 'Milk' }]);
+      sheetOf(eli).transact(document => {
+        document.tree('bookables').delete(readBookables(document, sheetId)[0]!.id);
+        addBookable(document, { title: 'Sofa', kind: 'slot', places: 1 });
+        document.root.set('limit', 1);
+      });
+      await visit(world, bo, '!');
+      await ana.visit();
+      await visit(world, bo);
+      expect(ana.page.text()).toBe('Milk!');
+      const { replica, spaceId, documents } = ana.runtime;
+      const edits = lateEditsOf(replica, spaceId, ana.catalogue.document, idOf(eli));
+      expect(edits.map(({ removed, added }) => [removed[0], added[0]])).toEqual([
+        ['# notes', 'Milk'],
+        ['Hall', 'Sofa'],
+      ]);
+      for (const { documentId, text, undo } of edits) {
+        documents.textOf(documentId).takeBack(text, false);
+        for (const step of undo) documents.valuesOf(documentId).transact(step);
+      }
+      const { document } = sheetOf(ana);
+      expect([ana.page.text().replace('!', ''), ana.page.text().length]).toEqual(['# notes', 8]);
+      expect([
+        readBookables(document, sheetId).map(({ title }) => title),
+        document.root.get('limit'),
+      ]).toEqual([['Hall'], undefined]);
+    }),
+);

@@ -4,19 +4,22 @@ import { Member } from '../../sim/year/member.ts';
 import { dayMs, inClub, keepOnly, visit } from './club.testing.ts';
 import { MemoryBlob } from '../../sim/year/file-store.ts';
 
-test.each([0, 200])('[MAIL10] a removal outlives a folder that is lost after %i days', days =>
-  inClub(async ({ ana, bo, eli }, world) => {
-    await keepOnly(world, ana, bo);
-    if (days > 0) await ana.runtime.close();
-    await world.sleep(days * dayMs);
-    world.host.folder.clear();
-    await world.sleep(20_000);
-    await visit(world, ana);
-    await visit(world, bo, 'secret');
-    await visit(world, eli);
-    await visit(world, ana);
-    expect([ana.page.text(), eli.page.text()]).toEqual(['#secret', '#']);
-  }),
+test.each([0, 200])(
+  '[MAIL10] a removal outlives a folder that is lost after %i days',
+  { tags: 'rest' },
+  days =>
+    inClub(async ({ ana, bo, eli }, world) => {
+      await keepOnly(world, ana, bo);
+      if (days > 0) await ana.runtime.close();
+      await world.sleep(days * dayMs);
+      world.host.folder.clear();
+      await world.sleep(20_000);
+      await visit(world, ana);
+      await visit(world, bo, 'secret');
+      await visit(world, eli);
+      await visit(world, ana);
+      expect([ana.page.text(), eli.page.text()]).toEqual(['#secret', '#']);
+    }),
 );
 
 test('[MAIL10] a lock ends the old link also in a mailbox that was switched off', () =>

@@ -167,7 +167,7 @@ test('a cancel that overtakes its try blocks it, and every call may come twice',
   expect(await store.get('taken')).toBe(2);
 });
 
-test('the manual’s payment is refunded once, and only if it was charged', async () => {
+test('the manual’s payment is refunded once, and only if it was charged', { tags: 'rest' }, async () => {
   const store = await alone();
   const recipe = /```js\n(const payment =.*?)```/s.exec(
     readFileSync(join(root, 'docs/sagas.md'), 'utf8'),
@@ -239,20 +239,24 @@ test(
 test.each([
   ['a', 'compensated', ['cancel d', 'cancel c', 'cancel b', 'cancel a']],
   ['b', 'failed', ['confirm a', 'cancel d', 'cancel c']],
-])('if the reservation of %s has expired, no other stays reserved', async (expired, status, expected) => {
-  const calls: string[] = [];
-  const participant = (name: string) => ({
-    try: () => Promise.resolve(true),
-    confirm: () => Promise.resolve(name !== expired && calls.push(`confirm ${name}`) > 0),
-    cancel: () => Promise.resolve(calls.push(`cancel ${name}`) > 0),
-  });
-  const trips = (await alone()).tcc(
-    'trip',
-    Object.fromEntries(['a', 'b', 'c', 'd'].map(name => [name, participant(name)])),
-  );
-  await trips.start('one', null);
-  expect([(await trips.result('one'))?.status, calls]).toEqual([status, expected]);
-});
+])(
+  'if the reservation of %s has expired, no other stays reserved',
+  { tags: 'rest' },
+  async (expired, status, expected) => {
+    const calls: string[] = [];
+    const participant = (name: string) => ({
+      try: () => Promise.resolve(true),
+      confirm: () => Promise.resolve(name !== expired && calls.push(`confirm ${name}`) > 0),
+      cancel: () => Promise.resolve(calls.push(`cancel ${name}`) > 0),
+    });
+    const trips = (await alone()).tcc(
+      'trip',
+      Object.fromEntries(['a', 'b', 'c', 'd'].map(name => [name, participant(name)])),
+    );
+    await trips.start('one', null);
+    expect([(await trips.result('one'))?.status, calls]).toEqual([status, expected]);
+  },
+);
 
 test(
   'whatever steps throw or return, a saga ends or is visibly stuck, and repeats no step that succeeded',

@@ -56,32 +56,36 @@ test('an update larger than a transaction is split, and arrives whole', { tags: 
   expect([bo.shown() === large, entriesOf(bo.space), ana.space.status.mustReopen]).toEqual([true, 5, false]);
 });
 
-test('what a Y.Doc held before is stored once, edits are batched, and bad entries are skipped', async () => {
-  const space = await spaces.open('ana', { store: false, signaling: [] });
-  const doc = new Doc();
-  doc.getText('text').insert(0, 'from before');
-  bind(space, doc).provider.destroy();
-  bind(space, doc).provider.destroy();
-  expect(entriesOf(space)).toBe(1);
-  const slow = bind(space, doc, 3_600_000);
-  for (let count = 0; count < 200; count++) slow.text.insert(0, 'x');
-  await space.token();
-  expect(entriesOf(space)).toBe(1);
-  doc.destroy();
-  expect(entriesOf(space)).toBe(2);
+test(
+  'what a Y.Doc held before is stored once, edits are batched, and bad entries are skipped',
+  { tags: 'rest' },
+  async () => {
+    const space = await spaces.open('ana', { store: false, signaling: [] });
+    const doc = new Doc();
+    doc.getText('text').insert(0, 'from before');
+    bind(space, doc).provider.destroy();
+    bind(space, doc).provider.destroy();
+    expect(entriesOf(space)).toBe(1);
+    const slow = bind(space, doc, 3_600_000);
+    for (let count = 0; count < 200; count++) slow.text.insert(0, 'x');
+    await space.token();
+    expect(entriesOf(space)).toBe(1);
+    doc.destroy();
+    expect(entriesOf(space)).toBe(2);
 
-  // A string, a truncated update, and a first part without a last one.
-  const bad = ['text', Uint8Array.of(0, 9, 9), Uint8Array.of(1, 0)];
-  const lists = space.document('yjs/room').map('updates');
-  lists.list('bad').push(...bad);
-  const again = bind(space);
-  const error = await new Promise(resolve => again.provider.on('error', resolve));
-  expect(String(error)).toContain('malformed');
-  expect(again.shown()).toBe(`${'x'.repeat(200)}from before`);
-  lists.list('bad').delete(0);
-  expect(again.provider.mustReopen).toBe(true);
-  expect(() => new PeerloomProvider('room', new Doc(), {} as never)).toThrow('options.space must be');
-});
+    // A string, a truncated update, and a first part without a last one.
+    const bad = ['text', Uint8Array.of(0, 9, 9), Uint8Array.of(1, 0)];
+    const lists = space.document('yjs/room').map('updates');
+    lists.list('bad').push(...bad);
+    const again = bind(space);
+    const error = await new Promise(resolve => again.provider.on('error', resolve));
+    expect(String(error)).toContain('malformed');
+    expect(again.shown()).toBe(`${'x'.repeat(200)}from before`);
+    lists.list('bad').delete(0);
+    expect(again.provider.mustReopen).toBe(true);
+    expect(() => new PeerloomProvider('room', new Doc(), {} as never)).toThrow('options.space must be');
+  },
+);
 
 test('awareness reaches a newcomer, and goes and comes with its provider', { tags: 'rest' }, async () => {
   const ana = await open('ana');
@@ -106,7 +110,7 @@ test('awareness reaches a newcomer, and goes and comes with its provider', { tag
   expect(entriesOf(bo.space)).toBe(0);
 });
 
-test('presence is an Awareness, in both directions', async () => {
+test('presence is an Awareness, in both directions', { tags: 'rest' }, async () => {
   const ana = await spaces.open('ana', { store: false });
   const bo = await spaces.open('bo', { store: false, link: ana.link });
   const awareness = awarenessOf(ana);
@@ -166,31 +170,35 @@ test(
   },
 );
 
-test('subdocuments are stored and synced: filled before, nested, unloaded, and edited before loading', async () => {
-  const childOf = (doc: Doc): Doc => doc.getMap<Doc>().get('child') ?? expect.unreachable();
-  const loaded = (doc: Doc): Doc => (childOf(doc).load(), childOf(doc));
-  const read = (doc: Doc) => [loaded(doc), loaded(loaded(doc))].map(one => one.getMap('m').toJSON());
-  const ana = await open('ana');
-  const chapter = new Doc();
-  chapter.getMap('m').set('before', 1);
-  chapter.getMap<Doc>().set('child', new Doc()).getMap('m').set('nested', 1);
-  ana.doc.getMap().set('child', chapter);
-  chapter.getMap('m').set('after', 1);
-  chapter.destroy();
-  childOf(ana.doc).getMap('m').set('unloaded', 1);
-  ana.provider.flush();
-  const expected = [{ before: 1, after: 1, unloaded: 1 }, { nested: 1 }];
-  const bo = await open('bo', { link: ana.link });
-  await bo.space.reach(await ana.space.token());
-  await expect.poll(() => childOf(bo.doc).getMap('m').size, soon).toBe(0);
-  expect(read(bo.doc)).toEqual(expected);
-  await childOf(bo.doc).whenLoaded;
-  expect(read(ana.doc)).toEqual(expected);
-  childOf(childOf(bo.doc)).getMap('m').set('nested', 2);
-  await expect.poll(() => read(ana.doc)[1], soon).toEqual({ nested: 2 });
-  await ana.space.close();
-  expect(read((await open('ana', { link: ana.link, signaling: [] })).doc)).toEqual(read(bo.doc));
-});
+test(
+  'subdocuments are stored and synced: filled before, nested, unloaded, and edited before loading',
+  { tags: 'rest' },
+  async () => {
+    const childOf = (doc: Doc): Doc => doc.getMap<Doc>().get('child') ?? expect.unreachable();
+    const loaded = (doc: Doc): Doc => (childOf(doc).load(), childOf(doc));
+    const read = (doc: Doc) => [loaded(doc), loaded(loaded(doc))].map(one => one.getMap('m').toJSON());
+    const ana = await open('ana');
+    const chapter = new Doc();
+    chapter.getMap('m').set('before', 1);
+    chapter.getMap<Doc>().set('child', new Doc()).getMap('m').set('nested', 1);
+    ana.doc.getMap().set('child', chapter);
+    chapter.getMap('m').set('after', 1);
+    chapter.destroy();
+    childOf(ana.doc).getMap('m').set('unloaded', 1);
+    ana.provider.flush();
+    const expected = [{ before: 1, after: 1, unloaded: 1 }, { nested: 1 }];
+    const bo = await open('bo', { link: ana.link });
+    await bo.space.reach(await ana.space.token());
+    await expect.poll(() => childOf(bo.doc).getMap('m').size, soon).toBe(0);
+    expect(read(bo.doc)).toEqual(expected);
+    await childOf(bo.doc).whenLoaded;
+    expect(read(ana.doc)).toEqual(expected);
+    childOf(childOf(bo.doc)).getMap('m').set('nested', 2);
+    await expect.poll(() => read(ana.doc)[1], soon).toEqual({ nested: 2 });
+    await ana.space.close();
+    expect(read((await open('ana', { link: ana.link, signaling: [] })).doc)).toEqual(read(bo.doc));
+  },
+);
 
 test(
   'a space holds 2,000 Yjs documents, and the last one still has awareness',

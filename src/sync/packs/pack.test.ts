@@ -87,19 +87,23 @@ function accepted(bytes: Uint8Array): Batch[] {
     : [];
 }
 
-test('[PACK1] unpacking gives the same unsigned bytes, and records keep their signatures', () => {
-  fc.assert(
-    fc.property(history, batches => {
-      const pack = encodePack(nobleCrypto, batches);
-      const read = accepted(pack.bytes);
-      expect(unsignedOf(read)).toEqual(unsignedOf(batches));
-      expect(read.filter(({ body }) => body.type !== 'operations').every(isSigned)).toBe(true);
-      expect(read[0]?.pack?.key).toBe(pack.key);
-    }),
-  );
-});
+test(
+  '[PACK1] unpacking gives the same unsigned bytes, and records keep their signatures',
+  { tags: 'rest' },
+  () => {
+    fc.assert(
+      fc.property(history, batches => {
+        const pack = encodePack(nobleCrypto, batches);
+        const read = accepted(pack.bytes);
+        expect(unsignedOf(read)).toEqual(unsignedOf(batches));
+        expect(read.filter(({ body }) => body.type !== 'operations').every(isSigned)).toBe(true);
+        expect(read[0]?.pack?.key).toBe(pack.key);
+      }),
+    );
+  },
+);
 
-test('[PACK1] no change to a pack gets another batch accepted', () => {
+test('[PACK1] no change to a pack gets another batch accepted', { tags: 'rest' }, () => {
   fc.assert(
     fc.property(
       history,
@@ -142,7 +146,7 @@ test.each([
 /** Of a pack that begins a log, and has fewer than 128 batches. */
 const headerBytes = 38;
 
-test('[PACK1] the decoder survives any columns behind a valid compression', () => {
+test('[PACK1] the decoder survives any columns behind a valid compression', { tags: 'rest' }, () => {
   const batches = typing(12);
   const { bytes } = encodePack(nobleCrypto, batches);
   const next = columnsOf(new Reader(bytes.subarray(headerBytes)));
@@ -161,7 +165,7 @@ test('[PACK1] the decoder survives any columns behind a valid compression', () =
   );
 });
 
-test('[PACK1] a pack that inflates past the limit is refused, whatever it declares', () => {
+test('[PACK1] a pack that inflates past the limit is refused, whatever it declares', { tags: 'rest' }, () => {
   const header = encodePack(nobleCrypto, typing(2)).bytes.subarray(0, headerBytes);
   const bomb = deflateSync(new Uint8Array(8 * packInflatedBytesMax));
   const declaring = (length: number) =>

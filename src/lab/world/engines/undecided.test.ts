@@ -56,9 +56,13 @@ function playUndecided(roundsMax: number) {
   return { rounds, early, undecidedMs, owners, doubts };
 }
 
-test('for a thousand rounds nobody is told anything; left alone, both are told the same', () => {
-  const { rounds, early, owners } = playUndecided(1000);
-  expect([rounds, early]).toEqual([1000, 0]);
-  expect(owners).toHaveLength(2);
-  expect(new Set(owners).size).toBe(1);
-});
+test(
+  'for a thousand rounds nobody is told anything; left alone, both are told the same',
+  { tags: 'rest' },
+  () => {
+    const { rounds, early, owners } = playUndecided(1000);
+    expect([rounds, early]).toEqual([1000, 0]);
+    expect(owners).toHaveLength(2);
+    expect(new Set(owners).size).toBe(1);
+  },
+);

@@ -35,5 +35,9 @@ export async function copyLog(
   // A file of selected changes has served its purpose if its receiver reaches the clock.
   if (missing > 0 && since.size === 0) clock.set(missingEntry, missing);
   const batches = [...replica.batchesBeyond(since)];
+  // A device can follow a lock before its log has it. Without the lock, no batch of the file would count.
+  const { gate } = replica;
+  const unlogged = gate?.records.filter(record => !gate.isLogged(record, replica)) ?? [];
+  batches.push(...unlogged.map(({ batch }) => batch.bytes));
   return { backup: { spaceId: keys.spaceId, since, clock, batches }, missing };
 }

@@ -214,6 +214,21 @@ story(
   },
 );
 
+story(
+  'a backup opens although its device had followed a lock that its log still lacked',
+  async (scene, ana) => {
+    const bo = await scene.join('Bo');
+    await scene.settle();
+    scene.isolate('Ana');
+    await ana.runtime.locks.lock({ stay: [bo.runtime.replica.deviceId], name: 'Ana' });
+    await scene.settle(5000);
+    const restored = await scene.join('Cy', { isProbe: true });
+    await take(restored, [...(await copyLog(bo.runtime)).backup.batches]);
+    await scene.settle(2000);
+    expect(restored.page.text()).toBe(typed);
+  },
+);
+
 for (const keys of [100, 60])
   story(
     `[PACK8] a fork inside compacted packs keeps both branches, of 100 and ${String(keys)} keys`,

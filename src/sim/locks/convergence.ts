@@ -50,7 +50,9 @@ export async function takeTurns(world: LocksWorld, nodes: readonly LocksNode[]):
     for (const alone of copies) {
       for (const node of copies) if (node !== alone) world.stop(node, 'close');
       world.open(alone);
-      await world.virtual.sleep(turnMs);
+      // A copy that has learnt of the fork takes another name.
+      const isRenamed = (): boolean => (replicaOf(alone)?.replicaId ?? name) !== name;
+      for (let ms = 0; ms < turnMs && !isRenamed(); ms += 1000) await world.virtual.sleep(1000);
     }
     for (const node of copies) world.open(node);
   }

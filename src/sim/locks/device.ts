@@ -17,6 +17,8 @@ export class LocksDevice extends VirtualDevice implements Machine {
   state: 'blank' | 'copied' | 'member' | 'lost' = 'blank';
   /** The locks of the last link that a member has given it. */
   invitedTo: readonly BatchId[] | undefined;
+  /** The secret under which its snapshot was made. */
+  snapshotSecret: string | undefined;
   sleeps = 0;
   epoch = 0;
   damaged = false;

@@ -7,9 +7,20 @@ import { idsOf, inForce } from '../../sync/locks/access.ts';
 import { linkKeyOf, lockChanceBytes, makeEntry, makeLock } from '../../sync/locks/lock-keys.ts';
 import { readRecord, type LockRecord, type RecordFields } from '../../sync/locks/records.ts';
 import type { gateOf } from '../../space/locks/opening.ts';
+import { SpaceLocks } from '../../space/locks/space-locks.ts';
 import { ciphers } from '../year/device.ts';
 import type { TabView } from './tab-view.ts';
 import type { LocksWorld } from './locks-world.ts';
+
+/** It keeps its links after it has heard of its removal. */
+export class ChangedLocks extends SpaceLocks {
+  constructor(...[held, host]: ConstructorParameters<typeof SpaceLocks>) {
+    super(held, host, ciphers);
+  }
+  override get isShutOut(): boolean {
+    return false;
+  }
+}
 
 /** It writes a log, lets everything pass, and tells its peers that every record counts. */
 class ChangedGate extends Gate {

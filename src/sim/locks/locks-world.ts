@@ -1,7 +1,7 @@
 /** The devices and tabs of one seed on a `VirtualWorld`, and what the checkers are told of them. */
 import { equalBytes } from '../../base/bytes.ts';
 import { firstPageIdOf, type BatchId, type DocumentId, type SpaceId } from '../../base/ids.ts';
-import type { Keyring } from '../../base/keyring.ts';
+import { isReplaced, type Keyring } from '../../base/keyring.ts';
 import { encodeLinkFragment } from '../../base/space-keys.ts';
 import type { LinkId } from '../../net/transport.ts';
 import type { Keep } from '../../replica/replica-driver.ts';
@@ -141,6 +141,8 @@ export class LocksWorld {
     node.whenAwake(() => {
       if (node.process !== undefined || node.downs > 0 || node.device.state !== 'member') return;
       if (node.session++ > 0) this.counts.restarts++;
+      const { disk, snapshotSecret } = node.device;
+      if (snapshotSecret && isReplaced(disk.keyring, snapshotSecret)) this.saw('staleSnapshots', node.device);
       node.process = new TabProcess(this, node);
       node.process.start().catch((error: unknown) => this.fail(error));
     });
@@ -223,6 +225,7 @@ export class LocksWorld {
     this.#commits.set(transaction, () => {
       const own = sign && batches[sign.batch];
       if (own !== undefined) this.checker.wrote(tab, own.bytes, under);
+      if (transaction.snapshot) tab.node.device.snapshotSecret = tab.secret;
       // Packing brings nothing new.
       const received = packed ? [] : batchesInPacks(packs).map(batch => ({ ...batch, batchId: batch.id }));
       if (packed) this.saw('packsMade', tab.node.device);
@@ -242,7 +245,10 @@ export class LocksWorld {
     this.say(node.index, () => `follows ${under.map(id => id.slice(0, 8)).join(' ')}`);
     this.check(() => this.checker.moved(node, before, key.secret, under));
     this.secrets.set(key.secret, under);
-    // The person has not noticed.
-    if (node.random.below(2) === 0) for (const ms of [0, 10, 20]) writer.after(ms, () => writer.view?.mark());
+    if (node.random.below(2) === 0) return;
+    // The person has not noticed, and types before the runtime hears that the key is stored, and after.
+    const mark = (): void => writer.view?.mark();
+    void Promise.resolve().then(() => writer.whenAwake(mark));
+    for (const ms of [10, 20]) writer.after(ms, mark);
   }
 }

@@ -95,7 +95,7 @@ export function drawLocks(seed: string, minutes: number): LocksPlan {
     faults: [...drawn.filter(({ harm }) => !leftOut.includes(harm.type)), ...story.faults],
     parts,
     isFounded: !chance(random, 5),
-    longLogBatches: oneOf(random, [8, 16, 32, longLogBatches]),
+    longLogBatches: chance(random, 3) ? longLogBatches : oneOf(random, [8, 16, 32]),
     deeds: story.deeds.sort((one, other) => one.atMs - other.atMs),
   };
 }

@@ -13,6 +13,7 @@ import { Disk } from '../disk.ts';
 import { violationIn } from '../year/violation.ts';
 import { nobleCrypto } from '../../sync/crypto.ts';
 import { convergeWithinMs } from '../sync/play.ts';
+import { idsOf } from '../../sync/locks/access.ts';
 import { rules } from './checker.ts';
 import { Deeds } from './deeds.ts';
 import { describe, hasConverged, takeTurns } from './convergence.ts';
@@ -191,7 +192,7 @@ function stays(
   const gate = tab?.replica.gate;
   const isEntering = gate?.isReader === false && !gate.mayWrite(node.device.deviceKey);
   if (isEntering && world.situations.foundersLost > 0) return false;
-  if (tab !== undefined && isParted(world, tab.under, last)) return false;
+  if (tab !== undefined && isParted(world, idsOf(tab.line), last)) return false;
   const told = tabsOf(world, honest).filter(one => isUnder(one, last));
   return tab === undefined || told.some(one => one.rooms.some(room => tab.rooms.includes(room)));
 }

@@ -43,6 +43,8 @@ export function noSituations() {
     entriesByNewcomersLink: 0,
     readersOpened: 0,
     resumesUnderLock: 0,
+    /** A tab starts on a disk whose snapshot or checkpoint is from an earlier key. */
+    staleSnapshots: 0,
     rotten: 0,
     packsMade: 0,
     packsReceived: 0,

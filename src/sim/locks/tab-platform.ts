@@ -4,7 +4,7 @@ import { isReplaced, type Keyring } from '../../base/keyring.ts';
 import { PeerNetwork } from '../../replica/peers/peer-network.ts';
 import type { EnterOldRoom } from '../../space/locks/old-rooms.ts';
 import type { Disk, OpenedPlatform, System } from '../../space/runtime/platform.ts';
-import { changedGateOf } from './forgeries.ts';
+import { changedGateOf, ChangedLocks } from './forgeries.ts';
 import type { LocksWorld } from './locks-world.ts';
 import { LossyMesh } from './lossy-mesh.ts';
 import type { TabProcess } from './tab-process.ts';
@@ -21,6 +21,7 @@ export async function openTabPlatform(world: LocksWorld, tab: TabProcess): Promi
   const locks = {
     ...(await load.locks()),
     ...(node.device.part === 'cheat' && { gateOf: changedGateOf }),
+    ...(!node.device.isHonest && { SpaceLocks: ChangedLocks }),
     enterOldRoom: oldRoomsOf(world, tab),
   };
   return {

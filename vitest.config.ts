@@ -8,7 +8,9 @@ import { availableParallelism } from 'node:os';
 import { playwright } from '@vitest/browser-playwright';
 import type { Plugin } from 'vite';
 import { defineConfig } from 'vitest/config';
+import { slimSimplePeer } from './scripts/build/slim-simple-peer.mjs';
 import { shellLaunch, wholeLaunch } from './scripts/chromium.mjs';
+import { seededProperties } from './scripts/test/seeded-properties.ts';
 import { createSignalingServer, type SignalingServer } from './signaling-server/server.ts';
 import { signalingPath } from './src/net/signaling.ts';
 import { allowedForms } from './vite.config.ts';
@@ -99,6 +101,7 @@ export default defineConfig({
   test: {
     projects: [
       {
+        plugins: [seededProperties],
         test: {
           ...inNode,
           name: 'core',
@@ -114,14 +117,21 @@ export default defineConfig({
           exclude: [...IN_BROWSER, ...COUNTING, ...SIMULATION, ...PLANTS],
         },
       },
-      { test: { ...inNode, name: 'simulation', isolate: false, include: SIMULATION, exclude: IN_BROWSER } },
-      { test: { ...inNode, name: 'plants', isolate: false, include: PLANTS } },
-      { test: { ...inNode, name: 'costs', include: COUNTING, env: { PEERLOOM_OWN_PROCESS: 'yes' } } },
       {
-        plugins: [signaling(), modulesKept],
-        resolve: { alias: allowedForms },
+        plugins: [seededProperties],
+        test: { ...inNode, name: 'simulation', isolate: false, include: SIMULATION, exclude: IN_BROWSER },
+      },
+      { plugins: [seededProperties], test: { ...inNode, name: 'plants', isolate: false, include: PLANTS } },
+      {
+        plugins: [seededProperties],
+        test: { ...inNode, name: 'costs', include: COUNTING, env: { PEERLOOM_OWN_PROCESS: 'yes' } },
+      },
+      {
+        plugins: [signaling(), modulesKept, seededProperties],
+        resolve: { alias: { ...allowedForms, 'simple-peer/simplepeer.min.js': 'simple-peer/index.js' } },
         // Named here, since a package that Vite finds only while tests run makes it reload the page under them.
         optimizeDeps: {
+          rolldownOptions: { plugins: [slimSimplePeer] },
           include: [
             '@codemirror/commands',
             '@codemirror/language',
@@ -175,7 +185,7 @@ export default defineConfig({
             'temporal-polyfill',
             'tinykeys',
             'write-excel-file/sync',
-            'simple-peer/simplepeer.min.js',
+            'simple-peer/index.js',
             'y-protocols/awareness',
             'yaml',
           ],

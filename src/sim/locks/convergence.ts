@@ -1,6 +1,7 @@
 /** Whether tabs have the same log, on their disks too. */
 import { equalBytes, toHex } from '../../base/bytes.ts';
 import { covers } from '../../clocks/vector-clock.ts';
+import type { Replica } from '../../replica/replica.ts';
 import { nameOf } from '../sync/checkers/causality.ts';
 import type { LocksNode, LocksWorld } from './locks-world.ts';
 
@@ -25,8 +26,20 @@ export function hasConverged(nodes: readonly LocksNode[]): boolean {
           covers(replica.durableClock, replica.clock) &&
           replica.status().keeping.type === 'kept' &&
           equalBytes(replica.fingerprint(), first.fingerprint()) &&
-          equalBytes(replica.durableRoot, first.durableRoot),
+          (acceptsRoot(replica, first) || acceptsRoot(first, replica)),
       )
+  );
+}
+
+/**
+ * A long log announces one of two roots (PACK8). It announces zeros while it lacks inner signatures, which
+ * only a removed device may have (PACK5).
+ */
+function acceptsRoot(replica: Replica, { durableRoot }: Replica): boolean {
+  return (
+    durableRoot.every(byte => byte === 0) ||
+    equalBytes(replica.durableRoot, durableRoot) ||
+    replica.inspect(({ history }) => history?.summary.isRoot(durableRoot) === true)
   );
 }
 

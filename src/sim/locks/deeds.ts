@@ -21,6 +21,7 @@ import { ana, bo, type Deed } from './plan.ts';
 import type { TabView } from './tab-view.ts';
 
 const retryMs = 500;
+const floodEdits = 32;
 
 export class Deeds {
   readonly #world: LocksWorld;
@@ -77,6 +78,10 @@ export class Deeds {
       case 'file':
         void readDisk(world.device(deed.device)).then(batches => feed(tab, batches));
         return world.device(deed.device).store.rows.head.size > 0;
+      case 'flood':
+        for (let n = 0; n < floodEdits; n++)
+          world.at(world.nowMs + 45 * n, () => world.tab(deed.node)?.mark());
+        return true;
       case 'compact':
         this.#compact(tab);
         return true;

@@ -11,11 +11,15 @@ interface Story {
   readonly others?: readonly Part[];
   /** Devices with a second tab. */
   readonly tabs?: readonly number[];
+  readonly safetyMs?: number;
   readonly deeds: readonly (readonly [atMs: number, Deed])[];
   readonly faults?: readonly (readonly [atMs: number, forMs: number, Fault['harm']])[];
 }
 
-async function played({ others = [], tabs = [], deeds, faults = [] }: Story, seed = 'found') {
+async function played(
+  { others = [], tabs = [], deeds, faults = [], safetyMs = 10_000 }: Story,
+  seed = 'found',
+) {
   const parts: Part[] = ['ana', 'bo', 'cy', 'eli', ...others];
   const plan: LocksPlan = {
     seed,
@@ -28,7 +32,7 @@ async function played({ others = [], tabs = [], deeds, faults = [] }: Story, see
     weather: {},
     disk: { strictMs: 5, relaxedMs: 1, jitterMs: 4 },
     documents: 1,
-    safetyMs: 10_000,
+    safetyMs,
     core: undefined,
     deeds: deeds.map(([atMs, deed]) => ({ atMs, deed })),
     faults: faults.map(([atMs, forMs, harm]) => ({ atMs, forMs, draw: 0, harm })),
@@ -48,12 +52,24 @@ test('[LOCK1] a slow tab took its device back to a lock that had lost', async ()
   expect(await played({ tabs: [ana], deeds })).toMatchObject({ twoRoots: 1, stayers: 3 });
 });
 
+test('[LOCK1] a lock left out a device that was to stay, since its log came while the signer waited', async () => {
+  const faults = [
+    [0, 3000, { type: 'close', node: bo }],
+    // Before a first lock, its signer waits for every peer's disk.
+    [2500, 4000, { type: 'full', device: cy }],
+  ] as const;
+  expect(await played({ deeds: [[3000, lock(ana, true)]], faults })).toMatchObject({
+    stayers: 3,
+    relinked: 0,
+  });
+});
+
 test('[LOCK5] a first lock by an old copy of the founder’s profile let Eli in again', async () => {
   const deeds = [
     [2500, { type: 'copy', device: ana, to: eli + 1 }],
     [3000, lock(ana, false)],
     [4000, lock(ana, true)],
-    [5000, { type: 'open', device: eli + 1, locks: { removes: false } }],
+    [8000, { type: 'open', device: eli + 1, locks: { removes: false } }],
   ] as const;
   // Which of the two wins hangs on their ids.
   for (const seed of ['0', '1'])
@@ -62,10 +78,10 @@ test('[LOCK5] a first lock by an old copy of the founder’s profile let Eli in 
 
 test('[LOCK1] a device whose question was lost never asked again, and stayed in the room with Eli', async () => {
   const faults = [
-    [2500, 2500, { type: 'offline', node: cy }],
+    [2500, 5000, { type: 'offline', node: cy }],
     [2500, 60_000, { type: 'offline', node: eli }],
     // Greetings leave within a tick of Cy's return, and each note takes 200 ms.
-    [5500, 1000, { type: 'signaling' }],
+    [8000, 1000, { type: 'signaling' }],
   ] as const;
   expect(await played({ deeds: [[3000, lock(ana, true)]], faults })).toMatchObject({ stayers: 3 });
 });
@@ -77,7 +93,7 @@ test('[LOCK2] what Cy wrote offline stayed aside, since the certificate of its l
     [4000, { type: 'rot', device: cy, record: 0 }],
   ] as const;
   const faults = [
-    [2000, 4000, { type: 'offline', node: cy }],
+    [2500, 5500, { type: 'offline', node: cy }],
     [3900, 1000, { type: 'close', node: cy }],
     [2000, 60_000, { type: 'offline', node: eli }],
   ] as const;
@@ -92,7 +108,7 @@ test('[LOCK19] a tab that slept through its device’s lock woke beside Eli, and
   ];
   for (const type of ['offline', 'freeze'] as const) {
     const faults = [
-      [2500, 2000, { type, node: sleeper }],
+      [2500, 4500, { type, node: sleeper }],
       [2500, 7000, { type: 'partition', groups, oneWay: false }],
     ] as const;
     const counts = await played({ tabs: [ana], deeds: [[3000, lock(ana, true)]], faults });
@@ -102,11 +118,11 @@ test('[LOCK19] a tab that slept through its device’s lock woke beside Eli, and
 
 test('[LOCK20] [LOCK21] the founder came back after an offer, and nobody was told that a slot had two owners', async () => {
   const deeds = [
-    [1500, { type: 'lose', removes: false, awayMs: 7000 }],
-    [2000, { type: 'book', node: ana, slot: 0 }],
-    [6000, { type: 'book', node: bo, slot: 0 }],
+    [4000, { type: 'lose', removes: false, awayMs: 11_000 }],
+    [4500, { type: 'book', node: ana, slot: 0 }],
+    [11_000, { type: 'book', node: bo, slot: 0 }],
   ] as const;
-  const counts = await played({ deeds });
+  const counts = await played({ deeds, safetyMs: 17_000 });
   expect(counts).toMatchObject({ foundersBack: 1, twoOwners: 1 });
   expect(counts.leftBehind).toBeGreaterThan(0);
 });
@@ -114,18 +130,18 @@ test('[LOCK20] [LOCK21] the founder came back after an offer, and nobody was tol
 test('[LOCK6] of two locks at once one lists Eli, and his second browser comes in by his link under it', async () => {
   const [copy, browser] = [eli + 1, eli + 2];
   const deeds = [
-    [1500, lock(ana, false)],
-    [2500, { type: 'copy', device: ana, to: copy }],
-    [3000, lock(ana, true)],
-    [3000, { type: 'open', device: copy, locks: { removes: false } }],
-    [7000, { type: 'link', node: eli, to: browser, edits: true }],
+    [3500, lock(ana, false)],
+    [8500, { type: 'copy', device: ana, to: copy }],
+    [9000, lock(ana, true)],
+    [9000, { type: 'open', device: copy, locks: { removes: false } }],
+    [13_000, { type: 'link', node: eli, to: browser, edits: true }],
   ] as const;
   const groups = [
     [ana, bo],
     [cy, eli, copy, browser],
   ];
-  const faults = [[2900, 60_000, { type: 'partition', groups, oneWay: false }]] as const;
-  const counts = await played({ others: ['copy', 'eli-browser'], deeds, faults });
+  const faults = [[8900, 60_000, { type: 'partition', groups, oneWay: false }]] as const;
+  const counts = await played({ others: ['copy', 'eli-browser'], deeds, faults, safetyMs: 16_000 });
   expect(counts.movesToTwoAgainstEli).toBeGreaterThan(0);
   expect(counts.movesToTwoPastAnEntry).toBeGreaterThan(0);
 });

@@ -245,6 +245,12 @@ export class LocksWorld {
     this.say(node.index, () => `follows ${under.map(id => id.slice(0, 8)).join(' ')}`);
     this.check(() => this.checker.moved(node, before, key.secret, under));
     this.secrets.set(key.secret, under);
+    // Reopening in place reads the log, so only a restart meets the snapshot of the earlier key.
+    if (node.device.snapshotSecret !== undefined && node.random.below(2) === 0)
+      writer.after(1, () => {
+        this.stop(node, 'crash');
+        this.open(node);
+      });
     if (node.random.below(2) === 0) return;
     // The person has not noticed, and types before the runtime hears that the key is stored, and after.
     const mark = (): void => writer.view?.mark();

@@ -44,6 +44,8 @@ export type Deed =
   /** A stored batch or pack rots, which Ana can give back: this one in the order of writing, or any. */
   | { readonly type: 'rot'; readonly device: number; readonly record?: number }
   | { readonly type: 'compact'; readonly node: number }
+  /** The node types enough for a snapshot on every device that hears it. */
+  | { readonly type: 'flood'; readonly node: number }
   /** Records that must not count: `forgeries.ts`. */
   | { readonly type: 'forge'; readonly node: number }
   /** All that a device's disk has is read on a node, as a file. */
@@ -206,6 +208,7 @@ class Story {
       until - from,
       chance(random, 3) ? { type: 'offline', node: cy } : { type: 'partition', groups, oneWay: false },
     );
+    if (chance(random.split('flood'), 4)) this.#at(from + 0.01, { type: 'flood', node: eli });
     // The server goes while Cy is being told.
     if (chance(random, 2))
       this.#befall(until + between(random, 0, 500) / this.#safetyMs, 0.02, { type: 'signaling' });

@@ -229,6 +229,45 @@ story(
   },
 );
 
+story('[PACK5] what a lock has cut off a pack gets its signatures once it counts', async (scene, ana) => {
+  const bo = await scene.join('Bo');
+  const eli = await scene.join('Eli');
+  await scene.settle();
+  scene.isolate('Ana', 'Bo');
+  await scene.type(eli, 5, 'e');
+  await take(
+    ana,
+    (await logOf(eli)).map(({ bytes }) => bytes),
+  );
+  await scene.type(eli, 5, 'X');
+  await scene.settle(1000);
+  const run = (await logOf(eli)).slice(-10);
+  await eli.runtime.close();
+  await ana.runtime.locks.lock({ stay: [bo.runtime.replica.deviceId], name: 'Ana' });
+  await scene.settle();
+  // Bo gets Eli's run in one pack, and of Ana's batches those that name its first half.
+  const anas = (await logOf(ana)).filter(({ replicaId }) => replicaId === ana.runtime.replica.replicaId);
+  await take(bo, [encodePack(nobleCrypto, run).bytes, ...anas.map(({ bytes }) => bytes)]);
+  scene.isolate();
+  await scene.settle();
+  expect(bo.page.text()).toBe(`${typed}eeeee`);
+
+  // Eli is let in again. Bo learns that from a file, so no peer sends him the run once more.
+  scene.isolate('Bo');
+  eli.openLink(ana.runtime.locks.shareLink());
+  await eli.open();
+  await scene.settle();
+  await take(
+    bo,
+    (await logOf(ana)).flatMap(({ body, bytes }) => (body.type === 'record' ? [bytes] : [])),
+  );
+  await scene.settle(1000);
+  scene.isolate();
+  await scene.settle();
+  expect(bo.page.text()).toBe(`${typed}eeeeeXXXXX`);
+  expect((await logOf(bo)).filter(batch => !isSigned(batch))).toHaveLength(0);
+});
+
 for (const keys of [100, 60])
   story(
     `[PACK8] a fork inside compacted packs keeps both branches, of 100 and ${String(keys)} keys`,

@@ -8,7 +8,7 @@ import { Summary } from '../../replica/history/summary.ts';
 import type { HistoryPort } from '../../replica/history/history-port.ts';
 import type { Link } from '../../replica/peers/peers.ts';
 import type { PackReader } from '../../storage/store.ts';
-import { isPack, signatureBytes, type Batch } from '../../sync/batch.ts';
+import { isPack, isSigned, signatureBytes, type Batch } from '../../sync/batch.ts';
 import { itemsOf, type Item, type TakenPack } from '../../sync/packs/items.ts';
 import type { Platform } from '../runtime/platform.ts';
 import type { SpaceRuntime } from '../runtime/space-runtime.ts';
@@ -153,7 +153,11 @@ export class LongHistory implements History {
 
   stored(batch: Batch, isRepair = false): void {
     const { log, summary } = this;
-    if (batch.pack !== undefined) log.directory.add(batch.pack.key, false);
+    if (batch.pack !== undefined) {
+      log.directory.add(batch.pack.key, false);
+      // A lock may have cut it off when the pack's signatures were fetched.
+      if (!isSigned(batch)) log.directory.setSigned(batch.pack.key, false);
+    }
     if (isRepair) {
       log.lost.delete(this.port.log.delivered.placeOf(batch.id, batch) ?? -1);
       this.index.learn(batch);

@@ -129,7 +129,10 @@ export class Signatures {
       if (inMemory !== undefined) fillSignature(inMemory.bytes, batch.signature);
     }
     log.dropCache();
-    log.directory.setSigned(key, true);
+    log.directory.setSigned(
+      key,
+      batches.every(batch => isSigned(batch) || isCutOff(batch)),
+    );
     port.acknowledge(batches);
     context.flush();
     return true;

@@ -5,7 +5,7 @@ import { decodeStored } from '../../replica/disk/stored-batches.ts';
 import type { PackDirectory } from '../../replica/history/pack-directory.ts';
 import type { HistoryPort } from '../../replica/history/history-port.ts';
 import type { BatchKey, PackReader, Store } from '../../storage/store.ts';
-import { fillSignature, signatureBytes, type Batch } from '../../sync/batch.ts';
+import { fillSignature, isSigned, signatureBytes, type Batch } from '../../sync/batch.ts';
 import { signaturesKeyOf, type Range } from '../../sync/packs/key.ts';
 import { decodePack } from '../../sync/packs/pack.ts';
 
@@ -67,6 +67,10 @@ export class StoredLog {
   async unpack(key: string): Promise<Batch[]> {
     const batches =
       this.#cache.get(key) ?? (await readPack(this.#port.config.crypto, this.disk, this.directory, key));
+    // A checkpoint does not say that a batch has come to count since the pack's signatures were stored.
+    const lacksSignature = (batch: Batch): boolean => !isSigned(batch) && this.#port.log.has(batch.id, batch);
+    if (!this.directory.unsigned.has(key) && batches.some(lacksSignature))
+      this.directory.setSigned(key, false);
     if (batches.length > 0) this.#cache.set(key, batches);
     for (const oldest of this.#cache.keys()) if (this.#cache.size > 3) this.#cache.delete(oldest);
     return batches;

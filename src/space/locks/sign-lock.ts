@@ -36,20 +36,26 @@ export async function signLock(
   const { ciphers, driver, platform, spaceId } = admins.context;
   const [{ replica }, signer] = [driver, toHex(platform.device.deviceKey)];
   const isRefused = (): boolean => replica.status().keeping.type === 'not-kept';
-  const isRead = await readWholeLog(driver, replica).then(
-    () => true,
-    () => false,
-  );
+  const readLog = (): Promise<boolean> =>
+    readWholeLog(driver, replica).then(
+      () => true,
+      () => false,
+    );
+  const listWriters = () => writersIn(replica).filter(({ deviceKey }) => stay.includes(deviceOf(deviceKey)));
+  const isRead = await readLog();
   // A device that is not in yet may have come from a backup, with nobody left to let it in (LOCK15).
   if (replica.isReader || replica.gate?.access.locks.length === 0) return 'reader';
   if (hasMoved()) return 'moving';
   if (!isRead || isRefused()) return 'not-kept';
-  const writers = writersIn(replica).filter(({ deviceKey }) => stay.includes(deviceOf(deviceKey)));
-  if (writers.length >= lockDevicesMax) return 'too-many';
+  if (listWriters().length >= lockDevicesMax) return 'too-many';
   if (erases || (admins.isOwn && !state.isFounder)) await tellOlderTabs(platform, driver, spaceId, adminNote);
   else if (replica.gate === undefined) await tellOlderTabs(platform, driver, spaceId);
+  // Memory may have dropped the log during that wait.
+  if (replica.past() === 'reading' && !(await readLog())) return 'not-kept';
   if (hasMoved()) return 'moving';
   // A device may have joined while the person chose, or just now.
+  const writers = listWriters();
+  if (writers.length >= lockDevicesMax) return 'too-many';
   const gone = writersIn(replica)
     .map(({ deviceKey }) => deviceOf(deviceKey))
     .filter(id => id !== replica.deviceId && !stay.includes(id));

@@ -168,7 +168,7 @@ export class ReplicaView {
   inspect<Value>(read: (parts: Parts) => Value): Value {
     return read(this.#parts);
   }
-  /** How many batches that the disk had at opening still wait for one that it lacked. */
+  /** How many batches were delivered before this opening, and now wait for one that the disk lacks. */
   get undeliveredCount(): number {
     return this.#parts.loader.undeliveredCount;
   }

@@ -78,7 +78,13 @@ export class Loader {
       delivery.loaded(batch);
       writeQueue.holds(batch);
     });
-    if (log.waitingCount > 0) this.#undelivered = batches.map(({ id }) => id).filter(id => log.isWaiting(id));
+    // A pack is stored whole as soon as one of its batches is delivered, so the others may never have been.
+    const wasDelivered = ({ id, pack }: Batch): boolean =>
+      pack === undefined || heads.some(({ batchId }) => batchId === id);
+    if (log.waitingCount > 0)
+      this.#undelivered = batches
+        .filter(batch => log.isWaiting(batch.id) && wasDelivered(batch))
+        .map(({ id }) => id);
     own.loaded();
     delivery.catchUp();
     devices.load(log.clock, outbox, name => log.authorOf(name));

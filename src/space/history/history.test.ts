@@ -274,7 +274,7 @@ for (const hasCheckpoint of [true, false])
       await scene.settle(150_000);
       expect(lostOf(bo)).toBe(32);
       const { backup, missing } = await copyLog(bo.runtime);
-      expect(missing + backup.batches.length).toBeGreaterThan(typed.length);
+      expect(missing).toBeGreaterThanOrEqual(32);
       expect(backup.clock.get(missingEntry)).toBe(missing);
       scene.isolate();
       await scene.settle(20_000);

@@ -35,9 +35,12 @@ export async function copyLog(
   // A file of selected changes has served its purpose if its receiver reaches the clock.
   if (missing > 0 && since.size === 0) clock.set(missingEntry, missing);
   const batches = [...replica.batchesBeyond(since)];
-  // A device can follow a lock before its log has it. Without the lock, no batch of the file would count.
+  // A device can follow a lock before its disk has it in the log. Without the lock, no batch of the file would count.
   const { gate } = replica;
-  const unlogged = gate?.records.filter(record => !gate.isLogged(record, replica)) ?? [];
+  const stored = new Set(
+    [...replica.storedBeyond(new Map())].flatMap(({ id, body }) => (body.type === 'record' ? id : [])),
+  );
+  const unlogged = gate?.records.filter(record => !gate.isLogged(record, stored)) ?? [];
   batches.push(...unlogged.map(({ batch }) => batch.bytes));
   return { backup: { spaceId: keys.spaceId, since, clock, batches }, missing };
 }

@@ -145,6 +145,18 @@ story('[PACK5] a guest without inner signatures passes the history on', async (s
   expect(cy.page.text()).toBe(typed);
 });
 
+story(
+  '[PACK5] an unsigned pack that a second tab stored does not hide the signatures on the disk',
+  async (scene, ana) => {
+    const pack = encodePack(nobleCrypto, (await logOf(ana)).slice(150));
+    await ana.store.commit({ packs: [pack], snapshot: null, durability: 'strict' });
+    await reopen(ana);
+    await scene.settle();
+    expect(signaturesOf(ana)).toBe(packsOf(ana).length);
+    expect((await logOf(ana)).filter(isSigned)).toHaveLength(201);
+  },
+);
+
 story('[PACK1] a pack with a changed batch is refused whole', async (scene, ana) => {
   const bo = await scene.join('Bo', { isProbe: true });
   const forged = (await logOf(ana)).map((batch, at) =>

@@ -37,6 +37,11 @@ export class Signatures {
   readonly requests = new Map<Link, Request>();
   /** By link, then by pack. */
   readonly #retries = new WeakMap<Link, Map<string, { readonly atMs: number; readonly afterMs: number }>>();
+  /**
+   * Packs that no peer has completed, for which our own disk is searched too. A tab can store an unsigned pack
+   * of what its sibling has stored with signatures, and reads prefer the pack.
+   */
+  readonly #searched = new Set<string>();
   #asked: { readonly link: Link; readonly last: BatchId; answer?: Uint8Array } | undefined;
 
   constructor(context: Context) {
@@ -86,7 +91,7 @@ export class Signatures {
     );
   }
 
-  /** Completes one pack. False if there is none that a peer could be asked for now. */
+  /** Completes one pack. False if none can be completed now. */
   async fetchNext(): Promise<boolean> {
     const context = this.#context;
     const { port, log, isCompacted } = context.state;
@@ -103,10 +108,13 @@ export class Signatures {
       const afterMs = Math.min(retryMsMax, 2 * (retries.get(key)?.afterMs ?? retryMs / 2));
       retries.set(key, { atMs: context.nowMs + afterMs, afterMs });
     }
-    return false;
+    const key = [...log.directory.unsigned].find(one => !this.#searched.has(one));
+    if (key === undefined) return false;
+    this.#searched.add(key);
+    return this.#complete(key, undefined);
   }
 
-  async #complete(key: string, link: Link): Promise<boolean> {
+  async #complete(key: string, link: Link | undefined): Promise<boolean> {
     const context = this.#context;
     const { port, log } = context.state;
     await context.idle();
@@ -114,11 +122,12 @@ export class Signatures {
     log.dropCache();
     const batches = await log.unpack(key);
     if (batches.length === 0) return true;
+    if (this.#searched.has(key)) await log.fillSignatures(batches);
     // What a lock has cut off is only proof, and is never sent alone.
     const isCutOff = (batch: Batch): boolean =>
       port.config.gate !== undefined && !port.log.has(batch.id, batch) && !port.log.isWaiting(batch.id);
     for (const run of runsIn(batches.filter(batch => !isCutOff(batch))))
-      if (!run.every(isSigned) && !(await this.#fetch(run, link))) return false;
+      if (!run.every(isSigned) && (link === undefined || !(await this.#fetch(run, link)))) return false;
     await context.commit({
       packs: [
         { key: signaturesKeyOf(key), bytes: concatBytes(...batches.map(({ signature }) => signature)) },

@@ -118,6 +118,24 @@ export class StoredLog {
     return found;
   }
 
+  /** Copies signatures into these batches from single records and other packs that hold them too. */
+  async fillSignatures(batches: readonly Batch[]): Promise<void> {
+    const unsigned = new Map<number, Batch>();
+    const signed = new Map<number, Batch>();
+    this.#note(
+      batches.filter(batch => !isSigned(batch)),
+      unsigned,
+    );
+    await this.#readRecords([...unsigned.keys()], signed);
+    await this.refresh();
+    for (const key of new Set([...unsigned.values()].flatMap(batch => this.directory.keysAt(batch))))
+      this.#note((await this.unpack(key)).filter(isSigned), signed);
+    for (const [place, { bytes }] of unsigned) {
+      const copy = signed.get(place);
+      if (copy !== undefined) fillSignature(bytes, copy.signature);
+    }
+  }
+
   async #readPacks(places: readonly number[], found: Map<number, Batch>): Promise<void> {
     const tried = new Set<string>();
     for (const place of places)

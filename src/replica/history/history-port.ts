@@ -32,7 +32,7 @@ export class HistoryPort {
   readonly log: LogView;
   readonly devices: Pick<Devices, 'keyOf' | 'ownReplicas' | 'settled'>;
   readonly writeQueue: Pick<WriteQueue, 'heads' | 'unkeptCount'> & { readonly durable: ReadonlyVectorClock };
-  readonly inbox: Pick<Inbox, 'isIdle'> & { readonly packs: Readonly<Inbox['packs']> };
+  readonly inbox: Pick<Inbox, 'isIdle' | 'deferPack'> & { readonly packs: Readonly<Inbox['packs']> };
   readonly #parts: Parts;
 
   constructor(parts: Parts) {

@@ -26,6 +26,9 @@ export const uncertifiedBytesMax = 2 * 1024 * 1024;
 /** For flow control, a pack counts as this much more than its bytes. */
 const packWeightBytes = 96 * 1024;
 
+/** A certificate follows its pack closely, or never comes. */
+const deferredPacksMax = 16;
+
 export interface InboxContext {
   readonly config: ReplicaConfig;
   readonly log: BatchLog;
@@ -66,15 +69,22 @@ interface Group {
   readonly sound: Received[];
 }
 
+export interface ReceivedPack {
+  readonly bytes: Uint8Array;
+  readonly from: ReplicaId;
+}
+
 export class Inbox {
   /** The replica's `History` takes them from here, the oldest first. */
-  readonly packs: { readonly bytes: Uint8Array; readonly from: ReplicaId }[] = [];
+  readonly packs: ReceivedPack[] = [];
   readonly #context: InboxContext;
   readonly #verifying = new Map<Token, { readonly received: Received; readonly group: Group }>();
   #verifyingBytes = 0;
   /** Batches that came before their log's certificate. */
   readonly #uncertified = new Map<ReplicaId, Map<BatchId, Received>>();
   #uncertifiedBytes = 0;
+  /** Packs with runs of logs whose certificates are missing, the oldest first. */
+  readonly #deferredPacks = new Map<ReceivedPack, ReadonlySet<ReplicaId>>();
 
   constructor(context: InboxContext) {
     this.#context = context;
@@ -132,8 +142,19 @@ export class Inbox {
     return group.left === 0 ? group.sound : [];
   }
 
+  /** Queues the pack again once one of these logs is certified. */
+  deferPack(pack: ReceivedPack, logs: ReadonlySet<ReplicaId>): void {
+    this.#deferredPacks.set(pack, logs);
+    for (const oldest of this.#deferredPacks.keys())
+      if (this.#deferredPacks.size > deferredPacksMax) this.#deferredPacks.delete(oldest);
+  }
+
   /** This log's certificate is here: what came before it can be verified. */
   certified(replicaId: ReplicaId): void {
+    const due = [...this.#deferredPacks].flatMap(([pack, logs]) => (logs.has(replicaId) ? pack : []));
+    for (const pack of due) this.#deferredPacks.delete(pack);
+    // The first pack is being unpacked, and the others may build on these.
+    this.packs.splice(1, 0, ...due);
     const held = this.#uncertified.get(replicaId);
     this.#uncertified.delete(replicaId);
     const group: Group = { left: 0, sound: [] };

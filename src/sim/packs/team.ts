@@ -185,9 +185,10 @@ export class Team {
   }
 
   async #rot(device: VirtualDevice, announce: (sentence: string) => void): Promise<void> {
-    // A copy of the profile may have the same name, and then the two cannot meet.
+    // A copy of the profile may have the same name, and then the two cannot meet. Inner signatures are not
+    // fetched from a version without packs.
     const others = this.tabs
-      .filter(tab => tab.device.device !== device.device && !this.#isElis(tab))
+      .filter(tab => tab.device.device !== device.device && !this.#isElis(tab) && !tab.options.isOld)
       .map(tab => tab.device);
     const record = await rot(device, others, this.#ledger, this.#world.random);
     if (record === undefined) return;

@@ -180,6 +180,28 @@ story('[PACK3] a peer that holds part of a pack stores only the rest', async (sc
   expect(packsOf(bo).flatMap(([key]) => rangesOf(key))).toMatchObject([{ from: 5, count: 196 }]);
 });
 
+story('[PACK3] a run is taken although its certificate builds on the same pack', async (scene, ana) => {
+  const bo = await scene.join('Bo', { isProbe: true });
+  await take(bo, [encodePack(nobleCrypto, await logOf(ana)).bytes]);
+  await bo.runtime.close();
+  // Without its head, the device begins another log on top of what it has.
+  bo.store.rows.head.clear();
+  await bo.open();
+  await scene.type(bo, 3, 'b');
+  const log = await logOf(bo);
+  const certificate = log.findLast(({ sequence }) => sequence === 0)!;
+  const cy = await scene.join('Cy', { isProbe: true });
+  await take(cy, [
+    encodePack(
+      nobleCrypto,
+      log.filter(batch => batch !== certificate),
+    ).bytes,
+    certificate.bytes,
+  ]);
+  await scene.settle(3000);
+  expect(cy.page.text()).toBe(`${typed}bbb`);
+});
+
 story('[PACK2] what a lock cuts off a pack is proof, and is never shown', async (scene, ana) => {
   const [bo, eli] = [await scene.join('Bo'), await scene.join('Eli')];
   await compact(ana);

@@ -61,6 +61,9 @@ async function take(context: Context, bytes: Uint8Array, from: ReplicaId): Promi
   await within(platform, certificateWithinMs, driver, () => inbox.isIdle || proofs.every(keyOf));
   // A log without a certificate may be that of a removed device. The rest is good without it.
   const checked = proofs.filter(keyOf);
+  // Or its certificate builds on this very pack, and a file would not bring the pack again.
+  const uncertified = new Set(proofs.filter(proof => !keyOf(proof)).map(({ replicaId }) => replicaId));
+  if (uncertified.size > 0) inbox.deferPack({ bytes: bytes.slice(), from }, uncertified);
   const holds = await Promise.all(checked.map(proof => context.verify(keyOf(proof) as Uint8Array, proof)));
   if (holds.includes(false)) return 'signature';
   if (!context.isOpen) return 'closed';

@@ -65,7 +65,13 @@ export async function checkBackup(
 ): Promise<void> {
   const link = runtime.locks.link('read') ?? runtime.locks.shareLink();
   const { replica: source } = runtime;
-  const { backup, missing } = await copyLog(runtime);
+  // Until a newcomer is let in, its batches count for nobody else.
+  if (runtime.locks.state.role !== 'writer') return;
+  const copy = await copyLog(runtime).catch((error: unknown) => {
+    if (source === runtime.replica) throw error;
+  });
+  if (copy === undefined) return;
+  const { backup, missing } = copy;
   must(missing === 0 || mayBeDamaged, 'a sound disk gives a whole backup', () => name);
   checkItems(backup.batches, true, `the backup of ${name}`);
   // The clock names a branch of a fork even while the disk has only that one.

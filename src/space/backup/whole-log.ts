@@ -18,7 +18,9 @@ export async function readWholeLog(
 ): Promise<void> {
   const isRead = await until(driver, () => replica.past() !== 'reading');
   if (!isRead || replica.past() === 'failed')
-    throw new UnreadableLog('the disk does not give back what it holds');
+    throw new UnreadableLog(
+      'the history could not be read: the disk has failed, or the space was closed or got a new link',
+    );
 }
 
 /** A file that is written before the move would hold erased history, and its link would refuse it (ERASE3). */

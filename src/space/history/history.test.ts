@@ -474,6 +474,15 @@ story(
   },
 );
 
+story('a backup ends with an error if a lock has replaced its replica', async (scene, ana) => {
+  const bo = await scene.join('Bo');
+  await scene.settle();
+  const { driver, replica, keys } = bo.runtime;
+  await ana.runtime.locks.lock({ stay: [replica.deviceId], name: 'Ana' });
+  await scene.settle(3000);
+  await expect(copyLog({ driver, replica, keys })).rejects.toThrow('got a new link');
+});
+
 const inMemory = ({ runtime }: VirtualDevice) =>
   [...runtime.replica.delivered].filter(batch => batch?.body.type === 'operations').length;
 

@@ -211,6 +211,8 @@ export class LongHistory implements History {
     const atMs = this.port.config.clock.monotonicMs();
     if (from <= this.#wanted.from) this.#wanted = { from, atMs };
     if (this.port.log.delivered.heldFrom <= from) return 'here';
+    // A replica that was replaced runs no more jobs.
+    if (this.#jobs?.context.isOpen === false) return 'failed';
     if (this.#recallFailure === 'damaged' && this.log.lost.size === 0) this.#recallFailure = undefined;
     this.#jobs?.context.run('reading', () => this.#recall(), this.#recallFailure === undefined ? 0 : 10_000);
     return this.#recallFailure ?? 'reading';

@@ -202,9 +202,10 @@ export class SpaceLocks implements Omit<Locks, 'eraseHistory'> {
 
   async candidates(): Promise<Candidate[]> {
     await this.#host.catchUp?.();
-    const { replica } = this.#host.driver;
-    await readWholeLog(this.#host.driver, replica);
-    return candidatesIn(replica, this.#held.spaceId, this.state.links);
+    const { driver } = this.#host;
+    // Another admin's lock may replace the replica meanwhile.
+    await readWholeLog(driver, { past: () => driver.replica.past() });
+    return candidatesIn(driver.replica, this.#held.spaceId, this.state.links);
   }
 
   async lock(wanted: NewLock, merged?: Merged, erases = false): ReturnType<Locks['lock']> {

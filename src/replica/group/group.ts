@@ -123,8 +123,7 @@ export class Group {
 
   /** A paused member decides nothing and has no vote, as if it were offline. It keeps its state. */
   setPaused(isPaused: boolean): void {
-    this.#local.isPaused = isPaused;
-    this.#local.notifyIfChanged();
+    this.#local.setPaused(isPaused);
   }
 
   /** The decision record shows an epoch that outranks ours, or no longer does (AGREE33). */

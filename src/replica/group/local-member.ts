@@ -24,6 +24,8 @@ export class LocalMember {
   /** The disk had no trace of a member in this seat. */
   readonly isNew: boolean;
   isPaused = false;
+  /** Writes that have finished during the pause. Told of them, a sole voter would go on deciding. */
+  readonly #heldBack: (() => void)[] = [];
   /** Until this member is replaced. */
   supersededBy: LaterEpoch | undefined;
   readonly #parts: GroupParts;
@@ -79,6 +81,12 @@ export class LocalMember {
     const view = viewOf(this.#host, this.#driver, this.#seat, this.#parts.knownMembers, this.#charterId);
     if (this.isPaused) return { ...view, decides: false, isPaused: true };
     return this.supersededBy === undefined ? view : supersededView(view, this.supersededBy);
+  }
+
+  setPaused(isPaused: boolean): void {
+    this.isPaused = isPaused;
+    for (const persisted of this.#heldBack.splice(0)) persisted();
+    this.notifyIfChanged();
   }
 
   /** Replaces the member. The new driver starts once `seat` is on disk. */
@@ -177,9 +185,12 @@ export class LocalMember {
       switch (effect.type) {
         case 'persist': {
           const driver = this.#driver;
-          this.writes.write(this.#writer.write(effect.changes), () => {
-            if (driver === this.#driver && driver !== undefined) this.run(driver.persisted(effect.token));
-          });
+          const persisted = (): void => {
+            if (this.isPaused) this.#heldBack.push(persisted);
+            else if (driver === this.#driver && driver !== undefined)
+              this.run(driver.persisted(effect.token));
+          };
+          this.writes.write(this.#writer.write(effect.changes), persisted);
           break;
         }
         case 'send':

@@ -44,7 +44,7 @@ async function played(
 
 const lock = (node: number, removes: boolean): Deed => ({ type: 'lock', node, removes, keepsLink: false });
 
-test('[LOCK1] a slow tab took its device back to a lock that had lost', async () => {
+test('[LOCK1] a slow tab took its device back to a lock that had lost', { tags: 'rest' }, async () => {
   const deeds = [
     [3000, lock(ana, true)],
     [3000, lock(eli + 1, false)],
@@ -64,84 +64,108 @@ test('[LOCK1] a lock left out a device that was to stay, since its log came whil
   });
 });
 
-test('[LOCK5] a first lock by an old copy of the founder’s profile let Eli in again', async () => {
-  const deeds = [
-    [2500, { type: 'copy', device: ana, to: eli + 1 }],
-    [3000, lock(ana, false)],
-    [4000, lock(ana, true)],
-    [8000, { type: 'open', device: eli + 1, locks: { removes: false } }],
-  ] as const;
-  // Which of the two wins hangs on their ids.
-  for (const seed of ['0', '1'])
-    expect(await played({ others: ['copy'], deeds }, seed)).toMatchObject({ twoRoots: 1, removals: 1 });
-});
-
-test('[LOCK1] a device whose question was lost never asked again, and stayed in the room with Eli', async () => {
-  const faults = [
-    [2500, 5000, { type: 'offline', node: cy }],
-    [2500, 60_000, { type: 'offline', node: eli }],
-    // Greetings leave within a tick of Cy's return, and each note takes 200 ms.
-    [8000, 1000, { type: 'signaling' }],
-  ] as const;
-  expect(await played({ deeds: [[3000, lock(ana, true)]], faults })).toMatchObject({ stayers: 3 });
-});
-
-test('[LOCK2] what Cy wrote offline stayed aside, since the certificate of its log had rotted', async () => {
-  const deeds = [
-    [3000, lock(ana, true)],
-    // The first record of a disk is its own certificate.
-    [4000, { type: 'rot', device: cy, record: 0 }],
-  ] as const;
-  const faults = [
-    [2500, 5500, { type: 'offline', node: cy }],
-    [3900, 1000, { type: 'close', node: cy }],
-    [2000, 60_000, { type: 'offline', node: eli }],
-  ] as const;
-  expect(await played({ deeds, faults })).toMatchObject({ rotten: 1, stayers: 3 });
-});
-
-test('[LOCK19] a tab that slept through its device’s lock woke beside Eli, and gave him what it wrote', async () => {
-  const sleeper = eli + 1;
-  const groups = [
-    [sleeper, eli],
-    [ana, bo, cy],
-  ];
-  for (const type of ['offline', 'freeze'] as const) {
-    const faults = [
-      [2500, 4500, { type, node: sleeper }],
-      [2500, 7000, { type: 'partition', groups, oneWay: false }],
+test(
+  '[LOCK5] a first lock by an old copy of the founder’s profile let Eli in again',
+  { tags: 'rest' },
+  async () => {
+    const deeds = [
+      [2500, { type: 'copy', device: ana, to: eli + 1 }],
+      [3000, lock(ana, false)],
+      [4000, lock(ana, true)],
+      [8000, { type: 'open', device: eli + 1, locks: { removes: false } }],
     ] as const;
-    const counts = await played({ tabs: [ana], deeds: [[3000, lock(ana, true)]], faults });
-    expect(counts.staleAtLink + counts.staleAtBatch).toBeGreaterThan(0);
-  }
-});
+    // Which of the two wins hangs on their ids.
+    for (const seed of ['0', '1'])
+      expect(await played({ others: ['copy'], deeds }, seed)).toMatchObject({ twoRoots: 1, removals: 1 });
+  },
+);
 
-test('[LOCK20] [LOCK21] the founder came back after an offer, and nobody was told that a slot had two owners', async () => {
-  const deeds = [
-    [4000, { type: 'lose', removes: false, awayMs: 11_000 }],
-    [4500, { type: 'book', node: ana, slot: 0 }],
-    [11_000, { type: 'book', node: bo, slot: 0 }],
-  ] as const;
-  const counts = await played({ deeds, safetyMs: 17_000 });
-  expect(counts).toMatchObject({ foundersBack: 1, twoOwners: 1 });
-  expect(counts.leftBehind).toBeGreaterThan(0);
-});
+test(
+  '[LOCK1] a device whose question was lost never asked again, and stayed in the room with Eli',
+  { tags: 'rest' },
+  async () => {
+    const faults = [
+      [2500, 5000, { type: 'offline', node: cy }],
+      [2500, 60_000, { type: 'offline', node: eli }],
+      // Greetings leave within a tick of Cy's return, and each note takes 200 ms.
+      [8000, 1000, { type: 'signaling' }],
+    ] as const;
+    expect(await played({ deeds: [[3000, lock(ana, true)]], faults })).toMatchObject({ stayers: 3 });
+  },
+);
 
-test('[LOCK6] of two locks at once one lists Eli, and his second browser comes in by his link under it', async () => {
-  const [copy, browser] = [eli + 1, eli + 2];
-  const deeds = [
-    [3500, lock(ana, false)],
-    [8500, { type: 'copy', device: ana, to: copy }],
-    [9000, lock(ana, true)],
-    [9000, { type: 'open', device: copy, locks: { removes: false } }],
-    [13_000, { type: 'link', node: eli, to: browser, edits: true }],
-  ] as const;
-  const groups = [
-    [ana, bo],
-    [cy, eli, copy, browser],
-  ];
-  const faults = [[8900, 60_000, { type: 'partition', groups, oneWay: false }]] as const;
-  const counts = await played({ others: ['copy', 'eli-browser'], deeds, faults, safetyMs: 16_000 });
-  expect(counts.movesToTwoAgainstEli).toBeGreaterThan(0);
-  expect(counts.movesToTwoPastAnEntry).toBeGreaterThan(0);
-});
+test(
+  '[LOCK2] what Cy wrote offline stayed aside, since the certificate of its log had rotted',
+  { tags: 'rest' },
+  async () => {
+    const deeds = [
+      [3000, lock(ana, true)],
+      // The first record of a disk is its own certificate.
+      [4000, { type: 'rot', device: cy, record: 0 }],
+    ] as const;
+    const faults = [
+      [2500, 5500, { type: 'offline', node: cy }],
+      [3900, 1000, { type: 'close', node: cy }],
+      [2000, 60_000, { type: 'offline', node: eli }],
+    ] as const;
+    expect(await played({ deeds, faults })).toMatchObject({ rotten: 1, stayers: 3 });
+  },
+);
+
+test(
+  '[LOCK19] a tab that slept through its device’s lock woke beside Eli, and gave him what it wrote',
+  { tags: 'rest' },
+  async () => {
+    const sleeper = eli + 1;
+    const groups = [
+      [sleeper, eli],
+      [ana, bo, cy],
+    ];
+    for (const type of ['offline', 'freeze'] as const) {
+      const faults = [
+        [2500, 4500, { type, node: sleeper }],
+        [2500, 7000, { type: 'partition', groups, oneWay: false }],
+      ] as const;
+      const counts = await played({ tabs: [ana], deeds: [[3000, lock(ana, true)]], faults });
+      expect(counts.staleAtLink + counts.staleAtBatch).toBeGreaterThan(0);
+    }
+  },
+);
+
+test(
+  '[LOCK20] [LOCK21] the founder came back after an offer, and nobody was told that a slot had two owners',
+  { tags: 'rest' },
+  async () => {
+    const deeds = [
+      [4000, { type: 'lose', removes: false, awayMs: 11_000 }],
+      [4500, { type: 'book', node: ana, slot: 0 }],
+      [11_000, { type: 'book', node: bo, slot: 0 }],
+    ] as const;
+    const counts = await played({ deeds, safetyMs: 17_000 });
+    expect(counts).toMatchObject({ foundersBack: 1, twoOwners: 1 });
+    expect(counts.leftBehind).toBeGreaterThan(0);
+  },
+);
+
+test(
+  '[LOCK6] of two locks at once one lists Eli, and his second browser comes in by his link under it',
+  { tags: 'rest' },
+  async () => {
+    const [copy, browser] = [eli + 1, eli + 2];
+    const deeds = [
+      [3500, lock(ana, false)],
+      [8500, { type: 'copy', device: ana, to: copy }],
+      [9000, lock(ana, true)],
+      [9000, { type: 'open', device: copy, locks: { removes: false } }],
+      [13_000, { type: 'link', node: eli, to: browser, edits: true }],
+    ] as const;
+    const groups = [
+      [ana, bo],
+      [cy, eli, copy, browser],
+    ];
+    const faults = [[8900, 60_000, { type: 'partition', groups, oneWay: false }]] as const;
+    const counts = await played({ others: ['copy', 'eli-browser'], deeds, faults, safetyMs: 16_000 });
+    expect(counts.movesToTwoAgainstEli).toBeGreaterThan(0);
+    expect(counts.movesToTwoPastAnEntry).toBeGreaterThan(0);
+  },
+);

@@ -13,7 +13,7 @@ import { Disk } from '../disk.ts';
 import { violationIn } from '../year/violation.ts';
 import { nobleCrypto } from '../../sync/crypto.ts';
 import { convergeWithinMs } from '../sync/play.ts';
-import { idsOf } from '../../sync/locks/access.ts';
+import { idsOf, isListed } from '../../sync/locks/access.ts';
 import { rules } from './checker.ts';
 import { Deeds } from './deeds.ts';
 import { describe, hasConverged, takeTurns } from './convergence.ts';
@@ -172,7 +172,11 @@ function isLetIn(world: LocksWorld, device: LocksDevice, last: readonly BatchId[
   const { credentials, invitedTo } = device;
   const [lock, second] = world.history.locksOf(last);
   if (lock === undefined || (lock.keptLink && !second && credentials.secret)) return true;
-  return String(invitedTo) === String(last) || world.history.writers(last).has(toHex(device.deviceKey));
+  const key = toHex(device.deviceKey);
+  // A guest that has met nobody yet gives up its key for the next link that it opens, even an older one.
+  const hasKey =
+    isListed(lock, key) || String(world.secrets.get(credentials.keyring?.key?.secret ?? '')) === String(last);
+  return String(invitedTo) === String(last) || (hasKey && world.history.writers(last).has(key));
 }
 
 /** Nothing is promised to a device that shares no room with any that has the locks. */

@@ -145,6 +145,18 @@ story('[PACK5] a guest without inner signatures passes the history on', async (s
   expect(cy.page.text()).toBe(typed);
 });
 
+story(
+  '[PACK5] an unsigned pack that a second tab stored does not hide the signatures on the disk',
+  async (scene, ana) => {
+    const pack = encodePack(nobleCrypto, (await logOf(ana)).slice(150));
+    await ana.store.commit({ packs: [pack], snapshot: null, durability: 'strict' });
+    await reopen(ana);
+    await scene.settle();
+    expect(signaturesOf(ana)).toBe(packsOf(ana).length);
+    expect((await logOf(ana)).filter(isSigned)).toHaveLength(201);
+  },
+);
+
 story('[PACK1] a pack with a changed batch is refused whole', async (scene, ana) => {
   const bo = await scene.join('Bo', { isProbe: true });
   const forged = (await logOf(ana)).map((batch, at) =>
@@ -166,6 +178,28 @@ story('[PACK3] a peer that holds part of a pack stores only the rest', async (sc
   await reopen(bo);
   expect(bo.page.text()).toBe(typed);
   expect(packsOf(bo).flatMap(([key]) => rangesOf(key))).toMatchObject([{ from: 5, count: 196 }]);
+});
+
+story('[PACK3] a run is taken although its certificate builds on the same pack', async (scene, ana) => {
+  const bo = await scene.join('Bo', { isProbe: true });
+  await take(bo, [encodePack(nobleCrypto, await logOf(ana)).bytes]);
+  await bo.runtime.close();
+  // Without its head, the device begins another log on top of what it has.
+  bo.store.rows.head.clear();
+  await bo.open();
+  await scene.type(bo, 3, 'b');
+  const log = await logOf(bo);
+  const certificate = log.findLast(({ sequence }) => sequence === 0)!;
+  const cy = await scene.join('Cy', { isProbe: true });
+  await take(cy, [
+    encodePack(
+      nobleCrypto,
+      log.filter(batch => batch !== certificate),
+    ).bytes,
+    certificate.bytes,
+  ]);
+  await scene.settle(3000);
+  expect(cy.page.text()).toBe(`${typed}bbb`);
 });
 
 story('[PACK2] what a lock cuts off a pack is proof, and is never shown', async (scene, ana) => {

@@ -145,6 +145,18 @@ story('[PACK5] a guest without inner signatures passes the history on', async (s
   expect(cy.page.text()).toBe(typed);
 });
 
+story(
+  '[PACK5] an unsigned pack that a second tab stored does not hide the signatures on the disk',
+  async (scene, ana) => {
+    const pack = encodePack(nobleCrypto, (await logOf(ana)).slice(150));
+    await ana.store.commit({ packs: [pack], snapshot: null, durability: 'strict' });
+    await reopen(ana);
+    await scene.settle();
+    expect(signaturesOf(ana)).toBe(packsOf(ana).length);
+    expect((await logOf(ana)).filter(isSigned)).toHaveLength(201);
+  },
+);
+
 story('[PACK1] a pack with a changed batch is refused whole', async (scene, ana) => {
   const bo = await scene.join('Bo', { isProbe: true });
   const forged = (await logOf(ana)).map((batch, at) =>
@@ -166,6 +178,28 @@ story('[PACK3] a peer that holds part of a pack stores only the rest', async (sc
   await reopen(bo);
   expect(bo.page.text()).toBe(typed);
   expect(packsOf(bo).flatMap(([key]) => rangesOf(key))).toMatchObject([{ from: 5, count: 196 }]);
+});
+
+story('[PACK3] a run is taken although its certificate builds on the same pack', async (scene, ana) => {
+  const bo = await scene.join('Bo', { isProbe: true });
+  await take(bo, [encodePack(nobleCrypto, await logOf(ana)).bytes]);
+  await bo.runtime.close();
+  // Without its head, the device begins another log on top of what it has.
+  bo.store.rows.head.clear();
+  await bo.open();
+  await scene.type(bo, 3, 'b');
+  const log = await logOf(bo);
+  const certificate = log.findLast(({ sequence }) => sequence === 0)!;
+  const cy = await scene.join('Cy', { isProbe: true });
+  await take(cy, [
+    encodePack(
+      nobleCrypto,
+      log.filter(batch => batch !== certificate),
+    ).bytes,
+    certificate.bytes,
+  ]);
+  await scene.settle(3000);
+  expect(cy.page.text()).toBe(`${typed}bbb`);
 });
 
 story('[PACK2] what a lock cuts off a pack is proof, and is never shown', async (scene, ana) => {
@@ -214,6 +248,60 @@ story(
   },
 );
 
+story(
+  'a backup opens although its device had followed a lock that its log still lacked',
+  async (scene, ana) => {
+    const bo = await scene.join('Bo');
+    await scene.settle();
+    scene.isolate('Ana');
+    await ana.runtime.locks.lock({ stay: [bo.runtime.replica.deviceId], name: 'Ana' });
+    await scene.settle(5000);
+    const restored = await scene.join('Cy', { isProbe: true });
+    await take(restored, [...(await copyLog(bo.runtime)).backup.batches]);
+    await scene.settle(2000);
+    expect(restored.page.text()).toBe(typed);
+  },
+);
+
+story('[PACK5] what a lock has cut off a pack gets its signatures once it counts', async (scene, ana) => {
+  const bo = await scene.join('Bo');
+  const eli = await scene.join('Eli');
+  await scene.settle();
+  scene.isolate('Ana', 'Bo');
+  await scene.type(eli, 5, 'e');
+  await take(
+    ana,
+    (await logOf(eli)).map(({ bytes }) => bytes),
+  );
+  await scene.type(eli, 5, 'X');
+  await scene.settle(1000);
+  const run = (await logOf(eli)).slice(-10);
+  await eli.runtime.close();
+  await ana.runtime.locks.lock({ stay: [bo.runtime.replica.deviceId], name: 'Ana' });
+  await scene.settle();
+  // Bo gets Eli's run in one pack, and of Ana's batches those that name its first half.
+  const anas = (await logOf(ana)).filter(({ replicaId }) => replicaId === ana.runtime.replica.replicaId);
+  await take(bo, [encodePack(nobleCrypto, run).bytes, ...anas.map(({ bytes }) => bytes)]);
+  scene.isolate();
+  await scene.settle();
+  expect(bo.page.text()).toBe(`${typed}eeeee`);
+
+  // Eli is let in again. Bo learns that from a file, so no peer sends him the run once more.
+  scene.isolate('Bo');
+  eli.openLink(ana.runtime.locks.shareLink());
+  await eli.open();
+  await scene.settle();
+  await take(
+    bo,
+    (await logOf(ana)).flatMap(({ body, bytes }) => (body.type === 'record' ? [bytes] : [])),
+  );
+  await scene.settle(1000);
+  scene.isolate();
+  await scene.settle();
+  expect(bo.page.text()).toBe(`${typed}eeeeeXXXXX`);
+  expect((await logOf(bo)).filter(batch => !isSigned(batch))).toHaveLength(0);
+});
+
 for (const keys of [100, 60])
   story(
     `[PACK8] a fork inside compacted packs keeps both branches, of 100 and ${String(keys)} keys`,
@@ -259,7 +347,7 @@ for (const hasCheckpoint of [true, false])
       await scene.settle(150_000);
       expect(lostOf(bo)).toBe(32);
       const { backup, missing } = await copyLog(bo.runtime);
-      expect(missing + backup.batches.length).toBeGreaterThan(typed.length);
+      expect(missing).toBeGreaterThanOrEqual(32);
       expect(backup.clock.get(missingEntry)).toBe(missing);
       scene.isolate();
       await scene.settle(20_000);
@@ -385,6 +473,15 @@ story(
     expect(blocksOf(ana)).toEqual([]);
   },
 );
+
+story('a backup ends with an error if a lock has replaced its replica', async (scene, ana) => {
+  const bo = await scene.join('Bo');
+  await scene.settle();
+  const { driver, replica, keys } = bo.runtime;
+  await ana.runtime.locks.lock({ stay: [replica.deviceId], name: 'Ana' });
+  await scene.settle(3000);
+  await expect(copyLog({ driver, replica, keys })).rejects.toThrow('got a new link');
+});
 
 const inMemory = ({ runtime }: VirtualDevice) =>
   [...runtime.replica.delivered].filter(batch => batch?.body.type === 'operations').length;

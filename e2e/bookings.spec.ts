@@ -4,7 +4,7 @@ import { soonStable } from './group-tuning.ts';
 import { expect, test } from './test.ts';
 import { Writer } from './writer.ts';
 
-test('five devices, three of which decide, are split: the same slot booked on both sides is confirmed once, where two of the three are; the others keep a wish', async ({
+test('five devices, three of which decide, are split: the same slot booked on both sides is confirmed once, where two of the three are; the others keep a wish @core', async ({
   browser,
   server,
 }) => {

@@ -13,7 +13,8 @@ export const plantedSeeds = 200;
  * Of virtual time, in each seed: what a bug needs to show is soon there. A group is played faster
  * than a space, so for longer. Locks come as often in a short seed as in a long one.
  */
-export const plantedMinutesOf = scenario => (scenario === 'locks' ? 0.5 : hasOwnWorld(scenario) ? 5 : 2);
+export const plantedMinutesOf = scenario =>
+  ({ locks: 0.5, mailbox: 3 })[scenario] ?? (hasOwnWorld(scenario) ? 5 : 2);
 /** Share of the bugs that must be found. */
 export const foundShare = 0.95;
 

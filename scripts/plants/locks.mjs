@@ -2,9 +2,10 @@
  * Bugs to plant in locks (docs/adr/0010); each name begins with the rule of src/sync/locks/SPEC.md
  * that it breaks.
  */
-const plant = (name, says, file, ...edits) => ({
+const plant = (name, fromSeed, says, file, ...edits) => ({
   name,
   area: 'locks',
+  fromSeed,
   says,
   file,
   edits,
@@ -23,22 +24,24 @@ const spaceLocks = 'src/space/locks/space-locks.ts';
 const runtime = 'src/space/runtime/space-runtime.ts';
 
 /**
- * @type {readonly { name: string, area: string, says: string, file: string, edits: readonly (readonly [string, string, string?])[] }[]}
+ * @type {readonly { name: string, area: string, fromSeed: number, says: string, file: string, edits: readonly (readonly [string, string, string?])[] }[]}
  */
 export const lockPlants = [
   plant(
     'lock1-keys-by-arrival',
+    1049,
     'the keys of two locks are combined in the order in which the locks came',
     access,
     ["record.type === 'lock').sort(byId);", "record.type === 'lock');"],
     ['!before.has(batch.id)).sort(byId);', '!before.has(batch.id));'],
   ),
-  plant('lock1-nobody-asks', 'a device that is told of a later lock does not ask for it', notes, [
+  plant('lock1-nobody-asks', 0, 'a device that is told of a later lock does not ask for it', notes, [
     'asks || lacked.length > 0 ?',
     'lacked.length > 0 ?',
   ]),
   plant(
     'lock2-removed-logs-closed',
+    0,
     'the log of a removed device ends for good where the lock found it',
     aside,
     ['this.#named.size < asideBatchesMax) this.#named.add(id);', 'false) this.#named.add(id);'],
@@ -49,16 +52,21 @@ export const lockPlants = [
   ),
   plant(
     'lock3-disk-counts',
+    5,
     'what the disk had before the lock stays in the log',
     'src/replica/disk/loader.ts',
     ['config.gate?.open(decoded) ?? decoded', '(config.gate?.open(decoded), decoded)'],
   ),
-  plant('lock3-old-snapshot', 'a snapshot from before the lock is opened', 'src/replica/resume-replica.ts', [
-    'if (String(keyHash) !== String(gate?.keyHash)) return undefined;',
-    '',
-  ]),
+  plant(
+    'lock3-old-snapshot',
+    2110,
+    'a snapshot from before the lock is opened',
+    'src/replica/resume-replica.ts',
+    ['if (String(keyHash) !== String(gate?.keyHash)) return undefined;', ''],
+  ),
   plant(
     'lock4-cut-by-number',
+    5,
     'a removed log counts up to a number, not up to an id',
     aside,
     [
@@ -73,24 +81,29 @@ export const lockPlants = [
   ),
   plant(
     'lock5-removed-listed-again',
+    1,
     'the next lock lists every device that has a log',
     'src/replica/locks/new-lock.ts',
     [' && gate?.mayWrite(body.deviceKey) !== false', ''],
   ),
-  plant('lock5-links-stay-open', 'links that were open stay open until the tab opens again', spaceLocks, [
-    '    if (this.#isOpen()) driver.leave();\n    network.mesh.leave();\n',
-    '',
-  ]),
-  plant('lock6-either-list', 'of two locks, the list of one is enough', access, [
+  plant(
+    'lock5-links-stay-open',
+    1062,
+    'links that were open stay open until the tab opens again',
+    spaceLocks,
+    ['    if (this.#isOpen()) driver.leave();\n    network.mesh.leave();\n', ''],
+  ),
+  plant('lock6-either-list', 1034, 'of two locks, the list of one is enough', access, [
     'if (others.every(lock => isListed(lock, deviceKey))) writers.add(deviceKey);',
     'writers.add(deviceKey);',
   ]),
-  plant('lock6-one-key', 'of two locks, the key of one is the key of the space', keys, [
+  plant('lock6-one-key', 1049, 'of two locks, the key of one is the key of the space', keys, [
     'keys.length === 1 && only ?',
     'only ?',
   ]),
   plant(
     'lock6-links-under-either',
+    1034,
     'links under one of two locks are good',
     access,
     [
@@ -103,16 +116,17 @@ export const lockPlants = [
       gate,
     ],
   ),
-  plant('lock7-only-before', 'only `before` is looked at, not who has signed', access, [
+  plant('lock7-only-before', 1034, 'only `before` is looked at, not who has signed', access, [
     'if (follows && isByAdmin(lock, [...line.values()]))',
     'if (follows)',
   ]),
-  plant('lock7-signer-believed', 'a lock is by the signer that it names', records, [
+  plant('lock7-signer-believed', 1034, 'a lock is by the signer that it names', records, [
     'if (!curves.verify(fromHex(signer), signedMessage(batch.id), batch.signature)) return false;',
     '',
   ]),
   plant(
     'lock8-entry-before-link',
+    1034,
     'an entry passes before its link is known',
     gate,
     [
@@ -121,21 +135,28 @@ export const lockPlants = [
     ],
     [' || !links.has(record.link)) continue;', ') continue;', access],
   ),
-  plant('lock8-entry-without-seed', 'the public half of a link is enough to come in', records, [
+  plant('lock8-entry-without-seed', 2074, 'the public half of a link is enough to come in', records, [
     "if (record.type !== 'entry') return true;",
     'return true;',
   ]),
-  plant('lock8-reader-writes', 'a reader begins a log', 'src/replica/log/own-log.ts', [
+  plant('lock8-reader-writes', 1024, 'a reader begins a log', 'src/replica/log/own-log.ts', [
     'if (config.gate?.isReader === true) return;',
     '',
   ]),
-  plant('lock8-unsigned-words', 'a newcomer under a lock asks for a first look', 'src/replica/replica.ts', [
-    'if (this.gate === undefined) this.#parts.peerNetwork',
-    'this.#parts.peerNetwork',
+  plant(
+    'lock8-unsigned-words',
+    1034,
+    'a newcomer under a lock asks for a first look',
+    'src/replica/replica.ts',
+    ['if (this.gate === undefined) this.#parts.peerNetwork', 'this.#parts.peerNetwork'],
+  ),
+  plant('lock9-key-unsealed', 1034, 'the pad that seals a key is zero', keys, [
+    'byte ^ (pad[at] ?? 0)',
+    'byte',
   ]),
-  plant('lock9-key-unsealed', 'the pad that seals a key is zero', keys, ['byte ^ (pad[at] ?? 0)', 'byte']),
   plant(
     'lock10-opens-too-soon',
+    1049,
     'the lock is taken before what was typed is kept',
     spaceLocks,
     ["await until(driver, () => replica.status().keeping.type === 'kept');", ''],
@@ -143,6 +164,7 @@ export const lockPlants = [
   ),
   plant(
     'lock13-snapshot-version',
+    2008,
     'a space without a lock keeps snapshots of version 2',
     'src/replica/disk/snapshot.ts',
     [
@@ -150,31 +172,36 @@ export const lockPlants = [
       'const writer = true\n    ? new Writer().byte(versions.locked).bytes(keyHash ?? new Uint8Array(16))',
     ],
   ),
-  plant('lock15-offers-followed', 'a first lock by anybody is followed unasked', succession, [
+  plant('lock15-offers-followed', 1062, 'a first lock by anybody is followed unasked', succession, [
     'else if (!isTrusted) found',
     'else if (false) found',
   ]),
-  plant('lock16-link-followed-at-once', 'a device with a copy goes where a link says', keyring, [
+  plant('lock16-link-followed-at-once', 1034, 'a device with a copy goes where a link says', keyring, [
     'hasFirstSecret || keyring.under !== undefined ?',
     'false ?',
   ]),
   plant(
     'lock19-keyring-not-reread',
+    1024,
     'a tab that slept through its device’s lock links under the old key',
     spaceLocks,
     ['await this.reread();\n    } while', '} while'],
     ['await this.current();', 'await this.#news;', 'src/space/services/locks.ts'],
   ),
-  plant('lock19-old-link-sends', 'the keyring is reread before a link, and not before a batch', runtime, [
-    "network.mesh.leave();\n      locks.onHostEvent('keyring');",
-    '',
-  ]),
-  plant('lock20-acceptance-unsaid', 'notes carry an offer, and not who has accepted it', notes, [
+  plant(
+    'lock19-old-link-sends',
+    1034,
+    'the keyring is reread before a link, and not before a batch',
+    runtime,
+    ["network.mesh.leave();\n      locks.onHostEvent('keyring');", ''],
+  ),
+  plant('lock20-acceptance-unsaid', 1077, 'notes carry an offer, and not who has accepted it', notes, [
     '[...line, ...acceptances]',
     'line',
   ]),
   plant(
     'lock21-one-owner-told',
+    1064,
     'a conflict stays with the members of the epoch that lost',
     'src/bookings/wish-desk.ts',
     ['if (conflicts.length > 0)', 'if (false)'],

@@ -1,30 +1,38 @@
 /** Bugs to plant in the exchange with a mailbox (docs/adr/0010). */
 const EXCHANGE = 'src/mailbox/exchange.ts';
-const plant = (name, says, file, ...edits) => ({ name, area: 'mailbox', says, file, edits });
+const plant = (name, fromSeed, says, file, ...edits) => ({
+  name,
+  area: 'mailbox',
+  fromSeed,
+  says,
+  file,
+  edits,
+});
 
 export const mailboxPlants = [
-  plant('copy-not-verified', 'a copy of a known batch counts whatever its signature', EXCHANGE, [
+  plant('copy-not-verified', 3, 'a copy of a known batch counts whatever its signature', EXCHANGE, [
     'if (own !== undefined && equalBytes(own.signature, signature)) return true;',
     'if (own !== undefined) return true;',
   ]),
-  plant('voucher-not-verified', 'any part may claim to be a writer’s', 'src/mailbox/parts.ts', [
+  plant('voucher-not-verified', 4, 'any part may claim to be a writer’s', 'src/mailbox/parts.ts', [
     "device: isVouched ? toHex(deviceKey) : ''",
     'device: toHex(deviceKey)',
   ]),
-  plant('loss-not-noticed', 'a device believes in parts that the host no longer lists', EXCHANGE, [
+  plant('loss-not-noticed', 0, 'a device believes in parts that the host no longer lists', EXCHANGE, [
     'this.#parts = parts;',
     'this.#parts = parts = [...new Map([...this.#parts, ...parts].map(part => [part.id, part])).values()];',
   ]),
-  plant('notes-believed', 'a part is not fetched again after the disk has lost its batches', EXCHANGE, [
+  plant('notes-believed', 10, 'a part is not fetched again after the disk has lost its batches', EXCHANGE, [
     'runs.every(({ last }) => log.has(last))',
     'runs.length >= 0',
   ]),
-  plant('forks-by-number', 'two branches of a forked log count as the same batches', EXCHANGE, [
+  plant('forks-by-number', 0, 'two branches of a forked log count as the same batches', EXCHANGE, [
     'this.#log.forkedDevices.size === 0',
     'this.#log.forkedDevices.size >= 0',
   ]),
   plant(
     'anybody-replaces',
+    4,
     'the space’s key is enough to delete a part',
     'src/mailbox/admission.ts',
     ['replaced.has(part.id) && part.owner !== owner', 'false'],

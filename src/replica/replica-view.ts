@@ -275,6 +275,11 @@ export class ReplicaView {
     return this.#parts.delivery.documents.hasPending || this.#parts.own.records.length > 0;
   }
 
+  /** A batch waits although all that it builds on is here. One that shows a fork waits for `past`. */
+  get isHoldingBack(): boolean {
+    return this.#parts.log.isHoldingBack;
+  }
+
   /** How much received data is buffered, for checks of the limits. */
   get held(): InboxUsage {
     const { verifyingBytes, uncertifiedBytes } = this.#parts.inbox;

@@ -97,6 +97,10 @@ export class BatchLog {
   get waitingCount(): number {
     return this.#waiting.size;
   }
+  /** Some batch lacks nothing, and waits for `release`. */
+  get isHoldingBack(): boolean {
+    return this.#waiting.heldBack.length > 0;
+  }
   get waitingBytes(): number {
     return this.#waiting.bytes;
   }

@@ -302,6 +302,31 @@ story('[PACK5] what a lock has cut off a pack gets its signatures once it counts
   expect((await logOf(bo)).filter(batch => !isSigned(batch))).toHaveLength(0);
 });
 
+story(
+  '[MAIL6] an exchange that brings a fork waits until a slow disk has read the log',
+  async (scene, ana) => {
+    const copy = new VirtualDevice(scene.world, 'Copy');
+    const bo = await scene.join('Bo');
+    await scene.settle();
+    await ana.runtime.close();
+    copy.copyProfile(ana);
+    await ana.open();
+    await scene.type(ana, 3, 'x');
+    await scene.settle();
+    await Promise.all([ana.runtime.close(), bo.runtime.close()]);
+    const mailbox = new MailboxService(await copy.open());
+    await scene.type(copy, 3, 'y');
+    mailbox.setOn(true);
+    await scene.settle();
+    await copy.runtime.close();
+
+    await bo.open();
+    scene.world.diskStallMs = 300;
+    await new MailboxService(bo.runtime).sync();
+    expect(bo.page.text()).toContain('yyy');
+  },
+);
+
 for (const keys of [100, 60])
   story(
     `[PACK8] a fork inside compacted packs keeps both branches, of 100 and ${String(keys)} keys`,

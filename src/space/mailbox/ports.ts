@@ -25,6 +25,9 @@ export function portsOf(
   const { driver, replica, locks, spaceId } = runtime;
   const { device } = runtime.platform;
   const isOpen = (): boolean => driver.replica === replica && !driver.isClosed;
+  /** A fork is delivered only once the whole log is in memory. A short visit must not end before that. */
+  const forksDelivered = () =>
+    until(driver, () => !isOpen() || !replica.isHoldingBack || replica.past() !== 'reading');
   return {
     ...outside,
     crypto: nobleCrypto,
@@ -43,10 +46,12 @@ export function portsOf(
       replica.past(replica.delivered.length);
       await feedBatches({ replica, driver: watched, run: effects => driver.run(effects) }, batches);
       await until(watched, () => replica.held.verifyingBytes === 0);
+      await forksDelivered();
     },
     takePack: async bytes => {
       const history = await runtime.history();
       const taken = isOpen() ? await history.takePack(bytes) : undefined;
+      await forksDelivered();
       if (!isOpen()) throw new Error('the replica is closed');
       return taken;
     },

@@ -50,7 +50,7 @@ export class LocksWorld {
   readonly history = new History();
   readonly ledger = new Ledger();
   readonly checker: LocksChecker = new LocksChecker(this);
-  readonly watch: Watch<TabView> = new Watch(locksCheckers(this));
+  readonly watch = new Watch<TabView>(locksCheckers(this));
   readonly counts = noCounts();
   readonly situations = noSituations();
   readonly hash = new TraceHash();

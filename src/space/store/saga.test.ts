@@ -10,7 +10,7 @@ import fc from 'fast-check';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { bundle } from '../../../scripts/sim/bundle.mjs';
 import { root, runExample } from '../examples.testing.ts';
-import { StepRefused, type SagaStep } from '../node.ts';
+import { StepRefused, type SagaStep, type Space } from '../node.ts';
 import { soon, useSpaces } from '../spaces.testing.ts';
 
 const spaces = useSpaces();
@@ -239,7 +239,6 @@ test.each([
 });
 
 test('whatever steps throw or return, a saga ends or is visibly stuck, and repeats no step that succeeded', async () => {
-  const store = await alone();
   const cyclic: unknown[] = [];
   cyclic.push(cyclic);
   const odd = [
@@ -266,7 +265,8 @@ test('whatever steps throw or return, a saga ends or is visibly stuck, and repea
     steps: fc.array(fc.record({ run: attempts, undo: fc.option(attempts) }), { minLength: 1, maxLength: 4 }),
     pivotAt: fc.nat(3),
   });
-  const runs = fc.sample(plans, 40).map(async ({ steps, pivotAt }, number) => {
+  const all = fc.sample(plans, 40);
+  const check = async (store: Space['store'], { steps, pivotAt }: (typeof all)[number], number: number) => {
     const succeeded: string[] = [];
     const act =
       (name: string, [...left]: (typeof steps)[number]['run']) =>
@@ -296,8 +296,13 @@ test('whatever steps throw or return, a saga ends or is visibly stuck, and repea
     for (const { name, undo } of status === 'compensated' ? defined : [])
       if (undo !== undefined && succeeded.includes(`run ${name}`))
         expect(succeeded).toContain(`undo ${name}`);
-  });
-  await Promise.all(runs);
+  };
+  // Forty to a store, so that a larger run count does not make each saga slower.
+  for (let from = 0; from < all.length; from += 40) {
+    const space = await spaces.open(`ana${from}`, { signaling: [] });
+    await Promise.all(all.slice(from, from + 40).map((plan, number) => check(space.store, plan, number)));
+    await space.close();
+  }
 });
 
 /** Each of two processes decides one of two spaces. Whichever is killed is started again. */

@@ -244,7 +244,7 @@ module.exports = {
     ),
     mayImport(
       'space/backup',
-      [src('base'), '^src/(sync/backup|sync/batch|clocks/vector-clock|space/until)\\.ts$'],
+      [src('base'), '^src/(sync/backup|sync/batch|clocks/vector-clock|replica/replica|space/until)\\.ts$'],
       'Backups are sealed and opened the same way in a tab and in Node.',
     ),
     mayImport(
@@ -277,6 +277,7 @@ module.exports = {
           'blobs',
           'bookings',
           'clocks',
+          'crdt',
           'mailbox',
           'net',
           'replica',
@@ -510,8 +511,8 @@ module.exports = {
       'simple-peer stays behind our transport, which limits, conditions and closes its links.',
     ),
     onlyIn(
-      // natives.ts only asks whether it loads.
-      '^(src/space/process/|headless/natives\\.ts$)',
+      // natives.ts only asks whether it loads, and the test damages a folder.
+      '^(src/space/process/|headless/(natives|backup\\.test)\\.ts$)',
       npm('classic-level'),
       'space-imports-classic-level',
       'A native library stays behind the store port, and out of every page.',

@@ -16,7 +16,7 @@ export const packPlants = [
   plant(
     'PACK1',
     'one-proof-is-enough',
-    0,
+    1,
     'a pack counts if any of its signatures holds',
     history('intake'),
     ['holds.includes(false)', '!holds.includes(true)'],
@@ -24,7 +24,7 @@ export const packPlants = [
   plant(
     'PACK2',
     'unsigned-sent-alone',
-    0,
+    3,
     'a batch without its signature leaves without its pack',
     'src/sync/packs/items.ts',
     ['pack === undefined || !needed.has(pack.key)', 'true'],
@@ -32,7 +32,7 @@ export const packPlants = [
   plant(
     'PACK3',
     'unproven-run-stored',
-    0,
+    3,
     'a pack is stored with the runs that nobody could verify',
     history('intake'),
     ['if (pack !== undefined) batch.pack = pack;', ''],
@@ -48,26 +48,26 @@ export const packPlants = [
       'await context.commit({ packed: batches.map(one => ({ ...one, batchId: one.id })) });\nawait context.commit({\n',
     ],
   ),
-  plant('PACK5', 'unsigned-acknowledged', 0, 'a copy counts before it has inner signatures', SUMMARY, [
+  plant('PACK5', 'unsigned-acknowledged', 1, 'a copy counts before it has inner signatures', SUMMARY, [
     'directory.unsigned.size === 0 || isCompacted()',
     'true',
   ]),
   plant(
     'PACK5',
     'inner-signatures-trusted',
-    0,
+    3,
     'inner signatures are stored unverified',
     history('signatures'),
     ['context.verify(deviceKey, one)', 'true'],
   ),
-  plant('PACK5', 'packs-for-everybody', 0, 'a version without packs is sent packs', history('sender'), [
+  plant('PACK5', 'packs-for-everybody', 3, 'a version without packs is sent packs', history('sender'), [
     'port.takesPacks(answer.link)',
     'true',
   ]),
   plant(
     'PACK6',
     'later-packs-skipped',
-    0,
+    1,
     'a pack that reaches beyond the checkpoint is not read',
     history('open'),
     ['from + count > (beyond?.clock.get(replicaId) ?? 0)', 'beyond === undefined'],
@@ -79,23 +79,23 @@ export const packPlants = [
   plant(
     'PACK7',
     'backup-hides-damage',
-    0,
+    2,
     'a backup with a hole looks whole',
     'src/space/backup/copy-log.ts',
     ['replica.status().lost + replica.undeliveredCount', '0'],
   ),
-  plant('PACK8', 'tree-never-built', 0, 'a long log cannot find where a fork begins', SUMMARY, [
+  plant('PACK8', 'tree-never-built', 3, 'a long log cannot find where a fork begins', SUMMARY, [
     'if (!this.#context.isReceiving())',
     'if (false)',
   ]),
-  plant('PACK9', 'anybody-compacts', 0, 'any writer’s compaction record counts', history('compaction'), [
+  plant('PACK9', 'anybody-compacts', 1, 'any writer’s compaction record counts', history('compaction'), [
     'return secret !== undefined && isFounderOf(crypto, secret, deviceKey);',
     'return true;',
   ]),
   plant(
     'PACK10',
     'mailbox-packed-early',
-    0,
+    1,
     'a mailbox gets packs before the space is compacted',
     'src/space/mailbox/ports.ts',
     ['replica.history?.isCompacted === true', 'true'],
@@ -103,7 +103,7 @@ export const packPlants = [
   plant(
     'PACK11',
     'blocks-not-loaded',
-    0,
+    1,
     'the stored blocks of the index are never read',
     history('index-blocks'),
     ['!index.fill(block, records[at])', 'false'],

@@ -15,8 +15,8 @@ export interface Scenario {
   readonly mustBreak?: boolean;
   /** Counts that must be above zero, or the run showed nothing; each from this many seeds on. */
   readonly needs: Readonly<Record<string, number>>;
-  /** What `npm test` runs of it, on seeds that change with each commit. */
-  readonly swarm?: { readonly seeds: number; readonly minutes: number; readonly seedsBelow?: number };
+  /** What the tests run of it: `npm test` one seed, and CI seeds that change with each commit. */
+  readonly swarm?: { readonly seeds: number; readonly minutes: number };
   run(seed: string, minutes: number, trace?: Trace): Outcome;
   /** Returns undefined if the seed breaks nothing. */
   shrink?(seed: string, minutes: number): Shrunk | undefined;

@@ -177,5 +177,5 @@ export const story: Story = {
       isSo: ({ verdicts }) => (verdicts.at(-1)?.words ?? '').includes('bytes'),
     },
   ],
-  hash: 'c77879f0aabdbe3c',
+  hash: '2a138f2bc5a23fca',
 };

@@ -24,7 +24,7 @@ export async function runYear(plan: YearPlan): Promise<Story> {
     counts,
     hash: String(hash),
     story: club.story,
-    devices: 1 + (club.counts['invite'] ?? 0),
+    devices: 1 + (club.counts.invite ?? 0),
   };
 }
 

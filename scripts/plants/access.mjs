@@ -26,7 +26,7 @@ export const erasurePlants = [
     'bases.every(',
     'bases.some(',
   ]),
-].map(one => ({ ...one, area: 'year', fromSeed: 5002 }));
+].map(one => ({ ...one, area: 'year', fromSeed: one.rule === 'ERASE6' ? 27 : 5002 }));
 
 /** These need a refusal, a forgery or a rare order of events. The tests that carry the rule's number find them. */
 export const rulePlants = [

@@ -60,14 +60,14 @@ export const yearPlants = [
   ),
   plant(
     'later-epoch-ignored',
-    4,
+    123,
     'a decider goes on after it has fetched a later epoch',
     'src/space/services/decisions.ts',
     ['this.record.laterEpoch()', 'undefined'],
   ),
   plant(
     'three-voters',
-    30,
+    5665,
     'one meeting of three ends booking through the mailbox',
     'src/space/services/bookings.ts',
     ['setMeetsRarely(this.usesMailbox)', 'setMeetsRarely(false)'],
@@ -95,7 +95,7 @@ export const yearPlants = [
   ),
   plant(
     'pointer-not-renewed',
-    7,
+    155,
     'a recovery code keeps the link from before a lock',
     'src/space/recovery/codes.ts',
     ['under === this.#under && ', ''],

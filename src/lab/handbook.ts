@@ -157,7 +157,7 @@ export const systems: Readonly<Record<ModuleId, readonly System[]>> = {
     ['Total-order broadcast', 'All members deliver the same messages in the same order.', 'Bookings.',
       'consensus/driver/driver.ts', 'sim/consensus/raft.test.ts', 'peerloom/consensus Driver'],
     ['Causal consistency', 'An effect is never seen before its cause.', 'All documents.',
-      'replica/log/delivery.ts', 'sync/delivery-order.test.ts', 'peerloom/space openSpace'],
+      'replica/log/delivery.ts', 'sync/batch-log.test.ts', 'peerloom/space openSpace'],
     ['Session guarantees', 'Read your writes, monotonic reads, monotonic writes, and writes follow reads.', 'A tab across a reload.',
       'sync/session-token.ts', 'sync/session-token.test.ts', 'peerloom/space openSpace'],
     ['Eventual consistency', 'Replicas that have the same updates are equal.', 'All documents.',

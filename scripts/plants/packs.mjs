@@ -49,8 +49,8 @@ export const packPlants = [
     ],
   ),
   plant('PACK5', 'unsigned-acknowledged', 1, 'a copy counts before it has inner signatures', SUMMARY, [
-    'directory.unsigned.size === 0 || isCompacted()',
-    'true',
+    'isCompacted()) return durable;',
+    'true) return durable;',
   ]),
   plant(
     'PACK5',

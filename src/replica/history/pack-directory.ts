@@ -12,6 +12,8 @@ export class PackDirectory {
   /** Those of them whose inner signatures are not stored. */
   readonly unsigned = new Set<string>();
   readonly damaged = new Set<string>();
+  /** Those of them that lacked inner signatures, so that their batches were never acknowledged. */
+  readonly damagedUnsigned = new Set<string>();
   /** Grows with every change. */
   version = 0;
   readonly #byLog = new Map<ReplicaId, Entry[]>();
@@ -26,7 +28,7 @@ export class PackDirectory {
   add(key: string, isSigned: boolean): void {
     const ranges = this.packs.has(key) ? [] : rangesOf(key);
     if (ranges.length === 0) return;
-    this.damaged.delete(key);
+    this.setRepaired(key);
     this.packs.set(key, ranges);
     this.setSigned(key, isSigned);
     for (const range of ranges) {
@@ -50,8 +52,14 @@ export class PackDirectory {
       );
     this.#lastFound = new Map();
     this.packs.delete(key);
-    this.unsigned.delete(key);
+    if (this.unsigned.delete(key)) this.damagedUnsigned.add(key);
     this.damaged.add(key);
+    this.version++;
+  }
+  /** The disk has the batches of this pack again. */
+  setRepaired(key: string): void {
+    this.damaged.delete(key);
+    this.damagedUnsigned.delete(key);
     this.version++;
   }
 

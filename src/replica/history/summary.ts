@@ -9,6 +9,7 @@ import { equalBytes, fromHex } from '../../base/bytes.ts';
 import { stateHash } from '../../clocks/state-hash.ts';
 import type { ReadonlyVectorClock } from '../../clocks/vector-clock.ts';
 import { MerkleTree } from '../../sync/merkle-tree.ts';
+import { rangesOf } from '../../sync/packs/key.ts';
 import type { HistoryPort } from './history-port.ts';
 import type { DiskSummary } from './history.ts';
 import type { PackDirectory } from './pack-directory.ts';
@@ -112,10 +113,10 @@ export class Summary implements DiskSummary {
   #signedClock(): ReadonlyVectorClock {
     const { port, directory, isCompacted } = this.#context;
     const { durable } = port.writeQueue;
-    if (directory.unsigned.size === 0 || isCompacted()) return durable;
+    if (directory.unsigned.size + directory.damagedUnsigned.size === 0 || isCompacted()) return durable;
     const ends = new Map<string, number>();
-    for (const key of directory.unsigned)
-      for (const { replicaId, from } of directory.packs.get(key) ?? [])
+    for (const key of [...directory.unsigned, ...directory.damagedUnsigned])
+      for (const { replicaId, from } of directory.packs.get(key) ?? rangesOf(key))
         ends.set(replicaId, Math.min(from, ends.get(replicaId) ?? Infinity));
     const clock = new Map(durable);
     for (const [name, count] of durable) {

@@ -221,6 +221,8 @@ export class LongHistory implements History {
   async #recall(): Promise<boolean> {
     const { delivered } = this.port.log;
     try {
+      // Without its fingerprint, a batch could be mistaken for another branch's that a stored pack holds.
+      await this.loadIndex();
       for (let to = delivered.heldFrom; to > this.#keptFrom && this.#context.isOpen; to -= 2 * this.unit) {
         delivered.putBack(await this.log.read(span(Math.max(this.#keptFrom, to - 2 * this.unit), to)));
         this.#wanted.atMs = this.#context.nowMs;

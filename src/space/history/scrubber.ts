@@ -54,7 +54,7 @@ export class Scrubber {
       const isWhole = countLacked(context.state, key) === 0 && places.every(place => found.has(place));
       if (!isWhole || !log.directory.damaged.has(key)) continue;
       await context.commit({ droppedPacks: [key, signaturesKeyOf(key)] });
-      log.directory.damaged.delete(key);
+      log.directory.setRepaired(key);
     }
     const from = new Map<ReplicaId, number>();
     for (const { replicaId, sequence } of [...log.lost].map(place => port.log.at(place)))

@@ -1,0 +1,11 @@
+/** Seeds that once broke an invariant. Faults with a short story are tested in src/space/history. */
+import { expect, test } from 'vitest';
+import { packsScenario } from './scenario.ts';
+
+test.each([
+  ['the undelivered rest of a pack is no damage', 1076],
+  ['an unsigned pack is not acknowledged once it has rotted', 3169],
+  ['a backup right after opening does not mix the branches of a fork', 3215],
+])('%s', { tags: 'rest' }, async (_, seed) => {
+  expect((await packsScenario.run(String(seed), 0)).violation).toBeUndefined();
+});

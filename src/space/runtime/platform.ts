@@ -57,7 +57,7 @@ export interface Disk extends Pick<Store, 'load' | 'scrub'> {
   /** The code for snapshots, and for long logs. In a page each is a chunk, which may fail to load. */
   loadResume(): Promise<{ readonly resumeReplica: typeof resumeReplica }>;
   loadHistory(): Promise<HistoryEngine>;
-  /** Signs and stores. Never rejects. */
+  /** Signs and stores, also before the runtime has started. Never rejects. */
   commit(commit: Keep): Promise<Committed>;
   /** What the disk has now: other tabs write there too. */
   readKeyring(): Promise<Keyring | undefined>;

@@ -105,6 +105,8 @@ export class Courier implements OutboxCarrier {
 
   /** Signs, keeps, then sends. Never rejects. */
   commit(commit: Keep): Promise<Committed> {
+    // The app starts the Worker once its page shows, but a repair of the disk comes before that.
+    if (!this.#settings.has('key')) this.begin();
     const number = ++this.#lastNumber;
     return new Promise(resolve => {
       this.#waiting.set(number, resolve);

@@ -17,6 +17,7 @@ class Scene {
   ana = new VirtualDevice(this.world, 'Ana');
   bo = new VirtualDevice(this.world, 'Bo');
   typed = '';
+  whileErasing = () => Promise.resolve();
 
   async type(device: VirtualDevice, letters: string) {
     for (const letter of letters) {
@@ -41,6 +42,7 @@ class Scene {
     await bo.open();
     await this.type(ana, 'a'.repeat(40));
     await this.type(bo, 'b');
+    void this.whileErasing();
     for (const { disk } of slow)
       disk.onCommit = ({ snapshot }) => {
         if (snapshot === null) disk.loadMs = 4000;
@@ -127,3 +129,28 @@ story('two stranded devices that built on each other are repaired one after the 
   await scene.world.sleep(10_000);
   await scene.expectHealed();
 });
+
+for (const away of ['', 'away'])
+  story(
+    `a member who took stranded edits before it moved is repaired too, with its edit "${away}"`,
+    async scene => {
+      const { ana, bo, world } = scene;
+      runVersion1();
+      scene.whileErasing = async () => {
+        while (bo.runtime.replica.gate?.isBehind !== true) await world.sleep(5);
+        bo.runtime.setOnline(false);
+        if (away !== '') bo.page.write([{ from: 0, to: 0, insert: away }]);
+        scene.typed = away + scene.typed;
+        await bo.runtime.close();
+      };
+      await scene.erase(ana);
+      await scene.type(ana, 'stranded');
+      await bo.open();
+      await world.sleep(15_000);
+      await scene.reopen(bo);
+      expect(bo.runtime.replica.undeliveredCount).toBeGreaterThan(0);
+      vi.restoreAllMocks();
+      await scene.reopen(ana, bo);
+      await scene.expectHealed();
+    },
+  );

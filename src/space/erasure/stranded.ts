@@ -4,10 +4,12 @@
  * That version could store a checkpoint of the old generation just after the move. Batches written from it
  * depend on erased ones, so peers never deliver them. They cannot be carried, since their log belongs to
  * the current generation (ERASE11). So the device signs them again, without those dependencies. This is no
- * fork, because only a device with the same fault can have delivered the originals. An id does not cover its
- * signature, so such a device computes the same new ids for its own dependencies.
+ * fork, because only a device that still knew the erased logs can have delivered the originals: one with the
+ * same fault, or one that had not moved yet. An id does not cover its signature, so such a device computes the
+ * same new ids for its own dependencies.
  */
 import { assert } from '../../base/assert.ts';
+import { equalBytes } from '../../base/bytes.ts';
 import type { BatchId, ReplicaId } from '../../base/ids.ts';
 import type { SpaceKeys } from '../../base/space-keys.ts';
 import type { ReadonlyVectorClock } from '../../clocks/vector-clock.ts';
@@ -50,17 +52,19 @@ export async function repairStranded(
   if (isDamaged(disk)) return false;
   const isOld = (batch: Batch): boolean => generationOf(batch) < generation;
   const stranded = strandedAmong(all, isOld);
-  const own = writtenHere(disk, stranded);
+  const own = writtenHere(disk, stranded, platform.device.deviceKey);
   const isStale = all.some(batch => isOld(batch) && (checkpoint?.get(batch.replicaId) ?? 0) > 1);
   // A later lock has replaced the checkpoint, or an open tab of that version has written on.
   const isUnacknowledged = ({ replicaId, sequence }: Batch): boolean =>
     stored.outbox.some(row => row.replicaId === replicaId && row.sequence <= Math.max(1, sequence));
   const edits = [...own].filter(({ sequence }) => sequence > 0);
   const isSuspect = edits.length > 0 && edits.every(isUnacknowledged) && !stored.packs?.includes(repairedKey);
-  if (!isStale && !isSuspect) return false;
-
   const sound = all.filter(batch => !stranded.has(batch.id) && (!isOld(batch) || batch.sequence === 0));
   const rewritten = rewrite(stranded.values(), sound);
+  // The author of some has repaired them, and has sent the new form.
+  const newIds = new Set([...rewritten.values()].map(({ id }) => id));
+  const isSuperseded = sound.some(({ id }) => newIds.has(id));
+  if (!isStale && !isSuspect && !isSuperseded) return false;
   if ([...own].some(({ id }) => !rewritten.has(id))) return false;
   const transaction = await transactionOf(platform, disk, stranded, own, rewritten);
   const { result } = await platform.disk.commit({
@@ -95,9 +99,18 @@ function strandedAmong(all: readonly Batch[], isOld: (batch: Batch) => boolean):
   return stranded;
 }
 
-/** By the heads and not by the device's key, which a copy of the profile has too. */
-function writtenHere({ stored }: DiskLog, stranded: ReadonlyMap<BatchId, Batch>): Set<Batch> {
-  const own = new Set<Batch>();
+/** Of a log with a head, only the branch that leads there: a copy of the profile may have written another. */
+function writtenHere(
+  { stored }: DiskLog,
+  stranded: ReadonlyMap<BatchId, Batch>,
+  deviceKey: Uint8Array,
+): Set<Batch> {
+  // A carrier has no head.
+  const carriers = new Set<ReplicaId>();
+  for (const { replicaId, body } of stranded.values())
+    if (body.type === 'certificate' && equalBytes(body.deviceKey, deviceKey)) carriers.add(replicaId);
+  for (const { replicaId } of stored.heads) carriers.delete(replicaId);
+  const own = new Set([...stranded.values()].filter(({ replicaId }) => carriers.has(replicaId)));
   for (const { batchId } of stored.heads)
     for (let batch = stranded.get(batchId); batch; batch = batch.previous && stranded.get(batch.previous))
       own.add(batch);
@@ -162,7 +175,8 @@ async function transactionOf(
     );
   }
   const replaced = replacePacks(rests);
-  const marker = stranded.size > own.size ? [{ key: repairedKey, bytes: new Uint8Array() }] : [];
+  const marker =
+    own.size > 0 && stranded.size > own.size ? [{ key: repairedKey, bytes: new Uint8Array() }] : [];
   return {
     batches: [...replaced.batches, ...repaired].map(batch => ({ ...keyOf(batch), bytes: batch.bytes })),
     heads: stored.heads.flatMap(({ batchId }) => rewritten.get(batchId) ?? []).map(keyOf),

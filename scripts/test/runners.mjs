@@ -43,7 +43,8 @@ const STATES = { expected: 'passed', skipped: 'skipped' };
 function resultsIn({ suites = [], specs = [] }, path = []) {
   const own = specs.flatMap(({ file, title, tags, tests }) =>
     tests.map(({ status, annotations, results }) => ({
-      name: `e2e/${[...path, title].join(' › ')}`,
+      // Playwright's test lists leave out groups without a title.
+      name: `e2e/${[...path, title].filter(Boolean).join(' › ')}`,
       file: `e2e/${file}`,
       tier: tierInPlaywright(tags),
       isAlone: tags.includes('alone'),

@@ -166,6 +166,7 @@ export default defineConfig({
             'windows-iana',
             ...['de', 'en', 'es', 'fr'].map(language => `chrono-node/${language}`),
             'axe-core',
+            'diff',
             'dompurify',
             'fast-check',
             'fflate',

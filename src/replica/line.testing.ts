@@ -15,7 +15,7 @@ import { nobleCrypto } from '../sync/crypto.ts';
 import { decodeSyncMessage, type SyncMessage } from '../sync/messages.ts';
 import { PeerNetwork } from './peers/peer-network.ts';
 import { documentEngine } from './documents/document-engine.ts';
-import { ReplicaDriver, fillIn } from './replica-driver.ts';
+import { ReplicaDriver, fillIn, type Shown } from './replica-driver.ts';
 import { Replica } from './replica.ts';
 
 const keys = spaceKeysOf(nobleCrypto, new Uint8Array(32).fill(7));
@@ -24,11 +24,19 @@ const linkId = 'line';
 /** Longer than anything that a test waits for here. */
 const patienceMs = 60_000;
 
-class End {
+/** What gives an end its time, and carries its messages. */
+export interface Medium {
+  readonly nowMs: number;
+  after(forMs: number, run: () => void): void;
+  carry(from: End, lane: 'data' | 'control', bytes: Uint8Array, linkId: string): void;
+}
+
+export class End {
   readonly replica: Replica;
   readonly driver: ReplicaDriver;
+  onShown: ((effect: Shown) => void) | undefined;
 
-  constructor(line: Line, number: number) {
+  constructor(line: Medium, number: number) {
     const deviceKey = nobleCrypto.sha256(utf8(`device ${String(number)}`));
     const sealingKey = sealingKeyOf(nobleCrypto.sha256(utf8(`sealing ${String(number)}`)));
     const clock = { monotonicMs: () => line.nowMs, wallMs: () => epochMs + line.nowMs };
@@ -74,8 +82,8 @@ class End {
       // There is no disk to read: a question to it waits for ever, as if the disk hung.
       scrub: () => undefined,
       idle: soon,
-      send: (_, lane, bytes) => {
-        line.carry(this, lane, bytes.slice());
+      send: (link, lane, bytes) => {
+        line.carry(this, lane, bytes.slice(), link);
       },
       drop: () => undefined,
       dial: () => undefined,
@@ -89,7 +97,7 @@ class End {
           this.driver.wake();
         });
       },
-      shown: () => undefined,
+      shown: effect => this.onShown?.(effect),
     });
     this.driver.meet(PeerNetwork);
     this.driver.open({ name: `End ${String(number)}`, colour: 1 });

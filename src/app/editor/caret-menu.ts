@@ -165,7 +165,8 @@ const list = ViewPlugin.fromClass(
         read: () => ({
           opening:
             view.contentDOM.querySelector('[data-open]')?.getBoundingClientRect() ??
-            view.coordsAtPos(open.from),
+            // The text may have changed since the menu was drawn.
+            view.coordsAtPos(view.state.field(menu)?.from ?? 0),
           page: view.dom.getBoundingClientRect(),
         }),
         write: ({ opening, page }) => {

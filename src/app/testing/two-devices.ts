@@ -1,7 +1,6 @@
 /** Two real replicas with the app's documents and upkeep. They edit apart until `meet` is called. */
 import type { DocumentId, SpaceId } from '../../base/ids.ts';
-import { Line } from '../../replica/line.testing.ts';
-import type { ReplicaDriver } from '../../replica/replica-driver.ts';
+import { Line, type End } from '../../replica/line.testing.ts';
 import { LocalDocuments } from '../runtime/local-documents.ts';
 import { Upkeep } from '../runtime/upkeep.ts';
 import type { SpaceSession } from '../session/space-session.ts';
@@ -11,12 +10,13 @@ import { webSystem } from '../../space/web/system.ts';
 
 const catalogueId = 'ca'.repeat(16) as DocumentId;
 
-function deviceOn(driver: ReplicaDriver, name: string) {
-  const { replica } = driver;
+export function deviceOn(end: End, name: string) {
+  const { replica, driver } = end;
   const spaceId = crypto.randomUUID() as SpaceId;
   const plain = new PlainSession();
   plain.setProfile({ name, colour: 1 });
   const documents = new SpaceDocuments(driver, webSystem.clock);
+  end.onShown = effect => documents.onEffect(effect);
   const pages = new LocalDocuments(spaceId, documents, id => plain.writerOf(id));
   const session: SpaceSession = Object.assign(plain, {
     spaceId,
@@ -25,6 +25,7 @@ function deviceOn(driver: ReplicaDriver, name: string) {
     catalogue: documents.valuesOf(catalogueId),
     pageOf: (id: DocumentId) => pages.pageOf(id),
     valuesOf: (id: DocumentId) => documents.valuesOf(id),
+    subscribeDocuments: documents.subscribe.bind(documents),
   });
   const upkeep = () =>
     new Upkeep(session as ConstructorParameters<typeof Upkeep>[0], catalogueId, () => undefined);
@@ -34,7 +35,7 @@ function deviceOn(driver: ReplicaDriver, name: string) {
 export function twoDevices(): { ana: SpaceSession; bo: SpaceSession; meet: () => void } {
   const line = new Line(5);
   const [first, second] = line.ends;
-  const [ana, bo] = [deviceOn(first.driver, 'Ana'), deviceOn(second.driver, 'Bo')];
+  const [ana, bo] = [deviceOn(first, 'Ana'), deviceOn(second, 'Bo')];
   const pass = (forMs: number): void => {
     let isOver = false;
     line.after(forMs, () => (isOver = true));

@@ -68,7 +68,8 @@ export const reportTo =
       page.edit(changesForPage(transaction), transaction.isUserEvent('input.paste'));
     }
     view.update(transactions);
-    if (import.meta.env.DEV) assertEqual(view.state, page);
+    if (import.meta.env.DEV && transactions.some(one => one.docChanged && !isRemote(one)))
+      assertEqual(view.state, page);
   };
 
 /** Reports our selection to the page. */
@@ -137,7 +138,6 @@ function show(
   // transaction before that makes it forget how far the first one moved that line. Asking for a
   // line makes it measure now.
   if (view.contentHeight !== height) view.lineBlockAtHeight(0);
-  if (import.meta.env.DEV) assertEqual(view.state, page);
 }
 
 /**
@@ -154,6 +154,7 @@ const unpackedAfterMs = 200;
 /** Shows the edits and cursors of others, from the page. Returns a function that ends this. */
 export function showFrom(page: BoundText, view: EditorView): () => void {
   let unpacking: ReturnType<typeof setTimeout> | undefined;
+  let isEnded = false;
   const receive = (
     list: readonly TextChange[],
     author: Profile | undefined,
@@ -164,6 +165,8 @@ export function showFrom(page: BoundText, view: EditorView): () => void {
     unpacking = undefined;
     // The view that replaces this one begins with everything that the page has.
     if (!view.state.facet(isBound)) return;
+    // One step of a replica can apply several batches before it reports the first.
+    if (import.meta.env.DEV) queueMicrotask(() => isEnded || assertEqual(view.state, page));
     const { doc } = view.state;
     const before = heldOf(view.state);
     const changes = composedChanges(list, before?.changes.newLength ?? doc.length);
@@ -197,6 +200,7 @@ export function showFrom(page: BoundText, view: EditorView): () => void {
   const ends = [page.subscribe((list, author) => receive(list, author)), page.subscribeCursors(showCursors)];
   showCursors();
   return () => {
+    isEnded = true;
     clearTimeout(unpacking);
     for (const end of ends) end();
   };

@@ -1,0 +1,83 @@
+/** What the random user needs of the devices that it writes on. All arguments and results are plain data. */
+
+/** Rows of cells, as they are drawn. Row 0 is the head. */
+export type Grid = readonly (readonly string[])[];
+
+export interface CellAddress {
+  readonly table: number;
+  readonly row: number;
+  readonly column: number;
+}
+
+/** One device's editor and Review at one moment. */
+export interface Look {
+  /** The editor's Markdown. `from` and `to` are its selection. */
+  readonly source: string;
+  readonly from: number;
+  readonly to: number;
+  readonly tables: readonly Grid[];
+  /** The cell whose field is open. */
+  readonly cell: CellAddress | undefined;
+  /** The versions of each unsettled value. */
+  readonly conflicts: readonly (readonly string[])[];
+  /** What Review quotes with Restore. */
+  readonly quoted: readonly string[];
+}
+
+export interface DrawnLine {
+  readonly text: string;
+  readonly isCode: boolean;
+  readonly isTicked: boolean;
+  /** The number that is drawn before it, such as `3.`. */
+  readonly number: string;
+}
+
+/** A page as someone reads it. `lines` are those outside its tables. */
+export interface Drawn {
+  readonly lines: readonly DrawnLine[];
+  readonly tables: readonly Grid[];
+}
+
+export type Views = Readonly<Record<'editor' | 'reading' | 'export', Drawn>>;
+
+/** Kinds of things to click: entries of the open menu, the formatting bar, tasks' boxes, Review's buttons. */
+export type Control = 'menu' | 'bar' | 'box' | 'review';
+
+export interface Device {
+  /** Gives the editor the focus, with the caret where it was. */
+  focus(): Promise<void>;
+  look(): Promise<Look>;
+  /** May take the focus away. */
+  views(): Promise<Views>;
+  select(anchor: number, head: number): Promise<void>;
+  /** Clicks a cell. The caret goes to the start or the end of its text, or all of that is selected. */
+  openCell(cell: CellAddress, where: 'start' | 'end' | 'all'): Promise<void>;
+  /** Every key of the editor's keymaps, in CodeMirror's notation. */
+  keys(): Promise<readonly string[]>;
+  press(key: string): Promise<void>;
+  /** One key for each character. */
+  type(text: string): Promise<void>;
+  /** Returns the plain text that is on this device's clipboard afterwards. */
+  copy(isCut: boolean): Promise<string>;
+  /** Pastes plain text, or else what this device has copied. */
+  paste(text?: string): Promise<void>;
+  labels(control: Control): Promise<readonly string[]>;
+  /** A dialog that asks for a file is cancelled. */
+  click(control: Control, index: number): Promise<void>;
+  /** Submits the link form. `words` go into its text field if that is empty. */
+  submitLink(address: string, words: string): Promise<void>;
+  setOnline(isOnline: boolean): Promise<void>;
+  /** Opens the page anew. */
+  reload(): Promise<void>;
+}
+
+export interface Driver {
+  readonly devices: readonly Device[];
+  wait(forMs: number): Promise<void>;
+  /** Connects all devices, and waits until all is delivered. Throws if repairs do not come to rest. */
+  settle(): Promise<void>;
+  close(): Promise<void>;
+}
+
+/** Opens a page with this text on each of the devices. Nobody can undo that text. */
+export type OpenDriver = (devices: number, text: string) => Promise<Driver>;

@@ -1,0 +1,79 @@
+/**
+ * Keys for the focused element, without a round trip to the test runner. A dispatched event has no default
+ * action, so the browser's own editing commands perform it.
+ */
+import { isApple } from '../../../ui/keys.ts';
+import { microtasks } from './mesh.ts';
+
+// oxlint-disable-next-line typescript/no-deprecated -- Nothing else edits as a key does.
+const edit = (command: string, text?: string): boolean => document.execCommand(command, false, text);
+
+export function focusedField(): HTMLInputElement | HTMLTextAreaElement | undefined {
+  const field = document.activeElement;
+  return field instanceof HTMLInputElement || field instanceof HTMLTextAreaElement ? field : undefined;
+}
+
+/** False if a listener has prevented the default action. */
+const send = (event: Event): boolean => document.activeElement?.dispatchEvent(event) === true;
+const bubbling = { bubbles: true, cancelable: true, composed: true };
+
+function input(inputType: string, command: string, data?: string): void {
+  if (send(new InputEvent('beforeinput', { ...bubbling, inputType, data: data ?? null })))
+    edit(command, data);
+}
+
+function performDefault({ key, ctrlKey, metaKey, altKey }: KeyboardEvent): void {
+  const field = focusedField();
+  const start = field?.selectionStart ?? 0;
+  const caret = {
+    Home: 0,
+    End: field?.value.length,
+    ArrowLeft: Math.max(0, start - 1),
+    ArrowRight: start + 1,
+  }[key];
+  if (key === 'Backspace') input('deleteContentBackward', 'delete');
+  else if (key === 'Delete') input('deleteContentForward', 'forwardDelete');
+  else if (key === 'Enter') input('insertLineBreak', 'insertLineBreak');
+  else if (caret !== undefined) field?.setSelectionRange(caret, caret);
+  else if (key.length === 1 && !ctrlKey && !metaKey && !altKey) input('insertText', 'insertText', key);
+  else if (key === 'a') field?.select();
+}
+
+/** `name`: a character, or a key in CodeMirror's notation. */
+export async function press(name: string): Promise<void> {
+  const held = name.replace('Mod-', isApple ? 'Meta-' : 'Ctrl-').split(/-(?!$)/);
+  const key = held.pop() ?? '';
+  const shiftKey = held.includes('Shift');
+  const isLetter = /^[a-z]$/.test(key);
+  const init = {
+    ...bubbling,
+    key: isLetter && shiftKey ? key.toUpperCase() : key,
+    keyCode: isLetter ? key.toUpperCase().charCodeAt(0) : 0,
+    shiftKey,
+    ctrlKey: held.includes('Ctrl'),
+    metaKey: held.includes('Meta'),
+    altKey: held.includes('Alt'),
+  };
+  const down = new KeyboardEvent('keydown', init);
+  if (send(down)) performDefault(down);
+  await microtasks();
+  send(new KeyboardEvent('keyup', init));
+}
+
+export async function type(text: string): Promise<void> {
+  for (const character of text) await press(character === '\n' ? 'Enter' : character);
+}
+
+export async function useClipboard(
+  action: 'copy' | 'cut' | 'paste',
+  clipboardData: DataTransfer,
+): Promise<void> {
+  const field = focusedField();
+  if (send(new ClipboardEvent(action, { ...bubbling, clipboardData })) && field) {
+    const selected = field.value.slice(field.selectionStart ?? 0, field.selectionEnd ?? 0);
+    if (action === 'paste') input('insertFromPaste', 'insertText', clipboardData.getData('text/plain'));
+    else clipboardData.setData('text/plain', selected);
+    if (action === 'cut' && selected !== '') input('deleteByCut', 'delete');
+  }
+  await microtasks();
+}

@@ -1,0 +1,68 @@
+/** Real replicas on virtual time, each linked to all others. Links differ in their delay, so edits cross in flight. */
+import { End, type Medium } from '../../../replica/line.testing.ts';
+import { EventHeap } from '../../../sim/event-heap.ts';
+
+interface Link {
+  readonly ends: readonly End[];
+  readonly delayMs: number;
+}
+
+export class Mesh implements Medium {
+  nowMs = 1000;
+  readonly ends: readonly End[];
+  readonly #heap = new EventHeap();
+  readonly #online = new Set<End>();
+  readonly #links = new Map<string, Link>();
+  #linksMade = 0;
+
+  constructor(count: number) {
+    this.ends = Array.from({ length: count }, (_, n) => new End(this, n + 1));
+  }
+
+  after(forMs: number, run: () => void): void {
+    this.#heap.push(this.nowMs + Math.max(0, forMs), run);
+  }
+
+  carry(from: End, lane: 'data' | 'control', bytes: Uint8Array, linkId: string): void {
+    this.after(this.#links.get(linkId)?.delayMs ?? 0, () => {
+      const to = this.#links.get(linkId)?.ends.find(end => end !== from);
+      to?.driver.step({ type: 'message', linkId, lane, bytes });
+    });
+  }
+
+  connect(end: End): void {
+    if (this.#online.has(end)) return;
+    for (const other of this.#online) {
+      const linkId = String(this.#linksMade++);
+      const ends = [end, other];
+      this.#links.set(linkId, { ends, delayMs: 40 + ((this.#linksMade * 110) % 200) });
+      for (const { driver } of ends) driver.step({ type: 'link-up', linkId });
+    }
+    this.#online.add(end);
+  }
+
+  disconnect(end: End): void {
+    this.#online.delete(end);
+    for (const [linkId, { ends }] of this.#links) {
+      if (!ends.includes(end)) continue;
+      this.#links.delete(linkId);
+      for (const { driver } of ends) driver.step({ type: 'link-down', linkId, reason: 'closed' });
+    }
+  }
+
+  /** Microtasks run after each event, as they would after a task. */
+  async run(forMs: number): Promise<void> {
+    const untilMs = this.nowMs + forMs;
+    while (this.#heap.nextMs <= untilMs) {
+      this.nowMs = this.#heap.nextMs;
+      this.#heap.pop()?.run();
+      await microtasks();
+    }
+    this.nowMs = untilMs;
+  }
+}
+
+/** Lets short chains of microtasks finish. Waiting for a task would let real timers into the story. */
+export async function microtasks(): Promise<void> {
+  for (let turn = 0; turn < 6; turn++) await Promise.resolve();
+}

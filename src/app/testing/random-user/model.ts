@@ -1,0 +1,339 @@
+/**
+ * What must be on the page once all is delivered. The model never merges. It compares what each person
+ * saw before and after each of their actions with what that action may do, and collects expectations.
+ * Whatever else changes a text, a merge or a repair, is granted nothing.
+ */
+import type { CellAddress, Drawn, Grid, Look, Views } from './driver.ts';
+import { lettersIn, numbersIn } from './letters.ts';
+
+/** What an action is meant to do. */
+export interface Intent {
+  /** New text, as it must show. */
+  readonly writes?: string;
+  /** The text of which it may delete some. */
+  readonly deletes?: string;
+  /** Text that it writes once more, as a paste or a pick does. */
+  readonly copies?: string;
+  /** Undo or redo. */
+  readonly reverts?: boolean;
+}
+
+interface Letter {
+  /** Whose undo may take it away. */
+  readonly writers: Set<number>;
+  /** Who has deleted it, and not brought it back. */
+  readonly deleters: Set<number>;
+  /** A copy may be anywhere. */
+  copies: number;
+  /** It was deleted and brought back, so text that was typed meanwhile may be on either side. */
+  isRestored: boolean;
+}
+
+/** Text with digits or punctuation. Those have no identity, so it is followed as a whole. */
+interface Phrase {
+  readonly text: string;
+  isEdited: boolean;
+}
+
+type Pair = readonly [string, string];
+
+export const isRow = (line: string): boolean => line.includes('|');
+const proseOf = ({ source }: Look): string[] => source.split('\n').filter(line => !isRow(line));
+const reviewOf = ({ conflicts, quoted }: Look): string => [...conflicts.flat(), ...quoted].join('\n');
+const textOf = ({ lines, tables }: Drawn): string =>
+  [...lines.map(({ text }) => text), ...tables.flat(2)].join('\n');
+const countIn = (text: string, part: string): number => text.split(part).length - 1;
+const withoutMarks = (source: string): string => source.replace(/\]\([^)]*\)|[*_~`[\\]/g, '');
+const pairsIn = (letters: readonly string[]): Pair[] =>
+  letters.slice(1).map((letter, at) => [letters[at] ?? '', letter]);
+const areOnOneLine = (lines: readonly string[], [a, b]: Pair): boolean =>
+  lines.some(line => line.includes(a) && line.includes(b));
+/** What is before a letter on its line. */
+const leadOf = ({ source }: Look, letter: string): string | undefined =>
+  new RegExp(`^.*(?=${letter})`, 'm').exec(source)?.[0];
+
+function cellsOf(tables: readonly Grid[]): Map<string, CellAddress> {
+  return new Map(
+    tables.flatMap((rows, table) =>
+      rows.flatMap((cells, row) =>
+        cells.flatMap((text, column) =>
+          lettersIn(text).map(letter => [letter, { table, row, column }] as const),
+        ),
+      ),
+    ),
+  );
+}
+
+function relation(a: CellAddress, b: CellAddress): string {
+  if (a.table !== b.table) return 'apart';
+  if (a.row === b.row) return a.column === b.column ? 'in one cell' : 'in one row';
+  return a.column === b.column ? 'in one column' : 'apart';
+}
+
+export class Model {
+  /** Each begins with its kind and a colon. */
+  readonly faults: string[] = [];
+  readonly #letters = new Map<string, Letter>();
+  readonly #phrases: Phrase[] = [];
+  /** Every number that someone's own action has produced. */
+  readonly #numbers = new Set<string>();
+  /** New letters, and what their author saw then. */
+  readonly #written: { readonly letters: readonly string[]; readonly look: Look }[] = [];
+  /** Neighbours in a word that nobody has split. */
+  #neighbours: Pair[] = [];
+  /** Letters with which someone began an empty line. */
+  readonly #lineStarts: string[] = [];
+  /** Letters on or beside lines that someone has joined. */
+  readonly #joined = new Set<string>();
+  /** The first letters of tasks that someone has ticked, and of lines whose start was edited otherwise. */
+  readonly #ticked = new Set<string>();
+  readonly #restyled = new Set<string>();
+  /** All that was copied. In code its Markdown shows as it is. */
+  #copied = '';
+
+  constructor(start: Look) {
+    this.#wrote(-1, lettersIn(start.source), start);
+    for (const text of numbersIn(start.source)) {
+      this.#numbers.add(text);
+      this.#phrases.push({ text, isEdited: false });
+    }
+  }
+
+  #wrote(device: number, letters: readonly string[], look: Look): void {
+    for (const letter of letters)
+      this.#letters.set(letter, {
+        writers: new Set([device]),
+        deleters: new Set(),
+        copies: 0,
+        isRestored: false,
+      });
+    if (letters.length > 0) this.#written.push({ letters, look });
+    this.#neighbours.push(...pairsIn(letters).filter(pair => look.source.includes(pair.join(''))));
+  }
+
+  acted(device: number, intent: Intent, before: Look, after: Look): void {
+    this.#followLetters(device, intent, before, after);
+    this.#followPhrases(intent, before, after);
+    this.#followLines(intent, before, after);
+    const letters = lettersIn(intent.writes ?? '');
+    this.#wrote(device, letters, after);
+    const [first] = letters;
+    if (first && before.cell && !cellsOf(after.tables).has(first))
+      this.faults.push(`misplaced: ${first} was typed in a cell, and is in none`);
+  }
+
+  #followLetters(
+    device: number,
+    { deletes = '', copies = '', reverts }: Intent,
+    before: Look,
+    after: Look,
+  ): void {
+    const was = before.source + reviewOf(before);
+    const is = after.source + reviewOf(after);
+    // Editing an unsettled value by hand decides against its other versions.
+    const decided = deletes !== '' || reverts ? before.conflicts.flat().join() : '';
+    this.#copied += copies;
+    for (const [letter, state] of this.#letters) {
+      if (copies.includes(letter) && after.source.includes(letter)) {
+        state.copies += countIn(copies, letter);
+        state.writers.add(device);
+        state.deleters.delete(device);
+      } else if (countIn(is, letter) < countIn(was, letter)) {
+        if ((deletes + decided).includes(letter) || (reverts && state.writers.has(device)))
+          state.deleters.add(device);
+        if (is.includes(letter)) state.isRestored = true;
+      } else if (reverts && countIn(is, letter) > countIn(was, letter) && state.deleters.delete(device)) {
+        state.writers.add(device);
+        state.isRestored = true;
+      }
+    }
+  }
+
+  #followPhrases(
+    { writes = '', deletes = '', copies = '', reverts }: Intent,
+    before: Look,
+    after: Look,
+  ): void {
+    const plain = (text: string): string => text.replaceAll('\\', '');
+    const was = plain(before.source + reviewOf(before));
+    const is = plain(after.source + reviewOf(after));
+    for (const phrase of this.#phrases) {
+      const { text } = phrase;
+      const near = before.source.slice(
+        Math.max(0, before.from - text.length - 8),
+        before.to + text.length + 8,
+      );
+      const isInReach = reverts === true || plain(near + deletes + reviewOf(before)).includes(text);
+      if (isInReach && countIn(is, text) < countIn(was, text)) phrase.isEdited = true;
+      if (copies !== '' && text.split('').some(unit => copies.includes(unit)) && /\p{P}/u.test(text))
+        phrase.isEdited = true;
+    }
+    for (const text of writes.split(/[\n\t]/))
+      if (/[^\p{L} ]/u.test(text)) this.#phrases.push({ text: text.trim(), isEdited: false });
+    for (const read of [plain, withoutMarks]) {
+      const old = numbersIn(read(before.source));
+      for (const number of numbersIn(read(after.source)))
+        if (!old.includes(number)) this.#numbers.add(number);
+    }
+    for (const number of numbersIn(writes)) this.#numbers.add(number);
+  }
+
+  #followLines({ writes = '', deletes = '', reverts }: Intent, before: Look, after: Look): void {
+    const was = before.source.split('\n');
+    const is = after.source.split('\n');
+    this.#neighbours = this.#neighbours.filter(pair => !areOnOneLine(was, pair) || areOnOneLine(is, pair));
+    if (is.length < was.length || deletes.includes('\n') || reverts)
+      for (const letter of lettersIn(before.source + after.source)) this.#joined.add(letter);
+    const [first] = lettersIn(writes);
+    const line = was[countIn(before.source.slice(0, before.from), '\n')] ?? '';
+    if (first && before.from === before.to && /^(?:- (?:\[ \] )?)?$/.test(line)) this.#lineStarts.push(first);
+    for (const [letter] of [...was, ...is].map(lettersIn)) {
+      if (letter === undefined) continue;
+      const oldLead = leadOf(before, letter);
+      const lead = leadOf(after, letter);
+      if (oldLead === '- [ ] ' && lead === '- [x] ' && !reverts) this.#ticked.add(letter);
+      else if (oldLead !== lead) this.#restyled.add(letter);
+    }
+  }
+
+  /** Whether a letter is still the one that was typed, at its place. */
+  #isOriginal(letter: string): boolean {
+    const state = this.#letters.get(letter);
+    return state?.copies === 0 && !state.isRestored && state.deleters.size === 0;
+  }
+
+  /** Between the two looks, only other people have acted. */
+  waited(before: Look, after: Look): void {
+    const { cell } = before;
+    if (cell === undefined) return;
+    const now = cellsOf(after.tables);
+    const [inRow, inColumn] = (['row', 'column'] as const).map(axis =>
+      [...cellsOf(before.tables)]
+        .filter(
+          ([letter, at]) => at.table === cell.table && at[axis] === cell[axis] && this.#isOriginal(letter),
+        )
+        .map(([letter]) => now.get(letter))
+        .find(at => at !== undefined),
+    );
+    if (!inRow || !inColumn) return;
+    const expected = { ...inRow, column: inColumn.column };
+    if (!after.cell || relation(expected, after.cell) !== 'in one cell')
+      this.faults.push(
+        `caret: it is in ${JSON.stringify(after.cell)}, and its cell is ${JSON.stringify(expected)}`,
+      );
+  }
+
+  /** Call it with each device's state once all is delivered. */
+  check(devices: readonly { readonly look: Look; readonly views: Views }[]): void {
+    const [first] = devices;
+    if (first === undefined) return;
+    const page = first.views.reading;
+    const versions = first.look.conflicts.flat().join('\n');
+    const quoted = devices.flatMap(({ look }) => look.quoted).join('\n');
+    this.#checkNothingLost(page, versions, quoted);
+    this.#checkNothingInvented(page, first.look.conflicts.length > 0);
+    const text = textOf(page);
+    const isFixed = (letter: string): boolean =>
+      this.#isOriginal(letter) && text.includes(letter) && !versions.includes(letter);
+    this.#checkPlaces(page, isFixed);
+    this.#checkLines(page, isFixed);
+
+    const summary = ({ lines, tables }: Drawn): string[] =>
+      [
+        ...lines.map(line => (line.isTicked ? '☑' : '') + line.text),
+        ...tables.flat().map(row => row.join('|')),
+      ].map(line => line.replace(/\s/g, ''));
+    const expected = summary(page);
+    for (const [device, { look, views }] of devices.entries()) {
+      if (look.source !== first.look.source) this.faults.push(`diverged: device ${String(device)}`);
+      for (const [name, view] of Object.entries(views)) {
+        const lines = summary(view);
+        const at = [...lines, undefined].findIndex((line, n) => line !== expected[n]);
+        if (at >= 0) this.faults.push(`views: ${name} has "${lines[at] ?? ''}" for "${expected[at] ?? ''}"`);
+      }
+    }
+  }
+
+  #checkNothingLost(page: Drawn, versions: string, quoted: string): void {
+    const text = textOf(page);
+    for (const [letter, { deleters, copies, isRestored }] of this.#letters) {
+      const count = countIn(text, letter);
+      if (count === 0 && deleters.size === 0 && !quoted.includes(letter)) this.faults.push(`lost: ${letter}`);
+      if (versions.includes(letter)) continue;
+      if (count > 1 + copies) this.faults.push(`doubled: ${letter}`);
+      if (count > 0 && deleters.size > 0 && copies === 0 && !isRestored)
+        this.faults.push(`undeleted: ${letter}`);
+    }
+    const all = [
+      text,
+      quoted.replaceAll('\\', ''),
+      ...page.lines.map(line => `${line.number} ${line.text}`),
+    ].join('\n');
+    for (const phrase of this.#phrases)
+      if (!phrase.isEdited && !all.includes(phrase.text)) this.faults.push(`altered: ${phrase.text}`);
+  }
+
+  #checkNothingInvented(page: Drawn, hasConflicts: boolean): void {
+    for (const number of numbersIn(textOf(page)))
+      if (!this.#numbers.has(number)) this.faults.push(`spliced: ${number}`);
+    const edited = this.#phrases.flatMap(({ text, isEdited }) => (isEdited ? text : [])).join('');
+    for (const { text, isCode } of [
+      ...page.lines,
+      ...page.tables.flat(2).map(cell => ({ text: cell, isCode: false })),
+    ]) {
+      let rest = hasConflicts ? text.replace(/\(?deleted\)?|\//g, '') : text;
+      for (const phrase of this.#phrases) rest = rest.replaceAll(phrase.text, '');
+      // "Keep both" writes a slash between the versions.
+      const granted = edited + (isCode ? this.#copied : '') + (this.#copied.includes(' / ') ? '/' : '');
+      if (rest.match(/[!-/:-~]/g)?.some(sign => !granted.includes(sign))) this.faults.push(`syntax: ${text}`);
+    }
+  }
+
+  #checkPlaces(page: Drawn, isFixed: (letter: string) => boolean): void {
+    const text = textOf(page);
+    const now = cellsOf(page.tables);
+    for (const { letters, look } of this.#written) {
+      const then = cellsOf(look.tables);
+      for (const run of [proseOf(look).join(), ...look.tables.flat(2)])
+        for (const [a, b] of pairsIn(lettersIn(run).filter(isFixed)))
+          if ((letters.includes(a) || letters.includes(b)) && text.indexOf(a) > text.indexOf(b))
+            this.faults.push(`order: ${a} was before ${b}`);
+      for (const letter of letters.filter(isFixed)) {
+        const was = then.get(letter);
+        const is = now.get(letter);
+        if (!was !== !is) this.faults.push(`misplaced: ${letter} has ${was ? 'left' : 'entered'} a table`);
+        if (!was || !is) continue;
+        for (const [other, otherWas] of then) {
+          const otherIs = now.get(other);
+          if (otherIs && isFixed(other) && relation(was, otherWas) !== relation(is, otherIs))
+            this.faults.push(`misplaced: ${letter} and ${other} were ${relation(was, otherWas)}`);
+        }
+      }
+    }
+    // Two people who each began an empty row have a row each.
+    const rowStarts = this.#written.flatMap(({ letters, look }) => {
+      const row = look.cell?.row ? look.tables[look.cell.table]?.[look.cell.row]?.join('') : undefined;
+      return row?.replace(/\s/g, '') === letters.join('')
+        ? letters.filter(letter => this.#isOriginal(letter)).slice(0, 1)
+        : [];
+    });
+    for (const row of page.tables.flat())
+      if (rowStarts.filter(letter => row.join().includes(letter)).length > 1)
+        this.faults.push(`one row: ${row.join('|')}`);
+  }
+
+  #checkLines({ lines }: Drawn, isFixed: (letter: string) => boolean): void {
+    const texts = lines.map(({ text }) => text);
+    const prose = texts.join();
+    for (const pair of this.#neighbours)
+      if (pair.every(letter => isFixed(letter) && prose.includes(letter)) && !areOnOneLine(texts, pair))
+        this.faults.push(`split: ${pair.join('')}`);
+    for (const { text, isTicked } of lines) {
+      const letters = lettersIn(text).filter(letter => this.#isOriginal(letter) && !this.#joined.has(letter));
+      if (new Set(letters.filter(letter => this.#lineStarts.includes(letter))).size > 1)
+        this.faults.push(`one line: ${text}`);
+      if (!isTicked && letters.some(letter => this.#ticked.has(letter) && !this.#restyled.has(letter)))
+        this.faults.push(`tick: ${text} has lost it`);
+    }
+  }
+}

@@ -1,0 +1,278 @@
+/** One person at one device: turns a step's numbers into keys and clicks, and tells the model what each is meant to do. */
+import { assertNever } from '../../../base/assert.ts';
+import type { Control, Device, Look } from './driver.ts';
+import type { Letters } from './letters.ts';
+import { isRow, type Intent, type Model } from './model.ts';
+import type { Action, Story } from './story.ts';
+
+export interface Stage {
+  readonly story: Story;
+  readonly model: Model;
+  readonly letters: Letters;
+  /** Adds a line to the story's transcript. */
+  readonly note: (device: number, what: string, look?: Look) => void;
+}
+
+/** Patterns for `Letters.fill`. */
+const words = ['xx', 'xx', ' xx', 'xx ', 'x x'];
+const literals = [' x*x x*x ', ' N*N*N ', 'N. x', '[x]: x', ' x_x_x '];
+const inlineShortcuts = [' **xx** ', ' *xx* ', ' _xx_ ', ' ~~xx~~ ', ' `xx` '];
+const lineShortcuts = ['# xx', '- xx', '1. xx', '> xx', '- [ ] xx'];
+const pastes = ['xx x', 'xx\nxx', 'xx\n\nxx'];
+
+const pick = <T>(all: readonly T[], n: number): T | undefined => all[n % all.length];
+const selected = ({ source, from, to }: Look): string => source.slice(from, to);
+const lineBefore = ({ source, from }: Look): string => source.slice(0, from).split('\n').at(-1) ?? '';
+const lineAfter = ({ source, to }: Look): string => source.slice(to).split('\n', 1)[0] ?? '';
+const isInCode = ({ source, from }: Look): boolean => source.slice(0, from).split(/`+/).length % 2 === 0;
+/** What is typed in a link's address, or as the language of code, is not meant to show. */
+const isInSource = (look: Look): boolean =>
+  /\]\([^)]*$/.test(lineBefore(look)) || (lineBefore(look).startsWith('```') && isInCode(look));
+
+/** For each line outside tables, where a click can put the caret: between letters, and on either side of a mark. */
+function caretPlaces(source: string): number[][] {
+  return [...source.matchAll(/^(?<marks>(?: *(?:[>-]|#+|\d+\.|\[[ x]\]) )*)(.*)$/gm)]
+    .filter(([line]) => !isRow(line))
+    .map(({ index, 0: line, 1: marks = '', 2: rest = '' }) => [
+      ...[...rest.matchAll(/\\.|\]\([^)]*\)|([*_~`-])\1*|\d+|./g)].map(
+        part => index + marks.length + part.index,
+      ),
+      index + line.length,
+    ]);
+}
+
+/** A key that is not named here may replace the selection, and delete nothing else. */
+function intentOfKey(key: string, look: Look): Intent {
+  const { source, from, to, cell } = look;
+  const lines = lineBefore(look) + selected(look) + lineAfter(look);
+  if (/-[zy]$/.test(key)) return { reverts: true };
+  if (/Mod-[bi]$/.test(key)) return {};
+  if (key.endsWith('-k')) return { deletes: `${lines}\n` };
+  if (/^(?:Shift-)?Alt-Arrow(?:Up|Down)$/.test(key) && !cell) {
+    const neighbour = key.endsWith('Up')
+      ? source.slice(0, from).split('\n').at(-2)
+      : source.slice(to).split('\n')[1];
+    return { copies: `${lines}\n${neighbour ?? ''}` };
+  }
+  if (from < to || !/Backspace|Delete/.test(key)) return { deletes: selected(look) };
+  if (key.includes('Mod-')) return { deletes: lines };
+  const nearest = key.endsWith('Delete')
+    ? /^[ -~]*[^]?/.exec(source.slice(to))
+    : /[^]?[ -~]*$/.exec(source.slice(0, from));
+  return { deletes: nearest?.[0] ?? '' };
+}
+
+/** A command that is not named here may delete nothing. */
+function intentOfLabel(label: string, { tables, cell }: Look): Intent {
+  const rows = (cell && tables[cell.table]) ?? [];
+  if (label === 'Delete table') return { deletes: rows.join() };
+  if (label === 'Delete row') return { deletes: rows[cell?.row ?? 0]?.join() ?? '' };
+  if (label === 'Delete column') return { deletes: rows.map(row => row[cell?.column ?? 0]).join() };
+  return { reverts: label === 'Undo' || label === 'Redo' };
+}
+
+export class Person {
+  readonly #number: number;
+  readonly #device: Device;
+  readonly #stage: Stage;
+  #look: Look;
+  #clipboard = '';
+  #isOnline = true;
+
+  constructor(number: number, device: Device, stage: Stage, look: Look) {
+    this.#number = number;
+    this.#device = device;
+    this.#stage = stage;
+    this.#look = look;
+  }
+
+  /** Turns to the device again, after others have had their turns. */
+  async resume(): Promise<void> {
+    await this.#device.focus();
+    const look = await this.#device.look();
+    this.#stage.model.waited(this.#look, look);
+    if (look.source !== this.#look.source) this.#stage.note(this.#number, 'receives', look);
+    this.#look = look;
+  }
+
+  async moveTo(place: 'stay' | 'caret' | 'range' | 'cell', where: number): Promise<void> {
+    const { source, tables, cell } = this.#look;
+    const isInTables = this.#stage.story.scope === 'tables';
+    if (place === 'stay' && (cell || !isInTables)) return;
+    const cells = tables.flatMap((rows, table) =>
+      rows.flatMap((texts, row) => texts.map((_, column) => ({ table, row, column }))),
+    );
+    const target = place === 'cell' || isInTables ? pick(cells, where) : undefined;
+    const detail = Math.floor(where / 100);
+    if (target)
+      await this.#device.openCell(target, pick(['end', 'all', 'end', 'start'] as const, detail) ?? 'end');
+    else {
+      const lines = caretPlaces(source);
+      const line = pick(lines, where) ?? [0];
+      const anchor = pick([...line, line[0], line.at(-1)], detail) ?? 0;
+      const later = lines.flat().filter(at => at > anchor);
+      const head = place === 'range' ? pick(later.slice(0, where % 7 === 0 ? 40 : 6), detail >> 3) : anchor;
+      await this.#device.select(anchor, head ?? anchor);
+    }
+    this.#look = await this.#device.look();
+  }
+
+  async act(action: Action, which: number): Promise<void> {
+    switch (action) {
+      case 'word':
+        return this.#type(pick(words, which));
+      case 'number':
+        return this.#type('N');
+      case 'literal':
+        return this.#type(pick(literals, which));
+      case 'shortcut':
+        return this.#typeShortcut(which);
+      case 'enter':
+        return this.#press(which % 8 === 0 ? 'Shift-Enter' : 'Enter');
+      case 'backspace':
+        return this.#press('Backspace');
+      case 'delete':
+        return this.#press('Delete');
+      case 'emphasis':
+        await this.#press(which % 3 === 0 ? 'Mod-i' : 'Mod-b');
+        return which % 2 === 0 && selected(this.#look) === '' ? this.#type(pick(words, which)) : undefined;
+      case 'key':
+        await this.#press(pick(await this.#device.keys(), which) ?? '');
+        return this.#click('menu', which);
+      case 'menu':
+        await this.#device.press('Alt-F10');
+        return this.#click('menu', which);
+      case 'bar':
+        await this.#click('bar', which);
+        return this.#click('menu', which >> 4);
+      case 'tick':
+        return this.#click('box', which);
+      case 'cut':
+      case 'copy':
+        return this.#copy(action === 'cut');
+      case 'paste':
+        return this.#paste(which);
+      case 'undo':
+        return this.#press('Mod-z');
+      case 'redo':
+        return this.#press('Mod-Shift-z');
+      case 'review':
+        return this.#review(which);
+      case 'network':
+        if (!this.#stage.story.hasPartitions) return;
+        this.#isOnline = !this.#isOnline;
+        this.#stage.note(this.#number, this.#isOnline ? 'goes online' : 'goes offline');
+        return this.#device.setOnline(this.#isOnline);
+      case 'reload':
+        await this.#device.reload();
+        this.#look = await this.#device.look();
+        return this.#stage.note(this.#number, 'reloads', this.#look);
+      default:
+        return assertNever(action);
+    }
+  }
+
+  async #do(
+    what: string,
+    intent: Intent | ((after: Look) => Intent),
+    run: () => Promise<unknown>,
+  ): Promise<void> {
+    const before = this.#look;
+    await run();
+    this.#look = await this.#device.look();
+    const place = `${lineBefore(before).slice(-12)}‹${selected(before)}›${lineAfter(before).slice(0, 12)}`;
+    this.#stage.note(this.#number, `${what} at ${JSON.stringify(place)}`, this.#look);
+    this.#stage.model.acted(
+      this.#number,
+      typeof intent === 'function' ? intent(this.#look) : intent,
+      before,
+      this.#look,
+    );
+  }
+
+  #press(key: string): Promise<void> {
+    return this.#do(`presses ${key}`, intentOfKey(key, this.#look), () => this.#device.press(key));
+  }
+
+  async #type(pattern = '', isMarkdown = false): Promise<void> {
+    if (isInSource(this.#look)) return;
+    const text = this.#stage.letters.fill(pattern);
+    const writes = isMarkdown ? text.replace(/[!-~]/g, '') : text;
+    await this.#do(`types "${text}"`, { writes, deletes: selected(this.#look) }, () =>
+      this.#device.type(text),
+    );
+  }
+
+  /** Markdown is typed where it has a meaning: outside code and other marks. */
+  #typeShortcut(which: number): Promise<void> {
+    const look = this.#look;
+    if (isInCode(look) || /[*_~`]/.test(lineBefore(look) + selected(look))) return this.#type('xx');
+    const isEmpty = lineBefore(look) + selected(look) + lineAfter(look) === '';
+    return this.#type(pick(isEmpty ? lineShortcuts : inlineShortcuts, which), true);
+  }
+
+  async #click(control: Control, which: number): Promise<void> {
+    const labels = await this.#device.labels(control);
+    const offered = [...labels.entries()].filter(
+      ([, label]) => label !== 'Table' || this.#stage.story.scope !== 'prose',
+    );
+    const [index, label] = pick(offered, which) ?? [];
+    if (index === undefined || label === undefined) return;
+    await this.#do(`clicks ${label}`, intentOfLabel(label, this.#look), () =>
+      this.#device.click(control, index),
+    );
+    if (!/link$/i.test(label)) return;
+    const text = this.#stage.letters.fill('xx');
+    await this.#do(
+      'submits a link',
+      ({ source }) => ({ writes: source.includes(text) ? text : '' }),
+      () => this.#device.submitLink(`http://localhost/${pick(['a', 'b', 'c'], which >> 4) ?? ''}`, text),
+    );
+  }
+
+  /** Without a selection, these keys take the line. */
+  #copy(isCut: boolean): Promise<void> {
+    const look = this.#look;
+    const taken = selected(look) || `${lineBefore(look)}${lineAfter(look)}\n`;
+    return this.#do(isCut ? 'cuts' : 'copies', { deletes: isCut ? taken : '' }, async () => {
+      this.#clipboard = await this.#device.copy(isCut);
+    });
+  }
+
+  async #paste(which: number): Promise<void> {
+    const look = this.#look;
+    if (isInSource(look)) return;
+    const isOwn = this.#clipboard !== '' && which % 5 > 0;
+    const text = isOwn
+      ? this.#clipboard
+      : this.#stage.letters.fill(pick(look.cell ? [...pastes, 'xx\txx\nxx\txx'] : pastes, which) ?? '');
+    // Only cells from a spreadsheet, which have tabs, replace other cells.
+    const { table = -1, row = 0, column = 0 } = text.includes('\t') ? (look.cell ?? {}) : {};
+    const covered = text
+      .split('\n')
+      .map((line, n) => look.tables[table]?.[row + n]?.slice(column, column + line.split('\t').length));
+    await this.#do(
+      `pastes ${JSON.stringify(text)}`,
+      { deletes: selected(look) + covered.join(''), [isOwn ? 'copies' : 'writes']: text },
+      () => this.#device.paste(isOwn ? undefined : text),
+    );
+  }
+
+  async #review(which: number): Promise<void> {
+    const labels = await this.#device.labels('review');
+    const label = pick(labels, which);
+    if (label === undefined) return;
+    const entriesOf = ({ conflicts, quoted }: Look): string[] => [
+      ...conflicts.map(versions => versions.join(' / ')),
+      ...quoted,
+    ];
+    const entries = entriesOf(this.#look);
+    const intent = (after: Look): Intent => {
+      const closed = entries.filter(entry => !entriesOf(after).includes(entry)).join(' ');
+      return { copies: closed, deletes: /^(?:Restore|Keep both|Keep all)/.test(label) ? '' : closed };
+    };
+    await this.#do(`clicks "${label}" in Review`, intent, () =>
+      this.#device.click('review', which % labels.length),
+    );
+  }
+}

@@ -1,0 +1,60 @@
+/** The random user on editors in one page. docs/testing.md describes the settings. */
+import { beforeAll, expect, test, vi } from 'vitest';
+import { page } from 'vitest/browser';
+import '../../../ui/tokens.css';
+import { openInPage } from './in-page.ts';
+import { reportOf, runSeed, runStory } from './run-story.ts';
+import { Stories, type Story } from './story.ts';
+
+const settings = import.meta.env as Readonly<Record<string, string | undefined>>;
+const stories = new Stories(settings.VITE_SCOPE as Story['scope'] | undefined);
+
+beforeAll(async () => {
+  // CodeMirror draws only what is in sight.
+  await page.viewport(900, 4000);
+  // A key follows links.
+  vi.spyOn(window, 'open').mockReturnValue(null);
+});
+
+const range = (first: number, count: number): number[] => Array.from({ length: count }, (_, n) => first + n);
+
+async function expectSeeds(seeds: readonly number[]): Promise<void> {
+  const reports: string[] = [];
+  for (const seed of seeds) {
+    const report = await runSeed(
+      openInPage,
+      stories,
+      seed,
+      reports.length < Number(settings.VITE_SHRINK ?? 1),
+    );
+    if (report !== undefined) reports.push(report);
+  }
+  expect(reports.length, `${reports.join('\n\n')}\n\nFailed seeds`).toBe(0);
+}
+
+async function expectStory(story: Story): Promise<void> {
+  const outcome = await runStory(openInPage, story);
+  expect(outcome.faults.length, `${reportOf(story, outcome)}\n\nFaults`).toBe(0);
+}
+
+const { VITE_STORY: story, VITE_SEEDS: seeds } = settings;
+if (story !== undefined) test('the given story passes', () => expectStory(JSON.parse(story) as Story));
+else if (seeds !== undefined)
+  test(`seeds ${seeds} pass`, { timeout: 0 }, () =>
+    expectSeeds(
+      seeds.split(',').flatMap(part => {
+        const [first = NaN, last = first] = part.split('-').map(Number);
+        if (!(first <= last))
+          throw new RangeError(`VITE_SEEDS takes seeds and ranges such as 7,20-30; got ${seeds}`);
+        return range(first, last - first + 1);
+      }),
+    ),
+  );
+else {
+  test('people who write together at random lose no word, and see none that nobody wrote', () =>
+    expectSeeds(range(1, 4)));
+  test('the same holds for 40 more seeds', { tags: 'rest' }, () => expectSeeds(range(5, 40)));
+  test.for(range(0, 20))('the same holds for hundred number %i of 2,000 seeds', { tags: 'slow' }, hundred =>
+    expectSeeds(range(100 * hundred + 1, 100)),
+  );
+}

@@ -103,6 +103,13 @@ export const enter: Command = view => {
     view.dispatch({ changes: { from: line.from, insert: '\n' }, scrollIntoView: true, userEvent: 'input' });
     return true;
   }
+  if (isItem && at === words && marks.includes('[')) {
+    // The box stays with its words, so that a tick from someone else does too.
+    const above = state.sliceDoc(line.from, words).replace(/\[[xX]\]/, '[ ]');
+    const insert = `${above}\n${isLoose(state, at) ? '\n' : ''}`;
+    view.dispatch({ changes: { from: line.from, insert }, scrollIntoView: true, userEvent: 'input' });
+    return true;
+  }
   let from = at;
   while (from > words && /\s/.test(state.sliceDoc(from - 1, from))) from--;
   const insert = `\n${isItem && isLoose(state, at) ? '\n' : ''}${marks}`;

@@ -6,6 +6,9 @@ import { letGo } from './preview/touch.ts';
 import type { EditorState } from '@codemirror/state';
 import type { Stretch } from '../../space/codemirror/composition.ts';
 import { wordsFrom } from './block-marks.ts';
+import { completeEdit } from './markup/complete-edit.ts';
+import { isComplete } from './markup/filter.ts';
+import { wordsIn } from './markup/words-in.ts';
 
 /** The link around the selection. */
 export function linkAt({ state }: Pick<EditorView, 'state'>): SyntaxNode | undefined {
@@ -15,18 +18,18 @@ export function linkAt({ state }: Pick<EditorView, 'state'>): SyntaxNode | undef
   return node ?? undefined;
 }
 
-/** The words of the link around the selection, or else the selected words of its first line. */
+/** The words of the link around the selection, or else the selected words of its first line or cell. */
 export function linkWords(state: EditorState): Stretch {
   const [open, close] = linkAt({ state })?.getChildren('LinkMark') ?? [];
   if (open && close) return { from: open.to, to: close.from };
   const { main } = state.selection;
   const line = state.doc.lineAt(main.from);
   const from = Math.max(main.from, wordsFrom(state, line));
-  return { from, to: Math.max(from, Math.min(main.to, line.to)) };
+  return wordsIn(state, main)[0] ?? { from, to: from };
 }
 
 /**
- * Makes the selection a link, or gives its link this address. Without one, the words stay.
+ * Links the selected words of each line or cell, or gives its link this address. Without one, the words stay.
  * `words`: Markdown that replaces them.
  */
 export function linkTo(
@@ -40,13 +43,26 @@ export function linkTo(
   const link = linkAt(view);
   // A bracket in an address would end it.
   const address = href.replace(/[()]/g, one => (one === '(' ? '%28' : '%29'));
-  const set = state.changes([
-    { from: link?.from ?? from, to: from, insert: href === '' ? '' : '[' },
+  const mark = href === '' ? '' : `](${address})`;
+  const edit = state.changes([
+    link ? { from: link.from, to: from } : [],
     words === undefined ? [] : { from, to, insert: words },
-    { from: to, to: link?.to ?? to, insert: href === '' ? '' : `](${address})` },
+    link ? { from: to, to: link.to } : [],
   ]);
-  const selection = { anchor: set.mapPos(link?.to ?? to, 1) };
-  view.dispatch({ changes: set, selection, effects: letGo.of(null), userEvent });
+  const pieces = [link ?? { from, to }, ...wordsIn(state, state.selection.main).slice(1)];
+  const restyled = pieces.map(piece => ({
+    from: edit.mapPos(piece.from, -1),
+    to: edit.mapPos(piece.to, 1),
+    styles: { Link: mark },
+  }));
+  const { changes } = completeEdit(state, edit, { origin: 'typed', restyled });
+  view.dispatch({
+    changes: edit.compose(changes),
+    selection: { anchor: changes.mapPos(restyled.at(-1)?.to ?? to, 1) },
+    effects: letGo.of(null),
+    annotations: isComplete.of(true),
+    userEvent,
+  });
 }
 
 /** A name may have letters that mean something in Markdown. */

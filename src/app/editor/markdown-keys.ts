@@ -124,6 +124,9 @@ const keys = keymap.of([
   // A page has no code indentation to carry over to the next line.
   { key: 'Enter', run: insertNewline },
   { key: 'Tab', run: tab(true), shift: tab(false) },
+  // CodeMirror would indent a paragraph until it is code.
+  { key: 'Mod-]', run: tab(true) },
+  { key: 'Mod-[', run: tab(false) },
   { key: 'Escape', run: allowLeaving },
   { key: 'Backspace', run: backspace },
   { key: 'ArrowDown', run: emptyLine(true, false), shift: emptyLine(true, true) },

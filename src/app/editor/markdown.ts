@@ -8,14 +8,7 @@
  * marks of a list stand to its left, so that wrapped lines align. Both are decorations of only the
  * visible part of the tree.
  */
-import {
-  HighlightStyle,
-  Language,
-  defineLanguageFacet,
-  languageDataProp,
-  syntaxHighlighting,
-  syntaxTree,
-} from '@codemirror/language';
+import { HighlightStyle, Language, syntaxHighlighting, syntaxTree } from '@codemirror/language';
 import {
   RangeSetBuilder,
   StateField,
@@ -27,73 +20,17 @@ import {
 import { Decoration, EditorView, ViewPlugin, type DecorationSet } from '@codemirror/view';
 import type { SyntaxNode, SyntaxNodeRef } from '@lezer/common';
 import { tags } from '@lezer/highlight';
-import { Strikethrough, Table, TaskList, parser, type MarkdownConfig } from '@lezer/markdown';
 import { blanksBefore } from './block-marks.ts';
 import { InSight } from './in-sight.ts';
 import { rightToLeft } from './right-to-left.ts';
 import { markdownKeys } from './markdown-keys.ts';
 import { replaceText } from './replacements.ts';
-import { addresses } from './syntax/addresses.ts';
-import { footnotes } from './syntax/footnotes.ts';
-import { findFrontMatter, frontMatter } from './syntax/front-matter.ts';
-import { innerBrackets } from './syntax/inner-brackets.ts';
+import { languageData, markdownParser } from './syntax/parser.ts';
+import { markupFilter } from './markup/filter.ts';
+import { markupKeys } from './markup/keys.ts';
 import { boxOf } from './tasks.ts';
 
-const data = defineLanguageFacet();
-
-/**
- * Quotes in lists in quotes, deeper than anybody reads. Code that walks a deeper tree would fail.
- */
-const nestingMax = 40;
-/**
- * A longer paragraph or table continues as a new one. While somebody types in one, all of it is
- * parsed again: with two million short lines that takes 400 ms per key.
- */
-const leafUnitsMax = 64_000;
-/**
- * A longer paragraph is treated as plain words. Its inner marks are parsed all at once, which in
- * the worst case takes time in the square of its length.
- */
-const inlineUnitsMax = 16_000;
-
-const bounded: MarkdownConfig = {
-  parseBlock: [
-    {
-      name: 'TooDeep',
-      before: 'LinkReference',
-      parse: (context, line) => {
-        if (context.depth < nestingMax || line.pos >= line.text.length) return false;
-        const { lineStart } = context;
-        // Words without any marks, which are there for readers all the same.
-        context.addElement(context.elt('Paragraph', lineStart + line.pos, lineStart + line.text.length));
-        context.nextLine();
-        return true;
-      },
-    },
-    // In CommonMark a `-` below a line makes that line a heading. People who type one begin a list,
-    // and the line above would be large until their next letter.
-    {
-      name: 'EmptyItem',
-      endLeaf: (_context, { next, text, pos }) => next === 45 && text.slice(pos).trimEnd() === '-',
-    },
-    { name: 'TooLong', endLeaf: (_context, _line, leaf) => leaf.content.length > leafUnitsMax },
-  ],
-};
-
-const markdownParser = parser.configure([
-  [Table, TaskList, Strikethrough, addresses],
-  [frontMatter, footnotes, innerBrackets],
-  bounded,
-  { props: [languageDataProp.add({ Document: data })] },
-]);
-findFrontMatter(markdownParser);
-/** Every inline mark and address has one of these. Most cells of a table have none, and each key parses all cells. */
-const inlineSign = /[\n\\`*_~[\]<&:@]|www\./i;
-const parseInline = markdownParser.parseInline.bind(markdownParser);
-markdownParser.parseInline = (text, offset) =>
-  text.length > inlineUnitsMax || !inlineSign.test(text) ? [] : parseInline(text, offset);
-
-export const language = new Language(data, markdownParser, [], 'markdown');
+export const language = new Language(languageData, markdownParser, [], 'markdown');
 
 /** The line sets sizes (below): if a span grew, it would push its line apart. */
 const highlight = HighlightStyle.define([
@@ -257,5 +194,7 @@ export const markdown: Extension = [
   syntaxHighlighting(highlight),
   hasRightToLeft,
   shape,
+  markupFilter,
+  markupKeys,
   markdownKeys,
 ];

@@ -6,6 +6,7 @@ import { menuSource, toggleMenu, type Choice } from './caret-menu.ts';
 import { chooseImage } from './choose-image.ts';
 import { lineMarks, setLineStyle, type LineStyle } from './line-styles.ts';
 import { askForLink } from './link-form.ts';
+import { nodeAround } from './markup/complete-edit.ts';
 import { insertTable } from './table-edits.ts';
 
 /** What people also call the entries. */
@@ -37,7 +38,9 @@ const block =
   (before: string, after = '') =>
   (view: EditorView): void => {
     const { doc, selection } = view.state;
-    const { to, text, number } = doc.lineAt(selection.main.head);
+    const { to, text, number } = doc.lineAt(
+      nodeAround(view.state, selection.main.head, /^FencedCode$/)?.to ?? selection.main.head,
+    );
     const lead = text.trim() !== '' ? '\n\n' : number > 1 && doc.line(number - 1).length > 0 ? '\n' : '';
     view.dispatch({
       changes: { from: to, insert: lead + before + after },

@@ -1,0 +1,65 @@
+/** Ordinary writing that Markdown would take for markup: `2*3*4`, `Spieler*innen`, `17. April`, `[Ana]: agreed`. */
+import type { Line, Text } from '@codemirror/state';
+import type { Stretch } from '../../../space/codemirror/composition.ts';
+import { definitionPattern, prefixOf } from './layout.ts';
+import { readInline } from './read.ts';
+import { unitsOf } from './roles.ts';
+
+const starsInWord = /(?<=[\p{L}\p{M}\p{N})])\*+(?=[\p{L}\p{N}(])/gu;
+/** These scripts put no space around emphasis. */
+const unspaced = /[\p{scx=Han}\p{scx=Hiragana}\p{scx=Katakana}\p{sc=Hangul}\p{sc=Thai}]/u;
+/** The text ends in code or an address, where a backslash would stay. */
+const endsVerbatim = (text: string): boolean =>
+  text.split(/`+/).length % 2 === 0 || /:\/\/|www\.|\]\(/.test(text.split(/[\s)]/).at(-1) ?? '');
+
+function literalStars({ text, from: start }: Line, { from, to }: Stretch): number[] {
+  return [...text.matchAll(starsInWord)].flatMap(({ index, 0: { length } }) => {
+    if (start + index < from || start + index + length > to) return [];
+    if (unspaced.test(text.slice(index - 1, index + length + 1)) || endsVerbatim(text.slice(0, index)))
+      return [];
+    const units = unitsOf(text);
+    const closesBold = length > 1 && readInline(units).roles.get(units[index])?.type === 'close';
+    return closesBold ? [] : Array.from({ length }, (_, n) => start + index + n);
+  });
+}
+
+/** The number that an item on this line would be drawn with, if it goes on with a list; otherwise 1. */
+function nextNumber(doc: Text, { number }: Line, lead: string): number {
+  let next = 1;
+  let count = 0;
+  for (let n = number - 1; n > 0; n--) {
+    const { text } = doc.line(n);
+    const item = text.startsWith(lead) ? /^\d+(?=[.)] )/.exec(text.slice(lead.length)) : null;
+    if (item) next = Number(item[0]) + ++count;
+    else if (/[^\s>]/.test(text) && !text.startsWith(`${lead} `)) {
+      // A line of words directly below an item belongs to it.
+      if (prefixOf(text) !== '' || n === 1 || doc.line(n - 1).length === 0) break;
+    }
+  }
+  return next;
+}
+
+/** Where backslashes must go for the `typed` stretch of a line to show as typed. `old`: that line before the key. */
+export function escapesFor(doc: Text, typed: Stretch, old: string): number[] {
+  const line = doc.lineAt(typed.to);
+  const escapes = literalStars(line, typed);
+  const prefix = prefixOf(line.text);
+  const numbersIn = (text: string): number => text.split(/\d[.)]/).length;
+
+  const [, lead = '', number] = /^(.*?)(\d+)[.)]\s$/.exec(prefix) ?? [];
+  const isNew = numbersIn(prefix) > numbersIn(prefixOf(old));
+  if (
+    number !== undefined &&
+    isNew &&
+    (/[^\s>]/.test(lead) || number !== String(nextNumber(doc, line, lead)))
+  )
+    escapes.push(line.from + prefix.length - 2);
+
+  const [, label] = definitionPattern.exec(line.text.slice(prefix.length)) ?? [];
+  if (label !== undefined && !definitionPattern.test(old.slice(prefixOf(old).length))) {
+    const page = doc.toString().toLowerCase();
+    const isReferredTo = [`]${label}`, `${label}[]`].some(use => page.includes(use.toLowerCase()));
+    if (!isReferredTo) escapes.push(line.from + line.text.indexOf('[', prefix.length));
+  }
+  return escapes;
+}

@@ -1,0 +1,45 @@
+/** What the editor remembers from one key to the next. */
+import { syntaxTree } from '@codemirror/language';
+import { StateEffect, StateField, Transaction, type EditorState } from '@codemirror/state';
+import type { SyntaxNode } from '@lezer/common';
+import type { Stretch } from '../../../space/codemirror/composition.ts';
+import type { Styles } from './roles.ts';
+
+/** The stretch before the caret whose meaning the next letter decides: stars, spaces, or a word being composed. */
+export interface Typing extends Stretch {
+  /** For that stretch and the next letter. Markdown has no empty pair that could hold them. */
+  readonly styles: Styles;
+}
+
+export const setTyping = StateEffect.define<Typing | undefined>({
+  map: (value, changes) =>
+    value && { ...value, from: changes.mapPos(value.from, 1), to: changes.mapPos(value.to, 1) },
+});
+
+export const typing = StateField.define<Typing | undefined>({
+  create: () => undefined,
+  update(before, transaction) {
+    const { changes, docChanged, effects, newDoc, newSelection } = transaction;
+    for (const effect of effects) if (effect.is(setTyping)) return effect.value;
+    if (!before || (docChanged && transaction.annotation(Transaction.remote) !== true)) return undefined;
+    const { head, empty } = newSelection.main;
+    const to = changes.mapPos(before.to);
+    // A cell keeps its caret before trailing spaces.
+    const hasMoved =
+      !empty ||
+      Math.abs(head - to) > 8 ||
+      /[^ ]/.test(newDoc.sliceString(Math.min(head, to), Math.max(head, to)));
+    return hasMoved
+      ? undefined
+      : { ...before, from: Math.min(head, changes.mapPos(before.from, 1)), to: head };
+  },
+});
+
+/** The emphasis that the delimiters around this position give. */
+export function emphasisAt(state: EditorState, at: number): Styles {
+  const styles: Record<string, string> = {};
+  for (let node: SyntaxNode | null = syntaxTree(state).resolveInner(at); node; node = node.parent)
+    if (/(?:Emphasis|Strikethrough)$/.test(node.name))
+      styles[node.name] = state.sliceDoc(node.from, node.firstChild?.to);
+  return styles;
+}

@@ -15,6 +15,7 @@ import type { DocumentId } from '../base/ids.ts';
 import type { Clock } from '../base/ports.ts';
 import type { Document } from '../crdt/document/document.ts';
 import type { TextChange } from '../crdt/text/messages.ts';
+import type { TextTransaction } from '../crdt/undo/text-transaction.ts';
 import type { TextEdit } from '../crdt/undo/text-edit.ts';
 import { singleFrame } from '../net/frames.ts';
 import type { Lane, LinkId } from '../net/transport.ts';
@@ -182,6 +183,14 @@ export class ReplicaDriver {
 
   edit(documentId: DocumentId, changes: readonly TextChange[], isApart = false, isUntracked?: boolean): void {
     this.run(this.replica.edit(documentId, changes, isApart, isUntracked));
+  }
+  transactText(
+    documentId: DocumentId,
+    edits: (transaction: TextTransaction) => void,
+  ): readonly TextChange[] | undefined {
+    const done = this.replica.transactText(documentId, edits);
+    if (done !== undefined) this.run(done.effects);
+    return done?.changes;
   }
   closeSeam(seam: Seam): void {
     this.run(this.replica.closeSeam(seam));

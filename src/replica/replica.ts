@@ -12,6 +12,7 @@
 import type { DocumentId } from '../base/ids.ts';
 import type { Document } from '../crdt/document/document.ts';
 import type { TextChange } from '../crdt/text/messages.ts';
+import type { TextTransaction } from '../crdt/undo/text-transaction.ts';
 import type { TextEdit } from '../crdt/undo/text-edit.ts';
 import type { StoredSpace } from '../storage/store.ts';
 import type { RecordBody } from '../sync/batch.ts';
@@ -71,6 +72,20 @@ export class Replica extends ReplicaView {
     this.#parts.delivery.documents.edit(documentId, changes, nowMs, isApart, isUntracked);
     if (caret !== undefined) this.#parts.carets.ownTyped(caret, changes);
     return this.#edited();
+  }
+
+  /** Edits a text and its marks in one step. Undefined if that changed nothing. */
+  transactText(
+    documentId: DocumentId,
+    edits: (transaction: TextTransaction) => void,
+  ): { readonly changes: readonly TextChange[]; readonly effects: readonly Effect[] } | undefined {
+    if (this.isReader) return undefined;
+    const caret = this.#parts.carets.ownIn(documentId);
+    const nowMs = this.#parts.config.clock.monotonicMs();
+    const { ops, changes } = this.#parts.delivery.documents.transactText(documentId, edits, nowMs);
+    if (ops.length === 0) return undefined;
+    if (caret !== undefined) this.#parts.carets.ownTyped(caret, changes);
+    return { changes, effects: this.#edited() };
   }
 
   /**

@@ -9,6 +9,7 @@ import type { Document } from '../crdt/document/document.ts';
 import type { DocumentChange } from '../crdt/document/messages.ts';
 import type { IdRange, RelativePosition, TextChange } from '../crdt/text/messages.ts';
 import { shownPlaces } from '../crdt/text/shown-places.ts';
+import type { TextTransaction } from '../crdt/undo/text-transaction.ts';
 import type { TextEdit } from '../crdt/undo/text-edit.ts';
 import { changesBetween } from '../replica/documents/changes-between.ts';
 import { Seams } from '../replica/documents/seams.ts';
@@ -83,6 +84,10 @@ export class TextSession {
   text(): string {
     return this.#text.toString();
   }
+  /** For reading ids and marks. */
+  crdt(): ReturnType<Replica['text']> {
+    return this.#text;
+  }
   /** Its first `length` units. */
   start(length: number): string {
     return this.#text.slice(0, Math.min(length, this.#text.length));
@@ -128,6 +133,14 @@ export class TextSession {
     this.tell(taken.changes, undefined);
     this.#wrote(taken.changes);
     return taken.back;
+  }
+  /** Edits text and marks in one step. Subscribers are notified, unless the editor shows the changes itself. */
+  transact(edits: (transaction: TextTransaction) => void, isShown = false): readonly TextChange[] {
+    const changes = this.#driver.transactText(this.documentId, edits);
+    if (changes === undefined) return [];
+    if (!isShown) this.tell(changes, undefined);
+    this.#wrote(changes);
+    return changes;
   }
   #wrote(changes: readonly TextChange[]): void {
     this.#documents.changed(this.documentId, { type: 'text', local: true, changes });

@@ -16,6 +16,8 @@ export interface KnownText {
   readonly text: string;
   /** The character that stood before it and stays, if others had written into the deleted text. */
   readonly behind?: OpId;
+  /** If given, it is restored directly behind this character, apart from the text before it. */
+  readonly place?: OpId;
 }
 
 /**
@@ -56,6 +58,7 @@ export interface Restoration {
   readonly text: string;
   readonly ranges: readonly IdRange[];
   readonly behind: OpId | undefined;
+  readonly place: OpId | undefined;
 }
 
 /**
@@ -69,31 +72,32 @@ export function planRestore(
   deleted: readonly KnownText[],
 ): readonly Restoration[] {
   const atoms: Atom[] = [];
-  for (const { id, text, behind } of deleted) {
+  for (const known of deleted) {
+    const { id, text } = known;
     const range = { target: id, length: text.length };
     let at = 0;
     for (const part of restores?.resolve(range) ?? [range])
       for (const { run, target, length } of runsOf(tree, part)) {
         if (tree.runs.visible[run] === 0)
-          addAtom(atoms, run, target, text, at, at + length, at === 0 ? behind : undefined);
+          addAtom(atoms, run, target, text, at, at + length, at === 0 ? known : {});
         at += length;
       }
   }
   atoms.sort((a, b) =>
     a.run === b.run ? a.target.counter - b.target.counter : tree.blocks.compare(a.run, b.run),
   );
-  const plan: { text: string; ranges: IdRange[]; behind: OpId | undefined }[] = [];
+  const plan: (Pick<Restoration, 'behind' | 'place'> & { text: string; ranges: IdRange[] })[] = [];
   let last: Atom | undefined;
   for (const atom of atoms) {
-    const { target, text, behind } = atom;
+    const { target, text, behind, place } = atom;
     const group = plan[plan.length - 1];
-    if (last !== undefined && group !== undefined && stands(tree, last, atom)) {
+    if (last !== undefined && group !== undefined && place === undefined && stands(tree, last, atom)) {
       group.text += text;
       group.ranges.push({ target, length: text.length });
-    } else plan.push({ text, ranges: [{ target, length: text.length }], behind });
+    } else plan.push({ text, ranges: [{ target, length: text.length }], behind, place });
     last = atom;
   }
-  return plan.map(({ text, ranges, behind }) => ({ text, ranges: joinRanges(ranges), behind }));
+  return plan.map(group => ({ ...group, ranges: joinRanges(group.ranges) }));
 }
 
 /** Deleted characters of one run. */
@@ -102,6 +106,7 @@ interface Atom {
   readonly target: OpId;
   readonly text: string;
   readonly behind: OpId | undefined;
+  readonly place: OpId | undefined;
 }
 
 /**
@@ -115,12 +120,12 @@ function addAtom(
   text: string,
   from: number,
   to: number,
-  behind: OpId | undefined,
+  { behind, place }: Pick<KnownText, 'behind' | 'place'>,
 ): void {
   const first = splitsPair(text, from) ? from + 1 : from;
   const end = splitsPair(text, to) ? to - 1 : to;
   if (first >= end) return;
-  atoms.push({ run, target: idAt(target, first - from), text: text.slice(first, end), behind });
+  atoms.push({ run, target: idAt(target, first - from), text: text.slice(first, end), behind, place });
 }
 
 /** Whether `b` stands right behind `a`. */

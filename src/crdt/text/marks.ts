@@ -45,6 +45,8 @@ export class Marks {
   readonly #restores: Restores;
   /** Also used by the checks of operations and states. */
   readonly order = new MarkOrder();
+  /** Rises with every mark and every restore, for caches. */
+  version = 0;
   readonly #ops = new Map<string, MarkOp>();
   /** Built on first use, and again after ends of spans have moved. */
   #index: Boundaries | undefined = undefined;
@@ -72,6 +74,7 @@ export class Marks {
     const known = this.#ops.get(key);
     if (known !== undefined && !this.order.isLater(op, known)) return false;
     this.#ops.set(key, op);
+    this.version++;
     this.#index?.cover(this.#point(op.start), this.#point(op.end), op);
     return true;
   }
@@ -79,6 +82,7 @@ export class Marks {
   /** Characters were restored, so ends of spans may have moved. */
   moved(): void {
     this.#index = undefined;
+    this.version++;
   }
 
   marksAt(index: number): MarkSet {

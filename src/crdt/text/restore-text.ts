@@ -44,7 +44,7 @@ export function restoreText(
   for (const restoration of plan) {
     ranges.push(...restoration.ranges);
     // A piece that moves up to `behind` never passes the piece before it.
-    last = restoration.behind && laterOf(tree, restoration.behind, last);
+    last = restoration.place ?? (restoration.behind && laterOf(tree, restoration.behind, last));
     for (const text of pieces(restoration.text)) {
       const counter = author.draw(text.length);
       notePairs(author.agent, counter, text);

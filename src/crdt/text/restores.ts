@@ -26,6 +26,11 @@ export interface Restored {
 }
 
 export class Restores {
+  /**
+   * Copies that lost to a concurrent restore of the same characters, in the order in which that became
+   * known. They are shown until someone deletes them. Not part of the saved state.
+   */
+  readonly duplicates: IdRange[] = [];
   readonly #byReplica = new Map<ReplicaId, Restored[]>();
   /**
    * The ends of chains that were asked for since the last change. So each chain is walked only
@@ -146,8 +151,13 @@ export class Restores {
       addPiece(pieces, known.start, Math.min(known.end, start), known.to);
       if (fill(Math.min(known.start, end))) changed = true;
       const stop = Math.min(known.end, end);
-      const better = compareOpIds(idAt(to, at - start), idIn(known, at)) < 0;
-      if (better && fill(stop)) changed = true;
+      const order = compareOpIds(idAt(to, at - start), idIn(known, at));
+      if (order !== 0 && at < stop)
+        this.duplicates.push({
+          target: order < 0 ? idIn(known, at) : idAt(to, at - start),
+          length: stop - at,
+        });
+      if (order < 0 && fill(stop)) changed = true;
       else addPiece(pieces, at, stop, idIn(known, at));
       at = Math.max(at, stop);
       const behind = Math.max(known.start, end);

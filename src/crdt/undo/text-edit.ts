@@ -23,6 +23,10 @@ export interface MarkEdit {
   readonly before: readonly MarkSegment[];
 }
 
+/** It marks the whole text, so it names no character and can be taken back in any state of that text. */
+export const isFlagEdit = ({ op, before }: MarkEdit): boolean =>
+  [op, ...before].every(({ start, end }) => start.id === null && end.id === null);
+
 export function textEdit(parts: {
   readonly inserted?: readonly IdRange[];
   readonly deleted?: readonly KnownText[];

@@ -20,7 +20,7 @@ import type { IdRange, MarkChange, MarkOp, TextChange, TextOp } from '../text/me
 import { mergeOps } from '../text/op-log.ts';
 import type { Text } from '../text/text.ts';
 import type { Value } from '../value.ts';
-import { isEmpty, joinEdits, textEdit } from './text-edit.ts';
+import { isEmpty, isFlagEdit, joinEdits, textEdit } from './text-edit.ts';
 import type { MarkEdit, TextEdit } from './text-edit.ts';
 import { UndoStack } from './undo-stack.ts';
 import type { UndoOptions } from './undo-stack.ts';
@@ -31,6 +31,12 @@ export interface TextReverted {
   readonly changes: readonly TextChange[];
   readonly marks: readonly MarkChange[];
 }
+
+/**
+ * Decides what of an undo step is taken back. Undefined uses the step up without any effect, whereas an
+ * edit without effect passes on to the step before it.
+ */
+export type AdjustEdit = (edit: TextEdit) => TextEdit | undefined;
 
 export class TextUndo {
   readonly #text: Text;
@@ -71,7 +77,7 @@ export class TextUndo {
     const isKnown = ({ replicaId, counter }: OpId, length: number): boolean =>
       agents.find(replicaId, counter) >= 0 && agents.find(replicaId, counter + length - 1) >= 0;
     return (
-      marked.length === 0 &&
+      marked.every(isFlagEdit) &&
       inserted.every(({ target, length }) => isKnown(target, length)) &&
       deleted.every(({ id, text }) => isKnown(id, text.length))
     );
@@ -80,6 +86,13 @@ export class TextUndo {
   /** Like `Text.localInsert`. `nowMs`: any clock that does not go back. */
   localInsert(position: number, text: string, nowMs: number): readonly TextOp[] {
     const ops = this.#text.localInsert(position, text);
+    this.#record(textEdit({ inserted: insertedBy(ops) }), nowMs);
+    return ops;
+  }
+
+  /** Like `Text.localInsertBefore`. */
+  localInsertBefore(id: OpId, text: string, nowMs: number): readonly TextOp[] {
+    const ops = this.#text.localInsertBefore(id, text);
     this.#record(textEdit({ inserted: insertedBy(ops) }), nowMs);
     return ops;
   }
@@ -102,7 +115,16 @@ export class TextUndo {
     expand?: Expand,
   ): readonly TextOp[] {
     const span = this.#text.spanToMark(from, to, name, value, expand);
-    if (span === undefined) return [];
+    return span === undefined ? [] : this.localMarkSpan(span, name, value, nowMs);
+  }
+
+  /** Like `Text.localMarkSpan`. */
+  localMarkSpan(
+    span: Pick<MarkOp, 'start' | 'end'>,
+    name: string,
+    value: Value,
+    nowMs: number,
+  ): readonly TextOp[] {
     const edit = this.#mark(span, name, value);
     this.#record(textEdit({ marked: [edit] }), nowMs);
     return [edit.op];
@@ -131,6 +153,15 @@ export class TextUndo {
 
   redo(): TextReverted | undefined {
     return this.#stack.redo();
+  }
+
+  /** @internal */
+  revert(which: 'undo' | 'redo', adjust: AdjustEdit): TextReverted | undefined {
+    return this.#stack[which](edit => {
+      const adjusted = adjust(edit);
+      if (adjusted !== undefined) return this.#revert(adjusted);
+      return { edit: textEdit({}), reverted: { ops: [], changes: [], marks: [] } };
+    });
   }
 
   /**

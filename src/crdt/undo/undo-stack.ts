@@ -91,19 +91,19 @@ export class UndoStack<Edit, Reverted> {
   }
 
   /** Undoes the last group that still has an effect. */
-  undo(): Reverted | undefined {
-    return this.#move(this.#undo, this.#redo);
+  undo(revert: Undoable<Edit, Reverted>['revert'] = this.#undoable.revert): Reverted | undefined {
+    return this.#move(this.#undo, this.#redo, revert);
   }
 
   /** Redoes the last undo that still has an effect. */
-  redo(): Reverted | undefined {
-    return this.#move(this.#redo, this.#undo);
+  redo(revert: Undoable<Edit, Reverted>['revert'] = this.#undoable.revert): Reverted | undefined {
+    return this.#move(this.#redo, this.#undo, revert);
   }
 
-  #move(from: Edit[], to: Edit[]): Reverted | undefined {
+  #move(from: Edit[], to: Edit[], revert: Undoable<Edit, Reverted>['revert']): Reverted | undefined {
     this.closeGroup();
     for (let edit = from.pop(); edit !== undefined; edit = from.pop()) {
-      const done = this.#undoable.revert(edit);
+      const done = revert(edit);
       if (done === undefined) continue;
       to.push(done.edit);
       return done.reverted;

@@ -32,7 +32,7 @@ export interface DocumentEngine {
   save(document: Document): Uint8Array;
   load(bytes: Uint8Array, context: Context): Decoded<Document>;
   saveText(text: Text): Uint8Array;
-  loadText(bytes: Uint8Array, writer: Pick<Context, 'replicaId' | 'counter'>): Decoded<Text>;
+  loadText(bytes: Uint8Array, writer: Pick<Context, 'replicaId' | 'counter' | 'stamp'>): Decoded<Text>;
   /**
    * The transaction under the names that apply where logs have branches; undefined if it could mean
    * either branch.

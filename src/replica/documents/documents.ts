@@ -21,17 +21,13 @@ import type { TextChange, TextOp } from '../../crdt/text/messages.ts';
 import { countersOf, mergeOps } from '../../crdt/text/op-log.ts';
 import { Text } from '../../crdt/text/text.ts';
 import type { TextEdit } from '../../crdt/undo/text-edit.ts';
+import { piecesOf, TextTransaction } from '../../crdt/undo/text-transaction.ts';
 import { TextUndo, type TextReverted } from '../../crdt/undo/text-undo.ts';
 import { documentSection, textSection, type Batch, type Operations, type Section } from '../../sync/batch.ts';
 import type { Reading } from '../../sync/pasts.ts';
 import type { DocumentEngine } from './document-engine.ts';
 import type { Carried } from '../../sync/locks/carried.ts';
 
-/**
- * UTF-16 units of text per insert. Each takes at most three bytes, so an insert fits into a batch,
- * and a paste of megabytes becomes many batches instead of one that everyone refuses.
- */
-const insertUnitsMax = 128 * 1024;
 /**
  * Bytes of operations per batch, as `bytesAtMost` counts them; the rest of `batchBodyBytesMax` is
  * for sections.
@@ -64,7 +60,12 @@ export type Changed =
    * `isBeginning`: the author had found the text empty, and these first words now meet first words
    * of others.
    */
-  | { readonly type: 'text'; readonly changes: readonly TextChange[]; readonly isBeginning: boolean }
+  | {
+      readonly type: 'text';
+      readonly changes: readonly TextChange[];
+      readonly isBeginning: boolean;
+      readonly hasMarks: boolean;
+    }
   | { readonly type: 'document'; readonly changes: readonly DocumentChange[] };
 
 /** By id, ascending: everything that anybody wrote in, without its history. */
@@ -150,7 +151,11 @@ export class Documents {
    */
   restore({ texts, documents }: SavedDocuments): string | undefined {
     for (const [id, bytes] of texts) {
-      const text = this.#engine.loadText(bytes, { replicaId: this.#replicaId, counter: this.#counter });
+      const text = this.#engine.loadText(bytes, {
+        replicaId: this.#replicaId,
+        counter: this.#counter,
+        stamp: this.#shared.stamp,
+      });
       if (!text.ok) return text.reason;
       this.#texts.set(id, text.value);
       this.#saved.texts.set(id, bytes);
@@ -178,7 +183,7 @@ export class Documents {
   text(documentId: DocumentId): Text {
     let text = this.#texts.get(documentId);
     if (text === undefined) {
-      text = new Text(this.#replicaId, this.#counter);
+      text = new Text(this.#replicaId, this.#counter, { stamp: this.#shared.stamp });
       this.#texts.set(documentId, text);
     }
     return text;
@@ -232,6 +237,21 @@ export class Documents {
         this.#note(documentId, undo.localInsert(from + piece.at, piece.text, nowMs));
     }
     if (isApart) undo.closeGroup();
+  }
+
+  /** There is no rollback: if `edits` throws, its earlier steps stand. */
+  transactText(
+    documentId: DocumentId,
+    edits: (transaction: TextTransaction) => void,
+    nowMs: number,
+  ): TextTransaction {
+    const transaction = new TextTransaction(this.text(documentId), this.#undoOf(documentId), nowMs);
+    try {
+      edits(transaction);
+    } finally {
+      if (transaction.ops.length > 0) this.#note(documentId, transaction.ops);
+    }
+    return transaction;
   }
 
   /** Inserts text that no person typed, before a character, so no undo takes it back. */
@@ -373,7 +393,11 @@ export class Documents {
     let counter = batch.body.firstCounter;
     const report = ({ documentId }: Section, applied: Changed | string | undefined): void => {
       if (typeof applied === 'string') refused(`operations: ${applied}`);
-      else if (applied !== undefined && applied.changes.length > 0) changed(documentId, applied);
+      else if (
+        applied !== undefined &&
+        (applied.changes.length > 0 || (applied.type === 'text' && applied.hasMarks))
+      )
+        changed(documentId, applied);
     };
     for (const section of batch.body.sections) {
       const applied = this.#applySection(section, author, counter, reading);
@@ -424,6 +448,7 @@ export class Documents {
     return {
       type: 'text',
       changes: applied.changes,
+      hasMarks: meant.some(({ type }) => type === 'mark'),
       isBeginning: !this.#carried && before > 0 && countBeginnings(text) > before,
     };
   }
@@ -468,17 +493,4 @@ function bytesAtMost(op: TextOp): number {
     default:
       return assertNever(op);
   }
-}
-
-/** Cuts a long insert, never inside a surrogate pair. */
-function piecesOf(insert: string): { at: number; text: string }[] {
-  const pieces: { at: number; text: string }[] = [];
-  for (let at = 0; at < insert.length;) {
-    let end = Math.min(insert.length, at + insertUnitsMax);
-    const code = insert.charCodeAt(end - 1);
-    if (end < insert.length && code >= 0xd800 && code <= 0xdbff) end--;
-    pieces.push({ at, text: insert.slice(at, end) });
-    at = end;
-  }
-  return pieces;
 }

@@ -8,6 +8,9 @@
  */
 import { assert } from '../../base/assert.ts';
 import type { BatchId, DocumentId, ReplicaId } from '../../base/ids.ts';
+import { lastWhere } from '../../base/search.ts';
+import { opKey, type OpId } from '../../crdt/context.ts';
+import { idAt } from '../../crdt/text/id-range.ts';
 import { decodeTextOps } from '../../crdt/text/codec.ts';
 import { TextHistory, type TextVersion } from '../../crdt/text/history.ts';
 import type { KnownText } from '../../crdt/text/deleted-text.ts';
@@ -157,6 +160,45 @@ export class TextTimeline {
     const checked = this.#versions.checkout(version);
     return checked.ok ? checked.text : undefined;
   }
+  /** The text with its marks, for reading; undefined as above. It replays the whole history. */
+  stateAt(version: TextVersion): Text | undefined {
+    this.moments();
+    const branch = this.#versions.branch(version, { replicaId: '' as ReplicaId, counter: { next: 0 } });
+    return branch.ok ? branch.text : undefined;
+  }
+
+  /**
+   * Returns a function that gives the characters which were deleted together with one character, and by no
+   * other batch. Each piece is one character.
+   */
+  deletions(): (id: OpId) => readonly KnownText[] {
+    this.moments();
+    const ops = this.#history.ops();
+    const batchOf = ({ replicaId, counter }: OpId): number => {
+      const moments = this.#byName.get(replicaId) ?? [];
+      return moments[lastWhere(moments.length, n => (moments[n] as Moment).end <= counter) + 1]?.at ?? -1;
+    };
+    const deleters = new Map<string, readonly number[]>();
+    for (const { id, target, length } of ops.filter(op => op.type === 'delete'))
+      for (let offset = 0; offset < length; offset++) {
+        const key = opKey(idAt(target, offset));
+        deleters.set(key, [...(deleters.get(key) ?? []), batchOf(idAt(id, offset))]);
+      }
+    const deleted = ops
+      .filter(op => op.type === 'insert')
+      .flatMap(({ id, text }) =>
+        Array.from(text.matchAll(/[^]/gu), found => ({ id: idAt(id, found.index), text: found[0] })),
+      )
+      .map(piece => ({ piece, batches: deleters.get(opKey(piece.id)) ?? [] }))
+      .filter(({ batches }) => batches.length > 0);
+    return id => {
+      const own = deleters.get(opKey(id)) ?? [];
+      return deleted
+        .filter(({ batches }) => batches.every(batch => own.includes(batch)))
+        .map(({ piece }) => piece);
+    };
+  }
+
   /** The changes from now to that version; undefined as above. */
   changesTo(version: TextVersion): readonly TextChange[] | undefined {
     const diff = this.#versions.diff(this.#versionAt(this.moments().length), version);

@@ -1,6 +1,8 @@
 import type { DocumentId } from '../base/ids.ts';
 import type { TextSession } from './documents.ts';
 import type { Edits } from './edits.ts';
+import { clearMoves } from './tables/labels.ts';
+import { ordered, tableOrders } from './tables/order.ts';
 import { diffText } from './text-diff.ts';
 
 /**
@@ -46,7 +48,15 @@ export class SpaceText {
    */
   set(text: string): void {
     checkText(text);
-    this.edits.run(() => this.session.write(diffText(this.toString(), text)));
+    const stored = this.toString();
+    const drawn = ordered(stored, tableOrders(this.session.crdt()));
+    const changes = diffText(stored, text);
+    // An export has its tables in their drawn order. Written back, they must not be rearranged again.
+    const isExport = drawn !== stored && sizeOf(diffText(drawn, text)) < sizeOf(changes);
+    this.edits.run(() => {
+      if (isExport) this.session.transact(clearMoves);
+      this.session.write(changes);
+    });
   }
   #write(from: number, to: number, insert: string): void {
     checkText(insert);
@@ -79,6 +89,9 @@ export class SpaceText {
     return this.edits.subscribe(documentId => documentId === this.session.documentId, notify);
   }
 }
+
+const sizeOf = (changes: ReturnType<typeof diffText>): number =>
+  changes.reduce((sum, { from, to, insert }) => sum + to - from + insert.length, 0);
 
 function checkText(text: unknown): void {
   if (typeof text !== 'string') throw new TypeError(`a text takes a string; got ${typeof text}`);

@@ -26,6 +26,7 @@ import { isFormer } from '../../ui/keys.ts';
 import type { PageSession, ValuesSession } from '../session/document-session.ts';
 import { showHeld } from '../../space/codemirror/binding.ts';
 import { shownStretch } from '../../space/codemirror/held-changes.ts';
+import { cellMarks } from './preview/cell-marks.ts';
 import { placeOfThread } from '../comments/thread-place.ts';
 
 export type Commenting =
@@ -52,11 +53,14 @@ const setMarks = StateEffect.define<readonly Mark[]>();
 /** The thread that is open. */
 const setActive = StateEffect.define<string | undefined>();
 
+const classOf = (thread: string, active: string | undefined): string =>
+  thread === active ? 'cm-comment cm-comment-active' : 'cm-comment';
+
 function draw(marks: readonly Mark[], active: string | undefined): DecorationSet {
   const ranges = marks.map(({ thread, from, to }): Range<Decoration> => {
     const attributes = { 'data-comment': thread };
     return Decoration.mark({
-      class: thread === active ? 'cm-comment cm-comment-active' : 'cm-comment',
+      class: classOf(thread, active),
       attributes,
     }).range(from, to);
   });
@@ -183,6 +187,19 @@ export function commentMarks(
   return [
     marksField,
     follower,
+    cellMarks.from(marksField, ({ marks, active }) =>
+      marks.map(({ thread, from, to }) => ({
+        key: `${thread} ${String(thread === active)}`,
+        from,
+        to,
+        draw(element: HTMLElement) {
+          element.className = classOf(thread, active);
+          element.dataset.comment = thread;
+          // By the time of the click, the cell's field covers the mark.
+          element.addEventListener('mousedown', () => ask({ type: 'open', thread, keyed: false }));
+        },
+      })),
+    ),
     keymap.of([{ key: commentKey.replace('+', '-'), run: comment, preventDefault: true }]),
     EditorView.domEventHandlers({
       keydown: (event, view) => isFormer(event, 'M') && comment(view),

@@ -11,7 +11,7 @@ import { pageLengthMax } from '../documents/markdown-files.ts';
 import { titleOf } from '../../workspace/model/titles.ts';
 import type { PageSession, ValuesSession } from '../session/document-session.ts';
 import { wordsFrom } from './block-marks.ts';
-import { boundTo, reportTo, showFrom, showHeld } from '../../space/codemirror/binding.ts';
+import { boundTo, showFrom, showHeld } from '../../space/codemirror/binding.ts';
 import { attaching } from './attaching.ts';
 import { restingCaret } from './caret.ts';
 import { caretPlace } from './caret-place.ts';
@@ -23,7 +23,7 @@ import { markdown } from './markdown.ts';
 import { remoteCursors } from '../../space/codemirror/remote-cursors.ts';
 import { editorExtensions, spaceAbove } from './setup.ts';
 import { SteadyView, type Stand } from './steady-view.ts';
-import { undoOf } from '../../space/codemirror/undo.ts';
+import { dispatchTo, tablesOf } from './table-binding.ts';
 import './ws-note.ts';
 
 export interface PageEditor {
@@ -141,7 +141,7 @@ export function openEditor(options: PageEditorOptions): PageEditor {
         markedPage.of(page),
         caretPlace(page),
         boundTo(page),
-        undoOf(page),
+        tablesOf(page),
         attaching(page),
         commentMarks(page, values, onComment),
         EditorView.updateListener.of(update => {
@@ -164,7 +164,7 @@ export function openEditor(options: PageEditorOptions): PageEditor {
     for (;;) {
       try {
         const state = stateAt(anchor, head);
-        const config = { root: headless, dispatchTransactions: reportTo(page), state };
+        const config = { root: headless, dispatchTransactions: dispatchTo(page), state };
         const drawn = look.plainer === undefined ? new EditorView(config) : new SteadyView(config, ended);
         easeFocus();
         parent.append(drawn.dom);

@@ -1,66 +1,77 @@
 /** Where the cells of a table are in its Markdown. */
 import type { EditorState, Line, Text } from '@codemirror/state';
 import type { Stretch } from '../../space/codemirror/composition.ts';
+import type { TableOrder } from '../../space/tables/order.ts';
+import { cellsIn, isDelimiterRow, pipesIn, textsIn, type CellText } from '../../space/tables/syntax.ts';
 
-/** The offsets of the pipes that are not escaped. */
-export const pipesIn = (line: string): number[] =>
-  [...line.matchAll(/\\.|\|/g)].filter(([found]) => found === '|').map(({ index }) => index);
+export { cellsIn, isDelimiterRow, pipesIn, textsIn, type CellText };
 
-/** `from` and `to` enclose the text without its padding. */
-export interface CellText extends Stretch {
-  /** Just after the opening pipe. */
-  readonly start: number;
+export interface Table extends Stretch {
+  /** With the head, and without the line of dashes. */
+  readonly rows: number;
+  /** Of its widest row: Markdown would hide the cells that have no heading. */
+  readonly columns: number;
+  /** Undefined if it is drawn as it is stored. */
+  readonly order?: TableOrder | undefined;
 }
 
-export function cellsIn(line: string, offset = 0): CellText[] {
-  const pipes = pipesIn(line);
-  const edges = [
-    ...(/^[\s>]*\|/.test(line) ? [] : [-1]),
-    ...pipes,
-    ...(line.trimEnd().length - 1 === pipes.at(-1) ? [] : [line.length]),
-  ];
-  return edges.slice(1).map((end, n) => {
-    const start = (edges[n] ?? 0) + 1;
-    const text = line.slice(start, end);
-    const from = offset + start + (text.trim() === '' ? Math.min(1, text.length) : text.search(/\S/));
-    return { start: offset + start, from, to: from + text.trim().length };
-  });
-}
-
-export const textsIn = (line: string): string[] => cellsIn(line).map(({ from, to }) => line.slice(from, to));
-
-/** The line of dashes below the head. */
-export const isDelimiterRow = (line: string): boolean => line.includes('-') && /^[\s>|:-]*$/.test(line);
-
-/** Row 0 is the head. The line of dashes is no row. */
+/** Counted as they are drawn. Row 0 is the head. */
 export interface Cell {
-  readonly table: Stretch;
+  readonly table: Table;
   readonly row: number;
   readonly column: number;
-  readonly rows: number;
-  readonly columns: number;
 }
 
-export const rowLine = (doc: Text, table: Stretch, row: number): Line =>
-  doc.line(doc.lineAt(table.from).number + (row === 0 ? 0 : row + 1));
+export function tableIn(doc: Text, { from, to }: Stretch, order?: TableOrder): Table {
+  const lines = doc.sliceString(from, to).split('\n');
+  const rows = lines.length - 1;
+  const columns = lines.reduce((most, line) => Math.max(most, cellsIn(line).length), 0);
+  const fits = order !== undefined && order.rows.length <= rows && order.columns.length <= columns;
+  return { from, to, rows, columns, order: fits ? order : undefined };
+}
 
-export function cellIn(doc: Text, table: Stretch, at: number): Cell {
-  const [head, line] = [doc.lineAt(table.from), doc.lineAt(at)];
-  const columns = cellsIn(head.text).length;
+/** The same cell, counted as the table is stored. */
+export const storedCell = ({ table, row, column }: Cell): Cell => ({
+  table: { ...table, order: undefined },
+  row: table.order?.rows[row] ?? row,
+  column: table.order?.columns[column] ?? column,
+});
+
+export const rowLine = (doc: Text, table: Table, row: number): Line =>
+  doc.line(doc.lineAt(table.from).number + (row === 0 ? 0 : (table.order?.rows[row] ?? row) + 1));
+
+export const isBlankRow = (doc: Text, { table, row }: Cell): boolean =>
+  row > 0 && /^[ |]+$/.test(rowLine(doc, table, row).text);
+
+export function cellIn(doc: Text, table: Table, at: number): Cell {
+  const line = doc.lineAt(at);
+  const drawn = (stored: number, order: readonly number[] = []): number =>
+    stored < order.length ? order.indexOf(stored) : stored;
+  const row = line.number - doc.lineAt(table.from).number - 1;
   const column = cellsIn(line.text, line.from).findLastIndex(({ start }) => start <= at);
   return {
     table,
-    row: Math.max(0, line.number - head.number - 1),
-    column: Math.max(0, Math.min(column, columns - 1)),
-    rows: doc.lineAt(table.to).number - head.number,
-    columns,
+    row: drawn(Math.max(0, row), table.order?.rows),
+    column: drawn(Math.max(0, column), table.order?.columns),
   };
 }
 
 /** Undefined if the row is too short to have this cell. */
-export function textOfCell(doc: Text, { table, row, column }: Cell): CellText | undefined {
-  const { text, from } = rowLine(doc, table, row);
-  return cellsIn(text, from)[column];
+export function textOfCell(doc: Text, cell: Cell): CellText | undefined {
+  const { text, from } = rowLine(doc, cell.table, cell.row);
+  return cellsIn(text, from)[storedCell(cell).column];
+}
+
+export function markdownOfCell(doc: Text, cell: Cell): string {
+  const { from = 0, to = 0 } = textOfCell(doc, cell) ?? {};
+  return doc.sliceString(from, to);
+}
+
+/** The rectangle between two corners, row by row. */
+export function cellsBetween(a: Cell, b: Cell): Cell[][] {
+  const span = (from: number, to: number): number[] =>
+    Array.from({ length: Math.abs(to - from) + 1 }, (_, n) => Math.min(from, to) + n);
+  return span(a.row, b.row).map(row => span(a.column, b.column).map(column => ({ ...a, row, column })));
 }
 
 /** In a table that is shown as Markdown: the end of the next or previous cell, or `at` if there is none. */

@@ -6,9 +6,10 @@ import { EditorState, Prec, StateEffect } from '@codemirror/state';
 import { EditorView } from '@codemirror/view';
 import { css, LitElement } from 'lit';
 import { customElement, property } from 'lit/decorators.js';
-import { boundTo, reportTo, showFrom } from '../../space/codemirror/binding.ts';
+import { boundTo, showFrom } from '../../space/codemirror/binding.ts';
 import { remoteCursors } from '../../space/codemirror/remote-cursors.ts';
-import { undoOf } from '../../space/codemirror/undo.ts';
+import { openConflicts } from '../../workspace/model/conflicts.ts';
+import { dispatchTo, tablesOf } from './table-binding.ts';
 import type { Attaching } from '../attachments/entrance.ts';
 import type { Note } from '../../workspace/model/notes.ts';
 import type { PageSession } from '../session/document-session.ts';
@@ -76,9 +77,9 @@ export class WsNote extends LitElement implements Attaching {
       parent: root,
       state: EditorState.create({
         doc: page.text(),
-        extensions: [extensions, boundTo(page), undoOf(page), attaching(page, () => note.mirror())],
+        extensions: [extensions, boundTo(page), tablesOf(page), attaching(page, () => note.mirror())],
       }),
-      dispatchTransactions: reportTo(page),
+      dispatchTransactions: dispatchTo(page),
     });
     this.#view = view;
     load.writingAids().then(
@@ -104,10 +105,25 @@ export class WsNote extends LitElement implements Attaching {
       isEdited = false;
     };
     this.addEventListener('focusout', mirror);
+    const { session } = this;
+    const showVersions = async (): Promise<void> => {
+      if (session === undefined || session.catalogue.document.map('review').keys().length + versions === 0)
+        return;
+      const { markConflicts } = await import('../merge/conflict-marks.ts');
+      const conflicts = openConflicts(session, note.id);
+      versions = conflicts.length;
+      // Review lies behind the note's dialog.
+      markConflicts(view, conflicts, () => undefined);
+    };
+    let versions = 0;
+    const redraw = (): void => void showVersions().catch(console.error);
+    const stopRedrawing = session?.subscribeDocuments(redraw);
+    redraw();
     const stopShowing = showFrom(page, view);
     this.#close = () => {
       unsubscribe();
       stopShowing();
+      stopRedrawing?.();
       view.destroy();
       page.select(undefined);
       mirror();

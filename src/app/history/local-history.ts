@@ -4,6 +4,8 @@ import type { TextChange } from '../../crdt/text/messages.ts';
 import type { Copies } from '../../replica/peers/devices.ts';
 import type { TextTimeline } from '../../replica/documents/text-timeline.ts';
 import type { PageHistory, PageVersion, PastMoment } from '../session/document-session.ts';
+import type { TableOrder } from '../../space/tables/order.ts';
+import { timelineEngine } from '../session/timeline-engine.ts';
 import type { Profile } from '../../replica/peers/profile.ts';
 
 export type AuthorOf = (replicaId: ReplicaId) => { readonly profile: Profile; readonly self: boolean };
@@ -11,7 +13,7 @@ export type AuthorOf = (replicaId: ReplicaId) => { readonly profile: Profile; re
 export class LocalHistory implements PageHistory {
   readonly #open: (known: TextTimeline | undefined) => TextTimeline;
   readonly #authorOf: AuthorOf;
-  readonly #edit: (changes: readonly TextChange[]) => boolean;
+  readonly #edit: (changes: readonly TextChange[], orders: readonly TableOrder[]) => boolean;
   readonly #isHere: (from: number) => boolean;
   readonly #copiesOf: (id: BatchId) => Copies | undefined;
   #timeline: TextTimeline | undefined;
@@ -24,7 +26,7 @@ export class LocalHistory implements PageHistory {
   constructor(
     open: (known: TextTimeline | undefined) => TextTimeline,
     authorOf: AuthorOf,
-    edit: (changes: readonly TextChange[]) => boolean,
+    edit: (changes: readonly TextChange[], orders: readonly TableOrder[]) => boolean,
     isHere: (from: number) => boolean,
     copiesOf: (id: BatchId) => Copies | undefined,
   ) {
@@ -74,11 +76,19 @@ export class LocalHistory implements PageHistory {
   versionText(version: PageVersion): string | undefined {
     return this.#read.versionText(version);
   }
+  tableOrdersAt(version: PageVersion): readonly TableOrder[] {
+    const { labelsOf, tableOrders } = timelineEngine();
+    const then = labelsOf(this.#read.text).time > 0 ? this.#read.stateAt(version) : undefined;
+    return then === undefined ? [] : tableOrders(then);
+  }
+  deletions(): ReturnType<PageHistory['deletions']> {
+    return this.isRead ? this.#read.deletions() : () => [];
+  }
   restoreVersion(version: PageVersion): boolean {
     const changes = this.#read.changesTo(version);
-    return changes !== undefined && this.#edit(changes);
+    return changes !== undefined && this.#edit(changes, this.tableOrdersAt(version));
   }
   restore(count: number): boolean {
-    return this.isRead && this.#edit(this.#read.changes(this.#read.moments().length, count));
+    return this.isRead && this.restoreVersion(this.versionAt(count));
   }
 }

@@ -7,6 +7,8 @@ import { Decoration, EditorView, WidgetType } from '@codemirror/view';
 import { markdown } from '../editor/markdown.ts';
 import { preview } from '../editor/preview/preview.ts';
 import { shownPictures } from '../editor/preview/images.ts';
+import type { TableOrder } from '../../space/tables/order.ts';
+import { ordersField } from '../editor/preview/tables.ts';
 import { theme } from '../editor/theme.ts';
 import type { ImageShelf } from '../images/image-shelf.ts';
 import type { PastPiece } from './stretches.ts';
@@ -58,6 +60,7 @@ export function pastView(
   root: ShadowRoot,
   pieces: readonly PastPiece[],
   shelf: ImageShelf | undefined,
+  orders: readonly TableOrder[] = [],
 ): EditorView {
   const doc = pieces.flatMap(({ type, text }) => (type === 'removed' ? [] : [text])).join('');
   const changed = pieces.findIndex(({ type }) => type !== 'kept');
@@ -76,6 +79,7 @@ export function pastView(
         markdown,
         shelf === undefined ? [] : shownPictures(shelf),
         preview,
+        ordersField.init(() => orders),
         theme,
         look,
         changesOf(pieces),

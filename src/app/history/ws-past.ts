@@ -66,7 +66,9 @@ export class WsPast extends LitElement {
     const { scrollTop = 0 } = this.#view?.scrollDOM ?? {};
     this.#view?.destroy();
     this.#shelf ??= this.session && new ImageShelf(this.session);
-    this.#view = pastView(this.renderRoot as ShadowRoot, this.#pieces, this.#shelf);
+    const { history, past } = this;
+    const orders = history?.tableOrdersAt(typeof past === 'object' ? past.version : history.versionAt(past));
+    this.#view = pastView(this.renderRoot as ShadowRoot, this.#pieces, this.#shelf, orders);
     box.append(this.#view.dom);
     this.#view.scrollDOM.scrollTop = scrollTop;
   }

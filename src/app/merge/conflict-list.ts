@@ -1,6 +1,7 @@
 /** The conflicts in Review: each version whole, with its author and a button that picks it. */
-import { html, type TemplateResult } from 'lit';
+import { html, nothing, type TemplateResult } from 'lit';
 import type { DocumentId } from '../../base/ids.ts';
+import { tableOrders } from '../../space/tables/order.ts';
 import { nameOf } from '../../ui/names.ts';
 import { nameOfDevice } from '../people/device-name.ts';
 import type { SpaceSession } from '../session/space-session.ts';
@@ -12,19 +13,24 @@ const words = all.conflicts;
 
 export function conflictItem(
   session: SpaceSession,
-  { key, documentId, from, to, versions }: Conflict,
+  { key, documentId, from, to, versions, isSplice }: Conflict,
   titleOf: (id: DocumentId) => string,
   resolve: (text?: string) => void,
 ): TemplateResult {
   const page = session.pageOf(documentId).text();
+  const order = tableOrders(session.pageOf(documentId).crdt()).findLast(
+    one => one.from <= from && !page.slice(one.from, from).includes('\n\n'),
+  );
   const version = ({ author, text }: ConflictVersion): TemplateResult => {
     const isOwn = author !== undefined && session.devicesOfPerson(session.deviceId).includes(author);
     const name = nameOf((author && nameOfDevice(session, author)) ?? '');
     return html`<div class="version">
-      <p class="sum">${words.by(isOwn ? words.self(name) : name, text.trim() === '')}</p>
-      <div class="words" dir="auto">${versionInPlace(page, from, to, text)}</div>
+      <p class="sum">
+        ${author === undefined ? words.now : words.by(isOwn ? words.self(name) : name, text.trim() === '')}
+      </p>
+      <div class="words" dir="auto">${versionInPlace(page, from, to, text, order?.columns)}</div>
       <button type="button" class="button" @click=${() => resolve(text)}>
-        ${words.keep(isOwn ? undefined : name)}
+        ${author === undefined ? words.keepThis : words.keep(isOwn ? undefined : name)}
       </button>
     </div>`;
   };
@@ -39,7 +45,7 @@ export function conflictItem(
       >
         ${words.keepAll(versions.length)}
       </button>
-      <button type="button" class="link" @click=${() => resolve()}>${words.leave}</button>
+      ${isSplice ? html`<button type="button" class="link" @click=${() => resolve()}>${words.leave}</button>` : nothing}
     </div>
   </li>`;
 }

@@ -1,101 +1,102 @@
-/** Shows a conflict on the page as its versions side by side, in place of the spliced text. A press opens Review. */
-import { StateEffect, StateField } from '@codemirror/state';
+/** Shows competing versions on the page: the stored one, and the others behind it. A press opens Review. */
+import { StateEffect, StateField, type EditorState, type Range } from '@codemirror/state';
 import { Decoration, EditorView, WidgetType } from '@codemirror/view';
 import { shownStretch } from '../../space/codemirror/held-changes.ts';
-import { cellAt, elementOfCell } from '../editor/preview/tables.ts';
+import { isDrawable } from '../../workspace/model/conflicts.ts';
+import { deletedVersion } from '../../workspace/model/shown-markdown.ts';
+import { cellMarks, type CellMark } from '../editor/preview/cell-marks.ts';
+import { cellAt } from '../editor/preview/tables.ts';
 import { touchedRanges } from '../editor/preview/touch.ts';
-import { textOfCell } from '../editor/table-cells.ts';
+import { replaceText } from '../editor/replacements.ts';
 import { versionTexts, type Conflict } from './conflicts.ts';
 import { inlineOf } from './formatted.ts';
 import { words } from './words.ts';
-import { replaceText } from '../editor/replacements.ts';
 
 type Mark = Conflict & { readonly open: () => void };
 
-/** A longer place is only underlined. */
+/** A button that replaces more text than this would not wrap with its line. */
 const unitsMax = 80;
+const attributes = { class: 'cm-both cm-conflict', title: words.conflicts.mark };
 
-function buttonOf(mark: Mark): HTMLElement {
+/** `skipped`: how many versions the text before it shows. */
+function buttonOf(mark: Mark, skipped: 0 | 1): HTMLElement {
   const button = document.createElement('button');
-  Object.assign(button, { type: 'button', className: 'cm-both cm-conflict', title: words.conflicts.mark });
-  for (const [at, text] of versionTexts(mark).entries())
-    button.append(at === 0 ? '' : ' / ', text === '' ? words.conflicts.deleted : inlineOf(text));
+  Object.assign(button, { type: 'button', className: attributes.class, title: attributes.title });
+  for (const [at, text] of [...versionTexts(mark).entries()].slice(skipped))
+    button.append(at === 0 ? '' : ' / ', text === '' ? deletedVersion : inlineOf(text));
   button.addEventListener('click', mark.open);
   return button;
 }
 
+const lookOf = (mark: Mark): string => [mark.key, ...versionTexts(mark)].join('\n');
+
 class Versions extends WidgetType {
   readonly #mark: Mark;
-  constructor(mark: Mark) {
+  readonly #skipped: 0 | 1;
+  constructor(mark: Mark, skipped: 0 | 1) {
     super();
     this.#mark = mark;
+    this.#skipped = skipped;
   }
   override eq(other: Versions): boolean {
-    return other.#mark.key === this.#mark.key;
+    return other.#skipped === this.#skipped && lookOf(other.#mark) === lookOf(this.#mark);
   }
   override toDOM(): HTMLElement {
-    return buttonOf(this.#mark);
+    return buttonOf(this.#mark, this.#skipped);
   }
 }
 
-const setMarks = StateEffect.define<readonly Mark[]>();
-const underline = Decoration.mark({
-  class: 'cm-both cm-conflict',
-  attributes: { title: words.conflicts.mark },
+/** The text can give way to a button: it has no syntax that reaches beyond it, and it is what the button says. */
+const isReplaceable = (state: EditorState, { from, to, isSplice, versions }: Mark): boolean =>
+  isSplice ||
+  (to - from <= unitsMax &&
+    state.sliceDoc(from, to) === versions[0]?.text &&
+    !/[*_~`[\]]/.test(versions[0].text));
+
+function decorationsOf(state: EditorState, mark: Mark): Range<Decoration>[] {
+  const { from, to, isSplice } = mark;
+  if (cellAt(state, from) !== undefined) return [];
+  const behind = (skipped: 0 | 1) =>
+    Decoration.widget({ widget: new Versions(mark, skipped), side: 1 }).range(to);
+  if (from === to) return [behind(0)];
+  const isTouched = touchedRanges({ state }).some(range => from <= range.from && range.to <= to);
+  return isSplice || (!isTouched && isReplaceable(state, mark))
+    ? replaceText(state.doc, from, to, new Versions(mark, 0))
+    : [Decoration.mark({ attributes }).range(from, to), behind(1)];
+}
+
+const inCell = (state: EditorState, mark: Mark): CellMark => ({
+  key: lookOf(mark),
+  from: mark.from,
+  to: mark.to,
+  draw(element) {
+    const isReplaced = element.closest('[data-open]') === null && isReplaceable(state, mark);
+    const button = buttonOf(mark, isReplaced ? 0 : 1);
+    button.toggleAttribute('data-added', !isReplaced);
+    if (isReplaced) element.replaceChildren(button);
+    else element.append(button);
+  },
 });
+
+const setMarks = StateEffect.define<readonly Mark[]>();
 
 const marks = StateField.define<readonly Mark[]>({
   create: () => [],
   update: (before, { effects, changes }) =>
     effects.find(effect => effect.is(setMarks))?.value ??
-    before
-      .map(mark => ({ ...mark, from: changes.mapPos(mark.from, 1), to: changes.mapPos(mark.to, -1) }))
-      .filter(({ from, to }) => from < to),
-  provide: field =>
+    before.map(mark => {
+      const from = changes.mapPos(mark.from, 1);
+      return { ...mark, from, to: Math.max(from, changes.mapPos(mark.to, -1)) };
+    }),
+  provide: field => [
     EditorView.decorations.compute([field], state =>
       Decoration.set(
-        state.field(field).flatMap(mark => {
-          const { from, to, versions } = mark;
-          if (cellAt(state, from) !== undefined) return [];
-          const isShort = [state.sliceDoc(from, to), ...versions.map(({ text }) => text)].every(
-            text => text.length <= unitsMax && !text.includes('\n'),
-          );
-          const isTouched = touchedRanges({ state }).some(range => from <= range.from && range.to <= to);
-          return isShort && !isTouched
-            ? replaceText(state.doc, from, to, new Versions(mark))
-            : underline.range(from, to);
-        }),
+        state.field(field).flatMap(mark => decorationsOf(state, mark)),
         true,
       ),
     ),
-});
-
-/** Decorations do not reach into a drawn table, so a marked cell gets a second content that hides its own. */
-const inCells = EditorView.updateListener.of(({ view, state, startState }) => {
-  const all = state.field(marks);
-  if (all.length === 0 && (startState.field(marks, false) ?? []).length === 0) return;
-  const stale = new Set(view.contentDOM.querySelectorAll('.cm-conflicts'));
-  for (const { from } of all) {
-    const cell = cellAt(state, from);
-    const [element, range] = [cell && elementOfCell(view, cell), cell && textOfCell(state.doc, cell)];
-    if (!element || !range) continue;
-    const here = all.filter(mark => mark.from <= range.to && range.from <= mark.to);
-    const shows = here.map(({ key }) => key).join() + state.sliceDoc(range.from, range.to);
-    const box =
-      element.querySelector('div') ??
-      Object.assign(document.createElement('div'), { className: 'cm-conflicts' });
-    stale.delete(box);
-    if (box.dataset.shows === shows) continue;
-    box.dataset.shows = shows;
-    const between = (start = range.from, end = range.to) =>
-      state.sliceDoc(start, Math.max(start, end)).replace(/\]\([^)]*\)|[*_~[\\]/g, '');
-    box.replaceChildren(
-      ...here.flatMap((mark, at) => [between(here[at - 1]?.to, mark.from), buttonOf(mark)]),
-      between(here.at(-1)?.to),
-    );
-    element.prepend(box);
-  }
-  for (const box of stale) box.remove();
+    cellMarks.compute([field], state => state.field(field).map(mark => inCell(state, mark))),
+  ],
 });
 
 const look = EditorView.theme({
@@ -107,9 +108,10 @@ const look = EditorView.theme({
     color: 'inherit',
     font: 'inherit',
     textIndent: '0',
+    textAlign: 'inherit',
+    whiteSpace: 'pre-wrap',
     cursor: 'pointer',
   },
-  '.md-table-box .cm-conflicts ~ span': { display: 'none' },
 });
 
 export function markConflicts(
@@ -120,8 +122,12 @@ export function markConflicts(
   const known = view.state.field(marks, false);
   const next = conflicts
     .map(one => ({ ...shownStretch(view.state, one), open: () => open(one.key) }))
-    .filter(({ from, to }) => from < to && to <= view.state.doc.length);
+    .filter(
+      one =>
+        one.to <= view.state.doc.length &&
+        isDrawable({ slice: (from, to) => view.state.sliceDoc(from, to) }, one),
+    );
   if (JSON.stringify(next) === JSON.stringify(known ?? [])) return;
-  if (known === undefined) view.dispatch({ effects: StateEffect.appendConfig.of([marks, inCells, look]) });
+  if (known === undefined) view.dispatch({ effects: StateEffect.appendConfig.of([marks, look]) });
   view.dispatch({ effects: setMarks.of(next) });
 }

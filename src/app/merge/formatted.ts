@@ -1,4 +1,5 @@
 /** Pieces of a page as Review shows them: formatted, and never as Markdown. */
+import { orderedLine } from '../../space/tables/order.ts';
 import { language } from '../editor/markdown.ts';
 import { appendInline } from '../editor/preview/inline.ts';
 import { cellsIn, isDelimiterRow, textsIn } from '../editor/table-cells.ts';
@@ -29,7 +30,13 @@ export const withoutBlockMarks = (markdown: string): string =>
     .replace(/(?<!\\)\|/g, '·');
 
 /** The line or table row around `[from, to)` as it would read with `version` there, which is highlighted. */
-export function versionInPlace(text: string, from: number, to: number, version: string): HTMLElement {
+export function versionInPlace(
+  text: string,
+  from: number,
+  to: number,
+  version: string,
+  columns: readonly number[] = [],
+): HTMLElement {
   const above = text.slice(0, from).split('\n');
   const [before = '', after = ''] = [above.pop(), text.slice(to).split('\n', 1)[0]];
   const line = before + highlighted(version) + after;
@@ -45,7 +52,8 @@ export function versionInPlace(text: string, from: number, to: number, version: 
     ['td', line],
   ] as const) {
     const row = table.insertRow();
-    for (const cell of textsIn(cells)) row.appendChild(document.createElement(tag)).append(inlineOf(cell));
+    for (const cell of textsIn(orderedLine(cells, columns)))
+      row.appendChild(document.createElement(tag)).append(inlineOf(cell));
   }
   return highlight(table, 'ins');
 }

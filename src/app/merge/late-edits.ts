@@ -4,6 +4,7 @@ import { readWholeLog } from '../../space/backup/whole-log.ts';
 import { lateEditsOf, type LateEdit } from '../../space/locks/late-edits.ts';
 import { addToReview, closeEntry, readReview, type ReviewEntry } from '../../workspace/model/review.ts';
 import type { SpaceSession } from '../session/space-session.ts';
+import { takeBack } from '../tables/undo.ts';
 
 const shownMax = 600;
 
@@ -47,6 +48,6 @@ export async function reviewLateEdits(
 export async function undoLateEdit(session: SpaceSession, { key, author }: ReviewEntry): Promise<void> {
   const edit = author && (await read(session, author)).find(one => key.startsWith(prefixOf(author, one)));
   if (edit === undefined) return;
-  session.pageOf(edit.documentId).takeBack(edit.text, true);
+  takeBack(session.pageOf(edit.documentId), edit.text, true);
   for (const undo of edit.undo) session.valuesOf(edit.documentId).transact(undo);
 }

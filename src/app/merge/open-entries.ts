@@ -32,7 +32,7 @@ export function openEntries(session: Session, entries: readonly ReviewEntry[]): 
 }
 
 function covers(other: ReviewEntry, entry: ReviewEntry, isEarlier: boolean): boolean {
-  if (entry.type === 'notice' || entry.type === 'late-edit') return false;
+  if (entry.type === 'notice' || entry.type === 'late-edit' || entry.type === 'cell') return false;
   if (other.text === entry.text) return isEarlier;
   const isSameAuthor =
     entry.author === undefined || other.author === undefined || entry.author === other.author;
@@ -62,6 +62,7 @@ function isOpen(session: Session, entry: ReviewEntry): boolean {
       );
     case 'notice':
     case 'late-edit':
+    case 'cell':
       return true;
     default:
       return assertNever(type);

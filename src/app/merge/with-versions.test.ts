@@ -3,7 +3,7 @@ import type { DocumentId } from '../../base/ids.ts';
 import { ImageShelf } from '../images/image-shelf.ts';
 import { fragmentOf } from '../page/as-html.ts';
 import { twoDevices } from '../testing/two-devices.ts';
-import { addConflict } from './conflicts.ts';
+import { keyOf } from '../../ui/values.ts';
 import { withVersions } from './with-versions.ts';
 
 const pageId = 'e'.repeat(32) as DocumentId;
@@ -27,12 +27,16 @@ test.each([
     const page = ana.pageOf(pageId);
     page.replace(0, 0, `${source}\n\nEnd`);
     const { start, end } = page.anchorOf(source.indexOf('XX'), source.indexOf('XX') + 2);
-    addConflict(
-      ana,
+    // As version 1.0 stored it, over a splice.
+    const entry = [
+      'replacement',
       pageId,
-      [start.id!, end.id!],
-      texts.map(text => ({ author: undefined, text })),
-    );
+      keyOf(start.id!),
+      keyOf(end.id!),
+      'XX',
+      texts.map(text => [null, text]),
+    ];
+    ana.catalogue.transact(catalogue => void catalogue.map('review').set(`${pageId} 1`, entry));
     const { text, mark, toStored } = withVersions(ana, page);
     const box = document.createElement('div');
     box.append(fragmentOf(text, new ImageShelf(ana)));

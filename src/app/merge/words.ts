@@ -34,6 +34,8 @@ export const words = {
       `${name} worked on ${title === '' ? 'this' : `“${title}”`} while someone else deleted it.`,
     moved: (title: string): string =>
       `“${title}” was edited while someone else moved it to another board. The moved card lacks those edits.`,
+    cell: (name: string): string =>
+      `${name} wrote this in a table while someone else deleted its row or column. Restore brings that back too.`,
     restore: 'Restore',
     discard: 'Discard',
     leaveDeleted: 'Leave it deleted',
@@ -48,11 +50,12 @@ export const words = {
   conflicts: {
     mark: 'Changed by several people at once. Pick a version in Review.',
     legend: 'Marked text was changed by several people at once. Nobody has picked a version yet.',
-    deleted: '(deleted)',
     place: (title: string): string => `${title}: changed at the same time`,
     self: (name: string): string => `${name} (you)`,
     by: (name: string, isDeletion: boolean): string => `${name} ${isDeletion ? 'deleted it' : 'wrote'}`,
     keep: (name: string | undefined): string => `Keep only ${name === undefined ? 'mine' : `${name}’s`}`,
+    now: 'The page now says',
+    keepThis: 'Keep only this',
     keepAll: (count: number): string => (count === 2 ? 'Keep both' : 'Keep all'),
     leave: 'Leave it as merged',
   },

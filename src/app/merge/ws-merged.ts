@@ -40,11 +40,13 @@ import { styles } from './ws-merged.styles.ts';
 import { closeOnBack } from '../../ui/back.ts';
 import type { DocumentsView } from '../documents/documents-controller.ts';
 import { isNoteOf } from '../../workspace/model/note-ids.ts';
-import type { ReviewEntry } from '../../workspace/model/review.ts';
+import { storedConflicts } from '../../workspace/model/conflicts.ts';
+import { readReview, type ReviewEntry } from '../../workspace/model/review.ts';
 import { entriesFor, sentenceOf } from './ws-review-list.ts';
 import { conflictItem } from './conflict-list.ts';
 import { markConflicts } from './conflict-marks.ts';
 import { openConflicts, resolveConflict, type Conflict } from './conflicts.ts';
+import { takeBack } from '../tables/undo.ts';
 import { withoutBlockMarks } from './formatted.ts';
 
 /** The editor of a page that was just opened appears a moment after the page. */
@@ -81,6 +83,8 @@ export class WsMerged extends LitElement {
   readonly #back = new Map<string, TextEdit>();
   #entries: readonly ReviewEntry[] = [];
   #conflicts: readonly Conflict[] = [];
+  /** The texts whose edits can change what Review lists. */
+  #contested = new Set<DocumentId | undefined>();
   /** The keys of places that are or were listed as conflicts, and so are not listed a second time. */
   readonly #inConflict = new Set<string>();
   /** The entries that were open when the line was dismissed. A reload shows them again. */
@@ -113,6 +117,10 @@ export class WsMerged extends LitElement {
     const { session } = this;
     if (session === undefined || session.isReader) return;
     this.#conflicts = openConflicts(session).filter(({ documentId }) => this.#titleOf(documentId) !== '');
+    const targets = readReview(session.catalogue.document)
+      .filter(({ type }) => type === 'cell')
+      .map(({ target }) => target);
+    this.#contested = new Set([...storedConflicts(session), ...targets].map(({ documentId }) => documentId));
     const known = this.#inConflict.size;
     for (const { documentId, from, to } of this.#conflicts)
       for (const { key, anchor } of this.pages.find(page => page.documentId === documentId)?.places ?? []) {
@@ -143,8 +151,8 @@ export class WsMerged extends LitElement {
     const ends = [
       () => document.removeEventListener('first-line-changed', opened),
       this.session?.catalogue.subscribe(() => this.requestUpdate()),
-      this.session?.subscribeDocuments(() => {
-        if (this.open) this.requestUpdate();
+      this.session?.subscribeDocuments(id => {
+        if (this.open || this.#contested.has(id)) this.requestUpdate();
       }),
     ];
     this.#end = () => ends.forEach(end => end?.());
@@ -257,13 +265,13 @@ export class WsMerged extends LitElement {
     if (page === undefined || edit === undefined) return;
     const key = `${place.key} ${side}`;
     if (stands(edit, page)) {
-      const back = page.takeBack(doing(edit), true);
+      const back = takeBack(page, doing(edit), true);
       if (back !== undefined) this.#back.set(key, back);
       return;
     }
     // Undo in the editor takes back what people did, and skips what was taken back here.
     const back = this.#back.get(key);
-    if (back === undefined || page.takeBack(back, false) === undefined) page.takeBack(undoing(edit), true);
+    if (back === undefined || takeBack(page, back, false) === undefined) takeBack(page, undoing(edit), true);
     this.#back.delete(key);
   }
 
@@ -374,7 +382,7 @@ export class WsMerged extends LitElement {
       <ws-review-list
         .session=${this.session}
         .entries=${this.#entries}
-        .titleOf=${(id: DocumentId) => all.find(({ documentId }) => documentId === id)?.shown ?? ''}
+        .titleOf=${(id: DocumentId) => all.find(({ documentId }) => documentId === id)?.shown ?? this.#titleOf(id)}
         @entry-closed=${() => this.renderRoot.querySelector('h2')?.focus()}
       ></ws-review-list>`;
   }

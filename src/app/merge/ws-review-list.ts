@@ -18,6 +18,9 @@ import type { SpaceSession } from '../session/space-session.ts';
 import { noteOf, openEntries } from './open-entries.ts';
 import { words as all } from './words.ts';
 import { styles } from './ws-merged.styles.ts';
+import { joinDisplaced } from '../tables/displaced-words.ts';
+import { restoreDisplaced } from '../tables/restore-cells.ts';
+import { inlineOf } from './formatted.ts';
 import { lostValueOf } from './lost-value.ts';
 
 const words = all.entries;
@@ -29,7 +32,7 @@ export function entriesFor(session: SpaceSession): readonly ReviewEntry[] {
   const entries = readReview(session.catalogue.document).filter(
     ({ type, to }) => type !== 'notice' && (to === undefined || own.includes(to)),
   );
-  return openEntries(session, entries);
+  return joinDisplaced(session, openEntries(session, entries));
 }
 
 const isMoved = (session: SpaceSession, { documentId, node }: ReviewEntry['target']): boolean =>
@@ -61,6 +64,8 @@ export function sentenceOf(session: SpaceSession, entry: ReviewEntry): string {
       return `${name} ${text}`;
     case 'late-edit':
       return words.late(name);
+    case 'cell':
+      return words.cell(name);
     default:
       return assertNever(type);
   }
@@ -105,8 +110,9 @@ export class WsReviewList extends LitElement {
     const { session } = this;
     const { type, target, text } = entry;
     const { documentId, node } = target;
-    const editing = await this.#editingOf(entry);
-    if (type === 'note') noteOf(session, entry)?.restore(text);
+    const editing = type === 'cell' ? undefined : await this.#editingOf(entry);
+    if (type === 'cell') await restoreDisplaced(session, entry);
+    else if (type === 'note') noteOf(session, entry)?.restore(text);
     else if (type === 'value') {
       if (editing) lostValueOf(session, entry)?.restore(editing);
     } else if (type !== 'deletion') {
@@ -165,7 +171,7 @@ export class WsReviewList extends LitElement {
     return html`<li>
       <div>
         <p class="place">${place}</p>
-        ${type === 'deletion' ? nothing : html`<p class="words"><ins>${text}</ins></p>`}
+        ${type === 'deletion' ? nothing : html`<p class="words"><ins>${type === 'cell' ? inlineOf(text) : text}</ins></p>`}
         ${this.contents.get(entry.key)?.map(line => html`<p class="words">${line}</p>`)}
         <p class="sum">${sentenceOf(this.session, entry)}</p>
       </div>

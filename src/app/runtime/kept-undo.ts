@@ -3,7 +3,7 @@
  * outlives a reload and ends with the tab.
  */
 import { isId, type DocumentId, type SpaceId } from '../../base/ids.ts';
-import type { TextEdit } from '../../crdt/undo/text-edit.ts';
+import { isFlagEdit, type MarkEdit, type TextEdit } from '../../crdt/undo/text-edit.ts';
 import type { Replica } from '../../replica/replica.ts';
 
 /** People undo the last minutes, not the last weeks. */
@@ -74,7 +74,7 @@ const isEdits = (value: unknown): boolean =>
     (edit: unknown) =>
       isRecord(edit) &&
       [edit.inserted, edit.deleted, edit.marked].every(Array.isArray) &&
-      (edit.marked as readonly unknown[]).length === 0 &&
+      (edit.marked as readonly MarkEdit[]).every(isFlagEdit) &&
       (edit.inserted as readonly unknown[]).every(
         one => isRecord(one) && isPlace(one.target) && Number.isSafeInteger(one.length),
       ) &&

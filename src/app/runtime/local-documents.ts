@@ -62,11 +62,11 @@ export class LocalDocuments {
         return known?.text === now ? known : new TextTimeline(now, documentId, driver.replica);
       },
       this.#writerOf,
-      changes => {
+      (changes, orders) => {
         // The text contains words that are in no batch yet, and so in no version. Places in the two
         // would differ.
         if (driver.replica.isBatching) return false;
-        text.write(changes);
+        text.transact(transaction => timelineEngine().restoreVersion(transaction, changes, orders));
         return true;
       },
       from => driver.replica.past(from) === 'here',
@@ -105,6 +105,12 @@ export class LocalDocuments {
         assert(shown() === undefined, 'nobody writes on a look');
         resume();
         text.edit(changes, isApart);
+      },
+      crdt: () => text.crdt(),
+      transact: (edits, isShown) => {
+        if (shown() !== undefined) return [];
+        resume();
+        return text.transact(edits, isShown);
       },
       replace: (from, to, insert) => {
         if (shown() === undefined) text.replace(from, to, insert);

@@ -18,6 +18,8 @@ import type { SpaceSession } from '../session/space-session.ts';
 import type { LocalGroup } from './local-group.ts';
 import { cutOf } from '../../space/locks/lock-context.ts';
 import { mergeTexts } from '../merge/text/merge-texts.ts';
+import { keepTidy, tidyPage } from '../tables/tidying.ts';
+import { textSection } from '../../sync/batch.ts';
 import { readFurther } from '../../replica/history/read-further.ts';
 
 /** The log is searched once it has been quiet for this long, … */
@@ -53,6 +55,7 @@ export class Upkeep {
     const stored = keptChoice(this.#searchedKey) ?? '[[], []]';
     const [clock, frontier] = JSON.parse(stored) as [[ReplicaId, number][], BatchId[]];
     this.#searched = { clock: new Map(clock), frontier };
+    keepTidy(session);
   }
 
   get #searchedKey(): string {
@@ -91,6 +94,12 @@ export class Upkeep {
       this.#readingFrom = readFurther(replica);
       return false;
     }
+    const sections = window.flatMap(({ body }) => (body.type === 'operations' ? body.sections : []));
+    const texts = sections.filter(({ kind }) => kind === textSection).map(({ documentId }) => documentId);
+    const { length } = replica.delivered;
+    for (const documentId of new Set(texts)) tidyPage(session, documentId);
+    // The window lacks what that wrote.
+    if (replica.delivered.length > length) return false;
     if (!mergeTexts(session, window, isFirst)) return false;
     const found = lossesIn(loggedEditsOf(window), {
       catalogueId: this.#catalogueId,

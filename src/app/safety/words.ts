@@ -119,6 +119,16 @@ export const words = {
     about:
       'Deleted text stays in the history, where every member and later reader can find it. An admin can erase it for everyone.',
     open: 'Erase history…',
+    unsettled: (count: number) => ({
+      title:
+        count === 1
+          ? 'One change in Review isn’t settled'
+          : `${String(count)} changes in Review aren’t settled`,
+      text: 'Erasing empties Review. Of competing versions only the first stays, and words from deleted rows are lost.',
+      no: 'Settle them first',
+      yes: 'Continue anyway',
+    }),
+    settleFirst: 'Nothing was erased. Close Settings, and pick in Review.',
     question: {
       title: 'Erase the history of this space?',
       text: 'The space continues with only what it shows now, so delete the unwanted text first. This can’t be undone.',

@@ -9,6 +9,7 @@ import { styles } from '../settings/ws-storage.styles.ts';
 import { words as all } from './words.ts';
 
 const words = all.erase;
+const quotesMax = 5;
 
 @customElement('ws-erase')
 export class WsErase extends LitElement {
@@ -22,6 +23,24 @@ export class WsErase extends LitElement {
     const [locks] = await Promise.all([session.locks(), session.loadMailbox?.()]);
     const { isFounder, admins = [] } = locks.state;
     if (!isFounder && !admins.includes(session.deviceId)) return words.refused['not-admin'];
+    const [{ openConflicts, versionTexts }, { entriesFor }] = await Promise.all([
+      import('../merge/conflicts.ts'),
+      import('../merge/ws-review-list.ts'),
+    ]);
+    const unsettled = [
+      ...openConflicts(session).map(conflict => versionTexts(conflict).join(' / ')),
+      ...entriesFor(session)
+        .filter(({ type }) => type === 'cell')
+        .map(({ text }) => text),
+    ];
+    const quotes = unsettled
+      .slice(0, quotesMax)
+      .map(text => html`<p class="whole">“${text.slice(0, 100)}”</p>`);
+    if (
+      unsettled.length > 0 &&
+      (await askFor(words.unsettled(unsettled.length), html`${quotes}`)) === undefined
+    )
+      return words.settleFirst;
     const facts = words.facts.map(([strong, rest]) => html`<p class="whole"><b>${strong}</b> ${rest}</p>`);
     if ((await askFor(words.question, html`${facts}`)) === undefined) return '';
     this.said = words.busy;

@@ -3,6 +3,11 @@ import type { ReplicaId } from '../../base/ids.ts';
 import type { Document } from '../../crdt/document/document.ts';
 import type { DocumentChange } from '../../crdt/document/messages.ts';
 import type { IdRange, RelativePosition, TextChange } from '../../crdt/text/messages.ts';
+import type { OpId } from '../../crdt/context.ts';
+import type { KnownText } from '../../crdt/text/deleted-text.ts';
+import type { TableOrder } from '../../space/tables/order.ts';
+import type { Text } from '../../crdt/text/text.ts';
+import type { TextTransaction } from '../../crdt/undo/text-transaction.ts';
 import type { TextEdit } from '../../crdt/undo/text-edit.ts';
 import type { Copies } from '../../replica/peers/devices.ts';
 import type { Profile } from '../../replica/peers/profile.ts';
@@ -47,6 +52,10 @@ export interface PageHistory {
   versionAt(count: number): PageVersion;
   /** What the page said then; undefined while some of its changes have not arrived. */
   versionText(version: PageVersion): string | undefined;
+  /** How its tables were drawn then. */
+  tableOrdersAt(version: PageVersion): readonly TableOrder[];
+  /** Returns a function that gives the characters which were deleted together with one character. */
+  deletions(): (id: OpId) => readonly KnownText[];
   /** Like `restore`. */
   restoreVersion(version: PageVersion): boolean;
   /**
@@ -79,6 +88,10 @@ export interface PageSession extends BoundText {
   readonly isNewHere?: boolean;
   /** What arrives now was written before this newcomer came, so it is not marked as just written. */
   readonly isFirstCopy?: boolean;
+  /** For reading ids and marks. Its positions are not those of a preview. */
+  crdt(): Text;
+  /** Edits text and marks in one step. Subscribers are notified, unless the editor shows the changes itself. */
+  transact(edits: (transaction: TextTransaction) => void, isShown?: boolean): readonly TextChange[];
   /** Its first `length` units. */
   start(length: number): string;
   /** An edit that the editor does not show yet, but will. */

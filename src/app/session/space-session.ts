@@ -3,6 +3,7 @@
  * the real session (a replica over WebRTC and IndexedDB); component tests give them a small,
  * obvious one.
  */
+import type { Changed } from '../../space/documents.ts';
 import type { DeviceId, DocumentId, ReplicaId, SpaceId } from '../../base/ids.ts';
 import type { DeviceNames } from '../../replica/peers/device-names.ts';
 import type { Files } from '../../space/files/files.ts';
@@ -64,7 +65,7 @@ export interface SpaceSession {
   pageOf(documentId: DocumentId): PageSession;
   valuesOf(documentId: DocumentId): ValuesSession;
   /** Called when anybody changes something in a document: at once, and often. */
-  subscribeDocuments(notify: (documentId: DocumentId) => void): () => void;
+  subscribeDocuments(notify: (documentId: DocumentId, changed?: Changed) => void): () => void;
   readonly shelf: SpaceShelf;
   /** The document that was shown when the space was last open here. */
   readonly lastDocument: DocumentId | undefined;

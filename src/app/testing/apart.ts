@@ -8,7 +8,7 @@ import type { TextOp } from '../../crdt/text/messages.ts';
 import { Text } from '../../crdt/text/text.ts';
 import { TextVersions } from '../../crdt/text/versions.ts';
 import type { ApartStretch } from '../../replica/documents/text-timeline.ts';
-import { PlainPage } from './plain-page.ts';
+import { PlainPage, stamp } from './plain-page.ts';
 import { replica } from './plain-status.ts';
 
 export interface ApartEdit {
@@ -26,7 +26,7 @@ export function writtenApart(
   ...edits: readonly (readonly ApartEdit[])[]
 ): { readonly page: PlainPage; readonly text: readonly ApartStretch[]; readonly alone: readonly string[] } {
   const history = new TextHistory();
-  const texts = edits.map((_edits, n) => new Text(replica(n), { next: 0 }));
+  const texts = edits.map((_edits, n) => new Text(replica(n), { next: 0 }, { stamp }));
   const [own] = texts;
   if (own === undefined) throw new RangeError('nobody wrote');
   const begun = own.localInsert(0, before);

@@ -20,8 +20,8 @@ export class LinkedPage extends PlainPage {
     super.edit(changes);
     this.#note(changes);
   }
-  override revert(which: 'undo' | 'redo'): readonly TextChange[] {
-    const changes = super.revert(which);
+  override transact(...edit: Parameters<PlainPage['transact']>): readonly TextChange[] {
+    const changes = super.transact(...edit);
     this.#note(changes);
     return changes;
   }

@@ -3,6 +3,7 @@ import type { IdRange, TextChange } from '../../crdt/text/messages.ts';
 import { shownPlaces, type ShownPlace } from '../../crdt/text/shown-places.ts';
 import { Text } from '../../crdt/text/text.ts';
 import type { TextEdit } from '../../crdt/undo/text-edit.ts';
+import { TextTransaction } from '../../crdt/undo/text-transaction.ts';
 import { TextUndo } from '../../crdt/undo/text-undo.ts';
 import type { Copies } from '../../replica/peers/devices.ts';
 import type {
@@ -71,6 +72,12 @@ class PlainHistory implements PageHistory {
   versionText(version: PageVersion): string | undefined {
     return this.texts[(version.get(replica(0)) ?? 0) - 1];
   }
+  tableOrdersAt(): [] {
+    return [];
+  }
+  deletions(): () => [] {
+    return () => [];
+  }
   restoreVersion(version: PageVersion): boolean {
     return this.restore(version.get(replica(0)) ?? 0);
   }
@@ -79,6 +86,9 @@ class PlainHistory implements PageHistory {
     return true;
   }
 }
+
+let stamps = 0;
+export const stamp = () => ({ wallMs: ++stamps, logical: 0 });
 
 export class PlainPage implements PageSession {
   isPreview = false;
@@ -95,7 +105,7 @@ export class PlainPage implements PageSession {
 
   /** A `Text` is used as it is. */
   constructor(text: string | Text = '') {
-    this.#text = typeof text === 'string' ? new Text(replica(0), { next: 0 }) : text;
+    this.#text = typeof text === 'string' ? new Text(replica(0), { next: 0 }, { stamp }) : text;
     this.#undo = new TextUndo(this.#text);
     if (typeof text === 'string') this.#text.localInsert(0, text);
   }
@@ -122,6 +132,18 @@ export class PlainPage implements PageSession {
     if (isApart) this.#undo.closeGroup();
     this.history.note(this.text(), { name: 'Yoko', colour: 1 }, true);
     this.onChange();
+  }
+  crdt(): Text {
+    return this.#text;
+  }
+  transact(edits: (transaction: TextTransaction) => void, isShown = false): readonly TextChange[] {
+    const transaction = new TextTransaction(this.#text, this.#undo, performance.now());
+    edits(transaction);
+    const { ops, changes } = transaction;
+    if (ops.length === 0) return [];
+    if (!isShown) for (const notify of this.#readers) notify(changes, undefined);
+    this.onChange();
+    return changes;
   }
   replace(from: number, to: number, insert: string): void {
     const changes = [{ from, to, insert }];

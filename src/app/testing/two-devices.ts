@@ -45,7 +45,15 @@ export function twoDevices(): { ana: SpaceSession; bo: SpaceSession; meet: () =>
     line.connect();
     pass(2000);
     // A new one each time, as after a reload.
-    for (const upkeep of [ana.upkeep(), bo.upkeep()]) for (const nowMs of [0, 60_000]) upkeep.tick(nowMs);
+    const upkeeps = [ana.upkeep(), bo.upkeep()];
+    // Both repair at once. The search waits for what tidying has written to be in a batch.
+    line.disconnect();
+    for (const upkeep of upkeeps) upkeep.tick(0);
+    for (const nowMs of [60_000, 60_001]) {
+      for (const upkeep of upkeeps) upkeep.tick(nowMs);
+      pass(100);
+    }
+    line.connect();
     pass(2000);
     line.disconnect();
   };

@@ -55,19 +55,26 @@ const isRemote = (transaction: Transaction): boolean => transaction.annotation(T
 const isReported = (transaction: Transaction): boolean =>
   isRemote(transaction) || transaction.annotation(fromPage) === true;
 
+export interface ReportHooks {
+  /** Returns true if it has written the transaction to the page itself. */
+  readonly write?: (transaction: Transaction) => boolean;
+  /** Further transactions for the same update, once the page has these. They must not change the text. */
+  readonly append?: (transactions: readonly Transaction[]) => readonly Transaction[];
+}
+
 /**
  * Reports our own edits to the page: the `dispatchTransactions` of a view. The page gets an edit
  * before the view draws it. So the edit is signed meanwhile, and is on its way to the others a
  * millisecond or two earlier.
  */
 export const reportTo =
-  (page: BoundText) =>
+  (page: BoundText, { write, append }: ReportHooks = {}) =>
   (transactions: readonly Transaction[], view: EditorView): void => {
     for (const transaction of transactions) {
-      if (!transaction.docChanged || isReported(transaction)) continue;
+      if (isReported(transaction) || write?.(transaction) === true || !transaction.docChanged) continue;
       page.edit(changesForPage(transaction), transaction.isUserEvent('input.paste'));
     }
-    view.update(transactions);
+    view.update(transactions.concat(append?.(transactions) ?? []));
     if (import.meta.env.DEV) assertEqual(view.state, page);
   };
 
@@ -81,7 +88,10 @@ function reportSelectionTo(page: BoundText): Extension {
     if (!selected && !update.focusChanged) return;
     const { anchor, head } = update.state.selection.main;
     const selection = { anchor: pagePlace(update.state, anchor), head: pagePlace(update.state, head) };
-    page.select(update.view.hasFocus ? selection : undefined);
+    // A widget's field, such as a table's cell, counts as the editor.
+    const { hasFocus, contentDOM, root } = update.view;
+    const isInField = root.activeElement !== contentDOM && contentDOM.contains(root.activeElement);
+    page.select(hasFocus || isInField ? selection : undefined);
   });
 }
 

@@ -6,10 +6,12 @@
  */
 import {
   EditorSelection,
+  Facet,
   StateEffect,
   StateField,
   type EditorState,
   type Extension,
+  type SelectionRange,
 } from '@codemirror/state';
 import { EditorView, RectangleMarker, layer, type LayerMarker, type ViewUpdate } from '@codemirror/view';
 import { hueClass } from '../../ui/hues.ts';
@@ -21,6 +23,12 @@ const tagShownMs = 2000;
 const tagWidthMax = 160;
 
 export const setCursors = StateEffect.define<readonly RemoteCursor[]>();
+
+/** Measures a range that lies inside a widget, in the window's coordinates. Undefined for any other range. */
+export const widgetRects =
+  Facet.define<(view: EditorView, range: SelectionRange) => readonly DOMRect[] | undefined>();
+/** A widget has scrolled or rearranged its content. */
+export const widgetMoved = StateEffect.define();
 
 interface Shown {
   readonly cursor: RemoteCursor;
@@ -158,11 +166,22 @@ function hideLater(tag: HTMLElement, ms: number): void {
   }, ms);
 }
 
+function markersOf(view: EditorView, className: string, range: SelectionRange): readonly RectangleMarker[] {
+  const rects = view.state.facet(widgetRects)[0]?.(view, range);
+  if (rects === undefined) return RectangleMarker.forRange(view, className, range);
+  const { scrollLeft, scrollTop } = view.scrollDOM;
+  const origin = view.scrollDOM.getBoundingClientRect();
+  return rects.map(
+    ({ x, y, width, height }) =>
+      new RectangleMarker(className, x - origin.x + scrollLeft, y - origin.y + scrollTop, width, height),
+  );
+}
+
 function carets(view: EditorView): CaretMarker[] {
   const width = view.scrollDOM.clientWidth;
   return view.state.field(cursorField).flatMap(shown => {
     const range = EditorSelection.cursor(shown.head, shown.head === view.state.doc.length ? -1 : 1);
-    return RectangleMarker.forRange(view, '', range).map(
+    return markersOf(view, '', range).map(
       place => new CaretMarker(shown, place, place.left > width - tagWidthMax),
     );
   });
@@ -172,7 +191,7 @@ function selections(view: EditorView): RectangleMarker[] {
   return view.state.field(cursorField).flatMap(({ cursor, anchor, head }) => {
     if (anchor === head) return [];
     const className = `cm-peer-selection ${hueClass(cursor.profile.colour)}`;
-    return RectangleMarker.forRange(view, className, EditorSelection.range(anchor, head));
+    return markersOf(view, className, EditorSelection.range(anchor, head));
   });
 }
 
@@ -180,7 +199,8 @@ const changed = (update: ViewUpdate): boolean =>
   update.state.field(cursorField) !== update.startState.field(cursorField) ||
   update.docChanged ||
   update.viewportChanged ||
-  update.geometryChanged;
+  update.geometryChanged ||
+  update.transactions.some(({ effects }) => effects.some(effect => effect.is(widgetMoved)));
 
 const cursorTheme = EditorView.baseTheme({
   '.cm-peer-carets': { pointerEvents: 'none' },

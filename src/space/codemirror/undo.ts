@@ -9,24 +9,29 @@ import type { BoundText } from './bound-text.ts';
 import { fromPage, showHeld } from './binding.ts';
 import { composedChanges } from './text-changes.ts';
 
-function revert(page: BoundText, which: 'undo' | 'redo', view: EditorView): boolean {
+function revert(
+  page: BoundText,
+  step: BoundText['revert'],
+  which: 'undo' | 'redo',
+  view: EditorView,
+): boolean {
   showHeld(page, view);
-  const changes = page.revert(which);
+  const changes = step(which);
   const last = changes.at(-1);
-  if (last === undefined) return false;
+  // Marks may have changed even if the text has not.
   view.dispatch({
     changes: composedChanges(changes, view.state.doc.length),
-    selection: { anchor: last.from + last.insert.length },
+    selection: last && { anchor: last.from + last.insert.length },
     annotations: fromPage.of(true),
     userEvent: which,
-    scrollIntoView: true,
+    scrollIntoView: last !== undefined,
   });
-  return true;
+  return last !== undefined;
 }
 
-export function undoOf(page: BoundText): Extension {
-  const undo: Command = view => revert(page, 'undo', view);
-  const redo: Command = view => revert(page, 'redo', view);
+export function undoOf(page: BoundText, step: BoundText['revert'] = which => page.revert(which)): Extension {
+  const undo: Command = view => revert(page, step, 'undo', view);
+  const redo: Command = view => revert(page, step, 'redo', view);
   return [
     keymap.of([
       { key: 'Mod-z', run: undo, preventDefault: true },
@@ -41,7 +46,7 @@ export function undoOf(page: BoundText): Extension {
           event.inputType === 'historyUndo' ? 'undo' : event.inputType === 'historyRedo' ? 'redo' : undefined;
         if (which === undefined) return false;
         event.preventDefault();
-        revert(page, which, view);
+        revert(page, step, which, view);
         return true;
       },
     }),

@@ -1,4 +1,5 @@
 import type { SpaceText } from '../../space/space-text.ts';
+import { exportedMarkdown } from '../model/shown-markdown.ts';
 import { DocumentHandle } from './document.ts';
 
 export interface PageSnapshot {
@@ -11,8 +12,9 @@ export class PageHandle extends DocumentHandle<PageSnapshot> {
   /** Edit it directly, or bind an editor to it with `peerloom/codemirror`. */
   readonly text: SpaceText = this.context.space.textOf(this.documentId);
 
+  /** As the app shows it. Unlike `text`, it has moved rows and columns in their places, and every competing version. */
   toMarkdown(): string {
-    return this.text.toString();
+    return exportedMarkdown(this.context, this.documentId);
   }
 
   /** @internal */

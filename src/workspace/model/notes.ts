@@ -24,6 +24,7 @@ import { keyOf, textValue } from '../../ui/values.ts';
 import { noteIdPrefix } from './note-ids.ts';
 import { isPartOf } from './is-part-of.ts';
 import type { NoteSession, NoteText, Values } from './session.ts';
+import { exportedMarkdown } from './shown-markdown.ts';
 
 /** The stored value of a note, in UTF-16 units. The text may be longer. */
 export const noteLengthMax = 20_000;
@@ -93,7 +94,8 @@ export class Note<Text extends NoteText = NoteText> {
     for (const { from, to } of hidden.toSorted((a, b) => b.from - a.from))
       text = text.slice(0, from) + text.slice(to);
     const missing = this.#missing(text, this.#stored);
-    return missing === undefined ? text : text.slice(0, missing.at) + missing.insert + text.slice(missing.at);
+    if (missing !== undefined) return text.slice(0, missing.at) + missing.insert + text.slice(missing.at);
+    return hidden.length > 0 || text === '' ? text : exportedMarkdown(this.#session, this.id);
   }
 
   /** Whether a stored value that was never merged says something that the note lacks. */

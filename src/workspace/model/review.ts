@@ -31,6 +31,8 @@ const entryTypes = [
   'notice',
   /** `author` wrote it after being removed. `text`: a line of what was deleted, and one of what was added. */
   'late-edit',
+  /** `author` wrote `text` in a table's cell that someone else deleted. The key names the cell and the characters. */
+  'cell',
 ] as const;
 
 export interface ReviewEntry {
@@ -41,6 +43,8 @@ export interface ReviewEntry {
   readonly text: string;
   readonly author?: DeviceId | undefined;
   readonly to?: DeviceId | undefined;
+  /** The stored entries that are shown together as this one. */
+  readonly parts?: readonly ReviewEntry[];
 }
 
 const textLengthMax = 20_000;
@@ -63,7 +67,11 @@ export function addToReview(catalogue: Document, entry: ReviewEntry): void {
   entries.set(key, [type, documentId, node?.tree ?? null, node ? keyOf(node.id) : null, text, author, to]);
 }
 
-export function closeEntry(catalogue: Document, { key, type }: Pick<ReviewEntry, 'key' | 'type'>): void {
+export function closeEntry(
+  catalogue: Document,
+  { key, type, parts = [] }: Pick<ReviewEntry, 'key' | 'type' | 'parts'>,
+): void {
+  for (const part of parts) closeEntry(catalogue, part);
   catalogue.map('review').delete(key);
   // A device that reads the log later finds the same loss again.
   if (type !== 'notice') catalogue.root.gSet('reviewed').add(key);

@@ -1,9 +1,13 @@
 /** A page is already Markdown. */
 import type { DocumentId } from '../../../base/ids.ts';
+import { exportedMarkdown } from '../../../workspace/model/shown-markdown.ts';
 import { partsOfPage, type Part } from '../search-parts.ts';
 import type { SpaceSession } from '../../session/space-session.ts';
 
-const textOf = (session: SpaceSession, documentId: DocumentId): string => session.pageOf(documentId).text();
+const textOf = (session: SpaceSession, documentId: DocumentId): string => {
+  const page = session.pageOf(documentId);
+  return page.isPreview ? page.text() : exportedMarkdown(session, documentId);
+};
 
 export function begin(): void {
   // With a caret, and nothing else.
@@ -21,5 +25,5 @@ export function asJson(session: SpaceSession, documentId: DocumentId): { readonl
   return { text: textOf(session, documentId) };
 }
 export function partsOf(session: SpaceSession, documentId: DocumentId): Part[] {
-  return partsOfPage(textOf(session, documentId));
+  return partsOfPage(session.pageOf(documentId).text());
 }

@@ -7,65 +7,49 @@ import { ChangeSet, Transaction, type Extension } from '@codemirror/state';
 import { EditorView, ViewPlugin, runScopeHandlers, type ViewUpdate } from '@codemirror/view';
 import { changesBetween } from '../../../replica/documents/changes-between.ts';
 import { cleanText } from '../../documents/markdown-files.ts';
-import { rowLine, textOfCell, textsIn, type Cell } from '../table-cells.ts';
-import { addRow, completeRow, fillCells, goTo, leaveTable, moveRow, type TableEdit } from '../table-edits.ts';
-import { caretCell, cellAt, elementOfCell, redrawAround } from './tables.ts';
+import { isBlankRow, markdownOfCell, rowLine, textOfCell, type Cell } from '../table-cells.ts';
+import {
+  addRow,
+  claimRow,
+  clearCells,
+  completeRow,
+  completeTable,
+  fillCells,
+  goTo,
+  leaveTable,
+  moveRow,
+  structural,
+  type TableEdit,
+} from '../table-edits.ts';
+import { drawCellMarks, mirrorField } from './cell-marks.ts';
+import { CellSelection, copiedCells } from './cell-selection.ts';
+import { changeOfField, fieldText, offsetInMarkdown } from './cell-text.ts';
+import { caretCell, elementOfCell, ordersField, redrawAround } from './tables.ts';
 
 /** The scope of key bindings that also work in a cell. */
 export const cellKeys = 'cell';
 
-const toMarkdown = (value: string): string =>
-  value.replace(/\\[^]|\|/g, found => (found === '|' ? '\\|' : found === '\\|' ? '\\\\\\|' : found));
-const fromMarkdown = (text: string): string => text.replaceAll('\\|', '|');
 const difference = (before: string, after: string): ChangeSet =>
   ChangeSet.of(changesBetween(before, after), before.length);
-
-/** As spreadsheets copy them: tabs between cells, and quotes around a cell that has a line break. */
-function copiedCells(text: string): string[][] {
-  const rows: string[][] = [[]];
-  for (const [, quoted, bare = '', end] of text
-    .replace(/\n?$/, '\n')
-    .matchAll(/(?:"((?:[^"]|"")*)"|([^\t\n]*))([\t\n])/g)) {
-    const value = (quoted?.replaceAll('""', '"') ?? bare).replace(/\s+/g, ' ').trim();
-    rows.at(-1)?.push(/^https?:[^\s|\\]+$/.test(value) ? value : value.replace(/[\\`*_~[\]<|]/g, '\\$&'));
-    if (end === '\n') rows.push([]);
-  }
-  return rows.slice(0, -1);
-}
 
 /** Moves by cells in reading order. Past the last one it adds a row if it `grows`, and otherwise leaves. */
 const step =
   (by: number, grows = false): TableEdit =>
   (state, cell) => {
-    const next = cell.row * cell.columns + cell.column + by;
-    const [row, column] = [Math.floor(next / cell.columns), next % cell.columns];
-    if (next >= 0 && row < cell.rows) return goTo(state, { ...cell, row, column });
+    const { rows, columns } = cell.table;
+    const next = cell.row * columns + cell.column + by;
+    const row = Math.floor(next / columns);
+    const column = next % columns;
+    if (next >= 0 && row < rows) return goTo(state, { ...cell, row, column });
     return next > 0 && grows ? addRow(1)(state, { ...cell, column }) : leaveTable(next > 0)(state, cell);
   };
 
-/** Where the caret's cell is after someone else has moved its row or column, which rewrites them. */
-function movedCell({ startState, state, changes }: ViewUpdate): Cell | undefined {
-  const was = caretCell(startState);
-  const text = was && textOfCell(startState.doc, was);
-  if (!was || !text || changes.mapPos(Math.max(0, text.start - 1), 1) < changes.mapPos(text.start, -1))
-    return undefined;
-  const now = cellAt(state, changes.mapPos(was.table.from, 1));
-  if (now === undefined) return undefined;
-  const line = rowLine(startState.doc, was.table, was.row).text;
-  const heading = textsIn(rowLine(startState.doc, was.table, 0).text)[was.column];
-  const lines = state.sliceDoc(now.table.from, now.table.to).split('\n').toSpliced(1, 1);
-  const find = (all: readonly unknown[], wanted: unknown, at: number): number =>
-    all[at] !== wanted && all.includes(wanted) ? all.indexOf(wanted) : Math.min(at, all.length - 1);
-  return {
-    ...now,
-    row: find(lines, line, was.row),
-    column: find(textsIn(lines[0] ?? ''), heading, was.column),
-  };
-}
-
 class CellEditor {
   readonly #view: EditorView;
-  readonly #input = document.createElement('input');
+  readonly #input = document.createElement('textarea');
+  readonly #cells: CellSelection;
+  /** The person has changed the open cell since it was opened. */
+  #hasWritten = false;
   /** The Markdown that the field stands for. */
   #known = '';
   /** During a composition the field must not change, so others' edits of the cell wait here. */
@@ -75,13 +59,20 @@ class CellEditor {
 
   constructor(view: EditorView) {
     this.#view = view;
+    this.#cells = new CellSelection(view);
     const input = Object.assign(this.#input, { dir: 'auto', enterKeyHint: 'next' });
     input.addEventListener('input', () => this.#write());
     input.addEventListener('keydown', event => this.#key(event));
     input.addEventListener('paste', event => this.#paste(event));
+    input.addEventListener('copy', event => this.#cells.copy(event));
+    input.addEventListener('cut', event => {
+      this.#cells.copy(event);
+      this.#clearSelectedCells();
+    });
     for (const type of ['select', 'selectionchange', 'pointerup', 'keyup'])
       input.addEventListener(type, () => this.#select());
     input.addEventListener('beforeinput', event => {
+      this.#select();
       if (event.inputType !== 'historyUndo' && event.inputType !== 'historyRedo') return;
       event.preventDefault();
       revert(view, event.inputType);
@@ -109,12 +100,12 @@ class CellEditor {
   /** Runs once the update is drawn. */
   updated(update: ViewUpdate): void {
     const { view, transactions } = update;
-    if (this.#isWriting || (!update.docChanged && !update.selectionSet)) return;
+    const isReordered = update.state.field(ordersField) !== update.startState.field(ordersField);
+    if (this.#isWriting || (!update.docChanged && !update.selectionSet && !isReordered)) return;
     const isRemote = transactions.every(one => one.annotation(Transaction.remote) === true);
-    const moved = isRemote && this.#hadFocus ? movedCell(update) : undefined;
-    const anchor = moved && textOfCell(view.state.doc, moved)?.to;
-    if (anchor !== undefined) view.dispatch({ selection: { anchor }, userEvent: 'input.table' });
-    else if (caretCell(view.state) === undefined) {
+    if (isRemote) this.#cells.follow(update.changes);
+    else this.#cells.clear();
+    if (caretCell(view.state) === undefined) {
       if (this.#hadFocus) view.focus();
     } else if (this.#hadFocus || view.hasFocus || transactions.some(one => one.isUserEvent('input.table'))) {
       if (!isRemote) this.#held = undefined;
@@ -136,54 +127,65 @@ class CellEditor {
       element.append(input);
     }
     const column = `column ${String(cell.column + 1)}`;
-    const heading = textsIn(rowLine(doc, cell.table, 0).text)[cell.column] ?? '';
+    const heading = markdownOfCell(doc, { ...cell, row: 0 });
     input.ariaLabel =
       cell.row === 0 ? `Heading of ${column}` : `${heading || column}, row ${String(cell.row)}`;
     if (this.#held !== undefined)
       this.#held = { changes: this.#held.changes.compose(difference(this.#held.text, text)), text };
     else {
       // Spaces at the end are padding in Markdown, but the person may be about to type on after them.
-      const spaces = input.value.slice(input.value.trimEnd().length);
+      const spaces = /(?<! ) *$/.exec(input.value)?.[0] ?? '';
       const isAfterSpaces =
         selection.main.from >= range.to && spaces !== '' && input.selectionStart === input.value.length;
       const value =
-        fromMarkdown(text) +
+        fieldText(text) +
         (isAfterSpaces || (selection.main.from > range.to && input.value !== '') ? spaces || ' ' : '');
       if (input.value !== value) input.value = value;
       this.#known = text;
       const offset = (at: number): number =>
-        at >= range.to ? value.length : fromMarkdown(text.slice(0, Math.max(0, at - range.from))).length;
+        at >= range.to ? value.length : fieldText(text.slice(0, Math.max(0, at - range.from))).length;
       const { from, to, head } = selection.main;
       input.setSelectionRange(offset(from), offset(to), head < to ? 'backward' : 'forward');
     }
     input.focus({ preventScroll: true });
+    mirrorField(input);
+    drawCellMarks(view);
     this.#fit();
     return true;
   }
 
-  /** Widens the column in two steps only, since each step lays out the whole table. */
+  /** Widens the column in two steps only, and adds lines as needed, since each change lays out the whole table. */
   #fit(): void {
     const { parentElement, value } = this.#input;
     const width = value.length > 16 ? 'min(320px, 70vw)' : 'calc(16ch + 24px)';
     if (value.length > 6) parentElement?.style.setProperty('min-width', width);
+    if (value.length <= 16 && !value.includes('\n')) return;
+    this.#view.requestMeasure({
+      key: this,
+      read: () => this.#input.scrollHeight > this.#input.clientHeight + 2,
+      write: overflows => void (overflows && mirrorField(this.#input)),
+    });
   }
 
   #close(): void {
     const element = this.#input.parentElement;
     this.#held = undefined;
+    this.#hasWritten = false;
+    this.#cells.clear();
     this.#input.remove();
     this.#input.value = '';
     if (element === null) return;
     element.removeAttribute('data-open');
     element.style.minWidth = '';
     redrawAround(this.#view, element);
+    drawCellMarks(this.#view);
   }
 
   /** The field's selection, for a cell whose text begins at `from`. */
   #selection(from: number): { anchor: number; head: number } {
     const { value, selectionStart, selectionEnd, selectionDirection } = this.#input;
     const [start = 0, end = 0] = [selectionStart, selectionEnd].map(at => {
-      const offset = Math.min(toMarkdown(value.slice(0, at ?? 0).trimStart()).length, this.#known.length);
+      const offset = offsetInMarkdown(this.#known, value.slice(0, at).replace(/^[^\S\n]+/, '').length);
       return from + (this.#held?.changes.mapPos(offset) ?? offset);
     });
     return selectionDirection === 'backward' ? { anchor: end, head: start } : { anchor: start, head: end };
@@ -209,6 +211,8 @@ class CellEditor {
 
   #write(): void {
     const view = this.#view;
+    this.#cells.clear();
+    if (this.#input.value.trim() !== '') this.#claimRow();
     const cell = caretCell(view.state);
     if (cell === undefined) return;
     // Without outer pipes, an emptied cell would vanish.
@@ -216,8 +220,11 @@ class CellEditor {
     if (!completion.empty) this.#dispatch({ changes: completion });
     const range = textOfCell(view.state.doc, cell);
     if (range === undefined) return;
-    const text = toMarkdown(this.#input.value.trim());
-    const [own, held] = [difference(this.#known, text), this.#held?.changes];
+    const held = this.#held?.changes;
+    const { from, to } = view.state.selection.main;
+    const selected = held?.empty === false ? undefined : { from: from - range.from, to: to - range.from };
+    const { changes: own, text } = changeOfField(this.#known, this.#input.value, selected, !this.#hasWritten);
+    this.#hasWritten ||= !own.empty;
     const mapped = held === undefined ? own : own.map(held, true);
     const changes: { from: number; to?: number; insert: string }[] = [];
     mapped.iterChanges((from, to, _from, _to, insert) =>
@@ -231,6 +238,10 @@ class CellEditor {
       text: mapped.apply(view.state.doc.slice(range.from, range.to)).toString(),
     };
     this.#dispatch({ changes, selection: this.#selection(range.from), userEvent: 'input.type.cell' });
+    // A filter of the editor may have written something else, such as an escape.
+    const written = caretCell(view.state) && markdownOfCell(view.state.doc, cell);
+    if (written !== (this.#held?.text ?? text) || fieldText(text).trim() !== this.#input.value.trim())
+      this.open();
     this.#fit();
     // A table that has grown too large is shown as text.
     if (!this.#input.isConnected) focusCaret(view);
@@ -243,11 +254,41 @@ class CellEditor {
       this.#dispatch(this.#view.state.replaceSelection(' '));
   }
 
+  /** Someone who has just emptied the row by typing is correcting it, and keeps it. */
+  #claimRow(): void {
+    const { state } = this.#view;
+    const cell = caretCell(state);
+    const spec = cell && !this.#hasWritten && isBlankRow(state.doc, cell) ? claimRow(state, cell) : undefined;
+    if (spec !== undefined) this.#dispatch(spec);
+  }
+
+  /** False if no rectangle of cells is selected. */
+  #clearSelectedCells(): boolean {
+    const cells = this.#cells.selected();
+    if (cells !== undefined) editTable(this.#view, clearCells(cells));
+    return cells !== undefined;
+  }
+
   #paste(event: ClipboardEvent): void {
     const text = cleanText(event.clipboardData?.getData('text/plain') ?? '');
-    if (!/\t|\n./.test(text)) return;
+    // A spreadsheet's single column has no tabs, but comes with a table in HTML.
+    const isCells =
+      text.includes('\t') ||
+      (/\n./.test(text) && /<table/i.test(event.clipboardData?.getData('text/html') ?? ''));
     event.preventDefault();
-    editTable(this.#view, fillCells(copiedCells(text)));
+    if (text === '') return;
+    this.#select();
+    this.#clearSelectedCells();
+    if (isCells) {
+      this.#claimRow();
+      editTable(this.#view, fillCells(copiedCells(text)));
+    } else this.#type(text.replace(/\n+$/, ''));
+  }
+
+  #type(text: string): void {
+    const input = this.#input;
+    input.setRangeText(text, input.selectionStart, input.selectionEnd, 'end');
+    this.#write();
   }
 
   #key(event: KeyboardEvent): void {
@@ -255,38 +296,68 @@ class CellEditor {
     const cell = caretCell(view.state);
     if (cell === undefined || event.isComposing) return;
     this.#select();
-    const isEditorKey =
-      event.key === 'F2' || ((event.ctrlKey || event.metaKey) && /^[zybi]$/i.test(event.key));
-    if (isEditorKey && /[bi]/i.test(event.key)) this.#writeSpace();
-    if (!runScopeHandlers(view, event, isEditorKey ? 'editor' : cellKeys)) {
-      const edit = this.#editOf(event, cell);
-      if (edit === undefined) return;
-      editTable(view, edit);
-    }
+    if (!this.#runKey(event, cell)) return;
     event.preventDefault();
     event.stopPropagation();
   }
 
-  #editOf(
-    { key, shiftKey, altKey, ctrlKey, metaKey }: KeyboardEvent,
-    { columns }: Cell,
-  ): TableEdit | undefined {
-    if (ctrlKey || metaKey) {
-      if (key !== 'Home' && key !== 'End') return key === 'Enter' ? addRow(1) : undefined;
-      return ({ doc }) => ({ selection: { anchor: key === 'End' ? doc.length : 0 }, scrollIntoView: true });
+  /** False if the key is left to the field. */
+  #runKey(event: KeyboardEvent, cell: Cell): boolean {
+    const view = this.#view;
+    const { key, shiftKey, altKey, ctrlKey, metaKey } = event;
+    const isPlain = !ctrlKey && !metaKey;
+    if ((key === 'Backspace' || key === 'Delete') && this.#clearSelectedCells()) return true;
+    if (isPlain && key.length === 1) this.#clearSelectedCells();
+    if (isPlain && key === 'Enter' && (shiftKey || altKey)) {
+      this.#type('\n');
+      return true;
     }
-    if (key === 'Escape') return leaveTable(true);
-    if (key === 'Tab' || key === 'Enter')
-      return step((key === 'Tab' ? 1 : columns) * (shiftKey ? -1 : 1), !shiftKey);
-    if (shiftKey || !key.startsWith('Arrow')) return undefined;
-    const by = key === 'ArrowUp' || key === 'ArrowLeft' ? -1 : 1;
-    if (key === 'ArrowUp' || key === 'ArrowDown') return altKey ? moveRow(by) : step(by * columns);
-    const input = this.#input;
-    const along = (element: Element | null): number => (element?.matches(':dir(rtl)') === true ? -by : by);
-    const isAtEdge =
-      along(input) < 0 ? input.selectionEnd === 0 : input.selectionStart === input.value.length;
-    return isAtEdge && !altKey ? step(along(input.closest('table'))) : undefined;
+    const isEditorKey =
+      event.key === 'F2' || ((event.ctrlKey || event.metaKey) && /^[zybi]$/i.test(event.key));
+    if (isEditorKey && /[bi]/i.test(event.key)) this.#writeSpace();
+    if (runScopeHandlers(view, event, isEditorKey ? 'editor' : cellKeys)) return true;
+    const arrow = isPlain && !altKey ? this.#arrowOut(key) : undefined;
+    if (arrow !== undefined && shiftKey) {
+      this.#cells.extend(arrow);
+      return true;
+    }
+    const edit = arrow ? step(arrow.rows * cell.table.columns + arrow.columns) : editOf(event, cell);
+    if (edit !== undefined) editTable(view, edit);
+    return edit !== undefined;
   }
+
+  /** Where an arrow key leads, if that is out of the cell. */
+  #arrowOut(key: string): { readonly rows: number; readonly columns: number } | undefined {
+    if (!key.startsWith('Arrow')) return undefined;
+    const input = this.#input;
+    const { value, selectionStart, selectionEnd } = input;
+    const by = key === 'ArrowUp' || key === 'ArrowLeft' ? -1 : 1;
+    const ahead = (direction: number): string =>
+      this.#cells.selected()
+        ? ''
+        : direction < 0
+          ? value.slice(0, selectionEnd)
+          : value.slice(selectionStart);
+    if (key === 'ArrowUp' || key === 'ArrowDown')
+      return ahead(by).includes('\n') ? undefined : { rows: by, columns: 0 };
+    const along = (element: Element | null): number => (element?.matches(':dir(rtl)') === true ? -by : by);
+    return ahead(along(input)) === '' ? { rows: 0, columns: along(input.closest('table')) } : undefined;
+  }
+}
+
+function editOf(
+  { key, shiftKey, altKey, ctrlKey, metaKey }: KeyboardEvent,
+  { table }: Cell,
+): TableEdit | undefined {
+  if (ctrlKey || metaKey) {
+    if (key !== 'Home' && key !== 'End') return key === 'Enter' ? addRow(1) : undefined;
+    return ({ doc }) => ({ selection: { anchor: key === 'End' ? doc.length : 0 }, scrollIntoView: true });
+  }
+  if (key === 'Escape') return leaveTable(true);
+  if (key === 'Enter') return step(table.columns, true);
+  if (key === 'Tab') return step(shiftKey ? -1 : 1, !shiftKey);
+  if (!altKey || shiftKey) return undefined;
+  return key === 'ArrowUp' ? moveRow(-1) : key === 'ArrowDown' ? moveRow(1) : undefined;
 }
 
 const plugin = ViewPlugin.fromClass(CellEditor, {
@@ -306,7 +377,15 @@ export function focusCaret(view: EditorView): void {
 export function editTable(view: EditorView, edit: TableEdit): void {
   const cell = caretCell(view.state);
   const spec = cell && edit(view.state, cell);
-  if (spec !== undefined) view.dispatch(spec);
+  if (cell === undefined || spec === undefined) return;
+  const transaction = view.state.update(spec);
+  const completion = transaction.annotation(structural) && view.state.update(completeTable(view.state, cell));
+  if (completion?.docChanged !== true) view.dispatch(transaction);
+  else {
+    view.dispatch(completion);
+    const completed = caretCell(view.state);
+    view.dispatch((completed && edit(view.state, completed)) ?? {});
+  }
 }
 
 /** Undoes or redoes, in the way that the browser's own menu asks the editor to. */

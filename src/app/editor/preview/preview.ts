@@ -8,6 +8,8 @@ import { hiddenMarks } from './marks.ts';
 import { tables } from './tables.ts';
 import { previewTheme } from './theme.ts';
 import { touched } from './touch.ts';
+import { tableEdges } from './table-edges.ts';
+import { marksInCells } from './cell-marks.ts';
 import { cellEditor } from './cell-editor.ts';
 
 export { ImageShelf } from '../../images/image-shelf.ts';
@@ -18,7 +20,9 @@ export const preview: Extension = [
   hiddenMarks,
   caretBesideBullets,
   tables,
+  tableEdges,
   cellEditor,
+  marksInCells,
   previewTheme,
 ];
 

@@ -5,7 +5,8 @@
 import type { SyntaxNode } from '@lezer/common';
 import { language } from '../markdown.ts';
 import { runsRightToLeft } from '../right-to-left.ts';
-import { textsIn, type Cell } from '../table-cells.ts';
+import { orderedRows } from '../../../space/tables/order.ts';
+import { textsIn, type Cell, type Table } from '../table-cells.ts';
 import { appendInline, type Source } from './inline.ts';
 
 const alignsOf = (delimiter: string, isRightToLeft: boolean): string[] =>
@@ -31,6 +32,11 @@ export function tableElement(
   const isRightToLeft = runsRightToLeft(source.text.slice(node.from, node.to));
   const aligns = alignsOf(source.text.slice(from, to), isRightToLeft);
   const rows = [...node.getChildren('TableHeader'), ...node.getChildren('TableRow')];
+  // Markdown drops cells that have no heading, but somebody wrote them.
+  for (const row of rows) {
+    const width = textsIn(source.text.slice(row.from, row.to)).findLastIndex(text => text !== '') + 1;
+    while (aligns.length < width) aligns.push('left');
+  }
   if (rows.length * aligns.length > cellsMax) return undefined;
   const table = document.createElement('table');
   if (isRightToLeft) table.dir = 'rtl';
@@ -70,6 +76,20 @@ function resize(
   for (; length > count; length--) parent.lastElementChild?.remove();
 }
 
+export function cellContent(
+  markdown: string,
+  definitions: Source['definitions'] = () => undefined,
+): HTMLElement {
+  const content = document.createElement('span');
+  const text = `| ${markdown} |\n|-|`;
+  const node = /[^\p{L}\p{N} ]/u.test(markdown)
+    ? language.parser.parse(text).topNode.firstChild?.firstChild?.getChild('TableCell')
+    : undefined;
+  if (node) appendInline(content, node, { text, definitions });
+  else content.append(markdown);
+  return content;
+}
+
 export class TableDom {
   readonly #box: HTMLElement;
   readonly #table = document.createElement('table');
@@ -77,7 +97,7 @@ export class TableDom {
   readonly #definitions: NonNullable<Source['definitions']>;
   /** The Markdown that each row and cell shows. */
   readonly #shown = new WeakMap<Element, string>();
-  #aligns = '';
+  #layout = '';
 
   constructor(box: HTMLElement, definitions: NonNullable<Source['definitions']>) {
     [this.#box, this.#definitions] = [box, definitions];
@@ -87,14 +107,16 @@ export class TableDom {
   }
 
   /** `caret`: the cell that the open field, if there is one, belongs to in this text. */
-  draw(text: string, caret?: Cell): void {
-    const [head = '', delimiter = '', ...body] = text.split('\n');
+  draw(text: string, { columns, order }: Table, caret?: Cell): void {
+    const [head = '', delimiter = '', ...body] = orderedRows(text.split('\n'), order?.rows ?? []);
+    const stored = Array.from({ length: columns }, (_, column) => order?.columns[column] ?? column);
     const dir = runsRightToLeft(text) ? 'rtl' : 'ltr';
     if (this.#box.dir !== dir) this.#box.dir = dir;
     const aligns = alignsOf(delimiter, dir === 'rtl');
-    const isRealigned = this.#aligns !== aligns.join();
-    this.#aligns = aligns.join();
-    const open = caret && this.#table.querySelector('input')?.parentElement;
+    const layout = [aligns, stored].join();
+    const isRealigned = this.#layout !== layout;
+    this.#layout = layout;
+    const open = caret && this.#table.querySelector('textarea')?.parentElement;
     const { row: openRow = 0, column: openColumn } = caret ?? {};
     resize(
       this.#body,
@@ -110,14 +132,15 @@ export class TableDom {
       this.#shown.set(row, line);
       resize(
         row,
-        aligns.length,
+        columns,
         () => Object.assign(newCell(n === 0), n === 0 && { scope: 'col' }),
         open,
         openColumn,
       );
       const texts = textsIn(line);
-      for (const [column, cell] of [...row.cells].entries()) {
-        cell.className = `md-${aligns[column] ?? ''}`;
+      for (const [drawn, cell] of [...row.cells].entries()) {
+        const column = stored[drawn] ?? drawn;
+        cell.className = `md-${aligns[column] ?? 'left'}`;
         // The field covers its cell. Changing the text below it would lay out the table at each key.
         if (cell === open) this.#shown.delete(row);
         else this.#fill(cell, texts[column] ?? '');
@@ -125,17 +148,16 @@ export class TableDom {
     }
   }
 
+  /** Other code has changed the cell's content, so the next `draw` writes it again. */
+  invalidate(cell: Element): void {
+    this.#shown.delete(cell);
+    if (cell.parentElement !== null) this.#shown.delete(cell.parentElement);
+  }
+
   #fill(cell: HTMLElement, written: string): void {
     if (this.#shown.get(cell) === written) return;
     this.#shown.set(cell, written);
-    const content = document.createElement('span');
-    const text = `| ${written} |\n|-|`;
-    const node = /[^\p{L}\p{N} ]/u.test(written)
-      ? language.parser.parse(text).topNode.firstChild?.firstChild?.getChild('TableCell')
-      : undefined;
-    if (node) appendInline(content, node, { text, definitions: this.#definitions });
-    else content.append(written);
     cell.querySelector(':scope > span')?.remove();
-    cell.prepend(content);
+    cell.prepend(cellContent(written, this.#definitions));
   }
 }

@@ -8,7 +8,8 @@
  */
 import { syntaxTree } from '@codemirror/language';
 import {
-  EditorState,
+  type EditorState,
+  StateEffect,
   Prec,
   RangeSet,
   StateField,
@@ -25,10 +26,12 @@ import {
   type DecorationSet,
 } from '@codemirror/view';
 import type { SyntaxNode, Tree } from '@lezer/common';
-import type { Stretch } from '../../../space/codemirror/composition.ts';
+import { widgetMoved } from '../../../space/codemirror/remote-cursors.ts';
+import type { TableOrder } from '../../../space/tables/order.ts';
+import { cellsMax } from '../../tables/labelling.ts';
 import { replaceLines } from '../replacements.ts';
 import { definitionsOf } from '../syntax/link-targets.ts';
-import { cellIn, type Cell } from '../table-cells.ts';
+import { cellIn, tableIn, type Cell, type Table } from '../table-cells.ts';
 import { goTo } from '../table-edits.ts';
 import { asideOf } from './asides.ts';
 import { TableDom } from './table-dom.ts';
@@ -36,7 +39,6 @@ import { touchedRanges } from './touch.ts';
 
 /** A larger table is shown as its text, because all of a drawn one is laid out. */
 const unitsMax = 60_000;
-const cellsMax = 4000;
 
 /**
  * A table that is wider than the page scrolls. People without a pointer can reach it by Tab, scroll
@@ -52,18 +54,21 @@ function reachable(box: HTMLElement, label: string): void {
 
 const doms = new WeakMap<Element, TableDom>();
 
-class Table extends WidgetType {
+class TableWidget extends WidgetType {
   readonly #text: string;
+  readonly #table: Table;
   readonly #caret: Cell | undefined;
-  constructor(text: string, caret: Cell | undefined) {
+  constructor(text: string, table: Table, caret: Cell | undefined) {
     super();
-    [this.#text, this.#caret] = [text, caret];
+    this.#text = text;
+    this.#table = table;
+    this.#caret = caret;
   }
-  override eq(other: Table): boolean {
-    return other.#text === this.#text;
+  override eq(other: TableWidget): boolean {
+    return other.#text === this.#text && other.#table.order?.rows === this.#table.order?.rows;
   }
   override get estimatedHeight(): number {
-    return 36 * (this.#text.split('\n').length - 1) + 16;
+    return 36 * this.#table.rows + 16;
   }
   override toDOM(view: EditorView): HTMLElement {
     const box = document.createElement('div');
@@ -72,8 +77,8 @@ class Table extends WidgetType {
       definitionsOf(syntaxTree(view.state), (from, to) => view.state.sliceDoc(from, to)),
     );
     doms.set(box, dom);
-    dom.draw(this.#text);
-    box.addEventListener('mousedown', event => point(event, view, box));
+    dom.draw(this.#text, this.#table);
+    box.addEventListener('scroll', () => view.dispatch({ effects: widgetMoved.of(null) }), { passive: true });
     new ResizeObserver(() => {
       const columns = [...box.querySelectorAll('th')].map(cell => cell.textContent).join(', ');
       reachable(box, `Table: ${columns.slice(0, 100)}`);
@@ -84,7 +89,7 @@ class Table extends WidgetType {
     // CodeMirror offers the element of any table. The one with the open cell keeps its own.
     const open = view.contentDOM.querySelector('[data-open]');
     if (open !== null && box.contains(open) !== (this.#caret !== undefined)) return false;
-    doms.get(box)?.draw(this.#text, this.#caret);
+    doms.get(box)?.draw(this.#text, this.#table, this.#caret);
     return true;
   }
   override coordsAt(box: HTMLElement): DOMRect | null {
@@ -95,20 +100,25 @@ class Table extends WidgetType {
   }
 }
 
-/** A click puts the caret into the cell, or follows a link. */
-function point(event: MouseEvent, view: EditorView, box: HTMLElement): void {
-  if (!(event.target instanceof Element) || event.target.closest('a, input, button') !== null) return;
-  const element = event.target.closest<HTMLTableCellElement>('th, td');
-  const first = cellAt(view.state, view.posAtDOM(box));
-  if (element === null || first === undefined || view.state.readOnly) return;
-  event.preventDefault();
-  const row = (element.parentElement as HTMLTableRowElement).rowIndex;
-  view.dispatch(goTo(view.state, { ...first, row, column: element.cellIndex }));
+/** The cell of a drawn table that holds this node. */
+export function cellOfNode(view: EditorView, node: EventTarget | null): Cell | undefined {
+  const element =
+    node instanceof Element ? node.closest<HTMLTableCellElement>('.md-table-box :is(th, td)') : null;
+  const box = element?.closest('.md-table-box');
+  const first = box && view.contentDOM.contains(box) ? cellAt(view.state, view.posAtDOM(box)) : undefined;
+  if (element === null || first === undefined) return undefined;
+  return {
+    ...first,
+    row: (element.parentElement as HTMLTableRowElement).rowIndex,
+    column: element.cellIndex,
+  };
 }
+
+export const drawnTables = (state: EditorState): readonly Table[] => state.field(field, false)?.tables ?? [];
 
 /** The cell at this position, if it is in a drawn table. */
 export function cellAt(state: EditorState, at: number): Cell | undefined {
-  const table = state.field(field, false)?.tables.find(({ from, to }) => from <= at && at <= to);
+  const table = drawnTables(state).find(({ from, to }) => from <= at && at <= to);
   return table && cellIn(state.doc, table, at);
 }
 
@@ -121,11 +131,15 @@ export function elementOfCell(view: EditorView, { table, row, column }: Cell): H
   return box?.querySelector('table')?.rows[row]?.cells[column];
 }
 
-/** Brings a cell up to date after its field has gone. */
+/** Brings a cell up to date after its field or its marks have gone. */
 export function redrawAround(view: EditorView, element: Element): void {
   const box = element.closest('.md-table-box');
   const cell = box?.isConnected === true ? cellAt(view.state, view.posAtDOM(box)) : undefined;
-  if (box && cell) doms.get(box)?.draw(view.state.sliceDoc(cell.table.from, cell.table.to));
+  if (!box || !cell) return;
+  const { table } = cell;
+  const open = cellOfNode(view, box.querySelector('[data-open]'));
+  doms.get(box)?.invalidate(element);
+  doms.get(box)?.draw(view.state.sliceDoc(table.from, table.to), table, open);
 }
 
 const drawn = new Set(['Table', 'FrontMatter', 'CommentBlock']);
@@ -143,11 +157,23 @@ function drawnIn(tree: Tree): SyntaxNode[] {
   return found;
 }
 
+export const setOrders = StateEffect.define<readonly TableOrder[]>();
+
+/** Of the tables in which rows or columns were moved. */
+export const ordersField = StateField.define<readonly TableOrder[]>({
+  create: () => [],
+  update(orders, { effects, changes }) {
+    for (const effect of effects) if (effect.is(setOrders)) return effect.value;
+    if (orders.length === 0 || changes.empty) return orders;
+    return orders.map(order => ({ ...order, from: changes.mapPos(Math.min(order.from, changes.length), 1) }));
+  },
+});
+
 interface Known {
   readonly tree: Tree;
   readonly nodes: readonly SyntaxNode[];
   /** Those that are drawn. */
-  readonly tables: readonly Stretch[];
+  readonly tables: readonly Table[];
   readonly caret: Cell | undefined;
   /** The table that holds the selection is shown as Markdown. */
   readonly isSource: boolean;
@@ -160,7 +186,7 @@ function build(state: EditorState, nodes: readonly SyntaxNode[], wantsSource: bo
     selection: { main },
   } = state;
   const placed: Range<Decoration>[] = [];
-  const tables: Stretch[] = [];
+  const tables: Table[] = [];
   let caret: Cell | undefined;
   let isSource = false;
   for (const { name, from, to: end } of nodes) {
@@ -173,15 +199,19 @@ function build(state: EditorState, nodes: readonly SyntaxNode[], wantsSource: bo
       continue;
     }
     const isInside = from <= main.from && main.to <= to;
-    const cell = cellIn(doc, { from, to }, isInside ? main.from : from);
-    if (to - from > unitsMax || cell.rows * cell.columns > cellsMax) continue;
+    if (to - from > unitsMax) continue;
+    const table = tableIn(
+      doc,
+      { from, to },
+      state.field(ordersField).find(order => order.from === from),
+    );
+    if (table.rows * table.columns > cellsMax) continue;
     if (isInside && wantsSource) isSource = true;
     else {
-      if (isInside && main.to <= doc.lineAt(main.from).to) caret = cell;
-      tables.push(cell.table);
-      placed.push(
-        replaceLines(doc, from, to, new Table(doc.sliceString(from, to), cell === caret ? cell : undefined)),
-      );
+      const cell = isInside && main.to - main.from < to - from ? cellIn(doc, table, main.from) : undefined;
+      caret ??= cell;
+      tables.push(table);
+      placed.push(replaceLines(doc, from, to, new TableWidget(doc.sliceString(from, to), table, cell)));
     }
   }
   return { tree: syntaxTree(state), nodes, tables, caret, isSource, decorations: RangeSet.of(placed) };
@@ -197,7 +227,8 @@ const field = StateField.define<Known>({
     const tree = syntaxTree(state);
     const isStill =
       selection === undefined && touchedRanges({ state }) === touchedRanges({ state: startState });
-    if (tree === before.tree && (before.nodes.length === 0 || isStill)) return before;
+    const isReordered = state.field(ordersField) !== startState.field(ordersField);
+    if (tree === before.tree && !isReordered && (before.nodes.length === 0 || isStill)) return before;
     const wantsSource =
       (before.isSource && transaction.annotation(Transaction.userEvent) !== 'input.table') ||
       isTyped(transaction) ||
@@ -205,21 +236,6 @@ const field = StateField.define<Known>({
     return build(state, tree === before.tree ? before.nodes : drawnIn(tree), wantsSource);
   },
   provide: self => EditorView.decorations.from(self, value => value.decorations),
-});
-
-/** Markdown reads words directly below a table as a row, so they move down a line. A pipe does begin a row. */
-const apartFromTables = EditorState.transactionFilter.of(transaction => {
-  if (!transaction.docChanged || !transaction.isUserEvent('input')) return transaction;
-  const { startState, changes, newDoc } = transaction;
-  const { head } = startState.selection.main;
-  const tables = startState.field(field, false)?.tables ?? [];
-  const isBelow = tables.some(({ to }) => to + 1 === head);
-  if ((!isBelow && !tables.some(({ from }) => from - 1 === head)) || startState.doc.lineAt(head).length > 0)
-    return transaction;
-  const line = newDoc.lineAt(changes.mapPos(head, isBelow ? -1 : 1));
-  if (!/^[^|]/.test(line.text)) return transaction;
-  // Above a table, a list item or a quote would swallow it.
-  return [transaction, { changes: { from: isBelow ? line.from : line.to, insert: '\n' }, sequential: true }];
 });
 
 /** Deleting the line break beside a table would join text to it. The caret goes into the table instead. */
@@ -239,8 +255,12 @@ const stopAtTable =
         : isBlank(head - step)
           ? undefined
           : cellAt(state, head + step);
-    if (cell !== undefined) view.dispatch(goTo(state, cell));
-    return cell !== undefined;
+    if (cell === undefined) return false;
+    const { table } = cell;
+    view.dispatch(
+      goTo(state, { table, row: forward ? 0 : table.rows - 1, column: forward ? 0 : table.columns - 1 }),
+    );
+    return true;
   };
 
 /** If a table is in its way, the caret goes into it; otherwise it would skip it. */
@@ -257,7 +277,8 @@ const enter =
     });
     const anchor = forward ? crossed[0] : crossed.at(-1);
     if (anchor === undefined) return false;
-    const cell = cellAt(view.state, anchor);
+    const table = cellAt(view.state, anchor)?.table;
+    const cell = table && { table, row: forward ? 0 : table.rows - 1, column: 0 };
     view.dispatch(cell ? goTo(view.state, cell) : { selection: { anchor }, scrollIntoView: true });
     return true;
   };
@@ -271,4 +292,4 @@ const keys = Prec.high(
   ]),
 );
 
-export const tables: Extension = [field, keys, apartFromTables];
+export const tables: Extension = [ordersField, field, keys];

@@ -16,10 +16,12 @@ import { emphasize } from '../../editor/emphasis.ts';
 import { lineMarks, setLineStyle, type LineStyle } from '../../editor/line-styles.ts';
 import { linkTo } from '../../editor/link-edits.ts';
 import { language } from '../../editor/markdown.ts';
-import { cellIn, textsIn } from '../../editor/table-cells.ts';
+import { writeStructure } from '../../editor/table-binding.ts';
+import { cellIn, tableIn, textsIn } from '../../editor/table-cells.ts';
 import * as tables from '../../editor/table-edits.ts';
 import { taskKeys } from '../../editor/tasks.ts';
 import type { PageSession } from '../../session/document-session.ts';
+import { revertEdit } from '../../tables/undo.ts';
 import { twoDevices } from '../../testing/two-devices.ts';
 import { openConflicts, resolveConflict } from '../conflicts.ts';
 import { enter } from '../../editor/block-keys.ts';
@@ -42,8 +44,9 @@ const on = (words: string, name: string, command: (view: EditorView) => unknown)
     ensureSyntaxTree(opened, opened.doc.length, Infinity);
     const { state } = opened.update();
     const dispatch = (spec: TransactionSpec): void => {
-      const { changes, newDoc } = state.update(spec);
-      page.edit(sequentialChanges(changes, state.doc, newDoc), true);
+      const transaction = state.update(spec);
+      const { changes, newDoc } = transaction;
+      if (!writeStructure(page, transaction)) page.edit(sequentialChanges(changes, state.doc, newDoc), true);
     };
     command({ state, dispatch } as EditorView);
   },
@@ -67,13 +70,14 @@ const inTable = (words: string, name: string, edit: tables.TableEdit, typed?: st
     const text = state.doc.toString();
     const cell = cellIn(
       state.doc,
-      { from: text.indexOf('|'), to: text.lastIndexOf('|') + 1 },
+      tableIn(state.doc, { from: text.indexOf('|'), to: text.lastIndexOf('|') + 1 }),
       state.selection.main.from,
     );
     const spec = edit(state, cell);
     if (spec === undefined) return;
     const first = state.update(spec);
     view.dispatch({
+      annotations: spec.annotations ?? [],
       changes: first.changes.compose(
         first.state.changes({ from: first.newSelection.main.head, insert: typed ?? '' }),
       ),
@@ -338,7 +342,9 @@ test('undo after a repair takes back the person’s own edit, and leaves the str
     [prose, tick('Paint'), tick('Paint')],
     [table, inTable('a100', '', tables.addColumn(1), 'X'), inTable('c100', '', tables.addRow(1), 'c700')],
   ]);
-  [ana, bo, ana].forEach((session, at) => session.pageOf(ids[at]!).revert('undo'));
+  [ana, bo, ana].forEach((session, at) =>
+    session.pageOf(ids[at]!).transact(edit => revertEdit(edit, 'undo')),
+  );
   expect(settle()).toEqual([prose, prose, written[1]![2]]);
 });
 

@@ -8,12 +8,11 @@ import type { Replica } from '../../../replica/replica.ts';
 import { keyOf } from '../../../ui/values.ts';
 import { addToReview } from '../../../workspace/model/review.ts';
 import type { SpaceSession } from '../../session/space-session.ts';
-import { addConflict, closeSettledConflicts } from '../conflicts.ts';
+import { closeSettledConflicts, storeVersions } from '../conflicts.ts';
 import { repairInlineMarks } from './inline-marks.ts';
 import { repairLineMarks } from './line-marks.ts';
 import { editsIn, isUndo, weavesOf, type Weave } from './read-weaves.ts';
 import { replacementsIn, type Replacement } from './replacements.ts';
-import { repairTables } from './tables.ts';
 import { Repair, editsOf, roundsOf, shownOf, sidesOf, split, textOf, type Char } from './weave.ts';
 import type { Batches } from '../../../replica/documents/text-ops.ts';
 
@@ -57,7 +56,6 @@ function examineUnit(chars: readonly Char[], isCell: boolean, repair: Repair): R
 
 function examine({ chars, isCode }: Weave, repair: Repair): Replacement[] {
   if (isCode) return replacementsIn(chars, new Set(), false, repair);
-  repairTables(chars, repair);
   const contested = new Set(roundsOf(editsOf(chars)).flat());
   const common = chars.filter(({ insertedBy }) => !(insertedBy && contested.has(insertedBy)));
   const pipes = new Set(/\| *:?-+:? *\|/.test(textOf(common)) ? matchesIn(chars, /(?<!\\)\|/g).flat() : []);
@@ -101,13 +99,7 @@ function apply(session: Session, documentId: DocumentId, weaves: readonly Weave[
     ...[...repair.inserted].map(([at, insert]) => ({ from: at, to: at, insert })),
   ].sort((a, b) => b.from - a.from);
   if (changes.length > 0) page.writeUntracked(changes);
-  for (const { first, last, versions } of found)
-    addConflict(
-      session,
-      documentId,
-      [first.id, last.id],
-      versions.map(({ replicaId, text }) => ({ author: deviceOf(replicaId), text })),
-    );
+  for (const replacement of found) storeVersions(session, documentId, replacement, deviceOf);
   for (const { char, text, reason } of repair.displaced) {
     const place =
       reason === 'deleted'

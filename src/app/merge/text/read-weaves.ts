@@ -49,19 +49,6 @@ interface Region {
   readonly edits: Set<Edit>;
 }
 
-/** Insertions of table rows with the same text by several replicas, as when they made the same repair. */
-function repeatedRows(edits: readonly Edit[]): { readonly edit: Edit; readonly id: OpId }[] {
-  const rows = edits.flatMap(edit =>
-    edit.ops.flatMap(op =>
-      op.type === 'insert' && op.text.startsWith('\n|') ? [{ edit, id: op.id, text: op.text }] : [],
-    ),
-  );
-  const authors = new Map<string, Set<string>>();
-  for (const { edit, text } of rows)
-    authors.set(text, (authors.get(text) ?? new Set<string>()).add(edit.replicaId));
-  return rows.filter(({ text }) => (authors.get(text)?.size ?? 0) > 1);
-}
-
 /** The lines that the edits touch, each with the whole of its table. */
 function regionsOf(text: Text, whole: string, edits: readonly Edit[]): Region[] {
   const start = (at: number): number => (at === 0 ? 0 : whole.lastIndexOf('\n', at - 1) + 1);
@@ -75,17 +62,6 @@ function regionsOf(text: Text, whole: string, edits: readonly Edit[]): Region[] 
       return [{ edit, from: Math.min(from, to), to: Math.min(whole.length, Math.max(from, to) + 1) }];
     }),
   );
-  // A repair moves a row that a paragraph has cut off back into its table. Copies of that row are
-  // recognized only if its old place is in the same region.
-  for (const { edit, id } of repeatedRows(edits)) {
-    const from = positionOf(text, id, 0);
-    if (from === undefined) continue;
-    const to = edit.ops
-      .flatMap(op => (op.type === 'delete' ? (positionOf(text, op.target, 0) ?? []) : []))
-      .sort((a, b) => a - b)
-      .find(at => at > from && !isRow(at));
-    if (to !== undefined) touched.push({ edit, from, to });
-  }
   const regions: Region[] = [];
   for (const one of touched.sort((a, b) => a.from - b.from)) {
     let region = regions.at(-1);

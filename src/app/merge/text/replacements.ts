@@ -1,30 +1,133 @@
 /** Finds words and numbers that several people replaced at once, and that now read as none of them wrote. */
 import type { ReplicaId } from '../../../base/ids.ts';
 import {
+  after,
   editsOf,
+  isBlank,
   isIn,
   roundsOf,
   shownOf,
-  sidesOf,
   split,
   textOf,
   viewOf,
   type Char,
+  type Edit,
   type Repair,
+  type Side,
+  type Version,
 } from './weave.ts';
 
 export interface Replacement {
+  /** The ends of the version that stays in the text. */
   readonly first: Char;
   readonly last: Char;
+  /** The one that stays comes first. */
   readonly versions: readonly { readonly replicaId: ReplicaId; readonly text: string }[];
+  /** Its letters, some of which other sides may have deleted. */
+  readonly kept: readonly Char[];
+  readonly dropped: readonly Char[];
 }
 
 /** Scripts without spaces have no cheap word boundary, so each untouched letter of theirs is one. */
 const boundary = /[\s*_~[\]()、。，\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}\p{sc=Thai}]/u;
 const wordsIn = (text: string): string[] =>
   text.match(/(?:[\p{L}\p{M}\p{N}]|(?<=\p{N})[.,:/-](?=\p{N}))+/gu) ?? [];
+const numbersIn = (text: string): string[] => text.match(/\p{N}+(?:[.,:/-]\p{N}+)*/gu) ?? [];
 const isBalanced = (text: string): boolean =>
   [/\*\*/, /\*/, /_/, /~~/, /[[\]]/].every(mark => text.split(mark).length % 2 === 1);
+
+/**
+ * Each author's version is what they saw at their last deletion here, plus what they typed afterwards. So typing
+ * on beside someone else's letters does not accept those, and a repair stands for the version that it left.
+ */
+function rivalsOf(round: readonly Edit[], letters: readonly Char[]): { base: Version; sides: Side[] } {
+  const deletions = new Set(letters.flatMap(({ deletedBy }) => deletedBy));
+  const authors = new Map<number, { readonly seen: Edit; readonly last: Edit }>();
+  for (const edit of round) {
+    const known = authors.get(edit.clock.chain);
+    authors.set(edit.clock.chain, { seen: known && !deletions.has(edit) ? known.seen : edit, last: edit });
+  }
+  const all = [...authors.values()];
+  const sides = all
+    .filter(one => !all.some(other => other !== one && after(other.seen)(one.last)))
+    .map(({ seen }): Side => ({
+      replicaId: seen.replicaId,
+      version: edit => edit.clock.chain === seen.clock.chain || after(seen)(edit),
+    }));
+  return { base: edit => sides.every(({ version }) => version(edit)), sides };
+}
+
+/** Two corrections of one word, with an untouched letter between them, add up. Those of a number do not. */
+function areApart(letters: readonly Char[], base: Version, sides: readonly Side[]): boolean {
+  const isUntouched = (char: Char): boolean => char.isShown && isIn(base, char);
+  return (
+    !/\p{N}/u.test(textOf(letters)) &&
+    split(letters, isUntouched).every(
+      ({ chars }) =>
+        sides.filter(({ version }) => chars.some(char => isIn(version, char) !== isIn(base, char))).length <
+        2,
+    )
+  );
+}
+
+function isCompeting(
+  letters: readonly Char[],
+  base: Version,
+  sides: readonly Side[],
+  isCell: boolean,
+): boolean {
+  const old = viewOf(letters, base);
+  const shown = shownOf(letters);
+  const texts = sides.map(({ version }) => textOf(viewOf(letters, version)));
+  const isInvented = (partsOf: (text: string) => string[]): boolean => {
+    const written = new Set(texts.flatMap(partsOf));
+    return partsOf(textOf(shown)).some(part => !written.has(part));
+  };
+  if (isInvented(numbersIn)) return true;
+  if ((!isCell && old.every(({ isShown }) => isShown)) || areApart(letters, base, sides)) return false;
+  const writers = sides.filter(({ version }) => shown.some(char => !isIn(base, char) && isIn(version, char)));
+  return (
+    new Set(texts).size === 1 ||
+    isInvented(wordsIn) ||
+    (old.length === 0 && writers.length > 1) ||
+    old.some(char => writers.filter(({ version }) => !isIn(version, char)).length > 1)
+  );
+}
+
+/**
+ * The version that stays needs the fewest deleted letters back, and among equals stands first. Devices that know
+ * different rivals then never delete them all. A deletion stays only if undoing it would bring back several words.
+ */
+function replacementOf(
+  token: readonly Char[],
+  letters: readonly Char[],
+  base: Version,
+  sides: readonly Side[],
+): Replacement[] {
+  // Marks belong to a version only in pairs, or picking it would leave the other half behind.
+  const place = sides.every(({ version }) => isBalanced(textOf(viewOf(token, version)))) ? token : letters;
+  const ranked = sides
+    .map(({ replicaId, version }) => {
+      const kept = viewOf(letters, version);
+      const missing = kept.filter(({ isShown }) => !isShown);
+      const own = kept.find(char => !isIn(base, char) && !isBlank(char));
+      return {
+        replicaId: own?.insertedBy?.replicaId ?? replicaId,
+        text: textOf(viewOf(place, version)).trim(),
+        kept,
+        rank: missing.some(isBlank) ? 2 : Number(kept.every(isBlank)),
+        missing: missing.length,
+        at: own ? letters.indexOf(own) : letters.length,
+      };
+    })
+    .sort((a, b) => a.rank - b.rank || a.missing - b.missing || a.at - b.at || (a.text < b.text ? -1 : 1));
+  const kept = ranked[0]?.kept ?? [];
+  const staying = new Set(kept);
+  const dropped = shownOf(letters).filter(char => !staying.has(char));
+  const first = kept.find(char => !isBlank(char)) ?? dropped[0] ?? letters[0];
+  const last = kept.findLast(char => !isBlank(char)) ?? first;
+  return first && last ? [{ first, last, versions: ranked, kept, dropped }] : [];
+}
 
 /** `marks`: those of the characters that are formatting. The same replacement by all is made to stand once. */
 export function replacementsIn(
@@ -35,8 +138,18 @@ export function replacementsIn(
 ): Replacement[] {
   const contested = new Set(roundsOf(editsOf(chars.filter(char => !marks.has(char)))).flat());
   if (contested.size === 0) return [];
-  const isBoundary = ({ isShown, insertedBy, text }: Char): boolean =>
-    isShown && !(insertedBy && contested.has(insertedBy)) && boundary.test(text);
+  // No version reaches across a line break that is still there, or a table's pipes and padding.
+  const syntax = new Set(
+    chars.filter(
+      ({ text, isShown }, n) => (text === '\n' && isShown) || (text === '|' && chars[n - 1]?.text !== '\\'),
+    ),
+  );
+  if (isCell)
+    for (const char of [shownOf(chars)[0], shownOf(chars).at(-1)])
+      if (char && isBlank(char)) syntax.add(char);
+  const isBoundary = (char: Char): boolean =>
+    syntax.has(char) ||
+    (char.isShown && !(char.insertedBy && contested.has(char.insertedBy)) && boundary.test(char.text));
   return split(chars, isBoundary).flatMap(({ chars: token }) => {
     const letters = token.filter(char => !marks.has(char));
     const round = roundsOf(editsOf(letters)).at(-1);
@@ -45,33 +158,17 @@ export function replacementsIn(
     const end = round.at(-1)?.order ?? 0;
     if (letters.some(({ deletedBy }) => deletedBy.some(({ order }) => order > end))) return [];
 
-    const { base, sides } = sidesOf(round);
-    const [old, shown] = [viewOf(letters, base), shownOf(letters)];
-    const merged = textOf(shown);
-    const texts = sides.map(({ version }) => textOf(viewOf(letters, version)));
-    const isValue = isCell || /^\P{L}*\p{N}\P{L}*$/u.test(textOf(old));
-    if (texts.includes(merged) || (!isValue && old.every(({ isShown }) => isShown))) return [];
-    if (new Set(texts).size === 1) {
-      repair.rewrite(shown, texts[0] ?? '', letters[0]?.at ?? 0);
-      return [];
-    }
-    const writers = sides.filter(({ version }) =>
-      shown.some(char => !isIn(base, char) && isIn(version, char)),
+    const { base, sides } = rivalsOf(round, letters);
+    // What was typed after the round by someone who took no part in it belongs to no version, and stays.
+    const disputed = letters.filter(
+      char => !char.isShown || sides.some(({ version }) => isIn(version, char)),
     );
-    const written = new Set(texts.flatMap(wordsIn));
-    const isCompeting =
-      wordsIn(merged).some(word => !written.has(word)) ||
-      (old.length === 0 && writers.length > 1) ||
-      old.some(char => writers.filter(({ version }) => !isIn(version, char)).length > 1);
-    if (!isCompeting) return [];
-
-    // Marks belong to a version only in pairs, or picking it would leave the other half behind.
-    const place = sides.every(({ version }) => isBalanced(textOf(viewOf(token, version)))) ? token : letters;
-    const [first, last] = [place[0], place.at(-1)];
-    const versions = sides.map(({ replicaId, version }) => ({
-      replicaId,
-      text: textOf(viewOf(place, version)),
-    }));
-    return first && last ? [{ first, last, versions }] : [];
+    const shown = shownOf(disputed);
+    const texts = sides.map(({ version }) => textOf(viewOf(disputed, version)));
+    if (sides.length < 2 || texts.includes(textOf(shown)) || !isCompeting(disputed, base, sides, isCell))
+      return [];
+    if (new Set(texts).size > 1) return replacementOf(token, disputed, base, sides);
+    repair.rewrite(shown, texts[0] ?? '', letters[0]?.at ?? 0);
+    return [];
   });
 }

@@ -1,0 +1,148 @@
+/** Ties an editor's tables to their labels in the page: edits write them, and order and caret follow them. */
+import { Transaction, type EditorState, type Extension } from '@codemirror/state';
+import { EditorView } from '@codemirror/view';
+import { opKey, type OpId } from '../../crdt/context.ts';
+import { reportTo } from '../../space/codemirror/binding.ts';
+import { changesForPage, heldOf, pagePlace, shownPlace } from '../../space/codemirror/held-changes.ts';
+import { widgetMoved } from '../../space/codemirror/remote-cursors.ts';
+import { undoOf } from '../../space/codemirror/undo.ts';
+import { cellKey, labelsOf, pipesOf, placeOfCharacter } from '../../space/tables/labels.ts';
+import { ordered, tableOrders, type TableOrder } from '../../space/tables/order.ts';
+import type { PageSession } from '../session/document-session.ts';
+import { editMarkdown, editTable, mayTouchTable } from '../tables/editing.ts';
+import { revertEdit } from '../tables/undo.ts';
+import { caretCell, cellAt, ordersField, setOrders } from './preview/tables.ts';
+import { isBlankRow, textOfCell, type Cell } from './table-cells.ts';
+import { leaveTable, structural } from './table-edits.ts';
+
+/** False if the transaction has nothing to do with a table's structure. */
+export function writeStructure(page: PageSession, transaction: Transaction): boolean {
+  const command = transaction.annotation(structural);
+  if (command === undefined && (!transaction.docChanged || transaction.isUserEvent('input.type.cell')))
+    return false;
+  const changes = changesForPage(transaction);
+  if (command === undefined && !mayTouchTable(page.crdt(), changes)) return false;
+  const isApart = command !== undefined || transaction.isUserEvent('input.paste');
+  page.transact(edit => {
+    if (isApart) edit.closeGroup();
+    if (command === undefined) editMarkdown(edit, changes);
+    else {
+      const { from, placement } = command;
+      const shift = pagePlace(transaction.startState, from + 1) - from - 1;
+      editTable(
+        edit,
+        from + shift,
+        changes,
+        placement && { ...placement, item: placement.item + shift, target: placement.target + shift },
+      );
+    }
+    // Claiming a row is undone with the key that caused it.
+    if (isApart && !transaction.isUserEvent('input.table.claim')) edit.closeGroup();
+  }, true);
+  return true;
+}
+
+const ordersOf = (page: PageSession, state: EditorState): TableOrder[] =>
+  page.isPreview
+    ? []
+    : tableOrders(page.crdt()).map(order => ({ ...order, from: shownPlace(heldOf(state), order.from) }));
+
+/** Whether it inserts or deletes a pipe or a line break. */
+function changesLines({ changes, startState }: Transaction): boolean {
+  let found = false;
+  changes.iterChanges((from, to, _from, _to, inserted) => {
+    found ||= /[|\n]/.test(startState.sliceDoc(from, to) + inserted.toString());
+  });
+  return found;
+}
+
+/** The cell that the person last put the caret into. */
+interface CaretHome {
+  readonly pipe: OpId;
+  readonly cell: Cell;
+  readonly isBlankRow: boolean;
+}
+
+function homeOf(page: PageSession, state: EditorState): CaretHome | undefined {
+  const cell = state.readOnly ? undefined : caretCell(state);
+  const start = cell && textOfCell(state.doc, cell)?.start;
+  if (cell === undefined || start === undefined) return undefined;
+  const text = page.crdt();
+  const { id } = text.relativePosition(Math.min(pagePlace(state, start), text.length), -1);
+  return id === null ? undefined : { pipe: id, cell, isBlankRow: isBlankRow(state.doc, cell) };
+}
+
+/**
+ * Others have deleted the characters of the caret's cell. The caret goes to the cell that replaces it. If there is
+ * none it leaves the table, so that the next keys do not land in someone else's cell.
+ */
+function followCell(page: PageSession, view: EditorView, home: CaretHome): void {
+  const { state } = view;
+  const text = page.crdt();
+  const here = caretCell(state);
+  if (placeOfCharacter(text, home.pipe)?.isShown !== false) return;
+  const label = labelsOf(text).byId.get(opKey(home.pipe));
+  const copy = label && pipesOf(text).find(pipe => pipe.isShown && cellKey(pipe) === cellKey(label));
+  const isClaimed = home.isBlankRow && here !== undefined && here.table.rows >= home.cell.table.rows;
+  const cell = copy
+    ? cellAt(state, shownPlace(heldOf(state), copy.at + 1))
+    : isClaimed && { ...home.cell, table: here.table };
+  const anchor = cell ? textOfCell(state.doc, cell)?.to : undefined;
+  if (anchor !== undefined) view.dispatch({ selection: { anchor } });
+  else if (here !== undefined) view.dispatch({ ...leaveTable(true)(state, here), scrollIntoView: false });
+}
+
+/** The `dispatchTransactions` of a page's editor. */
+export function dispatchTo(
+  page: PageSession,
+): (transactions: readonly Transaction[], view: EditorView) => void {
+  let labels = labelsOf(page.crdt());
+  let home: CaretHome | undefined;
+  /** The new order is drawn in the same update as the text that it belongs to. */
+  const reordering = (transactions: readonly Transaction[]): Transaction[] => {
+    const before = labels;
+    labels = labelsOf(page.crdt());
+    const state = transactions.at(-1)?.state;
+    const shown = state?.field(ordersField, false);
+    if (state === undefined || shown === undefined || labels.moves.size + shown.length === 0) return [];
+    if (labels === before && !transactions.some(one => one.reconfigured || changesLines(one))) return [];
+    const orders = ordersOf(page, state);
+    if (JSON.stringify(orders) === JSON.stringify(shown)) return [];
+    return [
+      state.update({
+        effects: [setOrders.of(orders), widgetMoved.of(null)],
+        annotations: Transaction.remote.of(true),
+      }),
+    ];
+  };
+  const report = reportTo(page, {
+    write: transaction => writeStructure(page, transaction),
+    append: reordering,
+  });
+  return (transactions, view) => {
+    report(transactions, view);
+    const edits = transactions.filter(({ docChanged, selection }) => docChanged || selection !== undefined);
+    if (edits.some(one => one.annotation(Transaction.remote) !== true)) home = homeOf(page, view.state);
+    else if (edits.length > 0 && home !== undefined)
+      // After the page is tidied, which takes one microtask.
+      queueMicrotask(() =>
+        queueMicrotask(() => {
+          if (home === undefined || !view.dom.isConnected) return;
+          followCell(page, view, home);
+          home = homeOf(page, view.state);
+        }),
+      );
+  };
+}
+
+/** Undo, the tables' first order, and copying in that order. */
+export const tablesOf = (page: PageSession): Extension => [
+  undoOf(page, which => page.transact(edit => revertEdit(edit, which), true)),
+  ordersField.init(state => ordersOf(page, state)),
+  EditorView.clipboardOutputFilter.of((text, state) =>
+    ordered(
+      text,
+      state.field(ordersField).map(order => ({ ...order, from: order.from - state.selection.main.from })),
+    ),
+  ),
+];

@@ -1,0 +1,150 @@
+/** Local edits of a page that may change the structure of a table. */
+import type { TextChange } from '../../crdt/text/messages.ts';
+import type { Text } from '../../crdt/text/text.ts';
+import type { TextTransaction } from '../../crdt/undo/text-transaction.ts';
+import { LabelWriter, clearMoves, labelsOf, type Axis, type Move } from '../../space/tables/labels.ts';
+import type { TableOrder } from '../../space/tables/order.ts';
+import { pipesIn, tableLines } from '../../space/tables/syntax.ts';
+import { LabelledTables } from './labelled-tables.ts';
+import { labelGone, labelTables, maskOf, removedPipes, tableMargin } from './labelling.ts';
+import { fixesFor } from './tidy.ts';
+
+/** Where a command wants a row or column drawn. Both are given by the position of their first pipe. */
+export interface Placement {
+  readonly axis: Axis;
+  /** In the text after the edit. */
+  readonly item: number;
+  readonly side: Move['side'];
+  /** In the text before the edit, which may delete it. */
+  readonly target: number;
+}
+
+/** Changes in text order, at the positions of the text before all of them. */
+function inOldText(changes: readonly TextChange[]): TextChange[] {
+  let shift = 0;
+  return changes.map(({ from, to, insert }) => {
+    const change = { from: from - shift, to: to - shift, insert };
+    shift += insert.length - (to - from);
+    return change;
+  });
+}
+
+/** A quick test for each keystroke. */
+export const mayTouchTable = (text: Text, changes: readonly TextChange[]): boolean =>
+  inOldText(changes).some(
+    ({ from, to, insert }) =>
+      text.slice(from - tableMargin - 1, to + tableMargin + 1).includes('|') ||
+      (insert.includes('\n') && text.extras !== undefined),
+  );
+
+/** Labels the tables that the changes touch, records which cells they delete, and applies them. */
+function applyChanges(transaction: TextTransaction, changes: readonly TextChange[]): LabelledTables {
+  const { text } = transaction;
+  const before = new LabelledTables(text);
+  const deleted = maskOf(text.length, inOldText(changes));
+  for (const table of before.tables.keys()) {
+    const removed = removedPipes(before, table, deleted);
+    if (removed.every(pipe => !deleted.subarray(pipe.at, before.endOf(pipe)).includes(0)))
+      labelGone(transaction, removed);
+  }
+  for (const { from, to, insert } of changes) {
+    // Late words of the cell before it may arrive among the tombstones there.
+    const isNewCell = from === to && insert.startsWith('|') && text.slice(from, from + 1) === '|';
+    if (isNewCell) transaction.insertBefore(from, insert);
+    else transaction.replace(from, to, insert);
+  }
+  return before;
+}
+
+/** An edit by a table command. `changes`: in text order, each after the one before it. */
+export function editTable(
+  transaction: TextTransaction,
+  from: number,
+  changes: readonly TextChange[],
+  placement?: Placement,
+): void {
+  const table = [{ from, to: from }];
+  labelTables(transaction, table);
+  const before = applyChanges(transaction, changes);
+  labelTables(transaction, table);
+  if (placement === undefined) return;
+  const { axis, side } = placement;
+  const item = new LabelledTables(transaction.text).shownAt.get(placement.item);
+  const target = before.shownAt.get(placement.target);
+  if (item === undefined || target === undefined) return;
+  const move = (): void =>
+    new LabelWriter(transaction).move({
+      table: item.table,
+      axis,
+      item: item[axis],
+      side,
+      target: target[axis],
+    });
+  const hasMoves = [...labelsOf(transaction.text).moves.values()].some(
+    one => one.table === item.table && one.axis === axis,
+  );
+  if (changes.length === 0) move();
+  // A new row keeps its place even if undo has to spare it.
+  else if (hasMoves) transaction.untracked(move);
+}
+
+/** Any other edit. If it leaves a table out of shape, its author meant that, and nobody tidies it. */
+export function editMarkdown(transaction: TextTransaction, changes: readonly TextChange[]): void {
+  const { text } = transaction;
+  labelTables(
+    transaction,
+    inOldText(changes).filter(({ from, to }) => /[|\n]/.test(text.slice(from, to))),
+  );
+  const untidy = (reading: LabelledTables): string[] =>
+    [...reading.tables.keys()].filter(
+      table => reading.isTrusted(table) && fixesFor(reading, table, text).length > 0,
+    );
+  const before = untidy(new LabelledTables(text));
+  applyChanges(transaction, changes);
+  const after = new LabelledTables(text);
+  for (const table of untidy(after)) {
+    const [pipe] = after.shown(table);
+    if (pipe !== undefined && !before.includes(table)) new LabelWriter(transaction).loose(pipe);
+  }
+}
+
+/** Makes a page what it was: its text by `changes`, and its tables' order. */
+export function restoreVersion(
+  transaction: TextTransaction,
+  changes: readonly TextChange[],
+  orders: readonly TableOrder[],
+): void {
+  editMarkdown(transaction, changes);
+  clearMoves(transaction);
+  labelTables(
+    transaction,
+    orders.map(({ from }) => ({ from, to: from })),
+  );
+  const { markdown, shownAt } = new LabelledTables(transaction.text);
+  const writer = new LabelWriter(transaction);
+  /** Puts each item that is out of place before the one that has its place. */
+  const arrange = (axis: Axis, order: readonly number[], starts: readonly number[]): void => {
+    const unplaced = new Set(starts);
+    for (const start of order.flatMap(index => starts[index] ?? [])) {
+      const [first = start] = unplaced;
+      const item = shownAt.get(start);
+      const target = shownAt.get(first);
+      if (item && target && item !== target)
+        writer.move({ table: item.table, axis, item: item[axis], side: 'before', target: target[axis] });
+      unplaced.delete(start);
+    }
+  };
+  for (const { from, rows, columns } of orders) {
+    const lines = tableLines(markdown, from).toSpliced(1, 1);
+    arrange(
+      'row',
+      rows,
+      lines.map(line => line.from + line.text.indexOf('|')),
+    );
+    arrange(
+      'column',
+      columns,
+      pipesIn(lines[0]?.text ?? '').map(offset => from + offset),
+    );
+  }
+}

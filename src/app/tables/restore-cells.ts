@@ -1,0 +1,124 @@
+/** Review's Restore for displaced words: it brings back their row and column, and puts them where they were written. */
+import { opKey, type OpId } from '../../crdt/context.ts';
+import type { KnownText } from '../../crdt/text/deleted-text.ts';
+import type { TextTransaction } from '../../crdt/undo/text-transaction.ts';
+import {
+  cellKey,
+  delimiterRow,
+  headRow,
+  placeOfCharacter,
+  type CellLabel,
+  type Pipe,
+} from '../../space/tables/labels.ts';
+import type { ReviewEntry } from '../../workspace/model/review.ts';
+import type { SpaceSession } from '../session/space-session.ts';
+import { loadTimeline } from '../session/timeline-engine.ts';
+import { compareIds, displacedIn, reviewDisplaced, wordsOf } from './displaced-words.ts';
+import { recordRestores } from './duplicates.ts';
+import { LabelledTables, isClosing } from './labelled-tables.ts';
+import { labelTables } from './labelling.ts';
+import { tidyText, type Displaced } from './tidy.ts';
+import { cellByCell } from './undo.ts';
+
+type DeletedWith = (id: OpId) => readonly KnownText[];
+
+/** Restores the deleted cells that `cell` needs around it, with what they held. */
+function reviveCells(transaction: TextTransaction, cell: CellLabel, deletedWith: DeletedWith): void {
+  const { text } = transaction;
+  const reading = new LabelledTables(text);
+  if (!reading.isTrusted(cell.table)) return;
+  const pipes = reading.tables.get(cell.table) ?? [];
+  const shown = reading.shown(cell.table);
+  const current = ({ id }: Pipe): OpId => text.extras?.restores.current(id) ?? id;
+  // A table that is deleted altogether comes back as it was then.
+  const corner = shown.length === 0 ? pipes.find(pipe => pipe.row === headRow && isClosing(pipe)) : undefined;
+  const former = new Set(
+    corner && [current(corner), ...deletedWith(current(corner)).map(({ id }) => id)].map(opKey),
+  );
+  const wanted = [cell, ...shown, ...pipes.filter(({ id }) => former.has(opKey(id)))];
+  const rows = new Set([delimiterRow, ...wanted.map(({ row }) => row)]);
+  const columns = new Set(wanted.map(({ column }) => column));
+  const present = new Set(shown.map(cellKey));
+  const pieces: KnownText[] = [];
+  for (const pipe of pipes) {
+    if (!rows.has(pipe.row) || !columns.has(pipe.column) || present.has(cellKey(pipe))) continue;
+    present.add(cellKey(pipe));
+    const id = current(pipe);
+    const next = isClosing(pipe) ? undefined : pipes.find(other => compareIds(text, other.id, id) > 0);
+    const content = (next ? deletedWith(id) : []).filter(
+      piece =>
+        piece.text !== '\n' &&
+        compareIds(text, id, piece.id) < 0 &&
+        compareIds(text, piece.id, next?.id ?? id) < 0,
+    );
+    // Erased dashes are blanks. Tidying writes new ones.
+    if (pipe.row !== delimiterRow || isClosing(pipe) || content.some(piece => piece.text === '-'))
+      pieces.push({ id, text: '|' }, ...content);
+  }
+  transaction.restore(cellByCell(text, pieces));
+  recordRestores(transaction);
+}
+
+/** `wasShown`: the cell has a life of its own by now, so the words must not run into what it holds. */
+function restoreWords(transaction: TextTransaction, displaced: Displaced, wasShown: boolean): void {
+  const { text } = transaction;
+  const { cell, pieces } = displaced;
+  const reading = new LabelledTables(text);
+  const home = reading.shown(cell.table).find(pipe => cellKey(pipe) === cellKey(cell));
+  if (home === undefined) {
+    transaction.replace(text.length, text.length, `\n\n${wordsOf(displaced)}`);
+    return;
+  }
+  let end = reading.endOf(home);
+  const isInPlace = pieces.every(({ id }) => {
+    const at = placeOfCharacter(text, id)?.at ?? 0;
+    return home.at < at && at < end;
+  });
+  if (isInPlace && !wasShown) transaction.restore([...pieces]);
+  else {
+    // Inside the padding.
+    if (reading.markdown[end - 1] === ' ') end--;
+    if (reading.wordsOf(home) !== '') transaction.replace(end, end++, ' ');
+    for (const piece of pieces) {
+      transaction.restore([{ ...piece, place: transaction.idAt(end - 1) }]);
+      end += piece.text.length;
+    }
+  }
+  recordRestores(transaction);
+}
+
+export async function restoreDisplaced(
+  session: SpaceSession,
+  { target: { documentId }, parts = [] }: ReviewEntry,
+): Promise<void> {
+  if (documentId === undefined) return;
+  const page = session.pageOf(documentId);
+  // Tombstones have no text, so the rest of the row comes from the log.
+  await loadTimeline();
+  if (!page.history.isRead && session.runtime !== undefined) {
+    const { readWholeLog } = await import('../../space/backup/whole-log.ts');
+    await readWholeLog(session.runtime.driver, session.runtime.replica);
+  }
+  const deletedWith = page.history.deletions();
+  const left: Displaced[] = [];
+  page.transact(transaction =>
+    transaction.untracked(() => {
+      const { text } = transaction;
+      const cells = displacedIn(text, parts).map(({ cell }) => cell);
+      const shown = new LabelledTables(text).shown(cells[0]?.table ?? '');
+      labelTables(
+        transaction,
+        shown.slice(0, 1).map(({ at }) => ({ from: at, to: at })),
+      );
+      for (const cell of cells) reviveCells(transaction, cell, deletedWith);
+      left.push(...tidyText(transaction));
+      for (const one of displacedIn(text, parts))
+        restoreWords(
+          transaction,
+          one,
+          shown.some(pipe => cellKey(pipe) === cellKey(one.cell)),
+        );
+    }),
+  );
+  reviewDisplaced(session, documentId, left);
+}

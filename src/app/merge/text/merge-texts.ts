@@ -3,71 +3,59 @@
  * ordinary edit, and competing replacements go to Review (docs/adr/0071-text-merges.md).
  */
 import type { DocumentId, ReplicaId } from '../../../base/ids.ts';
-import { windowOf } from '../../../replica/log/concurrent-batches.ts';
+import { heldBatches, windowOf } from '../../../replica/log/concurrent-batches.ts';
 import type { Replica } from '../../../replica/replica.ts';
 import { keyOf } from '../../../ui/values.ts';
 import { addToReview } from '../../../workspace/model/review.ts';
 import type { SpaceSession } from '../../session/space-session.ts';
-import { addConflict, closeSettledConflicts } from '../conflicts.ts';
-import { repairInlineMarks } from './inline-marks.ts';
-import { repairLineMarks } from './line-marks.ts';
-import { editsIn, isUndo, weavesOf, type Weave } from './read-weaves.ts';
+import { closeSettledConflicts, storeVersions } from '../conflicts.ts';
+import { isRow } from '../../editor/markup/layout.ts';
+import { runsOf } from '../../editor/markup/roles.ts';
+import { authoredRoles } from './authored-roles.ts';
+import { lineStartsIn } from './own-lines.ts';
+import { editsIn, weavesOf, type Weave } from './read-weaves.ts';
+import { repairMarkup } from './repair-markup.ts';
 import { replacementsIn, type Replacement } from './replacements.ts';
-import { repairTables } from './tables.ts';
-import { Repair, editsOf, roundsOf, shownOf, sidesOf, split, textOf, type Char } from './weave.ts';
+import { Repair, shownOf, split, textOf, type Char } from './weave.ts';
 import type { Batches } from '../../../replica/documents/text-ops.ts';
 
 type Session = SpaceSession & { readonly replica: Replica };
 
 /** A device's first search covers all that memory has, whose older merges others have looked at. */
 const firstBatchesMax = 500;
+const pastBatchesMax = 1000;
 
-/** Whatever may be a mark in some version. */
-const markup = /[*_~[\]]|\[[ xX]+\]|(?:^|\n) +|(?:[#>+-]|\d[.)])[ #]/g;
-
-const matchesIn = (chars: readonly Char[], pattern: RegExp): Char[][] =>
-  [...textOf(chars).matchAll(pattern)].map(({ index, 0: { length } }) => chars.slice(index, index + length));
-
-/** Undoing a tick that a repair has dropped brings the blank back beside the other person's tick. */
-function repairUndoneBoxes(chars: readonly Char[], repair: Repair): void {
-  for (const box of matchesIn(shownOf(chars), /(?<=[-*+.)] \[)[ xX]{2,}(?=\] )/g)) {
-    const restored = box.find(({ insertedBy }) => insertedBy && isUndo(insertedBy));
-    if (restored) repair.delete(box.filter(char => char !== restored));
-  }
+/** The lines and cells. A line also begins at each of `starts`, which are positions. */
+function partsOf(chars: readonly Char[], starts: ReadonlySet<number>): { chars: Char[]; isCell: boolean }[] {
+  return runsOf(chars, (_, next) => !(next.isShown && starts.has(next.at)))
+    .flatMap(run => split(run, ({ text, isShown }) => isShown && text === '\n'))
+    .flatMap(({ chars: line }) => {
+      const isCell = isRow(textOf(shownOf(line)));
+      const pipes = new Set(
+        isCell ? line.filter(({ text }, at) => text === '|' && line[at - 1]?.text !== '\\') : [],
+      );
+      return split(line, char => pipes.has(char)).flatMap(part =>
+        part.lead?.isShown === false ? [] : { chars: part.chars, isCell },
+      );
+    });
 }
 
-/** One line or cell, with the lines that the sides have added to it. */
-function examineUnit(chars: readonly Char[], isCell: boolean, repair: Repair): Replacement[] {
-  const last = editsOf(matchesIn(chars, markup).flat()).at(-1);
-  const rounds = roundsOf(editsOf(chars));
-  // Marks edited after the merge was seen are deliberate.
-  const round =
-    rounds.find(one => last && one.includes(last)) ??
-    rounds.find(one => one.every(({ order }) => order > (last?.order ?? -1)));
-  if (round === undefined) {
-    repairUndoneBoxes(chars, repair);
-    return replacementsIn(chars, new Set(), isCell, repair);
-  }
-  const { base, sides } = sidesOf(round);
-  const versions = sides.map(({ version }) => version);
-  const lineMarks = isCell ? new Set() : repairLineMarks(chars, base, versions, repair);
-  const rest = chars.filter(char => !lineMarks.has(char));
-  return replacementsIn(rest, repairInlineMarks(rest, base, versions, repair), isCell, repair);
-}
-
-function examine({ chars, isCode }: Weave, repair: Repair): Replacement[] {
-  if (isCode) return replacementsIn(chars, new Set(), false, repair);
-  repairTables(chars, repair);
-  const contested = new Set(roundsOf(editsOf(chars)).flat());
-  const common = chars.filter(({ insertedBy }) => !(insertedBy && contested.has(insertedBy)));
-  const pipes = new Set(/\| *:?-+:? *\|/.test(textOf(common)) ? matchesIn(chars, /(?<!\\)\|/g).flat() : []);
-  const isEdge = (char: Char): boolean =>
-    pipes.has(char) ||
-    (char.text === '\n' && char.isShown && !(char.insertedBy && contested.has(char.insertedBy)));
-  return split(chars, isEdge).flatMap(({ lead, chars: unit }) => {
-    if (lead?.isShown === false || unit.some(char => repair.deleted.has(char))) return [];
-    return examineUnit(unit, lead?.text === '|' && !textOf(unit).includes('\n'), repair);
-  });
+function examine({ chars, recent }: Weave, repair: Repair): Replacement[] {
+  const roles = authoredRoles(chars);
+  const starts = new Set([...lineStartsIn(chars, roles)].map(({ at }) => at));
+  for (const at of starts) repair.insert(at, '\n');
+  const typeOf = new Map(chars.map(char => [char.id, roles.get(char)?.type]));
+  // A version has its escapes and pairs, but nothing that begins a block.
+  const inline = recent.filter(({ id }) => !/prefix|rule|fence/.test(typeOf.get(id) ?? ''));
+  const marks = new Set(inline.filter(({ id }) => typeOf.get(id) === 'open' || typeOf.get(id) === 'close'));
+  const inlineStarts = new Set(
+    [...starts].flatMap(start => inline.find(({ at, isShown }) => isShown && at >= start)?.at ?? []),
+  );
+  const found = partsOf(inline, inlineStarts).flatMap(part =>
+    replacementsIn(part.chars, marks, part.isCell, repair),
+  );
+  repairMarkup(chars, roles, new Set(found.flatMap(({ dropped }) => dropped.map(({ at }) => at))), repair);
+  return found;
 }
 
 /**
@@ -87,6 +75,13 @@ function widened(window: Batches, { clock, delivered, frontier }: Replica): Batc
   );
 }
 
+/** The end of the log, from before the window if memory has that. An undo reaches back to what a character once was. */
+function withPast(window: Batches, { delivered }: Replica): Batches {
+  const held = heldBatches(delivered);
+  const start = held.findLastIndex(({ id }) => id === window[0]?.id);
+  return held.slice(Math.max(0, Math.min(start, held.length - pastBatchesMax)));
+}
+
 function apply(session: Session, documentId: DocumentId, weaves: readonly Weave[]): void {
   const repair = new Repair();
   const found = weaves.flatMap(weave => examine(weave, repair));
@@ -95,30 +90,22 @@ function apply(session: Session, documentId: DocumentId, weaves: readonly Weave[
   const deviceOf = (replicaId: ReplicaId) => session.replica.deviceOf(replicaId);
   // From the end, so that positions hold; at one position, the deletion comes first.
   const changes = [
-    ...[...repair.deleted]
-      .filter(({ text }) => !/[\udc00-\udfff]/.test(text))
-      .map(({ at, text }) => ({ from: at, to: at + (/[\ud800-\udbff]/.test(text) ? 2 : 1), insert: '' })),
+    ...runsOf(
+      [...repair.deleted].sort((a, b) => a - b),
+      (a, b) => a + 1 === b && !repair.inserted.has(b),
+    ).map(({ 0: from = 0, length }) => ({ from, to: from + length, insert: '' })),
+    ,
     ...[...repair.inserted].map(([at, insert]) => ({ from: at, to: at, insert })),
   ].sort((a, b) => b.from - a.from);
   if (changes.length > 0) page.writeUntracked(changes);
-  for (const { first, last, versions } of found)
-    addConflict(
-      session,
-      documentId,
-      [first.id, last.id],
-      versions.map(({ replicaId, text }) => ({ author: deviceOf(replicaId), text })),
-    );
-  for (const { char, text, reason } of repair.displaced) {
-    const place =
-      reason === 'deleted'
-        ? 'in a row or column that someone else deleted'
-        : 'while someone else changed that place too';
+  for (const replacement of found) storeVersions(session, documentId, replacement, deviceOf);
+  for (const { char, text } of repair.displaced) {
     session.catalogue.transact(catalogue =>
       addToReview(catalogue, {
         key: `${documentId} displaced ${keyOf(char.id)}`,
         type: 'notice',
         target: { documentId },
-        text: `wrote “${text}” ${place}.`,
+        text: `wrote “${text}” while someone else changed that place too.`,
         author: deviceOf(char.id.replicaId),
       }),
     );
@@ -129,8 +116,11 @@ function apply(session: Session, documentId: DocumentId, weaves: readonly Weave[
 export function mergeTexts(session: Session, window: Batches, isFirst: boolean): boolean {
   const { replica } = session;
   const batches = widened(isFirst ? window.slice(-firstBatchesMax) : window, replica);
+  let history: ReturnType<typeof editsIn> | undefined;
+  const historyOf = (id: DocumentId) =>
+    (history ??= editsIn(withPast(batches, replica), replica)).get(id) ?? [];
   const texts = [...editsIn(batches, replica)].map(
-    ([id, edits]) => [id, weavesOf(replica.text(id), edits, replica)] as const,
+    ([id, edits]) => [id, weavesOf(replica.text(id), edits, () => historyOf(id), replica)] as const,
   );
   // Edits that are in no batch yet would pass for old text.
   if (texts.some(([, weaves]) => weaves === undefined || (weaves.length > 0 && replica.isBatching)))

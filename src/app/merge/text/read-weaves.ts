@@ -1,12 +1,16 @@
-/** Finds the lines and tables that were edited concurrently, and reads their weaves from the text and the log. */
+/** Finds the lines that a merge or an undo may have damaged, and reads their weaves from the text and the log. */
+import { Text as Lines } from '@codemirror/state';
 import type { DocumentId } from '../../../base/ids.ts';
 import type { OpId } from '../../../crdt/context.ts';
 import type { TextOp } from '../../../crdt/text/messages.ts';
 import type { Text } from '../../../crdt/text/text.ts';
 import { clocksOf } from '../../../replica/log/concurrent-batches.ts';
 import type { Replica } from '../../../replica/replica.ts';
-import { pipesIn } from '../../editor/table-cells.ts';
-import { roundsOf, type Char, type Edit } from './weave.ts';
+import { fenceOf, withContext } from '../../editor/markup/layout.ts';
+import { readRoles } from '../../editor/markup/read.ts';
+import { textOf, unitsOf } from '../../editor/markup/roles.ts';
+import type { Stretch } from '../../../space/codemirror/composition.ts';
+import { isUndo, roundsOf, type Char, type Edit } from './weave.ts';
 import { textOpsIn, type Batches } from '../../../replica/documents/text-ops.ts';
 
 export type Log = Pick<Replica, 'delivered' | 'readingOf' | 'past'>;
@@ -25,8 +29,6 @@ export function editsIn(window: Batches, log: Log): ReadonlyMap<DocumentId, read
     }
   return texts;
 }
-
-export const isUndo = ({ ops }: Edit): boolean => ops.some(({ type }) => type === 'restore');
 
 /** The first character that an operation inserts or deletes, and how many. */
 const charsOf = (op: TextOp): readonly [OpId, number] =>
@@ -49,121 +51,107 @@ interface Region {
   readonly edits: Set<Edit>;
 }
 
-/** Insertions of table rows with the same text by several replicas, as when they made the same repair. */
-function repeatedRows(edits: readonly Edit[]): { readonly edit: Edit; readonly id: OpId }[] {
-  const rows = edits.flatMap(edit =>
-    edit.ops.flatMap(op =>
-      op.type === 'insert' && op.text.startsWith('\n|') ? [{ edit, id: op.id, text: op.text }] : [],
-    ),
-  );
-  const authors = new Map<string, Set<string>>();
-  for (const { edit, text } of rows)
-    authors.set(text, (authors.get(text) ?? new Set<string>()).add(edit.replicaId));
-  return rows.filter(({ text }) => (authors.get(text)?.size ?? 0) > 1);
+/** The blocks of code. If their fences do not pair up, the whole page counts as one. */
+function codeIn(whole: string): Stretch[] {
+  const blocks: Stretch[] = [];
+  const page = [{ from: 0, to: whole.length }];
+  let opening: { readonly from: number; readonly fence: string } | undefined;
+  for (const { index, 0: line } of whole.matchAll(/^.*(?:```|~~~).*/gm)) {
+    const fence = fenceOf(line);
+    if (fence === undefined) return page;
+    if (opening === undefined) opening = { from: index, fence };
+    else if (fence.startsWith(opening.fence)) {
+      blocks.push({ from: opening.from, to: index + line.length });
+      opening = undefined;
+    }
+  }
+  return opening ? page : blocks;
 }
 
-/** The lines that the edits touch, each with the whole of its table. */
+/** The lines that the edits touch, with their context. Each region begins and ends outside code. */
 function regionsOf(text: Text, whole: string, edits: readonly Edit[]): Region[] {
-  const start = (at: number): number => (at === 0 ? 0 : whole.lastIndexOf('\n', at - 1) + 1);
-  const end = (at: number): number => (whole.includes('\n', at) ? whole.indexOf('\n', at) : whole.length);
-  // Text that was written into a first column which someone else removed stands before the first pipe.
-  const isRow = (at: number): boolean => whole[start(at)] === '|' || whole[end(at) - 1] === '|';
+  const lines = Lines.of(whole.split('\n'));
+  const code = codeIn(whole);
+  const codeAt = (at: number): Stretch =>
+    code.find(({ from, to }) => from <= at && at <= to) ?? { from: at, to: at };
   const touched = edits.flatMap(edit =>
     edit.ops.map(charsOf).flatMap(([id, length]) => {
-      const [from, to] = [positionOf(text, id, 0), positionOf(text, id, length - 1)];
-      if (length === 0 || from === undefined || to === undefined) return [];
-      return [{ edit, from: Math.min(from, to), to: Math.min(whole.length, Math.max(from, to) + 1) }];
+      const first = positionOf(text, id, 0);
+      const last = positionOf(text, id, length - 1);
+      if (length === 0 || first === undefined || last === undefined) return [];
+      const { from, to } = withContext(lines, {
+        from: Math.min(first, last),
+        to: Math.min(whole.length, Math.max(first, last) + 1),
+      });
+      return { edit, from: codeAt(from).from, to: codeAt(to).to };
     }),
   );
-  // A repair moves a row that a paragraph has cut off back into its table. Copies of that row are
-  // recognized only if its old place is in the same region.
-  for (const { edit, id } of repeatedRows(edits)) {
-    const from = positionOf(text, id, 0);
-    if (from === undefined) continue;
-    const to = edit.ops
-      .flatMap(op => (op.type === 'delete' ? (positionOf(text, op.target, 0) ?? []) : []))
-      .sort((a, b) => a - b)
-      .find(at => at > from && !isRow(at));
-    if (to !== undefined) touched.push({ edit, from, to });
-  }
   const regions: Region[] = [];
-  for (const one of touched.sort((a, b) => a.from - b.from)) {
-    let region = regions.at(-1);
-    if (region === undefined || one.from > region.to) {
-      let from = start(one.from);
-      while (from > (region?.to ?? 0) && isRow(from - 1)) from = start(from - 1);
-      if (region === undefined || from > region.to)
-        regions.push((region = { from, to: -1, edits: new Set() }));
+  for (const { edit, from, to } of touched.sort((a, b) => a.from - b.from)) {
+    const region = regions.at(-1);
+    if (region === undefined || from > region.to + 1) regions.push({ from, to, edits: new Set([edit]) });
+    else {
+      region.edits.add(edit);
+      region.to = Math.max(region.to, to);
     }
-    region.edits.add(one.edit);
-    if (one.to <= region.to) continue;
-    region.to = end(one.to);
-    while (region.to < whole.length && isRow(region.to + 1)) region.to = end(region.to + 1);
   }
   return regions;
 }
 
-/** Undoing an edit that others have built on can leave a ragged table, or two marks in a box. */
-function isBroken(lines: string): boolean {
-  const widths = (lines.match(/^\|.*/gm) ?? []).map(line => pipesIn(line).length);
-  return new Set(widths).size > 1 || /\[[ xX]{2,}\]/.test(lines);
+/** Whether something shows that may be markup. Most deletions leave nothing of the kind, and need no weave. */
+function looksDamaged(lines: string): boolean {
+  const units = unitsOf(lines.replace(/^\|[ :|-]*$/gm, ''));
+  const roles = readRoles(units);
+  const shown = units.filter((unit, at) => !roles.has(unit) && roles.get(units[at - 1])?.type !== 'escape');
+  return (
+    /[*_~`[\]\\#>]|--|(?:-|\d\.)\s/.test(textOf(shown)) ||
+    /^ {4}|^[> ]*\d+\. |\]:|[-#>] [-#>\d]|\\\\/m.test(lines)
+  );
 }
-
-const isInCode = (whole: string, at: number): boolean =>
-  (whole.slice(0, at).match(/^ *(?:```|~~~)/gm) ?? []).length % 2 === 1;
 
 export interface Weave {
+  /** With every edit of the history. */
   readonly chars: readonly Char[];
-  /** It is or has code, in which marks mean nothing. */
-  readonly isCode: boolean;
+  /** The same lines with only the edits since the authors parted. A character has the same `id` object in both. */
+  readonly recent: readonly Char[];
 }
 
-/** Undefined while deleted text is being read from the disk. */
-export function weavesOf(text: Text, edits: readonly Edit[], log: Log): Weave[] | undefined {
-  const suspects = [
-    ...new Set([
-      ...roundsOf(edits).flat(),
-      ...edits.filter(
-        edit =>
-          isUndo(edit) || edit.ops.some(op => op.type === 'delete' && op.length > 8) || edit.ops.length > 2,
-      ),
-    ]),
-  ];
-  if (suspects.length === 0) return [];
-  const whole = text.toString();
-  const regions = regionsOf(text, whole, suspects).filter(
-    ({ from, to, edits: here }) =>
-      to - from <= weaveUnitsMax &&
-      (roundsOf([...here].sort((a, b) => a.order - b.order)).length > 0 || isBroken(whole.slice(from, to))),
-  );
-  if (regions.length === 0) return [];
+function charsIn({ tree }: Text, whole: string, { from, to }: Stretch): Char[] {
+  const chars: Char[] = [];
+  let run = from === 0 ? tree.blocks.nextOf(0) : tree.blocks.locate(from - 1);
+  for (let at = tree.blocks.startOf(run); run >= 0 && at <= to; run = tree.blocks.nextOf(run)) {
+    const visible = tree.runs.visible[run] ?? 0;
+    const isShown = visible > 0;
+    const last = Math.min(tree.runs.length[run] ?? 0, isShown ? to - at : weaveUnitsMax);
+    for (let offset = Math.max(0, from - at); offset < last; offset++)
+      chars.push({
+        id: tree.idAt(run, offset),
+        isShown,
+        at: isShown ? at + offset : at,
+        text: isShown ? whole.charAt(at + offset) : '',
+        deletedBy: [],
+      });
+    at += visible;
+  }
+  return chars;
+}
 
+/**
+ * Copies of the characters with the edits that inserted and deleted them, and without those that were deleted
+ * earlier. It is not `isComplete` while deleted text is being read from the disk.
+ */
+function woven(
+  regions: readonly Char[][],
+  edits: readonly Edit[],
+  log: Log,
+): { weaves: Char[][]; isComplete: boolean } {
+  const copies = regions.map(chars => chars.map((char): Char => ({ ...char, deletedBy: [] })));
   const byId = new Map<string, Map<number, Char>>();
-  const { tree } = text;
-  const weaves = regions.map(({ from, to }) => {
-    const chars: Char[] = [];
-    let run = from === 0 ? tree.blocks.nextOf(0) : tree.blocks.locate(from - 1);
-    for (let at = tree.blocks.startOf(run); run >= 0 && at <= to; run = tree.blocks.nextOf(run)) {
-      const [length = 0, visible = 0] = [tree.runs.length[run], tree.runs.visible[run]];
-      const isShown = visible > 0;
-      const last = Math.min(length, isShown ? to - at : weaveUnitsMax);
-      for (let offset = Math.max(0, from - at); offset < last; offset++) {
-        const id = tree.idAt(run, offset);
-        const char = {
-          id,
-          isShown,
-          at: isShown ? at + offset : at,
-          text: isShown ? whole.charAt(at + offset) : '',
-          deletedBy: [],
-        };
-        byId.set(id.replicaId, (byId.get(id.replicaId) ?? new Map<number, Char>()).set(id.counter, char));
-        chars.push(char);
-      }
-      at += visible;
-    }
-    return { chars, isCode: isInCode(whole, from) || /^ *(?:```|~~~)/m.test(whole.slice(from, to)) };
-  });
-
+  for (const char of copies.flat())
+    byId.set(
+      char.id.replicaId,
+      (byId.get(char.id.replicaId) ?? new Map<number, Char>()).set(char.id.counter, char),
+    );
   const note = (op: TextOp, edit?: Edit): void => {
     const [{ replicaId, counter }, length] = charsOf(op);
     const known = byId.get(replicaId);
@@ -175,25 +163,55 @@ export function weavesOf(text: Text, edits: readonly Edit[], log: Log): Weave[] 
       else if (edit) char.deletedBy.push(edit);
     }
   };
+  for (const edit of edits) for (const op of edit.ops) note(op, edit);
+  const weaves = copies.map(chars => chars.filter(char => char.isShown || char.deletedBy.length > 0));
+  return { weaves, isComplete: readDeleted(weaves.flat(), log, note) };
+}
+
+/** `history`: these edits and earlier ones. Undefined while deleted text is being read from the disk. */
+export function weavesOf(
+  text: Text,
+  edits: readonly Edit[],
+  history: () => readonly Edit[],
+  log: Log,
+): Weave[] | undefined {
+  const rounds = roundsOf(edits);
+  // The log does not tell an undone insertion from another deletion.
+  const suspects = new Set([
+    ...rounds.flat(),
+    ...edits.filter(edit => isUndo(edit) || edit.ops.some(({ type }) => type === 'delete')),
+  ]);
+  if (suspects.size === 0) return [];
+  const whole = text.toString();
+  const regions = regionsOf(text, whole, [...suspects]).filter(
+    ({ from, to, edits: here }) =>
+      to - from <= weaveUnitsMax &&
+      (roundsOf([...here].sort((a, b) => a.order - b.order)).length > 0 ||
+        looksDamaged(whole.slice(from, to))),
+  );
+  if (regions.length === 0) return [];
+
   // What came before the first suspect is known to all that follow, and counts as the base.
   const first = regions
     .flatMap(region => [...region.edits])
     .reduce((least, { order }) => Math.min(least, order), Infinity);
-  const since =
-    roundsOf(edits).find(round => round.some(({ order }) => order === first))?.[0]?.order ?? first;
-  for (const edit of edits) for (const op of edit.ops) note(op, edit.order < since ? undefined : edit);
-  for (const weave of weaves)
-    weave.chars = weave.chars.filter(char => char.isShown || char.deletedBy.length > 0);
-
-  if (
-    !readDeleted(
-      weaves.flatMap(({ chars }) => chars),
-      log,
-      note,
-    )
-  )
-    return undefined;
-  return weaves.filter(({ chars }) => chars.every(char => char.text !== ''));
+  const since = rounds.find(round => round.some(({ order }) => order === first))?.[0]?.order ?? first;
+  const bare = regions.map(region => charsIn(text, whole, region));
+  const recent = woven(
+    bare,
+    edits.filter(({ order }) => order >= since),
+    log,
+  );
+  const all = woven(bare, history(), log);
+  if (!recent.isComplete || !all.isComplete) return undefined;
+  return all.weaves.flatMap((chars, at) => {
+    const weave = { chars: chars.filter(char => char.text !== ''), recent: recent.weaves[at] ?? [] };
+    // What one person has written alone is as they meant it.
+    const authors = new Set(
+      chars.flatMap(({ id, deletedBy }) => [id, ...deletedBy].map(({ replicaId }) => replicaId)),
+    );
+    return authors.size > 1 && weave.recent.every(char => char.text !== '') ? weave : [];
+  });
 }
 
 /**

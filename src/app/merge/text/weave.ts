@@ -36,6 +36,10 @@ export const after =
   edit =>
     last !== undefined && knows(last.clock, edit.clock);
 
+export const areConcurrent = (a: Edit | undefined, b: Edit | undefined): boolean =>
+  a !== undefined && b !== undefined && !after(a)(b) && !after(b)(a);
+export const isUndo = ({ ops }: Edit): boolean => ops.some(({ type }) => type === 'restore');
+
 export const isIn = (version: Version, { insertedBy, deletedBy }: Char): boolean =>
   (insertedBy === undefined || version(insertedBy)) && !deletedBy.some(version);
 export const viewOf = (chars: readonly Char[], version: Version): Char[] =>
@@ -63,7 +67,6 @@ export function split(chars: readonly Char[], isSeparator: (char: Char) => boole
     else parts.at(-1)?.chars.push(char);
   return parts;
 }
-export const linesOf = (chars: readonly Char[]): Part[] => split(chars, ({ text }) => text === '\n');
 
 /**
  * The **rounds** of concurrent work among edits in the order of delivery. Each edit of a round is
@@ -94,41 +97,23 @@ export interface Side {
   readonly version: Version;
 }
 
-/** An author whose work another one went on from is no side. `base` is what all sides knew. */
-export function sidesOf(round: readonly Edit[]): { readonly base: Version; readonly sides: readonly Side[] } {
-  const authors = new Map<number, { readonly first: Edit; readonly last: Edit }>();
-  for (const edit of round)
-    authors.set(edit.clock.chain, { first: authors.get(edit.clock.chain)?.first ?? edit, last: edit });
-  const all = [...authors.values()];
-  const rivals = all.filter(one => !all.some(other => other !== one && after(other.first)(one.last)));
-  return {
-    base: edit => rivals.every(({ first }) => after(first)(edit)),
-    sides: rivals
-      .map(({ first }): Side => ({
-        replicaId: first.replicaId,
-        version: edit => edit.clock.chain === first.clock.chain || after(first)(edit),
-      }))
-      .sort((a, b) => (a.replicaId < b.replicaId ? -1 : 1)),
-  };
-}
-
 /**
  * Changes to the present text. Several devices may make them at once. Deletions are idempotent.
  * Insertions are then there twice, which the next round sees as the same edit by two authors, and
  * repairs by deleting all copies but the first.
  */
 export class Repair {
-  readonly deleted = new Set<Char>();
+  /** Positions. */
+  readonly deleted = new Set<number>();
   readonly inserted = new Map<number, string>();
   /** What an author wrote that has no place any more. */
   readonly displaced: {
     readonly char: Char;
     readonly text: string;
-    readonly reason: 'deleted' | 'changed';
   }[] = [];
 
   delete(chars: readonly Char[]): void {
-    for (const char of shownOf(chars)) this.deleted.add(char);
+    for (const char of shownOf(chars)) this.deleted.add(char.at);
   }
   insert(at: number, text: string): void {
     if (text !== '') this.inserted.set(at, (this.inserted.get(at) ?? '') + text);

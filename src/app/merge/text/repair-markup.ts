@@ -1,0 +1,98 @@
+/** Restores the markup of merged lines, by the same rules as the editor's keys (src/app/editor/markup). */
+import { changesTo, restoreMarkup } from '../../editor/markup/restore.ts';
+import {
+  runsOf,
+  spanOf,
+  textOf,
+  unitsOf,
+  type Roles,
+  type Span,
+  type Unit,
+} from '../../editor/markup/roles.ts';
+import { repeatedBreaks } from './own-lines.ts';
+import { after, areConcurrent, isIn, isUndo, shownOf, type Char, type Repair } from './weave.ts';
+
+const editOf = (unit: Unit | undefined) => (unit as Partial<Char> | undefined)?.insertedBy;
+
+/** A style that someone gave in one edit outlasts half of its pair, which another's undo or a repair may take. */
+const survives = ({ open, close }: Span): boolean =>
+  editOf(open[0]) !== undefined && editOf(open[0]) === editOf(close[0]);
+
+/** Prefixes that were written while someone else deleted their whole line. */
+function orphanedPrefixes(chars: readonly Char[], roles: Roles): Char[] {
+  return chars.filter((char, at) => {
+    const edit = char.insertedBy;
+    if (!edit || !char.isShown || roles.get(char)?.type !== 'prefix') return false;
+    for (let n = at + 1, next = chars[n]; next; next = chars[++n]) {
+      if (next.isShown && !roles.has(next)) break;
+      if (next.text === '\n' && isIn(after(edit), next))
+        return next.deletedBy.some(other => areConcurrent(edit, other));
+    }
+    return false;
+  });
+}
+
+/** Undoing a tick that a repair has dropped brings the blank back beside the other person's tick. The blank stays. */
+function undoneTicks(shown: readonly Char[], roles: Roles): Char[] {
+  return [...textOf(shown).matchAll(/(?<=\[)[ xX]{2,}(?=\])/g)].flatMap(({ index, 0: { length } }) => {
+    const box = shown.slice(index, index + length).filter(char => roles.has(char));
+    const restored = box.find(({ insertedBy }) => insertedBy && isUndo(insertedBy));
+    return restored ? box.filter(char => char !== restored) : [];
+  });
+}
+
+/** Words have one link. Review names an address that has lost to another. */
+function noteLostLinks(
+  shown: readonly Char[],
+  roles: Roles,
+  restored: readonly Unit[],
+  repair: Repair,
+): void {
+  const text = textOf(restored);
+  const kept = new Set(restored);
+  for (const run of runsOf(shown, (a, b) => roles.get(a) === roles.get(b))) {
+    const [char] = run;
+    const span = spanOf(roles.get(char));
+    if (
+      char?.text === ']' &&
+      span &&
+      survives(span) &&
+      span.words.some(unit => kept.has(unit)) &&
+      !text.includes(textOf(run))
+    )
+      repair.displaced.push({ char, text: textOf(run).slice(2, -1) });
+  }
+}
+
+/** Adds to what `repair` has for these characters. `leaving`: the positions of those that go by other means. */
+export function repairMarkup(
+  chars: readonly Char[],
+  roles: Roles,
+  leaving: ReadonlySet<number>,
+  repair: Repair,
+): void {
+  const shown = shownOf(chars);
+  const from = shown[0]?.at;
+  if (from === undefined) return;
+  const planned = (at: number): Unit[] => {
+    const units = unitsOf(repair.inserted.get(at) ?? '');
+    repair.inserted.delete(at);
+    return units;
+  };
+  const deleted = new Set([
+    ...chars.filter(({ isShown, at }) => !isShown || leaving.has(at) || repair.deleted.has(at)),
+    ...orphanedPrefixes(chars, roles),
+    ...undoneTicks(shown, roles),
+    ...repeatedBreaks(chars, roles),
+  ]);
+  const units = [
+    ...chars.flatMap(char => (char.isShown ? [...planned(char.at), char] : char)),
+    ...planned(from + shown.length),
+  ];
+  const restored = restoreMarkup({ units, deleted, roles, survives });
+  noteLostLinks(shown, roles, restored, repair);
+  for (const change of changesTo(shown, restored, from)) {
+    repair.delete(shown.slice(change.from - from, change.to - from).filter(({ at }) => !leaving.has(at)));
+    repair.insert(change.from, change.insert);
+  }
+}

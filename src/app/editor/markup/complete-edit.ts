@@ -104,7 +104,12 @@ export function completeEdit(
   const after = units.filter(unit => !deleted.has(unit));
 
   const read = readRoles(after);
-  const isIntact = after.every(unit => !roles.has(unit) || roles.get(unit)?.type === read.get(unit)?.type);
+  const isIntact = after.every(unit => {
+    const role = roles.get(unit);
+    const span = spanOf(role);
+    const ends = span ? [...span.open, ...span.close.slice(0, 2)] : [];
+    return !role || (role.type === read.get(unit)?.type && !ends.some(one => deleted.has(one)));
+  });
   const splitsLine =
     spansAround(roles, slice(before, extent.from - 1, extent.to + 1)) && textOf([...inserted]).includes('\n');
   if (origin !== 'command' && isIntact && !splitsLine && restyled.length === 0)
@@ -112,11 +117,14 @@ export function completeEdit(
   // New markup counts if the edit wrote all of it, or changed a prefix.
   for (const role of new Set(read.values())) {
     const isNew = (unit: Unit): boolean => inserted.has(unit) && !roles.has(unit);
-    const isOwn = role.units.every(
-      unit => isNew(unit) || (role.type === 'prefix' && roles.get(unit)?.type === 'prefix'),
+    const foreign = role.units.findIndex(
+      unit => !isNew(unit) && !(role.type === 'prefix' && roles.get(unit)?.type === 'prefix'),
     );
-    if (isOwn && role.units.some(isNew) && (origin === 'command' || role.type === 'escape'))
-      assign(roles, role);
+    // Words such as "17. April" behind a new prefix read as more of it.
+    const own =
+      foreign < 0 ? role.units : role.units.slice(0, prefixOf(textOf(role.units.slice(0, foreign))).length);
+    if (own.some(isNew) && (origin === 'command' || role.type === 'escape'))
+      assign(roles, { ...role, units: own });
   }
 
   // Whoever deletes a delimiter and nothing else means to remove the style.
@@ -134,7 +142,12 @@ export function completeEdit(
   const mapCaret = (at: number): number => {
     let caret = changes.mapPos(at, -1);
     const last = changes.mapPos(at, 1);
-    while (caret < last && /open$|prefix/.test(roles.get(restored[caret - region.from])?.type ?? '')) caret++;
+    while (
+      origin === 'command' &&
+      caret < last &&
+      /open$|prefix/.test(roles.get(restored[caret - region.from])?.type ?? '')
+    )
+      caret++;
     return caret;
   };
   return { changes, mapCaret };

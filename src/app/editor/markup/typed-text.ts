@@ -18,8 +18,11 @@ function literalStars({ text, from: start }: Line, { from, to }: Stretch): numbe
     if (unspaced.test(text.slice(index - 1, index + length + 1)) || endsVerbatim(text.slice(0, index)))
       return [];
     const units = unitsOf(text);
-    const closesBold = length > 1 && readInline(units).roles.get(units[index])?.type === 'close';
-    return closesBold ? [] : Array.from({ length }, (_, n) => start + index + n);
+    // `**bold**s` is a shortcut. So is a closing star that no typed letter follows.
+    const mayClose = length > 1 || start + index + length === to;
+    return mayClose && readInline(units).roles.get(units[index])?.type === 'close'
+      ? []
+      : Array.from({ length }, (_, n) => start + index + n);
   });
 }
 

@@ -94,7 +94,6 @@ function apply(session: Session, documentId: DocumentId, weaves: readonly Weave[
       [...repair.deleted].sort((a, b) => a - b),
       (a, b) => a + 1 === b && !repair.inserted.has(b),
     ).map(({ 0: from = 0, length }) => ({ from, to: from + length, insert: '' })),
-    ,
     ...[...repair.inserted].map(([at, insert]) => ({ from: at, to: at, insert })),
   ].sort((a, b) => b.from - a.from);
   if (changes.length > 0) page.writeUntracked(changes);
